@@ -43,7 +43,6 @@ const recordSchema = z.strictObject({
   notes: z.strictObject({
     identity: z.strictObject({ name: text, version: text, sinkId: text.optional() }).nullable(),
     isDriven: z.boolean(),
-    isExact: z.boolean(),
     hopeless: text.nullable(),
     now: z.number(),
     oddities: z.array(text).max(few),
@@ -81,7 +80,6 @@ export function recalledCase(id: string, value: unknown, notes: Notes, subject: 
   notes.hopeless ??= then.hopeless;
   notes.answers ||= read.data.result.verdict.verdict === 'passed';
   notes.isDriven = then.isDriven;
-  notes.isExact = then.isExact;
   notes.now = then.now;
   for (const oddity of oddities) notes.oddities.add(oddity);
   return read.data.result;

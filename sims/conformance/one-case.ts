@@ -20,8 +20,6 @@ const MOST_SHOWN = 50_000;
 export interface Notes {
   identity: Identity | null;
   isDriven: boolean;
-  /** As it is of the last attempt. */
-  isExact: boolean;
   /** Why no other case can be judged; null if others can. */
   hopeless: string | null;
   /** It has passed a case, so it is known to answer. */
@@ -34,7 +32,8 @@ export interface Notes {
 /**
  * In real time, and with a client that waits in real time, a case that fails is played again with more time, and only
  * the second result counts. If this machine was too busy for that too, it is played once more without any other case
- * beside it. So is a case with a call that gets no answer, if other cases have passed.
+ * beside it. So is a case with a call that gets no answer, if other cases have passed. Only a repetition that passes
+ * excuses a failure: if it does not come to its checks, the case could not run.
  */
 export async function runCase(
   each: CaseRow,
@@ -43,16 +42,20 @@ export async function runCase(
   notes: Notes,
   turns: Turns,
 ): Promise<CaseResult> {
-  const first = await runOnce(each, subject, settings, notes, 1);
+  const again = async () => (await runOnce(each, subject, settings, notes, SLOWER)).result;
+  const { result: first, isExact } = await runOnce(each, subject, settings, notes, 1);
   if (notes.answers && first.verdict.verdict === 'could not run' && first.verdict.fault === 'target')
-    return turns.alone(() => runOnce(each, subject, settings, notes, SLOWER));
-  if (first.verdict.verdict !== 'failed' || notes.isExact || subject.isCertain(first)) return first;
+    return turns.alone(again);
+  if (first.verdict.verdict !== 'failed' || isExact || subject.isCertain(first)) return first;
   const lateness = watchLateness();
-  let last = await runOnce(each, subject, settings, notes, SLOWER);
+  let last = await again();
   const isLate = lateness.end() > TOO_LATE_MS;
-  if (isLate && last.verdict.verdict === 'failed' && !subject.isCertain(last))
-    last = await turns.alone(() => runOnce(each, subject, settings, notes, SLOWER));
-  if (last.verdict.verdict !== 'failed')
+  if (isLate && last.verdict.verdict === 'failed' && !subject.isCertain(last)) last = await turns.alone(again);
+  if (last.verdict.verdict === 'not applicable') {
+    const why = `it failed, and could not be tried again: ${last.verdict.why} (${seenIn(first)})`;
+    return { ...last, verdict: { verdict: 'could not run', fault: 'target', why } };
+  }
+  if (last.verdict.verdict === 'passed')
     notes.oddities.add(`${each.id} failed in real time, and did not with more time: ${seenIn(first)}`);
   return last;
 }
@@ -66,7 +69,7 @@ async function runOnce(
   settings: TrialSettings,
   notes: Notes,
   slower: number,
-): Promise<CaseResult> {
+): Promise<{ readonly result: CaseResult; readonly isExact: boolean }> {
   const transcript = new Transcript();
   const attempt = subject.attempt(each.id, settings, {
     transcript,
@@ -83,14 +86,14 @@ async function runOnce(
     isClean = verdict.verdict === 'passed' || verdict.verdict === 'not applicable';
     notes.answers ||= verdict.verdict === 'passed';
     notes.now = attempt.now();
-    notes.isExact = attempt.isExact;
     notes.hopeless ??= attempt.hopeless;
     for (const oddity of attempt.oddities) notes.oddities.add(oddity);
     /**
      * Before the attempt ends: a case that was cut short goes on until it notices, and what it sees then does not
      * count.
      */
-    return resultOf(each, attempt, verdict, () => transcript.latest(MOST_SHOWN, settings.nonce));
+    const result = resultOf(each, attempt, verdict, () => transcript.latest(MOST_SHOWN, settings.nonce));
+    return { result, isExact: attempt.isExact };
   } finally {
     await attempt.end();
     if (!isClean && settings.signal?.aborted !== true) settings.heard?.(each.id, transcript);

@@ -52,7 +52,7 @@ const begun = (bench: Bench, question: SuiteQuestion): Progress => ({
   bench,
   question,
   subject: bench.subject(),
-  notes: { identity: null, isDriven: true, isExact: true, hopeless: null, answers: false, now: 0, oddities: new Set() },
+  notes: { identity: null, isDriven: true, hopeless: null, answers: false, now: 0, oddities: new Set() },
   results: new Map(),
   turns: new Turns(),
 });
