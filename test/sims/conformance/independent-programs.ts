@@ -1,0 +1,90 @@
+/**
+ * Delegators, agents and orchestrators by independent authors. A batch is a folder `ROLE/independent/NAME` with one
+ * program, whose first argument selects a fault or a design, and with what its author expects of each.
+ */
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import type { CaseResult } from '../../../properties/results/result.ts';
+import { AGENT } from '../../../sims/conformance/agent/bench.ts';
+import type { Bench } from '../../../sims/conformance/bench.ts';
+import { DELEGATOR } from '../../../sims/conformance/delegator/bench.ts';
+import { SAGA } from '../../../sims/conformance/saga/bench.ts';
+import { runSuite, type SuiteOptions } from '../../../sims/conformance/suite.ts';
+import { targetNamed } from '../../../sims/conformance/targets/named.ts';
+import { freePort } from '../../free-port.ts';
+
+interface Variant {
+  readonly variant: string;
+  readonly what: string;
+}
+
+export interface Batch {
+  /** `agent/first` */
+  readonly name: string;
+  readonly bench: Bench;
+  readonly folder: string;
+  /** `breaks`: the author would accept any of these clauses. */
+  readonly faulty: readonly (Variant & { readonly breaks: readonly string[] })[];
+  readonly right: readonly Variant[];
+}
+
+/** By variant and case: the clauses that were found broken; none if the case could not run. Other cases are left out. */
+export type Results = Record<string, Readonly<Record<string, readonly string[]>>>;
+export type ResultsFile = 'first-run.json' | 'caught-by.json';
+
+export const BATCHES: readonly Batch[] = [DELEGATOR, AGENT, SAGA].flatMap((bench) => {
+  const all = fileURLToPath(new URL(`${bench.name}/independent`, import.meta.url));
+  return readdirSync(all).map((name) => {
+    const folder = join(all, name);
+    const expected = JSON.parse(readFileSync(join(folder, 'expected.json'), 'utf8')) as Pick<Batch, 'faulty' | 'right'>;
+    return { name: `${bench.name}/${name}`, bench, folder, ...expected };
+  });
+});
+
+export function resultsOf({ folder }: Batch, file: ResultsFile): Results {
+  const path = join(folder, file);
+  return existsSync(path) ? (JSON.parse(readFileSync(path, 'utf8')) as Results) : {};
+}
+
+export const isBlamed = ({ verdict }: CaseResult): boolean =>
+  verdict.verdict === 'failed' || verdict.verdict === 'could not run';
+
+export const brokenIn = ({ failed }: CaseResult): readonly string[] =>
+  [...new Set(failed.map(({ clause }) => clause))].sort();
+
+export async function casesOn(
+  { bench, folder }: Batch,
+  variant: string,
+  options: Pick<SuiteOptions, 'only' | 'signal' | 'judged'>,
+): Promise<readonly CaseResult[]> {
+  const scratch = mkdtempSync(join(tmpdir(), 'finality-independent-'));
+  const command = (program: string, ...words: readonly (string | number)[]) =>
+    [process.execPath, join(folder, `${program}.mjs`), ...words].map((word) => `'${word}'`).join(' ');
+  const [port, world] = [await freePort(), join(scratch, 'world')];
+  const target = await (bench === AGENT
+    ? targetNamed(bench, `http://127.0.0.1:${port}`, {
+        start: command('agent', variant, port, world),
+        order: 'Order 100 screws',
+        headers: ['Authorization: Bearer buyer'],
+      })
+    : targetNamed(bench, `stdio:${command(bench === SAGA ? 'orchestrator' : 'delegator', variant)}`));
+  if (!target.ok) throw new Error(target.problems[0]?.reason);
+  try {
+    const { cases } = await runSuite(bench, {
+      target: target.value,
+      version: 'test',
+      patienceMs: 30_000,
+      jobs: 4,
+      level: 'MUST',
+      dataDir: () => mkdtempSync(join(scratch, 'data-')),
+      ...(bench === AGENT ? { probe: command('probe', world) } : {}),
+      ...options,
+    });
+    return cases;
+  } finally {
+    await target.value.end?.();
+    rmSync(scratch, { recursive: true, force: true });
+  }
+}
