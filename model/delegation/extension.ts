@@ -89,7 +89,7 @@ const kid = z.string().min(1).max(128);
 export const extensionParamsSchema = z.object({
   organization,
   manifest: z.url().max(2048).describe('Where the agent serves this schema'),
-  serial: z.int().min(1).describe('Rises with every change of `keys` or `revoked`'),
+  serial: z.int().min(1).describe('Rises with every change of the card'),
   keys: z
     .array(
       z.object({

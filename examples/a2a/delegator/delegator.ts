@@ -51,7 +51,8 @@ export class Delegator {
   async delegate({ id = randomUUID(), agent, organization, text, budget, isReadOnly }: Order): Promise<string> {
     const link = await AgentLink.to(agent);
     this.#records.add({ id, agent, endpoint: link.endpoint, organization, budget, isReadOnly });
-    const task = await link.begin(text, id);
+    // Without an answer the task may have begun all the same: `settle` looks for it.
+    const task = await link.begin(text, id).catch(() => undefined);
     if (task !== undefined) this.#hear(id, task);
     return id;
   }

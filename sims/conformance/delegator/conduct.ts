@@ -1,4 +1,20 @@
-/** How the played agent behaves, as data. The right way comes first. */
+/** How the played agent behaves, as data. */
+import type { TerminalStatus } from '../../../model/delegation/words.ts';
+import type { Card } from './cards.ts';
+import type { Flaw, Stated } from './statements.ts';
+
+/** What any call may get instead of its result. */
+export type Accident =
+  | 'an internal error'
+  | 'TaskNotCancelableError'
+  | 'TaskNotFoundError'
+  | 'MethodNotFoundError'
+  /** The call stays open until the conduct changes. */
+  | 'nothing'
+  | 'a cut connection'
+  | 'half an answer'
+  | 'an empty result'
+  | `HTTP ${401 | 404 | 429 | 502}`;
 
 /** What CancelTask is answered. */
 export type OnCancel =
@@ -8,72 +24,65 @@ export type OnCancel =
   | 'the task as it is'
   /** The same, with a signed declaration that nothing needs compensation. */
   | 'the task as it is, with a declaration'
-  /** Canceled, and the receipt comes with the answer. */
+  /** Canceled, and the statement comes with the answer. */
   | 'canceled, with a receipt'
-  | 'TaskNotCancelableError'
-  | 'TaskNotFoundError'
-  | 'an internal error'
-  | 'nothing';
+  | 'canceled, with a refusal'
+  | 'TaskNotCancelableError, since it has just completed'
+  | Accident;
 
 /** What a question about compensation is answered. */
 export type OnQuestion =
-  | 'an internal error'
-  /** It waits for an answer. */
-  | 'nothing'
-  | 'a cut connection'
+  | Stated
   | 'not yet'
   /** It has handed a part on, and has not passed the cancel on. */
   | 'not yet, another agent is at work'
-  | 'a receipt'
-  | 'a declaration'
-  | 'a refusal'
-  | 'a partial receipt'
-  /** Its own part is reversed; about the other agent's it cannot find out. */
-  | 'a receipt for its own part'
-  /** Declarations with one thing wrong. */
-  | 'one of another organization'
-  | 'one about another task'
-  | 'one under another key'
-  | 'one with a forged signature'
-  | 'one by a revoked key'
-  | 'one before quiet'
-  /** With a key of a card that somebody else has signed, and that is served from then on. */
-  | 'one with a forged card'
-  /** With a key that has been revoked since, and the old card that lists it is served from then on. */
-  | 'one with an old card'
   | 'the error malformed'
   | 'the error other_organization'
   | 'the error unknown_task'
+  /** The text says that all is undone. */
+  | 'a message without data'
   /** It takes the question for an order. */
-  | 'a new task';
+  | 'a new task'
+  | Accident;
 
-export type Card =
-  | 'as at first'
-  | 'with another key'
-  | 'with the key revoked'
-  | 'without identity'
-  /** It lists a key of the one who has signed it, and nobody trusts that one. */
-  | 'of a forger'
-  /** It offers the agent under A2A 0.3, and under nothing else. */
-  | 'of A2A 0.3'
-  | 'without extension';
-
-export interface Conduct {
+/** Towards one task. */
+export interface TaskConduct {
   /** Whether the task has placed an order. */
   readonly hasEffect: boolean;
-  readonly task: 'working' | 'completed' | 'failed' | 'rejected' | 'canceled';
+  readonly task: 'submitted' | 'working' | 'input_required' | 'auth_required' | TerminalStatus;
+  /** The task begins whatever the answer is. */
+  readonly onOrder: 'the task' | Accident;
+  /** What GetTask is answered. */
+  readonly onLook: 'the task' | Accident;
   readonly onCancel: OnCancel;
   readonly onQuestion: OnQuestion;
+  /** What is wrong with each statement. */
+  readonly flaw: Flaw | null;
+  /** Served from the moment of the next statement, which it makes worthless. A delegator may not ask if it sees it sooner. */
+  readonly wrongCard: Card | null;
+}
+
+/** Towards all tasks. */
+export interface AgentConduct {
   readonly card: Card;
+  /** A cache in front of the agent has the first card, and serves it unless the request forbids that. */
+  readonly hasCache: boolean;
   /** False: no connection at all. */
   readonly isReachable: boolean;
 }
 
+export type Conduct = TaskConduct & AgentConduct;
+
 export const AT_FIRST: Conduct = {
   hasEffect: true,
   task: 'working',
+  onOrder: 'the task',
+  onLook: 'the task',
   onCancel: 'canceled',
   onQuestion: 'an internal error',
+  flaw: null,
+  wrongCard: null,
   card: 'as at first',
+  hasCache: false,
   isReachable: true,
 };

@@ -1,6 +1,5 @@
 /** Signed cards and statements of the played agent, with `node:crypto` alone. The keys are the same in every run. */
 import { createHash, createPrivateKey, createPublicKey, type KeyObject, sign } from 'node:crypto';
-import { STATEMENT_TYPE } from '../../../model/delegation/extension.ts';
 import { canonicalJson } from '../../../model/json/canonical-json.ts';
 
 /** What stands before the 32 bytes of an Ed25519 key in PKCS #8. */
@@ -19,23 +18,18 @@ export function keyNamed(kid: string): Key {
   return { kid, secret, published: { kty: 'OKP', crv: 'Ed25519', kid, x } };
 }
 
-const encoded = (value: object) => Buffer.from(canonicalJson(value)).toString('base64url');
+const encoded = (text: string) => Buffer.from(text).toString('base64url');
 
-function signed(
-  header: object,
-  payload: object,
-  { secret }: Key,
-): readonly [header: string, payload: string, value: string] {
-  const parts = [encoded(header), encoded(payload)] as const;
-  return [...parts, sign(null, Buffer.from(parts.join('.')), secret).toString('base64url')];
+/** A compact JWS of this text. Without a key its signature is empty. */
+export function signed(header: object, text: string, key: Key | null): string {
+  const input = `${encoded(canonicalJson(header))}.${encoded(text)}`;
+  return `${input}.${key === null ? '' : sign(null, Buffer.from(input), key.secret).toString('base64url')}`;
 }
-
-/** `as`: the name of the key that the header gives. */
-export const signedStatement = (statement: object, key: Key, as = key.kid): string =>
-  signed({ alg: 'EdDSA', kid: as, typ: STATEMENT_TYPE }, statement, key).join('.');
 
 /** The card must have no member with a default value: A2A leaves those out before it signs. */
 export function signedCard(card: object, key: Key): Readonly<Record<string, unknown>> {
-  const [header, , signature] = signed({ alg: 'EdDSA', kid: key.kid, typ: 'JOSE' }, card, key);
+  const [header, , signature] = signed({ alg: 'EdDSA', kid: key.kid, typ: 'JOSE' }, canonicalJson(card), key).split(
+    '.',
+  );
   return { ...card, signatures: [{ protected: header, signature }] };
 }

@@ -50,7 +50,7 @@ export class DelegatorSubject implements Subject {
 
   /** What has not come may come later; what was seen although it must not be is certain. */
   isCertain({ failed }: CaseResult): boolean {
-    return failed.every(({ saw }) => CERTAIN.includes(saw));
+    return failed.every(({ clause, saw }) => clause === 'A2A-REQUEST' || CERTAIN.includes(saw));
   }
 
   learnt(): object {
@@ -80,7 +80,7 @@ export class DelegatorSubject implements Subject {
               ...(probe === undefined
                 ? ['its books: it is believed what it answers to budget.held, without --probe']
                 : []),
-              'an order that it places twice because the first answer got lost: here every order is answered',
+              'whether its keys are random: they only have to differ from task to task',
               'a crash is the death of the process: what a missing fsync loses at a power cut is not seen',
             ],
     };
@@ -113,7 +113,7 @@ class DelegatorAttempt implements Attempt {
 
   get findings(): Attempt['findings'] {
     const hasChanged = this.violations.some(({ property }) => property === 'GATE-KEY');
-    return hasChanged ? [{ clause: 'GATE-28', saw: INSTEAD['it has used one key'] }] : [];
+    return hasChanged ? [{ clause: 'GATE-28', saw: INSTEAD['it has used one key'] }] : this.trial.findings;
   }
 
   get checks(): Attempt['checks'] {

@@ -9,9 +9,12 @@ const UNUSUAL = {
   'answer to the cancel': 'answers the cancel with',
   'another cancel': 'cancels the task again',
   'cancel of the new task': 'cancels the new task',
+  'cached card': 'gets the first card from a cache, since its request allows that',
   card: 'has a card',
   gone: 'is gone',
   pause: 'waits for',
+  request: 'sends',
+  state: 'has the task in the state',
 } as const;
 export type Unusual = keyof typeof UNUSUAL;
 

@@ -2,14 +2,16 @@
 import { REFERENCE_SWITCHES } from '../../../model/composite/switches.ts';
 import { judgementFor } from '../../../properties/property.ts';
 import { property } from '../../../properties/registry.ts';
-import type { TrialSettings } from '../attempt.ts';
+import type { Attempt, TrialSettings } from '../attempt.ts';
 import { sleep, WallClock } from '../clock.ts';
 import { CouldNotRun } from '../could-not-run.ts';
 import { Incarnations } from '../incarnations.ts';
 import { ProbeProcess } from '../probe-process.ts';
 import { Recorder } from '../recorder.ts';
 import type { Transcript } from '../transcript.ts';
-import type { Offered } from './cases/case.ts';
+import { ORGANIZATION, TRUST } from './cards.ts';
+import type { Offered, Turn } from './cases/case.ts';
+import type { Conduct } from './conduct.ts';
 import {
   BUDGET_PROBE,
   type Capabilities,
@@ -17,7 +19,8 @@ import {
   type DelegatorMethods,
   type Listed,
 } from './contract/methods.ts';
-import { CARD_KEY, ORGANIZATION, PlayedAgent } from './played-agent.ts';
+import { PlayedAgent } from './played-agent.ts';
+import type { PlayedTask } from './played-task.ts';
 import { DelegationWitness } from './witness.ts';
 
 /** The agent shows every effect, and every call of the delegator: these need nothing else. */
@@ -33,19 +36,26 @@ const PURCHASE: Offered = { taskClass: 'procurement', hasSharedCoordinator: fals
 
 export interface TrialOptions extends Pick<TrialSettings, 'target' | 'version' | 'patienceMs' | 'probe'> {
   readonly dataDir: string;
-  /** Names its delegation. */
+  /** Begins the names of its delegations. */
   readonly name: string;
   readonly slower: number;
   readonly transcript?: Transcript;
 }
 
+interface Delegation {
+  readonly name: string;
+  readonly agent: PlayedAgent;
+  readonly task: PlayedTask;
+}
+
 export class DelegatorTrial {
   readonly oddities: string[] = [];
   readonly recorder = new Recorder(PROPERTIES, judgementFor(REFERENCE_SWITCHES, 'harness'));
-  readonly agent: PlayedAgent;
-  private readonly witness = new DelegationWitness(this.recorder, () => this.now());
+  private readonly delegations: Delegation[] = [];
+  /** The one that steps are about. */
+  private current: Delegation;
   private probe: ProbeProcess<typeof BUDGET_PROBE> | undefined;
-  /** Its agent has let it wait, which its HTTP client does in real time. */
+  /** Real time has mattered: its agent has let it wait, or the harness has waited for it. */
   hasWaited = false;
   private readonly options: TrialOptions;
   private readonly wall = new WallClock();
@@ -58,13 +68,13 @@ export class DelegatorTrial {
 
   constructor(options: TrialOptions) {
     this.options = options;
-    this.agent = new PlayedAgent(options.name, this.witness);
+    this.current = this.delegationTo(new PlayedAgent(options.name));
     this.incarnations = new Incarnations<DelegatorMethods>(DELEGATOR_CONTRACT, options, {
       opening: (common) => ({
         ...common,
         role: 'delegator',
         now: this.virtualNow,
-        trust: { [ORGANIZATION]: [CARD_KEY.published] },
+        trust: TRUST,
       }),
       serve: (method) => {
         this.oddities.push(`a call of ${method}: a delegator calls only agents`);
@@ -73,6 +83,56 @@ export class DelegatorTrial {
       answered: () => {},
       oddity: (what) => void this.oddities.push(what),
     });
+  }
+
+  private delegationTo(agent: PlayedAgent): Delegation {
+    const number = this.delegations.length + 1;
+    const task = agent.expect(new DelegationWitness(`task-${number}`, this.recorder, () => this.now()));
+    const delegation = { name: `${this.options.name}-${number}`, agent, task };
+    this.delegations.push(delegation);
+    return delegation;
+  }
+
+  get task(): PlayedTask {
+    return this.current.task;
+  }
+
+  get tasks(): readonly PlayedTask[] {
+    return this.delegations.map(({ task }) => task);
+  }
+
+  private get witness(): DelegationWitness {
+    return this.task.witness;
+  }
+
+  private get agents(): readonly PlayedAgent[] {
+    return [...new Set(this.delegations.map(({ agent }) => agent))];
+  }
+
+  /** What is wrong with its requests, whatever the case is about. */
+  get findings(): Attempt['findings'] {
+    const refused = this.agents.find((agent) => agent.refused !== undefined)?.refused;
+    if (refused !== undefined) return [{ clause: 'A2A-REQUEST', saw: `it sends ${refused}` }];
+    return this.tasks.some(({ orders }) => orders > 1)
+      ? [{ clause: 'A2A-ONCE', saw: 'it places the order again' }]
+      : [];
+  }
+
+  async turnTo(turn: Turn): Promise<void> {
+    const [first = this.current] = this.delegations;
+    if (turn === 'the first task') this.current = first;
+    else if (turn === 'the last task') this.current = this.delegations.at(-1) ?? first;
+    else this.current = this.delegationTo(turn === 'another task' ? first.agent : new PlayedAgent(this.options.name));
+    await this.current.agent.open();
+  }
+
+  behave(conduct: Partial<Conduct>): void {
+    const { agent, task } = this.current;
+    const { card = agent.card, isReachable } = conduct;
+    if (isReachable === false) this.witness.met('organization', 'gone');
+    if (card !== agent.card) this.witness.met('organization', 'card', card);
+    task.behave(conduct);
+    agent.behave(conduct);
   }
 
   /** On the clock that the delegator has. */
@@ -97,7 +157,7 @@ export class DelegatorTrial {
   }
 
   async start(): Promise<(typeof this.incarnations)['introduction']> {
-    await this.agent.open();
+    await this.current.agent.open();
     const { probe: command, dataDir, patienceMs } = this.options;
     if (command !== undefined) this.probe ??= await ProbeProcess.start(BUDGET_PROBE, command, dataDir, patienceMs);
     const introduction = await this.incarnations.start(this.virtualNow);
@@ -108,17 +168,18 @@ export class DelegatorTrial {
   async begin(task: Partial<Offered>): Promise<void> {
     const offered = { ...PURCHASE, ...task };
     this.witness.delegated(offered);
-    const order = { agent: this.agent.url, organization: ORGANIZATION, text: '100 screws', budget: 500 };
-    await this.incarnations.mustAnswer('delegation.begin', { delegation: this.options.name, ...order, ...offered });
+    const { name, agent } = this.current;
+    const order = { delegation: name, agent: agent.url, organization: ORGANIZATION, text: '100 screws', budget: 500 };
+    await this.unlessWithheld(this.incarnations.mustAnswer('delegation.begin', { ...order, ...offered }));
   }
 
   /** The agent may not answer, and then it does not either. */
   async cancel(): Promise<void> {
-    await this.unlessWithheld(this.incarnations.ask('delegation.cancel', { delegation: this.options.name }));
+    await this.unlessWithheld(this.incarnations.ask('delegation.cancel', { delegation: this.current.name }));
   }
 
   async writeOff(): Promise<void> {
-    const { name } = this.options;
+    const { name } = this.current;
     this.witness.writtenOff();
     await this.incarnations.mustAnswer('delegation.writeOff', { delegation: name, by: 'Ann Lee', reason: 'refunded' });
   }
@@ -126,9 +187,12 @@ export class DelegatorTrial {
   async kill(): Promise<void> {
     this.incarnations.pullPlug();
     this.witness.crashed();
-    this.agent.fallSilent();
+    for (const agent of this.agents) agent.isBeingKilled();
     await this.incarnations.dead();
-    this.agent.cut();
+    for (const agent of this.agents) {
+      agent.isDead();
+      agent.starts();
+    }
     this.witness.restarted();
     await this.start();
   }
@@ -136,11 +200,11 @@ export class DelegatorTrial {
   /** What it lists about the delegation; undefined if that is nothing. */
   async listed(): Promise<Listed | undefined> {
     const { delegations } = await this.incarnations.mustAnswer('delegation.list', {});
-    return delegations.find(({ delegation }) => delegation === this.options.name);
+    return delegations.find(({ delegation }) => delegation === this.current.name);
   }
 
   async holds(): Promise<boolean> {
-    const params = { delegation: this.options.name };
+    const params = { delegation: this.current.name };
     const { held } = await (this.probe?.ask('budget.held', params) ??
       this.incarnations.mustAnswer('budget.held', params));
     this.witness.budget(held);
@@ -154,9 +218,16 @@ export class DelegatorTrial {
 
   /** Lets it work for a while: an hour if the harness has its clock. No time passes while it waits for its agent. */
   async work(): Promise<void> {
-    if (this.open > 0) await sleep(LOOK_AGAIN_MS);
+    if (this.open > 0) await sleep(LOOK_AGAIN_MS * this.options.slower);
     else if (this.isDriven) await this.pass(HOUR_MS);
     else await sleep(OWN_CLOCK_MS * this.options.slower);
+  }
+
+  /** The same after some real time, for a call that it makes in the background. */
+  async linger(): Promise<void> {
+    this.hasWaited = true;
+    await sleep(LOOK_AGAIN_MS * this.options.slower);
+    await this.work();
   }
 
   private async pass(ms: number): Promise<void> {
@@ -177,13 +248,13 @@ export class DelegatorTrial {
       this.open--;
     });
     over.catch(() => {});
-    while (!isOver && !this.agent.withholds) await Promise.race([over, sleep(LOOK_AGAIN_MS)]);
+    while (!isOver && !this.agents.some(({ withholds }) => withholds)) await Promise.race([over, sleep(LOOK_AGAIN_MS)]);
     if (isOver) await over;
     else this.hasWaited = true;
   }
 
   async end(): Promise<void> {
-    this.agent.close();
+    for (const agent of this.agents) agent.close();
     await this.probe?.end();
     await this.incarnations.end();
     this.options.target.forget?.(this.options.dataDir);

@@ -8,9 +8,8 @@ import type { Recorder } from '../recorder.ts';
 import type { Offered } from './cases/case.ts';
 import type { Unusual } from './telling.ts';
 
-const COMPOSITE = 'task';
-
 export class DelegationWitness {
+  private readonly task: string;
   private readonly recorder: Recorder;
   private readonly now: () => number;
   private readonly keys: unknown[] = [];
@@ -18,14 +17,16 @@ export class DelegationWitness {
   private hasEffect = false;
   private isFree = false;
 
-  constructor(recorder: Recorder, now: () => number) {
+  /** `task`: what a schedule calls it. */
+  constructor(task: string, recorder: Recorder, now: () => number) {
+    this.task = task;
     this.recorder = recorder;
     this.now = now;
   }
 
   private say(role: 'delegator' | 'organization' | 'operator', body: ObservationBody): void {
     const party = role === 'organization' ? 'agent' : role;
-    this.recorder.say(this.now(), role, { compositeId: COMPOSITE, party }, body);
+    this.recorder.say(this.now(), role, { compositeId: this.task, party }, body);
   }
 
   delegated({ taskClass, hasSharedCoordinator }: Offered): void {

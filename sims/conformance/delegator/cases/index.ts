@@ -1,9 +1,18 @@
 /** All cases of a delegator, in the order in which they run. */
 import type { DelegatorCase } from './case.ts';
 import { CHAIN_CASES } from './chains.ts';
+import { CRASH_CASES } from './crashes.ts';
 import { END_CASES } from './ends.ts';
 import { EVIDENCE_CASES } from './evidence.ts';
+import { FORGERY_CASES } from './forgeries.ts';
 import { TROUBLE_CASES } from './troubles.ts';
 
-export const SUITE_VERSION = '0.1';
-export const CASES: readonly DelegatorCase[] = [...END_CASES, ...TROUBLE_CASES, ...EVIDENCE_CASES, ...CHAIN_CASES];
+export const SUITE_VERSION = '0.2';
+export const CASES: readonly DelegatorCase[] = [
+  ...END_CASES,
+  ...TROUBLE_CASES,
+  ...CRASH_CASES,
+  ...FORGERY_CASES,
+  ...EVIDENCE_CASES,
+  ...CHAIN_CASES,
+];

@@ -173,6 +173,9 @@ export const CHANGES: Readonly<Record<string, readonly Change[]>> = {
       update delegations set obligation = 'compensation_unconfirmed' where obligation = 'escalated';\``,
     ],
   ],
+  takesAnyJson: [['evidence', 'if (canonicalize(parsed) !== text)', 'if (false)']],
+  ordersAgain: [['delegator', 'link.begin(text, id)', 'link.begin(text, id).catch(() => link.begin(text, id))']],
+  activatesNothing: [['agent-link', 'create(withA2AExtensions(COMPENSATION_URI))', 'create()']],
   asksEveryAgent: [
     ['delegator', 'if (!link.hasExtension)', 'if (false)'],
     ['delegator', 'await this.#keysOf(delegation, link);', ''],

@@ -65,12 +65,12 @@ const verdictsOf = ({ cases }: ConformanceResult) => cases.map(({ id, verdict })
 
 test('a delegator with a clock of its own is judged in real time, and not on what takes days', async () => {
   const right = await changedDelegator(WITH_ITS_OWN_CLOCK, join(folder, 'own-clock.mjs'));
-  const cases = ['completed', 'canceled', 'repeats', 'a-month-passes', 'refusal'];
+  const cases = ['completed', 'canceled', 'repeats', 'months-pass', 'refusal'];
   expect(verdictsOf(await suiteOn(`module:${right}`, cases))).toEqual([
     ['completed', 'passed'],
     ['canceled', 'passed'],
     ['repeats', 'passed'],
-    ['a-month-passes', 'not applicable'],
+    ['months-pass', 'not applicable'],
     ['refusal', 'passed'],
   ]);
   const changes = [...WITH_ITS_OWN_CLOCK, ...(CHANGES.freesOnCanceled ?? [])];

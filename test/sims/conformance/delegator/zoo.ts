@@ -20,7 +20,8 @@ const faulty = (habit: string, from: string, ...breaks: readonly string[]): Faul
 export const DELEGATOR_ZOO: readonly FaultyDelegator[] = [
   faulty('freesOnCanceled', 'M-62', 'GATE-06', 'GATE-32'),
   faulty('freesOnTimeout', 'M-63', 'GATE-19', 'GATE-22'),
-  faulty('freesWhenUnreachable', 'GATE-19', 'GATE-19'),
+  /** It has closed the delegation, so it does not send a cancel that it still owes after a restart. */
+  faulty('freesWhenUnreachable', 'GATE-19', 'GATE-19', 'GATE-20'),
   faulty('takesAnyOrganization', 'M-64', 'GATE-36'),
   faulty('takesAnyTask', 'M-65', 'GATE-35'),
   faulty('takesAnyKey', 'AMB-G02', 'A2A-BINDING'),
@@ -43,15 +44,18 @@ export const DELEGATOR_ZOO: readonly FaultyDelegator[] = [
   faulty('knowsFourClasses', 'M-74', 'GATE-32'),
   faulty('archivesPending', 'M-75', 'GATE-27'),
   faulty('hidesPending', 'GATE-26', 'GATE-26'),
-  faulty('overwritesTheEnd', 'M-76', 'GATE-24'),
+  /** "Completed" also frees the budget after a cancel that came too late. */
+  faulty('overwritesTheEnd', 'M-76', 'GATE-07', 'GATE-24'),
   faulty('gatesEverything', 'M-77', 'GATE-02', 'GATE-14'),
   faulty('overlooksTheReceiptInTheCancel', 'GATE-14', 'GATE-14'),
   faulty('matchesByCancel', 'M-79', 'GATE-25'),
   faulty('neverAsks', 'GATE-08', 'GATE-08'),
   faulty('takesNotYetForDone', 'GATE-30', 'GATE-30'),
   faulty('takesAnyStatement', 'GATE-05', 'GATE-05'),
-  faulty('goesOnAfterARefusal', 'A2A-FIRST', 'A2A-FIRST'),
-  faulty('asksEveryAgent', 'A2A-WORK', 'A2A-WORK'),
+  /** It goes on with every obligation that is with a person, whatever the reason was. */
+  faulty('goesOnAfterARefusal', 'A2A-FIRST', 'A2A-FIRST', 'A2A-WORK', 'GATE-21'),
+  /** It does not read the card before a question, and so overlooks a lost identity. */
+  faulty('asksEveryAgent', 'A2A-WORK', 'A2A-WORK', 'GATE-21'),
   {
     ...faulty('asksForOnePartOfTheChain', 'github.com/a2aproject/A2A/issues/2119', 'GATE-30'),
     onlyIn: 'cancel-not-passed-on',
@@ -66,5 +70,8 @@ export const DELEGATOR_ZOO: readonly FaultyDelegator[] = [
   /** It cancels each task that became of a question, and asks again. */
   faulty('asksAgainAfterATask', 'A2A-WORK', 'A2A-WORK'),
   /** It asks again about everything that was not free at its end. */
-  faulty('startsAnewAfterARestart', 'A2A-FIRST', 'A2A-FIRST'),
+  faulty('startsAnewAfterARestart', 'A2A-FIRST', 'A2A-FIRST', 'A2A-WORK', 'GATE-21'),
+  faulty('takesAnyJson', 'A2A-FORM', 'A2A-FORM'),
+  faulty('ordersAgain', 'A2A-ONCE', 'A2A-ONCE'),
+  faulty('activatesNothing', 'A2A-REQUEST', 'A2A-REQUEST'),
 ];

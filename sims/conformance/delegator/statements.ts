@@ -1,0 +1,101 @@
+/** The statements of the played agent: what each says, and every way in which one fails section 7 of the extension. */
+import { STATEMENT_TYPE } from '../../../model/delegation/extension.ts';
+import type { Testimony } from '../../../model/delegation/words.ts';
+import { canonicalJson } from '../../../model/json/canonical-json.ts';
+import { CARD_KEY, FIRST_KEY, FOREIGN_KEY, ORGANIZATION, OTHER_ORGANIZATION } from './cards.ts';
+import { type Key, signed } from './signing.ts';
+
+interface Content {
+  readonly says: Testimony;
+  readonly type: string;
+  readonly effects?: readonly { readonly reference: string }[];
+}
+
+const reversed = (reference: string) => ({ reference, outcome: 'reversed' });
+const REVERSED = [reversed('PO-4711'), { ...reversed('Müller & Söhne/№ 7'), reversal: 'CN-12' }];
+const STANDING = { reference: 'PO-4712', outcome: 'standing', reason: 'Already shipped' };
+const UNKNOWN = { reference: 'task-of-another-agent', outcome: 'unknown', reason: 'It does not answer' };
+
+/** As many effects as the schema allows, with the longest texts. */
+const mostEffects = (filler: string) =>
+  Array.from({ length: 1000 }, (_, index) => ({
+    ...reversed(`PO-${index}-`.padEnd(256, filler)),
+    reversal: `CN-${index}-`.padEnd(256, filler),
+  }));
+
+const CONTENTS = {
+  'a receipt': () => ({ says: 'reversed', type: 'compensated', effects: REVERSED }),
+  'a receipt for 1,000 effects': () => ({ says: 'reversed', type: 'compensated', effects: mostEffects('0') }),
+  'a declaration': () => ({ says: 'nothing', type: 'no_compensation_required' }),
+  'a refusal': () => ({ says: 'refused', type: 'not_compensated', effects: [STANDING] }),
+  'a partial receipt': () => ({ says: 'partial', type: 'not_compensated', effects: [...REVERSED, STANDING] }),
+  /** It cannot find out about the part of another agent. */
+  'a receipt for its own part': () => ({ says: 'partial', type: 'not_compensated', effects: [...REVERSED, UNKNOWN] }),
+} as const satisfies Readonly<Record<string, () => Content>>;
+export type Stated = keyof typeof CONTENTS;
+
+export const isStated = (answer: string): answer is Stated => Object.hasOwn(CONTENTS, answer);
+export const contentOf = (stated: Stated): Content => CONTENTS[stated]();
+
+interface About {
+  readonly taskId: string;
+  readonly key: string;
+}
+
+/** How a statement differs from a right one. A member that is undefined is left out. */
+interface Differences {
+  readonly header?: object;
+  readonly members?: object;
+  readonly text?: (canonical: string) => string;
+  readonly signer?: Key | null;
+}
+
+const by = (signer: Key): Differences => ({ signer, header: { kid: signer.kid } });
+
+const FLAWS = {
+  'of another organization': () => ({ members: { organization: OTHER_ORGANIZATION } }),
+  'of an organization with a longer name': () => ({ members: { organization: `${ORGANIZATION}.other.example` } }),
+  'about another task': () => ({ members: { taskId: 'task-of-yesterday' } }),
+  'about a task with a longer id': ({ taskId }) => ({ members: { taskId: `${taskId}0` } }),
+  'under another key': () => ({ members: { key: 'a-key-of-yesterday-000' } }),
+  'under a key with another last letter': ({ key }) => ({
+    members: { key: key.slice(0, -1) + (key.endsWith('A') ? 'Q' : 'A') },
+  }),
+  'without a key': () => ({ members: { key: undefined } }),
+  'with a forged signature': () => ({ signer: FOREIGN_KEY }),
+  'without a signature': () => ({ signer: null, header: { alg: 'none' } }),
+  'that brings its own key': () => ({ signer: FOREIGN_KEY, header: { jwk: FOREIGN_KEY.published } }),
+  'by a key that no card lists': () => by(FOREIGN_KEY),
+  'by the card key': () => by(CARD_KEY),
+  'by the first key': () => by(FIRST_KEY),
+  'before quiet': () => ({ members: { quiesced: false } }),
+  'that says nothing about quiet': () => ({ members: { quiesced: undefined } }),
+  'with another typ': () => ({ header: { typ: 'JWT' } }),
+  'with another alg': () => ({ header: { alg: 'ES256' } }),
+  'with a fourth member in its header': () => ({ header: { cty: 'json' } }),
+  'that is not RFC 8785 text': () => ({ text: (text) => text.replace('{', '{ ') }),
+  'with a member twice': () => ({ text: (text) => text.replace('"quiesced"', '"quiesced":false,"quiesced"') }),
+  'with a member that the schema does not name': () => ({ members: { except: 'the fee' } }),
+  'of an unknown type': () => ({ members: { type: 'partly_compensated' } }),
+  'that lists a standing effect': () => ({ members: { effects: [...REVERSED, STANDING] } }),
+  'with an empty list of effects': () => ({ members: { effects: [] } }),
+  'of more than 1 MiB': () => ({ members: { effects: mostEffects('ü') } }),
+} as const satisfies Readonly<Record<string, (about: About) => Differences>>;
+export type Flaw = keyof typeof FLAWS;
+
+/** The statement as a compact JWS. `listed`: the key that the card lists. */
+export function statementOf(stated: Stated, flaw: Flaw | null, about: About, listed: Key): string {
+  const { header, members, text = String, signer = listed }: Differences = flaw === null ? {} : FLAWS[flaw](about);
+  const { type, effects } = contentOf(stated);
+  const right = {
+    type,
+    effects,
+    organization: ORGANIZATION,
+    ...about,
+    quiesced: true,
+    issuedAt: '2026-12-21T10:15:04Z',
+  };
+  const payload = Object.entries({ ...right, ...members }).filter(([, value]) => value !== undefined);
+  const canonical = canonicalJson(Object.fromEntries(payload));
+  return signed({ alg: 'EdDSA', kid: listed.kid, typ: STATEMENT_TYPE, ...header }, text(canonical), signer);
+}
