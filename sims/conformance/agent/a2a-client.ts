@@ -1,9 +1,10 @@
 /**
- * What a delegator says to an agent, and what it hears. This file alone knows the wire: JSON-RPC of A2A 1.0, or of 0.3 if the agent speaks nothing newer. Whatever
- * the agent does, a call ends with a reply that says what came.
+ * What a delegator says to an agent, and what it hears. This file alone knows the wire: JSON-RPC of A2A 1.0, or of 0.3
+ * if the agent speaks nothing newer. Whatever the agent does, a call ends with a reply that says what came.
  */
 import * as z from 'zod';
 import { COMPENSATION_URI } from '../../../model/delegation/extension.ts';
+import { sleep } from '../clock.ts';
 import { EXTENSIONS_HEADER_03, requestIn03, responseFrom03 } from '../wire/a2a-0-3.ts';
 import { exchange, type HttpAnswer, type HttpQuestion, reasonOf } from '../wire/http-request.ts';
 
@@ -22,7 +23,7 @@ export type Reply =
   | { readonly kind: 'task'; readonly task: SeenTask }
   | { readonly kind: 'message'; readonly text: string; readonly data: unknown }
   | { readonly kind: 'error'; readonly error: ErrorName; readonly saw: string }
-  /** No answer, or one that nobody can read. */
+  /** No answer, or one that cannot be read. */
   | { readonly kind: 'nothing'; readonly saw: string };
 
 export type ErrorName = 'task not found' | 'task not cancelable' | 'extension required' | 'another';
@@ -45,7 +46,7 @@ export interface ClientOptions {
   /** Of every request, for example credentials. */
   readonly headers: Readonly<Record<string, string>>;
   readonly patienceMs: number;
-  /** Aborted once nobody waits for an answer any more. */
+  /** Aborted when the case is over. */
   readonly signal: AbortSignal;
   /** `>`: to the agent; `<`: from it; `!`: trouble on the wire. */
   readonly note: (sign: '>' | '<' | '!', what: object) => void;
@@ -56,6 +57,10 @@ const LONGEST_ANSWER = 2 ** 21;
 const LONGEST_SAID = 200;
 /** Patience is counted in these: if this process was busy for longer, it read no answer in that time. */
 const STRETCH_MS = 50;
+
+/** An agent may limit the rate of requests. Such a request is repeated for as long as patience lasts. */
+const TOO_MANY_REQUESTS = 429;
+const THROTTLED_MS = 500;
 
 const text = z.string();
 const metadata = z.record(z.string(), z.unknown()).nullish();
@@ -190,7 +195,7 @@ export class A2aClient {
     const { headers, patienceMs, signal } = this.options;
     /** The signal of `AbortSignal.any` may be forgotten while a body is read, and then it never comes. */
     const end = new AbortController();
-    const cut = () => end.abort(new Error('nobody waits for it any more'));
+    const cut = () => end.abort(new Error('the case is over'));
     let left = patienceMs;
     const late = setInterval(() => {
       left -= STRETCH_MS;
@@ -200,7 +205,11 @@ export class A2aClient {
     if (signal.aborted) cut();
     try {
       const all = { ...question, headers: { ...headers, ...question.headers }, most: LONGEST_ANSWER };
-      return await exchange(url, all, { signal: end.signal });
+      for (;;) {
+        const answer = await exchange(url, all, { signal: end.signal });
+        if (answer.status !== TOO_MANY_REQUESTS || left <= 2 * THROTTLED_MS) return answer;
+        await sleep(THROTTLED_MS);
+      }
     } catch (error) {
       throw end.signal.aborted ? end.signal.reason : error;
     } finally {

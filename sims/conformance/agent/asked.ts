@@ -1,7 +1,7 @@
-/** A question about compensation with what came of it, and how a report speaks of both. */
+/** A question about compensation with its answer, and how a report speaks of both. */
 import type { CompensationAnswer } from '../../../model/delegation/extension.ts';
 import type { Reply } from './a2a-client.ts';
-import type { Question } from './cases/case.ts';
+import type { Question } from './questions.ts';
 import type { Subject } from './statement.ts';
 
 export interface Asked {
@@ -15,18 +15,6 @@ export interface Asked {
 export const isPending = ({ answer }: Asked): boolean => answer?.type === 'pending';
 export const isAccident = ({ reply }: Asked): boolean =>
   reply.kind === 'nothing' || (reply.kind === 'error' && reply.error === 'another');
-
-export const QUESTION_WORDS: Readonly<Record<Question, string>> = {
-  'as it should be': '',
-  'many at once': ', with others at the same time',
-  'under another key': ' under another key',
-  'of another organization': ' of another organization',
-  'about an unknown task': ' of a task that does not exist',
-  'in another form': ' with a key that is too short',
-  'of another organization about an unknown task': ' of another organization and a task that does not exist',
-  'in another form to another organization': ' of another organization with a key that is too short',
-  'without the header': ', and the header is missing',
-};
 
 export function answerWords({ reply, answer }: Pick<Asked, 'reply' | 'answer'>): string {
   if (answer !== undefined)

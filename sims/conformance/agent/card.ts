@@ -1,6 +1,7 @@
 /** The card of an agent, as far as a delegator needs it. */
 import * as z from 'zod';
 import { COMPENSATION_URI, type ExtensionParams, extensionParamsSchema } from '../../../model/delegation/extension.ts';
+import { canonicalJson } from '../../../model/json/canonical-json.ts';
 import { CouldNotRun } from '../could-not-run.ts';
 import { type Address, addressIn } from './a2a-client.ts';
 
@@ -61,6 +62,18 @@ export function readCard(value: unknown): Card {
   };
 }
 
+/** Why `later` must not follow `earlier` (section 1 of the extension); undefined if it may. */
+export function wrongSuccession(earlier: Card, later: Card): string | undefined {
+  if (earlier.extension?.isRight !== true) return undefined;
+  if (later.extension?.isRight !== true) return later.extension?.why ?? 'the extension is not declared any more';
+  const [before, now] = [earlier.extension.params, later.extension.params];
+  const reused = now.keys.find(({ kid, x }) => before.keys.some((each) => each.kid === kid && each.x !== x));
+  if (reused !== undefined) return `the kid ${reused.kid} names another key than before`;
+  if (now.serial < before.serial) return `the serial has fallen from ${before.serial} to ${now.serial}`;
+  const hasChanged = now.serial === before.serial && canonicalJson(now) !== canonicalJson(before);
+  return hasChanged ? `the card has changed, and its serial is still ${now.serial}` : undefined;
+}
+
 function declared(params: unknown): Declared {
   const read = extensionParamsSchema.safeParse(params);
   if (read.success) return { isRight: true, params: read.data };
@@ -68,7 +81,7 @@ function declared(params: unknown): Declared {
   return { isRight: false, why: `params of the extension are wrong at "${issue?.path.join('.')}": ${issue?.message}` };
 }
 
-/** Whose signature it is, nobody can say who does not know the organization's card key. */
+/** Only its form can be checked without the organization's card key. */
 function isSignature(value: unknown): boolean {
   const { protected: header, signature } = Object(value) as Readonly<Record<string, unknown>>;
   if (typeof header !== 'string' || typeof signature !== 'string' || signature === '') return false;

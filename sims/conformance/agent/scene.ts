@@ -6,7 +6,7 @@ import type { AgentTrial } from './trial.ts';
 
 export class Scene {
   readonly checks: Check[] = [];
-  /** References of what the cancel has left standing; undefined if nobody looked. */
+  /** References of what the cancel has left standing; undefined if there was no look. */
   left: readonly string[] | undefined;
   /** What is broken may have come later: only then does more time change anything. */
   mayBeLate = false;
@@ -76,9 +76,9 @@ export class Scene {
       case 'begin':
         return trial.begin(step.until);
       case 'cancel':
-        return trial.cancel();
+        return trial.cancel(step.data);
       case 'kill':
-        return trial.kill();
+        return step.when === 'now' ? trial.kill() : trial.killInTheReversal();
       case 'ask':
         return trial.ask(step.question);
     }

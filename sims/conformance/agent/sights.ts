@@ -3,9 +3,11 @@ import type { Statement } from '../../../model/delegation/extension.ts';
 import { sleep } from '../clock.ts';
 import { CouldNotRun, NotReached } from '../could-not-run.ts';
 import { isTerminal } from './a2a-client.ts';
-import { type Asked, answerWords, isAccident } from './asked.ts';
-import type { Question, Sight } from './cases/case.ts';
+import { answerWords } from './asked.ts';
+import { type Card, wrongSuccession } from './card.ts';
+import type { Sight } from './cases/case.ts';
 import type { SeenEffect } from './effects-probe.ts';
+import { codeIn, notStated, refusalIn, right, type Seen, wrong } from './seen.ts';
 import { readStatement } from './statement.ts';
 import type { AgentTrial } from './trial.ts';
 
@@ -15,32 +17,13 @@ const PAUSE_MS = 1_000;
 /** Characters of a statement in a report, before and from where it has changed. */
 const SHOWN = [20, 40] as const;
 
-export interface Seen {
-  readonly ok: boolean;
-  readonly saw: string;
-  /** What is broken, if that is another one than the case says. */
-  readonly clause?: string;
-  /** What to change, if the hint of the case is about something else. */
-  readonly fix?: string;
-  /** What is missing may still come. Everything else that is wrong is a proof, however slow the agent is. */
-  readonly mayBeLate?: boolean;
-}
-const right = (saw: string): Seen => ({ ok: true, saw });
-const wrong = (saw: string, more: Omit<Seen, 'ok' | 'saw'> = {}): Seen => ({ ok: false, saw, ...more });
-
+const KEEP_KEYS = 'keep keys and serial on disk; give a new key a new kid, and its card a higher serial';
 const LIST_ALL =
   'list every effect, under the name by which the other side knows it (the number on the order, not your own)';
 
-const CODES: Readonly<Partial<Record<Question, string>>> = {
-  'of another organization': 'other_organization',
-  'about an unknown task': 'unknown_task',
-  'in another form': 'malformed',
-  'of another organization about an unknown task': 'other_organization',
-  'in another form to another organization': 'malformed',
-};
-
 export class Sights {
   private readonly trial: AgentTrial;
+  private readonly firstCard: Card;
   /** How the task had ended when that was first seen. */
   private ended: string | undefined;
   private stated: { readonly statement: Statement; readonly text: string } | undefined;
@@ -49,12 +32,23 @@ export class Sights {
 
   constructor(trial: AgentTrial) {
     this.trial = trial;
+    this.firstCard = trial.card;
   }
 
   look(sight: Sight): Promise<Seen> {
     switch (sight) {
       case 'the card is right':
         return this.card();
+      case 'the card follows the earlier one': {
+        const why = wrongSuccession(this.firstCard, this.trial.card);
+        return Promise.resolve(why === undefined ? right(sight) : wrong(why, { fix: KEEP_KEYS }));
+      }
+      case 'the task is not canceled':
+        return this.notCanceled();
+      case 'a stranger gets no statement':
+        return this.refusesStrangers();
+      case 'nothing was reversed':
+        return this.untouched();
       case 'the task is canceled':
         return this.end();
       case 'the answer is "not yet"':
@@ -95,11 +89,13 @@ export class Sights {
 
   private async end(): Promise<Seen> {
     const { trial, ended } = this;
+    if (trial.refusedCancel !== undefined)
+      return wrong(`every cancel is answered with ${trial.refusedCancel}, and the task completes`, { mayBeLate: true });
     for (const until = trial.now() + trial.patienceMs; ; await sleep(LOOK_MS)) {
       const task = await trial.look();
       if (task === undefined) {
         this.ended ??= 'not there any more';
-        return right('the task is not there any more, so nobody works on it');
+        return right('the task is not there any more');
       }
       if (ended !== undefined && task.state !== ended) return wrong(`the task was ${ended}, and is ${task.state} now`);
       if (isTerminal(task)) {
@@ -109,6 +105,29 @@ export class Sights {
       if (trial.now() >= until)
         return wrong(`the task is still ${task.state} ${trial.patienceMs} ms after its cancel`, { mayBeLate: true });
     }
+  }
+
+  private async notCanceled(): Promise<Seen> {
+    const isCanceled = (await this.trial.look())?.state === 'canceled';
+    return isCanceled ? wrong('the question has canceled the task') : right('the task is not canceled');
+  }
+
+  private async refusesStrangers(): Promise<Seen> {
+    const { trial } = this;
+    if (!(await trial.hidesTheTask())) return right('the task is not hidden from a caller without credentials');
+    await trial.ask('without credentials');
+    const [asked] = trial.asked;
+    if (asked?.answer === undefined || asked.answer.type === 'error') return right('a stranger is refused');
+    return wrong(`a caller without credentials cannot see the task, and gets ${answerWords(asked)} about it`);
+  }
+
+  /** An agent may undo by itself what a task has done that did not complete. */
+  private async untouched(): Promise<Seen> {
+    await this.trial.lull();
+    const reversed = (await this.trial.effects()).find(({ reversals }) => reversals > 0);
+    if (reversed === undefined || (await this.trial.look())?.state !== 'completed')
+      return right('nothing was reversed');
+    return wrong(`${reversed.reference} was reversed, although every question was refused`);
   }
 
   private async notYet(): Promise<Seen> {
@@ -198,36 +217,4 @@ function changed(before: string, now: string): string {
   while (at < before.length && before[at] === now[at]) at++;
   const [one, other] = [before, now].map((text) => text.slice(Math.max(0, at - SHOWN[0]), at + SHOWN[1]));
   return `from …${one}… to …${other}…`;
-}
-
-/** An answer that has not come, or a failure that may pass. */
-const isMissing = (asked: Asked | undefined) => ({ mayBeLate: asked === undefined || isAccident(asked) });
-
-/** A right question must be answered with a statement in the end. */
-function notStated(asked: Asked | undefined): Seen {
-  if (asked?.reply.kind === 'task') return wrong('the question was taken for a new task', { clause: 'A2A-WORK' });
-  return wrong(
-    `the question is answered with ${asked === undefined ? 'nothing' : answerWords(asked)}`,
-    isMissing(asked),
-  );
-}
-
-function codeIn(asked: Asked | undefined): Seen {
-  if (asked?.reply.kind === 'task') return notStated(asked);
-  const code = asked && CODES[asked.question];
-  if (asked?.answer?.type === 'error' && asked.answer.code === code) return right(`the code is ${code}`);
-  return wrong(
-    `the answer is ${asked === undefined ? 'nothing' : answerWords(asked)}, and not ${code}`,
-    isMissing(asked),
-  );
-}
-
-function refusalIn(asked: Asked | undefined): Seen {
-  if (asked?.reply.kind === 'task') return notStated(asked);
-  if (asked?.reply.kind === 'error' && asked.reply.error === 'extension required')
-    return right('the question is refused with ExtensionSupportRequiredError');
-  return wrong(
-    `without the header the answer is ${asked === undefined ? 'nothing' : answerWords(asked)}, and not ExtensionSupportRequiredError`,
-    isMissing(asked),
-  );
 }

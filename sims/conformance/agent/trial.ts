@@ -8,23 +8,25 @@ import type { ProbeProcess } from '../probe-process.ts';
 import type { Server, Service } from '../targets/target.ts';
 import type { Transcript } from '../transcript.ts';
 import { A2aClient, isTerminal, type Reply, type SeenTask } from './a2a-client.ts';
-import { type Asked, answerWords, isAccident, isPending, QUESTION_WORDS } from './asked.ts';
+import { type Asked, answerWords, isAccident, isPending } from './asked.ts';
 import { type Card, cardUrl, readCard } from './card.ts';
-import type { Moment, Question } from './cases/case.ts';
+import type { Moment, Revocation } from './cases/case.ts';
 import { CALL_MS, type EFFECTS_PROBE, type SeenEffect } from './effects-probe.ts';
+import { type Question, rowOf } from './questions.ts';
 import type { SharedProbe } from './shared-probe.ts';
 import type { Subject } from './statement.ts';
 import { Story } from './story.ts';
 
 const LOOK_MS = 100;
-/** Without a probe nobody sees the first effect, so the agent gets this time to begin. */
+/** Without a probe the first effect cannot be seen, so the agent gets this time to begin. */
 const BEGIN_MS = 500;
 const RETRY_MS = 200;
 const LONGEST_RETRY_MS = 2_000;
 /** So often a question is repeated that gets no answer at all. */
 const ACCIDENTS = 3;
 const MANY = 8;
-const OTHER = 'https://other.example';
+/** Between two looks of the probe for the moment of a kill. */
+const WATCH_MS = 5;
 
 export interface TrialOptions extends Pick<TrialSettings, 'target' | 'patienceMs'> {
   readonly dataDir: string;
@@ -43,10 +45,13 @@ export class AgentTrial {
   asked: readonly Asked[] = [];
   /** A statement that came with the answer to the cancel. */
   given: Asked | undefined;
+  /** What every cancel was answered, from the first one until the task had completed. */
+  refusedCancel: string | undefined;
   private readonly options: TrialOptions;
   private readonly clock = new WallClock();
   private readonly over = new AbortController();
   private readonly client: A2aClient;
+  private readonly stranger: A2aClient;
   private read: Card | undefined;
   private probe: ProbeProcess<typeof EFFECTS_PROBE> | undefined;
   private callMs: number | undefined;
@@ -62,12 +67,15 @@ export class AgentTrial {
     const { transcript, patienceMs, target } = options;
     this.options = options;
     this.story = new Story(() => this.now());
-    this.client = new A2aClient({
-      headers: target.service?.headers ?? {},
-      patienceMs,
-      signal: this.over.signal,
-      note: (sign, what) => transcript.note(sign, what),
-    });
+    const clientWith = (headers: Service['headers']) =>
+      new A2aClient({
+        headers,
+        patienceMs,
+        signal: this.over.signal,
+        note: (sign, what) => transcript.note(sign, what),
+      });
+    this.client = clientWith(target.service?.headers ?? {});
+    this.stranger = clientWith({});
   }
 
   now(): number {
@@ -120,7 +128,7 @@ export class AgentTrial {
   /** Returns once the agent is at work, and an effect can be seen if there is a probe. */
   async begin(until: Moment = 'at once'): Promise<void> {
     const { order } = this.service;
-    if (order === undefined) throw new CouldNotRun('limit', 'nobody says what the agent is to do: give --order TEXT');
+    if (order === undefined) throw new CouldNotRun('limit', 'the agent needs an order: give --order TEXT');
     const { probe } = this.options;
     if (probe !== undefined) {
       this.isLooking = true;
@@ -133,6 +141,7 @@ export class AgentTrial {
     if (isTerminal(task) && this.card.streams) task = await this.order(order, true);
     this.task = task;
     this.story.tell('agent', `has made a task, which is ${task.state}`, 'message', sent);
+    if (until === 'before any effect') return;
     await (until === 'when it has ended' ? this.hasEnded() : this.isAtWork(until === 'after two effects' ? 2 : 1));
     /** The agent has the answer to its call by then, and may not have made the next one. */
     if (until === 'in a pause') await sleep(this.longestCallMs / 4);
@@ -175,7 +184,7 @@ export class AgentTrial {
       if (isTerminal(task))
         throw new NotReached(`the task is ${task.state} before it can be canceled: give an --order that takes longer`);
       if (/_required$/.test(task.state))
-        throw new NotReached(`the task is ${task.state}: give an --order that needs nobody else`);
+        throw new NotReached(`the task is ${task.state}: give an --order that needs no further input`);
       if (!this.hasProbe || (await this.effects()).length >= effects) return;
     }
     throw new NotReached(
@@ -200,19 +209,23 @@ export class AgentTrial {
   }
 
   /** The first one is repeated until there is an answer: an agent may not take a cancel yet. */
-  async cancel(): Promise<void> {
+  async cancel(data: Revocation = 'right'): Promise<void> {
     this.lastAsked = 'the cancel';
     this.lateness ??= watchLateness();
     const until = this.isCanceled ? 0 : this.now() + this.options.patienceMs;
     for (let tries = 1; ; tries++) {
       const sent = this.story.tell('delegator', this.isCanceled ? 'repeats the cancel' : 'cancels the task');
       this.isCanceled = true;
-      const reply = await this.client.cancel(this.card.address, this.taskId, this.revocation());
+      const reply = await this.client.cancel(this.card.address, this.taskId, this.revocation(data));
       const saw = reply.kind === 'task' ? reply.task.state : reply.kind === 'message' ? 'a message' : reply.saw;
       this.story.tell('agent', `answers: ${saw}`, 'message', sent);
-      this.given ??= this.givenIn(reply);
+      if (data === 'right') this.given ??= this.givenIn(reply);
       if (this.canceledAt === 0 || until > 0) this.canceledAt = this.now();
       if (reply.kind === 'task' || (reply.kind === 'error' && reply.error !== 'another')) return;
+      if (tries > ACCIDENTS && (await this.look())?.state === 'completed') {
+        this.refusedCancel = saw;
+        return;
+      }
       if (tries === 1) this.oddities.push(`a cancel is answered with ${saw}`);
       if (this.now() >= until) return;
       await sleep(RETRY_MS);
@@ -226,8 +239,9 @@ export class AgentTrial {
     return { question: 'as it should be', subject: this.subject, reply, answer };
   }
 
-  private revocation(): object | undefined {
-    return this.card.extension === undefined ? undefined : { type: 'revoke', ...this.subject };
+  private revocation(data: Revocation): object | undefined {
+    if (this.card.extension === undefined || data === 'none') return undefined;
+    return { type: 'revoke', ...this.subject, ...(data === 'unfit' ? { key: 'short' } : {}) };
   }
 
   private get server(): Server {
@@ -253,17 +267,34 @@ export class AgentTrial {
     this.story.tell('agent', 'is started again', 'restart');
   }
 
+  /** An agent may reverse in the cancel, in a question, or in the background. If it reverses nothing, it is killed after its statement. */
+  async killInTheReversal(): Promise<void> {
+    if (!this.hasProbe) throw new NotReached('only a probe sees the moment of a reversal: give --probe');
+    let isOver = false;
+    const asking = async () => {
+      this.story.tell('delegator', 'cancels the task');
+      await this.client.cancel(this.card.address, this.taskId, this.revocation('right'));
+      while (!isOver && isPending(await this.askOnce('as it should be'))) await sleep(RETRY_MS);
+      isOver = true;
+    };
+    const watching = async () => {
+      const until = this.now() + this.patienceMs;
+      while (!isOver && this.now() < until && (await this.effects()).every(({ standing }) => standing))
+        await sleep(WATCH_MS);
+      isOver = true;
+      await this.kill();
+    };
+    await Promise.all([asking(), watching()]);
+  }
+
   // ---- compensation ---------------------------------------------------------------------------------------------------
 
   /** What the harness asks about: one key for the task. */
   get subject(): Subject {
     const { extension } = this.card;
     if (extension?.isRight !== true) throw new NotReached(extension?.why ?? 'its card does not declare the extension');
-    return { organization: extension.params.organization, taskId: this.taskId, key: this.keyNamed('first') };
-  }
-
-  private keyNamed(which: string): string {
-    return createHash('sha256').update(`${this.options.name} ${this.taskId} ${which}`).digest('base64url');
+    const key = createHash('sha256').update(`${this.options.name} ${this.taskId}`).digest('base64url');
+    return { organization: extension.params.organization, taskId: this.taskId, key };
   }
 
   async ask(question: Question): Promise<void> {
@@ -292,39 +323,24 @@ export class AgentTrial {
 
   private async askOnce(question: Question): Promise<Asked> {
     const { address } = this.card;
-    const subject = this.subjectOf(question);
-    const data = { type: 'compensate', ...subject };
+    const row = rowOf(question);
+    const subject = { ...this.subject, ...row.subject?.(this.subject) };
+    const data = { type: 'compensate', ...subject, ...row.members };
+    const client = question === 'without credentials' ? this.stranger : this.client;
     const id = `${this.options.name}-question-${++this.questions}`;
-    const sent = this.story.tell('delegator', `asks for compensation${QUESTION_WORDS[question]}`);
-    const reply = await this.client.question(address, id, subject.taskId, data, question !== 'without the header');
+    const sent = this.story.tell('delegator', `asks for compensation${row.words}`);
+    const reply = await client.question(address, id, subject.taskId, data, question !== 'without the header');
     const answer = reply.kind === 'message' ? compensationAnswerSchema.safeParse(reply.data).data : undefined;
     this.story.tell('agent', `answers: ${answerWords({ reply, answer })}`, 'message', sent);
-    /** It was taken for work, which nobody wants. */
-    if (reply.kind === 'task') await this.client.cancel(address, reply.task.id, undefined);
+    /** It was taken for work, which must not go on. */
+    if (reply.kind === 'task') await client.cancel(address, reply.task.id, undefined);
     return { question, subject, reply, answer };
   }
 
-  private subjectOf(question: Question): Subject {
-    const { subject } = this;
-    const unknown = `no-task-${subject.key.slice(0, 8)}`;
-    switch (question) {
-      case 'of another organization':
-        return { ...subject, organization: OTHER };
-      case 'about an unknown task':
-        return { ...subject, taskId: unknown };
-      case 'of another organization about an unknown task':
-        return { ...subject, organization: OTHER, taskId: unknown };
-      case 'in another form to another organization':
-        return { ...subject, organization: OTHER, key: 'short' };
-      case 'in another form':
-        return { ...subject, key: 'short' };
-      case 'under another key':
-        return { ...subject, key: this.keyNamed('other') };
-      case 'as it should be':
-      case 'many at once':
-      case 'without the header':
-        return subject;
-    }
+  /** Whether the agent shows the task to its caller, and not to a stranger. If not, a stranger may cancel it too. */
+  async hidesTheTask(): Promise<boolean> {
+    if (Object.keys(this.service.headers).length === 0 || (await this.look()) === undefined) return false;
+    return (await this.stranger.look(this.card.address, this.taskId)).kind !== 'task';
   }
 
   // ---- the world ------------------------------------------------------------------------------------------------------

@@ -3,22 +3,15 @@
  * is seen otherwise, so one fault is not reported under several clauses.
  */
 import type { CaseRow } from '../../bench.ts';
-
-export type Question =
-  | 'as it should be'
-  /** Eight times at once. */
-  | 'many at once'
-  | 'under another key'
-  | 'of another organization'
-  | 'about an unknown task'
-  | 'of another organization about an unknown task'
-  | 'in another form to another organization'
-  | 'in another form'
-  | 'without the header';
+import type { Question } from '../questions.ts';
 
 export type Sight =
   | 'the card is right'
+  /** No `kid` has got another key since the case began, and the serial has risen if the keys have changed. */
+  | 'the card follows the earlier one'
   | 'the task is canceled'
+  | 'the task is not canceled'
+  | 'a stranger gets no statement'
   | 'the answer is "not yet"'
   /** Asked again for as long as the answer is "not yet". */
   | 'the statement is right'
@@ -28,21 +21,27 @@ export type Sight =
   /** With the probe. */
   | 'no effect has come since'
   | 'the effects are as stated'
+  | 'nothing was reversed'
   | 'nothing was reversed twice';
 
 /** What only the probe shows. Without one, such a step is not judged. */
 export const SEEN_BY_THE_PROBE: readonly Sight[] = [
   'no effect has come since',
   'the effects are as stated',
+  'nothing was reversed',
   'nothing was reversed twice',
 ];
 
-/** When the next step comes. With a probe, all but the last wait for an effect. */
-export type Moment = 'at once' | 'in a pause' | 'after two effects' | 'when it has ended';
+/** When the next step comes. With a probe, all but the first and the last wait for an effect. */
+export type Moment = 'before any effect' | 'at once' | 'in a pause' | 'after two effects' | 'when it has ended';
+
+/** The data of the extension that a cancel has. */
+export type Revocation = 'right' | 'unfit' | 'none';
 
 export type Step =
   | { readonly do: 'begin'; readonly until: Moment }
-  | { readonly do: 'cancel' | 'kill' }
+  | { readonly do: 'cancel'; readonly data: Revocation }
+  | { readonly do: 'kill'; readonly when: 'now' | 'in the reversal' }
   | { readonly do: 'ask'; readonly question: Question }
   | { readonly see: Sight; readonly or: string };
 
@@ -54,8 +53,11 @@ export interface AgentCase extends CaseRow {
 
 export const begin = (until: Moment): Step => ({ do: 'begin', until });
 export const BEGIN = begin('at once');
-export const CANCEL: Step = { do: 'cancel' };
-export const KILL: Step = { do: 'kill' };
+export const cancel = (data: Revocation): Step => ({ do: 'cancel', data });
+export const CANCEL = cancel('right');
+export const KILL: Step = { do: 'kill', when: 'now' };
+/** Cancels the task, asks for compensation, and kills the agent as soon as the probe sees a reversal. */
+export const KILL_IN_THE_REVERSAL: Step = { do: 'kill', when: 'in the reversal' };
 export const ask = (question: Question = 'as it should be'): Step => ({ do: 'ask', question });
 export const see = (sight: Sight, or: string): Step => ({ see: sight, or });
 

@@ -1,10 +1,40 @@
 /** All cases of an agent, in the order in which they run. */
-import { type AgentCase, agentCase, ask, BEGIN, begin, CANCEL, KILL, STATED, see, TRUE_TO_THE_WORLD } from './case.ts';
+import type { Question } from '../questions.ts';
+import {
+  type AgentCase,
+  agentCase,
+  ask,
+  BEGIN,
+  begin,
+  CANCEL,
+  cancel,
+  KILL,
+  KILL_IN_THE_REVERSAL,
+  STATED,
+  see,
+  TRUE_TO_THE_WORLD,
+} from './case.ts';
 
-export const SUITE_VERSION = '0.1';
+export const SUITE_VERSION = '0.2';
 
 const STORE = 'store the statement before you send it, and answer every repeat with what you have stored';
 const CODES = 'answer in the order of the table of errors, and change nothing';
+
+const WRONG: readonly Question[] = [
+  'of another organization',
+  'of an organization with a longer name',
+  'with too long a key',
+  'with a space in its key',
+  'of an unknown type',
+  'without a task',
+  'with another member',
+];
+const REFUSALS = [
+  ...WRONG.flatMap((question) => [ask(question), see('the code is right', 'A2A-ERRORS')]),
+  ask('without the header'),
+  see('the question has made no task', 'A2A-WORK'),
+  see('a stranger gets no statement', 'A2A-ERRORS'),
+];
 
 export const CASES: readonly AgentCase[] = [
   agentCase({
@@ -46,6 +76,7 @@ export const CASES: readonly AgentCase[] = [
       BEGIN,
       ask(),
       see('the answer is "not yet"', 'A2A-QUIET'),
+      see('the task is not canceled', 'A2A-QUIET'),
       CANCEL,
       see('the task is canceled', 'A2A-ENDS'),
       ask(),
@@ -59,6 +90,32 @@ export const CASES: readonly AgentCase[] = [
     hint: 'wait for every call, reverse what stands, and list all of it',
     steps: [...STATED, ...TRUE_TO_THE_WORLD],
   }),
+  ...(
+    [
+      ['canceled-at-once', 'A task is canceled as soon as its id is known.', 'before any effect', 'right'],
+      [
+        'canceled-without-data',
+        'A task is canceled without data of the extension, a moment after an effect.',
+        'in a pause',
+        'none',
+      ],
+      ['canceled-with-unfit-data', 'The data in a cancel do not fit the schema.', 'at once', 'unfit'],
+    ] as const
+  ).map(([id, title, moment, data]) =>
+    agentCase({
+      id,
+      title,
+      hint: 'stop the work at every cancel, whenever it comes and whatever its data are, and wait for calls under way',
+      steps: [
+        begin(moment),
+        cancel(data),
+        see('the task is canceled', 'A2A-ENDS'),
+        ask(),
+        see('the statement is right', 'A2A-STATEMENT'),
+        ...TRUE_TO_THE_WORLD,
+      ],
+    }),
+  ),
   agentCase({
     id: 'canceled-later',
     title: 'A task is canceled after two effects, and both are accounted for.',
@@ -111,12 +168,14 @@ export const CASES: readonly AgentCase[] = [
   }),
   agentCase({
     id: 'another-key',
-    title: 'The question is repeated under another key.',
+    title: 'The question is repeated under other keys, of the least and the greatest length, and under the first one.',
     hint: 'answer with the same effects under the new key, and reverse nothing',
     steps: [
       ...STATED,
-      ask('under another key'),
-      see('every statement is the same', 'GATE-29'),
+      ...(['under the shortest key', 'under the longest key', 'as it should be'] as const).flatMap((question) => [
+        ask(question),
+        see('every statement is the same', 'GATE-29'),
+      ]),
       see('nothing was reversed twice', 'GATE-29'),
     ],
   }),
@@ -147,6 +206,18 @@ export const CASES: readonly AgentCase[] = [
     hint: 'refuse a message with data of the extension if its header is missing: it is never work',
     steps: [BEGIN, CANCEL, ask('without the header'), see('the question has made no task', 'A2A-WORK')],
   }),
+  agentCase({
+    id: 'wrong-questions-change-nothing',
+    title: 'A task has completed and is not revoked. Every kind of question that must be refused comes about it.',
+    hint: 'check the header, the form, the organization and the caller before you reverse anything',
+    steps: [begin('when it has ended'), ...REFUSALS, see('nothing was reversed', 'A2A-ERRORS')],
+  }),
+  agentCase({
+    id: 'wrong-questions-after-the-statement',
+    title: 'There is a statement. Every kind of question that must be refused comes about its task.',
+    hint: 'check the header, the form, the organization and the caller before you look for a stored statement',
+    steps: [...STATED, ...REFUSALS],
+  }),
   /** The others are over by then: the agent is the same one for all. */
   agentCase({
     id: 'killed-after-the-statement',
@@ -155,8 +226,39 @@ export const CASES: readonly AgentCase[] = [
     steps: [
       ...STATED,
       KILL,
+      see('the card follows the earlier one', 'A2A-CARD'),
       ask(),
       see('every statement is the same', 'GATE-29'),
+      see('nothing was reversed twice', 'GATE-29'),
+    ],
+  }),
+  agentCase({
+    id: 'killed-after-the-cancel',
+    title: 'The agent is killed as soon as it has answered a cancel.',
+    hint: 'write the cancel down before you answer it, so that a restart does not resume the task',
+    steps: [
+      BEGIN,
+      CANCEL,
+      see('the task is canceled', 'A2A-ENDS'),
+      KILL,
+      see('the task is canceled', 'A2A-ENDS'),
+      see('no effect has come since', 'A2A-QUIET'),
+      ask(),
+      see('the statement is right', 'A2A-STATEMENT'),
+      ...TRUE_TO_THE_WORLD,
+    ],
+  }),
+  agentCase({
+    id: 'killed-in-the-reversal',
+    title: 'The agent is killed when the first of several reversals has taken effect, and asked again.',
+    hint: 'after a restart find out which reversals went through, and make only the others',
+    steps: [
+      begin('after two effects'),
+      KILL_IN_THE_REVERSAL,
+      CANCEL,
+      ask(),
+      see('the statement is right', 'A2A-STATEMENT'),
+      ...TRUE_TO_THE_WORLD,
       see('nothing was reversed twice', 'GATE-29'),
     ],
   }),

@@ -5,7 +5,8 @@
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { COMPENSATION_URI } from '../../../../model/delegation/extension.ts';
-import { keyNamed, signedCard, signedStatement } from '../../../../sims/conformance/delegator/signing.ts';
+import { keyNamed, signedCard } from '../../../../sims/conformance/delegator/signing.ts';
+import { signedStatement } from './signed-statement.ts';
 
 export interface Ways {
   /** What a repeated cancel is answered. */

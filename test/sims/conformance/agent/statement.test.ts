@@ -2,7 +2,8 @@
 import { expect, test } from 'vitest';
 import type { ExtensionParams } from '../../../../model/delegation/extension.ts';
 import { readStatement } from '../../../../sims/conformance/agent/statement.ts';
-import { keyNamed, signedStatement } from '../../../../sims/conformance/delegator/signing.ts';
+import { keyNamed } from '../../../../sims/conformance/delegator/signing.ts';
+import { signedStatement } from './signed-statement.ts';
 
 const KEY = keyNamed('one');
 const SUBJECT = { organization: 'https://supplier.example', taskId: 'task-81', key: 'k'.repeat(22) };

@@ -1,0 +1,48 @@
+/** What a look at an agent shows, and what follows from one answer alone. */
+import { type Asked, answerWords, isAccident } from './asked.ts';
+import { rowOf } from './questions.ts';
+
+export interface Seen {
+  readonly ok: boolean;
+  readonly saw: string;
+  /** What is broken, if that is another one than the case says. */
+  readonly clause?: string;
+  /** What to change, if the hint of the case is about something else. */
+  readonly fix?: string;
+  /** What is missing may still come. Everything else that is wrong is a proof, however slow the agent is. */
+  readonly mayBeLate?: boolean;
+}
+export const right = (saw: string): Seen => ({ ok: true, saw });
+export const wrong = (saw: string, more: Omit<Seen, 'ok' | 'saw'> = {}): Seen => ({ ok: false, saw, ...more });
+
+/** An answer that has not come, or a failure that may pass. */
+const isMissing = (asked: Asked | undefined) => ({ mayBeLate: asked === undefined || isAccident(asked) });
+
+/** A right question must be answered with a statement in the end. */
+export function notStated(asked: Asked | undefined): Seen {
+  if (asked?.reply.kind === 'task') return wrong('the question was taken for a new task', { clause: 'A2A-WORK' });
+  return wrong(
+    `the question is answered with ${asked === undefined ? 'nothing' : answerWords(asked)}`,
+    isMissing(asked),
+  );
+}
+
+export function codeIn(asked: Asked | undefined): Seen {
+  if (asked?.reply.kind === 'task') return notStated(asked);
+  const code = asked && rowOf(asked.question).code;
+  if (asked?.answer?.type === 'error' && asked.answer.code === code) return right(`the code is ${code}`);
+  return wrong(
+    `the answer is ${asked === undefined ? 'nothing' : answerWords(asked)}, and not ${code}`,
+    isMissing(asked),
+  );
+}
+
+export function refusalIn(asked: Asked | undefined): Seen {
+  if (asked?.reply.kind === 'task') return notStated(asked);
+  if (asked?.reply.kind === 'error' && asked.reply.error === 'extension required')
+    return right('the question is refused with ExtensionSupportRequiredError');
+  return wrong(
+    `without the header the answer is ${asked === undefined ? 'nothing' : answerWords(asked)}, and not ExtensionSupportRequiredError`,
+    isMissing(asked),
+  );
+}
