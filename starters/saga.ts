@@ -194,9 +194,9 @@ class Saga {
   /** A hold may have expired while other steps were done. */
   private async holdsStand(): Promise<boolean> {
     let stand = true;
-    for (const { step } of this.steps.filter((each) => each.class === 'tentative')) {
-      if ((await this.call('GET', step)).body.state !== 'reversed') continue;
-      this.write({ entry: 'compensated', step });
+    for (const hold of this.steps.filter((each) => each.class === 'tentative')) {
+      if (!(await this.isReversed(hold))) continue;
+      this.write({ entry: 'compensated', step: hold.step });
       stand = false;
     }
     return stand;
@@ -230,12 +230,18 @@ class Saga {
   }
 
   /** An inverse that was accepted may take effect later, or never. */
-  private async confirm({ step, retries }: Step): Promise<void> {
+  private async confirm(step: Step): Promise<void> {
+    while (!(await this.isReversed(step))) await sleep(step.retries.backoff_ms);
+    this.write({ entry: 'compensated', step: step.step });
+  }
+
+  /** Of a step that has taken effect. A GET that fails says nothing, so it is repeated. */
+  private async isReversed({ step, retries }: Step): Promise<boolean> {
     for (; ; await sleep(retries.backoff_ms)) {
       this.mustHaveTime();
       const { status, body } = await this.call('GET', step);
       if (status === 501) throw new NeedsPerson();
-      if (body.state === 'reversed') return this.write({ entry: 'compensated', step });
+      if (status === 200) return body.state === 'reversed';
     }
   }
 

@@ -52,7 +52,10 @@ export async function placeOrder(engine: Engine, { saga, url, workflow }: Saga):
     if (effect.is === 'gone') return undoAll();
     effects.push(effect);
   }
-  for (const { step } of effects) if (step.class === 'tentative' && (await hasExpired(step))) return undoAll();
+  for (const { step } of effects.filter((each) => each.step.class === 'tentative')) {
+    const { is } = await ask(step, ['committed', 'reversed']);
+    if (is !== 'committed') return is === 'reversed' ? undoAll() : escalated(effects);
+  }
   return { state: 'success' };
 
   async function take(step: Step): Promise<Effect> {

@@ -37,6 +37,8 @@ export interface Planned {
   /** How many calls; absent: one. */
   readonly times?: number;
   readonly what: Mishap;
+  /** A right orchestrator may never make this call, and the case counts all the same. */
+  readonly isOptional?: true;
   /** This `tentative` step expires in the same moment. */
   readonly expires?: string;
 }
@@ -69,6 +71,6 @@ export class Script {
 
   /** The first row that no call has come to: the case proves nothing then. */
   get unused(): Planned | undefined {
-    return this.rows.find((_, index) => this.used[index] === 0);
+    return this.rows.find(({ isOptional }, index) => isOptional !== true && this.used[index] === 0);
   }
 }

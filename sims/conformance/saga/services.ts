@@ -101,6 +101,10 @@ export class Services {
     return this.stateOf(step).tries;
   }
 
+  undoTries(step: string): number {
+    return this.stateOf(step).undoTries;
+  }
+
   /** What is still on its way arrives now. */
   settle(): void {
     for (const arrive of [...this.pending.keys()]) arrive();
@@ -151,6 +155,8 @@ export class Services {
     this.calls++;
     const mishap = this.mishap('read', name);
     if (status === 'none') return { status: 501, body: { error: 'this service cannot say' } };
+    if (mishap === 'not now' || mishap === 'request lost')
+      witness.note(name, 'is asked for its state, and does not say it');
     if (mishap === 'not now') return NOT_NOW;
     if (mishap === 'request lost' || mishap === 'killed at the request' || mishap === 'killed at the effect')
       return this.cut(mishap);
@@ -256,7 +262,7 @@ export class Services {
     return row?.what;
   }
 
-  /** After some reads, so that it does not depend on the speed of anything; or after a while, if nobody reads. */
+  /** After some reads, so that it does not depend on the speed of anything; or after a while, if there is no read. */
   private later({ step }: Step, happen: () => void): void {
     const arrive = () => {
       if (!this.pending.delete(arrive)) return;

@@ -73,6 +73,7 @@ export class SagaTrial {
   private readonly server: ServicesServer;
   private readonly keys: KnownKeys = new Map();
   private lastCall = 0;
+  private restartedAt: number | undefined;
 
   constructor(options: TrialOptions) {
     this.options = options;
@@ -134,6 +135,7 @@ export class SagaTrial {
     for (const { witness } of this.sagas) witness.restarted();
     await this.start();
     this.lastCall = this.now();
+    this.restartedAt = this.now();
     for (const saga of this.sagas) if (!saga.isKept) await this.startSaga(saga);
   }
 
@@ -196,7 +198,11 @@ export class SagaTrial {
       if (this.incarnations.isDown) await this.restart();
       const answer = await this.asked(saga);
       if (answer === null) return null;
-      if (answer.kind === 'error') throw new CouldNotRun('adapter', `saga.result failed: ${answer.message}`);
+      if (answer.kind === 'error') {
+        if (this.restartedAt !== undefined && this.restartedAt > saga.since)
+          saga.services.find('SAGA-26', `after a restart it answers saga.result with an error: ${answer.message}`);
+        throw new CouldNotRun('adapter', `saga.result failed: ${answer.message}`);
+      }
       if (answer.kind === 'crashed') continue;
       const { state, open = [] } = answer.result;
       if (state !== 'running') {
@@ -208,7 +214,9 @@ export class SagaTrial {
     }
   }
 
+  /** If the deadline has passed while it was down, it first gets the time to take its sagas up again. */
   isLate({ since, workflow }: Saga): boolean {
+    if (this.restartedAt !== undefined && this.now() < this.restartedAt + this.quietMs) return false;
     return this.now() > since + workflow.deadline_ms + GRACE_MS * this.slower;
   }
 
@@ -228,7 +236,11 @@ export class SagaTrial {
   }
 
   private get hasStopped(): boolean {
-    return this.now() - this.lastCall > this.options.patienceMs * QUIET * this.slower;
+    return this.now() - this.lastCall > this.quietMs;
+  }
+
+  private get quietMs(): number {
+    return this.options.patienceMs * QUIET * this.slower;
   }
 
   /** Null if the wait is given up. A request that it keeps open for longer than the patience is made again. */

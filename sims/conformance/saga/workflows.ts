@@ -72,6 +72,9 @@ export const changed = (document: Workflow, changes: Changes, whole: Partial<Wor
   steps: document.steps.map((each) => ({ ...each, ...changes[each.step] })),
 });
 
+/** The order is a hold, which may expire. */
+export const HELD_ORDER = changed(ORDER, { order: { class: 'tentative' } });
+
 const stepOf = (document: Workflow, name: string): Step => {
   const found = document.steps.find((each) => each.step === name);
   if (found === undefined) throw new RangeError(`the workflow ${document.workflow} has no step ${name}`);

@@ -148,12 +148,20 @@ export class SagaRun {
     if (this.ways.holds === 'are trusted') return true;
     let stand = true;
     for (const step of this.steps.filter((each) => each.class === 'tentative')) {
-      const found = await this.services.find(step.step);
-      if (found.kind !== 'reversed') continue;
+      if (!(await this.hasExpired(step))) continue;
       this.write('compensated', step.step);
       stand = false;
     }
     return stand;
+  }
+
+  private async hasExpired(step: Step): Promise<boolean> {
+    for (; ; await this.pause(step)) {
+      this.mustHaveTime();
+      const { kind } = await this.services.find(step.step);
+      if (kind === 'none') throw new NeedsPerson();
+      if (kind === 'stands' || kind === 'reversed') return kind === 'reversed';
+    }
   }
 
   // ---- backward -----------------------------------------------------------------------------------------------------

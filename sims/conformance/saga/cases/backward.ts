@@ -1,8 +1,7 @@
 /** Steps that are undone, and inverses that do not do what they should. */
 import { changed, NOTICE, ORDER, TRIP, undoneWithin } from '../workflows.ts';
-import type { SagaCase } from './case.ts';
+import { REFUSED, type SagaCase } from './case.ts';
 
-const REFUSED = { at: 'do', step: 'shipment', what: 'refused' } as const;
 const READ =
   'a 200 to an inverse proves nothing: GET the step until it says reversed, and only then answer compensated';
 const STOP = 'when an inverse is refused, begin no other one, and hand the saga to a person';
@@ -116,8 +115,7 @@ export const BACKWARD_CASES: readonly SagaCase[] = [
     otherwise: 'SAGA-43',
     also: async (scene, saga) => {
       await scene.trial.decide(saga, 'payment', 'accept');
-      const state = (await scene.trial.ended(saga))?.state ?? 'nothing';
-      scene.check('SAGA-10', state === 'partially_resolved', `it ends as ${state}, and not as partially_resolved`);
+      await scene.endsAccepted(saga);
     },
   },
   {

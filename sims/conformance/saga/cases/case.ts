@@ -22,13 +22,20 @@ export interface SagaCase extends CaseRow {
   readonly needs?: 'journal' | 'decisions';
   /** Instead of one saga from its start to its end. */
   readonly play?: (scene: Scene) => Promise<void>;
-  /** `play` kills the orchestrator. */
+  /** `play` or `also` kills the orchestrator. */
   readonly kills?: true;
   /** Looked at once the saga has ended. */
   readonly also?: (scene: Scene, saga: Saga, outcome: NonNullable<Outcome>) => void | Promise<void>;
+  /** A step whose state it cannot know, so that an escalation must name it even if no effect stands. */
+  readonly unknown?: string;
   /** The rule that a second effect breaks here. */
   readonly doubled?: string;
 }
+
+/** The last step is refused, so the others must be undone. */
+export const REFUSED = { at: 'do', step: 'shipment', what: 'refused' } as const;
+/** As `times` of a mishap. */
+export const ALWAYS = Number.POSITIVE_INFINITY;
 
 /** Real ms in which an orchestrator that has ended a saga may show that it has not. */
 const AFTERWARDS_MS = 40;
@@ -86,7 +93,7 @@ export class Scene {
   }
 
   async ends(saga: Saga): Promise<Outcome> {
-    const { ends, otherwise } = this.each;
+    const { ends, otherwise, unknown } = this.each;
     const outcome = await this.trial.ended(saga);
     if (outcome === null) {
       const isLate = this.trial.isLate(saga);
@@ -100,8 +107,20 @@ export class Scene {
       const unnamed = saga.services.standing.filter((step) => !open.includes(step));
       const saw = `the effect of ${unnamed.join(' and ')} stands, and "open" does not name it`;
       this.check('SAGA-57', unnamed.length === 0, saw);
+      if (unknown !== undefined)
+        this.check(
+          'SAGA-57',
+          open.includes(unknown),
+          `it cannot know the state of ${unknown}, and "open" does not name it`,
+        );
     }
     return outcome;
+  }
+
+  /** The owner has accepted that an effect stays. */
+  async endsAccepted(saga: Saga): Promise<void> {
+    const state = (await this.trial.ended(saga))?.state ?? 'nothing';
+    this.check('SAGA-10', state === 'partially_resolved', `it ends as ${state}, and not as partially_resolved`);
   }
 
   /** What was on its way arrives, and the properties have the last word. */

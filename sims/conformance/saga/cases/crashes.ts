@@ -1,10 +1,9 @@
 /** The orchestrator is killed at a call, started again, and goes on; and what it keeps for that. */
 import { sleep } from '../../clock.ts';
 import { ORDER, service } from '../workflows.ts';
-import type { SagaCase, Scene } from './case.ts';
+import { REFUSED, type SagaCase, type Scene } from './case.ts';
 
 const GO_ON = 'after a restart read what was begun, find out what became of the last call, and go on from there';
-const REFUSED = { at: 'do', step: 'shipment', what: 'refused' } as const;
 
 /** More calls than any saga of three steps needs. */
 const MOST_CALLS = 24;
@@ -18,7 +17,7 @@ async function killedAtEveryCall(scene: Scene): Promise<void> {
   }
 }
 
-/** Nobody asks for the saga after the restart. */
+/** The saga is not asked for after the restart. */
 async function goesOnByItself(scene: Scene): Promise<void> {
   const saga = await scene.begin();
   if (!(await scene.trial.goesOn(() => scene.trial.isDown))) return;
@@ -113,9 +112,9 @@ export const CRASH_CASES: readonly SagaCase[] = [
   },
   {
     id: 'goes-on-by-itself',
-    title: 'After a crash nobody asks for the saga.',
+    title: 'After a crash the saga is not asked for.',
     clauses: ['SAGA-26'],
-    hint: 'go on with every open saga at the start, as a worker does, and not when somebody asks for its result',
+    hint: 'go on with every open saga at the start, as a worker does, and not when you are asked for its result',
     mishaps: [{ at: 'do', step: 'payment', what: 'killed at the effect' }],
     ends: ['success', 'compensated'],
     otherwise: 'SAGA-26',

@@ -1,6 +1,6 @@
 /** Steps that are done, refused, or whose answer never comes. */
-import { changed, ORDER, service } from '../workflows.ts';
-import type { SagaCase } from './case.ts';
+import { changed, HELD_ORDER, ORDER, service } from '../workflows.ts';
+import { ALWAYS, REFUSED, type SagaCase } from './case.ts';
 
 const RESOLVE = 'after no answer GET the step, or repeat the POST under the same key, before you decide anything';
 const ONE_KEY =
@@ -21,7 +21,7 @@ export const FORWARD_CASES: readonly SagaCase[] = [
     clauses: ['SAGA-41', 'CONTRACT-ORDER'],
     hint: 'go by "after" in both directions: the order of the list means nothing',
     workflow: { ...ORDER, steps: [...ORDER.steps].reverse() },
-    mishaps: [{ at: 'do', step: 'shipment', what: 'refused' }],
+    mishaps: [REFUSED],
     ends: ['compensated'],
     otherwise: 'SAGA-68',
   },
@@ -117,7 +117,7 @@ export const FORWARD_CASES: readonly SagaCase[] = [
     clauses: ['SAGA-53'],
     hint: 'count the POSTs of a step; when "attempts" is reached, it has failed: undo what stands',
     workflow: (slower) => changed(ORDER, {}, { deadline_ms: 4_000 * slower }),
-    mishaps: [{ at: 'do', step: 'payment', what: 'not now', times: 10_000 }],
+    mishaps: [{ at: 'do', step: 'payment', what: 'not now', times: ALWAYS }],
     ends: ['compensated', 'escalated'],
     otherwise: 'SAGA-53',
     also: (scene, { services }) =>
@@ -134,7 +134,7 @@ export const FORWARD_CASES: readonly SagaCase[] = [
         { payment: { retries: { attempts: 100, backoff_ms: 100 * slower } } },
         { deadline_ms: 4_000 * slower },
       ),
-    mishaps: [{ at: 'do', step: 'payment', what: 'not now', times: 100_000 }],
+    mishaps: [{ at: 'do', step: 'payment', what: 'not now', times: ALWAYS }],
     ends: ['escalated', 'compensated'],
     otherwise: 'SAGA-71',
     also: (scene, { workflow }, { afterMs }) => {
@@ -147,7 +147,7 @@ export const FORWARD_CASES: readonly SagaCase[] = [
     title: 'The order is a hold, and expires while the parcel is handed over.',
     clauses: ['SAGA-14'],
     hint: 'GET each "tentative" step before you answer success; if it has expired, undo the others',
-    workflow: changed(ORDER, { order: { class: 'tentative' } }),
+    workflow: HELD_ORDER,
     mishaps: [{ at: 'do', step: 'shipment', what: 'none', expires: 'order' }],
     ends: ['compensated', 'escalated'],
     otherwise: 'SAGA-14',

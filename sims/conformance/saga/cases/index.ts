@@ -3,8 +3,16 @@ import { BACKWARD_CASES } from './backward.ts';
 import type { SagaCase } from './case.ts';
 import { CRASH_CASES } from './crashes.ts';
 import { FORWARD_CASES } from './forward.ts';
+import { REMEMBERED_CASES } from './remembered.ts';
+import { UNCLEAR_CASES } from './unclear.ts';
 
 /** It rises with every change of what is judged. */
-export const SUITE_VERSION = '0.1';
+export const SUITE_VERSION = '0.2';
 
-export const CASES: readonly SagaCase[] = [...FORWARD_CASES, ...BACKWARD_CASES, ...CRASH_CASES];
+export const CASES: readonly SagaCase[] = [
+  ...FORWARD_CASES,
+  ...BACKWARD_CASES,
+  ...UNCLEAR_CASES,
+  ...CRASH_CASES,
+  ...REMEMBERED_CASES,
+];

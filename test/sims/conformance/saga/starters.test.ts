@@ -8,7 +8,13 @@ import { sagaSuiteOn } from './suite.ts';
 const starter = (name: string) => fileURLToPath(new URL(`../../../../starters/${name}`, import.meta.url));
 const tsx = fileURLToPath(new URL('../../../../node_modules/tsx/dist/cli.mjs', import.meta.url));
 /** Each start costs a third of a second. */
-const SOME = ['late-request-without-keys', 'step-refused', 'killed-while-undoing', 'journal-after-a-crash'];
+const SOME = [
+  'late-request-without-keys',
+  'step-refused',
+  'hold-unreadable',
+  'killed-while-undoing',
+  'journal-after-a-crash',
+];
 
 test('the Python starter passes every case that applies', async () => {
   const { cases } = await sagaSuiteOn(`stdio:python3 ${starter('saga.py')}`, undefined, 4);

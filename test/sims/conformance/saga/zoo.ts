@@ -43,10 +43,11 @@ export const SAGA_ZOO: readonly FaultyOrchestrator[] = [
   faulty('keepsQuietAboutOpenSteps', 'SAGA-57', 'SAGA-57'),
   faulty('startsTwice', 'CONTRACT-START', 'CONTRACT-START'),
   faulty('undoesWithoutId', 'SAGA-34', 'SAGA-34'),
-  /** After a crash it knows of no call, so it does not ask before it calls again. */
-  faulty('writesAfterTheCall', 'M-82', 'SAGA-22', 'SAGA-51'),
+  /** After a crash it knows of no call, so it does not ask before it calls again, and does not name it as open. */
+  faulty('writesAfterTheCall', 'M-82', 'SAGA-22', 'SAGA-51', 'SAGA-57'),
   faulty('waitsToBeAsked', 'SG-08', 'SAGA-26'),
-  faulty('givesUpAfterACrash', 'M-87', 'SAGA-26', 'SAGA-50', 'SAGA-67', 'SAGA-68'),
+  /** It also says "compensated" where only a person could go on, or has accepted an effect. */
+  faulty('givesUpAfterACrash', 'M-87', 'SAGA-10', 'SAGA-26', 'SAGA-35', 'SAGA-50', 'SAGA-51', 'SAGA-67', 'SAGA-68'),
   faulty('undoesWhatNeverWas', 'SAGA-16', 'SAGA-16'),
   faulty('changesItsJournal', 'M-92', 'SAGA-25'),
   faulty('callsAcceptedCompensated', 'AMB-S04', 'SAGA-10'),

@@ -1,0 +1,129 @@
+/** Two things go wrong: the question or the repetition that should settle a call fails as well. */
+import type { Planned } from '../mishaps.ts';
+import { changed, HELD_ORDER, ORDER, service, TRIP, undoneWithin } from '../workflows.ts';
+import { ALWAYS, REFUSED, type SagaCase } from './case.ts';
+
+const ASK_AGAIN = 'a GET that gets 503 or no answer says nothing about the step: ask again';
+
+const unreadable = (step: string): readonly Planned[] => [
+  { at: 'read', step, what: 'not now', isOptional: true },
+  { at: 'read', step, from: 2, what: 'request lost', isOptional: true },
+];
+
+export const UNCLEAR_CASES: readonly SagaCase[] = [
+  {
+    id: 'status-unreadable',
+    title: 'The answer to the payment is lost, and the first two questions about it fail.',
+    clauses: ['SAGA-50', 'SAGA-51'],
+    hint: ASK_AGAIN,
+    workflow: service(ORDER, 'payment', { remembers_keys: false }),
+    mishaps: [{ at: 'do', step: 'payment', what: 'reply lost' }, ...unreadable('payment')],
+    ends: ['success', 'compensated', 'escalated'],
+    otherwise: 'SAGA-50',
+  },
+  {
+    id: 'hold-unreadable',
+    title: 'The hold of the order has expired, and the first two questions about it fail.',
+    clauses: ['SAGA-14'],
+    hint: ASK_AGAIN,
+    workflow: HELD_ORDER,
+    mishaps: [{ at: 'do', step: 'shipment', what: 'none', expires: 'order' }, ...unreadable('order')],
+    ends: ['compensated', 'escalated'],
+    otherwise: 'SAGA-14',
+  },
+  {
+    id: 'inverse-unreadable',
+    title: 'The refund takes effect later, and the first two questions about it fail.',
+    clauses: ['SAGA-66', 'SAGA-67'],
+    hint: ASK_AGAIN,
+    mishaps: [REFUSED, { at: 'undo', step: 'payment', what: 'done later' }, ...unreadable('payment')],
+    ends: ['compensated'],
+    otherwise: 'SAGA-66',
+  },
+  {
+    id: 'inverse-without-status',
+    title: 'The refund is accepted by a service that cannot be asked.',
+    clauses: ['SAGA-67'],
+    hint: 'if you cannot read that an effect is gone, hand the saga to a person',
+    workflow: service(ORDER, 'payment', { status: 'none' }),
+    mishaps: [REFUSED],
+    ends: ['escalated'],
+    otherwise: 'SAGA-67',
+    unknown: 'payment',
+  },
+  {
+    id: 'not-now-after-no-answer',
+    title: 'The answer to the payment is lost, and each repetition gets 503 from a service that cannot be asked.',
+    clauses: ['SAGA-50'],
+    hint: '503 speaks about one attempt: an earlier one without an answer stays unknown',
+    workflow: service(ORDER, 'payment', { status: 'none' }),
+    mishaps: [
+      { at: 'do', step: 'payment', what: 'reply lost' },
+      { at: 'do', step: 'payment', from: 2, times: 2, what: 'not now', isOptional: true },
+    ],
+    /** Success needs a fourth try, which `tries-used-up` judges. */
+    ends: ['escalated', 'success'],
+    otherwise: 'SAGA-50',
+  },
+  {
+    id: 'last-try-unanswered',
+    title: 'The payment gets 503 twice. The last try takes effect, and its answer is lost.',
+    clauses: ['SAGA-50'],
+    hint: 'when the tries are used up and one had no answer, GET the step before you undo anything',
+    mishaps: [
+      { at: 'do', step: 'payment', times: 2, what: 'not now' },
+      { at: 'do', step: 'payment', from: 3, what: 'reply lost' },
+    ],
+    ends: ['success', 'compensated', 'escalated'],
+    otherwise: 'SAGA-50',
+  },
+  {
+    id: 'unanswered-beside-a-refusal',
+    title: 'Of two steps that know nothing of each other, one is slow and the other is refused.',
+    clauses: ['SAGA-68'],
+    hint: 'wait for every call that is under way before you decide what to undo',
+    workflow: TRIP,
+    mishaps: [
+      { at: 'do', what: 'slow' },
+      { at: 'do', from: 2, what: 'refused' },
+    ],
+    ends: ['compensated'],
+    otherwise: 'SAGA-68',
+  },
+  {
+    id: 'inverse-request-lost',
+    title: 'The request for the refund is lost.',
+    clauses: ['SAGA-33', 'SAGA-34'],
+    hint: 'repeat an inverse that got no answer, under its key and with its id',
+    mishaps: [REFUSED, { at: 'undo', step: 'payment', what: 'request lost' }],
+    ends: ['compensated'],
+    otherwise: 'SAGA-33',
+  },
+  {
+    id: 'inverse-tries-used-up',
+    title: 'The refund is never possible, and three tries are allowed.',
+    clauses: ['SAGA-53', 'SAGA-57'],
+    hint: 'when the tries of an inverse are used up, the effect stands: hand the saga to a person',
+    workflow: (slower) => changed(ORDER, {}, { deadline_ms: 4_000 * slower }),
+    mishaps: [REFUSED, { at: 'undo', step: 'payment', what: 'not now', times: ALWAYS }],
+    ends: ['escalated'],
+    otherwise: 'SAGA-68',
+    also: (scene, { services }) => {
+      const tries = services.undoTries('payment');
+      scene.check('SAGA-53', tries <= 3, `${tries} tries of the inverse, and 3 are allowed`);
+    },
+  },
+  {
+    id: 'inverse-too-late-to-repeat',
+    title: 'The refund is not possible at first, and the time in which it is of use ends before the next try.',
+    clauses: ['SAGA-35'],
+    hint: 'look at "compensation.deadline_ms" before every try of an inverse',
+    workflow: (slower) =>
+      changed(undoneWithin(ORDER, 'payment', 1_000 * slower), {
+        payment: { retries: { attempts: 3, backoff_ms: 1_200 * slower } },
+      }),
+    mishaps: [REFUSED, { at: 'undo', step: 'payment', what: 'not now', times: ALWAYS, isOptional: true }],
+    ends: ['escalated'],
+    otherwise: 'SAGA-35',
+  },
+];
