@@ -11,7 +11,7 @@ const NOT_RUN: readonly (readonly [page: string, start: string, reason: string])
   ['docs/your-own-protocol.md', '', 'test/your-own-protocol.test.ts runs it, and compares all that it prints'],
   ['docs/campaigns.md', '', 'needs a PostgreSQL server and several machines; test/bin/queue has a server of its own'],
   ['docs/ci.md', '', 'needs a repository with a sink; test/bin/commands/gate.test.ts takes the same steps'],
-  ['docs/engines.md', '', 'needs PostgreSQL and Restate; test/sims/conformance/saga/engines.test.ts starts them'],
+  ['docs/engines.md', '', 'needs the servers of the engines; test/sims/conformance/saga/engines.test.ts starts them'],
   ['docs/a2a.md', 'npm pkg', 'installs packages, which are there already'],
   ['docs/a2a-agents.md', 'finality doctor', 'needs an agent; docs/a2a.md runs the same commands with one of ours'],
   ['docs/delegator-contract.md', 'npm install', 'needs a delegator; docs/a2a.md runs the same command with ours'],

@@ -4,10 +4,11 @@ import { type Engine, placeOrder, type Result, type Saga } from './order.ts';
 import { placeOrderAtFirst } from './order-at-first.ts';
 import type * as services from './services.ts';
 
-const startToCloseTimeout = '10 seconds';
+/** YOURS: longer than your slowest call. Temporal notices the death of a worker only when this time is over. */
+const startToCloseTimeout = '3 seconds';
 const { read, note } = proxyActivities<typeof services>({ startToCloseTimeout });
 const { call } = proxyActivities<typeof services>({ startToCloseTimeout, retry: { maximumAttempts: 3 } });
-/** Temporal must not repeat this by itself. If a worker dies during it, nobody knows whether the call was sent. */
+/** Temporal must not repeat this by itself. If a worker dies during it, it is unknown whether the call was sent. */
 const { send } = proxyActivities<typeof services>({ startToCloseTimeout, retry: { maximumAttempts: 1 } });
 
 const engine: Engine = {

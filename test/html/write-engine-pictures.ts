@@ -1,5 +1,5 @@
 /**
- * `npm run pages:engines` writes the pictures of docs/engines.md: for each engine the report of a saga that is killed after
+ * `npm run pages:engines` writes the pictures of docs/engines.md: for DBOS and Restate the report of a saga that is killed after
  * its payment, as one writes it at first and as written right.
  */
 import { spawnSync } from 'node:child_process';
@@ -15,8 +15,8 @@ const root = fileURLToPath(new URL('../..', import.meta.url));
 const folder = mkdtempSync(join(tmpdir(), 'finality-picture-'));
 const browser = await startBrowser();
 try {
-  for (const [engine, start] of ENGINES) {
-    const { env, stop } = await start();
+  for (const engine of ['dbos', 'restate'] as const) {
+    const { env, stop } = await ENGINES[engine]();
     try {
       for (const [form, code, height] of [
         [' at-first', 1, 1130],
