@@ -165,17 +165,18 @@ baseline_with_windows_line_ends() { known; sed -i 's/$/\r/' b.json; tests; wants
 baseline_is_not_there() { known; tests; wants 65 c.json gates --baseline c.json; }
 
 # --- runs that do not end by themselves
-slow() { sed -i 's/^if __name__.*/import time; time.sleep(float(os.environ.get("SLOW", "0")))\n&/' sink.py; }
+# With SLOW=N, the sink answers nothing after its first N starts, and ends when the harness does.
+slow() { sed -i 's/^if __name__.*/if "SLOW" in os.environ:\n    with open(os.environ["LOGS"] + "\/starts", "a") as starts:\n        if starts.tell() >= int(os.environ["SLOW"]):\n            os.makedirs(os.environ["LOGS"] + "\/hangs", exist_ok=True); sys.stdin.read(); sys.exit()\n        starts.write(".")\n&/' sink.py; }
 many() { finality test sink "$S" --case cas-lost-to-abort timer-log-empty timer-log-commit timer-log-abort --jobs 1 "$@"; }
 still_running() { for p in /proc/[0-9]*; do [ "$(readlink $p/cwd)" = "$PWD" ] && basename "$(readlink $p/exe)"; done | grep python; }
-starts_many() { SLOW=1 node "$FINALITY_COMMAND" test sink "$S" --case cas-lost-to-abort timer-log-empty timer-log-commit timer-log-abort --jobs 1 > killed.txt 2>&1 & started=$!; sleep 2.6; }
+starts_many() { SLOW=1 node "$FINALITY_COMMAND" test sink "$S" --case cas-lost-to-abort timer-log-empty timer-log-commit timer-log-abort --jobs 1 > killed.txt 2>&1 & started=$!; until [ -e "$LOGS/hangs" ] || ! kill -0 $started; do sleep 0.05; done; }
 killed() { sink; slow; many > /dev/null 2>&1; policy; rm -rf .finality; starts_many; kill -9 $started; wait $started 2> /dev/null; wants 2 'killed|ended' gates; }
 killed_and_resumed() { sink; slow; many > /dev/null 2>&1; policy; rm -rf .finality; starts_many; kill -9 $started; wait $started 2> /dev/null; wants 0 held many --resume; wants 0 yes gates; }
 # It may have been killed in another environment than the one that holds, so only --resume or a hand takes it back.
 killed_and_repeated() { sink; slow; many > /dev/null 2>&1; policy; rm -rf .finality; starts_many; kill -9 $started; wait $started 2> /dev/null; wants 0 held many; wants 2 '[-]-resume' gates; }
 interrupted() { sink; slow; many > /dev/null 2>&1; policy; rm -rf .finality; starts_many; kill -INT $started; wait $started 2> /dev/null; wants 2 'interrupted|stopped' gates; wants 1 - still_running; }
 out_of_time() { sink; slow; many > /dev/null 2>&1; policy; rm -rf .finality; SLOW=2 wants 2 'not judged' many --timeout 3; wants 2 . gates; }
-out_of_time_with_a_violation() { sink; slow; many > /dev/null 2>&1; policy; rm -rf .finality; breaks; SLOW=1 wants 1 CEF-TIM many --timeout 4; wants 1 CEF-TIM gates; }
+out_of_time_with_a_violation() { sink; slow; many > /dev/null 2>&1; policy; rm -rf .finality; breaks; SLOW=3 wants 1 CEF-TIM many --timeout 10; wants 1 CEF-TIM gates; }
 test_step_was_skipped() { before; wants '64|65' . gates; shopt -s nullglob; wants '64|65' . gates; shopt -u nullglob; wants '64|65' . gate latest; }
 sink_not_installed() { before; rm sink.py; tests; wants 2 . gates; }
 smaller_run_beside_the_whole() { sink; many > /dev/null 2>&1; policy; tests; wants 0 yes gates; }
