@@ -21,7 +21,7 @@ export async function trustedParams(
 ): Promise<ExtensionParams> {
   await verifyAgentCardSignature(async (kid) => {
     const jwk = cardKeys.find((each) => each.kid === kid);
-    if (jwk === undefined) throw new Error(`The card is signed with ${kid}, which nobody trusts`);
+    if (jwk === undefined) throw new Error(`The card is signed with ${kid}, which is not trusted`);
     return jwk;
   })(card);
   const declared = card.capabilities?.extensions?.find(({ uri }) => uri === COMPENSATION_URI);

@@ -14,6 +14,7 @@ import { SAGA } from '../../../sims/conformance/saga/bench.ts';
 import { runSuite, type SuiteOptions } from '../../../sims/conformance/suite.ts';
 import { targetNamed } from '../../../sims/conformance/targets/named.ts';
 import { freePort } from '../../free-port.ts';
+import { QUICK_START } from '../../quick-start.ts';
 
 interface Variant {
   readonly variant: string;
@@ -61,7 +62,7 @@ export async function casesOn(
 ): Promise<readonly CaseResult[]> {
   const scratch = mkdtempSync(join(tmpdir(), 'finality-independent-'));
   const command = (program: string, ...words: readonly (string | number)[]) =>
-    [process.execPath, join(folder, `${program}.mjs`), ...words].map((word) => `'${word}'`).join(' ');
+    [process.execPath, QUICK_START, join(folder, `${program}.mjs`), ...words].map((word) => `'${word}'`).join(' ');
   const [port, world] = [await freePort(), join(scratch, 'world')];
   const target = await (bench === AGENT
     ? targetNamed(bench, `http://127.0.0.1:${port}`, {
