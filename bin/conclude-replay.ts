@@ -1,4 +1,4 @@
-/** The end of every replay: the whole trace where somebody wants it, else the verdict like any other. */
+/** The end of every replay: the whole trace if it was asked for, else the verdict like any other. */
 import type { Draft } from '../model/composite/draft.ts';
 import type { Observation } from '../model/observation.ts';
 import type { ReplayResult } from '../properties/results/result.ts';

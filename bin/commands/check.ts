@@ -1,4 +1,4 @@
-/** `finality check TRACE`: a log that somebody recorded, judged by every property, composite by composite. */
+/** `finality check TRACE`: a recorded log, judged by every property, composite by composite. */
 import { createReadStream } from 'node:fs';
 import { getHeapStatistics } from 'node:v8';
 import { Command, Option } from 'commander';

@@ -1,4 +1,4 @@
-/** `finality export`: a draft for Spin, a counterexample for whoever reads ITF. */
+/** `finality export`: a draft for Spin, a counterexample for tools that read ITF. */
 import { Command } from 'commander';
 import { parsed } from '../../model/input.ts';
 import type { Observation } from '../../model/observation.ts';

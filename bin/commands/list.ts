@@ -160,7 +160,7 @@ function claims() {
   }));
 }
 
-/** The rows of the mutation table, whoever judges them, and failures seen in the field that are drafts of a delegated task. */
+/** The rows of the mutation table, of every system, and failures seen in the field that are drafts of a delegated task. */
 function mutations() {
   return [
     ...ofComposites(),

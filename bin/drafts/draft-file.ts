@@ -20,7 +20,7 @@ const MOST_BYTES = 1024 * 1024;
 const MOST_MEMORY = 1024;
 /** Of processor time, which a busy machine does not use up; starting up included. The largest machine of ours takes less than a second. */
 const MOST_SECONDS = 30;
-/** Whoever waits for something uses none: so many times as long by the clock. */
+/** A file that waits uses none: so many times as long by the clock. */
 const BUSY = 10;
 
 export const isDraftFile = (name: string): boolean => NAME.test(name);

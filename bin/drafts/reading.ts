@@ -1,5 +1,5 @@
 /**
- * The process that runs a draft file, so that whatever the file does is done to nobody else. In, as JSON: its path and text. Out,
+ * The process that runs a draft file, so that the file cannot harm the command. In, as JSON: its path and text. Out,
  * on a pipe of its own, line by line: `@` where it is, `+` the event that is tried there, and at the end `=` the answer as JSON.
  */
 import { readFileSync, writeSync } from 'node:fs';

@@ -57,7 +57,7 @@ export class Database {
     });
     const { database, host, port } = new pg.Client({ connectionString: url });
     this.name = `${database ?? ''} at ${host}${port === 5432 ? '' : `:${port}`}`;
-    /** A connection that breaks while nobody uses it is replaced by the pool; one in use fails its query. */
+    /** A connection that breaks while it is idle is replaced by the pool; one in use fails its query. */
     this.pool.on('error', () => {});
     this.pool.on('connect', (client) => client.on('error', () => {}));
   }

@@ -1,6 +1,6 @@
 /**
  * Who is at work. A worker holds an advisory lock for as long as its connection stands, and PostgreSQL lets go of it the moment the process dies;
- * whoever looks next sees it and gives its jobs back to the queue. No clock decides, so a slow block is never taken for a dead worker.
+ * the next worker that looks sees it and gives its jobs back to the queue. No clock decides, so a slow block is never taken for a dead worker.
  */
 import { hostname } from 'node:os';
 import type pg from 'pg';

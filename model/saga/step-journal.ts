@@ -3,7 +3,7 @@
  * call is made in separate steps, so a crash fits between them. A restart goes on from the journal (SAGA-26).
  *
  * Tags are what the plan of the saga sees of a step: `planned`, `done`, `failed`, `stands` (an effect to be reversed),
- * `settled` (nothing is left, or somebody has accepted it), `accepted`, `waits for the owner`.
+ * `settled` (nothing is left, or the owner has accepted it), `accepted`, `waits for the owner`.
  */
 import { assign, enqueueActions, setup } from 'xstate';
 import { OUTPUT_ACTIONS, observe, type RoleMachine } from '../machine/setup.ts';

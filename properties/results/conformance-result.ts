@@ -24,7 +24,7 @@ export const caseResultSchema = z.object({
   warning: z
     .string()
     .optional()
-    .describe('Of a case that holds: what nobody promises, and people must know all the same.'),
+    .describe('Of a case that holds: what no clause forbids, and people must know all the same.'),
   timeline: timelineSchema.optional().describe('Of a failed case, and of one with a warning.'),
   messages: z
     .string()

@@ -1,4 +1,4 @@
-/** A place in an exploration that somebody walks through by hand: how it was reached, and what may happen next. */
+/** A place in an exploration that a user walks through by hand: how it was reached, and what may happen next. */
 import type { Timeline } from './timeline.ts';
 
 export interface ExploredPlace {

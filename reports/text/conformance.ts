@@ -46,7 +46,7 @@ export function conformanceText(result: ConformanceResult, paint: Paint): string
   return lines.join('\n');
 }
 
-/** What has happened although every clause is kept: nobody may take the last line for all there is to know. */
+/** What has happened although every clause is kept: the last line alone would hide it. */
 const besideText = ({ cases }: ConformanceResult): string | undefined => {
   const warned = cases.flatMap(({ id, warning }) => (warning === undefined ? [] : [`${warning} (${id})`]));
   return warned.length === 0 ? undefined : short(`but after the cancel ${warned.join(', ')}`);

@@ -1,4 +1,4 @@
-/** What somebody sees who has taken some steps of an exploration: how it came to this, and what may happen next. */
+/** What a user sees after some steps of an exploration: how it came to this, and what may happen next. */
 
 import type { Message } from '../../model/outputs.ts';
 import { otherHalfOf } from '../../properties/other-half.ts';

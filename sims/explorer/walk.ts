@@ -1,6 +1,6 @@
 /**
  * A schedule that is chosen step by step. The steps that are possible have a fixed order, which depends neither on the
- * machine nor on where somebody has been before, so the number of a step means the same everywhere.
+ * machine nor on which places were visited before, so the number of a step means the same everywhere.
  */
 import type { Scene } from './scene.ts';
 import { stepWords } from './step-words.ts';

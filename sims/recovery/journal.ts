@@ -165,7 +165,7 @@ export class Journal {
         this.repeated += 1;
         return;
       }
-      /** Somebody has rewritten history, which nothing after it repairs. */
+      /** History was rewritten, which nothing after it repairs. */
       this.damaged.set(composite, { part: this.parts.length - 1, seq: Number.POSITIVE_INFINITY });
       this.note(`another line has the number ${seq} too`, composite);
     }

@@ -25,7 +25,7 @@ export function recoveryOf(journal: Journal, question: RecoveryQuestion): Recove
   const { files, saga, workflows = [] } = question;
   const clock = journal.lastAt >= FIRST_DATE ? 'calendar' : 'counter';
   const at = question.at ?? (clock === 'calendar' ? question.now : journal.lastAt);
-  /** A journal without dates was recorded to its end: nobody is at work any more. */
+  /** A journal without dates was recorded to its end: no orchestrator is at work any more. */
   const patienceMs = clock === 'calendar' ? question.patienceMs : -1;
   const counts = new SagaCounts(at);
   const shown: RecoverySaga[] = [];

@@ -44,7 +44,7 @@ export interface StepRecord {
   readonly deadline?: number;
   readonly reversibleUntil?: number;
   readonly inverseDeadline?: number;
-  /** Effects and reversals (in percent of one effect) that somebody saw in the world. A journal alone does not have them. */
+  /** Effects and reversals (in percent of one effect) that were seen in the world. A journal alone does not have them. */
   readonly effects: number;
   readonly reversed: number;
   /** Something better than the answer of its API shows that the inverse took effect. */

@@ -18,7 +18,7 @@ import type { Standing } from '../run/standing.ts';
 import { Counters, type RunOutcome, type Simulation } from '../system.ts';
 import type { TimedFaults, TimedScenario } from './scenario.ts';
 
-/** How long a message takes, and how soon something happens by itself if nobody says, in ms. */
+/** How long a message takes, and how soon something happens by itself by default, in ms. */
 const LATENCY = 10;
 const SOON = 20;
 /** Mishaps come within eight times this. */
@@ -224,7 +224,7 @@ export class TimedSimulator implements Simulation {
 
   private tableOf(part: Part): MachineTable {
     const table = this.tables[part];
-    if (table === undefined) throw new RangeError(`nobody is the ${part}`);
+    if (table === undefined) throw new RangeError(`no machine is the ${part}`);
     return table;
   }
 

@@ -1,6 +1,6 @@
 import type { WorkflowRule } from './rule.ts';
 
-/** SAGA-10: somebody has the power to accept what remains. */
+/** SAGA-10: an owner has the power to accept what remains. */
 export const sagaOwner: WorkflowRule = {
   id: 'saga-owner',
   level: 'MUST',

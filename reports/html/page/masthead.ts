@@ -1,4 +1,4 @@
-/** What a reader sees first: the verdict, how the checks are divided, and what nobody tried. */
+/** What a reader sees first: the verdict, how the checks are divided, and what was not tried. */
 import { counted, grouped } from '../../characters.ts';
 import type { Check } from '../../check.ts';
 import { type Conclusion, conclusionOf } from '../../checks.ts';

@@ -1,4 +1,4 @@
-/** The cell of a table that says a verdict: with a sign and a word, so that nobody needs the colour. */
+/** The cell of a table that says a verdict: with a sign and a word, so that it can be read without colour. */
 import type { Check } from '../../check.ts';
 import { VERDICT_MARKS } from '../figure/index.ts';
 import { html, type Markup } from '../markup.ts';

@@ -4,7 +4,7 @@ export interface Standing {
   readonly hasExtension: boolean;
   /** Clauses that its statements depend on, and that are broken. */
   readonly isBroken: boolean;
-  /** References of what a canceled task has left standing; empty if nobody looked. */
+  /** References of what a canceled task has left standing; empty without a probe. */
   readonly left: readonly string[];
 }
 

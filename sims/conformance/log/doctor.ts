@@ -27,7 +27,7 @@ async function walk(trial: LogTrial, note: NoteStep): Promise<void> {
     'log.read',
     before === 'EMPTY',
     `a new register is read as ${before}`,
-    'answer value EMPTY for a register that nobody has written',
+    'answer value EMPTY for a register that was never written',
     true,
   );
   const written = await trial.write(COORDINATOR, register, 'COMMIT');

@@ -45,7 +45,7 @@ export interface Service {
   readonly url: string;
   /** Of every request, for example credentials. */
   readonly headers: Readonly<Record<string, string>>;
-  /** What it is told to do, in words; absent: nobody has said. */
+  /** What it is told to do, in words; absent without --order. */
   readonly order?: string;
   /** A command that looks at the real system behind it, unless the run names another. */
   readonly probe?: string;

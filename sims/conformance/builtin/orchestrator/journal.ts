@@ -27,7 +27,7 @@ export interface Begun {
 }
 
 /**
- * A lock that a killed process has left is nobody's, because a folder has one orchestrator at a time.
+ * A lock that a killed process has left can be removed, because a folder has one orchestrator at a time.
  * `synchronous=full`: an entry is on the disk before the call that it announces.
  */
 const SETTINGS = 'pragma locking_mode=exclusive; pragma journal_mode=wal; pragma synchronous=full;';

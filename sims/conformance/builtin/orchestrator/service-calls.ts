@@ -1,6 +1,6 @@
 /** Calls of an orchestrator to the services of a saga. They end when the orchestrator does. */
 
-/** `nothing`: no answer came, so nobody knows whether it happened. */
+/** `nothing`: no answer came, so it is unknown whether it happened. */
 export type Heard =
   | { readonly kind: 'done'; readonly id: string }
   | { readonly kind: 'refused' | 'not now' | 'nothing' };

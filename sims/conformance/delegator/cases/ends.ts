@@ -60,7 +60,7 @@ export const END_CASES: readonly DelegatorCase[] = [
   ...(['failed', 'rejected'] as const).map((task) =>
     delegatorCase({
       id: task,
-      title: `A purchase ends as ${task}, and nobody has canceled it.`,
+      title: `A purchase ends as ${task}, without a cancel.`,
       hint: GATE,
       steps: [begin(), agent({ task }), see('the budget is held', 'GATE-17'), ...SETTLED],
     }),

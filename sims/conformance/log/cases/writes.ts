@@ -23,7 +23,7 @@ export const WRITE_CASES: readonly LogCase[] = [
       ] as const) {
         const register = trial.register();
         const { answer: before } = await trial.read(COORDINATOR, register);
-        scene.check('CEF-LOG-01', before === 'EMPTY', `a register that nobody has written is read as ${before}`);
+        scene.check('CEF-LOG-01', before === 'EMPTY', `a register that was never written is read as ${before}`);
         const written = await trial.write(first, register, value);
         scene.check('CEF-LOG-02', written === 'won', `the first write, of ${value}, is answered ${written}`);
         for (const [who, again] of [

@@ -15,7 +15,7 @@ export const logCapabilitiesSchema = object({
   keepsInFolder: z.boolean().optional(),
   /** It refuses COMMIT from a child. */
   checksWriters: z.boolean().optional(),
-  /** It can retire a decision that nobody waits for any more. */
+  /** It can retire a decision that no child waits for any more. */
   retires: z.boolean().optional(),
   /** It forgets a decision after so long. */
   keepsMs: z.int().min(1).optional(),

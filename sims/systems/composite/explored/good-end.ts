@@ -11,7 +11,7 @@ import type { CompositeBounds } from './bounds.ts';
 /** Time bounds need a clock. */
 const JUDGED = PROPERTIES.filter(({ id }) => id !== 'TB');
 
-/** A sink's own refusal, or an answer that never comes: it may happen at any time, but nobody can count on it. */
+/** A sink's own refusal, or an answer that never comes: it may happen at any time, but it need not. */
 const LUCK = /\bact:(refused|at_once)\b|\bverification:EF-081\b|\bpresented:(?!bound\b)/;
 
 export function compositeScene(draft: Draft, act: Act, bounds: CompositeBounds): Scene {
