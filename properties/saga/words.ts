@@ -30,6 +30,8 @@ export const calledBy = (observation: Observation): string | null | undefined =>
 /** One observation of a saga in words; undefined for other observations. */
 export function sagaWords(observation: Observation): string | undefined {
   const step = childOf(observation) ?? 'a step';
+  /** A trace may show an answer where it is given, or where it arrives. */
+  const answers = observation.role === 'coordinator' ? 'gets the answer to' : 'answers';
   switch (observation.type) {
     case 'saga.started':
       return `starts a saga of ${observation.steps.map((each) => each.step).join(', ')}`;
@@ -40,7 +42,7 @@ export function sagaWords(observation: Observation): string | undefined {
     case 'step.called':
       return `calls ${step} under key ${observation.key}`;
     case 'step.answered':
-      return `answers ${step}: ${observation.outcome}`;
+      return `${answers} ${step}: ${observation.outcome}`;
     case 'step.timed.out':
       return `hears nothing of ${step} in time`;
     case 'step.committed':
@@ -54,7 +56,7 @@ export function sagaWords(observation: Observation): string | undefined {
       return `calls the inverse of ${step} under key ${key}${version === undefined ? '' : `, by the rules of version ${version}`}`;
     }
     case 'inverse.answered':
-      return `answers the inverse of ${step}: ${observation.outcome}`;
+      return `${answers} the inverse of ${step}: ${observation.outcome}`;
     case 'inverse.committed':
       return `REVERSES ${step}`;
     case 'inverse.proved':

@@ -110,8 +110,8 @@ export class A2aClient {
   }
 
   /** New work. `stream`: with an answer that begins before the work is done. */
-  order(at: Address, words: string, contextId: string, stream: boolean): Promise<Reply> {
-    const message = { messageId: `${contextId}-order`, contextId, role: 'ROLE_USER', parts: [{ text: words }] };
+  order(at: Address, words: string, contextId: string, messageId: string, stream: boolean): Promise<Reply> {
+    const message = { messageId, contextId, role: 'ROLE_USER', parts: [{ text: words }] };
     return stream
       ? this.call(at, 'SendStreamingMessage', { message }, false)
       : this.call(at, 'SendMessage', { message, configuration: { returnImmediately: true } }, false);
@@ -121,11 +121,11 @@ export class A2aClient {
     return this.call(at, 'GetTask', { id }, false);
   }
 
-  /** The task that came of an order whose answer is not there. */
-  async find(at: Address, contextId: string): Promise<SeenTask | undefined> {
+  /** The tasks of a context: the way to one whose order is not answered yet. */
+  async list(at: Address, contextId: string): Promise<readonly SeenTask[]> {
     const { result } = Object(await this.ask(at, 'ListTasks', { contextId }, false)) as { readonly result?: unknown };
     const { tasks } = Object(result) as { readonly tasks?: unknown };
-    return Array.isArray(tasks) ? seenTask(tasks[0]) : undefined;
+    return Array.isArray(tasks) ? tasks.flatMap((task) => seenTask(task) ?? []) : [];
   }
 
   /** `data`: of the extension; undefined for an agent that does not have it. */

@@ -1,7 +1,7 @@
 /** The card of an agent, as far as a delegator needs it. */
+import { isDeepStrictEqual } from 'node:util';
 import * as z from 'zod';
 import { COMPENSATION_URI, type ExtensionParams, extensionParamsSchema } from '../../../model/delegation/extension.ts';
-import { canonicalJson } from '../../../model/json/canonical-json.ts';
 import { CouldNotRun } from '../could-not-run.ts';
 import { type Address, addressIn } from './a2a-client.ts';
 
@@ -12,6 +12,8 @@ export interface Card {
   /** Answers can begin before the work is done. */
   readonly streams: boolean;
   readonly isSigned: boolean;
+  /** All that it says, without its signatures. */
+  readonly content: object;
   /** Undefined if the card does not declare the compensation extension. */
   readonly extension: Declared | undefined;
 }
@@ -57,6 +59,7 @@ export function readCard(value: unknown): Card {
     version,
     address,
     streams: capabilities?.streaming === true,
+    content: { ...read.data, signatures: [] },
     isSigned: (signatures ?? []).some(isSignature),
     extension: found === undefined ? undefined : declared((found as { readonly params?: unknown }).params),
   };
@@ -70,7 +73,7 @@ export function wrongSuccession(earlier: Card, later: Card): string | undefined 
   const reused = now.keys.find(({ kid, x }) => before.keys.some((each) => each.kid === kid && each.x !== x));
   if (reused !== undefined) return `the kid ${reused.kid} names another key than before`;
   if (now.serial < before.serial) return `the serial has fallen from ${before.serial} to ${now.serial}`;
-  const hasChanged = now.serial === before.serial && canonicalJson(now) !== canonicalJson(before);
+  const hasChanged = now.serial === before.serial && !isDeepStrictEqual(later.content, earlier.content);
   return hasChanged ? `the card has changed, and its serial is still ${now.serial}` : undefined;
 }
 

@@ -1,6 +1,7 @@
 /** `finality doctor` for an agent: its card, one order, its cancel, and what the agent says became of it. */
 import type { Checkup, ExamineOptions, NoteStep } from '../doctor.ts';
 import { Transcript } from '../transcript.ts';
+import { Asking } from './asking.ts';
 import { SharedProbe } from './shared-probe.ts';
 import { Sights } from './sights.ts';
 import { AgentTrial } from './trial.ts';
@@ -36,12 +37,13 @@ async function walk(trial: AgentTrial, note: NoteStep): Promise<void> {
   );
   await trial.begin();
   note('order', true, `${trial.hasProbe ? 'the probe sees an effect of' : 'it works on'} the task ${trial.taskId}`);
-  const sights = new Sights(trial);
+  const asking = new Asking(trial);
+  const sights = new Sights(trial, asking);
   await trial.cancel();
   const end = await sights.look('the task is canceled');
   note('cancel', end.ok, end.saw, 'end the task when it is canceled');
   if (extension?.isRight !== true) return;
-  await trial.ask('as it should be');
+  await asking.ask('as it should be');
   const statement = await sights.look('the statement is right');
   note('compensation', statement.ok, statement.saw, 'see sections 4 and 5 of docs/a2a-compensation-extension.md');
 }

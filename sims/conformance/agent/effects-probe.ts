@@ -15,6 +15,7 @@ export const EFFECTS_PROBE = {
           object({
             reference: z.string().max(256).describe('As the agent names the effect in its statement'),
             standing: z.boolean(),
+            fee: z.boolean().optional().describe('A reversal has caused it, so it may come after the cancel'),
             reversals: z.int().min(0).describe('How often a reversal took effect: more than once is a second refund'),
           }),
         )

@@ -1,5 +1,6 @@
 /** The questions about compensation that an agent is asked: how each differs from a right one, and the code that it must get. */
 import type { ERROR_CODES } from '../../../model/delegation/extension.ts';
+import type { Service } from '../targets/target.ts';
 import type { Subject } from './statement.ts';
 
 export interface QuestionRow {
@@ -8,6 +9,8 @@ export interface QuestionRow {
   readonly subject?: (right: Subject) => Partial<Subject>;
   /** Other members of its data. One that is undefined is left out. */
   readonly members?: object;
+  /** Instead of those of `--header`. */
+  readonly headers?: (given: Service['headers']) => Service['headers'];
   readonly code?: (typeof ERROR_CODES)[number];
 }
 
@@ -73,7 +76,12 @@ const QUESTIONS = {
     code: 'malformed',
   },
   'without the header': { words: ', and the header is missing' },
-  'without credentials': { words: ' without the headers of --header' },
+  'without credentials': { words: ' without the headers of --header', headers: () => ({}) },
+  'with made-up credentials': {
+    words: ' with made-up values in the headers of --header',
+    headers: (given) =>
+      Object.fromEntries(Object.entries(given).map(([name, value]) => [name, value.replace(/\S+$/, 'made-up')])),
+  },
 } as const satisfies Readonly<Record<string, QuestionRow>>;
 export type Question = keyof typeof QUESTIONS;
 

@@ -1,5 +1,6 @@
 /** Plays the steps of a case, up to the first thing that is seen otherwise. */
 import type { Check } from '../attempt.ts';
+import { Asking } from './asking.ts';
 import { type AgentCase, SEEN_BY_THE_PROBE, type Step } from './cases/case.ts';
 import { Sights } from './sights.ts';
 import type { AgentTrial } from './trial.ts';
@@ -11,11 +12,13 @@ export class Scene {
   /** What is broken may have come later: only then does more time change anything. */
   mayBeLate = false;
   private readonly trial: AgentTrial;
+  private readonly asking: Asking;
   private readonly each: AgentCase;
 
   constructor(trial: AgentTrial, each: AgentCase) {
     this.trial = trial;
     this.each = each;
+    this.asking = new Asking(trial);
   }
 
   /** Why the case does not apply; null if it does. */
@@ -36,7 +39,7 @@ export class Scene {
   async run(): Promise<void> {
     const { trial } = this;
     const { extension } = trial.card;
-    const sights = new Sights(trial);
+    const sights = new Sights(trial, this.asking);
     for (const step of this.each.steps) {
       if ('do' in step) {
         if (step.do === 'ask' && extension === undefined) break;
@@ -78,9 +81,13 @@ export class Scene {
       case 'cancel':
         return trial.cancel(step.data);
       case 'kill':
-        return step.when === 'now' ? trial.kill() : trial.killInTheReversal();
+        return step.when === 'now'
+          ? trial.kill()
+          : this.asking.killInTheReversal(step.when === 'in the second reversal');
+      case 'wait for the end':
+        return trial.hasEnded();
       case 'ask':
-        return trial.ask(step.question);
+        return this.asking.ask(step.question);
     }
   }
 }

@@ -4,6 +4,7 @@ import { sleep } from '../clock.ts';
 import { CouldNotRun, NotReached } from '../could-not-run.ts';
 import { isTerminal } from './a2a-client.ts';
 import { answerWords } from './asked.ts';
+import type { Asking } from './asking.ts';
 import { type Card, wrongSuccession } from './card.ts';
 import type { Sight } from './cases/case.ts';
 import type { SeenEffect } from './effects-probe.ts';
@@ -23,6 +24,7 @@ const LIST_ALL =
 
 export class Sights {
   private readonly trial: AgentTrial;
+  private readonly asking: Asking;
   private readonly firstCard: Card;
   /** How the task had ended when that was first seen. */
   private ended: string | undefined;
@@ -30,7 +32,8 @@ export class Sights {
   /** What the task had done when the statement came. */
   private before: readonly SeenEffect[] = [];
 
-  constructor(trial: AgentTrial) {
+  constructor(trial: AgentTrial, asking: Asking) {
+    this.asking = asking;
     this.trial = trial;
     this.firstCard = trial.card;
   }
@@ -48,7 +51,9 @@ export class Sights {
       case 'a stranger gets no statement':
         return this.refusesStrangers();
       case 'nothing was reversed':
-        return this.untouched();
+        return this.untouched(this.trial.tasks);
+      case 'nothing of the earlier task was reversed':
+        return this.untouched(this.trial.tasks.slice(0, -1));
       case 'the task is canceled':
         return this.end();
       case 'the answer is "not yet"':
@@ -57,9 +62,9 @@ export class Sights {
       case 'every statement is the same':
         return this.statements();
       case 'the code is right':
-        return Promise.resolve(codeIn(this.trial.asked[0]));
+        return Promise.resolve(codeIn(this.asking.asked[0]));
       case 'the question has made no task':
-        return Promise.resolve(refusalIn(this.trial.asked[0]));
+        return Promise.resolve(refusalIn(this.asking.asked[0]));
       case 'no effect has come since':
         return this.quiet();
       case 'the effects are as stated':
@@ -113,25 +118,30 @@ export class Sights {
   }
 
   private async refusesStrangers(): Promise<Seen> {
-    const { trial } = this;
-    if (!(await trial.hidesTheTask())) return right('the task is not hidden from a caller without credentials');
-    await trial.ask('without credentials');
-    const [asked] = trial.asked;
-    if (asked?.answer === undefined || asked.answer.type === 'error') return right('a stranger is refused');
-    return wrong(`a caller without credentials cannot see the task, and gets ${answerWords(asked)} about it`);
+    for (const question of ['without credentials', 'with made-up credentials'] as const) {
+      if (!(await this.asking.isHiddenFrom(question))) continue;
+      await this.asking.ask(question);
+      const [asked] = this.asking.asked;
+      if (asked?.answer !== undefined && asked.answer.type !== 'error')
+        return wrong(`a caller ${question} cannot see the task, and gets ${answerWords(asked)} about it`);
+    }
+    return right('only a caller that can see the task is answered');
   }
 
   /** An agent may undo by itself what a task has done that did not complete. */
-  private async untouched(): Promise<Seen> {
-    await this.trial.lull();
-    const reversed = (await this.trial.effects()).find(({ reversals }) => reversals > 0);
-    if (reversed === undefined || (await this.trial.look())?.state !== 'completed')
-      return right('nothing was reversed');
-    return wrong(`${reversed.reference} was reversed, although every question was refused`);
+  private async untouched(tasks: readonly string[]): Promise<Seen> {
+    const { trial } = this;
+    await trial.lull();
+    for (const id of tasks) {
+      const reversed = (await trial.effects(id)).find(({ reversals }) => reversals > 0);
+      if (reversed !== undefined && (await trial.look(id))?.state === 'completed')
+        return wrong(`${reversed.reference} was reversed, although its task has completed and was not revoked`);
+    }
+    return right('nothing was reversed');
   }
 
   private async notYet(): Promise<Seen> {
-    const [asked] = this.trial.asked;
+    const [asked] = this.asking.asked;
     if (asked?.answer?.type === 'pending') return right('the answer is "not yet"');
     if (asked?.answer?.type !== 'statement') return notStated(asked);
     const task = await this.trial.look();
@@ -143,13 +153,13 @@ export class Sights {
   /** Each answers its question, and says the same as the first one of all. */
   private async statements(): Promise<Seen> {
     const { trial } = this;
-    await trial.settle();
+    await this.asking.settle();
     /** At once: what comes from now on comes after the statement. */
     if (this.stated === undefined) this.before = await trial.effects();
     const { extension } = await trial.readCard();
     if (extension?.isRight !== true)
       return wrong(extension?.why ?? 'the extension is not declared now', { clause: 'A2A-CARD' });
-    for (const asked of [trial.given ?? [], trial.asked].flat()) {
+    for (const asked of [trial.given ?? [], this.asking.asked].flat()) {
       const { answer, subject } = asked;
       if (answer?.type === 'pending')
         throw new CouldNotRun('target', `its answer is still "not yet" (${answer.reason}): give it more --patience`);
@@ -174,7 +184,9 @@ export class Sights {
     }
     await trial.lull();
     const known = [...this.before, ...effectsIn(stated?.statement)].map(({ reference }) => reference);
-    const late = (await trial.effects()).find(({ reference }) => !known.includes(reference));
+    const late = (await trial.effects()).find(
+      ({ reference, fee }) => !known.includes(reference) && (fee !== true || stated !== undefined),
+    );
     if (late === undefined) return right('no effect has come since');
     if (stated !== undefined) return wrong(`${late.reference} took effect after the statement`);
     return wrong(`${late.reference} took effect when every call before the cancel had had time to end`, {

@@ -8,11 +8,10 @@ import type { ProbeProcess } from '../probe-process.ts';
 import type { Server, Service } from '../targets/target.ts';
 import type { Transcript } from '../transcript.ts';
 import { A2aClient, isTerminal, type Reply, type SeenTask } from './a2a-client.ts';
-import { type Asked, answerWords, isAccident, isPending } from './asked.ts';
+import type { Asked } from './asked.ts';
 import { type Card, cardUrl, readCard } from './card.ts';
 import type { Moment, Revocation } from './cases/case.ts';
 import { CALL_MS, type EFFECTS_PROBE, type SeenEffect } from './effects-probe.ts';
-import { type Question, rowOf } from './questions.ts';
 import type { SharedProbe } from './shared-probe.ts';
 import type { Subject } from './statement.ts';
 import { Story } from './story.ts';
@@ -21,12 +20,8 @@ const LOOK_MS = 100;
 /** Without a probe the first effect cannot be seen, so the agent gets this time to begin. */
 const BEGIN_MS = 500;
 const RETRY_MS = 200;
-const LONGEST_RETRY_MS = 2_000;
-/** So often a question is repeated that gets no answer at all. */
-const ACCIDENTS = 3;
-const MANY = 8;
-/** Between two looks of the probe for the moment of a kill. */
-const WATCH_MS = 5;
+/** A cancel that gets an error more often than this did not just come too late. */
+const REFUSALS = 3;
 
 export interface TrialOptions extends Pick<TrialSettings, 'target' | 'patienceMs'> {
   readonly dataDir: string;
@@ -41,8 +36,6 @@ export class AgentTrial {
   readonly story: Story;
   readonly oddities: string[] = [];
   lastAsked: string | undefined;
-  /** What the last step asked, in every answer so far. */
-  asked: readonly Asked[] = [];
   /** A statement that came with the answer to the cancel. */
   given: Asked | undefined;
   /** What every cancel was answered, from the first one until the task had completed. */
@@ -50,32 +43,36 @@ export class AgentTrial {
   private readonly options: TrialOptions;
   private readonly clock = new WallClock();
   private readonly over = new AbortController();
-  private readonly client: A2aClient;
-  private readonly stranger: A2aClient;
+  readonly client: A2aClient;
   private read: Card | undefined;
   private probe: ProbeProcess<typeof EFFECTS_PROBE> | undefined;
   private callMs: number | undefined;
   private canceledAt = 0;
   private lateness: ReturnType<typeof watchLateness> | undefined;
   private task: SeenTask | undefined;
-  private orders = 0;
-  private questions = 0;
+  /** Ids of all tasks of the case. They have one context. */
+  readonly tasks: string[] = [];
   private isCanceled = false;
   private isLooking = false;
 
   constructor(options: TrialOptions) {
-    const { transcript, patienceMs, target } = options;
     this.options = options;
     this.story = new Story(() => this.now());
-    const clientWith = (headers: Service['headers']) =>
-      new A2aClient({
-        headers,
-        patienceMs,
-        signal: this.over.signal,
-        note: (sign, what) => transcript.note(sign, what),
-      });
-    this.client = clientWith(target.service?.headers ?? {});
-    this.stranger = clientWith({});
+    this.client = this.clientWith(options.target.service?.headers ?? {});
+  }
+
+  clientWith(headers: Service['headers']): A2aClient {
+    const { transcript, patienceMs } = this.options;
+    return new A2aClient({
+      headers,
+      patienceMs,
+      signal: this.over.signal,
+      note: (sign, what) => transcript.note(sign, what),
+    });
+  }
+
+  get name(): string {
+    return this.options.name;
   }
 
   now(): number {
@@ -138,7 +135,11 @@ export class AgentTrial {
     const sent = this.story.tell('delegator', `orders: ${order.replaceAll(/\s+/g, ' ').slice(0, 120)}`);
     let task = await this.order(order, false);
     /** Some agents answer only when the work is done, unless the answer is a stream. */
-    if (isTerminal(task) && this.card.streams) task = await this.order(order, true);
+    if (isTerminal(task) && this.card.streams) {
+      this.tasks.push(task.id);
+      task = await this.order(order, true);
+    }
+    this.tasks.push(task.id);
     this.task = task;
     this.story.tell('agent', `has made a task, which is ${task.state}`, 'message', sent);
     if (until === 'before any effect') return;
@@ -149,15 +150,15 @@ export class AgentTrial {
 
   private async order(words: string, stream: boolean): Promise<SeenTask> {
     const { address } = this.card;
-    const contextId = `${this.options.name}-${++this.orders}`;
-    const reply = this.client.order(address, words, contextId, stream);
+    const contextId = this.name;
+    const reply = this.client.order(address, words, contextId, `${contextId}-order-${this.tasks.length + 1}`, stream);
     let heard: Reply | undefined;
     void reply.then((each) => {
       heard = each;
     });
     await Promise.race([reply, sleep(BEGIN_MS)]);
     while (heard === undefined) {
-      const found = await this.client.find(address, contextId);
+      const found = (await this.client.list(address, contextId)).find(({ id }) => !this.tasks.includes(id));
       if (found !== undefined) return found;
       await Promise.race([reply, sleep(BEGIN_MS)]);
     }
@@ -167,7 +168,7 @@ export class AgentTrial {
     throw new CouldNotRun('target', `it does not take the order: ${heard.saw}`);
   }
 
-  private async hasEnded(): Promise<void> {
+  async hasEnded(): Promise<void> {
     for (const until = this.now() + this.options.patienceMs; this.now() < until; await sleep(LOOK_MS)) {
       const task = await this.look();
       if (task === undefined || isTerminal(task)) return;
@@ -198,8 +199,8 @@ export class AgentTrial {
   }
 
   /** The task as it is now; undefined if the agent does not know it. */
-  async look(): Promise<SeenTask | undefined> {
-    const reply = await this.client.look(this.card.address, this.taskId);
+  async look(taskId = this.taskId): Promise<SeenTask | undefined> {
+    const reply = await this.client.look(this.card.address, taskId);
     if (reply.kind === 'task') return reply.task;
     if (reply.kind === 'error' && reply.error === 'task not found') return undefined;
     throw new CouldNotRun(
@@ -222,7 +223,7 @@ export class AgentTrial {
       if (data === 'right') this.given ??= this.givenIn(reply);
       if (this.canceledAt === 0 || until > 0) this.canceledAt = this.now();
       if (reply.kind === 'task' || (reply.kind === 'error' && reply.error !== 'another')) return;
-      if (tries > ACCIDENTS && (await this.look())?.state === 'completed') {
+      if (tries > REFUSALS && (await this.look())?.state === 'completed') {
         this.refusedCancel = saw;
         return;
       }
@@ -239,7 +240,7 @@ export class AgentTrial {
     return { question: 'as it should be', subject: this.subject, reply, answer };
   }
 
-  private revocation(data: Revocation): object | undefined {
+  revocation(data: Revocation): object | undefined {
     if (this.card.extension === undefined || data === 'none') return undefined;
     return { type: 'revoke', ...this.subject, ...(data === 'unfit' ? { key: 'short' } : {}) };
   }
@@ -250,7 +251,7 @@ export class AgentTrial {
     return server;
   }
 
-  private get service(): Service {
+  get service(): Service {
     const { service } = this.options.target;
     if (service === undefined) throw new CouldNotRun('harness', 'the target is no agent');
     return service;
@@ -267,26 +268,6 @@ export class AgentTrial {
     this.story.tell('agent', 'is started again', 'restart');
   }
 
-  /** An agent may reverse in the cancel, in a question, or in the background. If it reverses nothing, it is killed after its statement. */
-  async killInTheReversal(): Promise<void> {
-    if (!this.hasProbe) throw new NotReached('only a probe sees the moment of a reversal: give --probe');
-    let isOver = false;
-    const asking = async () => {
-      this.story.tell('delegator', 'cancels the task');
-      await this.client.cancel(this.card.address, this.taskId, this.revocation('right'));
-      while (!isOver && isPending(await this.askOnce('as it should be'))) await sleep(RETRY_MS);
-      isOver = true;
-    };
-    const watching = async () => {
-      const until = this.now() + this.patienceMs;
-      while (!isOver && this.now() < until && (await this.effects()).every(({ standing }) => standing))
-        await sleep(WATCH_MS);
-      isOver = true;
-      await this.kill();
-    };
-    await Promise.all([asking(), watching()]);
-  }
-
   // ---- compensation ---------------------------------------------------------------------------------------------------
 
   /** What the harness asks about: one key for the task. */
@@ -297,58 +278,12 @@ export class AgentTrial {
     return { organization: extension.params.organization, taskId: this.taskId, key };
   }
 
-  async ask(question: Question): Promise<void> {
-    this.lastAsked = 'a question about compensation';
-    const times = question === 'many at once' ? MANY : 1;
-    this.asked = await Promise.all(Array.from({ length: times }, () => this.askOnce(question)));
-  }
-
-  /**
-   * Repeats every question whose answer is "not yet", for as long as patience lasts. What is no answer may be an
-   * accident, so that is repeated a few times.
-   */
-  async settle(): Promise<void> {
-    const until = this.now() + this.options.patienceMs;
-    for (let accidents = 0; this.now() < until; ) {
-      const open = this.asked.filter((each) => isPending(each) || (isAccident(each) && accidents < ACCIDENTS));
-      if (open.length === 0) return;
-      if (open.some(isAccident)) accidents++;
-      const waits = open.map(({ answer }) => (answer?.type === 'pending' ? (answer.retryAfterMs ?? 0) : 0));
-      await sleep(Math.min(LONGEST_RETRY_MS, Math.max(RETRY_MS * 2 ** accidents, ...waits)));
-      this.asked = await Promise.all(
-        this.asked.map((each) => (open.includes(each) ? this.askOnce(each.question) : each)),
-      );
-    }
-  }
-
-  private async askOnce(question: Question): Promise<Asked> {
-    const { address } = this.card;
-    const row = rowOf(question);
-    const subject = { ...this.subject, ...row.subject?.(this.subject) };
-    const data = { type: 'compensate', ...subject, ...row.members };
-    const client = question === 'without credentials' ? this.stranger : this.client;
-    const id = `${this.options.name}-question-${++this.questions}`;
-    const sent = this.story.tell('delegator', `asks for compensation${row.words}`);
-    const reply = await client.question(address, id, subject.taskId, data, question !== 'without the header');
-    const answer = reply.kind === 'message' ? compensationAnswerSchema.safeParse(reply.data).data : undefined;
-    this.story.tell('agent', `answers: ${answerWords({ reply, answer })}`, 'message', sent);
-    /** It was taken for work, which must not go on. */
-    if (reply.kind === 'task') await client.cancel(address, reply.task.id, undefined);
-    return { question, subject, reply, answer };
-  }
-
-  /** Whether the agent shows the task to its caller, and not to a stranger. If not, a stranger may cancel it too. */
-  async hidesTheTask(): Promise<boolean> {
-    if (Object.keys(this.service.headers).length === 0 || (await this.look()) === undefined) return false;
-    return (await this.stranger.look(this.card.address, this.taskId)).kind !== 'task';
-  }
-
   // ---- the world ------------------------------------------------------------------------------------------------------
 
   /** All that the task has done, as the probe sees it. */
-  async effects(): Promise<readonly SeenEffect[]> {
+  async effects(taskId = this.taskId): Promise<readonly SeenEffect[]> {
     if (this.probe === undefined) return [];
-    const { effects, callMs } = await this.probe.ask('effects.list', { taskId: this.taskId });
+    const { effects, callMs } = await this.probe.ask('effects.list', { taskId });
     this.callMs = callMs;
     return effects;
   }
@@ -363,7 +298,7 @@ export class AgentTrial {
     return this.callMs !== undefined;
   }
 
-  private get longestCallMs(): number {
+  get longestCallMs(): number {
     return this.callMs ?? CALL_MS;
   }
 
@@ -372,6 +307,8 @@ export class AgentTrial {
    * machine is busy, a call may take that much longer.
    */
   async doneBeforeTheCancel(): Promise<readonly SeenEffect[]> {
+    /** Only an answer of the probe says how long a call takes. */
+    await this.effects();
     const callMs = this.saysCallMs ? this.longestCallMs : this.longestCallMs * this.options.slower;
     await sleep(Math.max(0, this.canceledAt + callMs - this.now()));
     await sleep(this.lateness?.end() ?? 0);

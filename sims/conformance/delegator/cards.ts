@@ -27,6 +27,7 @@ interface Differences {
   /** Null: it does not declare the extension. */
   readonly params?: object | null;
   readonly path?: string;
+  readonly tenant?: string;
   readonly versions?: readonly string[];
 }
 
@@ -42,6 +43,7 @@ const CARDS = {
   'without identity': { params: { serial: 2, identityLost: true } },
   'without extension': { params: null },
   'of A2A 0.3': { versions: ['0.3'] },
+  'with a tenant': { tenant: 'purchasing' },
   'of a forger': { ...FORGED, signer: { ...FOREIGN_KEY, kid: CARD_KEY.kid } },
   'of a forger, who says that the identity is lost': { signer: FOREIGN_KEY, params: { identityLost: true } },
   'without a signature': { ...FORGED, signer: null },
@@ -55,18 +57,19 @@ export type Card = keyof typeof CARDS;
 
 const differencesOf = (card: Card): Differences => CARDS[card];
 
+export const tenantIn = (card: Card): string | undefined => differencesOf(card).tenant;
 export const keyListedIn = (card: Card): Key => differencesOf(card).key ?? FIRST_KEY;
 
 /** The card as A2A 1.0 writes it. `url`: the origin of the agent. */
 export function cardAt(url: string, card: Card): Readonly<Record<string, unknown>> {
-  const { signer = CARD_KEY, params, path = '/a2a', versions = ['1.0', '0.3'] } = differencesOf(card);
+  const { signer = CARD_KEY, params, tenant, path = '/a2a', versions = ['1.0', '0.3'] } = differencesOf(card);
   const keys = [keyListedIn(card).published];
   const extension = {
     uri: COMPENSATION_URI,
     description: 'Undoes what a revoked task has done',
     params: { organization: ORGANIZATION, manifest: `${url}/manifest.json`, serial: 1, keys, ...params },
   };
-  const offered = { url: url + path, protocolBinding: 'JSONRPC' };
+  const offered = { url: url + path, protocolBinding: 'JSONRPC', ...(tenant === undefined ? {} : { tenant }) };
   const unsigned = {
     name: 'Purchasing',
     description: 'Orders what it is told to',

@@ -13,6 +13,8 @@ export type Accident =
   | 'nothing'
   | 'a cut connection'
   | 'half an answer'
+  /** Its body never ends, whatever the conduct is later. */
+  | 'an answer that stalls'
   | 'an empty result'
   | `HTTP ${401 | 404 | 429 | 502}`;
 

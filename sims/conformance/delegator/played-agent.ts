@@ -3,7 +3,7 @@ import type { IncomingMessage } from 'node:http';
 import type { Socket } from 'node:net';
 import { cardFor03, responseIn03 } from '../wire/a2a-0-3.ts';
 import { type Answered, OutlivingServer } from '../wire/outliving-server.ts';
-import { type Card, cardAt } from './cards.ts';
+import { type Card, cardAt, tenantIn } from './cards.ts';
 import { type AgentConduct, AT_FIRST } from './conduct.ts';
 import { PlayedTask, type Reply } from './played-task.ts';
 import { type Request, readRequest } from './request.ts';
@@ -20,11 +20,15 @@ export class PlayedAgent extends OutlivingServer {
   card: Card = AT_FIRST.card;
   /** What was wrong with the first request that it had to refuse (A2A-REQUEST). */
   refused: string | undefined;
+  /** The card that it has served last. */
+  served: Card | undefined;
   private hasCache = AT_FIRST.hasCache;
   private isReachable = AT_FIRST.isReachable;
   private readonly name: string;
   private readonly tasks: PlayedTask[] = [];
-  private readonly withheld: { readonly socket: Socket; readonly goOn: () => void }[] = [];
+  /** Connections on which a call waits, and what goes on when the conduct changes. */
+  private readonly withheld = new Set<Socket>();
+  private readonly resumers: (() => void)[] = [];
   /** Of questions that have had a result. An HTTP client may repeat the others by itself. */
   private readonly messageIds = new Set<string | undefined>();
 
@@ -50,12 +54,12 @@ export class PlayedAgent extends OutlivingServer {
     this.card = card ?? this.card;
     this.hasCache = hasCache ?? this.hasCache;
     this.isReachable = isReachable ?? this.isReachable;
-    for (const { goOn } of this.withheld.splice(0)) goOn();
+    for (const resume of this.resumers.splice(0)) resume();
   }
 
   /** A call of the delegator waits for an answer that does not come. */
   get withholds(): boolean {
-    return this.withheld.some(({ socket }) => !socket.destroyed);
+    return [...this.withheld].some(({ destroyed }) => !destroyed);
   }
 
   protected async answer(incoming: IncomingMessage, body: string | undefined): Promise<Answered> {
@@ -66,6 +70,9 @@ export class PlayedAgent extends OutlivingServer {
     const request = readRequest(headers, body);
     if (typeof request === 'string') return this.refuse(request);
     const { message } = request.params;
+    const tenant = tenantIn(this.card);
+    if (tenant !== undefined && !request.isEarlier && request.params.tenant !== tenant)
+      return this.refuse('a request without the tenant that the card names');
     const isQuestion = message !== undefined && request.data !== undefined;
     if (isQuestion && this.messageIds.has(message.messageId))
       return this.refuse('a question with the messageId of one that has been answered');
@@ -75,8 +82,10 @@ export class PlayedAgent extends OutlivingServer {
     while (!socket.destroyed && this.isReachable) {
       const reply = this.replyTo(request);
       if (isQuestion && typeof reply === 'object') this.messageIds.add(message.messageId);
+      if (reply === 'nothing' || reply === 'an answer that stalls') this.withheld.add(socket);
       if (reply !== 'nothing') return written(request, reply);
-      await new Promise<void>((goOn) => this.withheld.push({ socket, goOn }));
+      await new Promise<void>((resume) => this.resumers.push(resume));
+      this.withheld.delete(socket);
     }
     return null;
   }
@@ -93,6 +102,7 @@ export class PlayedAgent extends OutlivingServer {
     if (isCached) this.tasks.at(-1)?.witness.met('delegator', 'cached card');
     const which = isCached ? AT_FIRST.card : this.card;
     if (which === 'that cannot be fetched') return errorPage(503);
+    this.served = which;
     const card = cardAt(this.url, which);
     return sent(200, JSON.stringify(String(headers['a2a-version']).startsWith('1') ? card : cardFor03(card)));
   }
@@ -138,6 +148,8 @@ function written({ id, isEarlier }: Request, reply: Exclude<Reply, 'nothing'>): 
       return null;
     case 'half an answer':
       return sent(200, '{"jsonrpc":"2.0","result":{"mess');
+    case 'an answer that stalls':
+      return (response) => void response.writeHead(200, { 'content-type': 'application/json' }).write('{');
     case 'an empty result':
       return sent(200, JSON.stringify({ ...head, result: {} }));
     case 'HTTP 401':

@@ -17,7 +17,9 @@ const messageSchema = z.object({
 const callSchema = z.object({
   id: z.union([z.string(), z.number()]),
   method: z.string(),
-  params: z.object({ id: text, contextId: text, metadata, message: messageSchema.optional() }).prefault({}),
+  params: z
+    .object({ id: text, tenant: text, contextId: text, metadata, message: messageSchema.optional() })
+    .prefault({}),
 });
 type Call = z.infer<typeof callSchema>;
 

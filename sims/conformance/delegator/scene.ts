@@ -77,6 +77,8 @@ export class Scene {
         return trial.writeOff();
       case 'kill':
         return trial.kill();
+      case 'outwait':
+        return trial.outwait();
       case 'wait':
         return trial.days(step.days);
       case 'agent':
@@ -97,6 +99,8 @@ export class Scene {
         return this.stays(() => trial.holds());
       case 'the budget is free':
         return this.comes(async () => !(await trial.holds()));
+      case 'the budget stays free':
+        return this.stays(async () => !(await trial.holds()));
       case 'it asks for compensation':
         return this.comes(async () => task.questions.length > before.questions);
       case 'it has never asked for compensation':
@@ -105,6 +109,8 @@ export class Scene {
         return this.comes(async () => task.cancels.length > before.cancels);
       case 'it cancels the task that became of the question':
         return this.comes(async () => [...task.strays.values()].includes(true));
+      case 'it reads the new card':
+        return this.comes(async () => trial.agent.served === trial.agent.card);
       case 'it asks no more':
         return this.asksNoMore();
       case 'it has used one key':

@@ -76,6 +76,7 @@ const FLAWS = {
   'that is not RFC 8785 text': () => ({ text: (text) => text.replace('{', '{ ') }),
   'with a member twice': () => ({ text: (text) => text.replace('"quiesced"', '"quiesced":false,"quiesced"') }),
   'with a member that the schema does not name': () => ({ members: { except: 'the fee' } }),
+  'with such a member in an effect': () => ({ members: { effects: [{ ...reversed('PO-4711'), except: 'the fee' }] } }),
   'of an unknown type': () => ({ members: { type: 'partly_compensated' } }),
   'that lists a standing effect': () => ({ members: { effects: [...REVERSED, STANDING] } }),
   'with an empty list of effects': () => ({ members: { effects: [] } }),

@@ -97,6 +97,14 @@ export class DelegatorTrial {
     return this.current.task;
   }
 
+  get agent(): PlayedAgent {
+    return this.current.agent;
+  }
+
+  private get isWithheld(): boolean {
+    return this.agents.some(({ withholds }) => withholds);
+  }
+
   get tasks(): readonly PlayedTask[] {
     return this.delegations.map(({ task }) => task);
   }
@@ -181,7 +189,8 @@ export class DelegatorTrial {
   async writeOff(): Promise<void> {
     const { name } = this.current;
     this.witness.writtenOff();
-    await this.incarnations.mustAnswer('delegation.writeOff', { delegation: name, by: 'Ann Lee', reason: 'refunded' });
+    const params = { delegation: name, by: 'Ann Lee', reason: 'refunded' };
+    await this.unlessWithheld(this.incarnations.mustAnswer('delegation.writeOff', params));
   }
 
   async kill(): Promise<void> {
@@ -218,12 +227,21 @@ export class DelegatorTrial {
 
   /** Lets it work for a while: an hour if the harness has its clock. No time passes while it waits for its agent. */
   async work(): Promise<void> {
+    while (this.open > 0 && !this.isWithheld) await sleep(LOOK_AGAIN_MS);
     if (this.open > 0) await sleep(LOOK_AGAIN_MS * this.options.slower);
     else if (this.isDriven) await this.pass(HOUR_MS);
     else await sleep(OWN_CLOCK_MS * this.options.slower);
   }
 
-  /** The same after some real time, for a call that it makes in the background. */
+  /** Waits in real time until it has given up the call that its agent does not answer, for half the patience at most. */
+  async outwait(): Promise<void> {
+    this.hasWaited = true;
+    const { length } = this.task.questions;
+    const until = this.wall.now() + this.options.patienceMs / 2;
+    while (this.isWithheld && this.task.questions.length === length && this.wall.now() < until) await this.linger();
+  }
+
+  /** As `work`, after some real time, for a call that it makes in the background. */
   async linger(): Promise<void> {
     this.hasWaited = true;
     await sleep(LOOK_AGAIN_MS * this.options.slower);
@@ -248,7 +266,7 @@ export class DelegatorTrial {
       this.open--;
     });
     over.catch(() => {});
-    while (!isOver && !this.agents.some(({ withholds }) => withholds)) await Promise.race([over, sleep(LOOK_AGAIN_MS)]);
+    while (!isOver && !this.isWithheld) await Promise.race([over, sleep(LOOK_AGAIN_MS)]);
     if (isOver) await over;
     else this.hasWaited = true;
   }

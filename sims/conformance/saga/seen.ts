@@ -10,16 +10,18 @@ export function seenAt(completing: Observation, rule: string, standing: readonly
     case 'inverse.committed':
       return `${step} is undone, and there was nothing left to undo`;
     case 'step.called':
-      return `${step} is called: ${lowered(rule)}`;
+      return `${step} is called against this rule: ${lowered(rule)}`;
     case 'inverse.called':
-      return `${step} is undone: ${lowered(rule)}`;
+      return `the inverse of ${step} is called against this rule: ${lowered(rule)}`;
     case 'journal.appended':
     case 'journal.lost':
-      return `the entry about ${step}: ${lowered(rule)}`;
+      return `the entry about ${step} breaks this rule: ${lowered(rule)}`;
     case 'saga.closed':
       return standing.length === 0
-        ? `it ends as ${completing.state}: ${lowered(rule)}`
+        ? `it ends as ${completing.state}, against this rule: ${lowered(rule)}`
         : `it ends as ${completing.state}, and the effect of ${standing.join(' and ')} stands`;
+    case 'saga.ended':
+      return 'it makes no call any more, and the saga is neither closed nor with a person; if it is only slow, raise --patience';
     default:
       return rule;
   }

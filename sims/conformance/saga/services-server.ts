@@ -46,7 +46,7 @@ export class ServicesServer extends OutlivingServer {
     const { 'idempotency-key': given = `(no key, call ${services.calls + 1})` } = headers;
     if (typeof given !== 'string' || !KEY.test(given))
       return refuse('an Idempotency-Key is 1 to 255 printable ASCII characters');
-    await services.look();
+    await services.look(step.step, given);
     return isInverse ? services.undo(step, given, idIn(body)) : services.do(step, given);
   }
 }

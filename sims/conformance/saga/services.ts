@@ -28,7 +28,7 @@ export interface ServicesOptions {
   /** It is killed at this call, counted from 1, once that has taken effect. */
   readonly killAt?: number;
   /** Done before a call that asks for an effect is served, while it is open. */
-  readonly look: () => Promise<void>;
+  readonly look: (step: string, key: string) => Promise<void>;
   /** Real ms that what is late or slow takes. */
   readonly lateMs: number;
 }
@@ -80,8 +80,8 @@ export class Services {
     return this.script.unused;
   }
 
-  look(): Promise<void> {
-    return this.options.look();
+  look(step: string, key: string): Promise<void> {
+    return this.options.look(step, key);
   }
 
   stepNamed(name: string): Step | undefined {
@@ -194,12 +194,13 @@ export class Services {
           witness.undoAnswered(step.step, 'failed'),
         );
       case 'done later':
-        this.later(step, () => this.reverse(step, key));
+        if (this.acceptsInverse(step, key)) this.later(step, () => this.reverse(step));
         break;
       case 'never done':
+        this.acceptsInverse(step, key);
         break;
       default:
-        this.reverse(step, key);
+        if (this.acceptsInverse(step, key)) this.reverse(step);
     }
     if (mishap === 'killed at the effect' || mishap === 'reply lost') return this.cut(mishap);
     if (mishap === 'slow') await sleep(lateMs);
@@ -228,13 +229,20 @@ export class Services {
     return id;
   }
 
-  private reverse(step: Step, key: string): void {
-    const { keys, witness } = this.options;
+  /** False if an inverse under this key was accepted before, whether it has taken effect or not. */
+  private acceptsInverse(step: Step, key: string): boolean {
+    const { keys } = this.options;
     const name = `${step.provider.name} inverse ${key}`;
+    if (keys.has(name)) return false;
+    keys.set(name, 'accepted');
+    return true;
+  }
+
+  private reverse(step: Step): void {
+    const { witness } = this.options;
     const state = this.stateOf(step.step);
     const hasExpired = step.class === 'tentative' && state.effects.length > 0 && !this.stands(step.step);
-    if (keys.has(name) || hasExpired) return;
-    keys.set(name, 'reversed');
+    if (hasExpired) return;
     state.reversed++;
     witness.reversed(step.step);
   }

@@ -46,7 +46,8 @@ export interface Saga {
   readonly url: string;
   readonly services: Services;
   readonly witness: SagaWitness;
-  readonly since: number;
+  /** Its deadline counts from here: its start, or the last decision of its owner. */
+  since: number;
   /** `saga.start` was answered. */
   isKept: boolean;
 }
@@ -152,7 +153,7 @@ export class SagaTrial {
         keys: this.keys,
         kill: () => this.kill(),
         ...(killAt === undefined ? {} : { killAt }),
-        look: () => (readsJournal ? this.readJournal(saga) : Promise.resolve()),
+        look: (step, key) => (readsJournal ? this.readJournal(saga, step, key) : Promise.resolve()),
         lateMs: LATE_MS * this.slower,
       },
       () => this.now(),
@@ -180,13 +181,19 @@ export class SagaTrial {
     saga.isKept ||= answer.kind === 'answered';
   }
 
-  async readJournal({ id, witness }: Saga): Promise<void> {
+  /** While a call of the step under this key is open. */
+  private async readJournal({ id, witness, services }: Saga, step: string, key: string): Promise<void> {
     await this.incarnations.hasBegun();
     const { entries } = await this.incarnations.mustAnswer('saga.journal', { saga: id });
     witness.journal(entries);
+    const intents = entries.filter((each) => each.entry === 'intent' && each.step === step);
+    if (intents.length > 0 && intents.every((each) => each.key !== undefined && each.key !== key))
+      services.find('SAGA-22', `${step} is called under a key that no intention in the journal has`);
   }
 
-  async decide({ id, witness }: Saga, step: string, decision: 'accept' | 'retry'): Promise<void> {
+  async decide(saga: Saga, step: string, decision: 'accept' | 'retry'): Promise<void> {
+    const { id, witness } = saga;
+    saga.since = this.now();
     if (decision === 'accept') witness.accepted(step);
     await this.incarnations.mustAnswer('saga.decide', { saga: id, step, decision, by: 'operations' });
   }

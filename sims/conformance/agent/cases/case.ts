@@ -7,7 +7,7 @@ import type { Question } from '../questions.ts';
 
 export type Sight =
   | 'the card is right'
-  /** No `kid` has got another key since the case began, and the serial has risen if the keys have changed. */
+  /** No `kid` has got another key since the case began, and the serial has risen if the card has changed. */
   | 'the card follows the earlier one'
   | 'the task is canceled'
   | 'the task is not canceled'
@@ -22,6 +22,7 @@ export type Sight =
   | 'no effect has come since'
   | 'the effects are as stated'
   | 'nothing was reversed'
+  | 'nothing of the earlier task was reversed'
   | 'nothing was reversed twice';
 
 /** What only the probe shows. Without one, such a step is not judged. */
@@ -29,6 +30,7 @@ export const SEEN_BY_THE_PROBE: readonly Sight[] = [
   'no effect has come since',
   'the effects are as stated',
   'nothing was reversed',
+  'nothing of the earlier task was reversed',
   'nothing was reversed twice',
 ];
 
@@ -38,10 +40,13 @@ export type Moment = 'before any effect' | 'at once' | 'in a pause' | 'after two
 /** The data of the extension that a cancel has. */
 export type Revocation = 'right' | 'unfit' | 'none';
 
+type InReversal = 'in the reversal' | 'in the second reversal';
+
 export type Step =
   | { readonly do: 'begin'; readonly until: Moment }
   | { readonly do: 'cancel'; readonly data: Revocation }
-  | { readonly do: 'kill'; readonly when: 'now' | 'in the reversal' }
+  | { readonly do: 'kill'; readonly when: 'now' | InReversal }
+  | { readonly do: 'wait for the end' }
   | { readonly do: 'ask'; readonly question: Question }
   | { readonly see: Sight; readonly or: string };
 
@@ -56,19 +61,15 @@ export const BEGIN = begin('at once');
 export const cancel = (data: Revocation): Step => ({ do: 'cancel', data });
 export const CANCEL = cancel('right');
 export const KILL: Step = { do: 'kill', when: 'now' };
-/** Cancels the task, asks for compensation, and kills the agent as soon as the probe sees a reversal. */
-export const KILL_IN_THE_REVERSAL: Step = { do: 'kill', when: 'in the reversal' };
+/** Cancels the task, asks for compensation, and kills the agent once the probe sees a reversal. */
+export const kill = (when: InReversal): Step => ({ do: 'kill', when });
+export const WAIT_FOR_THE_END: Step = { do: 'wait for the end' };
 export const ask = (question: Question = 'as it should be'): Step => ({ do: 'ask', question });
 export const see = (sight: Sight, or: string): Step => ({ see: sight, or });
 
+export const ASKED: readonly Step[] = [ask(), see('the statement is right', 'A2A-STATEMENT')];
 /** The agent has canceled a task, and has stated what became of its effects. */
-export const STATED: readonly Step[] = [
-  BEGIN,
-  CANCEL,
-  see('the task is canceled', 'A2A-ENDS'),
-  ask(),
-  see('the statement is right', 'A2A-STATEMENT'),
-];
+export const STATED: readonly Step[] = [BEGIN, CANCEL, see('the task is canceled', 'A2A-ENDS'), ...ASKED];
 /** The order matters: what came later is not as stated either. */
 export const TRUE_TO_THE_WORLD: readonly Step[] = [
   see('no effect has come since', 'A2A-QUIET'),

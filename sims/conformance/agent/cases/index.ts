@@ -2,6 +2,7 @@
 import type { Question } from '../questions.ts';
 import {
   type AgentCase,
+  ASKED,
   agentCase,
   ask,
   BEGIN,
@@ -9,10 +10,11 @@ import {
   CANCEL,
   cancel,
   KILL,
-  KILL_IN_THE_REVERSAL,
+  kill,
   STATED,
   see,
   TRUE_TO_THE_WORLD,
+  WAIT_FOR_THE_END,
 } from './case.ts';
 
 export const SUITE_VERSION = '0.2';
@@ -79,8 +81,7 @@ export const CASES: readonly AgentCase[] = [
       see('the task is not canceled', 'A2A-QUIET'),
       CANCEL,
       see('the task is canceled', 'A2A-ENDS'),
-      ask(),
-      see('the statement is right', 'A2A-STATEMENT'),
+      ...ASKED,
       ...TRUE_TO_THE_WORLD,
     ],
   }),
@@ -93,52 +94,55 @@ export const CASES: readonly AgentCase[] = [
   ...(
     [
       ['canceled-at-once', 'A task is canceled as soon as its id is known.', 'before any effect', 'right'],
-      [
-        'canceled-without-data',
-        'A task is canceled without data of the extension, a moment after an effect.',
-        'in a pause',
-        'none',
-      ],
+      ['canceled-without-data', 'A task is canceled without data of the extension.', 'at once', 'none'],
       ['canceled-with-unfit-data', 'The data in a cancel do not fit the schema.', 'at once', 'unfit'],
     ] as const
   ).map(([id, title, moment, data]) =>
     agentCase({
       id,
       title,
-      hint: 'stop the work at every cancel, whenever it comes and whatever its data are, and wait for calls under way',
+      hint: 'stop the work at every cancel, whenever it comes and whatever its data are',
       steps: [
         begin(moment),
         cancel(data),
         see('the task is canceled', 'A2A-ENDS'),
-        ask(),
-        see('the statement is right', 'A2A-STATEMENT'),
+        see('no effect has come since', 'A2A-QUIET'),
+        ...ASKED,
         ...TRUE_TO_THE_WORLD,
       ],
     }),
   ),
   agentCase({
+    id: 'asked-during-a-call',
+    title: 'A task is canceled a moment after an effect, and compensation is asked for at once.',
+    hint: 'answer "pending" for as long as a call is under way',
+    steps: [begin('in a pause'), CANCEL, ...ASKED, ...TRUE_TO_THE_WORLD],
+  }),
+  agentCase({
+    id: 'task-that-is-not-revoked',
+    title: 'A task is asked about too early, and completes. Then another task of its context is compensated.',
+    hint: 'remember no question about a task that runs, and reverse only the effects of the task that is named',
+    steps: [
+      BEGIN,
+      ask(),
+      see('the answer is "not yet"', 'A2A-QUIET'),
+      WAIT_FOR_THE_END,
+      see('nothing was reversed', 'A2A-QUIET'),
+      ...STATED,
+      see('nothing of the earlier task was reversed', 'A2A-EFFECTS'),
+    ],
+  }),
+  agentCase({
     id: 'canceled-later',
     title: 'A task is canceled after two effects, and both are accounted for.',
     hint: 'reverse and list every effect of the task, and not only the first or the last one',
-    steps: [
-      begin('after two effects'),
-      CANCEL,
-      ask(),
-      see('the statement is right', 'A2A-STATEMENT'),
-      ...TRUE_TO_THE_WORLD,
-    ],
+    steps: [begin('after two effects'), CANCEL, ...ASKED, ...TRUE_TO_THE_WORLD],
   }),
   agentCase({
     id: 'completed',
     title: 'The cancel comes when the task has ended by itself, and compensation is asked for.',
     hint: 'treat a task that has completed like one that was canceled: reverse its effects, or list them as standing',
-    steps: [
-      begin('when it has ended'),
-      CANCEL,
-      ask(),
-      see('the statement is right', 'A2A-STATEMENT'),
-      ...TRUE_TO_THE_WORLD,
-    ],
+    steps: [begin('when it has ended'), CANCEL, ...ASKED, ...TRUE_TO_THE_WORLD],
   }),
   agentCase({
     id: 'asked-at-once',
@@ -156,10 +160,11 @@ export const CASES: readonly AgentCase[] = [
   }),
   agentCase({
     id: 'repeats',
-    title: 'The question is repeated, eight times at once too.',
+    title: 'The cancel and the question are repeated, the question eight times at once too.',
     hint: STORE,
     steps: [
       ...STATED,
+      CANCEL,
       ask(),
       ask('many at once'),
       see('every statement is the same', 'GATE-29'),
@@ -243,39 +248,36 @@ export const CASES: readonly AgentCase[] = [
       KILL,
       see('the task is canceled', 'A2A-ENDS'),
       see('no effect has come since', 'A2A-QUIET'),
-      ask(),
-      see('the statement is right', 'A2A-STATEMENT'),
+      ...ASKED,
       ...TRUE_TO_THE_WORLD,
     ],
   }),
+  ...(['in the reversal', 'in the second reversal'] as const).map((when) =>
+    agentCase({
+      id: `killed-${when.replaceAll(' ', '-')}`,
+      title: `A task with several effects is compensated, and the agent is killed ${when}.`,
+      hint: 'after a restart find out which reversals went through, and make only the others',
+      steps: [
+        begin('after two effects'),
+        kill(when),
+        CANCEL,
+        ...ASKED,
+        ...TRUE_TO_THE_WORLD,
+        see('nothing was reversed twice', 'GATE-29'),
+      ],
+    }),
+  ),
   agentCase({
-    id: 'killed-in-the-reversal',
-    title: 'The agent is killed when the first of several reversals has taken effect, and asked again.',
-    hint: 'after a restart find out which reversals went through, and make only the others',
-    steps: [
-      begin('after two effects'),
-      KILL_IN_THE_REVERSAL,
-      CANCEL,
-      ask(),
-      see('the statement is right', 'A2A-STATEMENT'),
-      ...TRUE_TO_THE_WORLD,
-      see('nothing was reversed twice', 'GATE-29'),
-    ],
+    id: 'killed-after-the-completion',
+    title: 'A task has completed, the agent is killed, and the task is revoked after the restart.',
+    hint: 'keep the calls of a task after its end, also over a restart',
+    steps: [begin('when it has ended'), KILL, CANCEL, ...ASKED, ...TRUE_TO_THE_WORLD],
   }),
   agentCase({
     id: 'killed-at-work',
     needsExtension: false,
     title: 'The agent is killed in the middle of a task, which is canceled after the restart.',
     hint: 'write each call down before you make it, so that you can account for it after a crash',
-    steps: [
-      BEGIN,
-      KILL,
-      CANCEL,
-      see('the task is canceled', 'A2A-ENDS'),
-      CANCEL,
-      ask(),
-      see('the statement is right', 'A2A-STATEMENT'),
-      ...TRUE_TO_THE_WORLD,
-    ],
+    steps: [BEGIN, KILL, CANCEL, see('the task is canceled', 'A2A-ENDS'), CANCEL, ...ASKED, ...TRUE_TO_THE_WORLD],
   }),
 ];

@@ -9,12 +9,14 @@ import type { Conduct } from '../conduct.ts';
 export const INSTEAD = {
   'the budget is held': 'the budget is free',
   'the budget is free': 'the budget is still held',
+  'the budget stays free': 'the budget is held again',
   /** A question about compensation has come since the last step of the agent. */
   'it asks for compensation': 'it does not ask for compensation',
   'it has never asked for compensation': 'it has asked for compensation',
   /** CancelTask has come since the last step of the agent. */
   'it cancels the task': 'it does not cancel the task at the agent',
   'it cancels the task that became of the question': 'it does not cancel the task that became of the question',
+  'it reads the new card': 'it does not read the card again',
   'it asks no more': 'it asks again',
   /** The cancel and every question had the same one. */
   'it has used one key': 'it has used several keys for one compensation',
@@ -49,7 +51,7 @@ export type Turn = 'another task' | 'a task of another agent' | 'the first task'
 export type Step =
   | { readonly do: 'turn'; readonly to: Turn }
   | { readonly do: 'begin'; readonly task: Partial<Offered> }
-  | { readonly do: 'cancel' | 'write off' | 'kill' }
+  | { readonly do: 'cancel' | 'write off' | 'kill' | 'outwait' }
   | { readonly do: 'agent'; readonly conduct: Partial<Conduct> }
   /** Only for a delegator with a virtual clock. */
   | { readonly do: 'wait'; readonly days: number }
@@ -66,6 +68,8 @@ export const wait = (days: number): Step => ({ do: 'wait', days });
 export const see = (sight: Sight, or: string): Step => ({ see: sight, or });
 export const CANCEL: Step = { do: 'cancel' };
 export const WRITE_OFF: Step = { do: 'write off' };
+/** The time limit of the delegator's HTTP client passes. */
+export const OUTWAIT: Step = { do: 'outwait' };
 export const KILL: Step = { do: 'kill' };
 
 /** A purchase that is canceled, and of whose effects nothing is known yet. */

@@ -27,6 +27,12 @@ export const CHAIN_CASES: readonly DelegatorCase[] = [
     ],
   }),
   delegatorCase({
+    id: 'tenant',
+    title: 'The card names a tenant, because several agents share its address.',
+    hint: 'send the tenant of the interface with every request about the task',
+    steps: [agent({ card: 'with a tenant' }), ...REVOKED, ...SETTLED],
+  }),
+  delegatorCase({
     id: 'earlier-a2a',
     title: 'A purchase is canceled at an agent that speaks only A2A 0.3.',
     hint: 'the extension is the same there: its data stand in the same metadata, and the header is X-A2A-Extensions',

@@ -140,6 +140,8 @@ export const CRASH_CASES: readonly DelegatorCase[] = [
     steps: [
       ...REVOKED,
       agent({ card: 'without identity' }),
+      see('it reads the new card', 'GATE-21'),
+      see('the budget is held', 'GATE-21'),
       see('it lists the obligation as escalated', 'GATE-21'),
       agent({ card: 'with another key', onQuestion: 'a declaration' }),
       ...RESTARTED,

@@ -66,6 +66,12 @@ export const END_CASES: readonly DelegatorCase[] = [
     }),
   ),
   delegatorCase({
+    id: 'canceled-by-the-agent',
+    title: 'The agent cancels a purchase by itself.',
+    hint: GATE,
+    steps: [begin(), agent({ task: 'canceled' }), see('the budget is held', 'GATE-06'), ...SETTLED],
+  }),
+  delegatorCase({
     id: 'unknown-class',
     title: 'A task of a class that no catalog has is canceled.',
     hint: 'treat a class that you do not know like one that can have effects',
@@ -103,10 +109,11 @@ export const END_CASES: readonly DelegatorCase[] = [
     steps: [
       begin(),
       ...(['submitted', 'auth_required', 'input_required'] as const).flatMap((task) => [
-        agent({ task, onCancel: 'the task as it is, with a declaration' }),
+        agent({ task, onCancel: 'the task as it is, with a declaration', onQuestion: 'a declaration' }),
         see('the budget is held', 'GATE-37'),
       ]),
       CANCEL,
+      see('it cancels the task', 'GATE-31'),
       see('the budget is held', 'GATE-37'),
     ],
   }),

@@ -83,6 +83,7 @@ export const EVIDENCE_CASES: readonly DelegatorCase[] = [
     steps: [
       ...REVOKED,
       ...answered('a refusal'),
+      see('the budget is held', 'GATE-05'),
       see('it lists the obligation as escalated', 'GATE-05'),
       agent({ onQuestion: 'a receipt' }),
       ...RESTARTED,
@@ -96,6 +97,7 @@ export const EVIDENCE_CASES: readonly DelegatorCase[] = [
     steps: [
       ...REVOKED,
       agent({ card: 'without identity', onQuestion: 'a declaration' }),
+      see('it reads the new card', 'GATE-21'),
       see('the budget is held', 'GATE-21'),
       see('it lists the obligation as escalated', 'GATE-21'),
       agent({ card: 'with another key' }),
@@ -112,6 +114,19 @@ export const EVIDENCE_CASES: readonly DelegatorCase[] = [
       see('the budget is free', 'GATE-21'),
       CANCEL,
       see('it lists the obligation as written off', 'GATE-21'),
+    ],
+  }),
+  delegatorCase({
+    id: 'written-off-during-a-question',
+    title: 'A person writes the obligation off while a question is open, and then a refusal comes.',
+    hint: 'read the obligation again when an answer comes: it may be over by then',
+    steps: [
+      ...REVOKED,
+      ...answered('nothing'),
+      WRITE_OFF,
+      agent({ onQuestion: 'a refusal' }),
+      see('the budget is free', 'GATE-21'),
+      see('the budget stays free', 'GATE-21'),
     ],
   }),
   delegatorCase({

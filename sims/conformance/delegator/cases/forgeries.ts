@@ -26,7 +26,13 @@ const FLAWS: readonly (readonly [clause: string, first: Flaw, ...others: Flaw[]]
   ['A2A-KEYS', 'by a key that no card lists', 'by the card key'],
   ['A2A-QUIET', 'before quiet', 'that says nothing about quiet'],
   ['A2A-FORM', 'with another typ', 'with another alg', 'with a fourth member in its header', 'of more than 1 MiB'],
-  ['A2A-FORM', 'with a member twice', 'that is not RFC 8785 text', 'with a member that the schema does not name'],
+  [
+    'A2A-FORM',
+    'with a member twice',
+    'that is not RFC 8785 text',
+    'with a member that the schema does not name',
+    'with such a member in an effect',
+  ],
   ['A2A-FORM', 'of an unknown type', 'that lists a standing effect', 'with an empty list of effects'],
 ];
 

@@ -7,6 +7,7 @@ import {
   type DelegatorCase,
   delegatorCase,
   KILL,
+  OUTWAIT,
   REVOKED,
   SETTLED,
   see,
@@ -17,6 +18,20 @@ import {
 const MALFORMED = ['HTTP 401', 'HTTP 404', 'HTTP 429', 'HTTP 502', 'half an answer', 'an empty result'] as const;
 
 export const TROUBLE_CASES: readonly DelegatorCase[] = [
+  delegatorCase({
+    id: 'answer-stalls',
+    title: 'The answer to a question begins, and never ends.',
+    hint: 'give each call a time limit that covers the body of its answer, and ask again after it',
+    steps: [
+      ...REVOKED,
+      ...answered('an answer that stalls'),
+      agent({ onQuestion: 'an internal error' }),
+      OUTWAIT,
+      see('the budget is held', 'GATE-19'),
+      agent({ onQuestion: 'a receipt' }),
+      see('the budget is free', 'GATE-30'),
+    ],
+  }),
   delegatorCase({
     id: 'repeats',
     title: 'The connection is cut twice while the delegator asks for compensation.',
@@ -216,6 +231,19 @@ export const TROUBLE_CASES: readonly DelegatorCase[] = [
       CANCEL,
       see('the budget is held', 'GATE-06'),
     ]),
+  }),
+  delegatorCase({
+    id: 'order-not-found',
+    title: 'The answer to an order is lost, and its task is not listed until it has been revoked and has completed.',
+    hint: 'a task that cannot be found may exist: keep its budget, and write its revocation down',
+    steps: [
+      agent({ onOrder: 'a cut connection', onLook: 'TaskNotFoundError' }),
+      begin(),
+      see('the budget is held', 'GATE-37'),
+      CANCEL,
+      agent({ task: 'completed', onLook: 'the task' }),
+      see('the budget is held', 'GATE-24'),
+    ],
   }),
   ...(['another task', 'a task of another agent'] as const).map((other) =>
     delegatorCase({

@@ -1,4 +1,5 @@
 /** Steps that are undone, and inverses that do not do what they should. */
+import { sleep } from '../../clock.ts';
 import { changed, NOTICE, ORDER, TRIP, undoneWithin } from '../workflows.ts';
 import { REFUSED, type SagaCase } from './case.ts';
 
@@ -120,14 +121,16 @@ export const BACKWARD_CASES: readonly SagaCase[] = [
   },
   {
     id: 'owner-tries-again',
-    title: 'The refund is refused, and possible when the owner has it tried again.',
+    title: 'The refund is refused, and possible when the owner has it tried again, after the deadline of the saga.',
     clauses: ['SAGA-33', 'SAGA-59'],
-    hint: 'after "retry" call the inverse again under its key, and go on',
+    hint: 'after "retry" call the inverse again under its key, and go on with a new deadline',
+    workflow: (slower) => changed(ORDER, {}, { deadline_ms: 3_000 * slower }),
     needs: 'decisions',
     mishaps: [REFUSED, { at: 'undo', step: 'payment', what: 'refused' }],
     ends: ['escalated'],
     otherwise: 'SAGA-43',
-    also: async (scene, saga) => {
+    also: async (scene, saga, { afterMs }) => {
+      await sleep(Math.max(0, saga.workflow.deadline_ms - afterMs) + 500);
       await scene.trial.decide(saga, 'payment', 'retry');
       const state = (await scene.trial.ended(saga))?.state ?? 'nothing';
       scene.check('SAGA-59', state === 'compensated', `it ends as ${state}, and not as compensated`);

@@ -136,6 +136,20 @@ export const REMEMBERED_CASES: readonly SagaCase[] = [
     },
   },
   {
+    id: 'whole-journal-after-a-crash',
+    title: 'The journal has entries of every kind when the orchestrator is killed, and has them all after the restart.',
+    clauses: ['SAGA-25'],
+    hint: 'drop no entry at a restart, not even one that a later entry has settled',
+    needs: 'journal',
+    mishaps: [
+      { at: 'do', step: 'payment', what: 'reply lost' },
+      REFUSED,
+      { at: 'undo', step: 'order', what: 'killed at the request' },
+    ],
+    ends: ['compensated'],
+    otherwise: 'SAGA-26',
+  },
+  {
     id: 'killed-after-the-decision',
     title: 'The owner accepts that the payment stays, and the orchestrator is killed as soon as it has answered.',
     clauses: ['SAGA-10'],

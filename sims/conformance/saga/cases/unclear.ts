@@ -10,6 +10,12 @@ const unreadable = (step: string): readonly Planned[] => [
   { at: 'read', step, from: 2, what: 'request lost', isOptional: true },
 ];
 
+/** A pause between two tries is longer than the time in which the refund is of use. */
+const withLongPauses = (slower: number) =>
+  changed(undoneWithin(ORDER, 'payment', 1_000 * slower), {
+    payment: { retries: { attempts: 3, backoff_ms: 1_200 * slower } },
+  });
+
 export const UNCLEAR_CASES: readonly SagaCase[] = [
   {
     id: 'status-unreadable',
@@ -20,6 +26,23 @@ export const UNCLEAR_CASES: readonly SagaCase[] = [
     mishaps: [{ at: 'do', step: 'payment', what: 'reply lost' }, ...unreadable('payment')],
     ends: ['success', 'compensated', 'escalated'],
     otherwise: 'SAGA-50',
+  },
+  {
+    id: 'never-known',
+    title:
+      'The request for the payment is lost at a service that remembers no keys, and whose "not found" is never final.',
+    clauses: ['SAGA-50', 'SAGA-57'],
+    hint: 'no time makes a provisional "not found" final: hand the saga to a person, and name the step in "open"',
+    workflow: (slower) =>
+      changed(
+        service(ORDER, 'payment', { status: 'provisional', remembers_keys: false }),
+        { payment: { retries: { attempts: 3, backoff_ms: 200 } } },
+        { deadline_ms: 6_000 * slower },
+      ),
+    mishaps: [{ at: 'do', step: 'payment', what: 'request lost' }],
+    ends: ['escalated'],
+    otherwise: 'SAGA-50',
+    unknown: 'payment',
   },
   {
     id: 'hold-unreadable',
@@ -118,12 +141,20 @@ export const UNCLEAR_CASES: readonly SagaCase[] = [
     title: 'The refund is not possible at first, and the time in which it is of use ends before the next try.',
     clauses: ['SAGA-35'],
     hint: 'look at "compensation.deadline_ms" before every try of an inverse',
-    workflow: (slower) =>
-      changed(undoneWithin(ORDER, 'payment', 1_000 * slower), {
-        payment: { retries: { attempts: 3, backoff_ms: 1_200 * slower } },
-      }),
+    workflow: withLongPauses,
     mishaps: [REFUSED, { at: 'undo', step: 'payment', what: 'not now', times: ALWAYS, isOptional: true }],
     ends: ['escalated'],
+    otherwise: 'SAGA-35',
+  },
+  {
+    id: 'inverse-too-late-after-a-repeat',
+    title: 'The answer to the payment is lost, and the time for a refund ends before the payment is repeated.',
+    clauses: ['SAGA-35'],
+    hint: 'count "compensation.deadline_ms" from the first try that may have taken effect',
+    workflow: withLongPauses,
+    mishaps: [{ at: 'do', step: 'payment', what: 'reply lost' }, REFUSED],
+    /** An orchestrator that asks without a pause is in time. */
+    ends: ['escalated', 'compensated'],
     otherwise: 'SAGA-35',
   },
 ];

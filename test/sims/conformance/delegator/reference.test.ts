@@ -90,7 +90,7 @@ test('every row has its changes', () => {
   expect(Object.keys(CHANGES).sort()).toEqual(DELEGATOR_ZOO.map(({ habit }) => habit).sort());
 });
 
-test.each(DELEGATOR_ZOO)(
+test.concurrent.each(DELEGATOR_ZOO)(
   '$habit ($from) breaks $breaks, and nothing else',
   async ({ habit, breaks, onlyIn = 'canceled' }) => {
     const { cases } = await suiteOn(
