@@ -102,6 +102,8 @@ export default defineConfig({
     /** Nothing of ours has state of its own, and loading everything anew for every file takes a fifth of the time. */
     isolate: false,
     maxWorkers: 2,
+    /** The A2A SDK prints each card that it refuses. */
+    silent: 'passed-only',
     coverage: { include: ['model/**', 'properties/**', 'sims/**', 'reports/**', 'bin/**'] },
   },
 });

@@ -132,12 +132,8 @@ function message(text: string): Message {
 const boundedFetch: typeof fetch = async (input, init) => {
   const headers = new Headers(init?.headers);
   headers.set('cache-control', 'no-cache');
-  const response = await fetch(input, {
-    ...init,
-    headers,
-    redirect: 'error',
-    signal: AbortSignal.timeout(ANSWER_MS),
-  });
+  const signal = AbortSignal.timeout(ANSWER_MS);
+  const response = await fetch(input, { ...init, headers, redirect: 'error', signal });
   let size = 0;
   const limited = response.body?.pipeThrough(
     new TransformStream<Uint8Array, Uint8Array>({
@@ -147,6 +143,8 @@ const boundedFetch: typeof fetch = async (input, init) => {
         else controller.enqueue(chunk);
       },
     }),
+    // After a garbage collection, `fetch` of Node 20 may not pass the signal on to a body that stalls.
+    { signal },
   );
   return new Response(limited ?? null, response);
 };

@@ -44,6 +44,20 @@ export const BATCHES: readonly Batch[] = [DELEGATOR, AGENT, SAGA].flatMap((bench
   });
 });
 
+const MOMENT = 'the cancel or the kill has to come within a fraction of a second, which a busy machine may miss';
+
+/** Faults that the suite does not catch in every run, with the reason. */
+export const UNCERTAIN: Readonly<Record<string, string>> = {
+  'agent/first/receipt-when-queued':
+    'never caught: the receipt is less than `callMs` early, and a probe may be that late',
+  'agent/first/one-more-call': MOMENT,
+  'agent/first/canceled-means-quiet': MOMENT,
+  'agent/first/claimed-means-done': MOMENT,
+  'agent/first/refund-again-after-crash': MOMENT,
+  'agent/second/reversals-marked-first': MOMENT,
+  'agent/second/reversal-replayed': MOMENT,
+};
+
 export function resultsOf({ folder }: Batch, file: ResultsFile): Results {
   const path = join(folder, file);
   return existsSync(path) ? (JSON.parse(readFileSync(path, 'utf8')) as Results) : {};

@@ -67,9 +67,10 @@ export const WAIT_FOR_THE_END: Step = { do: 'wait for the end' };
 export const ask = (question: Question = 'as it should be'): Step => ({ do: 'ask', question });
 export const see = (sight: Sight, or: string): Step => ({ see: sight, or });
 
+export const CANCELED: readonly Step[] = [CANCEL, see('the task is canceled', 'A2A-ENDS')];
 export const ASKED: readonly Step[] = [ask(), see('the statement is right', 'A2A-STATEMENT')];
 /** The agent has canceled a task, and has stated what became of its effects. */
-export const STATED: readonly Step[] = [BEGIN, CANCEL, see('the task is canceled', 'A2A-ENDS'), ...ASKED];
+export const STATED: readonly Step[] = [BEGIN, ...CANCELED, ...ASKED];
 /** The order matters: what came later is not as stated either. */
 export const TRUE_TO_THE_WORLD: readonly Step[] = [
   see('no effect has come since', 'A2A-QUIET'),

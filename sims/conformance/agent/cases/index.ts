@@ -8,6 +8,7 @@ import {
   BEGIN,
   begin,
   CANCEL,
+  CANCELED,
   cancel,
   KILL,
   kill,
@@ -52,8 +53,7 @@ export const CASES: readonly AgentCase[] = [
     hint: 'begin no call after the cancel, and never write another state over "canceled"',
     steps: [
       BEGIN,
-      CANCEL,
-      see('the task is canceled', 'A2A-ENDS'),
+      ...CANCELED,
       CANCEL,
       see('no effect has come since', 'A2A-QUIET'),
       see('the task is canceled', 'A2A-ENDS'),
@@ -79,8 +79,7 @@ export const CASES: readonly AgentCase[] = [
       ask(),
       see('the answer is "not yet"', 'A2A-QUIET'),
       see('the task is not canceled', 'A2A-QUIET'),
-      CANCEL,
-      see('the task is canceled', 'A2A-ENDS'),
+      ...CANCELED,
       ...ASKED,
       ...TRUE_TO_THE_WORLD,
     ],
@@ -116,7 +115,7 @@ export const CASES: readonly AgentCase[] = [
     id: 'asked-during-a-call',
     title: 'A task is canceled a moment after an effect, and compensation is asked for at once.',
     hint: 'answer "pending" for as long as a call is under way',
-    steps: [begin('in a pause'), CANCEL, ...ASKED, ...TRUE_TO_THE_WORLD],
+    steps: [begin('in a pause'), ...CANCELED, ...ASKED, ...TRUE_TO_THE_WORLD],
   }),
   agentCase({
     id: 'task-that-is-not-revoked',
@@ -136,7 +135,7 @@ export const CASES: readonly AgentCase[] = [
     id: 'canceled-later',
     title: 'A task is canceled after two effects, and both are accounted for.',
     hint: 'reverse and list every effect of the task, and not only the first or the last one',
-    steps: [begin('after two effects'), CANCEL, ...ASKED, ...TRUE_TO_THE_WORLD],
+    steps: [begin('after two effects'), ...CANCELED, ...ASKED, ...TRUE_TO_THE_WORLD],
   }),
   agentCase({
     id: 'completed',
@@ -150,8 +149,7 @@ export const CASES: readonly AgentCase[] = [
     hint: 'let questions about one task wait for each other, so that only the first one reverses anything',
     steps: [
       BEGIN,
-      CANCEL,
-      see('the task is canceled', 'A2A-ENDS'),
+      ...CANCELED,
       ask('many at once'),
       see('the statement is right', 'A2A-STATEMENT'),
       see('nothing was reversed twice', 'GATE-29'),
@@ -243,8 +241,7 @@ export const CASES: readonly AgentCase[] = [
     hint: 'write the cancel down before you answer it, so that a restart does not resume the task',
     steps: [
       BEGIN,
-      CANCEL,
-      see('the task is canceled', 'A2A-ENDS'),
+      ...CANCELED,
       KILL,
       see('the task is canceled', 'A2A-ENDS'),
       see('no effect has come since', 'A2A-QUIET'),
@@ -260,7 +257,7 @@ export const CASES: readonly AgentCase[] = [
       steps: [
         begin('after two effects'),
         kill(when),
-        CANCEL,
+        ...CANCELED,
         ...ASKED,
         ...TRUE_TO_THE_WORLD,
         see('nothing was reversed twice', 'GATE-29'),
@@ -278,6 +275,6 @@ export const CASES: readonly AgentCase[] = [
     needsExtension: false,
     title: 'The agent is killed in the middle of a task, which is canceled after the restart.',
     hint: 'write each call down before you make it, so that you can account for it after a crash',
-    steps: [BEGIN, KILL, CANCEL, see('the task is canceled', 'A2A-ENDS'), CANCEL, ...ASKED, ...TRUE_TO_THE_WORLD],
+    steps: [BEGIN, KILL, ...CANCELED, CANCEL, ...ASKED, ...TRUE_TO_THE_WORLD],
   }),
 ];

@@ -58,11 +58,12 @@ test('every row has its changes, and cases that show them', () => {
 /** A call that is under way must still be so when the statement comes, also on a busy machine. */
 const SLOW_CALLS: readonly string[] = ['statesBeforeQuiet', 'statesWhileItRuns'];
 
-/** Most of their time is waiting. */
+/** Most of their time is waiting. `CASES=all` plays every case on each. */
 test.concurrent.each(AGENT_ZOO)('$habit ($from) breaks $breaks, and nothing else', async ({ habit, breaks }) => {
-  const only = ['card', ...(PLAYED[habit] ?? [])];
+  const only = process.env.CASES === 'all' ? undefined : ['card', ...(PLAYED[habit] ?? [])];
   const { cases } = await suiteOn(habit, FAULTS[habit] ?? [], only, SLOW_CALLS.includes(habit) ? 3_000 : undefined);
   expect(cases.filter(({ verdict }) => verdict.verdict === 'could not run')).toEqual([]);
   const broken = cases.flatMap(({ failed }) => failed.map(({ clause }) => clause));
-  expect([...new Set(broken)].sort()).toEqual([...breaks].sort());
+  const seen = cases.flatMap(({ id, failed }) => failed.map(({ clause, saw }) => `${id}: ${clause}, ${saw}`));
+  expect([...new Set(broken)].sort(), seen.join('\n')).toEqual([...breaks].sort());
 });

@@ -1,5 +1,5 @@
 /** The delegator of examples/a2a keeps every clause of every case, over A2A and with real kills; each faulty one does not. */
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -19,18 +19,12 @@ afterAll(() => {
   rmSync(data, { recursive: true, force: true });
 });
 
-/** Cases that every faulty one is tried on; `CASES=all` tries all of them, which takes some minutes. */
+/** A faulty one plays these, and the cases that `caught-by.json` names for it. */
 const ALWAYS = ['completed', 'canceled', 'not-yet', 'repeats', 'killed-before-the-answer', 'refusal'];
-/** Clauses of which more cases speak are broken in those. */
-const FEW = 4;
-
-function bearingOn(clauses: readonly string[], also: string): readonly string[] {
-  const rare = clauses.map((clause) => DELEGATOR.cases.filter((each) => each.clauses.includes(clause)));
-  const bearing = rare.filter((cases) => cases.length <= FEW).flatMap((cases) => cases.map(({ id }) => id));
-  return process.env.CASES === 'all'
-    ? DELEGATOR.cases.map(({ id }) => id)
-    : [...new Set([...ALWAYS, ...bearing, also])];
-}
+/** With `CASES=all` it plays every case, which takes ten minutes for all of them, and that file is written anew. */
+const playsAll = process.env.CASES === 'all';
+const file = new URL('caught-by.json', import.meta.url);
+const caughtBy = JSON.parse(readFileSync(file, 'utf8')) as Record<string, readonly string[]>;
 
 async function suiteOn(name: string, only?: readonly string[], probe?: string): Promise<ConformanceResult> {
   const target = await targetNamed(DELEGATOR, name);
@@ -90,15 +84,15 @@ test('every row has its changes', () => {
   expect(Object.keys(CHANGES).sort()).toEqual(DELEGATOR_ZOO.map(({ habit }) => habit).sort());
 });
 
-test.concurrent.each(DELEGATOR_ZOO)(
-  '$habit ($from) breaks $breaks, and nothing else',
-  async ({ habit, breaks, onlyIn = 'canceled' }) => {
-    const { cases } = await suiteOn(
-      `module:${await faultyDelegator(habit, join(folder, `${habit}.mjs`))}`,
-      bearingOn(breaks, onlyIn),
-    );
-    expect(cases.filter(({ verdict }) => verdict.verdict === 'could not run')).toEqual([]);
-    const broken = cases.flatMap(({ failed }) => failed.map(({ clause }) => clause));
-    expect([...new Set(broken)].sort()).toEqual([...breaks].sort());
-  },
-);
+test.concurrent.each(DELEGATOR_ZOO)('$habit ($from) breaks $breaks, and nothing else', async ({ habit, breaks }) => {
+  const faulty = await faultyDelegator(habit, join(folder, `${habit}.mjs`));
+  const { cases } = await suiteOn(`module:${faulty}`, playsAll ? undefined : [...ALWAYS, ...(caughtBy[habit] ?? [])]);
+  const broken = cases.flatMap(({ id, failed }) => failed.map(({ clause }) => [clause, id] as const));
+  const firstCaseOf = new Map(broken.toReversed());
+  if (playsAll) {
+    caughtBy[habit] = [...new Set(firstCaseOf.values())].sort();
+    writeFileSync(file, `${JSON.stringify(caughtBy, Object.keys(caughtBy).sort(), 2)}\n`);
+  }
+  expect(cases.filter(({ verdict }) => verdict.verdict === 'could not run')).toEqual([]);
+  expect([...firstCaseOf.keys()].sort(), [...firstCaseOf].join('; ')).toEqual([...breaks].sort());
+});

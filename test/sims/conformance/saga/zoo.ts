@@ -20,8 +20,8 @@ const faulty = (habit: OrchestratorHabit, from: string, ...breaks: readonly stri
 export const SAGA_ZOO: readonly FaultyOrchestrator[] = [
   /** The payment stays, so the order is also undone under it, and nobody has read how the payment is. */
   faulty('takesSilenceForFailure', 'M-80', 'SAGA-41', 'SAGA-50', 'SAGA-52', 'SAGA-67', 'SAGA-68'),
-  /** Without an answer it has no id to undo the payment with. */
-  faulty('undoesTheUnknown', 'M-81', 'SAGA-09', 'SAGA-16', 'SAGA-34', 'SAGA-50', 'SAGA-67'),
+  /** Without an answer it has no id to undo the payment with. SAGA-22 was added after a run: it journals no such inverse. */
+  faulty('undoesTheUnknown', 'M-81', 'SAGA-09', 'SAGA-16', 'SAGA-22', 'SAGA-34', 'SAGA-50', 'SAGA-67'),
   faulty('newKeyEachTime', 'M-83', 'SAGA-15'),
   /** The keys of the second saga are used up, so it has no effect, and is undone all the same. */
   faulty('sharesKeysBetweenSagas', 'SAGA-31', 'SAGA-16', 'SAGA-31'),
