@@ -105,7 +105,7 @@ const LONG: Readonly<Record<string, string>> = {
 };
 
 /** Written by others, and kept as they were written. */
-const FOREIGN = 'test/sims/conformance/independent/';
+const FOREIGN = /^test\/sims\/conformance\/(\w+\/)?independent\//;
 
 const BANNED = [
   /\bMath\.random\b/,
@@ -314,7 +314,7 @@ const RULES: readonly Rule[] = [
     because: 'a stranger should not have to scroll to understand',
     offences: ({ path, text }) => {
       const lines = text.trimEnd().split('\n').length;
-      return lines > 400 && LONG[path] === undefined && !path.startsWith(FOREIGN) ? [`${lines} lines`] : [];
+      return lines > 400 && LONG[path] === undefined && !FOREIGN.test(path) ? [`${lines} lines`] : [];
     },
     offenders: [file('sims/a.ts', 'x;\n'.repeat(401))],
     fine: [file('sims/a.ts', 'x;\n'.repeat(400))],
