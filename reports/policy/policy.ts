@@ -54,7 +54,7 @@ const TELLING: Readonly<Record<RunRecord['header']['kind'], { readonly facts: Re
   trace: { facts: /^trace$/, atLeast: /^$/ },
   replay: { facts: /^(failure|draft)$/, atLeast: /^$/ },
   verification: { facts: /^(draft|composite)$/, atLeast: /^(children|at most: .*)$/ },
-  conformance: { facts: /^(target|requirements|profile|level)$/, atLeast: /^(suite|random schedules)$/ },
+  conformance: { facts: /^(target|role|requirements|profile|level)$/, atLeast: /^(suite|random schedules)$/ },
   comparison: { facts: /^(draft|compared with)$/, atLeast: /^(children|settings)$/ },
   matrix: { facts: /^draft$/, atLeast: /^(mutations|controls)$/ },
   findings: { facts: /^$/, atLeast: /^findings$/ },
@@ -86,15 +86,18 @@ export function isOfTheSame(a: RunRecord, b: RunRecord): boolean {
 const hasFact = (record: RunRecord, name: string, value: string | number): boolean =>
   factsOf(record).some((fact) => fact.name === name && String(fact.value) === String(value));
 
-/** A run that never ended has no facts yet; for a sink, the plan names the target. */
+/** A run that never ended has no facts yet; the plan of a test names the target. A test that names no role is one of a sink. */
 function factsOf({ header, about }: RunRecord): readonly Named[] {
   const place = { name: 'folder', value: folderOf(header) };
-  if (about.length > 0 || header.kind !== 'conformance') return [...about, place];
+  if (header.kind !== 'conformance') return [...about, place];
   const planned = Object.entries(header.plan ?? {}).flatMap(([name, value]) =>
-    /^(target|level)$/.test(name) ? [{ name, value }] : [],
+    /^(target|role|level)$/.test(name) ? [{ name, value }] : [],
   );
-  return [...planned, place];
+  const facts = about.length > 0 ? about : planned;
+  return [...facts, ...(facts.some(isRole) ? [] : [{ name: 'role', value: 'sink' }]), place];
 }
+
+const isRole = ({ name }: Named): boolean => name === 'role';
 
 const folderOf = ({ folder }: RunRecord['header']): string => folder ?? '.';
 
@@ -144,6 +147,7 @@ function evidenceOf(run: RunRecord): Evidence {
   return {
     name: [
       kind,
+      ...run.about.filter(isRole).map(asText),
       ...run.about
         .filter(({ name }) => facts.test(name))
         .slice(0, 1)

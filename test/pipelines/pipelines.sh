@@ -189,6 +189,8 @@ secret_in_a_setting() { sink; tests 'stdio:DB_PASSWORD=hunter2 python3 sink.py';
 secret_in_last_words() { printf 'import sys\nsys.exit("cannot reach postgres://app:hunter2@db/x, password=hunter2")\n' > sink.py; tests; wants 1 - hides; }
 
 # --- other evidence
+two_roles_of_one_target() { finality test agent builtin:reference --case card > /dev/null; finality test delegator builtin:reference --case canceled > /dev/null; policy $RUNS; wants 0 yes gates
+  rm -rf .finality; for c in canceled completed; do finality test delegator builtin:reference --case $c > /dev/null; done; wants 2 'conformance agent' gates; }
 trace_from_standard_input() { cp "$HERE/examples/invoice-strict.composite.json" act.json; export FINALITY_JOB=1; finality trace act.json --run 1 > t.trace.ndjson; finality check - < t.trace.ndjson > /dev/null 2>&1; policy; wants 0 yes gates; FINALITY_JOB=2 wants 2 . gates; }
 document_changes_after_its_lint() { cp "$HERE/examples/invoice-strict.composite.json" act.json; finality lint act.json > /dev/null 2>&1; policy; wants 0 yes gates; sed -i 's/500/501/' act.json; echo >> act.json; echo ' ' >> act.json; wants 2 changed gates; }
 comparison_where_a_case_no_longer_runs() { sink; many --events a.ndjson > /dev/null 2>&1; finality test sink "$S" $ONE --events b.ndjson > /dev/null 2>&1; wants 2 timer-log-empty finality runs diff a.ndjson b.ndjson; wants 0 . finality runs diff b.ndjson a.ndjson; }
