@@ -157,7 +157,7 @@ With your own files:
 async function test(bench: Bench, name: string, options: TestOptions): Promise<number> {
   const unknown = options.case?.find((id) => !bench.cases.some((each) => each.id === id));
   if (unknown !== undefined) {
-    note(`--case ${unknown}: no such case; \`finality list cases\` names them all`);
+    note(`--case ${unknown}: no such case for the role ${bench.name}; \`finality list cases\` names them all`);
     throw new Refused(USAGE);
   }
   const conceal = concealing(name, process.env);

@@ -7,6 +7,7 @@ import { CouldNotRun, NotReached } from '../could-not-run.ts';
 import type { ProbeProcess } from '../probe-process.ts';
 import type { Server, Service } from '../targets/target.ts';
 import type { Transcript } from '../transcript.ts';
+import { reasonOf } from '../wire/http-request.ts';
 import { A2aClient, isTerminal, type Reply, type SeenTask } from './a2a-client.ts';
 import type { Asked } from './asked.ts';
 import { type Card, cardUrl, readCard } from './card.ts';
@@ -110,7 +111,7 @@ export class AgentTrial {
   async readCard(): Promise<Card> {
     this.lastAsked = 'the card';
     const card = await this.document(this.cardAt).catch((error: unknown) => {
-      throw new CouldNotRun('target', `no card can be read: ${error instanceof Error ? error.message : String(error)}`);
+      throw new CouldNotRun('target', `no card can be read: ${reasonOf(error)}`);
     });
     this.read = readCard(card);
     return this.read;
@@ -127,7 +128,7 @@ export class AgentTrial {
     const { order } = this.service;
     if (order === undefined) throw new CouldNotRun('limit', 'the agent needs an order: give --order TEXT');
     const { probe } = this.options;
-    if (probe !== undefined) {
+    if (probe !== undefined && !this.isLooking) {
       this.isLooking = true;
       this.probe = await probe.enter();
     }
