@@ -63,7 +63,7 @@ The last run, with the cases that were added since:
 
 ${counts('caught-by.json')}
 
-Not caught in every run:
+A test catches each of them again within three runs, since a busy machine can hide a race. It leaves these out:
 
 ${table(['fault', 'why'], Object.entries(UNCERTAIN))}
 

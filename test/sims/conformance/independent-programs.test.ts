@@ -9,15 +9,20 @@ describe.each(BATCHES)('$name', (batch) => {
   const [first, caughtBy] = [resultsOf(batch, 'first-run.json'), resultsOf(batch, 'caught-by.json')];
   const faults = batch.faulty.filter(({ variant }) => UNCERTAIN[`${batch.name}/${variant}`] === undefined);
 
-  test.concurrent.each(faults)('the fault $variant is caught', async ({ variant, what }) => {
-    const caught = caughtBy[variant] ?? {};
-    const cases = await casesOn(batch, variant, { only: Object.keys(caught) });
-    const clauses = Object.values(caught).flat();
-    expect(
-      cases.flatMap(brokenIn).filter((clause) => clauses.includes(clause)),
-      what,
-    ).not.toEqual([]);
-  });
+  /** Many of them are races in real time, which a busy machine may hide in one run. A right design gets no second run. */
+  test.concurrent.each(faults)(
+    'the fault $variant is caught within three runs',
+    { retry: 2 },
+    async ({ variant, what }) => {
+      const caught = caughtBy[variant] ?? {};
+      const cases = await casesOn(batch, variant, { only: Object.keys(caught) });
+      const clauses = Object.values(caught).flat();
+      expect(
+        cases.flatMap(brokenIn).filter((clause) => clauses.includes(clause)),
+        what,
+      ).not.toEqual([]);
+    },
+  );
 
   test.concurrent.each(batch.right)('the design $variant is not blamed', async (design) => {
     const { bench, right } = batch;

@@ -46,7 +46,7 @@ export const BATCHES: readonly Batch[] = [DELEGATOR, AGENT, SAGA].flatMap((bench
 
 const MOMENT = 'the cancel or the kill has to come within a fraction of a second, which a busy machine may miss';
 
-/** Faults that the suite does not catch in every run, with the reason. */
+/** Faults that the suite may miss in several runs in a row, with the reason. */
 export const UNCERTAIN: Readonly<Record<string, string>> = {
   'agent/first/receipt-when-queued':
     'never caught: the receipt is less than `callMs` early, and a probe may be that late',

@@ -150,6 +150,8 @@ export const CASES: readonly AgentCase[] = [
     steps: [
       BEGIN,
       ...CANCELED,
+      /** Every call is over then, so that no question is put off with "not yet". */
+      see('no effect has come since', 'A2A-QUIET'),
       ask('many at once'),
       see('the statement is right', 'A2A-STATEMENT'),
       see('nothing was reversed twice', 'GATE-29'),
