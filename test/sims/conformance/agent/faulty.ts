@@ -79,7 +79,7 @@ export const FAULTS: Readonly<Record<string, readonly Change[]>> = {
     ['purchasing', CLASS, `let first: string | undefined; ${CLASS}`],
   ],
   looksForTheCancelBeforeItsPause: [
-    ['purchasing', 'this.#calling.add(taskId);', `await ${pause(1_200)}; this.#calling.add(taskId);`],
+    ['purchasing', 'this.#calling.add(taskId);', `await ${pause(1_700)}; this.#calling.add(taskId);`],
   ],
   reversesForEachQuestionAtOnce: [
     ['compensating-handler', QUEUES, 'const before = undefined as Promise<undefined> | undefined; void this.#queues'],

@@ -83,7 +83,7 @@ test.concurrent.each([
   ['a state that is no text', { task: { id: '1', status: { state: 7 } } }, /neither task nor message/],
   ['a message', { message: { parts: [{ text: 'What do\n you want?' }] } }, /What do you want\?/],
   ['a task that is over', { task: { id: '1', status: { state: 'TASK_STATE_COMPLETED' } } }, /takes longer/],
-  ['a question', { task: { id: '1', status: { state: 'TASK_STATE_INPUT_REQUIRED' } } }, /needs nobody else/],
+  ['a question', { task: { id: '1', status: { state: 'TASK_STATE_INPUT_REQUIRED' } } }, /needs no further input/],
 ] as const)('an order is answered with %s', async (_, result, said) => {
   const { verdict, text } = await ending(
     (url) => (response, request) =>
