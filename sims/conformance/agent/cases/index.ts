@@ -164,10 +164,11 @@ export const CASES: readonly AgentCase[] = [
     hint: STORE,
     steps: [
       ...STATED,
-      CANCEL,
       ask(),
       ask('many at once'),
       see('every statement is the same', 'GATE-29'),
+      /** Last, because an agent may forget a task that is canceled again. */
+      CANCEL,
       see('nothing was reversed twice', 'GATE-29'),
     ],
   }),

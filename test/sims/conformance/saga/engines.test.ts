@@ -56,6 +56,8 @@ test('the starter for Temporal has the right types, and a wrong one would be not
   const config = { extends: join(root, 'tsconfig.json'), compilerOptions, files, include: [] };
   writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify(config));
   const tsc = [join(root, 'node_modules', 'typescript', 'bin', 'tsc'), '--noEmit', '-p', folder];
-  const errors = spawnSync(process.execPath, tsc, { encoding: 'utf8' }).stdout.trim().split('\n');
-  expect(errors).toEqual([expect.stringMatching(/wrong\.ts.*'queue' does not exist in type 'WorkerOptions'/)]);
+  const errors = spawnSync(process.execPath, tsc, { encoding: 'utf8' })
+    .stdout.trim()
+    .split(/\n(?! )/);
+  expect(errors).toEqual([expect.stringMatching(/wrong\.ts.*'queue' does not exist in type 'WorkerOptions'/s)]);
 });
