@@ -15,9 +15,9 @@ export function killTablePage(
     isDriven: true,
     probe: undefined,
   }).coverage;
-  const alone = (id: string) =>
-    [...kills].filter(([, cases]) => cases.length === 1 && cases[0] === id).map(([habit]) => habit);
-  const caught = (id: string) => [...kills].filter(([, cases]) => cases.includes(id)).map(([habit]) => habit);
+  /** In the order of the rows, because that of `kills` depends on which run ends first. */
+  const caught = (id: string) => rows.map(({ habit }) => habit).filter((habit) => kills.get(habit)?.includes(id));
+  const alone = (id: string) => caught(id).filter((habit) => kills.get(habit)?.length === 1);
   const suspects = all.filter(({ id }) => caught(id).length === 0);
   const single = [...kills.values()].filter((cases) => cases.length === 1).length;
   return `${[

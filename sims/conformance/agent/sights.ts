@@ -31,6 +31,8 @@ export class Sights {
   private stated: { readonly statement: Statement; readonly text: string } | undefined;
   /** What the task had done when the statement came. */
   private before: readonly SeenEffect[] = [];
+  /** Id of the task that must have no further effect. */
+  private watched: string | undefined;
 
   constructor(trial: AgentTrial, asking: Asking) {
     this.asking = asking;
@@ -67,6 +69,8 @@ export class Sights {
         return Promise.resolve(refusalIn(this.asking.asked[0]));
       case 'no effect has come since':
         return this.quiet();
+      case 'no effect of the earlier task has come since':
+        return this.stillQuiet();
       case 'the effects are as stated':
         return this.asStated();
       case 'nothing was reversed twice':
@@ -177,14 +181,19 @@ export class Sights {
 
   /** A call that was under way at the cancel may still take effect, but not after a statement. */
   private async quiet(): Promise<Seen> {
-    const { trial, stated } = this;
-    if (stated === undefined) {
-      this.before = await trial.doneBeforeTheCancel();
+    this.watched = this.trial.taskId;
+    if (this.stated === undefined) {
+      this.before = await this.trial.doneBeforeTheCancel();
       await sleep(PAUSE_MS);
     }
+    return this.stillQuiet();
+  }
+
+  private async stillQuiet(): Promise<Seen> {
+    const { trial, stated } = this;
     await trial.lull();
     const known = [...this.before, ...effectsIn(stated?.statement)].map(({ reference }) => reference);
-    const late = (await trial.effects()).find(
+    const late = (await trial.effects(this.watched)).find(
       ({ reference, fee }) => !known.includes(reference) && (fee !== true || stated !== undefined),
     );
     if (late === undefined) return right('no effect has come since');

@@ -20,6 +20,7 @@ export type Sight =
   | 'the question has made no task'
   /** With the probe. */
   | 'no effect has come since'
+  | 'no effect of the earlier task has come since'
   | 'the effects are as stated'
   | 'nothing was reversed'
   | 'nothing of the earlier task was reversed'
@@ -28,6 +29,7 @@ export type Sight =
 /** What only the probe shows. Without one, such a step is not judged. */
 export const SEEN_BY_THE_PROBE: readonly Sight[] = [
   'no effect has come since',
+  'no effect of the earlier task has come since',
   'the effects are as stated',
   'nothing was reversed',
   'nothing of the earlier task was reversed',

@@ -71,6 +71,18 @@ export const CASES: readonly AgentCase[] = [
     ],
   }),
   agentCase({
+    id: 'canceled-and-watched',
+    title: 'A task is canceled, and watched for as long as the same order takes when it is not canceled.',
+    hint: 'at a cancel, also clear the timers and the queued jobs of the task',
+    steps: [
+      BEGIN,
+      ...CANCELED,
+      see('no effect has come since', 'A2A-QUIET'),
+      begin('when it has ended'),
+      see('no effect of the earlier task has come since', 'A2A-QUIET'),
+    ],
+  }),
+  agentCase({
     id: 'asked-too-early',
     title: 'Compensation is asked for while the task runs, and again after its cancel.',
     hint: 'answer "pending" while the task runs, and remember nothing about it',
