@@ -1,5 +1,9 @@
-/** Programs of this package that run as processes of their own. Sources need a loader; what is built does not. */
+/** Programs of this package that run as processes of their own. They are built with it, or bundled in a clone. */
+import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import type * as Esbuild from 'esbuild';
 import type { InputProblem } from '../../../model/input.ts';
 
 const isSource = import.meta.url.endsWith('.ts');
@@ -10,18 +14,36 @@ const ROOT = new URL('../../../', import.meta.url);
  * beside the command line.
  */
 export function ownProgram(source: string, name: string, args: readonly string[]): string {
-  const inRoot = (path: string) => fileURLToPath(new URL(path, ROOT));
-  const words = isSource
-    ? [
-        'env',
-        `TSX_TSCONFIG_PATH=${inRoot('tsconfig.json')}`,
-        process.execPath,
-        '--import',
-        import.meta.resolve('tsx'),
-        inRoot(source),
-      ]
-    : [process.execPath, fileURLToPath(new URL(`./${name}.js`, import.meta.url))];
-  return [...words, ...args].map((word) => `'${word.replaceAll("'", `'\\''`)}'`).join(' ');
+  const program = isSource ? bundled(source, name) : fileURLToPath(new URL(`./${name}.js`, import.meta.url));
+  return [process.execPath, program, ...args].map((word) => `'${word.replaceAll("'", `'\\''`)}'`).join(' ');
+}
+
+/** A suite may start a program a hundred times, and a loader of TypeScript would double the time of each case. */
+function bundled(source: string, name: string): string {
+  /** A development dependency, which the package does not have. */
+  const { buildSync }: typeof Esbuild = createRequire(import.meta.url)('esbuild');
+  const outdir = fileURLToPath(new URL('node_modules/.cache/composite-finality', ROOT));
+  const { outputFiles } = buildSync({
+    entryPoints: { [name]: fileURLToPath(new URL(source, ROOT)) },
+    outdir,
+    outExtension: { '.js': '.mjs' },
+    write: false,
+    bundle: true,
+    /** What a program imports late stays late: it may set options of V8 before. */
+    splitting: true,
+    format: 'esm',
+    platform: 'node',
+    target: 'node20',
+    /** CommonJS, whose calls of `require` do not work in this format. */
+    external: ['express', 'node-sqlite3-wasm'],
+  });
+  mkdirSync(outdir, { recursive: true });
+  for (const { path, contents } of outputFiles) {
+    /** Another run may start the program meanwhile, and must not read half a file. */
+    writeFileSync(`${path}.${process.pid}`, contents);
+    renameSync(`${path}.${process.pid}`, path);
+  }
+  return join(outdir, `${name}.mjs`);
 }
 
 /** Packages with their versions that such a program needs, and that are no dependencies of this one. */
