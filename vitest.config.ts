@@ -72,6 +72,7 @@ const SLOW = [
   'test/bin/commands/saga.test.ts',
   'test/bin/commands/sim.test.ts',
   'test/bin/hostile-input.test.ts',
+  'test/your-own-protocol.test.ts',
   'test/html/explore.test.ts',
   'test/html/sample-runs.test.ts',
   'test/html/browser.test.ts',

@@ -59,13 +59,22 @@ export function code(text: string): string {
 
 export const room = (path: string): string => (path.includes('/') ? (path.split('/')[0] ?? '') : 'index');
 
+/** The search for cycles comes by each file hundreds of times. */
+const TARGETS = new WeakMap<Source, readonly string[]>();
+
+function targetsOf(source: Source): readonly string[] {
+  const targets = TARGETS.get(source) ?? imports(source).flatMap((each) => target(source, each) ?? []);
+  TARGETS.set(source, targets);
+  return targets;
+}
+
 /** A shortest way from a file back to itself over value and type imports, if there is one. */
 export function cycleThrough(source: Source, all: readonly Source[]): readonly string[] | undefined {
   const byPath = new Map(all.map((each) => [each.path, each]));
   byPath.set(source.path, source);
   const next = (path: string): readonly string[] => {
     const from = byPath.get(path);
-    return from === undefined ? [] : imports(from).flatMap((each) => target(from, each) ?? []);
+    return from === undefined ? [] : targetsOf(from);
   };
   const cameFrom = new Map<string, string>();
   const queue = [source.path];

@@ -2,7 +2,6 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { buildSync } from 'esbuild';
@@ -10,6 +9,7 @@ import type { JWK } from 'jose';
 import { calculateJwkThumbprint } from 'jose';
 import sqlite from 'node-sqlite3-wasm';
 import { COMPENSATION_URI } from '../../../model/delegation/extension.ts';
+import { freePort } from '../../free-port.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 
@@ -23,15 +23,6 @@ export function bundled(program: 'agent' | 'delegator', file = 'main'): string {
   const external = ['@a2a-js/sdk', 'canonicalize', 'express', 'jose', 'kysely', 'node-sqlite3-wasm', 'zod'];
   buildSync({ entryPoints, outfile, external, bundle: true, format: 'esm', platform: 'node', target: 'node20' });
   return outfile;
-}
-
-export async function freePort(): Promise<number> {
-  const server = createServer().listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const address = server.address();
-  server.close();
-  await once(server, 'close');
-  return typeof address === 'object' && address !== null ? address.port : 0;
 }
 
 interface Order {

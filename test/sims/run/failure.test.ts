@@ -1,22 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { REFERENCE } from '../../../model/composite/draft.ts';
-import { huntMutant } from '../../../sims/authors/hunted-mutant.ts';
 import { type Failure as AnyFailure, judgeReplay, replayResult } from '../../../sims/run/failure.ts';
 import { runTape } from '../../../sims/run/run.ts';
 import type { System } from '../../../sims/system.ts';
 import type { Act } from '../../../sims/systems/composite/act.ts';
 import type { Scenario } from '../../../sims/systems/composite/scenario.ts';
-import { MAIN_SCENARIOS } from '../../../sims/systems/composite/scenario.ts';
 import { readAnyFailure } from '../../../sims/systems/index.ts';
-import { inThisThread } from '../../../sims/workers/jobs.ts';
-import { draftNamed, strictAct } from '../act-fixture.ts';
 import { composite } from '../fixture.ts';
-
-const mutant = draftNamed('reference+M-17');
-const plan = { act: strictAct(), scenarios: MAIN_SCENARIOS, seed: 'failure files' };
-const { found } = await huntMutant(inThisThread(), mutant, REFERENCE, plan, 'I2', 5_000);
-if (found === undefined) throw new Error('M-17 was not caught');
-const { failure } = found;
+import { failure } from './failure-fixture.ts';
 
 type Failure = AnyFailure<Act, Scenario>;
 const replay = (file: Failure, draftName: string) => {

@@ -1,19 +1,11 @@
 /** A simulated failure as a timeline. */
 import { describe, expect, test } from 'vitest';
-import { REFERENCE } from '../../../model/composite/draft.ts';
-import { huntMutant } from '../../../sims/authors/hunted-mutant.ts';
 import { runTape } from '../../../sims/run/run.ts';
 import { runTimeline } from '../../../sims/run/run-timeline.ts';
-import { MAIN_SCENARIOS } from '../../../sims/systems/composite/scenario.ts';
-import { inThisThread } from '../../../sims/workers/jobs.ts';
-import { draftNamed, strictAct } from '../act-fixture.ts';
 import { composite } from '../fixture.ts';
+import { failure } from './failure-fixture.ts';
 
-const mutant = draftNamed('reference+M-17');
-const plan = { act: strictAct(), scenarios: MAIN_SCENARIOS, seed: 'failure files' };
-const { found } = await huntMutant(inThisThread(), mutant, REFERENCE, plan, 'I2', 5_000);
-if (found === undefined) throw new Error('M-17 was not caught');
-const { act, scenario, tape } = found.failure;
+const { act, scenario, tape } = failure;
 const system = composite('reference+M-17');
 const run = runTape(system, act, scenario, tape);
 const violation = run.violations.find(({ property }) => property === 'I2');

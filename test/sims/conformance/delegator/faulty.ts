@@ -1,16 +1,5 @@
 /** The reference delegator with a line or two changed: the habits of `zoo.ts`. */
-import { readFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { build } from 'esbuild';
-
-const root = fileURLToPath(new URL('../../../..', import.meta.url));
-
-type Change = readonly [
-  file: 'adapter' | 'agent-link' | 'delegator' | 'evidence' | 'records',
-  from: string,
-  to: string,
-];
+import { type Change, changedProgram } from '../../../examples/a2a/changed-program.ts';
 
 const ASK = `const answer = given?.type === 'statement' ? given : await link.askForCompensation(subject);`;
 const SUBJECT = 'const subject: Subject = { organization, taskId, key };';
@@ -205,36 +194,5 @@ export const faultyDelegator = (habit: string, outfile: string): Promise<string>
   changedDelegator(CHANGES[habit] ?? [], outfile);
 
 /** Throws if a line that is to be changed is not there any more. */
-export async function changedDelegator(changes: readonly Change[], outfile: string): Promise<string> {
-  const done = new Set<Change>();
-  await build({
-    entryPoints: [join(root, 'examples/a2a/delegator/adapter.ts')],
-    outfile,
-    bundle: true,
-    format: 'esm',
-    platform: 'node',
-    target: 'node20',
-    packages: 'external',
-    alias: { 'composite-finality/a2a': join(root, 'model/delegation/extension.ts') },
-    logLevel: 'error',
-    plugins: [
-      {
-        name: 'habit',
-        setup: ({ onLoad }) =>
-          onLoad({ filter: /examples\/a2a\/delegator\/[\w-]+\.ts$/ }, ({ path }) => {
-            let contents = readFileSync(path, 'utf8');
-            for (const change of changes) {
-              const [file, from, to] = change;
-              if (basename(path, '.ts') !== file || !contents.includes(from)) continue;
-              contents = contents.replace(from, () => to);
-              done.add(change);
-            }
-            return { contents, loader: 'ts' };
-          }),
-      },
-    ],
-  });
-  const missing = changes.find((change) => !done.has(change));
-  if (changes.length === 0 || missing !== undefined) throw new Error(`There is no line ${missing?.[1]}`);
-  return outfile;
-}
+export const changedDelegator = (changes: readonly Change[], outfile: string): Promise<string> =>
+  changedProgram('delegator/adapter.ts', changes, outfile);
