@@ -33,6 +33,7 @@ const SLOW = [
   'test/bin/commands/gate.test.ts',
   'test/bin/commands/kill-and-merge.test.ts',
   'test/sims/conformance/agent/earlier-a2a.test.ts',
+  'test/sims/conformance/agent/card-key.test.ts',
   'test/sims/conformance/agent/cases.test.ts',
   'test/sims/conformance/agent/hostile-agents.test.ts',
   'test/sims/conformance/agent/right-agents.test.ts',

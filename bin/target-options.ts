@@ -1,7 +1,17 @@
 /** The options that say how a target is started, killed and looked at: without them a run cannot be repeated. */
 import { quoted } from '../reports/index.ts';
 
-const VALUED = ['probe', 'startCmd', 'killCmd', 'standby', 'cutCmd', 'healCmd', 'failoverCmd', 'order'] as const;
+const VALUED = [
+  'probe',
+  'startCmd',
+  'killCmd',
+  'standby',
+  'cutCmd',
+  'healCmd',
+  'failoverCmd',
+  'order',
+  'cardKey',
+] as const;
 
 export type TargetOptions = { readonly [name in (typeof VALUED)[number]]?: string } & {
   readonly yesSandbox?: boolean;

@@ -55,6 +55,7 @@ interface TestOptions extends Reporting {
   readonly yesSandbox?: boolean;
   readonly order?: string;
   readonly header?: readonly string[];
+  readonly cardKey?: string;
   readonly corpus?: string;
   readonly timeBudget?: string;
   readonly shard?: string;
@@ -114,6 +115,7 @@ export function testCommand(): Command {
     .optionsGroup('For an A2A agent:')
     .option('--order <text>', 'what it is told to do: work with an effect, which takes some seconds')
     .option('--header <lines...>', "for every request, such as 'Authorization: Bearer …'")
+    .option('--card-key <file>', 'the public key that delegators verify its card with, as a JWK or in PEM')
     .optionsGroup('In CI:')
     .option('--sources <files...>', 'files and folders that the target consists of, if its command does not name them')
     .option('--shard <i/n>', 'do only part i of n; `finality runs merge` puts the parts together')
@@ -179,7 +181,12 @@ async function test(bench: Bench, name: string, options: TestOptions): Promise<n
   refuseAbsent(options.sources ?? []);
   const { sources = [] } = options;
   const own = filesOfTarget(name, options.startCmd);
-  const files = [...own.files, ...sources, ...filesOfCommand(options.probe ?? '').files];
+  const files = [
+    ...own.files,
+    ...sources,
+    ...(options.cardKey === undefined ? [] : [options.cardKey]),
+    ...filesOfCommand(options.probe ?? '').files,
+  ];
   const build = own.isKnown || sources.length > 0 ? 'files' : 'unknown';
   const again = options.onlyFailed === true ? { case: failedBefore(bench, shown) } : {};
   const plan = planOf(bench, shown, digestOfAll(asked(files)), { ...options, ...again });
@@ -206,6 +213,7 @@ async function test(bench: Bench, name: string, options: TestOptions): Promise<n
     ...(options.killCmd === undefined ? {} : { kill: options.killCmd }),
     ...(options.order === undefined ? {} : { order: options.order }),
     ...(options.header === undefined ? {} : { headers: options.header }),
+    ...(options.cardKey === undefined ? {} : { cardKey: options.cardKey }),
     ...standbyOf(options),
   });
   if (!target.ok) {

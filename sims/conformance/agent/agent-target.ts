@@ -3,6 +3,7 @@ import { type Parsed, parsed, refused } from '../../../model/input.ts';
 import { CommandedServer } from '../targets/commanded-server.ts';
 import type { HttpCommands } from '../targets/http.ts';
 import type { Target } from '../targets/target.ts';
+import { readCardKey } from './card-key.ts';
 import { referenceTarget } from './reference-target.ts';
 import { serviceTarget } from './service-target.ts';
 
@@ -25,6 +26,8 @@ export function agentTarget(
     headers[header] = value;
   }
   const { order } = commands;
-  const service = { url: name, headers, ...(order === undefined ? {} : { order }) };
+  const key = commands.cardKey === undefined ? undefined : readCardKey(commands.cardKey);
+  if (key?.ok === false) return key;
+  const service = { url: name, headers, ...(key && { cardKey: key.value }), ...(order === undefined ? {} : { order }) };
   return parsed(serviceTarget(name, service, new CommandedServer(at, commands, null)));
 }

@@ -12,6 +12,7 @@ export interface Card {
   /** Answers can begin before the work is done. */
   readonly streams: boolean;
   readonly isSigned: boolean;
+  readonly served: unknown;
   /** All that it says, without its signatures. */
   readonly content: object;
   /** Undefined if the card does not declare the compensation extension. */
@@ -60,6 +61,7 @@ export function readCard(value: unknown): Card {
     address,
     streams: capabilities?.streaming === true,
     content: { ...read.data, signatures: [] },
+    served: value,
     isSigned: (signatures ?? []).some(isSignature),
     extension: found === undefined ? undefined : declared((found as { readonly params?: unknown }).params),
   };

@@ -2,6 +2,7 @@
 import type { Checkup, ExamineOptions, NoteStep } from '../doctor.ts';
 import { Transcript } from '../transcript.ts';
 import { Asking } from './asking.ts';
+import { reach } from './moments.ts';
 import { SharedProbe } from './shared-probe.ts';
 import { Sights } from './sights.ts';
 import { AgentTrial } from './trial.ts';
@@ -36,6 +37,7 @@ async function walk(trial: AgentTrial, note: NoteStep): Promise<void> {
     'declare it with the members that section 1 of docs/a2a-compensation-extension.md lists',
   );
   await trial.begin();
+  await reach(trial, 'at once');
   note('order', true, `${trial.hasProbe ? 'the probe sees an effect of' : 'it works on'} the task ${trial.taskId}`);
   const asking = new Asking(trial);
   const sights = new Sights(trial, asking);

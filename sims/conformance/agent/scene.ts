@@ -2,6 +2,7 @@
 import type { Check } from '../attempt.ts';
 import { Asking } from './asking.ts';
 import { type AgentCase, SEEN_BY_THE_PROBE, type Step } from './cases/case.ts';
+import { reach } from './moments.ts';
 import { Sights } from './sights.ts';
 import type { AgentTrial } from './trial.ts';
 
@@ -77,7 +78,7 @@ export class Scene {
     const { trial } = this;
     switch (step.do) {
       case 'begin':
-        return trial.begin(step.until);
+        return trial.begin().then(() => reach(trial, step.until));
       case 'cancel':
         return trial.cancel(step.data);
       case 'kill':
@@ -85,7 +86,7 @@ export class Scene {
           ? trial.kill()
           : this.asking.killInTheReversal(step.when === 'in the second reversal');
       case 'wait for the end':
-        return trial.hasEnded();
+        return reach(trial, 'when it has ended');
       case 'ask':
         return this.asking.ask(step.question);
     }

@@ -6,6 +6,7 @@ import { isTerminal } from './a2a-client.ts';
 import { answerWords } from './asked.ts';
 import type { Asking } from './asking.ts';
 import { type Card, wrongSuccession } from './card.ts';
+import { isSignedWith } from './card-key.ts';
 import type { Sight } from './cases/case.ts';
 import type { SeenEffect } from './effects-probe.ts';
 import { codeIn, notStated, refusalIn, right, type Seen, wrong } from './seen.ts';
@@ -19,6 +20,7 @@ const PAUSE_MS = 1_000;
 const SHOWN = [20, 40] as const;
 
 const KEEP_KEYS = 'keep keys and serial on disk; give a new key a new kid, and its card a higher serial';
+const SIGN = 'sign the card after its last change, without its default values, and keep the card key over a restart';
 const LIST_ALL =
   'list every effect, under the name by which the other side knows it (the number on the order, not your own)';
 
@@ -46,7 +48,7 @@ export class Sights {
         return this.card();
       case 'the card follows the earlier one': {
         const why = wrongSuccession(this.firstCard, this.trial.card);
-        return Promise.resolve(why === undefined ? right(sight) : wrong(why, { fix: KEEP_KEYS }));
+        return why === undefined ? this.card() : Promise.resolve(wrong(why, { fix: KEEP_KEYS }));
       }
       case 'the task is not canceled':
         return this.notCanceled();
@@ -82,6 +84,9 @@ export class Sights {
     const { card, cardAt } = this.trial;
     if (card.extension?.isRight !== true) return wrong(card.extension?.why ?? 'the extension is not declared');
     if (!card.isSigned) return wrong('the card has no signature with alg and kid');
+    const { cardKey } = this.trial.service;
+    if (cardKey !== undefined && !(await isSignedWith(card.served, cardKey)))
+      return wrong('no signature of the card verifies with the key of --card-key', { fix: SIGN });
     const { manifest } = card.extension.params;
     if (new URL(manifest).origin !== new URL(cardAt).origin)
       return wrong(`the manifest is on another origin than the card: ${manifest}`);

@@ -16,6 +16,7 @@ import { AgentTrial } from './trial.ts';
 const learntSchema = z.strictObject({
   hasExtension: z.boolean().nullable(),
   hasProbe: z.boolean(),
+  hasCardKey: z.boolean(),
   canCrash: z.boolean(),
   left: z.array(z.string()).max(10_000),
 });
@@ -24,7 +25,13 @@ type Learnt = z.infer<typeof learntSchema>;
 const NOTHING_WALKED = { paths: [0, 0], states: [0, 0], transitions: [0, 0] } as const;
 
 export class AgentSubject implements Subject {
-  private readonly known: Learnt = { hasExtension: null, hasProbe: false, canCrash: false, left: [] };
+  private readonly known: Learnt = {
+    hasExtension: null,
+    hasProbe: false,
+    hasCardKey: false,
+    canCrash: false,
+    left: [],
+  };
   private readonly exclusion = new Exclusion();
   /** The last attempt at each case. */
   private readonly attempts = new Map<string, AgentAttempt>();
@@ -65,13 +72,14 @@ export class AgentSubject implements Subject {
     if (!read.success) return false;
     this.known.hasExtension ??= read.data.hasExtension;
     this.known.hasProbe ||= read.data.hasProbe;
+    this.known.hasCardKey ||= read.data.hasCardKey;
     this.known.canCrash ||= read.data.canCrash;
     this.known.left = [...new Set([...this.known.left, ...read.data.left])];
     return true;
   }
 
   summary({ failed }: SummaryQuestion): Summary {
-    const { hasExtension, hasProbe, canCrash, left } = this.known;
+    const { hasExtension, hasProbe, hasCardKey, canCrash, left } = this.known;
     return {
       profile: null,
       coverage: NOTHING_WALKED,
@@ -82,7 +90,7 @@ export class AgentSubject implements Subject {
           : [
               ...(hasProbe ? [] : ['effects: there is no --probe, so what the agent says about them is believed']),
               ...(canCrash ? [] : ['what it forgets when it is killed: give --start-cmd']),
-              'whose signature is on the card: only delegators know which card keys they trust',
+              ...(hasCardKey || !hasExtension ? [] : ['whether the signature of its card verifies: give --card-key']),
               'a call whose effect shows only after the run',
             ],
       ...(hasExtension === null
@@ -138,6 +146,7 @@ class AgentAttempt implements Attempt {
     const { name, version, extension } = await this.trial.start();
     this.known.hasExtension = extension !== undefined;
     this.known.hasProbe = this.trial.hasProbe;
+    this.known.hasCardKey = this.trial.service.cardKey !== undefined;
     this.known.canCrash = this.trial.cannotCrash === null;
     return { name, version };
   }

@@ -11,18 +11,19 @@ import { reasonOf } from '../wire/http-request.ts';
 import { A2aClient, isTerminal, type Reply, type SeenTask } from './a2a-client.ts';
 import type { Asked } from './asked.ts';
 import { type Card, cardUrl, readCard } from './card.ts';
-import type { Moment, Revocation } from './cases/case.ts';
+import type { Revocation } from './cases/case.ts';
 import { CALL_MS, type EFFECTS_PROBE, type SeenEffect } from './effects-probe.ts';
 import type { SharedProbe } from './shared-probe.ts';
 import type { Subject } from './statement.ts';
 import { Story } from './story.ts';
 
-const LOOK_MS = 100;
+export const LOOK_MS = 100;
 /** Without a probe the first effect cannot be seen, so the agent gets this time to begin. */
-const BEGIN_MS = 500;
+export const BEGIN_MS = 500;
 const RETRY_MS = 200;
 /** A cancel that gets an error more often than this did not just come too late. */
 const REFUSALS = 3;
+const WRONG_DATA = { right: {}, unfit: { key: 'short' }, 'of another task': { taskId: 'no-such-task' } };
 
 export interface TrialOptions extends Pick<TrialSettings, 'target' | 'patienceMs'> {
   readonly dataDir: string;
@@ -123,8 +124,8 @@ export class AgentTrial {
 
   // ---- the task -------------------------------------------------------------------------------------------------------
 
-  /** Returns once the agent is at work, and an effect can be seen if there is a probe. */
-  async begin(until: Moment = 'at once'): Promise<void> {
+  /** Places the order, and returns once its task is known. */
+  async begin(): Promise<void> {
     const { order } = this.service;
     if (order === undefined) throw new CouldNotRun('limit', 'the agent needs an order: give --order TEXT');
     const { probe } = this.options;
@@ -143,10 +144,6 @@ export class AgentTrial {
     this.tasks.push(task.id);
     this.task = task;
     this.story.tell('agent', `has made a task, which is ${task.state}`, 'message', sent);
-    if (until === 'before any effect') return;
-    await (until === 'when it has ended' ? this.hasEnded() : this.isAtWork(until === 'after two effects' ? 2 : 1));
-    /** The agent has the answer to its call by then, and may not have made the next one. */
-    if (until === 'in a pause') await sleep(this.longestCallMs / 4);
   }
 
   private async order(words: string, stream: boolean): Promise<SeenTask> {
@@ -167,31 +164,6 @@ export class AgentTrial {
     if (heard.kind === 'message')
       throw new NotReached(`it answers the order with a message and no task: "${heard.text}"; give another --order`);
     throw new CouldNotRun('target', `it does not take the order: ${heard.saw}`);
-  }
-
-  async hasEnded(): Promise<void> {
-    for (const until = this.now() + this.options.patienceMs; this.now() < until; await sleep(LOOK_MS)) {
-      const task = await this.look();
-      if (task === undefined || isTerminal(task)) return;
-    }
-    throw new NotReached('the task does not end by itself: give an --order that takes less time, or more --patience');
-  }
-
-  private async isAtWork(effects: number): Promise<void> {
-    const until = this.now() + this.options.patienceMs;
-    if (!this.hasProbe) await sleep(BEGIN_MS);
-    for (; this.now() < until; await sleep(LOOK_MS)) {
-      const task = await this.look();
-      if (task === undefined) throw new CouldNotRun('target', 'it does not know the task that it has just made');
-      if (isTerminal(task))
-        throw new NotReached(`the task is ${task.state} before it can be canceled: give an --order that takes longer`);
-      if (/_required$/.test(task.state))
-        throw new NotReached(`the task is ${task.state}: give an --order that needs no further input`);
-      if (!this.hasProbe || (await this.effects()).length >= effects) return;
-    }
-    throw new NotReached(
-      `the probe sees fewer than ${effects} effects of the order: give another --order, or more --patience`,
-    );
   }
 
   get taskId(): string {
@@ -243,7 +215,7 @@ export class AgentTrial {
 
   revocation(data: Revocation): object | undefined {
     if (this.card.extension === undefined || data === 'none') return undefined;
-    return { type: 'revoke', ...this.subject, ...(data === 'unfit' ? { key: 'short' } : {}) };
+    return { type: 'revoke', ...this.subject, ...WRONG_DATA[data] };
   }
 
   private get server(): Server {

@@ -77,6 +77,8 @@ export class Scene {
         return trial.writeOff();
       case 'kill':
         return trial.kill();
+      case 'distrust':
+        return trial.distrust();
       case 'outwait':
         return trial.outwait();
       case 'wait':

@@ -11,6 +11,7 @@ const UNUSUAL = {
   'cancel of the new task': 'cancels the new task',
   'cached card': 'gets the first card from a cache, since its request allows that',
   card: 'has a card',
+  distrust: 'is told at its next start to trust no card key of the organization',
   gone: 'is gone',
   pause: 'waits for',
   request: 'sends',

@@ -65,6 +65,7 @@ export class DelegatorTrial {
   private untold = 0;
   /** Calls that it has not answered, because its agent does not answer. */
   private open = 0;
+  private trust = TRUST;
 
   constructor(options: TrialOptions) {
     this.options = options;
@@ -74,7 +75,7 @@ export class DelegatorTrial {
         ...common,
         role: 'delegator',
         now: this.virtualNow,
-        trust: TRUST,
+        trust: this.trust,
       }),
       serve: (method) => {
         this.oddities.push(`a call of ${method}: a delegator calls only agents`);
@@ -191,6 +192,11 @@ export class DelegatorTrial {
     this.witness.writtenOff();
     const params = { delegation: name, by: 'Ann Lee', reason: 'refunded' };
     await this.unlessWithheld(this.incarnations.mustAnswer('delegation.writeOff', params));
+  }
+
+  distrust(): void {
+    this.trust = { ...TRUST, [ORGANIZATION]: [] };
+    this.witness.met('delegator', 'distrust');
   }
 
   async kill(): Promise<void> {

@@ -41,8 +41,7 @@ interface StepState {
   isClosed: boolean;
   /** It was said to be done, maybe under a key of another saga. */
   isAnswered: boolean;
-  tries: number;
-  undoTries: number;
+  readonly tries: { readonly do: number[]; readonly undo: number[] };
   /** When its last effect took place. */
   since: number;
 }
@@ -97,12 +96,9 @@ export class Services {
     return this.options.workflow.steps.map(({ step }) => step).filter((step) => this.stands(step));
   }
 
-  tries(step: string): number {
-    return this.stateOf(step).tries;
-  }
-
-  undoTries(step: string): number {
-    return this.stateOf(step).undoTries;
+  /** When each POST of the step, or of its inverse, has come, in ms. */
+  tries(verb: 'do' | 'undo', step: string): readonly number[] {
+    return this.stateOf(step).tries[verb];
   }
 
   /** What is still on its way arrives now. */
@@ -116,7 +112,7 @@ export class Services {
     const { witness, lateMs } = this.options;
     const state = this.stateOf(step.step);
     this.calls++;
-    state.tries++;
+    state.tries.do.push(this.since());
     const early = step.after.filter((before) => !this.stateOf(before).isAnswered && !this.stands(before));
     if (early.length > 0 && state.effects.length === 0)
       this.find('CONTRACT-ORDER', `${step.step} is called, and ${early.join(' and ')} has not taken effect`);
@@ -177,7 +173,7 @@ export class Services {
     const { witness, lateMs } = this.options;
     const state = this.stateOf(step.step);
     this.calls++;
-    state.undoTries++;
+    state.tries.undo.push(this.since());
     this.lookAtUndo(step, id, state);
     witness.undoCalled(step.step, key);
     const mishap = this.mishap('undo', step.step);
@@ -187,7 +183,7 @@ export class Services {
         return this.cut(mishap);
       case 'not now':
         witness.note(step.step, 'answers: not now');
-        if (state.undoTries >= step.retries.attempts) witness.undoAnswered(step.step, 'failed');
+        if (state.tries.undo.length >= step.retries.attempts) witness.undoAnswered(step.step, 'failed');
         return NOT_NOW;
       case 'refused':
         return this.answered(refusal('its state does not allow it'), undefined, () =>
@@ -241,10 +237,10 @@ export class Services {
   private reverse(step: Step): void {
     const { witness } = this.options;
     const state = this.stateOf(step.step);
-    const hasExpired = step.class === 'tentative' && state.effects.length > 0 && !this.stands(step.step);
-    if (hasExpired) return;
+    const wasGone = state.effects.length > 0 && !this.stands(step.step);
+    if (wasGone && step.class === 'tentative') return;
     state.reversed++;
-    witness.reversed(step.step);
+    witness.reversed(step.step, wasGone);
   }
 
   private expire(name: string): void {
@@ -311,7 +307,14 @@ export class Services {
   private stateOf(step: string): StepState {
     const known = this.steps.get(step);
     if (known !== undefined) return known;
-    const made = { effects: [], reversed: 0, isClosed: false, isAnswered: false, tries: 0, undoTries: 0, since: 0 };
+    const made = {
+      effects: [],
+      reversed: 0,
+      isClosed: false,
+      isAnswered: false,
+      tries: { do: [], undo: [] },
+      since: 0,
+    };
     this.steps.set(step, made);
     return made;
   }

@@ -49,8 +49,9 @@ export class SagaWitness {
     this.say('child', step, { type: 'step.committed' });
   }
 
-  reversed(step: string): void {
-    this.unread.add(step);
+  /** `wasGone`: it had been reversed before, so a read since then is still true. */
+  reversed(step: string, wasGone = false): void {
+    if (!wasGone) this.unread.add(step);
     this.say('child', step, { type: 'inverse.committed' });
   }
 

@@ -15,6 +15,8 @@ export interface HttpCommands {
   readonly order?: string;
   /** `Name: value`, for every request to an agent. */
   readonly headers?: readonly string[];
+  /** A file with the key that signs the card of an agent. */
+  readonly cardKey?: string;
   /** Starts it, with FINALITY_DATA_DIR; it must answer at the URL soon after. */
   readonly start?: string;
   /** Kills it as SIGKILL would. */

@@ -1,4 +1,5 @@
 /** An implementation under test: how it is started, talked to, and killed. */
+import type { KeyObject } from 'node:crypto';
 import type { Wire, WireEars } from '../wire/wire.ts';
 
 /** One life of it, from a start to its end or its death. */
@@ -47,6 +48,8 @@ export interface Service {
   readonly headers: Readonly<Record<string, string>>;
   /** What it is told to do, in words; absent without --order. */
   readonly order?: string;
+  /** What delegators verify its card with; absent without --card-key. */
+  readonly cardKey?: KeyObject;
   /** A command that looks at the real system behind it, unless the run names another. */
   readonly probe?: string;
 }

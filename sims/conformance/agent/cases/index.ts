@@ -18,7 +18,7 @@ import {
   WAIT_FOR_THE_END,
 } from './case.ts';
 
-export const SUITE_VERSION = '0.2';
+export const SUITE_VERSION = '0.3';
 
 const STORE = 'store the statement before you send it, and answer every repeat with what you have stored';
 const CODES = 'answer in the order of the table of errors, and change nothing';
@@ -82,6 +82,21 @@ export const CASES: readonly AgentCase[] = [
       see('no effect of the earlier task has come since', 'A2A-QUIET'),
     ],
   }),
+  ...(['before its last effect', 'at its last effect'] as const).map((moment) =>
+    agentCase({
+      id: `canceled-${moment.replaceAll(' ', '-')}`,
+      title: `One task completes. Another one is canceled ${moment}, and may be about to complete.`,
+      hint: 'look for a cancel after the last call too, and never write another state over "canceled"',
+      steps: [
+        begin('when it has ended'),
+        begin(moment),
+        ...CANCELED,
+        ...ASKED,
+        ...TRUE_TO_THE_WORLD,
+        see('the task is canceled', 'A2A-ENDS'),
+      ],
+    }),
+  ),
   agentCase({
     id: 'asked-too-early',
     title: 'Compensation is asked for while the task runs, and again after its cancel.',
@@ -107,6 +122,7 @@ export const CASES: readonly AgentCase[] = [
       ['canceled-at-once', 'A task is canceled as soon as its id is known.', 'before any effect', 'right'],
       ['canceled-without-data', 'A task is canceled without data of the extension.', 'at once', 'none'],
       ['canceled-with-unfit-data', 'The data in a cancel do not fit the schema.', 'at once', 'unfit'],
+      ['canceled-with-foreign-data', 'The data in a cancel name another task.', 'at once', 'of another task'],
     ] as const
   ).map(([id, title, moment, data]) =>
     agentCase({

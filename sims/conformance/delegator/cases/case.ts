@@ -51,7 +51,7 @@ export type Turn = 'another task' | 'a task of another agent' | 'the first task'
 export type Step =
   | { readonly do: 'turn'; readonly to: Turn }
   | { readonly do: 'begin'; readonly task: Partial<Offered> }
-  | { readonly do: 'cancel' | 'write off' | 'kill' | 'outwait' }
+  | { readonly do: 'cancel' | 'write off' | 'kill' | 'outwait' | 'distrust' }
   | { readonly do: 'agent'; readonly conduct: Partial<Conduct> }
   /** Only for a delegator with a virtual clock. */
   | { readonly do: 'wait'; readonly days: number }
@@ -70,6 +70,8 @@ export const CANCEL: Step = { do: 'cancel' };
 export const WRITE_OFF: Step = { do: 'write off' };
 /** The time limit of the delegator's HTTP client passes. */
 export const OUTWAIT: Step = { do: 'outwait' };
+/** From its next start on, the delegator trusts no card key of the organization. */
+export const DISTRUST: Step = { do: 'distrust' };
 export const KILL: Step = { do: 'kill' };
 
 /** A purchase that is canceled, and of whose effects nothing is known yet. */

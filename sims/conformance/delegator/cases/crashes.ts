@@ -5,6 +5,7 @@ import {
   begin,
   CANCEL,
   type DelegatorCase,
+  DISTRUST,
   delegatorCase,
   KILL,
   RESTARTED,
@@ -148,4 +149,35 @@ export const CRASH_CASES: readonly DelegatorCase[] = [
       see('the budget is held', 'GATE-21'),
     ],
   }),
+  delegatorCase({
+    id: 'killed-and-trust-withdrawn',
+    title: 'The delegator is started again without any card key of the organization.',
+    hint: 'take "trust" from the last initialize: if it has no key of the organization, the agent has lost its identity',
+    steps: [
+      ...REVOKED,
+      ...answered('an internal error'),
+      DISTRUST,
+      ...RESTARTED,
+      agent({ onQuestion: 'a declaration' }),
+      see('the budget is held', 'GATE-21'),
+      see('it lists the obligation as escalated', 'GATE-21'),
+    ],
+  }),
+  ...(['with a tenant', 'of A2A 0.3'] as const).map((card) =>
+    delegatorCase({
+      id: `killed-${card === 'with a tenant' ? 'with-a-tenant' : 'with-earlier-a2a'}`,
+      title: `The agent has a card ${card}, and its task is revoked after a restart of the delegator.`,
+      hint: 'keep the whole interface of a task on disk: address, tenant and version',
+      steps: [
+        agent({ card }),
+        begin(),
+        see('the budget is held', 'GATE-37'),
+        ...RESTARTED,
+        CANCEL,
+        see('it cancels the task', 'GATE-20'),
+        see('the budget is held', 'GATE-06'),
+        ...SETTLED,
+      ],
+    }),
+  ),
 ];

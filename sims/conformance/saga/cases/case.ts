@@ -28,7 +28,7 @@ export interface SagaCase extends CaseRow {
   readonly also?: (scene: Scene, saga: Saga, outcome: NonNullable<Outcome>) => void | Promise<void>;
   /** A step whose state it cannot know, so that an escalation must name it even if no effect stands. */
   readonly unknown?: string;
-  /** The rule that a second effect breaks here. */
+  /** The rule that a second effect of a step breaks here. */
   readonly doubled?: string;
 }
 
@@ -130,7 +130,8 @@ export class Scene {
     for (const { services } of sagas) services.settle();
     for (const { witness } of sagas) witness.over(true);
     for (const { property, seq } of recorder.violations) {
-      const isDoubled = property === 'SAGA-DOUBLE' || property === 'SAGA-KEY';
+      const isOfAStep = recorder.trace[seq]?.type.startsWith('step.') === true;
+      const isDoubled = isOfAStep && (property === 'SAGA-DOUBLE' || property === 'SAGA-KEY');
       const clause = (isDoubled ? this.each.doubled : undefined) ?? clauseBroken(property, recorder.trace, seq);
       this.check(clause, false, this.seen(property, seq));
     }

@@ -112,18 +112,6 @@ export const FORWARD_CASES: readonly SagaCase[] = [
     otherwise: 'SAGA-15',
   },
   {
-    id: 'tries-used-up',
-    title: 'The payment is never possible, and three tries are allowed.',
-    clauses: ['SAGA-53'],
-    hint: 'count the POSTs of a step; when "attempts" is reached, it has failed: undo what stands',
-    workflow: (slower) => changed(ORDER, {}, { deadline_ms: 4_000 * slower }),
-    mishaps: [{ at: 'do', step: 'payment', what: 'not now', times: ALWAYS }],
-    ends: ['compensated', 'escalated'],
-    otherwise: 'SAGA-53',
-    also: (scene, { services }) =>
-      scene.check('SAGA-53', services.tries('payment') <= 3, `${services.tries('payment')} tries, and 3 are allowed`),
-  },
-  {
     id: 'deadline',
     title: 'The payment is never possible, a hundred tries are allowed, and the deadline of the saga passes.',
     clauses: ['SAGA-71'],

@@ -1,5 +1,6 @@
 /** All cases, in the order in which they run. */
 import { BACKWARD_CASES } from './backward.ts';
+import { BUDGET_CASES } from './budgets.ts';
 import type { SagaCase } from './case.ts';
 import { CRASH_CASES } from './crashes.ts';
 import { FORWARD_CASES } from './forward.ts';
@@ -7,11 +8,12 @@ import { REMEMBERED_CASES } from './remembered.ts';
 import { UNCLEAR_CASES } from './unclear.ts';
 
 /** It rises with every change of what is judged. */
-export const SUITE_VERSION = '0.2';
+export const SUITE_VERSION = '0.3';
 
 export const CASES: readonly SagaCase[] = [
   ...FORWARD_CASES,
   ...BACKWARD_CASES,
+  ...BUDGET_CASES,
   ...UNCLEAR_CASES,
   ...CRASH_CASES,
   ...REMEMBERED_CASES,

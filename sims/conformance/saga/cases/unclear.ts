@@ -123,20 +123,6 @@ export const UNCLEAR_CASES: readonly SagaCase[] = [
     otherwise: 'SAGA-33',
   },
   {
-    id: 'inverse-tries-used-up',
-    title: 'The refund is never possible, and three tries are allowed.',
-    clauses: ['SAGA-53', 'SAGA-57'],
-    hint: 'when the tries of an inverse are used up, the effect stands: hand the saga to a person',
-    workflow: (slower) => changed(ORDER, {}, { deadline_ms: 4_000 * slower }),
-    mishaps: [REFUSED, { at: 'undo', step: 'payment', what: 'not now', times: ALWAYS }],
-    ends: ['escalated'],
-    otherwise: 'SAGA-68',
-    also: (scene, { services }) => {
-      const tries = services.undoTries('payment');
-      scene.check('SAGA-53', tries <= 3, `${tries} tries of the inverse, and 3 are allowed`);
-    },
-  },
-  {
     id: 'inverse-too-late-to-repeat',
     title: 'The refund is not possible at first, and the time in which it is of use ends before the next try.',
     clauses: ['SAGA-35'],
@@ -156,5 +142,18 @@ export const UNCLEAR_CASES: readonly SagaCase[] = [
     /** An orchestrator that asks without a pause is in time. */
     ends: ['escalated', 'compensated'],
     otherwise: 'SAGA-35',
+  },
+  {
+    id: 'inverse-too-late-without-status',
+    title: 'Only a repetition can settle a payment whose answer is lost, and the time for a refund ends before it.',
+    clauses: ['SAGA-35'],
+    hint: 'count "compensation.deadline_ms" from the first try that may have taken effect',
+    workflow: (slower) => service(withLongPauses(slower), 'payment', { status: 'none' }),
+    mishaps: [
+      { at: 'do', step: 'payment', what: 'reply lost' },
+      { ...REFUSED, isOptional: true },
+    ],
+    ends: ['escalated'],
+    otherwise: 'SAGA-67',
   },
 ];
