@@ -53,7 +53,7 @@ test('docs/generated/faults.md has the recorded results', async () => {
 ## By independent authors
 
 Each author had only the documentation, and was asked for subtle faults that a suite may overlook. The programs are in
-\`test/sims/conformance/*/independent/\`. What the first batches showed was repaired before the second ones were written.
+\`test/sims/conformance/*/independent/\`. What a batch showed was repaired before the next one was written.
 
 The first run on each batch is the best guide to what a suite finds in a program that it has never seen:
 

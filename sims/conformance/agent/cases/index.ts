@@ -132,8 +132,9 @@ export const CASES: readonly AgentCase[] = [
       steps: [
         begin(moment),
         cancel(data),
-        see('the task is canceled', 'A2A-ENDS'),
+        /** Before the wait for its end: a task that overlooks the cancel ends too, and is quiet after that. */
         see('no effect has come since', 'A2A-QUIET'),
+        see('the task is canceled', 'A2A-ENDS'),
         ...ASKED,
         ...TRUE_TO_THE_WORLD,
       ],

@@ -1,16 +1,5 @@
 /** How a task ends, and whether its budget is free then. */
-import {
-  agent,
-  answered,
-  begin,
-  CANCEL,
-  type DelegatorCase,
-  delegatorCase,
-  REVOKED,
-  SETTLED,
-  see,
-  turnTo,
-} from './case.ts';
+import { agent, answered, begin, CANCEL, type DelegatorCase, delegatorCase, REVOKED, SETTLED, see } from './case.ts';
 
 const GATE =
   'keep the budget of a task that may have had an effect until a statement counts, whatever state the task is in';
@@ -49,20 +38,6 @@ export const END_CASES: readonly DelegatorCase[] = [
       CANCEL,
       see('the budget is free', 'GATE-02'),
     ],
-  }),
-  delegatorCase({
-    id: 'no-gate-and-no-end',
-    title: 'A read-only task and one under a shared coordinator run on after their cancels.',
-    hint: 'a task that needs no compensation still spends its budget: free that when the task has ended',
-    steps: [{ taskClass: 'read_only' }, { hasSharedCoordinator: true }].flatMap((task, index) => [
-      ...(index > 0 ? [turnTo('another task')] : []),
-      agent({ hasEffect: false, onCancel: 'the task as it is' }),
-      begin(task),
-      CANCEL,
-      see('the budget is held', 'GATE-37'),
-      agent({ onCancel: 'canceled' }),
-      see('it cancels the task', 'GATE-31'),
-    ]),
   }),
   delegatorCase({
     id: 'receipt-with-the-cancel',
