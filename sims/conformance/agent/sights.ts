@@ -111,7 +111,9 @@ export class Sights {
         this.ended ??= 'not there any more';
         return right('the task is not there any more');
       }
-      if (ended !== undefined && task.state !== ended) return wrong(`the task was ${ended}, and is ${task.state} now`);
+      /** GetTask may lag behind the answer to the cancel, but it must not show another end. */
+      const was = ended ?? (isTerminal(task) ? trial.answeredEnd : undefined);
+      if (was !== undefined && task.state !== was) return wrong(`the task was ${was}, and is ${task.state} now`);
       if (isTerminal(task)) {
         this.ended = task.state;
         return right(`the task is ${task.state}`);

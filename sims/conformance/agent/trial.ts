@@ -42,6 +42,8 @@ export class AgentTrial {
   given: Asked | undefined;
   /** What every cancel was answered, from the first one until the task had completed. */
   refusedCancel: string | undefined;
+  /** The first terminal state with which a cancel was answered. */
+  answeredEnd: string | undefined;
   private readonly options: TrialOptions;
   private readonly clock = new WallClock();
   private readonly over = new AbortController();
@@ -193,6 +195,7 @@ export class AgentTrial {
       const reply = await this.client.cancel(this.card.address, this.taskId, this.revocation(data));
       const saw = reply.kind === 'task' ? reply.task.state : reply.kind === 'message' ? 'a message' : reply.saw;
       this.story.tell('agent', `answers: ${saw}`, 'message', sent);
+      if (reply.kind === 'task' && isTerminal(reply.task)) this.answeredEnd ??= reply.task.state;
       if (data === 'right') this.given ??= this.givenIn(reply);
       if (this.canceledAt === 0 || until > 0) this.canceledAt = this.now();
       if (reply.kind === 'task' || (reply.kind === 'error' && reply.error !== 'another')) return;

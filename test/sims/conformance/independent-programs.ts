@@ -56,10 +56,7 @@ export const UNCERTAIN: Readonly<Record<string, string>> = {
   'agent/first/refund-again-after-crash': MOMENT,
   'agent/second/reversals-marked-first': MOMENT,
   'agent/second/reversal-replayed': MOMENT,
-  'agent/third/last-step-overwrites-cancel': MOMENT,
-  'agent/third/crash-repeats-reversal': MOMENT,
   'agent/third/crash-loses-open-call': MOMENT,
-  'agent/third/declaration-with-empty-effects': MOMENT,
   'delegator/third/harmless-freed-at-cancel':
     'never caught: the gate does not apply to such tasks (GATE-02), and the contract allows it since this batch',
 };

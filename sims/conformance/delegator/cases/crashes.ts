@@ -156,6 +156,7 @@ export const CRASH_CASES: readonly DelegatorCase[] = [
     steps: [
       ...REVOKED,
       ...answered('an internal error'),
+      see('it lists the obligation as pending', 'GATE-26'),
       DISTRUST,
       ...RESTARTED,
       agent({ onQuestion: 'a declaration' }),

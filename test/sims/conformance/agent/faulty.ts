@@ -26,7 +26,7 @@ export const FAULTS: Readonly<Record<string, readonly Change[]>> = {
     ['compensating-handler', WAITS, 'if (false)'],
     ['compensating-handler', 'if (!hasEnded(task)) return', 'if (false) return'],
   ],
-  runsOnAfterTheCancel: [['compensating-handler', CLOSES, '']],
+  runsOnAfterTheCancel: [['compensating-handler', CLOSES, ';']],
   completesOverCanceled: [
     [
       'compensating-handler',
@@ -115,7 +115,7 @@ export const PLAYED: Readonly<Record<string, readonly string[]>> = {
   statesBeforeQuiet: ['statement'],
   statesWhileItRuns: ['asked-too-early'],
   runsOnAfterTheCancel: ['cancel', 'statement'],
-  completesOverCanceled: ['cancel', 'statement'],
+  completesOverCanceled: ['canceled-in-a-pause', 'statement'],
   neverEnds: ['cancel', 'question-in-another-form'],
   reversesAgain: ['repeats', 'statement'],
   newStatementEachTime: ['repeats', 'statement'],
