@@ -288,6 +288,9 @@ export class AgentTrial {
     const callMs = this.saysCallMs ? this.longestCallMs : this.longestCallMs * this.options.slower;
     await sleep(Math.max(0, this.canceledAt + callMs - this.now()));
     await sleep(this.lateness?.end() ?? 0);
+    /** The agent may stand still too. Its first answer shows that it runs again, and its second that it has caught up. */
+    await this.look();
+    await this.look();
     return this.effects();
   }
 

@@ -8,7 +8,7 @@ import { purchasingTarget } from '../../../../sims/conformance/agent/reference-t
 import { runSuite } from '../../../../sims/conformance/suite.ts';
 import { folder, remove } from '../../../examples/a2a/agent-process.ts';
 import { type Change, changedProgram } from '../../../examples/a2a/changed-program.ts';
-import { FAULTS, PLAYED } from './faulty.ts';
+import { FAULTS, PLAYED, STALLS } from './faulty.ts';
 import { AGENT_ZOO } from './zoo.ts';
 
 let probe = '';
@@ -47,6 +47,11 @@ test('the reference agent passes every case', async () => {
   expect(notPassed.map(({ id, verdict, failed }) => JSON.stringify([id, verdict, failed]))).toEqual([]);
   expect(cases).toHaveLength(AGENT.cases.length);
   expect(posture).toEqual([expect.stringMatching(/keep the budget until a statement counts/)]);
+});
+
+test('an agent whose process stands still is not blamed for a call that ends late', async () => {
+  const { cases } = await suiteOn('stalls', STALLS, ['canceled-in-a-pause']);
+  expect(cases.map(({ verdict, failed }) => [verdict.verdict, failed])).toEqual([['passed', []]]);
 });
 
 test('every row has its changes, and cases that show them', () => {

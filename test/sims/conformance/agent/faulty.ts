@@ -12,6 +12,20 @@ const CLASS = 'export class Purchasing';
 const REVERSES = 'await this.#orders.cancel(reference)';
 const pause = (ms: number) => `new Promise((resolve) => setTimeout(resolve, ${ms}))`;
 
+/** Right, but its process stands still at the end of the call that is under way at a cancel, as on a busy disk. */
+export const STALLS: readonly Change[] = [
+  [
+    'compensating-handler',
+    CANCELS,
+    `const answer = await super.cancelTask(params, context); globalThis.stalls = true; return answer;`,
+  ],
+  [
+    'orders',
+    'const state: OrderState',
+    'if (globalThis.stalls) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1500); const state',
+  ],
+];
+
 export const FAULTS: Readonly<Record<string, readonly Change[]>> = {
   /** An order that is under way is not stopped either. */
   statesBeforeQuiet: [
