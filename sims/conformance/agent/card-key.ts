@@ -1,4 +1,4 @@
-/** `--card-key`: whether a delegator on the official SDK accepts the signature of a card (A2A-CARD). */
+/** `--card-key`: whether the signature of a card verifies, over the canonical form of the official SDK (A2A-CARD). */
 import { createPublicKey, type KeyObject } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import type { AgentCard } from '@a2a-js/sdk';

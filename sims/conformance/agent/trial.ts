@@ -145,6 +145,8 @@ export class AgentTrial {
     }
     this.tasks.push(task.id);
     this.task = task;
+    this.isCanceled = false;
+    this.answeredEnd = undefined;
     this.story.tell('agent', `has made a task, which is ${task.state}`, 'message', sent);
   }
 
