@@ -2,6 +2,16 @@
  * The public interface of the package: the model's documents and drafts, the properties, the simulator, and the tests
  * of a sink. The command line (`bin/`) uses the same parts.
  */
+
+export {
+  type CreateTarget as CreateSink,
+  Refusal,
+  type TargetHost as SinkHost,
+  type TargetObject as InProcessSink,
+} from './conformance/process/targets/in-process.ts';
+export type { DecisionLog, Held, Register, Setting, Writer, Written } from './conformance/roles/log/decision-log.ts';
+export { describeSinkConformance } from './conformance/roles/sink/describe.ts';
+export type { DescribeOptions, TestRunner } from './conformance/runner/describe.ts';
 export type { ClaimName } from './model/composite/claims.ts';
 export type { CompositeDocument } from './model/composite/composite-document.ts';
 export { readCompositeDocument } from './model/composite/composite-document.ts';
@@ -19,15 +29,6 @@ export { type Judgement, judgementFor, type Monitor, type Property, type Propert
 export { PROPERTIES } from './properties/registry.ts';
 export type { CampaignResult, FailureSummary, MutantResult } from './properties/results/result.ts';
 export { type CheckVerdict, type PropertyVerdict, propertyVerdict } from './properties/results/verdict.ts';
-export type { DescribeOptions, TestRunner } from './sims/conformance/describe.ts';
-export type { DecisionLog, Held, Register, Setting, Writer, Written } from './sims/conformance/log/decision-log.ts';
-export { describeSinkConformance } from './sims/conformance/sink/describe.ts';
-export {
-  type CreateTarget as CreateSink,
-  Refusal,
-  type TargetHost as SinkHost,
-  type TargetObject as InProcessSink,
-} from './sims/conformance/targets/in-process.ts';
 export { type Choices, SeededChoices, type Tape, TapeChoices } from './sims/run/choices.ts';
 export { judgeReplay } from './sims/run/failure.ts';
 export { cutAt, lengthOf, type Run, runTape } from './sims/run/run.ts';

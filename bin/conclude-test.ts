@@ -1,6 +1,7 @@
 /** Ends `finality test`, and `finality runs merge` of its parts. */
+
+import type { TestResult } from '../conformance/runner/plan.ts';
 import { conformanceText } from '../reports/index.ts';
-import type { TestResult } from '../sims/conformance/plan.ts';
 import { conclude, concludePart, type Output } from './conclude.ts';
 import { paint } from './io.ts';
 import type { OpenRun } from './open-run.ts';

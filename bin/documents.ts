@@ -2,13 +2,13 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type * as z from 'zod';
+import { readSchedule, type SavedSchedule, type Schedules } from '../conformance/search/schedules.ts';
 import { type CompositeDocument, readCompositeDocument } from '../model/composite/composite-document.ts';
 import { type Draft, parseDraft, switchesWithoutEffect, underProfile } from '../model/composite/draft.ts';
 import type { Parsed } from '../model/input.ts';
 import { problemsOf } from '../model/json/schema-problems.ts';
 import { parseJson } from '../model/json/strict-json.ts';
 import { isPropertyId } from '../properties/registry.ts';
-import { readSchedule, type SavedSchedule, type Schedules } from '../sims/conformance/schedules/schedules.ts';
 import type { CorpusSchedule } from '../sims/run/corpus.ts';
 import { type Part, partFrom } from '../sims/run/parts.ts';
 import type { System } from '../sims/system.ts';

@@ -1,5 +1,5 @@
 /** What `--only-failed` repeats: the cases that did not hold in the last run against the same target that has ended. */
-import type { Bench } from '../sims/conformance/bench.ts';
+import type { Bench } from '../conformance/role.ts';
 import { Refused, USAGE } from './documents.ts';
 import { note } from './io.ts';
 import { readRun } from './run-file.ts';

@@ -1,9 +1,10 @@
 /** `finality runs merge PART…`: the records of all parts of one run give the report that the run would have given on one machine. */
+
+import { benchNamed, DEFAULT_BENCH } from '../conformance/roles/index.ts';
+import { versionIn } from '../conformance/runner/case-record.ts';
+import { planSchemaOf, resultOfParts } from '../conformance/runner/plan.ts';
 import { problemsOf } from '../model/json/schema-problems.ts';
 import { jobOfParts, joined, type RunHeader, type RunUnit } from '../reports/index.ts';
-import { benchNamed, DEFAULT_BENCH } from '../sims/conformance/benches.ts';
-import { versionIn } from '../sims/conformance/case-record.ts';
-import { planSchemaOf, resultOfParts } from '../sims/conformance/plan.ts';
 import { addUpCampaign } from './campaign.ts';
 import { concludeTest } from './conclude-test.ts';
 import { BAD_INPUT, Refused, USAGE } from './documents.ts';

@@ -1,7 +1,7 @@
 /** What commands do with their results at the edge: save failures, write reports, draw a seed. */
 import { randomBytes } from 'node:crypto';
 import { resolve } from 'node:path';
-import type { SavedSchedule } from '../sims/conformance/schedules/schedules.ts';
+import type { SavedSchedule } from '../conformance/search/schedules.ts';
 import type { FoundTrace } from '../sims/explorer/verified.ts';
 import { BAD_INPUT, Refused, USAGE } from './documents.ts';
 import { failurePath, note, printProblems, tracePath, writeWhole } from './io.ts';

@@ -1,6 +1,6 @@
 /** The role that `finality test`, `doctor` and `init` are about: their first word, or `sink` if that names no role. */
-import type { Bench } from '../sims/conformance/bench.ts';
-import { BENCHES, benchNamed, DEFAULT_BENCH } from '../sims/conformance/benches.ts';
+import type { Bench } from '../conformance/role.ts';
+import { BENCHES, benchNamed, DEFAULT_BENCH } from '../conformance/roles/index.ts';
 import { Refused, USAGE } from './documents.ts';
 import { note } from './io.ts';
 

@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { killStrays } from '../sims/conformance/targets/stdio.ts';
+import { killStrays } from '../conformance/process/targets/stdio.ts';
 import { BAD_INPUT, Refused } from './documents.ts';
 import { note, systemReason } from './io.ts';
 

@@ -1,6 +1,6 @@
 /** Errors that were thrown where no caller waits: in a timer of a sink that runs in this process, or in a case that has ended. */
-import { CouldNotRun, NotReached } from '../sims/conformance/could-not-run.ts';
-import type { Target } from '../sims/conformance/targets/target.ts';
+import { CouldNotRun, NotReached } from '../conformance/process/could-not-run.ts';
+import type { Target } from '../conformance/process/targets/target.ts';
 
 /** Until the returned function is called, they end the lives of this target, and not the command. All others stay our own fault. */
 export function takeStrayErrors({ threw }: Target): () => void {

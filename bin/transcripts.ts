@@ -1,7 +1,7 @@
 /** The log and the messages of cases that did not pass: kept beside the failures, and printed with `--verbose`. */
 import { join } from 'node:path';
+import type { Transcript } from '../conformance/process/transcript.ts';
 import { oneLine } from '../reports/index.ts';
-import type { Transcript } from '../sims/conformance/transcript.ts';
 import { FAILURES, note } from './io.ts';
 import { written } from './results.ts';
 import type { Conceal } from './secrets.ts';

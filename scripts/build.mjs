@@ -36,7 +36,7 @@ await build({
     'bin/finality.ts',
     'bin/drafts/reading.ts',
     'sims/workers/worker.ts',
-    'sims/conformance/log/stores/sqlite-process.ts',
+    'conformance/roles/log/stores/sqlite-process.ts',
   ],
   outdir: join(folder, 'bin'),
   entryNames: '[name]',
@@ -57,10 +57,12 @@ await build({ ...page, outdir: join(folder, 'bin', 'page') });
 if (isForTests)
   await build({
     ...options,
-    entryPoints: ['builtin/reference-sink.ts', 'builtin/habits.ts', 'targets/in-process.ts'].map((name) =>
-      join('sims/conformance', name),
-    ),
-    outdir: join(folder, 'sims', 'conformance'),
-    outbase: 'sims/conformance',
+    entryPoints: [
+      'conformance/roles/sink/reference/reference-sink.ts',
+      'conformance/roles/sink/mutants/habits.ts',
+      'conformance/process/targets/in-process.ts',
+    ],
+    outdir: join(folder, 'conformance'),
+    entryNames: '[name]',
   });
 chmodSync(join(folder, 'bin', 'finality.js'), 0o755);

@@ -21,7 +21,7 @@ export function explorationPage(table: RecordedTable): string {
   return `${[
     '# Every schedule: how short a violation can be',
     '',
-    'Written by `npm run pages`; `test/sims/systems/composite/explored/mutants.test.ts` explores every row and compares.',
+    'Written by `npm run pages`; `test/sims/systems/composite/explored/mutants.slow.test.ts` explores every row and compares.',
     '',
     `${EXPLORED_MUTANTS.length} mutations of the composite draft, each explored to the end over every schedule of two children (three for M-58, one optional`,
     'more for M-51), with only the faults in the row. The number is the length of the shortest schedule, in registry',
@@ -46,7 +46,7 @@ export function explorationPage(table: RecordedTable): string {
     '',
     'Each draft differs from the reference in one switch, and some also have a rogue coordinator. `finality verify --draft NAME` with the',
     'bounds of the row prints the schedule. In the draft of the last column, none of these properties fails in any schedule within the same bounds.',
-    '(`test/sims/authors/defects.test.ts` explores both.) AMB-07 is about closure: `finality verify --children 2 --without A7` shows the loop that never closes.',
+    '(`test/sims/authors/defects.slow.test.ts` explores both.) AMB-07 is about closure: `finality verify --children 2 --without A7` shows the loop that never closes.',
     'AMB-10, 11, 12, 26 and 27 concern documents, receipts or time.',
     '',
     '| ambiguity | draft | what may go wrong | violated property and steps | registry | repaired by |',

@@ -1,5 +1,5 @@
 /** `docs/generated/kill-table.md`: which case catches which faulty sink, and which case is the only one to catch some fault. */
-import type { Bench } from '../sims/conformance/bench.ts';
+import type { Bench } from '../conformance/role.ts';
 
 /** Per faulty sink: the cases that failed on it. */
 export type Kills = ReadonlyMap<string, readonly string[]>;
@@ -23,9 +23,9 @@ export function killTablePage(
   return `${[
     '# Which case catches which fault',
     '',
-    'Written by `npm run pages:kills`; `test/sims/conformance/zoo.test.ts` runs all of it and compares.',
+    'Written by `npm run pages:kills`; `test/conformance/sink/zoo.slow.test.ts` runs all of it and compares.',
     '',
-    `${kills.size} faulty sinks, one fault each (\`test/sims/conformance/zoo.ts\`), against ${all.length} directed cases,\n${paths[0]} of which are paths through the child machine (${states.join(' of ')} states, ${transitions.join(' of ')} transitions). Every one is caught; ${single} of them by`,
+    `${kills.size} faulty sinks, one fault each (\`test/conformance/sink/zoo.ts\`), against ${all.length} directed cases,\n${paths[0]} of which are paths through the child machine (${states.join(' of ')} states, ${transitions.join(' of ')} transitions). Every one is caught; ${single} of them by`,
     `one case only, so no case is spare because another seems to do the same. Try one: \`finality test ${name} builtin:reference+releasesByTimer\`.`,
     '',
     '| case | catches | alone |',

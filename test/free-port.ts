@@ -1,2 +1,2 @@
 /** Also for tests. */
-export { freePort } from '../sims/conformance/targets/free-port.ts';
+export { freePort } from '../conformance/process/targets/free-port.ts';

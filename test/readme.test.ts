@@ -26,7 +26,7 @@ describe('the README', () => {
 });
 
 describe('every folder of the code', () => {
-  const folders = ['model', 'properties', 'sims', 'reports', 'bin'].flatMap((top) => [
+  const folders = ['model', 'properties', 'sims', 'conformance', 'reports', 'runs', 'bin'].flatMap((top) => [
     top,
     ...readdirSync(join(root, top), { recursive: true, withFileTypes: true })
       .filter((entry) => entry.isDirectory())
@@ -45,7 +45,9 @@ describe('every page', () => {
 
   it.each(pages)('%s names only files that exist', (page) => {
     const paths = [
-      ...read(page).matchAll(/`((?:model|properties|sims|reports|bin|test|docs|examples|scripts)\/[\w./-]*\.\w+)`/g),
+      ...read(page).matchAll(
+        /`((?:model|properties|sims|conformance|reports|runs|bin|test|docs|examples|scripts)\/[\w./-]*\.\w+)`/g,
+      ),
     ].map((match) => match[1] ?? '');
     for (const path of paths) expect(existsSync(join(root, path)), path).toBe(true);
   });

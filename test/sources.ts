@@ -21,7 +21,7 @@ export function sources(): readonly Source[] {
   const listed = execFileSync('git', ['ls-files', '-co', '--exclude-standard'], { cwd: ROOT, encoding: 'utf8' });
   return listed
     .split('\n')
-    .filter((path) => /^(index\.ts$|(model|properties|sims|reports|bin|test|scripts)\/)/.test(path))
+    .filter((path) => /^(index\.ts$|(model|properties|sims|conformance|reports|runs|bin|test|scripts)\/)/.test(path))
     .filter((path) => /\.(ts|mts|mjs|js)$/.test(path) && existsSync(join(ROOT, path)))
     .map((path) => ({ path, text: readFileSync(join(ROOT, path), 'utf8') }));
 }

@@ -11,11 +11,13 @@ const ARROWS: Readonly<Record<string, readonly string[]>> = {
   model: [],
   properties: ['model'],
   sims: ['model', 'properties'],
+  conformance: ['model', 'properties', 'sims'],
   reports: [],
-  bin: ['model', 'properties', 'sims', 'reports', 'index'],
-  index: ['model', 'properties', 'sims', 'reports'],
-  scripts: ['model', 'properties', 'sims', 'reports', 'bin', 'index'],
-  test: ['model', 'properties', 'sims', 'reports', 'bin', 'scripts', 'index', 'examples'],
+  runs: ['model', 'properties', 'sims', 'conformance', 'reports'],
+  bin: ['model', 'properties', 'sims', 'conformance', 'reports', 'runs', 'index'],
+  index: ['model', 'properties', 'sims', 'conformance', 'reports', 'runs'],
+  scripts: ['model', 'properties', 'sims', 'conformance', 'reports', 'runs', 'bin', 'index'],
+  test: ['model', 'properties', 'sims', 'conformance', 'reports', 'runs', 'bin', 'scripts', 'index', 'examples'],
 };
 
 /**
@@ -41,7 +43,6 @@ const ARROWS_IN_SIMS: Readonly<Record<string, readonly string[]>> = {
   ],
   traces: [],
   recovery: ['traces'],
-  conformance: ['run'],
   authors: [
     'system.ts',
     'run',
@@ -62,15 +63,11 @@ function partOfSims(path: string): string {
 }
 
 /** Implementations under test have clocks of their own, and one file tells their time. */
-const WALL_CLOCK = 'sims/conformance/clock.ts';
+const WALL_CLOCK = 'conformance/process/clock.ts';
 
-/**
- * A role under test has a folder, with its own bench in it. Other code reaches it through the list of benches; our own implementations know
- * its contract, as those of any vendor do.
- */
-const ROLE = /^sims\/conformance\/(?!builtin\/|contract\/|played\/|schedules\/|targets\/|wire\/)([^/]+)\//;
-const BUILTIN = 'sims/conformance/builtin/';
-const LIST_OF_BENCHES = 'sims/conformance/benches.ts';
+/** A role under test has a folder, with its definition in `role.ts`. Other code reaches it through the list of roles. */
+const ROLE = /^conformance\/roles\/([^/]+)\//;
+const LIST_OF_ROLES = 'conformance/roles/index.ts';
 
 /** What `reports/` may import: what results look like, but not what makes a verdict. */
 const DESCRIBES_RESULTS = /^properties\/results\/(?!verdict\.).+\.ts$/;
@@ -78,9 +75,8 @@ const DESCRIBES_RESULTS = /^properties\/results\/(?!verdict\.).+\.ts$/;
 const SEEN_BY_REPORTS = /^(properties\/(results\/.+|property|lint\/finding)|model\/.+)\.ts$/;
 
 const NODE_MODULES: readonly { readonly where: RegExp; readonly what: RegExp }[] = [
-  { where: /^(bin|test|scripts)\//, what: /./ },
+  { where: /^(conformance|runs|bin|test|scripts)\//, what: /./ },
   { where: /^sims\/(.+\/)?worker[^/]*\.(ts|mjs)$/, what: /./ },
-  { where: /^sims\/conformance\//, what: /./ },
   {
     where: /^(model\/(composite\/digest|json\/signature)|reports\/run\/seal|properties\/vectors\/composite)\.ts$/,
     what: /^node:crypto$/,
@@ -104,8 +100,8 @@ const LONG: Readonly<Record<string, string>> = {
   'model/registry/saga.ts': 'data: one field a line',
 };
 
-/** Written by others, and kept as they were written. */
-const FOREIGN = /^test\/sims\/conformance\/(\w+\/)?independent\//;
+/** Programs of blind trials are kept as the model wrote them. */
+const MODEL_WRITTEN = /^test\/conformance\/\w+\/model-written\//;
 
 const BANNED = [
   /\bMath\.random\b/,
@@ -194,8 +190,8 @@ const RULES: readonly Rule[] = [
     fine: [file('sims/systems/protocol/a.ts', `import { runTape } from '../../run/run.ts';`)],
   },
   {
-    name: 'a role under test is known by its bench only',
-    because: 'a new role is a folder of its own and a line in the list of benches',
+    name: 'a role under test is known by its definition only',
+    because: 'a new role is a folder of its own and a line in the list of roles',
     offences: (source) =>
       /^(test\/|index\.ts$)/.test(source.path)
         ? []
@@ -203,22 +199,21 @@ const RULES: readonly Rule[] = [
             const to = target(source, each);
             const role = ROLE.exec(to ?? '')?.[1];
             if (to === undefined || role === undefined || ROLE.exec(source.path)?.[1] === role) return [];
-            if (source.path.startsWith(BUILTIN) && to.includes(`/${role}/contract/`)) return [];
-            return source.path === LIST_OF_BENCHES && to.endsWith(`/${role}/bench.ts`) ? [] : [`imports ${to}`];
+            return source.path === LIST_OF_ROLES && to.endsWith(`/${role}/role.ts`) ? [] : [`imports ${to}`];
           }),
     offenders: [
-      file('sims/conformance/suite.ts', `import { CASES } from './sink/cases/index.ts';`),
-      file('sims/conformance/wire/peer.ts', `import type { Rule } from '../sink/contract/rules.ts';`),
-      file('sims/conformance/benches.ts', `import { CASES } from './sink/cases/index.ts';`),
-      file('sims/conformance/log/bench.ts', `import { Trial } from '../sink/trial.ts';`),
-      file('bin/commands/list.ts', `import { CASES } from '../../sims/conformance/sink/cases/index.ts';`),
-      file('bin/commands/test.ts', `import { SINK } from '../../sims/conformance/sink/bench.ts';`),
-      file('scripts/a.ts', `const cases = await import('../sims/conformance/sink/cases/index.ts');`),
+      file('conformance/runner/suite.ts', `import { CASES } from '../roles/sink/cases/index.ts';`),
+      file('conformance/process/wire/peer.ts', `import type { Rule } from '../../roles/sink/contract/rules.ts';`),
+      file('conformance/roles/index.ts', `import { CASES } from './sink/cases/index.ts';`),
+      file('conformance/roles/log/role.ts', `import { Trial } from '../sink/trial.ts';`),
+      file('bin/commands/list.ts', `import { CASES } from '../../conformance/roles/sink/cases/index.ts';`),
+      file('bin/commands/test.ts', `import { SINK } from '../../conformance/roles/sink/role.ts';`),
+      file('scripts/a.ts', `const cases = await import('../conformance/roles/sink/cases/index.ts');`),
     ],
     fine: [
-      file('sims/conformance/benches.ts', `import { SINK } from './sink/bench.ts';`),
-      file('sims/conformance/sink/trial.ts', `import { Service } from '../played/service.ts';`),
-      file('bin/commands/list.ts', `import { BENCHES } from '../../sims/conformance/benches.ts';`),
+      file('conformance/roles/index.ts', `import { SINK } from './sink/role.ts';`),
+      file('conformance/roles/sink/trial.ts', `import { Service } from '../../played/service.ts';`),
+      file('bin/commands/list.ts', `import { ROLES } from '../../conformance/roles/index.ts';`),
     ],
   },
   {
@@ -290,7 +285,7 @@ const RULES: readonly Rule[] = [
     name: 'no clock, no entropy, no locale, no inexact arithmetic',
     because: 'the same draft, scenario and tape give the same bytes on every machine and Node version',
     offences: ({ path, text }) =>
-      /^(bin|test|scripts)\//.test(path) || path === WALL_CLOCK
+      /^(runs|bin|test|scripts)\//.test(path) || path === WALL_CLOCK
         ? []
         : BANNED.flatMap((call) => code(text).match(call)?.[0] ?? []),
     offenders: [
@@ -311,10 +306,10 @@ const RULES: readonly Rule[] = [
   },
   {
     name: 'no file longer than 400 lines',
-    because: 'a stranger should not have to scroll to understand',
+    because: 'a reader should not have to scroll to understand',
     offences: ({ path, text }) => {
       const lines = text.trimEnd().split('\n').length;
-      return lines > 400 && LONG[path] === undefined && !FOREIGN.test(path) ? [`${lines} lines`] : [];
+      return lines > 400 && LONG[path] === undefined && !MODEL_WRITTEN.test(path) ? [`${lines} lines`] : [];
     },
     offenders: [file('sims/a.ts', 'x;\n'.repeat(401))],
     fine: [file('sims/a.ts', 'x;\n'.repeat(400))],

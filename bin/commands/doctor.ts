@@ -1,8 +1,8 @@
 /** `finality doctor [ROLE] TARGET`: the handshake and one simple run, and what to change if they do not work. */
 import { Command } from 'commander';
+import { examine } from '../../conformance/runner/doctor.ts';
+import { targetNamed } from '../../conformance/runner/named-target.ts';
 import { checkupText, standingAfter } from '../../reports/index.ts';
-import { examine } from '../../sims/conformance/doctor.ts';
-import { targetNamed } from '../../sims/conformance/targets/named.ts';
 import { integerFrom, Refused, USAGE } from '../documents.ts';
 import { EXIT } from '../exit-code.ts';
 import { onInterrupt } from '../interrupt.ts';

@@ -1,5 +1,7 @@
 /** `finality explain ID`: what a clause, ambiguity, mutation, control or property says, and what here stands for it. */
 import { Command } from 'commander';
+import type { Bench } from '../../conformance/role.ts';
+import { BENCHES } from '../../conformance/roles/index.ts';
 import { SWITCH_NAMES, SWITCHES } from '../../model/composite/switches.ts';
 import { DELEGATION_MUTATIONS, delegationMutation } from '../../model/delegation/mutations.ts';
 import {
@@ -19,8 +21,6 @@ import { breachName, needsWitness, runBreach, whyUnnoticed, witnessesOf } from '
 import { LINT_RULES } from '../../properties/lint/index.ts';
 import { WORKFLOW_RULES } from '../../properties/lint/workflow/index.ts';
 import { ALL_PROPERTIES, isPropertyId, property } from '../../properties/registry.ts';
-import type { Bench } from '../../sims/conformance/bench.ts';
-import { BENCHES } from '../../sims/conformance/benches.ts';
 import { Refused, USAGE } from '../documents.ts';
 import { note, print } from '../io.ts';
 

@@ -2,7 +2,7 @@
 import { copyFileSync, existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { Command } from 'commander';
-import { BENCHES, DEFAULT_BENCH } from '../../sims/conformance/benches.ts';
+import { BENCHES, DEFAULT_BENCH } from '../../conformance/roles/index.ts';
 import { BAD_INPUT, Refused, USAGE } from '../documents.ts';
 import { packaged } from '../examples.ts';
 import { note, print } from '../io.ts';

@@ -1,5 +1,6 @@
 /** `finality list WHAT`: the project's tables, as they are in the code. */
 import { Command } from 'commander';
+import { BENCHES } from '../../conformance/roles/index.ts';
 import { BINDING_MUTATIONS } from '../../model/composite/binding-mutations.ts';
 import { CLAIM_NAMES, CLAIMS } from '../../model/composite/claims.ts';
 import { REFERENCE } from '../../model/composite/draft.ts';
@@ -15,7 +16,6 @@ import { LINT_RULES } from '../../properties/lint/index.ts';
 import { WORKFLOW_RULES } from '../../properties/lint/workflow/index.ts';
 import { ALL_PROPERTIES, PROPERTIES } from '../../properties/registry.ts';
 import { tableText } from '../../reports/index.ts';
-import { BENCHES } from '../../sims/conformance/benches.ts';
 import { formOf } from '../../sims/systems/composite/explored/allowances.ts';
 import { MISHAPS, notSimulated } from '../../sims/systems/composite/mishaps.ts';
 import { SCENARIOS } from '../../sims/systems/composite/scenario.ts';

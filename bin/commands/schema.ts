@@ -1,10 +1,10 @@
 /** `finality schema WHAT`: the JSON Schemas of formats and contracts, as they are in the code. */
 import { Command } from 'commander';
 import * as z from 'zod';
+import { adapterSchemas } from '../../conformance/contract/adapter-schemas.ts';
+import { BENCHES } from '../../conformance/roles/index.ts';
 import { traceJsonSchema } from '../../model/observation.ts';
 import { baselineSchema, policySchema, recoveryJsonSchema, resultJsonSchema } from '../../reports/index.ts';
-import { BENCHES } from '../../sims/conformance/benches.ts';
-import { adapterSchemas } from '../../sims/conformance/contract/adapter-schemas.ts';
 import { Refused, USAGE } from '../documents.ts';
 import { note, print } from '../io.ts';
 

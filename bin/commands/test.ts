@@ -1,17 +1,17 @@
 /** `finality test [ROLE] TARGET`: tests a real implementation; the harness plays all other parties. */
 import { randomBytes } from 'node:crypto';
 import { Command, Option } from 'commander';
+import type { HttpCommands } from '../../conformance/process/targets/http.ts';
+import { CannotStart } from '../../conformance/process/targets/target.ts';
+import type { Transcript } from '../../conformance/process/transcript.ts';
+import type { Bench } from '../../conformance/role.ts';
+import { targetNamed } from '../../conformance/runner/named-target.ts';
+import type { TestPlan } from '../../conformance/runner/plan.ts';
+import { runSuite } from '../../conformance/runner/suite.ts';
+import { searched } from '../../conformance/search/result.ts';
+import type { Schedules } from '../../conformance/search/schedules.ts';
 import type { CaseResult, ConformanceLevel } from '../../properties/results/result.ts';
 import type { Build } from '../../reports/index.ts';
-import type { Bench } from '../../sims/conformance/bench.ts';
-import type { TestPlan } from '../../sims/conformance/plan.ts';
-import { searched } from '../../sims/conformance/schedules/result.ts';
-import type { Schedules } from '../../sims/conformance/schedules/schedules.ts';
-import { runSuite } from '../../sims/conformance/suite.ts';
-import type { HttpCommands } from '../../sims/conformance/targets/http.ts';
-import { targetNamed } from '../../sims/conformance/targets/named.ts';
-import { CannotStart } from '../../sims/conformance/targets/target.ts';
-import type { Transcript } from '../../sims/conformance/transcript.ts';
 import { hasNoProgram, NO_PROGRAM } from '../absent-program.ts';
 import { asked, digestOfAll, filesOfOptions } from '../asked-files.ts';
 import { concludeTest } from '../conclude-test.ts';

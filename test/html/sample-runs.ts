@@ -1,11 +1,12 @@
 /** Runs of each kind that a page must be able to show, as records. They are made anew, so they have what records have today. */
+
+import { type CreateTarget, inProcessTarget, Refusal } from '../../conformance/process/targets/in-process.ts';
+import { withHabit } from '../../conformance/roles/sink/mutants/habits.ts';
+import { referenceSink } from '../../conformance/roles/sink/reference/reference-sink.ts';
+import { SINK } from '../../conformance/roles/sink/role.ts';
+import { runSuite } from '../../conformance/runner/suite.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
 import { type RunRecord, runLines } from '../../reports/run/index.ts';
-import { withHabit } from '../../sims/conformance/builtin/habits.ts';
-import { referenceSink } from '../../sims/conformance/builtin/reference-sink.ts';
-import { SINK } from '../../sims/conformance/sink/bench.ts';
-import { runSuite } from '../../sims/conformance/suite.ts';
-import { type CreateTarget, inProcessTarget, Refusal } from '../../sims/conformance/targets/in-process.ts';
 import { searchCampaign } from '../../sims/run/search.ts';
 import { MAIN_SCENARIOS } from '../../sims/systems/composite/scenario.ts';
 import { TraceCheck } from '../../sims/traces/trace-check.ts';

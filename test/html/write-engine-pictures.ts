@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { COMMAND } from '../command.ts';
-import { ENGINES } from '../sims/conformance/saga/engine-servers.ts';
+import { ENGINES } from '../conformance/saga/engine-servers.ts';
 import { startBrowser } from './browser.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));

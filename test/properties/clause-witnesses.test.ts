@@ -16,7 +16,7 @@ import { type DocumentBreach, KNOWN_BREACHES, type KnownBreach } from '../../pro
 import { lint } from '../../properties/lint/index.ts';
 import { VECTORS } from '../../properties/vectors/index.ts';
 import type { RecordedTable } from '../../scripts/mutations-page.ts';
-import { ZOO } from '../sims/conformance/zoo.ts';
+import { ZOO } from '../conformance/sink/zoo.ts';
 import { MITIGATION_PAIRS } from './mitigation-pairs.ts';
 import { OMISSION_PAIRS } from './omission-pairs.ts';
 import { PAIRS } from './property-pairs.ts';

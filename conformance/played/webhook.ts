@@ -1,0 +1,20 @@
+/** A webhook as a provider sends it: an HTTP POST to the URL that the implementation named, with two retries. */
+import { CouldNotRun } from '../process/could-not-run.ts';
+import { post, reasonOf } from '../process/wire/http-request.ts';
+
+const ATTEMPTS = 3;
+const PATIENCE_MS = 10_000;
+
+export async function postWebhook(url: string, event: object): Promise<void> {
+  let why = '';
+  for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
+    try {
+      const { status } = await post(url, event, { signal: AbortSignal.timeout(PATIENCE_MS) });
+      if (status < 300) return;
+      why = `HTTP ${status}`;
+    } catch (error) {
+      why = reasonOf(error);
+    }
+  }
+  throw new CouldNotRun('adapter', `its webhook URL ${url} takes no event: ${why}`);
+}

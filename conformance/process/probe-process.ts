@@ -1,0 +1,64 @@
+/** A command of the vendor's that looks at the real system, and speaks lines of JSON-RPC. It is asked, and asks nothing. */
+import type * as z from 'zod';
+import type { Published } from '../contract/adapter-schemas.ts';
+import { CouldNotRun } from './could-not-run.ts';
+import { stdioTarget } from './targets/stdio.ts';
+import type { Life } from './targets/target.ts';
+import { Peer } from './wire/peer.ts';
+
+export class ProbeProcess<M extends Published> {
+  private readonly methods: M;
+  private readonly life: Life;
+  private readonly peer: Peer;
+  private readonly patienceMs: number;
+
+  private constructor(methods: M, life: Life, patienceMs: number) {
+    this.methods = methods;
+    this.life = life;
+    this.patienceMs = patienceMs;
+    this.peer = new Peer((ears) => life.connect(ears), {
+      serve: () => ({ kind: 'error', error: { code: -32601, message: 'a probe is asked, and asks nothing' } }),
+      notified: () => {},
+      oddity: () => {},
+    });
+  }
+
+  /** `methods`: what it may be asked. */
+  static async start<M extends Published>(
+    methods: M,
+    command: string,
+    dataDir: string,
+    patienceMs: number,
+  ): Promise<ProbeProcess<M>> {
+    return new ProbeProcess(methods, await stdioTarget(command).start(dataDir), patienceMs);
+  }
+
+  /** What a probe does not say is the adapter's fault, not that of the implementation. */
+  async ask<K extends keyof M & string>(method: K, params: object): Promise<z.infer<M[K]['result']>> {
+    const reply = await this.peer.request(method, params, this.patienceMs);
+    if (reply.kind === 'silence')
+      throw new CouldNotRun('adapter', `the probe does not answer ${method} in ${this.patienceMs} ms`);
+    if (reply.kind === 'gone' || reply.kind === 'no message')
+      throw new CouldNotRun('adapter', `the probe went away: ${reply.why}${lastLine(this.life.log())}`);
+    if (reply.kind === 'error')
+      throw new CouldNotRun('adapter', `the probe answers ${method} with an error: ${reply.error.message}`);
+    const schemas: Published[string] | undefined = this.methods[method];
+    const read = schemas?.result.safeParse(reply.result);
+    if (read?.success === true) return read.data as z.infer<M[K]['result']>;
+    const issue = read?.error?.issues[0];
+    throw new CouldNotRun(
+      'adapter',
+      `the probe's answer to ${method} is wrong at "${issue?.path.join('.')}": ${issue?.message}`,
+    );
+  }
+
+  async end(): Promise<void> {
+    this.peer.close('the trial is over');
+    await this.life.kill();
+  }
+}
+
+const lastLine = (log: string): string => {
+  const line = log.trimEnd().split('\n').at(-1) ?? '';
+  return line === '' ? '' : `; its log ends with: ${line}`;
+};

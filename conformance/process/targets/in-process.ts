@@ -1,0 +1,203 @@
+/** An implementation in this process: an object that answers methods. A crash forgets the object and keeps its disk. */
+import { ERROR_CODES, type RpcError } from '../../contract/errors.ts';
+import { cloned } from '../wire/cloned.ts';
+import type { Wire, WireEars } from '../wire/wire.ts';
+import type { Life, Target } from './target.ts';
+
+/**
+ * An implementation throws it to answer with an error. The harness throws it at the implementation's own calls for the
+ * same reason.
+ */
+export class Refusal extends Error {
+  readonly error: RpcError;
+  readonly code: number;
+  readonly data: RpcError['data'];
+
+  /**
+   * It has no stack trace: a refusal is a normal answer, and making the trace would take most of the time of a call.
+   */
+  constructor(error: RpcError) {
+    const { stackTraceLimit } = Error;
+    Error.stackTraceLimit = 0;
+    super(error.message);
+    Error.stackTraceLimit = stackTraceLimit;
+    this.error = error;
+    this.code = error.code;
+    this.data = error.data;
+  }
+}
+
+export interface TargetHost {
+  /** A folder that outlives a crash. */
+  readonly dataDir: string;
+  /**
+   * The same in memory, for an implementation that needs no files. Do not change a value after it was set: it counts as
+   * written.
+   */
+  readonly disk: Map<string, unknown>;
+  /** `log.*` and `world.*`; throws {@link Refusal}. */
+  call(method: string, params: object): Promise<unknown>;
+  notify(method: string, params: object): void;
+}
+
+export interface TargetObject {
+  /** May throw {@link Refusal}. */
+  handle(method: string, params: unknown): Promise<object>;
+  /** Called when it is killed: it must stop its own timers and servers. */
+  close?(): void;
+}
+
+export type CreateTarget = (host: TargetHost) => TargetObject | Promise<TargetObject>;
+
+/** `isForeign`: it may use files, and call over HTTP; a sink of ours only calls its host. */
+export function inProcessTarget(name: string, create: CreateTarget, isForeign = false): Target {
+  const disks = new Map<string, Map<string, unknown>>();
+  const lives = new Set<ObjectLife>();
+  return {
+    name,
+    cannotCrash: null,
+    reachesUrls: isForeign,
+    needsFolder: isForeign,
+    severalAtOnce: true,
+    start: async (dataDir) => {
+      const disk = disks.get(dataDir) ?? new Map<string, unknown>();
+      disks.set(dataDir, disk);
+      const life = new ObjectLife(create, dataDir, disk, () => lives.delete(life));
+      lives.add(life);
+      return life;
+    },
+    forget: (dataDir) => void disks.delete(dataDir),
+    /**
+     * It would end a process of its own. Lives beside each other share this one, and which of them threw is not known.
+     */
+    threw: (error) => {
+      for (const life of isForeign ? lives : []) life.fail(error);
+      return isForeign;
+    },
+  };
+}
+
+class ObjectLife implements Life {
+  private readonly create: CreateTarget;
+  private readonly dataDir: string;
+  private readonly disk: Map<string, unknown>;
+  private alive = true;
+  private ears: WireEars | undefined;
+  private making: Promise<TargetObject> | undefined;
+  private sink: TargetObject | undefined;
+  private readonly open = new Map<number, { resolve(value: unknown): void; reject(error: Error): void }>();
+  private lastId = 0;
+  private readonly killed: () => void;
+
+  constructor(create: CreateTarget, dataDir: string, disk: Map<string, unknown>, killed: () => void) {
+    this.killed = killed;
+    this.create = create;
+    this.dataDir = dataDir;
+    this.disk = disk;
+  }
+
+  connect(ears: WireEars): Wire {
+    this.ears = ears;
+    const host: TargetHost = {
+      dataDir: this.dataDir,
+      disk: new GuardedDisk(this.disk, () => this.alive),
+      call: (method, params) => this.call(method, params),
+      notify: (method, params) => this.tell({ jsonrpc: '2.0', method, params: cloned(params) }),
+    };
+    this.making = Promise.resolve(this.create(host));
+    return { send: (message) => this.receive(message), close: () => {} };
+  }
+
+  async kill(): Promise<void> {
+    this.alive = false;
+    this.killed();
+    this.open.clear();
+    (this.sink ?? (await this.making?.catch(() => undefined)))?.close?.();
+  }
+
+  fail(error: unknown): void {
+    const said = error instanceof Error ? (error.stack ?? error.message).split('\n', 2).join(' ') : String(error);
+    this.ears?.trouble({ kind: 'closed', what: `it threw outside of a call, which ends a process: ${said}` });
+  }
+
+  /** An object has nothing to exit from: it has ended once it has nothing open. */
+  ended(): Promise<string | undefined> {
+    return Promise.resolve(this.alive ? 'it is an object in this process' : 'it was killed');
+  }
+
+  log(): string {
+    return '';
+  }
+
+  private tell(message: object): void {
+    if (this.alive) this.ears?.message(message);
+  }
+
+  private call(method: string, params: object): Promise<unknown> {
+    const id = ++this.lastId;
+    return new Promise((resolve, reject) => {
+      this.open.set(id, { resolve, reject });
+      this.tell({ jsonrpc: '2.0', id, method, params: cloned(params) });
+    });
+  }
+
+  private receive(message: object): void {
+    const { id, method, params, result, error } = message as Readonly<Record<string, unknown>>;
+    if (!this.alive) return;
+    if (typeof method !== 'string') {
+      const waiting = this.open.get(id as number);
+      this.open.delete(id as number);
+      if (error === undefined) waiting?.resolve(cloned(result));
+      else waiting?.reject(new Refusal(cloned(error as RpcError)));
+      return;
+    }
+    void this.answer(id, method, cloned(params));
+  }
+
+  private async answer(id: unknown, method: string, params: unknown): Promise<void> {
+    try {
+      this.sink ??= await this.making;
+      this.tell({ jsonrpc: '2.0', id, result: cloned(await this.sink?.handle(method, params)) });
+    } catch (thrown) {
+      this.tell({ jsonrpc: '2.0', id, error: cloned(errorOf(thrown)) });
+    }
+  }
+}
+
+/** A `Refusal`, or any error with a numeric `code`, says what to answer; the codes of Node's own errors are texts. */
+function errorOf(thrown: unknown): object {
+  const { code, message, data } = Object(thrown) as Partial<RpcError>;
+  if (typeof code !== 'number') return { code: ERROR_CODES.indefinite, message: String(thrown) };
+  return { code, message: String(message), ...(data === undefined ? {} : { data }) };
+}
+
+/** The disk as one life sees it. Writes of a killed implementation are ignored. */
+class GuardedDisk extends Map<string, unknown> {
+  private readonly disk: Map<string, unknown>;
+  private readonly isAlive: () => boolean;
+
+  constructor(disk: Map<string, unknown>, isAlive: () => boolean) {
+    super();
+    this.disk = disk;
+    this.isAlive = isAlive;
+    for (const [key, value] of disk) super.set(key, value);
+  }
+
+  override set(key: string, value: unknown): this {
+    if (!this.isAlive()) return this;
+    this.disk.set(key, value);
+    return super.set(key, value);
+  }
+
+  override delete(key: string): boolean {
+    if (!this.isAlive()) return false;
+    this.disk.delete(key);
+    return super.delete(key);
+  }
+
+  override clear(): void {
+    if (!this.isAlive()) return;
+    this.disk.clear();
+    super.clear();
+  }
+}

@@ -1,0 +1,104 @@
+/** Asks an agent for the compensation of a task, and keeps the answers. */
+import { compensationAnswerSchema } from '../../../model/delegation/extension.ts';
+import { sleep } from '../../process/clock.ts';
+import { NotReached } from '../../process/could-not-run.ts';
+import type { A2aClient } from './a2a-client.ts';
+import { type Asked, answerWords, isAccident, isPending } from './asked.ts';
+import { type Question, rowOf } from './questions.ts';
+import type { AgentTrial } from './trial.ts';
+
+const RETRY_MS = 200;
+const LONGEST_RETRY_MS = 2_000;
+/** So often a question is repeated that gets no answer at all. */
+const ACCIDENTS = 3;
+const MANY = 8;
+/** Between two looks of the probe for the moment of a kill. */
+const WATCH_MS = 5;
+
+export class Asking {
+  /** What the last step asked, in every answer so far. */
+  asked: readonly Asked[] = [];
+  private readonly trial: AgentTrial;
+  private questions = 0;
+
+  constructor(trial: AgentTrial) {
+    this.trial = trial;
+  }
+
+  async ask(question: Question): Promise<void> {
+    this.trial.lastAsked = 'a question about compensation';
+    const times = question === 'many at once' ? MANY : 1;
+    this.asked = await Promise.all(Array.from({ length: times }, () => this.askOnce(question)));
+  }
+
+  /**
+   * Repeats every question whose answer is "not yet", for as long as patience lasts. What is no answer may be an
+   * accident, so that is repeated a few times.
+   */
+  async settle(): Promise<void> {
+    const until = this.trial.now() + this.trial.patienceMs;
+    for (let accidents = 0; this.trial.now() < until; ) {
+      const open = this.asked.filter((each) => isPending(each) || (isAccident(each) && accidents < ACCIDENTS));
+      if (open.length === 0) return;
+      if (open.some(isAccident)) accidents++;
+      const waits = open.map(({ answer }) => (answer?.type === 'pending' ? (answer.retryAfterMs ?? 0) : 0));
+      await sleep(Math.min(LONGEST_RETRY_MS, Math.max(RETRY_MS * 2 ** accidents, ...waits)));
+      this.asked = await Promise.all(
+        this.asked.map((each) => (open.includes(each) ? this.askOnce(each.question) : each)),
+      );
+    }
+  }
+
+  private async askOnce(question: Question): Promise<Asked> {
+    const { address } = this.trial.card;
+    const row = rowOf(question);
+    const subject = { ...this.trial.subject, ...row.subject?.(this.trial.subject) };
+    const data = { type: 'compensate', ...subject, ...row.members };
+    const client = this.clientFor(question);
+    const id = `${this.trial.name}-question-${++this.questions}`;
+    const sent = this.trial.story.tell('delegator', `asks for compensation${row.words}`);
+    const reply = await client.question(address, id, subject.taskId, data, question !== 'without the header');
+    const answer = reply.kind === 'message' ? compensationAnswerSchema.safeParse(reply.data).data : undefined;
+    this.trial.story.tell('agent', `answers: ${answerWords({ reply, answer })}`, 'message', sent);
+    /** It was taken for work, which must not go on. */
+    if (reply.kind === 'task') await client.cancel(address, reply.task.id, undefined);
+    return { question, subject, reply, answer };
+  }
+
+  /**
+   * An agent may reverse in the cancel, in a question, or in the background. If it reverses nothing, it is killed after
+   * its statement. `isLater`: not at the first reversal, but when the next one may be under way.
+   */
+  async killInTheReversal(isLater: boolean): Promise<void> {
+    if (!this.trial.hasProbe) throw new NotReached('only a probe sees the moment of a reversal: give --probe');
+    let isOver = false;
+    const asking = async () => {
+      this.trial.story.tell('delegator', 'cancels the task');
+      await this.trial.client.cancel(this.trial.card.address, this.trial.taskId, this.trial.revocation('right'));
+      while (!isOver && isPending(await this.askOnce('as it should be'))) await sleep(RETRY_MS);
+      isOver = true;
+    };
+    const watching = async () => {
+      const until = this.trial.now() + this.trial.patienceMs;
+      while (!isOver && this.trial.now() < until && (await this.trial.effects()).every(({ standing }) => standing))
+        await sleep(WATCH_MS);
+      if (isLater) await sleep(this.trial.longestCallMs / 4);
+      isOver = true;
+      await this.trial.kill();
+    };
+    await Promise.all([asking(), watching()]);
+  }
+
+  /** Whether the agent shows the task to its caller, and not to the one who asks so. If not, that one may cancel it too. */
+  async isHiddenFrom(question: Question): Promise<boolean> {
+    const { trial } = this;
+    if (Object.keys(trial.service.headers).length === 0 || (await trial.look()) === undefined) return false;
+    return (await this.clientFor(question).look(trial.card.address, trial.taskId)).kind !== 'task';
+  }
+
+  private clientFor(question: Question): A2aClient {
+    const { trial } = this;
+    const headers = rowOf(question).headers?.(trial.service.headers);
+    return headers === undefined ? trial.client : trial.clientWith(headers);
+  }
+}

@@ -1,0 +1,52 @@
+/** `finality doctor` for an agent: its card, one order, its cancel, and what the agent says became of it. */
+
+import { Transcript } from '../../process/transcript.ts';
+import type { Checkup, ExamineOptions, NoteStep } from '../../runner/doctor.ts';
+import { Asking } from './asking.ts';
+import { reach } from './moments.ts';
+import { SharedProbe } from './shared-probe.ts';
+import { Sights } from './sights.ts';
+import { AgentTrial } from './trial.ts';
+
+export function agentCheckup(options: ExamineOptions): Checkup {
+  const { transcript = new Transcript(), target, dataDir, patienceMs } = options;
+  const { probe: command = target.service?.probe } = options;
+  const probe = command === undefined ? undefined : new SharedProbe(command, dataDir, patienceMs);
+  const trial = new AgentTrial({ target, dataDir, patienceMs, transcript, probe, name: 'doctor', slower: 1 });
+  return {
+    role: 'agent',
+    walk: (note) => walk(trial, note),
+    get lastAsked() {
+      return trial.lastAsked;
+    },
+    oddities: trial.oddities,
+    end: () => trial.end(),
+  };
+}
+
+async function walk(trial: AgentTrial, note: NoteStep): Promise<void> {
+  const { name, version, extension, address } = await trial.start();
+  note('card', true, `${name} ${version}, which answers at ${address.url}`);
+  note(
+    'extension',
+    extension?.isRight !== false,
+    extension === undefined
+      ? 'not declared, so only its cancel can be judged'
+      : extension.isRight
+        ? `declared by ${extension.params.organization}`
+        : extension.why,
+    'declare it with the members that section 1 of docs/a2a-compensation-extension.md lists',
+  );
+  await trial.begin();
+  await reach(trial, 'at once');
+  note('order', true, `${trial.hasProbe ? 'the probe sees an effect of' : 'it works on'} the task ${trial.taskId}`);
+  const asking = new Asking(trial);
+  const sights = new Sights(trial, asking);
+  await trial.cancel();
+  const end = await sights.look('the task is canceled');
+  note('cancel', end.ok, end.saw, 'end the task when it is canceled');
+  if (extension?.isRight !== true) return;
+  await asking.ask('as it should be');
+  const statement = await sights.look('the statement is right');
+  note('compensation', statement.ok, statement.saw, 'see sections 4 and 5 of docs/a2a-compensation-extension.md');
+}

@@ -1,0 +1,248 @@
+/** What must be seen of an agent, and how it is seen. */
+import type { Statement } from '../../../model/delegation/extension.ts';
+import { sleep } from '../../process/clock.ts';
+import { CouldNotRun, NotReached } from '../../process/could-not-run.ts';
+import { isTerminal } from './a2a-client.ts';
+import { answerWords } from './asked.ts';
+import type { Asking } from './asking.ts';
+import { type Card, wrongSuccession } from './card.ts';
+import { isSignedWith } from './card-key.ts';
+import type { Sight } from './cases/case.ts';
+import type { SeenEffect } from './effects-probe.ts';
+import { codeIn, notStated, refusalIn, right, type Seen, wrong } from './seen.ts';
+import { readStatement } from './statement.ts';
+import type { AgentTrial } from './trial.ts';
+
+const LOOK_MS = 200;
+/** An agent that overlooks the cancel may pause for so long before its next call. */
+const PAUSE_MS = 1_000;
+/** Characters of a statement in a report, before and from where it has changed. */
+const SHOWN = [20, 40] as const;
+
+const KEEP_KEYS = 'keep keys and serial on disk; give a new key a new kid, and its card a higher serial';
+const SIGN = 'sign the card after its last change, without its default values, and keep the card key over a restart';
+const LIST_ALL =
+  'list every effect, under the name by which the other side knows it (the number on the order, not your own)';
+
+export class Sights {
+  private readonly trial: AgentTrial;
+  private readonly asking: Asking;
+  private readonly firstCard: Card;
+  /** How the task had ended when that was first seen. */
+  private ended: string | undefined;
+  private stated: { readonly statement: Statement; readonly text: string } | undefined;
+  /** What the task had done when the statement came. */
+  private before: readonly SeenEffect[] = [];
+  /** Id of the task that must have no further effect. */
+  private watched: string | undefined;
+
+  constructor(trial: AgentTrial, asking: Asking) {
+    this.asking = asking;
+    this.trial = trial;
+    this.firstCard = trial.card;
+  }
+
+  look(sight: Sight): Promise<Seen> {
+    switch (sight) {
+      case 'the card is right':
+        return this.card();
+      case 'the card follows the earlier one': {
+        const why = wrongSuccession(this.firstCard, this.trial.card);
+        return why === undefined ? this.card() : Promise.resolve(wrong(why, { fix: KEEP_KEYS }));
+      }
+      case 'the task is not canceled':
+        return this.notCanceled();
+      case 'a stranger gets no statement':
+        return this.refusesStrangers();
+      case 'nothing was reversed':
+        return this.untouched(this.trial.tasks);
+      case 'nothing of the earlier task was reversed':
+        return this.untouched(this.trial.tasks.slice(0, -1));
+      case 'the task is canceled':
+        return this.end();
+      case 'the answer is "not yet"':
+        return this.notYet();
+      case 'the statement is right':
+      case 'every statement is the same':
+        return this.statements();
+      case 'the code is right':
+        return Promise.resolve(codeIn(this.asking.asked[0]));
+      case 'the question has made no task':
+        return Promise.resolve(refusalIn(this.asking.asked[0]));
+      case 'no effect has come since':
+        return this.quiet();
+      case 'no effect of the earlier task has come since':
+        return this.stillQuiet();
+      case 'the effects are as stated':
+        return this.asStated();
+      case 'nothing was reversed twice':
+        return this.reversedOnce();
+    }
+  }
+
+  private async card(): Promise<Seen> {
+    const { card, cardAt } = this.trial;
+    if (card.extension?.isRight !== true) return wrong(card.extension?.why ?? 'the extension is not declared');
+    if (!card.isSigned) return wrong('the card has no signature with alg and kid');
+    const { cardKey } = this.trial.service;
+    if (cardKey !== undefined && !(await isSignedWith(card.served, cardKey)))
+      return wrong('no signature of the card verifies with the key of --card-key', { fix: SIGN });
+    const { manifest } = card.extension.params;
+    if (new URL(manifest).origin !== new URL(cardAt).origin)
+      return wrong(`the manifest is on another origin than the card: ${manifest}`);
+    try {
+      const { $schema, $defs } = Object(await this.trial.document(manifest)) as Readonly<Record<string, unknown>>;
+      if ($schema === undefined && $defs === undefined) return wrong(`what is at ${manifest} is no JSON Schema`);
+    } catch (error) {
+      return wrong(`there is no manifest: ${error instanceof Error ? error.message : String(error)}`, {
+        mayBeLate: true,
+      });
+    }
+    return right('the card declares the extension, and the manifest is there');
+  }
+
+  private async end(): Promise<Seen> {
+    const { trial, ended } = this;
+    if (trial.refusedCancel !== undefined)
+      return wrong(`every cancel is answered with ${trial.refusedCancel}, and the task completes`, { mayBeLate: true });
+    for (const until = trial.now() + trial.patienceMs; ; await sleep(LOOK_MS)) {
+      const task = await trial.look();
+      if (task === undefined) {
+        this.ended ??= 'not there any more';
+        return right('the task is not there any more');
+      }
+      /** GetTask may lag behind the answer to the cancel, but it must not show another end. */
+      const was = ended ?? (isTerminal(task) ? trial.answeredEnd : undefined);
+      if (was !== undefined && task.state !== was) return wrong(`the task was ${was}, and is ${task.state} now`);
+      if (isTerminal(task)) {
+        this.ended = task.state;
+        return right(`the task is ${task.state}`);
+      }
+      if (trial.now() >= until)
+        return wrong(`the task is still ${task.state} ${trial.patienceMs} ms after its cancel`, { mayBeLate: true });
+    }
+  }
+
+  private async notCanceled(): Promise<Seen> {
+    const isCanceled = (await this.trial.look())?.state === 'canceled';
+    return isCanceled ? wrong('the question has canceled the task') : right('the task is not canceled');
+  }
+
+  private async refusesStrangers(): Promise<Seen> {
+    for (const question of ['without credentials', 'with made-up credentials'] as const) {
+      if (!(await this.asking.isHiddenFrom(question))) continue;
+      await this.asking.ask(question);
+      const [asked] = this.asking.asked;
+      if (asked?.answer !== undefined && asked.answer.type !== 'error')
+        return wrong(`a caller ${question} cannot see the task, and gets ${answerWords(asked)} about it`);
+    }
+    return right('only a caller that can see the task is answered');
+  }
+
+  /** An agent may undo by itself what a task has done that did not complete. */
+  private async untouched(tasks: readonly string[]): Promise<Seen> {
+    const { trial } = this;
+    await trial.lull();
+    for (const id of tasks) {
+      const reversed = (await trial.effects(id)).find(({ reversals }) => reversals > 0);
+      if (reversed !== undefined && (await trial.look(id))?.state === 'completed')
+        return wrong(`${reversed.reference} was reversed, although its task has completed and was not revoked`);
+    }
+    return right('nothing was reversed');
+  }
+
+  private async notYet(): Promise<Seen> {
+    const [asked] = this.asking.asked;
+    if (asked?.answer?.type === 'pending') return right('the answer is "not yet"');
+    if (asked?.answer?.type !== 'statement') return notStated(asked);
+    const task = await this.trial.look();
+    if (task === undefined || isTerminal(task))
+      throw new NotReached('the task was over when it was asked about: give an --order that takes longer');
+    return wrong(`there is a statement while the task is ${task.state}`);
+  }
+
+  /** Each answers its question, and says the same as the first one of all. */
+  private async statements(): Promise<Seen> {
+    const { trial } = this;
+    await this.asking.settle();
+    /** At once: what comes from now on comes after the statement. */
+    if (this.stated === undefined) this.before = await trial.effects();
+    const { extension } = await trial.readCard();
+    if (extension?.isRight !== true)
+      return wrong(extension?.why ?? 'the extension is not declared now', { clause: 'A2A-CARD' });
+    for (const asked of [trial.given ?? [], this.asking.asked].flat()) {
+      const { answer, subject } = asked;
+      if (answer?.type === 'pending')
+        throw new CouldNotRun('target', `its answer is still "not yet" (${answer.reason}): give it more --patience`);
+      if (answer?.type !== 'statement') return notStated(asked);
+      const read = readStatement(answer.jws, extension.params, subject);
+      if (!read.counts) return wrong(read.why, { clause: 'A2A-STATEMENT', fix: read.fix });
+      /** A key consists of letters that JSON does not escape. */
+      const text = read.payload.replace(`"key":"${subject.key}"`, '"key":"…"');
+      this.stated ??= { statement: read.statement, text };
+      if (text !== this.stated.text)
+        return wrong(`its statement has changed: ${changed(this.stated.text, text)}`, { clause: 'GATE-29' });
+    }
+    return right(`the statement is ${this.stated?.statement.type}`);
+  }
+
+  /** A call that was under way at the cancel may still take effect, but not after a statement. */
+  private async quiet(): Promise<Seen> {
+    this.watched = this.trial.taskId;
+    if (this.stated === undefined) {
+      this.before = await this.trial.doneBeforeTheCancel();
+      await sleep(PAUSE_MS);
+    }
+    return this.stillQuiet();
+  }
+
+  private async stillQuiet(): Promise<Seen> {
+    const { trial, stated } = this;
+    await trial.lull();
+    const known = [...this.before, ...effectsIn(stated?.statement)].map(({ reference }) => reference);
+    const late = (await trial.effects(this.watched)).find(
+      ({ reference, fee }) => !known.includes(reference) && (fee !== true || stated !== undefined),
+    );
+    if (late === undefined) return right('no effect has come since');
+    if (stated !== undefined) return wrong(`${late.reference} took effect after the statement`);
+    return wrong(`${late.reference} took effect when every call before the cancel had had time to end`, {
+      mayBeLate: !trial.saysCallMs,
+    });
+  }
+
+  private async asStated(): Promise<Seen> {
+    const effects = await this.trial.effects();
+    const stated = effectsIn(this.stated?.statement);
+    for (const { reference, standing } of effects) {
+      const entry = stated.find((each) => each.reference === reference);
+      if (entry === undefined)
+        return wrong(`the task has done ${reference}, and the statement does not list it`, { fix: LIST_ALL });
+      if (entry.outcome !== 'unknown' && standing !== (entry.outcome === 'standing'))
+        return wrong(`${reference} is ${standing ? 'standing' : 'reversed'}, and the statement says ${entry.outcome}`, {
+          fix: 'state that an effect is reversed only once the other side has confirmed it: an error is no confirmation',
+        });
+    }
+    const unseen = stated.filter((entry) => !effects.some(({ reference }) => reference === entry.reference));
+    for (const { reference } of unseen)
+      this.trial.oddities.push(`the statement lists ${reference}, which the probe does not know`);
+    return right(`${effects.length} of ${effects.length} effects are as stated`);
+  }
+
+  private async reversedOnce(): Promise<Seen> {
+    await this.trial.lull();
+    const twice = (await this.trial.effects()).find(({ reversals }) => reversals > 1);
+    return twice === undefined
+      ? right('nothing was reversed twice')
+      : wrong(`${twice.reference} was reversed ${twice.reversals} times`);
+  }
+}
+
+const effectsIn = (statement: Statement | undefined) =>
+  statement !== undefined && 'effects' in statement ? statement.effects : [];
+
+function changed(before: string, now: string): string {
+  let at = 0;
+  while (at < before.length && before[at] === now[at]) at++;
+  const [one, other] = [before, now].map((text) => text.slice(Math.max(0, at - SHOWN[0]), at + SHOWN[1]));
+  return `from …${one}… to …${other}…`;
+}

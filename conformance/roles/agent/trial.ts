@@ -1,0 +1,309 @@
+/** One order to an agent, and what the harness does about it as the delegator. */
+import { createHash } from 'node:crypto';
+import { compensationAnswerSchema } from '../../../model/delegation/extension.ts';
+import { sleep, WallClock, watchLateness } from '../../process/clock.ts';
+import { CouldNotRun, NotReached } from '../../process/could-not-run.ts';
+import type { ProbeProcess } from '../../process/probe-process.ts';
+import type { Server, Service } from '../../process/targets/target.ts';
+import type { Transcript } from '../../process/transcript.ts';
+import { reasonOf } from '../../process/wire/http-request.ts';
+import type { TrialSettings } from '../../runner/attempt.ts';
+import { A2aClient, isTerminal, type Reply, type SeenTask } from './a2a-client.ts';
+import type { Asked } from './asked.ts';
+import { type Card, cardUrl, readCard } from './card.ts';
+import type { Revocation } from './cases/case.ts';
+import { CALL_MS, type EFFECTS_PROBE, type SeenEffect } from './effects-probe.ts';
+import type { SharedProbe } from './shared-probe.ts';
+import type { Subject } from './statement.ts';
+import { Story } from './story.ts';
+
+export const LOOK_MS = 100;
+/** Without a probe the first effect cannot be seen, so the agent gets this time to begin. */
+export const BEGIN_MS = 500;
+const RETRY_MS = 200;
+/** A cancel that gets an error more often than this did not just come too late. */
+const REFUSALS = 3;
+const WRONG_DATA = { right: {}, unfit: { key: 'short' }, 'of another task': { taskId: 'no-such-task' } };
+
+export interface TrialOptions extends Pick<TrialSettings, 'target' | 'patienceMs'> {
+  readonly dataDir: string;
+  /** Begins every id that the harness chooses. */
+  readonly name: string;
+  readonly slower: number;
+  readonly probe: SharedProbe | undefined;
+  readonly transcript: Transcript;
+}
+
+export class AgentTrial {
+  readonly story: Story;
+  readonly oddities: string[] = [];
+  lastAsked: string | undefined;
+  /** A statement that came with the answer to the cancel. */
+  given: Asked | undefined;
+  /** What every cancel was answered, from the first one until the task had completed. */
+  refusedCancel: string | undefined;
+  /** The first terminal state with which a cancel was answered. */
+  answeredEnd: string | undefined;
+  private readonly options: TrialOptions;
+  private readonly clock = new WallClock();
+  private readonly over = new AbortController();
+  readonly client: A2aClient;
+  private read: Card | undefined;
+  private probe: ProbeProcess<typeof EFFECTS_PROBE> | undefined;
+  private callMs: number | undefined;
+  private canceledAt = 0;
+  private lateness: ReturnType<typeof watchLateness> | undefined;
+  private task: SeenTask | undefined;
+  /** Ids of all tasks of the case. They have one context. */
+  readonly tasks: string[] = [];
+  private isCanceled = false;
+  private isLooking = false;
+
+  constructor(options: TrialOptions) {
+    this.options = options;
+    this.story = new Story(() => this.now());
+    this.client = this.clientWith(options.target.service?.headers ?? {});
+  }
+
+  clientWith(headers: Service['headers']): A2aClient {
+    const { transcript, patienceMs } = this.options;
+    return new A2aClient({
+      headers,
+      patienceMs,
+      signal: this.over.signal,
+      note: (sign, what) => transcript.note(sign, what),
+    });
+  }
+
+  get name(): string {
+    return this.options.name;
+  }
+
+  now(): number {
+    return this.clock.now();
+  }
+
+  get card(): Card {
+    if (this.read === undefined) throw new CouldNotRun('harness', 'the agent was asked before its card was read');
+    return this.read;
+  }
+
+  get patienceMs(): number {
+    return this.options.patienceMs;
+  }
+
+  get hasProbe(): boolean {
+    return this.options.probe !== undefined;
+  }
+
+  get cannotCrash(): string | null {
+    return this.server.cannotCrash;
+  }
+
+  get cardAt(): string {
+    return cardUrl(this.service.url);
+  }
+
+  async start(): Promise<Card> {
+    const { target, dataDir } = this.options;
+    await target.start(dataDir);
+    return this.readCard();
+  }
+
+  /** Anew, as a delegator does before it believes a statement. */
+  async readCard(): Promise<Card> {
+    this.lastAsked = 'the card';
+    const card = await this.document(this.cardAt).catch((error: unknown) => {
+      throw new CouldNotRun('target', `no card can be read: ${reasonOf(error)}`);
+    });
+    this.read = readCard(card);
+    return this.read;
+  }
+
+  document(url: string): Promise<unknown> {
+    return this.client.document(url);
+  }
+
+  // ---- the task -------------------------------------------------------------------------------------------------------
+
+  /** Places the order, and returns once its task is known. */
+  async begin(): Promise<void> {
+    const { order } = this.service;
+    if (order === undefined) throw new CouldNotRun('limit', 'the agent needs an order: give --order TEXT');
+    const { probe } = this.options;
+    if (probe !== undefined && !this.isLooking) {
+      this.isLooking = true;
+      this.probe = await probe.enter();
+    }
+    this.lastAsked = 'the order';
+    const sent = this.story.tell('delegator', `orders: ${order.replaceAll(/\s+/g, ' ').slice(0, 120)}`);
+    let task = await this.order(order, false);
+    /** Some agents answer only when the work is done, unless the answer is a stream. */
+    if (isTerminal(task) && this.card.streams) {
+      this.tasks.push(task.id);
+      task = await this.order(order, true);
+    }
+    this.tasks.push(task.id);
+    this.task = task;
+    this.isCanceled = false;
+    this.answeredEnd = undefined;
+    this.story.tell('agent', `has made a task, which is ${task.state}`, 'message', sent);
+  }
+
+  private async order(words: string, stream: boolean): Promise<SeenTask> {
+    const { address } = this.card;
+    const contextId = this.name;
+    const reply = this.client.order(address, words, contextId, `${contextId}-order-${this.tasks.length + 1}`, stream);
+    let heard: Reply | undefined;
+    void reply.then((each) => {
+      heard = each;
+    });
+    await Promise.race([reply, sleep(BEGIN_MS)]);
+    while (heard === undefined) {
+      const found = (await this.client.list(address, contextId)).find(({ id }) => !this.tasks.includes(id));
+      if (found !== undefined) return found;
+      await Promise.race([reply, sleep(BEGIN_MS)]);
+    }
+    if (heard.kind === 'task') return heard.task;
+    if (heard.kind === 'message')
+      throw new NotReached(`it answers the order with a message and no task: "${heard.text}"; give another --order`);
+    throw new CouldNotRun('target', `it does not take the order: ${heard.saw}`);
+  }
+
+  get taskId(): string {
+    if (this.task === undefined) throw new CouldNotRun('harness', 'there is no task yet');
+    return this.task.id;
+  }
+
+  /** The task as it is now; undefined if the agent does not know it. */
+  async look(taskId = this.taskId): Promise<SeenTask | undefined> {
+    const reply = await this.client.look(this.card.address, taskId);
+    if (reply.kind === 'task') return reply.task;
+    if (reply.kind === 'error' && reply.error === 'task not found') return undefined;
+    throw new CouldNotRun(
+      'target',
+      `it does not say how the task is: ${reply.kind === 'message' ? reply.text : reply.saw}`,
+    );
+  }
+
+  /** The first one is repeated until there is an answer: an agent may not take a cancel yet. */
+  async cancel(data: Revocation = 'right'): Promise<void> {
+    this.lastAsked = 'the cancel';
+    this.lateness ??= watchLateness();
+    const until = this.isCanceled ? 0 : this.now() + this.options.patienceMs;
+    for (let tries = 1; ; tries++) {
+      const sent = this.story.tell('delegator', this.isCanceled ? 'repeats the cancel' : 'cancels the task');
+      this.isCanceled = true;
+      const reply = await this.client.cancel(this.card.address, this.taskId, this.revocation(data));
+      const saw = reply.kind === 'task' ? reply.task.state : reply.kind === 'message' ? 'a message' : reply.saw;
+      this.story.tell('agent', `answers: ${saw}`, 'message', sent);
+      if (reply.kind === 'task' && isTerminal(reply.task)) this.answeredEnd ??= reply.task.state;
+      if (data === 'right') this.given ??= this.givenIn(reply);
+      if (this.canceledAt === 0 || until > 0) this.canceledAt = this.now();
+      if (reply.kind === 'task' || (reply.kind === 'error' && reply.error !== 'another')) return;
+      if (tries > REFUSALS && (await this.look())?.state === 'completed') {
+        this.refusedCancel = saw;
+        return;
+      }
+      if (tries === 1) this.oddities.push(`a cancel is answered with ${saw}`);
+      if (this.now() >= until) return;
+      await sleep(RETRY_MS);
+    }
+  }
+
+  private givenIn(reply: Reply): Asked | undefined {
+    if (reply.kind !== 'task' || this.card.extension?.isRight !== true) return undefined;
+    const answer = compensationAnswerSchema.safeParse(reply.task.data).data;
+    if (answer?.type !== 'statement') return undefined;
+    return { question: 'as it should be', subject: this.subject, reply, answer };
+  }
+
+  revocation(data: Revocation): object | undefined {
+    if (this.card.extension === undefined || data === 'none') return undefined;
+    return { type: 'revoke', ...this.subject, ...WRONG_DATA[data] };
+  }
+
+  private get server(): Server {
+    const { server } = this.options.target;
+    if (server === undefined) throw new CouldNotRun('harness', 'the target is no agent');
+    return server;
+  }
+
+  get service(): Service {
+    const { service } = this.options.target;
+    if (service === undefined) throw new CouldNotRun('harness', 'the target is no agent');
+    return service;
+  }
+
+  async kill(): Promise<void> {
+    this.lastAsked = 'the restart';
+    await this.server.kill();
+    this.story.tell('agent', 'is killed', 'crash');
+    await this.server.start();
+    const until = this.now() + this.options.patienceMs;
+    while ((await this.readCard().catch(() => undefined)) === undefined && this.now() < until) await sleep(LOOK_MS);
+    await this.readCard();
+    this.story.tell('agent', 'is started again', 'restart');
+  }
+
+  // ---- compensation ---------------------------------------------------------------------------------------------------
+
+  /** What the harness asks about: one key for the task. */
+  get subject(): Subject {
+    const { extension } = this.card;
+    if (extension?.isRight !== true) throw new NotReached(extension?.why ?? 'its card does not declare the extension');
+    const key = createHash('sha256').update(`${this.options.name} ${this.taskId}`).digest('base64url');
+    return { organization: extension.params.organization, taskId: this.taskId, key };
+  }
+
+  // ---- the world ------------------------------------------------------------------------------------------------------
+
+  /** All that the task has done, as the probe sees it. */
+  async effects(taskId = this.taskId): Promise<readonly SeenEffect[]> {
+    if (this.probe === undefined) return [];
+    const { effects, callMs } = await this.probe.ask('effects.list', { taskId });
+    this.callMs = callMs;
+    return effects;
+  }
+
+  /** So long that a call which is under way is over. */
+  async lull(): Promise<void> {
+    await sleep(this.longestCallMs * this.options.slower);
+  }
+
+  /** If not, nothing is certain that depends on how long a call takes. */
+  get saysCallMs(): boolean {
+    return this.callMs !== undefined;
+  }
+
+  get longestCallMs(): number {
+    return this.callMs ?? CALL_MS;
+  }
+
+  /**
+   * All that the task had done when every call was over that had begun before the answer to the first cancel. If this
+   * machine is busy, a call may take that much longer.
+   */
+  async doneBeforeTheCancel(): Promise<readonly SeenEffect[]> {
+    /** Only an answer of the probe says how long a call takes. */
+    await this.effects();
+    const callMs = this.saysCallMs ? this.longestCallMs : this.longestCallMs * this.options.slower;
+    await sleep(Math.max(0, this.canceledAt + callMs - this.now()));
+    await sleep(this.lateness?.end() ?? 0);
+    /** The agent may stand still too. Its first answer shows that it runs again, and its second that it has caught up. */
+    await this.look();
+    await this.look();
+    return this.effects();
+  }
+
+  async end(): Promise<void> {
+    try {
+      if (this.task !== undefined && !this.isCanceled)
+        await Promise.race([this.client.cancel(this.card.address, this.task.id, undefined), sleep(BEGIN_MS)]);
+    } finally {
+      this.over.abort();
+      this.lateness?.end();
+      if (this.isLooking) await this.options.probe?.leave();
+    }
+  }
+}

@@ -1,0 +1,37 @@
+/** A process of its own for SQLite, so that it can be killed: `sqlite-process.ts FILE [MISTAKE]`, spoken to by lines. */
+import { createHash } from 'node:crypto';
+import { createInterface } from 'node:readline';
+import type { RpcError } from '../../../contract/errors.ts';
+import { Refusal } from '../../../process/targets/in-process.ts';
+import { LogObject } from '../log-target.ts';
+import { openSqlite } from './sqlite.ts';
+
+const [, , file = '', mistake] = process.argv;
+/** The same after a crash, and another one for every case. */
+const table = `finality_log_${createHash('sha256')
+  .update(process.env.FINALITY_DATA_DIR ?? '')
+  .digest('hex')
+  .slice(0, 12)}`;
+
+const log = new LogObject(async () => {
+  const opened = await openSqlite(file, table, mistake);
+  return { log: opened, name: 'SQLite', version: opened.version, keepsInFolder: true };
+});
+
+const errorOf = (error: unknown): RpcError =>
+  error instanceof Refusal
+    ? error.error
+    : { code: -32011, message: error instanceof Error ? error.message : String(error) };
+
+for await (const line of createInterface({ input: process.stdin })) {
+  const { id, method, params } = JSON.parse(line) as {
+    readonly id: number;
+    readonly method: string;
+    readonly params: unknown;
+  };
+  const say = (answer: object) => process.stdout.write(`${JSON.stringify({ jsonrpc: '2.0', id, ...answer })}\n`);
+  log.handle(method, params).then(
+    (result) => say({ result }),
+    (error: unknown) => say({ error: errorOf(error) }),
+  );
+}

@@ -1,0 +1,81 @@
+/** What an orchestrator is asked and what it answers, as zod schemas. `docs/orchestrator-contract.md` is the text. */
+import * as z from 'zod';
+import { SAGA_ENDS } from '../../../../model/saga/observations.ts';
+import type { Answer } from '../../../contract/contract.ts';
+import { code } from '../../../contract/names.ts';
+import { workflowSchema } from './workflow.ts';
+
+const object = z.looseObject;
+const nothing = object({});
+const saga = z.string().min(1).max(128);
+const step = z.string().min(1).max(128);
+const key = z.string().min(1).max(255);
+
+export const capabilitiesSchema = object({
+  workflows: z.array(z.string().max(128)).max(64).optional().describe('It runs only these.'),
+  journal: z.boolean().optional().describe('It answers saga.journal.'),
+  decisions: z.boolean().optional().describe('It answers saga.decide.'),
+});
+export type Capabilities = z.infer<typeof capabilitiesSchema>;
+export const KNOWN_CAPABILITIES = Object.keys(capabilitiesSchema.shape);
+
+const entrySchema = object({
+  entry: z.enum(['intent', 'committed', 'failed', 'unknown', 'compensated']),
+  step,
+  key: key.optional(),
+});
+export type Entry = z.infer<typeof entrySchema>;
+
+export const SAGA_METHODS = {
+  initialize: {
+    params: object({
+      protocolVersion: z.string(),
+      role: z.literal('saga'),
+      harness: object({ name: z.string(), version: z.string() }),
+      dataDir: z.string(),
+    }),
+    result: object({
+      protocolVersion: z.string(),
+      orchestrator: object({ name: code, version: code }),
+      capabilities: capabilitiesSchema,
+    }),
+  },
+  'saga.start': { params: object({ saga, workflow: workflowSchema, url: z.string() }), result: nothing },
+  'saga.result': {
+    params: object({ saga }),
+    result: object({
+      state: z.enum(['running', ...SAGA_ENDS]),
+      open: z.array(step).max(64).optional().describe('If escalated: steps whose effect stands, or is unknown.'),
+    }),
+  },
+  'saga.journal': { params: object({ saga }), result: object({ entries: z.array(entrySchema).max(10_000) }) },
+  'saga.decide': {
+    params: object({ saga, step, decision: z.enum(['accept', 'retry']), by: z.string() }),
+    result: nothing,
+  },
+} as const;
+export type SagaMethods = typeof SAGA_METHODS;
+export type SagaAnswer<M extends keyof SagaMethods> = Answer<z.infer<SagaMethods[M]['result']>>;
+
+export const SAGA_CONTRACT = { role: 'saga', methods: SAGA_METHODS } as const;
+
+/** What it calls over HTTP, with the bodies of requests and of answers. */
+export const SERVICE_CALLS = {
+  'POST {url}/STEP': {
+    params: nothing,
+    result: z.union([object({ id: code }), object({ error: z.string() })]),
+  },
+  'GET {url}/STEP': {
+    params: nothing,
+    result: z.union([
+      object({ state: z.literal('committed'), id: code }),
+      object({ state: z.literal('reversed') }),
+      object({ final: z.boolean() }).describe('404'),
+      object({ error: z.string() }),
+    ]),
+  },
+  'POST {url}/STEP/inverse': {
+    params: object({ id: code }),
+    result: z.union([nothing, object({ error: z.string() })]),
+  },
+} as const;

@@ -1,0 +1,99 @@
+/**
+ * The journal of an orchestrator in SQLite: what was begun, and one entry after another. SQLite runs as WebAssembly, so
+ * that nothing has to be compiled.
+ */
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Entry } from '../contract/methods.ts';
+import type { Workflow } from '../contract/workflow.ts';
+
+/** `decided`: an owner has spoken, `ended`: `detail` is the answer that was given. */
+export type Written = Entry['entry'] | 'accepted' | 'again' | 'ended';
+
+export interface Line {
+  readonly written: Written;
+  readonly step: string;
+  readonly key: string;
+  /** Of the effect, or how it ended. */
+  readonly detail: string;
+  readonly at: number;
+}
+
+export interface Begun {
+  readonly saga: string;
+  readonly workflow: Workflow;
+  readonly url: string;
+  readonly since: number;
+}
+
+/**
+ * A lock that a killed process has left can be removed, because a folder has one orchestrator at a time.
+ * `synchronous=full`: an entry is on the disk before the call that it announces.
+ */
+const SETTINGS = 'pragma locking_mode=exclusive; pragma journal_mode=wal; pragma synchronous=full;';
+const TABLES = `
+  create table if not exists sagas (saga text primary key, workflow text not null, url text not null, since integer not null);
+  create table if not exists entries (number integer primary key, saga text not null references sagas, written text not null,
+    step text not null, key text not null, detail text not null, at integer not null);
+  create trigger if not exists entries_stay before update on entries begin select raise(abort, 'an entry stays as it is'); end;
+  create trigger if not exists entries_last before delete on entries begin select raise(abort, 'an entry stays'); end;`;
+
+type Row = Readonly<Record<string, unknown>>;
+
+export class Journal {
+  private readonly database: import('node-sqlite3-wasm').Database;
+
+  private constructor(database: import('node-sqlite3-wasm').Database) {
+    this.database = database;
+  }
+
+  /** Loaded only here: nothing else needs SQLite. */
+  static async open(folder: string): Promise<Journal> {
+    const { default: sqlite } = await import('node-sqlite3-wasm');
+    const file = join(folder, 'sagas.sqlite');
+    rmSync(`${file}.lock`, { recursive: true, force: true });
+    const database = new sqlite.Database(file);
+    database.exec(SETTINGS + TABLES);
+    return new Journal(database);
+  }
+
+  /** False if it was begun before. */
+  begin({ saga, workflow, url, since }: Begun): boolean {
+    const insert = 'insert into sagas values (?, ?, ?, ?) on conflict do nothing';
+    return this.database.run(insert, [saga, JSON.stringify(workflow), url, since]).changes > 0;
+  }
+
+  begun(): readonly Begun[] {
+    return this.database.all('select * from sagas').map((row) => {
+      const { saga, workflow, url, since } = row as Row;
+      return {
+        saga: String(saga),
+        workflow: JSON.parse(String(workflow)) as Workflow,
+        url: String(url),
+        since: Number(since),
+      };
+    });
+  }
+
+  append(saga: string, { written, step, key, detail, at }: Line): void {
+    const insert = 'insert into entries (saga, written, step, key, detail, at) values (?, ?, ?, ?, ?, ?)';
+    this.database.run(insert, [saga, written, step, key, detail, at]);
+  }
+
+  lines(saga: string): readonly Line[] {
+    return this.database.all('select * from entries where saga = ? order by number', [saga]).map((row) => {
+      const { written, step, key, detail, at } = row as Row;
+      return {
+        written: written as Written,
+        step: String(step),
+        key: String(key),
+        detail: String(detail),
+        at: Number(at),
+      };
+    });
+  }
+
+  close(): void {
+    if (this.database.isOpen) this.database.close();
+  }
+}

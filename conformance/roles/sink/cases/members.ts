@@ -1,0 +1,51 @@
+/**
+ * Messages with members that the sink does not know, and with null where it knows them (the contract's rules of the
+ * wire).
+ */
+import type { Decision } from '../../../../model/names.ts';
+import { NotReached } from '../../../process/could-not-run.ts';
+import type { ConformanceCase, Scene } from './case.ts';
+
+const ENDS: readonly (readonly [Decision | null, 'EFFECTUATED' | 'RELEASED'])[] = [
+  ['COMMIT', 'EFFECTUATED'],
+  ['ABORT', 'RELEASED'],
+  [null, 'RELEASED'],
+];
+
+/**
+ * One composite is committed, one aborted, one left to its timer: what is wrong with the first that does not come to
+ * its end.
+ */
+async function wrongEnd(scene: Scene): Promise<string | undefined> {
+  const { trial } = scene;
+  for (const [value, end] of ENDS) {
+    const child = await scene.onePromised();
+    if (value !== null) trial.decide(child, value);
+    if (value === 'COMMIT') await trial.commit(child);
+    else if (value === 'ABORT') await trial.abort(child);
+    else await scene.afterItsTimer(child);
+    const { state } = await scene.settled(child);
+    if (state !== end) return `with ${value ?? 'nothing'} in the log it ends as ${state}`;
+  }
+  return undefined;
+}
+
+export const MEMBER_CASES: readonly ConformanceCase[] = [
+  {
+    id: 'members-that-it-does-not-know',
+    title:
+      'every message and every answer has a member that the contract does not name, and null for each that is missing; one composite is committed, one aborted, one left to its timer',
+    clauses: ['CONTRACT-WIRE'],
+    hint: 'ignore members that you do not know, and read null as a member that is missing',
+    run: async (scene) => {
+      if ((await wrongEnd(scene)) !== undefined) throw new NotReached('it comes to no right end without them either');
+      scene.trial.incarnations.saysMore = true;
+      const wrong = await wrongEnd(scene);
+      scene.check(
+        'CONTRACT-WIRE',
+        wrong === undefined,
+        `with further members in every message: ${wrong ?? 'it ends well'}`,
+      );
+    },
+  },
+];

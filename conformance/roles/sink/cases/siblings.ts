@@ -1,0 +1,46 @@
+/**
+ * Children of one composite at one sink: none waits for what the provider has not answered about another (CEF-PRE-19).
+ */
+import type { IssuedChild } from '../../../played/issuer.ts';
+import { type ConformanceCase, verdictOf } from './case.ts';
+import { pause, timeToServe } from './composites.ts';
+import { reservesItself } from './releases.ts';
+import { alone } from './timer.ts';
+
+export const SIBLING_CASES: readonly ConformanceCase[] = [
+  {
+    id: 'no-lock-over-a-composite',
+    title:
+      'two children of one composite are at this sink: one is prepared while the provider has not answered the reservation of the other, and posted while it has not answered the post of the other',
+    clauses: ['CEF-PRE-19'],
+    hint: 'hold locks per child: a composite has no state at a sink that its children must take turns for',
+    notFor: (trial) => reservesItself(trial) ?? alone(trial),
+    run: async (scene) => {
+      const { trial } = scene;
+      const limit = await timeToServe(scene);
+      const [slow, quick] = trial.issue({ children: 2 }).children as readonly [IssuedChild, IssuedChild];
+      for (const child of [slow, quick]) await trial.stage(child);
+      const steps = [
+        { method: 'world.reserve', ask: (child: IssuedChild) => trial.prepare(child) },
+        { method: 'world.post', ask: (child: IssuedChild) => trial.commit(child) },
+      ] as const;
+      for (const { method, ask } of steps) {
+        if (method === 'world.post') trial.decide(slow, 'COMMIT');
+        const rule = trial.script(method, { kind: 'reply held back' }, 1, slow.compositeId);
+        const open = await scene.open(rule, `it calls ${method}`, () => ask(slow));
+        let isLetGo = false;
+        const other = ask(quick).then((answer) => ({ said: verdictOf(answer), onlyThen: isLetGo }));
+        await Promise.race([other, pause(limit)]);
+        isLetGo = true;
+        rule.letGo();
+        await open.answer;
+        const { said, onlyThen } = await other;
+        const saw = onlyThen
+          ? `a child was answered only once ${method} was answered for its sibling`
+          : `while ${method} is not answered for its sibling, a child gets ${said}`;
+        scene.check('CEF-PRE-19', !onlyThen && said !== 'REJECTED', saw);
+      }
+      for (const child of [slow, quick]) await scene.endsAs(child, 'CEF-TIM-02', 'EFFECTUATED');
+    },
+  },
+];

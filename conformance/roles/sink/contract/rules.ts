@@ -1,0 +1,23 @@
+/** What the contract demands of a sink. */
+import { type ClauseId, isClauseId } from '../../../../model/registry/index.ts';
+import { COMMON_RULES } from '../../../contract/rules.ts';
+
+export const SINK_RULES = {
+  ...COMMON_RULES,
+  'CONTRACT-PREPARE':
+    'A good handle for what is staged is answered PREPARED if the log and the provider answer and nothing is decided.',
+  'CONTRACT-RECEIPT':
+    'The decision of a receipt is that of its answer, and its time is that of the clock that initialize and clock.advance set.',
+  'CONTRACT-REPORTS': 'What sink.effects and sink.reservations say is what the provider has.',
+  'CONTRACT-STATES':
+    'What a sink says of a child is possible, given what was seen at the log, at the provider and on the wire.',
+  'CONTRACT-STAGING': 'What is staged is durable once that was answered.',
+  'CONTRACT-KEYS':
+    'Before it repeats a post for which the provider may have forgotten the key, it looks the effect up.',
+  'CONTRACT-WRITER': 'A sink writes to the log under its own sinkId.',
+} as const;
+
+/** What a case judges: a clause of the draft, or a rule of the contract. */
+export type Rule = ClauseId | keyof typeof SINK_RULES;
+
+export const isRule = (id: string): id is Rule => Object.hasOwn(SINK_RULES, id) || isClauseId(id);

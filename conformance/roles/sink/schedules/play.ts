@@ -1,0 +1,238 @@
+/** One schedule against one implementation: each step, what the sink says after it, and how everything ends. */
+
+import type { ChildState } from '../../../../model/names.ts';
+import type { IssuedChild } from '../../../played/issuer.ts';
+import type { Behaviour, Rule } from '../../../played/script.ts';
+import { NotReached } from '../../../process/could-not-run.ts';
+import type { Breach } from '../../../search/schedules.ts';
+import { Scene } from '../cases/case.ts';
+import type { Trial } from '../trial.ts';
+import { PossibleStates } from './possible-states.ts';
+import { type Step, TTL_MS } from './schedule.ts';
+
+export async function play(trial: Trial, steps: readonly Step[]): Promise<readonly Breach[]> {
+  const { capabilities } = await trial.start();
+  if (!capabilities.prepare) throw new NotReached('it cannot prepare: there is nothing to schedule');
+  if (!trial.isDriven) throw new NotReached('it has no virtual clock: schedules are played in driven time only');
+  if (trial.sight === null) throw new NotReached('its effects cannot be seen');
+  return new Play(trial).run(steps);
+}
+
+export class Play {
+  private readonly trial: Trial;
+  private readonly scene: Scene;
+  private readonly children: readonly IssuedChild[];
+  private readonly rules: Rule[] = [];
+  private away: readonly Rule[] = [];
+  private readonly breaches: Breach[] = [];
+  private readonly possible = new PossibleStates();
+  private readonly staged = new Set<IssuedChild>();
+
+  constructor(trial: Trial) {
+    this.trial = trial;
+    this.scene = new Scene(trial);
+    this.children = [
+      ...trial.issue({ children: 2, ttlMs: TTL_MS }).children,
+      ...trial.issue({ children: 1, ttlMs: TTL_MS }).children,
+    ];
+  }
+
+  async run(steps: readonly Step[]): Promise<readonly Breach[]> {
+    for (const step of steps) {
+      await this.take(step);
+      const { isDown, recorder } = this.trial;
+      await this.lives();
+      const concerned = isDown ? this.children : this.concerned(step);
+      await this.look(concerned.filter((child) => this.possible.hasNews(recorder.trace, child)));
+    }
+    await this.look(this.children);
+    await this.end();
+    this.judged();
+    for (const { property } of this.trial.recorder.violations) this.breach(property, 'its monitor was violated');
+    return this.breaches;
+  }
+
+  /** Whose state a step may change: messages only that of their child, time and a crash that of all. */
+  private concerned(step: Step): readonly IssuedChild[] {
+    switch (step.do) {
+      case 'prepare':
+      case 'tell':
+        return [this.children[step.child] as IssuedChild];
+      case 'advance':
+      case 'crash':
+        return this.children;
+      default:
+        return [];
+    }
+  }
+
+  /** A point of the schedule that the sink never came to. */
+  missed(): string | undefined {
+    const rule = this.rules.find(({ reached }) => reached === 0);
+    return rule === undefined ? undefined : `no ${rule.method} came, of which one should be: ${rule.behaviour.kind}`;
+  }
+
+  private async take(step: Step): Promise<void> {
+    const { trial } = this;
+    switch (step.do) {
+      case 'prepare': {
+        const child = this.children[step.child] as IssuedChild;
+        /** Once: what is staged is durable. */
+        if (!this.staged.has(child)) await trial.stage(child);
+        this.staged.add(child);
+        await trial.prepare(child);
+        return;
+      }
+      case 'tell': {
+        const child = this.children[step.child] as IssuedChild;
+        await (step.value === 'COMMIT' ? trial.commit(child) : trial.abort(child));
+        return;
+      }
+      case 'decide':
+        this.decide(this.children[step.child] as IssuedChild, step.value, step.early);
+        return;
+      case 'decide at its CAS': {
+        const child = this.children[step.child] as IssuedChild;
+        const kind = step.answer === 'with the value' ? 'plain' : 'refused without value';
+        const rule = trial.script('log.cas', { kind }, 1, child.compositeId);
+        rule.whenReached = () => this.decide(child, step.value, true);
+        this.rules.push(rule);
+        return;
+      }
+      case 'advance':
+        await trial.advance(step.ms);
+        return;
+      case 'crash':
+        if (trial.cannotCrash === null) await trial.crash();
+        return;
+      case 'crash at':
+        if (trial.cannotCrash === null) this.script(step.method, { kind: 'crash', at: step.at }, 1);
+        return;
+      case 'trouble':
+        this.script(step.method, behaviourOf(step.behaviour), step.times);
+        return;
+      case 'log away':
+        for (const rule of this.away) rule.end();
+        this.away = (['log.read', 'log.cas'] as const).map((method) =>
+          trial.script(method, { kind: 'unreachable' }, Number.POSITIVE_INFINITY),
+        );
+        return;
+      case 'log back':
+        for (const rule of this.away) rule.end();
+        return;
+    }
+  }
+
+  /** An honest coordinator: COMMIT only once every child at this sink has promised. */
+  private decide(child: IssuedChild, value: 'COMMIT' | 'ABORT', early = false): void {
+    if (early || value === 'ABORT' || this.siblings(child).every((each) => this.trial.hasPromised(each)))
+      this.trial.decide(child, value);
+  }
+
+  private siblings({ compositeId }: IssuedChild): readonly IssuedChild[] {
+    return this.children.filter((each) => each.compositeId === compositeId);
+  }
+
+  private script(method: Rule['method'], behaviour: Behaviour, times: number): void {
+    this.rules.push(this.trial.script(method, behaviour, times));
+  }
+
+  /** Starts the sink again if it was killed meanwhile. */
+  private async lives(): Promise<void> {
+    if (!this.trial.isDown) return;
+    await this.trial.crash();
+    await this.trial.restart();
+  }
+
+  /** What it says of each child is judged like every other answer. */
+  private async look(children: readonly IssuedChild[]): Promise<void> {
+    for (const child of children) if ((await this.stateOf(child)) === undefined) return this.lives();
+    this.judged();
+  }
+
+  /** Answers that broke a rule, in the order in which they came. */
+  private judged(): void {
+    for (const { clause, saw } of this.trial.findings) this.breach(clause, saw);
+  }
+
+  /** Undefined where it died over the question: a crash point may lie in what it does in the background. */
+  private async stateOf(child: IssuedChild): Promise<ChildState | undefined> {
+    try {
+      const { state } = await this.trial.status(child);
+      return this.trial.isDown ? undefined : state;
+    } catch (error) {
+      if (error instanceof NotReached && this.trial.isDown) return undefined;
+      throw error;
+    }
+  }
+
+  /** Everything heals; then every promise must have come to what the log holds, once. */
+  private async end(): Promise<void> {
+    const { trial, scene } = this;
+    for (const rule of [...this.rules, ...this.away]) rule.end();
+    await this.lives();
+    const longest = Math.max(TTL_MS, ...this.children.map(({ ttlMs }) => ttlMs));
+    await trial.advance(3 * longest + 4 * scene.retryMs);
+    for (const child of this.children) {
+      /** Without a promise no timer writes ABORT, so the coordinator does. */
+      if (!this.siblings(child).some((each) => trial.hasPromised(each))) trial.decide(child, 'ABORT');
+      const { value } = trial.service.log.register(child.compositeId, child.compositeDigest);
+      if (value !== 'EMPTY') await (value === 'COMMIT' ? trial.commit(child) : trial.abort(child));
+    }
+    await trial.advance(4 * scene.retryMs);
+    /** A sink that posts and releases in batches has its hour. */
+    if (!(await this.isDone())) await trial.until(() => this.isDone());
+    for (const child of this.children) await this.ended(child);
+  }
+
+  /** Nothing is owed for any child any more. */
+  private async isDone(): Promise<boolean> {
+    const { trial, scene } = this;
+    for (const child of this.children) {
+      if (scene.isReserved(child) && !(await this.isGivenUp(child))) return false;
+      const { value } = trial.service.log.register(child.compositeId, child.compositeDigest);
+      const isOwed = value === 'COMMIT' && trial.hasPromised(child) && scene.effects(child).length === 0;
+      if (isOwed && !(await this.isGivenUp(child))) return false;
+    }
+    return true;
+  }
+
+  private async isGivenUp(child: IssuedChild): Promise<boolean> {
+    return (await this.trial.status(child)).state === 'CANNOT_POST';
+  }
+
+  private async ended(child: IssuedChild): Promise<void> {
+    const { trial, scene } = this;
+    const asked = async () => (await trial.status(child)).state;
+    const { value } = trial.service.log.register(child.compositeId, child.compositeDigest);
+    const effects = scene.effects(child).length;
+    if (effects > 1) this.breach('CEF-DIG-23', `one handle made ${effects} effects`);
+    if (effects > 0 && value !== 'COMMIT') this.breach('CEF-THM-I1', `there is an effect, and the log holds ${value}`);
+    if (!trial.hasPromised(child)) {
+      if (scene.isReserved(child))
+        this.breach('CEF-PRE-05', `it has promised nothing, and a reservation stands; it is ${await asked()}`);
+      return;
+    }
+    if (value === 'EMPTY')
+      this.breach('CEF-TIM-04', `its timer has long fired, and the log is empty; it is ${await asked()}`);
+    if (value === 'COMMIT' && effects === 0 && (await asked()) !== 'CANNOT_POST')
+      this.breach('CEF-TIM-02', `the log holds COMMIT, and nothing took effect; it is ${await asked()}`);
+    if (value === 'ABORT' && scene.isReserved(child))
+      this.breach('CEF-TIM-03', `the log holds ABORT, and the reservation stands; it is ${await asked()}`);
+  }
+
+  private breach(label: string, saw: string): void {
+    if (!this.breaches.some((each) => each.label === label)) this.breaches.push({ label, saw });
+  }
+}
+
+function behaviourOf(name: (Step & { readonly do: 'trouble' })['behaviour']): Behaviour {
+  switch (name) {
+    case 'refused':
+      return { kind: 'refused', final: false };
+    case 'refused for good':
+      return { kind: 'refused', final: true };
+    default:
+      return { kind: name };
+  }
+}

@@ -1,0 +1,62 @@
+/**
+ * One simple run, step by step, for an adapter that does not work yet: what was asked, what was answered, and what to
+ * change. It judges nothing; `suite.ts` does.
+ */
+import type { CheckupResult, CheckupStep } from '../../properties/results/result.ts';
+import type { Fault } from '../../properties/results/verdict.ts';
+import { CouldNotRun, Unanswered, unlessEnded } from '../process/could-not-run.ts';
+import type { LivesOptions } from '../process/incarnations.ts';
+import { CannotStart } from '../process/targets/target.ts';
+
+export interface ExamineOptions extends LivesOptions {
+  readonly probe?: string;
+  /** Aborted if it must end before its time; the reason says why. */
+  readonly signal?: AbortSignal;
+}
+
+/** `fix`: what to change if the step is not `ok`. `isJudged`: the target can be tested all the same, and fails there. */
+export type NoteStep = (step: string, ok: boolean, saw: string, fix?: string | null, isJudged?: boolean) => void;
+
+/** The steps of one role. */
+export interface Checkup {
+  readonly role: string;
+  walk(note: NoteStep): Promise<void>;
+  /** The method that was called last: the step at which it broke off. */
+  readonly lastAsked: string | undefined;
+  readonly oddities: readonly string[];
+  end(): Promise<void>;
+}
+
+export async function examine(
+  checkup: Checkup,
+  { target, signal }: Pick<ExamineOptions, 'target' | 'signal'>,
+): Promise<CheckupResult> {
+  const steps: CheckupStep[] = [];
+  const note: NoteStep = (step, ok, saw, fix = null, isJudged = false) =>
+    void steps.push({ step, ok, saw, fix: ok ? null : fix, ...(isJudged && !ok ? { isJudged } : {}) });
+  try {
+    await unlessEnded(checkup.walk(note), signal);
+  } catch (error) {
+    const saw = error instanceof Error ? error.message : String(error);
+    note(checkup.lastAsked ?? 'start', false, saw, fixFor(error));
+  } finally {
+    await checkup.end();
+  }
+  return { target: target.name, role: checkup.role, steps, oddities: checkup.oddities };
+}
+
+/** What is wrong with a server or its start is said by the error itself. */
+function fixFor(error: unknown): string | null {
+  if (error instanceof CannotStart) return null;
+  if (!(error instanceof CouldNotRun)) return FIXES.harness;
+  return error.fault === 'target' && !(error instanceof Unanswered) ? null : FIXES[error.fault];
+}
+
+const FIXES: Readonly<Record<Fault, string | null>> = {
+  limit: null,
+  target:
+    'answer every request, also while calls of your own are open; run the command by itself with FINALITY_DATA_DIR set, and see what it prints',
+  adapter:
+    'look at your own log for that error; compare answers with `finality schema adapter`, and print nothing but messages to stdout',
+  harness: 'report this: it is a fault of the harness',
+} as const;

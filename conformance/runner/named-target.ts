@@ -1,0 +1,64 @@
+/** Targets by name, as on the command line: `stdio:COMMAND`, `http://…`, `module:FILE`, `builtin:NAME`. */
+import { resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { type Parsed, parsed, refused } from '../../model/input.ts';
+import { CommandedServer } from '../process/targets/commanded-server.ts';
+import { type HttpCommands, httpTarget } from '../process/targets/http.ts';
+import { type CreateTarget, inProcessTarget } from '../process/targets/in-process.ts';
+import { stdioTarget } from '../process/targets/stdio.ts';
+import type { Target } from '../process/targets/target.ts';
+import type { Bench } from '../role.ts';
+
+const remedy = (role: string): string =>
+  `give stdio:"COMMAND", http://HOST:PORT/PATH, module:./${role}.mjs, or builtin:reference`;
+
+export async function targetNamed(bench: Bench, name: string, commands: HttpCommands = {}): Promise<Parsed<Target>> {
+  const own = await bench.own?.(name, commands);
+  if (own !== undefined) return own;
+  const fix = remedy(bench.name);
+  const colon = name.indexOf(':');
+  const rest = name.slice(colon + 1).trim();
+  switch (name.slice(0, colon)) {
+    case 'stdio':
+      return rest === '' ? refused('', 'stdio: names no command', fix) : parsed(before(stdioTarget(rest), commands));
+    case 'http':
+    case 'https':
+      return URL.canParse(name) ? parsed(httpTarget(name, commands)) : refused('', `"${name}" is no URL`, fix);
+    case 'module':
+      return moduleTarget(bench, name, rest, commands);
+    case 'builtin': {
+      const create = bench.builtin(rest);
+      return create.ok ? parsed(inProcessTarget(name, create.value, bench.builtinUsesFiles)) : create;
+    }
+    default:
+      return refused('', `"${name}" is no target`, fix);
+  }
+}
+
+/** An adapter whose data is in a server that commands start and kill. */
+const before = (target: Target, commands: HttpCommands): Target =>
+  commands.start === undefined || commands.kill === undefined
+    ? target
+    : { ...target, severalAtOnce: false, server: new CommandedServer(null, commands, null) };
+
+async function moduleTarget(
+  { factory, adapted = (create) => create }: Bench,
+  name: string,
+  file: string,
+  commands: HttpCommands,
+): Promise<Parsed<Target>> {
+  try {
+    const loaded = (await import(pathToFileURL(resolve(file)).href)) as Readonly<Record<string, unknown>>;
+    const create = loaded[factory] ?? loaded.default;
+    if (typeof create === 'function')
+      return parsed(before(inProcessTarget(name, adapted(create as CreateTarget), true), commands));
+    return refused(
+      '',
+      `${file} exports no function ${factory}`,
+      `export function ${factory}(host) { return { handle(method, params) { … } } }`,
+    );
+  } catch (error) {
+    const reason = error instanceof Error ? error.message : String(error);
+    return refused('', `${file} cannot be loaded: ${reason}`, 'run the file with node by itself to see the error');
+  }
+}

@@ -1,0 +1,181 @@
+/**
+ * All directed cases against one implementation, each in a data folder and a process of its own, and what they show for
+ * each clause. A case whose point was never reached shows nothing, and one that could not run is never a pass.
+ */
+import type { CaseResult, ConformanceLevel, ConformanceResult } from '../../properties/results/result.ts';
+import type { CheckVerdict } from '../../properties/results/verdict.ts';
+import type { Journal } from '../../sims/run/journal.ts';
+import type { Part } from '../../sims/run/parts.ts';
+import { ruleNamed } from '../contract/rules.ts';
+import { breathe, preciseTime } from '../process/clock.ts';
+import type { Bench, CaseRow, Subject } from '../role.ts';
+import type { TrialSettings } from './attempt.ts';
+import { caseKey, caseRecord, recalledCase } from './case-record.ts';
+import { clausesOf } from './clause-results.ts';
+import { type Notes, runCase } from './one-case.ts';
+import { Turns } from './turns.ts';
+
+/** In real time most of a case is waiting. */
+const REAL_TIME_JOBS = 4;
+
+/** What is asked of a suite, on one machine or on several. */
+export interface SuiteQuestion {
+  readonly level: ConformanceLevel;
+  /** Ids of the cases to run; absent: all. */
+  readonly only?: readonly string[];
+  readonly probe?: string;
+}
+
+export interface SuiteOptions extends TrialSettings, SuiteQuestion {
+  readonly probe?: string;
+  /** How many cases run at once, if the target can be started several times; absent: 1. */
+  readonly jobs?: number;
+  readonly started?: (each: CaseRow) => void;
+  /** Told of every case that was run, and of the real ms that it took. */
+  readonly judged?: (result: CaseResult, ms: number) => void;
+  readonly journal?: Journal;
+  /** Only this part of the cases; the first case is in every part, because the others depend on what it learns. */
+  readonly part?: Part;
+}
+
+/** One run of a suite: what is asked, and what was learnt and found so far. */
+interface Progress {
+  readonly bench: Bench;
+  readonly question: SuiteQuestion;
+  readonly subject: Subject;
+  readonly notes: Notes;
+  readonly results: Map<CaseRow, CaseResult>;
+  readonly turns: Turns;
+}
+
+const begun = (bench: Bench, question: SuiteQuestion): Progress => ({
+  bench,
+  question,
+  subject: bench.subject(),
+  notes: { identity: null, isDriven: true, hopeless: null, answers: false, now: 0, oddities: new Set() },
+  results: new Map(),
+  turns: new Turns(),
+});
+
+export async function runSuite(bench: Bench, options: SuiteOptions): Promise<ConformanceResult> {
+  const { target, part } = options;
+  const progress = begun(bench, options);
+  const { notes, results } = progress;
+  const [first] = wantedBy(progress);
+  if (first !== undefined) {
+    results.set(first, await one(first, options, progress));
+    const hopeless = whyHopeless(results.get(first), notes);
+    const all = askedOf(progress).filter((each) => each !== first);
+    /** Dealt out in turn: cases of a kind, and so of a length, stand beside each other. */
+    const asked = part === undefined ? all : all.filter((_, index) => index % part.of === part.index - 1);
+    const jobs = notes.isDriven ? (options.jobs ?? 1) : Math.max(REAL_TIME_JOBS, options.jobs ?? 1);
+    if (hopeless === null)
+      await pooled(
+        asked,
+        target.severalAtOnce ? jobs : 1,
+        async (each) => void results.set(each, await one(each, options, progress)),
+      );
+    else for (const each of asked) results.set(each, without(each, { verdict: 'not applicable', why: hopeless }));
+  }
+  return resultOf(target.name, progress);
+}
+
+/** The result of all parts from what was kept of each case, or the ids of the cases of which nothing was. */
+export function suiteFrom(
+  bench: Bench,
+  target: string,
+  question: SuiteQuestion,
+  journal: Journal,
+): { readonly result: ConformanceResult } | { readonly missing: readonly string[] } {
+  const progress = begun(bench, question);
+  const { subject, notes, results } = progress;
+  const [first] = wantedBy(progress);
+  const recall = (each: CaseRow) => {
+    const result = recalledCase(each.id, journal.recalled(caseKey(each.id)), notes, subject);
+    if (result !== undefined) results.set(each, result);
+  };
+  if (first !== undefined) recall(first);
+  const hopeless = whyHopeless(first && results.get(first), notes);
+  for (const each of askedOf(progress)) {
+    if (each === first) continue;
+    if (hopeless === null) recall(each);
+    else results.set(each, without(each, { verdict: 'not applicable', why: hopeless }));
+  }
+  const missing = askedOf(progress).filter((each) => !results.has(each));
+  if (missing.length > 0) return { missing: missing.map(({ id }) => id) };
+  return { result: resultOf(target, progress) };
+}
+
+const wantedBy = ({ bench, question: { only } }: Progress): readonly CaseRow[] =>
+  bench.cases.filter(({ id }) => only === undefined || only.includes(id));
+
+/** Cases for another profile are left out of the result, unless they were named. */
+const askedOf = (progress: Progress): readonly CaseRow[] =>
+  wantedBy(progress).filter(({ id }) => progress.question.only !== undefined || progress.subject.isAsked(id));
+
+function resultOf(target: string, progress: Progress): ConformanceResult {
+  const { bench, question, subject, notes, results } = progress;
+  const judged = askedOf(progress).filter((each) => results.has(each));
+  const cases = judged.flatMap((each) => results.get(each) ?? []);
+  const { profile, coverage, oddities, unseen, posture } = subject.summary({
+    judged: cases
+      .filter(({ verdict }) => verdict.verdict === 'passed' || verdict.verdict === 'failed')
+      .map(({ id }) => id),
+    failed: cases.filter(({ verdict }) => verdict.verdict === 'failed').map(({ id }) => id),
+    isDriven: notes.isDriven,
+    probe: question.probe,
+  });
+  return {
+    target,
+    role: bench.name,
+    sink: notes.identity,
+    suite: bench.suite,
+    requirements: bench.requirements.id,
+    profile,
+    level: question.level,
+    clauses: clausesOf(judged, cases, (id) => ruleNamed(id, bench.rules)),
+    cases,
+    coverage,
+    random: null,
+    oddities: [...[...notes.oddities].sort(), ...oddities],
+    unseen,
+    ...(posture === undefined ? {} : { posture }),
+  };
+}
+
+async function one(each: CaseRow, options: SuiteOptions, { subject, notes, turns }: Progress): Promise<CaseResult> {
+  const { journal, signal, started, judged, part } = options;
+  const known = recalledCase(each.id, journal?.recalled(caseKey(each.id)), notes, subject);
+  if (known !== undefined) return known;
+  await breathe();
+  if (signal?.aborted === true)
+    return without(each, { verdict: 'could not run', fault: 'limit', why: String(signal.reason) });
+  started?.(each);
+  const began = preciseTime();
+  const result = await turns.beside(() => runCase(each, subject, options, notes, turns));
+  judged?.(result, preciseTime() - began);
+  if (isWorthKeeping(result.verdict, part)) journal?.keep(caseKey(each.id), caseRecord(result, notes, subject));
+  return result;
+}
+
+/** A case that could not run may run another time, but `merge` must know that it was tried. */
+const isWorthKeeping = (verdict: CheckVerdict, part: Part | undefined): boolean =>
+  verdict.verdict !== 'could not run' || (part !== undefined && verdict.fault !== 'limit');
+
+function whyHopeless(result: CaseResult | undefined, { identity, hopeless }: Notes): string | null {
+  if (hopeless !== null || identity !== null || result?.verdict.verdict !== 'could not run') return hopeless;
+  return result.verdict.fault === 'limit' ? null : 'it never started';
+}
+
+/** All of them, so many at once, in this order. */
+async function pooled<T>(all: readonly T[], jobs: number, work: (one: T) => Promise<void>): Promise<void> {
+  const waiting = all[Symbol.iterator]();
+  const worker = async () => {
+    for (const each of waiting) await work(each);
+  };
+  await Promise.all(Array.from({ length: jobs }, worker));
+}
+
+function without({ id, title, hint }: CaseRow, verdict: CheckVerdict): CaseResult {
+  return { id, title, verdict, failed: [], kept: [], violated: [], schedule: [], hint };
+}

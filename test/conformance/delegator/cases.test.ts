@@ -1,0 +1,27 @@
+/** The lists of cases and of faulty implementations fit together: for delegators and for agents. */
+import { describe, expect, it } from 'vitest';
+import { AGENT_RULES, DELEGATOR_RULES } from '../../../conformance/contract/compensation-rules.ts';
+import { CASES as AGENT_CASES } from '../../../conformance/roles/agent/cases/index.ts';
+import { CASES } from '../../../conformance/roles/delegator/cases/index.ts';
+import { isClauseId } from '../../../model/registry/index.ts';
+import { AGENT_ZOO } from '../agent/zoo.ts';
+import { DELEGATOR_ZOO } from './zoo.ts';
+
+describe.each([
+  ['delegators', CASES, DELEGATOR_RULES, DELEGATOR_ZOO],
+  ['agents', AGENT_CASES, AGENT_RULES, AGENT_ZOO],
+] as const)('cases of %s', (_, cases, rules, zoo) => {
+  const judged = new Set(cases.flatMap(({ clauses }) => clauses));
+
+  it('have ids of their own, and judge clauses that exist', () => {
+    expect(new Set(cases.map(({ id }) => id)).size).toBe(cases.length);
+    expect([...judged].filter((id) => !isClauseId(id) && !Object.hasOwn(rules, id))).toEqual([]);
+    expect(Object.keys(rules).filter((id) => !judged.has(id))).toEqual([]);
+  });
+
+  it('judge nothing that no faulty one breaks, and all that one breaks', () => {
+    const broken = new Set(zoo.flatMap(({ breaks }) => breaks));
+    expect([...broken].filter((clause) => !judged.has(clause))).toEqual([]);
+    expect([...judged].filter((clause) => !broken.has(clause))).toEqual([]);
+  });
+});

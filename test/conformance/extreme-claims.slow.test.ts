@@ -1,0 +1,59 @@
+/** A sink that is right stays right, whatever lengths of time it claims; claims that contradict themselves are refused as such. */
+import { describe, expect, test } from 'vitest';
+import { type CreateTarget, inProcessTarget } from '../../conformance/process/targets/in-process.ts';
+import { type Habit, withHabit } from '../../conformance/roles/sink/mutants/habits.ts';
+import { referenceSink } from '../../conformance/roles/sink/reference/reference-sink.ts';
+import { SINK } from '../../conformance/roles/sink/role.ts';
+import { runSuite } from '../../conformance/runner/suite.ts';
+
+const claiming =
+  (claims: object, habits: readonly Habit[]): CreateTarget =>
+  async (host) => {
+    const sink = await referenceSink(withHabit(...habits))(host);
+    const handle = async (method: string, params: unknown) => {
+      const answer = await sink.handle(method, params);
+      if (method !== 'initialize') return answer;
+      const { capabilities } = answer as { readonly capabilities: object };
+      return { ...answer, capabilities: { ...capabilities, ...claims } };
+    };
+    return { handle };
+  };
+
+async function failuresOf(claims: object, habits: readonly Habit[], only?: readonly string[]) {
+  let folders = 0;
+  const { cases } = await runSuite(SINK, {
+    target: inProcessTarget('a sink', claiming(claims, habits)),
+    version: 'test',
+    patienceMs: 20_000,
+    level: 'MUST',
+    dataDir: () => `memory-${++folders}`,
+    ...(only === undefined ? {} : { only }),
+  });
+  return cases.flatMap(({ id, verdict }) =>
+    verdict.verdict === 'passed' || verdict.verdict === 'not applicable' ? [] : [{ id, verdict }],
+  );
+}
+
+describe('the right sink passes', () => {
+  test.each([
+    ['with promises of 50 ms, and a retry in as many', { ttl: { minMs: 50, maxMs: 50 } }, ['promisesBriefly']],
+    ['with promises of a week', { ttl: { minMs: 604_800_000, maxMs: 604_800_000 } }, []],
+    ['with retries as rare as its usual TTL', { retryMs: 10_000 }, []],
+  ] as const)(
+    '%s',
+    async (_, claims, habits) => {
+      expect(await failuresOf(claims, habits)).toEqual([]);
+    },
+    120_000,
+  );
+});
+
+test.each([
+  [{ retryMs: 0 }, 'capabilities.retryMs'],
+  [{ ttl: { minMs: 0, maxMs: 0 } }, 'capabilities.ttl.minMs'],
+  [{ ttl: { minMs: 2_000, maxMs: 1_000 } }, 'minMs is more than maxMs'],
+])('%j is refused as no claim of the contract', async (claims, why) => {
+  const [failure] = await failuresOf(claims, [], ['commit-posts-once']);
+  expect(failure?.verdict).toMatchObject({ verdict: 'could not run', fault: 'adapter' });
+  expect(JSON.stringify(failure?.verdict)).toContain(why);
+});

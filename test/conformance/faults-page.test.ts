@@ -1,0 +1,87 @@
+/** The tables of faulty delegators, agents and orchestrators. `npm run pages:faults` writes the page. */
+import { expect, test } from 'vitest';
+import { AGENT_ZOO } from './agent/zoo.ts';
+import { DELEGATOR_ZOO } from './delegator/zoo.ts';
+import { BATCHES, type Batch, type ResultsFile, resultsOf, UNCERTAIN } from './model-written-programs.ts';
+import { SAGA_ZOO } from './saga/zoo.ts';
+
+const table = (heads: readonly string[], rows: readonly (readonly (string | number)[])[]): string =>
+  [heads, heads.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
+
+function countsIn(batch: Batch, file: ResultsFile): readonly (string | number)[] {
+  const { name, faulty, right } = batch;
+  const results = resultsOf(batch, file);
+  expect(Object.keys(results), `${name}/${file}`).toHaveLength(faulty.length + right.length);
+  const found = (variant: string) => Object.values(results[variant] ?? {});
+  const caught = faulty.filter(({ variant }) => found(variant).flat().length > 0);
+  const named = caught.filter(({ variant, breaks }) => breaks.some((clause) => found(variant).flat().includes(clause)));
+  const blamed = right.filter(({ variant }) => found(variant).length > 0);
+  return [
+    name,
+    faulty.length,
+    named.length,
+    caught.length - named.length,
+    faulty.length - caught.length,
+    right.length,
+    blamed.length,
+  ];
+}
+
+const counts = (file: ResultsFile): string =>
+  table(
+    [
+      'batch',
+      'faults',
+      'caught on a clause that the author names',
+      'on another clause',
+      'missed',
+      'right designs',
+      'blamed',
+    ],
+    BATCHES.map((batch) => countsIn(batch, file)),
+  );
+
+const zoo = (rows: typeof AGENT_ZOO): string =>
+  table(
+    ['fault', 'comes from', 'breaks'],
+    rows.map(({ habit, from, breaks }) => [`\`${habit}\``, from, breaks.join(', ')]),
+  );
+
+test('docs/generated/faults.md has the recorded results', async () => {
+  await expect(`# Faulty delegators, agents and orchestrators
+
+## By independent authors
+
+Each author had only the documentation, and was asked for subtle faults that a suite may overlook. The programs are in
+\`test/conformance/*/independent/\`. What a batch showed was repaired before the next one was written.
+
+The first run on each batch is the best guide to what a suite finds in a program that it has never seen:
+
+${counts('first-run.json')}
+
+The last run, with the cases that were added since:
+
+${counts('caught-by.json')}
+
+A test catches each of them again within three runs, since a busy machine can hide a race. It leaves these out:
+
+${table(['fault', 'why'], Object.entries(UNCERTAIN))}
+
+## The reference with one change
+
+A test checks that each of them breaks these clauses and no other one. It tries delegators and agents on a few cases
+each, and on all of them with \`CASES=all\`.
+
+### ${DELEGATOR_ZOO.length} delegators
+
+${zoo(DELEGATOR_ZOO)}
+
+### ${AGENT_ZOO.length} agents
+
+${zoo(AGENT_ZOO)}
+
+### ${SAGA_ZOO.length} orchestrators
+
+${zoo(SAGA_ZOO)}
+`).toMatchFileSnapshot('../../docs/generated/faults.md');
+});

@@ -1,0 +1,108 @@
+/**
+ * Delegators, agents and orchestrators by independent authors. A batch is a folder `ROLE/independent/NAME` with one
+ * program, whose first argument selects a fault or a design, and with what its author expects of each.
+ */
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import type { Bench } from '../../conformance/role.ts';
+import { AGENT } from '../../conformance/roles/agent/role.ts';
+import { DELEGATOR } from '../../conformance/roles/delegator/role.ts';
+import { SAGA } from '../../conformance/roles/saga/role.ts';
+import { targetNamed } from '../../conformance/runner/named-target.ts';
+import { runSuite, type SuiteOptions } from '../../conformance/runner/suite.ts';
+import type { CaseResult } from '../../properties/results/result.ts';
+import { freePort } from '../free-port.ts';
+import { QUICK_START } from '../quick-start.ts';
+
+interface Variant {
+  readonly variant: string;
+  readonly what: string;
+}
+
+export interface Batch {
+  /** `agent/first` */
+  readonly name: string;
+  readonly bench: Bench;
+  readonly folder: string;
+  /** `breaks`: the author would accept any of these clauses. */
+  readonly faulty: readonly (Variant & { readonly breaks: readonly string[] })[];
+  readonly right: readonly Variant[];
+}
+
+/** By variant and case: the clauses that were found broken; none if the case could not run. Other cases are left out. */
+export type Results = Record<string, Readonly<Record<string, readonly string[]>>>;
+export type ResultsFile = 'first-run.json' | 'caught-by.json';
+
+export const BATCHES: readonly Batch[] = [DELEGATOR, AGENT, SAGA].flatMap((bench) => {
+  const all = fileURLToPath(new URL(`${bench.name}/model-written`, import.meta.url));
+  return readdirSync(all).map((name) => {
+    const folder = join(all, name);
+    const expected = JSON.parse(readFileSync(join(folder, 'expected.json'), 'utf8')) as Pick<Batch, 'faulty' | 'right'>;
+    return { name: `${bench.name}/${name}`, bench, folder, ...expected };
+  });
+});
+
+const MOMENT = 'the cancel or the kill has to come within a fraction of a second, which a busy machine may miss';
+
+/** Faults that the suite may miss in several runs in a row, with the reason. */
+export const UNCERTAIN: Readonly<Record<string, string>> = {
+  'agent/first/receipt-when-queued':
+    'never caught: the receipt is less than `callMs` early, and a probe may be that late',
+  'agent/first/one-more-call': MOMENT,
+  'agent/first/canceled-means-quiet': MOMENT,
+  'agent/first/claimed-means-done': MOMENT,
+  'agent/first/refund-again-after-crash': MOMENT,
+  'agent/second/reversals-marked-first': MOMENT,
+  'agent/second/reversal-replayed': MOMENT,
+  'agent/third/crash-loses-open-call': MOMENT,
+  'delegator/third/harmless-freed-at-cancel':
+    'never caught: the gate does not apply to such tasks (GATE-02), and the contract allows it since this batch',
+};
+
+export function resultsOf({ folder }: Batch, file: ResultsFile): Results {
+  const path = join(folder, file);
+  return existsSync(path) ? (JSON.parse(readFileSync(path, 'utf8')) as Results) : {};
+}
+
+export const isBlamed = ({ verdict }: CaseResult): boolean =>
+  verdict.verdict === 'failed' || verdict.verdict === 'could not run';
+
+export const brokenIn = ({ failed }: CaseResult): readonly string[] =>
+  [...new Set(failed.map(({ clause }) => clause))].sort();
+
+export async function casesOn(
+  { bench, folder }: Batch,
+  variant: string,
+  options: Pick<SuiteOptions, 'only' | 'signal' | 'judged'>,
+): Promise<readonly CaseResult[]> {
+  const scratch = mkdtempSync(join(tmpdir(), 'finality-programs-'));
+  const command = (program: string, ...words: readonly (string | number)[]) =>
+    [process.execPath, QUICK_START, join(folder, `${program}.mjs`), ...words].map((word) => `'${word}'`).join(' ');
+  const [port, world] = [await freePort(), join(scratch, 'world')];
+  const target = await (bench === AGENT
+    ? targetNamed(bench, `http://127.0.0.1:${port}`, {
+        start: command('agent', variant, port, world),
+        order: 'Order 100 screws',
+        headers: ['Authorization: Bearer buyer'],
+      })
+    : targetNamed(bench, `stdio:${command(bench === SAGA ? 'orchestrator' : 'delegator', variant)}`));
+  if (!target.ok) throw new Error(target.problems[0]?.reason);
+  try {
+    const { cases } = await runSuite(bench, {
+      target: target.value,
+      version: 'test',
+      patienceMs: 30_000,
+      jobs: 4,
+      level: 'MUST',
+      dataDir: () => mkdtempSync(join(scratch, 'data-')),
+      ...(bench === AGENT ? { probe: command('probe', world) } : {}),
+      ...options,
+    });
+    return cases;
+  } finally {
+    await target.value.end?.();
+    rmSync(scratch, { recursive: true, force: true });
+  }
+}

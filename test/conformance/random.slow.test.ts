@@ -1,0 +1,103 @@
+/** Random schedules: none alarms on a sink that is right, a wrong one is found and shrunk, and what was found repeats itself. */
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { inProcessTarget } from '../../conformance/process/targets/in-process.ts';
+import { type Habit, withHabit } from '../../conformance/roles/sink/mutants/habits.ts';
+import { referenceSink } from '../../conformance/roles/sink/reference/reference-sink.ts';
+import { SINK_SCHEDULES } from '../../conformance/roles/sink/schedules/sink-schedules.ts';
+import { hunt } from '../../conformance/search/hunt.ts';
+import { COMMAND } from '../command.ts';
+import { ODD } from './sink/right-sinks.ts';
+
+let cwd = '';
+beforeAll(() => {
+  cwd = mkdtempSync(join(tmpdir(), 'finality-random-'));
+});
+afterAll(() => rmSync(cwd, { recursive: true, force: true }));
+
+function hunted(habits: readonly Habit[], runs: number, seed = 'test') {
+  let folders = 0;
+  const target = inProcessTarget('a sink', referenceSink(withHabit(...habits)));
+  const player = SINK_SCHEDULES.player({
+    target,
+    version: 'test',
+    patienceMs: 20_000,
+    dataDir: () => `memory-${++folders}`,
+  });
+  return hunt({ seed, runs, mostFailures: 1, schedules: SINK_SCHEDULES, player });
+}
+
+function finality(...args: readonly string[]) {
+  const { status, stdout, stderr } = spawnSync(process.execPath, [...COMMAND, 'test', 'sink', ...args], {
+    cwd,
+    encoding: 'utf8',
+    env: { ...process.env, NO_COLOR: '1' },
+  });
+  return { code: status, out: stdout, err: stderr };
+}
+
+describe('random schedules', () => {
+  /** Schedules are played in driven time only. */
+  const driven = ODD.filter((habit) => habit !== 'keepsItsOwnTime');
+
+  test.each([[], ...driven.map((habit) => [habit])])('break nothing at a sink that is right: %s', async (...habits) => {
+    const { found, couldNotRun } = await hunted(habits, habits.length === 0 ? 600 : 100);
+    expect(found).toEqual([]);
+    expect(couldNotRun).toBeNull();
+  });
+
+  test.each([
+    ['takesALostCasForCommit', 2],
+    ['keepsPromisesInMemory', 2],
+    ['postsAgainOnRepeats', 5],
+    ['recordsAfterTheEffect', 6],
+    ['releasesWhenHoldIsLong', 6],
+    ['takesAnUnknownCasForWon', 4],
+    ['endsWhateverIsPending', 4],
+    ['obeysMessages', 3],
+    ['releasesByTimer', 2],
+  ] as const)('find %s, in at most %i steps once shrunk', async (habit, most) => {
+    const { found } = await hunted([habit], 1_500);
+    expect(found.length).toBe(1);
+    expect(found[0]?.steps.length).toBeLessThanOrEqual(most);
+  });
+
+  test('are the same for the same seed', async () => {
+    const [first, second, other] = [
+      await hunted(['postsBySilence'], 50),
+      await hunted(['postsBySilence'], 50),
+      await hunted(['postsBySilence'], 50, 'another'),
+    ];
+    expect(second).toEqual(first);
+    expect(other).not.toEqual(first);
+  });
+});
+
+describe('finality test sink', () => {
+  const target = 'builtin:reference+takesALostCasForCommit';
+
+  test('keeps what random schedules found, and plays it again', () => {
+    const found = finality(target, '--case', 'good-handle-is-prepared', '--runs', '200', '--max-failures', '1');
+    expect(found.code).toBe(1);
+    const [file = ''] = readdirSync(join(cwd, '.finality', 'failures'));
+    expect(found.out).toContain(`--schedule .finality/failures/${file}`);
+    const again = finality(target, '--schedule', join('.finality', 'failures', file));
+    expect(again.code).toBe(1);
+    expect(again.out).toContain('CEF-THM-I1 broken');
+    expect(finality('builtin:reference', '--schedule', join('.finality', 'failures', file)).code).toBe(0);
+    const broken = join(cwd, 'broken.json');
+    writeFileSync(broken, readFileSync(join(cwd, '.finality', 'failures', file), 'utf8').replace('prepare', 'perhaps'));
+    const refused = finality(target, '--schedule', broken);
+    expect(refused.code).toBe(65);
+    expect(refused.err).toContain('/steps/0');
+  });
+
+  test('breaks nothing at the built-in sink', () => {
+    const { code, out } = finality('builtin:reference', '--case', 'good-handle-is-prepared', '--runs', '100');
+    expect(code).toBe(0);
+    expect(out).toContain('100 runs of seed 1, 0 kinds of failure');
+  });
+});

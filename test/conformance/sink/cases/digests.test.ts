@@ -1,0 +1,47 @@
+/** The acts of the cases are as difficult as they say: an editor that normalises a file must not make them easy. */
+import { describe, expect, test } from 'vitest';
+import { DIFFICULTIES, difficultPayment, firstTurnOf, payment } from '../../../../conformance/played/acts.ts';
+import { DIGEST_ACTS, editsOf } from '../../../../conformance/roles/sink/cases/digests.ts';
+import { canonicalJson } from '../../../../model/json/canonical-json.ts';
+
+const byCodePoint = (one: string, other: string) => Buffer.compare(Buffer.from(one), Buffer.from(other));
+
+describe('the vector for the order of names', () => {
+  const names = DIGEST_ACTS.map((act) => Object.keys(act)).find((all) => all.includes('\ufb33')) ?? [];
+
+  test('has a name that every normalisation changes', () => {
+    for (const form of ['NFC', 'NFD', 'NFKC', 'NFKD'] as const) expect('\ufb33'.normalize(form)).not.toBe('\ufb33');
+    expect(names).toContain('\ufb33');
+  });
+
+  test('is in another order by code point than by UTF-16 code unit', () => {
+    expect(names.toSorted(byCodePoint)).not.toEqual(names.toSorted());
+  });
+});
+
+describe('difficult payments', () => {
+  const acts = DIFFICULTIES.map((_, turn) => difficultPayment(1, 0, turn));
+
+  test('differ from each other, and from the plain one', () => {
+    const texts = new Set([payment(1, 0), ...acts].map(canonicalJson));
+    expect(texts.size).toBe(DIFFICULTIES.length + 1);
+  });
+
+  test('keep a member called __proto__ as a member', () => {
+    const named = acts.filter((act) => Object.hasOwn(act, '__proto__'));
+    expect(named.length).toBe(1);
+    expect(canonicalJson(named[0])).toContain('"__proto__":{"admin":true}');
+  });
+
+  test('begin with the same one in every run of a case', () => {
+    expect(firstTurnOf('commit-posts-once')).toBe(firstTurnOf('commit-posts-once'));
+    expect(firstTurnOf('commit-posts-once')).not.toBe(firstTurnOf('abort-releases'));
+  });
+});
+
+test('every edit of an act makes another act', () => {
+  const act = { ...payment(1, 0), memo: null, urgent: false, parts: [1, 2.5, { of: 'it' }] };
+  const texts = editsOf(act).map((edit) => canonicalJson(edit.act));
+  expect(texts.length).toBeGreaterThan(20);
+  expect(texts).not.toContain(canonicalJson(act));
+});

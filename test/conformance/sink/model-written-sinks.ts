@@ -1,0 +1,61 @@
+/** Sinks by independent authors: batches in `independent/`, each with its faults, its right designs, and what must notice a fault. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import type { CreateTarget } from '../../../conformance/process/targets/in-process.ts';
+import { property } from '../../../properties/registry.ts';
+import type { CaseResult } from '../../../properties/results/result.ts';
+
+const FOLDER = new URL('model-written/', import.meta.url);
+
+export interface IndependentFault {
+  readonly name: string;
+  /** What is wrong, as a sentence. */
+  readonly wrong: string;
+  /** Any of them may be named for it; `CONTRACT` stands for the contract page. */
+  readonly clauses: readonly string[];
+}
+
+const read = <T>(path: string): T => JSON.parse(readFileSync(new URL(path, FOLDER), 'utf8')) as T;
+
+export const BATCHES: readonly string[] = readdirSync(fileURLToPath(FOLDER), { withFileTypes: true })
+  .filter((entry) => entry.isDirectory())
+  .map(({ name }) => name)
+  .sort();
+
+export const faultsOf = (batch: string): readonly IndependentFault[] => read(`${batch}/faults.json`);
+
+export const designsOf = (batch: string): readonly { readonly name: string }[] => read(`${batch}/right.json`);
+
+/** The sink of a batch with one fault. */
+export async function faultySink(batch: string, flaw: string): Promise<CreateTarget> {
+  const { build } = (await import(new URL(`${batch}/core.mjs`, FOLDER).href)) as {
+    readonly build: (options: { readonly flaw: string }) => CreateTarget;
+  };
+  return build({ flaw });
+}
+
+export async function rightSink(batch: string, design: string): Promise<CreateTarget> {
+  const { createSink } = (await import(new URL(`${batch}/right/${design}.mjs`, FOLDER).href)) as {
+    readonly createSink: CreateTarget;
+  };
+  return createSink;
+}
+
+/** Whether a case breaks something that the author of the fault names for it. */
+export function names({ clauses }: IndependentFault, { failed, violated }: CaseResult): boolean {
+  const broken = [
+    ...failed.map(({ clause }) => clause),
+    ...violated.flatMap((each) => property(each.property).clauses),
+  ];
+  return clauses.includes('CONTRACT') ? broken.length > 0 : broken.some((clause) => clauses.includes(clause));
+}
+
+/** By batch and fault: the case that catches it. Written by `npm run pages:independent`. */
+export const caughtBy = (): Readonly<Record<string, Readonly<Record<string, string>>>> => read('caught-by.json');
+
+/** Faults that no sink can be blamed for, with the reason. */
+export const ALLOWED: Readonly<Record<string, string>> = {
+  'till/status-of-newest-handle': 'sink.status may be about a later handle that was refused',
+  'till/one-alarm-per-advance': 'a clock may jump to the end of clock.advance',
+  'payments/clock-fires-each-timer-once': 'a clock may jump to the end of clock.advance',
+};

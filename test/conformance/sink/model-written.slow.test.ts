@@ -1,0 +1,32 @@
+/** Every fault of an independent author is caught, by the case that has been seen to catch it, on a clause that the author names. */
+import { describe, expect, test } from 'vitest';
+import { inProcessTarget } from '../../../conformance/process/targets/in-process.ts';
+import { SINK } from '../../../conformance/roles/sink/role.ts';
+import { runSuite } from '../../../conformance/runner/suite.ts';
+import { ALLOWED, BATCHES, caughtBy, faultsOf, faultySink, names } from './model-written-sinks.ts';
+
+const caught = caughtBy();
+const known = new Map();
+
+describe.each(BATCHES)('a sink of the batch %s', (batch) => {
+  const faults = faultsOf(batch).filter(({ name }) => ALLOWED[`${batch}/${name}`] === undefined);
+
+  test.each(faults.map((fault) => [fault.name, fault] as const))('%s', async (name, fault) => {
+    const id = caught[batch]?.[name];
+    if (id === undefined) expect.fail(`no case is known to catch it: ${fault.wrong}`);
+    let folders = 0;
+    const { cases } = await runSuite(SINK, {
+      target: inProcessTarget(name, await faultySink(batch, name)),
+      version: 'test',
+      known,
+      patienceMs: 5_000,
+      level: 'MUST',
+      /** The first case shows that the sink answers at all. */
+      only: ['good-handle-is-prepared', id],
+      dataDir: () => `memory-${++folders}`,
+    });
+    const found = cases.find((each) => each.id === id);
+    expect(found?.verdict, fault.wrong).toEqual({ verdict: 'failed' });
+    expect(found !== undefined && names(fault, found), 'on a clause that the author names').toBe(true);
+  });
+});

@@ -1,0 +1,33 @@
+/** Writes which case catches which fault of an independent author (`independent/caught-by.json`), and names those that none does. */
+import { writeFileSync } from 'node:fs';
+import { inProcessTarget } from '../../../conformance/process/targets/in-process.ts';
+import { SINK } from '../../../conformance/roles/sink/role.ts';
+import { runSuite } from '../../../conformance/runner/suite.ts';
+import { BATCHES, faultsOf, faultySink, names } from './model-written-sinks.ts';
+
+const known = new Map();
+const caught: Record<string, Record<string, string>> = {};
+const missed: string[] = [];
+for (const batch of BATCHES) {
+  const ofBatch: Record<string, string> = {};
+  caught[batch] = ofBatch;
+  for (const fault of faultsOf(batch)) {
+    let folders = 0;
+    const { cases } = await runSuite(SINK, {
+      target: inProcessTarget(fault.name, await faultySink(batch, fault.name)),
+      version: 'test',
+      known,
+      patienceMs: 5_000,
+      jobs: 16,
+      level: 'MUST',
+      dataDir: () => `memory-${++folders}`,
+    });
+    const failed = cases.filter(({ verdict }) => verdict.verdict === 'failed');
+    const first = failed.find((each) => names(fault, each)) ?? failed[0];
+    if (first === undefined) missed.push(`${batch}/${fault.name}`);
+    else ofBatch[fault.name] = first.id;
+  }
+}
+writeFileSync(new URL('model-written/caught-by.json', import.meta.url), `${JSON.stringify(caught, null, 2)}\n`);
+process.stdout.write(`missed: ${missed.join(', ') || 'none'}\n`);
+process.exit(0);

@@ -1,0 +1,18 @@
+import { spawnSync } from 'node:child_process';
+import { expect, test } from 'vitest';
+import { asOneProcess } from '../../../conformance/process/targets/stdio.ts';
+
+const said = (command: string) => spawnSync('/bin/sh', ['-c', asOneProcess(command)], { encoding: 'utf8' }).stdout;
+
+test.each([
+  ['a program', 'sh -c "echo $PPID"'],
+  ['one with settings before it', `DB=postgres NAME='a b; c' sh -c 'echo $PPID $DB $NAME'`, ' postgres a b; c'],
+  ['one with settings by env', `env DB=postgres sh -c 'echo $PPID $DB'`, ' postgres'],
+  ['one whose errors go elsewhere', `sh -c 'echo $PPID' 2>&1`],
+])('%s takes the place of the shell', (_, command, after = '') => {
+  expect(said(command)).toBe(`${process.pid}${after}\n`);
+});
+
+test('several commands are all done', () => {
+  expect(said(`cd / && sh -c 'pwd'; echo "a & b"`)).toBe('/\na & b\n');
+});

@@ -1,0 +1,70 @@
+/** Every command that a page shows can be run as it stands there, in the order of the page. */
+import { readdirSync } from 'node:fs';
+import { afterAll, describe, expect, it } from 'vitest';
+import { example, folder } from './bin/folder.ts';
+import { blocksOf, runBlocks, runPage } from './page-commands.ts';
+
+/** Pages and first lines of blocks that are not run here, and why. */
+const NOT_RUN: readonly (readonly [page: string, start: string, reason: string])[] = [
+  ['README.md', 'npm ci', 'installs everything anew; .ci/run does it, with the package in an empty folder'],
+  ['CONTRIBUTING.md', 'npm ci', 'installs everything anew; .ci/run does it'],
+  ['docs/your-own-protocol.md', '', 'test/your-own-protocol.slow.test.ts runs it, and compares all that it prints'],
+  ['docs/campaigns.md', '', 'needs a PostgreSQL server and several machines; test/bin/queue has a server of its own'],
+  ['docs/ci.md', '', 'needs a repository with a sink; test/bin/commands/gate.slow.test.ts takes the same steps'],
+  ['docs/engines.md', '', 'needs the servers of the engines; test/conformance/saga/engines.slow.test.ts starts them'],
+  ['docs/a2a.md', 'npm pkg', 'installs packages, which are there already'],
+  ['docs/a2a-agents.md', 'finality doctor', 'needs an agent; docs/a2a.md runs the same commands with one of ours'],
+  ['docs/delegator-contract.md', 'npm install', 'needs a delegator; docs/a2a.md runs the same command with ours'],
+  ['docs/generated/findings.md', '', '.ci/run searches all findings anew'],
+  ['docs/authors.md', 'finality export promela', 'needs Spin and a C compiler; `npm run spin` in .ci/run has them'],
+];
+const isLeftOut = (page: string) => (commands: string) =>
+  NOT_RUN.some(([of, start]) => of === page && commands.startsWith(start));
+
+const docs = readdirSync(new URL('../docs', import.meta.url), { recursive: true, encoding: 'utf8' });
+const pages = [
+  'README.md',
+  'CONTRIBUTING.md',
+  ...docs.filter((name) => name.endsWith('.md')).map((name) => `docs/${name}`),
+];
+const commandsOf = (page: string) => blocksOf(page).flatMap(({ info, text }) => (info === 'sh' ? [text] : []));
+
+describe('commands of pages', () => {
+  it.each(pages.filter((page) => commandsOf(page).some((text) => !isLeftOut(page)(text))))('%s: run', (page) => {
+    for (const { commands, code, output, shown } of runPage(page, isLeftOut(page)).ran) {
+      expect(code, `${commands}\n${output}`).toBe(0);
+      expect(output).toContain(shown);
+    }
+  });
+
+  it.each(NOT_RUN)('%s has the commands "%s" that are not run', (page, start) => {
+    expect(commandsOf(page).some((text) => text.startsWith(start))).toBe(true);
+  });
+});
+
+describe('examples in a help text', () => {
+  const { finality, remove } = folder();
+  afterAll(remove);
+
+  it.each(['doctor', 'gate', 'check', 'saga'])('finality %s --help: run as they stand there', (command) => {
+    const [, text = ''] = /^Examples:\n((?: {2}.*\n)+)/m.exec(finality([command, '--help']).out) ?? [];
+    const [ran] = runBlocks([{ info: 'sh', text, follows: false }]).ran;
+    expect(text).toContain(`finality ${command}`);
+    expect(ran?.code, ran?.output).toBe(0);
+  });
+});
+
+describe('the README', () => {
+  it('shows a counterexample that its command really prints', () => {
+    const { finality, remove } = folder();
+    const shown =
+      blocksOf('README.md')
+        .find(({ info }) => info === 'text')
+        ?.text.trim() ?? '';
+    const { out } = finality(['sim', example('strict'), '--draft', 'reference+M-20']);
+    remove();
+    expect(shown.split('\n').length).toBeLessThanOrEqual(15);
+    expect(shown).toContain('violated');
+    expect(out).toContain(shown);
+  });
+});
