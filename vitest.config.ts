@@ -1,15 +1,32 @@
 import { configDefaults, defineConfig } from 'vitest/config';
 
-/** Real processes and services, every fault, every mutation, every schedule. `npm run test:slow` runs them. */
-const SLOW = ['test/**/*.slow.test.ts'];
-const areSlowAsked = process.env.TESTS === 'slow';
+const source = (path: string): string => new URL(path, import.meta.url).pathname;
+
+/** A file's suffix says which set it belongs to; CONTRIBUTING.md says what each set is for. */
+const SUFFIXES = ['slow', 'realtime', 'full'] as const;
+const filesOf = (suffix: string): string => `test/**/*.${suffix}.test.ts`;
 
 export default defineConfig({
   /** As in tsconfig.json. */
-  resolve: { alias: { 'composite-finality/a2a': new URL('model/delegation/extension.ts', import.meta.url).pathname } },
+  resolve: { alias: { 'composite-finality/a2a': source('model/delegation/extension.ts') } },
   test: {
-    include: areSlowAsked ? SLOW : ['test/**/*.test.ts'],
-    exclude: [...configDefaults.exclude, ...(areSlowAsked ? [] : SLOW)],
+    projects: [
+      {
+        extends: true,
+        test: {
+          name: 'quick',
+          include: ['test/**/*.test.ts'],
+          exclude: [...configDefaults.exclude, ...SUFFIXES.map(filesOf)],
+        },
+      },
+      { extends: true, test: { name: 'slow', include: [filesOf('slow')] } },
+      { extends: true, test: { name: 'full', include: [filesOf('full')] } },
+      /** After all others, and one file at a time: a race in real time must not share its cores with a search. */
+      {
+        extends: true,
+        test: { name: 'realtime', include: [filesOf('realtime')], maxWorkers: 1, sequence: { groupOrder: 1 } },
+      },
+    ],
     setupFiles: ['test/setup.ts'],
     /** Only for what hangs: a busy machine is no failure. */
     testTimeout: 600_000,
@@ -20,7 +37,7 @@ export default defineConfig({
     /** The A2A SDK prints each card that it refuses. */
     silent: 'passed-only',
     coverage: {
-      include: ['model/**', 'properties/**', 'sims/**', 'conformance/**', 'reports/**', 'runs/**', 'bin/**'],
+      include: ['model', 'properties', 'sims', 'conformance', 'reports', 'runs', 'bin'].map((room) => `${room}/**`),
     },
   },
 });

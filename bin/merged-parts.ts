@@ -1,6 +1,6 @@
 /** `finality runs merge PART…`: the records of all parts of one run give the report that the run would have given on one machine. */
 
-import { benchNamed, DEFAULT_BENCH } from '../conformance/roles/index.ts';
+import { DEFAULT_ROLE, roleNamed } from '../conformance/roles/index.ts';
 import { versionIn } from '../conformance/runner/case-record.ts';
 import { planSchemaOf, resultOfParts } from '../conformance/runner/plan.ts';
 import { problemsOf } from '../model/json/schema-problems.ts';
@@ -32,17 +32,17 @@ export async function merge(names: readonly string[], options: MergeOptions): Pr
     case 'campaign':
       return addUpCampaign(names[0] ?? '', header, units, { ...options, workers });
     case 'conformance': {
-      const { role } = Object(header.plan) as { readonly role?: unknown };
+      const { role: name } = Object(header.plan) as { readonly role?: unknown };
       /** An unknown role is refused by the schema, which says where it stands. */
-      const bench = benchNamed(String(role)) ?? DEFAULT_BENCH;
-      const read = planSchemaOf(bench).safeParse(header.plan);
+      const role = roleNamed(String(name)) ?? DEFAULT_ROLE;
+      const read = planSchemaOf(role).safeParse(header.plan);
       if (!read.success) {
         printProblems(names[0] ?? '', problemsOf(read.error.issues, header.plan));
         throw new Refused(BAD_INPUT);
       }
-      refuseTwoVersions(bench.name, units);
+      refuseTwoVersions(role.name, units);
       const run = new OpenRun(header, options, units);
-      const sum = resultOfParts(bench, read.data, run);
+      const sum = resultOfParts(role, read.data, run);
       if (!('missing' in sum)) return concludeTest(run, sum, options);
       note(`${sum.missing} are in none of the files; nothing was judged`);
       throw new Refused(BAD_INPUT);

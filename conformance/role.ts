@@ -1,6 +1,6 @@
 /**
  * What a role under test is to the rest of the house. How a trial is set up, and which parties the harness plays in it,
- * stays inside the role's own folder. `benches.ts` lists them all.
+ * stays inside the role's own folder. `roles/index.ts` lists them all.
  */
 import type { Parsed } from '../model/input.ts';
 import type { CaseResult, ConformanceResult } from '../properties/results/result.ts';
@@ -12,7 +12,7 @@ import type { Attempt, AttemptOptions, TrialSettings } from './runner/attempt.ts
 import type { Checkup, ExamineOptions } from './runner/doctor.ts';
 import type { Schedules } from './search/schedules.ts';
 
-export interface Bench {
+export interface Role {
   /** As on the command line, and as `initialize` calls the role. */
   readonly name: string;
   /** Version of the suite: it rises with every change of what is judged. */

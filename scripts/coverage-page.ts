@@ -1,6 +1,6 @@
 /** `docs/generated/coverage.md`: for each clause of the registry, what checks it and in which engine, or why nothing does. */
 
-import { BENCHES } from '../conformance/roles/index.ts';
+import { ROLES } from '../conformance/roles/index.ts';
 import { CLAUSES, type Clause, type ClauseId, MUTATION_ROWS } from '../model/registry/index.ts';
 import { type Coverage, coverageOf, documentOf, isChecked as isCheckedByUs } from '../properties/clause-coverage.ts';
 import { breachName, needsWitness, whyUnnoticed, witnessesOf } from '../properties/clause-witnesses.ts';
@@ -17,7 +17,7 @@ interface Row {
   readonly noticed: string;
 }
 
-const CASES = BENCHES.flatMap(({ cases }) => cases);
+const CASES = ROLES.flatMap(({ cases }) => cases);
 
 const DOCUMENTS: Readonly<Record<DocumentPrefix, string>> = {
   CEF: 'composite execution finality',

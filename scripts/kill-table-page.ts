@@ -1,11 +1,11 @@
 /** `docs/generated/kill-table.md`: which case catches which faulty sink, and which case is the only one to catch some fault. */
-import type { Bench } from '../conformance/role.ts';
+import type { Role } from '../conformance/role.ts';
 
 /** Per faulty sink: the cases that failed on it. */
 export type Kills = ReadonlyMap<string, readonly string[]>;
 
 export function killTablePage(
-  { name, cases: all, subject }: Bench,
+  { name, cases: all, subject }: Role,
   kills: Kills,
   rows: readonly { readonly habit: string; readonly from: string }[],
 ): string {

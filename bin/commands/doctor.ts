@@ -7,7 +7,7 @@ import { integerFrom, Refused, USAGE } from '../documents.ts';
 import { EXIT } from '../exit-code.ts';
 import { onInterrupt } from '../interrupt.ts';
 import { paint, print, printProblems } from '../io.ts';
-import { ROLES, roleIn } from '../role.ts';
+import { ROLE_NAMES, roleIn } from '../role.ts';
 import { Scratch } from '../scratch.ts';
 import { concealing } from '../secrets.ts';
 import { VERSION } from '../version.ts';
@@ -25,7 +25,7 @@ const CODES = { well: EXIT.held, fails: EXIT.violated, unusable: EXIT.targetUnus
 export function doctorCommand(): Command {
   return new Command('doctor')
     .usage('[options] [role] <target>')
-    .argument('[role]', `what the target is: ${ROLES} (default: sink)`)
+    .argument('[role]', `what the target is: ${ROLE_NAMES} (default: sink)`)
     .argument('[target]', 'stdio:"COMMAND", module:FILE, or builtin:reference')
     .option(
       '--patience <ms>',
@@ -51,11 +51,11 @@ Examples:
   finality doctor agent builtin:reference         # its own orders; another agent needs --order TEXT`,
     )
     .action(async (first: string | undefined, second: string | undefined, options: DoctorOptions) => {
-      const { bench, rest } = roleIn([first, second], ['target']);
+      const { role, rest } = roleIn([first, second], ['target']);
       const [name = ''] = rest;
       const patienceMs = integerFrom('--patience', options.patience, 100, 600_000);
       const conceal = concealing(name, process.env);
-      const target = await targetNamed(bench, name, {
+      const target = await targetNamed(role, name, {
         ...(options.order === undefined ? {} : { order: options.order }),
         ...(options.header === undefined ? {} : { headers: options.header }),
       });
@@ -76,7 +76,7 @@ Examples:
           signal: end.signal,
           ...probe,
         };
-        const result = conceal(await examine(bench.checkup(lives), lives));
+        const result = conceal(await examine(role.checkup(lives), lives));
         print(options.json === true ? `${JSON.stringify(result, null, 2)}\n` : checkupText(result, paint()));
         process.exitCode = end.signal.aborted ? EXIT.interrupted : CODES[standingAfter(result)];
       } finally {

@@ -1,7 +1,7 @@
 /** `finality explain ID`: what a clause, ambiguity, mutation, control or property says, and what here stands for it. */
 import { Command } from 'commander';
-import type { Bench } from '../../conformance/role.ts';
-import { BENCHES } from '../../conformance/roles/index.ts';
+import type { Role } from '../../conformance/role.ts';
+import { ROLES } from '../../conformance/roles/index.ts';
 import { SWITCH_NAMES, SWITCHES } from '../../model/composite/switches.ts';
 import { DELEGATION_MUTATIONS, delegationMutation } from '../../model/delegation/mutations.ts';
 import {
@@ -60,9 +60,9 @@ const labelled = (label: string, items: readonly string[]): readonly string[] =>
 
 export function explain(text: string): Explanation | undefined {
   const id = isPropertyId(text) ? text : text.toUpperCase();
-  const statement = BENCHES.find(({ rules }) => Object.hasOwn(rules, id))?.rules[id];
+  const statement = ROLES.find(({ rules }) => Object.hasOwn(rules, id))?.rules[id];
   if (statement !== undefined) {
-    const cases = BENCHES.flatMap((bench) => casesOf(bench, id));
+    const cases = ROLES.flatMap((role) => casesOf(role, id));
     const lines = [`${id} (MUST, a rule of the adapter contract): ${statement}`, ...labelled('judged by', cases)];
     return { id, lines, data: { level: 'MUST', statement, cases } };
   }
@@ -125,7 +125,7 @@ export function explain(text: string): Explanation | undefined {
   };
 }
 
-const casesOf = ({ cases }: Bench, id: string): readonly string[] =>
+const casesOf = ({ cases }: Role, id: string): readonly string[] =>
   cases.filter(({ clauses }) => clauses.includes(id)).map((each) => `${each.id}: ${each.title}`);
 
 function runWith(id: string): string {
@@ -144,7 +144,7 @@ function clauseExplanation(row: Clause): Explanation {
   const { id } = row;
   const names = (clauses: readonly string[]) => clauses.includes(id);
   const { vectors, withoutCheck } = coverageOf(id);
-  const cases = BENCHES.map((bench) => ({ role: bench.name, titles: casesOf(bench, id) }));
+  const cases = ROLES.map((role) => ({ role: role.name, titles: casesOf(role, id) }));
   const obliges = needsWitness(id);
   const witnesses = obliges ? witnessesOf(id) : [];
   const why = obliges ? whyUnnoticed(id) : undefined;

@@ -2,19 +2,19 @@
 import { copyFileSync, existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { Command } from 'commander';
-import { BENCHES, DEFAULT_BENCH } from '../../conformance/roles/index.ts';
+import { DEFAULT_ROLE, ROLES } from '../../conformance/roles/index.ts';
 import { BAD_INPUT, Refused, USAGE } from '../documents.ts';
 import { packaged } from '../examples.ts';
 import { note, print } from '../io.ts';
 import { roleIn } from '../role.ts';
 
 /** For a role without a starter there is an example to copy from. */
-const ROLES = BENCHES.filter(({ starters }) => Object.keys(starters).length > 0).map(({ name }) => name);
+const WITH_STARTERS = ROLES.filter(({ starters }) => Object.keys(starters).length > 0).map(({ name }) => name);
 
 export function initCommand(): Command {
   return new Command('init')
     .usage('[options] [role] <language> [file]')
-    .argument('[role]', `what to write: ${ROLES.join(', ')} (default: sink)`)
+    .argument('[role]', `what to write: ${WITH_STARTERS.join(', ')} (default: sink)`)
     .argument('[language]', 'python or typescript; for saga also dbos, restate or temporal')
     .argument('[file]', 'where to; nothing that exists is overwritten')
     .addHelpText(
@@ -30,13 +30,13 @@ Examples:
   finality init typescript        # run by tsx, or by node itself from version 22.18`,
     )
     .action((...words: readonly (string | undefined)[]) => {
-      const { bench, rest } = roleIn(words.slice(0, 3), ['language', 'file'], true);
+      const { role, rest } = roleIn(words.slice(0, 3), ['language', 'file'], true);
       const [language = '', given] = rest;
-      const { name, starters } = bench;
+      const { name, starters } = role;
       const starter = Object.hasOwn(starters, language) ? starters[language] : undefined;
       if (starter === undefined) {
         note(
-          ROLES.includes(name)
+          WITH_STARTERS.includes(name)
             ? `there is no starter in "${language}"; there is ${Object.keys(starters).join(', ')}`
             : `there is no starter for the role ${name}; examples/a2a has a program to copy from`,
         );
@@ -62,7 +62,7 @@ Examples:
       const target = starter.run.replace('FILE', file);
       const next = [
         ...(starter.needs === undefined ? [] : [`npm install ${starter.needs.join(' ')}`]),
-        `${name === DEFAULT_BENCH.name ? 'finality doctor' : `finality doctor ${name}`} ${target}`,
+        `${name === DEFAULT_ROLE.name ? 'finality doctor' : `finality doctor ${name}`} ${target}`,
         `finality test ${name} ${target}`,
       ];
       const beside = others.length === 0 ? '' : `, beside ${others.map(([, to]) => to).join(', ')}`;

@@ -1,6 +1,6 @@
 /** `finality list WHAT`: the project's tables, as they are in the code. */
 import { Command } from 'commander';
-import { BENCHES } from '../../conformance/roles/index.ts';
+import { ROLES } from '../../conformance/roles/index.ts';
 import { BINDING_MUTATIONS } from '../../model/composite/binding-mutations.ts';
 import { CLAIM_NAMES, CLAIMS } from '../../model/composite/claims.ts';
 import { REFERENCE } from '../../model/composite/draft.ts';
@@ -90,9 +90,9 @@ const LISTINGS: Readonly<Record<string, Listing>> = {
   cases: {
     headings: ['case', 'role', 'what is done', 'clauses'],
     rows: () =>
-      BENCHES.flatMap(({ name, cases }) => cases.map((each) => [each.id, name, each.title, each.clauses.join(' ')])),
+      ROLES.flatMap(({ name, cases }) => cases.map((each) => [each.id, name, each.title, each.clauses.join(' ')])),
     data: () =>
-      BENCHES.flatMap(({ name, cases }) =>
+      ROLES.flatMap(({ name, cases }) =>
         cases.map(({ id, title, clauses, hint }) => ({ id, role: name, title, clauses, hint })),
       ),
   },

@@ -2,7 +2,7 @@
 import { Command } from 'commander';
 import * as z from 'zod';
 import { adapterSchemas } from '../../conformance/contract/adapter-schemas.ts';
-import { BENCHES } from '../../conformance/roles/index.ts';
+import { ROLES } from '../../conformance/roles/index.ts';
 import { traceJsonSchema } from '../../model/observation.ts';
 import { baselineSchema, policySchema, recoveryJsonSchema, resultJsonSchema } from '../../reports/index.ts';
 import { Refused, USAGE } from '../documents.ts';
@@ -11,8 +11,8 @@ import { note, print } from '../io.ts';
 const SCHEMAS: Readonly<Record<string, () => object>> = {
   adapter: () =>
     adapterSchemas(
-      Object.fromEntries(BENCHES.map(({ name, published }) => [name, published.methods])),
-      Object.assign({}, ...BENCHES.map(({ published }) => published.probe)),
+      Object.fromEntries(ROLES.map(({ name, published }) => [name, published.methods])),
+      Object.assign({}, ...ROLES.map(({ published }) => published.probe)),
     ),
   trace: traceJsonSchema,
   result: resultJsonSchema,

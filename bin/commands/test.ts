@@ -4,7 +4,7 @@ import { Command, Option } from 'commander';
 import type { HttpCommands } from '../../conformance/process/targets/http.ts';
 import { CannotStart } from '../../conformance/process/targets/target.ts';
 import type { Transcript } from '../../conformance/process/transcript.ts';
-import type { Bench } from '../../conformance/role.ts';
+import type { Role } from '../../conformance/role.ts';
 import { targetNamed } from '../../conformance/runner/named-target.ts';
 import type { TestPlan } from '../../conformance/runner/plan.ts';
 import { runSuite } from '../../conformance/runner/suite.ts';
@@ -21,7 +21,7 @@ import { onInterrupt } from '../interrupt.ts';
 import { note, printProblems, progressLine } from '../io.ts';
 import { headerOf, OpenRun } from '../open-run.ts';
 import { refuseOverwriting } from '../results.ts';
-import { ROLES, roleIn } from '../role.ts';
+import { ROLE_NAMES, roleIn } from '../role.ts';
 import { Scratch } from '../scratch.ts';
 import { concealing } from '../secrets.ts';
 import { type Reporting, withReporting } from '../shared-options.ts';
@@ -66,7 +66,7 @@ const LEVELS: Readonly<Record<TestOptions['level'], ConformanceLevel>> = { must:
 export function testCommand(): Command {
   const command = new Command('test')
     .usage('[options] [role] <target>')
-    .argument('[role]', `what the target is: ${ROLES} (default: sink)`)
+    .argument('[role]', `what the target is: ${ROLE_NAMES} (default: sink)`)
     .argument(
       '[target]',
       'stdio:"COMMAND", http://…, module:FILE, or builtin:reference; for a log also a store, such as redis:URL',
@@ -151,15 +151,15 @@ With your own files:
   finality test agent http://127.0.0.1:4100 --yes-sandbox --order "Order 100 screws" --probe ./look.py`,
     )
     .action(async (first: string | undefined, second: string | undefined, options: TestOptions) => {
-      const { bench, rest } = roleIn([first, second], ['target']);
-      process.exitCode = await test(bench, rest[0] ?? '', options);
+      const { role, rest } = roleIn([first, second], ['target']);
+      process.exitCode = await test(role, rest[0] ?? '', options);
     });
 }
 
-async function test(bench: Bench, name: string, options: TestOptions): Promise<number> {
-  const unknown = options.case?.find((id) => !bench.cases.some((each) => each.id === id));
+async function test(role: Role, name: string, options: TestOptions): Promise<number> {
+  const unknown = options.case?.find((id) => !role.cases.some((each) => each.id === id));
   if (unknown !== undefined) {
-    note(`--case ${unknown}: no such case for the role ${bench.name}; \`finality list cases\` names them all`);
+    note(`--case ${unknown}: no such case for the role ${role.name}; \`finality list cases\` names them all`);
     throw new Refused(USAGE);
   }
   const conceal = concealing(name, process.env);
@@ -188,8 +188,8 @@ async function test(bench: Bench, name: string, options: TestOptions): Promise<n
     ...filesOfCommand(options.probe ?? '').files,
   ];
   const build = own.isKnown || sources.length > 0 ? 'files' : 'unknown';
-  const again = options.onlyFailed === true ? { case: failedBefore(bench, shown) } : {};
-  const plan = planOf(bench, shown, digestOfAll(asked(files)), { ...options, ...again });
+  const again = options.onlyFailed === true ? { case: failedBefore(role, shown) } : {};
+  const plan = planOf(role, shown, digestOfAll(asked(files)), { ...options, ...again });
   const open = () =>
     new OpenRun(
       headerOf(
@@ -201,14 +201,14 @@ async function test(bench: Bench, name: string, options: TestOptions): Promise<n
       ),
       {
         ...options,
-        resume: options.resume === true && canGoOn(bench, shown, build),
+        resume: options.resume === true && canGoOn(role, shown, build),
       },
     );
   /** Before the record of the run begins: where no folder can be made, nothing has run. */
   const scratch = new Scratch();
   /** Loading a module runs the target's code: if that fails, it is the run that failed. */
   const early = name.startsWith('module:') ? open() : undefined;
-  const target = await targetNamed(bench, name, {
+  const target = await targetNamed(role, name, {
     ...(options.startCmd === undefined ? {} : { start: options.startCmd }),
     ...(options.killCmd === undefined ? {} : { kill: options.killCmd }),
     ...(options.order === undefined ? {} : { order: options.order }),
@@ -258,7 +258,7 @@ async function test(bench: Bench, name: string, options: TestOptions): Promise<n
       },
       ...(shard === null ? {} : { part: shard }),
     };
-    const judged = await runSuite(bench, suite);
+    const judged = await runSuite(role, suite);
     const random =
       plan.runs === 0 && plan.corpus.length === 0
         ? null
@@ -267,8 +267,8 @@ async function test(bench: Bench, name: string, options: TestOptions): Promise<n
               ...plan,
               ...suite,
               ...(budgetMs === undefined ? {} : { isEnough: () => performance.now() - began > budgetMs }),
-              schedules: schedulesOf(bench),
-              player: schedulesOf(bench).player(suite),
+              schedules: schedulesOf(role),
+              player: schedulesOf(role).player(suite),
               played: (index: number) => line.show(`run ${index}`),
             },
             shown,
@@ -320,35 +320,35 @@ function refuseAbsent(sources: readonly string[]): void {
 }
 
 /** Cases that another build passed would count for this one. */
-function canGoOn({ name }: Bench, target: string, build: Build): boolean {
+function canGoOn({ name }: Role, target: string, build: Build): boolean {
   if (build === 'files') return true;
   note(`--resume: nothing says that ${target} is still the same ${name}, so it begins anew; --sources can say it`);
   return false;
 }
 
-function schedulesOf({ name, schedules }: Bench): Schedules {
+function schedulesOf({ name, schedules }: Role): Schedules {
   if (schedules !== undefined) return schedules;
   note(`--runs, --schedule and --corpus: there are no random schedules for a ${name}`);
   throw new Refused(USAGE);
 }
 
 /** `--schedule` plays that file and nothing else. */
-function planOf(bench: Bench, target: string, digest: string | null, options: TestOptions): TestPlan {
+function planOf(role: Role, target: string, digest: string | null, options: TestOptions): TestPlan {
   const { schedule } = options;
   const corpus =
     schedule !== undefined
-      ? [scheduleFrom(schedule, schedulesOf(bench))]
+      ? [scheduleFrom(schedule, schedulesOf(role))]
       : options.corpus === undefined
         ? []
-        : filesOf(options.corpus).map((path) => scheduleFrom(path, schedulesOf(bench)));
+        : filesOf(options.corpus).map((path) => scheduleFrom(path, schedulesOf(role)));
   const runs = schedule !== undefined ? 0 : integerFrom('--runs', options.runs, 0, 100_000_000);
   /** Refused before anything runs. */
-  if (runs > 0) schedulesOf(bench);
+  if (runs > 0) schedulesOf(role);
   return {
-    role: bench.name,
+    role: role.name,
     target,
     digest,
-    suite: bench.suite,
+    suite: role.suite,
     level: LEVELS[options.level],
     only: schedule !== undefined ? [] : options.case === undefined ? null : [...options.case],
     probe: options.probe ?? null,

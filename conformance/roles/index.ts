@@ -1,15 +1,15 @@
 /** Every role that can be tested. A new one is a folder beside `sink/` and a line here. */
 
-import type { Bench } from '../role.ts';
+import type { Role } from '../role.ts';
 import { AGENT } from './agent/role.ts';
 import { DELEGATOR } from './delegator/role.ts';
 import { LOG } from './log/role.ts';
 import { SAGA } from './saga/role.ts';
 import { SINK } from './sink/role.ts';
 
-export const BENCHES: readonly Bench[] = [SINK, LOG, SAGA, DELEGATOR, AGENT];
+export const ROLES: readonly Role[] = [SINK, LOG, SAGA, DELEGATOR, AGENT];
 
 /** The role that a command line means if it names none. */
-export const DEFAULT_BENCH: Bench = SINK;
+export const DEFAULT_ROLE: Role = SINK;
 
-export const benchNamed = (name: string): Bench | undefined => BENCHES.find((each) => each.name === name);
+export const roleNamed = (name: string): Role | undefined => ROLES.find((each) => each.name === name);

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { CaseResult, ConformanceLevel } from '../../properties/results/result.ts';
 import { type CreateTarget, inProcessTarget } from '../process/targets/in-process.ts';
 import type { Target } from '../process/targets/target.ts';
-import type { Bench } from '../role.ts';
+import type { Role } from '../role.ts';
 import { runSuite } from './suite.ts';
 
 /** What every test runner has: `import { describe, it } from 'vitest'`, or from `node:test`. */
@@ -23,25 +23,21 @@ export interface DescribeOptions extends TestRunner {
 }
 
 /** A test fails if its case failed or could not run. It passes if its case does not apply. */
-export function describeConformance(
-  bench: Bench,
-  implementation: CreateTarget | Target,
-  options: DescribeOptions,
-): void {
+export function describeConformance(role: Role, implementation: CreateTarget | Target, options: DescribeOptions): void {
   const { describe, it, only, patienceMs = 10_000, level = 'MUST' } = options;
   const target =
-    typeof implementation === 'function' ? inProcessTarget(`the ${bench.name}`, implementation) : implementation;
-  const wanted = bench.cases.filter(({ id }) => only === undefined || only.includes(id));
+    typeof implementation === 'function' ? inProcessTarget(`the ${role.name}`, implementation) : implementation;
+  const wanted = role.cases.filter(({ id }) => only === undefined || only.includes(id));
   if (wanted.length === 0) throw new RangeError('no case has one of these ids');
   let passed = 0;
   let whyNot = 'no case was run';
-  describe(`${bench.name} conformance`, () => {
+  describe(`${role.name} conformance`, () => {
     for (const { id, title } of wanted) {
       it(`${id}: ${title}`, async () => {
         const scratch = mkdtempSync(join(tmpdir(), 'finality-case-'));
         try {
           const dataDir = () => mkdtempSync(join(scratch, 'data-'));
-          const { cases } = await runSuite(bench, {
+          const { cases } = await runSuite(role, {
             target,
             version: 'describe',
             patienceMs,

@@ -7,15 +7,15 @@ import { type HttpCommands, httpTarget } from '../process/targets/http.ts';
 import { type CreateTarget, inProcessTarget } from '../process/targets/in-process.ts';
 import { stdioTarget } from '../process/targets/stdio.ts';
 import type { Target } from '../process/targets/target.ts';
-import type { Bench } from '../role.ts';
+import type { Role } from '../role.ts';
 
 const remedy = (role: string): string =>
   `give stdio:"COMMAND", http://HOST:PORT/PATH, module:./${role}.mjs, or builtin:reference`;
 
-export async function targetNamed(bench: Bench, name: string, commands: HttpCommands = {}): Promise<Parsed<Target>> {
-  const own = await bench.own?.(name, commands);
+export async function targetNamed(role: Role, name: string, commands: HttpCommands = {}): Promise<Parsed<Target>> {
+  const own = await role.own?.(name, commands);
   if (own !== undefined) return own;
-  const fix = remedy(bench.name);
+  const fix = remedy(role.name);
   const colon = name.indexOf(':');
   const rest = name.slice(colon + 1).trim();
   switch (name.slice(0, colon)) {
@@ -25,10 +25,10 @@ export async function targetNamed(bench: Bench, name: string, commands: HttpComm
     case 'https':
       return URL.canParse(name) ? parsed(httpTarget(name, commands)) : refused('', `"${name}" is no URL`, fix);
     case 'module':
-      return moduleTarget(bench, name, rest, commands);
+      return moduleTarget(role, name, rest, commands);
     case 'builtin': {
-      const create = bench.builtin(rest);
-      return create.ok ? parsed(inProcessTarget(name, create.value, bench.builtinUsesFiles)) : create;
+      const create = role.builtin(rest);
+      return create.ok ? parsed(inProcessTarget(name, create.value, role.builtinUsesFiles)) : create;
     }
     default:
       return refused('', `"${name}" is no target`, fix);
@@ -42,7 +42,7 @@ const before = (target: Target, commands: HttpCommands): Target =>
     : { ...target, severalAtOnce: false, server: new CommandedServer(null, commands, null) };
 
 async function moduleTarget(
-  { factory, adapted = (create) => create }: Bench,
+  { factory, adapted = (create) => create }: Role,
   name: string,
   file: string,
   commands: HttpCommands,

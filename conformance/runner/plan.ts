@@ -5,14 +5,14 @@
 import * as z from 'zod';
 import type { ConformanceResult } from '../../properties/results/result.ts';
 import type { Journal } from '../../sims/run/journal.ts';
-import type { Bench } from '../role.ts';
+import type { Role } from '../role.ts';
 import { type Searched, searchedBy } from '../search/result.ts';
 import { savedSchema } from '../search/schedules.ts';
 import { suiteFrom } from './suite.ts';
 
 const text = z.string().max(4_096);
 
-export const planSchemaOf = ({ name, schedules }: Bench) =>
+export const planSchemaOf = ({ name, schedules }: Role) =>
   z.strictObject({
     role: z.literal(name),
     target: text,
@@ -36,16 +36,12 @@ export interface TestResult {
 }
 
 /** `missing`: what is in no part, as a phrase. */
-export function resultOfParts(
-  bench: Bench,
-  plan: TestPlan,
-  journal: Journal,
-): TestResult | { readonly missing: string } {
+export function resultOfParts(role: Role, plan: TestPlan, journal: Journal): TestResult | { readonly missing: string } {
   const { target, level, only, probe, runs, corpus } = plan;
   const question = { level, ...(only === null ? {} : { only }), ...(probe === null ? {} : { probe }) };
-  const judged = suiteFrom(bench, target, question, journal);
+  const judged = suiteFrom(role, target, question, journal);
   if ('missing' in judged) return { missing: `the cases ${judged.missing.join(', ')}` };
-  const { schedules } = bench;
+  const { schedules } = role;
   if (schedules === undefined || (runs === 0 && corpus.length === 0)) return { result: judged.result, schedules: [] };
   const random = searchedBy({ ...plan, schedules }, target, journal);
   if ('missing' in random) return { missing: `random schedules from run ${random.missing} on` };

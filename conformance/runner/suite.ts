@@ -8,7 +8,7 @@ import type { Journal } from '../../sims/run/journal.ts';
 import type { Part } from '../../sims/run/parts.ts';
 import { ruleNamed } from '../contract/rules.ts';
 import { breathe, preciseTime } from '../process/clock.ts';
-import type { Bench, CaseRow, Subject } from '../role.ts';
+import type { CaseRow, Role, Subject } from '../role.ts';
 import type { TrialSettings } from './attempt.ts';
 import { caseKey, caseRecord, recalledCase } from './case-record.ts';
 import { clausesOf } from './clause-results.ts';
@@ -40,7 +40,7 @@ export interface SuiteOptions extends TrialSettings, SuiteQuestion {
 
 /** One run of a suite: what is asked, and what was learnt and found so far. */
 interface Progress {
-  readonly bench: Bench;
+  readonly role: Role;
   readonly question: SuiteQuestion;
   readonly subject: Subject;
   readonly notes: Notes;
@@ -48,18 +48,18 @@ interface Progress {
   readonly turns: Turns;
 }
 
-const begun = (bench: Bench, question: SuiteQuestion): Progress => ({
-  bench,
+const begun = (role: Role, question: SuiteQuestion): Progress => ({
+  role,
   question,
-  subject: bench.subject(),
+  subject: role.subject(),
   notes: { identity: null, isDriven: true, hopeless: null, answers: false, now: 0, oddities: new Set() },
   results: new Map(),
   turns: new Turns(),
 });
 
-export async function runSuite(bench: Bench, options: SuiteOptions): Promise<ConformanceResult> {
+export async function runSuite(role: Role, options: SuiteOptions): Promise<ConformanceResult> {
   const { target, part } = options;
-  const progress = begun(bench, options);
+  const progress = begun(role, options);
   const { notes, results } = progress;
   const [first] = wantedBy(progress);
   if (first !== undefined) {
@@ -82,12 +82,12 @@ export async function runSuite(bench: Bench, options: SuiteOptions): Promise<Con
 
 /** The result of all parts from what was kept of each case, or the ids of the cases of which nothing was. */
 export function suiteFrom(
-  bench: Bench,
+  role: Role,
   target: string,
   question: SuiteQuestion,
   journal: Journal,
 ): { readonly result: ConformanceResult } | { readonly missing: readonly string[] } {
-  const progress = begun(bench, question);
+  const progress = begun(role, question);
   const { subject, notes, results } = progress;
   const [first] = wantedBy(progress);
   const recall = (each: CaseRow) => {
@@ -106,15 +106,15 @@ export function suiteFrom(
   return { result: resultOf(target, progress) };
 }
 
-const wantedBy = ({ bench, question: { only } }: Progress): readonly CaseRow[] =>
-  bench.cases.filter(({ id }) => only === undefined || only.includes(id));
+const wantedBy = ({ role, question: { only } }: Progress): readonly CaseRow[] =>
+  role.cases.filter(({ id }) => only === undefined || only.includes(id));
 
 /** Cases for another profile are left out of the result, unless they were named. */
 const askedOf = (progress: Progress): readonly CaseRow[] =>
   wantedBy(progress).filter(({ id }) => progress.question.only !== undefined || progress.subject.isAsked(id));
 
 function resultOf(target: string, progress: Progress): ConformanceResult {
-  const { bench, question, subject, notes, results } = progress;
+  const { role, question, subject, notes, results } = progress;
   const judged = askedOf(progress).filter((each) => results.has(each));
   const cases = judged.flatMap((each) => results.get(each) ?? []);
   const { profile, coverage, oddities, unseen, posture } = subject.summary({
@@ -127,13 +127,13 @@ function resultOf(target: string, progress: Progress): ConformanceResult {
   });
   return {
     target,
-    role: bench.name,
+    role: role.name,
     sink: notes.identity,
-    suite: bench.suite,
-    requirements: bench.requirements.id,
+    suite: role.suite,
+    requirements: role.requirements.id,
     profile,
     level: question.level,
-    clauses: clausesOf(judged, cases, (id) => ruleNamed(id, bench.rules)),
+    clauses: clausesOf(judged, cases, (id) => ruleNamed(id, role.rules)),
     cases,
     coverage,
     random: null,

@@ -25,8 +25,8 @@ describe.each(BATCHES)('$name', (batch) => {
   );
 
   test.concurrent.each(batch.right)('the design $variant is not blamed', async (design) => {
-    const { bench, right } = batch;
-    const share = bench.cases.filter((_, index) => right[index % right.length] === design).map(({ id }) => id);
+    const { role, right } = batch;
+    const share = role.cases.filter((_, index) => right[index % right.length] === design).map(({ id }) => id);
     const blamedOnce = Object.keys(first[design.variant] ?? {});
     const cases = await casesOn(batch, design.variant, { only: [...share, ...blamedOnce] });
     expect(cases.filter(isBlamed).map(({ id, failed, verdict }) => [id, failed, verdict])).toEqual([]);

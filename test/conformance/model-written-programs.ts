@@ -6,7 +6,7 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { Bench } from '../../conformance/role.ts';
+import type { Role } from '../../conformance/role.ts';
 import { AGENT } from '../../conformance/roles/agent/role.ts';
 import { DELEGATOR } from '../../conformance/roles/delegator/role.ts';
 import { SAGA } from '../../conformance/roles/saga/role.ts';
@@ -24,7 +24,7 @@ interface Variant {
 export interface Batch {
   /** `agent/first` */
   readonly name: string;
-  readonly bench: Bench;
+  readonly role: Role;
   readonly folder: string;
   /** `breaks`: the author would accept any of these clauses. */
   readonly faulty: readonly (Variant & { readonly breaks: readonly string[] })[];
@@ -35,12 +35,12 @@ export interface Batch {
 export type Results = Record<string, Readonly<Record<string, readonly string[]>>>;
 export type ResultsFile = 'first-run.json' | 'caught-by.json';
 
-export const BATCHES: readonly Batch[] = [DELEGATOR, AGENT, SAGA].flatMap((bench) => {
-  const all = fileURLToPath(new URL(`${bench.name}/model-written`, import.meta.url));
+export const BATCHES: readonly Batch[] = [DELEGATOR, AGENT, SAGA].flatMap((role) => {
+  const all = fileURLToPath(new URL(`${role.name}/model-written`, import.meta.url));
   return readdirSync(all).map((name) => {
     const folder = join(all, name);
     const expected = JSON.parse(readFileSync(join(folder, 'expected.json'), 'utf8')) as Pick<Batch, 'faulty' | 'right'>;
-    return { name: `${bench.name}/${name}`, bench, folder, ...expected };
+    return { name: `${role.name}/${name}`, role, folder, ...expected };
   });
 });
 
@@ -73,7 +73,7 @@ export const brokenIn = ({ failed }: CaseResult): readonly string[] =>
   [...new Set(failed.map(({ clause }) => clause))].sort();
 
 export async function casesOn(
-  { bench, folder }: Batch,
+  { role, folder }: Batch,
   variant: string,
   options: Pick<SuiteOptions, 'only' | 'signal' | 'judged'>,
 ): Promise<readonly CaseResult[]> {
@@ -81,23 +81,23 @@ export async function casesOn(
   const command = (program: string, ...words: readonly (string | number)[]) =>
     [process.execPath, QUICK_START, join(folder, `${program}.mjs`), ...words].map((word) => `'${word}'`).join(' ');
   const [port, world] = [await freePort(), join(scratch, 'world')];
-  const target = await (bench === AGENT
-    ? targetNamed(bench, `http://127.0.0.1:${port}`, {
+  const target = await (role === AGENT
+    ? targetNamed(role, `http://127.0.0.1:${port}`, {
         start: command('agent', variant, port, world),
         order: 'Order 100 screws',
         headers: ['Authorization: Bearer buyer'],
       })
-    : targetNamed(bench, `stdio:${command(bench === SAGA ? 'orchestrator' : 'delegator', variant)}`));
+    : targetNamed(role, `stdio:${command(role === SAGA ? 'orchestrator' : 'delegator', variant)}`));
   if (!target.ok) throw new Error(target.problems[0]?.reason);
   try {
-    const { cases } = await runSuite(bench, {
+    const { cases } = await runSuite(role, {
       target: target.value,
       version: 'test',
       patienceMs: 30_000,
       jobs: 4,
       level: 'MUST',
       dataDir: () => mkdtempSync(join(scratch, 'data-')),
-      ...(bench === AGENT ? { probe: command('probe', world) } : {}),
+      ...(role === AGENT ? { probe: command('probe', world) } : {}),
       ...options,
     });
     return cases;

@@ -16,7 +16,7 @@ for (const each of [...batch.right, ...batch.faulty]) {
   const { variant } = each;
   if (wanted.length > 0 && !wanted.includes(variant)) continue;
   const isFirst = resultsOf(batch, 'first-run.json')[variant] === undefined;
-  const only = batch.bench.cases.map(({ id }) => id).filter((id) => isFirst || id.match(process.env.CASES ?? ''));
+  const only = batch.role.cases.map(({ id }) => id).filter((id) => isFirst || id.match(process.env.CASES ?? ''));
   const enough = new AbortController();
   const blamed: CaseResult[] = [];
   const judged = (result: CaseResult) => {

@@ -1,6 +1,6 @@
 /** A delegator under test. */
 import { refused } from '../../../model/input.ts';
-import type { Bench } from '../../role.ts';
+import type { Role } from '../../role.ts';
 import { builtinDelegator } from './builtin.ts';
 import { CASES, SUITE_VERSION } from './cases/index.ts';
 import { BUDGET_PROBE, DELEGATOR_METHODS } from './contract/methods.ts';
@@ -8,7 +8,7 @@ import { DELEGATOR_RULES } from './contract/rules.ts';
 import { delegatorCheckup } from './doctor.ts';
 import { DelegatorSubject } from './subject.ts';
 
-export const DELEGATOR: Bench = {
+export const DELEGATOR: Role = {
   name: 'delegator',
   suite: SUITE_VERSION,
   cases: CASES,

@@ -1,5 +1,5 @@
 /** A decision log under test. */
-import type { Bench } from '../../role.ts';
+import type { Role } from '../../role.ts';
 import { builtinLog } from './builtin.ts';
 import { LOG_CASES, LOG_SUITE_VERSION } from './cases/index.ts';
 import { LOG_METHODS } from './contract/methods.ts';
@@ -9,7 +9,7 @@ import { adaptedLog } from './log-target.ts';
 import { storeTarget } from './stores/store-target.ts';
 import { LogSubject } from './subject.ts';
 
-export const LOG: Bench = {
+export const LOG: Role = {
   name: 'log',
   suite: LOG_SUITE_VERSION,
   cases: LOG_CASES,

@@ -1,5 +1,5 @@
 /** An orchestrator of sagas under test. */
-import type { Bench, Starter } from '../../role.ts';
+import type { Role, Starter } from '../../role.ts';
 import { builtinOrchestrator } from './builtin.ts';
 import { CASES, SUITE_VERSION } from './cases/index.ts';
 import { SAGA_METHODS, SERVICE_CALLS } from './contract/methods.ts';
@@ -14,7 +14,7 @@ function onEngine(name: string, ...needs: readonly string[]): Starter {
   return { file: `engines/${name}.ts`, beside, needs, run: 'stdio:"npx tsx FILE"' };
 }
 
-export const SAGA: Bench = {
+export const SAGA: Role = {
   name: 'saga',
   suite: SUITE_VERSION,
   cases: CASES,

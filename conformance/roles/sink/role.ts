@@ -1,5 +1,5 @@
 /** A sink under test. */
-import type { Bench } from '../../role.ts';
+import type { Role } from '../../role.ts';
 import { builtinSink } from './builtin.ts';
 import { CASES, SUITE_VERSION } from './cases/index.ts';
 import { SINK_METHODS } from './contract/methods.ts';
@@ -10,7 +10,7 @@ import { REQUIREMENTS } from './requirements.ts';
 import { SINK_SCHEDULES } from './schedules/sink-schedules.ts';
 import { SinkSubject } from './subject.ts';
 
-export const SINK: Bench = {
+export const SINK: Role = {
   name: 'sink',
   suite: SUITE_VERSION,
   cases: CASES,
