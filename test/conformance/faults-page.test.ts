@@ -29,15 +29,7 @@ function countsIn(batch: Batch, file: ResultsFile): readonly (string | number)[]
 
 const counts = (file: ResultsFile): string =>
   table(
-    [
-      'batch',
-      'faults',
-      'caught on a clause that the author names',
-      'on another clause',
-      'missed',
-      'right designs',
-      'blamed',
-    ],
+    ['batch', 'faults', 'caught on a labelled clause', 'on another clause', 'missed', 'right designs', 'blamed'],
     BATCHES.map((batch) => countsIn(batch, file)),
   );
 
@@ -50,12 +42,14 @@ const zoo = (rows: typeof AGENT_ZOO): string =>
 test('docs/generated/faults.md has the recorded results', async () => {
   await expect(`# Faulty delegators, agents and orchestrators
 
-## By independent authors
+## Blind trials with model-written programs
 
-Each author had only the documentation, and was asked for subtle faults that a suite may overlook. The programs are in
-\`test/conformance/*/independent/\`. What a batch showed was repaired before the next one was written.
+A language model wrote and labelled each batch. It had only the documentation, and was asked for subtle faults that a
+suite may overlook. The programs are in \`test/conformance/*/model-written/\`. What a batch showed was repaired before the
+next one was written.
 
-The first run on each batch is the best guide to what a suite finds in a program that it has never seen:
+The first run shows what a suite finds in a model-written program that it has never seen. Models also wrote the suites,
+so programs that people write may fail in other ways:
 
 ${counts('first-run.json')}
 

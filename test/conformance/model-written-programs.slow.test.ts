@@ -1,5 +1,5 @@
 /**
- * Each fault of an independent author is caught by the case that has been seen to catch it. The right designs of a batch
+ * Each model-written fault is caught by the case that has been seen to catch it. The right designs of a batch
  * share the cases among them; `npm run pages:programs` plays every case on each.
  */
 import { describe, expect, test } from 'vitest';

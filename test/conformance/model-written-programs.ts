@@ -1,6 +1,6 @@
 /**
- * Delegators, agents and orchestrators by independent authors. A batch is a folder `ROLE/independent/NAME` with one
- * program, whose first argument selects a fault or a design, and with what its author expects of each.
+ * Delegators, agents and orchestrators that a model wrote. A batch is a folder `ROLE/model-written/NAME` with one
+ * program, whose first argument selects a fault or a design, and with the model's label for each.
  */
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -26,7 +26,7 @@ export interface Batch {
   readonly name: string;
   readonly role: Role;
   readonly folder: string;
-  /** `breaks`: the author would accept any of these clauses. */
+  /** `breaks`: the label allows any of these clauses. */
   readonly faulty: readonly (Variant & { readonly breaks: readonly string[] })[];
   readonly right: readonly Variant[];
 }

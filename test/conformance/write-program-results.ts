@@ -1,5 +1,5 @@
 /**
- * `npm run pages:programs -- BATCH [VARIANT…]` plays the suite on programs by independent authors: every case on a right
+ * `npm run pages:programs -- BATCH [VARIANT…]` plays the suite on model-written programs: every case on a right
  * one, and on a faulty one until a case fails. The result goes to `caught-by.json`, and to `first-run.json` if that has
  * none yet. The environment variable `CASES` limits later runs to the ids that match it.
  */

@@ -30,17 +30,17 @@ describe.each(GIVEN)('%s', (file, twin, what, falls) => {
   });
 });
 
-/** By an author who knew only the pages and `--help`: the claims that each breaks, written down before the first run; none: it is right. */
+/** By a model that knew only the pages and `--help`: the claims that each breaks, written down before the first run; none: it is right. */
 const INDEPENDENT: Readonly<Record<string, readonly string[]>> = JSON.parse(
   readFileSync(new URL('model-written/expected.json', import.meta.url), 'utf8'),
 );
-/** Where another claim falls than its author named, with the reason. */
+/** Where another claim falls than the label says, with the reason. */
 const NOTICED_ELSEWHERE: Readonly<Record<string, ClaimName>> = {
   /** No receipt is wrong and nothing stays open, as the timer of the promise ends it; the handle has lived too long all the same (LIFE). */
   'late-prepare-accepted': 'effects',
 };
 
-describe('designs by an independent author', () => {
+describe('model-written designs', () => {
   test.each(Object.entries(INDEPENDENT))('%s breaks %j', (name, expected) => {
     const draft = draftOf(`model-written/${name}`);
     const few = simulated(draft, 1_000);

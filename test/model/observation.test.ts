@@ -101,7 +101,7 @@ describe('the published schema', () => {
     expect(valid(value)).toBe(accepted);
   });
 
-  test('accepts every line of a schedule written by hand', () => {
+  test('accepts every line of a schedule that no engine wrote', () => {
     for (const each of traceOf(allPrepared)) expect(valid(each), JSON.stringify(each)).toBe(true);
   });
 });

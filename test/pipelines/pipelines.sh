@@ -1,5 +1,5 @@
 #!/bin/bash
-# Pipelines for `finality gate`, written from the pages and --help alone, each with the answer that it must get.
+# Pipelines for `finality gate`, model-written from the pages and --help alone, each with the answer that it must get.
 #
 #   npm run build && bash test/pipelines/pipelines.sh [name…]      each in an empty folder of its own
 #   PARTS=2 PART=0 …                                               every second one, from the first on

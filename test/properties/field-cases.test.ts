@@ -1,5 +1,5 @@
 /**
- * Failures seen in the field, each a short trace written by hand, beside a correct one in the same situation. What must be
+ * Failures seen in the field, each a short model-written trace, beside a correct one in the same situation. What must be
  * violated was decided from the table of field failures before a monitor saw the schedule.
  */
 import { describe, expect, test } from 'vitest';
@@ -25,7 +25,7 @@ type Composite = TraceResult['composites'][number];
 function judged(lines: Lines, draft?: string): Composite {
   const check = new TraceCheck();
   check.write(traceBytes(lines, draft));
-  const result = check.end('by hand');
+  const result = check.end('model-written');
   if (!result.ok) throw new Error(JSON.stringify(result.problems));
   const [composite] = result.value.composites;
   if (composite === undefined || result.value.composites.length > 1) throw new Error('one composite expected');

@@ -1,5 +1,5 @@
 /**
- * Words for schedules written by hand: one function a sentence of the field report, one or a few observations each.
+ * Words for model-written schedules: one function a sentence of the field report, one or a few observations each.
  * Parties: S1, S2 children, K, K2 coordinators (or whoever drives), O the operator, `log` the register itself.
  */
 import type { CompositeState, Decision, LogValue, Role } from '../../model/names.ts';

@@ -11,7 +11,7 @@ import { PAIRS } from './property-pairs.ts';
 function judged(lines: Lines, draft?: string, complete?: true): TraceResult['composites'][number] {
   const check = new TraceCheck();
   check.write(traceBytes(lines, draft, complete));
-  const result = check.end('by hand');
+  const result = check.end('model-written');
   if (!result.ok) throw new Error(JSON.stringify(result.problems));
   const [composite] = result.value.composites;
   if (composite === undefined) throw new Error('one composite expected');

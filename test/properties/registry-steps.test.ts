@@ -241,7 +241,7 @@ const SCHEDULES: readonly Schedule[] = [
   },
 ];
 
-describe('the shortest schedules of the registry, written out by hand', () => {
+describe('the shortest schedules of the registry, spelled out', () => {
   test.each(SCHEDULES)(
     '$mutation: $what: $steps steps, $breaks falls at the last',
     ({ mutation, steps, breaks, lines }) => {

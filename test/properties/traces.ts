@@ -1,4 +1,4 @@
-/** Observations by hand and at random: a few words per line, envelope filled in. */
+/** Observations, spelled out and at random: a few words per line, envelope filled in. */
 import fc from 'fast-check';
 import { BOUNDS, COMPOSITE_STATES, type Role, VERIFICATIONS } from '../../model/names.ts';
 import type { Observation, ObservationBody } from '../../model/observation.ts';

@@ -1,4 +1,4 @@
-/** One hand-made result of every kind, with every verdict in it: what the golden files show. */
+/** One made-up result of every kind, with every verdict in it: what the golden files show. */
 import type {
   CampaignResult,
   FailureSummary,

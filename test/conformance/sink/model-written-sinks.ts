@@ -1,4 +1,4 @@
-/** Sinks by independent authors: batches in `independent/`, each with its faults, its right designs, and what must notice a fault. */
+/** Model-written sinks: batches in `model-written/`, each with its faults, its right designs, and what must notice a fault. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { CreateTarget } from '../../../conformance/process/targets/in-process.ts';
@@ -7,7 +7,7 @@ import type { CaseResult } from '../../../properties/results/result.ts';
 
 const FOLDER = new URL('model-written/', import.meta.url);
 
-export interface IndependentFault {
+export interface LabelledFault {
   readonly name: string;
   /** What is wrong, as a sentence. */
   readonly wrong: string;
@@ -22,7 +22,7 @@ export const BATCHES: readonly string[] = readdirSync(fileURLToPath(FOLDER), { w
   .map(({ name }) => name)
   .sort();
 
-export const faultsOf = (batch: string): readonly IndependentFault[] => read(`${batch}/faults.json`);
+export const faultsOf = (batch: string): readonly LabelledFault[] => read(`${batch}/faults.json`);
 
 export const designsOf = (batch: string): readonly { readonly name: string }[] => read(`${batch}/right.json`);
 
@@ -41,8 +41,8 @@ export async function rightSink(batch: string, design: string): Promise<CreateTa
   return createSink;
 }
 
-/** Whether a case breaks something that the author of the fault names for it. */
-export function names({ clauses }: IndependentFault, { failed, violated }: CaseResult): boolean {
+/** Whether a case breaks a clause that the fault is labelled with. */
+export function names({ clauses }: LabelledFault, { failed, violated }: CaseResult): boolean {
   const broken = [
     ...failed.map(({ clause }) => clause),
     ...violated.flatMap((each) => property(each.property).clauses),
@@ -50,7 +50,7 @@ export function names({ clauses }: IndependentFault, { failed, violated }: CaseR
   return clauses.includes('CONTRACT') ? broken.length > 0 : broken.some((clause) => clauses.includes(clause));
 }
 
-/** By batch and fault: the case that catches it. Written by `npm run pages:independent`. */
+/** By batch and fault: the case that catches it. Written by `npm run pages:sinks`. */
 export const caughtBy = (): Readonly<Record<string, Readonly<Record<string, string>>>> => read('caught-by.json');
 
 /** Faults that no sink can be blamed for, with the reason. */

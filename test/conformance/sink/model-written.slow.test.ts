@@ -1,4 +1,4 @@
-/** Every fault of an independent author is caught, by the case that has been seen to catch it, on a clause that the author names. */
+/** Every model-written fault is caught, by the case that has been seen to catch it, on a labelled clause. */
 import { describe, expect, test } from 'vitest';
 import { inProcessTarget } from '../../../conformance/process/targets/in-process.ts';
 import { SINK } from '../../../conformance/roles/sink/role.ts';
@@ -27,6 +27,6 @@ describe.each(BATCHES)('a sink of the batch %s', (batch) => {
     });
     const found = cases.find((each) => each.id === id);
     expect(found?.verdict, fault.wrong).toEqual({ verdict: 'failed' });
-    expect(found !== undefined && names(fault, found), 'on a clause that the author names').toBe(true);
+    expect(found !== undefined && names(fault, found), 'on a labelled clause').toBe(true);
   });
 });

@@ -1,4 +1,4 @@
-/** Unusual designs that are right, by independent authors: the suite must leave each of them alone. */
+/** Model-written designs that are unusual and right: the suite must leave each of them alone. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-/** Writes which case catches which fault of an independent author (`independent/caught-by.json`), and names those that none does. */
+/** Writes which case catches which model-written fault (`model-written/caught-by.json`), and names those that none does. */
 import { writeFileSync } from 'node:fs';
 import { inProcessTarget } from '../../../conformance/process/targets/in-process.ts';
 import { SINK } from '../../../conformance/roles/sink/role.ts';

@@ -11,7 +11,7 @@ import { RECOVERY_CASES } from './recovery.ts';
 function judged(lines: Lines) {
   const check = new TraceCheck();
   check.write(traceBytes(lines));
-  const result = check.end('by hand');
+  const result = check.end('model-written');
   if (!result.ok) throw new Error(JSON.stringify(result.problems));
   const [saga] = result.value.composites;
   if (saga === undefined) throw new Error('one saga expected');

@@ -1,4 +1,4 @@
-/** Words for sagas written by hand. Steps: `pay`, then `ship`, which builds on it. K the orchestrator. */
+/** Words for model-written sagas. Steps: `pay`, then `ship`, which builds on it. K the orchestrator. */
 import type { SagaEnd } from '../../../model/saga/observations.ts';
 import type { SagaPropertyName } from '../../../model/saga/property-names.ts';
 import type { Lines } from '../field-words.ts';

@@ -25,7 +25,7 @@ const MOMENTS = new Map(
 function violated(lines: Lines): readonly string[] {
   const check = new TraceCheck();
   check.write(traceBytes(lines));
-  const result = check.end('by hand');
+  const result = check.end('model-written');
   if (!result.ok) throw new Error(JSON.stringify(result.problems));
   return result.value.composites.flatMap(({ violations }) => violations.map(({ property }) => property));
 }
@@ -33,7 +33,7 @@ function violated(lines: Lines): readonly string[] {
 /** Undefined if it is settled. */
 function viewOf(lines: Lines): RecoverySaga | undefined {
   const journal = new Journal();
-  journal.begin('by hand');
+  journal.begin('model-written');
   journal.write(traceBytes(lines));
   journal.end();
   return recoveryOf(journal, { files: [], now: 0, patienceMs: 0 }).sagas[0];

@@ -1,6 +1,6 @@
 /**
- * `independent/`: traces by an author who had read the documentation only, of what goes wrong in shops, banks and sagas, and of histories that
- * are odd and right. `reported/`: public failures as somebody would write them down who has a report and no more; `-right` is how it should
+ * `model-written/`: traces by a model that had read the documentation only, of what goes wrong in shops, banks and sagas, and of histories that
+ * are odd and right. `reported/`: public failures, model-written from the report alone; `-right` is how it should
  * have gone. `relatives/`: other handles, lists that change, a log that forgets, refunds in part, and words without facts.
  * A trace has all lines of a sort or none (docs/traces.md), so a right one stays right without any of them.
  */
