@@ -1,25 +1,58 @@
-/** `sqlite:FILE` as a target: a process of its own, which is killed like any other. */
-import { existsSync, rmSync } from 'node:fs';
-import { resolve } from 'node:path';
+/**
+ * `sqlite:FILE` as a target: a process of its own, which is killed like any other. FILE only names the disk and is never
+ * opened: SQLite as WebAssembly sees neither the locks nor the journal of native SQLite, and would damage it.
+ */
+import { existsSync, mkdtempSync, realpathSync, rmSync, statSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
 import { type Parsed, parsed, refused } from '../../../../model/input.ts';
+import { CouldNotRun } from '../../../process/could-not-run.ts';
 import { ownProgram } from '../../../process/targets/own-program.ts';
 import { stdioTarget } from '../../../process/targets/stdio.ts';
 import type { Target } from '../../../process/targets/target.ts';
 import { SQLITE_MISTAKES } from './sqlite.ts';
 
+const NAME_A_FILE = 'give sqlite:FILE, on the disk that you will use';
+
 export function sqliteTarget(name: string, given: string, mistake: string | undefined): Parsed<Target> {
-  if (given === '') return refused('', 'it names no file', 'give sqlite:FILE, on the disk that you will use');
+  if (given === '' || given === ':memory:') return refused('', 'it names no file', NAME_A_FILE);
   if (mistake !== undefined && !Object.hasOwn(SQLITE_MISTAKES, mistake))
     return refused('', `sqlite has no mistake "${mistake}"`, `there is ${Object.keys(SQLITE_MISTAKES).join(', ')}`);
-  const file = resolve(given);
-  const wasThere = existsSync(file);
-  const args = [file, ...(mistake === undefined ? [] : [mistake])];
-  const command = ownProgram('conformance/roles/log/stores/sqlite-process.ts', 'sqlite-process', args);
+  const path = existsSync(given) ? realpathSync(given) : resolve(given);
+  const parent = isFolder(path) ? path : dirname(path);
+  if (!isFolder(parent)) return refused('', `there is no folder ${parent}`, NAME_A_FILE);
+
+  let made: { readonly folder: string; readonly target: Target } | undefined;
+  const remove = () => {
+    process.removeListener('exit', remove);
+    if (made !== undefined) rmSync(made.folder, { recursive: true, force: true, maxRetries: 5 });
+    made = undefined;
+  };
+  const make = () => {
+    const folder = newFolderIn(parent);
+    /** A second Ctrl-C ends the process before `end` is called. */
+    process.once('exit', remove);
+    const args = [folder, ...(mistake === undefined ? [] : [mistake])];
+    const command = ownProgram('conformance/roles/log/stores/sqlite-process.ts', 'sqlite-process', args);
+    return { folder, target: stdioTarget(command) };
+  };
   return parsed({
-    ...stdioTarget(command, name),
+    ...stdioTarget('', name),
     severalAtOnce: false,
-    end: async () => {
-      if (!wasThere) for (const end of ['', '-wal', '-shm', '-journal']) rmSync(`${file}${end}`, { force: true });
+    start: async (dataDir) => {
+      made ??= make();
+      return made.target.start(dataDir);
     },
+    end: async () => remove(),
   });
+}
+
+const isFolder = (path: string): boolean => existsSync(path) && statSync(path).isDirectory();
+
+function newFolderIn(parent: string): string {
+  try {
+    return mkdtempSync(join(parent, 'finality-sqlite-'));
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    throw new CouldNotRun('target', `no folder can be made in ${parent} (${code}): name one on the same disk`);
+  }
 }

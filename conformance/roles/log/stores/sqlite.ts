@@ -14,19 +14,26 @@ interface Row {
   readonly writer: string;
 }
 
-const LEVELS = ['OFF', 'NORMAL', 'FULL', 'EXTRA'];
+/** The pragma belongs to a connection, so the value that the user's program sets cannot be read from here. */
+const SYNCHRONOUS: Setting = {
+  name: 'synchronous',
+  value: "FULL with WAL in this run. Your program's own value is not seen: it must be EXTRA, or FULL with WAL",
+};
 
-export async function openSqlite(file: string, table: string, mistake: string | undefined): Promise<OpenStore> {
+/** `file` must be the harness's own. */
+export async function openSqlite(file: string, mistake: string | undefined): Promise<OpenStore> {
   const { default: sqlite } = await import('node-sqlite3-wasm');
   /** A killed process leaves its lock, and no other process works with the file meanwhile. */
   rmSync(`${file}.lock`, { recursive: true, force: true });
   const db = new sqlite.Database(file);
+  /** This build recovers from a crash only with WAL, and has WAL only with an exclusive lock. */
+  db.exec('PRAGMA locking_mode = EXCLUSIVE; PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL');
   db.exec(
-    `CREATE TABLE IF NOT EXISTS ${table} (id TEXT, digest TEXT, value TEXT, writer TEXT, PRIMARY KEY (id, digest))`,
+    'CREATE TABLE IF NOT EXISTS decisions (id TEXT, digest TEXT, value TEXT, writer TEXT, PRIMARY KEY (id, digest))',
   );
-  const INSERT = `INSERT INTO ${table} VALUES (?, ?, ?, ?) ON CONFLICT DO NOTHING`;
-  const REPLACE = `INSERT OR REPLACE INTO ${table} VALUES (?, ?, ?, ?)`;
-  const SELECT = `SELECT value, writer FROM ${table} WHERE id = ? AND digest = ?`;
+  const INSERT = 'INSERT INTO decisions VALUES (?, ?, ?, ?) ON CONFLICT DO NOTHING';
+  const REPLACE = 'INSERT OR REPLACE INTO decisions VALUES (?, ?, ?, ?)';
+  const SELECT = 'SELECT value, writer FROM decisions WHERE id = ? AND digest = ?';
   const held = ({ compositeId, compositeDigest }: Register) =>
     db.get(SELECT, [compositeId, compositeDigest]) as unknown as Row | null | undefined;
   return {
@@ -45,14 +52,7 @@ export async function openSqlite(file: string, table: string, mistake: string | 
       return { outcome: 'refused', ...(found ? { value: found.value } : {}) };
     },
     read: async (register) => held(register) ?? { value: 'EMPTY' },
-    remove: async () => db.exec(`DROP TABLE IF EXISTS ${table}`),
-    settings: async () => [syncSetting(Number(db.get('PRAGMA synchronous')?.synchronous))],
+    settings: async () => [SYNCHRONOUS],
     close: async () => db.close(),
   };
 }
-
-const syncSetting = (level: number): Setting => {
-  const setting = { name: 'synchronous', value: LEVELS[level] ?? String(level) };
-  if (level >= 2) return setting;
-  return { ...setting, risk: 'a power failure forgets decisions', remedy: 'PRAGMA synchronous = FULL' };
-};
