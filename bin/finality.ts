@@ -4,14 +4,15 @@
  * exit code and a sentence, never as a stack trace.
  */
 import { Command, CommanderError, Option } from 'commander';
-import { CI_NAMES } from './ci-names.ts';
-import { commandLine } from './command-line.ts';
-import { COMMANDS } from './command-list.ts';
-import { EXIT, notWritten } from './exit.ts';
-import { note, systemReason } from './io.ts';
-import { judges } from './judging-commands.ts';
-import { Refused } from './refused.ts';
-import { VERSION } from './version.ts';
+import { EXIT, notWritten } from '../runs/exit.ts';
+import { systemReason } from '../runs/files.ts';
+import { Refused } from '../runs/refused.ts';
+import { judges } from '../runs/store/judging-commands.ts';
+import { VERSION } from '../runs/version.ts';
+import { commandLine } from './options/command-line.ts';
+import { COMMANDS } from './options/command-list.ts';
+import { CI_NAMES } from './output/ci-names.ts';
+import { note } from './output/terminal.ts';
 
 async function program(asked: string | undefined): Promise<Command> {
   const root = new Command('finality')
@@ -74,7 +75,7 @@ process.on('uncaughtException', (error) => process.exit(exitCodeOf(error)));
 
 const { before, command } = commandLine(process.argv.slice(2));
 /** Loaded only for the commands that need it. */
-const record = judges(command) ? await import('./started-command.ts') : undefined;
+const record = judges(command) ? await import('../runs/store/started-command.ts') : undefined;
 try {
   record?.startCommand(command);
   const root = await program(command[0]);

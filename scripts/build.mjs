@@ -34,7 +34,7 @@ await build({
   ...options,
   entryPoints: [
     'bin/finality.ts',
-    'bin/drafts/reading.ts',
+    'runs/inputs/drafts/reading.ts',
     'sims/workers/worker.ts',
     'conformance/roles/log/stores/sqlite-process.ts',
   ],

@@ -1,5 +1,5 @@
 /** `docs/generated/commands.md`, from the list of commands. */
-import { COMMANDS } from '../bin/command-list.ts';
+import { COMMANDS } from '../bin/options/command-list.ts';
 
 const EXIT_CODES = `| exit code | meaning |
 | --- | --- |

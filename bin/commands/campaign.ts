@@ -1,13 +1,13 @@
 /** `finality campaign`: one campaign over several machines that share a PostgreSQL database. The queue's code is loaded only here. */
 import { Command } from 'commander';
-import { withPlanOptions } from '../campaign-plan.ts';
-import type { CollectOptions } from '../queue/collect.ts';
-import type { DatabaseChoice } from '../queue/database.ts';
-import type { EnqueueOptions } from '../queue/enqueue.ts';
-import type { WorkOptions } from '../queue/work.ts';
-import { withReporting, withWorkers } from '../shared-options.ts';
+import type { DatabaseChoice } from '../../runs/queue/database.ts';
+import { withPlanOptions } from '../options/campaign-plan.ts';
+import { withReporting, withWorkers } from '../options/shared-options.ts';
+import type { CollectOptions } from './queue/collect.ts';
+import type { EnqueueOptions } from './queue/enqueue.ts';
+import type { WorkOptions } from './queue/work.ts';
 
-const queue = () => import('../queue/index.ts');
+const queue = () => import('./queue/index.ts');
 
 const withDatabaseOption = (command: Command): Command =>
   command.option('--database <url>', 'postgres://USER@HOST/DATABASE (default: DATABASE_URL)');

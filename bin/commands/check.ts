@@ -8,13 +8,14 @@ import { PROPERTY_IDS, type PropertyId } from '../../properties/property.ts';
 import { isPropertyId } from '../../properties/registry.ts';
 import type { TraceResult } from '../../properties/results/trace-result.ts';
 import { traceText } from '../../reports/index.ts';
+import { systemReason } from '../../runs/files.ts';
+import { BAD_INPUT, Refused, USAGE } from '../../runs/inputs/documents.ts';
+import { headerOf, OpenRun } from '../../runs/store/open-run.ts';
+import { refuseOverwriting } from '../../runs/store/results.ts';
 import { TraceCheck, type TraceCheckOptions } from '../../sims/traces/trace-check.ts';
-import { conclude } from '../conclude.ts';
-import { BAD_INPUT, Refused, USAGE } from '../documents.ts';
-import { note, paint, printProblems, systemReason } from '../io.ts';
-import { headerOf, OpenRun } from '../open-run.ts';
-import { refuseOverwriting } from '../results.ts';
-import { type Reporting, withReporting } from '../shared-options.ts';
+import { type Reporting, withReporting } from '../options/shared-options.ts';
+import { conclude } from '../output/conclude.ts';
+import { note, paint, printProblems } from '../output/terminal.ts';
 
 interface CheckOptions extends Reporting {
   readonly trust?: TraceCheckOptions['trust'];

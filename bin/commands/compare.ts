@@ -1,18 +1,24 @@
 /** `finality compare A B`: what a change of a draft breaks and repairs, with the shortest schedule of each difference. */
 import { Command } from 'commander';
 import { comparisonText } from '../../reports/index.ts';
+import { EXIT } from '../../runs/exit-code.ts';
+import { filesOfOptions } from '../../runs/fingerprints/asked-files.ts';
+import { draftFrom, integerFrom } from '../../runs/inputs/documents.ts';
+import { headerOf, OpenRun } from '../../runs/store/open-run.ts';
+import { refuseOverwriting } from '../../runs/store/results.ts';
 import { compareDrafts } from '../../sims/authors/comparison.ts';
 import { writtenIn } from '../../sims/run/plan.ts';
 import { CompositeSystem } from '../../sims/systems/composite/system.ts';
-import { filesOfOptions } from '../asked-files.ts';
-import { conclude } from '../conclude.ts';
-import { draftFrom, integerFrom } from '../documents.ts';
-import { EXIT } from '../exit-code.ts';
-import { note, paint } from '../io.ts';
-import { headerOf, OpenRun } from '../open-run.ts';
-import { refuseOverwriting } from '../results.ts';
-import { withRunner } from '../runner.ts';
-import { type Reporting, type WorkerOptions, withReporting, withWorkers, workersFrom } from '../shared-options.ts';
+import {
+  type Reporting,
+  type WorkerOptions,
+  withReporting,
+  withWorkers,
+  workersFrom,
+} from '../options/shared-options.ts';
+import { conclude } from '../output/conclude.ts';
+import { withRunner } from '../output/runner.ts';
+import { note, paint } from '../output/terminal.ts';
 
 interface CompareOptions extends Reporting, WorkerOptions {
   readonly children: string;

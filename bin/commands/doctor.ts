@@ -3,14 +3,14 @@ import { Command } from 'commander';
 import { examine } from '../../conformance/runner/doctor.ts';
 import { targetNamed } from '../../conformance/runner/named-target.ts';
 import { checkupText, standingAfter } from '../../reports/index.ts';
-import { integerFrom, Refused, USAGE } from '../documents.ts';
-import { EXIT } from '../exit-code.ts';
-import { onInterrupt } from '../interrupt.ts';
-import { paint, print, printProblems } from '../io.ts';
-import { ROLE_NAMES, roleIn } from '../role.ts';
-import { Scratch } from '../scratch.ts';
-import { concealing } from '../secrets.ts';
-import { VERSION } from '../version.ts';
+import { EXIT } from '../../runs/exit-code.ts';
+import { integerFrom, Refused, USAGE } from '../../runs/inputs/documents.ts';
+import { Scratch } from '../../runs/scratch.ts';
+import { concealing } from '../../runs/secrets.ts';
+import { VERSION } from '../../runs/version.ts';
+import { ROLE_NAMES, roleIn } from '../options/role.ts';
+import { onInterrupt } from '../output/interrupt.ts';
+import { paint, print, printProblems } from '../output/terminal.ts';
 
 interface DoctorOptions {
   readonly patience: string;

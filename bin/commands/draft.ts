@@ -12,10 +12,11 @@ import { statechart, statechartDot } from '../../model/machine/statechart.ts';
 import { MachineTable } from '../../model/machine/table.ts';
 import { ambiguity } from '../../model/registry/index.ts';
 import { tableText } from '../../reports/index.ts';
-import { BAD_INPUT, draftFrom, Refused, USAGE } from '../documents.ts';
-import { isDraftFile } from '../drafts/draft-file.ts';
-import { packaged } from '../examples.ts';
-import { note, print, printProblems, writeWhole } from '../io.ts';
+import { writeWhole } from '../../runs/files.ts';
+import { BAD_INPUT, draftFrom, Refused, USAGE } from '../../runs/inputs/documents.ts';
+import { isDraftFile } from '../../runs/inputs/drafts/draft-file.ts';
+import { packaged } from '../../runs/inputs/examples.ts';
+import { note, print, printProblems } from '../output/terminal.ts';
 
 export function draftCommand(): Command {
   return new Command('draft')

@@ -21,8 +21,8 @@ import { breachName, needsWitness, runBreach, whyUnnoticed, witnessesOf } from '
 import { LINT_RULES } from '../../properties/lint/index.ts';
 import { WORKFLOW_RULES } from '../../properties/lint/workflow/index.ts';
 import { ALL_PROPERTIES, isPropertyId, property } from '../../properties/registry.ts';
-import { Refused, USAGE } from '../documents.ts';
-import { note, print } from '../io.ts';
+import { Refused, USAGE } from '../../runs/inputs/documents.ts';
+import { note, print } from '../output/terminal.ts';
 
 interface Explanation {
   readonly id: string;

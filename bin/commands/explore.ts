@@ -1,25 +1,26 @@
 /** `finality explore [FILE]`: a page on which one goes through an act step by step. */
 import { Command, Option } from 'commander';
 import { type Parsed, parsed, refused } from '../../model/input.ts';
+import { EXIT } from '../../runs/exit-code.ts';
+import { systemReason } from '../../runs/files.ts';
+import { BAD_INPUT, draftFrom, integerFrom, Refused, USAGE } from '../../runs/inputs/documents.ts';
+import { isDraftFile } from '../../runs/inputs/drafts/draft-file.ts';
+import { STRICT_EXAMPLE } from '../../runs/inputs/examples.ts';
+import { failureJson, isFailure } from '../../runs/inputs/failure-input.ts';
+import { isProtocolFile, isTask, protocolFrom, systemFrom } from '../../runs/inputs/subject.ts';
 import type { Explorable } from '../../sims/explorer/explorable.ts';
 import type { SystemKind } from '../../sims/run/kind.ts';
 import type { System } from '../../sims/system.ts';
 import { compositeExplorable } from '../../sims/systems/composite/explored/explorable.ts';
 import { systemNamed } from '../../sims/systems/index.ts';
 import { protocolExplorable } from '../../sims/systems/protocol/explorable.ts';
-import { BAD_INPUT, draftFrom, integerFrom, Refused, USAGE } from '../documents.ts';
-import { isDraftFile } from '../drafts/draft-file.ts';
-import { STRICT_EXAMPLE } from '../examples.ts';
-import { EXIT } from '../exit-code.ts';
-import { ALLOWANCE_HELP, boundsFrom, exploredAct } from '../exploration-options.ts';
-import { openedFailure } from '../explore/opened-failure.ts';
-import { ExplorationServer } from '../explore/server.ts';
-import { failureJson, isFailure } from '../failure-input.ts';
-import { onInterrupt } from '../interrupt.ts';
-import { note, print, printProblems, systemReason } from '../io.ts';
-import { pageAssets } from '../page-assets.ts';
-import { refuseIdle } from '../shared-options.ts';
-import { isProtocolFile, isTask, protocolFrom, systemFrom } from '../subject.ts';
+import { ALLOWANCE_HELP, boundsFrom, exploredAct } from '../options/exploration-options.ts';
+import { refuseIdle } from '../options/shared-options.ts';
+import { onInterrupt } from '../output/interrupt.ts';
+import { pageAssets } from '../output/page-assets.ts';
+import { note, print, printProblems } from '../output/terminal.ts';
+import { openedFailure } from './explore/opened-failure.ts';
+import { ExplorationServer } from './explore/server.ts';
 
 interface ExploreOptions {
   readonly draft?: string;

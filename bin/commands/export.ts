@@ -3,22 +3,23 @@ import { Command } from 'commander';
 import { parsed } from '../../model/input.ts';
 import type { Observation } from '../../model/observation.ts';
 import { isPropertyId, PROPERTIES } from '../../properties/registry.ts';
+import { readBytes } from '../../runs/files.ts';
+import { BAD_INPUT, draftFrom, Refused, USAGE } from '../../runs/inputs/documents.ts';
+import { STRICT_EXAMPLE } from '../../runs/inputs/examples.ts';
 import { promela } from '../../sims/explorer/export/promela.ts';
 import { sentence } from '../../sims/explorer/verified.ts';
 import { compositeAssembly } from '../../sims/systems/composite/explored/assembly.ts';
 import { isJudgedByStep } from '../../sims/systems/composite/explored/observer.ts';
 import { itfOf } from '../../sims/traces/itf.ts';
 import { TraceReader } from '../../sims/traces/trace-reader.ts';
-import { BAD_INPUT, draftFrom, Refused, USAGE } from '../documents.ts';
-import { STRICT_EXAMPLE } from '../examples.ts';
 import {
   ALLOWANCE_HELP,
   boundsFrom,
   type ExplorationOptions,
   exploredAct,
   withExploration,
-} from '../exploration-options.ts';
-import { note, print, printProblems, readBytes } from '../io.ts';
+} from '../options/exploration-options.ts';
+import { note, print, printProblems } from '../output/terminal.ts';
 
 interface PromelaOptions extends ExplorationOptions {
   readonly draft: string;

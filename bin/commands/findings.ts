@@ -1,14 +1,20 @@
 /** `finality findings`: the defects of the draft's text, each searched anew, as the page that its authors read. */
 import { Command } from 'commander';
 import { findingsText } from '../../reports/index.ts';
+import { EXIT } from '../../runs/exit-code.ts';
+import { headerOf, OpenRun } from '../../runs/store/open-run.ts';
+import { refuseOverwriting } from '../../runs/store/results.ts';
 import { findings } from '../../sims/authors/findings.ts';
-import { conclude } from '../conclude.ts';
-import { EXIT } from '../exit-code.ts';
-import { note } from '../io.ts';
-import { headerOf, OpenRun } from '../open-run.ts';
-import { refuseOverwriting } from '../results.ts';
-import { withRunner } from '../runner.ts';
-import { type Reporting, type WorkerOptions, withReporting, withWorkers, workersFrom } from '../shared-options.ts';
+import {
+  type Reporting,
+  type WorkerOptions,
+  withReporting,
+  withWorkers,
+  workersFrom,
+} from '../options/shared-options.ts';
+import { conclude } from '../output/conclude.ts';
+import { withRunner } from '../output/runner.ts';
+import { note } from '../output/terminal.ts';
 
 type FindingsOptions = Reporting & WorkerOptions;
 

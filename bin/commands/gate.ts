@@ -19,14 +19,14 @@ import {
   standingOf,
   updated,
 } from '../../reports/index.ts';
-import { since } from '../asked-files.ts';
-import { BAD_INPUT, jsonFrom, Refused, USAGE } from '../documents.ts';
-import { exitCodeOfDecision } from '../exit-code.ts';
-import { note, paint, print } from '../io.ts';
-import { currentJob } from '../job.ts';
-import { writeOrRefuse } from '../results.ts';
-import { envelopeOf, readRun, runsFrom } from '../run-file.ts';
-import { RUNS, runsKept } from '../run-folders.ts';
+import { exitCodeOfDecision } from '../../runs/exit-code.ts';
+import { since } from '../../runs/fingerprints/asked-files.ts';
+import { BAD_INPUT, jsonFrom, Refused, USAGE } from '../../runs/inputs/documents.ts';
+import { currentJob } from '../../runs/store/job.ts';
+import { writeOrRefuse } from '../../runs/store/results.ts';
+import { envelopeOf, readRun, runsFrom } from '../../runs/store/run-file.ts';
+import { RUNS, runsKept } from '../../runs/store/run-folders.ts';
+import { note, paint, print } from '../output/terminal.ts';
 
 interface GateOptions {
   readonly policy?: string;

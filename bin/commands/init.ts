@@ -3,10 +3,10 @@ import { copyFileSync, existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { Command } from 'commander';
 import { DEFAULT_ROLE, ROLES } from '../../conformance/roles/index.ts';
-import { BAD_INPUT, Refused, USAGE } from '../documents.ts';
-import { packaged } from '../examples.ts';
-import { note, print } from '../io.ts';
-import { roleIn } from '../role.ts';
+import { BAD_INPUT, Refused, USAGE } from '../../runs/inputs/documents.ts';
+import { packaged } from '../../runs/inputs/examples.ts';
+import { roleIn } from '../options/role.ts';
+import { note, print } from '../output/terminal.ts';
 
 /** For a role without a starter there is an example to copy from. */
 const WITH_STARTERS = ROLES.filter(({ starters }) => Object.keys(starters).length > 0).map(({ name }) => name);

@@ -16,13 +16,13 @@ import { LINT_RULES } from '../../properties/lint/index.ts';
 import { WORKFLOW_RULES } from '../../properties/lint/workflow/index.ts';
 import { ALL_PROPERTIES, PROPERTIES } from '../../properties/registry.ts';
 import { tableText } from '../../reports/index.ts';
+import { Refused, USAGE } from '../../runs/inputs/documents.ts';
 import { formOf } from '../../sims/systems/composite/explored/allowances.ts';
 import { MISHAPS, notSimulated } from '../../sims/systems/composite/mishaps.ts';
 import { SCENARIOS } from '../../sims/systems/composite/scenario.ts';
 import { WITNESSES } from '../../sims/systems/composite/witnesses.ts';
 import { DELEGATION_FAULT_CLASSES, DELEGATION_SCENARIOS } from '../../sims/systems/delegation/scenario.ts';
-import { Refused, USAGE } from '../documents.ts';
-import { note, print } from '../io.ts';
+import { note, print } from '../output/terminal.ts';
 
 interface Listing {
   readonly headings: readonly string[];

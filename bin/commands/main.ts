@@ -11,20 +11,17 @@ import { lint } from '../../properties/lint/index.ts';
 import { isPropertyId } from '../../properties/registry.ts';
 import type { MainResult, MutantResult } from '../../properties/results/result.ts';
 import { mainText } from '../../reports/index.ts';
+import { strictExample } from '../../runs/inputs/composite-file.ts';
+import { documentFrom, integerFrom } from '../../runs/inputs/documents.ts';
+import { MAIL_EXAMPLE, STRICT_EXAMPLE } from '../../runs/inputs/examples.ts';
+import { headerOf, OpenRun } from '../../runs/store/open-run.ts';
+import { freshSeed, MOST_RUNS, refuseOverwriting, saveFailures } from '../../runs/store/results.ts';
 import { huntMutant } from '../../sims/authors/hunted-mutant.ts';
 import { journaled } from '../../sims/run/block-journal.ts';
 import type { RunJobs } from '../../sims/run/run-jobs.ts';
 import { type FoundFailure, searchCampaign } from '../../sims/run/search.ts';
 import { MAIN_SCENARIOS } from '../../sims/systems/composite/scenario.ts';
 import { type CompositePlan, CompositeSystem } from '../../sims/systems/composite/system.ts';
-import { strictExample } from '../composite-file.ts';
-import { conclude } from '../conclude.ts';
-import { documentFrom, integerFrom } from '../documents.ts';
-import { MAIL_EXAMPLE, STRICT_EXAMPLE } from '../examples.ts';
-import { note, paint } from '../io.ts';
-import { headerOf, OpenRun } from '../open-run.ts';
-import { freshSeed, MOST_RUNS, refuseOverwriting, saveFailures } from '../results.ts';
-import { withRunner } from '../runner.ts';
 import {
   type Reporting,
   type WorkerOptions,
@@ -32,7 +29,10 @@ import {
   withResume,
   withWorkers,
   workersFrom,
-} from '../shared-options.ts';
+} from '../options/shared-options.ts';
+import { conclude } from '../output/conclude.ts';
+import { withRunner } from '../output/runner.ts';
+import { note, paint } from '../output/terminal.ts';
 
 /** How often a property must be exercised over the main job's list to count as held (decisions, "Exercised"). */
 export const MAIN_MINIMUM = 1_000;

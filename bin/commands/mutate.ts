@@ -1,26 +1,26 @@
 /** `finality mutate`: whether every rule of a draft is needed, and every property: each single-rule mutation over all schedules. */
 import { Command, Option } from 'commander';
 import { mutationMatrixText } from '../../reports/index.ts';
+import { filesOfOptions } from '../../runs/fingerprints/asked-files.ts';
+import { strictExample } from '../../runs/inputs/composite-file.ts';
+import { draftFrom, integerFrom, Refused, USAGE } from '../../runs/inputs/documents.ts';
+import { taskExample } from '../../runs/inputs/examples.ts';
+import { delegationFrom, sagaExample } from '../../runs/inputs/subject.ts';
+import { headerOf, OpenRun } from '../../runs/store/open-run.ts';
+import { refuseOverwriting } from '../../runs/store/results.ts';
 import { MATRIX_IDS, mutationMatrix } from '../../sims/authors/matrix.ts';
 import { omissionMatrix } from '../../sims/authors/omissions.ts';
 import { writtenIn } from '../../sims/run/plan.ts';
 import { plainAct } from '../../sims/systems/composite/explored/scene.ts';
 import { MAIN_SCENARIOS } from '../../sims/systems/composite/scenario.ts';
 import { CompositeSystem } from '../../sims/systems/composite/system.ts';
-import { filesOfOptions } from '../asked-files.ts';
-import { strictExample } from '../composite-file.ts';
-import { conclude } from '../conclude.ts';
-import { draftFrom, integerFrom, Refused, USAGE } from '../documents.ts';
-import { taskExample } from '../examples.ts';
-import { note, paint } from '../io.ts';
-import { mutateProtocol } from '../mutate-protocol.ts';
-import { type SimulationOptions, simulateMutations } from '../mutation-table.ts';
-import { headerOf, OpenRun } from '../open-run.ts';
-import { refuseOverwriting } from '../results.ts';
-import { elsewhere, idsFrom } from '../row-ids.ts';
-import { withRunner } from '../runner.ts';
-import { refuseIdle, withReporting, withWorkers, workersFrom } from '../shared-options.ts';
-import { delegationFrom, sagaExample } from '../subject.ts';
+import { elsewhere, idsFrom } from '../options/row-ids.ts';
+import { refuseIdle, withReporting, withWorkers, workersFrom } from '../options/shared-options.ts';
+import { conclude } from '../output/conclude.ts';
+import { withRunner } from '../output/runner.ts';
+import { note, paint } from '../output/terminal.ts';
+import { mutateProtocol } from './mutate-protocol.ts';
+import { type SimulationOptions, simulateMutations } from './mutation-table.ts';
 
 interface MutateOptions extends SimulationOptions {
   readonly draft: string;

@@ -1,21 +1,21 @@
 /** `finality replay FAILURE`: the recorded schedule again, against today's machines. */
 import { Command } from 'commander';
 import { type InputProblem, type Parsed, parsed, refused } from '../../model/input.ts';
+import { Refused } from '../../runs/inputs/documents.ts';
+import { isDraftFile } from '../../runs/inputs/drafts/draft-file.ts';
+import { failureJson } from '../../runs/inputs/failure-input.ts';
+import { draftOf, systemFrom, systemUnder } from '../../runs/inputs/subject.ts';
+import { refuseOverwriting } from '../../runs/store/results.ts';
 import { replayedWalk } from '../../sims/explorer/replayed-walk.ts';
 import { judgeReplay, replayResult } from '../../sims/run/failure.ts';
 import type { SystemKind } from '../../sims/run/kind.ts';
 import { runTape } from '../../sims/run/run.ts';
 import type { System } from '../../sims/system.ts';
 import { readAnyFailure, systemNamed } from '../../sims/systems/index.ts';
-import { concludeReplay } from '../conclude-replay.ts';
-import { Refused } from '../documents.ts';
-import { isDraftFile } from '../drafts/draft-file.ts';
-import { isWalk, readWalk } from '../explore/read-walk.ts';
-import { failureJson } from '../failure-input.ts';
-import { printProblems } from '../io.ts';
-import { refuseOverwriting } from '../results.ts';
-import { type Reporting, withReporting } from '../shared-options.ts';
-import { draftOf, systemFrom, systemUnder } from '../subject.ts';
+import { type Reporting, withReporting } from '../options/shared-options.ts';
+import { concludeReplay } from '../output/conclude-replay.ts';
+import { printProblems } from '../output/terminal.ts';
+import { isWalk, readWalk } from './explore/read-walk.ts';
 
 interface ReplayOptions extends Reporting {
   readonly draft?: string;

@@ -2,12 +2,13 @@
 import { resolve } from 'node:path';
 import { Command, Option } from 'commander';
 import { formatted, PLAIN, RUN_FORMATS, type RunFormat } from '../../reports/index.ts';
-import { inRepository } from '../ci.ts';
-import { clausesOf, clauseText, meaningOf } from '../clause-text.ts';
-import { BAD_INPUT, Refused, USAGE } from '../documents.ts';
-import { note, paint, print, printProblems, writeWhole } from '../io.ts';
-import { pageAssets } from '../page-assets.ts';
-import { runFrom } from '../run-file.ts';
+import { writeWhole } from '../../runs/files.ts';
+import { BAD_INPUT, Refused, USAGE } from '../../runs/inputs/documents.ts';
+import { runFrom } from '../../runs/store/run-file.ts';
+import { inRepository } from '../output/ci.ts';
+import { clausesOf, clauseText, meaningOf } from '../output/clause-text.ts';
+import { pageAssets } from '../output/page-assets.ts';
+import { note, paint, print, printProblems } from '../output/terminal.ts';
 
 interface ReportOptions {
   readonly format: RunFormat;

@@ -1,12 +1,12 @@
 /** `finality runs`: the records of runs, listed, compared, or merged if they are the parts of one run. */
 import { Command } from 'commander';
 import { difference, differenceJson, differenceText, tableText } from '../../reports/index.ts';
-import { exitCodeOfDifference } from '../exit-code.ts';
-import { paint, print } from '../io.ts';
-import type { MergeOptions } from '../merged-parts.ts';
-import { readRun, runFrom } from '../run-file.ts';
-import { runName, runsKept } from '../run-folders.ts';
-import { withReporting, withWorkers } from '../shared-options.ts';
+import { exitCodeOfDifference } from '../../runs/exit-code.ts';
+import { readRun, runFrom } from '../../runs/store/run-file.ts';
+import { runName, runsKept } from '../../runs/store/run-folders.ts';
+import { withReporting, withWorkers } from '../options/shared-options.ts';
+import { paint, print } from '../output/terminal.ts';
+import type { MergeOptions } from './merged-parts.ts';
 
 interface Shown {
   readonly json?: boolean;
@@ -68,7 +68,7 @@ Examples:
   finality test sink stdio:"python3 sink.py" --shard 1/4                     # a test run can be divided too`,
     )
     .action(async (parts: readonly string[], options: MergeOptions) => {
-      process.exitCode = await (await import('../merged-parts.ts')).merge(parts, options);
+      process.exitCode = await (await import('./merged-parts.ts')).merge(parts, options);
     });
 }
 

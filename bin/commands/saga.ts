@@ -4,14 +4,15 @@ import { resolve } from 'node:path';
 import { Command } from 'commander';
 import type { Recovery } from '../../properties/results/recovery.ts';
 import { recoveryJson, recoveryPage, recoveryText } from '../../reports/index.ts';
+import { EXIT, type ExitCode, notWritten } from '../../runs/exit.ts';
+import { systemReason, writeWhole } from '../../runs/files.ts';
+import { BAD_INPUT, durationFrom, Refused, USAGE } from '../../runs/inputs/documents.ts';
+import { workflowDocumentFrom } from '../../runs/inputs/workflow-file.ts';
 import { Journal } from '../../sims/recovery/journal.ts';
 import { recoveryOf } from '../../sims/recovery/recovery.ts';
 import { workflowRulesOf } from '../../sims/recovery/workflow-rules.ts';
-import { BAD_INPUT, durationFrom, Refused, USAGE } from '../documents.ts';
-import { EXIT, type ExitCode, notWritten } from '../exit.ts';
-import { note, paint, print, printProblems, systemReason, writeWhole } from '../io.ts';
-import { pageAssets } from '../page-assets.ts';
-import { workflowDocumentFrom } from '../workflow-file.ts';
+import { pageAssets } from '../output/page-assets.ts';
+import { note, paint, print, printProblems } from '../output/terminal.ts';
 
 interface SagaOptions {
   readonly workflow?: readonly string[];

@@ -5,8 +5,8 @@ import { adapterSchemas } from '../../conformance/contract/adapter-schemas.ts';
 import { ROLES } from '../../conformance/roles/index.ts';
 import { traceJsonSchema } from '../../model/observation.ts';
 import { baselineSchema, policySchema, recoveryJsonSchema, resultJsonSchema } from '../../reports/index.ts';
-import { Refused, USAGE } from '../documents.ts';
-import { note, print } from '../io.ts';
+import { Refused, USAGE } from '../../runs/inputs/documents.ts';
+import { note, print } from '../output/terminal.ts';
 
 const SCHEMAS: Readonly<Record<string, () => object>> = {
   adapter: () =>

@@ -1,12 +1,12 @@
 /** `finality sim FILE`: many seeded runs of one document, judged by every property; or one of them as a trace. */
 import { Command, Option } from 'commander';
-import { filesOfOptions } from '../asked-files.ts';
-import { runCampaign } from '../campaign.ts';
-import { type PlanOptions, planFrom, withPlanOptions } from '../campaign-plan.ts';
-import { durationFrom, Refused, shardFrom, USAGE } from '../documents.ts';
-import { note } from '../io.ts';
-import { headerOf, OpenRun } from '../open-run.ts';
-import { refuseOverwriting } from '../results.ts';
+import { filesOfOptions } from '../../runs/fingerprints/asked-files.ts';
+import { durationFrom, Refused, shardFrom, USAGE } from '../../runs/inputs/documents.ts';
+import { isProtocolFile, isTask } from '../../runs/inputs/subject.ts';
+import { printRun } from '../../runs/inputs/traced-run.ts';
+import { headerOf, OpenRun } from '../../runs/store/open-run.ts';
+import { refuseOverwriting } from '../../runs/store/results.ts';
+import { type PlanOptions, planFrom, withPlanOptions } from '../options/campaign-plan.ts';
 import {
   type Reporting,
   refuseIdle,
@@ -15,9 +15,9 @@ import {
   withResume,
   withWorkers,
   workersFrom,
-} from '../shared-options.ts';
-import { isProtocolFile, isTask } from '../subject.ts';
-import { printRun } from '../traced-run.ts';
+} from '../options/shared-options.ts';
+import { runCampaign } from '../output/conclude-campaign.ts';
+import { note } from '../output/terminal.ts';
 
 interface SimOptions extends PlanOptions, Reporting, WorkerOptions {
   readonly shard?: string;

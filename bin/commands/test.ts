@@ -12,24 +12,32 @@ import { searched } from '../../conformance/search/result.ts';
 import type { Schedules } from '../../conformance/search/schedules.ts';
 import type { CaseResult, ConformanceLevel } from '../../properties/results/result.ts';
 import type { Build } from '../../reports/index.ts';
-import { hasNoProgram, NO_PROGRAM } from '../absent-program.ts';
-import { asked, digestOfAll, filesOfOptions } from '../asked-files.ts';
-import { concludeTest } from '../conclude-test.ts';
-import { durationFrom, filesOf, integerFrom, Refused, scheduleFrom, shardFrom, USAGE } from '../documents.ts';
-import { failedBefore } from '../failed-before.ts';
-import { onInterrupt } from '../interrupt.ts';
-import { note, printProblems, progressLine } from '../io.ts';
-import { headerOf, OpenRun } from '../open-run.ts';
-import { refuseOverwriting } from '../results.ts';
-import { ROLE_NAMES, roleIn } from '../role.ts';
-import { Scratch } from '../scratch.ts';
-import { concealing } from '../secrets.ts';
-import { type Reporting, withReporting } from '../shared-options.ts';
-import { takeStrayErrors } from '../stray-errors.ts';
-import { filesOfCommand, filesOfTarget } from '../target-files.ts';
-import { targetOptionsIn } from '../target-options.ts';
-import { Transcripts } from '../transcripts.ts';
-import { VERSION } from '../version.ts';
+import { hasNoProgram, NO_PROGRAM } from '../../runs/fingerprints/absent-program.ts';
+import { asked, digestOfAll, filesOfOptions } from '../../runs/fingerprints/asked-files.ts';
+import { filesOfCommand, filesOfTarget } from '../../runs/fingerprints/target-files.ts';
+import {
+  durationFrom,
+  filesOf,
+  integerFrom,
+  Refused,
+  scheduleFrom,
+  shardFrom,
+  USAGE,
+} from '../../runs/inputs/documents.ts';
+import { Scratch } from '../../runs/scratch.ts';
+import { concealing } from '../../runs/secrets.ts';
+import { failedBefore } from '../../runs/store/failed-before.ts';
+import { headerOf, OpenRun } from '../../runs/store/open-run.ts';
+import { refuseOverwriting } from '../../runs/store/results.ts';
+import { Transcripts } from '../../runs/store/transcripts.ts';
+import { takeStrayErrors } from '../../runs/stray-errors.ts';
+import { VERSION } from '../../runs/version.ts';
+import { ROLE_NAMES, roleIn } from '../options/role.ts';
+import { type Reporting, withReporting } from '../options/shared-options.ts';
+import { targetOptionsIn } from '../options/target-options.ts';
+import { concludeTest } from '../output/conclude-test.ts';
+import { onInterrupt } from '../output/interrupt.ts';
+import { note, printProblems, progressLine } from '../output/terminal.ts';
 
 interface TestOptions extends Reporting {
   readonly case?: readonly string[];

@@ -1,14 +1,16 @@
 /** `finality verify [FILE]`: every schedule of a composite act up to a bound, judged by every property. */
 import { Command, Option } from 'commander';
 import { verificationText } from '../../reports/index.ts';
+import { filesOfOptions } from '../../runs/fingerprints/asked-files.ts';
+import { draftFrom, integerFrom, Refused, USAGE } from '../../runs/inputs/documents.ts';
+import { STRICT_EXAMPLE } from '../../runs/inputs/examples.ts';
+import { isProtocolFile, isSaga, isTask } from '../../runs/inputs/subject.ts';
+import { headerOf, OpenRun } from '../../runs/store/open-run.ts';
+import { refuseOverwriting, saveTraces } from '../../runs/store/results.ts';
 import type { ClosureScope } from '../../sims/explorer/closure.ts';
 import type { Order } from '../../sims/explorer/frontier.ts';
 import { type VerificationOptions, verifying } from '../../sims/systems/composite/explored/verification.ts';
 import { SAGA_MISHAPS } from '../../sims/systems/saga/bounds.ts';
-import { filesOfOptions } from '../asked-files.ts';
-import { conclude } from '../conclude.ts';
-import { draftFrom, integerFrom, Refused, USAGE } from '../documents.ts';
-import { STRICT_EXAMPLE } from '../examples.ts';
 import {
   ALLOWANCE_HELP,
   boundsFrom,
@@ -16,14 +18,12 @@ import {
   exploredAct,
   refuseBesideTwoComposites,
   withExploration,
-} from '../exploration-options.ts';
-import { note, paint } from '../io.ts';
-import { headerOf, OpenRun } from '../open-run.ts';
-import { refuseOverwriting, saveTraces } from '../results.ts';
-import { refuseIdle, withReporting } from '../shared-options.ts';
-import { explored } from '../slices.ts';
-import { isProtocolFile, isSaga, isTask } from '../subject.ts';
-import { verifyProtocol, verifySaga, verifyTask } from '../verify-others.ts';
+} from '../options/exploration-options.ts';
+import { refuseIdle, withReporting } from '../options/shared-options.ts';
+import { conclude } from '../output/conclude.ts';
+import { explored } from '../output/slices.ts';
+import { note, paint } from '../output/terminal.ts';
+import { verifyProtocol, verifySaga, verifyTask } from './verify-others.ts';
 
 interface VerifyOptions extends ExplorationOptions {
   readonly draft: string;

@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, it } from 'vitest';
-import { COMMANDS, TASKS } from '../../bin/command-list.ts';
-import { VERSION } from '../../bin/version.ts';
+import { COMMANDS, TASKS } from '../../bin/options/command-list.ts';
+import { VERSION } from '../../runs/version.ts';
 import { example, folder } from './folder.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));

@@ -1,11 +1,11 @@
 /** What `finality sim` and `finality verify` find in a draft file, in this process and with less work. */
 import { fileURLToPath } from 'node:url';
-import { draftFromFile } from '../../bin/drafts/draft-file.ts';
 import type { ClaimName } from '../../model/composite/claims.ts';
 import type { Draft } from '../../model/composite/draft.ts';
 import { claimOf } from '../../properties/claims.ts';
 import type { PropertyId } from '../../properties/property.ts';
 import { PROPERTIES } from '../../properties/registry.ts';
+import { draftFromFile } from '../../runs/inputs/drafts/draft-file.ts';
 import { Campaign } from '../../sims/run/campaign.ts';
 import { CALM, type CompositeBounds } from '../../sims/systems/composite/explored/bounds.ts';
 import { verifying } from '../../sims/systems/composite/explored/verification.ts';

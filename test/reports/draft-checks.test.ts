@@ -1,10 +1,10 @@
 /** Results about drafts: which of them count, and for what exit code. */
 import { expect, test } from 'vitest';
-import { exitCode } from '../../bin/exit-code.ts';
 import type { FindingResult } from '../../properties/results/findings.ts';
 import type { MatrixRow, MutationMatrixResult } from '../../properties/results/matrix-result.ts';
 import type { ComparisonResult } from '../../properties/results/result.ts';
 import { checksOf } from '../../reports/checks.ts';
+import { exitCode } from '../../runs/exit-code.ts';
 
 type Compared = ComparisonResult['properties'][number];
 const comparison = (change: Compared['change'], { claimed = true, upTo = null as number | null } = {}) => {

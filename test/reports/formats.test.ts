@@ -1,7 +1,6 @@
 /** A failing check is a failure in every format, and "could not run" or "not exercised" is never a pass. */
 import { test } from '@fast-check/vitest';
 import { describe, expect } from 'vitest';
-import { exitCode } from '../../bin/exit-code.ts';
 import type { CampaignResult, CaseResult, KillResult, MutantResult } from '../../properties/results/result.ts';
 import type { CheckVerdict, PropertyVerdict } from '../../properties/results/verdict.ts';
 import { junit } from '../../reports/formats/junit.ts';
@@ -15,6 +14,7 @@ import { mutationTableText } from '../../reports/text/mutation-table.ts';
 import { replayText } from '../../reports/text/replay.ts';
 import { traceText } from '../../reports/text/trace.ts';
 import { verificationText } from '../../reports/text/verification.ts';
+import { exitCode } from '../../runs/exit-code.ts';
 import { type AnyReport, anyReport } from './arbitraries.ts';
 import { record } from './record.ts';
 import { parseXml } from './xml.ts';

@@ -3,9 +3,9 @@
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { SAGA } from '../../../conformance/roles/saga/role.ts';
-import { Postgres, serverFolder } from '../../bin/queue/postgres.ts';
 import { freePort } from '../../free-port.ts';
 import { installed } from '../../installed.ts';
+import { Postgres, serverFolder } from '../../runs/queue/postgres.ts';
 import { startServer } from './server-process.ts';
 
 interface Server {

@@ -1,10 +1,11 @@
 /** Runs of the sample results, and of a sink with every verdict in it: what the golden files show. */
-import { exitCode } from '../../../bin/exit-code.ts';
+
 import type { ConformanceResult, FailureSummary } from '../../../properties/results/result.ts';
 import { checksOf, conclusionOf } from '../../../reports/checks.ts';
 import type { Report } from '../../../reports/report.ts';
 import { aboutOf } from '../../../reports/run/about.ts';
 import type { RunEnvelope, RunRecord } from '../../../reports/run/record.ts';
+import { exitCode } from '../../../runs/exit-code.ts';
 import { CAMPAIGN, MAIN, REFUSED } from '../sample.ts';
 
 const LATE: FailureSummary['schedule'] = [

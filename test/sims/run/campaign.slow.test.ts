@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { exitCode } from '../../../bin/exit-code.ts';
 import { REFERENCE } from '../../../model/composite/draft.ts';
 import { PROPERTIES } from '../../../properties/registry.ts';
+import { exitCode } from '../../../runs/exit-code.ts';
 import { huntMutant } from '../../../sims/authors/hunted-mutant.ts';
 import { addBlocks, Campaign, DistinctHashes } from '../../../sims/run/campaign.ts';
 import { searchCampaign } from '../../../sims/run/search.ts';

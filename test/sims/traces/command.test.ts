@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
 import { checkCommand } from '../../../bin/commands/check.ts';
-import { Refused } from '../../../bin/documents.ts';
+import { Refused } from '../../../runs/inputs/documents.ts';
 import {
   allPrepared,
   halfPosted,

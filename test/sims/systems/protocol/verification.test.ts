@@ -1,8 +1,8 @@
 /** A protocol of one's own over every schedule, and the same in time. */
 import { describe, expect, it } from 'vitest';
-import { protocolFromFile } from '../../../../bin/drafts/draft-file.ts';
 import { parsed } from '../../../../model/input.ts';
 import { atLeast, type ProtocolDefinition } from '../../../../model/protocol/definition.ts';
+import { protocolFromFile } from '../../../../runs/inputs/drafts/draft-file.ts';
 import { Campaign } from '../../../../sims/run/campaign.ts';
 import { judgeReplay } from '../../../../sims/run/failure.ts';
 import { runTape } from '../../../../sims/run/run.ts';

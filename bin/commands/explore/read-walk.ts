@@ -1,0 +1,61 @@
+/** Reads a failure file that `finality explore` wrote, with the draft that it is to be judged under. */
+import { type Parsed, parsed, refused } from '../../../model/input.ts';
+import { problemsOf } from '../../../model/json/schema-problems.ts';
+import type { Explorable } from '../../../sims/explorer/explorable.ts';
+import { type SavedWalk, savedWalkSchema, WALK_FORMAT } from '../../../sims/explorer/saved-walk.ts';
+import type { SystemKind } from '../../../sims/run/kind.ts';
+import type { System } from '../../../sims/system.ts';
+import { misfitOf } from '../../../sims/systems/composite/act.ts';
+import {
+  compositeBounds,
+  compositeExplorable,
+  compositeSettingSchema,
+} from '../../../sims/systems/composite/explored/explorable.ts';
+import { CompositeSystem } from '../../../sims/systems/composite/system.ts';
+import { protocolExplorable, protocolSettingSchema } from '../../../sims/systems/protocol/explorable.ts';
+import { ProtocolSystem } from '../../../sims/systems/protocol/system.ts';
+
+/** Finds a draft by its name, or the one that was asked for in its place. */
+export type Named = (recorded: string, kind: SystemKind['name']) => Parsed<System>;
+
+export interface ReadWalk {
+  readonly saved: SavedWalk;
+  readonly system: System;
+  readonly explorable: Explorable;
+}
+
+export const isWalk = (value: unknown): boolean =>
+  typeof value === 'object' && value !== null && 'format' in value && value.format === WALK_FORMAT.format;
+
+export function readWalk(value: unknown, named: Named): Parsed<ReadWalk> {
+  const read = savedWalkSchema.safeParse(value);
+  if (!read.success) return { ok: false, problems: problemsOf(read.error.issues, value) };
+  const saved = read.data;
+  const system = named(saved.draft, 'participants' in saved.setting ? 'protocol' : 'composite');
+  if (!system.ok) return system;
+  if (!system.value.properties.some(({ id }) => id === saved.property))
+    return refused(
+      '/property',
+      `${system.value.name} has no property ${saved.property}`,
+      'name the draft of this file',
+    );
+  const explorable = explorableOf(system.value, saved.setting);
+  return explorable.ok ? parsed({ saved, system: system.value, explorable: explorable.value }) : explorable;
+}
+
+function explorableOf(system: System, setting: unknown): Parsed<Explorable> {
+  if (system instanceof CompositeSystem) {
+    const read = compositeSettingSchema.safeParse(setting);
+    if (!read.success) return { ok: false, problems: problemsOf(read.error.issues, setting) };
+    const misfit = misfitOf(read.data.act, system.draft.switches.profile);
+    if (misfit !== undefined) return { ok: false, problems: [misfit] };
+    const bounds = compositeBounds(read.data);
+    return bounds.ok ? parsed(compositeExplorable(system.draft, read.data.act, bounds.value)) : bounds;
+  }
+  if (system instanceof ProtocolSystem) {
+    const read = protocolSettingSchema.safeParse(setting);
+    if (!read.success) return { ok: false, problems: problemsOf(read.error.issues, setting) };
+    return parsed(protocolExplorable(system, read.data.participants));
+  }
+  return refused('/draft', `${system.name} is a draft of delegated tasks`, 'name a draft of composites, or a protocol');
+}

@@ -1,0 +1,75 @@
+/** `finality runs merge PART…`: the records of all parts of one run give the report that the run would have given on one machine. */
+
+import { DEFAULT_ROLE, roleNamed } from '../../conformance/roles/index.ts';
+import { versionIn } from '../../conformance/runner/case-record.ts';
+import { planSchemaOf, resultOfParts } from '../../conformance/runner/plan.ts';
+import { problemsOf } from '../../model/json/schema-problems.ts';
+import { jobOfParts, joined, type RunHeader, type RunUnit } from '../../reports/index.ts';
+import { BAD_INPUT, Refused, USAGE } from '../../runs/inputs/documents.ts';
+import { currentJob } from '../../runs/store/job.ts';
+import { OpenRun } from '../../runs/store/open-run.ts';
+import { refuseOverwriting } from '../../runs/store/results.ts';
+import { runsFrom } from '../../runs/store/run-file.ts';
+import { type Reporting, type WorkerOptions, workersFrom } from '../options/shared-options.ts';
+import { addUpCampaign } from '../output/conclude-campaign.ts';
+import { concludeTest } from '../output/conclude-test.ts';
+import { note, printProblems } from '../output/terminal.ts';
+
+export type MergeOptions = Reporting & WorkerOptions;
+
+export async function merge(names: readonly string[], options: MergeOptions): Promise<number> {
+  refuseOverwriting(undefined, options);
+  const workers = workersFrom(options);
+  const parts = runsFrom(names);
+  const whole = joined(parts);
+  if (!whole.ok) {
+    for (const { path, ...problem } of whole.problems) printProblems(path, [problem]);
+    throw new Refused(BAD_INPUT);
+  }
+  const { units } = whole;
+  const header = { ...whole.header, ...identityOf(parts.map(({ record }) => record.header)) };
+  switch (header.kind) {
+    case 'campaign':
+      return addUpCampaign(names[0] ?? '', header, units, { ...options, workers });
+    case 'conformance': {
+      const { role: name } = Object(header.plan) as { readonly role?: unknown };
+      /** An unknown role is refused by the schema, which says where it stands. */
+      const role = roleNamed(String(name)) ?? DEFAULT_ROLE;
+      const read = planSchemaOf(role).safeParse(header.plan);
+      if (!read.success) {
+        printProblems(names[0] ?? '', problemsOf(read.error.issues, header.plan));
+        throw new Refused(BAD_INPUT);
+      }
+      refuseTwoVersions(role.name, units);
+      const run = new OpenRun(header, options, units);
+      const sum = resultOfParts(role, read.data, run);
+      if (!('missing' in sum)) return concludeTest(run, sum, options);
+      note(`${sum.missing} are in none of the files; nothing was judged`);
+      throw new Refused(BAD_INPUT);
+    }
+    default:
+      return refuseKind(header);
+  }
+}
+
+/** The weakest statement of any part holds for the whole. */
+function identityOf(parts: readonly RunHeader[]): Pick<RunHeader, 'job' | 'build'> {
+  const job = jobOfParts(
+    parts.map((part) => part.job),
+    currentJob(),
+  );
+  return { job, build: parts.find(({ build }) => build !== 'files')?.build ?? 'files' };
+}
+
+/** If no file tells two builds apart, the version that the implementation gives may. */
+function refuseTwoVersions(role: string, units: readonly RunUnit[]): void {
+  const versions = new Set(units.flatMap(({ value }) => versionIn(value) ?? []));
+  if (versions.size < 2) return;
+  note(`the parts are of several versions of the ${role}: ${[...versions].join(', ')}; run all parts with one of them`);
+  throw new Refused(BAD_INPUT);
+}
+
+function refuseKind({ kind }: RunHeader): never {
+  note(`a run of kind ${kind} has no parts`);
+  throw new Refused(USAGE);
+}

@@ -1,0 +1,58 @@
+/** `finality campaign collect`: what all workers did, added up to the report of one machine. Nothing is judged while anything is missing. */
+import { setTimeout as pause } from 'node:timers/promises';
+import { missingText } from '../../../reports/index.ts';
+import { EXIT } from '../../../runs/exit-code.ts';
+import { Refused } from '../../../runs/inputs/documents.ts';
+import { plannedCampaign, unitsOf } from '../../../runs/queue/campaigns.ts';
+import { type Database, type DatabaseChoice, withDatabase } from '../../../runs/queue/database.ts';
+import { giveBackWhatTheDeadHold } from '../../../runs/queue/presence.ts';
+import { throughRestarts } from '../../../runs/queue/restarts.ts';
+import { currentJob } from '../../../runs/store/job.ts';
+import { refuseOverwriting } from '../../../runs/store/results.ts';
+import { type Reporting, type WorkerOptions, workersFrom } from '../../options/shared-options.ts';
+import { addUpCampaign } from '../../output/conclude-campaign.ts';
+import { note, progressLine } from '../../output/terminal.ts';
+import { progressOfOne } from './status.ts';
+
+export interface CollectOptions extends DatabaseChoice, Reporting, WorkerOptions {
+  readonly wait?: boolean;
+}
+
+const LOOK_MS = 1_000;
+
+export async function collect(name: string, options: CollectOptions): Promise<number> {
+  refuseOverwriting(undefined, options);
+  const workers = workersFrom(options);
+  const { header, units, system } = await withDatabase(options, 1, async (database) => {
+    await throughRestarts((reached) => allDone(database, name, options.wait === true, reached), pause);
+    const planned = await plannedCampaign(database, name);
+    if (planned === undefined) throw new Error(`${name} is gone`);
+    return { ...planned, units: await unitsOf(database, name, planned.plan) };
+  });
+  return addUpCampaign(name, { ...header, job: currentJob() }, units, { ...options, workers }, () => system);
+}
+
+/** Waiting helps while jobs are open, and not once one was given up or got lost. */
+async function allDone(database: Database, name: string, wait: boolean, reached: () => void): Promise<void> {
+  const line = progressLine();
+  try {
+    for (;;) {
+      const campaign = await progressOfOne(database, name);
+      reached();
+      const { blocks, done, doing, waiting } = campaign;
+      if (done === blocks) return;
+      if (!wait || done + doing + waiting < blocks) {
+        line.done();
+        for (const each of missingText(campaign)) note(each);
+        note(wait ? 'nothing was judged' : 'nothing was judged; --wait waits for what is open');
+        throw new Refused(EXIT.inconclusive);
+      }
+      const now = doing === 0 ? 'no worker is running: start `finality campaign work`' : `${doing} being done`;
+      line.show(`${name}: ${done} of ${blocks} blocks done, ${now}`);
+      await pause(LOOK_MS);
+      await giveBackWhatTheDeadHold(database.pool);
+    }
+  } finally {
+    line.done();
+  }
+}

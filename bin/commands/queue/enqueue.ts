@@ -1,0 +1,41 @@
+/** `finality campaign enqueue`: the plan of a campaign, and a job for each of its blocks. */
+
+import { EXIT } from '../../../runs/exit-code.ts';
+import { filesOfOptions } from '../../../runs/fingerprints/asked-files.ts';
+import { integerFrom } from '../../../runs/inputs/documents.ts';
+import { enqueueCampaign } from '../../../runs/queue/campaigns.ts';
+import { type DatabaseChoice, withDatabase } from '../../../runs/queue/database.ts';
+import { install } from '../../../runs/queue/tables.ts';
+import { nameOf } from '../../../runs/store/new-record.ts';
+import { headerOf } from '../../../runs/store/open-run.ts';
+import { type PlanOptions, planFrom } from '../../options/campaign-plan.ts';
+import { note, print } from '../../output/terminal.ts';
+
+export interface EnqueueOptions extends PlanOptions, DatabaseChoice {
+  readonly attempts: string;
+  readonly retry?: boolean;
+}
+
+export async function enqueue(file: string, options: EnqueueOptions): Promise<number> {
+  const attempts = integerFrom('--attempts', options.attempts, 1, 1_000);
+  const planned = planFrom(file, options);
+  const header = headerOf('campaign', [file, ...filesOfOptions(options)], planned.plan);
+  const name = nameOf(header);
+  const { added, retried } = await withDatabase(options, 3, async (database) => {
+    await install(database);
+    return enqueueCampaign(database, name, header, planned, { attempts, retry: options.retry === true });
+  });
+  note(
+    added === 0
+      ? `${name} is there already: nothing was added`
+      : `${name}: ${added} ${added === 1 ? 'block is' : 'blocks are'} waiting`,
+  );
+  if (options.retry === true)
+    note(
+      retried === 1
+        ? '1 block that was given up is tried again'
+        : `${retried} blocks that were given up are tried again`,
+    );
+  print(options.json === true ? JSON.stringify({ campaign: name, added, retried }, null, 2) : name);
+  return EXIT.held;
+}

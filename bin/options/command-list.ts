@@ -1,0 +1,137 @@
+/**
+ * Every command with its line in the help, grouped by the task that it is for. Only the command that is asked for is loaded, so that the
+ * help starts fast.
+ */
+import type { Command } from 'commander';
+
+interface Listed {
+  readonly task: string;
+  readonly description: string;
+  readonly load: () => Promise<Command>;
+}
+
+export const TASKS = [
+  'Test an implementation:',
+  'Change a draft:',
+  'Gate a pull request:',
+  'Look at a failure:',
+] as const;
+const [TEST, DRAFT, GATE, FAILURE] = TASKS;
+
+export const COMMANDS: Readonly<Record<string, Listed>> = {
+  init: {
+    task: TEST,
+    description: 'write a working sink to start from',
+    load: async () => (await import('../commands/init.ts')).initCommand(),
+  },
+  doctor: {
+    task: TEST,
+    description: 'check that your adapter answers, and say what to fix if not',
+    load: async () => (await import('../commands/doctor.ts')).doctorCommand(),
+  },
+  test: {
+    task: TEST,
+    description: 'say which clauses your implementation breaks, and how',
+    load: async () => (await import('../commands/test.ts')).testCommand(),
+  },
+  schema: {
+    task: TEST,
+    description: 'print the JSON Schema of a contract or file format',
+    load: async () => (await import('../commands/schema.ts')).schemaCommand(),
+  },
+  lint: {
+    task: DRAFT,
+    description: 'check a composite document against static rules',
+    load: async () => (await import('../commands/lint.ts')).lintCommand(),
+  },
+  sim: {
+    task: DRAFT,
+    description: 'simulate a document under random faults, check all properties',
+    load: async () => (await import('../commands/sim.ts')).simCommand(),
+  },
+  verify: {
+    task: DRAFT,
+    description: 'explore every schedule of a document up to a bound',
+    load: async () => (await import('../commands/verify.ts')).verifyCommand(),
+  },
+  draft: {
+    task: DRAFT,
+    description: 'write a draft file to edit, or show what a draft changes',
+    load: async () => (await import('../commands/draft.ts')).draftCommand(),
+  },
+  compare: {
+    task: DRAFT,
+    description: 'show what one draft breaks and repairs against another',
+    load: async () => (await import('../commands/compare.ts')).compareCommand(),
+  },
+  mutate: {
+    task: DRAFT,
+    description: 'break one rule at a time, check that a property notices',
+    load: async () => (await import('../commands/mutate.ts')).mutateCommand(),
+  },
+  findings: {
+    task: DRAFT,
+    description: 'print the defects of the published draft, with repairs',
+    load: async () => (await import('../commands/findings.ts')).findingsCommand(),
+  },
+  export: {
+    task: DRAFT,
+    description: 'write a draft for Spin, or a counterexample as ITF',
+    load: async () => (await import('../commands/export.ts')).exportCommand(),
+  },
+  gate: {
+    task: GATE,
+    description: 'say yes or no: are all runs there that you ask for, and pass?',
+    load: async () => (await import('../commands/gate.ts')).gateCommand(),
+  },
+  runs: {
+    task: GATE,
+    description: 'list, compare and merge the records of runs',
+    load: async () => (await import('../commands/runs.ts')).runsCommand(),
+  },
+  report: {
+    task: GATE,
+    description: 'print a recorded run as text, JUnit, SARIF, Markdown or more',
+    load: async () => (await import('../commands/report.ts')).reportCommand(),
+  },
+  campaign: {
+    task: GATE,
+    description: 'share one long simulation between several machines',
+    load: async () => (await import('../commands/campaign.ts')).campaignCommand(),
+  },
+  main: {
+    task: GATE,
+    description: 'check this package itself: examples and known mutations',
+    load: async () => (await import('../commands/main.ts')).mainCommand(),
+  },
+  replay: {
+    task: FAILURE,
+    description: 'replay a recorded failure and say whether it still fails',
+    load: async () => (await import('../commands/replay.ts')).replayCommand(),
+  },
+  explore: {
+    task: FAILURE,
+    description: 'serve a page to go through an act or a failure step by step',
+    load: async () => (await import('../commands/explore.ts')).exploreCommand(),
+  },
+  check: {
+    task: FAILURE,
+    description: 'say which rules a recorded log of events breaks',
+    load: async () => (await import('../commands/check.ts')).checkCommand(),
+  },
+  saga: {
+    task: FAILURE,
+    description: 'say what open sagas did, what is unknown, and what to do next',
+    load: async () => (await import('../commands/saga.ts')).sagaCommand(),
+  },
+  explain: {
+    task: FAILURE,
+    description: 'explain an id: CEF-TIM-06, AMB-03, M-20, N-08 or T1',
+    load: async () => (await import('../commands/explain.ts')).explainCommand(),
+  },
+  list: {
+    task: FAILURE,
+    description: 'list clauses, properties, mutations, scenarios and more',
+    load: async () => (await import('../commands/list.ts')).listCommand(),
+  },
+};

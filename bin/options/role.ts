@@ -1,0 +1,28 @@
+/** The role that `finality test`, `doctor` and `init` are about: their first word, or `sink` if that names no role. */
+import type { Role } from '../../conformance/role.ts';
+import { DEFAULT_ROLE, ROLES, roleNamed } from '../../conformance/roles/index.ts';
+import { Refused, USAGE } from '../../runs/inputs/documents.ts';
+import { note } from '../output/terminal.ts';
+
+export const ROLE_NAMES = ROLES.map(({ name }) => name).join(', ');
+
+/** `what`: names of the other words, the last of which may be absent if `isLastOptional`. */
+export function roleIn(
+  words: readonly (string | undefined)[],
+  what: readonly string[],
+  isLastOptional = false,
+): { readonly role: Role; readonly rest: readonly string[] } {
+  const given = words.filter((word) => word !== undefined);
+  const [first = '', ...others] = given;
+  const named = others.length === 0 ? undefined : roleNamed(first);
+  const rest = named === undefined ? given : others;
+  if (rest.length > what.length) {
+    note(`"${first}" is no role that can be tested; there is ${ROLE_NAMES}`);
+    throw new Refused(USAGE);
+  }
+  if (rest.length < what.length - (isLastOptional ? 1 : 0)) {
+    note(`missing required argument '${what[rest.length]}' (add --help for usage and examples)`);
+    throw new Refused(USAGE);
+  }
+  return { role: named ?? DEFAULT_ROLE, rest };
+}

@@ -1,0 +1,44 @@
+/** Rows of the registry's mutation tables by their ids: which are asked for, and where the others are. */
+import { CONTROLS, MUTATION_ROWS } from '../../model/registry/index.ts';
+import { Refused, USAGE } from '../../runs/inputs/documents.ts';
+import { DELEGATION_TABLE_IDS } from '../../sims/authors/delegation-rows.ts';
+import { MATRIX_IDS } from '../../sims/authors/matrix.ts';
+import { SAGA_TABLE_IDS } from '../../sims/authors/saga-rows.ts';
+import { TABLE_IDS } from '../../sims/authors/table.ts';
+import { note } from '../output/terminal.ts';
+
+/** In the order of the table; all of them where nothing was asked for. */
+export function idsFrom(text: string | undefined, rows: readonly string[]): readonly string[] {
+  if (text === undefined) return rows;
+  const asked = text.split(',');
+  const unknown = asked.filter((id) => !rows.includes(id));
+  if (unknown.length === 0) return rows.filter((id) => asked.includes(id));
+  note(`--only: no row of the table is called ${unknown.join(', ')}; finality list mutations names them all`);
+  throw new Refused(USAGE);
+}
+
+const COMMANDS = {
+  'finality mutate --simulate': [...TABLE_IDS, ...DELEGATION_TABLE_IDS, ...SAGA_TABLE_IDS],
+  'finality mutate': MATRIX_IDS,
+} as const;
+
+/** Of the 98 mutations and 14 controls those that a command does not show, and who does. */
+export function elsewhere(command: keyof typeof COMMANDS): string {
+  const known = [...MUTATION_ROWS, ...CONTROLS].map(({ id }) => id);
+  const others = known.filter((id) => !COMMANDS[command].includes(id));
+  const other = command === 'finality mutate' ? 'finality mutate --simulate' : 'finality mutate';
+  return `Elsewhere: ${ranges(others)} in \`${other}\`.`;
+}
+
+/** `M-62 to M-79, N-12`: neighbours as one range. */
+function ranges(ids: readonly string[]): string {
+  const follows = (id: string, before: string | undefined) =>
+    before?.[0] === id[0] && Number(id.slice(2)) === Number(before?.slice(2)) + 1;
+  const starts = ids.flatMap((id, at) => (follows(id, ids[at - 1]) ? [] : [at]));
+  return starts
+    .map((from, index) => {
+      const [first, last] = [ids[from], ids[(starts[index + 1] ?? ids.length) - 1]];
+      return first === last ? first : `${first} to ${last}`;
+    })
+    .join(', ');
+}

@@ -1,0 +1,28 @@
+/** What the drafts say, for reports that quote them. */
+
+import { ruleNamed } from '../../conformance/contract/rules.ts';
+import { ROLES } from '../../conformance/roles/index.ts';
+import { ambiguity, CLAUSES, isClauseId, mutationRow } from '../../model/registry/index.ts';
+import { isPropertyId, property } from '../../properties/registry.ts';
+
+/** Undefined for what is neither a clause, a rule of the adapter contract, an ambiguity nor a mutation. */
+export function clauseText(id: string): string | undefined {
+  const own = ROLES.find(({ rules }) => Object.hasOwn(rules, id))?.rules;
+  if (own !== undefined || isClauseId(id)) return ruleNamed(id, own ?? {}).statement;
+  return ambiguity(id)?.tension ?? mutationRow(id)?.mutation;
+}
+
+/** The clauses that a property judges; none if it is one of a user's own protocol. */
+export const clausesOf = (id: string): readonly string[] => (isPropertyId(id) ? property(id).clauses : []);
+
+/** What any code of the drafts means: a property, a clause, an ambiguity, a mutation, or an error code such as EF-048. */
+export function meaningOf(code: string): string | undefined {
+  if (isPropertyId(code)) return property(code).rule;
+  const defined = `**${code}**`;
+  return (
+    clauseText(code) ??
+    CLAUSES.find(({ statement }) => statement.startsWith(defined))
+      ?.statement.slice(defined.length)
+      .replace(/^: | /, '')
+  );
+}

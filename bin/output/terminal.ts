@@ -1,0 +1,56 @@
+/** Standard output, standard error and colours. */
+import pc from 'picocolors';
+import type { InputProblem } from '../../model/input.ts';
+import { oneLine } from '../../reports/characters.ts';
+import type { Paint } from '../../reports/index.ts';
+
+/** Names and ids of a hostile file end up in these lines, so they are escaped like every other untrusted text. */
+export function printProblems(path: string, problems: readonly InputProblem[]): void {
+  for (const { pointer, reason, remedy } of problems.slice(0, 20)) {
+    const place = [path, pointer].filter((part) => part !== '').join(' at ');
+    process.stderr.write(`${oneLine(`${place}: ${reason}`)}\n  ${oneLine(remedy)}\n`);
+  }
+  if (problems.length > 20) process.stderr.write(`${oneLine(path)}: ${problems.length - 20} more problems\n`);
+}
+
+export function print(text: string): void {
+  process.stdout.write(text.endsWith('\n') ? text : `${text}\n`);
+}
+
+export function note(text: string): void {
+  process.stderr.write(`${text}\n`);
+}
+
+/** Colours where a person looks, or where FORCE_COLOR asks for them; never with NO_COLOR. */
+export function paint(): Paint {
+  const { bold, dim, red, green, yellow, cyan } = pc.createColors(
+    pc.isColorSupported && (process.stdout.isTTY === true || process.env.FORCE_COLOR !== undefined),
+  );
+  return { bold, dim, red, green, yellow, cyan };
+}
+
+/** One line that rewrites itself on a terminal, and a plain line now and then elsewhere. */
+export function progressLine(): { readonly show: (text: string) => void; readonly done: () => void } {
+  const live = process.stderr.isTTY === true && process.env.CI === undefined;
+  let last = 0;
+  let shown = '';
+  return {
+    show(text) {
+      const now = Date.now();
+      if (live) {
+        if (now - last < 100) return;
+        process.stderr.write(`\r\u001b[2K${text}`);
+        shown = text;
+      } else {
+        if (now - last < 5_000) return;
+        process.stderr.write(`${text}\n`);
+      }
+      last = now;
+    },
+    done() {
+      if (live && shown !== '') process.stderr.write('\r\u001b[2K');
+      shown = '';
+      last = 0;
+    },
+  };
+}

@@ -1,7 +1,0 @@
-/** How every command reads a workflow document, the plan of a saga: parsed, and held to the lint. */
-import { readWorkflowDocument, type WorkflowDocument } from '../model/saga/workflow-document.ts';
-import { readFrom } from './documents.ts';
-
-export const isWorkflow = (file: string): boolean => file.endsWith('.workflow.json');
-
-export const workflowDocumentFrom = (file: string): WorkflowDocument => readFrom(file, readWorkflowDocument);

@@ -1,0 +1,135 @@
+/** The files that a command was asked about: what a record holds of them, and whether they are still the same. */
+import { createHash } from 'node:crypto';
+import { existsSync, realpathSync } from 'node:fs';
+import { dirname, join, relative, resolve, sep } from 'node:path';
+import { actDigest } from '../../model/composite/digest.ts';
+import type { AskedFile, RunRecord, Since } from '../../reports/index.ts';
+import { namesIn, readBytes } from '../files.ts';
+import { fileOfDraft } from '../inputs/drafts/draft-file.ts';
+import { RUNS } from '../store/run-folders.ts';
+import { VERSION } from '../version.ts';
+import { repositoryRoot } from './repository.ts';
+import { isBelow, isFolder, nameOfFile, withMentioned } from './target-files.ts';
+
+interface OptionsWithFiles {
+  readonly draft?: string;
+  readonly faults?: string;
+  readonly corpus?: string;
+  readonly schedule?: string;
+}
+
+/** Those of a draft, of scenarios and of schedules, where they are named by a file or a folder. */
+export function filesOfOptions({ draft = '', faults = '', corpus, schedule }: OptionsWithFiles): readonly string[] {
+  const played = [corpus, schedule].filter((path) => path !== undefined);
+  return [...withMentioned(fileOfDraft(draft)), ...(faults.endsWith('.json') ? [faults] : []), ...played];
+}
+
+/** Where there are more files, only their folder is in the record, and a change in it cannot be told by a name. */
+const MOST_LISTED = 1_000;
+
+/** Of each file what it is now, and of a folder also what is in it; of one that cannot be read nothing can be said later either. */
+export function asked(paths: readonly string[]): readonly AskedFile[] {
+  const all = new Map<string, string>();
+  for (const path of new Set(paths.map(nameOfFile))) {
+    const digest = digestOf(path);
+    if (digest === undefined) continue;
+    all.set(path, digest);
+    const inside = isFolder(path) ? contentsOf(path) : [];
+    if (all.size + inside.length <= MOST_LISTED) for (const [name, each] of inside) all.set(join(path, name), each);
+  }
+  return [...all].map(([path, digest]) => ({ path, digest }));
+}
+
+export const isAsItWas = ({ path, digest }: AskedFile): boolean => digestOf(path) === digest;
+
+/** One for all of them, wherever they lie; null where there is none. */
+export function digestOfAll(files: readonly AskedFile[]): string | null {
+  return files.length === 0 ? null : actDigest(files.map(({ digest }) => digest));
+}
+
+/** What became of a run's files, and of the release that judged them. They lie where it ran: around the `.finality` that holds its record, in its folder of the repository, or else here. */
+export function since(record: string, { header }: RunRecord): Since {
+  const folder = dirname(resolve(record));
+  const places = [
+    ...(folder.endsWith(join(sep, RUNS)) ? [dirname(dirname(folder))] : []),
+    ...(header.folder === undefined ? [] : [join(repositoryRoot() ?? '', header.folder)]),
+    '',
+  ];
+  const now = header.files.map(({ path, digest }) => {
+    const found = places.map((place) => resolve(place, path)).find(existsSync);
+    return { path, digest, found, isChanged: found !== undefined && digestOf(found) !== digest };
+  });
+  const changed = now.flatMap(({ path, digest, found = '', isChanged }) =>
+    !isChanged ? [] : isFolder(found) ? changesIn({ path, digest }, found, header.files) : [path],
+  );
+  const absent = now.filter(({ found }) => found === undefined).map(({ path }) => path);
+  /** Another release has other cases and properties: its verdict on the same files is unknown. */
+  const release = header.release === VERSION ? [] : [`finality ${header.release}`];
+  return {
+    changed: [...new Set([...release, ...changed])],
+    absent: absent.filter((path) => !changed.includes(removed(path))),
+  };
+}
+
+const removed = (path: string): string => `${path} (removed)`;
+
+/** Which files a folder has got or lost; one that is still there speaks for itself. */
+function changesIn({ path: folder, digest }: AskedFile, found: string, files: readonly AskedFile[]): readonly string[] {
+  const listed = files.filter(({ path }) => isBelow(relative(folder, path)));
+  /** Not all of its files are in the record, or more than its own. */
+  if (digestOfContents(listed.map((each) => [relative(folder, each.path), each.digest])) !== digest) return [folder];
+  const before = new Set(listed.map(({ path }) => path));
+  const now = new Set(contentsOf(found).map(([name]) => join(folder, name)));
+  return [
+    ...[...now].filter((path) => !before.has(path)).map((path) => `${path} (new)`),
+    ...[...before].filter((path) => !now.has(path)).map(removed),
+  ];
+}
+
+/** What a build or a run writes into a folder by itself. */
+const WRITTEN = /^(\..*|node_modules|__pycache__)$/;
+
+/** What this package writes: a report or a policy that lies beside a sink is no part of it. */
+const OURS =
+  /^\s*(\{\s*"format":\s*"composite-finality\/(policy|baseline|events|decision|report|result)"|(<\?xml[^>]*>\s*)?<testsuites name="composite-finality|\{\s*"reportFormat":\s*"CTRF"|\{\s*"\$schema":\s*"[^"]*sarif)/;
+
+/** Of a folder: the names and digests of all that is in it. */
+function digestOf(path: string): string | undefined {
+  if (!existsSync(path)) return undefined;
+  return isFolder(path) ? digestOfContents(contentsOf(path)) : digestOfFile(path);
+}
+
+type Contents = readonly (readonly [name: string, digest: string])[];
+
+const digestOfContents = (contents: Contents): string =>
+  actDigest(contents.toSorted(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0)));
+
+/** All files below a folder by their names in it, each with its digest. `above`: folders on the way, so that a link back to one ends there. */
+function contentsOf(folder: string, above: readonly string[] = []): Contents {
+  const real = realpathSync(folder);
+  if (above.includes(real)) return [];
+  const names = namesIn(folder).filter((name) => !WRITTEN.test(name));
+  return names.toSorted().flatMap((name) => {
+    const path = join(folder, name);
+    if (isFolder(path)) return contentsOf(path, [...above, real]).map(([each, digest]) => [join(name, each), digest]);
+    /** A link to nothing is as good as no file. */
+    return !existsSync(path) || isOurs(path) ? [] : [[name, digestOf(path) ?? '']];
+  });
+}
+
+function isOurs(path: string): boolean {
+  if (!/\.(json|ndjson|xml|sarif)$/.test(path)) return false;
+  const bytes = readBytes(path, Number.MAX_SAFE_INTEGER);
+  return bytes.ok && OURS.test(Buffer.from(bytes.value.subarray(0, 500)).toString('utf8'));
+}
+
+/** A text is the same with the line ends of another system; what holds a zero byte near its beginning is no text, as Git sees it. */
+function digestOfFile(path: string): string | undefined {
+  const bytes = readBytes(path, Number.MAX_SAFE_INTEGER);
+  if (!bytes.ok) return undefined;
+  const isText = !bytes.value.subarray(0, 8_000).includes(0);
+  const text = isText ? Buffer.from(bytes.value).toString('latin1').replaceAll('\r\n', '\n') : undefined;
+  return `sha256:${createHash('sha256')
+    .update(text === undefined ? bytes.value : Buffer.from(text, 'latin1'))
+    .digest('hex')}`;
+}

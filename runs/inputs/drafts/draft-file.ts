@@ -1,0 +1,150 @@
+/**
+ * A draft that is named by a file: `./my-draft.ts`, `./my-draft.ts@HEAD~1` as git has it, `./my-draft.ts+switch=value`. Its code
+ * runs in a process of its own with limits; only tables and names come back.
+ */
+import { spawnSync } from 'node:child_process';
+import { basename, dirname, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { note } from '../../../bin/output/terminal.ts';
+import type { Draft } from '../../../model/composite/draft.ts';
+import { draftOf, readDefinition } from '../../../model/composite/draft-definition.ts';
+import { type Parsed, parsed, refused } from '../../../model/input.ts';
+import { parseJson } from '../../../model/json/strict-json.ts';
+import { OMIT } from '../../../model/machine/omissions.ts';
+import type { Incomplete } from '../../../model/protocol/pieces.ts';
+import type { SentProtocol } from '../../../sims/systems/protocol/system.ts';
+import { readBytes } from '../../files.ts';
+import type { DraftAnswer, DraftText } from './reading.ts';
+
+const NAME = /^(?<path>.+?\.(?:json|[cm]?[jt]s))(?:@(?<revision>[^+]+))?(?<more>(?:\+[^+]+)*)$/;
+const MOST_BYTES = 1024 * 1024;
+const MOST_MEMORY = 1024;
+/** Of processor time, which a busy machine does not use up; starting up included. The largest machine of ours takes less than a second. */
+const MOST_SECONDS = 30;
+/** A file that waits uses none: so many times as long by the clock. */
+const BUSY = 10;
+
+export const isDraftFile = (name: string): boolean => NAME.test(name);
+
+/** The file that such a name is about; none where it is no file, or one of Git's, which never changes. */
+export function fileOfDraft(name: string): readonly string[] {
+  const { path, revision } = NAME.exec(name)?.groups ?? {};
+  return path === undefined || revision !== undefined ? [] : [path];
+}
+
+interface Named {
+  readonly path: string;
+  /** With its revision, as a draft is named. */
+  readonly file: string;
+  readonly more: readonly string[];
+  readonly bytes: Parsed<Uint8Array>;
+}
+
+function fileNamed(name: string): Named {
+  const { path = '', revision, more: said = '' } = NAME.exec(name)?.groups ?? {};
+  const more = said.split('+').slice(1);
+  if (revision === undefined) return { path, file: path, more, bytes: readBytes(path, MOST_BYTES) };
+  return { path, file: `${path}@${revision}`, more, bytes: committed(path, revision) };
+}
+
+/** The program that reads a draft, as arguments of a Node process. */
+const isSource = import.meta.url.endsWith('.ts');
+const READER: readonly string[] = [
+  ...(isSource ? ['--import', import.meta.resolve('tsx')] : []),
+  fileURLToPath(new URL(isSource ? './reading.ts' : './reading.js', import.meta.url)),
+];
+
+/** `FINALITY_DRAFT_SECONDS` is for drafts to which the limit is too short. */
+export function draftFromFile(name: string, reader = READER): Parsed<Draft> {
+  const { path, file, more, bytes } = fileNamed(name);
+  if (!bytes.ok) return bytes;
+  if (path.endsWith('.json')) {
+    const json = parseJson(bytes.value);
+    const definition = json.ok ? readDefinition(json.value, true) : json;
+    return definition.ok ? draftOf(definition.value, {}, file, more) : definition;
+  }
+  const answer = said({ path, more, bytes: bytes.value }, reader);
+  if (!answer.ok) return answer;
+  if ('protocol' in answer.value)
+    return refused('', 'it exports a protocol of its own, not a draft', `give it as the FILE: finality sim ${path}`);
+  const { definition, machines } = answer.value;
+  return draftOf(definition, machines, file, more);
+}
+
+/** A protocol of one's own: `./my-protocol.ts`, or with a piece left out `./my-protocol.ts+omit=participant.working.PREPARE`. */
+export function protocolFromFile(
+  name: string,
+): Parsed<SentProtocol & { readonly incomplete?: readonly Incomplete[] | undefined }> {
+  const { path, file, more, bytes } = fileNamed(name);
+  if (!bytes.ok) return bytes;
+  const strange = more.find((each) => !each.startsWith(OMIT));
+  if (strange !== undefined)
+    return refused(`+${strange}`, 'a protocol has no switches and no mutations', `leave it out, or use +${OMIT}…`);
+  const answer = said({ path, more, bytes: bytes.value }, READER);
+  if (!answer.ok) return answer;
+  if ('protocol' in answer.value) return parsed({ name: [file, ...more].join('+'), ...answer.value });
+  return refused('', 'it exports a draft, not a protocol of its own', `name it as a draft: --draft ${path}`);
+}
+
+type Said = Exclude<DraftAnswer, { readonly problems: unknown }>;
+
+function said(
+  { path, more, bytes }: Omit<Named, 'file' | 'bytes'> & { readonly bytes: Uint8Array },
+  reader: readonly string[],
+): Parsed<Said> {
+  const answer = run({ path: resolve(path), text: new TextDecoder().decode(bytes), more }, reader);
+  if (!answer.ok) return answer;
+  return 'problems' in answer.value ? { ok: false, problems: answer.value.problems } : parsed(answer.value);
+}
+
+/** A file as it was at a revision. What it imports would be as it is today, so it may import packages only. */
+function committed(path: string, revision: string): Parsed<Uint8Array> {
+  const show = ['-C', dirname(path), 'show', '--end-of-options', `${revision}:./${basename(path)}`];
+  const { status, stdout, stderr, error } = spawnSync('git', show, { maxBuffer: MOST_BYTES });
+  if (error !== undefined) return refused('', `git cannot be run: ${error.message}`, 'install git, or name a file');
+  if (status !== 0) {
+    const reason = stderr.toString().trim().split('\n')[0] ?? '';
+    return refused(`@${revision}`, `git says: ${reason}`, 'commit the file, or name a revision that has it');
+  }
+  if (/\bfrom\s*['"]\.{1,2}\/|\bimport\s*\(?\s*['"]\.{1,2}\//.test(stdout.toString()))
+    return refused(`@${revision}`, 'it imports files of its own, which would be as they are today', 'check it out');
+  return parsed(stdout);
+}
+
+function run(draft: DraftText, reader: readonly string[]): Parsed<DraftAnswer> {
+  const seconds = Number(process.env.FINALITY_DRAFT_SECONDS ?? '') || MOST_SECONDS;
+  const limits = [`--max-old-space-size=${MOST_MEMORY}`, '--no-warnings'];
+  const limited = ['-c', `ulimit -S -t ${Math.ceil(seconds)}; exec "$0" "$@"`, process.execPath];
+  const { output, error, signal, status } = spawnSync('/bin/sh', [...limited, ...limits, ...reader], {
+    input: JSON.stringify(draft),
+    stdio: ['pipe', 'pipe', 'pipe', 'pipe'],
+    timeout: BUSY * seconds * 1000,
+    killSignal: 'SIGKILL',
+    maxBuffer: 256 * 1024 * 1024,
+  });
+  const [, printed = '', complaints = '', said = ''] = output?.map((each) => each?.toString() ?? '') ?? [];
+  const lines = said.trimEnd().split('\n');
+  const answer = lines.at(-1);
+  if (answer?.startsWith('=') === true) {
+    if (printed + complaints !== '') note((printed + complaints).trimEnd());
+    return parsed(JSON.parse(answer.slice(1)) as DraftAnswer);
+  }
+  const place = placeOf(lines);
+  if (signal === 'SIGXCPU' || (error as NodeJS.ErrnoException | undefined)?.code === 'ETIMEDOUT')
+    return refused(place, `it has not come to an end after ${seconds} s of work`, 'look for a loop there');
+  if (signal !== null || status === 134)
+    return refused(
+      place,
+      `it needs more than ${MOST_MEMORY} MiB, or was killed`,
+      'look for something that grows there',
+    );
+  if (place === '') throw new Error(`a draft file cannot be read here: ${error?.message ?? complaints}`);
+  return refused(place, `it ended the process that reads it (code ${status})`, 'a draft only exports a definition');
+}
+
+/** Where the file was when it was last heard of. */
+function placeOf(lines: readonly string[]): string {
+  const at = lines.findLastIndex((line) => line.startsWith('@'));
+  const event = lines.slice(at + 1).findLast((line) => line.startsWith('+'));
+  return [lines[at]?.slice(1) ?? '', ...(event === undefined ? [] : [`on ${event.slice(1)}`])].join(' ');
+}

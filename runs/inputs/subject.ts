@@ -1,0 +1,153 @@
+/**
+ * What a command is asked to run: a composite document or a delegated task, with its draft. Everything behind this is the same for all of
+ * them.
+ */
+
+import { printProblems } from '../../bin/output/terminal.ts';
+import { isDelegationDraftName, parseDelegationDraft } from '../../model/delegation/draft.ts';
+import { readTaskDocument } from '../../model/delegation/task-document.ts';
+import type { Parsed } from '../../model/input.ts';
+import { OMIT } from '../../model/machine/omissions.ts';
+import { EACH_PIECE, type Incomplete } from '../../model/protocol/pieces.ts';
+import { isSagaDraftName, parseSagaDraft } from '../../model/saga/draft.ts';
+import type { WorkflowExample } from '../../model/saga/mutations.ts';
+import { type SagaPlan, sagaPlanOf } from '../../model/saga/plan.ts';
+import { lintWorkflow } from '../../properties/lint/workflow/index.ts';
+import type { SystemKind } from '../../sims/run/kind.ts';
+import type { AnyScenario, System } from '../../sims/system.ts';
+import { CompositeSystem } from '../../sims/systems/composite/system.ts';
+import { type Delegation, delegationOf } from '../../sims/systems/delegation/delegation.ts';
+import { delegationScenariosNamed } from '../../sims/systems/delegation/scenario.ts';
+import { DelegationSystem } from '../../sims/systems/delegation/system.ts';
+import { protocolScenariosNamed } from '../../sims/systems/protocol/scenario.ts';
+import { ProtocolSystem } from '../../sims/systems/protocol/system.ts';
+import { type SagaBounds, sagaBoundsFrom } from '../../sims/systems/saga/bounds.ts';
+import { sagaScenariosNamed } from '../../sims/systems/saga/scenario.ts';
+import { SagaSystem } from '../../sims/systems/saga/system.ts';
+import { readBytes } from '../files.ts';
+import { compositeFrom, holdToLint, type ReadingOptions } from './composite-file.ts';
+import { BAD_INPUT, draftFrom, draftUnder, Refused, scenariosFrom, USAGE } from './documents.ts';
+import { isDraftFile, protocolFromFile } from './drafts/draft-file.ts';
+import { workflowExample } from './examples.ts';
+import { isWorkflow, workflowDocumentFrom } from './workflow-file.ts';
+
+/** An act, the system that runs it, and the scenarios in which it does. */
+export interface Subject {
+  readonly kind: SystemKind['name'];
+  readonly system: System;
+  readonly act: unknown;
+  readonly scenarios: readonly AnyScenario[];
+}
+
+export interface SubjectOptions extends ReadingOptions {
+  readonly draft: string;
+  readonly faults: string;
+}
+
+/** A delegated task is known by its name, or by the draft that is asked for. */
+export const isTask = (file: string, draft: string): boolean =>
+  file.endsWith('.task.json') || isDelegationDraftName(draft);
+
+/** The same of a saga. */
+export const isSaga = (file: string, draft: string): boolean => isWorkflow(file) || isSagaDraftName(draft);
+
+export function subjectFrom(file: string, options: SubjectOptions): Subject {
+  if (isProtocolFile(file)) return protocolSubject(file, options);
+  if (isSaga(file, options.draft)) return sagaSubject(file, options);
+  return isTask(file, options.draft) ? taskFrom(file, options) : actFrom(file, options);
+}
+
+/** A document is JSON; code as the FILE is a protocol of one's own. */
+export const isProtocolFile = (file: string): boolean => isDraftFile(file) && !file.endsWith('.json');
+
+/** A protocol of one's own, and the same without each of its pieces in turn. */
+export function piecesFrom(file: string): {
+  readonly whole: ProtocolSystem;
+  readonly incomplete: readonly Incomplete[];
+} {
+  const { protocol, incomplete = [] } = orRefuse(file, protocolFromFile(`${file}+${OMIT}${EACH_PIECE}`), BAD_INPUT);
+  return { whole: new ProtocolSystem({ name: file, protocol }), incomplete };
+}
+
+export const protocolFrom = (file: string): ProtocolSystem =>
+  new ProtocolSystem(orRefuse(file, protocolFromFile(file), BAD_INPUT));
+
+function protocolSubject(file: string, { faults }: SubjectOptions): Subject {
+  const system = protocolFrom(file);
+  const scenarios = orRefuse('', protocolScenariosNamed(faults), USAGE);
+  return {
+    kind: 'protocol',
+    system: system as unknown as System,
+    act: { participants: system.sent.protocol.participants },
+    scenarios,
+  };
+}
+
+function actFrom(file: string, options: SubjectOptions): Subject {
+  const asked = draftFrom(options.draft);
+  const scenarios = scenariosFrom(options.faults);
+  const { act, draft } = compositeFrom(file, asked, options);
+  return { kind: 'composite', system: new CompositeSystem(draft) as System, act, scenarios };
+}
+
+function taskFrom(file: string, { draft, faults }: SubjectOptions): Subject {
+  const system = new DelegationSystem(delegationDraftFrom(draft));
+  const scenarios = orRefuse('', delegationScenariosNamed(faults), USAGE);
+  return { kind: 'delegated task', system: system as System, act: delegationFrom(file), scenarios };
+}
+
+function sagaSubject(file: string, options: SubjectOptions): Subject {
+  const system = new SagaSystem(sagaDraftFrom(options.draft));
+  const scenarios = orRefuse('', sagaScenariosNamed(options.faults), USAGE);
+  return { kind: 'saga', system: system as System, act: sagaFrom(file, system, options), scenarios };
+}
+
+/** `reference` is the reference of sagas if a workflow is asked about. */
+export const sagaDraftFrom = (name: string) =>
+  orRefuse('--draft', parseSagaDraft(isSagaDraftName(name) ? name : `saga-${name}`), USAGE);
+
+/** A workflow that the lint refuses ends the command, as a composite does. */
+/** What `--allow` says of a saga. */
+export const sagaBoundsOf = (allowed: string): SagaBounds => orRefuse('--allow', sagaBoundsFrom(allowed), USAGE);
+
+/** A workflow of the package, as a saga. */
+export const sagaExample = (name: WorkflowExample): SagaPlan =>
+  sagaFrom(workflowExample(name), { name: 'saga-reference' }, {});
+
+export function sagaFrom(file: string, draft: Pick<System, 'name'>, options: ReadingOptions): SagaPlan {
+  const document = workflowDocumentFrom(file);
+  holdToLint({ file, findings: lintWorkflow(document) }, draft, options);
+  return orRefuse(file, sagaPlanOf(document), BAD_INPUT);
+}
+
+/** `reference` is the reference of the gate if a task is asked about. */
+export const delegationDraftFrom = (name: string) =>
+  orRefuse('--draft', parseDelegationDraft(isDelegationDraftName(name) ? name : `gate-${name}`), USAGE);
+
+export function delegationFrom(file: string): Delegation {
+  const bytes = readBytes(file);
+  return delegationOf(orRefuse(file, bytes.ok ? readTaskDocument(bytes.value) : bytes, BAD_INPUT));
+}
+
+/** By the name of a draft, or by a file that says it; `recorded`: what was run under another one. */
+export function systemFrom(name: string, recorded?: SystemKind['name']): System {
+  if (recorded === 'protocol') return protocolFrom(name) as unknown as System;
+  if (isDelegationDraftName(name)) return new DelegationSystem(delegationDraftFrom(name)) as System;
+  if (isSagaDraftName(name)) return new SagaSystem(sagaDraftFrom(name)) as System;
+  return new CompositeSystem(draftFrom(name)) as System;
+}
+
+/** The draft that is asked for, for an act that another draft was recorded with: a composite keeps its profile. */
+export function systemUnder(asked: System, recorded: System): System {
+  if (!(asked instanceof CompositeSystem && recorded instanceof CompositeSystem)) return asked;
+  return new CompositeSystem(draftUnder(asked.draft, recorded.draft.switches.profile)) as System;
+}
+
+/** What a trace says of the draft behind it. */
+export const draftOf = ({ name, sent }: System) => (typeof sent === 'string' ? { name } : sent);
+
+function orRefuse<Value>(where: string, read: Parsed<Value>, code: number): Value {
+  if (read.ok) return read.value;
+  printProblems(where, read.problems);
+  throw new Refused(code);
+}

@@ -1,0 +1,40 @@
+/** A folder for as long as a run takes. The folder and every process that was started with a data folder in it end with the run. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { note } from '../bin/output/terminal.ts';
+import { killStrays } from '../conformance/process/targets/stdio.ts';
+import { systemReason } from './files.ts';
+import { BAD_INPUT, Refused } from './inputs/documents.ts';
+
+function made(): string {
+  try {
+    return mkdtempSync(join(tmpdir(), 'finality-'));
+  } catch (error) {
+    note(
+      `no folder can be made in ${tmpdir()}: ${systemReason(error)}; set TMPDIR to a place where this user may write`,
+    );
+    throw new Refused(BAD_INPUT);
+  }
+}
+
+export class Scratch {
+  private readonly path = made();
+
+  constructor() {
+    /** For a process that ends before its run does: a second Ctrl-C, or an error that nothing caught. */
+    process.once('exit', this.end);
+  }
+
+  /** A new one, and empty. */
+  folder(): string {
+    return mkdtempSync(join(this.path, 'data-'));
+  }
+
+  readonly end = (): void => {
+    process.removeListener('exit', this.end);
+    killStrays(this.path);
+    /** A process that was just killed may have written once more. */
+    rmSync(this.path, { recursive: true, force: true, maxRetries: 5 });
+  };
+}

@@ -1,0 +1,28 @@
+/** What `--only-failed` repeats: the cases that did not hold in the last run against the same target that has ended. */
+
+import { note } from '../../bin/output/terminal.ts';
+import type { Role } from '../../conformance/role.ts';
+import { Refused, USAGE } from '../inputs/documents.ts';
+import { readRun } from './run-file.ts';
+import { runsKept } from './run-folders.ts';
+
+export function failedBefore(role: Role, target: string): readonly string[] {
+  for (const path of runsKept().toReversed()) {
+    const read = readRun(path);
+    if (!read.ok || read.value.header.kind !== 'conformance' || read.value.end === null) continue;
+    const { header, checks } = read.value;
+    const plan = Object(header.plan) as { readonly role?: unknown; readonly target?: unknown };
+    if (plan.role !== role.name || plan.target !== target) continue;
+    const open = new Set(
+      checks.flatMap(({ suite, name, required, verdict }) =>
+        suite === 'cases' && required && verdict !== 'held' ? [name] : [],
+      ),
+    );
+    const cases = role.cases.flatMap(({ id }) => (open.has(id) ? [id] : []));
+    if (cases.length > 0) return cases;
+    note('--only-failed: every case of the last run held; run all of them again without it');
+    throw new Refused(USAGE);
+  }
+  note(`--only-failed: no run against ${target} is kept here`);
+  throw new Refused(USAGE);
+}

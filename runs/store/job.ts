@@ -1,0 +1,41 @@
+/**
+ * The job of a CI system that this process belongs to. `FINALITY_JOB` says it where the system does not, and where several jobs belong
+ * together: one that tests, and one that gates.
+ */
+import type { Job } from '../../reports/index.ts';
+
+type Environment = Readonly<Record<string, string | undefined>>;
+
+/** The first variable tells the system apart; the others make the job, with its entry of a matrix and its attempt, the only one. */
+const SYSTEMS: readonly { readonly pipeline: readonly string[]; readonly job: readonly string[] }[] = [
+  /** Each entry of a matrix has the same GITHUB_JOB. The runner gives every job a tracking id, and the action of this repository adds the index. */
+  {
+    pipeline: ['GITHUB_RUN_ID'],
+    job: ['GITHUB_JOB', 'GITHUB_RUN_ATTEMPT', 'FINALITY_MATRIX_INDEX', 'RUNNER_TRACKING_ID', 'RUNNER_NAME'],
+  },
+  { pipeline: ['GITLAB_CI', 'CI_PIPELINE_ID'], job: ['CI_JOB_ID'] },
+  { pipeline: ['CIRCLE_WORKFLOW_ID'], job: ['CIRCLE_JOB', 'CIRCLE_BUILD_NUM', 'CIRCLE_NODE_INDEX'] },
+  { pipeline: ['BUILDKITE_BUILD_ID'], job: ['BUILDKITE_JOB_ID', 'BUILDKITE_RETRY_COUNT'] },
+  { pipeline: ['TF_BUILD', 'BUILD_BUILDID'], job: ['SYSTEM_JOBID', 'SYSTEM_JOBATTEMPT'] },
+  { pipeline: ['BITBUCKET_PIPELINE_UUID'], job: ['BITBUCKET_STEP_UUID', 'BITBUCKET_PARALLEL_STEP'] },
+  { pipeline: ['TRAVIS_BUILD_ID'], job: ['TRAVIS_JOB_ID'] },
+  { pipeline: ['APPVEYOR_BUILD_ID'], job: ['APPVEYOR_JOB_ID'] },
+  { pipeline: ['CIRRUS_BUILD_ID'], job: ['CIRRUS_TASK_ID'] },
+  { pipeline: ['SEMAPHORE_WORKFLOW_ID'], job: ['SEMAPHORE_JOB_ID'] },
+  { pipeline: ['DRONE_BUILD_NUMBER', 'DRONE_REPO'], job: ['DRONE_STAGE_NUMBER', 'DRONE_STAGE_NAME'] },
+  { pipeline: ['TEAMCITY_VERSION', 'BUILD_NUMBER'], job: ['TEAMCITY_BUILDCONF_NAME'] },
+  { pipeline: ['CODEBUILD_BUILD_ID'], job: ['CODEBUILD_BUILD_ID'] },
+  { pipeline: ['JENKINS_URL', 'BUILD_TAG'], job: ['BUILD_TAG', 'STAGE_NAME', 'EXECUTOR_NUMBER'] },
+];
+
+export function jobOf(environment: Environment): Job | null {
+  const named = environment.FINALITY_JOB?.trim() ?? '';
+  if (named !== '') return { pipeline: named, name: named };
+  const system = SYSTEMS.find(({ pipeline: [first = ''] }) => (environment[first] ?? '') !== '');
+  if (system === undefined) return null;
+  const values = (names: readonly string[]) => names.flatMap((name) => environment[name] || []).join(' ');
+  const pipeline = values(system.pipeline);
+  return { pipeline, name: `${pipeline} ${values(system.job)}`.trim() };
+}
+
+export const currentJob = (): Job | null => jobOf(process.env);

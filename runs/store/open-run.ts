@@ -1,0 +1,214 @@
+/**
+ * A RUN while it goes on. Its file gets a line for every piece of work that is done, at once, so that a kill costs at most the line that
+ * was being written. Once the run has ended, the file is replaced by the whole record.
+ */
+import { closeSync, existsSync, ftruncateSync, lstatSync, mkdirSync, openSync, rmSync, writeFileSync } from 'node:fs';
+import { hostname } from 'node:os';
+import { dirname } from 'node:path';
+import { isStoppedByHand } from '../../bin/output/interrupt.ts';
+import { note } from '../../bin/output/terminal.ts';
+import {
+  type Build,
+  Chain,
+  type Check,
+  envelopeJson,
+  headerLine,
+  INTERRUPTED_LINE,
+  type Report,
+  type RunEnvelope,
+  type RunHeader,
+  type RunRecord,
+  type RunUnit,
+  recordOf,
+  runLines,
+  type Shard,
+  unitLine,
+} from '../../reports/index.ts';
+import type { Journal } from '../../sims/run/journal.ts';
+import { readBytes, systemReason, writeWhole } from '../files.ts';
+import { asked, isAsItWas } from '../fingerprints/asked-files.ts';
+import { folderInRepository } from '../fingerprints/repository.ts';
+import { isFolder, nameOfFile } from '../fingerprints/target-files.ts';
+import { BAD_INPUT, Refused } from '../inputs/documents.ts';
+import { VERSION } from '../version.ts';
+import { currentJob } from './job.ts';
+import { nameOf, newRecord } from './new-record.ts';
+import { keepDisplaced, killedRun, removeNeverBegun, removeRefused, settled } from './other-records.ts';
+import { envelopePath, RUNS } from './run-folders.ts';
+import { hasItsOwnRecord, isRecorded } from './started-command.ts';
+
+export interface RunPlace {
+  /** Where the record goes; absent: under `.finality/runs`, named after what was asked. */
+  readonly events?: string;
+  /** Go on with a run that was killed. */
+  readonly resume?: boolean;
+}
+
+/** `files`: all that the command names and that can change, also folders; findings point to the first file. */
+export function headerOf(
+  kind: RunHeader['kind'],
+  files: readonly string[],
+  plan: unknown,
+  shard: Shard | null = null,
+  build: Build = 'files',
+): RunHeader {
+  const first = files.find((path) => !isFolder(path));
+  const artifact = first === undefined ? null : nameOfFile(first);
+  const folder = folderInRepository();
+  return { kind, release: VERSION, job: currentJob(), folder, artifact, files: asked(files), build, plan, shard };
+}
+
+export class OpenRun implements Journal {
+  readonly header: RunHeader;
+  private file: string;
+  private readonly isNamed: boolean;
+  private readonly startedAt = Date.now();
+  private readonly durations: Record<string, number> = {};
+  private readonly units: Map<string, unknown>;
+  private chain: Chain;
+  private descriptor: number | undefined;
+  private reason: string | undefined;
+
+  /** `known`: units that others did. */
+  constructor(header: RunHeader, { events, resume = false }: RunPlace, known: readonly RunUnit[] = []) {
+    this.header = header;
+    this.isNamed = events !== undefined;
+    this.file = events ?? '';
+    const before = resume ? killedRun(header, events) : undefined;
+    this.units = new Map((before?.units ?? known).map(({ key, value }) => [key, value]));
+    this.chain = new Chain(before?.lastDigest ?? headerLine(header));
+    /** A device or pipe gets the record alone. */
+    const there = events !== undefined && existsSync(events) ? lstatSync(events) : undefined;
+    if (there !== undefined && !there.isFile() && !there.isDirectory()) return;
+    try {
+      if (before !== undefined) this.goOn(before.path);
+      else this.begin();
+    } catch (error) {
+      this.cannotWrite(`cannot write ${events ?? 'below .finality'}: ${systemReason(error)}`);
+      /** A file that was named is needed, and its absence should not be learned after hours. */
+      if (this.isNamed) throw new Refused(BAD_INPUT);
+    }
+    removeRefused(hasItsOwnRecord());
+  }
+
+  /** Where the record is; it may get another name at its end. */
+  get path(): string {
+    return this.file;
+  }
+
+  /** False if `--events` named a file for the record and it could not be written. */
+  get isKept(): boolean {
+    return !this.isNamed || this.reason === undefined;
+  }
+
+  recalled(key: string): unknown {
+    return this.units.get(key);
+  }
+
+  keep(key: string, value: unknown): void {
+    if (this.header.shard !== null) this.units.set(key, value);
+    this.append(() => unitLine({ key, value }, this.chain));
+  }
+
+  /** With its result. A run that was interrupted keeps the file as it is, so that `--resume` can go on with it. */
+  end(report: Report & { readonly interrupted?: boolean }, exitCode: number, plan = this.header.plan): RunRecord {
+    const record = recordOf({ ...this.header, plan, build: this.buildNow() }, report, exitCode);
+    if (report.interrupted === true) {
+      if (isStoppedByHand()) this.append(() => INTERRUPTED_LINE);
+      this.close();
+    } else this.write(record);
+    return record;
+  }
+
+  /** One part of several: all that it did, for `merge`, and what already counts against the whole. */
+  endPart(report: Report, exitCode: number): readonly Check[] {
+    const units = [...this.units].map(([key, value]) => ({ key, value }));
+    const record = recordOf({ ...this.header, build: this.buildNow() }, report, exitCode);
+    const checks = record.checks.filter(({ required, verdict }) => required && verdict === 'violated');
+    this.write({ ...record, units, checks, end: { conclusion: 'part', exitCode } });
+    return checks;
+  }
+
+  close(): void {
+    if (this.descriptor !== undefined) closeSync(this.descriptor);
+    this.descriptor = undefined;
+  }
+
+  /** A record of files that changed on the way is of neither build. */
+  private buildNow(): Build {
+    const { files, build } = this.header;
+    return files.every(isAsItWas) ? build : 'changed';
+  }
+
+  private append(line: () => string): void {
+    if (this.descriptor === undefined) return;
+    try {
+      writeFileSync(this.descriptor, `${line()}\n`);
+    } catch (error) {
+      this.cannotWrite(`cannot write ${this.file}: ${systemReason(error)}`);
+    }
+  }
+
+  private write(record: RunRecord): void {
+    this.close();
+    if (this.file === '') return;
+    const text = `${runLines(record).join('\n')}\n`;
+    const written = writeWhole(this.file, text);
+    if (!written.ok) {
+      this.cannotWrite(written.problems[0]?.reason ?? '');
+      return;
+    }
+    this.reason = undefined;
+    isRecorded();
+    removeNeverBegun(record);
+    if (!lstatSync(this.file).isFile()) return;
+    if (!this.isNamed) this.file = settled(this.file, this.header, text);
+    writeWhole(envelopePath(this.file), envelopeJson(this.envelope));
+  }
+
+  /** Of one case, in real ms. */
+  took(name: string, ms: number): void {
+    this.durations[name] = Math.round(ms);
+  }
+
+  get envelope(): RunEnvelope {
+    const { startedAt, durations } = this;
+    const known = Object.keys(durations).length === 0 ? {} : { durations };
+    return { startedAt, endedAt: Date.now(), host: hostname(), runtime: process.version, ...known };
+  }
+
+  private begin(): void {
+    if (this.isNamed) {
+      mkdirSync(dirname(this.file), { recursive: true });
+      keepDisplaced(this.file);
+      /** Not into the same file: the process that began it may still be writing. */
+      rmSync(this.file, { force: true });
+      this.descriptor = openSync(this.file, 'w');
+    } else {
+      const { path, descriptor } = newRecord(nameOf(this.header));
+      this.file = path;
+      this.descriptor = descriptor;
+      if (!path.startsWith(RUNS))
+        note(`${RUNS} cannot be written by this user, so the record of this run goes to ${path}`);
+    }
+    writeFileSync(this.descriptor, `${headerLine(this.header)}\n`);
+  }
+
+  /** Behind the last whole line: half a line before a new one would spoil both. */
+  private goOn(path: string): void {
+    this.file = path;
+    const bytes = readBytes(path, Number.MAX_SAFE_INTEGER);
+    const end = bytes.ok ? bytes.value.lastIndexOf(0x0a) + 1 : 0;
+    this.descriptor = openSync(path, 'r+');
+    ftruncateSync(this.descriptor, end);
+    closeSync(this.descriptor);
+    this.descriptor = openSync(path, 'a');
+  }
+
+  /** Said once: the verdict does not depend on it. */
+  private cannotWrite(reason: string): void {
+    this.close();
+    if (this.reason === undefined) note(`the record of this run is not kept: ${reason}`);
+    this.reason = reason;
+  }
+}

@@ -1,0 +1,54 @@
+/** What commands do with their results at the edge: save failures, write reports, draw a seed. */
+import { randomBytes } from 'node:crypto';
+import { resolve } from 'node:path';
+import { note, printProblems } from '../../bin/output/terminal.ts';
+import type { SavedSchedule } from '../../conformance/search/schedules.ts';
+import type { FoundTrace } from '../../sims/explorer/verified.ts';
+import { failurePath, tracePath, writeWhole } from '../files.ts';
+import { BAD_INPUT, Refused, USAGE } from '../inputs/documents.ts';
+
+/** Distinct schedules are counted exactly, in a table of 16 bytes a run or more; this many keep it below 1 GiB. */
+export const MOST_RUNS = 20_000_000;
+
+/** `--seed random` draws one; it is printed with every result, so nothing is lost. */
+export function freshSeed(text: string): string {
+  return text === 'random' ? randomBytes(6).toString('hex') : text;
+}
+
+/** Says why not, and leaves the verdict alone: what was found does not depend on where it can be kept. */
+export function written(path: string, text: string): boolean {
+  const result = writeWhole(path, text);
+  if (!result.ok) printProblems(path, result.problems);
+  return result.ok;
+}
+
+export function saveFailures(found: readonly { readonly failure: { readonly id: string } }[]): void {
+  for (const { failure } of found) written(failurePath(failure.id), `${JSON.stringify(failure, null, 1)}\n`);
+}
+
+/** Schedules that an exploration found, as traces beside the failure files. */
+export function saveTraces(traces: readonly FoundTrace[]): void {
+  for (const { id, lines } of traces) written(tracePath(id), `${lines.join('\n')}\n`);
+}
+
+/** A random schedule that an implementation failed in, as `finality test --schedule` plays it. */
+export function saveSchedule(id: string, schedule: SavedSchedule): void {
+  written(failurePath(id), `${JSON.stringify(schedule, null, 1)}\n`);
+}
+
+/** An output that would overwrite the input, or another output, is a mistake of the command line. */
+export function refuseOverwriting(
+  input: string | undefined,
+  options: { readonly junit?: string; readonly html?: string; readonly events?: string },
+): void {
+  const outputs = [options.junit, options.html, options.events];
+  const paths = [input, ...outputs].flatMap((path) => (path === undefined ? [] : [resolve(path)]));
+  if (!outputs.includes('') && new Set(paths).size === paths.length) return;
+  note('--junit, --html and --events need a file each, and none of them may be the document');
+  throw new Refused(USAGE);
+}
+
+/** For commands whose only output is the file. */
+export function writeOrRefuse(path: string, text: string): void {
+  if (!written(path, text)) throw new Refused(BAD_INPUT);
+}

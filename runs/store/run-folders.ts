@@ -1,0 +1,46 @@
+/**
+ * Where the records of runs lie, and which are there. Nothing here reads one: a command needs this before anything else is loaded, so that
+ * it leaves a trace even if it is killed at once.
+ */
+import { createHash } from 'node:crypto';
+import { rmSync, statSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { basename, join } from 'node:path';
+import { namesIn } from '../files.ts';
+
+export const RUNS = join('.finality', 'runs');
+/** For records of a user who may not write into `.finality`. */
+export const RUNS_OF_THIS_USER = join(`.finality-${process.getuid?.() ?? 'user'}`, 'runs');
+const FOLDER = /^\.finality(-\w+)?$/;
+/** For records of a user who may not write into the working directory either: one folder for each directory and user. */
+const ELSEWHERE = `finality-${createHash('sha256').update(process.cwd()).digest('hex').slice(0, 16)}-`;
+export const RUNS_ELSEWHERE = join(tmpdir(), `${ELSEWHERE}${process.getuid?.() ?? 'user'}`, 'runs');
+
+export const EVENTS = '.events.ndjson';
+
+/** The latest last. */
+export function runsKept(): readonly string[] {
+  const here = namesIn('.').filter((name) => FOLDER.test(name));
+  const elsewhere = namesIn(tmpdir()).filter((name) => name.startsWith(ELSEWHERE));
+  return [...here, ...elsewhere.map((name) => join(tmpdir(), name))]
+    .map((folder) => join(folder, 'runs'))
+    .flatMap((folder) => namesIn(folder).map((file) => join(folder, file)))
+    .filter((path) => path.endsWith(EVENTS))
+    .map((path) => ({ path, at: statSync(path).mtimeMs }))
+    .sort((a, b) => a.at - b.at || (a.path < b.path ? -1 : 1))
+    .map(({ path }) => path);
+}
+
+export function envelopePath(path: string): string {
+  return `${path.endsWith(EVENTS) ? path.slice(0, -EVENTS.length) : path}.envelope.json`;
+}
+
+export function remove(path: string): void {
+  rmSync(path, { force: true });
+  rmSync(envelopePath(path), { force: true });
+}
+
+/** As a person names it. */
+export function runName(path: string): string {
+  return basename(path, EVENTS);
+}
