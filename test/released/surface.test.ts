@@ -1,0 +1,84 @@
+/** Nothing that a release offered may go. Additions need no change here. */
+import { readFileSync } from 'node:fs';
+import { describe, expect, test, vi } from 'vitest';
+import { commandLine } from '../../bin/options/command-line.ts';
+import { COMMANDS } from '../../bin/options/command-list.ts';
+import { roleNamed } from '../../conformance/roles/index.ts';
+import { actionNames, exportedNames, flagsOf, keysOfResults, namesPrinted, type Surface } from './surface.ts';
+
+const RELEASES = ['9d641e7'];
+const ENTRY_POINTS: Readonly<Record<string, string>> = { '.': 'index.ts', './a2a': 'model/delegation/extension.ts' };
+
+const inRepository = (path: string): URL => new URL(`../../${path}`, import.meta.url);
+const gone = (then: readonly string[], now: readonly string[] = []): readonly string[] => {
+  const present = new Set(now);
+  return then.filter((name) => !present.has(name));
+};
+
+async function printed(line: string): Promise<string> {
+  const [name = '', ...rest] = line.split(' ');
+  const command = await COMMANDS[name]?.load();
+  const write = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
+  try {
+    await command?.exitOverride().parseAsync(rest, { from: 'user' });
+    return write.mock.calls.map(([text]) => text).join('');
+  } finally {
+    write.mockRestore();
+    process.exitCode = undefined;
+  }
+}
+
+/** The values that a module exports; members of a namespace as `outputs.name`. */
+async function exportedValues(file: URL): Promise<readonly string[]> {
+  const values: { outputs?: object } = await import(file.pathname);
+  const members = Object.keys(values.outputs ?? {}).map((name) => `outputs.${name}`);
+  return [...Object.keys(values), ...members].map((name) => `value ${name}`);
+}
+
+describe.each(RELEASES)('what %s offered is still there', (release) => {
+  const surface: Surface = JSON.parse(readFileSync(new URL(`${release}/surface.json`, import.meta.url), 'utf8'));
+
+  test.each(Object.entries(surface.exports))('the exports of "%s"', async (entry, names) => {
+    const source = ENTRY_POINTS[entry] ?? '';
+    const { exports } = JSON.parse(readFileSync(inRepository('package.json'), 'utf8'));
+    expect(exports[entry].default).toBe(`./dist/${source.replace(/ts$/, 'js')}`);
+    const file = inRepository(source);
+    expect(gone(names, [...exportedNames(file), ...(await exportedValues(file))])).toEqual([]);
+  });
+
+  test.each(Object.entries(surface.flags))('the flags of %s', async (name, flags) => {
+    const words = name.split(' ');
+    const { command } = commandLine(words);
+    const loaded = await COMMANDS[command[0] ?? '']?.load();
+    const today = command.filter((word) => /^[a-z]/.test(word)).join(' ');
+    const inTodaysWords = (flag: string): string =>
+      commandLine([...words, ...flag.split(' ')])
+        .command.slice(command.length)
+        .join(' ');
+    const now = loaded && flagsOf(loaded)[today];
+    expect(now).toBeDefined();
+    expect(gone(flags.map(inTodaysWords), now)).toEqual([]);
+  });
+
+  test.each(Object.entries(surface.cases))('the cases of the role %s', (role, ids) => {
+    const now = roleNamed(role)?.cases.map(({ id }) => id);
+    expect(gone(ids, now)).toEqual([]);
+  });
+
+  test.each(Object.entries(surface.builtins))('the built-in targets of the role %s', (role, names) => {
+    expect(names.filter((name) => roleNamed(role)?.builtin(name).ok !== true)).toEqual([]);
+  });
+
+  test('the inputs and outputs of the action', () => {
+    expect(gone(surface.action, actionNames(inRepository('action.yml')))).toEqual([]);
+  });
+
+  test('the keys of results', async () => {
+    const now = keysOfResults(JSON.parse(await printed('schema result')), JSON.parse(await printed('schema recovery')));
+    for (const [kind, keys] of Object.entries(surface.results)) expect(gone(keys, now[kind]), kind).toEqual([]);
+  });
+
+  test.each(Object.entries(surface.printed))('what `%s` prints', async (line, names) => {
+    expect(gone(names, namesPrinted(await printed(line)))).toEqual([]);
+  });
+});
