@@ -1,5 +1,5 @@
 /**
- * Records the mutation table for `test/sims/authors/table.test.ts` and writes its page:
+ * Records the mutation table for `test/sims/authors/table.slow.test.ts` and writes its page:
  * `finality mutate --simulate --json | npx tsx scripts/record-mutants.ts`.
  */
 import { writeFileSync } from 'node:fs';

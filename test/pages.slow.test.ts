@@ -1,7 +1,9 @@
 /** Every command that a page shows can be run as it stands there, in the order of the page. */
+import { spawnSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { afterAll, describe, expect, it } from 'vitest';
 import { example, folder } from './bin/folder.ts';
+import { byLevel } from './level.ts';
 import { blocksOf, runBlocks, runPage } from './page-commands.ts';
 
 /** Pages and first lines of blocks that are not run here, and why. */
@@ -15,11 +17,14 @@ const NOT_RUN: readonly (readonly [page: string, start: string, reason: string])
   ['docs/a2a.md', 'npm pkg', 'installs packages, which are there already'],
   ['docs/a2a-agents.md', 'finality doctor', 'needs an agent; docs/a2a.md runs the same commands with one of ours'],
   ['docs/delegator-contract.md', 'npm install', 'needs a delegator; docs/a2a.md runs the same command with ours'],
-  ['docs/generated/findings.md', '', '.ci/run searches all findings anew'],
-  ['docs/authors.md', 'finality export promela', 'needs Spin and a C compiler; `npm run spin` in .ci/run has them'],
+  ['docs/generated/findings.md', '', '.ci/full searches all findings anew'],
+  ['docs/authors.md', 'finality export promela', 'needs Spin and a C compiler; `npm run spin` in .ci/full has them'],
 ];
 const isLeftOut = (page: string) => (commands: string) =>
   NOT_RUN.some(([of, start]) => of === page && commands.startsWith(start));
+
+/** Their commands take seconds, and run on every change. */
+const SHORT = ['README.md', 'docs/traces.md', 'docs/recovery.md'];
 
 const docs = readdirSync(new URL('../docs', import.meta.url), { recursive: true, encoding: 'utf8' });
 const pages = [
@@ -30,7 +35,14 @@ const pages = [
 const commandsOf = (page: string) => blocksOf(page).flatMap(({ info, text }) => (info === 'sh' ? [text] : []));
 
 describe('commands of pages', () => {
-  it.each(pages.filter((page) => commandsOf(page).some((text) => !isLeftOut(page)(text))))('%s: run', (page) => {
+  it.each(pages.filter((page) => commandsOf(page).length > 0))('%s: are commands of a shell', (page) => {
+    const { status, stderr } = spawnSync('bash', ['-n'], { input: commandsOf(page).join('\n'), encoding: 'utf8' });
+    expect([status, stderr]).toEqual([0, '']);
+  });
+
+  const runnable = pages.filter((page) => commandsOf(page).some((text) => !isLeftOut(page)(text)));
+  it.each(byLevel({ run: SHORT, full: runnable }))('%s: run', (page) => {
+    expect(runnable).toContain(page);
     for (const { commands, code, output, shown } of runPage(page, isLeftOut(page)).ran) {
       expect(code, `${commands}\n${output}`).toBe(0);
       expect(output).toContain(shown);
@@ -46,12 +58,15 @@ describe('examples in a help text', () => {
   const { finality, remove } = folder();
   afterAll(remove);
 
-  it.each(['doctor', 'gate', 'check', 'saga'])('finality %s --help: run as they stand there', (command) => {
-    const [, text = ''] = /^Examples:\n((?: {2}.*\n)+)/m.exec(finality([command, '--help']).out) ?? [];
-    const [ran] = runBlocks([{ info: 'sh', text, follows: false }]).ran;
-    expect(text).toContain(`finality ${command}`);
-    expect(ran?.code, ran?.output).toBe(0);
-  });
+  it.each(byLevel({ run: ['check', 'saga'], full: ['doctor', 'gate', 'check', 'saga'] }))(
+    'finality %s --help: run as they stand there',
+    (command) => {
+      const [, text = ''] = /^Examples:\n((?: {2}.*\n)+)/m.exec(finality([command, '--help']).out) ?? [];
+      const [ran] = runBlocks([{ info: 'sh', text, follows: false }]).ran;
+      expect(text).toContain(`finality ${command}`);
+      expect(ran?.code, ran?.output).toBe(0);
+    },
+  );
 });
 
 describe('the README', () => {

@@ -57,7 +57,7 @@ The last run, with the cases that were added since:
 
 ${counts('caught-by.json')}
 
-A test catches each of them again within three runs, since a busy machine can hide a race. It leaves these out:
+A test catches each of them again, but for these:
 
 ${table(['fault', 'why'], Object.entries(UNCERTAIN))}
 

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { ClaimName } from '../../model/composite/claims.ts';
 import type { PropertyId } from '../../properties/property.ts';
+import { sample } from '../level.ts';
 import { breaks, draftOf, simulated, verified } from './verdicts.ts';
 
 /** What each leaves out or does too early, and the properties that say so. */
@@ -16,7 +17,7 @@ const GIVEN: readonly (readonly [file: string, twin: string, what: string, falls
 /** One kind of mishap: enough for these, and quick. */
 const FEW = { childCrashes: 0, logOutages: 0, lostReplies: 'none', coordinatorCrashes: 1 } as const;
 
-describe.each(GIVEN)('%s', (file, twin, what, falls) => {
+describe.each(sample(GIVEN, 4))('%s', (file, twin, what, falls) => {
   test(`finality sim and finality verify notice that ${what}`, () => {
     const draft = draftOf(`given/${file}`);
     expect(simulated(draft, 8_000).violated).toEqual(expect.arrayContaining([...falls]));
@@ -31,7 +32,7 @@ describe.each(GIVEN)('%s', (file, twin, what, falls) => {
 });
 
 /** By a model that knew only the pages and `--help`: the claims that each breaks, written down before the first run; none: it is right. */
-const INDEPENDENT: Readonly<Record<string, readonly string[]>> = JSON.parse(
+const LABELS: Readonly<Record<string, readonly string[]>> = JSON.parse(
   readFileSync(new URL('model-written/expected.json', import.meta.url), 'utf8'),
 );
 /** Where another claim falls than the label says, with the reason. */
@@ -41,7 +42,7 @@ const NOTICED_ELSEWHERE: Readonly<Record<string, ClaimName>> = {
 };
 
 describe('model-written designs', () => {
-  test.each(Object.entries(INDEPENDENT))('%s breaks %j', (name, expected) => {
+  test.each(sample(Object.entries(LABELS), 7))('%s breaks %j', (name, expected) => {
     const draft = draftOf(`model-written/${name}`);
     const few = simulated(draft, 1_000);
     if (expected.length === 0) return expect(few.violated).toEqual([]);

@@ -7,6 +7,7 @@ import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { RunRecord } from '../../reports/run/index.ts';
 import { COMMAND } from '../command.ts';
+import { byLevel } from '../level.ts';
 import { type Browser, seriousFindings, startBrowser, unreachable } from './browser.ts';
 import { HOSTILE_NAMES } from './hostile-names.ts';
 import { failingRun, fileOfRecord, hostileSinkRun, inconclusiveRun, longTraceRun, passingRun } from './sample-runs.ts';
@@ -40,7 +41,7 @@ beforeAll(async () => {
   }
 });
 
-describe.each(Object.keys(KINDS))('the page of a %s run', (kind) => {
+describe.each(byLevel({ run: ['failing'], full: Object.keys(KINDS) }))('the page of a %s run', (kind) => {
   test.each([
     ['light', 1280],
     ['dark', 1280],

@@ -202,6 +202,7 @@ count=0
 for NAME in ${*:-$all}; do
   [ $((count++ % ${PARTS:-1})) = "${PART:-0}" ] || continue
   export NAME LOGS="$ROOT/logs of $NAME"; mkdir -p "$ROOT/$NAME" "$LOGS"
+  declare -F "$NAME" > /dev/null || { echo "UNKNOWN   $NAME"; continue; }
   found=$(cd "$ROOT/$NAME" && $NAME 2> /dev/null)
   if [ -z "$found" ]; then echo "right     $NAME"; else echo "$found"; fi
   rm -rf "${ROOT:?}/$NAME" "$LOGS"

@@ -1,25 +1,40 @@
-/** Pipelines of many kinds, each with what the gate must answer. Real commands in real folders, so they take minutes. */
+/** Pipelines of many kinds, each with what the gate must answer: real commands in real folders. */
 import { execFile } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
 import { COMMAND } from '../command.ts';
+import { byLevel } from '../level.ts';
 
 /** A hundred pipelines of several commands each: minutes on a quiet machine, and many on a busy one. */
-const PATIENCE_MS = 2_400_000;
+const TIMEOUT_MS = 2_400_000;
+/** On every change: one of each kind. The gate's other decisions are tested in process (test/reports/policy/). */
+const ONE_OF_A_KIND = [
+  'one_of_three_databases_fails',
+  'cache_has_yesterdays_green',
+  'monorepo_one_did_not_run',
+  'sink_file_renamed',
+  'package_of_several_files',
+  'record_edited_to_green',
+  'shard_missing',
+  'killed',
+  'secret_in_arguments',
+  'document_changes_after_its_lint',
+];
 /** Done side by side. */
-const PARTS = 2;
+const PARTS = byLevel({ run: 1, full: 2 });
 
 const script = fileURLToPath(new URL('pipelines.sh', import.meta.url));
 
 async function part(index: number): Promise<readonly string[]> {
   const env = { ...process.env, FINALITY_COMMAND: COMMAND[0], PARTS: String(PARTS), PART: String(index) };
-  const { stdout } = await promisify(execFile)('bash', [script], { env, maxBuffer: 2 ** 26 });
+  const names = byLevel({ run: ONE_OF_A_KIND, full: [] });
+  const { stdout } = await promisify(execFile)('bash', [script, ...names], { env, maxBuffer: 2 ** 26 });
   return stdout.trimEnd().split('\n');
 }
 
-test('every pipeline gets the answer that a user expects', { timeout: PATIENCE_MS }, async () => {
+test('every pipeline gets the answer that a user expects', { timeout: TIMEOUT_MS }, async () => {
   const lines = (await Promise.all(Array.from({ length: PARTS }, (_, index) => part(index)))).flat();
   expect(lines.filter((line) => !line.startsWith('right '))).toEqual([]);
-  expect(lines.length).toBeGreaterThan(100);
+  expect(lines.length).toBeGreaterThanOrEqual(byLevel({ run: ONE_OF_A_KIND.length, full: 101 }));
 });

@@ -15,6 +15,7 @@ import { JointMonitor } from '../../properties/joint-monitor.ts';
 import { CompositeJudge } from '../../properties/judge.ts';
 import type { Judgement, Monitor, Property } from '../../properties/property.ts';
 import { PROPERTIES } from '../../properties/registry.ts';
+import { runsOf } from '../level.ts';
 import { CHILDREN, type Line, lines, traceOf } from './traces.ts';
 
 const judgements: fc.Arbitrary<Judgement> = fc.record({
@@ -152,7 +153,7 @@ class Joint {
 
 describe('all properties at once', () => {
   const joints = new Map<string, Joint>();
-  law.prop([lines, judgements], { numRuns: 400 })(
+  law.prop([lines, judgements], { numRuns: runsOf(400) })(
     'judge the same as one by one, in one look-up per observation, over tables that many traces share',
     (drawn, judgement) => {
       const key = JSON.stringify(judgement);
@@ -163,7 +164,7 @@ describe('all properties at once', () => {
     },
   );
 
-  law.prop([fc.array(lines, { minLength: 2, maxLength: 4 }), judgements], { numRuns: 20 })(
+  law.prop([fc.array(lines, { minLength: 2, maxLength: 4 }), judgements], { numRuns: runsOf(20) })(
     'judge the same after the tables were forgotten between two traces',
     (many, judgement) => {
       const forgetful = new Joint(judgement);
@@ -185,7 +186,7 @@ describe.each(PROPERTIES.map((each) => [each.id, each] as const))('%s', (_, prop
     return made;
   };
 
-  law.prop([lines, judgements], { numRuns: 200 })(
+  law.prop([lines, judgements], { numRuns: runsOf(200) })(
     'judges the same interpreted and compiled, over tables that many traces share',
     (drawn, judgement) => {
       const trace = traceOf(drawn);
@@ -193,7 +194,7 @@ describe.each(PROPERTIES.map((each) => [each.id, each] as const))('%s', (_, prop
     },
   );
 
-  law.prop([lines, judgements, fc.shuffledSubarray([...CHILDREN], { minLength: 3 })], { numRuns: 100 })(
+  law.prop([lines, judgements, fc.shuffledSubarray([...CHILDREN], { minLength: 3 })], { numRuns: runsOf(100) })(
     'cannot tell children apart: renaming them changes no verdict',
     (drawn, judgement, names) => {
       const renamed = new Map(CHILDREN.map((child, index) => [child as string, `${names[index]}x`]));
@@ -211,7 +212,7 @@ describe.each(PROPERTIES.map((each) => [each.id, each] as const))('%s', (_, prop
     },
   );
 
-  law.prop([lines, judgements], { numRuns: 100 })(
+  law.prop([lines, judgements], { numRuns: runsOf(100) })(
     'is a pure reducer: it mutates neither its states nor an observation, and the same step gives the same result',
     (drawn, judgement) => {
       const trace = traceOf(drawn);
@@ -220,7 +221,7 @@ describe.each(PROPERTIES.map((each) => [each.id, each] as const))('%s', (_, prop
     },
   );
 
-  law.prop([lines, judgements], { numRuns: 50 })('keeps plain JSON and nothing else', (drawn, judgement) => {
+  law.prop([lines, judgements], { numRuns: runsOf(50) })('keeps plain JSON and nothing else', (drawn, judgement) => {
     const seen: unknown[] = [];
     const watched: Property = {
       ...property,

@@ -15,6 +15,7 @@ import { replayText } from '../../reports/text/replay.ts';
 import { traceText } from '../../reports/text/trace.ts';
 import { verificationText } from '../../reports/text/verification.ts';
 import { exitCode } from '../../runs/exit-code.ts';
+import { runsOf } from '../level.ts';
 import { type AnyReport, anyReport } from './arbitraries.ts';
 import { record } from './record.ts';
 import { parseXml } from './xml.ts';
@@ -127,7 +128,7 @@ function textOf(report: AnyReport): string {
 }
 
 describe('every format', () => {
-  test.prop([anyReport], { numRuns: 1_000 })('says the same, and it is what the verdicts say', (report) => {
+  test.prop([anyReport], { numRuns: runsOf(1_000) })('says the same, and it is what the verdicts say', (report) => {
     const verdicts = verdictsOf(report);
     const violated = verdicts.includes('violated');
     const open = verdicts.some((verdict) => verdict === 'not exercised' || verdict === 'not judged');

@@ -6,11 +6,21 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { inProcessTarget } from '../../../conformance/process/targets/in-process.ts';
 import { SINK } from '../../../conformance/roles/sink/role.ts';
 import { runSuite } from '../../../conformance/runner/suite.ts';
+import { byLevel, IS_FULL } from '../../level.ts';
 import { BATCHES, designsOf, rightSink } from './model-written-sinks.ts';
 
 const scratch = mkdtempSync(join(tmpdir(), 'finality-designs-'));
 afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 const known = new Map();
+
+/** On every change the cases are dealt out among the designs, so that several of them meet each case. */
+const HANDS = byLevel({ run: 16, full: 1 });
+const ALL = BATCHES.flatMap((batch) => designsOf(batch).map(({ name }) => `${batch}/${name}`));
+/** The first case learns what the others depend on. */
+const handOf = (design: string) =>
+  SINK.cases.filter((_, index) => index === 0 || index % HANDS === ALL.indexOf(design) % HANDS).map(({ id }) => id);
+
+let passedInAll = 0;
 
 describe.each(BATCHES)('a right sink of the batch %s', (batch) => {
   /** Those with a clock of their own wait more than they work. */
@@ -22,11 +32,18 @@ describe.each(BATCHES)('a right sink of the batch %s', (batch) => {
       known,
       patienceMs: 20_000,
       jobs: 16,
+      ...(IS_FULL ? {} : { only: handOf(`${batch}/${name}`) }),
       level: 'MUST',
       dataDir: () => mkdtempSync(join(scratch, 'data-')),
     });
     const blamed = cases.filter(({ verdict }) => verdict.verdict === 'failed' || verdict.verdict === 'could not run');
     expect(blamed.map(({ id, failed, verdict }) => [id, ...failed.map(({ saw }) => saw), verdict])).toEqual([]);
-    expect(cases.filter(({ verdict }) => verdict.verdict === 'passed').length).toBeGreaterThanOrEqual(8);
+    const passed = cases.filter(({ verdict }) => verdict.verdict === 'passed');
+    if (IS_FULL) expect(passed.length).toBeGreaterThanOrEqual(8);
+    passedInAll += passed.length;
   });
+});
+
+test('most of these cases applied', () => {
+  expect(passedInAll).toBeGreaterThan((ALL.length * SINK.cases.length) / HANDS / 2);
 });

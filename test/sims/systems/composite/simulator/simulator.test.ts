@@ -4,6 +4,7 @@ import type { Observation } from '../../../../../model/observation.ts';
 import { SeededChoices, TapeChoices } from '../../../../../sims/run/choices.ts';
 import { runTape } from '../../../../../sims/run/run.ts';
 import { SCENARIOS } from '../../../../../sims/systems/composite/scenario.ts';
+import { runsOf } from '../../../../level.ts';
 import { ACT, composite, composites, runRecorded, scenarioNamed, tapes, typesIn } from '../../../fixture.ts';
 
 const simulators = SCENARIOS.map((scenario) => [scenario.name, composite().simulation(ACT, scenario)] as const);
@@ -12,20 +13,20 @@ const FAULTS = ['fault', 'crashed', 'log.down'];
 describe.each(simulators)('in the scenario %s', (_, simulator) => {
   const tape = tapes(simulator.sites);
 
-  law.prop([tape], { numRuns: 1000 })('the reference violates nothing, whatever the tape', (drawn) => {
+  law.prop([tape], { numRuns: runsOf(1000) })('the reference violates nothing, whatever the tape', (drawn) => {
     const outcome = simulator.run(new TapeChoices(drawn, simulator.sites));
     expect(outcome.violated).toBe(0);
     expect(outcome.quiet).toBe(true);
   });
 
-  law.prop([tape], { numRuns: 25 })('the same draft, act, scenario and tape give the same trace', (drawn) => {
+  law.prop([tape], { numRuns: runsOf(25) })('the same draft, act, scenario and tape give the same trace', (drawn) => {
     const used = runRecorded(simulator, drawn);
     const fresh = runTape(composite(), ACT, simulator.scenario, drawn);
     expect(fresh).toEqual(used);
     expect(JSON.stringify(fresh.trace)).toBe(JSON.stringify(used.trace));
   });
 
-  law.prop([fc.string()], { numRuns: 50 })('a run from a recorded tape equals the seeded run', (seed) => {
+  law.prop([fc.string()], { numRuns: runsOf(50) })('a run from a recorded tape equals the seeded run', (seed) => {
     const seeded = new SeededChoices(seed);
     const outcome = simulator.run(seeded);
     const recorded = seeded.tape(simulator.sites);
@@ -35,7 +36,7 @@ describe.each(simulators)('in the scenario %s', (_, simulator) => {
     expect(runTape(composite(), ACT, simulator.scenario, run.tape).trace).toEqual(run.trace);
   });
 
-  law.prop([tape], { numRuns: 25 })('recording a run does not change it', (drawn) => {
+  law.prop([tape], { numRuns: runsOf(25) })('recording a run does not change it', (drawn) => {
     const plain = simulator.run(new TapeChoices(drawn, simulator.sites));
     runRecorded(simulator, drawn);
     expect(simulator.run(new TapeChoices(drawn, simulator.sites))).toEqual(plain);
@@ -72,7 +73,7 @@ describe('log access', () => {
     expect(typesIn(three.trace)).toEqual(typesIn(one.trace));
   });
 
-  law.prop([tapes(composite().simulation(ACT, scenarioNamed('log')).sites)], { numRuns: 100 })(
+  law.prop([tapes(composite().simulation(ACT, scenarioNamed('log')).sites)], { numRuns: runsOf(100) })(
     'atomic: the effect and its answer are neighbours, nothing comes between them',
     (drawn) => {
       const { trace } = runTape(composite(), ACT, scenarioNamed('log'), drawn);

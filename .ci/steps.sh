@@ -1,0 +1,87 @@
+# What `.ci/run` and `.ci/full` share: the programs that tests need, timed steps, and the runs of vitest.
+set -euo pipefail
+cd "$(dirname "${BASH_SOURCE[0]}")/.."
+export NO_COLOR=1
+PATH="$PATH:/usr/sbin"
+work=$(mktemp -d)
+trap 'code=$?; summarize || code=1; rm -rf "$work"; exit "$code"' EXIT
+
+# step TITLE COMMAND…
+step() {
+  local title=$1 began=$SECONDS
+  shift
+  printf '\n== %s\n' "$title"
+  "$@"
+  printf '%6s s  %s\n' $((SECONDS - began)) "$title" >>"$work/times.txt"
+}
+
+# Runs two functions at once, for steps that use one core each. The output of the second follows that of the first.
+side_by_side() {
+  local first second code=0
+  ("$1") &
+  first=$!
+  ("$2") >"$work/second.txt" 2>&1 &
+  second=$!
+  wait "$first" || code=$?
+  wait "$second" || code=$?
+  cat "$work/second.txt"
+  return "$code"
+}
+
+# with_report COMMAND…: a command that runs vitest. Its JSON report goes into the summary.
+with_report() {
+  "$@" --reporter=default --reporter=json --outputFile.json="$(mktemp "$work/tests-XXXXXX.json")"
+}
+
+# Prints the whole output of a command if it fails, and else its last line.
+briefly() {
+  local output
+  output=$("$@" 2>&1) || { printf '%s\n' "$output"; return 1; }
+  tail -n 1 <<<"$output"
+}
+
+summarize() {
+  printf '\n== times (%s s in all)\n' "$SECONDS"
+  [ ! -e "$work/times.txt" ] || cat "$work/times.txt"
+  node scripts/summarize-tests.mjs "$work"/tests-*.json
+}
+
+install_programs() {
+  local program root=''
+  for program in spin cc python3 openssl chromium etcd redis-server mariadb-install-db nats-server ip postgres java; do
+    PATH="$PATH:$(printf %s: /usr/lib/postgresql/*/bin)" command -v "$program" >/dev/null && continue
+    [ "$(id -u)" -eq 0 ] || root=sudo
+    $root apt-get update -qq
+    $root env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends \
+      spin gcc libc6-dev python3 openssl chromium postgresql etcd-server redis-server mariadb-server nats-server \
+      iproute2 default-jdk-headless >/dev/null
+    break
+  done
+  command -v temporal >/dev/null && return
+  command -v micromamba >/dev/null || { echo 'install the command temporal, or micromamba to get it from conda-forge' >&2; return 1; }
+  micromamba create --quiet --yes --prefix "$work/temporal" --override-channels --channel conda-forge temporalio-cli=1.7.0
+  PATH="$PATH:$work/temporal/bin"
+}
+
+lint_and_types() {
+  npm run -s lint
+  npm run -s types
+}
+
+# Leaves the package installed in $work/empty.
+package() {
+  npm pack --silent --pack-destination "$work"
+  npx publint "$work"/composite-finality-*.tgz
+  bash scripts/try-command.sh "$work"/composite-finality-*.tgz "$work/empty"
+}
+
+# same_bytes MAJOR…: the installed package gives the committed traces on these versions of Node.
+same_bytes() {
+  local major
+  for major in "$@"; do
+    mkdir "$work/node$major"
+    (cd "$work/node$major" && npm init -y >/dev/null && npm install --engine-strict=false "node@$major" >/dev/null)
+    "$work/node$major/node_modules/node/bin/node" scripts/compare-traces.mjs \
+      "$work/empty/node_modules/composite-finality/dist/bin/finality.js"
+  done
+}

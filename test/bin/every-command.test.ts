@@ -1,0 +1,53 @@
+/** Every command and every role once, with as little work as shows that it runs. The slow tests go into each. */
+import { fileURLToPath } from 'node:url';
+import { afterAll, expect, test } from 'vitest';
+import { COMMANDS } from '../../bin/options/command-list.ts';
+import { ROLES } from '../../conformance/roles/index.ts';
+import { example, folder } from './folder.ts';
+
+const strict = example('strict');
+const journal = fileURLToPath(new URL('../../examples/journals/crashed-refund.trace.ndjson', import.meta.url));
+const { finality, remove } = folder();
+afterAll(remove);
+
+/** In this order: later ones read what earlier ones wrote. Commands that take minutes or need a server only refuse. */
+const RUNS: readonly (readonly [command: string, code: number, says: RegExp])[] = [
+  ['init python', 0, /sink\.py/],
+  ['doctor builtin:reference', 0, /ok/],
+  ['test sink builtin:reference+releasesByTimer --case timer-log-commit', 1, /CEF-TIM/],
+  ['test log builtin:overwrites --case first-write-decides', 1, /A1/],
+  ['test saga builtin:reference --case reply-lost', 0, /held/],
+  ['test delegator builtin:reference --case canceled', 0, /held/],
+  ['test agent builtin:reference --case card', 0, /held/],
+  ['schema trace', 0, /"\$schema"/],
+  ['lint STRICT --events lint.ndjson', 0, /no finding|held|accepted/i],
+  ['sim STRICT --runs 20 --workers 1', 2, /inconclusive/],
+  ['verify --children 1 --allow none --no-closure --most-states 10', 2, /more than 10 states/],
+  ['draft init my-draft.ts', 0, /my-draft\.ts/],
+  ['compare reference refrence', 64, /refrence/],
+  ['mutate --only M-02 --workers 1', 0, /M-02/],
+  ['findings --workers none', 64, /--workers/],
+  ['export itf JOURNAL', 0, /"states"/],
+  ['gate lint.ndjson --write-policy policy.json', 0, /policy\.json/],
+  ['runs', 0, /conformance|sink/],
+  ['report lint.ndjson --format junit', 0, /<testsuites/],
+  ['campaign status', 64, /database/i],
+  ['main --runs none', 64, /--runs/],
+  ['replay T1-0000000000', 65, /T1-0000000000/],
+  ['explore nowhere.composite.json', 65, /no such file/],
+  ['check JOURNAL', 0, /SAGA/],
+  ['saga JOURNAL --at 2026-12-21T03:00:00Z', 1, /needs a person/],
+  ['explain M-20', 0, /M-20/],
+  ['list faults', 0, /coordinator-crash/],
+];
+
+test('every command and every role is among them', () => {
+  const wanted = [...Object.keys(COMMANDS), ...ROLES.map(({ name }) => `test ${name}`)];
+  expect(wanted.filter((start) => !RUNS.some(([command]) => `${command} `.startsWith(`${start} `)))).toEqual([]);
+});
+
+test.each(RUNS)('finality %s exits %i', (command, wanted, says) => {
+  const files: Readonly<Record<string, string>> = { STRICT: strict, JOURNAL: journal };
+  const { code, out, err } = finality(command.split(' ').map((word) => files[word] ?? word));
+  expect([code, `${out}${err}`]).toEqual([wanted, expect.stringMatching(says)]);
+});

@@ -1,0 +1,42 @@
+/**
+ * The tests of one role's model-written programs. Each fault is caught by the case that has been seen to catch it. The
+ * right designs share the cases among them; `npm run pages:programs` plays every case on each.
+ */
+import { describe, expect, test } from 'vitest';
+import { byLevel, sample } from '../level.ts';
+import { BATCHES, brokenIn, casesOn, isBlamed, resultsOf, UNCERTAIN } from './model-written-programs.ts';
+
+/** On every change, every `step`-th fault and case is played. */
+export function describeBatches(name: string, step: number): void {
+  const batches = BATCHES.filter(({ role }) => role.name === name);
+
+  describe.each(batches)('$name', (batch) => {
+    const [first, caughtBy] = [resultsOf(batch, 'first-run.json'), resultsOf(batch, 'caught-by.json')];
+    const faults = batch.faulty.filter(({ variant }) => UNCERTAIN[`${batch.name}/${variant}`] === undefined);
+
+    test.concurrent.each(sample(faults, step))('the fault $variant is caught', async ({ variant, what }) => {
+      const caught = caughtBy[variant] ?? {};
+      const cases = await casesOn(batch, variant, { only: Object.keys(caught) });
+      const clauses = Object.values(caught).flat();
+      expect(
+        cases.flatMap(brokenIn).filter((clause) => clauses.includes(clause)),
+        what,
+      ).not.toEqual([]);
+    });
+
+    /** In `.ci/full` the designs of each batch meet every case. On every change, those of all batches do together. */
+    const sharing = byLevel({ run: batches.flatMap(({ right }) => right), full: batch.right });
+    const shares = batch.right.map((design) => {
+      const share = sample(batch.role.cases, step).filter((_, index) => sharing[index % sharing.length] === design);
+      const blamedOnce = Object.keys(first[design.variant] ?? {});
+      return { ...design, only: [...share.map(({ id }) => id), ...blamedOnce] };
+    });
+
+    for (const { variant, only } of shares.filter((each) => each.only.length > 0))
+      test.concurrent(`the design ${variant} is not blamed`, async () => {
+        const cases = await casesOn(batch, variant, { only });
+        expect(cases.filter(isBlamed).map(({ id, failed, verdict }) => [id, failed, verdict])).toEqual([]);
+        expect(caughtBy[variant]).toEqual({});
+      });
+  });
+}

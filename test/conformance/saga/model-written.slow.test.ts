@@ -1,0 +1,3 @@
+import { describeBatches } from '../describe-batches.ts';
+
+describeBatches('saga', 2);
