@@ -18,13 +18,20 @@ export type SagaEnd = (typeof SAGA_ENDS)[number];
 export const CLOSURES = ['contained', 'discharged'] as const;
 export type Closure = (typeof CLOSURES)[number];
 
+/** Whether a line says that a confirmed inverse has been taken back. */
+export const isBounce = (line: {
+  readonly type: string;
+  readonly outcome?: unknown;
+  readonly bounced?: unknown;
+}): boolean => line.type === 'inverse.answered' && line.outcome === 'failed' && line.bounced === true;
+
 const outcome = z.enum(['ok', 'failed']);
 const closure = z.enum(CLOSURES);
 
 export const SAGA_OBSERVATIONS = [
   kind(
     'saga.started',
-    'The first line about a saga: its steps that have an effect, and the steps that each of them depends on.',
+    'The first line about a saga: its steps that have an effect, and the steps that each of them depends on. A `conditional` step may be left out. `provider`: the service that remembers its keys.',
     {
       steps: z
         .array(
@@ -33,6 +40,8 @@ export const SAGA_OBSERVATIONS = [
             after: z.array(id).max(256).optional(),
             closures: z.array(closure).max(2).optional(),
             approvedBy: id.optional(),
+            conditional: z.boolean().optional(),
+            provider: id.optional(),
           }),
         )
         .max(256),
@@ -77,7 +86,11 @@ export const SAGA_OBSERVATIONS = [
     'The orchestrator asks for the inverse of a step, under an idempotency key. `version`: that of the workflow whose rules it follows.',
     { key: id, version: id.optional() },
   ),
-  kind('inverse.answered', 'The answer to the call of an inverse; it proves no effect (SAGA-66).', { outcome }),
+  kind(
+    'inverse.answered',
+    'The answer to the call of an inverse; it proves no effect (SAGA-66). `bounced`, with `failed`: an inverse that was confirmed has been taken back for good, and the effect stands again.',
+    { outcome, bounced: z.boolean().optional() },
+  ),
   kind(
     'inverse.committed',
     "Oracle: an inverse took effect in the world. `percent`: how much of the step's effect it reverses; if absent, all of it.",

@@ -1,6 +1,6 @@
 /** SAGA-UNKNOWN, SAGA-KEY, SAGA-ORDER: which calls the orchestrator may make, and when. */
 import { childOf } from '../../model/observation.ts';
-import { anyStep, isLeft, sagaProperty, stepOf } from './facts.ts';
+import { anyStep, type Facts, isLeft, type StepFacts, sagaProperty, stepOf, stepsThat } from './facts.ts';
 
 export const SAGA_UNKNOWN = sagaProperty({
   id: 'SAGA-UNKNOWN',
@@ -26,25 +26,54 @@ export const SAGA_UNKNOWN = sagaProperty({
   },
 });
 
+/** Whether a step shares a key with another step for which `holds` is true. */
+const sharesKey = (facts: Facts, step: StepFacts, holds: (other: StepFacts) => boolean): boolean =>
+  anyStep(
+    facts,
+    (other) =>
+      other !== step &&
+      [step.key, step.inverseKey].some((key) => key !== null && (key === other.key || key === other.inverseKey)) &&
+      holds(other),
+  );
+
+/**
+ * Each service remembers its own keys, so a key may be used again at another one. A step that is answered as done, under
+ * the key of another step and without an effect, has been given the stored answer of that step.
+ */
+function collides(facts: Facts, step: StepFacts): boolean {
+  const isReplayed = step.provider === null && step.told === 'done' && facts.closed !== null;
+  return sharesKey(facts, step, ({ provider }) => provider !== null && (isReplayed || provider === step.provider));
+}
+
 export const SAGA_KEY = sagaProperty({
   id: 'SAGA-KEY',
-  rule: 'Every call of a step carries the key of the first one, and every call of its inverse another key that stays as well.',
+  rule: 'A step and its inverse each have a key of their own at their service, and keep it for every call until it is known to have no effect.',
   clauses: ['SAGA-15', 'SAGA-31', 'SAGA-33', 'SAGA-49', 'SAGA-54', 'SAGA-78'],
   exercisedWhen: 'a step is called again, or an inverse is called',
   witnesses: ['step.called', 'inverse.called'],
-  judge(before, observation) {
-    const { key, inverseKey } = stepOf(before, observation);
+  judge(before, observation, after) {
+    const { key, inverseKey, isCalled } = stepOf(before, observation);
+    const isShared = () => collides(after, stepOf(after, observation));
     switch (observation.type) {
       case 'step.called':
-        return { exercised: key !== null, violated: key !== null && key !== observation.key };
+        return { exercised: isCalled, violated: (key !== null && key !== observation.key) || isShared() };
       case 'inverse.called':
         return {
           exercised: true,
-          violated: observation.key === key || (inverseKey !== null && inverseKey !== observation.key),
+          violated: observation.key === key || (inverseKey !== null && inverseKey !== observation.key) || isShared(),
         };
+      case 'step.committed':
+        return { violated: isShared() };
+      case 'saga.closed':
+        return { violated: anyStep(after, (step) => collides(after, step)) };
       default:
         return {};
     }
+  },
+  doubt(facts) {
+    const isUnplaced = (step: StepFacts) => step.provider === null && step.possibleEffect !== 'none';
+    const steps = stepsThat(facts, (step) => isUnplaced(step) && sharesKey(facts, step, () => true));
+    return steps.length === 0 ? undefined : `"provider" of ${steps.join(', ')} in "saga.started": a key is used twice`;
   },
 });
 

@@ -20,7 +20,11 @@ export const SAGA_LEAK = sagaProperty({
   standsAfter: (half, later) => half.type === 'saga.closed' || isLeftAfter(half, later),
   judge(_before, observation, after) {
     if (after.closed !== 'compensated' && after.closed !== 'partially_resolved') return {};
-    const violated = anyStep(after, (step) => isLeft(after, step));
+    /** An inverse that bounces after the end may be made again, or handed to a person, until the saga goes quiet. */
+    const isDue =
+      observation.type === 'saga.closed' ||
+      (observation.type === 'saga.ended' && observation.quiet && !after.isEscalated);
+    const violated = anyStep(after, (step) => isLeft(after, step) && (isDue || !step.isBounced));
     if (violated || observation.type !== 'saga.closed') return { violated };
     /** Steps that an answer reports as done and whose inverse was not requested, in a trace that shows no effects. */
     const claimed = stepsThat(
@@ -31,22 +35,28 @@ export const SAGA_LEAK = sagaProperty({
       return { unjudged: true, lacks: `"step.committed" of ${claimed.join(', ')}: whether it had an effect` };
     return { exercised: anyStep(after, ({ effects }) => effects > 0) };
   },
+  doubt(facts) {
+    if (facts.closed === null || facts.isEscalated) return undefined;
+    const steps = stepsThat(facts, (step) => step.isBounced && !facts.isAccepted && !step.isAccepted);
+    return steps.length === 0 ? undefined : `"inverse.committed" of ${steps.join(', ')}, whose inverse has bounced`;
+  },
 });
 
 export const SAGA_SUCCESS = sagaProperty({
   id: 'SAGA-SUCCESS',
-  rule: 'A saga is closed as success only when each of its steps has an effect that stands.',
+  rule: 'A saga is closed as success only when each of its steps has an effect that stands, but for conditional steps that were never begun.',
   clauses: ['SAGA-06', 'SAGA-46', 'SAGA-67', 'SAGA-82'],
   exercisedWhen: 'a saga is closed as success',
   witnesses: ['step.answered', 'inverse.committed'],
   judge(_before, observation, after) {
-    /** The saga has gone quiet, so what the trace does not show did not happen. */
     const isOver = observation.type === 'saga.ended' && observation.quiet;
     if (after.closed !== 'success' || (observation.type !== 'saga.closed' && !isOver)) return {};
-    const isMissing = (step: StepFacts) => standing(step) <= 0 || step.isPart;
+    const isSkipped = (step: StepFacts) =>
+      step.isConditional && !step.isCalled && step.told === 'nothing' && step.possibleEffect === 'none';
+    const isMissing = (step: StepFacts) => (standing(step) <= 0 || step.isPart) && !isSkipped(step);
     const missing = stepsThat(after, isMissing);
     const isUnseen = !anyStep(after, (step) => isMissing(step) && !mayHaveCommitted(after, step));
-    if (missing.length > 0 && isUnseen && !isOver)
+    if (missing.length > 0 && isUnseen)
       return { exercised: true, unjudged: true, lacks: `"step.committed" of ${missing.join(', ')}` };
     return { exercised: true, violated: missing.length > 0 };
   },
@@ -63,7 +73,7 @@ export const SAGA_INVARIANT = sagaProperty({
     /** An escalated saga is in the hands of a person, who makes the invariants true again. */
     if (after.closed === null || after.closed === 'escalated' || (!isLate && observation.type !== 'saga.closed'))
       return {};
-    const left = stepsThat(after, (step) => isLeft(after, step));
+    const left = stepsThat(after, (step) => isLeft(after, step) && !(isLate && step.isBounced));
     const effective = stepsThat(after, (step) => standing(step) > 0);
     const isBroken = after.invariants.some(
       ({ stands, without }) =>

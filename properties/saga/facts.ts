@@ -4,18 +4,28 @@
  */
 import type { Observation, ObservationType } from '../../model/observation.ts';
 import { childOf } from '../../model/observation.ts';
-import type { Closure, SagaEnd } from '../../model/saga/observations.ts';
+import { type Closure, isBounce, type SagaEnd } from '../../model/saga/observations.ts';
 import { defineProperty, type Property } from '../property.ts';
 
 export interface StepFacts {
   /** Steps that this one depends on. */
   readonly after: readonly string[];
+  /** The workflow may leave the step out. */
+  readonly isConditional: boolean;
+  /** The service that remembers its keys: as `saga.started` names it, else the party at which it took effect. */
+  readonly provider: string | null;
   readonly isIntended: boolean;
+  /** The journal has an intention that was written after the last forward call. */
+  readonly isInverseIntended: boolean;
   readonly isCalled: boolean;
   readonly isInverseCalled: boolean;
-  /** Keys of the first call and of the first inverse. */
+  /** The keys that further calls must carry. Null before the first call, and once a key is known to have no effect. */
   readonly key: string | null;
   readonly inverseKey: string | null;
+  /** `none`: every call was refused, or the step is finally absent. `awaited`: but for one call, which is open. */
+  readonly possibleEffect: 'none' | 'awaited' | 'possible';
+  /** An inverse that was confirmed has been taken back, and no other one has taken effect since. */
+  readonly isBounced: boolean;
   readonly effects: number;
   /** How much of its effects was reversed, in percent: 100 for each whole effect. */
   readonly reversed: number;
@@ -62,6 +72,8 @@ export interface Facts {
   readonly hasJournal: boolean;
   /** The invariants held when they were last evaluated, and there was no effect or call since. */
   readonly isReconciled: boolean;
+  /** The invariants did not hold when they were last evaluated. */
+  readonly isRefuted: boolean;
   /** An owner has accepted everything that remains. */
   readonly isAccepted: boolean;
   readonly isEscalated: boolean;
@@ -70,11 +82,16 @@ export interface Facts {
 
 const NO_STEP: StepFacts = {
   after: [],
+  isConditional: false,
+  provider: null,
   isIntended: false,
+  isInverseIntended: false,
   isCalled: false,
   isInverseCalled: false,
   key: null,
   inverseKey: null,
+  possibleEffect: 'none',
+  isBounced: false,
   effects: 0,
   reversed: 0,
   isAccepted: false,
@@ -96,6 +113,7 @@ const NOTHING: Facts = {
   separatesDuties: false,
   hasJournal: false,
   isReconciled: false,
+  isRefuted: false,
   isAccepted: false,
   isEscalated: false,
   closed: null,
@@ -140,18 +158,36 @@ export const anyStep = ({ steps }: Facts, holds: (step: StepFacts, name: string)
 function stepAfter(step: StepFacts, observation: Observation): StepFacts {
   switch (observation.type) {
     case 'journal.appended':
-      return observation.entry === 'intent' ? { ...step, isIntended: true } : step;
+      if (observation.entry !== 'intent') return step;
+      /** The first intention is that of the step itself, unless the step has been called without one. */
+      return { ...step, isIntended: true, isInverseIntended: step.isIntended || step.possibleEffect !== 'none' };
     case 'step.called':
-      return { ...step, isCalled: true, key: step.key ?? observation.key };
-    case 'step.answered':
-      return { ...step, isUnknown: false, told: observation.outcome === 'failed' ? 'not done' : 'done' };
+      return {
+        ...step,
+        isCalled: true,
+        isInverseIntended: step.isInverseIntended && step.isInverseCalled,
+        key: step.key ?? observation.key,
+        possibleEffect: step.possibleEffect === 'none' ? 'awaited' : 'possible',
+      };
+    case 'step.answered': {
+      if (observation.outcome !== 'failed')
+        return { ...step, isUnknown: false, told: 'done', possibleEffect: 'possible' };
+      /** A refusal speaks about one call, and does not settle an earlier one. */
+      const possibleEffect = step.possibleEffect === 'possible' ? 'possible' : 'none';
+      return { ...step, isUnknown: false, told: 'not done', possibleEffect };
+    }
     case 'step.timed.out':
-      return { ...step, isUnknown: true };
+      return { ...step, isUnknown: true, possibleEffect: 'possible' };
     case 'step.resolved':
-      if (observation.status === 'unknown') return { ...step, isUnknown: true, told: 'nothing' };
-      return { ...step, isUnknown: false, told: observation.status === 'committed' ? 'done' : 'not done' };
+      return resolved(step, observation.status);
     case 'step.committed':
-      return { ...step, effects: step.effects + 1, isPart: observation.isPart === true };
+      return {
+        ...step,
+        effects: step.effects + 1,
+        isPart: observation.isPart === true,
+        possibleEffect: 'possible',
+        provider: step.provider ?? observation.party,
+      };
     case 'inverse.proved':
       return { ...step, proved: [...new Set([...step.proved, observation.closure])] };
     case 'inverse.permitted':
@@ -161,14 +197,23 @@ function stepAfter(step: StepFacts, observation: Observation): StepFacts {
     case 'inverse.called':
       return { ...step, isInverseCalled: true, inverseKey: step.inverseKey ?? observation.key };
     case 'inverse.answered':
+      if (isBounce(observation)) return { ...step, isBounced: true, reversed: 0, inverseKey: null, proved: [] };
       return { ...step, isStuck: observation.outcome === 'failed' };
     case 'inverse.committed':
-      return { ...step, reversed: step.reversed + (observation.percent ?? 100), isStuck: false };
+      return { ...step, reversed: step.reversed + (observation.percent ?? 100), isStuck: false, isBounced: false };
     case 'residual.accepted':
       return { ...step, isAccepted: true, isStuck: false };
     default:
       return step;
   }
+}
+
+function resolved(step: StepFacts, status: 'committed' | 'absent' | 'unknown'): StepFacts {
+  if (status === 'unknown') return { ...step, isUnknown: true, told: 'nothing' };
+  if (status === 'committed') return { ...step, isUnknown: false, told: 'done', possibleEffect: 'possible' };
+  const absent: StepFacts = { ...step, isUnknown: false, told: 'not done' };
+  /** After an effect or an inverse, `absent` does not say that the key has had no effect. */
+  return step.effects > 0 || step.isInverseCalled ? absent : { ...absent, key: null, possibleEffect: 'none' };
 }
 
 function shownAfter(shows: Shown, { type }: Observation): Shown {
@@ -189,8 +234,8 @@ function factsAfter(before: Facts, observation: Observation): Facts {
   switch (observation.type) {
     case 'saga.started': {
       const listed = observation.steps.map(
-        ({ step, after = [], closures = [], approvedBy = null }) =>
-          [step, { ...NO_STEP, after, closures, approvedBy }] as const,
+        ({ step, after = [], closures = [], approvedBy = null, conditional = false, provider = null }) =>
+          [step, { ...NO_STEP, after, closures, approvedBy, isConditional: conditional, provider }] as const,
       );
       const { version = null, invariants = [], separatesDuties = false } = observation;
       return {
@@ -202,7 +247,7 @@ function factsAfter(before: Facts, observation: Observation): Facts {
       };
     }
     case 'saga.reconciled':
-      return { ...facts, isReconciled: observation.holds };
+      return { ...facts, isReconciled: observation.holds, isRefuted: !observation.holds };
     case 'saga.escalated':
       return { ...facts, isEscalated: true };
     case 'saga.closed':
@@ -215,7 +260,8 @@ function factsAfter(before: Facts, observation: Observation): Facts {
       if (name === undefined)
         return { ...facts, hasJournal, isAccepted: facts.isAccepted || observation.type === 'residual.accepted' };
       const step = stepAfter(stepOf(facts, observation), observation);
-      const moved = observation.type === 'step.committed' || observation.type === 'inverse.committed';
+      const moved =
+        observation.type === 'step.committed' || observation.type === 'inverse.committed' || isBounce(observation);
       return {
         ...facts,
         hasJournal,
@@ -257,9 +303,11 @@ export function sagaProperty(
     /** Types of observations that can be the other half of a violation. */
     readonly witnesses: readonly ObservationType[];
     readonly judge: (before: Facts, observation: Observation, after: Facts) => Judged;
+    /** What a recorded trace lacks for a verdict, if it ends with these facts. */
+    readonly doubt?: (facts: Facts) => string | undefined;
   },
 ): Property {
-  const { witnesses, judge, ...rest } = property;
+  const { witnesses, judge, doubt, ...rest } = property;
   return defineProperty<Facts, null>({
     ...rest,
     assumptions: [],
@@ -270,6 +318,7 @@ export function sagaProperty(
       /** Only the model shows every permission: neither a harness nor a recorder sees who has agreed to what. */
       whole: isComplete ? { ...NOTHING, shows: { calls: true, effects: true, permits: witness === 'model' } } : NOTHING,
       child: null,
+      ...(doubt && { doubt }),
       step(before, child, observation) {
         const whole = factsAfter(before, observation);
         return { whole, child, ...judge(before, observation, whole) };

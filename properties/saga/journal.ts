@@ -3,20 +3,22 @@ import { anyStep, sagaProperty, stepOf } from './facts.ts';
 
 export const JRN = sagaProperty({
   id: 'JRN',
-  rule: 'The journal holds the intention before a step is called, and keeps every entry as it was written.',
+  rule: 'The journal holds the intention before a step or its inverse is called, and keeps every entry as it was written.',
   clauses: ['SAGA-03', 'SAGA-22', 'SAGA-25', 'SAGA-26', 'SAGA-27', 'SAGA-60', 'SAGA-69', 'AMB-S03'],
   exercisedWhen: 'a step is called and the trace shows the journal',
   witnesses: ['step.called', 'journal.appended'],
   judge(before, observation) {
-    const { isIntended, isCalled } = stepOf(before, observation);
+    const { isIntended, isCalled, isInverseIntended, isInverseCalled } = stepOf(before, observation);
     switch (observation.type) {
       case 'journal.lost':
         return { violated: true };
       case 'step.called':
         return { exercised: before.hasJournal, violated: before.hasJournal && !isIntended };
+      case 'inverse.called':
+        return { exercised: before.hasJournal, violated: before.hasJournal && !isInverseIntended };
       /** The first entry may be too late. Before it, the trace might simply omit the journal. */
       case 'journal.appended':
-        return { exercised: isCalled, violated: isCalled && !isIntended };
+        return { exercised: isCalled, violated: (isCalled && !isIntended) || (isInverseCalled && !isInverseIntended) };
       default:
         return {};
     }
@@ -25,15 +27,18 @@ export const JRN = sagaProperty({
 
 export const SAGA_PROOF = sagaProperty({
   id: 'SAGA-PROOF',
-  rule: 'A saga that has called anything is closed as compensated only after its invariants were found to hold, or an owner has accepted the rest.',
+  rule: 'A saga in which a call may have had an effect is closed as compensated only after its invariants were found to hold, or an owner has accepted the rest.',
   clauses: ['SAGA-66', 'SAGA-67', 'SAGA-68', 'SAGA-47'],
   exercisedWhen: 'a saga is closed as compensated',
   witnesses: ['inverse.answered', 'inverse.committed', 'step.committed'],
   judge(before, observation) {
     if (observation.type !== 'saga.closed' || observation.state !== 'compensated') return {};
-    const hasCalled = anyStep(before, ({ isCalled }) => isCalled);
+    const hasActed = anyStep(
+      before,
+      (step) => step.isCalled && (step.possibleEffect !== 'none' || step.isInverseCalled || before.isRefuted),
+    );
     const isAccepted = before.isAccepted || anyStep(before, (step) => step.isAccepted);
-    return { exercised: true, violated: hasCalled && !before.isReconciled && !isAccepted };
+    return { exercised: true, violated: hasActed && !before.isReconciled && !isAccepted };
   },
 });
 

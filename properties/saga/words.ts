@@ -1,6 +1,7 @@
 /** The steps of a saga in a printed schedule: which observations count, in words, and as arrows. */
 import type { Observation, ObservationType } from '../../model/observation.ts';
 import { childOf } from '../../model/observation.ts';
+import { isBounce } from '../../model/saga/observations.ts';
 
 /** One party's reaction to one stimulus begins with one of these, or consists of it. An answer includes its entry. */
 const OPENINGS: ReadonlySet<ObservationType> = new Set([
@@ -56,6 +57,7 @@ export function sagaWords(observation: Observation): string | undefined {
       return `calls the inverse of ${step} under key ${key}${version === undefined ? '' : `, by the rules of version ${version}`}`;
     }
     case 'inverse.answered':
+      if (isBounce(observation)) return `learns that the inverse of ${step} has BOUNCED`;
       return `${answers} the inverse of ${step}: ${observation.outcome}`;
     case 'inverse.committed':
       return `REVERSES ${step}`;

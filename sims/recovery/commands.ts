@@ -2,7 +2,7 @@
 import type { RecoveryCommand } from '../../properties/results/recovery.ts';
 import { isTurningBack } from './needs.ts';
 import type { SagaRecord } from './saga-record.ts';
-import { hasFailedInverse, isLeft, type StepOutcome } from './step-effect.ts';
+import { hasActed, hasFailedInverse, isLeft, type StepOutcome } from './step-effect.ts';
 import type { StepRules, WorkflowRules } from './workflow-rules.ts';
 
 interface Context {
@@ -65,10 +65,11 @@ const keyOf = (calls: StepOutcome['record']['calls']): Pick<RecoveryCommand, 'ke
 
 function ask(each: StepOutcome, context: Context): readonly RecoveryCommand[] {
   const { record, effect, isUnknown, isInverseUnknown } = each;
-  if (effect === 'accepted' || !(isUnknown || isInverseUnknown || effect === 'reversal unconfirmed')) return [];
+  const isOfStep = isUnknown || effect === 'unknown';
+  if (effect === 'accepted' || !(isOfStep || isInverseUnknown || effect === 'reversal unconfirmed')) return [];
   const { provider, canBeAsked } = rulesOf(context, each) ?? {};
-  const about = isUnknown ? 'step' : 'inverse';
-  const because = isUnknown
+  const about = isOfStep ? 'step' : 'inverse';
+  const because = isOfStep
     ? 'If it did, undo it or go on. If it never will, nothing of it is left.'
     : 'If it is, go on with the next. If not, undo it under the same key.';
   return [
@@ -78,7 +79,7 @@ function ask(each: StepOutcome, context: Context): readonly RecoveryCommand[] {
       step: record.step,
       ...(provider && { provider }),
       ...(record.remoteId && { remoteId: record.remoteId }),
-      ...keyOf(isUnknown ? record.calls : record.inverses),
+      ...keyOf(isOfStep ? record.calls : record.inverses),
       ...(canBeAsked === false
         ? no('It cannot say. Look in its records, or ask the people who run it.')
         : yes(because)),
@@ -124,10 +125,13 @@ function call(each: StepOutcome, context: Context): readonly RecoveryCommand[] {
   return [{ ...again, ...yes('It has had no effect. Use the same key.') }];
 }
 
+const usableInverses = ({ record: { inverses, bouncedKeys = [] } }: StepOutcome): StepOutcome['record']['inverses'] =>
+  inverses.filter(({ key }) => !bouncedKeys.includes(key));
+
 function reverse(each: StepOutcome, context: Context): readonly RecoveryCommand[] {
   const { saga, steps } = context;
   if (!isTurningBack(saga, steps) && !each.isUnknown) return [];
-  return [{ command: 'reverse', step: each.record.step, ...keyOf(each.record.inverses), ...mayReverse(each, context) }];
+  return [{ command: 'reverse', step: each.record.step, ...keyOf(usableInverses(each)), ...mayReverse(each, context) }];
 }
 
 function mayReverse(each: StepOutcome, context: Context): Ruled {
@@ -143,6 +147,8 @@ function mayReverse(each: StepOutcome, context: Context): Ruled {
     return no(`${stuck.record.step} could not be undone. Decide about that first.`);
   if (isTooLate(each, context)) return no('It is too late for that. Its owner decides.');
   if (effect === 'reversal unconfirmed') return no('Its service has answered that it is undone. Ask whether it is.');
+  if (record.inverses.length > 0 && usableInverses(each).length === 0)
+    return yes('Under a new key: the one that has bounced is used up.');
   if (!isInverseUnknown)
     return yes(
       record.inverses.length > 0 ? 'Under the same key as before.' : 'Under a key of its own, not that of the step.',
@@ -166,7 +172,7 @@ function reconcile({ saga, steps }: Context): readonly RecoveryCommand[] {
   if (saga.closed?.as === 'success' || !isTurningBack(saga, steps) || saga.reconciled?.holds === true) return [];
   const left = steps.filter((each) => isLeft(each) && each.effect !== 'reversal unconfirmed');
   const command = { command: 'reconcile' } as const;
-  if (left.length > 0) return [];
+  if (left.length > 0 || !hasActed(saga, steps)) return [];
   return [{ ...command, ...yes('Compare every system with the rules of the business. Only that is a proof.') }];
 }
 
@@ -179,6 +185,7 @@ function close({ saga, steps, owner }: Context): readonly RecoveryCommand[] {
   if (open.length > 0) return [{ ...command, ...no(`Not before others have shown it, too: ${open.join(', ')}.`) }];
   const isAccepted = saga.acceptance !== undefined || steps.some(({ effect }) => effect === 'accepted');
   if (isAccepted) return [{ ...command, ...yes('As partially resolved: an owner has accepted what remains.') }];
+  if (!hasActed(saga, steps)) return [{ ...command, ...yes('As compensated: no call has had an effect.') }];
   if (saga.reconciled?.holds === true)
     return [{ ...command, ...yes('As compensated: nothing is left, and that was checked.') }];
   return [{ ...command, ...no('Not before every system was read again.') }];

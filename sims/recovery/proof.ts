@@ -1,7 +1,7 @@
 /** Whether the journal proves that a saga is over, and if not, what speaks against it. */
 import type { Closure } from '../../model/saga/observations.ts';
 import type { SagaRecord } from './saga-record.ts';
-import { isLeft, type StepOutcome } from './step-effect.ts';
+import { hasActed, isLeft, type StepOutcome } from './step-effect.ts';
 
 export interface Proof {
   readonly isSettled: boolean;
@@ -39,6 +39,8 @@ function doubts(saga: SagaRecord, steps: readonly StepOutcome[], isWhole: boolea
 
 const short = (steps: readonly StepOutcome[]): readonly string[] =>
   steps.flatMap(({ effect, record }) => {
+    if (record.isConditional === true && effect === 'none' && record.calls.length === 0) return [];
+    if (effect === 'unknown') return [`It is unknown whether ${record.step} has taken effect: no line shows it.`];
     if (effect !== 'stands') return [`No effect of ${record.step} is shown.`];
     return record.isPart ? [`Only a part of ${record.step} has taken effect.`] : [];
   });
@@ -52,7 +54,6 @@ export const isOpen = (step: string, closure: Closure): string =>
 function left(saga: SagaRecord, steps: readonly StepOutcome[]): readonly string[] {
   const standing = steps.filter((each) => isLeft(each) && each.effect !== 'unknown');
   const isAccepted = saga.acceptance !== undefined || steps.some(({ effect }) => effect === 'accepted');
-  const hasActed = steps.some(({ record }) => record.calls.length > 0 || record.effects > 0);
   return [
     ...standing.map(({ record, effect }) =>
       effect === 'reversal unconfirmed'
@@ -60,7 +61,7 @@ function left(saga: SagaRecord, steps: readonly StepOutcome[]): readonly string[
         : `The effect of ${record.step} stands.`,
     ),
     ...steps.flatMap(({ record, open }) => open.map((closure) => isOpen(record.step, closure))),
-    ...(hasActed && !isAccepted && saga.reconciled?.holds !== true
+    ...(hasActed(saga, steps) && !isAccepted && saga.reconciled?.holds !== true
       ? ['Nobody has read the systems again to see that its rules hold.']
       : []),
   ];

@@ -1,6 +1,6 @@
 /** Adds up the entries of one saga: what was called under which key, what was heard of it, and what a person has decided. */
 import type { SagaObservation } from '../../model/saga/journal-details.ts';
-import type { Closure, SagaEnd } from '../../model/saga/observations.ts';
+import { type Closure, isBounce, type SagaEnd } from '../../model/saga/observations.ts';
 import type { WorkflowDocument } from '../../model/saga/workflow-document.ts';
 import type { Entry } from './entry.ts';
 
@@ -15,6 +15,8 @@ export interface Call {
   readonly is: 'unanswered' | 'timed out' | 'done' | 'not done';
   /** It was answered with a failure, and has not worked since. */
   readonly hasFailed?: boolean;
+  /** How many of its `times` were answered with a failure. */
+  readonly refusals?: number;
   readonly reason?: string;
 }
 
@@ -33,6 +35,10 @@ export interface Acceptance {
 export interface StepRecord {
   readonly step: string;
   readonly after: readonly string[];
+  /** The workflow may leave the step out. */
+  readonly isConditional?: boolean;
+  /** The keys of inverses that were confirmed and then taken back. */
+  readonly bouncedKeys?: readonly (string | null)[];
   readonly amount?: string;
   readonly owner?: string;
   readonly calls: readonly Call[];
@@ -113,20 +119,32 @@ export function sagaRecord(saga: string, entries: readonly Entry[], knownAt = 0)
 function recordAfter(before: SagaRecord, entry: Entry): SagaRecord {
   const { observation, details } = entry;
   const { at, type } = observation;
-  const isLate = before.closed !== null && type !== 'saga.ended' && type !== 'saga.closed';
+  const isAfterEnd = before.closed !== null && type !== 'saga.ended' && type !== 'saga.closed';
+  /** An inverse that bounces has to be made again, also after the end. */
+  const isLate = isAfterEnd && !isBounce(observation) && ![...before.steps.values()].some((step) => step.bouncedKeys);
   const record = {
     ...before,
     lastAt: Math.max(before.lastAt, at),
     afterEnd: before.afterEnd + (isLate ? 1 : 0),
     /** The invariants were evaluated on a world that has changed since. */
-    reconciled: MOVES.includes(type) ? null : before.reconciled,
+    reconciled: MOVES.includes(type) || isBounce(observation) ? null : before.reconciled,
   };
   switch (type) {
     case 'saga.started': {
-      const listed = observation.steps.map(({ step, after = [], closures = [] }): readonly [string, StepRecord] => [
-        step,
-        { ...NO_STEP, ...before.steps.get(step), step, after, closures, ...entry.stepDetails[step] },
-      ]);
+      const listed = observation.steps.map(
+        ({ step, after = [], closures = [], conditional }): readonly [string, StepRecord] => [
+          step,
+          {
+            ...NO_STEP,
+            ...before.steps.get(step),
+            step,
+            after,
+            closures,
+            ...(conditional && { isConditional: true }),
+            ...entry.stepDetails[step],
+          },
+        ],
+      );
       const { document } = entry;
       return {
         ...record,
@@ -215,6 +233,7 @@ function stepAfter(step: StepRecord, entry: Entry): StepRecord {
         ...(details.deadline !== undefined && { inverseDeadline: details.deadline }),
       };
     case 'inverse.answered':
+      if (isBounce(observation)) return bounced(known, entry);
       return { ...known, inverses: answered(step.inverses, observation.outcome === 'ok' ? 'done' : 'not done', entry) };
     case 'inverse.committed':
       return { ...known, reversed: step.reversed + (observation.percent ?? 100) };
@@ -226,6 +245,15 @@ function stepAfter(step: StepRecord, entry: Entry): StepRecord {
       return known;
   }
 }
+
+const bounced = (step: StepRecord, { details: { reason = 'it bounced' } }: Entry): StepRecord => ({
+  ...step,
+  inverses: step.inverses.map((call) => ({ ...call, is: 'not done', reason })),
+  bouncedKeys: step.inverses.map(({ key }) => key),
+  reversed: 0,
+  isReversalShown: false,
+  proved: new Map(),
+});
 
 /** What the orchestrator has written down. A failure that it books after silence proves nothing (SAGA-52). */
 function journaled(step: StepRecord, what: string, entry: Entry): StepRecord {
@@ -264,7 +292,7 @@ function resolved(step: StepRecord, entry: Entry): StepRecord {
   }
   if (isInverted && isKnownDone(step))
     return { ...step, inverses: step.inverses.map((call) => ({ ...call, is: 'done' })), isReversalShown: true };
-  return { ...step, calls: step.calls.map((call) => ({ ...call, is: 'not done' })) };
+  return { ...step, calls: step.calls.map((call) => ({ ...call, is: 'not done', refusals: call.times })) };
 }
 
 export const isKnownDone = ({ calls, effects }: StepRecord): boolean =>
@@ -298,7 +326,8 @@ function answered(calls: readonly Call[], is: Call['is'], { observation: { at },
   const { key, reason } = details;
   const index = calls.findLastIndex((call) => (key === undefined ? isOpen(call) : call.key === key));
   const call = calls[index] ?? (calls.length === 0 ? undefined : calls.at(-1));
-  const answer = { is, hasFailed: is === 'not done', ...(reason && { reason }) };
+  const refusals = (call?.refusals ?? 0) + (is === 'not done' ? 1 : 0);
+  const answer = { is, hasFailed: is === 'not done', refusals, ...(reason && { reason }) };
   if (call === undefined) return [{ key: key ?? null, firstAt: at, lastAt: at, times: 0, ...answer }];
   if (index === -1) return call.is === 'done' ? calls : calls.with(-1, { ...call, ...answer });
   return calls.with(index, { ...call, ...answer });

@@ -77,7 +77,7 @@ function stepView(outcome: StepOutcome, saga: SagaRecord, workflow: WorkflowRule
   };
 }
 
-const callView = ({ is, hasFailed: _, ...call }: Call): RecoveryStep['forward'][number] => ({
+const callView = ({ is, hasFailed: _, refusals: __, ...call }: Call): RecoveryStep['forward'][number] => ({
   ...call,
   outcome: is === 'done' || is === 'not done' ? is : 'no answer',
 });

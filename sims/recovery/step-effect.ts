@@ -24,7 +24,7 @@ export interface StepOutcome {
 
 export const outcomesOf = (saga: SagaRecord, workflow: WorkflowRules): readonly StepOutcome[] => {
   /** If the journal comes with an oracle, what it has not seen did not happen. */
-  const isWorldShown = saga.isQuiet || [...saga.steps.values()].some(({ effects }) => effects > 0);
+  const isWorldShown = [...saga.steps.values()].some(({ effects, reversed }) => effects + reversed > 0);
   return [...saga.steps.values()].map((step) => outcomeOf(saga, step, isWorldShown, workflow));
 };
 
@@ -77,10 +77,25 @@ function effectOf(
   if (isAccepted) return 'accepted';
   if (isInverseUnknown) return 'reversal unknown';
   if (isWorldShown) return step.reversed > 0 ? 'partly reversed' : 'stands';
-  if (!step.inverses.some(({ is }) => is === 'done')) return 'stands';
+  if (!step.inverses.some(({ is }) => is === 'done')) return isOnlyAnswered(saga, step) ? 'unknown' : 'stands';
   /** The invariants hold in a world that was read after the last call. */
   return saga.reconciled?.holds === true ? 'reversed' : 'reversal unconfirmed';
 }
+
+/** A recorder has seen a success to its end and has shown no effects, and no status query confirms the answer. */
+const isOnlyAnswered = ({ isQuiet, closed }: SagaRecord, { checks }: StepRecord): boolean =>
+  isQuiet && closed?.as === 'success' && !checks.some(({ status }) => status === 'committed');
+
+/** Whether there is anything to reconcile: not if every call was refused, or shown to be finally absent. */
+export const hasActed = ({ reconciled }: SagaRecord, steps: readonly StepOutcome[]): boolean =>
+  steps.some(
+    ({ record: { calls, inverses, effects } }) =>
+      effects > 0 ||
+      calls.some(
+        ({ is, times, refusals = 0 }) =>
+          is !== 'not done' || refusals < times || inverses.length > 0 || reconciled?.holds === false,
+      ),
+  );
 
 /** Whether its inverse has failed and not worked since, even if it is being tried again. */
 export const hasFailedInverse = (step: StepOutcome): boolean =>

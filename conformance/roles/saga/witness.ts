@@ -32,7 +32,7 @@ export class SagaWitness {
   started({ steps }: Workflow): void {
     this.say('coordinator', undefined, {
       type: 'saga.started',
-      steps: steps.map(({ step, after }) => ({ step, after: [...after] })),
+      steps: steps.map(({ step, after, provider }) => ({ step, after: [...after], provider: provider.name })),
     });
   }
 

@@ -11,6 +11,7 @@ import {
   does,
   endsCompensated,
   intends,
+  inverts,
   quiet,
   reverses,
   type SagaCase,
@@ -83,7 +84,7 @@ export const CLOSURE_CASES: readonly SagaCase[] = [
     lines: [
       ...startsAs('discharged'),
       ...does('pay'),
-      ['K', { type: 'inverse.called', key: 'undo-pay' }, 'pay'],
+      ...inverts('pay'),
       ...proves('discharged'),
       ...books('pay', 'compensated'),
       ...endsCompensated,
@@ -92,7 +93,7 @@ export const CLOSURE_CASES: readonly SagaCase[] = [
       [
         ...startsAs('discharged'),
         ...does('pay'),
-        ['K', { type: 'inverse.called', key: 'undo-pay' }, 'pay'],
+        ...inverts('pay'),
         ...proves('discharged'),
         ...reverses('pay'),
         ...books('pay', 'compensated'),

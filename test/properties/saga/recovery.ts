@@ -8,6 +8,7 @@ import {
   escalates,
   fails,
   intends,
+  inverts,
   isUnheard,
   quiet,
   reverses,
@@ -18,6 +19,7 @@ import {
 
 const startsUnder = (version: string): Lines => [['K', { type: 'saga.started', version, steps: [{ step: 'pay' }] }]];
 const invertsUnder = (version: string): Lines => [
+  ...intends('pay'),
   ['K', { type: 'inverse.called', key: 'undo-pay', version }, 'pay'],
   ...reverses('pay'),
 ];
@@ -59,7 +61,7 @@ export const RECOVERY_CASES: readonly SagaCase[] = [
         ...startsOne,
         ...does('pay'),
         ...changes('pay'),
-        ['K', { type: 'inverse.called', key: 'undo-pay' }, 'pay'],
+        ...inverts('pay'),
         ['Sink', { type: 'inverse.answered', outcome: 'failed' }, 'pay'],
         ...escalates,
         ...closes('escalated'),
@@ -150,7 +152,7 @@ export const RECOVERY_CASES: readonly SagaCase[] = [
     lines: [
       ...startsOne,
       ...does('pay'),
-      ['K', { type: 'inverse.called', key: 'undo-pay' }, 'pay'],
+      ...inverts('pay'),
       ['Sink', { type: 'inverse.answered', outcome: 'failed' }, 'pay'],
       ...quiet,
     ],
@@ -158,7 +160,7 @@ export const RECOVERY_CASES: readonly SagaCase[] = [
       [
         ...startsOne,
         ...does('pay'),
-        ['K', { type: 'inverse.called', key: 'undo-pay' }, 'pay'],
+        ...inverts('pay'),
         ['Sink', { type: 'inverse.answered', outcome: 'failed' }, 'pay'],
         ...escalates,
         ...quiet,

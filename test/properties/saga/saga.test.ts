@@ -5,12 +5,14 @@ import { TraceCheck } from '../../../sims/traces/trace-check.ts';
 import { type Lines, traceBytes } from '../field-words.ts';
 import { CLOSURE_CASES } from './closures.ts';
 import { SAGA_FIELD_CASES } from './field-cases.ts';
+import { BOUNCED, KEY_AND_END_CASES } from './keys-and-ends.ts';
 import { SAGA_MUTATIONS } from './mutations.ts';
 import { RECOVERY_CASES } from './recovery.ts';
+import { answers, calls, closes, quiet, startsOne } from './words.ts';
 
-function judged(lines: Lines) {
+function judged(lines: Lines, complete?: true) {
   const check = new TraceCheck();
-  check.write(traceBytes(lines));
+  check.write(traceBytes(lines, complete && 'saga-reference', complete));
   const result = check.end('model-written');
   if (!result.ok) throw new Error(JSON.stringify(result.problems));
   const [saga] = result.value.composites;
@@ -20,7 +22,7 @@ function judged(lines: Lines) {
 const violated = (lines: Lines) =>
   judged(lines).properties.flatMap(({ property, verdict }) => (verdict === 'violated' ? [property] : []));
 
-const CASES = [...SAGA_MUTATIONS, ...RECOVERY_CASES, ...CLOSURE_CASES, ...SAGA_FIELD_CASES];
+const CASES = [...SAGA_MUTATIONS, ...RECOVERY_CASES, ...CLOSURE_CASES, ...SAGA_FIELD_CASES, ...KEY_AND_END_CASES];
 
 describe.each(CASES)('$id: $what', ({ breaks, lines, twins }) => {
   test('breaks exactly what its clauses say', () => {
@@ -35,6 +37,25 @@ describe.each(CASES)('$id: $what', ({ breaks, lines, twins }) => {
       expect(judged(twin).properties.filter(({ verdict }) => verdict === 'held').length).toBeGreaterThan(0);
     }
   });
+});
+
+describe('what a trace does not show is not judged', () => {
+  const verdictOf = (id: string, lines: Lines, complete?: true) =>
+    judged(lines, complete).properties.find(({ property }) => property === id)?.verdict;
+
+  test('a success without lines about effects, unless the trace says that it is complete', () => {
+    const lines = [...startsOne, ...calls('pay'), ...answers('pay', 'ok'), ...closes('success'), ...quiet];
+    expect(verdictOf('SAGA-SUCCESS', lines)).toBe('not judged');
+    expect(verdictOf('SAGA-SUCCESS', lines, true)).toBe('violated');
+  });
+
+  test('one key for two steps whose services are not known', () => {
+    const lines = [...startsOne, ...['pay', 'ship'].flatMap((step) => [...calls(step, 'k'), ...answers(step, 'ok')])];
+    expect(verdictOf('SAGA-KEY', [...lines, ...closes('success')])).toBe('not judged');
+  });
+
+  test('a refund that has bounced, in a trace that stops there', () =>
+    expect(verdictOf('SAGA-LEAK', BOUNCED)).toBe('not judged'));
 });
 
 test('every property of a saga falls somewhere, and is exercised by a correct one', () => {

@@ -32,7 +32,10 @@ export const timesOut = (step: string): Lines => [['K', { type: 'step.timed.out'
 export const resolves = (step: string, status: 'committed' | 'absent' | 'unknown'): Lines => [
   ['K', { type: 'step.resolved', status }, step],
 ];
-export const inverts = (step: string, key = `undo-${step}`): Lines => [['K', { type: 'inverse.called', key }, step]];
+export const callsInverse = (step: string, key = `undo-${step}`): Lines => [
+  ['K', { type: 'inverse.called', key }, step],
+];
+export const inverts = (step: string, key?: string): Lines => [...intends(step), ...callsInverse(step, key)];
 export const reverses = (step: string): Lines => [['Sink', { type: 'inverse.committed' }, step]];
 export const answersInverse = (step: string, outcome: 'ok' | 'failed'): Lines => [
   ['Sink', { type: 'inverse.answered', outcome }, step],

@@ -10,13 +10,30 @@ import { TraceCheck } from '../../../sims/traces/trace-check.ts';
 import { type Lines, traceBytes } from '../../properties/field-words.ts';
 import { CLOSURE_CASES } from '../../properties/saga/closures.ts';
 import { SAGA_FIELD_CASES } from '../../properties/saga/field-cases.ts';
+import {
+  BOUNCED,
+  BRANCH_NOT_TAKEN,
+  KEY_AND_END_CASES,
+  REFUNDED_AGAIN,
+  REFUSED,
+} from '../../properties/saga/keys-and-ends.ts';
 import { SAGA_MUTATIONS } from '../../properties/saga/mutations.ts';
-import { calls, closes, escalates, inverts, reconciles, resolves } from '../../properties/saga/words.ts';
+import {
+  answers,
+  calls,
+  callsInverse,
+  closes,
+  escalates,
+  intends,
+  quiet,
+  reconciles,
+  resolves,
+  startsOne,
+} from '../../properties/saga/words.ts';
 
-const SAGAS = [...SAGA_MUTATIONS, ...CLOSURE_CASES, ...SAGA_FIELD_CASES].flatMap(({ lines, twins }) => [
-  lines,
-  ...twins,
-]);
+const SAGAS = [...SAGA_MUTATIONS, ...CLOSURE_CASES, ...SAGA_FIELD_CASES, ...KEY_AND_END_CASES].flatMap(
+  ({ lines, twins }) => [lines, ...twins],
+);
 /** Each saga as it stood after each of its lines. Many begin alike. */
 const MOMENTS = new Map(
   SAGAS.flatMap((lines) => lines.map((_, index) => lines.slice(0, index + 1))).map((lines) => [inShort(lines), lines]),
@@ -39,7 +56,7 @@ function viewOf(lines: Lines): RecoverySaga | undefined {
   return recoveryOf(journal, { files: [], now: 0, patienceMs: 0 }).sagas[0];
 }
 
-function carriedOut({ command, about, step = '', key, because }: RecoveryCommand): Lines {
+function carriedOut({ command, about, step = '', key, because }: RecoveryCommand, before: Lines): Lines {
   switch (command) {
     case 'ask':
       return about === 'contained' || about === 'discharged'
@@ -48,7 +65,10 @@ function carriedOut({ command, about, step = '', key, because }: RecoveryCommand
     case 'call':
       return calls(step, key);
     case 'reverse':
-      return inverts(step, key);
+      return [
+        ...(before.some(([, { type }]) => type === 'journal.appended') ? intends(step) : []),
+        ...callsInverse(step, key),
+      ];
     case 'accept':
       return [['K', { type: 'residual.accepted' }, step]];
     case 'reconcile':
@@ -79,7 +99,7 @@ const carriedOutAnywhere = (): readonly CarriedOut[] =>
     const before = violated(lines);
     return (viewOf(lines)?.commands ?? []).map((each) => ({
       isPermitted: each.isPermitted,
-      breaks: violated([...lines, ...carriedOut(each)]).filter((property) => !before.includes(property)),
+      breaks: violated([...lines, ...carriedOut(each, lines)]).filter((property) => !before.includes(property)),
       what: `${each.command} ${each.step} after ${inShort(lines)}`,
     }));
   });
@@ -94,6 +114,21 @@ test('a saga that is called settled breaks no rule about what is left', () => {
     .map((lines) => [violated(lines).filter((id) => !OVER.includes(id)), inShort(lines)])
     .filter(([broken = []]) => broken.length > 0);
   expect(wrong).toEqual([]);
+});
+
+test('a refused first step, a branch not taken and a refund made again are settled; a bounced refund is not', () => {
+  expect([REFUSED, BRANCH_NOT_TAKEN, REFUNDED_AGAIN].map(viewOf)).toEqual([undefined, undefined, undefined]);
+  expect(viewOf(BOUNCED)?.steps[0]?.effect).toBe('stands');
+  expect(viewOf(BOUNCED)?.commands[0]).toMatchObject({
+    command: 'reverse',
+    because: expect.stringContaining('new key'),
+  });
+});
+
+test('the effect of a step is unknown if a recorded success shows only its answer', () => {
+  const answered = [...startsOne, ...calls('pay'), ...answers('pay', 'ok')];
+  expect(viewOf([...answered, ...closes('success'), ...quiet])?.steps[0]?.effect).toBe('unknown');
+  expect(viewOf([...answered, ...resolves('pay', 'committed'), ...closes('success'), ...quiet])).toBeUndefined();
 });
 
 test('no permitted command breaks a rule, and commands that are refused would', () => {
