@@ -23,7 +23,7 @@ import { exitCodeOfDecision } from '../../runs/exit-code.ts';
 import { since } from '../../runs/fingerprints/asked-files.ts';
 import { BAD_INPUT, jsonFrom, Refused, USAGE } from '../../runs/inputs/documents.ts';
 import { currentJob } from '../../runs/store/job.ts';
-import { writeOrRefuse } from '../../runs/store/results.ts';
+import { refuseForeign, writeOrRefuse } from '../../runs/store/results.ts';
 import { envelopeOf, readRun, runsFrom } from '../../runs/store/run-file.ts';
 import { RUNS, runsKept } from '../../runs/store/run-folders.ts';
 import { note, paint, print } from '../output/terminal.ts';
@@ -120,6 +120,7 @@ function withObjections(given: readonly GivenRun[], job: Job | null): readonly G
 function gate(runs: readonly GivenRun[], options: GateOptions): number {
   const { writePolicy, dryRun = false } = options;
   if (writePolicy !== undefined) {
+    refuseForeign({ writePolicy });
     const judging = runs.filter(({ record: { header } }) => header.kind !== 'command');
     refuseUnfinished(judging);
     for (const run of judging) {

@@ -8,6 +8,7 @@ import { EXIT, type ExitCode, notWritten } from '../../runs/exit.ts';
 import { systemReason, writeWhole } from '../../runs/files.ts';
 import { BAD_INPUT, durationFrom, Refused, USAGE } from '../../runs/inputs/documents.ts';
 import { workflowDocumentFrom } from '../../runs/inputs/workflow-file.ts';
+import { refuseForeign } from '../../runs/store/results.ts';
 import { Journal } from '../../sims/recovery/journal.ts';
 import { recoveryOf } from '../../sims/recovery/recovery.ts';
 import { workflowRulesOf } from '../../sims/recovery/workflow-rules.ts';
@@ -78,6 +79,7 @@ function writePage(file: string, recovery: Recovery, files: readonly string[]): 
     note('--html needs a file, and it may not be a journal');
     throw new Refused(USAGE);
   }
+  refuseForeign({ html: file });
   const written = writeWhole(file, recoveryPage(recovery, pageAssets()));
   if (written.ok) return;
   printProblems(file, written.problems);

@@ -76,6 +76,24 @@ export async function isInstalled(database: Database): Promise<boolean> {
   }
 }
 
+/** An installation that was cut short leaves the queue's schema, empty or with the table of its migrations. */
+const FOREIGN_SCHEMAS = `
+select nspname as name from pg_namespace n
+where nspname = 'finality' or nspname = '${QUEUE}'
+  and exists (select from pg_class where relnamespace = n.oid)
+  and not exists (
+    select from pg_class c join pg_attribute on attrelid = c.oid
+    where relnamespace = n.oid and relname = 'migrations' and attname = 'breaking')`;
+
+async function refuseForeignSchemas(database: Database): Promise<void> {
+  const [schema] = await database.rows(z.object({ name: z.string() }), FOREIGN_SCHEMAS);
+  if (schema === undefined) return;
+  throw new DatabaseProblem(
+    `it has a schema ${schema.name} that is not the queue's, and is left as it is`,
+    'use another database',
+  );
+}
+
 /** One after the other, however many machines begin at once. */
 export async function install(database: Database): Promise<void> {
   if (await isInstalled(database)) return;
@@ -83,6 +101,7 @@ export async function install(database: Database): Promise<void> {
   try {
     await rowsOf(client, z.unknown(), `select pg_advisory_lock(${LOCKS}, 0)`);
     if (await isInstalled(database)) return;
+    await refuseForeignSchemas(database);
     await runMigrations({ pgPool: database.pool, schema: QUEUE, logger: QUIET });
     await client.query(TABLES);
   } catch (error) {

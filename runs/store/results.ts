@@ -6,6 +6,7 @@ import type { SavedSchedule } from '../../conformance/search/schedules.ts';
 import type { FoundTrace } from '../../sims/explorer/verified.ts';
 import { failurePath, tracePath, writeWhole } from '../files.ts';
 import { BAD_INPUT, Refused, USAGE } from '../inputs/documents.ts';
+import { foreignOutput, type Outputs } from './outputs.ts';
 
 /** Distinct schedules are counted exactly, in a table of 16 bytes a run or more; this many keep it below 1 GiB. */
 export const MOST_RUNS = 20_000_000;
@@ -43,9 +44,18 @@ export function refuseOverwriting(
 ): void {
   const outputs = [options.junit, options.html, options.events];
   const paths = [input, ...outputs].flatMap((path) => (path === undefined ? [] : [resolve(path)]));
-  if (!outputs.includes('') && new Set(paths).size === paths.length) return;
-  note('--junit, --html and --events need a file each, and none of them may be the document');
-  throw new Refused(USAGE);
+  if (outputs.includes('') || new Set(paths).size < paths.length) {
+    note('--junit, --html and --events need a file each, and none of them may be the document');
+    throw new Refused(USAGE);
+  }
+  refuseForeign(options);
+}
+
+export function refuseForeign(outputs: Outputs): void {
+  const reason = foreignOutput(outputs);
+  if (reason === undefined) return;
+  note(reason);
+  throw new Refused(BAD_INPUT);
 }
 
 /** For commands whose only output is the file. */

@@ -209,6 +209,20 @@ describe.skipIf(server === undefined)(title, () => {
     expect(await here(() => collect(name, { database }))).toMatchObject(refused);
   });
 
+  it.each(['finality', 'finality_queue'])(
+    "a schema %s of the user's is left alone, and none is added",
+    async (name) => {
+      const database = await postgres.create(`own_${name}`);
+      await postgres.query(`create schema ${name}; create table ${name}.migrations (id int)`, `own_${name}`);
+      const columns = () =>
+        postgres.query(`select * from information_schema.columns where table_schema like 'finality%'`, `own_${name}`);
+      const before = await columns();
+      const refused = { code: 3, said: expect.stringContaining(`a schema ${name} that is not the queue's`) };
+      expect(await here(() => enqueue(strict, { ...PLAN, runs: '10', database }))).toMatchObject(refused);
+      expect(await columns()).toEqual(before);
+    },
+  );
+
   it.each<readonly [string, RegExp, () => Promise<string>]>([
     ['no such database', /database "nowhere" does not exist/, async () => postgres.urlOf('nowhere')],
     [
