@@ -8,7 +8,12 @@ const filesOf = (suffix: string): string => `test/**/*.${suffix}.test.ts`;
 
 export default defineConfig({
   /** As in tsconfig.json. */
-  resolve: { alias: { 'composite-finality/a2a': source('model/delegation/extension.ts') } },
+  resolve: {
+    alias: {
+      'composite-finality/a2a': source('model/delegation/extension.ts'),
+      'composite-finality/fast-check': source('runs/fast-check/index.ts'),
+    },
+  },
   test: {
     projects: [
       {

@@ -251,13 +251,15 @@ const RULES: readonly Rule[] = [
     fine: [file('sims/a.ts', `import * as z from 'zod';`), file('sims/a.ts', `import type * as z from 'zod';`)],
   },
   {
-    name: 'fast-check stays in the tests',
-    because: 'it is a development dependency',
+    name: 'fast-check stays in the tests and in its subpath',
+    because: 'it is an optional peer, so neither the main entry nor the command may load it',
     offences: (source) =>
       imports(source)
-        .filter(({ from }) => /^(fast-check|@fast-check\/|vitest)/.test(from) && !source.path.startsWith('test/'))
+        .filter((each) => /^(@?fast-check|runs\/fast-check\/|vitest)/.test(target(source, each) ?? each.from))
+        .filter(() => !/^(test|runs\/fast-check)\//.test(source.path))
         .map(({ from }) => `imports ${from}`),
     offenders: [
+      file('index.ts', `export * from './runs/fast-check/index.ts';`),
       file('sims/a.ts', `import fc from 'fast-check';`),
       file('bin/a.ts', `import * as fc from 'fast-check';`),
     ],

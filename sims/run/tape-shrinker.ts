@@ -106,7 +106,7 @@ function without(tape: Tape, site: string): Tape {
 }
 
 /** Halving, then one by one near the value; and single bits cleared, for the swarm's set of fault classes. */
-function lowerThan(value: number): readonly number[] {
+export function lowerThan(value: number): readonly number[] {
   const lower = new Set<number>();
   for (let step = value; step >= 1; step = Math.floor(step / 2)) lower.add(value - step);
   for (let bit = 1; bit <= value; bit *= 2) if ((value & bit) !== 0) lower.add(value & ~bit);

@@ -1,0 +1,91 @@
+/**
+ * The arbitrary of schedules. A tape is drawn by running the simulator, so each choice has the range and the weights of its site, as in
+ * `finality sim`. Shrinking depends on the value and its context alone, so fast-check's `seed` and `path` replay a failure.
+ */
+import fc from 'fast-check';
+import type * as z from 'zod';
+import { type Tape, tapeSchema } from '../../sims/run/choices.ts';
+import { lowerThan } from '../../sims/run/tape-shrinker.ts';
+import type { AnyScenario } from '../../sims/system.ts';
+import { type Players, Schedule } from './schedule.ts';
+
+/** One way to make the choices of a site smaller. */
+type Pass = (choices: readonly number[]) => Iterable<readonly number[]>;
+
+/** From coarse to fine: no choice at all, chunks made benign or deleted, single choices lowered. */
+const PASSES: readonly Pass[] = [
+  () => [[]],
+  function* (choices) {
+    for (let size = Math.ceil(choices.length / 2); size >= 1; size = Math.floor(size / 2)) {
+      for (let from = 0; from < choices.length; from += size) {
+        if (choices.slice(from, from + size).some((choice) => choice !== 0))
+          yield [...choices].fill(0, from, from + size);
+        yield choices.toSpliced(from, size);
+      }
+    }
+  },
+  function* (choices) {
+    for (const [at, choice] of choices.entries()) for (const lower of lowerThan(choice)) yield choices.with(at, lower);
+  },
+];
+
+export class Schedules<Id extends string, Scenario extends AnyScenario> extends fc.Arbitrary<Schedule<Id, Scenario>> {
+  readonly #players: Players;
+  readonly #scenarios: readonly Scenario[];
+  readonly #schema: z.ZodType<Scenario>;
+
+  constructor(players: Players, scenarios: readonly Scenario[], schema: z.ZodType<Scenario>) {
+    super();
+    this.#players = players;
+    this.#scenarios = scenarios;
+    this.#schema = schema;
+  }
+
+  /** The schedule of a scenario, by name or whole, and a tape: for fast-check's `examples`, or to play one that was stored as JSON. */
+  of({ scenario, tape }: { readonly scenario: string | Scenario; readonly tape: Tape }): Schedule<Id, Scenario> {
+    const found =
+      typeof scenario === 'string'
+        ? this.#scenarios.find(({ name }) => name === scenario)
+        : this.#schema.parse(scenario);
+    if (found === undefined)
+      throw new RangeError(
+        `no scenario ${String(scenario)}; use ${this.#scenarios.map(({ name }) => name).join(', ')}`,
+      );
+    const sites = this.#players().sitesOf(found);
+    const unknown = Object.keys(tape).find((site) => !sites.includes(site));
+    if (unknown !== undefined) throw new RangeError(`the document has no site "${unknown}"; use ${sites.join(', ')}`);
+    return new Schedule(this.#players, found, tapeSchema.parse(tape));
+  }
+
+  generate(random: fc.Random): fc.Value<Schedule<Id, Scenario>> {
+    const scenario = this.#scenarios[random.nextInt(0, this.#scenarios.length - 1)] as Scenario;
+    const tape = this.#players().draw(scenario, `${random.nextInt()}/${random.nextInt()}`);
+    return new fc.Value(new Schedule(this.#players, scenario, tape), 0);
+  }
+
+  canShrinkWithoutContext(value: unknown): value is Schedule<Id, Scenario> {
+    return value instanceof Schedule;
+  }
+
+  /** The context is the pass that gave the schedule. Shrinking goes on there, and then goes round all others. */
+  shrink(schedule: Schedule<Id, Scenario>, context: unknown): fc.Stream<fc.Value<Schedule<Id, Scenario>>> {
+    return fc.stream(this.#smaller(schedule, typeof context === 'number' ? context : 0));
+  }
+
+  *#smaller({ scenario, tape }: Schedule<Id, Scenario>, first: number): Generator<fc.Value<Schedule<Id, Scenario>>> {
+    const player = this.#players();
+    const candidate = (of: Scenario, smaller: Tape, pass: number): fc.Value<Schedule<Id, Scenario>> =>
+      new fc.Value(new Schedule(this.#players, of, player.consumed(of, smaller)), pass);
+    for (const simpler of player.simpler(scenario)) yield candidate(simpler as Scenario, tape, first);
+    const sites = player.sitesOf(scenario);
+    const passes = PASSES.length * sites.length;
+    for (let done = 0; done < passes; done++) {
+      const pass = (first + done) % passes;
+      const site = sites[pass % sites.length] as string;
+      const choices = tape[site] ?? [];
+      if (choices.length === 0) continue;
+      for (const smaller of (PASSES[Math.floor(pass / sites.length)] as Pass)(choices))
+        yield candidate(scenario, { ...tape, [site]: smaller }, pass);
+    }
+  }
+}

@@ -1,0 +1,73 @@
+/** A schedule as a value for fast-check, and the run that it gives. */
+import type { Observation } from '../../model/observation.ts';
+import type { Tape } from '../../sims/run/choices.ts';
+import type { Run } from '../../sims/run/run.ts';
+import type { AnyScenario } from '../../sims/system.ts';
+import type { Player } from './player.ts';
+
+/** The player of a document under a draft; without a name, under the draft that the schedules are drawn for. */
+export type Players = (draft?: string) => Player;
+
+/** The run of one schedule under one draft. `Id`: the properties of its kind of document. */
+export interface PlayedRun<Id extends string> {
+  /** Every observation, in order. */
+  readonly trace: readonly Observation[];
+  /** The properties that the run violates, each with the `seq` of the observation that completed the violation. */
+  readonly violations: readonly { readonly property: Id; readonly at: number }[];
+  /** False if the run reached its limit of events. It then says nothing about closure. */
+  readonly quiet: boolean;
+  /** Throws if the run violates one of these properties; without arguments, one that is required of the draft. */
+  assertHolds(...properties: readonly Id[]): void;
+}
+
+export class Schedule<Id extends string = string, Scenario extends AnyScenario = AnyScenario> {
+  /** Which faults may strike, and how often. */
+  readonly scenario: Scenario;
+  /** One array of choices per site. 0 is the benign choice, and so is every choice past the end of an array. */
+  readonly tape: Tape;
+  readonly #players: Players;
+
+  constructor(players: Players, scenario: Scenario, tape: Tape) {
+    this.#players = players;
+    this.scenario = scenario;
+    this.tape = tape;
+  }
+
+  /** Runs the schedule, under another draft if one is named. The same schedule and draft always give the same run. */
+  play(draft?: string): PlayedRun<Id> {
+    const player = this.#players(draft);
+    const run = player.run(this.scenario, this.tape);
+    return {
+      trace: run.trace,
+      violations: run.violations.map(({ property, at }) => ({ property: property as Id, at })),
+      quiet: run.quiet,
+      assertHolds: (...properties) => assertHolds(player, run, properties, player !== this.#players()),
+    };
+  }
+
+  /** What fast-check prints as the counterexample: the tape, and the run up to its last violation. */
+  toString(): string {
+    const player = this.#players();
+    const run = player.run(this.scenario, this.tape);
+    const end = run.violations.length === 0 ? undefined : Math.max(...run.violations.map(({ at }) => at));
+    const head = `scenario ${this.scenario.name} under ${player.system.name}, tape ${JSON.stringify(this.tape)}`;
+    return `${[head, ...player.describe(run, end)].join('\n')}\n`;
+  }
+}
+
+/** `withSteps`: the counterexample shows the run under another draft, so the error must show this one. */
+function assertHolds(player: Player, run: Run, ids: readonly string[], withSteps: boolean): void {
+  const { system } = player;
+  const known = system.properties.map(({ id }) => id);
+  const unknown = ids.find((id) => !known.includes(id));
+  if (unknown !== undefined) throw new RangeError(`${system.name} has no property ${unknown}; use ${known.join(', ')}`);
+  const asserted = system.properties.filter((each) =>
+    ids.length === 0 ? system.isRequired(each) : ids.includes(each.id),
+  );
+  for (const { property, at } of run.violations.toSorted((a, b) => a.at - b.at)) {
+    const rule = asserted.find(({ id }) => id === property)?.rule;
+    if (rule === undefined) continue;
+    const steps = withSteps ? player.describe(run, at) : [];
+    throw new Error([`${property} is violated under ${system.name}: ${rule}`, ...steps].join('\n'));
+  }
+}
