@@ -1,6 +1,7 @@
-/** A server that is started and killed by commands: the store behind a target. */
+/** A server that is started and killed by commands: the store behind a target. It is left as it was found. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { preciseTime, sleep } from '../clock.ts';
+import { CouldNotRun } from '../could-not-run.ts';
 import { ended, type HttpCommands } from './http.ts';
 import { killGroup } from './process-group.ts';
 import { CannotStart, type Network, type Server } from './target.ts';
@@ -19,20 +20,24 @@ export class CommandedServer implements Server {
   private readonly commands: HttpCommands;
   /** Null if it is not known: then the commands must return once the server is up, and once it is gone. */
   private readonly at: Address | null;
+  private preparing: Promise<void> | undefined;
+  /** Empty for a server that ran before the test: it goes on after the test, with its own data. */
   private dataDir = '';
   private starting: ChildProcess | undefined;
-  /** A server that ran before the test goes on after it. */
-  private isOurs = false;
+  private isDown = false;
+  private lastTold: 'cut' | 'heal' | 'failover' | undefined;
+  private isOver = false;
+  /** Commands run one after the other, so that the end of a run waits for the one that an interrupted case began. */
+  private queue: Promise<unknown> = Promise.resolve();
 
   constructor(at: Address | null, commands: HttpCommands, network: Network | null) {
     this.at = at;
     this.commands = commands;
     this.network = network;
     this.standby = Object.fromEntries(
-      (['cut', 'heal', 'failover'] as const).flatMap((what) => {
-        const command = commands[what];
-        return command === undefined ? [] : [[what, () => done(command)]];
-      }),
+      (['cut', 'heal', 'failover'] as const).flatMap((what) =>
+        commands[what] === undefined ? [] : [[what, () => this.queued(() => this.tellStandby(what))]],
+      ),
     );
     this.cannotCrash =
       commands.start === undefined
@@ -41,19 +46,78 @@ export class CommandedServer implements Server {
   }
 
   /** Starts it if nothing listens there. `dataDir` is kept for all its lives. */
-  async prepare(dataDir: string): Promise<void> {
-    if (this.dataDir !== '' || this.commands.start === undefined) return;
-    this.dataDir = dataDir;
-    if (this.at === null || (await isListening(this.at))) return;
-    this.isOurs = true;
-    await this.start();
+  prepare(dataDir: string): Promise<void> {
+    this.preparing ??= this.queued(async () => {
+      if (this.commands.start === undefined || this.at === null || (await isListening(this.at))) return;
+      this.dataDir = dataDir;
+      await this.started(() => this.isOver);
+    });
+    return this.preparing;
   }
 
-  async start(): Promise<void> {
+  start(): Promise<void> {
+    return this.queued(() => this.restarted());
+  }
+
+  kill(): Promise<void> {
+    return this.queued(async () => {
+      if (this.at !== null && !this.isOurs && this.commands.start?.includes('FINALITY_DATA_DIR'))
+        throw new CannotStart(
+          'it ran before the test, and --start-cmd would start it with other data, so it is not killed: end it, or use another port',
+        );
+      await this.killed();
+    });
+  }
+
+  /** Undoes what a case that was cut short has left: a killed server, a standby that is cut off. No command is run afterwards. */
+  async restore(): Promise<void> {
+    if (this.isOver) return;
+    this.isOver = true;
+    await this.queue;
+    this.network?.restore(this.lastTold === 'failover' ? 'standby' : 'primary');
+    await this.restarted();
+    /** After a failover, healing would make the new primary follow the old one. */
+    if (this.lastTold === 'cut' && this.commands.heal !== undefined) await done(this.commands.heal);
+  }
+
+  async end(): Promise<void> {
+    try {
+      await this.restore();
+    } finally {
+      if (this.isOurs) await this.killed();
+    }
+  }
+
+  private get isOurs(): boolean {
+    return this.dataDir !== '';
+  }
+
+  private queued(work: () => Promise<void>): Promise<void> {
+    const result = this.queue.then(() => {
+      if (this.isOver) throw new CouldNotRun('limit', 'the run is over');
+      return work();
+    });
+    this.queue = result.catch(() => {});
+    return result;
+  }
+
+  private async tellStandby(what: 'cut' | 'heal' | 'failover'): Promise<void> {
+    this.lastTold = what;
+    await done(this.commands[what] ?? '');
+  }
+
+  private async restarted(): Promise<void> {
+    if (!this.isDown) return;
+    this.isDown = false;
+    await this.started(() => false);
+  }
+
+  private async started(isGivenUp: () => boolean): Promise<void> {
     const { at } = this;
     const { start = '' } = this.commands;
     const until = preciseTime() + STARTING_MS;
-    for (; preciseTime() < until; await sleep(AGAIN_MS)) {
+    const goesOn = () => preciseTime() < until && !isGivenUp();
+    for (; goesOn(); await sleep(AGAIN_MS)) {
       const starting = spawn('/bin/sh', ['-c', start], {
         detached: true,
         stdio: 'ignore',
@@ -68,13 +132,13 @@ export class CommandedServer implements Server {
       starting.once('exit', (code) => {
         failed = code !== 0;
       });
-      for (; !failed && preciseTime() < until; await sleep(LOOK_MS)) if (at === null || (await isListening(at))) return;
+      for (; !failed && goesOn(); await sleep(LOOK_MS)) if (at === null || (await isListening(at))) return;
     }
     throw new CannotStart(`nothing listens at ${at?.host}:${at?.port} ${STARTING_MS / 1000} s after: ${start}`);
   }
 
   /** An open connection shows that the server has ended, also if a supervisor starts it again at once. */
-  async kill(): Promise<void> {
+  private async killed(): Promise<void> {
     const { at } = this;
     const { kill } = this.commands;
     const gone = at === null ? Promise.resolve(true) : endOfConnection(at, GOING_MS);
@@ -85,10 +149,7 @@ export class CommandedServer implements Server {
     this.starting = undefined;
     if (!(await gone))
       throw new CannotStart(`${at?.host}:${at?.port} still answers after it was killed: give --kill-cmd`);
-  }
-
-  async end(): Promise<void> {
-    if (this.isOurs) await this.kill();
+    this.isDown = true;
   }
 }
 

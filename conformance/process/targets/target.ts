@@ -79,6 +79,8 @@ export interface Network {
   become(state: 'open' | 'no replies' | 'still'): void;
   /** Ends every connection; new ones lead to the standby from now on, or to the primary again. */
   lead(to: 'primary' | 'standby'): void;
+  /** Ends every fault for good: a case that was interrupted may still ask for one. */
+  restore(to: 'primary' | 'standby'): void;
 }
 
 /** It did not start; the message says why. */

@@ -14,6 +14,7 @@ export class TcpProxy implements Network {
   private readonly sockets = new Set<Socket>();
   private readonly server: Server;
   private state: 'open' | 'no replies' | 'still' = 'open';
+  private isRestored = false;
   private opening: Promise<Address> | undefined;
 
   constructor(primary: Address, standby = primary) {
@@ -36,10 +37,12 @@ export class TcpProxy implements Network {
   }
 
   cut(): void {
+    if (this.isRestored) return;
     for (const socket of this.sockets) socket.destroy();
   }
 
   become(state: 'open' | 'no replies' | 'still'): void {
+    if (this.isRestored) return;
     this.state = state;
     for (const socket of this.sockets)
       if (state === 'still') socket.pause();
@@ -47,8 +50,16 @@ export class TcpProxy implements Network {
   }
 
   lead(to: 'primary' | 'standby'): void {
+    if (this.isRestored) return;
     this.to = this[to];
     this.cut();
+  }
+
+  restore(to: 'primary' | 'standby'): void {
+    /** A connection that has lost a reply would wait for it forever. */
+    if (this.state !== 'open' || this.to !== this[to]) this.lead(to);
+    this.become('open');
+    this.isRestored = true;
   }
 
   /** Where new connections lead. */
@@ -57,7 +68,7 @@ export class TcpProxy implements Network {
   }
 
   close(): void {
-    this.cut();
+    for (const socket of this.sockets) socket.destroy();
     this.server.close();
   }
 

@@ -1,10 +1,13 @@
 /** Real servers of each store: the command that starts one in the foreground, on a free port with temporary data. */
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { chownSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import type { HttpCommands } from '../../../conformance/process/targets/http.ts';
+import { killGroup } from '../../../conformance/process/targets/process-group.ts';
+import { isListening } from '../../../conformance/process/targets/tcp-proxy.ts';
 import { freePort } from '../../free-port.ts';
 
 export interface StartedBy extends HttpCommands {
@@ -20,8 +23,25 @@ export class Servers {
   private clusterOfPostgres: string | undefined;
   private folderOfMariadb: string | undefined;
 
+  private readonly groups: number[] = [];
+
   end(): void {
-    rmSync(this.folder, { recursive: true, force: true });
+    for (const pid of this.groups) killGroup(pid);
+    rmSync(this.folder, { recursive: true, force: true, maxRetries: 5 });
+  }
+
+  /** Starts it as a user would before a test. It runs until `end`. */
+  async running<T extends StartedBy>(server: T): Promise<T> {
+    const data = this.folderFor('data');
+    mkdirSync(data);
+    const env = { ...process.env, FINALITY_DATA_DIR: data };
+    const child = spawn('/bin/sh', ['-c', server.start], { detached: true, stdio: 'ignore', env });
+    this.groups.push(child.pid as number);
+    while (!(await isListening({ host: '127.0.0.1', port: portOf(server) }))) {
+      if (child.exitCode) throw new Error(`exit ${child.exitCode}: ${server.start}`);
+      await pause(20);
+    }
+    return server;
   }
 
   folderFor(what: string): string {
@@ -145,6 +165,8 @@ export class Servers {
     return data;
   }
 }
+
+export const portOf = ({ url }: Pick<StartedBy, 'url'>): number => Number(/:(\d+)(?:[/?]|$)/.exec(url)?.[1]);
 
 export const isRoot = (): boolean => process.getuid?.() === 0;
 

@@ -5,8 +5,6 @@ import type { Store } from './store.ts';
 const LATE_MS = 5_000;
 
 const encoded = (text: string): string => Buffer.from(text).toString('base64');
-const keyOf = ({ compositeId, compositeDigest }: Register): string =>
-  encoded(`finality/${compositeDigest}/${compositeId}`);
 
 interface Range {
   readonly kvs?: readonly { readonly value: string }[];
@@ -28,7 +26,7 @@ export const ETCD: Store = {
     serializable: 'reads what its node has, which a node that is cut off from the others does not notice',
     'get-then-put': 'reads the key, and puts it in a second request if it was empty',
   },
-  async open(url, mistake) {
+  async open(url, id, mistake) {
     const { origin, username, password } = url;
     const headers: Record<string, string> = { 'content-type': 'application/json' };
     const ask = async <T>(path: string, body: object): Promise<T> => {
@@ -47,11 +45,15 @@ export const ETCD: Store = {
       const user = { name: decodeURIComponent(username), password: decodeURIComponent(password) };
       headers.authorization = (await ask<{ readonly token: string }>('auth/authenticate', user)).token;
     }
+    const prefix = `finality/${id}`;
+    const keyOf = ({ compositeId, compositeDigest }: Register) =>
+      encoded(`${prefix}/${compositeDigest}/${compositeId}`);
     const range = (register: Register) =>
       ask<Range>('kv/range', { key: keyOf(register), serializable: mistake === 'serializable' }).then(heldIn);
     const { version } = await ask<{ readonly version: string }>('maintenance/status', {});
     return {
       version,
+      namespace: `the keys ${prefix}/*`,
       async write(register, value, { name }) {
         const key = keyOf(register);
         const put = { key, value: encoded(JSON.stringify({ value, writer: name })) };
@@ -71,9 +73,9 @@ export const ETCD: Store = {
         return { outcome: 'refused', ...(found === 'EMPTY' ? {} : { value: found }) };
       },
       read: range,
-      async remove(registers) {
-        for (const each of registers) await ask('kv/deleterange', { key: keyOf(each) });
-      },
+      /** `0` is the character after `/`. */
+      remove: () => ask('kv/deleterange', { key: encoded(`${prefix}/`), range_end: encoded(`${prefix}0`) }),
+      close: async () => {},
       async settings() {
         const { members = [] } = await ask<{ readonly members?: readonly object[] }>('cluster/member/list', {});
         return [

@@ -1,5 +1,4 @@
 /** MariaDB and MySQL: an insert that gives way, and a locking read of what it met. */
-import { randomBytes } from 'node:crypto';
 import type { ResultSetHeader, RowDataPacket } from 'mysql2';
 import type { Decision } from '../../../../model/names.ts';
 import type { Register, Setting } from '../decision-log.ts';
@@ -17,7 +16,7 @@ export const MYSQL: Store = {
     snapshot:
       'works in a transaction that has read before, whose plain reads do not see what others have written since',
   },
-  async open(url, mistake) {
+  async open(url, id, mistake) {
     const { createPool } = await library('mysql2', () => import('mysql2/promise'));
     const pool = createPool({
       host: url.hostname,
@@ -29,7 +28,7 @@ export const MYSQL: Store = {
       connectionLimit: 16,
       connectTimeout: 5_000,
     });
-    const table = `finality_log_${randomBytes(6).toString('hex')}`;
+    const table = `finality_log_${id}`;
     /** Bytes: text columns take capital letters, accents and spaces at the end for no difference. */
     const columns = 'id varbinary(512), digest varbinary(128), value varchar(8) not null, writer text not null';
     try {
@@ -44,6 +43,7 @@ export const MYSQL: Store = {
     const [versions] = await pool.query<RowDataPacket[]>('SELECT version() AS version');
     return {
       version: String(versions[0]?.version),
+      namespace: `the table ${table}`,
       async write(register, value, { name }) {
         const row = [...keyOf(register), value, name];
         if (mistake !== 'snapshot') {

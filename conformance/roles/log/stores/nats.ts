@@ -1,5 +1,4 @@
 /** NATS JetStream: `create` of a key-value bucket, which fails if the key is there. */
-import { randomBytes } from 'node:crypto';
 import type { Held, Register, Setting } from '../decision-log.ts';
 import { library, type Store } from './store.ts';
 
@@ -15,7 +14,7 @@ export const NATS: Store = {
   title: 'NATS JetStream',
   port: 4222,
   mistakes: { ttl: 'keeps decisions in a bucket with a ttl, which deletes them' },
-  async open(url, mistake) {
+  async open(url, id, mistake) {
     const { connect } = await library('@nats-io/transport-node', () => import('@nats-io/transport-node'));
     const { Kvm } = await library('@nats-io/kv', () => import('@nats-io/kv'));
     const connection = await connect({
@@ -28,7 +27,7 @@ export const NATS: Store = {
       ignoreClusterUpdates: true,
       timeout: 5_000,
     });
-    const bucket = `finality-${randomBytes(6).toString('hex')}`;
+    const bucket = `finality-${id}`;
     const kv = await new Kvm(connection).create(bucket, {
       history: 1,
       ...(mistake === 'ttl' ? { ttl: EXPIRY_MS } : {}),
@@ -41,6 +40,7 @@ export const NATS: Store = {
     return {
       version,
       ...(mistake === 'ttl' ? { keepsMs: EXPIRY_MS } : {}),
+      namespace: `the bucket ${bucket}`,
       async write(register, value, { name }) {
         try {
           await kv.create(keyOf(register), JSON.stringify({ value, writer: name }));

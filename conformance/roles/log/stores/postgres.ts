@@ -1,5 +1,4 @@
 /** PostgreSQL: an insert that gives way, and a second statement that reads what the first one met. */
-import { randomBytes } from 'node:crypto';
 import type { Decision } from '../../../../model/names.ts';
 import type { Setting } from '../decision-log.ts';
 import { library, type Store } from './store.ts';
@@ -17,12 +16,12 @@ export const POSTGRES: Store = {
   mistakes: {
     'one-statement': 'inserts and reads in one statement, which does not see what a concurrent writer has just written',
   },
-  async open(url, mistake) {
+  async open(url, id, mistake) {
     const { default: pg } = await library('pg', () => import('pg'));
     const pool = new pg.Pool({ connectionString: url.href, max: 16, connectionTimeoutMillis: 5_000 });
     /** An idle connection has ended; the next call opens another one. */
     pool.on('error', () => {});
-    const table = `finality_log_${randomBytes(6).toString('hex')}`;
+    const table = `finality_log_${id}`;
     try {
       await pool.query(
         `CREATE TABLE ${table} (id text, digest text, value text NOT NULL, writer text NOT NULL, PRIMARY KEY (id, digest))`,
@@ -42,6 +41,7 @@ export const POSTGRES: Store = {
     const { rows } = await pool.query('SHOW server_version');
     return {
       version: String(rows[0]?.server_version).split(' ')[0] ?? '',
+      namespace: `the table ${table}`,
       async write({ compositeId, compositeDigest }, value, { name }) {
         const row = [compositeId, compositeDigest, value, name];
         if (mistake === 'one-statement') {

@@ -2,14 +2,13 @@
 import type { Held, Register, Setting } from '../decision-log.ts';
 import { library, type Store } from './store.ts';
 
-const keyOf = ({ compositeId, compositeDigest }: Register): string => `finality:${compositeDigest}:${compositeId}`;
 const heldIn = (text: string): Held => JSON.parse(text) as Held;
 
 export const REDIS: Store = {
   title: 'Redis',
   port: 6379,
   mistakes: { 'get-then-set': 'reads the key, and sets it in a second command if it was empty' },
-  async open(url, mistake) {
+  async open(url, id, mistake) {
     const { Redis } = await library('ioredis', () => import('ioredis'));
     const redis = new Redis(url.href, { lazyConnect: true, connectTimeout: 5_000 });
     let last: Error | undefined;
@@ -25,9 +24,14 @@ export const REDIS: Store = {
         throw last ?? error;
       });
     const version = /^redis_version:(\S+)/m.exec(info)?.[1] ?? '';
+    const prefix = `finality:{${id}}:`;
+    const keyOf = ({ compositeId, compositeDigest }: Register) => `${prefix}${compositeDigest}:${compositeId}`;
+    const written = new Set<string>();
     return {
       version,
+      namespace: `the keys ${prefix}*`,
       async write(register, value, { name }) {
+        written.add(keyOf(register));
         const entry = JSON.stringify({ value, writer: name });
         if (mistake === 'get-then-set') {
           const before = await redis.get(keyOf(register));
@@ -44,8 +48,8 @@ export const REDIS: Store = {
         const text = await redis.get(keyOf(register));
         return text === null ? { value: 'EMPTY' } : heldIn(text);
       },
-      async remove(registers) {
-        if (registers.length > 0) await redis.del(...registers.map(keyOf));
+      async remove() {
+        if (written.size > 0) await redis.del(...written);
       },
       async settings() {
         const all = new Map<string, string>();

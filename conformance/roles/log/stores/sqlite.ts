@@ -2,8 +2,7 @@
 
 import { rmSync } from 'node:fs';
 import type { Decision } from '../../../../model/names.ts';
-import type { Register, Setting } from '../decision-log.ts';
-import type { OpenStore } from './store.ts';
+import type { DecisionLog, Register, Setting } from '../decision-log.ts';
 
 export const SQLITE_MISTAKES: Readonly<Record<string, string>> = {
   'read-then-write': 'reads the row, and writes it in a second step if there was none',
@@ -21,7 +20,10 @@ const SYNCHRONOUS: Setting = {
 };
 
 /** `file` must be the harness's own. */
-export async function openSqlite(file: string, mistake: string | undefined): Promise<OpenStore> {
+export async function openSqlite(
+  file: string,
+  mistake: string | undefined,
+): Promise<DecisionLog & { readonly version: string }> {
   const { default: sqlite } = await import('node-sqlite3-wasm');
   /** A killed process leaves its lock, and no other process works with the file meanwhile. */
   rmSync(`${file}.lock`, { recursive: true, force: true });

@@ -9,8 +9,9 @@ import type { Target } from '../../../process/targets/target.ts';
 import { type Address, isListening, TcpProxy } from '../../../process/targets/tcp-proxy.ts';
 import { logTarget } from '../log-target.ts';
 import { STORES } from './index.ts';
+import { Namespaces } from './namespaces.ts';
 import { sqliteTarget } from './sqlite-target.ts';
-import { MissingLibrary, type OpenStore, type Store } from './store.ts';
+import { MissingLibrary, type Store } from './store.ts';
 
 const ENCRYPTED = /^(https|rediss|tls|mysqls):$/;
 /** For a server that was just started. */
@@ -39,18 +40,24 @@ function targetOf(store: Store, name: string, url: URL, mistake: string | undefi
   const isPlain = !ENCRYPTED.test(url.protocol) && /^(|disable)$/.test(url.searchParams.get('sslmode') ?? '');
   const proxy = isPlain ? new TcpProxy(at, addressIn(commands.standby)) : null;
   const server = new CommandedServer(at, commands, proxy);
+  const namespaces = new Namespaces();
+  let isOver = false;
   const open = async () => {
     const near = new URL(url);
     if (proxy !== null) {
       const { host, port } = await proxy.open();
       near.host = `${host}:${port}`;
     }
-    const log = await awake(() => store.open(near, mistake), commands.start !== undefined);
+    const add = () => namespaces.add((id) => store.open(near, id, mistake));
+    const {
+      log,
+      store: { version, keepsMs },
+    } = await awake(add, () => commands.start !== undefined && !isOver);
     return {
       log,
       name: store.title,
-      version: log.version,
-      ...(log.keepsMs === undefined ? {} : { keepsMs: log.keepsMs }),
+      version,
+      ...(keepsMs === undefined ? {} : { keepsMs }),
     };
   };
   let opened: ReturnType<typeof open> | undefined;
@@ -74,8 +81,14 @@ function targetOf(store: Store, name: string, url: URL, mistake: string | undefi
       return target.start(dataDir);
     },
     end: async () => {
-      proxy?.close();
-      await server.end();
+      isOver = true;
+      try {
+        await server.restore();
+      } finally {
+        for (const left of await namespaces.removeAll()) process.emitWarning(`${store.title}: ${left}`);
+        proxy?.close();
+        await server.end();
+      }
     },
   };
 }
@@ -86,13 +99,13 @@ function addressIn(standby: string | undefined): Address | undefined {
 }
 
 /** A store takes connections before it answers. */
-async function awake(open: () => Promise<OpenStore>, wasStarted: boolean): Promise<OpenStore> {
-  const until = preciseTime() + (wasStarted ? WAKING_MS : 0);
+async function awake<T>(open: () => Promise<T>, mayBeStarting: () => boolean): Promise<T> {
+  const until = preciseTime() + WAKING_MS;
   for (;;) {
     try {
       return await open();
     } catch (error) {
-      if (error instanceof MissingLibrary || preciseTime() >= until) throw error;
+      if (error instanceof MissingLibrary || !mayBeStarting() || preciseTime() >= until) throw error;
       await sleep(LOOK_MS);
     }
   }

@@ -1,11 +1,17 @@
 /** What all stores have in common. */
-import type { DecisionLog } from '../decision-log.ts';
+import type { DecisionLog, Setting } from '../decision-log.ts';
 
-export interface OpenStore extends DecisionLog {
+export interface OpenStore extends Pick<DecisionLog, 'write' | 'read'> {
   /** Of the server. */
   readonly version: string;
   /** After how long it forgets a decision, if it does. */
   readonly keepsMs?: number;
+  /** What it has made, as a person would look for it: `the table finality_log_…`. */
+  readonly namespace: string;
+  settings(): Promise<readonly Setting[]>;
+  /** Removes all that it has made. It may be called again after an error. */
+  remove(): Promise<void>;
+  close(): Promise<void>;
 }
 
 export interface Store {
@@ -13,8 +19,8 @@ export interface Store {
   readonly port: number;
   /** Ways of writing or reading that are seen in the field and are wrong: what each does, by name. */
   readonly mistakes: Readonly<Record<string, string>>;
-  /** `mistake`: one of them, or undefined for what is right. */
-  open(url: URL, mistake: string | undefined): Promise<OpenStore>;
+  /** `id`: random, for the name of what it makes. `mistake`: one of them, or undefined for what is right. */
+  open(url: URL, id: string, mistake: string | undefined): Promise<OpenStore>;
 }
 
 /** What an installation lacks, and how to add it. */
