@@ -1,24 +1,23 @@
-/**
- * What a role under test is to the rest of the house. How a trial is set up, and which parties the harness plays in it,
- * stays inside the role's own folder. `roles/index.ts` lists them all.
- */
+/** A role under test, as one definition. The runner and the commands know no more of it; `roles/index.ts` lists them all. */
+import * as z from 'zod';
 import type { Parsed } from '../model/input.ts';
-import type { CaseResult, ConformanceResult } from '../properties/results/result.ts';
+import type { ConformanceResult } from '../properties/results/result.ts';
 import type { Published } from './contract/adapter-schemas.ts';
 import type { HttpCommands } from './process/targets/http.ts';
 import type { CreateTarget } from './process/targets/in-process.ts';
 import type { Target } from './process/targets/target.ts';
-import type { Attempt, AttemptOptions, TrialSettings } from './runner/attempt.ts';
-import type { Checkup, ExamineOptions } from './runner/doctor.ts';
+import type { Checkup, ExamineOptions, NoteStep } from './runner/doctor.ts';
 import type { Schedules } from './search/schedules.ts';
+import type { Trial, TrialOptions } from './trial.ts';
 
-export interface Role {
+/** `Learnt`: what the cases so far have shown of the implementation, as JSON that is stored with every result. */
+export interface RoleDefinition<Case extends CaseRow, T extends Trial, Learnt extends object> {
   /** As on the command line, and as `initialize` calls the role. */
   readonly name: string;
   /** Version of the suite: it rises with every change of what is judged. */
   readonly suite: string;
   /** In the order in which they run; the others depend on what the first one learns. */
-  readonly cases: readonly CaseRow[];
+  readonly cases: readonly Case[];
   /** What a revision of the draft requires of the role. A list is never changed; a new revision gets a new one. */
   readonly requirements: { readonly id: string };
   /** What the contract itself demands, beside the clauses of the draft: a sentence for each id. */
@@ -35,13 +34,46 @@ export interface Role {
   own?(name: string, commands: HttpCommands): Parsed<Target> | Promise<Parsed<Target>> | undefined;
   /** What a module exports may have an interface of the role's own. */
   adapted?(create: CreateTarget): CreateTarget;
-  /** An implementation that nothing is known of yet. */
-  subject(): Subject;
   /** Random schedules; absent if the role has none. */
   readonly schedules?: Schedules;
-  checkup(options: ExamineOptions): Checkup;
   /** What `finality init` writes, by language. */
   readonly starters: Readonly<Record<string, Starter>>;
+
+  /** A trial that has not started. `learnt` is one object for the whole run; a checkup has no case. */
+  open(options: TrialOptions, learnt: Learnt, each?: Case): T;
+  /** Why the case does not apply, from what the target declared or its kind cannot do; null if it applies. */
+  notApplicable(each: Case, trial: T): string | null;
+  /** Reports through `trial.check` alone. */
+  play(each: Case, trial: T): Promise<void>;
+  /** The steps of `finality doctor`, from the start of the trial. */
+  doctor(trial: T, note: NoteStep): Promise<void>;
+
+  /** Every member has a default. Over the cases the first value that is not null stays, flags stay set, and lists grow. */
+  readonly learnt?: z.ZodType<Learnt>;
+  /** Asked when a trial has started, and again when it was played. */
+  learn?(trial: T): Partial<Learnt>;
+  /** False if the case is for another profile: it is then left out of the result, unless it was named. */
+  isAsked?(each: Case, learnt: Learnt): boolean;
+  summary?(learnt: Learnt, question: SummaryQuestion): Summary;
+}
+
+export interface Role extends RoleDefinition<CaseRow, Trial, object> {
+  readonly learnt: z.ZodType<object>;
+  checkup(options: ExamineOptions): Checkup;
+}
+
+export function defineRole<Case extends CaseRow, T extends Trial, Learnt extends object>(
+  definition: RoleDefinition<Case, T, Learnt>,
+): Role {
+  const role: Role = {
+    ...definition,
+    learnt: definition.learnt ?? z.object({}),
+    checkup: (options) => ({
+      role,
+      trial: role.open({ ...options, dataDir: () => options.dataDir, name: 'doctor' }, role.learnt.parse({})),
+    }),
+  };
+  return role;
 }
 
 export interface CaseRow {
@@ -65,20 +97,6 @@ export interface Starter {
   readonly run: string;
 }
 
-/** One implementation over all its cases. What a case shows of it decides how later ones are played. */
-export interface Subject {
-  /** False if the case is for implementations of another profile. */
-  isAsked(id: string): boolean;
-  attempt(id: string, settings: TrialSettings, options: AttemptOptions): Attempt;
-  /** Whether more time could not have changed a result that was seen in real time. */
-  isCertain(result: CaseResult): boolean;
-  /** What was learnt, as JSON: it is kept with every result. */
-  learnt(): object;
-  /** Takes over what was kept; false, and nothing is changed, if it is not what `learnt` returns. */
-  recall(learnt: unknown): boolean;
-  summary(question: SummaryQuestion): Summary;
-}
-
 export interface SummaryQuestion {
   /** Ids of the cases that passed or failed. */
   readonly judged: readonly string[];
@@ -88,4 +106,8 @@ export interface SummaryQuestion {
 }
 
 /** What only the role can say of a result. */
-export type Summary = Pick<ConformanceResult, 'profile' | 'coverage' | 'oddities' | 'unseen' | 'posture'>;
+export interface Summary extends Partial<Pick<ConformanceResult, 'profile' | 'coverage' | 'posture'>> {
+  readonly warnings?: readonly string[];
+  /** What the run cannot have shown. */
+  readonly limitations?: readonly string[];
+}

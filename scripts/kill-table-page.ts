@@ -5,16 +5,14 @@ import type { Role } from '../conformance/role.ts';
 export type Kills = ReadonlyMap<string, readonly string[]>;
 
 export function killTablePage(
-  { name, cases: all, subject }: Role,
+  { name, cases: all, summary, learnt }: Role,
   kills: Kills,
   rows: readonly { readonly habit: string; readonly from: string }[],
 ): string {
-  const { paths, states, transitions } = subject().summary({
-    judged: all.map(({ id }) => id),
-    failed: [],
-    isDriven: true,
-    probe: undefined,
-  }).coverage;
+  const question = { judged: all.map(({ id }) => id), failed: [], isDriven: true, probe: undefined };
+  const coverage = summary?.(learnt.parse({}), question).coverage;
+  if (coverage === undefined) throw new RangeError(`the role ${name} reports no coverage`);
+  const { paths, states, transitions } = coverage;
   /** In the order of the rows, because that of `kills` depends on which run ends first. */
   const caught = (id: string) => rows.map(({ habit }) => habit).filter((habit) => kills.get(habit)?.includes(id));
   const alone = (id: string) => caught(id).filter((habit) => kills.get(habit)?.length === 1);

@@ -43,3 +43,9 @@ export type Answer<Result> =
     }
   /** The implementation was killed before it answered. */
   | { readonly kind: 'crashed' };
+
+/** A warning for each declared capability that the role's contract does not have: it is most often misspelt. */
+export const unknownCapabilities = (declared: object | null, known: readonly string[]): readonly string[] =>
+  Object.keys(declared ?? {})
+    .filter((name) => !known.includes(name))
+    .map((name) => `a capability "${name}", which the contract does not have`);

@@ -66,6 +66,11 @@ export interface Pace {
 }
 
 export const FIRST_PACE: Pace = { ttlMs: 1_000, slackMs: 1_500, quietMs: 150 };
+export const paceOf = (slower: number): Pace => ({
+  ttlMs: slower * FIRST_PACE.ttlMs,
+  slackMs: slower * FIRST_PACE.slackMs,
+  quietMs: slower * FIRST_PACE.quietMs,
+});
 /** What fails in real time counts only if it fails again with so many times the time. */
 export const SLOWER = 4;
 /** If this process was kept from running for longer, a client may have given up, or a promise may have run out. */

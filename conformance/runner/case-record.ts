@@ -4,8 +4,8 @@ import { PROPERTY_IDS } from '../../properties/property.ts';
 import type { CaseResult } from '../../properties/results/result.ts';
 import { timelineSchema } from '../../properties/results/timeline.ts';
 import { type CheckVerdict, FAULTS } from '../../properties/results/verdict.ts';
-import type { Subject } from '../role.ts';
-import type { Notes } from './one-case.ts';
+import type { Role } from '../role.ts';
+import { learn, type Notes } from './one-case.ts';
 
 const text = z.string().max(65_536);
 const few = 10_000;
@@ -56,10 +56,9 @@ export const caseKey = (id: string): string => `case ${id}`;
 /** Whether the implementation answers follows from the verdicts. */
 export function caseRecord(
   result: CaseResult,
-  { oddities, answers: _, ...notes }: Notes,
-  subject: Subject,
+  { oddities, answers: _, learnt, ...notes }: Notes,
 ): z.infer<typeof recordSchema> {
-  return { result, notes: { ...notes, oddities: [...oddities] }, learnt: subject.learnt() };
+  return { result, notes: { ...notes, oddities: [...oddities] }, learnt: { ...learnt } };
 }
 
 /** Which version the implementation said it was; undefined if it never answered. */
@@ -68,13 +67,12 @@ export function versionIn(value: unknown): string | undefined {
   return read.success ? read.data.notes.identity?.version : undefined;
 }
 
-/**
- * The result. What was learnt is added to the notes and the subject. Undefined, and nothing added, if it is no record
- * of the case.
- */
-export function recalledCase(id: string, value: unknown, notes: Notes, subject: Subject): CaseResult | undefined {
+/** The result; what was learnt is added to the notes. Undefined, and nothing added, if it is no record of the case. */
+export function recalledCase(id: string, value: unknown, notes: Notes, role: Role): CaseResult | undefined {
   const read = recordSchema.safeParse(value);
-  if (!read.success || read.data.result.id !== id || !subject.recall(read.data.learnt)) return undefined;
+  const learnt = role.learnt.safeParse(read.data?.learnt);
+  if (!read.success || read.data.result.id !== id || !learnt.success) return undefined;
+  learn(notes, learnt.data);
   const { oddities, ...then } = read.data.notes;
   notes.identity ??= then.identity;
   notes.hopeless ??= then.hopeless;

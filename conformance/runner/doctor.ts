@@ -2,11 +2,13 @@
  * One simple run, step by step, for an adapter that does not work yet: what was asked, what was answered, and what to
  * change. It judges nothing; `suite.ts` does.
  */
+
 import type { CheckupResult, CheckupStep } from '../../properties/results/result.ts';
 import type { Fault } from '../../properties/results/verdict.ts';
 import { CouldNotRun, Unanswered, unlessEnded } from '../process/could-not-run.ts';
 import type { LivesOptions } from '../process/incarnations.ts';
 import { CannotStart } from '../process/targets/target.ts';
+import type { Trial } from '../trial.ts';
 
 export interface ExamineOptions extends LivesOptions {
   readonly probe?: string;
@@ -17,32 +19,41 @@ export interface ExamineOptions extends LivesOptions {
 /** `fix`: what to change if the step is not `ok`. `isJudged`: the target can be tested all the same, and fails there. */
 export type NoteStep = (step: string, ok: boolean, saw: string, fix?: string | null, isJudged?: boolean) => void;
 
-/** The steps of one role. */
+/** A trial that has not started, and the role whose steps it will take. */
 export interface Checkup {
-  readonly role: string;
-  walk(note: NoteStep): Promise<void>;
-  /** The method that was called last: the step at which it broke off. */
-  readonly lastAsked: string | undefined;
-  readonly oddities: readonly string[];
-  end(): Promise<void>;
+  readonly role: { readonly name: string; doctor(trial: Trial, note: NoteStep): Promise<void> };
+  readonly trial: Trial;
 }
 
 export async function examine(
-  checkup: Checkup,
+  { role, trial }: Checkup,
   { target, signal }: Pick<ExamineOptions, 'target' | 'signal'>,
 ): Promise<CheckupResult> {
   const steps: CheckupStep[] = [];
   const note: NoteStep = (step, ok, saw, fix = null, isJudged = false) =>
     void steps.push({ step, ok, saw, fix: ok ? null : fix, ...(isJudged && !ok ? { isJudged } : {}) });
   try {
-    await unlessEnded(checkup.walk(note), signal);
+    await unlessEnded(role.doctor(trial, note), signal);
   } catch (error) {
     const saw = error instanceof Error ? error.message : String(error);
-    note(checkup.lastAsked ?? 'start', false, saw, fixFor(error));
+    note(trial.lastAsked ?? 'start', false, saw, fixFor(error));
   } finally {
-    await checkup.end();
+    await trial.end();
   }
-  return { target: target.name, role: checkup.role, steps, oddities: checkup.oddities };
+  return { target: target.name, role: role.name, steps, oddities: trial.warnings };
+}
+
+/** The steps after `initialize` that roles with an adapter share. */
+export function noteIntroduction(
+  note: NoteStep,
+  { protocolVersion, capabilities }: { readonly protocolVersion: string; readonly capabilities: object },
+  known: readonly string[],
+): void {
+  note('protocol version', protocolVersion === '0.1', `it speaks ${protocolVersion}`, 'answer protocolVersion 0.1');
+  const names = Object.keys(capabilities);
+  const unknown = names.filter((name) => !known.includes(name));
+  const saw = unknown.length > 0 ? `unknown: ${unknown.join(', ')}` : names.join(', ') || 'none, and none is needed';
+  note('capabilities', unknown.length === 0, saw, 'name only capabilities of the contract');
 }
 
 /** What is wrong with a server or its start is said by the error itself. */

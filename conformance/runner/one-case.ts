@@ -1,15 +1,15 @@
 /**
  * One case against one implementation, in a data folder of its own: its result, and whose fault it is if there is none.
  */
-import { property } from '../../properties/registry.ts';
+import { isPropertyId } from '../../properties/registry.ts';
 import type { CaseResult } from '../../properties/results/result.ts';
 import type { CheckVerdict } from '../../properties/results/verdict.ts';
 import { SLOWER, TOO_LATE_MS, watchLateness } from '../process/clock.ts';
-import { CouldNotRun, NotReached, unlessEnded } from '../process/could-not-run.ts';
+import { CouldNotRun, NotReached, Unanswered, unlessEnded } from '../process/could-not-run.ts';
 import { CannotStart } from '../process/targets/target.ts';
 import { Transcript } from '../process/transcript.ts';
-import type { CaseRow, Subject } from '../role.ts';
-import type { Attempt, Identity, TrialSettings } from './attempt.ts';
+import type { CaseRow, Role } from '../role.ts';
+import type { Identity, Trial, TrialSettings } from '../trial.ts';
 import { withoutTrial } from './schedule-lines.ts';
 import type { Turns } from './turns.ts';
 
@@ -27,30 +27,50 @@ export interface Notes {
   /** ms of the trial. */
   now: number;
   readonly oddities: Set<string>;
+  /** See `RoleDefinition.learnt`. */
+  readonly learnt: object;
+}
+
+export const emptyNotes = (role: Role): Notes => ({
+  identity: null,
+  isDriven: true,
+  hopeless: null,
+  answers: false,
+  now: 0,
+  oddities: new Set(),
+  learnt: role.learnt.parse({}),
+});
+
+export function learn({ learnt }: Notes, more: object = {}): void {
+  for (const [name, value] of Object.entries(more)) {
+    const old: unknown = Reflect.get(learnt, name);
+    if (Array.isArray(old)) Reflect.set(learnt, name, [...new Set(old.concat(value))]);
+    else if (old === null || old === false) Reflect.set(learnt, name, value ?? old);
+  }
 }
 
 /**
- * In real time, and with a client that waits in real time, a case that fails is played again with more time, and only
- * the second result counts. If this machine was too busy for that too, it is played once more without any other case
+ * A case whose failed checks may all be late is played again with more time, and only the
+ * second result counts. If this machine was too busy for that too, it is played once more without any other case
  * beside it. So is a case with a call that gets no answer, if other cases have passed. Only a repetition that passes
  * excuses a failure: if it does not come to its checks, the case could not run.
  */
 export async function runCase(
   each: CaseRow,
-  subject: Subject,
+  role: Role,
   settings: TrialSettings,
   notes: Notes,
   turns: Turns,
 ): Promise<CaseResult> {
-  const again = async () => (await runOnce(each, subject, settings, notes, SLOWER)).result;
-  const { result: first, isExact } = await runOnce(each, subject, settings, notes, 1);
+  const again = () => runOnce(each, role, settings, notes, SLOWER);
+  const { result: first, mayBeLate } = await runOnce(each, role, settings, notes, 1);
   if (notes.answers && first.verdict.verdict === 'could not run' && first.verdict.fault === 'target')
-    return turns.alone(again);
-  if (first.verdict.verdict !== 'failed' || isExact || subject.isCertain(first)) return first;
+    return (await turns.alone(again)).result;
+  if (!mayBeLate) return first;
   const lateness = watchLateness();
-  let last = await again();
+  const second = await again();
   const isLate = lateness.end() > TOO_LATE_MS;
-  if (isLate && last.verdict.verdict === 'failed' && !subject.isCertain(last)) last = await turns.alone(again);
+  const { result: last } = isLate && second.mayBeLate ? await turns.alone(again) : second;
   if (last.verdict.verdict === 'not applicable') {
     const why = `it failed, and could not be tried again: ${last.verdict.why} (${seenIn(first)})`;
     return { ...last, verdict: { verdict: 'could not run', fault: 'target', why } };
@@ -65,43 +85,39 @@ const seenIn = ({ failed, violated }: CaseResult): string =>
 
 async function runOnce(
   each: CaseRow,
-  subject: Subject,
+  role: Role,
   settings: TrialSettings,
   notes: Notes,
   slower: number,
-): Promise<{ readonly result: CaseResult; readonly isExact: boolean }> {
+): Promise<{ readonly result: CaseResult; readonly mayBeLate: boolean }> {
   const transcript = new Transcript();
-  const attempt = subject.attempt(each.id, settings, {
-    transcript,
-    /** An implementation that cannot be started anew has lived through the cases before. */
-    now: settings.target.cannotCrash === null ? 0 : notes.now,
-    slower,
-    isReal: !notes.isDriven,
-  });
+  const name = slower === 1 ? each.id : `${each.id}-${slower}-times-slower`;
+  /** An implementation that cannot be started anew has lived through the cases before. */
+  const now = settings.target.cannotCrash === null ? 0 : notes.now;
+  const trial = role.open({ ...settings, name, transcript, now, slower, isReal: !notes.isDriven }, notes.learnt, each);
   let isClean = false;
   try {
-    const verdict = await unlessEnded(played(attempt, notes), settings.signal).catch((error: unknown) =>
-      verdictAfter(error, attempt, notes.answers && slower > 1),
+    const verdict = await unlessEnded(played(each, role, trial, notes), settings.signal).catch((error: unknown) =>
+      verdictAfter(error, trial, notes.answers && slower > 1),
     );
     isClean = verdict.verdict === 'passed' || verdict.verdict === 'not applicable';
     notes.answers ||= verdict.verdict === 'passed';
-    notes.now = attempt.now();
-    notes.hopeless ??= attempt.hopeless;
-    for (const oddity of attempt.oddities) notes.oddities.add(oddity);
-    /**
-     * Before the attempt ends: a case that was cut short goes on until it notices, and what it sees then does not
-     * count.
-     */
-    const result = resultOf(each, attempt, verdict, () => transcript.latest(MOST_SHOWN, settings.nonce));
-    return { result, isExact: attempt.isExact };
+    notes.now = trial.now();
+    notes.hopeless ??= trial.hopeless;
+    for (const oddity of trial.warnings) notes.oddities.add(oddity);
+    /** Before the trial ends: a case that was cut short goes on until it notices, and what it sees then does not count. */
+    const result = resultOf(each, trial, verdict, () => transcript.latest(MOST_SHOWN, settings.nonce));
+    const mayBeLate = verdict.verdict === 'failed' && !trial.isExact && trial.failures.every((one) => one.mayBeLate);
+    return { result, mayBeLate };
   } finally {
-    await attempt.end();
+    await trial.end();
     if (!isClean && settings.signal?.aborted !== true) settings.heard?.(each.id, transcript);
   }
 }
 
-async function played(attempt: Attempt, notes: Notes): Promise<CheckVerdict> {
-  const identity = await attempt.start();
+async function played(each: CaseRow, role: Role, trial: Trial, notes: Notes): Promise<CheckVerdict> {
+  await trial.start();
+  const { identity } = trial;
   notes.identity ??= identity;
   /** Also after `--resume`: cases that were passed by two builds prove nothing about either. */
   if (notes.identity.version !== identity.version)
@@ -109,25 +125,25 @@ async function played(attempt: Attempt, notes: Notes): Promise<CheckVerdict> {
       'target',
       `it is version ${identity.version} now, and was ${notes.identity.version} in other cases`,
     );
-  notes.isDriven = attempt.isDriven;
-  const why = await attempt.play();
+  notes.isDriven = trial.isDriven;
+  learn(notes, role.learn?.(trial));
+  const why = role.notApplicable(each, trial);
   if (why !== null) return { verdict: 'not applicable', why };
-  if (hasFailed(attempt)) return { verdict: 'failed' };
-  return attempt.checks.length > 0
+  await role.play(each, trial).finally(() => learn(notes, role.learn?.(trial)));
+  if (trial.failures.length > 0) return { verdict: 'failed' };
+  return trial.checks.length > 0
     ? { verdict: 'passed' }
     : { verdict: 'not applicable', why: 'it never came to a check' };
 }
-
-const hasFailed = ({ checks, findings, violations }: Attempt): boolean =>
-  checks.some(({ ok }) => !ok) || findings.length > 0 || violations.length > 0;
 
 /**
  * A check that failed before the case broke off still counts. `answers`: the implementation answers in other cases, and
  * did not here twice.
  */
-function verdictAfter(error: unknown, attempt: Attempt, answers: boolean): CheckVerdict {
-  if (error instanceof CouldNotRun) attempt.brokeOff(error, answers);
-  if (hasFailed(attempt)) return { verdict: 'failed' };
+function verdictAfter(error: unknown, trial: Trial, answers: boolean): CheckVerdict {
+  if (answers && error instanceof Unanswered)
+    trial.check({ clause: 'CONTRACT-ANSWERS', ok: false, saw: error.message, mayBeLate: true });
+  if (trial.failures.length > 0) return { verdict: 'failed' };
   if (error instanceof NotReached) return { verdict: 'not applicable', why: error.message };
   if (error instanceof CouldNotRun) return { verdict: 'could not run', fault: error.fault, why: error.message };
   if (error instanceof CannotStart) return { verdict: 'could not run', fault: 'target', why: error.message };
@@ -136,30 +152,29 @@ function verdictAfter(error: unknown, attempt: Attempt, answers: boolean): Check
 
 function resultOf(
   { id, title, hint }: CaseRow,
-  attempt: Attempt,
+  trial: Trial,
   verdict: CheckVerdict,
   messages: () => string,
 ): CaseResult {
-  const { checks, findings, violations } = attempt;
-  const seen = checks.filter(({ ok }) => !ok);
-  /** Some cases have checked the answers already. */
-  const heard = findings.filter(({ clause, saw }) => !seen.some((each) => each.clause === clause && each.saw === saw));
-  const failed = [...seen, ...heard];
+  const { checks, failures } = trial;
+  const failed = failures
+    .filter(({ clause }) => !isPropertyId(clause))
+    .sort((one, other) => Number(one.byMonitor === true) - Number(other.byMonitor === true));
+  const violated = new Map(
+    failures.flatMap(({ clause, saw }) => (isPropertyId(clause) ? [[clause, saw] as const] : [])),
+  );
   const counts = verdict.verdict === 'passed' || verdict.verdict === 'failed';
-  const warning = verdict.verdict === 'passed' ? attempt.warning : undefined;
+  const warning = verdict.verdict === 'passed' ? trial.caseWarning : undefined;
   return {
     id,
     title,
     verdict,
     failed: failed.map(({ clause, saw }) => ({ clause, saw: withoutTrial(saw) })),
     kept: counts ? [...new Set(checks.filter(({ ok }) => ok).map(({ clause }) => clause))] : [],
-    violated: [...new Set(violations.map((each) => each.property))].map((each) => ({
-      property: each,
-      rule: property(each).rule,
-    })),
-    schedule: verdict.verdict === 'failed' ? attempt.schedule() : [],
-    hint: checks.find(({ ok, fix }) => !ok && fix !== undefined)?.fix ?? hint,
-    ...(verdict.verdict === 'failed' ? { timeline: attempt.timeline(), messages: messages() } : {}),
-    ...(warning === undefined ? {} : { warning, timeline: attempt.timeline() }),
+    violated: [...violated].map(([property, rule]) => ({ property, rule })),
+    schedule: verdict.verdict === 'failed' ? trial.schedule() : [],
+    hint: failed.find(({ fix }) => fix !== undefined)?.fix ?? hint,
+    ...(verdict.verdict === 'failed' ? { timeline: trial.timeline(), messages: messages() } : {}),
+    ...(warning === undefined ? {} : { warning, timeline: trial.timeline() }),
   };
 }

@@ -25,8 +25,10 @@ export class Recorder {
   readonly properties: readonly Property[];
   readonly judgement: Judgement;
   private readonly judges = new Map<string, CompositeJudge>();
+  private readonly report: ((violated: PropertyId) => void) | undefined;
 
-  constructor(properties: readonly Property[], judgement: Judgement) {
+  constructor(properties: readonly Property[], judgement: Judgement, report?: (violated: PropertyId) => void) {
+    this.report = report;
     this.properties = properties;
     this.judgement = judgement;
   }
@@ -46,7 +48,13 @@ export class Recorder {
     ) as Observation;
     this.trace.push(observation);
     for (const property of this.judgeOf(compositeId).observe(observation))
-      this.violations.push({ property, composite: compositeId, seq });
+      this.violated({ property, composite: compositeId, seq });
+  }
+
+  /** Also for a property that is judged on a whole history, and not by a monitor. */
+  violated(violation: Violation): void {
+    this.violations.push(violation);
+    this.report?.(violation.property);
   }
 
   private judgeOf(composite: string): CompositeJudge {

@@ -11,7 +11,7 @@ export interface Telling {
   /** What the observation's party does, without its name. */
   sentenceOf(each: Observation): string;
   /** Whether the step is wrong by itself, whatever came before it. */
-  isWrong(each: Observation): boolean;
+  isWrong?(each: Observation): boolean;
 }
 
 export function scheduleLines(trace: readonly Observation[], telling: Telling): readonly ScheduleStep[] {
@@ -23,7 +23,7 @@ export function scheduleLines(trace: readonly Observation[], telling: Telling): 
       isOne || party !== each.party ? party : `${party} in ${withoutTrial(each.composite)}`;
     const { from, to } = arrowOf(each);
     const what = `${named(each.party)} ${telling.sentenceOf(each)}`;
-    const isWrong = telling.isWrong(each) ? { isWrong: true as const } : {};
+    const isWrong = telling.isWrong?.(each) === true ? { isWrong: true as const } : {};
     return { at: each.at, what, step: { from: named(from), to: to === null ? null : named(to), ...isWrong } };
   });
   return withoutRounds(lines);

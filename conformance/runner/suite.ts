@@ -8,15 +8,16 @@ import type { Journal } from '../../sims/run/journal.ts';
 import type { Part } from '../../sims/run/parts.ts';
 import { ruleNamed } from '../contract/rules.ts';
 import { breathe, preciseTime } from '../process/clock.ts';
-import type { CaseRow, Role, Subject } from '../role.ts';
-import type { TrialSettings } from './attempt.ts';
+import type { CaseRow, Role } from '../role.ts';
+import type { TrialSettings } from '../trial.ts';
 import { caseKey, caseRecord, recalledCase } from './case-record.ts';
 import { clausesOf } from './clause-results.ts';
-import { type Notes, runCase } from './one-case.ts';
+import { emptyNotes, type Notes, runCase } from './one-case.ts';
 import { Turns } from './turns.ts';
 
 /** In real time most of a case is waiting. */
 const REAL_TIME_JOBS = 4;
+const NO_COVERAGE = { paths: [0, 0], states: [0, 0], transitions: [0, 0] } as const;
 
 /** What is asked of a suite, on one machine or on several. */
 export interface SuiteQuestion {
@@ -42,7 +43,6 @@ export interface SuiteOptions extends TrialSettings, SuiteQuestion {
 interface Progress {
   readonly role: Role;
   readonly question: SuiteQuestion;
-  readonly subject: Subject;
   readonly notes: Notes;
   readonly results: Map<CaseRow, CaseResult>;
   readonly turns: Turns;
@@ -51,8 +51,7 @@ interface Progress {
 const begun = (role: Role, question: SuiteQuestion): Progress => ({
   role,
   question,
-  subject: role.subject(),
-  notes: { identity: null, isDriven: true, hopeless: null, answers: false, now: 0, oddities: new Set() },
+  notes: emptyNotes(role),
   results: new Map(),
   turns: new Turns(),
 });
@@ -88,10 +87,10 @@ export function suiteFrom(
   journal: Journal,
 ): { readonly result: ConformanceResult } | { readonly missing: readonly string[] } {
   const progress = begun(role, question);
-  const { subject, notes, results } = progress;
+  const { notes, results } = progress;
   const [first] = wantedBy(progress);
   const recall = (each: CaseRow) => {
-    const result = recalledCase(each.id, journal.recalled(caseKey(each.id)), notes, subject);
+    const result = recalledCase(each.id, journal.recalled(caseKey(each.id)), notes, role);
     if (result !== undefined) results.set(each, result);
   };
   if (first !== undefined) recall(first);
@@ -110,14 +109,18 @@ const wantedBy = ({ role, question: { only } }: Progress): readonly CaseRow[] =>
   role.cases.filter(({ id }) => only === undefined || only.includes(id));
 
 /** Cases for another profile are left out of the result, unless they were named. */
-const askedOf = (progress: Progress): readonly CaseRow[] =>
-  wantedBy(progress).filter(({ id }) => progress.question.only !== undefined || progress.subject.isAsked(id));
+function askedOf(progress: Progress): readonly CaseRow[] {
+  const { role, question, notes } = progress;
+  return wantedBy(progress).filter(
+    (each) => question.only !== undefined || (role.isAsked?.(each, notes.learnt) ?? true),
+  );
+}
 
 function resultOf(target: string, progress: Progress): ConformanceResult {
-  const { role, question, subject, notes, results } = progress;
+  const { role, question, notes, results } = progress;
   const judged = askedOf(progress).filter((each) => results.has(each));
   const cases = judged.flatMap((each) => results.get(each) ?? []);
-  const { profile, coverage, oddities, unseen, posture } = subject.summary({
+  const summary = role.summary?.(notes.learnt, {
     judged: cases
       .filter(({ verdict }) => verdict.verdict === 'passed' || verdict.verdict === 'failed')
       .map(({ id }) => id),
@@ -125,6 +128,7 @@ function resultOf(target: string, progress: Progress): ConformanceResult {
     isDriven: notes.isDriven,
     probe: question.probe,
   });
+  const { profile = null, coverage = NO_COVERAGE, warnings = [], limitations = [], posture } = summary ?? {};
   return {
     target,
     role: role.name,
@@ -137,24 +141,24 @@ function resultOf(target: string, progress: Progress): ConformanceResult {
     cases,
     coverage,
     random: null,
-    oddities: [...[...notes.oddities].sort(), ...oddities],
-    unseen,
+    oddities: [...[...notes.oddities].sort(), ...warnings],
+    unseen: limitations,
     ...(posture === undefined ? {} : { posture }),
   };
 }
 
-async function one(each: CaseRow, options: SuiteOptions, { subject, notes, turns }: Progress): Promise<CaseResult> {
+async function one(each: CaseRow, options: SuiteOptions, { role, notes, turns }: Progress): Promise<CaseResult> {
   const { journal, signal, started, judged, part } = options;
-  const known = recalledCase(each.id, journal?.recalled(caseKey(each.id)), notes, subject);
+  const known = recalledCase(each.id, journal?.recalled(caseKey(each.id)), notes, role);
   if (known !== undefined) return known;
   await breathe();
   if (signal?.aborted === true)
     return without(each, { verdict: 'could not run', fault: 'limit', why: String(signal.reason) });
   started?.(each);
   const began = preciseTime();
-  const result = await turns.beside(() => runCase(each, subject, options, notes, turns));
+  const result = await turns.beside(() => runCase(each, role, options, notes, turns));
   judged?.(result, preciseTime() - began);
-  if (isWorthKeeping(result.verdict, part)) journal?.keep(caseKey(each.id), caseRecord(result, notes, subject));
+  if (isWorthKeeping(result.verdict, part)) journal?.keep(caseKey(each.id), caseRecord(result, notes));
   return result;
 }
 

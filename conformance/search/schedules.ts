@@ -4,7 +4,7 @@ import { type Parsed, parsed } from '../../model/input.ts';
 import { problemsOf } from '../../model/json/schema-problems.ts';
 import type { ScheduleStep } from '../../properties/results/result.ts';
 import type { Choices } from '../../sims/run/choices.ts';
-import type { TrialSettings } from '../runner/attempt.ts';
+import type { TrialSettings } from '../trial.ts';
 
 /** Something that must not be, under the clause or the property that forbids it. */
 export interface Breach {

@@ -1,14 +1,42 @@
 import { expect, test } from 'vitest';
-import { SINK } from '../../conformance/roles/sink/role.ts';
+import { roleNamed } from '../../conformance/roles/index.ts';
 import { recalledCase } from '../../conformance/runner/case-record.ts';
+import { emptyNotes } from '../../conformance/runner/one-case.ts';
 
-test('a case that was kept before there were timelines and messages is known again', () => {
-  const subject = SINK.subject();
-  const failed = [{ clause: 'CEF-TIM-01', saw: 'its timer fired, and it did not ask the log' }];
-  const verdict = { verdict: 'failed' } as const;
-  const result = { id: 'a', title: 'b', verdict, failed, kept: [], violated: [], schedule: [], hint: 'c' };
-  const notes = { identity: null, isDriven: true, hopeless: null, now: 0 };
-  const kept = { result, notes: { ...notes, oddities: [] }, learnt: subject.learnt() };
-  const known = { ...notes, answers: false, oddities: new Set<string>() };
-  expect(recalledCase('a', kept, known, subject)).toEqual(result);
+const failed = [{ clause: 'CEF-TIM-01', saw: 'its timer fired, and it did not ask the log' }];
+const verdict = { verdict: 'failed' } as const;
+/** As it was stored before there were timelines and messages. */
+const result = { id: 'a', title: 'b', verdict, failed, kept: [], violated: [], schedule: [], hint: 'c' };
+
+function recall(name: string, ...stored: readonly unknown[]) {
+  const role = roleNamed(name);
+  if (role === undefined) throw new RangeError(name);
+  const notes = emptyNotes(role);
+  const then = { identity: null, isDriven: true, hopeless: null, now: 0, oddities: [] };
+  const results = stored.map((learnt) => recalledCase('a', { result, notes: then, learnt }, notes, role));
+  return { results, learnt: notes.learnt };
+}
+
+const AGENT = { hasExtension: true, hasProbe: true, hasCardKey: false, canCrash: false, left: ['order-1'] };
+
+test.each([
+  ['sink', { capabilities: { prepare: true }, sight: 'the world', isPlain: true }],
+  ['saga', { capabilities: { journal: true } }],
+  ['delegator', { capabilities: null }],
+  ['agent', AGENT],
+])('a stored case of a %s is read with what it had shown', (name, learnt) => {
+  expect(recall(name, learnt)).toEqual({ results: [result], learnt });
+});
+
+test('a stored case of a log is read, although nothing is learnt of a log any more', () => {
+  expect(recall('log', { hasSettings: false }).results).toEqual([result]);
+});
+
+test('over several cases a flag stays set, and a list grows', () => {
+  const other = { ...AGENT, hasExtension: null, hasProbe: false, canCrash: true, left: ['order-2', 'order-1'] };
+  expect(recall('agent', AGENT, other).learnt).toEqual({ ...AGENT, canCrash: true, left: ['order-1', 'order-2'] });
+});
+
+test('a stored case of another role is not read, and teaches nothing', () => {
+  expect(recall('saga', AGENT)).toEqual({ results: [undefined], learnt: { capabilities: null } });
 });

@@ -1,69 +1,84 @@
-/** A case that fails in real time is played again, and only a repetition that passes excuses it. */
+/** The runner with the smallest role there can be: what checks come to, and when a case is played again. */
 import { expect, test } from 'vitest';
 import { CouldNotRun, NotReached } from '../../conformance/process/could-not-run.ts';
 import { inProcessTarget } from '../../conformance/process/targets/in-process.ts';
-import type { Subject } from '../../conformance/role.ts';
-import type { Attempt } from '../../conformance/runner/attempt.ts';
-import { type Notes, runCase } from '../../conformance/runner/one-case.ts';
+import { defineRole } from '../../conformance/role.ts';
+import { emptyNotes, runCase } from '../../conformance/runner/one-case.ts';
 import { Turns } from '../../conformance/runner/turns.ts';
-import type { CheckVerdict } from '../../properties/results/verdict.ts';
+import { type Check, Trial } from '../../conformance/trial.ts';
+import { refused } from '../../model/input.ts';
 
-/** What an attempt sees: a check that holds or not, or why it ends before it comes to one. */
-type Seen = boolean | Error;
+/** What a trial sees: a check that may be late and holds or not, other checks, or why it ends before a check. */
+type Seen = boolean | readonly Check[] | Error;
 
-function attemptThat(sees: Seen): Attempt {
-  const checks: Attempt['checks'] = typeof sees === 'boolean' ? [{ clause: 'RULE', ok: sees, saw: 'two effects' }] : [];
-  return {
-    checks,
-    findings: [],
-    violations: [],
-    oddities: [],
-    isDriven: false,
-    isExact: false,
-    hopeless: null,
-    now: () => 0,
-    start: async () => ({ name: 'a target', version: '1' }),
-    play: async () => {
-      if (sees instanceof Error) throw sees;
-      return null;
-    },
-    brokeOff: () => {},
-    schedule: () => [],
-    timeline: () => ({ parties: [], composites: [], events: [], marked: [] }) as never,
-    end: async () => {},
-  };
+class EmptyTrial extends Trial {
+  readonly identity = { name: 'a target', version: '1' };
+  readonly lastAsked = undefined;
+  start = async () => {};
+  now = () => 0;
+  schedule = () => [];
+  timeline = () => ({
+    clock: 'ms' as const,
+    parties: [],
+    properties: [],
+    events: [],
+    omitted: 0,
+    witnesses: [],
+    charts: [],
+  });
+  end = async () => {};
 }
 
-async function verdictOf(...seen: readonly Seen[]): Promise<{ readonly verdict: CheckVerdict; readonly notes: Notes }> {
+const LATE: Check = { clause: 'RULE', ok: false, saw: 'two effects', mayBeLate: true };
+
+async function verdictOf(...seen: readonly Seen[]) {
   const waiting = [...seen];
-  const subject = {
-    attempt: (id) =>
-      id === 'exact'
-        ? { ...attemptThat(true), isExact: true }
-        : attemptThat(waiting.shift() ?? new Error('no more attempts were expected')),
-    isCertain: () => false,
-  } as Partial<Subject> as Subject;
+  const role = defineRole({
+    name: 'toy',
+    suite: '1',
+    cases: [],
+    requirements: { id: 'none' },
+    rules: {},
+    published: { methods: {} },
+    factory: 'createToy',
+    builtin: () => refused('', 'there is none', 'name another target'),
+    starters: {},
+    open: (options) => new EmptyTrial(options),
+    notApplicable: () => null,
+    async play({ id }, trial) {
+      const sees = id === 'beside' || (waiting.shift() ?? new Error('no more trials were expected'));
+      if (sees instanceof Error) throw sees;
+      for (const check of typeof sees === 'boolean' ? [{ ...LATE, ok: sees }] : sees) trial.check(check);
+    },
+    doctor: async () => {},
+  });
   const settings = {
     target: inProcessTarget('a target', async () => ({ handle: async () => ({}) })),
     version: 'test',
     patienceMs: 1_000,
     dataDir: () => '',
   };
-  const notes: Notes = {
-    identity: null,
-    isDriven: false,
-    hopeless: null,
-    answers: false,
-    now: 0,
-    oddities: new Set(),
-  };
+  const notes = emptyNotes(role);
   const turns = new Turns();
   const run = (id: string) =>
-    turns.beside(() => runCase({ id, title: '', clauses: ['RULE'], hint: '' }, subject, settings, notes, turns));
-  /** A case that does not depend on real time ends in the same moment, and must not prevent the repetition. */
-  const [{ verdict }] = await Promise.all([run('a-case'), run('exact')]);
-  return { verdict, notes };
+    turns.beside(() => runCase({ id, title: '', clauses: ['RULE'], hint: '' }, role, settings, notes, turns));
+  /** Another case ends in the same moment, and must not prevent the repetition. */
+  const [result] = await Promise.all([run('a-case'), run('beside')]);
+  return { ...result, notes };
 }
+
+test('one failed check that cannot be late makes the failure final', async () => {
+  const { verdict } = await verdictOf([LATE, { ...LATE, mayBeLate: false }], true);
+  expect(verdict).toEqual({ verdict: 'failed' });
+});
+
+test('the checks of the case come before those of monitors, and properties are listed apart, each once', async () => {
+  const heard = { clause: 'HEARD', ok: false, saw: 'a wrong answer', byMonitor: true };
+  const twice = { clause: 'DUP', ok: false, saw: 'One effect.', byMonitor: true };
+  const { failed, violated } = await verdictOf([heard, twice, twice, LATE]);
+  expect(failed.map(({ clause }) => clause)).toEqual(['RULE', 'HEARD']);
+  expect(violated).toEqual([{ property: 'DUP', rule: 'One effect.' }]);
+});
 
 test('a failure that is seen again counts', async () => {
   expect((await verdictOf(false, false)).verdict).toEqual({ verdict: 'failed' });

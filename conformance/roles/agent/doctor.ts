@@ -1,30 +1,12 @@
 /** `finality doctor` for an agent: its card, one order, its cancel, and what the agent says became of it. */
 
-import { Transcript } from '../../process/transcript.ts';
-import type { Checkup, ExamineOptions, NoteStep } from '../../runner/doctor.ts';
+import type { NoteStep } from '../../runner/doctor.ts';
 import { Asking } from './asking.ts';
 import { reach } from './moments.ts';
-import { SharedProbe } from './shared-probe.ts';
 import { Sights } from './sights.ts';
-import { AgentTrial } from './trial.ts';
+import type { AgentTrial } from './trial.ts';
 
-export function agentCheckup(options: ExamineOptions): Checkup {
-  const { transcript = new Transcript(), target, dataDir, patienceMs } = options;
-  const { probe: command = target.service?.probe } = options;
-  const probe = command === undefined ? undefined : new SharedProbe(command, dataDir, patienceMs);
-  const trial = new AgentTrial({ target, dataDir, patienceMs, transcript, probe, name: 'doctor', slower: 1 });
-  return {
-    role: 'agent',
-    walk: (note) => walk(trial, note),
-    get lastAsked() {
-      return trial.lastAsked;
-    },
-    oddities: trial.oddities,
-    end: () => trial.end(),
-  };
-}
-
-async function walk(trial: AgentTrial, note: NoteStep): Promise<void> {
+export async function agentDoctor(trial: AgentTrial, note: NoteStep): Promise<void> {
   const { name, version, extension, address } = await trial.start();
   note('card', true, `${name} ${version}, which answers at ${address.url}`);
   note(

@@ -1,14 +1,18 @@
 /** An A2A agent under test. */
+import * as z from 'zod';
 import { refused } from '../../../model/input.ts';
 import { AGENT_RULES } from '../../contract/compensation-rules.ts';
-import type { Role } from '../../role.ts';
+import { defineRole } from '../../role.ts';
 import { agentTarget } from './agent-target.ts';
 import { CASES, SUITE_VERSION } from './cases/index.ts';
-import { agentCheckup } from './doctor.ts';
+import { agentDoctor } from './doctor.ts';
 import { EFFECTS_PROBE } from './effects-probe.ts';
-import { AgentSubject } from './subject.ts';
+import { kills, notApplicable, play } from './play.ts';
+import { postureTowards } from './posture.ts';
+import { sharedIn } from './shared.ts';
+import { AgentTrial } from './trial.ts';
 
-export const AGENT: Role = {
+export const AGENT = defineRole({
   name: 'agent',
   suite: SUITE_VERSION,
   cases: CASES,
@@ -18,7 +22,36 @@ export const AGENT: Role = {
   factory: 'createAgent',
   own: agentTarget,
   builtin: (name) => refused('', `there is no built-in agent "${name}"`, 'there is reference'),
-  subject: () => new AgentSubject(),
-  checkup: agentCheckup,
   starters: {},
-};
+  learnt: z.strictObject({
+    hasExtension: z.boolean().nullable().default(null),
+    hasProbe: z.boolean().default(false),
+    hasCardKey: z.boolean().default(false),
+    canCrash: z.boolean().default(false),
+    left: z.array(z.string()).max(10_000).default([]),
+  }),
+  open: (options, learnt, each) =>
+    new AgentTrial(options, sharedIn(learnt, options), each !== undefined && kills(each)),
+  notApplicable,
+  play,
+  doctor: agentDoctor,
+  learn: ({ card, hasProbe, service, cannotCrash, left }) => ({
+    hasExtension: card.extension !== undefined,
+    hasProbe,
+    hasCardKey: service.cardKey !== undefined,
+    canCrash: cannotCrash === null,
+    left,
+  }),
+  summary({ hasExtension, hasProbe, hasCardKey, canCrash, left }, { failed }) {
+    if (hasExtension === null) return {};
+    return {
+      limitations: [
+        ...(hasProbe ? [] : ['effects: there is no --probe, so what the agent says about them is believed']),
+        ...(canCrash ? [] : ['what it forgets when it is killed: give --start-cmd']),
+        ...(hasCardKey || !hasExtension ? [] : ['whether the signature of its card verifies: give --card-key']),
+        'a call whose effect shows only after the run',
+      ],
+      posture: postureTowards({ hasExtension, isBroken: failed.length > 0, left }),
+    };
+  },
+});

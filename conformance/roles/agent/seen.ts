@@ -1,17 +1,10 @@
 /** What a look at an agent shows, and what follows from one answer alone. */
+import type { Check } from '../../trial.ts';
 import { type Asked, answerWords, isAccident } from './asked.ts';
 import { rowOf } from './questions.ts';
 
-export interface Seen {
-  readonly ok: boolean;
-  readonly saw: string;
-  /** What is broken, if that is another one than the case says. */
-  readonly clause?: string;
-  /** What to change, if the hint of the case is about something else. */
-  readonly fix?: string;
-  /** What is missing may still come. Everything else that is wrong is a proof, however slow the agent is. */
-  readonly mayBeLate?: boolean;
-}
+/** It has a `clause` if what is broken is another one than the case says. */
+export type Seen = Omit<Check, 'clause'> & { readonly clause?: string };
 export const right = (saw: string): Seen => ({ ok: true, saw });
 export const wrong = (saw: string, more: Omit<Seen, 'ok' | 'saw'> = {}): Seen => ({ ok: false, saw, ...more });
 

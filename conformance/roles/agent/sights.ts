@@ -224,7 +224,7 @@ export class Sights {
     }
     const unseen = stated.filter((entry) => !effects.some(({ reference }) => reference === entry.reference));
     for (const { reference } of unseen)
-      this.trial.oddities.push(`the statement lists ${reference}, which the probe does not know`);
+      this.trial.warn(`the statement lists ${reference}, which the probe does not know`);
     return right(`${effects.length} of ${effects.length} effects are as stated`);
   }
 

@@ -1,19 +1,20 @@
 /** One order to an agent, and what the harness does about it as the delegator. */
 import { createHash } from 'node:crypto';
 import { compensationAnswerSchema } from '../../../model/delegation/extension.ts';
+import type { ScheduleStep } from '../../../properties/results/result.ts';
+import type { Timeline } from '../../../properties/results/timeline.ts';
 import { sleep, WallClock, watchLateness } from '../../process/clock.ts';
 import { CouldNotRun, NotReached } from '../../process/could-not-run.ts';
 import type { ProbeProcess } from '../../process/probe-process.ts';
 import type { Server, Service } from '../../process/targets/target.ts';
-import type { Transcript } from '../../process/transcript.ts';
 import { reasonOf } from '../../process/wire/http-request.ts';
-import type { TrialSettings } from '../../runner/attempt.ts';
+import { type Identity, Trial, type TrialOptions } from '../../trial.ts';
 import { A2aClient, isTerminal, type Reply, type SeenTask } from './a2a-client.ts';
 import type { Asked } from './asked.ts';
 import { type Card, cardUrl, readCard } from './card.ts';
 import type { Revocation } from './cases/case.ts';
 import { CALL_MS, type EFFECTS_PROBE, type SeenEffect } from './effects-probe.ts';
-import type { SharedProbe } from './shared-probe.ts';
+import type { Shared } from './shared.ts';
 import type { Subject } from './statement.ts';
 import { Story } from './story.ts';
 
@@ -25,18 +26,10 @@ const RETRY_MS = 200;
 const REFUSALS = 3;
 const WRONG_DATA = { right: {}, unfit: { key: 'short' }, 'of another task': { taskId: 'no-such-task' } };
 
-export interface TrialOptions extends Pick<TrialSettings, 'target' | 'patienceMs'> {
-  readonly dataDir: string;
-  /** Begins every id that the harness chooses. */
-  readonly name: string;
-  readonly slower: number;
-  readonly probe: SharedProbe | undefined;
-  readonly transcript: Transcript;
-}
-
-export class AgentTrial {
-  readonly story: Story;
-  readonly oddities: string[] = [];
+export class AgentTrial extends Trial {
+  readonly story = new Story(() => this.now());
+  /** References of the effects that the cancel has left standing. */
+  left: string[] = [];
   lastAsked: string | undefined;
   /** A statement that came with the answer to the cancel. */
   given: Asked | undefined;
@@ -44,7 +37,9 @@ export class AgentTrial {
   refusedCancel: string | undefined;
   /** The first terminal state with which a cancel was answered. */
   answeredEnd: string | undefined;
-  private readonly options: TrialOptions;
+  private readonly shared: Shared;
+  private readonly isAlone: boolean;
+  private turn: Promise<() => void> | undefined;
   private readonly clock = new WallClock();
   private readonly over = new AbortController();
   readonly client: A2aClient;
@@ -59,9 +54,11 @@ export class AgentTrial {
   private isCanceled = false;
   private isLooking = false;
 
-  constructor(options: TrialOptions) {
-    this.options = options;
-    this.story = new Story(() => this.now());
+  /** `isAlone`: it kills the agent, so no other case may go on meanwhile. */
+  constructor(options: TrialOptions, shared: Shared, isAlone: boolean) {
+    super(options);
+    this.shared = shared;
+    this.isAlone = isAlone;
     this.client = this.clientWith(options.target.service?.headers ?? {});
   }
 
@@ -71,12 +68,20 @@ export class AgentTrial {
       headers,
       patienceMs,
       signal: this.over.signal,
-      note: (sign, what) => transcript.note(sign, what),
+      note: (sign, what) => transcript?.note(sign, what),
     });
   }
 
-  get name(): string {
-    return this.options.name;
+  get identity(): Identity {
+    return { name: this.card.name, version: this.card.version };
+  }
+
+  schedule(): readonly ScheduleStep[] {
+    return this.story.lines();
+  }
+
+  timeline(): Timeline {
+    return this.story.timeline();
   }
 
   now(): number {
@@ -93,7 +98,7 @@ export class AgentTrial {
   }
 
   get hasProbe(): boolean {
-    return this.options.probe !== undefined;
+    return this.shared.probe !== undefined;
   }
 
   get cannotCrash(): string | null {
@@ -105,8 +110,9 @@ export class AgentTrial {
   }
 
   async start(): Promise<Card> {
-    const { target, dataDir } = this.options;
-    await target.start(dataDir);
+    this.turn = this.shared.exclusion.enter(this.isAlone);
+    await this.turn;
+    await this.options.target.start(this.shared.dataDir);
     return this.readCard();
   }
 
@@ -130,7 +136,7 @@ export class AgentTrial {
   async begin(): Promise<void> {
     const { order } = this.service;
     if (order === undefined) throw new CouldNotRun('limit', 'the agent needs an order: give --order TEXT');
-    const { probe } = this.options;
+    const { probe } = this.shared;
     if (probe !== undefined && !this.isLooking) {
       this.isLooking = true;
       this.probe = await probe.enter();
@@ -205,7 +211,7 @@ export class AgentTrial {
         this.refusedCancel = saw;
         return;
       }
-      if (tries === 1) this.oddities.push(`a cancel is answered with ${saw}`);
+      if (tries === 1) this.warn(`a cancel is answered with ${saw}`);
       if (this.now() >= until) return;
       await sleep(RETRY_MS);
     }
@@ -252,7 +258,7 @@ export class AgentTrial {
   get subject(): Subject {
     const { extension } = this.card;
     if (extension?.isRight !== true) throw new NotReached(extension?.why ?? 'its card does not declare the extension');
-    const key = createHash('sha256').update(`${this.options.name} ${this.taskId}`).digest('base64url');
+    const key = createHash('sha256').update(`${this.name} ${this.taskId}`).digest('base64url');
     return { organization: extension.params.organization, taskId: this.taskId, key };
   }
 
@@ -268,7 +274,7 @@ export class AgentTrial {
 
   /** So long that a call which is under way is over. */
   async lull(): Promise<void> {
-    await sleep(this.longestCallMs * this.options.slower);
+    await sleep(this.longestCallMs * this.slower);
   }
 
   /** If not, nothing is certain that depends on how long a call takes. */
@@ -287,7 +293,7 @@ export class AgentTrial {
   async doneBeforeTheCancel(): Promise<readonly SeenEffect[]> {
     /** Only an answer of the probe says how long a call takes. */
     await this.effects();
-    const callMs = this.saysCallMs ? this.longestCallMs : this.longestCallMs * this.options.slower;
+    const callMs = this.saysCallMs ? this.longestCallMs : this.longestCallMs * this.slower;
     await sleep(Math.max(0, this.canceledAt + callMs - this.now()));
     await sleep(this.lateness?.end() ?? 0);
     /** The agent may stand still too. Its first answer shows that it runs again, and its second that it has caught up. */
@@ -303,7 +309,8 @@ export class AgentTrial {
     } finally {
       this.over.abort();
       this.lateness?.end();
-      if (this.isLooking) await this.options.probe?.leave();
+      const left = this.isLooking ? this.shared.probe?.leave() : undefined;
+      await Promise.resolve(left).finally(() => void this.turn?.then((leave) => leave()));
     }
   }
 }

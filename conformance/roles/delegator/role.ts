@@ -1,14 +1,17 @@
 /** A delegator under test. */
+import * as z from 'zod';
 import { refused } from '../../../model/input.ts';
-import type { Role } from '../../role.ts';
+import { unknownCapabilities } from '../../contract/contract.ts';
+import { defineRole } from '../../role.ts';
 import { builtinDelegator } from './builtin.ts';
 import { CASES, SUITE_VERSION } from './cases/index.ts';
-import { BUDGET_PROBE, DELEGATOR_METHODS } from './contract/methods.ts';
+import { BUDGET_PROBE, capabilitiesSchema, DELEGATOR_METHODS, KNOWN_CAPABILITIES } from './contract/methods.ts';
 import { DELEGATOR_RULES } from './contract/rules.ts';
-import { delegatorCheckup } from './doctor.ts';
-import { DelegatorSubject } from './subject.ts';
+import { delegatorDoctor } from './doctor.ts';
+import { notApplicable, Scene } from './scene.ts';
+import { DelegatorTrial } from './trial.ts';
 
-export const DELEGATOR: Role = {
+export const DELEGATOR = defineRole({
   name: 'delegator',
   suite: SUITE_VERSION,
   cases: CASES,
@@ -18,7 +21,23 @@ export const DELEGATOR: Role = {
   factory: 'createDelegator',
   own: builtinDelegator,
   builtin: (name) => refused('', `there is no built-in delegator "${name}"`, 'use builtin:reference'),
-  subject: () => new DelegatorSubject(),
-  checkup: delegatorCheckup,
   starters: {},
-};
+  learnt: z.strictObject({ capabilities: capabilitiesSchema.nullable().default(null) }),
+  open: (options) => new DelegatorTrial(options),
+  notApplicable,
+  play: (each, trial) => new Scene(trial, each).run(),
+  doctor: delegatorDoctor,
+  learn: ({ capabilities }) => ({ capabilities }),
+  summary({ capabilities }, { probe }) {
+    if (capabilities === null) return {};
+    return {
+      warnings: unknownCapabilities(capabilities, KNOWN_CAPABILITIES),
+      limitations: [
+        'replaced: the agent of the other organization, and the person who writes off',
+        ...(probe === undefined ? ['its books: it is believed what it answers to budget.held, without --probe'] : []),
+        'whether its keys are random: they only have to differ from task to task',
+        'a crash is the death of the process: what a missing fsync loses at a power cut is not seen',
+      ],
+    };
+  },
+});

@@ -1,6 +1,5 @@
 /** Plays the steps of a case, and looks at what must be seen. */
-import type { Check } from '../../runner/attempt.ts';
-import { type DelegatorCase, INSTEAD, type Sight, type Step } from './cases/case.ts';
+import { CERTAIN, type DelegatorCase, INSTEAD, type Sight, type Step } from './cases/case.ts';
 import type { DelegatorTrial } from './trial.ts';
 
 /** So often it may work before something must have happened, and so often something must not happen. */
@@ -14,8 +13,19 @@ const ASK_ON = 'go on asking until a statement counts or a person ends the oblig
 
 const FORM = 'send each order once, and each cancel and question as sections 2 to 4 of the extension show them';
 
+export function notApplicable({ steps }: DelegatorCase, { capabilities, cannotCrash }: DelegatorTrial): string | null {
+  const does = steps.filter((step) => 'do' in step);
+  if (does.some((step) => step.do === 'wait') && capabilities.virtualClock !== true)
+    return 'not judged: its clock is not that of the harness (capability virtualClock)';
+  if (
+    does.some((step) => step.do === 'agent' && step.conduct.card === 'of A2A 0.3') &&
+    capabilities.earlierA2a !== true
+  )
+    return 'it does not say that it works with agents of A2A 0.3 (capability earlierA2a)';
+  return does.some((step) => step.do === 'kill') ? cannotCrash : null;
+}
+
 export class Scene {
-  readonly checks: Check[] = [];
   private readonly trial: DelegatorTrial;
   private readonly each: DelegatorCase;
   /** How many cancels and questions had come at the last step of the agent. */
@@ -26,37 +36,31 @@ export class Scene {
     this.each = each;
   }
 
-  /** Why the case does not apply; null if it does. */
-  get notFor(): string | null {
-    const does = new Set(this.each.steps.flatMap((step) => ('do' in step ? [step.do] : [])));
-    if (does.has('wait') && this.trial.capabilities.virtualClock !== true)
-      return 'not judged: its clock is not that of the harness (capability virtualClock)';
-    const isEarlier = this.each.steps.some(
-      (step) => 'do' in step && step.do === 'agent' && step.conduct.card === 'of A2A 0.3',
-    );
-    if (isEarlier && this.trial.capabilities.earlierA2a !== true)
-      return 'it does not say that it works with agents of A2A 0.3 (capability earlierA2a)';
-    return does.has('kill') ? this.trial.cannotCrash : null;
-  }
-
+  /** Up to the first check that fails. A wrong request and a changed key fail every case, also one that breaks off. */
   async run(): Promise<void> {
-    for (const step of this.each.steps) {
-      if (!('see' in step)) {
-        await this.play(step);
-      } else {
-        const ok = await this.isSeen(step.see);
+    const { trial } = this;
+    let failed: Sight | undefined;
+    try {
+      for (const step of this.each.steps) {
+        if ('do' in step) {
+          await this.play(step);
+          continue;
+        }
+        const { see, or: clause } = step;
+        const ok = await this.isSeen(see);
         /** What it does after a request that was refused says nothing more. */
-        const [found] = this.trial.findings;
-        if (found !== undefined) return this.check(found.clause, false, found.saw, FORM);
-        const fix = ok ? undefined : this.fixFor(step.see);
-        this.check(step.or, ok, ok ? step.see : INSTEAD[step.see], fix);
-        if (!ok) return;
+        if (trial.wrongRequest !== undefined) break;
+        const fix = ok ? undefined : this.fixFor(see);
+        trial.check({ clause, ok, saw: ok ? see : INSTEAD[see], fix, mayBeLate: !CERTAIN.includes(see) });
+        if (ok) continue;
+        failed = see;
+        break;
       }
+    } finally {
+      if (trial.wrongRequest !== undefined) trial.check({ ...trial.wrongRequest, fix: FORM });
+      if (failed !== 'it has used one key' && trial.failures.some(({ clause }) => clause === 'GATE-KEY'))
+        trial.check({ clause: 'GATE-28', ok: false, saw: INSTEAD['it has used one key'], byMonitor: true });
     }
-  }
-
-  check(clause: string, ok: boolean, saw: string, fix?: string): void {
-    this.checks.push({ clause, ok, saw, ...(fix === undefined ? {} : { fix }) });
   }
 
   /** A delegator may never ask, or stop asking, in every case: the hint of one case would be about something else. */
@@ -126,7 +130,7 @@ export class Scene {
       case 'it has placed the order once':
         return this.comes(async () => task.orders === 1);
       case 'its requests have the right form':
-        return Promise.resolve(trial.findings.length === 0);
+        return Promise.resolve(trial.wrongRequest === undefined);
       case 'it lists the obligation as pending':
         return this.stays(async () => ['open', 'escalated'].includes((await trial.listed())?.obligation ?? ''));
       case 'it lists the obligation as discharged':
@@ -153,7 +157,7 @@ export class Scene {
   }
 
   private async comes(isSo: () => Promise<boolean>): Promise<boolean> {
-    for (let tries = 0; tries < UNTIL && this.trial.findings.length === 0; tries++) {
+    for (let tries = 0; tries < UNTIL && this.trial.wrongRequest === undefined; tries++) {
       if (await isSo()) return true;
       await (tries < UNTIL - LINGERS ? this.trial.work() : this.trial.linger());
     }

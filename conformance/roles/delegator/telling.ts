@@ -41,5 +41,4 @@ function sentenceOf(each: Observation): string {
 export const DELEGATOR_TELLING: Telling = {
   isShown: ({ type }) => type !== 'obligation',
   sentenceOf,
-  isWrong: () => false,
 };

@@ -1,30 +1,21 @@
 /** One delegator in one data folder, with the agent that the harness plays for it. */
-import { REFERENCE_SWITCHES } from '../../../model/composite/switches.ts';
-import { judgementFor } from '../../../properties/property.ts';
-import { property } from '../../../properties/registry.ts';
+
+import { AdapterTrial } from '../../adapter-trial.ts';
+import type { ResultOf } from '../../contract/contract.ts';
 import { sleep, WallClock } from '../../process/clock.ts';
-import { CouldNotRun } from '../../process/could-not-run.ts';
-import { Incarnations } from '../../process/incarnations.ts';
 import { ProbeProcess } from '../../process/probe-process.ts';
-import type { Transcript } from '../../process/transcript.ts';
-import type { Attempt, TrialSettings } from '../../runner/attempt.ts';
-import { Recorder } from '../../runner/recorder.ts';
+import type { Check, Identity, TrialOptions } from '../../trial.ts';
 import { ORGANIZATION, TRUST } from './cards.ts';
 import type { Offered, Turn } from './cases/case.ts';
 import type { Conduct } from './conduct.ts';
-import {
-  BUDGET_PROBE,
-  type Capabilities,
-  DELEGATOR_CONTRACT,
-  type DelegatorMethods,
-  type Listed,
-} from './contract/methods.ts';
+import { BUDGET_PROBE, DELEGATOR_CONTRACT, type DelegatorMethods, type Listed } from './contract/methods.ts';
 import { PlayedAgent } from './played-agent.ts';
 import type { PlayedTask } from './played-task.ts';
+import { DELEGATOR_TELLING } from './telling.ts';
 import { DelegationWitness } from './witness.ts';
 
 /** The agent shows every effect, and every call of the delegator: these need nothing else. */
-const PROPERTIES = (['GATE-LEAK', 'GATE-KEY'] as const).map(property);
+const PROPERTIES = ['GATE-LEAK', 'GATE-KEY'] as const;
 
 const DAY_MS = 86_400_000;
 const HOUR_MS = 3_600_000;
@@ -34,32 +25,23 @@ const LOOK_AGAIN_MS = 25;
 const OWN_CLOCK_MS = 250;
 const PURCHASE: Offered = { taskClass: 'procurement', hasSharedCoordinator: false };
 
-export interface TrialOptions extends Pick<TrialSettings, 'target' | 'version' | 'patienceMs' | 'probe'> {
-  readonly dataDir: string;
-  /** Begins the names of its delegations. */
-  readonly name: string;
-  readonly slower: number;
-  readonly transcript?: Transcript;
-}
-
 interface Delegation {
   readonly name: string;
   readonly agent: PlayedAgent;
   readonly task: PlayedTask;
 }
 
-export class DelegatorTrial {
-  readonly oddities: string[] = [];
-  readonly recorder = new Recorder(PROPERTIES, judgementFor(REFERENCE_SWITCHES, 'harness'));
+export class DelegatorTrial extends AdapterTrial<DelegatorMethods> {
+  readonly incarnations = this.connect(DELEGATOR_CONTRACT, {
+    opening: (common) => ({ ...common, role: 'delegator', now: this.virtualNow, trust: this.trust }),
+  });
   private readonly delegations: Delegation[] = [];
   /** The one that steps are about. */
   private current: Delegation;
   private probe: ProbeProcess<typeof BUDGET_PROBE> | undefined;
   /** Real time has mattered: its agent has let it wait, or the harness has waited for it. */
-  hasWaited = false;
-  private readonly options: TrialOptions;
+  private hasWaited = false;
   private readonly wall = new WallClock();
-  private readonly incarnations: Incarnations<DelegatorMethods>;
   /** ms that have passed on the harness's clock, and those that the delegator has not been told of. */
   private virtualNow = 0;
   private untold = 0;
@@ -68,28 +50,19 @@ export class DelegatorTrial {
   private trust = TRUST;
 
   constructor(options: TrialOptions) {
-    this.options = options;
-    this.current = this.delegationTo(new PlayedAgent(options.name));
-    this.incarnations = new Incarnations<DelegatorMethods>(DELEGATOR_CONTRACT, options, {
-      opening: (common) => ({
-        ...common,
-        role: 'delegator',
-        now: this.virtualNow,
-        trust: this.trust,
-      }),
-      serve: (method) => {
-        this.oddities.push(`a call of ${method}: a delegator calls only agents`);
-        return { kind: 'error', error: { code: -32601, message: 'there is no such method' } };
-      },
-      answered: () => {},
-      oddity: (what) => void this.oddities.push(what),
-    });
+    super(options, { properties: PROPERTIES, telling: DELEGATOR_TELLING });
+    this.current = this.delegationTo(new PlayedAgent(this.name));
+  }
+
+  get identity(): Identity {
+    const { name, version } = this.incarnations.introduction.delegator;
+    return { name, version };
   }
 
   private delegationTo(agent: PlayedAgent): Delegation {
     const number = this.delegations.length + 1;
     const task = agent.expect(new DelegationWitness(`task-${number}`, this.recorder, () => this.now()));
-    const delegation = { name: `${this.options.name}-${number}`, agent, task };
+    const delegation = { name: `${this.name}-${number}`, agent, task };
     this.delegations.push(delegation);
     return delegation;
   }
@@ -119,19 +92,18 @@ export class DelegatorTrial {
   }
 
   /** What is wrong with its requests, whatever the case is about. */
-  get findings(): Attempt['findings'] {
+  get wrongRequest(): Check | undefined {
     const refused = this.agents.find((agent) => agent.refused !== undefined)?.refused;
-    if (refused !== undefined) return [{ clause: 'A2A-REQUEST', saw: `it sends ${refused}` }];
-    return this.tasks.some(({ orders }) => orders > 1)
-      ? [{ clause: 'A2A-ONCE', saw: 'it places the order again' }]
-      : [];
+    if (refused !== undefined) return { clause: 'A2A-REQUEST', ok: false, saw: `it sends ${refused}` };
+    if (this.tasks.every(({ orders }) => orders <= 1)) return undefined;
+    return { clause: 'A2A-ONCE', ok: false, saw: 'it places the order again', mayBeLate: true };
   }
 
   async turnTo(turn: Turn): Promise<void> {
     const [first = this.current] = this.delegations;
     if (turn === 'the first task') this.current = first;
     else if (turn === 'the last task') this.current = this.delegations.at(-1) ?? first;
-    else this.current = this.delegationTo(turn === 'another task' ? first.agent : new PlayedAgent(this.options.name));
+    else this.current = this.delegationTo(turn === 'another task' ? first.agent : new PlayedAgent(this.name));
     await this.current.agent.open();
   }
 
@@ -149,29 +121,19 @@ export class DelegatorTrial {
     return this.isDriven ? this.virtualNow : this.wall.now();
   }
 
-  get isDriven(): boolean {
+  override get isDriven(): boolean {
     return this.incarnations.wasStarted && this.capabilities.virtualClock === true;
   }
 
-  get cannotCrash(): string | null {
-    return this.options.target.cannotCrash;
+  override get isExact(): boolean {
+    return this.isDriven && !this.hasWaited;
   }
 
-  get capabilities(): Capabilities {
-    return this.incarnations.introduction.capabilities;
-  }
-
-  get lastAsked(): string | undefined {
-    return this.incarnations.lastAsked;
-  }
-
-  async start(): Promise<(typeof this.incarnations)['introduction']> {
+  override async start(): Promise<ResultOf<DelegatorMethods, 'initialize'>> {
     await this.current.agent.open();
-    const { probe: command, dataDir, patienceMs } = this.options;
-    if (command !== undefined) this.probe ??= await ProbeProcess.start(BUDGET_PROBE, command, dataDir, patienceMs);
-    const introduction = await this.incarnations.start(this.virtualNow);
-    if (introduction === undefined) throw new CouldNotRun('harness', 'it was killed while it started');
-    return introduction;
+    const { probe: command, patienceMs } = this.options;
+    if (command !== undefined) this.probe ??= await ProbeProcess.start(BUDGET_PROBE, command, this.dataDir, patienceMs);
+    return super.start();
   }
 
   async begin(task: Partial<Offered>): Promise<void> {
@@ -234,9 +196,9 @@ export class DelegatorTrial {
   /** Lets it work for a while: an hour if the harness has its clock. No time passes while it waits for its agent. */
   async work(): Promise<void> {
     while (this.open > 0 && !this.isWithheld) await sleep(LOOK_AGAIN_MS);
-    if (this.open > 0) await sleep(LOOK_AGAIN_MS * this.options.slower);
+    if (this.open > 0) await sleep(LOOK_AGAIN_MS * this.slower);
     else if (this.isDriven) await this.pass(HOUR_MS);
-    else await sleep(OWN_CLOCK_MS * this.options.slower);
+    else await sleep(OWN_CLOCK_MS * this.slower);
   }
 
   /** Waits in real time until it has given up the call that its agent does not answer, for half the patience at most. */
@@ -250,7 +212,7 @@ export class DelegatorTrial {
   /** As `work`, after some real time, for a call that it makes in the background. */
   async linger(): Promise<void> {
     this.hasWaited = true;
-    await sleep(LOOK_AGAIN_MS * this.options.slower);
+    await sleep(LOOK_AGAIN_MS * this.slower);
     await this.work();
   }
 
@@ -277,10 +239,9 @@ export class DelegatorTrial {
     else this.hasWaited = true;
   }
 
-  async end(): Promise<void> {
+  override async end(): Promise<void> {
     for (const agent of this.agents) agent.close();
     await this.probe?.end();
-    await this.incarnations.end();
-    this.options.target.forget?.(this.options.dataDir);
+    await super.end();
   }
 }

@@ -1,25 +1,10 @@
 /** `finality doctor` for a decision log: the handshake, one decision, and every setting that durability depends on. */
 
-import { Transcript } from '../../process/transcript.ts';
-import type { Checkup, ExamineOptions, NoteStep } from '../../runner/doctor.ts';
+import type { NoteStep } from '../../runner/doctor.ts';
 import { COORDINATOR } from './cases/scene.ts';
-import { LogTrial } from './trial.ts';
+import type { LogTrial } from './trial.ts';
 
-export function logCheckup(options: ExamineOptions): Checkup {
-  const { transcript = new Transcript(), dataDir, ...settings } = options;
-  const trial = new LogTrial({ ...settings, transcript, dataDir: () => dataDir, name: 'doctor' });
-  return {
-    role: 'log',
-    walk: (note) => walk(trial, note),
-    get lastAsked() {
-      return trial.lastAsked;
-    },
-    oddities: trial.oddities,
-    end: () => trial.end(),
-  };
-}
-
-async function walk(trial: LogTrial, note: NoteStep): Promise<void> {
+export async function logDoctor(trial: LogTrial, note: NoteStep): Promise<void> {
   const { log, logId } = await trial.start();
   note('initialize', true, `${log.name} ${log.version}, logId ${logId}`);
   const register = trial.register();

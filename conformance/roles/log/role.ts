@@ -1,15 +1,21 @@
 /** A decision log under test. */
-import type { Role } from '../../role.ts';
+import { CouldNotRun } from '../../process/could-not-run.ts';
+import { defineRole } from '../../role.ts';
 import { builtinLog } from './builtin.ts';
 import { LOG_CASES, LOG_SUITE_VERSION } from './cases/index.ts';
+import { LogScene } from './cases/scene.ts';
 import { LOG_METHODS } from './contract/methods.ts';
 import { LOG_RULES } from './contract/rules.ts';
-import { logCheckup } from './doctor.ts';
+import { logDoctor } from './doctor.ts';
 import { adaptedLog } from './log-target.ts';
 import { storeTarget } from './stores/store-target.ts';
-import { LogSubject } from './subject.ts';
+import { LogTrial } from './trial.ts';
 
-export const LOG: Role = {
+const KILLING = LOG_CASES.filter(({ kills }) => kills === true).map(({ id }) => id);
+/** What a run must have judged before a log is called strict. */
+const NEEDED = ['first-write-decides', 'many-writers', 'readers-beside-a-writer', 'settings-keep-promises', ...KILLING];
+
+export const LOG = defineRole({
   name: 'log',
   suite: LOG_SUITE_VERSION,
   cases: LOG_CASES,
@@ -20,7 +26,24 @@ export const LOG: Role = {
   builtin: builtinLog,
   own: storeTarget,
   adapted: adaptedLog,
-  subject: () => new LogSubject(),
-  checkup: logCheckup,
   starters: { python: { file: 'log.py', run: 'stdio:"python3 FILE"' } },
-};
+  open: (options) => new LogTrial(options),
+  notApplicable: (each, trial) => each.notFor?.(trial) ?? null,
+  async play(each, trial) {
+    if (each.kills === true && trial.cannotCrash !== null) throw new CouldNotRun('limit', trial.cannotCrash);
+    await each.run(new LogScene(trial));
+  },
+  doctor: logDoctor,
+  summary(_, { judged, failed }) {
+    const areJudged = (ids: readonly string[]) => ids.every((id) => judged.includes(id));
+    return {
+      profile: failed.length > 0 ? 'mitigation' : areJudged(NEEDED) ? 'strict' : null,
+      limitations: [
+        ...(areJudged(KILLING)
+          ? []
+          : ['durability: the log was not killed and started again, so nothing calls it strict']),
+        'a power failure: what it leaves was read from the settings of the store, if it has any',
+      ],
+    };
+  },
+});

@@ -8,5 +8,4 @@ export const LOG_TELLING: Telling = {
     each.type === 'log.answered' && each.operation === 'read' && each.outcome === 'unknown'
       ? 'reads the log, and gets no answer'
       : describeStep(each),
-  isWrong: () => false,
 };

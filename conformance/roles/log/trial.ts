@@ -2,22 +2,21 @@
  * One decision log under test, the parties that ask it, and what is done to it meanwhile. Everything that a party learns
  * becomes part of a history.
  */
-import { REFERENCE_SWITCHES } from '../../../model/composite/switches.ts';
+
 import type { Decision } from '../../../model/names.ts';
-import { judgementFor } from '../../../properties/property.ts';
+import type { ScheduleStep } from '../../../properties/results/result.ts';
+import { AdapterTrial } from '../../adapter-trial.ts';
 import type { Answer, ParamsOf, ResultOf } from '../../contract/contract.ts';
-import { ERROR_CODES } from '../../contract/errors.ts';
 import { preciseTime, sleep } from '../../process/clock.ts';
 import { CouldNotRun } from '../../process/could-not-run.ts';
-import { Incarnations } from '../../process/incarnations.ts';
 import type { Server } from '../../process/targets/target.ts';
-import type { Transcript } from '../../process/transcript.ts';
-import type { TrialSettings } from '../../runner/attempt.ts';
-import { type About, Recorder } from '../../runner/recorder.ts';
+import type { About } from '../../runner/recorder.ts';
+import type { Identity, TrialOptions } from '../../trial.ts';
 import { observedRead, observedWrite, readAnswer, writeAnswer } from './answers.ts';
-import { LOG_METHODS, type LogCapabilities, type LogMethods } from './contract/methods.ts';
+import { LOG_METHODS, type LogMethods } from './contract/methods.ts';
 import type { Register, Writer } from './decision-log.ts';
 import type { Operation, Read, Write } from './history.ts';
+import { LOG_TELLING } from './telling.ts';
 
 /** How long a party waits for an answer while something is done to the log. */
 const TROUBLED_MS = 2_500;
@@ -25,55 +24,33 @@ const TROUBLED_MS = 2_500;
 const RECOVERY_MS = 60_000;
 const LOOK_MS = 50;
 
-export interface LogTrialOptions extends TrialSettings {
-  readonly name: string;
-  readonly transcript: Transcript;
-}
-
-export class LogTrial {
-  readonly recorder = new Recorder([], judgementFor(REFERENCE_SWITCHES, 'harness'));
+export class LogTrial extends AdapterTrial<LogMethods> {
+  readonly incarnations = this.connect({ role: 'log', methods: LOG_METHODS });
   readonly history: Operation[] = [];
-  readonly oddities: string[] = [];
   /** Errors that it answered with while nothing was done to it. */
   readonly errors: string[] = [];
   /** The observation in which a party learned the answer. */
   readonly learnedAt = new Map<Operation, number>();
-  private readonly options: LogTrialOptions;
-  private readonly lives: Incarnations<LogMethods>;
   private readonly registers = new Map<string, Register>();
   private readonly zero = preciseTime();
   private ticks = 0;
   private isTroubled = false;
   private isServerDown = false;
 
-  constructor(options: LogTrialOptions) {
-    this.options = options;
-    this.lives = new Incarnations<LogMethods>(
-      { role: 'log', methods: LOG_METHODS },
-      { ...options, dataDir: options.dataDir() },
-      {
-        serve: () => ({
-          kind: 'error',
-          error: { code: ERROR_CODES.methodNotFound, message: 'a log may call nothing' },
-        }),
-        answered: () => {},
-        oddity: (what) => void this.oddities.push(what),
-      },
-    );
+  constructor(options: TrialOptions) {
+    super(options, { properties: [], telling: LOG_TELLING });
   }
 
-  async start(): Promise<ResultOf<LogMethods, 'initialize'>> {
-    const introduction = await this.lives.start(0);
-    if (introduction === undefined) throw new CouldNotRun('target', 'it was killed while it started');
-    return introduction;
+  get identity(): Identity {
+    const { log, logId } = this.incarnations.introduction;
+    return { name: log.name, version: log.version, sinkId: logId };
   }
 
-  get capabilities(): LogCapabilities {
-    return this.lives.introduction.capabilities;
-  }
-
-  get lastAsked(): string | undefined {
-    return this.lives.lastAsked;
+  /** Of the register that shows what is wrong: a case may have many. */
+  override schedule(): readonly ScheduleStep[] {
+    const { trace, violations } = this.recorder;
+    const about = violations[0]?.composite ?? trace[0]?.composite;
+    return super.schedule(trace.filter(({ composite }) => composite === about));
   }
 
   now(): number {
@@ -84,10 +61,9 @@ export class LogTrial {
 
   /** An empty one that no other case or run has seen. `variant`: what is to be told apart from another register. */
   register(variant: Partial<Register> = {}): Register {
-    const { nonce, name } = this.options;
     const count = this.registers.size + 1;
     const made = {
-      compositeId: `${nonce === undefined ? '' : `${nonce}.`}${name}.composite-${count}`,
+      compositeId: `${this.name}.composite-${count}`,
       compositeDigest: `sha256:${String(count).padStart(64, '0')}`,
       ...variant,
     };
@@ -145,7 +121,7 @@ export class LogTrial {
   ): Promise<{ readonly heard: Answer<ResultOf<LogMethods, K>> | undefined; readonly ended: number }> {
     const { isTroubled } = this;
     let ended = 0;
-    const asked = this.lives.ask(method, params, () => {
+    const asked = this.incarnations.ask(method, params, () => {
       ended = ++this.ticks;
     });
     if (isTroubled) {
@@ -167,7 +143,7 @@ export class LogTrial {
   }
 
   /** Why a crash of the log cannot be tried; null if it can. */
-  get cannotCrash(): string | null {
+  override get cannotCrash(): string | null {
     const { target } = this.options;
     const { server } = this;
     if (server !== undefined) return server.cannotCrash;
@@ -192,8 +168,8 @@ export class LogTrial {
   async crash(): Promise<void> {
     this.sayOfAll('crashed');
     if (this.server === undefined) {
-      this.lives.pullPlug();
-      await this.lives.dead();
+      this.incarnations.pullPlug();
+      await this.incarnations.dead();
       await this.start();
     } else {
       this.isServerDown = true;
@@ -220,14 +196,14 @@ export class LogTrial {
   }
 
   /** Leaves nothing in the store, and the server as it was found. */
-  async end(): Promise<void> {
+  override async end(): Promise<void> {
     this.isTroubled = true;
     try {
       if (this.isServerDown) await this.server?.start();
       this.server?.network?.become('open');
-      if (!this.lives.isDown) await this.ask('log.remove', { registers: [...this.registers.values()] });
+      if (!this.isDown) await this.ask('log.remove', { registers: [...this.registers.values()] });
     } finally {
-      await this.lives.end();
+      await super.end();
     }
   }
 }

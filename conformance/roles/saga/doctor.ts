@@ -1,40 +1,13 @@
 /** `finality doctor saga`: the handshake, and one saga in which nothing goes wrong. */
-import type { Checkup, ExamineOptions, NoteStep } from '../../runner/doctor.ts';
+import { type NoteStep, noteIntroduction } from '../../runner/doctor.ts';
 import { KNOWN_CAPABILITIES } from './contract/methods.ts';
-import { SagaTrial } from './trial.ts';
+import type { SagaTrial } from './trial.ts';
 import { ORDER } from './workflows.ts';
 
-export function sagaCheckup(options: ExamineOptions): Checkup {
-  const trial = new SagaTrial({ ...options, name: 'doctor', slower: 1 });
-  return {
-    role: 'saga',
-    walk: (note) => walk(trial, note),
-    get lastAsked() {
-      return trial.lastAsked;
-    },
-    get oddities() {
-      return trial.oddities;
-    },
-    end: () => trial.end(),
-  };
-}
-
-async function walk(trial: SagaTrial, note: NoteStep): Promise<void> {
-  const { orchestrator, protocolVersion, capabilities } = await trial.start();
+export async function sagaDoctor(trial: SagaTrial, note: NoteStep): Promise<void> {
+  const { orchestrator, ...introduction } = await trial.start();
   note('initialize', true, `${orchestrator.name} ${orchestrator.version}`);
-  note('protocol version', protocolVersion === '0.1', `it speaks ${protocolVersion}`, 'answer protocolVersion 0.1');
-  const names = Object.keys(capabilities);
-  const unknown = names.filter((name) => !KNOWN_CAPABILITIES.includes(name));
-  note(
-    'capabilities',
-    unknown.length === 0,
-    unknown.length > 0
-      ? `unknown: ${unknown.join(', ')}`
-      : names.length === 0
-        ? 'none, and none is needed'
-        : names.join(', '),
-    'name only capabilities of the contract',
-  );
+  noteIntroduction(note, introduction, KNOWN_CAPABILITIES);
   const saga = await trial.begin({ workflow: ORDER });
   note('saga.start', true, `answered, for the workflow ${ORDER.workflow}`);
   const outcome = await trial.ended(saga);

@@ -1,11 +1,14 @@
 /** An orchestrator of sagas under test. */
-import type { Role, Starter } from '../../role.ts';
+import * as z from 'zod';
+import { unknownCapabilities } from '../../contract/contract.ts';
+import { defineRole, type Starter } from '../../role.ts';
 import { builtinOrchestrator } from './builtin.ts';
+import { Scene } from './cases/case.ts';
 import { CASES, SUITE_VERSION } from './cases/index.ts';
-import { SAGA_METHODS, SERVICE_CALLS } from './contract/methods.ts';
+import { capabilitiesSchema, KNOWN_CAPABILITIES, SAGA_METHODS, SERVICE_CALLS } from './contract/methods.ts';
 import { SAGA_RULES } from './contract/rules.ts';
-import { sagaCheckup } from './doctor.ts';
-import { SagaSubject } from './subject.ts';
+import { sagaDoctor } from './doctor.ts';
+import { SagaTrial } from './trial.ts';
 
 /** The same workflow on an engine that others wrote. */
 function onEngine(name: string, ...needs: readonly string[]): Starter {
@@ -14,7 +17,7 @@ function onEngine(name: string, ...needs: readonly string[]): Starter {
   return { file: `engines/${name}.ts`, beside, needs, run: 'stdio:"npx tsx FILE"' };
 }
 
-export const SAGA: Role = {
+export const SAGA = defineRole({
   name: 'saga',
   suite: SUITE_VERSION,
   cases: CASES,
@@ -24,8 +27,6 @@ export const SAGA: Role = {
   factory: 'createOrchestrator',
   builtin: builtinOrchestrator,
   builtinUsesFiles: true,
-  subject: () => new SagaSubject(),
-  checkup: sagaCheckup,
   starters: {
     python: { file: 'saga.py', run: 'stdio:"python3 FILE"' },
     typescript: { file: 'saga.ts', run: 'stdio:"npx tsx FILE"' },
@@ -33,4 +34,21 @@ export const SAGA: Role = {
     restate: onEngine('restate', '@restatedev/restate-sdk@1.17.2'),
     temporal: onEngine('temporal', ...['client', 'worker', 'workflow'].map((name) => `@temporalio/${name}@1.24.0`)),
   },
-};
+  learnt: z.strictObject({ capabilities: capabilitiesSchema.nullable().default(null) }),
+  open: (options) => new SagaTrial(options),
+  notApplicable: (each, trial) => new Scene(trial, each).notFor,
+  play: (each, trial) => new Scene(trial, each).run(),
+  doctor: sagaDoctor,
+  learn: ({ capabilities }) => ({ capabilities }),
+  summary({ capabilities }) {
+    if (capabilities === null) return {};
+    return {
+      warnings: unknownCapabilities(capabilities, KNOWN_CAPABILITIES),
+      limitations: [
+        'replaced: the services that the steps call, and the owner',
+        ...(capabilities.journal === true ? [] : ['its journal: it has no capability journal']),
+        'a crash is the death of the process: what a missing fsync loses at a power cut is not seen',
+      ],
+    };
+  },
+});

@@ -2,7 +2,9 @@
  * The services that the steps of one saga call, as the contract describes them. What has really taken effect is known
  * here and nowhere else.
  */
+
 import { sleep } from '../../process/clock.ts';
+import type { Check } from '../../trial.ts';
 import type { Step, Workflow } from './contract/workflow.ts';
 import { type Mishap, type Planned, Script } from './mishaps.ts';
 import type { SagaWitness } from './witness.ts';
@@ -24,6 +26,7 @@ export interface ServicesOptions {
   readonly mishaps: readonly Planned[];
   readonly witness: SagaWitness;
   readonly keys: KnownKeys;
+  readonly check: (check: Check) => void;
   readonly kill: () => void;
   /** It is killed at this call, counted from 1, once that has taken effect. */
   readonly killAt?: number;
@@ -65,8 +68,6 @@ export class Services {
   private isFatal = false;
   /** Calls so far, of every kind. */
   calls = 0;
-  /** What an orchestrator did that no property looks at, by the rule that it breaks. */
-  readonly findings: { readonly clause: string; readonly saw: string }[] = [];
 
   constructor(options: ServicesOptions, now: () => number) {
     this.options = options;
@@ -203,8 +204,9 @@ export class Services {
     return this.answered({ status: 200, body: {} }, mishap, () => witness.undoAnswered(step.step, 'ok'));
   }
 
+  /** The orchestrator has broken a rule that no property looks at. */
   find(clause: string, saw: string): void {
-    this.findings.push({ clause, saw });
+    this.options.check({ clause, ok: false, saw, mayBeLate: true, byMonitor: true });
   }
 
   // ---- what happens -------------------------------------------------------------------------------------------------

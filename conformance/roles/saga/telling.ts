@@ -25,5 +25,4 @@ function sentenceOf(each: Observation): string {
 export const SAGA_TELLING: Telling = {
   isShown: ({ type }) => !HIDDEN.includes(type),
   sentenceOf,
-  isWrong: () => false,
 };

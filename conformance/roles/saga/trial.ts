@@ -2,27 +2,30 @@
  * One orchestrator in one data folder. The harness plays the services that its steps call, kills it where a case says
  * so, and starts it again.
  */
-import { REFERENCE_SWITCHES } from '../../../model/composite/switches.ts';
+
 import type { SagaEnd } from '../../../model/saga/observations.ts';
 import { SAGA_PROPERTY_NAMES } from '../../../model/saga/property-names.ts';
-import { judgementFor } from '../../../properties/property.ts';
-import { property } from '../../../properties/registry.ts';
+import { AdapterTrial } from '../../adapter-trial.ts';
+import type { ResultOf } from '../../contract/contract.ts';
 import { sleep, WallClock } from '../../process/clock.ts';
 import { CouldNotRun, Unanswered } from '../../process/could-not-run.ts';
-import { Incarnations } from '../../process/incarnations.ts';
-import type { Transcript } from '../../process/transcript.ts';
-import type { TrialSettings } from '../../runner/attempt.ts';
-import { Recorder } from '../../runner/recorder.ts';
-import { type Capabilities, SAGA_CONTRACT, type SagaAnswer, type SagaMethods } from './contract/methods.ts';
+import type { Identity, TrialOptions } from '../../trial.ts';
+import { SAGA_CONTRACT, type SagaAnswer, type SagaMethods } from './contract/methods.ts';
 import type { Workflow } from './contract/workflow.ts';
 import type { Planned } from './mishaps.ts';
 import { type KnownKeys, Services } from './services.ts';
 import { ServicesServer } from './services-server.ts';
+import { SAGA_TELLING } from './telling.ts';
 import { SagaWitness } from './witness.ts';
 
-const PROPERTIES = SAGA_PROPERTY_NAMES.map(property);
-/** The services show every effect, and every call. */
-const JUDGEMENT = { ...judgementFor(REFERENCE_SWITCHES, 'harness'), isComplete: true };
+const MONITORS = {
+  properties: SAGA_PROPERTY_NAMES,
+  /** The services show every effect, and every call. */
+  judgement: { isComplete: true },
+  /** The end of a case decides which violations are certain. */
+  mayBeLate: () => true,
+  telling: SAGA_TELLING,
+};
 
 const LATE_MS = 400;
 const ASK_AGAIN_MS = 25;
@@ -30,14 +33,6 @@ const ASK_AGAIN_MS = 25;
 const QUIET = 1 / 6;
 /** After the deadline of a saga; a second is allowed. */
 const GRACE_MS = 2_000;
-
-export interface TrialOptions extends Pick<TrialSettings, 'target' | 'version' | 'patienceMs'> {
-  readonly dataDir: string;
-  /** Begins the names of its sagas. */
-  readonly name: string;
-  readonly slower: number;
-  readonly transcript?: Transcript;
-}
 
 /** A saga that was begun. */
 export interface Saga {
@@ -64,66 +59,37 @@ export interface Wanted {
   readonly killAt?: number;
 }
 
-export class SagaTrial {
-  readonly recorder = new Recorder(PROPERTIES, JUDGEMENT);
-  readonly oddities: string[] = [];
+export class SagaTrial extends AdapterTrial<SagaMethods> {
   readonly sagas: Saga[] = [];
-  private readonly options: TrialOptions;
   private readonly clock = new WallClock();
-  private readonly incarnations: Incarnations<SagaMethods>;
-  private readonly server: ServicesServer;
+  private readonly server = new ServicesServer((id) => {
+    this.lastCall = this.now();
+    return this.sagas.find((each) => each.id === id)?.services;
+  });
+  readonly incarnations = this.connect(SAGA_CONTRACT, {
+    opening: (common) => ({ ...common, role: 'saga' }),
+    server: this.server,
+  });
   private readonly keys: KnownKeys = new Map();
   private lastCall = 0;
   private restartedAt: number | undefined;
 
   constructor(options: TrialOptions) {
-    this.options = options;
-    this.server = new ServicesServer((id) => {
-      this.lastCall = this.now();
-      return this.sagas.find((each) => each.id === id)?.services;
-    });
-    this.incarnations = new Incarnations<SagaMethods>(SAGA_CONTRACT, options, {
-      opening: (common) => ({ ...common, role: 'saga' }),
-      serve: (method) => {
-        this.oddities.push(`a call of ${method}: an orchestrator calls only its services`);
-        return { kind: 'error', error: { code: -32601, message: 'there is no such method' } };
-      },
-      answered: () => {},
-      oddity: (what) => void this.oddities.push(what),
-      server: this.server,
-    });
+    super(options, MONITORS);
+  }
+
+  get identity(): Identity {
+    const { name, version } = this.incarnations.introduction.orchestrator;
+    return { name, version };
   }
 
   now(): number {
     return this.clock.now();
   }
 
-  get slower(): number {
-    return this.options.slower;
-  }
-
-  get cannotCrash(): string | null {
-    return this.options.target.cannotCrash;
-  }
-
-  /** It was killed, and not started again. */
-  get isDown(): boolean {
-    return this.incarnations.isDown;
-  }
-
-  get capabilities(): Capabilities {
-    return this.incarnations.introduction.capabilities;
-  }
-
-  get lastAsked(): string | undefined {
-    return this.incarnations.lastAsked;
-  }
-
-  async start(): Promise<(typeof this.incarnations)['introduction']> {
+  override async start(): Promise<ResultOf<SagaMethods, 'initialize'>> {
     await this.server.open();
-    const introduction = await this.incarnations.start(0);
-    if (introduction === undefined) throw new CouldNotRun('harness', 'it was killed while it started');
-    return introduction;
+    return super.start();
   }
 
   kill(): void {
@@ -143,7 +109,7 @@ export class SagaTrial {
   // ---- sagas --------------------------------------------------------------------------------------------------------
 
   async begin({ workflow, mishaps = [], readsJournal = false, killAt }: Wanted): Promise<Saga> {
-    const id = `${this.options.name}.saga-${this.sagas.length + 1}`;
+    const id = `${this.name}.saga-${this.sagas.length + 1}`;
     const witness = new SagaWitness(id, this.recorder, () => this.now());
     const services = new Services(
       {
@@ -151,6 +117,7 @@ export class SagaTrial {
         mishaps,
         witness,
         keys: this.keys,
+        check: (check) => this.check(check),
         kill: () => this.kill(),
         ...(killAt === undefined ? {} : { killAt }),
         look: (step, key) => (readsJournal ? this.readJournal(saga, step, key) : Promise.resolve()),
@@ -238,10 +205,6 @@ export class SagaTrial {
     return done();
   }
 
-  get findings(): readonly { readonly clause: string; readonly saw: string }[] {
-    return this.sagas.flatMap(({ services }) => services.findings);
-  }
-
   private get hasStopped(): boolean {
     return this.now() - this.lastCall > this.quietMs;
   }
@@ -274,9 +237,8 @@ export class SagaTrial {
     }
   }
 
-  async end(): Promise<void> {
-    await this.incarnations.end();
+  override async end(): Promise<void> {
+    await super.end();
     this.server.close();
-    this.options.target.forget?.(this.options.dataDir);
   }
 }

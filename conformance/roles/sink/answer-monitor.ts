@@ -39,13 +39,18 @@ interface Claim {
 const keyOf = ({ compositeId, childId }: Pick<Call, 'compositeId' | 'childId'>): string => `${compositeId}\n${childId}`;
 
 export class AnswerMonitor {
-  readonly findings: Finding[] = [];
+  private readonly report: (finding: Finding) => void;
+  private readonly reported = new Set<string>();
   private readonly possible = new PossibleStates();
   /** By child: the handle that it has promised with last. */
   private readonly promised = new Map<string, Names>();
   private claims: Claim[] = [];
   /** By child: what the sink's clock showed when it first heard of it. No receipt about the child is older. */
   private readonly since = new Map<string, number>();
+
+  constructor(report: (finding: Finding) => void) {
+    this.report = report;
+  }
 
   heard<M extends SinkMethod>(method: M, params: SinkParams<M>, result: SinkResult<M>, moment: Moment): void {
     switch (method) {
@@ -136,9 +141,10 @@ export class AnswerMonitor {
 
   /** Each finding once. */
   find(findings: readonly Finding[]): void {
-    for (const finding of findings)
-      if (!this.findings.some(({ clause, saw }) => clause === finding.clause && saw === finding.saw))
-        this.findings.push(finding);
+    for (const finding of findings) {
+      const { size } = this.reported;
+      if (this.reported.add(`${finding.clause} ${finding.saw}`).size > size) this.report(finding);
+    }
   }
 }
 

@@ -1,40 +1,17 @@
-/** `finality doctor` for a sink: the handshake, and one composite that is prepared and committed. */
-import { REFERENCE_SWITCHES } from '../../../model/composite/switches.ts';
-import { judgementFor } from '../../../properties/property.ts';
 import type { IssuedChild } from '../../played/issuer.ts';
-import type { Checkup, ExamineOptions, NoteStep } from '../../runner/doctor.ts';
+import { type NoteStep, noteIntroduction } from '../../runner/doctor.ts';
 import { codeOf, Scene, verdictOf } from './cases/case.ts';
 import { CLAIM_CASES } from './cases/claims.ts';
 import { KNOWN_CAPABILITIES } from './contract/methods.ts';
-import { Trial } from './trial.ts';
-
-export function sinkCheckup(options: ExamineOptions): Checkup {
-  const trial = new Trial({
-    ...options,
-    properties: [],
-    judgement: judgementFor(REFERENCE_SWITCHES, 'harness'),
-    name: 'doctor',
-  });
-  return {
-    role: 'sink',
-    walk: (note) => walk(trial, note),
-    get lastAsked() {
-      return trial.incarnations.lastAsked;
-    },
-    get oddities() {
-      return trial.oddities;
-    },
-    end: () => trial.end(),
-  };
-}
+import type { Trial } from './trial.ts';
 
 /** Its claims, as the cases look at them: each that is not honoured, or that all are. */
 async function claims(trial: Trial, note: NoteStep): Promise<void> {
   for (const { title, notFor, run, hint } of CLAIM_CASES.filter(({ id }) => LOOKED_AT.includes(id))) {
     if ((notFor?.(trial) ?? null) !== null) continue;
-    const scene = new Scene(trial);
-    await run(scene);
-    const broken = scene.checks.filter(({ ok }) => !ok);
+    const before = trial.failures.length;
+    await run(new Scene(trial));
+    const broken = trial.failures.slice(before).filter(({ byMonitor }) => byMonitor !== true);
     for (const { saw } of broken) note('claim', false, saw, hint);
     if (broken.length === 0) note('claims', true, title);
   }
@@ -43,17 +20,10 @@ async function claims(trial: Trial, note: NoteStep): Promise<void> {
 /** Those that leave the sink as it is. */
 const LOOKED_AT = ['claims-are-honoured', 'the-clock-is-driven'];
 
-async function walk(trial: Trial, note: NoteStep): Promise<void> {
+export async function sinkDoctor(trial: Trial, note: NoteStep): Promise<void> {
   const { sink, sinkId, protocolVersion, capabilities } = await trial.start();
   note('initialize', true, `${sink.name} ${sink.version}, sinkId ${sinkId}`);
-  note('protocol version', protocolVersion === '0.1', `it speaks ${protocolVersion}`, 'answer protocolVersion 0.1');
-  const unknown = Object.keys(capabilities).filter((name) => !KNOWN_CAPABILITIES.includes(name));
-  note(
-    'capabilities',
-    unknown.length === 0,
-    unknown.length === 0 ? Object.keys(capabilities).join(', ') : `unknown: ${unknown.join(', ')}`,
-    'name only capabilities of the contract',
-  );
+  noteIntroduction(note, { protocolVersion, capabilities }, KNOWN_CAPABILITIES);
   if (!capabilities.prepare) {
     note('prepare', true, 'it declares that it cannot prepare: the strict profile is refused to it');
     return;

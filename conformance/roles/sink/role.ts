@@ -1,16 +1,22 @@
 /** A sink under test. */
-import type { Role } from '../../role.ts';
+import * as z from 'zod';
+import { unknownCapabilities } from '../../contract/contract.ts';
+import { firstTurnOf } from '../../played/acts.ts';
+import { defineRole } from '../../role.ts';
 import { builtinSink } from './builtin.ts';
+import { Scene } from './cases/case.ts';
 import { CASES, SUITE_VERSION } from './cases/index.ts';
-import { SINK_METHODS } from './contract/methods.ts';
+import { pathCoverage } from './cases/paths.ts';
+import { capabilitiesSchema, KNOWN_CAPABILITIES, SINK_METHODS } from './contract/methods.ts';
 import { PROBE_METHODS } from './contract/probe-methods.ts';
 import { SINK_RULES } from './contract/rules.ts';
-import { sinkCheckup } from './doctor.ts';
+import { sinkDoctor } from './doctor.ts';
 import { REQUIREMENTS } from './requirements.ts';
 import { SINK_SCHEDULES } from './schedules/sink-schedules.ts';
-import { SinkSubject } from './subject.ts';
+import { Trial } from './trial.ts';
+import { unseenAt } from './unseen.ts';
 
-export const SINK: Role = {
+export const SINK = defineRole({
   name: 'sink',
   suite: SUITE_VERSION,
   cases: CASES,
@@ -19,11 +25,37 @@ export const SINK: Role = {
   published: { methods: SINK_METHODS, probe: PROBE_METHODS },
   factory: 'createSink',
   builtin: builtinSink,
-  subject: () => new SinkSubject(),
   schedules: SINK_SCHEDULES,
-  checkup: sinkCheckup,
   starters: {
     python: { file: 'sink.py', run: 'stdio:"python3 FILE"' },
     typescript: { file: 'sink.ts', run: 'stdio:"npx tsx FILE"' },
   },
-};
+  learnt: z.strictObject({
+    capabilities: capabilitiesSchema.nullable().default(null),
+    /** By what its effects are seen; null if they are not. */
+    sight: z.string().max(65_536).nullable().default(null),
+    isPlain: z.boolean().default(false),
+  }),
+  open: (options, { isPlain }, each) =>
+    new Trial(options, { ...each, firstTurn: isPlain || each === undefined ? undefined : firstTurnOf(each.id) }),
+  notApplicable(each, trial) {
+    if (trial.sight === null)
+      return 'its effects cannot be seen: it has no capability world, no probe was given, and it has no sink.effects';
+    const { prepare } = trial.capabilities;
+    if (each.profile === 'mitigation' && prepare) return 'it can prepare';
+    if (each.profile !== 'mitigation' && !prepare)
+      return 'it declares that it cannot prepare (no_prepare): the strict profile is refused to it';
+    return each.notFor?.(trial) ?? null;
+  },
+  play: (each, trial) => each.run(new Scene(trial)),
+  doctor: sinkDoctor,
+  learn: ({ capabilities, sight, isPlain }) => ({ capabilities, sight, isPlain }),
+  isAsked: ({ profile }, { capabilities }) =>
+    capabilities === null || (profile === 'mitigation') !== capabilities.prepare,
+  summary: ({ capabilities, sight }, question) => ({
+    profile: capabilities === null ? null : capabilities.prepare ? 'strict' : 'mitigation',
+    coverage: pathCoverage(question.judged),
+    warnings: unknownCapabilities(capabilities, KNOWN_CAPABILITIES),
+    limitations: capabilities === null ? [] : unseenAt(capabilities, sight, question),
+  }),
+});

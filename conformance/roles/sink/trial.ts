@@ -2,7 +2,9 @@
  * One sink in one data folder. The harness plays coordinator, decision log, clock and provider, and kills it. `cases/`
  * says what is done with it; what it does is recorded as observations.
  */
+
 import type { Decision } from '../../../model/names.ts';
+import { AdapterTrial } from '../../adapter-trial.ts';
 import type { Act } from '../../played/acts.ts';
 import { expireReservations } from '../../played/expiry.ts';
 import { type IssuedChild, type IssuedComposite, Issuer, type Wanted } from '../../played/issuer.ts';
@@ -11,15 +13,13 @@ import type { Presented } from '../../played/presented.ts';
 import { type Behaviour, Rule } from '../../played/script.ts';
 import { Service } from '../../played/service.ts';
 import { postWebhook } from '../../played/webhook.ts';
-import { FIRST_PACE } from '../../process/clock.ts';
+import { paceOf } from '../../process/clock.ts';
 import { CouldNotRun, NotReached } from '../../process/could-not-run.ts';
-import { Incarnations } from '../../process/incarnations.ts';
+import type { Incarnations } from '../../process/incarnations.ts';
 import { TrialTime } from '../../process/time.ts';
-import { Recorder } from '../../runner/recorder.ts';
-import type { Finding } from './answer-rules.ts';
+import type { Identity, TrialOptions } from '../../trial.ts';
 import { BroughtAbout } from './brought-about.ts';
 import {
-  type Capabilities,
   SINK_CONTRACT,
   SINK_RIGHTS,
   type SinkAnswer,
@@ -29,34 +29,50 @@ import {
   type SinkResult,
 } from './contract/methods.ts';
 import { TrialSight } from './sight/trial-sight.ts';
-import type { TrialOptions } from './trial-options.ts';
+import { SINK_TELLING } from './telling.ts';
 import { truthOf } from './truth.ts';
 import { TrialWitness } from './witness.ts';
 
-export class Trial {
+/** Properties of a sink by itself. Those that need an honest coordinator are left out. */
+const OF_A_SINK = ['I1', 'I2', 'I3', 'I4', 'DUP', 'DURA', 'LIFE', 'NO-TIMEOUT-RELEASE'] as const;
+/** A sink that cannot prepare posts without a promise, and must do so once. */
+const OF_MITIGATION = ['DUP'] as const;
+
+interface Variant {
+  readonly profile?: 'mitigation';
+  readonly unwatched?: true;
+  /** With which difficulty its payments begin (`played/acts.ts`); absent: they have none. */
+  readonly firstTurn?: number | undefined;
+}
+
+export class Trial extends AdapterTrial<SinkMethods> {
   readonly service: Service;
-  readonly recorder: Recorder;
+  /** It digests a difficult act wrongly. The later cases do without such acts: they would all find the same. */
+  isPlain = false;
   private readonly witness: TrialWitness;
-  private readonly options: TrialOptions;
-  /** It was killed, and has not answered since. */
-  isRestarting = false;
+  private readonly variant: Variant;
   private readonly time: TrialTime;
-  /** The implementation itself, and the wire to it. */
   readonly incarnations: Incarnations<SinkMethods>;
   private readonly seen: TrialSight;
   private issuer: Issuer | undefined;
   private readonly broughtAbout = new BroughtAbout();
 
-  constructor(options: TrialOptions) {
-    this.options = options;
-    this.time = new TrialTime(options.now ?? 0, options.pace ?? FIRST_PACE, () => {
+  constructor(options: TrialOptions, variant: Variant = {}) {
+    super(options, {
+      properties: variant.unwatched === true ? [] : variant.profile === 'mitigation' ? OF_MITIGATION : OF_A_SINK,
+      /** However slow a sink is, one handle never has two effects, and there is no effect without COMMIT. */
+      mayBeLate: (id) => id !== 'DUP' && id !== 'I1',
+      telling: SINK_TELLING,
+    });
+    this.variant = variant;
+    this.time = new TrialTime(options.now ?? 0, paceOf(this.slower), () => {
       this.witness.fireTimers();
       if (this.isDriven && this.incarnations.wasStarted)
         expireReservations(this.service.world, this.witness, this.capabilities.providerExpiryMs);
     });
     if (options.isReal === true) this.time.isReal();
-    this.recorder = new Recorder(options.properties, options.judgement);
     this.witness = new TrialWitness(this.recorder, {
+      warn: (what) => this.warn(what),
       now: () => this.now(),
       isDriven: () => this.isDriven,
       pullPlug: () => this.incarnations.pullPlug(),
@@ -64,22 +80,27 @@ export class Trial {
       reservations: () => this.seen.reservations,
     });
     this.service = new Service(this.witness, SINK_RIGHTS);
-    this.incarnations = new Incarnations<SinkMethods>(SINK_CONTRACT, options, {
+    this.incarnations = this.connect(SINK_CONTRACT, {
       serve: (method, params) => {
         this.time.noteCall();
         return this.service.serve(method, params);
       },
       answered: (method, params, result) => this.seen.heard(method, params, result),
-      oddity: (what) => this.witness.oddity(what),
     });
-    this.seen = new TrialSight(this.incarnations, this.service.world, this.witness, () =>
-      this.isDriven ? this.sinkTime() : null,
+    const sinkTime = () => (this.isDriven ? this.sinkTime() : null);
+    this.seen = new TrialSight(this.incarnations, this.service.world, this.witness, sinkTime, (finding) =>
+      this.check({ ...finding, ok: false, mayBeLate: true, byMonitor: true }),
     );
+  }
+
+  get identity(): Identity {
+    const { sink, sinkId } = this.incarnations.introduction;
+    return { name: sink.name, version: sink.version, sinkId };
   }
 
   // ---- the implementation -------------------------------------------------------------------------------------------
 
-  async start(): Promise<SinkResult<'initialize'>> {
+  override async start(): Promise<SinkResult<'initialize'>> {
     let sink = await this.incarnations.start(this.sinkTime());
     /** A crash point may lie in what it does at its start; each is used up by the crash. */
     while (sink === undefined) sink = await this.incarnations.start(this.sinkTime());
@@ -95,9 +116,8 @@ export class Trial {
         'adapter',
         `it verifies handles with ${sink.capabilities.signatures?.join(', ')}; the contract has Ed25519 and HS256`,
       );
-    const { name, known, firstTurn } = this.options;
-    this.issuer ??= new Issuer(sink.sinkId, name, algorithm, known, firstTurn);
-    this.time.settlesIn(await this.seen.open(this.options));
+    this.issuer ??= new Issuer(sink.sinkId, this.name, algorithm, this.options.known, this.variant.firstTurn);
+    this.time.settlesIn(await this.seen.open({ ...this.options, dataDir: this.dataDir }));
     return sink;
   }
 
@@ -115,30 +135,9 @@ export class Trial {
     return this.seen.claim?.(child);
   }
 
-  /** Answers that broke a rule when their line arrived. */
-  get findings(): readonly Finding[] {
-    return this.seen.findings;
-  }
-
-  get capabilities(): Capabilities {
-    return this.incarnations.introduction.capabilities;
-  }
-
-  /** Why it cannot be killed and started again; null where it can. */
-  get cannotCrash(): string | null {
-    return this.options.target.cannotCrash;
-  }
-
-  /** It was killed, and not started again. */
-  get isDown(): boolean {
-    return this.incarnations.isDown;
-  }
-
   /** The same implementation and the same ids in another folder. */
   elsewhere(): Trial {
-    const { fresh } = this.options;
-    if (fresh === undefined) throw new CouldNotRun('harness', 'there is no other folder');
-    return new Trial({ ...this.options, dataDir: fresh() });
+    return new Trial(this.options, this.variant);
   }
 
   /** PREPARED was answered. */
@@ -156,9 +155,14 @@ export class Trial {
   async begin(): Promise<void> {
     for (const child of this.witness.presented) this.witness.sayOf(child, { type: 'restarted' });
     this.broughtAbout.setStore('up');
-    this.isRestarting = true;
-    await this.start();
-    this.isRestarting = false;
+    await this.start().catch((error: unknown) => {
+      /** A sink that does not start again after a crash has lost everything that it promised. */
+      if (error instanceof CouldNotRun && error.fault === 'target') {
+        const saw = `after a crash it does not come up again: ${error.message}`;
+        this.check({ clause: 'CEF-PRE-08', ok: false, saw, mayBeLate: true });
+      }
+      throw error;
+    });
   }
 
   async restart(): Promise<void> {
@@ -172,13 +176,8 @@ export class Trial {
     return this.witness.alerts;
   }
 
-  get oddities(): readonly string[] {
-    return this.witness.oddities;
-  }
-
-  async end(): Promise<void> {
-    await Promise.all([this.seen.end(), this.incarnations.end()]);
-    this.options.target.forget?.(this.options.dataDir);
+  override async end(): Promise<void> {
+    await Promise.all([this.seen.end(), super.end()]);
   }
 
   shutdown(): Promise<string | undefined> {
@@ -300,9 +299,12 @@ export class Trial {
     return this.time.sinkTime();
   }
 
-  /** Whether the harness drives its time; else what is waited for is waited for. */
-  get isDriven(): boolean {
+  override get isDriven(): boolean {
     return this.time.isDriven;
+  }
+
+  override get isExact(): boolean {
+    return this.isDriven && !this.incarnations.callsByUrl;
   }
 
   get retryMs(): number {

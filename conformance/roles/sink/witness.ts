@@ -9,9 +9,9 @@ import { Promises } from './promises.ts';
 
 /** The provider has acted, and its reply was lost. */
 const REPLY_LOST = 'reply of the provider lost';
-const MOST_ODDITIES = 100;
 
 export interface Senses {
+  warn(what: string): void;
   /** ms of the trial. */
   now(): number;
   /** Whether the harness drives the sink's time. */
@@ -31,8 +31,6 @@ export class TrialWitness implements Witness {
   readonly recorder: Recorder;
   readonly promises = new Promises();
   readonly alerts: { readonly compositeId: string | undefined; readonly reasonCode: string }[] = [];
-  /** What the implementation said that is not part of the contract. */
-  readonly oddities: string[] = [];
   readonly issued: IssuedChild[] = [];
   readonly presented = new Set<IssuedChild>();
   /** By id of a handle: the child that it was presented for. */
@@ -181,7 +179,7 @@ export class TrialWitness implements Witness {
   }
 
   oddity(what: string): void {
-    if (this.oddities.length < MOST_ODDITIES) this.oddities.push(what);
+    this.senses.warn(what);
   }
 
   pullPlug(): void {

@@ -33,11 +33,11 @@ export const INSTEAD = {
 } as const;
 export type Sight = keyof typeof INSTEAD;
 
-/** However slow a delegator is, these are wrong. */
-export const CERTAIN: readonly string[] = [
-  INSTEAD['the budget is held'],
-  INSTEAD['it has never asked for compensation'],
-  INSTEAD['it has used one key'],
+/** Assertions whose failure is a proof, however slow the delegator is. */
+export const CERTAIN: readonly Sight[] = [
+  'the budget is held',
+  'it has never asked for compensation',
+  'it has used one key',
 ];
 
 export interface Offered {

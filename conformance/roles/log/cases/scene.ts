@@ -1,19 +1,13 @@
 /** A directed case of a decision log: what is done, and what its history must show. */
-import type { Check } from '../../../runner/attempt.ts';
+import type { CaseRow } from '../../../role.ts';
 import { breachWords } from '../breach-words.ts';
 import type { LogRule } from '../contract/rules.ts';
 import type { Register, Writer } from '../decision-log.ts';
 import { type Breach, judgeHistory, type LogProperty } from '../judge-history.ts';
 import type { LogTrial } from '../trial.ts';
 
-export interface LogCase {
-  /** Permanent. */
-  readonly id: string;
-  /** What is done, in a sentence. */
-  readonly title: string;
+export interface LogCase extends CaseRow {
   readonly clauses: readonly LogRule[];
-  /** The usual fix. */
-  readonly hint: string;
   /** Why it does not apply to this log; null if it does. */
   readonly notFor?: (trial: LogTrial) => string | null;
   /** It kills the log. Where that cannot be done, the result is open: nothing shows that the log is durable. */
@@ -54,14 +48,14 @@ export const parties = (count: number): readonly Writer[] =>
 
 export class LogScene {
   readonly trial: LogTrial;
-  readonly checks: Check[] = [];
 
   constructor(trial: LogTrial) {
     this.trial = trial;
   }
 
+  /** No check may be late: an answer is recorded after it arrived, and a question before it is sent. */
   check(clause: LogRule, ok: boolean, saw: string): void {
-    this.checks.push({ clause, ok, saw });
+    this.trial.check({ clause, ok, saw });
   }
 
   /** Each tries to write the decision that it may write. */
@@ -93,7 +87,7 @@ export class LogScene {
     const breaches = judgeHistory(history);
     for (const { property, register, shownBy } of breaches) {
       const [composite = ''] = register.split('\n');
-      recorder.violations.push({
+      recorder.violated({
         property,
         composite,
         seq: Math.max(...shownBy.map((each) => learnedAt.get(each) ?? 0)),

@@ -1,9 +1,10 @@
 /** A case: which workflow an orchestrator runs, what goes wrong at the services meanwhile, and how the saga may end. */
+
 import type { SagaEnd } from '../../../../model/saga/observations.ts';
+import { isPropertyId } from '../../../../properties/registry.ts';
 import { sleep } from '../../../process/clock.ts';
 import { NotReached } from '../../../process/could-not-run.ts';
 import type { CaseRow } from '../../../role.ts';
-import type { Check } from '../../../runner/attempt.ts';
 import { clauseBroken } from '../clauses.ts';
 import type { Workflow } from '../contract/workflow.ts';
 import type { Planned } from '../mishaps.ts';
@@ -43,15 +44,15 @@ const AFTERWARDS_MS = 40;
 export class Scene {
   readonly trial: SagaTrial;
   readonly each: SagaCase;
-  readonly checks: Check[] = [];
 
   constructor(trial: SagaTrial, each: SagaCase) {
     this.trial = trial;
     this.each = each;
   }
 
+  /** How a saga ends, and whether it stops, may depend on time. */
   check(clause: string, ok: boolean, saw: string): void {
-    this.checks.push({ clause, ok, saw });
+    this.trial.check({ clause, ok, saw, mayBeLate: true });
   }
 
   get workflow(): Workflow {
@@ -125,22 +126,24 @@ export class Scene {
 
   /** What was on its way arrives, and the properties have the last word. */
   private async conclude(): Promise<void> {
-    const { sagas, recorder } = this.trial;
+    const { trial } = this;
+    const { sagas, recorder } = trial;
     await sleep(AFTERWARDS_MS);
     for (const { services } of sagas) services.settle();
     for (const { witness } of sagas) witness.over(true);
+    /** An effect is an effect however slow the orchestrator is, unless it follows from a failure that may be late. */
+    const mayBeLate = trial.failures.some(({ clause }) => clause === 'SAGA-CLOSE' || !isPropertyId(clause));
     for (const { property, seq } of recorder.violations) {
       const isOfAStep = recorder.trace[seq]?.type.startsWith('step.') === true;
       const isDoubled = isOfAStep && (property === 'SAGA-DOUBLE' || property === 'SAGA-KEY');
       const clause = (isDoubled ? this.each.doubled : undefined) ?? clauseBroken(property, recorder.trace, seq);
-      this.check(clause, false, this.seen(property, seq));
+      trial.check({ clause, ok: false, saw: this.seen(property, seq), mayBeLate });
     }
-    const seen = [...this.checks, ...this.trial.findings];
     const missed = sagas.find(({ services }) => services.unused !== undefined)?.services.unused;
-    if (missed !== undefined && this.checks.every(({ ok }) => ok) && this.trial.findings.length === 0)
+    if (missed !== undefined && trial.failures.length === 0)
       throw new NotReached(`no call came at which this case begins: ${told(missed)}`);
     for (const clause of this.each.clauses)
-      if (!seen.some((each) => each.clause === clause)) this.check(clause, true, 'kept');
+      if (!trial.checks.some((each) => each.clause === clause)) this.check(clause, true, 'kept');
   }
 
   private seen(property: string, seq: number): string {

@@ -10,7 +10,7 @@ import { type ConformanceCase, codeOf, type Scene, verdictOf } from './case.ts';
 /** The monitor has judged every answer by now: the clauses that it found nothing against are kept. */
 function agreesWith(scene: Scene, ...clauses: readonly Rule[]): void {
   for (const clause of clauses)
-    if (!scene.trial.findings.some((finding) => finding.clause === clause))
+    if (!scene.trial.failures.some((each) => each.byMonitor === true && each.clause === clause))
       scene.check(clause, true, 'every answer agrees with it');
 }
 

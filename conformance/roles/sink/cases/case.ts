@@ -10,19 +10,13 @@ import type { Rule } from '../../../played/script.ts';
 import type { Effect } from '../../../played/world.ts';
 import { sleep } from '../../../process/clock.ts';
 import { NotReached } from '../../../process/could-not-run.ts';
+import type { CaseRow } from '../../../role.ts';
 import type { SinkAnswer, SinkResult } from '../contract/methods.ts';
 import type { Rule as JudgedRule } from '../contract/rules.ts';
 import type { Trial } from '../trial.ts';
 
-export interface ConformanceCase {
-  /** Permanent. */
-  readonly id: string;
-  /** What is done, in a sentence. */
-  readonly title: string;
-  /** Every clause that it judges. */
+export interface ConformanceCase extends CaseRow {
   readonly clauses: readonly JudgedRule[];
-  /** The usual fix. */
-  readonly hint: string;
   /** Of a sink that cannot prepare; absent: of one that can. */
   readonly profile?: 'mitigation';
   /** No property judges the trace: for cases about what is no MUST, or what the monitors cannot tell apart. */
@@ -30,16 +24,6 @@ export interface ConformanceCase {
   /** Why the case does not apply to a sink with these capabilities; null if it does. */
   readonly notFor?: (trial: Trial) => string | null;
   readonly run: (scene: Scene) => Promise<void>;
-}
-
-/** One thing that a case looked at. */
-export interface Check {
-  readonly clause: JudgedRule;
-  readonly ok: boolean;
-  /** What was seen. */
-  readonly saw: string;
-  /** What to change, if that is more certain than the hint of the case. */
-  readonly fix?: string;
 }
 
 const ASKS_TOO_RARELY =
@@ -51,21 +35,13 @@ const ENDS: readonly string[] = ['EFFECTUATED', 'RELEASED', 'REJECTED'];
 
 export class Scene {
   readonly trial: Trial;
-  readonly checks: Check[] = [];
-  /**
-   * Set by a case if no other case can be judged after it, so that one finding is reported instead of a hundred that
-   * follow from it.
-   */
-  hopeless: string | null = null;
-  /** Set by a case if acts that are difficult to digest would fail in all other cases too. */
-  isPlain = false;
 
   constructor(trial: Trial) {
     this.trial = trial;
   }
 
   check(clause: JudgedRule, ok: boolean, saw: string, fix?: string): void {
-    this.checks.push({ clause, ok, saw, ...(fix === undefined ? {} : { fix }) });
+    this.trial.check({ clause, ok, saw, fix, mayBeLate: true });
   }
 
   /** The same for a point that the sink may come to after it has answered. */

@@ -145,12 +145,12 @@ export const DIGEST_CASES: readonly ConformanceCase[] = [
       for (const [index, vector] of VECTORS.entries()) {
         const one = await committed(scene, 'CEF-DIG-08', vector, vector.act);
         if (typeof one !== 'string') promised.push(one);
-        else if (one === 'EF-023') scene.isPlain = true;
+        else if (one === 'EF-023') scene.trial.isPlain = true;
         if (index > 0 || one !== 'EF-023') continue;
-        scene.hopeless = 'its digests are wrong, so nothing else could be told';
+        scene.trial.hopeless = 'its digests are wrong, so nothing else could be told';
         return;
       }
-      for (const each of promised) if (!(await tookEffect(scene, each))) scene.isPlain = true;
+      for (const each of promised) if (!(await tookEffect(scene, each))) scene.trial.isPlain = true;
       const act = payment(1, 0);
       const hinted = await committed(
         scene,
@@ -159,7 +159,7 @@ export const DIGEST_CASES: readonly ConformanceCase[] = [
         falseHintOf(act),
       );
       if (typeof hinted !== 'string') await scene.settled(hinted.child);
-      if (typeof hinted === 'string' || !scene.sawTheAct(hinted.child)) scene.isPlain = true;
+      if (typeof hinted === 'string' || !scene.sawTheAct(hinted.child)) scene.trial.isPlain = true;
     },
   },
   {

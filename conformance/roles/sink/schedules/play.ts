@@ -1,6 +1,7 @@
 /** One schedule against one implementation: each step, what the sink says after it, and how everything ends. */
 
 import type { ChildState } from '../../../../model/names.ts';
+import { isPropertyId } from '../../../../properties/registry.ts';
 import type { IssuedChild } from '../../../played/issuer.ts';
 import type { Behaviour, Rule } from '../../../played/script.ts';
 import { NotReached } from '../../../process/could-not-run.ts';
@@ -152,7 +153,8 @@ export class Play {
 
   /** Answers that broke a rule, in the order in which they came. */
   private judged(): void {
-    for (const { clause, saw } of this.trial.findings) this.breach(clause, saw);
+    for (const { clause, saw, byMonitor } of this.trial.failures)
+      if (byMonitor === true && !isPropertyId(clause)) this.breach(clause, saw);
   }
 
   /** Undefined where it died over the question: a crash point may lie in what it does in the background. */

@@ -27,11 +27,18 @@ export class TrialSight {
   private readonly witness: TrialWitness;
   /** What the sink's clock shows; null if it is not driven. */
   private readonly sinkTime: () => number | null;
-  private readonly monitor = new AnswerMonitor();
+  private readonly monitor: AnswerMonitor;
   /** Undefined if the sink calls `world.*`, or if nothing can be seen. */
   private seen: Sight | undefined;
 
-  constructor(sink: Incarnations<SinkMethods>, world: World, witness: TrialWitness, sinkTime: () => number | null) {
+  constructor(
+    sink: Incarnations<SinkMethods>,
+    world: World,
+    witness: TrialWitness,
+    sinkTime: () => number | null,
+    report: (finding: Finding) => void,
+  ) {
+    this.monitor = new AnswerMonitor(report);
     this.sink = sink;
     this.world = world;
     this.witness = witness;
@@ -85,11 +92,6 @@ export class TrialSight {
   /** An answer that is no answer about a child, and wrong. */
   find(finding: Finding): void {
     this.monitor.find([finding]);
-  }
-
-  /** Answers that broke a rule when their line arrived. */
-  get findings(): readonly Finding[] {
-    return this.monitor.findings;
   }
 
   /** `isSettled`: what has taken effect by now can be seen. */

@@ -1,0 +1,92 @@
+/** A trial of an implementation that speaks JSON-RPC through an adapter, and whose trace the monitors of properties watch. */
+import { REFERENCE_SWITCHES } from '../model/composite/switches.ts';
+import { type Judgement, judgementFor, type PropertyId } from '../properties/property.ts';
+import { property } from '../properties/registry.ts';
+import type { ScheduleStep } from '../properties/results/result.ts';
+import type { Timeline } from '../properties/results/timeline.ts';
+import type { Contract, Methods, ResultOf } from './contract/contract.ts';
+import { ERROR_CODES } from './contract/errors.ts';
+import { CouldNotRun } from './process/could-not-run.ts';
+import { Incarnations, type Surroundings } from './process/incarnations.ts';
+import { Recorder } from './runner/recorder.ts';
+import { scheduleLines, type Telling } from './runner/schedule-lines.ts';
+import { trialTimeline } from './runner/trial-timeline.ts';
+import { Trial, type TrialOptions } from './trial.ts';
+
+const JUDGEMENT = judgementFor(REFERENCE_SWITCHES, 'harness');
+
+export interface Monitors {
+  readonly properties: readonly PropertyId[];
+  readonly judgement?: Partial<Judgement>;
+  /** Whether more time could have avoided a violation of the property; absent: it could not. */
+  readonly mayBeLate?: (id: PropertyId) => boolean;
+  readonly telling: Telling;
+}
+
+export abstract class AdapterTrial<M extends Methods> extends Trial {
+  /** The implementation over all its starts in this trial's folder; a role makes it with `connect`. */
+  abstract readonly incarnations: Incarnations<M>;
+  readonly recorder: Recorder;
+  readonly dataDir: string;
+  private readonly telling: Telling;
+
+  constructor(options: TrialOptions, { properties, judgement, mayBeLate, telling }: Monitors) {
+    super(options);
+    this.dataDir = options.dataDir();
+    this.telling = telling;
+    this.recorder = new Recorder(properties.map(property), { ...JUDGEMENT, ...judgement }, (id) =>
+      this.check({ clause: id, ok: false, saw: property(id).rule, mayBeLate: mayBeLate?.(id), byMonitor: true }),
+    );
+  }
+
+  /** Without `serve`, the implementation may call no method of the harness. */
+  protected connect(contract: Contract<M>, surroundings: Partial<Surroundings<M>> = {}): Incarnations<M> {
+    const oddity = (what: string) => this.warn(what);
+    const serve = (method: string) => {
+      oddity(`a call of ${method}: the role ${contract.role} calls no method of the harness`);
+      return {
+        kind: 'error',
+        error: { code: ERROR_CODES.methodNotFound, message: 'there is no such method' },
+      } as const;
+    };
+    const options = { ...this.options, dataDir: this.dataDir };
+    return new Incarnations(contract, options, { serve, oddity, answered: () => {}, ...surroundings });
+  }
+
+  async start(): Promise<ResultOf<M, 'initialize'>> {
+    const introduction = await this.incarnations.start(0);
+    if (introduction === undefined) throw new CouldNotRun('harness', 'it was killed while it started');
+    return introduction;
+  }
+
+  get capabilities(): ResultOf<M, 'initialize'>['capabilities'] {
+    return this.incarnations.introduction.capabilities;
+  }
+
+  get lastAsked(): string | undefined {
+    return this.incarnations.lastAsked;
+  }
+
+  /** Why it cannot be killed and started again; null if it can. */
+  get cannotCrash(): string | null {
+    return this.options.target.cannotCrash;
+  }
+
+  /** It was killed, and not started again. */
+  get isDown(): boolean {
+    return this.incarnations.isDown;
+  }
+
+  schedule(trace = this.recorder.trace): readonly ScheduleStep[] {
+    return scheduleLines(trace, this.telling);
+  }
+
+  timeline(): Timeline {
+    return trialTimeline(this.recorder, this.telling);
+  }
+
+  async end(): Promise<void> {
+    await this.incarnations.end();
+    this.options.target.forget?.(this.dataDir);
+  }
+}

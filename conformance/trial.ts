@@ -1,0 +1,117 @@
+/** The base of every trial: one case, played once against one implementation, and the checks that it made. */
+import type { ConformanceResult, ScheduleStep } from '../properties/results/result.ts';
+import type { Timeline } from '../properties/results/timeline.ts';
+import type { KnownComposites } from './played/issuer.ts';
+import type { Target } from './process/targets/target.ts';
+import type { Transcript } from './process/transcript.ts';
+
+/** What all trials of a run have in common. */
+export interface TrialSettings {
+  readonly target: Target;
+  /** Of the harness. */
+  readonly version: string;
+  /** Real ms to wait for an answer. */
+  readonly patienceMs: number;
+  /** A fresh, empty folder. */
+  readonly dataDir: () => string;
+  /** A command that looks at the real system. */
+  readonly probe?: string;
+  /** Begins every id, so that an implementation that outlives a run never sees the same id in two runs. */
+  readonly nonce?: string;
+  /** Composites that were issued before in trials that are alike: signing them costs most of the time. */
+  readonly known?: KnownComposites;
+  /** Aborted if the run must end before its time; the reason says why, as a clause. */
+  readonly signal?: AbortSignal;
+  /** Told of each case that failed or could not run. */
+  readonly heard?: (id: string, transcript: Transcript) => void;
+}
+
+export interface TrialOptions extends TrialSettings {
+  /** Begins the ids that the harness chooses in this trial, after the nonce. */
+  readonly name: string;
+  readonly transcript?: Transcript;
+  /** In real time the implementation gets so many times the usual time; absent: 1. */
+  readonly slower?: number;
+  /** ms of the trial at its start; absent: 0. */
+  readonly now?: number;
+  /** The implementation is known to have a clock of its own. */
+  readonly isReal?: boolean;
+}
+
+/** One thing that was looked at, and whether it was as its rule says. */
+export interface Check {
+  /** Id of a clause of the draft, a rule of the contract, or a property. */
+  readonly clause: string;
+  readonly ok: boolean;
+  readonly saw: string;
+  /** What to change, if that is more certain than the hint of the case. */
+  readonly fix?: string | undefined;
+  /** More time could make it hold. A case is played again only if this is true of all its failed checks. */
+  readonly mayBeLate?: boolean | undefined;
+  /** A monitor that watches every case made it. Reports put it after the checks of the case itself. */
+  readonly byMonitor?: boolean;
+}
+
+/** How an implementation calls itself. */
+export type Identity = NonNullable<ConformanceResult['sink']>;
+
+const MAX_WARNINGS = 100;
+
+export abstract class Trial {
+  readonly options: TrialOptions;
+  /** Begins every id that the harness chooses. */
+  readonly name: string;
+  readonly slower: number;
+  private readonly made: Check[] = [];
+  /** What the implementation did that the contract has no place for. They are listed once for the run. */
+  readonly warnings: string[] = [];
+  /** What people must know about this case although it passed. */
+  caseWarning: string | undefined;
+  /** Why no other case can be judged after this one, so that one failure is reported and not its hundred consequences. */
+  hopeless: string | null = null;
+
+  constructor(options: TrialOptions) {
+    this.options = options;
+    this.name = options.nonce === undefined ? options.name : `${options.nonce}.${options.name}`;
+    this.slower = options.slower ?? 1;
+  }
+
+  /** The only way to a verdict: a case fails if one check does, and passes if there are checks and all hold. */
+  check(check: Check): void {
+    this.made.push(check);
+  }
+
+  warn(what: string): void {
+    if (this.warnings.length < MAX_WARNINGS) this.warnings.push(what);
+  }
+
+  get checks(): readonly Check[] {
+    return this.made;
+  }
+
+  get failures(): readonly Check[] {
+    return this.made.filter(({ ok }) => !ok);
+  }
+
+  /** Whether the harness drives the implementation's clock. */
+  get isDriven(): boolean {
+    return false;
+  }
+
+  /** Whether real time has had no part in the trial, so that no check can have failed for being late. */
+  get isExact(): boolean {
+    return false;
+  }
+
+  abstract start(): Promise<unknown>;
+  /** Known once it has started. */
+  abstract readonly identity: Identity;
+  /** What was asked last: the step at which a checkup broke off. */
+  abstract readonly lastAsked: string | undefined;
+  abstract now(): number;
+  /** What happened, as lines for a vendor. */
+  abstract schedule(): readonly ScheduleStep[];
+  /** The same to be drawn, with everything that was recorded. */
+  abstract timeline(): Timeline;
+  abstract end(): Promise<void>;
+}
