@@ -18,6 +18,16 @@ export class Unanswered extends CouldNotRun {
   }
 }
 
+/**
+ * What the case is about was not shown: its trigger never came, or the harness could not do or see what it needs. The
+ * message says why, and what to do. The case is reported as "not judged" (exit 2), unless one of its checks has failed.
+ */
+export class NotJudged extends CouldNotRun {
+  constructor(why: string) {
+    super('limit', why);
+  }
+}
+
 /** The implementation never came to the point that a case is about, so the case proves nothing. */
 export class NotReached extends Error {}
 

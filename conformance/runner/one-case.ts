@@ -71,7 +71,7 @@ export async function runCase(
   const second = await again();
   const isLate = lateness.end() > TOO_LATE_MS;
   const { result: last } = isLate && second.mayBeLate ? await turns.alone(again) : second;
-  if (last.verdict.verdict === 'not applicable') {
+  if (last.verdict.verdict === 'not applicable' || isNotReached(last.verdict, settings)) {
     const why = `it failed, and could not be tried again: ${last.verdict.why} (${seenIn(first)})`;
     return { ...last, verdict: { verdict: 'could not run', fault: 'target', why } };
   }
@@ -79,6 +79,9 @@ export async function runCase(
     notes.oddities.add(`${each.id} failed in real time, and did not with more time: ${seenIn(first)}`);
   return last;
 }
+
+const isNotReached = (verdict: CheckVerdict, { signal }: TrialSettings): verdict is CheckVerdict & { why: string } =>
+  verdict.verdict === 'could not run' && verdict.fault === 'limit' && signal?.aborted !== true;
 
 const seenIn = ({ failed, violated }: CaseResult): string =>
   [...failed.map(({ clause, saw }) => `${clause}: ${saw}`), ...violated.map(({ property: id }) => id)].join('; ');

@@ -148,7 +148,7 @@ function resultOf(target: string, progress: Progress): ConformanceResult {
 }
 
 async function one(each: CaseRow, options: SuiteOptions, { role, notes, turns }: Progress): Promise<CaseResult> {
-  const { journal, signal, started, judged, part } = options;
+  const { journal, signal, started, judged } = options;
   const known = recalledCase(each.id, journal?.recalled(caseKey(each.id)), notes, role);
   if (known !== undefined) return known;
   await breathe();
@@ -158,13 +158,14 @@ async function one(each: CaseRow, options: SuiteOptions, { role, notes, turns }:
   const began = preciseTime();
   const result = await turns.beside(() => runCase(each, role, options, notes, turns));
   judged?.(result, preciseTime() - began);
-  if (isWorthKeeping(result.verdict, part)) journal?.keep(caseKey(each.id), caseRecord(result, notes));
+  if (isWorthKeeping(result.verdict, options)) journal?.keep(caseKey(each.id), caseRecord(result, notes));
   return result;
 }
 
-/** A case that could not run may run another time, but `merge` must know that it was tried. */
-const isWorthKeeping = (verdict: CheckVerdict, part: Part | undefined): boolean =>
-  verdict.verdict !== 'could not run' || (part !== undefined && verdict.fault !== 'limit');
+/** A case without a verdict may get one another time, but `merge` must know that it was tried, unless the run cut it short. */
+const isWorthKeeping = (verdict: CheckVerdict, { part, signal }: SuiteOptions): boolean =>
+  verdict.verdict !== 'could not run' ||
+  (part !== undefined && (verdict.fault !== 'limit' || signal?.aborted !== true));
 
 function whyHopeless(result: CaseResult | undefined, { identity, hopeless }: Notes): string | null {
   if (hopeless !== null || identity !== null || result?.verdict.verdict !== 'could not run') return hopeless;

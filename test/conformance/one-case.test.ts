@@ -1,6 +1,6 @@
 /** The runner with the smallest role there can be: what checks come to, and when a case is played again. */
 import { expect, test } from 'vitest';
-import { CouldNotRun, NotReached } from '../../conformance/process/could-not-run.ts';
+import { CouldNotRun, NotJudged } from '../../conformance/process/could-not-run.ts';
 import { inProcessTarget } from '../../conformance/process/targets/in-process.ts';
 import { defineRole } from '../../conformance/role.ts';
 import { emptyNotes, runCase } from '../../conformance/runner/one-case.ts';
@@ -91,7 +91,7 @@ test('a failure that is not seen with more time is excused, and the result says 
 });
 
 test('a failure is not excused by a repetition that does not come to its checks', async () => {
-  const { verdict } = await verdictOf(false, new NotReached('the order is refused'));
+  const { verdict } = await verdictOf(false, new NotJudged('the order is refused'));
   expect(verdict).toEqual({
     verdict: 'could not run',
     fault: 'target',
@@ -102,4 +102,9 @@ test('a failure is not excused by a repetition that does not come to its checks'
 test('a failure is not excused by a repetition that cannot run', async () => {
   const { verdict } = await verdictOf(false, new CouldNotRun('target', 'it does not start'));
   expect(verdict).toEqual({ verdict: 'could not run', fault: 'target', why: 'it does not start' });
+});
+
+test('a case that says that it was not judged is neither passed nor inapplicable', async () => {
+  const { verdict } = await verdictOf(new NotJudged('the setting cannot be read'));
+  expect(verdict).toEqual({ verdict: 'could not run', fault: 'limit', why: 'the setting cannot be read' });
 });

@@ -1,5 +1,5 @@
 /** A decision log under test. */
-import { CouldNotRun } from '../../process/could-not-run.ts';
+import { NotJudged } from '../../process/could-not-run.ts';
 import { defineRole } from '../../role.ts';
 import { builtinLog } from './builtin.ts';
 import { LOG_CASES, LOG_SUITE_VERSION } from './cases/index.ts';
@@ -30,7 +30,7 @@ export const LOG = defineRole({
   open: (options) => new LogTrial(options),
   notApplicable: (each, trial) => each.notFor?.(trial) ?? null,
   async play(each, trial) {
-    if (each.kills === true && trial.cannotCrash !== null) throw new CouldNotRun('limit', trial.cannotCrash);
+    if (each.kills === true && trial.cannotCrash !== null) throw new NotJudged(trial.cannotCrash);
     await each.run(new LogScene(trial));
   },
   doctor: logDoctor,
