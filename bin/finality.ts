@@ -6,7 +6,9 @@
 import { Command, CommanderError, Option } from 'commander';
 import { EXIT, notWritten } from '../runs/exit.ts';
 import { systemReason } from '../runs/files.ts';
-import { Refused } from '../runs/refused.ts';
+import { InputError } from '../runs/input-error.ts';
+import type { LintError } from '../runs/inputs/composite-file.ts';
+import { NOTICES } from '../runs/notices.ts';
 import { judges } from '../runs/store/judging-commands.ts';
 import { VERSION } from '../runs/version.ts';
 import { commandLine } from './options/command-line.ts';
@@ -14,12 +16,16 @@ import { COMMANDS } from './options/command-list.ts';
 import { CI_NAMES } from './output/ci-names.ts';
 import { note } from './output/terminal.ts';
 
+/** The command whose action runs. */
+let acting: Command | undefined;
+
 async function program(asked: string | undefined): Promise<Command> {
   const root = new Command('finality')
     .description('Conformance and simulation harness for Composite Execution Finality')
     .version(VERSION)
     .addOption(new Option('--ci <name>', 'CI to annotate (or FINALITY_CI)').choices(CI_NAMES))
-    .hook('preAction', (self) => {
+    .hook('preAction', (self, action) => {
+      acting = action;
       const { ci } = self.opts<{ readonly ci?: string }>();
       if (ci !== undefined) process.env.FINALITY_CI = ci;
     })
@@ -45,7 +51,10 @@ Exit codes: 0 pass; 1 violated; 2 inconclusive; 3 target unusable; 64 usage;
 }
 
 function exitCodeOf(error: unknown): number {
-  if (error instanceof Refused) return error.exitCode;
+  if (error instanceof InputError) {
+    note(error.message);
+    return error.exitCode;
+  }
   if (error instanceof CommanderError) return error.exitCode === 0 ? EXIT.held : EXIT.usage;
   /** `MachineRefused`, by its name: its module loads the whole model. */
   if (error instanceof Error && error.name === 'MachineRefused') {
@@ -58,6 +67,16 @@ function exitCodeOf(error: unknown): number {
   else note('set FINALITY_DEBUG=1 for the stack, and please report it');
   return EXIT.harnessFault;
 }
+
+/** A document that the lint refuses is a result, and is reported as the options of the command ask. */
+async function concluded(error: unknown): Promise<number> {
+  if (!(error instanceof InputError && error.name === 'LintError' && acting !== undefined)) throw error;
+  const { concludeLintError } = await import('./output/conclude-lint.ts');
+  const options = acting.opts();
+  return concludeLintError(error as LintError, options, acting.name() === 'promela' || options.trace !== undefined);
+}
+
+NOTICES.subscribe((text) => note(String(text)));
 
 /** A reader that has gone (`finality … | head`) changes no verdict; output that could not be written does. */
 process.stdout.on('error', (error: NodeJS.ErrnoException) => {
@@ -81,7 +100,7 @@ try {
   const root = await program(command[0]);
   await root.parseAsync([...before, ...command], { from: 'user' });
 } catch (error) {
-  process.exitCode = exitCodeOf(error);
+  process.exitCode = await concluded(error).catch(exitCodeOf);
 }
 if (record !== undefined) process.exitCode = record.endCommand(Number(process.exitCode ?? 0));
 

@@ -2,19 +2,17 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { note } from '../bin/output/terminal.ts';
 import { killStrays } from '../conformance/process/targets/stdio.ts';
 import { systemReason } from './files.ts';
-import { BAD_INPUT, Refused } from './inputs/documents.ts';
+import { badInput } from './input-error.ts';
 
 function made(): string {
   try {
     return mkdtempSync(join(tmpdir(), 'finality-'));
   } catch (error) {
-    note(
+    throw badInput(
       `no folder can be made in ${tmpdir()}: ${systemReason(error)}; set TMPDIR to a place where this user may write`,
     );
-    throw new Refused(BAD_INPUT);
   }
 }
 

@@ -13,7 +13,7 @@ const ARROWS: Readonly<Record<string, readonly string[]>> = {
   sims: ['model', 'properties'],
   conformance: ['model', 'properties', 'sims'],
   reports: [],
-  runs: ['model', 'properties', 'sims', 'conformance', 'reports', 'bin', 'index'],
+  runs: ['model', 'properties', 'sims', 'conformance', 'reports', 'index'],
   bin: ['model', 'properties', 'sims', 'conformance', 'reports', 'runs', 'index'],
   index: ['model', 'properties', 'sims', 'conformance', 'reports', 'runs'],
   scripts: ['model', 'properties', 'sims', 'conformance', 'reports', 'runs', 'bin', 'index'],

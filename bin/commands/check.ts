@@ -9,13 +9,13 @@ import { isPropertyId } from '../../properties/registry.ts';
 import type { TraceResult } from '../../properties/results/trace-result.ts';
 import { traceText } from '../../reports/index.ts';
 import { systemReason } from '../../runs/files.ts';
-import { BAD_INPUT, Refused, USAGE } from '../../runs/inputs/documents.ts';
+import { InputError, usageError } from '../../runs/input-error.ts';
 import { headerOf, OpenRun } from '../../runs/store/open-run.ts';
 import { refuseOverwriting } from '../../runs/store/results.ts';
 import { TraceCheck, type TraceCheckOptions } from '../../sims/traces/trace-check.ts';
 import { type Reporting, withReporting } from '../options/shared-options.ts';
 import { conclude } from '../output/conclude.ts';
-import { note, paint, printProblems } from '../output/terminal.ts';
+import { paint } from '../output/terminal.ts';
 
 interface CheckOptions extends Reporting {
   readonly trust?: TraceCheckOptions['trust'];
@@ -64,10 +64,7 @@ Examples:
       const how = { ...(trust !== undefined && { trust }), rogueCoordinator, named, mostOpen: mostOpen() };
       const check = new TraceCheck(how);
       const result = await judged(trace, check);
-      if (!result.ok) {
-        printProblems(trace === STDIN ? 'standard input' : trace, result.problems);
-        throw new Refused(BAD_INPUT);
-      }
+      if (!result.ok) throw new InputError(trace === STDIN ? 'standard input' : trace, result.problems);
       const { file } = result.value;
       const [files, build] = trace === STDIN ? [[], 'unknown' as const] : [[file], 'files' as const];
       const run = new OpenRun(headerOf('trace', files, { trace: file, trust, named }, null, build), options);
@@ -83,9 +80,10 @@ function propertiesFrom(text: string): readonly PropertyId[] {
   const ids = text.split(',').map((each) => each.trim());
   const unknown = ids.filter((each) => !isPropertyId(each));
   if (unknown.length === 0) return ids.filter(isPropertyId);
-  note(`--require ${text}: no property ${unknown.map((each) => JSON.stringify(each)).join(', ')}`);
-  note(`  Properties: ${PROPERTY_IDS.join(', ')}`);
-  throw new Refused(USAGE);
+  throw usageError(
+    `--require ${text}: no property ${unknown.map((each) => JSON.stringify(each)).join(', ')}`,
+    `Properties: ${PROPERTY_IDS.join(', ')}`,
+  );
 }
 
 /** Reads no further than the first thing that is wrong. */

@@ -4,13 +4,14 @@ import { examine } from '../../conformance/runner/doctor.ts';
 import { targetNamed } from '../../conformance/runner/named-target.ts';
 import { checkupText, standingAfter } from '../../reports/index.ts';
 import { EXIT } from '../../runs/exit-code.ts';
-import { integerFrom, Refused, USAGE } from '../../runs/inputs/documents.ts';
+import { InputError } from '../../runs/input-error.ts';
+import { integerFrom } from '../../runs/inputs/documents.ts';
 import { Scratch } from '../../runs/scratch.ts';
 import { concealing } from '../../runs/secrets.ts';
 import { VERSION } from '../../runs/version.ts';
 import { ROLE_NAMES, roleIn } from '../options/role.ts';
 import { onInterrupt } from '../output/interrupt.ts';
-import { paint, print, printProblems } from '../output/terminal.ts';
+import { paint, print } from '../output/terminal.ts';
 
 interface DoctorOptions {
   readonly patience: string;
@@ -59,10 +60,7 @@ Examples:
         ...(options.order === undefined ? {} : { order: options.order }),
         ...(options.header === undefined ? {} : { headers: options.header }),
       });
-      if (!target.ok) {
-        printProblems(conceal(name), target.problems);
-        throw new Refused(USAGE);
-      }
+      if (!target.ok) throw new InputError(conceal(name), target.problems, EXIT.usage);
       const scratch = new Scratch();
       const end = new AbortController();
       const release = onInterrupt(() => end.abort('it was interrupted'));

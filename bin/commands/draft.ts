@@ -12,11 +12,13 @@ import { statechart, statechartDot } from '../../model/machine/statechart.ts';
 import { MachineTable } from '../../model/machine/table.ts';
 import { ambiguity } from '../../model/registry/index.ts';
 import { tableText } from '../../reports/index.ts';
+import { EXIT } from '../../runs/exit.ts';
 import { writeWhole } from '../../runs/files.ts';
-import { BAD_INPUT, draftFrom, Refused, USAGE } from '../../runs/inputs/documents.ts';
+import { badInput, InputError, usageError } from '../../runs/input-error.ts';
+import { draftFrom } from '../../runs/inputs/documents.ts';
 import { isDraftFile } from '../../runs/inputs/drafts/draft-file.ts';
 import { packaged } from '../../runs/inputs/examples.ts';
-import { note, print, printProblems } from '../output/terminal.ts';
+import { note, print } from '../output/terminal.ts';
 
 export function draftCommand(): Command {
   return new Command('draft')
@@ -49,23 +51,11 @@ Examples:
     )
     .action((file: string, options: { readonly extends: string }) => {
       const base = parseDraft(options.extends);
-      if (!base.ok) {
-        printProblems('--extends', base.problems);
-        throw new Refused(USAGE);
-      }
-      if (!isDraftFile(file)) {
-        note(`${file}: a draft is a .ts, .js or .json file`);
-        throw new Refused(USAGE);
-      }
-      if (existsSync(file)) {
-        note(`${file} exists already, and is left as it is: name another file`);
-        throw new Refused(BAD_INPUT);
-      }
+      if (!base.ok) throw new InputError('--extends', base.problems, EXIT.usage);
+      if (!isDraftFile(file)) throw usageError(`${file}: a draft is a .ts, .js or .json file`);
+      if (existsSync(file)) throw badInput(`${file} exists already, and is left as it is: name another file`);
       const written = writeWhole(file, starter(file, base.value.name));
-      if (!written.ok) {
-        printProblems(file, written.problems);
-        throw new Refused(BAD_INPUT);
-      }
+      if (!written.ok) throw new InputError(file, written.problems);
       const name = /^[./]/.test(file) ? file : `./${file}`;
       print(`${file} is written. Next:\n  finality draft show ${name}\n  finality compare ${base.value.name} ${name}`);
     });
@@ -105,10 +95,8 @@ Examples:
   finality draft show published --svg charts > published.md`,
     )
     .action(async (name: string, { chart, svg, json }: ShowOptions) => {
-      if (chart !== undefined && !(MACHINES as readonly string[]).includes(chart)) {
-        note(`--chart ${chart}: there is ${MACHINES.join(', ')}`);
-        throw new Refused(USAGE);
-      }
+      if (chart !== undefined && !(MACHINES as readonly string[]).includes(chart))
+        throw usageError(`--chart ${chart}: there is ${MACHINES.join(', ')}`);
       const draft = draftFrom(name);
       if (svg !== undefined) await writeCharts(draft, svg);
       if (chart !== undefined) print(chartOf(draft, chart as MachineKind));
@@ -122,10 +110,7 @@ async function writeCharts(draft: Draft, folder: string): Promise<void> {
   for (const kind of MACHINES) {
     const path = join(folder, `${kind}.svg`);
     const written = writeWhole(path, graphviz.renderString(statechartDot(closed(draft, kind)), { format: 'svg' }));
-    if (!written.ok) {
-      printProblems(path, written.problems);
-      throw new Refused(BAD_INPUT);
-    }
+    if (!written.ok) throw new InputError(path, written.problems);
   }
   note(`${MACHINES.length} charts are in ${folder}`);
 }

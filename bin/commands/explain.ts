@@ -21,8 +21,8 @@ import { breachName, needsWitness, runBreach, whyUnnoticed, witnessesOf } from '
 import { LINT_RULES } from '../../properties/lint/index.ts';
 import { WORKFLOW_RULES } from '../../properties/lint/workflow/index.ts';
 import { ALL_PROPERTIES, isPropertyId, property } from '../../properties/registry.ts';
-import { Refused, USAGE } from '../../runs/inputs/documents.ts';
-import { note, print } from '../output/terminal.ts';
+import { usageError } from '../../runs/input-error.ts';
+import { print } from '../output/terminal.ts';
 
 interface Explanation {
   readonly id: string;
@@ -44,8 +44,7 @@ export function explainCommand(): Command {
         const near = CLAUSES.filter((each) => each.id.startsWith(id.toUpperCase().slice(0, 7))).slice(0, 8);
         const hint =
           near.length > 0 ? `did you mean ${near.map((each) => each.id).join(', ')}?` : 'see `finality list clauses`';
-        note(`explain: nothing has the id "${id}"; ${hint}`);
-        throw new Refused(USAGE);
+        throw usageError(`explain: nothing has the id "${id}"; ${hint}`);
       }
       print(
         options.json === true

@@ -3,7 +3,8 @@ import { Command, Option } from 'commander';
 import { type Parsed, parsed, refused } from '../../model/input.ts';
 import { EXIT } from '../../runs/exit-code.ts';
 import { systemReason } from '../../runs/files.ts';
-import { BAD_INPUT, draftFrom, integerFrom, Refused, USAGE } from '../../runs/inputs/documents.ts';
+import { orThrow, usageError } from '../../runs/input-error.ts';
+import { draftFrom, integerFrom } from '../../runs/inputs/documents.ts';
 import { isDraftFile } from '../../runs/inputs/drafts/draft-file.ts';
 import { STRICT_EXAMPLE } from '../../runs/inputs/examples.ts';
 import { failureJson, isFailure } from '../../runs/inputs/failure-input.ts';
@@ -18,7 +19,7 @@ import { ALLOWANCE_HELP, boundsFrom, exploredAct } from '../options/exploration-
 import { refuseIdle } from '../options/shared-options.ts';
 import { onInterrupt } from '../output/interrupt.ts';
 import { pageAssets } from '../output/page-assets.ts';
-import { note, print, printProblems } from '../output/terminal.ts';
+import { note, print } from '../output/terminal.ts';
 import { openedFailure } from './explore/opened-failure.ts';
 import { ExplorationServer } from './explore/server.ts';
 
@@ -85,8 +86,9 @@ async function explore(file: string, options: ExploreOptions, command: Command):
   const page = server.add(explorable, failure?.steps, failure?.origin);
   const address = await server.start().catch((error: NodeJS.ErrnoException) => {
     const isTaken = error.code === 'EADDRINUSE';
-    note(`--port ${port}: ${isTaken ? 'another program listens there; leave --port out' : systemReason(error)}`);
-    throw new Refused(USAGE);
+    throw usageError(
+      `--port ${port}: ${isTaken ? 'another program listens there; leave --port out' : systemReason(error)}`,
+    );
   });
   const ended = new Promise<void>((resolve) => onInterrupt(resolve));
   print(options.json === true ? JSON.stringify({ address: `${address}${page}` }) : `Open ${address}${page}`);
@@ -107,9 +109,7 @@ function failureFrom(file: string, named: Parameters<typeof openedFailure>[1], c
   refuseIdle(command, 'a failure', (option) => !FOR_FAILURES.includes(option));
   const { path, json } = failureJson(file);
   const opened = json.ok ? openedFailure(json.value, named) : json;
-  if (opened.ok) return opened.value;
-  printProblems(path, opened.problems);
-  throw new Refused(BAD_INPUT);
+  return orThrow(path, opened);
 }
 
 function explorableFrom(file: string, options: ExploreOptions, command: Command): Explorable {
@@ -124,10 +124,10 @@ function explorableFrom(file: string, options: ExploreOptions, command: Command)
     );
   }
   const name = options.draft ?? 'reference';
-  if (isTask(file, name)) {
-    note(`${file}: delegated tasks cannot be explored by hand; finality verify explores every schedule of one`);
-    throw new Refused(USAGE);
-  }
+  if (isTask(file, name))
+    throw usageError(
+      `${file}: delegated tasks cannot be explored by hand; finality verify explores every schedule of one`,
+    );
   const settings = { ...options, composites: '1' };
   const { act, draft } = exploredAct(file, draftFrom(name), settings);
   return compositeExplorable(draft, act, boundsFrom(settings, draft));

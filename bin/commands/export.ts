@@ -4,7 +4,8 @@ import { parsed } from '../../model/input.ts';
 import type { Observation } from '../../model/observation.ts';
 import { isPropertyId, PROPERTIES } from '../../properties/registry.ts';
 import { readBytes } from '../../runs/files.ts';
-import { BAD_INPUT, draftFrom, Refused, USAGE } from '../../runs/inputs/documents.ts';
+import { InputError, usageError } from '../../runs/input-error.ts';
+import { draftFrom } from '../../runs/inputs/documents.ts';
 import { STRICT_EXAMPLE } from '../../runs/inputs/examples.ts';
 import { promela } from '../../sims/explorer/export/promela.ts';
 import { sentence } from '../../sims/explorer/verified.ts';
@@ -19,7 +20,7 @@ import {
   exploredAct,
   withExploration,
 } from '../options/exploration-options.ts';
-import { note, print, printProblems } from '../output/terminal.ts';
+import { print } from '../output/terminal.ts';
 
 interface PromelaOptions extends ExplorationOptions {
   readonly draft: string;
@@ -67,12 +68,10 @@ Examples:
     )
     .action((file: string | undefined, options: PromelaOptions) => {
       const property = isPropertyId(options.property) ? JUDGED.find(({ id }) => id === options.property) : undefined;
-      if (property === undefined) {
-        note(`--property ${options.property}: use one of ${JUDGED.map(({ id }) => id).join(', ')}`);
-        throw new Refused(USAGE);
-      }
+      if (property === undefined)
+        throw usageError(`--property ${options.property}: use one of ${JUDGED.map(({ id }) => id).join(', ')}`);
       const asked = draftFrom(options.draft);
-      const sized = { ...(file === undefined && { children: '2' }), ...options, isPrinter: true };
+      const sized = { ...(file === undefined && { children: '2' }), ...options };
       const { act, draft } = exploredAct(file ?? STRICT_EXAMPLE, asked, sized);
       print(promela(compositeAssembly(draft, act, boundsFrom(options, draft), [property]), draft.name));
     });
@@ -104,10 +103,7 @@ Example:
       const bytes = readBytes(file);
       const written = bytes.ok ? reader.write(bytes.value) : bytes;
       const read = written.ok ? reader.end() : written;
-      if (!read.ok) {
-        printProblems(file, read.problems);
-        throw new Refused(BAD_INPUT);
-      }
+      if (!read.ok) throw new InputError(file, read.problems);
       print(
         JSON.stringify(
           itfOf(trace, `a schedule of composite-finality: ${trace.at(-1)?.composite ?? ''}`, sentence),

@@ -21,7 +21,8 @@ import {
 } from '../../reports/index.ts';
 import { exitCodeOfDecision } from '../../runs/exit-code.ts';
 import { since } from '../../runs/fingerprints/asked-files.ts';
-import { BAD_INPUT, jsonFrom, Refused, USAGE } from '../../runs/inputs/documents.ts';
+import { InputError, usageError } from '../../runs/input-error.ts';
+import { jsonFrom } from '../../runs/inputs/documents.ts';
 import { currentJob } from '../../runs/store/job.ts';
 import { refuseForeign, writeOrRefuse } from '../../runs/store/results.ts';
 import { envelopeOf, readRun, runsFrom } from '../../runs/store/run-file.ts';
@@ -130,12 +131,10 @@ function gate(runs: readonly GivenRun[], options: GateOptions): number {
     writeOrSay(writePolicy, policyOf(judging.map(({ record }) => record)), dryRun);
     return 0;
   }
-  if (options.policy === undefined) {
-    note(
+  if (options.policy === undefined)
+    throw usageError(
       'a gate needs --policy, because only a policy shows what did not run; --write-policy FILE makes one from these runs',
     );
-    throw new Refused(USAGE);
-  }
   const policy = jsonFrom(options.policy, policySchema);
   const job = currentJob();
   const baseline = baselineFrom(
@@ -152,16 +151,18 @@ function gate(runs: readonly GivenRun[], options: GateOptions): number {
 function refuseUnfinished(runs: readonly NamedRecord[]): void {
   const unfinished = runs.filter(({ record: { end } }) => end === null || end.conclusion === 'part');
   if (unfinished.length === 0) return;
-  for (const { path } of unfinished) note(`${path} never ended, or is one shard: no policy can be made from it`);
-  throw new Refused(BAD_INPUT);
+  const reason = 'never ended, or is one shard: no policy can be made from it';
+  throw new InputError(
+    '',
+    unfinished.map(({ path }) => ({ pointer: '', reason: `${path} ${reason}`, remedy: '' })),
+  );
 }
 
 function baselineFrom(options: GateOptions, runs: readonly NamedRecord[]) {
   const { baseline: path, updateBaseline, dryRun = false } = options;
   if (path === undefined) {
     if (updateBaseline !== true) return EMPTY_BASELINE;
-    note('--update-baseline needs --baseline FILE');
-    throw new Refused(USAGE);
+    throw usageError('--update-baseline needs --baseline FILE');
   }
   if (updateBaseline !== true) return jsonFrom(path, baselineSchema);
   const { reason, owner, expires } = options;
@@ -170,10 +171,10 @@ function baselineFrom(options: GateOptions, runs: readonly NamedRecord[]) {
   const words = { reason: reason ?? '', owner: owner ?? '', expires: dayFrom('--expires', expires ?? '9999-12-31') };
   const after = updated(before, checks, words);
   const isNew = after.accepted.some((each) => !before.accepted.includes(each));
-  if (isNew && (!reason || !owner || !expires)) {
-    note('--update-baseline needs --reason, --owner and --expires: a known failure without them is a forgotten one');
-    throw new Refused(USAGE);
-  }
+  if (isNew && (!reason || !owner || !expires))
+    throw usageError(
+      '--update-baseline needs --reason, --owner and --expires: a known failure without them is a forgotten one',
+    );
   writeOrSay(path, after, dryRun);
   return after;
 }
@@ -190,6 +191,5 @@ function writeOrSay(path: string, content: object, dryRun: boolean): void {
 function dayFrom(option: string, text: string): string {
   const day = new Date(`${text}T00:00:00Z`);
   if (/^\d{4}-\d\d-\d\d$/.test(text) && !Number.isNaN(day.getTime()) && day.toISOString().startsWith(text)) return text;
-  note(`${option} ${text}: not a day; say it as 2027-01-31`);
-  throw new Refused(USAGE);
+  throw usageError(`${option} ${text}: not a day; say it as 2027-01-31`);
 }

@@ -3,10 +3,10 @@ import { copyFileSync, existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { Command } from 'commander';
 import { DEFAULT_ROLE, ROLES } from '../../conformance/roles/index.ts';
-import { BAD_INPUT, Refused, USAGE } from '../../runs/inputs/documents.ts';
+import { badInput, usageError } from '../../runs/input-error.ts';
 import { packaged } from '../../runs/inputs/examples.ts';
 import { roleIn } from '../options/role.ts';
-import { note, print } from '../output/terminal.ts';
+import { print } from '../output/terminal.ts';
 
 /** For a role without a starter there is an example to copy from. */
 const WITH_STARTERS = ROLES.filter(({ starters }) => Object.keys(starters).length > 0).map(({ name }) => name);
@@ -35,12 +35,11 @@ Examples:
       const { name, starters } = role;
       const starter = Object.hasOwn(starters, language) ? starters[language] : undefined;
       if (starter === undefined) {
-        note(
+        throw usageError(
           WITH_STARTERS.includes(name)
             ? `there is no starter in "${language}"; there is ${Object.keys(starters).join(', ')}`
             : `there is no starter for the role ${name}; examples/a2a has a program to copy from`,
         );
-        throw new Refused(USAGE);
       }
       const file = given ?? basename(starter.file);
       const others = (starter.beside ?? []).map((each) => [each, join(dirname(file), basename(each))] as const);
@@ -48,15 +47,13 @@ Examples:
       const copies = [[starter.file, file] as const, ...missing];
       for (const [, to] of copies) {
         if (!existsSync(to)) continue;
-        note(`${to} exists already, and is left as it is: name another ${to === file ? 'file' : 'folder'}`);
-        throw new Refused(BAD_INPUT);
+        throw badInput(`${to} exists already, and is left as it is: name another ${to === file ? 'file' : 'folder'}`);
       }
       for (const [from, to] of copies) {
         try {
           copyFileSync(packaged(`starters/${from}`), to);
         } catch (error) {
-          note(`${to} cannot be written: ${error instanceof Error ? error.message : String(error)}`);
-          throw new Refused(BAD_INPUT);
+          throw badInput(`${to} cannot be written: ${error instanceof Error ? error.message : String(error)}`);
         }
       }
       const target = starter.run.replace('FILE', file);

@@ -2,11 +2,11 @@
 import { Command } from 'commander';
 import { lint } from '../../properties/lint/index.ts';
 import { lintWorkflow } from '../../properties/lint/workflow/index.ts';
-import { concludeLint, type LintOptions } from '../../runs/inputs/composite-file.ts';
 import { documentFrom, draftFrom } from '../../runs/inputs/documents.ts';
 import { isWorkflow, workflowDocumentFrom } from '../../runs/inputs/workflow-file.ts';
 import { refuseOverwriting } from '../../runs/store/results.ts';
 import { withReporting } from '../options/shared-options.ts';
+import { concludeLint, type LintOptions } from '../output/conclude-lint.ts';
 
 export function lintCommand(): Command {
   const command = new Command('lint')

@@ -16,13 +16,13 @@ import { LINT_RULES } from '../../properties/lint/index.ts';
 import { WORKFLOW_RULES } from '../../properties/lint/workflow/index.ts';
 import { ALL_PROPERTIES, PROPERTIES } from '../../properties/registry.ts';
 import { tableText } from '../../reports/index.ts';
-import { Refused, USAGE } from '../../runs/inputs/documents.ts';
+import { usageError } from '../../runs/input-error.ts';
 import { formOf } from '../../sims/systems/composite/explored/allowances.ts';
 import { MISHAPS, notSimulated } from '../../sims/systems/composite/mishaps.ts';
 import { SCENARIOS } from '../../sims/systems/composite/scenario.ts';
 import { WITNESSES } from '../../sims/systems/composite/witnesses.ts';
 import { DELEGATION_FAULT_CLASSES, DELEGATION_SCENARIOS } from '../../sims/systems/delegation/scenario.ts';
-import { note, print } from '../output/terminal.ts';
+import { print } from '../output/terminal.ts';
 
 interface Listing {
   readonly headings: readonly string[];
@@ -199,10 +199,7 @@ export function listCommand(): Command {
     )
     .action((what: string, options: { readonly json?: boolean }) => {
       const listing = Object.hasOwn(LISTINGS, what) ? LISTINGS[what] : undefined;
-      if (listing === undefined) {
-        note(`list: nothing is called "${what}"; use one of ${names}`);
-        throw new Refused(USAGE);
-      }
+      if (listing === undefined) throw usageError(`list: nothing is called "${what}"; use one of ${names}`);
       print(
         options.json === true ? JSON.stringify(listing.data(), null, 2) : tableText(listing.headings, listing.rows()),
       );

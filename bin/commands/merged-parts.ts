@@ -5,7 +5,7 @@ import { versionIn } from '../../conformance/runner/case-record.ts';
 import { planSchemaOf, resultOfParts } from '../../conformance/runner/plan.ts';
 import { problemsOf } from '../../model/json/schema-problems.ts';
 import { jobOfParts, joined, type RunHeader, type RunUnit } from '../../reports/index.ts';
-import { BAD_INPUT, Refused, USAGE } from '../../runs/inputs/documents.ts';
+import { badInput, InputError, usageError } from '../../runs/input-error.ts';
 import { currentJob } from '../../runs/store/job.ts';
 import { OpenRun } from '../../runs/store/open-run.ts';
 import { refuseOverwriting } from '../../runs/store/results.ts';
@@ -13,7 +13,6 @@ import { runsFrom } from '../../runs/store/run-file.ts';
 import { type Reporting, type WorkerOptions, workersFrom } from '../options/shared-options.ts';
 import { addUpCampaign } from '../output/conclude-campaign.ts';
 import { concludeTest } from '../output/conclude-test.ts';
-import { note, printProblems } from '../output/terminal.ts';
 
 export type MergeOptions = Reporting & WorkerOptions;
 
@@ -23,8 +22,13 @@ export async function merge(names: readonly string[], options: MergeOptions): Pr
   const parts = runsFrom(names);
   const whole = joined(parts);
   if (!whole.ok) {
-    for (const { path, ...problem } of whole.problems) printProblems(path, [problem]);
-    throw new Refused(BAD_INPUT);
+    throw new InputError(
+      '',
+      whole.problems.map(({ path, pointer, ...problem }) => ({
+        ...problem,
+        pointer: pointer === '' ? path : `${path} at ${pointer}`,
+      })),
+    );
   }
   const { units } = whole;
   const header = { ...whole.header, ...identityOf(parts.map(({ record }) => record.header)) };
@@ -36,16 +40,12 @@ export async function merge(names: readonly string[], options: MergeOptions): Pr
       /** An unknown role is refused by the schema, which says where it stands. */
       const role = roleNamed(String(name)) ?? DEFAULT_ROLE;
       const read = planSchemaOf(role).safeParse(header.plan);
-      if (!read.success) {
-        printProblems(names[0] ?? '', problemsOf(read.error.issues, header.plan));
-        throw new Refused(BAD_INPUT);
-      }
+      if (!read.success) throw new InputError(names[0] ?? '', problemsOf(read.error.issues, header.plan));
       refuseTwoVersions(role.name, units);
       const run = new OpenRun(header, options, units);
       const sum = resultOfParts(role, read.data, run);
       if (!('missing' in sum)) return concludeTest(run, sum, options);
-      note(`${sum.missing} are in none of the files; nothing was judged`);
-      throw new Refused(BAD_INPUT);
+      throw badInput(`${sum.missing} are in none of the files; nothing was judged`);
     }
     default:
       return refuseKind(header);
@@ -65,11 +65,11 @@ function identityOf(parts: readonly RunHeader[]): Pick<RunHeader, 'job' | 'build
 function refuseTwoVersions(role: string, units: readonly RunUnit[]): void {
   const versions = new Set(units.flatMap(({ value }) => versionIn(value) ?? []));
   if (versions.size < 2) return;
-  note(`the parts are of several versions of the ${role}: ${[...versions].join(', ')}; run all parts with one of them`);
-  throw new Refused(BAD_INPUT);
+  throw badInput(
+    `the parts are of several versions of the ${role}: ${[...versions].join(', ')}; run all parts with one of them`,
+  );
 }
 
 function refuseKind({ kind }: RunHeader): never {
-  note(`a run of kind ${kind} has no parts`);
-  throw new Refused(USAGE);
+  throw usageError(`a run of kind ${kind} has no parts`);
 }

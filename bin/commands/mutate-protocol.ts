@@ -1,22 +1,23 @@
 /** `finality mutate FILE`: whether the properties of a protocol of one's own notice every piece that could be missing. */
 import { mutationMatrixText } from '../../reports/index.ts';
-import { integerFrom, Refused, USAGE } from '../../runs/inputs/documents.ts';
+import { usageError } from '../../runs/input-error.ts';
+import { integerFrom } from '../../runs/inputs/documents.ts';
 import { isProtocolFile, piecesFrom } from '../../runs/inputs/subject.ts';
 import { headerOf, OpenRun, type RunPlace } from '../../runs/store/open-run.ts';
 import { refuseOverwriting } from '../../runs/store/results.ts';
 import { judgingPieces } from '../../sims/authors/protocol-pieces.ts';
 import { conclude, type Output } from '../output/conclude.ts';
 import { inSlices } from '../output/slices.ts';
-import { note, paint } from '../output/terminal.ts';
+import { paint } from '../output/terminal.ts';
 
 export async function mutateProtocol(
   file: string,
   options: Output & RunPlace & { readonly mostStates: string },
 ): Promise<number> {
-  if (!isProtocolFile(file)) {
-    note(`${file}: mutate takes a protocol of one's own as its FILE (.ts or .js); a draft is named by --draft`);
-    throw new Refused(USAGE);
-  }
+  if (!isProtocolFile(file))
+    throw usageError(
+      `${file}: mutate takes a protocol of one's own as its FILE (.ts or .js); a draft is named by --draft`,
+    );
   refuseOverwriting(file, options);
   const mostStates = integerFrom('--most-states', options.mostStates, 1, 500_000_000);
   const { whole, incomplete } = piecesFrom(file);

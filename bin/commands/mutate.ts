@@ -2,8 +2,9 @@
 import { Command, Option } from 'commander';
 import { mutationMatrixText } from '../../reports/index.ts';
 import { filesOfOptions } from '../../runs/fingerprints/asked-files.ts';
+import { usageError } from '../../runs/input-error.ts';
 import { strictExample } from '../../runs/inputs/composite-file.ts';
-import { draftFrom, integerFrom, Refused, USAGE } from '../../runs/inputs/documents.ts';
+import { draftFrom, integerFrom } from '../../runs/inputs/documents.ts';
 import { taskExample } from '../../runs/inputs/examples.ts';
 import { delegationFrom, sagaExample } from '../../runs/inputs/subject.ts';
 import { headerOf, OpenRun } from '../../runs/store/open-run.ts';
@@ -106,10 +107,8 @@ const GATE_EXAMPLES = ['purchase', 'transfers', 'hotel', 'report-upload'] as con
 async function omit(options: MutateOptions): Promise<number> {
   refuseOverwriting(undefined, options);
   const draft = draftFrom(options.draft);
-  if (draft.written !== undefined) {
-    note('--omit: the charts of a draft file are tables by now; name the draft that it starts from');
-    throw new Refused(USAGE);
-  }
+  if (draft.written !== undefined)
+    throw usageError('--omit: the charts of a draft file are tables by now; name the draft that it starts from');
   const workers = workersFrom(options);
   const beginnings = options.only?.split(',').map((each) => each.trim().replace(/^omit=/, ''));
   const only = (omission: string) => beginnings?.some((each) => omission.startsWith(each)) ?? true;
@@ -123,12 +122,10 @@ async function omit(options: MutateOptions): Promise<number> {
     const result = await omissionMatrix(runner, draft, draftWith, plan, { only, lanes, stop, progress, tasks });
     return { result, interrupted: stop() };
   });
-  if (result.rows.length === 0 && !interrupted) {
-    note(
+  if (result.rows.length === 0 && !interrupted)
+    throw usageError(
       `--only ${options.only}: no chart has a piece of that name; \`finality mutate --omit --only child\` names those of the child`,
     );
-    throw new Refused(USAGE);
-  }
   const report = { kind: 'matrix', result, interrupted } as const;
   return conclude(run, report, () => mutationMatrixText(result, paint()), options);
 }

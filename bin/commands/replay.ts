@@ -1,7 +1,7 @@
 /** `finality replay FAILURE`: the recorded schedule again, against today's machines. */
 import { Command } from 'commander';
 import { type InputProblem, type Parsed, parsed, refused } from '../../model/input.ts';
-import { Refused } from '../../runs/inputs/documents.ts';
+import { InputError } from '../../runs/input-error.ts';
 import { isDraftFile } from '../../runs/inputs/drafts/draft-file.ts';
 import { failureJson } from '../../runs/inputs/failure-input.ts';
 import { draftOf, systemFrom, systemUnder } from '../../runs/inputs/subject.ts';
@@ -14,7 +14,6 @@ import type { System } from '../../sims/system.ts';
 import { readAnyFailure, systemNamed } from '../../sims/systems/index.ts';
 import { type Reporting, withReporting } from '../options/shared-options.ts';
 import { concludeReplay } from '../output/conclude-replay.ts';
-import { printProblems } from '../output/terminal.ts';
 import { isWalk, readWalk } from './explore/read-walk.ts';
 
 interface ReplayOptions extends Reporting {
@@ -78,6 +77,5 @@ function replay(name: string, options: ReplayOptions): number {
 
 function cannotReplay(path: string, problems: readonly InputProblem[]): never {
   process.stderr.write('CANNOT REPLAY\n');
-  printProblems(path, problems);
-  throw new Refused(65);
+  throw new InputError(path, problems);
 }

@@ -3,12 +3,12 @@ import { resolve } from 'node:path';
 import { Command, Option } from 'commander';
 import { formatted, PLAIN, RUN_FORMATS, type RunFormat } from '../../reports/index.ts';
 import { writeWhole } from '../../runs/files.ts';
-import { BAD_INPUT, Refused, USAGE } from '../../runs/inputs/documents.ts';
+import { InputError, usageError } from '../../runs/input-error.ts';
 import { runFrom } from '../../runs/store/run-file.ts';
 import { inRepository } from '../output/ci.ts';
 import { clausesOf, clauseText, meaningOf } from '../output/clause-text.ts';
 import { pageAssets } from '../output/page-assets.ts';
-import { note, paint, print, printProblems } from '../output/terminal.ts';
+import { paint, print } from '../output/terminal.ts';
 
 interface ReportOptions {
   readonly format: RunFormat;
@@ -51,16 +51,13 @@ Examples:
     )
     .action((name: string, { format, output }: ReportOptions) => {
       const { path, record, envelope } = runFrom(name);
-      if (output !== undefined && (output === '' || resolve(output) === resolve(path))) {
-        note('--output needs a file, and it may not be the run itself');
-        throw new Refused(USAGE);
-      }
+      if (output !== undefined && (output === '' || resolve(output) === resolve(path)))
+        throw usageError('--output needs a file, and it may not be the run itself');
       const means = { paint: output === undefined ? paint() : PLAIN, clauseText, clausesOf, meaningOf, pageAssets };
       const text = formatted(format, NAMES_FILES.test(format) ? inRepository(record) : record, envelope, means);
       if (output === undefined) return print(text);
       const written = writeWhole(output, text.endsWith('\n') ? text : `${text}\n`);
       if (written.ok) return;
-      printProblems(output, written.problems);
-      throw new Refused(BAD_INPUT);
+      throw new InputError(output, written.problems);
     });
 }

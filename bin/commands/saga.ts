@@ -6,14 +6,15 @@ import type { Recovery } from '../../properties/results/recovery.ts';
 import { recoveryJson, recoveryPage, recoveryText } from '../../reports/index.ts';
 import { EXIT, type ExitCode, notWritten } from '../../runs/exit.ts';
 import { systemReason, writeWhole } from '../../runs/files.ts';
-import { BAD_INPUT, durationFrom, Refused, USAGE } from '../../runs/inputs/documents.ts';
+import { InputError, problemsText, usageError } from '../../runs/input-error.ts';
+import { durationFrom } from '../../runs/inputs/documents.ts';
 import { workflowDocumentFrom } from '../../runs/inputs/workflow-file.ts';
 import { refuseForeign } from '../../runs/store/results.ts';
 import { Journal } from '../../sims/recovery/journal.ts';
 import { recoveryOf } from '../../sims/recovery/recovery.ts';
 import { workflowRulesOf } from '../../sims/recovery/workflow-rules.ts';
 import { pageAssets } from '../output/page-assets.ts';
-import { note, paint, print, printProblems } from '../output/terminal.ts';
+import { note, paint, print } from '../output/terminal.ts';
 
 interface SagaOptions {
   readonly workflow?: readonly string[];
@@ -75,14 +76,12 @@ Examples:
 }
 
 function writePage(file: string, recovery: Recovery, files: readonly string[]): void {
-  if (file === '' || files.some((each) => resolve(each) === resolve(file))) {
-    note('--html needs a file, and it may not be a journal');
-    throw new Refused(USAGE);
-  }
+  if (file === '' || files.some((each) => resolve(each) === resolve(file)))
+    throw usageError('--html needs a file, and it may not be a journal');
   refuseForeign({ html: file });
   const written = writeWhole(file, recoveryPage(recovery, pageAssets()));
   if (written.ok) return;
-  printProblems(file, written.problems);
+  note(problemsText(file, written.problems));
   process.exitCode = notWritten(Number(process.exitCode));
 }
 
@@ -97,8 +96,9 @@ async function read(file: string, journal: Journal): Promise<void> {
     for await (const chunk of file === STDIN ? process.stdin : createReadStream(file)) journal.write(chunk);
   } catch (error) {
     if (!(error instanceof Error) || !('syscall' in error)) throw error;
-    printProblems(file, [{ pointer: '', reason: systemReason(error), remedy: 'check the path and its permissions' }]);
-    throw new Refused(BAD_INPUT);
+    throw new InputError(file, [
+      { pointer: '', reason: systemReason(error), remedy: 'check the path and its permissions' },
+    ]);
   }
   journal.end();
 }
@@ -108,12 +108,10 @@ function refuseEmpty({ entries, sagas, journal }: Recovery, files: readonly stri
     const [first] = journal.problems;
     const reason = first === undefined ? 'there is no entry of a saga' : `line ${first.line}: ${first.reason}`;
     const remedy = 'write a journal as a trace; docs/recovery.md shows one';
-    printProblems(files.join(', '), [{ pointer: '', reason, remedy }]);
-    throw new Refused(BAD_INPUT);
+    throw new InputError(files.join(', '), [{ pointer: '', reason, remedy }]);
   }
   if (saga === undefined || sagas.length > 0) return;
-  note(`--saga ${saga}: no entry names it`);
-  throw new Refused(USAGE);
+  throw usageError(`--saga ${saga}: no entry names it`);
 }
 
 /** A date with its time zone, or milliseconds on the clock of the journal. */
@@ -121,6 +119,7 @@ function timeFrom(text: string): number {
   const isDate = /^\d{4}-\d\d-\d\dT\d\d:\d\d(:\d\d(\.\d+)?)?(Z|[+-]\d\d:?\d\d)$/.test(text);
   const ms = isDate ? Date.parse(text) : /^\d{1,15}$/.test(text) ? Number(text) : Number.NaN;
   if (Number.isSafeInteger(ms) && ms >= 0) return ms;
-  note(`--at ${text}: say a time with its zone, such as 2026-12-21T03:00:00Z, or milliseconds on the journal's clock`);
-  throw new Refused(USAGE);
+  throw usageError(
+    `--at ${text}: say a time with its zone, such as 2026-12-21T03:00:00Z, or milliseconds on the journal's clock`,
+  );
 }

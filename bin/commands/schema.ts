@@ -5,8 +5,8 @@ import { adapterSchemas } from '../../conformance/contract/adapter-schemas.ts';
 import { ROLES } from '../../conformance/roles/index.ts';
 import { traceJsonSchema } from '../../model/observation.ts';
 import { baselineSchema, policySchema, recoveryJsonSchema, resultJsonSchema } from '../../reports/index.ts';
-import { Refused, USAGE } from '../../runs/inputs/documents.ts';
-import { note, print } from '../output/terminal.ts';
+import { usageError } from '../../runs/input-error.ts';
+import { print } from '../output/terminal.ts';
 
 const SCHEMAS: Readonly<Record<string, () => object>> = {
   adapter: () =>
@@ -37,10 +37,8 @@ Examples:
     )
     .action((what: string) => {
       const schema = Object.hasOwn(SCHEMAS, what) ? SCHEMAS[what] : undefined;
-      if (schema === undefined) {
-        note(`there is no schema "${what}"; there is ${Object.keys(SCHEMAS).join(', ')}`);
-        throw new Refused(USAGE);
-      }
+      if (schema === undefined)
+        throw usageError(`there is no schema "${what}"; there is ${Object.keys(SCHEMAS).join(', ')}`);
       print(JSON.stringify(schema(), null, 2));
     });
 }

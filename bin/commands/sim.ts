@@ -1,9 +1,10 @@
 /** `finality sim FILE`: many seeded runs of one document, judged by every property; or one of them as a trace. */
 import { Command, Option } from 'commander';
 import { filesOfOptions } from '../../runs/fingerprints/asked-files.ts';
-import { durationFrom, Refused, shardFrom, USAGE } from '../../runs/inputs/documents.ts';
+import { usageError } from '../../runs/input-error.ts';
+import { durationFrom, shardFrom } from '../../runs/inputs/documents.ts';
 import { isProtocolFile, isTask } from '../../runs/inputs/subject.ts';
-import { printRun } from '../../runs/inputs/traced-run.ts';
+import { traceOfRun } from '../../runs/inputs/traced-run.ts';
 import { headerOf, OpenRun } from '../../runs/store/open-run.ts';
 import { refuseOverwriting } from '../../runs/store/results.ts';
 import { type PlanOptions, planFrom, withPlanOptions } from '../options/campaign-plan.ts';
@@ -17,7 +18,7 @@ import {
   workersFrom,
 } from '../options/shared-options.ts';
 import { runCampaign } from '../output/conclude-campaign.ts';
-import { note } from '../output/terminal.ts';
+import { print } from '../output/terminal.ts';
 
 interface SimOptions extends PlanOptions, Reporting, WorkerOptions {
   readonly shard?: string;
@@ -80,7 +81,7 @@ Examples:
       if (isTask(file, options.draft)) refuseIdle(command, 'a delegated task', (option) => option === 'despiteLint');
       if (isProtocolFile(file))
         refuseIdle(command, "a protocol of one's own", (option) => option === 'despiteLint' || option === 'draft');
-      if (options.trace !== undefined) printRun(file, { ...options, trace: options.trace });
+      if (options.trace !== undefined) print(traceOfRun(file, { ...options, trace: options.trace }).join('\n'));
       else process.exitCode = await sim(file, options);
     });
 }
@@ -89,10 +90,10 @@ async function sim(file: string, options: SimOptions): Promise<number> {
   const workers = workersFrom(options);
   const shard = options.shard === undefined ? null : shardFrom(options.shard);
   const budgetMs = options.timeBudget === undefined ? undefined : durationFrom('--time-budget', options.timeBudget);
-  if (shard !== null && budgetMs !== undefined) {
-    note('--shard cannot be used with --time-budget: parts that end by the clock do not make one campaign; use --runs');
-    throw new Refused(USAGE);
-  }
+  if (shard !== null && budgetMs !== undefined)
+    throw usageError(
+      '--shard cannot be used with --time-budget: parts that end by the clock do not make one campaign; use --runs',
+    );
   refuseOverwriting(file, options);
   const planned = planFrom(file, options);
   const run = new OpenRun(headerOf('campaign', [file, ...filesOfOptions(options)], planned.plan, shard), options);

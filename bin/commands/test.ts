@@ -12,18 +12,12 @@ import { searched } from '../../conformance/search/result.ts';
 import type { Schedules } from '../../conformance/search/schedules.ts';
 import type { CaseResult, ConformanceLevel } from '../../properties/results/result.ts';
 import type { Build } from '../../reports/index.ts';
+import { EXIT } from '../../runs/exit.ts';
 import { hasNoProgram, NO_PROGRAM } from '../../runs/fingerprints/absent-program.ts';
 import { asked, digestOfAll, filesOfOptions } from '../../runs/fingerprints/asked-files.ts';
 import { filesOfCommand, filesOfTarget } from '../../runs/fingerprints/target-files.ts';
-import {
-  durationFrom,
-  filesOf,
-  integerFrom,
-  Refused,
-  scheduleFrom,
-  shardFrom,
-  USAGE,
-} from '../../runs/inputs/documents.ts';
+import { InputError, usageError } from '../../runs/input-error.ts';
+import { durationFrom, filesOf, integerFrom, scheduleFrom, shardFrom } from '../../runs/inputs/documents.ts';
 import { Scratch } from '../../runs/scratch.ts';
 import { concealing } from '../../runs/secrets.ts';
 import { failedBefore } from '../../runs/store/failed-before.ts';
@@ -37,7 +31,7 @@ import { type Reporting, withReporting } from '../options/shared-options.ts';
 import { targetOptionsIn } from '../options/target-options.ts';
 import { concludeTest } from '../output/conclude-test.ts';
 import { onInterrupt } from '../output/interrupt.ts';
-import { note, printProblems, progressLine } from '../output/terminal.ts';
+import { note, progressLine } from '../output/terminal.ts';
 
 interface TestOptions extends Reporting {
   readonly case?: readonly string[];
@@ -166,26 +160,26 @@ With your own files:
 
 async function test(role: Role, name: string, options: TestOptions): Promise<number> {
   const unknown = options.case?.find((id) => !role.cases.some((each) => each.id === id));
-  if (unknown !== undefined) {
-    note(`--case ${unknown}: no such case for the role ${role.name}; \`finality list cases\` names them all`);
-    throw new Refused(USAGE);
-  }
+  if (unknown !== undefined)
+    throw usageError(
+      `--case ${unknown}: no such case for the role ${role.name}; \`finality list cases\` names them all`,
+    );
   const conceal = concealing(name, process.env);
   const shown = conceal(name);
-  if (/^https?:/.test(name) && options.yesSandbox !== true) {
-    note(`${shown}: the suite has real effects there, and many of them; say --yes-sandbox if that is what it is for`);
-    throw new Refused(USAGE);
-  }
+  if (/^https?:/.test(name) && options.yesSandbox !== true)
+    throw usageError(
+      `${shown}: the suite has real effects there, and many of them; say --yes-sandbox if that is what it is for`,
+    );
   refuseOverwriting(undefined, options);
   const patienceMs = integerFrom('--patience', options.patience, 100, 600_000);
   const jobs = integerFrom('--jobs', options.jobs, 1, 64);
   const seconds = options.timeout === undefined ? undefined : integerFrom('--timeout', options.timeout, 1, 1_000_000);
   const budgetMs = options.timeBudget === undefined ? undefined : durationFrom('--time-budget', options.timeBudget);
   const shard = options.shard === undefined ? null : shardFrom(options.shard);
-  if (shard !== null && budgetMs !== undefined) {
-    note('--shard and --time-budget: parts that end by the clock do not add up to one run; say --runs instead');
-    throw new Refused(USAGE);
-  }
+  if (shard !== null && budgetMs !== undefined)
+    throw usageError(
+      '--shard and --time-budget: parts that end by the clock do not add up to one run; say --runs instead',
+    );
   refuseAbsent(options.sources ?? []);
   const { sources = [] } = options;
   const own = filesOfTarget(name, options.startCmd);
@@ -224,10 +218,7 @@ async function test(role: Role, name: string, options: TestOptions): Promise<num
     ...(options.cardKey === undefined ? {} : { cardKey: options.cardKey }),
     ...standbyOf(options),
   });
-  if (!target.ok) {
-    printProblems(shown, target.problems);
-    throw new Refused(USAGE);
-  }
+  if (!target.ok) throw new InputError(shown, target.problems, EXIT.usage);
   const run = early ?? open();
   const end = new AbortController();
   let interrupted = false;
@@ -312,8 +303,7 @@ function standbyOf({ standby, cutCmd, healCmd, failoverCmd }: TestOptions): Http
   const given = Object.fromEntries(Object.entries(commands).filter(([, command]) => command !== undefined));
   if (standby === undefined && Object.keys(given).length === 0) return {};
   if (standby !== undefined && /^.+:\d+$/.test(standby)) return { standby, ...given };
-  note('--standby: --cut-cmd, --heal-cmd and --failover-cmd need it, as HOST:PORT');
-  throw new Refused(USAGE);
+  throw usageError('--standby: --cut-cmd, --heal-cmd and --failover-cmd need it, as HOST:PORT');
 }
 
 const endsAfter = (seconds: number, end: AbortController): NodeJS.Timeout =>
@@ -323,8 +313,7 @@ const endsAfter = (seconds: number, end: AbortController): NodeJS.Timeout =>
 function refuseAbsent(sources: readonly string[]): void {
   const absent = sources.filter((path) => asked([path]).length === 0);
   if (absent.length === 0) return;
-  note(`--sources ${absent.join(' ')}: there is no such file that could be read`);
-  throw new Refused(USAGE);
+  throw usageError(`--sources ${absent.join(' ')}: there is no such file that could be read`);
 }
 
 /** Cases that another build passed would count for this one. */
@@ -336,8 +325,7 @@ function canGoOn({ name }: Role, target: string, build: Build): boolean {
 
 function schedulesOf({ name, schedules }: Role): Schedules {
   if (schedules !== undefined) return schedules;
-  note(`--runs, --schedule and --corpus: there are no random schedules for a ${name}`);
-  throw new Refused(USAGE);
+  throw usageError(`--runs, --schedule and --corpus: there are no random schedules for a ${name}`);
 }
 
 /** `--schedule` plays that file and nothing else. */

@@ -50,13 +50,14 @@ export async function verifyTask(
 
 export async function verifySaga(
   file: string,
-  options: ReadingOptions & {
-    readonly draft: string;
-    readonly allow: string;
-    readonly mostStates: string;
-    readonly memory: string;
-    readonly closure: boolean;
-  },
+  options: ReadingOptions &
+    Reporting & {
+      readonly draft: string;
+      readonly allow: string;
+      readonly mostStates: string;
+      readonly memory: string;
+      readonly closure: boolean;
+    },
 ): Promise<number> {
   refuseOverwriting(file, options);
   const draft = sagaDraftFrom(options.draft);

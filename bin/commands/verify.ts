@@ -2,7 +2,8 @@
 import { Command, Option } from 'commander';
 import { verificationText } from '../../reports/index.ts';
 import { filesOfOptions } from '../../runs/fingerprints/asked-files.ts';
-import { draftFrom, integerFrom, Refused, USAGE } from '../../runs/inputs/documents.ts';
+import { usageError } from '../../runs/input-error.ts';
+import { draftFrom, integerFrom } from '../../runs/inputs/documents.ts';
 import { STRICT_EXAMPLE } from '../../runs/inputs/examples.ts';
 import { isProtocolFile, isSaga, isTask } from '../../runs/inputs/subject.ts';
 import { headerOf, OpenRun } from '../../runs/store/open-run.ts';
@@ -19,13 +20,13 @@ import {
   refuseBesideTwoComposites,
   withExploration,
 } from '../options/exploration-options.ts';
-import { refuseIdle, withReporting } from '../options/shared-options.ts';
+import { type Reporting, refuseIdle, withReporting } from '../options/shared-options.ts';
 import { conclude } from '../output/conclude.ts';
 import { explored } from '../output/slices.ts';
 import { note, paint } from '../output/terminal.ts';
 import { verifyProtocol, verifySaga, verifyTask } from './verify-others.ts';
 
-interface VerifyOptions extends ExplorationOptions {
+interface VerifyOptions extends ExplorationOptions, Reporting {
   readonly draft: string;
   readonly order: 'steps' | 'registry' | 'depth';
   readonly mostStates: string;
@@ -186,17 +187,13 @@ async function verify(file: string, options: VerifyOptions): Promise<number> {
 function closureFrom({ liveness, closure, without }: VerifyOptions, composites: number): ClosureScope {
   const isWithinBounds = liveness === true || without !== undefined;
   if (isWithinBounds && composites === 2) refuseBesideTwoComposites('--liveness');
-  if (isWithinBounds && !closure) {
-    note('--no-closure beside --liveness or --without: leave one of them out');
-    throw new Refused(USAGE);
-  }
+  if (isWithinBounds && !closure)
+    throw usageError('--no-closure beside --liveness or --without: leave one of them out');
   if (!isWithinBounds) return { kind: closure ? 'small' : 'left out' };
   const dropped = without === undefined ? [] : without.split(',').map((each) => each.trim());
   const unknown = dropped.find((each) => !['A5', 'A6', 'A7'].includes(each));
-  if (unknown !== undefined) {
-    note(`--without ${without}: ${unknown} is none of A5, A6, A7 (--allow stop drops A4)`);
-    throw new Refused(USAGE);
-  }
+  if (unknown !== undefined)
+    throw usageError(`--without ${without}: ${unknown} is none of A5, A6, A7 (--allow stop drops A4)`);
   const fairness = { A5: !dropped.includes('A5'), A6: !dropped.includes('A6'), A7: !dropped.includes('A7') };
   return { kind: 'within the bounds', fairness };
 }

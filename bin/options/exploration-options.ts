@@ -1,8 +1,10 @@
 /** What an exploration is of and what may go wrong in it: the same options wherever every schedule is meant. */
 import { type Command, Option } from 'commander';
 import type { Draft } from '../../model/composite/draft.ts';
+import { EXIT } from '../../runs/exit.ts';
+import { InputError, usageError } from '../../runs/input-error.ts';
 import { compositeFrom, type ReadingOptions } from '../../runs/inputs/composite-file.ts';
-import { integerFrom, Refused, USAGE } from '../../runs/inputs/documents.ts';
+import { integerFrom } from '../../runs/inputs/documents.ts';
 import { type Act, resized } from '../../sims/systems/composite/act.ts';
 import {
   allowanceLines,
@@ -13,7 +15,6 @@ import {
 } from '../../sims/systems/composite/explored/allowances.ts';
 import { CALM, type CompositeBounds } from '../../sims/systems/composite/explored/bounds.ts';
 import { EXPLORED } from '../../sims/systems/composite/mishaps.ts';
-import { note, printProblems } from '../output/terminal.ts';
 
 export interface ExplorationOptions extends ReadingOptions {
   readonly children?: string;
@@ -68,10 +69,7 @@ export function boundsFrom(options: ExplorationOptions, draft: Draft): Composite
 
 function allowed(options: ExplorationOptions): Partial<CompositeBounds> {
   const read = allowedFrom(options.allow);
-  if (!read.ok) {
-    printProblems(`--allow ${options.allow}`, read.problems);
-    throw new Refused(USAGE);
-  }
+  if (!read.ok) throw new InputError(`--allow ${options.allow}`, read.problems, EXIT.usage);
   return Object.assign({}, read.value, ...EARLIER.map((each) => earlier(each, options)));
 }
 
@@ -80,11 +78,9 @@ function earlier({ row, flag }: (typeof EARLIER)[number], options: object): Part
   if (value === undefined) return {};
   const bounds = boundFrom(row, value === true ? undefined : value);
   if (bounds !== undefined) return bounds;
-  note(`${flag} ${value}: not possible; use --allow ${formOf(row)}`);
-  throw new Refused(USAGE);
+  throw usageError(`${flag} ${value}: not possible; use --allow ${formOf(row)}`);
 }
 
 export function refuseBesideTwoComposites(option: string): never {
-  note(`--composites 2 and ${option} cannot be explored together: leave one of them out`);
-  throw new Refused(USAGE);
+  throw usageError(`--composites 2 and ${option} cannot be explored together: leave one of them out`);
 }

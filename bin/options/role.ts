@@ -1,8 +1,7 @@
 /** The role that `finality test`, `doctor` and `init` are about: their first word, or `sink` if that names no role. */
 import type { Role } from '../../conformance/role.ts';
 import { DEFAULT_ROLE, ROLES, roleNamed } from '../../conformance/roles/index.ts';
-import { Refused, USAGE } from '../../runs/inputs/documents.ts';
-import { note } from '../output/terminal.ts';
+import { usageError } from '../../runs/input-error.ts';
 
 export const ROLE_NAMES = ROLES.map(({ name }) => name).join(', ');
 
@@ -16,13 +15,8 @@ export function roleIn(
   const [first = '', ...others] = given;
   const named = others.length === 0 ? undefined : roleNamed(first);
   const rest = named === undefined ? given : others;
-  if (rest.length > what.length) {
-    note(`"${first}" is no role that can be tested; there is ${ROLE_NAMES}`);
-    throw new Refused(USAGE);
-  }
-  if (rest.length < what.length - (isLastOptional ? 1 : 0)) {
-    note(`missing required argument '${what[rest.length]}' (add --help for usage and examples)`);
-    throw new Refused(USAGE);
-  }
+  if (rest.length > what.length) throw usageError(`"${first}" is no role that can be tested; there is ${ROLE_NAMES}`);
+  if (rest.length < what.length - (isLastOptional ? 1 : 0))
+    throw usageError(`missing required argument '${what[rest.length]}' (add --help for usage and examples)`);
   return { role: named ?? DEFAULT_ROLE, rest };
 }

@@ -1,11 +1,10 @@
 /** Rows of the registry's mutation tables by their ids: which are asked for, and where the others are. */
 import { CONTROLS, MUTATION_ROWS } from '../../model/registry/index.ts';
-import { Refused, USAGE } from '../../runs/inputs/documents.ts';
+import { usageError } from '../../runs/input-error.ts';
 import { DELEGATION_TABLE_IDS } from '../../sims/authors/delegation-rows.ts';
 import { MATRIX_IDS } from '../../sims/authors/matrix.ts';
 import { SAGA_TABLE_IDS } from '../../sims/authors/saga-rows.ts';
 import { TABLE_IDS } from '../../sims/authors/table.ts';
-import { note } from '../output/terminal.ts';
 
 /** In the order of the table; all of them where nothing was asked for. */
 export function idsFrom(text: string | undefined, rows: readonly string[]): readonly string[] {
@@ -13,8 +12,9 @@ export function idsFrom(text: string | undefined, rows: readonly string[]): read
   const asked = text.split(',');
   const unknown = asked.filter((id) => !rows.includes(id));
   if (unknown.length === 0) return rows.filter((id) => asked.includes(id));
-  note(`--only: no row of the table is called ${unknown.join(', ')}; finality list mutations names them all`);
-  throw new Refused(USAGE);
+  throw usageError(
+    `--only: no row of the table is called ${unknown.join(', ')}; finality list mutations names them all`,
+  );
 }
 
 const COMMANDS = {

@@ -1,10 +1,10 @@
 /** Options that several commands take, each written once. */
 import { availableParallelism } from 'node:os';
 import { type Command, Option } from 'commander';
-import { integerFrom, Refused, USAGE } from '../../runs/inputs/documents.ts';
+import { usageError } from '../../runs/input-error.ts';
+import { integerFrom } from '../../runs/inputs/documents.ts';
 import type { RunPlace } from '../../runs/store/open-run.ts';
 import type { Output } from '../output/conclude.ts';
-import { note } from '../output/terminal.ts';
 
 /** What becomes of a result, besides the exit code. */
 export type Reporting = Output & RunPlace;
@@ -45,6 +45,5 @@ export function refuseIdle(command: Command, what: string, isIdle: (option: stri
     return command.getOptionValueSource(name) === 'cli' && isIdle(name);
   });
   if (idle === undefined) return;
-  note(`${idle.long ?? idle.flags} would do nothing for ${what}: leave it out`);
-  throw new Refused(USAGE);
+  throw usageError(`${idle.long ?? idle.flags} would do nothing for ${what}: leave it out`);
 }

@@ -1,7 +1,7 @@
 /** A campaign from its plan to its end: what `finality sim` runs, and what others did of it is added up to. */
 import { parsed } from '../../model/input.ts';
 import { campaignText, earlyFailureText, PLAIN, type RunHeader, type RunUnit } from '../../reports/index.ts';
-import { BAD_INPUT, Refused } from '../../runs/inputs/documents.ts';
+import { badInput, InputError } from '../../runs/input-error.ts';
 import { systemFrom } from '../../runs/inputs/subject.ts';
 import { OpenRun, type RunPlace } from '../../runs/store/open-run.ts';
 import { saveFailures } from '../../runs/store/results.ts';
@@ -15,7 +15,7 @@ import type { AnyScenario } from '../../sims/system.ts';
 import { readAnyPlan } from '../../sims/systems/index.ts';
 import { conclude, concludePart, type Output } from './conclude.ts';
 import { withRunner } from './runner.ts';
-import { note, paint, printProblems } from './terminal.ts';
+import { note, paint } from './terminal.ts';
 
 export interface CampaignSettings extends Output {
   readonly workers: number;
@@ -86,10 +86,7 @@ export async function addUpCampaign(
   named: typeof systemFrom = systemFrom,
 ): Promise<number> {
   const read = readAnyPlan(header.plan, (name, kind) => parsed(named(name, kind)));
-  if (!read.ok) {
-    printProblems(source, read.problems);
-    throw new Refused(BAD_INPUT);
-  }
+  if (!read.ok) throw new InputError(source, read.problems);
   refuseGaps(read.value, units);
   return runCampaign(read.value, new OpenRun(header, settings, units), settings);
 }
@@ -103,7 +100,8 @@ function refuseGaps({ plan }: ReadPlan, units: readonly RunUnit[]): void {
   );
   const [first] = missing;
   if (first === undefined) return;
-  note(`${missing.length} blocks of ${plan.blockRuns} runs are missing, the first from run ${first.from} on`);
-  note('  run the part that they belong to again; nothing was judged');
-  throw new Refused(BAD_INPUT);
+  throw badInput(
+    `${missing.length} blocks of ${plan.blockRuns} runs are missing, the first from run ${first.from} on`,
+    'run the part that they belong to again; nothing was judged',
+  );
 }

@@ -1,18 +1,14 @@
 /** Ctrl-C, and what else asks a command to end. */
 import { EXIT } from '../../runs/exit-code.ts';
+import { interruptedBy } from '../../runs/interrupt.ts';
 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
-
-let heard: NodeJS.Signals | undefined;
-
-/** Ctrl-C, and not a CI system whose patience is over: then what hangs may hang because of the target. */
-export const isStoppedByHand = (): boolean => heard === 'SIGINT';
 
 /** `first`: called once, to end in good order. A second signal ends the process at once. Returns a function that stops listening. */
 export function onInterrupt(first: () => void): () => void {
   let isAsked = false;
   const hear = (signal: NodeJS.Signals) => {
-    heard ??= signal;
+    interruptedBy(signal);
     if (isAsked) process.exit(EXIT.interrupted);
     isAsked = true;
     first();

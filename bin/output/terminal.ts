@@ -1,17 +1,6 @@
 /** Standard output, standard error and colours. */
 import pc from 'picocolors';
-import type { InputProblem } from '../../model/input.ts';
-import { oneLine } from '../../reports/characters.ts';
 import type { Paint } from '../../reports/index.ts';
-
-/** Names and ids of a hostile file end up in these lines, so they are escaped like every other untrusted text. */
-export function printProblems(path: string, problems: readonly InputProblem[]): void {
-  for (const { pointer, reason, remedy } of problems.slice(0, 20)) {
-    const place = [path, pointer].filter((part) => part !== '').join(' at ');
-    process.stderr.write(`${oneLine(`${place}: ${reason}`)}\n  ${oneLine(remedy)}\n`);
-  }
-  if (problems.length > 20) process.stderr.write(`${oneLine(path)}: ${problems.length - 20} more problems\n`);
-}
 
 export function print(text: string): void {
   process.stdout.write(text.endsWith('\n') ? text : `${text}\n`);

@@ -1,8 +1,7 @@
-/** Reads the inputs that commands share; every refusal is printed with its path and gives exit 65. */
+/** Reads the inputs that commands share; what cannot be used is an `InputError` with its path. */
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type * as z from 'zod';
-import { note, printProblems } from '../../bin/output/terminal.ts';
 import { readSchedule, type SavedSchedule, type Schedules } from '../../conformance/search/schedules.ts';
 import { type CompositeDocument, readCompositeDocument } from '../../model/composite/composite-document.ts';
 import { type Draft, parseDraft, switchesWithoutEffect, underProfile } from '../../model/composite/draft.ts';
@@ -15,11 +14,11 @@ import { type Part, partFrom } from '../../sims/run/parts.ts';
 import type { System } from '../../sims/system.ts';
 import { faultsFrom, readScenario, type Scenario } from '../../sims/systems/composite/scenario.ts';
 import { readAnyFailure } from '../../sims/systems/index.ts';
+import { EXIT } from '../exit.ts';
 import { readBytes, systemReason } from '../files.ts';
-import { BAD_INPUT, Refused, USAGE } from '../refused.ts';
+import { badInput, InputError, orThrow, usageError } from '../input-error.ts';
+import { notice } from '../notices.ts';
 import { draftFromFile, isDraftFile } from './drafts/draft-file.ts';
-
-export { BAD_INPUT, Refused, USAGE };
 
 /** A failure file holds every step of its schedule. */
 export const MOST_FAILURE_BYTES = 256 * 2 ** 20;
@@ -28,9 +27,7 @@ export const MOST_FAILURE_BYTES = 256 * 2 ** 20;
 export function readFrom<T>(path: string, read: (bytes: Uint8Array) => Parsed<T>): T {
   const bytes = readBytes(path);
   const document = bytes.ok ? read(bytes.value) : bytes;
-  if (document.ok) return document.value;
-  printProblems(path, document.problems);
-  throw new Refused(BAD_INPUT);
+  return orThrow(path, document);
 }
 
 export const documentFrom = (path: string): CompositeDocument => readFrom(path, readCompositeDocument);
@@ -42,8 +39,7 @@ export function jsonFrom<T>(path: string, schema: z.ZodType<T>, absent?: T): T {
   const json = bytes.ok ? parseJson(bytes.value) : bytes;
   const read = json.ok ? schema.safeParse(json.value) : undefined;
   if (read?.success === true) return read.data;
-  printProblems(path, json.ok ? problemsOf(read?.error.issues ?? [], json.value) : json.problems);
-  throw new Refused(BAD_INPUT);
+  throw new InputError(path, json.ok ? problemsOf(read?.error.issues ?? [], json.value) : json.problems);
 }
 
 /** A random schedule that `finality test` kept. */
@@ -51,26 +47,21 @@ export function scheduleFrom(path: string, schedules: Schedules): SavedSchedule 
   const bytes = readBytes(path);
   const json = bytes.ok ? parseJson(bytes.value) : bytes;
   const schedule = json.ok ? readSchedule(schedules, json.value) : json;
-  if (schedule.ok) return schedule.value;
-  printProblems(path, schedule.problems);
-  throw new Refused(BAD_INPUT);
+  return orThrow(path, schedule);
 }
 
 /** By its name, or by a file that says it. */
 export function draftFrom(name: string): Draft {
   const isFile = isDraftFile(name);
   const draft = isFile ? draftFromFile(name) : parseDraft(name);
-  if (!draft.ok) {
-    printProblems(isFile ? name : '--draft', draft.problems);
-    throw new Refused(isFile ? BAD_INPUT : USAGE);
-  }
-  if (isFile && draft.value.written === undefined) note(`note: ${name} is ${draft.value.name}`);
+  if (!draft.ok) throw new InputError(isFile ? name : '--draft', draft.problems, isFile ? EXIT.badInput : EXIT.usage);
+  if (isFile && draft.value.written === undefined) notice(`note: ${name} is ${draft.value.name}`);
   const { mutation } = draft.value;
   if (mutation !== undefined && !isPropertyId(mutation.caughtBy)) {
-    note(`note: ${mutation.id} is caught by ${mutation.caughtBy}, which is no property here yet`);
+    notice(`note: ${mutation.id} is caught by ${mutation.caughtBy}, which is no property here yet`);
   }
   const silent = switchesWithoutEffect(draft.value);
-  if (silent.length > 0) note(`note: no machine reads these switches of ${name} yet: ${silent.join(', ')}`);
+  if (silent.length > 0) notice(`note: no machine reads these switches of ${name} yet: ${silent.join(', ')}`);
   return draft.value;
 }
 
@@ -80,12 +71,9 @@ export function draftUnder(draft: Draft, profile: Draft['switches']['profile']):
   if (draft.written !== undefined && draft.switches.profile !== profile && draft.switches.profile === 'strict')
     return draftFrom(`${draft.name}+profile=${profile}`);
   const under = underProfile(draft, profile);
-  if (!under.ok) {
-    printProblems('--draft', under.problems);
-    throw new Refused(USAGE);
-  }
+  if (!under.ok) throw new InputError('--draft', under.problems, EXIT.usage);
   if (under.value.name !== draft.name)
-    note(`note: the act is under mitigation, so the draft is ${under.value.name}: no prevention is claimed`);
+    notice(`note: the act is under mitigation, so the draft is ${under.value.name}: no prevention is claimed`);
   return under.value;
 }
 
@@ -94,26 +82,24 @@ export function scenariosFrom(text: string): readonly Scenario[] {
   if (!text.endsWith('.json')) {
     const named = faultsFrom(text);
     if (named.ok) return named.value;
-    printProblems(
+    throw new InputError(
       '',
       named.problems.map((problem) => ({ ...problem, pointer: '--faults' })),
+      EXIT.usage,
     );
-    throw new Refused(USAGE);
   }
   const bytes = readBytes(text);
   const json = bytes.ok ? parseJson(bytes.value) : bytes;
   const scenario = json.ok ? readScenario(json.value) : json;
   if (scenario.ok) return [scenario.value];
-  printProblems(text, scenario.problems);
-  throw new Refused(BAD_INPUT);
+  throw new InputError(text, scenario.problems);
 }
 
 /** Integers of the command line, with a range in the message. */
 export function integerFrom(option: string, text: string, least: number, most: number): number {
   const value = /^\d{1,12}$/.test(text) ? Number(text) : Number.NaN;
   if (value >= least && value <= most) return value;
-  note(`${option} ${text}: not a whole number from ${least} to ${most}`);
-  throw new Refused(USAGE);
+  throw usageError(`${option} ${text}: not a whole number from ${least} to ${most}`);
 }
 
 const MS: Readonly<Record<string, number>> = { s: 1_000, m: 60_000, h: 3_600_000 };
@@ -122,15 +108,12 @@ const MS: Readonly<Record<string, number>> = { s: 1_000, m: 60_000, h: 3_600_000
 export function durationFrom(option: string, text: string): number {
   const [, count, unit = 's'] = /^([1-9]\d{0,6})([smh])?$/.exec(text) ?? [];
   if (count !== undefined) return Number(count) * (MS[unit] ?? 0);
-  note(`${option} ${text}: not a length of time; say 90s, 10m or 2h`);
-  throw new Refused(USAGE);
+  throw usageError(`${option} ${text}: not a length of time; say 90s, 10m or 2h`);
 }
 
 export function shardFrom(text: string): Part {
   const part = partFrom(text);
-  if (part.ok) return part.value;
-  printProblems('--shard', part.problems);
-  throw new Refused(USAGE);
+  return orThrow('--shard', part, EXIT.usage);
 }
 
 /** Every failure file of a folder, in the order of their names. A file of another kind of system cannot be played. */
@@ -139,15 +122,12 @@ export function corpusFrom(folder: string, { failureFile }: Pick<System, 'failur
     const bytes = readBytes(path, MOST_FAILURE_BYTES);
     const json = bytes.ok ? parseJson(bytes.value, { bytes: MOST_FAILURE_BYTES }) : bytes;
     const failure = json.ok ? readAnyFailure(json.value) : json;
-    if (!failure.ok) {
-      printProblems(path, failure.problems);
-      throw new Refused(BAD_INPUT);
-    }
+    if (!failure.ok) throw new InputError(path, failure.problems);
     const { format, id, property, act, scenario, tape } = failure.value.failure;
-    if (format !== failureFile.format) {
-      note(`${path}: its format is ${format}; what is simulated has failure files of format ${failureFile.format}`);
-      throw new Refused(BAD_INPUT);
-    }
+    if (format !== failureFile.format)
+      throw badInput(
+        `${path}: its format is ${format}; what is simulated has failure files of format ${failureFile.format}`,
+      );
     return { id, property, act, scenario, tape };
   });
 }
@@ -156,10 +136,9 @@ export function corpusFrom(folder: string, { failureFile }: Pick<System, 'failur
 export function filesOf(folder: string): readonly string[] {
   try {
     const names = readdirSync(folder).filter((name) => name.endsWith('.json'));
-    if (names.length === 0) note(`note: the corpus ${folder} is empty`);
+    if (names.length === 0) notice(`note: the corpus ${folder} is empty`);
     return names.sort().map((name) => join(folder, name));
   } catch (error) {
-    note(`--corpus ${folder}: ${systemReason(error)}`);
-    throw new Refused(BAD_INPUT);
+    throw badInput(`--corpus ${folder}: ${systemReason(error)}`);
   }
 }

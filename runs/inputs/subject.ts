@@ -3,10 +3,8 @@
  * them.
  */
 
-import { printProblems } from '../../bin/output/terminal.ts';
 import { isDelegationDraftName, parseDelegationDraft } from '../../model/delegation/draft.ts';
 import { readTaskDocument } from '../../model/delegation/task-document.ts';
-import type { Parsed } from '../../model/input.ts';
 import { OMIT } from '../../model/machine/omissions.ts';
 import { EACH_PIECE, type Incomplete } from '../../model/protocol/pieces.ts';
 import { isSagaDraftName, parseSagaDraft } from '../../model/saga/draft.ts';
@@ -24,9 +22,11 @@ import { ProtocolSystem } from '../../sims/systems/protocol/system.ts';
 import { type SagaBounds, sagaBoundsFrom } from '../../sims/systems/saga/bounds.ts';
 import { sagaScenariosNamed } from '../../sims/systems/saga/scenario.ts';
 import { SagaSystem } from '../../sims/systems/saga/system.ts';
+import { EXIT } from '../exit.ts';
 import { readBytes } from '../files.ts';
+import { orThrow } from '../input-error.ts';
 import { compositeFrom, holdToLint, type ReadingOptions } from './composite-file.ts';
-import { BAD_INPUT, draftFrom, draftUnder, Refused, scenariosFrom, USAGE } from './documents.ts';
+import { draftFrom, draftUnder, scenariosFrom } from './documents.ts';
 import { isDraftFile, protocolFromFile } from './drafts/draft-file.ts';
 import { workflowExample } from './examples.ts';
 import { isWorkflow, workflowDocumentFrom } from './workflow-file.ts';
@@ -65,16 +65,15 @@ export function piecesFrom(file: string): {
   readonly whole: ProtocolSystem;
   readonly incomplete: readonly Incomplete[];
 } {
-  const { protocol, incomplete = [] } = orRefuse(file, protocolFromFile(`${file}+${OMIT}${EACH_PIECE}`), BAD_INPUT);
+  const { protocol, incomplete = [] } = orThrow(file, protocolFromFile(`${file}+${OMIT}${EACH_PIECE}`));
   return { whole: new ProtocolSystem({ name: file, protocol }), incomplete };
 }
 
-export const protocolFrom = (file: string): ProtocolSystem =>
-  new ProtocolSystem(orRefuse(file, protocolFromFile(file), BAD_INPUT));
+export const protocolFrom = (file: string): ProtocolSystem => new ProtocolSystem(orThrow(file, protocolFromFile(file)));
 
 function protocolSubject(file: string, { faults }: SubjectOptions): Subject {
   const system = protocolFrom(file);
-  const scenarios = orRefuse('', protocolScenariosNamed(faults), USAGE);
+  const scenarios = orThrow('', protocolScenariosNamed(faults), EXIT.usage);
   return {
     kind: 'protocol',
     system: system as unknown as System,
@@ -92,23 +91,23 @@ function actFrom(file: string, options: SubjectOptions): Subject {
 
 function taskFrom(file: string, { draft, faults }: SubjectOptions): Subject {
   const system = new DelegationSystem(delegationDraftFrom(draft));
-  const scenarios = orRefuse('', delegationScenariosNamed(faults), USAGE);
+  const scenarios = orThrow('', delegationScenariosNamed(faults), EXIT.usage);
   return { kind: 'delegated task', system: system as System, act: delegationFrom(file), scenarios };
 }
 
 function sagaSubject(file: string, options: SubjectOptions): Subject {
   const system = new SagaSystem(sagaDraftFrom(options.draft));
-  const scenarios = orRefuse('', sagaScenariosNamed(options.faults), USAGE);
+  const scenarios = orThrow('', sagaScenariosNamed(options.faults), EXIT.usage);
   return { kind: 'saga', system: system as System, act: sagaFrom(file, system, options), scenarios };
 }
 
 /** `reference` is the reference of sagas if a workflow is asked about. */
 export const sagaDraftFrom = (name: string) =>
-  orRefuse('--draft', parseSagaDraft(isSagaDraftName(name) ? name : `saga-${name}`), USAGE);
+  orThrow('--draft', parseSagaDraft(isSagaDraftName(name) ? name : `saga-${name}`), EXIT.usage);
 
 /** A workflow that the lint refuses ends the command, as a composite does. */
 /** What `--allow` says of a saga. */
-export const sagaBoundsOf = (allowed: string): SagaBounds => orRefuse('--allow', sagaBoundsFrom(allowed), USAGE);
+export const sagaBoundsOf = (allowed: string): SagaBounds => orThrow('--allow', sagaBoundsFrom(allowed), EXIT.usage);
 
 /** A workflow of the package, as a saga. */
 export const sagaExample = (name: WorkflowExample): SagaPlan =>
@@ -117,16 +116,16 @@ export const sagaExample = (name: WorkflowExample): SagaPlan =>
 export function sagaFrom(file: string, draft: Pick<System, 'name'>, options: ReadingOptions): SagaPlan {
   const document = workflowDocumentFrom(file);
   holdToLint({ file, findings: lintWorkflow(document) }, draft, options);
-  return orRefuse(file, sagaPlanOf(document), BAD_INPUT);
+  return orThrow(file, sagaPlanOf(document));
 }
 
 /** `reference` is the reference of the gate if a task is asked about. */
 export const delegationDraftFrom = (name: string) =>
-  orRefuse('--draft', parseDelegationDraft(isDelegationDraftName(name) ? name : `gate-${name}`), USAGE);
+  orThrow('--draft', parseDelegationDraft(isDelegationDraftName(name) ? name : `gate-${name}`), EXIT.usage);
 
 export function delegationFrom(file: string): Delegation {
   const bytes = readBytes(file);
-  return delegationOf(orRefuse(file, bytes.ok ? readTaskDocument(bytes.value) : bytes, BAD_INPUT));
+  return delegationOf(orThrow(file, bytes.ok ? readTaskDocument(bytes.value) : bytes));
 }
 
 /** By the name of a draft, or by a file that says it; `recorded`: what was run under another one. */
@@ -145,9 +144,3 @@ export function systemUnder(asked: System, recorded: System): System {
 
 /** What a trace says of the draft behind it. */
 export const draftOf = ({ name, sent }: System) => (typeof sent === 'string' ? { name } : sent);
-
-function orRefuse<Value>(where: string, read: Parsed<Value>, code: number): Value {
-  if (read.ok) return read.value;
-  printProblems(where, read.problems);
-  throw new Refused(code);
-}

@@ -4,11 +4,10 @@
  */
 import pg from 'pg';
 import type * as z from 'zod';
-import { printProblems } from '../../bin/output/terminal.ts';
 import { type InputProblem, type Parsed, parsed, refused } from '../../model/input.ts';
 import { EXIT, type ExitCode } from '../exit-code.ts';
 import { systemReason } from '../files.ts';
-import { Refused, USAGE } from '../inputs/documents.ts';
+import { InputError } from '../input-error.ts';
 import { VERSION } from '../version.ts';
 
 export interface DatabaseChoice {
@@ -115,17 +114,14 @@ export async function withDatabase<T>(
   work: (database: Database) => Promise<T>,
 ): Promise<T> {
   const url = urlOf(choice.database ?? process.env.DATABASE_URL);
-  if (!url.ok) {
-    printProblems(choice.database === undefined ? 'DATABASE_URL' : '--database', url.problems);
-    throw new Refused(USAGE);
-  }
+  if (!url.ok)
+    throw new InputError(choice.database === undefined ? 'DATABASE_URL' : '--database', url.problems, EXIT.usage);
   const database = new Database(url.value, connections);
   try {
     return await work(database);
   } catch (error) {
     if (!(error instanceof DatabaseProblem)) throw error;
-    printProblems(database.name, [error.problem]);
-    throw new Refused(error.exitCode);
+    throw new InputError(database.name, [error.problem], error.exitCode);
   } finally {
     await database.pool.end();
   }

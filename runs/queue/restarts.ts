@@ -1,5 +1,4 @@
-/** Waits for a restarted database, which is usually back within minutes, so that workers need not be restarted. */
-import { note } from '../../bin/output/terminal.ts';
+import { notice } from '../notices.ts';
 import { DatabaseProblem } from './database.ts';
 
 /** Longer than an update of the server, shorter than a night of workers that do nothing. */
@@ -20,12 +19,12 @@ export async function throughRestarts<T>(
   for (;;) {
     try {
       return await work(() => {
-        if (awaySince !== undefined) note('the database is back');
+        if (awaySince !== undefined) notice('the database is back');
         [wasReached, awaySince, next] = [true, undefined, FIRST_PAUSE_MS];
       });
     } catch (error) {
       if (!wasReached || !(error instanceof DatabaseProblem) || !error.isLost) throw error;
-      if (awaySince === undefined) note(`the database is away (${error.message}); it is tried for five minutes`);
+      if (awaySince === undefined) notice(`the database is away (${error.message}); it is tried for five minutes`);
       awaySince ??= performance.now();
       if (performance.now() - awaySince > PATIENCE_MS) throw error;
       await pause(next);

@@ -4,7 +4,7 @@
  */
 import { Logger, runMigrations } from 'graphile-worker';
 import * as z from 'zod';
-import { note } from '../../bin/output/terminal.ts';
+import { notice } from '../notices.ts';
 import { type Database, DatabaseProblem, explained, rowsOf } from './database.ts';
 
 export const QUEUE = 'finality_queue';
@@ -46,7 +46,7 @@ create table finality.workers (
 
 /** Its own log is for who looks for a mistake in it. */
 export const QUIET = new Logger(() => (level, message) => {
-  if (process.env.FINALITY_DEBUG !== undefined) note(`queue, ${level}: ${message}`);
+  if (process.env.FINALITY_DEBUG !== undefined) notice(`queue, ${level}: ${message}`);
 });
 
 const versionRow = z.object({ number: z.int(), role: z.string(), owner: z.string(), isOwner: z.boolean() });

@@ -1,8 +1,7 @@
 /** What `--only-failed` repeats: the cases that did not hold in the last run against the same target that has ended. */
 
-import { note } from '../../bin/output/terminal.ts';
 import type { Role } from '../../conformance/role.ts';
-import { Refused, USAGE } from '../inputs/documents.ts';
+import { usageError } from '../input-error.ts';
 import { readRun } from './run-file.ts';
 import { runsKept } from './run-folders.ts';
 
@@ -20,9 +19,7 @@ export function failedBefore(role: Role, target: string): readonly string[] {
     );
     const cases = role.cases.flatMap(({ id }) => (open.has(id) ? [id] : []));
     if (cases.length > 0) return cases;
-    note('--only-failed: every case of the last run held; run all of them again without it');
-    throw new Refused(USAGE);
+    throw usageError('--only-failed: every case of the last run held; run all of them again without it');
   }
-  note(`--only-failed: no run against ${target} is kept here`);
-  throw new Refused(USAGE);
+  throw usageError(`--only-failed: no run against ${target} is kept here`);
 }

@@ -5,8 +5,6 @@
 import { closeSync, existsSync, ftruncateSync, lstatSync, mkdirSync, openSync, rmSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { dirname } from 'node:path';
-import { isStoppedByHand } from '../../bin/output/interrupt.ts';
-import { note } from '../../bin/output/terminal.ts';
 import {
   type Build,
   Chain,
@@ -29,7 +27,9 @@ import { readBytes, systemReason, writeWhole } from '../files.ts';
 import { asked, isAsItWas } from '../fingerprints/asked-files.ts';
 import { folderInRepository } from '../fingerprints/repository.ts';
 import { isFolder, nameOfFile } from '../fingerprints/target-files.ts';
-import { BAD_INPUT, Refused } from '../inputs/documents.ts';
+import { badInput } from '../input-error.ts';
+import { isStoppedByHand } from '../interrupt.ts';
+import { notice } from '../notices.ts';
 import { VERSION } from '../version.ts';
 import { currentJob } from './job.ts';
 import { nameOf, newRecord } from './new-record.ts';
@@ -84,9 +84,10 @@ export class OpenRun implements Journal {
       if (before !== undefined) this.goOn(before.path);
       else this.begin();
     } catch (error) {
-      this.cannotWrite(`cannot write ${events ?? 'below .finality'}: ${systemReason(error)}`);
+      const reason = `cannot write ${events ?? 'below .finality'}: ${systemReason(error)}`;
       /** A file that was named is needed, and its absence should not be learned after hours. */
-      if (this.isNamed) throw new Refused(BAD_INPUT);
+      if (this.isNamed) throw badInput(`the record of this run is not kept: ${reason}`);
+      this.cannotWrite(reason);
     }
     removeRefused(hasItsOwnRecord());
   }
@@ -189,7 +190,7 @@ export class OpenRun implements Journal {
       this.file = path;
       this.descriptor = descriptor;
       if (!path.startsWith(RUNS))
-        note(`${RUNS} cannot be written by this user, so the record of this run goes to ${path}`);
+        notice(`${RUNS} cannot be written by this user, so the record of this run goes to ${path}`);
     }
     writeFileSync(this.descriptor, `${headerLine(this.header)}\n`);
   }
@@ -208,7 +209,7 @@ export class OpenRun implements Journal {
   /** Said once: the verdict does not depend on it. */
   private cannotWrite(reason: string): void {
     this.close();
-    if (this.reason === undefined) note(`the record of this run is not kept: ${reason}`);
+    if (this.reason === undefined) notice(`the record of this run is not kept: ${reason}`);
     this.reason = reason;
   }
 }

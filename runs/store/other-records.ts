@@ -2,7 +2,6 @@
 import { createHash } from 'node:crypto';
 import { existsSync, lstatSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { note, printProblems } from '../../bin/output/terminal.ts';
 import {
   isSameJob,
   jobText,
@@ -14,7 +13,8 @@ import {
   type RunUnit,
 } from '../../reports/index.ts';
 import { neverBegan } from '../fingerprints/absent-program.ts';
-import { BAD_INPUT, Refused, USAGE } from '../inputs/documents.ts';
+import { InputError, usageError } from '../input-error.ts';
+import { notice } from '../notices.ts';
 import { nameOf, newRecord } from './new-record.ts';
 import { readRun } from './run-file.ts';
 import { EVENTS, remove, runName, runsKept } from './run-folders.ts';
@@ -29,33 +29,28 @@ export interface KilledRun {
 export function killedRun(header: RunHeader, events: string | undefined): KilledRun | undefined {
   const path = events ?? recordsLike(header).findLast((each) => readEnd(each) === null);
   if (path === undefined || !existsSync(path)) {
-    note(`--resume: there is no run of this command that was killed, so it begins anew`);
+    notice(`--resume: there is no run of this command that was killed, so it begins anew`);
     return undefined;
   }
   const reader = new RunReader();
   const read = readRun(path, reader);
-  if (!read.ok) {
-    printProblems(path, read.problems);
-    throw new Refused(BAD_INPUT);
-  }
+  if (!read.ok) throw new InputError(path, read.problems);
   const { header: then, units, end } = read.value;
-  if (!isSameRun(then, header)) {
-    note(`--resume: ${path} is the record of another run; give it the same options, or another --events`);
-    throw new Refused(USAGE);
-  }
+  if (!isSameRun(then, header))
+    throw usageError(`--resume: ${path} is the record of another run; give it the same options, or another --events`);
   if (end !== null) {
-    note(`--resume: ${runName(path)} had ended, so it begins anew`);
+    notice(`--resume: ${runName(path)} had ended, so it begins anew`);
     return undefined;
   }
   /** A campaign depends on its plan alone; a target also on what is around it. */
   if (header.kind === 'conformance' && !isSameJob(then.job, header.job)) {
-    note(
+    notice(
       `--resume: ${runName(path)} is of ${jobText(then.job)}, where other things may be around the target, so it begins anew`,
     );
-    note('  If both jobs belong together, give them the same FINALITY_JOB.');
+    notice('  If both jobs belong together, give them the same FINALITY_JOB.');
     return undefined;
   }
-  note(`goes on with ${runName(path)}: ${units.length} pieces of work are done`);
+  notice(`goes on with ${runName(path)}: ${units.length} pieces of work are done`);
   if (units.length > 0) return { path, units, lastDigest: reader.lastDigest };
   /** Killed before its first piece of work was done: the run that begins now is the one that was asked to go on. */
   if (events === undefined) remove(path);
@@ -73,7 +68,7 @@ export function keepDisplaced(path: string): void {
   const kept = newRecord(nameOf(header));
   writeFileSync(kept.descriptor, text);
   const place = end === null ? kept.path : namedByContent(kept.path, header, text);
-  note(`${path} held a run that ${end === null ? 'was killed' : 'did not hold'}; it is kept as ${place}`);
+  notice(`${path} held a run that ${end === null ? 'was killed' : 'did not hold'}; it is kept as ${place}`);
 }
 
 /** The path of a record that is complete now. A run of the same that a person stopped has been done after all. */

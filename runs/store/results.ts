@@ -1,11 +1,11 @@
 /** What commands do with their results at the edge: save failures, write reports, draw a seed. */
 import { randomBytes } from 'node:crypto';
 import { resolve } from 'node:path';
-import { note, printProblems } from '../../bin/output/terminal.ts';
 import type { SavedSchedule } from '../../conformance/search/schedules.ts';
 import type { FoundTrace } from '../../sims/explorer/verified.ts';
 import { failurePath, tracePath, writeWhole } from '../files.ts';
-import { BAD_INPUT, Refused, USAGE } from '../inputs/documents.ts';
+import { badInput, orThrow, problemsText, usageError } from '../input-error.ts';
+import { notice } from '../notices.ts';
 import { foreignOutput, type Outputs } from './outputs.ts';
 
 /** Distinct schedules are counted exactly, in a table of 16 bytes a run or more; this many keep it below 1 GiB. */
@@ -19,7 +19,7 @@ export function freshSeed(text: string): string {
 /** Says why not, and leaves the verdict alone: what was found does not depend on where it can be kept. */
 export function written(path: string, text: string): boolean {
   const result = writeWhole(path, text);
-  if (!result.ok) printProblems(path, result.problems);
+  if (!result.ok) notice(problemsText(path, result.problems));
   return result.ok;
 }
 
@@ -44,21 +44,17 @@ export function refuseOverwriting(
 ): void {
   const outputs = [options.junit, options.html, options.events];
   const paths = [input, ...outputs].flatMap((path) => (path === undefined ? [] : [resolve(path)]));
-  if (outputs.includes('') || new Set(paths).size < paths.length) {
-    note('--junit, --html and --events need a file each, and none of them may be the document');
-    throw new Refused(USAGE);
-  }
+  if (outputs.includes('') || new Set(paths).size < paths.length)
+    throw usageError('--junit, --html and --events need a file each, and none of them may be the document');
   refuseForeign(options);
 }
 
 export function refuseForeign(outputs: Outputs): void {
   const reason = foreignOutput(outputs);
-  if (reason === undefined) return;
-  note(reason);
-  throw new Refused(BAD_INPUT);
+  if (reason !== undefined) throw badInput(reason);
 }
 
 /** For commands whose only output is the file. */
 export function writeOrRefuse(path: string, text: string): void {
-  if (!written(path, text)) throw new Refused(BAD_INPUT);
+  orThrow(path, writeWhole(path, text));
 }

@@ -4,14 +4,13 @@
  */
 import { closeSync, existsSync, openSync, readdirSync, readSync } from 'node:fs';
 import { join } from 'node:path';
-import { printProblems } from '../../bin/output/terminal.ts';
 import { type InputProblem, type Parsed, refused } from '../../model/input.ts';
 import { parseJson } from '../../model/json/strict-json.ts';
 import { type ReadRun, type RunEnvelope, RunReader, type RunRecord, readEnvelope } from '../../reports/index.ts';
 import { LineSplitter } from '../../sims/traces/line-splitter.ts';
 import { readBytes, systemReason } from '../files.ts';
 import { isFolder } from '../fingerprints/target-files.ts';
-import { BAD_INPUT, Refused } from '../inputs/documents.ts';
+import { InputError } from '../input-error.ts';
 import { EVENTS, envelopePath, RUNS, runsKept } from './run-folders.ts';
 
 /** A block of 5,000 runs takes 60 kB; a schedule of a sink under test seldom more. */
@@ -51,8 +50,7 @@ export function runsFrom(names: readonly string[]): readonly KeptRun[] {
 }
 
 function refuse(name: string, problems: readonly InputProblem[]): never {
-  printProblems(name, problems);
-  throw new Refused(BAD_INPUT);
+  throw new InputError(name, problems);
 }
 
 function runPath(name: string): Parsed<string> {

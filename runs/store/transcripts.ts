@@ -1,9 +1,9 @@
 /** The log and the messages of cases that did not pass: kept beside the failures, and printed with `--verbose`. */
 import { join } from 'node:path';
-import { note } from '../../bin/output/terminal.ts';
 import type { Transcript } from '../../conformance/process/transcript.ts';
 import { oneLine } from '../../reports/index.ts';
 import { FAILURES } from '../files.ts';
+import { notice } from '../notices.ts';
 import type { Conceal } from '../secrets.ts';
 import { written } from './results.ts';
 
@@ -30,8 +30,8 @@ export class Transcripts {
     if (this.texts.size === 0) return;
     for (const [id, text] of this.texts) written(join(FAILURES, `${id}.log`), text);
     for (const [words, id] of [...this.lastWords].slice(0, 3))
-      note(`in ${id} the log of the target ends with: ${oneLine(words).slice(0, 300)}`);
-    if (isVerbose) for (const [id, text] of this.texts) note(`\n${id}\n${text.split('\n').map(oneLine).join('\n')}`);
-    else note(`log and messages of ${this.texts.size} cases are in ${FAILURES}; --verbose prints them`);
+      notice(`in ${id} the log of the target ends with: ${oneLine(words).slice(0, 300)}`);
+    if (isVerbose) for (const [id, text] of this.texts) notice(`\n${id}\n${text.split('\n').map(oneLine).join('\n')}`);
+    else notice(`log and messages of ${this.texts.size} cases are in ${FAILURES}; --verbose prints them`);
   }
 }

@@ -2,7 +2,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { missingText } from '../../../reports/index.ts';
 import { EXIT } from '../../../runs/exit-code.ts';
-import { Refused } from '../../../runs/inputs/documents.ts';
+import { InputError } from '../../../runs/input-error.ts';
 import { plannedCampaign, unitsOf } from '../../../runs/queue/campaigns.ts';
 import { type Database, type DatabaseChoice, withDatabase } from '../../../runs/queue/database.ts';
 import { giveBackWhatTheDeadHold } from '../../../runs/queue/presence.ts';
@@ -44,8 +44,8 @@ async function allDone(database: Database, name: string, wait: boolean, reached:
       if (!wait || done + doing + waiting < blocks) {
         line.done();
         for (const each of missingText(campaign)) note(each);
-        note(wait ? 'nothing was judged' : 'nothing was judged; --wait waits for what is open');
-        throw new Refused(EXIT.inconclusive);
+        const reason = wait ? 'nothing was judged' : 'nothing was judged; --wait waits for what is open';
+        throw new InputError('', [{ pointer: '', reason, remedy: '' }], EXIT.inconclusive);
       }
       const now = doing === 0 ? 'no worker is running: start `finality campaign work`' : `${doing} being done`;
       line.show(`${name}: ${done} of ${blocks} blocks done, ${now}`);

@@ -14,6 +14,7 @@ import { note, print } from '../../output/terminal.ts';
 export interface EnqueueOptions extends PlanOptions, DatabaseChoice {
   readonly attempts: string;
   readonly retry?: boolean;
+  readonly json?: boolean;
 }
 
 export async function enqueue(file: string, options: EnqueueOptions): Promise<number> {

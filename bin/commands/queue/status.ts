@@ -2,7 +2,6 @@
 import * as z from 'zod';
 import { type QueuedCampaign, queueJson, queueText } from '../../../reports/index.ts';
 import { EXIT } from '../../../runs/exit-code.ts';
-import { BAD_INPUT } from '../../../runs/inputs/documents.ts';
 import { progressOf, removeCampaign } from '../../../runs/queue/campaigns.ts';
 import { type Database, type DatabaseChoice, DatabaseProblem, withDatabase } from '../../../runs/queue/database.ts';
 import { giveBackWhatTheDeadHold } from '../../../runs/queue/presence.ts';
@@ -29,7 +28,7 @@ export async function progressOfOne(database: Database, name: string): Promise<Q
   const [campaign] = (await isInstalled(database)) ? await progressOf(database, name) : [];
   if (campaign !== undefined) return campaign;
   const remedy = 'finality campaign status lists those that are there';
-  throw new DatabaseProblem(`there is no campaign ${name}`, remedy, undefined, BAD_INPUT);
+  throw new DatabaseProblem(`there is no campaign ${name}`, remedy, undefined, EXIT.badInput);
 }
 
 export async function remove(name: string, options: DatabaseChoice): Promise<number> {

@@ -5,7 +5,6 @@
 import { spawnSync } from 'node:child_process';
 import { basename, dirname, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { note } from '../../../bin/output/terminal.ts';
 import type { Draft } from '../../../model/composite/draft.ts';
 import { draftOf, readDefinition } from '../../../model/composite/draft-definition.ts';
 import { type Parsed, parsed, refused } from '../../../model/input.ts';
@@ -14,6 +13,7 @@ import { OMIT } from '../../../model/machine/omissions.ts';
 import type { Incomplete } from '../../../model/protocol/pieces.ts';
 import type { SentProtocol } from '../../../sims/systems/protocol/system.ts';
 import { readBytes } from '../../files.ts';
+import { notice } from '../../notices.ts';
 import type { DraftAnswer, DraftText } from './reading.ts';
 
 const NAME = /^(?<path>.+?\.(?:json|[cm]?[jt]s))(?:@(?<revision>[^+]+))?(?<more>(?:\+[^+]+)*)$/;
@@ -126,7 +126,7 @@ function run(draft: DraftText, reader: readonly string[]): Parsed<DraftAnswer> {
   const lines = said.trimEnd().split('\n');
   const answer = lines.at(-1);
   if (answer?.startsWith('=') === true) {
-    if (printed + complaints !== '') note((printed + complaints).trimEnd());
+    if (printed + complaints !== '') notice((printed + complaints).trimEnd());
     return parsed(JSON.parse(answer.slice(1)) as DraftAnswer);
   }
   const place = placeOf(lines);

@@ -8,7 +8,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { collect, enqueue, status } from '../../../bin/commands/queue/index.ts';
-import { Refused } from '../../../runs/inputs/documents.ts';
+import { InputError } from '../../../runs/input-error.ts';
 import { VERSION } from '../../../runs/version.ts';
 import { COMMAND } from '../../command.ts';
 import { PASSWORD, Postgres, serverFolder } from './postgres.ts';
@@ -54,7 +54,7 @@ async function here(command: () => Promise<number>): Promise<{ readonly code: nu
   try {
     return { code: await command(), said };
   } catch (error) {
-    if (error instanceof Refused) return { code: error.exitCode, said };
+    if (error instanceof InputError) return { code: error.exitCode, said: `${said}${error.message}\n` };
     throw error;
   } finally {
     for (const spy of spies) spy.mockRestore();

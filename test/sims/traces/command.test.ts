@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
 import { checkCommand } from '../../../bin/commands/check.ts';
-import { Refused } from '../../../runs/inputs/documents.ts';
+import { InputError } from '../../../runs/input-error.ts';
 import {
   allPrepared,
   halfPosted,
@@ -42,8 +42,9 @@ async function run(...args: readonly string[]) {
   try {
     await checkCommand().exitOverride().parseAsync(args, { from: 'user' });
   } catch (error) {
-    if (!(error instanceof Refused)) throw error;
+    if (!(error instanceof InputError)) throw error;
     refusal = error.exitCode;
+    err += `${error.message}\n`;
   }
   return { code: refusal ?? process.exitCode, out, err };
 }

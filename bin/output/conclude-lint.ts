@@ -1,0 +1,28 @@
+/** What the lint finds is a result like any other: it is printed, kept as a run, and decides the exit code. */
+import type { LintResult } from '../../properties/results/result.ts';
+import { lintText } from '../../reports/index.ts';
+import { filesOfOptions } from '../../runs/fingerprints/asked-files.ts';
+import type { LintError } from '../../runs/inputs/composite-file.ts';
+import { headerOf, OpenRun, type RunPlace } from '../../runs/store/open-run.ts';
+import { conclude, type Output } from './conclude.ts';
+import { note, paint } from './terminal.ts';
+
+export interface LintOptions extends Output, RunPlace {
+  /** As it was typed, because a draft may be a file. */
+  readonly draft?: string;
+}
+
+export function concludeLint(result: LintResult, draft: { readonly name: string }, options: LintOptions): number {
+  const { file } = result;
+  const files = [file, ...filesOfOptions({ draft: options.draft ?? '' })];
+  const run = new OpenRun(headerOf('lint', files, { document: file, draft: draft.name }), options);
+  return conclude(run, { kind: 'lint', result }, () => lintText(result, paint()), options);
+}
+
+/** `isPrinter`: standard output is a trace or a model, so the findings go to standard error. */
+export function concludeLintError(error: LintError, options: LintOptions, isPrinter: boolean): number {
+  const code = isPrinter ? error.exitCode : concludeLint(error.result, { name: error.draft }, options);
+  if (isPrinter) note(lintText(error.result, paint()));
+  note('The lint refuses this document, so nothing was simulated or explored; --despite-lint goes on all the same.');
+  return code;
+}
