@@ -56,11 +56,11 @@ function schedulesOf<Id extends string, Act, Kind extends AnyScenario>(
   { draft = 'reference', faults = 'main' }: ScheduleOptions,
 ): Schedules<Id, Kind> {
   const file = document instanceof URL ? fileURLToPath(document) : document;
-  const subject = subjectFrom(file, { draft, faults, isPrinter: true });
+  const subject = subjectFrom(file, { draft, faults });
   if (subject.kind !== kind.name) throw new TypeError(`${file} is a ${subject.kind}, not a ${kind.name}`);
   const players = new Map([[draft, new Player(subject)]]);
   const playerOf = (name = draft): Player => {
-    const player = players.get(name) ?? new Player(subjectFrom(file, { draft: name, faults, isPrinter: true }));
+    const player = players.get(name) ?? new Player(subjectFrom(file, { draft: name, faults }));
     players.set(name, player);
     return player;
   };
