@@ -29,11 +29,25 @@ export function refused<T = never>(pointer: string, reason: string, remedy: stri
 /** Input limits of the whole project. The error for an exceeded limit names it. */
 export const LIMITS = {
   documentBytes: 16 * 1024 * 1024,
+  /** YAML is read some fifty times more slowly than JSON. */
+  yamlBytes: 512 * 1024,
+  /** With all aliases written out. */
+  yamlValues: 200_000,
+  /** A failure file holds every step of its schedule. */
+  failureBytes: 256 * 1024 * 1024,
+  draftBytes: 1024 * 1024,
   traceLineBytes: 1024 * 1024,
+  /** A block of 5,000 runs takes 60 kB; a schedule of a sink under test seldom more. */
+  recordLineBytes: 16 * 1024 * 1024,
+  /** A record that is not as it was written is read as a whole. */
+  savedRecordBytes: 256 * 1024 * 1024,
+  /** How many times its own size a gzip stream may unpack to, once that is more than `documentBytes`. */
+  gzipRatio: 500,
+  workflowSteps: 64,
   children: 256,
   /**
-   * Open composites of one trace at a time; each takes some 25 kB until it ends. `finality check` raises the limit if
-   * there is memory.
+   * Open composites of one trace at a time; each takes some 25 kB until it ends. `finality check` has no such limit, and
+   * watches the heap instead.
    */
   openComposites: 10_000,
   nesting: 64,

@@ -81,6 +81,7 @@ const NODE_MODULES: readonly { readonly where: RegExp; readonly what: RegExp }[]
     where: /^(model\/(composite\/digest|json\/signature)|reports\/run\/seal|properties\/vectors\/composite)\.ts$/,
     what: /^node:crypto$/,
   },
+  { where: /^model\/files\/(encoding|yaml)\.ts$/, what: /^node:(zlib|module)$/ },
 ];
 
 /** Files outside the model that may name a type of XState: where a table's events are looked up. */

@@ -4,11 +4,11 @@
  * or a claim that cannot be kept, are found by lint, which names the clause.
  */
 import * as z from 'zod';
-import { LIMITS, type Parsed, parsed } from '../input.ts';
-import type { JsonObject } from '../json/canonical-json.ts';
-import { problemsOf } from '../json/schema-problems.ts';
+import { bySchema, readDocument } from '../files/document.ts';
+import { withIsoTimes } from '../files/times.ts';
+import { LIMITS, type Parsed } from '../input.ts';
+import type { JsonObject, JsonValue } from '../json/canonical-json.ts';
 import type { VerificationKey } from '../json/signature.ts';
-import { parseJson } from '../json/strict-json.ts';
 import {
   compositeHandleSchema,
   executionHandleSchema,
@@ -145,13 +145,17 @@ const documentSchema = z
 export type CompositeDocument = z.infer<typeof documentSchema>;
 export type CompositeChild = CompositeDocument['children'][number];
 
-/** Refuses input that is not strict JSON, unknown fields, missing fields and wrong types, each with its pointer. */
+/** Its times, also in handles. They are signed as numbers. An act (`cad`) is never changed. */
+const TIME_PATHS = ['issued_at', 'expires_at', 'composite_handle/expiresAt', 'children/*/handle/expiresAt'];
+
+function compositeOf(value: JsonValue): Parsed<CompositeDocument> {
+  const timed = withIsoTimes(value, TIME_PATHS);
+  return timed.ok ? bySchema(documentSchema)(timed.value) : timed;
+}
+
+/** Refuses unknown fields, missing fields and wrong types, each with its pointer. */
 export function readCompositeDocument(bytes: Uint8Array): Parsed<CompositeDocument> {
-  const json = parseJson(bytes);
-  if (!json.ok) return json;
-  const result = documentSchema.safeParse(json.value);
-  if (result.success) return parsed(result.data);
-  return { ok: false, problems: problemsOf(result.error.issues, json.value) };
+  return readDocument(bytes, { name: 'composite document', kind: /^composite$/, read: compositeOf });
 }
 
 /** The schema accepts only texts that parse. */

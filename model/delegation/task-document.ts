@@ -3,9 +3,8 @@
  * source's own record (`task_id`, `task_class`, `remote_org`, `has_shared_coordinator`).
  */
 import * as z from 'zod';
-import { LIMITS, type Parsed, parsed } from '../input.ts';
-import { problemsOf } from '../json/schema-problems.ts';
-import { parseJson } from '../json/strict-json.ts';
+import { bySchema, readDocument } from '../files/document.ts';
+import { LIMITS, type Parsed } from '../input.ts';
 
 const idSchema = z.string().min(1).max(LIMITS.idLength);
 
@@ -61,8 +60,5 @@ const taskSchema = z
 export type TaskDocument = z.infer<typeof taskSchema>;
 
 export function readTaskDocument(bytes: Uint8Array): Parsed<TaskDocument> {
-  const json = parseJson(bytes);
-  if (!json.ok) return json;
-  const result = taskSchema.safeParse(json.value);
-  return result.success ? parsed(result.data) : { ok: false, problems: problemsOf(result.error.issues, json.value) };
+  return readDocument(bytes, { name: 'delegated task', kind: /^task$/, read: bySchema(taskSchema) });
 }

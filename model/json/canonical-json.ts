@@ -12,6 +12,9 @@ export interface JsonObject {
   readonly [name: string]: JsonValue;
 }
 
+export const isJsonObject = (value: JsonValue | undefined): value is JsonObject =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
 /** The value is not I-JSON. This is a bug in the caller, because `parseJson` refuses such input from outside. */
 export class NotIJson extends TypeError {
   /** RFC 6901 pointer to the wrong value. */

@@ -1,7 +1,7 @@
 /**
  * Reads JSON text character by character, because `JSON.parse` hides two problems: a member name that occurs twice (two
- * readers may then see two different acts), and digits that a double cannot hold. Internal to `strict-json.ts`, which
- * catches every {@link JsonRefusal} thrown here.
+ * readers may then see two different acts), and digits that a double cannot hold. `strict-json.ts` catches every
+ * {@link JsonRefusal} thrown here.
  */
 
 import { type InputProblem, pointerOf } from '../input.ts';
@@ -27,16 +27,19 @@ const ESCAPES: ReadonlyMap<string, string> = new Map([
   ['r', '\r'],
   ['t', '\t'],
 ]);
-const NAMES_OF_THE_LANGUAGE: readonly string[] = ['__proto__', 'constructor', 'prototype'];
+export const NAMES_OF_THE_LANGUAGE: readonly string[] = ['__proto__', 'constructor', 'prototype'];
 
 export class JsonScanner {
   private readonly text: string;
   private readonly nesting: number;
   private readonly exactIntegers: boolean;
+  /** Comments and trailing commas are allowed. */
+  private readonly hasComments: boolean;
   private readonly path: PropertyKey[] = [];
   private at = 0;
 
-  constructor(text: string, nesting: number, exactIntegers: boolean) {
+  constructor(text: string, nesting: number, exactIntegers: boolean, hasComments: boolean) {
+    this.hasComments = hasComments;
     this.text = text;
     this.nesting = nesting;
     this.exactIntegers = exactIntegers;
@@ -87,6 +90,7 @@ export class JsonScanner {
       this.path.pop();
       if (this.closes('}')) return members;
       this.expect(',', '"," or "}"');
+      if (this.hasComments && this.closes('}')) return members;
     }
   }
 
@@ -100,6 +104,7 @@ export class JsonScanner {
       this.path.pop();
       if (this.closes(']')) return items;
       this.expect(',', '"," or "]"');
+      if (this.hasComments && this.closes(']')) return items;
     }
   }
 
@@ -202,9 +207,20 @@ export class JsonScanner {
   private space(): void {
     for (;;) {
       const code = this.text.charCodeAt(this.at);
-      if (code !== 0x20 && code !== 0x0a && code !== 0x0d && code !== 0x09) return;
-      this.at += 1;
+      if (code === 0x20 || code === 0x0a || code === 0x0d || code === 0x09) this.at += 1;
+      else if (code !== 0x2f || !this.hasComments || !this.comment()) return;
     }
+  }
+
+  /** Skips a comment, if one begins at this slash. */
+  private comment(): boolean {
+    const second = this.text[this.at + 1];
+    if (second !== '/' && second !== '*') return false;
+    const mark = second === '/' ? '\n' : '*/';
+    const end = this.text.indexOf(mark, this.at + 2);
+    if (end === -1 && second === '*') this.refuse('a comment is not closed', 'End it with */.');
+    this.at = end === -1 ? this.text.length : end + mark.length;
+    return true;
   }
 
   private unexpected(wanted: string): never {
@@ -213,13 +229,21 @@ export class JsonScanner {
       return this.refuse(`the text ends where ${wanted} should stand`, 'Check that the file was written completely.');
     }
     const character = JSON.stringify(String.fromCodePoint(found));
-    return this.refuse(`${character} stands where ${wanted} should stand`, 'Correct the JSON syntax at this place.');
+    const remedy = /['‘’“”„]/.test(character)
+      ? 'JSON needs straight double quotes.'
+      : /[^ -~]/.test(character)
+        ? `Remove the character U+${found.toString(16).toUpperCase().padStart(4, '0')}.`
+        : 'Correct the JSON syntax at this place.';
+    return this.refuse(`${character} stands where ${wanted} should stand`, remedy);
   }
 
   private refuse(reason: string, remedy: string): never {
-    const before = this.text.slice(0, this.at).split('\n');
-    const column = (before.at(-1) ?? '').length + 1;
-    const place = `line ${before.length}, column ${column}`;
+    let [line, start] = [1, 0];
+    for (let end = this.text.indexOf('\n'); end !== -1 && end < this.at; end = this.text.indexOf('\n', start)) {
+      line += 1;
+      start = end + 1;
+    }
+    const place = `line ${line}, column ${this.at - start + 1}`;
     throw new JsonRefusal({ pointer: pointerOf(this.path), reason: `${place}: ${reason}.`, remedy });
   }
 }

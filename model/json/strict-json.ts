@@ -17,6 +17,8 @@ export interface JsonLimits {
    * same digest. `rounded` reads it like JSON.parse, for logs that are never hashed.
    */
   readonly integers?: 'exact' | 'rounded';
+  /** `with comments` also allows trailing commas, for files that people edit. Wire messages are `strict` (default). */
+  readonly syntax?: 'strict' | 'with comments';
 }
 
 /**
@@ -32,26 +34,38 @@ export function parseJson(bytes: Uint8Array, limits: JsonLimits = {}): Parsed<Js
   if (bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf) {
     return refused('', 'The text starts with a byte order mark.', 'Save it as UTF-8 without a byte order mark.');
   }
-  const text = decodedPrefix(bytes, bytes.length, false);
-  if (text === undefined) {
-    return refused('', `Byte ${firstBadByte(bytes)} is not valid UTF-8.`, 'Save the text as UTF-8.');
-  }
+  const text = strictText(bytes);
+  if (!text.ok) return text;
+  const { nesting = LIMITS.nesting, integers, syntax } = limits;
   try {
-    return parsed(new JsonScanner(text, limits.nesting ?? LIMITS.nesting, limits.integers !== 'rounded').document());
+    return parsed(new JsonScanner(text.value, nesting, integers !== 'rounded', syntax === 'with comments').document());
   } catch (refusal) {
     if (refusal instanceof JsonRefusal) return { ok: false, problems: [refusal.problem] };
     throw refusal;
   }
 }
 
-/** `partial` allows the last character to be incomplete. */
-function decodedPrefix(bytes: Uint8Array, length: number, partial: boolean): string | undefined {
+/** ignoreBOM keeps a byte order mark as a character, so that the reader can refuse it. */
+const newDecoder = () => new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
+const DECODER = newDecoder();
+
+/** Refuses bytes that are not UTF-8. A code page cannot be told from the bytes, so none is guessed. */
+export function strictText(bytes: Uint8Array): Parsed<string> {
   try {
-    // ignoreBOM keeps a byte order mark as a character, so that the reader can refuse it.
-    const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
-    return decoder.decode(bytes.subarray(0, length), { stream: partial });
+    return parsed(DECODER.decode(bytes));
   } catch {
-    return undefined;
+    const remedy = 'Save the text as UTF-8; it may be in a code page such as Windows-1252 ("ANSI").';
+    return refused('', `Byte ${firstBadByte(bytes)} is not valid UTF-8.`, remedy);
+  }
+}
+
+/** The last character may be incomplete. */
+function isValidPrefix(bytes: Uint8Array, length: number): boolean {
+  try {
+    newDecoder().decode(bytes.subarray(0, length), { stream: true });
+    return true;
+  } catch {
+    return false;
   }
 }
 
@@ -61,7 +75,7 @@ function firstBadByte(bytes: Uint8Array): number {
   let bad = bytes.length + 1;
   while (bad - good > 1) {
     const middle = Math.floor((good + bad) / 2);
-    if (decodedPrefix(bytes, middle, true) === undefined) bad = middle;
+    if (!isValidPrefix(bytes, middle)) bad = middle;
     else good = middle;
   }
   return good;

@@ -4,9 +4,8 @@
  * with its clause.
  */
 import * as z from 'zod';
-import { LIMITS, type Parsed, parsed } from '../input.ts';
-import { problemsOf } from '../json/schema-problems.ts';
-import { parseJson } from '../json/strict-json.ts';
+import { bySchema, readDocument } from '../files/document.ts';
+import { LIMITS, type Parsed } from '../input.ts';
 import { SAGA_ENDS } from './observations.ts';
 import { STEP_CLASSES } from './step-classes.ts';
 
@@ -118,15 +117,12 @@ export const workflowSchema = z.strictObject({
     .strictObject({ authority: text, valid_ms: duration.optional(), reviewed_by: text.optional() })
     .optional()
     .describe('Who may act without the usual approval, and for how long.'),
-  steps: z.array(step).min(1).max(64),
+  steps: z.array(step).min(1).max(LIMITS.workflowSteps),
 });
 
 export type WorkflowDocument = z.infer<typeof workflowSchema>;
 export type WorkflowStep = WorkflowDocument['steps'][number];
 
 export function readWorkflowDocument(bytes: Uint8Array): Parsed<WorkflowDocument> {
-  const json = parseJson(bytes);
-  if (!json.ok) return json;
-  const result = workflowSchema.safeParse(json.value);
-  return result.success ? parsed(result.data) : { ok: false, problems: problemsOf(result.error.issues, json.value) };
+  return readDocument(bytes, { name: 'workflow document', kind: /^workflow$/, read: bySchema(workflowSchema) });
 }

@@ -172,6 +172,10 @@ export const recoverySchema = z.object({
       repeated: z.int().describe('Entries that stood there twice.'),
       missing: z.int().describe('Numbers that no line has.'),
       unread: z.int(),
+      timeUnit: z
+        .enum(['seconds', 'microseconds', 'nanoseconds'])
+        .optional()
+        .describe('The unit that times were taken to be in, if not milliseconds.'),
       problems: z.array(z.object({ file: z.string(), line: z.int(), saga: name.nullable(), reason: z.string() })),
     })
     .describe('How much of the journal could be read.'),

@@ -148,7 +148,9 @@ function problemLines({ journal }: Recovery, paint: Paint): readonly string[] {
   return [
     '',
     paint.yellow(
-      `The journal is not whole: ${counted(unread, 'line')} cannot be read, ${counted(missing, 'number')} missing.`,
+      journal.timeUnit !== undefined && unread + missing === 0
+        ? 'The unit of its times is a guess.'
+        : `The journal is not whole: ${counted(unread, 'line')} cannot be read, ${counted(missing, 'number')} missing.`,
     ),
     ...problems
       .slice(0, MOST_PROBLEMS)

@@ -2,12 +2,12 @@
  * Collects the entries of each saga from journals that may be damaged. What cannot be read is reported with its saga, if
  * the line still names one, and nothing else is given up for it. Pure, without file or clock.
  */
-import { LIMITS } from '../../model/input.ts';
+import { type JsonLine, JsonLines } from '../../model/files/json-lines.ts';
+import { isBeyondDates, LineClock, type TimeUnit, unitWarning } from '../../model/files/times.ts';
+import { LIMITS, type Parsed, parsed } from '../../model/input.ts';
 import type { JsonObject, JsonValue } from '../../model/json/canonical-json.ts';
-import { parseJson } from '../../model/json/strict-json.ts';
 import { TRACE_FORMAT, TRACE_VERSION } from '../../model/observation.ts';
 import type { Recovery } from '../../properties/results/recovery.ts';
-import { LineSplitter } from '../traces/line-splitter.ts';
 import { type Entry, lineFrom } from './entry.ts';
 import { isPlainEntry, traceLinesOf } from './plain-entry.ts';
 import { Sequence } from './sequence.ts';
@@ -53,7 +53,11 @@ export class Journal {
   private readonly parts: Part[] = [];
   private part: Part | undefined;
   private readonly problems: Problem[] = [];
-  private splitter = new LineSplitter(LIMITS.traceLineBytes);
+  private lines = new JsonLines();
+  private clock = new LineClock();
+  private timeUnit: TimeUnit | undefined;
+  /** Of the current file: how many lines were taken, and how many could not be read. */
+  private ofFile = { taken: 0, unread: 0 };
   private file = '';
   private line = 0;
   private entries = 0;
@@ -67,29 +71,32 @@ export class Journal {
     this.file = file;
     this.line = 0;
     this.part = undefined;
-    this.splitter = new LineSplitter(LIMITS.traceLineBytes);
+    this.lines = new JsonLines();
+    this.clock = new LineClock();
+    this.ofFile = { taken: 0, unread: 0 };
   }
 
-  write(chunk: Uint8Array): void {
-    for (const split of this.splitter.feed(chunk)) {
-      this.line += 1;
-      if (split.kind === 'line') this.read(split.bytes, false);
-      else this.cannotRead({ reason: `it is longer than ${LIMITS.traceLineBytes} bytes`, saga: null });
-    }
+  /** Refuses only a file that is of another kind or another system. Damage is counted. */
+  write(chunk: Uint8Array): Parsed<null> {
+    for (const line of this.lines.write(chunk)) this.read(line);
+    return this.ofFile.unread > MOST_PROBLEMS ? this.refuseOtherFormat() : parsed(null);
   }
 
-  end(): void {
-    const rest = this.splitter.rest();
-    if (rest === undefined) return;
-    this.line += 1;
-    this.read(rest, true);
+  end(): Parsed<null> {
+    for (const line of this.lines.end()) this.read(line);
+    return this.refuseOtherFormat();
+  }
+
+  private refuseOtherFormat(): Parsed<null> {
+    const other = this.ofFile.taken > 0 ? undefined : this.lines.otherFormat({ name: 'journal', kind: /^trace$/ });
+    return other === undefined ? parsed(null) : { ok: false, problems: [other] };
   }
 
   /** What was read of the journals, apart from the entries themselves. */
   reading(): Pick<Recovery, 'entries' | 'journal'> {
-    const { entries, ignored, repeated, unread, problems } = this;
+    const { entries, ignored, repeated, unread, problems, timeUnit } = this;
     const missing = this.parts.reduce((sum, { sequence }) => sum + sequence.missing(), 0);
-    return { entries, journal: { ignored, repeated, missing, unread, problems } };
+    return { entries, journal: { ignored, repeated, missing, unread, problems, ...(timeUnit && { timeUnit }) } };
   }
 
   *all(): Generator<SagaEntries> {
@@ -101,24 +108,32 @@ export class Journal {
     return { saga, entries, isWhole: this.isWhole(entries, this.damaged.get(saga)) };
   }
 
-  private read(bytes: Uint8Array, isLast: boolean): void {
-    if (bytes.every((byte) => byte === 0x20 || byte === 0x09 || byte === 0x0d)) return;
-    const unread = this.taken(bytes, isLast);
+  private read(line: JsonLine): void {
+    this.line = line.line;
+    const unread = line.ok ? this.taken(line.value) : damageOf(line);
     if (unread !== null) this.cannotRead(unread);
   }
 
   /** Null if the line was taken. */
-  private taken(bytes: Uint8Array, isLast: boolean): Unread | null {
-    const json = parseJson(bytes, { bytes: LIMITS.traceLineBytes, integers: 'rounded' });
-    if (!json.ok) {
-      const reason = isLast ? 'it is torn off' : (json.problems[0]?.reason ?? 'it is no JSON');
-      return { reason, saga: sagaIn(new TextDecoder().decode(bytes)) };
+  private taken(line: JsonObject): Unread | null {
+    if (line.format !== undefined && !isPlainEntry(line)) {
+      this.header(line);
+      return null;
     }
-    if (!isObject(json.value)) return { reason: 'it is no JSON object', saga: null };
-    if (isPlainEntry(json.value)) return this.plain(json.value);
-    if (json.value.format === undefined) return this.observation(json.value);
-    this.header(json.value);
-    return null;
+    const { unit } = this.clock;
+    const timed = this.clock.inMs(line);
+    if (unit === undefined && this.clock.unit !== undefined) {
+      this.timeUnit ??= this.clock.unit;
+      this.note(unitWarning(this.clock.unit), null);
+    }
+    if (timed.ok && !(typeof timed.value.at === 'number' && isBeyondDates(timed.value.at)))
+      return isPlainEntry(timed.value) ? this.plain(timed.value) : this.observation(timed.value);
+    const [problem] = timed.ok ? [] : timed.problems;
+    const reason = problem
+      ? `${problem.reason} ${problem.remedy}`
+      : `"at" is ${line.at}, which is no date in seconds, milli-, micro- or nanoseconds since 1970`;
+    const saga = line.composite ?? line.saga;
+    return { reason, saga: typeof saga === 'string' ? saga : null, seq: line.seq };
   }
 
   private header({ format, version }: JsonObject): void {
@@ -148,6 +163,7 @@ export class Journal {
     if (part?.canRead !== true) return { reason: 'it is in another version', saga, seq: value.seq };
     const line = lineFrom(value, this.parts.length - 1);
     if (line.kind === 'unread') return { reason: line.reason, saga, seq: value.seq };
+    this.ofFile.taken += 1;
     if (line.kind === 'entry') this.add(line.entry, line.misread, part);
     else {
       this.ignored += 1;
@@ -183,6 +199,7 @@ export class Journal {
 
   private cannotRead({ reason, saga, seq }: Unread): void {
     this.unread += 1;
+    this.ofFile.unread += 1;
     const sequence = this.part?.sequence;
     if (saga !== null) this.damaged.set(saga, { part: this.parts.length - 1, seq: sequence?.due ?? 0 });
     if (typeof seq === 'number' && Number.isSafeInteger(seq) && seq >= 0) sequence?.take(seq);
@@ -232,8 +249,15 @@ const isLast = ({ observation: { type } }: Entry): boolean => type === 'saga.clo
 const isSame = (a: Entry, b: Entry): boolean =>
   a.part === b.part && a.observation.seq === b.observation.seq && JSON.stringify(a) === JSON.stringify(b);
 
-const isObject = (value: JsonValue): value is JsonObject =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
+function damageOf({ damage, problem, text }: Extract<JsonLine, { ok: false }>): Unread {
+  const reason = {
+    syntax: problem.reason,
+    encoding: `${problem.reason} ${problem.remedy}`,
+    truncated: 'it is torn off',
+    'too long': `it is longer than ${LIMITS.traceLineBytes} bytes`,
+  }[damage];
+  return { reason, saga: sagaIn(text) };
+}
 
 /** The saga that a damaged line names. */
 function sagaIn(text: string): string | null {

@@ -1,4 +1,5 @@
 /** The recovery view of whole journals: their sagas, sorted by urgency, and counts over all of them. */
+import { dateInMs, FIRST_DATE } from '../../model/files/times.ts';
 import { RECOVERY_FORMAT, type Recovery, type RecoverySaga } from '../../properties/results/recovery.ts';
 import { SagaCounts } from './counts.ts';
 import type { Journal } from './journal.ts';
@@ -16,20 +17,20 @@ export interface RecoveryQuestion {
   readonly workflows?: readonly WorkflowRules[];
   /** Only this one, whatever its state. */
   readonly saga?: string;
+  /** Called before each saga; it may throw, for example when memory runs short. */
+  readonly beforeEach?: () => void;
 }
-
-/** Before that, a clock counts from any beginning: the first of January 2000. */
-const FIRST_DATE = 946_684_800_000;
 
 export function recoveryOf(journal: Journal, question: RecoveryQuestion): Recovery {
   const { files, saga, workflows = [] } = question;
   const clock = journal.lastAt >= FIRST_DATE ? 'calendar' : 'counter';
-  const at = question.at ?? (clock === 'calendar' ? question.now : journal.lastAt);
+  const at = clock === 'calendar' ? dateInMs(question.at ?? question.now) : (question.at ?? journal.lastAt);
   /** A journal without dates was recorded to its end: no orchestrator is at work any more. */
   const patienceMs = clock === 'calendar' ? question.patienceMs : -1;
   const counts = new SagaCounts(at);
   const shown: RecoverySaga[] = [];
   for (const { saga: name, entries, isWhole } of journal.all()) {
+    question.beforeEach?.();
     const record = sagaRecord(name, entries, journal.lastAt);
     const workflow = workflowOf(record, workflows);
     const view = sagaView(record, { now: at, patienceMs, workflow, isWhole });

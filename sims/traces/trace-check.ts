@@ -5,6 +5,7 @@
 import { type Draft, parseDraft, REFERENCE } from '../../model/composite/draft.ts';
 import type { SwitchValue } from '../../model/composite/switches.ts';
 import { isDelegationDraftName } from '../../model/delegation/draft.ts';
+import type { TimeUnit } from '../../model/files/times.ts';
 import { type Parsed, parsed } from '../../model/input.ts';
 import type { Observation, ObservationType } from '../../model/observation.ts';
 import { isSagaDraftName } from '../../model/saga/draft.ts';
@@ -54,6 +55,11 @@ export class TraceCheck {
 
   write(chunk: Uint8Array): Parsed<null> {
     return this.reader.write(chunk);
+  }
+
+  /** The unit of the times, if it is not milliseconds. They are converted. */
+  get timeUnit(): TimeUnit | undefined {
+    return this.reader.clock.unit;
   }
 
   /** `file` is the name that the result shows. */

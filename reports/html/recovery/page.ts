@@ -23,7 +23,8 @@ const MOST_LISTED = 1_000;
 export function recoveryPage(recovery: Recovery, assets: PageAssets): string {
   const { sagas } = recovery;
   const urgent = sagas.filter(({ state }) => state === 'needs a person').length;
-  const isWhole = recovery.journal.unread === 0 && recovery.journal.missing === 0;
+  const isWhole =
+    recovery.journal.unread === 0 && recovery.journal.missing === 0 && recovery.journal.timeUnit === undefined;
   const tone = urgent > 0 ? 'violated' : isWhole ? 'held' : 'inconclusive';
   const title =
     urgent === 0 ? 'No saga needs a person' : `${counted(urgent, 'saga')} ${urgent === 1 ? 'needs' : 'need'} a person`;
@@ -54,7 +55,11 @@ ${
 function journalNotes({ journal }: Recovery): Part {
   const { problems, unread, missing } = journal;
   if (problems.length === 0 && missing === 0) return undefined;
-  return html`<details><summary>The journal is not whole: ${counted(unread, 'line')} cannot be read, ${counted(missing, 'number')} missing</summary><ul>${problems.map(
+  const summary =
+    journal.timeUnit !== undefined && unread + missing === 0
+      ? `Its times were taken to be ${journal.timeUnit}`
+      : `The journal is not whole: ${counted(unread, 'line')} cannot be read, ${counted(missing, 'number')} missing`;
+  return html`<details><summary>${summary}</summary><ul>${problems.map(
     ({ file, line, saga, reason }) =>
       html`<li>${name(file)}, line ${line}${saga !== null && html` (${name(saga)})`}: ${reason}</li>`,
   )}</ul></details>`;

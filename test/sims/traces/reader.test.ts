@@ -16,8 +16,8 @@ describe('the header', () => {
     [
       'a document that is no trace',
       fileOf({ format: 'composite-finality/events' }),
-      'line 1/format',
-      /this is no trace/,
+      '',
+      /the record of a run: this is no trace/,
     ],
     ['an observation in its place', fileOf(crash(0)), 'line 1/format', /no "format"/],
     [
@@ -28,7 +28,7 @@ describe('the header', () => {
     ],
     ['a version as text', fileOf({ format: 'composite-finality/trace', version: '1' }), 'line 1/version', /"1"/],
     ['no version', fileOf({ format: 'composite-finality/trace' }), 'line 1/version', /no "version"/],
-    ['a list', fileOf('[]'), 'line 1', /no object/],
+    ['a list of lists', fileOf('[[]]'), 'line 1', /no object/],
     [
       'an unknown draft',
       fileOf({ format: 'composite-finality/trace', version: 1, draft: 'nobody' }),
@@ -104,10 +104,9 @@ describe('a line', () => {
     ['a type that is the name of a method', crash(0, { type: 'toString' }), 'line 2/type', /Unknown/],
     ['a missing field', { ...crash(0), at: undefined }, 'line 2/at', /missing/],
     ['a wrong value', crash(0, { role: 'king' }), 'line 2/role', /./],
-    ['an empty line', '', 'line 2', /empty/],
     ['text', 'crashed', 'line 2', /./],
     ['a number', '7', 'line 2', /no object/],
-    ['two values', '{} {}', 'line 2', /after the end/],
+    ['text after an object', `${JSON.stringify(crash(0))} x`, 'line 2', /"x" stands/],
     ['NaN', '{"seq":NaN}', 'line 2/seq', /./],
     ['a number beyond all bounds', '{"seq":1e999}', 'line 2/seq', /double/],
     ['__proto__', '{"__proto__":{"type":"posted"}}', 'line 2/__proto__', /not allowed/],

@@ -1,0 +1,116 @@
+/**
+ * Says what a file is when it is not what was asked for, and how to get a verdict from it. Only the beginning of a file is
+ * looked at, and only after its reader has refused it, so a stream needs no second pass.
+ */
+import type { InputProblem } from '../input.ts';
+
+/** How much of a file is looked at. */
+export const HEAD_BYTES = 64 * 1024;
+
+/** A member name in JSON or YAML. */
+const key = (names: string): RegExp => new RegExp(`(?:^|[\\s{,"'])(?:${names})["']? {0,8}:`);
+
+const AS_TRACE = 'as lines of a trace (docs/traces.md), and run finality check on them';
+const AS_WORKFLOW =
+  'Write its steps and their compensations as a workflow document (examples/workflows/), and run finality lint and finality sim on that.';
+const SPANS = `Write each call and its answer ${AS_TRACE}.`;
+const HISTORY = `Write each activity (scheduled: step.called; completed or failed: step.answered) ${AS_TRACE}.`;
+const UNPACK = 'Unpack it, and give the file inside; only gzip is read directly.';
+
+type Format = readonly [name: string, signs: readonly RegExp[], remedy: string];
+
+/** The first format that shows all its signs counts. */
+const FORMATS: readonly Format[] = [
+  ['a ZIP archive or a spreadsheet', [/^PK\p{Cc}\p{Cc}/u], UNPACK],
+  ['packed with bzip2, xz or zstd', [/^(?:BZh\d1AY|\uFFFD7zXZ|\(\uFFFD\/\uFFFD)/], UNPACK],
+  ['gzip data', [/^\p{Cc}\uFFFD\p{Cc}/u], 'Unpack it first.'],
+  ['a tar archive', [/^[\s\S]{200,257}ustar/], UNPACK],
+  ['an SQLite database', [/^SQLite format 3/], `Export its entries ${AS_TRACE}.`],
+  ['a PDF document', [/^%PDF-/], 'Give a JSON file; docs/formats.md lists the formats.'],
+  ['a Git LFS pointer', [/^version https:\/\/git-lfs/], 'Run git lfs pull.'],
+  ['a BPMN process model', [/^\s*</, /omg\.org\/spec\/BPMN|<bpmn2?:/], AS_WORKFLOW],
+  ['an HTML page', [/^\s*<(?:!doctype html|html)/i], 'Download the raw file, not the page that shows it.'],
+  ['a JUnit report', [/^\s*</, /<testsuites?\b/], 'Give the record of the run, from .finality/runs or --events.'],
+  ['XML', [/^\s*<[?!a-z]/i], 'Write it as JSON; docs/formats.md lists the formats.'],
+  ['an OpenTelemetry (OTLP) export', [key('resource_?(?:[Ss]pans|[Ll]ogs|[Mm]etrics)|scopeSpans')], SPANS],
+  ['a Jaeger trace', [key('traceID'), key('spanID|spans')], SPANS],
+  ['a Zipkin trace', [key('traceId'), key('localEndpoint')], SPANS],
+  ['an AWS X-Ray trace', [key('Segments|subsegments'), key('Id|trace_id')], SPANS],
+  ['a list of OpenTelemetry spans', [key('trace_?[Ii]d'), key('span_?[Ii]d')], SPANS],
+  ['an HTTP archive (HAR)', [key('log'), key('entries|pages'), key('creator|startedDateTime')], SPANS],
+  [
+    'the history of a Temporal or Cadence workflow',
+    [key('eventId'), key('[a-z][A-Za-z]{1,60}EventAttributes')],
+    `${HISTORY} To test the worker itself, see finality init saga temporal.`,
+  ],
+  ['the history of an AWS Step Functions execution', [key('previousEventId|[a-z][A-Za-z]{1,60}EventDetails')], HISTORY],
+  ['the history of a Durable Functions orchestration', [key('EventType'), /ExecutionStarted|TaskScheduled/], HISTORY],
+  ['a Seata state machine', [key('StartState|CompensateState')], AS_WORKFLOW],
+  ['an AWS Step Functions state machine', [key('StartAt'), key('States')], AS_WORKFLOW],
+  ['a Conductor workflow', [key('taskReferenceName')], AS_WORKFLOW],
+  ['a Serverless Workflow definition', [key('specVersion|dsl'), key('states|do')], AS_WORKFLOW],
+  ['an Argo workflow', [/argoproj\.io\//, key('kind')], AS_WORKFLOW],
+  ['a Kubernetes manifest', [key('apiVersion'), key('kind')], 'Give a document of this harness (docs/formats.md).'],
+  ['a GitHub Actions workflow', [key('jobs'), key('runs-on')], 'docs/ci.md shows how to run the harness in it.'],
+  [
+    'an OpenAPI or AsyncAPI description',
+    [key('openapi|swagger|asyncapi'), key('info')],
+    'Write the operations that a saga calls as a workflow document (examples/workflows/) for finality lint, or put an adapter before the service (finality init) for finality test.',
+  ],
+  ['an A2A agent card', [key('skills'), key('capabilities|protocolVersion')], 'Run finality test agent with its URL.'],
+  ['a list of CloudEvents', [key('specversion'), key('source')], `Write the events ${AS_TRACE}.`],
+  ['a Jepsen history (EDN)', [/:type :(?:invoke|ok|info)/, /:process /], `Write its operations ${AS_TRACE}.`],
+  ['an ITF trace', [key('#meta'), key('vars')], 'Give the trace that it was exported from.'],
+  ['a SARIF report', [/sarif/i, key('runs')], 'Give the record of the run, from .finality/runs or --events.'],
+  [
+    'a log with a prefix before the JSON of each line',
+    [/^(?![\s{"#/]|\[\s*[{\]\n\r])[^\n{]{1,300}\{ ?"[^\n]*\}\s*$/m, /^(?!\s*\[?\s*\{)/],
+    `Remove the prefix, for example with sed -n 's/^[^{]*{/{/p', and give the result.`,
+  ],
+  [
+    'a table (CSV or TSV)',
+    [/^(?:sep=.\r?\n)?"?[\w .()-]{1,60}"?([,;\t|])(?:"?[\w .()-]{0,60}"?\1){0,99}"?[\w .()-]{0,60}"?\r?\n[^\n]*\1/],
+    `Write its rows ${AS_TRACE}.`,
+  ],
+  ['a text log', [/^\[?\d{4}-\d\d-\d\d[T ]\d\d:|^(?:time|ts|level)=/], `Write its events ${AS_TRACE}.`],
+];
+
+/** Our own formats, by the end of `format`: what the file is, and which command takes it. */
+const OURS: readonly (readonly [kind: RegExp, name: string, command: string])[] = [
+  [/^composite$/, 'a composite document', 'finality lint, sim or verify'],
+  [/^workflow$/, 'a workflow document', 'finality lint, sim or verify'],
+  [/^task$/, 'a delegated task', 'finality sim or verify'],
+  [/^trace$/, 'a trace', 'finality check or saga'],
+  [/^events$/, 'the record of a run', 'finality report or gate'],
+  [/failure$/, 'a saved failure', 'finality replay'],
+  [/schedule$/, 'a saved schedule', 'finality test --schedule'],
+  [/^policy$/, 'a policy', 'finality gate --policy'],
+  [/^baseline$/, 'a baseline', 'finality gate --baseline'],
+];
+
+/** What a reader expects: its name in a message, and the end of its `format` if it has one. */
+export interface Expected {
+  readonly name: string;
+  readonly kind?: RegExp;
+}
+
+const OUR_FORMAT = /^(?:\s*\[?\s*\{[^{}]*?"|(?:[^{]*\n)?)format"?: *["']?composite-finality\/([a-z-]+)/;
+
+/** Undefined if the file seems to be of the expected kind, or of no known one. */
+export function otherFormatProblem(head: Uint8Array, expected: Expected): InputProblem | undefined {
+  const text = new TextDecoder().decode(head.subarray(0, HEAD_BYTES));
+  const problem = (name: string, remedy: string) => ({
+    pointer: '',
+    reason: `It is ${name}: this is no ${expected.name}.`,
+    remedy,
+  });
+  const [, kind] = OUR_FORMAT.exec(text) ?? [];
+  if (kind !== undefined) {
+    const ours = expected.kind?.test(kind) === true ? undefined : OURS.find(([each]) => each.test(kind));
+    return ours && problem(ours[1], `Give it to ${ours[2]}.`);
+  }
+  if (/^\s*\{(?=[^\n]*"saga" ?:)[^\n]*"entry" ?:/.test(text))
+    return expected.name === 'journal' ? undefined : problem("an orchestrator's journal", 'Give it to finality saga.');
+  const format = FORMATS.find(([, signs]) => signs.every((sign) => sign.test(text)));
+  return format && problem(format[0], format[2]);
+}

@@ -1,0 +1,111 @@
+/** Times in files are milliseconds since 1970, or on a simulated clock. This reads the other ways of writing them. */
+import { type InputProblem, type Parsed, parsed, refused } from '../input.ts';
+import { isJsonObject, type JsonObject, type JsonValue } from '../json/canonical-json.ts';
+
+/** The first of January 2000 and 2100, in ms. A number counts as a date if some unit puts it between them. */
+export const FIRST_DATE = 946_684_800_000;
+const LAST_DATE = 4_102_444_800_000;
+
+const TIME_UNITS = ['seconds', 'microseconds', 'nanoseconds'] as const;
+export type TimeUnit = (typeof TIME_UNITS)[number];
+
+const IN_MS: Readonly<Record<TimeUnit, (time: number) => number>> = {
+  seconds: (time) => Math.round(time * 1e3),
+  microseconds: (time) => Math.round(time / 1e3),
+  nanoseconds: (time) => Math.round(time / 1e6),
+};
+
+const isDate = (ms: number): boolean => ms >= FIRST_DATE && ms < LAST_DATE;
+const unitOf = (time: number): TimeUnit | undefined =>
+  isDate(time) ? undefined : TIME_UNITS.find((unit) => isDate(IN_MS[unit](time)));
+
+/** A date in any unit, in ms. */
+export function dateInMs(time: number): number {
+  const unit = unitOf(time);
+  return unit === undefined ? time : IN_MS[unit](time);
+}
+
+const ISO =
+  /^(\d{4})-(\d\d)-(\d\d)(?:[T ](\d\d):(\d\d)(?::(\d\d)(?:[.,](\d+))?)?)? ?(Z|UTC|([+-])(\d\d)(?::?(\d\d))?)?$/i;
+const EXAMPLE = '"2026-12-21T03:00:00Z"';
+
+/** An ISO 8601 time with its zone, in ms. A time without a zone is ambiguous. */
+function isoTime(text: string, pointer: string): Parsed<number> {
+  const shown = JSON.stringify(text.slice(0, 60));
+  const match = ISO.exec(text);
+  const [year = 0, month = 0, day = 0, hour = 0, minute = 0, second = 0] =
+    match?.slice(1, 7).map((part) => Number(part ?? 0)) ?? [];
+  const local = Date.UTC(year, month - 1, day, hour, minute, second);
+  const isDay = month >= 1 && month <= 12 && day >= 1 && Date.UTC(year, month - 1, day) < Date.UTC(year, month, 1);
+  if (match === null || year < 1970 || !isDay || hour > 23 || minute > 59 || second > 60)
+    return refused(pointer, `${shown} is not a time.`, `Write milliseconds since 1970 as a number, or ${EXAMPLE}.`);
+  const [fraction = '', zone, sign, hours = '0', minutes = '0'] = match.slice(7);
+  if (zone === undefined)
+    return refused(
+      pointer,
+      `The time ${shown} has no time zone, so it is ambiguous.`,
+      `Add Z or an offset, as in ${EXAMPLE}, or write milliseconds since 1970.`,
+    );
+  const offset = (sign === '-' ? -1 : 1) * (Number(hours) * 60 + Number(minutes)) * 60_000;
+  return parsed(local - offset + Number(fraction.padEnd(3, '0').slice(0, 3)));
+}
+
+/** A document with the ISO times at these paths in ms. In a path, `*` stands for each item of an array. */
+export function withIsoTimes(document: JsonValue, paths: readonly string[]): Parsed<JsonValue> {
+  const problems: InputProblem[] = [];
+  const converted = (value: JsonValue, [name, ...rest]: readonly string[], pointer: string): JsonValue => {
+    if (name === undefined) {
+      const time = typeof value === 'string' ? isoTime(value, pointer) : parsed(value);
+      if (!time.ok) problems.push(...time.problems);
+      return time.ok ? time.value : value;
+    }
+    if (name === '*' && Array.isArray(value))
+      return value.map((item, index) => converted(item, rest, `${pointer}/${index}`));
+    if (!isJsonObject(value) || value[name] === undefined) return value;
+    return { ...value, [name]: converted(value[name], rest, `${pointer}/${name}`) };
+  };
+  const value = paths.reduce((each, path) => converted(each, path.split('/'), ''), document);
+  return problems.length === 0 ? parsed(value) : { ok: false, problems };
+}
+
+/** The members of a line of a trace or a journal that are times. */
+const TIMES = ['at', 'deadline', 'reversibleUntil', 'expires'] as const;
+
+/** The clock of one trace or journal. If it shows a time before any date, it is simulated, and no unit is guessed. */
+export class LineClock {
+  /** The first other unit that a time was found in. */
+  unit: TimeUnit | undefined;
+  private isSimulated: boolean | undefined;
+
+  /** The line with its times in ms; the same object if they are in ms already. */
+  inMs(line: JsonObject): Parsed<JsonObject> {
+    let converted = line;
+    for (const name of TIMES) {
+      const given = line[name];
+      if (given === undefined) continue;
+      const time = this.timeOf(given, name);
+      /** Only `at` is needed on every line; the schema of the line decides about the others. */
+      if (!time.ok && (name === 'at' || ISO.test(String(given)))) return time;
+      if (time.ok && time.value !== given) converted = { ...converted, [name]: time.value };
+    }
+    return parsed(converted);
+  }
+
+  private timeOf(given: JsonValue, name: string): Parsed<JsonValue> {
+    const time = typeof given === 'string' && /^\d{1,19}$/.test(given) ? Number(given) : given;
+    if (typeof time === 'string') return isoTime(time, `/${name}`);
+    if (typeof time !== 'number') return parsed(time);
+    this.isSimulated ??= time < FIRST_DATE / 1e3;
+    if (this.isSimulated && time < FIRST_DATE) return parsed(time);
+    const unit = unitOf(time);
+    if (unit === undefined) return parsed(isDate(time) ? Math.floor(time) : time);
+    this.unit ??= unit;
+    return parsed(IN_MS[unit](time));
+  }
+}
+
+/** Whether a time is too late to be a date in ms. */
+export const isBeyondDates = (ms: number): boolean => ms >= LAST_DATE;
+
+export const unitWarning = (unit: TimeUnit): string =>
+  `the times look like ${unit} since 1970 and were read as such; write milliseconds, or ISO times with a zone`;
