@@ -1,4 +1,4 @@
-/** Same draft, document, scenario and seed: same bytes, in every process. `.ci/run` repeats this on other Node versions. */
+/** Same draft, document, scenario and seed: same bytes, in every process. CI repeats this on other Node versions. */
 import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';

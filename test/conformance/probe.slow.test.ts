@@ -11,6 +11,7 @@ import { stdioTarget } from '../../conformance/process/targets/stdio.ts';
 import { SINK } from '../../conformance/roles/sink/role.ts';
 import { runSuite, type SuiteOptions } from '../../conformance/runner/suite.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
+import { byLevel } from '../level.ts';
 import { withoutWorld } from './capabilities.ts';
 
 const here = (name: string) => fileURLToPath(new URL(name, import.meta.url));
@@ -43,7 +44,7 @@ describe('a sink with a bank behind it', () => {
     'abort-releases',
     'timer-log-empty',
     'crash-at-log-read-reply',
-    'crash-anywhere-in-a-post',
+    ...byLevel({ run: [], full: ['crash-anywhere-in-a-post'] }),
     'reserved-is-taken',
   ];
 

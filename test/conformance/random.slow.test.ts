@@ -10,6 +10,7 @@ import { referenceSink } from '../../conformance/roles/sink/reference/reference-
 import { SINK_SCHEDULES } from '../../conformance/roles/sink/schedules/sink-schedules.ts';
 import { hunt } from '../../conformance/search/hunt.ts';
 import { COMMAND } from '../command.ts';
+import { sample } from '../level.ts';
 import { ODD } from './sink/right-sinks.ts';
 
 let cwd = '';
@@ -43,11 +44,14 @@ describe('random schedules', () => {
   /** Schedules are played in driven time only. */
   const driven = ODD.filter((habit) => habit !== 'keepsItsOwnTime');
 
-  test.each([[], ...driven.map((habit) => [habit])])('break nothing at a sink that is right: %s', async (...habits) => {
-    const { found, couldNotRun } = await hunted(habits, habits.length === 0 ? 600 : 100);
-    expect(found).toEqual([]);
-    expect(couldNotRun).toBeNull();
-  });
+  test.each(sample([[], ...driven.map((habit) => [habit])], 6))(
+    'break nothing at a sink that is right: %s',
+    async (...habits) => {
+      const { found, couldNotRun } = await hunted(habits, habits.length === 0 ? 600 : 100);
+      expect(found).toEqual([]);
+      expect(couldNotRun).toBeNull();
+    },
+  );
 
   test.each([
     ['takesALostCasForCommit', 2],

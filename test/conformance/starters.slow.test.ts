@@ -44,7 +44,7 @@ describe('the Python starter', () => {
     expect(code).toBe(0);
   });
 
-  /** All of them run in `.ci/run`, on the package as it is installed; every start of Python costs a third of a second. */
+  /** Every start of Python costs a third of a second. */
   test('keeps what every twelfth case looks at', () => {
     const some = CASES.filter(({ profile }, index) => profile === undefined && index % 12 === 0).map(({ id }) => id);
     const { code, out } = finality('test', 'sink', TARGET, '--json', '--case', ...some);

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { VerificationResult } from '../../../properties/results/result.ts';
 import { COMMAND } from '../../command.ts';
+import { sample } from '../../level.ts';
 
 const SMALL = ['--children', '2', '--log-outages', '0', '--child-crashes', '0'];
 let cwd = '';
@@ -78,12 +79,17 @@ describe('finality verify', () => {
     expect(out).toMatch(/then, for ever: /);
   });
 
-  it.each([
-    ['two composites', ['--composites', '2']],
-    ['a log in three steps', ['--log-access', 'split']],
-    ['a child that is stopped by law', ['--stops', '1']],
-    ['a draft without a log', ['--draft', 'reference+profile=mitigation_nocdl']],
-  ])('judges closure beside a search of %s', (_, options) => {
+  it.each(
+    sample(
+      [
+        ['two composites', ['--composites', '2']],
+        ['a log in three steps', ['--log-access', 'split']],
+        ['a child that is stopped by law', ['--stops', '1']],
+        ['a draft without a log', ['--draft', 'reference+profile=mitigation_nocdl']],
+      ],
+      4,
+    ),
+  )('judges closure beside a search of %s', (_, options) => {
     const { out } = finality('verify', '--children', '1', ...SMALL.slice(2), ...options, '--json');
     const { properties, closure } = resultOf(out);
     expect(properties.find(({ property }) => property === 'T2')).toMatchObject({ verdict: 'held', required: true });

@@ -3,6 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { CASES } from '../../../conformance/roles/saga/cases/index.ts';
 import { freePort } from '../../free-port.ts';
+import { fullTest } from '../../level.ts';
 import { sagaSuiteOn } from './suite.ts';
 
 const starter = (name: string) => fileURLToPath(new URL(`../../../starters/${name}`, import.meta.url));
@@ -16,7 +17,7 @@ const SOME = [
   'journal-after-a-crash',
 ];
 
-test('the Python starter passes every case that applies', async () => {
+fullTest('the Python starter passes every case that applies', async () => {
   const { cases } = await sagaSuiteOn(`stdio:python3 ${starter('saga.py')}`, undefined, 4);
   const others = cases.filter(({ verdict }) => verdict.verdict !== 'passed');
   expect(others.map(({ id, verdict }) => [id, verdict])).toEqual(
@@ -27,8 +28,11 @@ test('the Python starter passes every case that applies', async () => {
   );
 });
 
-test('the TypeScript starter does so in some cases of each kind', async () => {
-  const { cases } = await sagaSuiteOn(`stdio:${process.execPath} ${tsx} ${starter('saga.ts')}`, SOME, 2);
+test.each([
+  ['Python', `python3 ${starter('saga.py')}`],
+  ['TypeScript', `${process.execPath} ${tsx} ${starter('saga.ts')}`],
+])('the %s starter passes some cases of each kind', async (_, command) => {
+  const { cases } = await sagaSuiteOn(`stdio:${command}`, SOME, 2);
   expect(cases.map(({ id, verdict }) => [id, verdict.verdict])).toEqual(SOME.map((id) => [id, 'passed']));
 });
 

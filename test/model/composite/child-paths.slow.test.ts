@@ -6,6 +6,7 @@ import { childMachine } from '../../../model/composite/child.ts';
 import { MUTATIONS } from '../../../model/composite/mutations.ts';
 import { eventKey } from '../../../model/machine/setup.ts';
 import { MachineTable, stateKey } from '../../../model/machine/table.ts';
+import { fullTest } from '../../level.ts';
 import { inWords, rulesOfDraft, stateName } from '../walk.ts';
 
 /** Every draft that changes the child: the chart's guards are read by the reference or by one of these. */
@@ -186,7 +187,7 @@ describe('the transitions of the chart', () => {
 
   const all = written(chart('reference').machine.root as unknown as WithData);
 
-  test('are each taken in some draft', () => {
+  fullTest('are each taken in some draft', () => {
     const union = new Set(DRAFTS.flatMap((draft) => [...taken(draft)]));
     expect(all.map(({ id }) => id).filter((id) => !union.has(id))).toEqual([]);
   });

@@ -1,4 +1,4 @@
-/** What becomes of a search; that the searches find what `docs/generated/findings.md` says, `.ci/run` shows, which does them all again. */
+/** What becomes of a search; that the searches find what `docs/generated/findings.md` says, `.ci/full` shows, which does them all again. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { findingsText } from '../../../reports/index.ts';

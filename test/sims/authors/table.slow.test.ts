@@ -20,6 +20,7 @@ import { isRequired } from '../../../sims/systems/composite/required.ts';
 import { MAIN_SCENARIOS } from '../../../sims/systems/composite/scenario.ts';
 import { CompositeSystem } from '../../../sims/systems/composite/system.ts';
 import { inThisThread } from '../../../sims/workers/jobs.ts';
+import { fullTest } from '../../level.ts';
 import { strictAct, strictDocument } from '../act-fixture.ts';
 import { delegationFor } from '../systems/delegation/fixture.ts';
 import { planOf } from '../systems/saga/fixture.ts';
@@ -96,7 +97,7 @@ describe('the table', () => {
     expect([...new Set(known)].sort()).toEqual([...TABLE_IDS].sort());
   });
 
-  it('is recorded with the rows of the gate and of sagas behind it, which are found again', async () => {
+  fullTest('is recorded with the rows of the gate and of sagas behind it, which are found again', async () => {
     expect(golden.rows.map(({ mutation }) => mutation)).toEqual([
       ...TABLE_IDS,
       ...DELEGATION_TABLE_IDS,

@@ -5,6 +5,7 @@ import type { Closure } from '../../../sims/explorer/closure.ts';
 import type { Fairness } from '../../../sims/explorer/liveness.ts';
 import { CALM, type CompositeBounds } from '../../../sims/systems/composite/explored/bounds.ts';
 import { closing } from '../../../sims/systems/composite/explored/closure.ts';
+import { sample } from '../../level.ts';
 import { actOf } from './acts.ts';
 
 const ALL: Fairness = { A5: true, A6: true, A7: true };
@@ -23,12 +24,17 @@ function closure(name: string, fairness: Partial<Fairness> = {}, bounds: Partial
 const lastOf = ({ lasso }: Closure) => lasso?.stem.steps.map(({ name }) => name) ?? [];
 
 describe('the reference draft', () => {
-  test.each([
-    ['a crash of the coordinator and lost replies', {}],
-    ['an outage of the log and a crash of a child', { childCrashes: 1, logOutages: 1, lostReplies: 'of writes' }],
-    ['sinks that refuse', { refusals: true }],
-    ['messages that are lost for good, by repeating them', { losses: 2, lostReplies: 'none' }],
-  ] as const)('can always close and closes on every fair way, with %s', (_, bounds) => {
+  test.each(
+    sample(
+      [
+        ['a crash of the coordinator and lost replies', {}],
+        ['an outage of the log and a crash of a child', { childCrashes: 1, logOutages: 1, lostReplies: 'of writes' }],
+        ['sinks that refuse', { refusals: true }],
+        ['messages that are lost for good, by repeating them', { losses: 2, lostReplies: 'none' }],
+      ] as const,
+      4,
+    ),
+  )('can always close and closes on every fair way, with %s', (_, bounds) => {
     expect(closure('reference', {}, bounds)).toMatchObject({ verdict: 'held', stuck: null, lasso: null });
   });
 

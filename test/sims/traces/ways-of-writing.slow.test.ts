@@ -7,6 +7,7 @@ import { describe, expect } from 'vitest';
 import type { Observation, ObservationType } from '../../../model/observation.ts';
 import type { PropertyId } from '../../../properties/property.ts';
 import type { PropertyVerdict } from '../../../properties/results/verdict.ts';
+import { runsOf } from '../../level.ts';
 import { COMMIT_CASES } from '../../properties/field-cases-commit.ts';
 import { OTHER_CASES } from '../../properties/field-cases-other.ts';
 import { PAYMENT_CASES } from '../../properties/field-cases-payments.ts';
@@ -73,7 +74,7 @@ const without = (trace: readonly Observation[], types: readonly ObservationType[
 const histories = fc.constantFrom(...HISTORIES);
 
 describe('one history', () => {
-  law.prop([histories, fc.subarray([...LEFT_OUT])], { numRuns: 600 })(
+  law.prop([histories, fc.subarray([...LEFT_OUT])], { numRuns: runsOf(600) })(
     'breaks no further rule because lines are left out',
     (trace, types) => {
       const full = violatedIn(verdictsOf(trace));
@@ -81,7 +82,7 @@ describe('one history', () => {
     },
   );
 
-  law.prop([histories, fc.subarray([...ON_THE_WAY])], { numRuns: 600 })(
+  law.prop([histories, fc.subarray([...ON_THE_WAY])], { numRuns: runsOf(600) })(
     'keeps no rule that it broke because lines on the way are left out',
     (trace, types) => {
       const fewer = verdictsOf(without(trace, types));
@@ -89,7 +90,7 @@ describe('one history', () => {
     },
   );
 
-  law.prop([histories, fc.string({ minLength: 1, maxLength: 20 })], { numRuns: 100 })(
+  law.prop([histories, fc.string({ minLength: 1, maxLength: 20 })], { numRuns: runsOf(100) })(
     'is judged alike under other names',
     (trace, suffix) => {
       const renamed = trace.map((each) => {

@@ -22,6 +22,7 @@ import {
   SIMULATOR_HAS_MORE,
 } from '../../../../../sims/systems/composite/explored/mutants.ts';
 import { isJudgedByStep } from '../../../../../sims/systems/composite/explored/observer.ts';
+import { sample } from '../../../../level.ts';
 
 const BY_STEP = PROPERTIES.filter(isJudgedByStep);
 const isAccepted = (id: string, by: string) => ACCEPTED_DIFFERENCES.some((each) => each.id === id && each.by === by);
@@ -38,7 +39,13 @@ const recorded = JSON.parse(
 ) as RecordedTable;
 
 describe('the shortest of all schedules', () => {
-  test.each(EXPLORED_MUTANTS.map((mutant) => [mutant.id, mutant] as const))(
+  test.each(
+    sample(
+      EXPLORED_MUTANTS.map((mutant) => [mutant.id, mutant] as const),
+      4,
+      1,
+    ),
+  )(
     "%s: every property that the registry names falls, in the registry's number of steps or a listed one",
     (id, mutant) => {
       for (const { by, steps, expected } of explored(mutant).kills) {
@@ -52,35 +59,40 @@ describe('the shortest of all schedules', () => {
     },
   );
 
-  test.each(EXPLORED_MUTANTS.filter(({ liveness }) => liveness).map((mutant) => [mutant.id, mutant] as const))(
-    '%s never closes on some fair way',
-    (_, mutant) => {
-      const fairness = { A5: true, A6: true, A7: true };
-      const slices = closing(mutantDraft(mutant), actFor(mutant), boundsOf(mutant), fairness, 100_000);
-      for (;;) {
-        const slice = slices.next();
-        if (slice.done !== true) continue;
-        expect(slice.value.verdict).toBe('violated');
-        return;
-      }
-    },
-  );
+  test.each(
+    sample(
+      EXPLORED_MUTANTS.filter(({ liveness }) => liveness).map((mutant) => [mutant.id, mutant] as const),
+      3,
+    ),
+  )('%s never closes on some fair way', (_, mutant) => {
+    const fairness = { A5: true, A6: true, A7: true };
+    const slices = closing(mutantDraft(mutant), actFor(mutant), boundsOf(mutant), fairness, 100_000);
+    for (;;) {
+      const slice = slices.next();
+      if (slice.done !== true) continue;
+      expect(slice.value.verdict).toBe('violated');
+      return;
+    }
+  });
 
-  test.each(EXPLORED_MUTANTS.map((mutant) => [mutant.id, mutant] as const))(
-    '%s: the simulator finds the same properties violated, and no shorter schedule',
-    (id, mutant) => {
-      const row = recorded.rows.find(({ mutation }) => mutation === id);
-      for (const { by, steps } of explored(mutant).kills) {
-        const simulated = row?.kills.find((kill) => kill.by === by);
-        expect(simulated?.outcome === 'killed', by).toBe(steps !== null);
-        const more = SIMULATOR_HAS_MORE.find((each) => each.id === id && each.by === by)?.more;
-        const wider = { ...mutant, ...more, bounds: { ...mutant.bounds, ...more?.bounds } };
-        const least = more === undefined ? steps : explored(wider).kills.find((kill) => kill.by === by)?.steps;
-        if (steps !== null) expect(simulated?.steps, by).toBeGreaterThanOrEqual(least ?? Number.POSITIVE_INFINITY);
-        if (more !== undefined) expect(simulated?.steps, by).toBeLessThan(steps ?? 0);
-      }
-    },
-  );
+  test.each(
+    sample(
+      EXPLORED_MUTANTS.map((mutant) => [mutant.id, mutant] as const),
+      4,
+      1,
+    ),
+  )('%s: the simulator finds the same properties violated, and no shorter schedule', (id, mutant) => {
+    const row = recorded.rows.find(({ mutation }) => mutation === id);
+    for (const { by, steps } of explored(mutant).kills) {
+      const simulated = row?.kills.find((kill) => kill.by === by);
+      expect(simulated?.outcome === 'killed', by).toBe(steps !== null);
+      const more = SIMULATOR_HAS_MORE.find((each) => each.id === id && each.by === by)?.more;
+      const wider = { ...mutant, ...more, bounds: { ...mutant.bounds, ...more?.bounds } };
+      const least = more === undefined ? steps : explored(wider).kills.find((kill) => kill.by === by)?.steps;
+      if (steps !== null) expect(simulated?.steps, by).toBeGreaterThanOrEqual(least ?? Number.POSITIVE_INFINITY);
+      if (more !== undefined) expect(simulated?.steps, by).toBeLessThan(steps ?? 0);
+    }
+  });
 
   test('every difference is one, and belongs to a row that is explored', () => {
     for (const { id, by, steps } of EXPLORED_DIFFERENCES) {
@@ -117,15 +129,18 @@ describe('the same bounds without the mutation', () => {
     ]),
   );
 
-  test.each([...bounds.values()].map((mutant) => [mutant.id, mutant] as const))(
-    'as for %s: nothing falls',
-    (_, mutant) => {
-      const reference = parseDraft('reference');
-      if (!reference.ok) throw new Error('no reference');
-      const assembly = compositeAssembly(reference.value, actFor(mutant), boundsOf(mutant), BY_STEP);
-      const { ended, violated } = explore(new Rows(assembly, { deadMessages: true }), { ...BOUNDLESS, symmetry: true });
-      expect(ended).toBe('complete');
-      expect(violated.map(({ id }) => id)).toEqual([]);
-    },
-  );
+  test.each(
+    sample(
+      [...bounds.values()].map((mutant) => [mutant.id, mutant] as const),
+      6,
+      1,
+    ),
+  )('as for %s: nothing falls', (_, mutant) => {
+    const reference = parseDraft('reference');
+    if (!reference.ok) throw new Error('no reference');
+    const assembly = compositeAssembly(reference.value, actFor(mutant), boundsOf(mutant), BY_STEP);
+    const { ended, violated } = explore(new Rows(assembly, { deadMessages: true }), { ...BOUNDLESS, symmetry: true });
+    expect(ended).toBe('complete');
+    expect(violated.map(({ id }) => id)).toEqual([]);
+  });
 });

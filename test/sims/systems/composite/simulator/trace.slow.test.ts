@@ -12,6 +12,7 @@ import { Recorder } from '../../../../../sims/run/recorder.ts';
 import { Counters } from '../../../../../sims/system.ts';
 import { SCENARIOS } from '../../../../../sims/systems/composite/scenario.ts';
 import type { Simulator } from '../../../../../sims/systems/composite/simulator/simulator.ts';
+import { runsOf } from '../../../../level.ts';
 import { ACT, composite, composites, runRecorded, scenarioNamed, tapes } from '../../../fixture.ts';
 
 /** What the environment does to a party that is down; anything else would be the party's own doing. */
@@ -34,12 +35,12 @@ describe.each(SCENARIOS.map((scenario) => [scenario.name, scenario] as const))('
   const tape = tapes(simulator.sites);
   const played = (drawn: Tape) => runRecorded(simulator, drawn);
 
-  law.prop([tape], { numRuns: 20 })('is made of valid observations', (drawn) => {
+  law.prop([tape], { numRuns: runsOf(20) })('is made of valid observations', (drawn) => {
     const { trace } = played(drawn);
     for (const observation of trace) expect(observationSchema.parse(observation)).toEqual(observation);
   });
 
-  law.prop([tape], { numRuns: 30 })('counts its lines from 0 without gap; a cause lies before', (drawn) => {
+  law.prop([tape], { numRuns: runsOf(30) })('counts its lines from 0 without gap; a cause lies before', (drawn) => {
     const { trace } = played(drawn);
     for (const [index, { seq, cause }] of trace.entries()) {
       expect(seq).toBe(index);
@@ -47,7 +48,7 @@ describe.each(SCENARIOS.map((scenario) => [scenario.name, scenario] as const))('
     }
   });
 
-  law.prop([tape], { numRuns: 30 })('a message is caused by what its sender showed about it', (drawn) => {
+  law.prop([tape], { numRuns: runsOf(30) })('a message is caused by what its sender showed about it', (drawn) => {
     const { trace } = played(drawn);
     for (const { type, cause, child } of trace as readonly (Observation & { readonly child?: string })[]) {
       const sent = trace[cause ?? -1];
@@ -57,32 +58,32 @@ describe.each(SCENARIOS.map((scenario) => [scenario.name, scenario] as const))('
     }
   });
 
-  law.prop([tape], { numRuns: 30 })('never goes back in time', (drawn) => {
+  law.prop([tape], { numRuns: runsOf(30) })('never goes back in time', (drawn) => {
     const { trace } = played(drawn);
     for (let index = 1; index < trace.length; index++)
       expect(trace[index]?.at).toBeGreaterThanOrEqual(trace[index - 1]?.at ?? 0);
   });
 
-  law.prop([tape], { numRuns: 100 })('shows nothing that a party does while it is down', (drawn) => {
+  law.prop([tape], { numRuns: runsOf(100) })('shows nothing that a party does while it is down', (drawn) => {
     const { trace } = played(drawn);
     expect(downAndActing(trace)).toEqual([]);
   });
 
-  law.prop([tape], { numRuns: 30 })('is divided into steps without gap or overlap', (drawn) => {
+  law.prop([tape], { numRuns: runsOf(30) })('is divided into steps without gap or overlap', (drawn) => {
     const { trace, steps } = played(drawn);
     expect(steps[0]?.from).toBe(0);
     expect(steps.at(-1)?.to).toBe(trace.length);
     for (let index = 1; index < steps.length; index++) expect(steps[index]?.from).toBe(steps[index - 1]?.to);
   });
 
-  law.prop([tape], { numRuns: 30 })('begins and ends each composite', (drawn) => {
+  law.prop([tape], { numRuns: runsOf(30) })('begins and ends each composite', (drawn) => {
     const { trace } = played(drawn);
     for (const one of composites(trace)) {
       expect([one[0]?.type, one.at(-1)?.type]).toEqual(['composite.issued', 'run.ended']);
     }
   });
 
-  law.prop([tape], { numRuns: 30 })('heals: no fault begins after the fault window', (drawn) => {
+  law.prop([tape], { numRuns: runsOf(30) })('heals: no fault begins after the fault window', (drawn) => {
     const { trace } = played(drawn);
     const heal = (20_000 * scenario.faultWindow) / 1000;
     const late = trace.filter(({ type, at }) => ['crashed', 'fault', 'log.down'].includes(type) && at >= heal);
