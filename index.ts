@@ -1,17 +1,14 @@
-/**
- * The public interface of the package: the model's documents and drafts, the properties, the simulator, and the tests
- * of a sink. The command line (`bin/`) uses the same parts.
- */
+/** The public interface of the package: what the commands do (docs/library.md), and the parts of the model and the simulator. */
 
 export {
   type CreateTarget as CreateSink,
   Refusal,
+  type TargetHost,
   type TargetHost as SinkHost,
+  type TargetObject,
   type TargetObject as InProcessSink,
 } from './conformance/process/targets/in-process.ts';
 export type { DecisionLog, Held, Register, Setting, Writer, Written } from './conformance/roles/log/decision-log.ts';
-export { describeSinkConformance } from './conformance/roles/sink/describe.ts';
-export type { DescribeOptions, TestRunner } from './conformance/runner/describe.ts';
 export type { ClaimName } from './model/composite/claims.ts';
 export type { CompositeDocument } from './model/composite/composite-document.ts';
 export { readCompositeDocument } from './model/composite/composite-document.ts';
@@ -27,8 +24,34 @@ export { CompositeJudge } from './properties/judge.ts';
 export { lint } from './properties/lint/index.ts';
 export { type Judgement, judgementFor, type Monitor, type Property, type PropertyId } from './properties/property.ts';
 export { PROPERTIES } from './properties/registry.ts';
-export type { CampaignResult, FailureSummary, MutantResult } from './properties/results/result.ts';
+export type {
+  CampaignResult,
+  ConformanceResult,
+  FailureSummary,
+  MutantResult,
+  ReplayResult,
+  VerificationResult,
+} from './properties/results/result.ts';
+export type { TraceResult } from './properties/results/trace-result.ts';
 export { type CheckVerdict, type PropertyVerdict, propertyVerdict } from './properties/results/verdict.ts';
+export { InputError } from './runs/input-error.ts';
+export { LintError } from './runs/inputs/composite-file.ts';
+export { type CheckOptions, check, type TraceInput } from './runs/library/check.ts';
+export { type Conformance, runConformance } from './runs/library/conformance.ts';
+export type { ConformanceOptions } from './runs/library/conformance-plan.ts';
+export {
+  type DescribeOptions,
+  describeConformance,
+  describeSinkConformance,
+  type TestRunner,
+} from './runs/library/describe.ts';
+export { type DoctorOptions, doctor } from './runs/library/doctor.ts';
+export type { DraftInput, Input } from './runs/library/given.ts';
+export type { Outcome, RunOptions } from './runs/library/outcome.ts';
+export { type Replayed, type ReplayOptions, replay } from './runs/library/replay.ts';
+export { type Simulated, type SimulateOptions, simulate, traceOfRun } from './runs/library/simulate.ts';
+export type { RoleName, TargetInput } from './runs/library/target.ts';
+export { type Verification, type VerifyOptions, verify } from './runs/library/verify.ts';
 export { type Choices, SeededChoices, type Tape, TapeChoices } from './sims/run/choices.ts';
 export { judgeReplay } from './sims/run/failure.ts';
 export { cutAt, lengthOf, type Run, runTape } from './sims/run/run.ts';

@@ -9,12 +9,16 @@ import { systemReason } from '../runs/files.ts';
 import { InputError } from '../runs/input-error.ts';
 import type { LintError } from '../runs/inputs/composite-file.ts';
 import { NOTICES } from '../runs/notices.ts';
+import { concealingArguments } from '../runs/secrets.ts';
 import { judges } from '../runs/store/judging-commands.ts';
 import { VERSION } from '../runs/version.ts';
 import { commandLine } from './options/command-line.ts';
 import { COMMANDS } from './options/command-list.ts';
 import { CI_NAMES } from './output/ci-names.ts';
 import { note } from './output/terminal.ts';
+
+/** An error may quote an argument, and so a password or the value of a header. */
+const complain = (text: string): void => note(concealingArguments(process.argv.slice(2), process.env).quoted(text));
 
 /** The command whose action runs. */
 let acting: Command | undefined;
@@ -43,7 +47,7 @@ Exit codes: 0 pass; 1 violated; 2 inconclusive; 3 target unusable; 64 usage;
     root.addCommand(command.description(description).helpGroup(task));
   }
   const quiet = (command: Command) => {
-    command.exitOverride();
+    command.exitOverride().configureOutput({ outputError: (text) => complain(text.trimEnd()) });
     for (const child of command.commands) quiet(child);
   };
   quiet(root);
@@ -52,7 +56,7 @@ Exit codes: 0 pass; 1 violated; 2 inconclusive; 3 target unusable; 64 usage;
 
 function exitCodeOf(error: unknown): number {
   if (error instanceof InputError) {
-    note(error.message);
+    complain(error.message);
     return error.exitCode;
   }
   if (error instanceof CommanderError) return error.exitCode === 0 ? EXIT.held : EXIT.usage;
@@ -62,8 +66,8 @@ function exitCodeOf(error: unknown): number {
     return EXIT.badInput;
   }
   const message = error instanceof Error ? error.message : String(error);
-  note(`finality failed, and it is our fault: ${message}`);
-  if (process.env.FINALITY_DEBUG !== undefined && error instanceof Error) note(error.stack ?? '');
+  complain(`finality failed, and it is our fault: ${message}`);
+  if (process.env.FINALITY_DEBUG !== undefined && error instanceof Error) complain(error.stack ?? '');
   else note('set FINALITY_DEBUG=1 for the stack, and please report it');
   return EXIT.harnessFault;
 }

@@ -12,4 +12,5 @@ export const EXIT = {
 export type ExitCode = (typeof EXIT)[keyof typeof EXIT];
 
 /** What was found stands. Only a good result that is not where it was asked for is none. */
-export const notWritten = (code: number): number => (code === EXIT.held ? EXIT.badInput : code);
+export const notWritten = <Code extends number>(code: Code): Code | ExitCode =>
+  code === EXIT.held ? EXIT.badInput : code;

@@ -1,6 +1,6 @@
 /**
- * Passwords and tokens in the name of a target, in its answers and in its last words. Records and reports are kept as artifacts and shown on
- * pages of a CI system, which hides secrets only in its own log.
+ * Hides passwords, tokens and header values in the name of a target, in its commands and in its answers. Records and
+ * reports are kept as artifacts and shown on pages of a CI system, which hides secrets only in its own log.
  */
 
 const HIDDEN = '***';
@@ -9,61 +9,191 @@ const HIDDEN = '***';
 const NAME =
   '(?:[\\w.-]*(?:token|secret|passw(?:or)?d|passphrase|api[_-]?key|access[_-]?key|private[_-]?key|credentials?)|\\w+_(?:pwd|pass))';
 const VALUE = `(?:"[^"\\n]*"|'[^'\\n]*'|[^\\s"'&,;)}\\]]+)`;
+/** The arguments of one command of a shell line. */
+const ARGUMENTS = '[^\\n|;&]{0,500}?\\s';
 
 /** Each keeps its first group and hides what follows. */
 const PATTERNS: readonly RegExp[] = [
-  /** `https://user:password@host`, and a token in the place of the user. */
-  /([a-z][a-z\d+.-]*:\/\/)[^\s/?#@"']+(?=@)/gi,
+  /** `https://user:password@host`. A user alone is no secret, unless it is as long as a token. */
+  /([a-z][a-z\d+.-]{0,31}:\/\/)[^\s/?#"':]*:[^\s/?#"]+(?=@)/gi,
+  /((?:https?|nats|tls):\/\/)[^\s/?#@"':]{16,}:?(?=@)/gi,
   /(\bauthorization["']?\s*[:=]\s*["']?(?:(?:basic|bearer|digest|token)\s+)?)[^\s"',;]+/gi,
   /(\b(?:bearer|basic)\s+)[\w.~+/=-]{8,}/gi,
   /** In the query of a URL also short names. */
   /([?&](?:key|sig|signature|x-amz-signature|auth|code|pwd|pass|session(?:[_-]?id)?)=)[^\s&#"']+/gi,
   new RegExp(`(\\b${NAME}["']?\\s*[=:]\\s*)${VALUE}`, 'gi'),
   new RegExp(`(--?${NAME}\\s+)${VALUE}`, 'gi'),
+  /** The password options of the programs that start, kill and probe stores. */
+  new RegExp(`(--(?:requirepass|masterauth|pass|auth)[\\s=]+)${VALUE}`, 'g'),
+  new RegExp(`(\\b(?:redis|valkey)-cli\\b${ARGUMENTS}-a\\s+)${VALUE}`, 'g'),
+  new RegExp(`(\\b(?:mysql|mariadb)[\\w-]*(?=\\s)${ARGUMENTS}-p)${VALUE}`, 'g'),
+  new RegExp(`(\\b(?:curl|etcdctl)\\b${ARGUMENTS}(?:-u|--user)[\\s=]*["']?[^\\s:]*:)[^\\s"']+`, 'g'),
   /** Tokens that are recognized by their shape: GitHub, GitLab, Slack, AWS, JSON Web Tokens. */
   /()\b(?:gh[pousr]_\w{20,}|github_pat_\w{20,}|glpat-[\w-]{16,}|xox[abprs]-[\w-]{10,}|AKIA[A-Z\d]{16}|eyJ[\w-]{8,}\.[\w-]+\.[\w-]+)/g,
   /(-----BEGIN [A-Z ]*PRIVATE KEY-----)[\s\S]*?(?=-----END|$)/g,
 ];
 const SECRET_NAME = new RegExp(`^${NAME}$`, 'i');
-/** A shorter value stands in many texts that have nothing to do with it. */
-const SHORTEST = 6;
+/** A header in a command, as curl takes it. */
+const HEADER_OPTION = /(?<=\s(?:-H|--header)[\s=]*(["']))[\w-]+:.*?(?=\1)/g;
 
-export type Conceal = <Value>(value: Value) => Value;
+/** A shorter value is part of many unrelated words, so it is hidden only as a word of its own. */
+const SHORT = 6;
 
-/** Hides what looks like a secret, and every value that the target's name or the environment says is one, wherever it appears. */
-export function concealing(target: string, environment: Readonly<Record<string, string | undefined>>): Conceal {
-  const values = [...secretsIn(target), ...secretsOf(environment)]
-    .filter((value) => value.length >= SHORTEST)
+/** Members that hold the harness's own words. A secret that equals one, such as `failed`, must not change a result. */
+const OWN_WORDS = new Set(
+  'id verdict fault role level kind clock clause clauses property suite requirements profile cases kept format title rule'.split(
+    ' ',
+  ),
+);
+
+export interface Conceal {
+  /** Every text in a value, such as a result. */
+  <Value>(value: Value): Value;
+  /** A target or command that was given. Short secrets are hidden by their place only, so that the rest can be run again. */
+  readonly command: (text: string) => string;
+  /** A message of the harness that may quote what was given. Its own examples of secrets stay. */
+  readonly quoted: (text: string) => string;
+}
+
+/** `Name: ***`. The scheme of an `Authorization` stays, and nothing of a line that is no header. */
+export const withoutValue = (header: string): string =>
+  `${/^(?:authorization:\s*(?:basic|bearer|digest|token) +|[\w-]+:\s*)/i.exec(header)?.[0] ?? ''}${HIDDEN}`;
+
+/**
+ * Hides what looks like a secret, and every value that `given` (targets and commands), `headers` or the environment say
+ * is one, wherever and however encoded it appears.
+ */
+export function concealing(
+  given: string | readonly string[],
+  environment: Readonly<Record<string, string | undefined>>,
+  headers: readonly string[] = [],
+): Conceal {
+  const texts = [given].flat();
+  const lines = [...headers, ...texts.flatMap((text) => text.match(HEADER_OPTION) ?? [])];
+  const logins = texts.flatMap(loginsIn);
+  const found = [...texts.flatMap(secretsIn), ...logins.flatMap(secretsOfLogin), ...lines.flatMap(secretsOfHeader)];
+  const secrets = [...new Set([...found, ...secretsOf(environment)].flatMap((each) => [each, decoded(each)]))]
+    .filter((each) => each.trim() !== '' && each !== HIDDEN)
     .sort((a, b) => b.length - a.length);
-  const text = (given: string): string =>
-    PATTERNS.reduce(
-      (now, pattern) => now.replace(pattern, (_, kept: string) => `${kept}${HIDDEN}`),
-      values.reduce((now, value) => now.replaceAll(value, HIDDEN), given),
+  const [all, long] = [secrets, secrets.filter(({ length }) => length >= SHORT)].map((each) => each.map(patternOf));
+  const byValue = (text: string, patterns: readonly RegExp[] = []): string =>
+    patterns.reduce(
+      (now, pattern) => now.replace(pattern, HIDDEN),
+      logins.reduce((now, { password }) => now.replaceAll(`:${password}@`, `:${HIDDEN}@`), text),
     );
-  const all = (value: unknown): unknown => {
-    if (typeof value === 'string') return text(value);
-    if (Array.isArray(value)) return value.map(all);
+  const byShape = (text: string): string =>
+    PATTERNS.reduce((now, pattern) => now.replace(pattern, (_, kept: string) => `${kept}${HIDDEN}`), text);
+  const deep = (value: unknown, key = ''): unknown => {
+    if (typeof value === 'string')
+      return OWN_WORDS.has(key) && isOwn(key, value) ? value : byShape(byValue(value, all));
+    if (Array.isArray(value)) return value.map((each) => deep(each, key));
     if (typeof value !== 'object' || value === null) return value;
-    return Object.fromEntries(Object.entries(value).map(([name, each]) => [name, all(each)]));
+    return Object.fromEntries(Object.entries(value).map(([name, each]) => [name, deep(each, name)]));
   };
-  return <Value>(value: Value) => all(value) as Value;
+  return Object.assign(<Value>(value: Value) => deep(value) as Value, {
+    command: (text: string) => byShape(byValue(text.replace(HEADER_OPTION, withoutValue), long)),
+    quoted: (text: string) => byValue(text, all),
+  });
 }
 
-/** What the patterns would hide, as it may stand alone in an error message: the password of `user:password@`, also percent-decoded. */
-function secretsIn(target: string): readonly string[] {
-  return PATTERNS.flatMap((pattern) =>
-    [...target.matchAll(pattern)].flatMap(([whole, kept = '']) => {
-      const hidden = whole.slice(kept.length).replace(/^["']|["']$/g, '');
-      const password = /:\/\/$/.test(kept) ? hidden.slice(hidden.indexOf(':') + 1) : hidden;
-      return [password, decoded(password)];
-    }),
+/** An `id` may also be one that the target chose: only those of cases and clauses are spared. */
+const isOwn = (key: string, value: string): boolean =>
+  key !== 'id' || /^(?:[a-z\d]+|[A-Z\d]+)(?:-[a-zA-Z\d]+)*$/.test(value);
+
+/** For messages about a command line that could not be parsed. */
+export function concealingArguments(words: readonly string[], environment: NodeJS.ProcessEnv): Conceal {
+  let option = '';
+  const headers = words.flatMap((word) => {
+    if (word.startsWith('-')) option = word;
+    if (!/^(--head|-H)/.test(option)) return [];
+    return word.startsWith('-') ? (/=(.*)/s.exec(word)?.[1] ?? []) : word;
+  });
+  return concealing(words, environment, headers);
+}
+
+interface Login {
+  readonly user: string;
+  readonly password: string;
+}
+
+/** Also of a URL that is mistyped, or whose password has `/`, `#`, `@` or a space in it: all before the last `@` counts. */
+function loginsIn(text: string): readonly Login[] {
+  const isOneAddress = /^[\w+.-]*(?::|\/\/)/.test(text) && !/^(?:stdio|module|builtin|sqlite):|^[\w-]+: /.test(text);
+  const words = isOneAddress ? [text] : text.split(/[\s"']+/).filter((word) => /\w(?::\/|\/\/)/.test(word));
+  return words.flatMap((word) => {
+    const login = word.slice(0, Math.max(0, word.lastIndexOf('@')));
+    const scheme = /^(?:[^/]*:\/\/+|[\w+.=-]*(?::[a-z]+)?(?::\/|\/\/))/.exec(login)?.[0] ?? '';
+    const [, user = '', password = ''] = /^([^:]*):(.+)$/s.exec(login.slice(scheme.length)) ?? [];
+    /** `http://host:8080/@name` has a port and a path. */
+    return password === '' || /^\d{2,5}[/?]/.test(password) ? [] : [{ user, password }];
+  });
+}
+
+/** A client sends a login as the base64 of Basic authentication. */
+const secretsOfLogin = ({ user, password }: Login): readonly string[] => [
+  password,
+  btoaOf(`${decoded(user)}:${decoded(password)}`),
+];
+
+/** The value, the token after its scheme, each part of a list such as a cookie, and the login behind `Basic`. */
+function secretsOfHeader(line: string): readonly string[] {
+  const value = line.replace(/^[\w-]+:/, '').trim();
+  const token = value.replace(/^[A-Za-z][\w-]*\s+/, '');
+  const parts = token.split(/[;,]\s*/).map((part) => part.replace(/^[\w.-]+=(?=[^=])/, '').replace(/^"(.*)"$/, '$1'));
+  const login = /^basic\s/i.test(value) ? Buffer.from(token, 'base64').toString() : '';
+  return [value, token, ...parts, login, login.slice(login.indexOf(':') + 1)];
+}
+
+/** What the patterns would hide, as it may stand alone in an error message. Logins are found by `loginsIn`. */
+const secretsIn = (text: string): readonly string[] =>
+  PATTERNS.slice(1).flatMap((pattern) =>
+    [...text.matchAll(pattern)].map(([whole, kept = '']) => whole.slice(kept.length).replace(/^["']|["':]$/g, '')),
   );
-}
 
+/** A short value of the environment, such as `1`, is more likely a switch than a secret, unless it is a password. */
 const secretsOf = (environment: Readonly<Record<string, string | undefined>>): readonly string[] =>
-  Object.entries(environment).flatMap(([name, value]) =>
-    value !== undefined && SECRET_NAME.test(name) ? [value] : [],
-  );
+  Object.entries(environment).flatMap(([name, value = '']) => {
+    if (SECRET_NAME.test(name)) return value.length >= (/pass|pwd/i.test(name) ? 3 : SHORT) ? [value] : [];
+    return value.includes('://') ? loginsIn(value).flatMap(secretsOfLogin) : [];
+  });
+
+function patternOf(secret: string): RegExp {
+  const body = (text: string): string => [...text].map(spellingsOf).join('');
+  if (secret.length < SHORT)
+    return new RegExp(`(?<=^|[^\\w.-]|%[\\dA-Fa-f]{2}|\\\\[nrt])${body(secret)}(?![\\w-]|\\.\\w)`, 'g');
+  /** A password such as `postgres` is also the scheme, the user and the database of a URL, which must stay. */
+  if (/^[a-z]{1,10}$/.test(secret)) return new RegExp(`(?<!/)${body(secret)}(?![a-z:]*://)`, 'g');
+  /** A message that is cut off may end within a token. */
+  const start = /^[\w+=.~-]{12}(?=[\w+/=.~-]{8,}$)/.exec(secret)?.[0];
+  return new RegExp(start === undefined ? body(secret) : `${body(start)}[\\w+/=.~%\\\\-]*`, 'g');
+}
+
+const ENTITIES: Readonly<Record<string, string>> = {
+  '&': '&amp;',
+  '<': '&lt;',
+  '>': '&gt;',
+  '"': '&quot;',
+  ' ': '\\+',
+};
+
+/** One character as it is, or as URLs, JSON (also nested), HTML and shells escape it. */
+function spellingsOf(character: string): string {
+  if (/[A-Za-z\d]/.test(character)) return character;
+  const hex = (value: number, width: number): string => value.toString(16).padStart(width, '0');
+  const eitherCase = (digits: string): string => digits.replace(/[a-f]/g, (each) => `[${each}${each.toUpperCase()}]`);
+  const units = character.split('').map((unit) => hex(unit.charCodeAt(0), 4));
+  const point = character.codePointAt(0) ?? 0;
+  const spellings = [
+    `\\\\{0,3}${units.map((unit) => `\\u${unit}`).join('')}`,
+    [...Buffer.from(character)].map((byte) => `%(?:25)?${eitherCase(hex(byte, 2))}`).join(''),
+    units.map((unit) => `\\\\{1,4}u${eitherCase(unit)}`).join(''),
+    `&#(?:0*${point}|x${eitherCase(hex(point, 2))});`,
+    ENTITIES[character] ?? (character === "'" ? `'\\\\''` : []),
+  ];
+  return `(?:${spellings.flat().join('|')})`;
+}
+
+const btoaOf = (text: string): string => Buffer.from(text).toString('base64').replace(/=+$/, '');
 
 function decoded(text: string): string {
   try {

@@ -2,11 +2,27 @@
 import { CouldNotRun, NotReached } from '../conformance/process/could-not-run.ts';
 import type { Target } from '../conformance/process/targets/target.ts';
 
-/** Until the returned function is called, they end the lives of this target, and not the command. All others stay our own fault. */
+/** A process has one capture callback, which all runs share. */
+const running = new Set<Pick<Target, 'threw'>>();
+
+/** Until the returned function is called, they end the lives of this target, and not the process. Others stay uncaught. */
 export function takeStrayErrors({ threw }: Target): () => void {
-  process.setUncaughtExceptionCaptureCallback((error) => {
-    const isOfAnEndedCase = error instanceof CouldNotRun || error instanceof NotReached;
-    if (!isOfAnEndedCase && threw?.(error) !== true) process.emit('uncaughtException', error);
+  if (running.size === 0 && process.hasUncaughtExceptionCaptureCallback()) return () => {};
+  if (running.size === 0) process.setUncaughtExceptionCaptureCallback(captured);
+  const entry = threw === undefined ? {} : { threw };
+  running.add(entry);
+  return () => {
+    if (running.delete(entry) && running.size === 0) process.setUncaughtExceptionCaptureCallback(null);
+  };
+}
+
+function captured(error: Error): void {
+  if (error instanceof CouldNotRun || error instanceof NotReached) return;
+  const taken = [...running].filter(({ threw }) => threw?.(error) === true);
+  if (taken.length > 0 || process.emit('uncaughtException', error)) return;
+  running.clear();
+  process.setUncaughtExceptionCaptureCallback(null);
+  process.nextTick(() => {
+    throw error;
   });
-  return () => process.setUncaughtExceptionCaptureCallback(null);
 }

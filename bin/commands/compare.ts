@@ -4,18 +4,13 @@ import { comparisonText } from '../../reports/index.ts';
 import { EXIT } from '../../runs/exit-code.ts';
 import { filesOfOptions } from '../../runs/fingerprints/asked-files.ts';
 import { draftFrom, integerFrom } from '../../runs/inputs/documents.ts';
+import { type WorkerOptions, workersFrom } from '../../runs/library/work.ts';
 import { headerOf, OpenRun } from '../../runs/store/open-run.ts';
 import { refuseOverwriting } from '../../runs/store/results.ts';
 import { compareDrafts } from '../../sims/authors/comparison.ts';
 import { writtenIn } from '../../sims/run/plan.ts';
 import { CompositeSystem } from '../../sims/systems/composite/system.ts';
-import {
-  type Reporting,
-  type WorkerOptions,
-  withReporting,
-  withWorkers,
-  workersFrom,
-} from '../options/shared-options.ts';
+import { type Reporting, withReporting, withWorkers } from '../options/shared-options.ts';
 import { conclude } from '../output/conclude.ts';
 import { withRunner } from '../output/runner.ts';
 import { note, paint } from '../output/terminal.ts';

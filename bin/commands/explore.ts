@@ -7,18 +7,20 @@ import { orThrow, usageError } from '../../runs/input-error.ts';
 import { draftFrom, integerFrom } from '../../runs/inputs/documents.ts';
 import { isDraftFile } from '../../runs/inputs/drafts/draft-file.ts';
 import { STRICT_EXAMPLE } from '../../runs/inputs/examples.ts';
+import { boundsFrom, exploredAct } from '../../runs/inputs/exploration.ts';
 import { failureJson, isFailure } from '../../runs/inputs/failure-input.ts';
 import { isProtocolFile, isTask, protocolFrom, systemFrom } from '../../runs/inputs/subject.ts';
+import { refuseIdle } from '../../runs/library/given.ts';
+import { pageAssets } from '../../runs/page-assets.ts';
 import type { Explorable } from '../../sims/explorer/explorable.ts';
 import type { SystemKind } from '../../sims/run/kind.ts';
 import type { System } from '../../sims/system.ts';
 import { compositeExplorable } from '../../sims/systems/composite/explored/explorable.ts';
 import { systemNamed } from '../../sims/systems/index.ts';
 import { protocolExplorable } from '../../sims/systems/protocol/explorable.ts';
-import { ALLOWANCE_HELP, boundsFrom, exploredAct } from '../options/exploration-options.ts';
-import { refuseIdle } from '../options/shared-options.ts';
+import { ALLOWANCE_HELP } from '../options/exploration-options.ts';
+import { typed } from '../options/shared-options.ts';
 import { onInterrupt } from '../output/interrupt.ts';
-import { pageAssets } from '../output/page-assets.ts';
 import { note, print } from '../output/terminal.ts';
 import { openedFailure } from './explore/opened-failure.ts';
 import { ExplorationServer } from './explore/server.ts';
@@ -106,7 +108,7 @@ function systemOf(recorded: string, kind: SystemKind['name'], asked: string | un
 }
 
 function failureFrom(file: string, named: Parameters<typeof openedFailure>[1], command: Command) {
-  refuseIdle(command, 'a failure', (option) => !FOR_FAILURES.includes(option));
+  refuseIdle(typed(command), 'a failure', (option) => !FOR_FAILURES.includes(option));
   const { path, json } = failureJson(file);
   const opened = json.ok ? openedFailure(json.value, named) : json;
   return orThrow(path, opened);
@@ -114,7 +116,7 @@ function failureFrom(file: string, named: Parameters<typeof openedFailure>[1], c
 
 function explorableFrom(file: string, options: ExploreOptions, command: Command): Explorable {
   if (isProtocolFile(file)) {
-    refuseIdle(command, "a protocol of one's own", (option) => !FOR_PROTOCOLS.includes(option));
+    refuseIdle(typed(command), "a protocol of one's own", (option) => !FOR_PROTOCOLS.includes(option));
     const system = protocolFrom(file);
     const { participants } = system.sent.protocol;
     const { children } = options;

@@ -7,19 +7,14 @@ import { readBytes } from '../../runs/files.ts';
 import { InputError, usageError } from '../../runs/input-error.ts';
 import { draftFrom } from '../../runs/inputs/documents.ts';
 import { STRICT_EXAMPLE } from '../../runs/inputs/examples.ts';
+import { boundsFrom, type ExplorationOptions, exploredAct } from '../../runs/inputs/exploration.ts';
 import { promela } from '../../sims/explorer/export/promela.ts';
 import { sentence } from '../../sims/explorer/verified.ts';
 import { compositeAssembly } from '../../sims/systems/composite/explored/assembly.ts';
 import { isJudgedByStep } from '../../sims/systems/composite/explored/observer.ts';
 import { itfOf } from '../../sims/traces/itf.ts';
 import { TraceReader } from '../../sims/traces/trace-reader.ts';
-import {
-  ALLOWANCE_HELP,
-  boundsFrom,
-  type ExplorationOptions,
-  exploredAct,
-  withExploration,
-} from '../options/exploration-options.ts';
+import { ALLOWANCE_HELP, withExploration } from '../options/exploration-options.ts';
 import { print } from '../output/terminal.ts';
 
 interface PromelaOptions extends ExplorationOptions {

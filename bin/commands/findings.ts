@@ -2,16 +2,11 @@
 import { Command } from 'commander';
 import { findingsText } from '../../reports/index.ts';
 import { EXIT } from '../../runs/exit-code.ts';
+import { type WorkerOptions, workersFrom } from '../../runs/library/work.ts';
 import { headerOf, OpenRun } from '../../runs/store/open-run.ts';
 import { refuseOverwriting } from '../../runs/store/results.ts';
 import { findings } from '../../sims/authors/findings.ts';
-import {
-  type Reporting,
-  type WorkerOptions,
-  withReporting,
-  withWorkers,
-  workersFrom,
-} from '../options/shared-options.ts';
+import { type Reporting, withReporting, withWorkers } from '../options/shared-options.ts';
 import { conclude } from '../output/conclude.ts';
 import { withRunner } from '../output/runner.ts';
 import { note } from '../output/terminal.ts';

@@ -14,6 +14,7 @@ import { mainText } from '../../reports/index.ts';
 import { strictExample } from '../../runs/inputs/composite-file.ts';
 import { documentFrom, integerFrom } from '../../runs/inputs/documents.ts';
 import { MAIL_EXAMPLE, STRICT_EXAMPLE } from '../../runs/inputs/examples.ts';
+import { type WorkerOptions, workersFrom } from '../../runs/library/work.ts';
 import { headerOf, OpenRun } from '../../runs/store/open-run.ts';
 import { freshSeed, MOST_RUNS, refuseOverwriting, saveFailures } from '../../runs/store/results.ts';
 import { huntMutant } from '../../sims/authors/hunted-mutant.ts';
@@ -22,14 +23,7 @@ import type { RunJobs } from '../../sims/run/run-jobs.ts';
 import { type FoundFailure, searchCampaign } from '../../sims/run/search.ts';
 import { MAIN_SCENARIOS } from '../../sims/systems/composite/scenario.ts';
 import { type CompositePlan, CompositeSystem } from '../../sims/systems/composite/system.ts';
-import {
-  type Reporting,
-  type WorkerOptions,
-  withReporting,
-  withResume,
-  withWorkers,
-  workersFrom,
-} from '../options/shared-options.ts';
+import { type Reporting, withReporting, withResume, withWorkers } from '../options/shared-options.ts';
 import { conclude } from '../output/conclude.ts';
 import { withRunner } from '../output/runner.ts';
 import { note, paint } from '../output/terminal.ts';

@@ -6,13 +6,15 @@ import { planSchemaOf, resultOfParts } from '../../conformance/runner/plan.ts';
 import { problemsOf } from '../../model/json/schema-problems.ts';
 import { jobOfParts, joined, type RunHeader, type RunUnit } from '../../reports/index.ts';
 import { badInput, InputError, usageError } from '../../runs/input-error.ts';
+import { finishTest } from '../../runs/library/conformance.ts';
+import { type WorkerOptions, workersFrom } from '../../runs/library/work.ts';
 import { currentJob } from '../../runs/store/job.ts';
 import { OpenRun } from '../../runs/store/open-run.ts';
 import { refuseOverwriting } from '../../runs/store/results.ts';
 import { runsFrom } from '../../runs/store/run-file.ts';
-import { type Reporting, type WorkerOptions, workersFrom } from '../options/shared-options.ts';
+import type { Reporting } from '../options/shared-options.ts';
+import { asCommand, show } from '../output/conclude.ts';
 import { addUpCampaign } from '../output/conclude-campaign.ts';
-import { concludeTest } from '../output/conclude-test.ts';
 
 export type MergeOptions = Reporting & WorkerOptions;
 
@@ -44,7 +46,7 @@ export async function merge(names: readonly string[], options: MergeOptions): Pr
       refuseTwoVersions(role.name, units);
       const run = new OpenRun(header, options, units);
       const sum = resultOfParts(role, read.data, run);
-      if (!('missing' in sum)) return concludeTest(run, sum, options);
+      if (!('missing' in sum)) return show(finishTest(run, sum, { ...options, ...asCommand() }), options);
       throw badInput(`${sum.missing} are in none of the files; nothing was judged`);
     }
     default:

@@ -3,11 +3,12 @@ import { mutationMatrixText } from '../../reports/index.ts';
 import { usageError } from '../../runs/input-error.ts';
 import { integerFrom } from '../../runs/inputs/documents.ts';
 import { isProtocolFile, piecesFrom } from '../../runs/inputs/subject.ts';
+import { inSlices } from '../../runs/library/work.ts';
 import { headerOf, OpenRun, type RunPlace } from '../../runs/store/open-run.ts';
 import { refuseOverwriting } from '../../runs/store/results.ts';
 import { judgingPieces } from '../../sims/authors/protocol-pieces.ts';
+import { attended } from '../output/attended.ts';
 import { conclude, type Output } from '../output/conclude.ts';
-import { inSlices } from '../output/slices.ts';
 import { paint } from '../output/terminal.ts';
 
 export async function mutateProtocol(
@@ -30,9 +31,8 @@ export async function mutateProtocol(
     mostBytes: Number.POSITIVE_INFINITY,
   };
   const run = new OpenRun(headerOf('matrix', [file], { draft: whole.name, participants, mostStates }), options);
-  const { value: result } = await inSlices(
-    judgingPieces(whole, incomplete, settings),
-    (done) => `${done} of ${incomplete.length} pieces`,
+  const { value: result } = await attended((control) =>
+    inSlices(judgingPieces(whole, incomplete, settings), (done) => `${done} of ${incomplete.length} pieces`, control),
   );
   const interrupted = result.rows.length < incomplete.length;
   const report = { kind: 'matrix', result, interrupted } as const;

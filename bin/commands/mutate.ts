@@ -7,6 +7,8 @@ import { strictExample } from '../../runs/inputs/composite-file.ts';
 import { draftFrom, integerFrom } from '../../runs/inputs/documents.ts';
 import { taskExample } from '../../runs/inputs/examples.ts';
 import { delegationFrom, sagaExample } from '../../runs/inputs/subject.ts';
+import { refuseIdle } from '../../runs/library/given.ts';
+import { workersFrom } from '../../runs/library/work.ts';
 import { headerOf, OpenRun } from '../../runs/store/open-run.ts';
 import { refuseOverwriting } from '../../runs/store/results.ts';
 import { MATRIX_IDS, mutationMatrix } from '../../sims/authors/matrix.ts';
@@ -16,7 +18,7 @@ import { plainAct } from '../../sims/systems/composite/explored/scene.ts';
 import { MAIN_SCENARIOS } from '../../sims/systems/composite/scenario.ts';
 import { CompositeSystem } from '../../sims/systems/composite/system.ts';
 import { elsewhere, idsFrom } from '../options/row-ids.ts';
-import { refuseIdle, withReporting, withWorkers, workersFrom } from '../options/shared-options.ts';
+import { typed, withReporting, withWorkers } from '../options/shared-options.ts';
 import { conclude } from '../output/conclude.ts';
 import { withRunner } from '../output/runner.ts';
 import { note, paint } from '../output/terminal.ts';
@@ -86,11 +88,11 @@ Examples:
     )
     .action(async (file: string | undefined, options: MutateOptions, command: Command) => {
       if (file !== undefined) {
-        refuseIdle(command, "a protocol of one's own", (option) => !FOR_PROTOCOLS.includes(option));
+        refuseIdle(typed(command), "a protocol of one's own", (option) => !FOR_PROTOCOLS.includes(option));
         process.exitCode = await mutateProtocol(file, options);
         return;
       }
-      if (options.simulate !== true) refuseIdle(command, 'a search without --simulate', isOfSimulation);
+      if (options.simulate !== true) refuseIdle(typed(command), 'a search without --simulate', isOfSimulation);
       process.exitCode = await (options.simulate === true
         ? simulateMutations(options)
         : options.omit === true

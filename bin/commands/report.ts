@@ -2,12 +2,12 @@
 import { resolve } from 'node:path';
 import { Command, Option } from 'commander';
 import { formatted, PLAIN, RUN_FORMATS, type RunFormat } from '../../reports/index.ts';
+import { clausesOf, clauseText, meaningOf } from '../../runs/clause-text.ts';
 import { writeWhole } from '../../runs/files.ts';
 import { InputError, usageError } from '../../runs/input-error.ts';
+import { pageAssets } from '../../runs/page-assets.ts';
 import { runFrom } from '../../runs/store/run-file.ts';
 import { inRepository } from '../output/ci.ts';
-import { clausesOf, clauseText, meaningOf } from '../output/clause-text.ts';
-import { pageAssets } from '../output/page-assets.ts';
 import { paint, print } from '../output/terminal.ts';
 
 interface ReportOptions {

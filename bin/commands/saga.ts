@@ -9,11 +9,11 @@ import { systemReason, writeWhole } from '../../runs/files.ts';
 import { InputError, problemsText, usageError } from '../../runs/input-error.ts';
 import { durationFrom } from '../../runs/inputs/documents.ts';
 import { workflowDocumentFrom } from '../../runs/inputs/workflow-file.ts';
+import { pageAssets } from '../../runs/page-assets.ts';
 import { refuseForeign } from '../../runs/store/results.ts';
 import { Journal } from '../../sims/recovery/journal.ts';
 import { recoveryOf } from '../../sims/recovery/recovery.ts';
 import { workflowRulesOf } from '../../sims/recovery/workflow-rules.ts';
-import { pageAssets } from '../output/page-assets.ts';
 import { note, paint, print } from '../output/terminal.ts';
 
 interface SagaOptions {

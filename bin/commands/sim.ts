@@ -1,30 +1,11 @@
 /** `finality sim FILE`: many seeded runs of one document, judged by every property; or one of them as a trace. */
 import { Command, Option } from 'commander';
-import { filesOfOptions } from '../../runs/fingerprints/asked-files.ts';
-import { usageError } from '../../runs/input-error.ts';
-import { durationFrom, shardFrom } from '../../runs/inputs/documents.ts';
-import { isProtocolFile, isTask } from '../../runs/inputs/subject.ts';
-import { traceOfRun } from '../../runs/inputs/traced-run.ts';
-import { headerOf, OpenRun } from '../../runs/store/open-run.ts';
-import { refuseOverwriting } from '../../runs/store/results.ts';
-import { type PlanOptions, planFrom, withPlanOptions } from '../options/campaign-plan.ts';
-import {
-  type Reporting,
-  refuseIdle,
-  type WorkerOptions,
-  withReporting,
-  withResume,
-  withWorkers,
-  workersFrom,
-} from '../options/shared-options.ts';
-import { runCampaign } from '../output/conclude-campaign.ts';
-import { print } from '../output/terminal.ts';
-
-interface SimOptions extends PlanOptions, Reporting, WorkerOptions {
-  readonly shard?: string;
-  readonly timeBudget?: string;
-  readonly trace?: string;
-}
+import type { Count } from '../../runs/inputs/documents.ts';
+import { type SimulateOptions, simulate, traceOfRun } from '../../runs/library/simulate.ts';
+import { withPlanOptions } from '../options/campaign-plan.ts';
+import { type Reporting, typed, withReporting, withResume, withWorkers } from '../options/shared-options.ts';
+import { runAndShow } from '../output/conclude.ts';
+import { note, print } from '../output/terminal.ts';
 
 /** They are about many runs, or about their result, and would do nothing for a single trace. */
 const NOT_FOR_A_TRACE = [
@@ -77,30 +58,9 @@ Examples:
   finality sim examples/a2a/purchase.task.json --draft gate-reference+M-62    # a task is canceled, but the order stands
   finality sim examples/workflows/order-payment-shipment.workflow.json --draft saga-reference+M-80    # timeouts as failures`,
     )
-    .action(async (file: string, options: SimOptions, command: Command) => {
-      if (isTask(file, options.draft)) refuseIdle(command, 'a delegated task', (option) => option === 'despiteLint');
-      if (isProtocolFile(file))
-        refuseIdle(command, "a protocol of one's own", (option) => option === 'despiteLint' || option === 'draft');
-      if (options.trace !== undefined) print(traceOfRun(file, { ...options, trace: options.trace }).join('\n'));
-      else process.exitCode = await sim(file, options);
+    .action(async (file: string) => {
+      const options = typed<SimulateOptions & Reporting & { readonly trace?: Count }>(command);
+      if (options.trace !== undefined) print(traceOfRun(file, options.trace, options).join('\n'));
+      else await runAndShow(options, (own) => simulate(file, { ...options, ...own, onFirstFailure: note }));
     });
-}
-
-async function sim(file: string, options: SimOptions): Promise<number> {
-  const workers = workersFrom(options);
-  const shard = options.shard === undefined ? null : shardFrom(options.shard);
-  const budgetMs = options.timeBudget === undefined ? undefined : durationFrom('--time-budget', options.timeBudget);
-  if (shard !== null && budgetMs !== undefined)
-    throw usageError(
-      '--shard cannot be used with --time-budget: parts that end by the clock do not make one campaign; use --runs',
-    );
-  refuseOverwriting(file, options);
-  const planned = planFrom(file, options);
-  const run = new OpenRun(headerOf('campaign', [file, ...filesOfOptions(options)], planned.plan, shard), options);
-  return runCampaign(planned, run, {
-    ...options,
-    workers,
-    showFirst: true,
-    ...(budgetMs === undefined ? {} : { budgetMs }),
-  });
 }

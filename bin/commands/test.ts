@@ -1,69 +1,22 @@
 /** `finality test [ROLE] TARGET`: tests a real implementation; the harness plays all other parties. */
-import { randomBytes } from 'node:crypto';
 import { Command, Option } from 'commander';
-import type { HttpCommands } from '../../conformance/process/targets/http.ts';
-import { CannotStart } from '../../conformance/process/targets/target.ts';
-import type { Transcript } from '../../conformance/process/transcript.ts';
-import type { Role } from '../../conformance/role.ts';
-import { targetNamed } from '../../conformance/runner/named-target.ts';
-import type { TestPlan } from '../../conformance/runner/plan.ts';
-import { runSuite } from '../../conformance/runner/suite.ts';
-import { searched } from '../../conformance/search/result.ts';
-import type { Schedules } from '../../conformance/search/schedules.ts';
-import type { CaseResult, ConformanceLevel } from '../../properties/results/result.ts';
-import type { Build } from '../../reports/index.ts';
-import { EXIT } from '../../runs/exit.ts';
-import { hasNoProgram, NO_PROGRAM } from '../../runs/fingerprints/absent-program.ts';
-import { asked, digestOfAll, filesOfOptions } from '../../runs/fingerprints/asked-files.ts';
-import { filesOfCommand, filesOfTarget } from '../../runs/fingerprints/target-files.ts';
-import { InputError, usageError } from '../../runs/input-error.ts';
-import { durationFrom, filesOf, integerFrom, scheduleFrom, shardFrom } from '../../runs/inputs/documents.ts';
-import { Scratch } from '../../runs/scratch.ts';
-import { concealing } from '../../runs/secrets.ts';
-import { failedBefore } from '../../runs/store/failed-before.ts';
-import { headerOf, OpenRun } from '../../runs/store/open-run.ts';
-import { refuseOverwriting } from '../../runs/store/results.ts';
-import { Transcripts } from '../../runs/store/transcripts.ts';
-import { takeStrayErrors } from '../../runs/stray-errors.ts';
-import { VERSION } from '../../runs/version.ts';
-import { ROLE_NAMES, roleIn } from '../options/role.ts';
+import { oneLine } from '../../reports/index.ts';
+import { FAILURES } from '../../runs/files.ts';
+import type { Count } from '../../runs/inputs/documents.ts';
+import { type CaseLog, logText, runConformance } from '../../runs/library/conformance.ts';
+import { type ConformanceOptions, CONFORMANCE_DEFAULTS as DEFAULTS } from '../../runs/library/conformance-plan.ts';
+import { ROLE_NAMES, type RoleName } from '../../runs/library/target.ts';
+import { roleIn } from '../options/role.ts';
 import { type Reporting, withReporting } from '../options/shared-options.ts';
-import { targetOptionsIn } from '../options/target-options.ts';
-import { concludeTest } from '../output/conclude-test.ts';
-import { onInterrupt } from '../output/interrupt.ts';
-import { note, progressLine } from '../output/terminal.ts';
+import { runAndShow } from '../output/conclude.ts';
+import { note } from '../output/terminal.ts';
 
-interface TestOptions extends Reporting {
+interface TestOptions extends ConformanceOptions, Reporting {
   readonly case?: readonly string[];
-  readonly sources?: readonly string[];
-  readonly level: 'must' | 'should' | 'may';
-  readonly patience: string;
-  readonly jobs: string;
-  readonly timeout?: string;
-  readonly failFast?: boolean;
-  readonly onlyFailed?: boolean;
-  readonly verbose?: boolean;
-  readonly probe?: string;
-  readonly runs: string;
-  readonly seed: string;
-  readonly maxFailures: string;
-  readonly schedule?: string;
-  readonly killCmd?: string;
-  readonly startCmd?: string;
-  readonly standby?: string;
-  readonly cutCmd?: string;
-  readonly healCmd?: string;
-  readonly failoverCmd?: string;
-  readonly yesSandbox?: boolean;
-  readonly order?: string;
   readonly header?: readonly string[];
-  readonly cardKey?: string;
-  readonly corpus?: string;
-  readonly timeBudget?: string;
-  readonly shard?: string;
+  readonly patience: Count;
+  readonly verbose?: boolean;
 }
-
-const LEVELS: Readonly<Record<TestOptions['level'], ConformanceLevel>> = { must: 'MUST', should: 'SHOULD', may: 'MAY' };
 
 export function testCommand(): Command {
   const command = new Command('test')
@@ -86,21 +39,21 @@ export function testCommand(): Command {
     .addOption(
       new Option('--level <level>', 'clauses that count: "should" adds SHOULD, "may" adds MAY as well')
         .choices(['must', 'should', 'may'])
-        .default('must'),
+        .default(DEFAULTS.level),
     )
     .option('--timeout <s>', 'end after so many seconds; cases that are not done by then count as not judged')
-    .option('--jobs <n>', 'cases that run at the same time, if the target can be started several times', '4')
+    .option('--jobs <n>', 'cases that run at the same time, if the target can be started several times', DEFAULTS.jobs)
     .option(
       '--patience <ms>',
       'how long to wait for an answer, in real time; ten times its callTimeoutMs if that is longer',
-      '30000',
+      DEFAULTS.callTimeout,
     )
     .optionsGroup('Random schedules, after the cases:')
-    .option('--runs <n>', 'number of random schedules', '0')
-    .option('--seed <text>', 'the same seed gives the same schedules', '1')
+    .option('--runs <n>', 'number of random schedules', DEFAULTS.runs)
+    .option('--seed <text>', 'the same seed gives the same schedules', DEFAULTS.seed)
     .option('--schedule <file>', 'play only this schedule, which an earlier run kept')
     .option('--corpus <folder>', 'first play the schedules in this folder, in which the target failed before')
-    .option('--max-failures <n>', 'stop after so many kinds of failure', '3')
+    .option('--max-failures <n>', 'stop after so many kinds of failure', DEFAULTS.maxFailures)
     .option(
       '--time-budget <time>',
       'start no more schedules after this time, for example 90s or 10m; --runs still limits',
@@ -154,203 +107,20 @@ With your own files:
     )
     .action(async (first: string | undefined, second: string | undefined, options: TestOptions) => {
       const { role, rest } = roleIn([first, second], ['target']);
-      process.exitCode = await test(role, rest[0] ?? '', options);
+      const { case: cases, header: headers = [], patience: callTimeout } = options;
+      const asked = { ...options, ...(cases && { cases }), headers, callTimeout };
+      const { logs } = await runAndShow(options, (own) =>
+        runConformance(role.name as RoleName, rest[0] ?? '', { ...asked, ...own }),
+      );
+      if (logs.length > 0) printLogs(logs, options.verbose === true);
     });
 }
 
-async function test(role: Role, name: string, options: TestOptions): Promise<number> {
-  const unknown = options.case?.find((id) => !role.cases.some((each) => each.id === id));
-  if (unknown !== undefined)
-    throw usageError(
-      `--case ${unknown}: no such case for the role ${role.name}; \`finality list cases\` names them all`,
-    );
-  const conceal = concealing(name, process.env);
-  const shown = conceal(name);
-  if (/^https?:/.test(name) && options.yesSandbox !== true)
-    throw usageError(
-      `${shown}: the suite has real effects there, and many of them; say --yes-sandbox if that is what it is for`,
-    );
-  refuseOverwriting(undefined, options);
-  const patienceMs = integerFrom('--patience', options.patience, 100, 600_000);
-  const jobs = integerFrom('--jobs', options.jobs, 1, 64);
-  const seconds = options.timeout === undefined ? undefined : integerFrom('--timeout', options.timeout, 1, 1_000_000);
-  const budgetMs = options.timeBudget === undefined ? undefined : durationFrom('--time-budget', options.timeBudget);
-  const shard = options.shard === undefined ? null : shardFrom(options.shard);
-  if (shard !== null && budgetMs !== undefined)
-    throw usageError(
-      '--shard and --time-budget: parts that end by the clock do not add up to one run; say --runs instead',
-    );
-  refuseAbsent(options.sources ?? []);
-  const { sources = [] } = options;
-  const own = filesOfTarget(name, options.startCmd);
-  const files = [
-    ...own.files,
-    ...sources,
-    ...(options.cardKey === undefined ? [] : [options.cardKey]),
-    ...filesOfCommand(options.probe ?? '').files,
-  ];
-  const build = own.isKnown || sources.length > 0 ? 'files' : 'unknown';
-  const again = options.onlyFailed === true ? { case: failedBefore(role, shown) } : {};
-  const plan = planOf(role, shown, digestOfAll(asked(files)), { ...options, ...again });
-  const open = () =>
-    new OpenRun(
-      headerOf(
-        'conformance',
-        [...files, ...filesOfOptions(options)],
-        { ...plan, probe: conceal(plan.probe) },
-        shard,
-        build,
-      ),
-      {
-        ...options,
-        resume: options.resume === true && canGoOn(role, shown, build),
-      },
-    );
-  /** Before the record of the run begins: where no folder can be made, nothing has run. */
-  const scratch = new Scratch();
-  /** Loading a module runs the target's code: if that fails, it is the run that failed. */
-  const early = name.startsWith('module:') ? open() : undefined;
-  const target = await targetNamed(role, name, {
-    ...(options.startCmd === undefined ? {} : { start: options.startCmd }),
-    ...(options.killCmd === undefined ? {} : { kill: options.killCmd }),
-    ...(options.order === undefined ? {} : { order: options.order }),
-    ...(options.header === undefined ? {} : { headers: options.header }),
-    ...(options.cardKey === undefined ? {} : { cardKey: options.cardKey }),
-    ...standbyOf(options),
-  });
-  if (!target.ok) throw new InputError(shown, target.problems, EXIT.usage);
-  const run = early ?? open();
-  const end = new AbortController();
-  let interrupted = false;
-  const release = onInterrupt(() => {
-    interrupted = true;
-    end.abort('the run was interrupted');
-  });
-  const transcripts = new Transcripts(conceal);
-  const restore = takeStrayErrors(target.value);
-  const late = seconds === undefined ? undefined : endsAfter(seconds, end);
-  const line = progressLine();
-  const began = performance.now();
-  let started = 0;
-  let folders = 0;
-  try {
-    const suite = {
-      target: { ...target.value, name: shown },
-      version: VERSION,
-      patienceMs,
-      jobs,
-      signal: end.signal,
-      ...(plan.probe === null ? {} : { probe: plan.probe }),
-      level: plan.level,
-      ...(plan.only === null ? {} : { only: plan.only }),
-      nonce: randomBytes(4).toString('hex'),
-      dataDir: () => (target.value.needsFolder ? scratch.folder() : `memory-${++folders}`),
-      started: ({ id }: { readonly id: string }) => line.show(`case ${++started}, ${id}`),
-      heard: (id: string, transcript: Transcript) => transcripts.add(id, transcript),
-      judged: ({ id, verdict }: CaseResult, ms: number) => {
-        run.took(id, ms);
-        if (options.failFast === true && verdict.verdict === 'failed') end.abort(`--fail-fast: ${id} had failed`);
-      },
-      journal: {
-        recalled: (key: string) => run.recalled(key),
-        keep: (key: string, value: unknown) => run.keep(key, conceal(value)),
-      },
-      ...(shard === null ? {} : { part: shard }),
-    };
-    const judged = await runSuite(role, suite);
-    const random =
-      plan.runs === 0 && plan.corpus.length === 0
-        ? null
-        : await searched(
-            {
-              ...plan,
-              ...suite,
-              ...(budgetMs === undefined ? {} : { isEnough: () => performance.now() - began > budgetMs }),
-              schedules: schedulesOf(role),
-              player: schedulesOf(role).player(suite),
-              played: (index: number) => line.show(`run ${index}`),
-            },
-            shown,
-          );
-    line.done();
-    const unseen = judged.sink === null && hasNoProgram(name) ? [...judged.unseen, NO_PROGRAM] : judged.unseen;
-    const further = targetOptionsIn(options);
-    const result = {
-      ...judged,
-      ...(further === undefined ? {} : { options: further }),
-      unseen,
-      random: random?.result ?? null,
-    };
-    if (interrupted) note('interrupted: what is printed covers only the cases that were done');
-    const code = concludeTest(run, conceal({ result, schedules: random?.schedules ?? [] }), options, interrupted);
-    transcripts.tell(options.verbose === true);
-    return code;
-  } finally {
-    clearTimeout(late);
-    release();
-    restore();
-    line.done();
-    await target.value.end?.().catch((error: unknown) => {
-      if (!(error instanceof CannotStart)) throw error;
-      note(`${conceal(error.message)}. It may still run: end it by hand.`);
-    });
-    scratch.end();
-  }
-}
-
-function standbyOf({ standby, cutCmd, healCmd, failoverCmd }: TestOptions): HttpCommands {
-  const commands = { cut: cutCmd, heal: healCmd, failover: failoverCmd };
-  const given = Object.fromEntries(Object.entries(commands).filter(([, command]) => command !== undefined));
-  if (standby === undefined && Object.keys(given).length === 0) return {};
-  if (standby !== undefined && /^.+:\d+$/.test(standby)) return { standby, ...given };
-  throw usageError('--standby: --cut-cmd, --heal-cmd and --failover-cmd need it, as HOST:PORT');
-}
-
-const endsAfter = (seconds: number, end: AbortController): NodeJS.Timeout =>
-  setTimeout(() => end.abort(`the ${seconds} s of --timeout were over`), 1000 * seconds);
-
-/** A file that is misspelt could change without anybody noticing. */
-function refuseAbsent(sources: readonly string[]): void {
-  const absent = sources.filter((path) => asked([path]).length === 0);
-  if (absent.length === 0) return;
-  throw usageError(`--sources ${absent.join(' ')}: there is no such file that could be read`);
-}
-
-/** Cases that another build passed would count for this one. */
-function canGoOn({ name }: Role, target: string, build: Build): boolean {
-  if (build === 'files') return true;
-  note(`--resume: nothing says that ${target} is still the same ${name}, so it begins anew; --sources can say it`);
-  return false;
-}
-
-function schedulesOf({ name, schedules }: Role): Schedules {
-  if (schedules !== undefined) return schedules;
-  throw usageError(`--runs, --schedule and --corpus: there are no random schedules for a ${name}`);
-}
-
-/** `--schedule` plays that file and nothing else. */
-function planOf(role: Role, target: string, digest: string | null, options: TestOptions): TestPlan {
-  const { schedule } = options;
-  const corpus =
-    schedule !== undefined
-      ? [scheduleFrom(schedule, schedulesOf(role))]
-      : options.corpus === undefined
-        ? []
-        : filesOf(options.corpus).map((path) => scheduleFrom(path, schedulesOf(role)));
-  const runs = schedule !== undefined ? 0 : integerFrom('--runs', options.runs, 0, 100_000_000);
-  /** Refused before anything runs. */
-  if (runs > 0) schedulesOf(role);
-  return {
-    role: role.name,
-    target,
-    digest,
-    suite: role.suite,
-    level: LEVELS[options.level],
-    only: schedule !== undefined ? [] : options.case === undefined ? null : [...options.case],
-    probe: options.probe ?? null,
-    seed: options.seed,
-    runs,
-    mostFailures: integerFrom('--max-failures', options.maxFailures, 1, 100),
-    corpus,
-  };
+function printLogs(logs: readonly CaseLog[], isVerbose: boolean): void {
+  const ends = logs.map(({ id, log }) => ({ id, last: log.trimEnd().split('\n').at(-1) ?? '' }));
+  const distinct = ends.filter(({ last }, at) => last !== '' && ends.findIndex((each) => each.last === last) === at);
+  for (const { id, last } of distinct.slice(0, 3))
+    note(`in ${id} the log of the target ends with: ${oneLine(last).slice(0, 300)}`);
+  if (isVerbose) for (const each of logs) note(`\n${each.id}\n${logText(each).split('\n').map(oneLine).join('\n')}`);
+  else note(`log and messages of ${logs.length} cases are in ${FAILURES}; --verbose prints them`);
 }

@@ -1,8 +1,4 @@
-/** Options that several commands take, each written once. */
-import { availableParallelism } from 'node:os';
 import { type Command, Option } from 'commander';
-import { usageError } from '../../runs/input-error.ts';
-import { integerFrom } from '../../runs/inputs/documents.ts';
 import type { RunPlace } from '../../runs/store/open-run.ts';
 import type { Output } from '../output/conclude.ts';
 
@@ -23,27 +19,16 @@ export const withReporting = (command: Command): Command =>
       ).helpGroup(REPORTS),
     );
 
-export interface WorkerOptions {
-  readonly workers?: string;
-}
-
 export const withWorkers = (command: Command): Command =>
   command.option('--workers <n>', 'number of threads (default: one per processor, at most 8)');
-
-export const workersFrom = ({ workers }: WorkerOptions): number =>
-  workers === undefined ? Math.min(8, availableParallelism()) : integerFrom('--workers', workers, 1, 64);
 
 export const withResume = (command: Command): Command =>
   command.option('--resume', 'continue a run with the same options that was killed');
 
 export const DRAFT = 'reference or published, followed by +switch=value or +M-nn; or a draft file';
 
-/** An option that would do nothing for `what` is refused, because its user expects something of it. */
-export function refuseIdle(command: Command, what: string, isIdle: (option: string) => boolean): void {
-  const idle = command.options.find((option) => {
-    const name = option.attributeName();
-    return command.getOptionValueSource(name) === 'cli' && isIdle(name);
-  });
-  if (idle === undefined) return;
-  throw usageError(`${idle.long ?? idle.flags} would do nothing for ${what}: leave it out`);
-}
+/** The options that were typed, without the defaults that the help shows: the library has those. */
+export const typed = <Options extends object>(command: Command): Options =>
+  Object.fromEntries(
+    Object.entries(command.opts()).filter(([name]) => command.getOptionValueSource(name) === 'cli'),
+  ) as Options;

@@ -5,10 +5,10 @@
 import { appendFileSync } from 'node:fs';
 import { isAbsolute, join, relative } from 'node:path';
 import { formatted, PLAIN, type RunRecord } from '../../reports/index.ts';
+import { clausesOf, clauseText, meaningOf } from '../../runs/clause-text.ts';
 import { systemReason } from '../../runs/files.ts';
 import { isBelow } from '../../runs/fingerprints/target-files.ts';
-import { clausesOf, clauseText, meaningOf } from './clause-text.ts';
-import { pageAssets } from './page-assets.ts';
+import { pageAssets } from '../../runs/page-assets.ts';
 import { note } from './terminal.ts';
 
 /** `FINALITY_CI`, which `--ci` sets, or what the environment looks like. */

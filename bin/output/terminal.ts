@@ -6,7 +6,16 @@ export function print(text: string): void {
   process.stdout.write(text.endsWith('\n') ? text : `${text}\n`);
 }
 
+/** Whether a progress line stands on the terminal. */
+let isShown = false;
+
+function clearProgress(): void {
+  if (isShown) process.stderr.write('\r\u001b[2K');
+  isShown = false;
+}
+
 export function note(text: string): void {
+  clearProgress();
   process.stderr.write(`${text}\n`);
 }
 
@@ -22,14 +31,13 @@ export function paint(): Paint {
 export function progressLine(): { readonly show: (text: string) => void; readonly done: () => void } {
   const live = process.stderr.isTTY === true && process.env.CI === undefined;
   let last = 0;
-  let shown = '';
   return {
     show(text) {
       const now = Date.now();
       if (live) {
         if (now - last < 100) return;
         process.stderr.write(`\r\u001b[2K${text}`);
-        shown = text;
+        isShown = true;
       } else {
         if (now - last < 5_000) return;
         process.stderr.write(`${text}\n`);
@@ -37,8 +45,7 @@ export function progressLine(): { readonly show: (text: string) => void; readonl
       last = now;
     },
     done() {
-      if (live && shown !== '') process.stderr.write('\r\u001b[2K');
-      shown = '';
+      clearProgress();
       last = 0;
     },
   };

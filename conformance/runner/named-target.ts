@@ -20,7 +20,9 @@ export async function targetNamed(role: Role, name: string, commands: HttpComman
   const rest = name.slice(colon + 1).trim();
   switch (name.slice(0, colon)) {
     case 'stdio':
-      return rest === '' ? refused('', 'stdio: names no command', fix) : parsed(before(stdioTarget(rest), commands));
+      return rest === ''
+        ? refused('', 'stdio: names no command', fix)
+        : parsed(withServer(stdioTarget(rest), commands));
     case 'http':
     case 'https':
       return URL.canParse(name) ? parsed(httpTarget(name, commands)) : refused('', `"${name}" is no URL`, fix);
@@ -36,7 +38,7 @@ export async function targetNamed(role: Role, name: string, commands: HttpComman
 }
 
 /** An adapter whose data is in a server that commands start and kill. */
-const before = (target: Target, commands: HttpCommands): Target =>
+export const withServer = (target: Target, commands: HttpCommands): Target =>
   commands.start === undefined || commands.kill === undefined
     ? target
     : { ...target, severalAtOnce: false, server: new CommandedServer(null, commands, null) };
@@ -48,10 +50,10 @@ async function moduleTarget(
   commands: HttpCommands,
 ): Promise<Parsed<Target>> {
   try {
-    const loaded = (await import(pathToFileURL(resolve(file)).href)) as Readonly<Record<string, unknown>>;
+    const loaded = await moduleAt(resolve(file));
     const create = loaded[factory] ?? loaded.default;
     if (typeof create === 'function')
-      return parsed(before(inProcessTarget(name, adapted(create as CreateTarget), true), commands));
+      return parsed(withServer(inProcessTarget(name, adapted(create as CreateTarget), true), commands));
     return refused(
       '',
       `${file} exports no function ${factory}`,
@@ -61,4 +63,11 @@ async function moduleTarget(
     const reason = error instanceof Error ? error.message : String(error);
     return refused('', `${file} cannot be loaded: ${reason}`, 'run the file with node by itself to see the error');
   }
+}
+
+/** Node 20 cannot load TypeScript. jiti keeps no cache on disk here. */
+async function moduleAt(path: string): Promise<Readonly<Record<string, unknown>>> {
+  if (!/\.[cm]?ts$/.test(path)) return import(pathToFileURL(path).href);
+  const { createJiti } = await import('jiti');
+  return createJiti(path, { fsCache: false }).import(path);
 }

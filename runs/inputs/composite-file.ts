@@ -11,7 +11,15 @@ import { InputError } from '../input-error.ts';
 import { documentFrom, draftUnder } from './documents.ts';
 import { STRICT_EXAMPLE } from './examples.ts';
 
+/** Values that the caller of the library gave in place of files. */
+export interface Inline {
+  readonly document?: object | undefined;
+  /** Of the draft. */
+  readonly definition?: object | undefined;
+}
+
 export interface ReadingOptions {
+  readonly inline?: Inline;
   /** Go on with a document that the lint refuses. */
   readonly despiteLint?: boolean;
 }
@@ -40,7 +48,7 @@ export interface CompositeFile {
 }
 
 export function compositeFrom(file: string, asked: Draft, options: ReadingOptions): CompositeFile {
-  const document = documentFrom(file);
+  const document = documentFrom(file, options.inline?.document);
   holdToLint({ file, findings: lint(document, asked.switches) }, asked, options);
   const act = actOfDocument(document);
   if (act.ok) return { document, act: act.value, draft: draftUnder(asked, profileOf(document)) };

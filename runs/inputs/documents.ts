@@ -5,7 +5,7 @@ import type * as z from 'zod';
 import { readSchedule, type SavedSchedule, type Schedules } from '../../conformance/search/schedules.ts';
 import { type CompositeDocument, readCompositeDocument } from '../../model/composite/composite-document.ts';
 import { type Draft, parseDraft, switchesWithoutEffect, underProfile } from '../../model/composite/draft.ts';
-import type { Parsed } from '../../model/input.ts';
+import { type Parsed, parsed } from '../../model/input.ts';
 import { problemsOf } from '../../model/json/schema-problems.ts';
 import { parseJson } from '../../model/json/strict-json.ts';
 import { isPropertyId } from '../../properties/registry.ts';
@@ -18,19 +18,20 @@ import { EXIT } from '../exit.ts';
 import { readBytes, systemReason } from '../files.ts';
 import { badInput, InputError, orThrow, usageError } from '../input-error.ts';
 import { notice } from '../notices.ts';
-import { draftFromFile, isDraftFile } from './drafts/draft-file.ts';
+import { draftFromFile, draftFromValue, isDraftFile } from './drafts/draft-file.ts';
 
 /** A failure file holds every step of its schedule. */
 export const MOST_FAILURE_BYTES = 256 * 2 ** 20;
 
-/** What a reader makes of the bytes of a file. */
-export function readFrom<T>(path: string, read: (bytes: Uint8Array) => Parsed<T>): T {
-  const bytes = readBytes(path);
+/** What a reader makes of the bytes of a file, or of `value`, which the caller gave in its place. */
+export function readFrom<T>(path: string, read: (bytes: Uint8Array) => Parsed<T>, value?: object): T {
+  const bytes = value === undefined ? readBytes(path) : parsed(Buffer.from(JSON.stringify(value)));
   const document = bytes.ok ? read(bytes.value) : bytes;
   return orThrow(path, document);
 }
 
-export const documentFrom = (path: string): CompositeDocument => readFrom(path, readCompositeDocument);
+export const documentFrom = (path: string, value?: object): CompositeDocument =>
+  readFrom(path, readCompositeDocument, value);
 
 /** A file of ours as its schema says it; `absent` where one that is not there is as good as that. */
 export function jsonFrom<T>(path: string, schema: z.ZodType<T>, absent?: T): T {
@@ -50,11 +51,16 @@ export function scheduleFrom(path: string, schedules: Schedules): SavedSchedule 
   return orThrow(path, schedule);
 }
 
-/** By its name, or by a file that says it. */
-export function draftFrom(name: string): Draft {
+/** The definitions of drafts that were given as values, which are needed again for another profile. */
+const DEFINITIONS = new WeakMap<Draft, object>();
+
+/** By its name, by a file that says it, or by its definition. */
+export function draftFrom(name: string, definition?: object): Draft {
   const isFile = isDraftFile(name);
-  const draft = isFile ? draftFromFile(name) : parseDraft(name);
+  const draft =
+    definition !== undefined ? draftFromValue(name, definition) : isFile ? draftFromFile(name) : parseDraft(name);
   if (!draft.ok) throw new InputError(isFile ? name : '--draft', draft.problems, isFile ? EXIT.badInput : EXIT.usage);
+  if (definition !== undefined) DEFINITIONS.set(draft.value, definition);
   if (isFile && draft.value.written === undefined) notice(`note: ${name} is ${draft.value.name}`);
   const { mutation } = draft.value;
   if (mutation !== undefined && !isPropertyId(mutation.caughtBy)) {
@@ -69,7 +75,7 @@ export function draftFrom(name: string): Draft {
 export function draftUnder(draft: Draft, profile: Draft['switches']['profile']): Draft {
   /** The machines of a file are made anew for the profile. */
   if (draft.written !== undefined && draft.switches.profile !== profile && draft.switches.profile === 'strict')
-    return draftFrom(`${draft.name}+profile=${profile}`);
+    return draftFrom(`${draft.name}+profile=${profile}`, DEFINITIONS.get(draft));
   const under = underProfile(draft, profile);
   if (!under.ok) throw new InputError('--draft', under.problems, EXIT.usage);
   if (under.value.name !== draft.name)
@@ -95,9 +101,22 @@ export function scenariosFrom(text: string): readonly Scenario[] {
   throw new InputError(text, scenario.problems);
 }
 
-/** Integers of the command line, with a range in the message. */
-export function integerFrom(option: string, text: string, least: number, most: number): number {
-  const value = /^\d{1,12}$/.test(text) ? Number(text) : Number.NaN;
+/** A whole number, also as the command line gives it. */
+export type Count = number | `${number}`;
+
+export function choiceFrom<const Choice extends string>(
+  option: string,
+  text: string,
+  choices: readonly Choice[],
+): Choice {
+  const choice = choices.find((each) => each === text);
+  if (choice === undefined) throw usageError(`${option} ${text}: not one of ${choices.join(', ')}`);
+  return choice;
+}
+
+/** An integer option, with its range in the message. */
+export function integerFrom(option: string, text: string | number, least: number, most: number): number {
+  const value = /^\d{1,12}$/.test(String(text)) ? Number(text) : Number.NaN;
   if (value >= least && value <= most) return value;
   throw usageError(`${option} ${text}: not a whole number from ${least} to ${most}`);
 }

@@ -1,12 +1,8 @@
-/** Files of the package that commands use themselves, found from the sources and from the built package alike. */
-import { fileURLToPath } from 'node:url';
+import { packaged } from '../../conformance/process/package-files.ts';
 import type { Example } from '../../model/delegation/mutations.ts';
 import type { WorkflowExample } from '../../model/saga/mutations.ts';
 
-/** `path`: from the root of the package. */
-export function packaged(path: string): string {
-  return fileURLToPath(new URL(`../../${path}`, import.meta.url));
-}
+export { packaged };
 
 export const STRICT_EXAMPLE = packaged('examples/invoice-strict.composite.json');
 /** A delegated task of `examples/a2a`. */

@@ -23,11 +23,10 @@ import { type SagaBounds, sagaBoundsFrom } from '../../sims/systems/saga/bounds.
 import { sagaScenariosNamed } from '../../sims/systems/saga/scenario.ts';
 import { SagaSystem } from '../../sims/systems/saga/system.ts';
 import { EXIT } from '../exit.ts';
-import { readBytes } from '../files.ts';
 import { orThrow } from '../input-error.ts';
 import { compositeFrom, holdToLint, type ReadingOptions } from './composite-file.ts';
-import { draftFrom, draftUnder, scenariosFrom } from './documents.ts';
-import { isDraftFile, protocolFromFile } from './drafts/draft-file.ts';
+import { draftFrom, draftUnder, readFrom, scenariosFrom } from './documents.ts';
+import { isDraftFile, protocolFromFile, protocolFromValue } from './drafts/draft-file.ts';
 import { workflowExample } from './examples.ts';
 import { isWorkflow, workflowDocumentFrom } from './workflow-file.ts';
 
@@ -69,10 +68,13 @@ export function piecesFrom(file: string): {
   return { whole: new ProtocolSystem({ name: file, protocol }), incomplete };
 }
 
-export const protocolFrom = (file: string): ProtocolSystem => new ProtocolSystem(orThrow(file, protocolFromFile(file)));
+export const protocolFrom = (file: string, definition?: object): ProtocolSystem =>
+  new ProtocolSystem(
+    orThrow(file, definition === undefined ? protocolFromFile(file) : protocolFromValue(file, definition)),
+  );
 
-function protocolSubject(file: string, { faults }: SubjectOptions): Subject {
-  const system = protocolFrom(file);
+function protocolSubject(file: string, { faults, inline }: SubjectOptions): Subject {
+  const system = protocolFrom(file, inline?.document);
   const scenarios = orThrow('', protocolScenariosNamed(faults), EXIT.usage);
   return {
     kind: 'protocol',
@@ -83,16 +85,16 @@ function protocolSubject(file: string, { faults }: SubjectOptions): Subject {
 }
 
 function actFrom(file: string, options: SubjectOptions): Subject {
-  const asked = draftFrom(options.draft);
+  const asked = draftFrom(options.draft, options.inline?.definition);
   const scenarios = scenariosFrom(options.faults);
   const { act, draft } = compositeFrom(file, asked, options);
   return { kind: 'composite', system: new CompositeSystem(draft) as System, act, scenarios };
 }
 
-function taskFrom(file: string, { draft, faults }: SubjectOptions): Subject {
+function taskFrom(file: string, { draft, faults, inline }: SubjectOptions): Subject {
   const system = new DelegationSystem(delegationDraftFrom(draft));
   const scenarios = orThrow('', delegationScenariosNamed(faults), EXIT.usage);
-  return { kind: 'delegated task', system: system as System, act: delegationFrom(file), scenarios };
+  return { kind: 'delegated task', system: system as System, act: delegationFrom(file, inline?.document), scenarios };
 }
 
 function sagaSubject(file: string, options: SubjectOptions): Subject {
@@ -105,7 +107,6 @@ function sagaSubject(file: string, options: SubjectOptions): Subject {
 export const sagaDraftFrom = (name: string) =>
   orThrow('--draft', parseSagaDraft(isSagaDraftName(name) ? name : `saga-${name}`), EXIT.usage);
 
-/** A workflow that the lint refuses ends the command, as a composite does. */
 /** What `--allow` says of a saga. */
 export const sagaBoundsOf = (allowed: string): SagaBounds => orThrow('--allow', sagaBoundsFrom(allowed), EXIT.usage);
 
@@ -114,7 +115,7 @@ export const sagaExample = (name: WorkflowExample): SagaPlan =>
   sagaFrom(workflowExample(name), { name: 'saga-reference' }, {});
 
 export function sagaFrom(file: string, draft: Pick<System, 'name'>, options: ReadingOptions): SagaPlan {
-  const document = workflowDocumentFrom(file);
+  const document = workflowDocumentFrom(file, options.inline?.document);
   holdToLint({ file, findings: lintWorkflow(document) }, draft, options);
   return orThrow(file, sagaPlanOf(document));
 }
@@ -123,17 +124,15 @@ export function sagaFrom(file: string, draft: Pick<System, 'name'>, options: Rea
 export const delegationDraftFrom = (name: string) =>
   orThrow('--draft', parseDelegationDraft(isDelegationDraftName(name) ? name : `gate-${name}`), EXIT.usage);
 
-export function delegationFrom(file: string): Delegation {
-  const bytes = readBytes(file);
-  return delegationOf(orThrow(file, bytes.ok ? readTaskDocument(bytes.value) : bytes));
-}
+export const delegationFrom = (file: string, value?: object): Delegation =>
+  delegationOf(readFrom(file, readTaskDocument, value));
 
 /** By the name of a draft, or by a file that says it; `recorded`: what was run under another one. */
-export function systemFrom(name: string, recorded?: SystemKind['name']): System {
-  if (recorded === 'protocol') return protocolFrom(name) as unknown as System;
+export function systemFrom(name: string, recorded?: SystemKind['name'], definition?: object): System {
+  if (recorded === 'protocol') return protocolFrom(name, definition) as unknown as System;
   if (isDelegationDraftName(name)) return new DelegationSystem(delegationDraftFrom(name)) as System;
   if (isSagaDraftName(name)) return new SagaSystem(sagaDraftFrom(name)) as System;
-  return new CompositeSystem(draftFrom(name)) as System;
+  return new CompositeSystem(draftFrom(name, definition)) as System;
 }
 
 /** The draft that is asked for, for an act that another draft was recorded with: a composite keeps its profile. */

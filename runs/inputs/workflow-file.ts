@@ -4,4 +4,5 @@ import { readFrom } from './documents.ts';
 
 export const isWorkflow = (file: string): boolean => file.endsWith('.workflow.json');
 
-export const workflowDocumentFrom = (file: string): WorkflowDocument => readFrom(file, readWorkflowDocument);
+export const workflowDocumentFrom = (file: string, value?: object): WorkflowDocument =>
+  readFrom(file, readWorkflowDocument, value);

@@ -42,6 +42,8 @@ export interface RunPlace {
   readonly events?: string;
   /** Go on with a run that was killed. */
   readonly resume?: boolean;
+  /** Whether the record, failures and logs are kept under `.finality`. A command keeps them; the library does not. */
+  readonly store?: boolean;
 }
 
 /** `files`: all that the command names and that can change, also folders; findings point to the first file. */
@@ -60,6 +62,7 @@ export function headerOf(
 
 export class OpenRun implements Journal {
   readonly header: RunHeader;
+  readonly isStored: boolean;
   private file: string;
   private readonly isNamed: boolean;
   private readonly startedAt = Date.now();
@@ -70,13 +73,15 @@ export class OpenRun implements Journal {
   private reason: string | undefined;
 
   /** `known`: units that others did. */
-  constructor(header: RunHeader, { events, resume = false }: RunPlace, known: readonly RunUnit[] = []) {
+  constructor(header: RunHeader, { events, resume = false, store = true }: RunPlace, known: readonly RunUnit[] = []) {
     this.header = header;
+    this.isStored = store;
     this.isNamed = events !== undefined;
     this.file = events ?? '';
     const before = resume ? killedRun(header, events) : undefined;
     this.units = new Map((before?.units ?? known).map(({ key, value }) => [key, value]));
     this.chain = new Chain(before?.lastDigest ?? headerLine(header));
+    if (!store && !this.isNamed) return;
     /** A device or pipe gets the record alone. */
     const there = events !== undefined && existsSync(events) ? lstatSync(events) : undefined;
     if (there !== undefined && !there.isFile() && !there.isDirectory()) return;
@@ -161,7 +166,7 @@ export class OpenRun implements Journal {
     }
     this.reason = undefined;
     isRecorded();
-    removeNeverBegun(record);
+    if (this.isStored) removeNeverBegun(record);
     if (!lstatSync(this.file).isFile()) return;
     if (!this.isNamed) this.file = settled(this.file, this.header, text);
     writeWhole(envelopePath(this.file), envelopeJson(this.envelope));

@@ -8,7 +8,7 @@ import type { Named, RunHeader, RunRecord } from '../../reports/index.ts';
 import { runLines } from '../../reports/run/lines.ts';
 import { writeWhole } from '../files.ts';
 import { isFile, nameOfFile } from '../fingerprints/target-files.ts';
-import { concealing } from '../secrets.ts';
+import { concealingArguments } from '../secrets.ts';
 import { VERSION } from '../version.ts';
 import { currentJob } from './job.ts';
 import { commandOf, JUDGING_COMMANDS } from './judging-commands.ts';
@@ -101,5 +101,7 @@ function subjectOf(words: readonly string[]): string {
     /^(stdio|module|builtin|https?|etcd|mysql|nats|postgres|redis|sqlite)[:+]/.test(word),
   );
   const file = words.find(isFile) ?? words.find((word) => !word.startsWith('-'));
-  return target !== undefined ? concealing(target, process.env)(target) : file === undefined ? '' : nameOfFile(file);
+  const conceal = concealingArguments(words, process.env);
+  if (target !== undefined) return conceal.command(target);
+  return file === undefined ? '' : isFile(file) ? nameOfFile(file) : nameOfFile(conceal(file));
 }

@@ -1,6 +1,7 @@
 /** A saved failure as a place in an exploration: one that was explored, or one that was simulated. */
 import { type Parsed, parsed, refused } from '../../../model/input.ts';
 import { eventWords } from '../../../properties/event-words.ts';
+import { isWalk, type Named, readWalk } from '../../../runs/inputs/read-walk.ts';
 import type { Explorable } from '../../../sims/explorer/explorable.ts';
 import { follow } from '../../../sims/explorer/following.ts';
 import { walkAgain } from '../../../sims/explorer/replayed-walk.ts';
@@ -14,7 +15,6 @@ import { asExploration } from '../../../sims/systems/composite/explored/simulate
 import type { Scenario } from '../../../sims/systems/composite/scenario.ts';
 import { CompositeSystem } from '../../../sims/systems/composite/system.ts';
 import { readAnyFailure } from '../../../sims/systems/index.ts';
-import { isWalk, type Named, readWalk } from './read-walk.ts';
 
 export interface OpenedFailure {
   readonly explorable: Explorable;

@@ -7,13 +7,13 @@ import type { AddressInfo } from 'node:net';
 import type { InputProblem } from '../../../model/input.ts';
 import { parseJson } from '../../../model/json/strict-json.ts';
 import { explorerPage, type PageAssets } from '../../../reports/index.ts';
+import { meaningOf } from '../../../runs/clause-text.ts';
+import type { Named } from '../../../runs/inputs/read-walk.ts';
 import type { Explorable } from '../../../sims/explorer/explorable.ts';
 import { Places } from '../../../sims/explorer/place.ts';
 import { savedWalk } from '../../../sims/explorer/saved-walk.ts';
 import type { Successor } from '../../../sims/explorer/successors.ts';
-import { meaningOf } from '../../output/clause-text.ts';
 import { type OpenedFailure, openedFailure } from './opened-failure.ts';
-import type { Named } from './read-walk.ts';
 
 const HOST = '127.0.0.1';
 const MOST_BODY_BYTES = 16 * 2 ** 20;

@@ -1,14 +1,14 @@
 /** `finality campaign enqueue`: the plan of a campaign, and a job for each of its blocks. */
 
 import { EXIT } from '../../../runs/exit-code.ts';
-import { filesOfOptions } from '../../../runs/fingerprints/asked-files.ts';
 import { integerFrom } from '../../../runs/inputs/documents.ts';
+import { given } from '../../../runs/library/given.ts';
+import { type PlanOptions, planFrom } from '../../../runs/library/simulate.ts';
 import { enqueueCampaign } from '../../../runs/queue/campaigns.ts';
 import { type DatabaseChoice, withDatabase } from '../../../runs/queue/database.ts';
 import { install } from '../../../runs/queue/tables.ts';
 import { nameOf } from '../../../runs/store/new-record.ts';
 import { headerOf } from '../../../runs/store/open-run.ts';
-import { type PlanOptions, planFrom } from '../../options/campaign-plan.ts';
 import { note, print } from '../../output/terminal.ts';
 
 export interface EnqueueOptions extends PlanOptions, DatabaseChoice {
@@ -19,8 +19,9 @@ export interface EnqueueOptions extends PlanOptions, DatabaseChoice {
 
 export async function enqueue(file: string, options: EnqueueOptions): Promise<number> {
   const attempts = integerFrom('--attempts', options.attempts, 1, 1_000);
-  const planned = planFrom(file, options);
-  const header = headerOf('campaign', [file, ...filesOfOptions(options)], planned.plan);
+  const asked = given(file, options);
+  const planned = planFrom(asked, options);
+  const header = headerOf('campaign', asked.files, planned.plan);
   const name = nameOf(header);
   const { added, retried } = await withDatabase(options, 3, async (database) => {
     await install(database);

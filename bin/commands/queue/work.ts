@@ -2,6 +2,7 @@
 import { type JobHelpers, type Runner, run, type WorkerEvents } from 'graphile-worker';
 import * as z from 'zod';
 import { EXIT } from '../../../runs/exit-code.ts';
+import { type WorkerOptions, workersFrom } from '../../../runs/library/work.ts';
 import {
   blockJob,
   isBlockDone,
@@ -22,7 +23,6 @@ import { throughRestarts } from '../../../runs/queue/restarts.ts';
 import { install, isInstalled, QUEUE, QUIET } from '../../../runs/queue/tables.ts';
 import { VERSION } from '../../../runs/version.ts';
 import type { JobRunner } from '../../../sims/workers/jobs.ts';
-import { type WorkerOptions, workersFrom } from '../../options/shared-options.ts';
 import { withRunner } from '../../output/runner.ts';
 import { note } from '../../output/terminal.ts';
 

@@ -2,19 +2,16 @@
 import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import type * as Esbuild from 'esbuild';
 import type { InputProblem } from '../../../model/input.ts';
-
-const isSource = import.meta.url.endsWith('.ts');
-const ROOT = new URL('../../../', import.meta.url);
+import { builtFile, IS_SOURCE, packaged } from '../package-files.ts';
 
 /**
  * The command that starts one, as a shell reads it. `source`: from the root of the repository. Built, it is `NAME.js`
  * beside the command line.
  */
 export function ownProgram(source: string, name: string, args: readonly string[]): string {
-  const program = isSource ? bundled(source, name) : fileURLToPath(new URL(`./${name}.js`, import.meta.url));
+  const program = IS_SOURCE ? bundled(source, name) : builtFile(`${name}.js`);
   return [process.execPath, program, ...args].map((word) => `'${word.replaceAll("'", `'\\''`)}'`).join(' ');
 }
 
@@ -22,9 +19,9 @@ export function ownProgram(source: string, name: string, args: readonly string[]
 function bundled(source: string, name: string): string {
   /** A development dependency, which the package does not have. */
   const { buildSync }: typeof Esbuild = createRequire(import.meta.url)('esbuild');
-  const outdir = fileURLToPath(new URL('node_modules/.cache/composite-finality', ROOT));
+  const outdir = packaged('node_modules/.cache/composite-finality');
   const { outputFiles } = buildSync({
-    entryPoints: { [name]: fileURLToPath(new URL(source, ROOT)) },
+    entryPoints: { [name]: packaged(source) },
     outdir,
     outExtension: { '.js': '.mjs' },
     write: false,

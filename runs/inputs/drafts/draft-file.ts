@@ -4,17 +4,18 @@
  */
 import { spawnSync } from 'node:child_process';
 import { basename, dirname, resolve } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { builtFile, IS_SOURCE, packaged } from '../../../conformance/process/package-files.ts';
 import type { Draft } from '../../../model/composite/draft.ts';
 import { draftOf, readDefinition } from '../../../model/composite/draft-definition.ts';
 import { type Parsed, parsed, refused } from '../../../model/input.ts';
 import { parseJson } from '../../../model/json/strict-json.ts';
 import { OMIT } from '../../../model/machine/omissions.ts';
+import { MachineRefused } from '../../../model/machine/table.ts';
 import type { Incomplete } from '../../../model/protocol/pieces.ts';
 import type { SentProtocol } from '../../../sims/systems/protocol/system.ts';
 import { readBytes } from '../../files.ts';
 import { notice } from '../../notices.ts';
-import type { DraftAnswer, DraftText } from './reading.ts';
+import { closedDefinition, type DraftAnswer, type DraftText } from './closing.ts';
 
 const NAME = /^(?<path>.+?\.(?:json|[cm]?[jt]s))(?:@(?<revision>[^+]+))?(?<more>(?:\+[^+]+)*)$/;
 const MOST_BYTES = 1024 * 1024;
@@ -48,14 +49,13 @@ function fileNamed(name: string): Named {
 }
 
 /** The program that reads a draft, as arguments of a Node process. */
-const isSource = import.meta.url.endsWith('.ts');
-const READER: readonly string[] = [
-  ...(isSource ? ['--import', import.meta.resolve('tsx')] : []),
-  fileURLToPath(new URL(isSource ? './reading.ts' : './reading.js', import.meta.url)),
-];
+const readerProgram = (): readonly string[] =>
+  IS_SOURCE
+    ? ['--import', import.meta.resolve('tsx'), packaged('runs/inputs/drafts/reading.ts')]
+    : [builtFile('reading.js')];
 
 /** `FINALITY_DRAFT_SECONDS` is for drafts to which the limit is too short. */
-export function draftFromFile(name: string, reader = READER): Parsed<Draft> {
+export function draftFromFile(name: string, reader = readerProgram()): Parsed<Draft> {
   const { path, file, more, bytes } = fileNamed(name);
   if (!bytes.ok) return bytes;
   if (path.endsWith('.json')) {
@@ -63,7 +63,31 @@ export function draftFromFile(name: string, reader = READER): Parsed<Draft> {
     const definition = json.ok ? readDefinition(json.value, true) : json;
     return definition.ok ? draftOf(definition.value, {}, file, more) : definition;
   }
-  const answer = said({ path, more, bytes: bytes.value }, reader);
+  return draftIn(said({ path, more, bytes: bytes.value }, reader), { path, file, more });
+}
+
+/** A definition that the caller made in this process, under the name of a file. */
+export function draftFromValue(name: string, definition: object): Parsed<Draft> {
+  const [path = '', ...more] = name.split('+');
+  return draftIn(saidHere(definition, path, more), { path, file: path, more });
+}
+
+export const protocolFromValue = (path: string, definition: object): Parsed<SentProtocol> =>
+  protocolIn(saidHere(definition, path, []), { path, file: path, more: [] });
+
+function saidHere(definition: object, path: string, more: readonly string[]): Parsed<Said> {
+  try {
+    return withoutProblems(closedDefinition(definition, { path, more, say: () => {} }));
+  } catch (error) {
+    if (!(error instanceof MachineRefused)) throw error;
+    return refused('', error.message, 'a machine must close to a finite table: see docs/authors.md');
+  }
+}
+
+const withoutProblems = (answer: DraftAnswer): Parsed<Said> =>
+  'problems' in answer ? { ok: false, problems: answer.problems } : parsed(answer);
+
+function draftIn(answer: Parsed<Said>, { path, file, more }: Omit<Named, 'bytes'>): Parsed<Draft> {
   if (!answer.ok) return answer;
   if ('protocol' in answer.value)
     return refused('', 'it exports a protocol of its own, not a draft', `give it as the FILE: finality sim ${path}`);
@@ -80,7 +104,10 @@ export function protocolFromFile(
   const strange = more.find((each) => !each.startsWith(OMIT));
   if (strange !== undefined)
     return refused(`+${strange}`, 'a protocol has no switches and no mutations', `leave it out, or use +${OMIT}…`);
-  const answer = said({ path, more, bytes: bytes.value }, READER);
+  return protocolIn(said({ path, more, bytes: bytes.value }, readerProgram()), { path, file, more });
+}
+
+function protocolIn(answer: Parsed<Said>, { path, file, more }: Omit<Named, 'bytes'>): Parsed<SentProtocol> {
   if (!answer.ok) return answer;
   if ('protocol' in answer.value) return parsed({ name: [file, ...more].join('+'), ...answer.value });
   return refused('', 'it exports a draft, not a protocol of its own', `name it as a draft: --draft ${path}`);
@@ -93,8 +120,7 @@ function said(
   reader: readonly string[],
 ): Parsed<Said> {
   const answer = run({ path: resolve(path), text: new TextDecoder().decode(bytes), more }, reader);
-  if (!answer.ok) return answer;
-  return 'problems' in answer.value ? { ok: false, problems: answer.value.problems } : parsed(answer.value);
+  return answer.ok ? withoutProblems(answer.value) : answer;
 }
 
 /** A file as it was at a revision. What it imports would be as it is today, so it may import packages only. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { targetOptionsIn } from '../../../bin/options/target-options.ts';
+import { targetOptionsIn } from '../../../runs/library/target-options.ts';
 
 test('what starts, kills and looks at a target is written as a shell reads it', () => {
   const options = { startCmd: `redis-server --dir "$FINALITY_DATA_DIR"`, killCmd: './down.sh', yesSandbox: true };

@@ -1,19 +1,19 @@
 /** Reads a failure file that `finality explore` wrote, with the draft that it is to be judged under. */
-import { type Parsed, parsed, refused } from '../../../model/input.ts';
-import { problemsOf } from '../../../model/json/schema-problems.ts';
-import type { Explorable } from '../../../sims/explorer/explorable.ts';
-import { type SavedWalk, savedWalkSchema, WALK_FORMAT } from '../../../sims/explorer/saved-walk.ts';
-import type { SystemKind } from '../../../sims/run/kind.ts';
-import type { System } from '../../../sims/system.ts';
-import { misfitOf } from '../../../sims/systems/composite/act.ts';
+import { type Parsed, parsed, refused } from '../../model/input.ts';
+import { problemsOf } from '../../model/json/schema-problems.ts';
+import type { Explorable } from '../../sims/explorer/explorable.ts';
+import { type SavedWalk, savedWalkSchema, WALK_FORMAT } from '../../sims/explorer/saved-walk.ts';
+import type { SystemKind } from '../../sims/run/kind.ts';
+import type { System } from '../../sims/system.ts';
+import { misfitOf } from '../../sims/systems/composite/act.ts';
 import {
   compositeBounds,
   compositeExplorable,
   compositeSettingSchema,
-} from '../../../sims/systems/composite/explored/explorable.ts';
-import { CompositeSystem } from '../../../sims/systems/composite/system.ts';
-import { protocolExplorable, protocolSettingSchema } from '../../../sims/systems/protocol/explorable.ts';
-import { ProtocolSystem } from '../../../sims/systems/protocol/system.ts';
+} from '../../sims/systems/composite/explored/explorable.ts';
+import { CompositeSystem } from '../../sims/systems/composite/system.ts';
+import { protocolExplorable, protocolSettingSchema } from '../../sims/systems/protocol/explorable.ts';
+import { ProtocolSystem } from '../../sims/systems/protocol/system.ts';
 
 /** Finds a draft by its name, or the one that was asked for in its place. */
 export type Named = (recorded: string, kind: SystemKind['name']) => Parsed<System>;

@@ -1,9 +1,9 @@
 /** The suite inside a test runner: this very file is one use of it. */
 import { describe, expect, it } from 'vitest';
-import { withHabit } from '../../conformance/roles/sink/mutants/habits.ts';
-import { referenceSink } from '../../conformance/roles/sink/reference/reference-sink.ts';
-import { describeSinkConformance } from '../../index.ts';
-import { withoutWorld } from './capabilities.ts';
+import { withHabit } from '../../../conformance/roles/sink/mutants/habits.ts';
+import { referenceSink } from '../../../conformance/roles/sink/reference/reference-sink.ts';
+import { describeSinkConformance } from '../../../index.ts';
+import { withoutWorld } from '../../conformance/capabilities.ts';
 
 describeSinkConformance(referenceSink(), { describe, it });
 

@@ -1,0 +1,61 @@
+/** The act and the bounds of an exploration, from its options. */
+import type { Draft } from '../../model/composite/draft.ts';
+import { type Act, resized } from '../../sims/systems/composite/act.ts';
+import { allowedFrom, boundFrom, formOf } from '../../sims/systems/composite/explored/allowances.ts';
+import { CALM, type CompositeBounds } from '../../sims/systems/composite/explored/bounds.ts';
+import { EXPLORED } from '../../sims/systems/composite/mishaps.ts';
+import { EXIT } from '../exit.ts';
+import { InputError, usageError } from '../input-error.ts';
+import { compositeFrom, type ReadingOptions } from './composite-file.ts';
+import { choiceFrom, integerFrom } from './documents.ts';
+
+export interface ExplorationOptions extends ReadingOptions {
+  readonly children?: string | number;
+  readonly composites: string | number;
+  readonly allow: string;
+  readonly logAccess: 'atomic' | 'split';
+}
+
+/** `--allow` had an option for each of its names. They are still read, but no longer shown. */
+export const EARLIER = EXPLORED.map((row) => {
+  const flag = `--${row.bound.limits.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
+  return { row, flag, option: row.bound.kind === 'switch' ? flag : `${flag} <value>` };
+});
+
+/** The act of a document, and the draft under the profile that it claims. */
+export function exploredAct(
+  file: string,
+  asked: Draft,
+  options: ExplorationOptions,
+): { readonly act: Act; readonly draft: Draft } {
+  const { act, draft } = compositeFrom(file, asked, options);
+  const { children } = options;
+  return { act: children === undefined ? act : resized(act, integerFrom('--children', children, 1, 16)), draft };
+}
+
+export function boundsFrom(options: ExplorationOptions, draft: Draft): CompositeBounds {
+  const composites = integerFrom('--composites', options.composites, 1, 2) === 2 ? 2 : 1;
+  const rogueActs = draft.rules.coordinator === 'rogue' ? 2 : 0;
+  const logAccess = choiceFrom('--log-access', options.logAccess, ['atomic', 'split']);
+  const bounds = { ...CALM, logAccess, composites, rogueActs, ...allowed(options) } as const;
+  if (composites === 2 && bounds.secondCoordinator) refuseBesideTwoComposites('--allow second-coordinator');
+  return bounds;
+}
+
+function allowed(options: ExplorationOptions): Partial<CompositeBounds> {
+  const read = allowedFrom(options.allow);
+  if (!read.ok) throw new InputError(`--allow ${options.allow}`, read.problems, EXIT.usage);
+  return Object.assign({}, read.value, ...EARLIER.map((each) => earlier(each, options)));
+}
+
+function earlier({ row, flag }: (typeof EARLIER)[number], options: object): Partial<CompositeBounds> {
+  const value = (options as Readonly<Partial<Record<string, string | true>>>)[row.bound.limits];
+  if (value === undefined) return {};
+  const bounds = boundFrom(row, value === true ? undefined : value);
+  if (bounds !== undefined) return bounds;
+  throw usageError(`${flag} ${value}: not possible; use --allow ${formOf(row)}`);
+}
+
+export function refuseBesideTwoComposites(option: string): never {
+  throw usageError(`--composites 2 and ${option} cannot be explored together: leave one of them out`);
+}

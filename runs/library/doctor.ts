@@ -1,0 +1,37 @@
+/** The handshake and one simple run with a target, and what to change if they do not work. */
+import { examine } from '../../conformance/runner/doctor.ts';
+import type { CheckupResult } from '../../properties/results/result.ts';
+import { checkupText, PLAIN, standingAfter } from '../../reports/index.ts';
+import { EXIT } from '../exit.ts';
+import { type Count, integerFrom } from '../inputs/documents.ts';
+import { VERSION } from '../version.ts';
+import type { Control, Outcome, ReportOptions } from './outcome.ts';
+import { namingOf, type RoleName, roleFrom, type TargetInput, withTarget } from './target.ts';
+import type { TargetOptions } from './target-options.ts';
+
+export const DOCTOR_CALL_TIMEOUT = '5000';
+
+export interface DoctorOptions extends TargetOptions, Control, Pick<ReportOptions, 'paint'> {
+  readonly callTimeout?: Count;
+}
+
+const CODES = { well: EXIT.held, fails: EXIT.violated, unusable: EXIT.targetUnusable } as const;
+
+export async function doctor(
+  roleName: RoleName,
+  input: TargetInput,
+  options: DoctorOptions = {},
+): Promise<Pick<Outcome<CheckupResult>, 'ok' | 'exitCode' | 'result' | 'text'>> {
+  const role = roleFrom(roleName);
+  const { probe, signal } = options;
+  const patienceMs = integerFrom('--patience', options.callTimeout ?? DOCTOR_CALL_TIMEOUT, 100, 600_000);
+  const { conceal } = namingOf(role, input, options);
+  return withTarget(role, input, options, async (target, scratch) => {
+    options.onStart?.();
+    const more = { ...(probe !== undefined && { probe }), ...(signal !== undefined && { signal }) };
+    const lives = { target, dataDir: scratch.folder(), patienceMs, version: VERSION, ...more };
+    const result = { ...conceal(await examine(role.checkup(lives), lives)), target: target.name };
+    const exitCode = signal?.aborted === true ? EXIT.interrupted : CODES[standingAfter(result)];
+    return { ok: exitCode === EXIT.held, exitCode, result, text: checkupText(result, options.paint ?? PLAIN) };
+  });
+}

@@ -1,0 +1,54 @@
+/** Documents, drafts and protocols that are given as values get a file name, by which the readers know their kind. */
+import { fileURLToPath } from 'node:url';
+import type { DraftDefinition } from '../../model/composite/draft-definition.ts';
+import { filesOfOptions } from '../fingerprints/asked-files.ts';
+import { usageError } from '../input-error.ts';
+import type { Inline } from '../inputs/composite-file.ts';
+import { isProtocol } from '../inputs/drafts/closing.ts';
+
+/** A path or file URL, the content of a document, or what `defineProtocol` returns. */
+export type Input = string | URL | object;
+
+/** A name as after `--draft`, the path or URL of a draft file, or what `defineDraft` returns. */
+export type DraftInput = string | URL | DraftDefinition;
+
+const INLINE_PROTOCOL = 'inline-protocol.ts';
+const INLINE_DRAFT = 'inline-draft.ts';
+
+export const isPath = (input: unknown): input is string | URL => typeof input === 'string' || input instanceof URL;
+
+export const pathOf = (path: string | URL): string => (typeof path === 'string' ? path : fileURLToPath(path));
+
+/** The name of a draft or protocol, and its definition if it was given as a value. */
+export function draftGiven(draft: Input): { readonly name: string; readonly definition?: object } {
+  if (isPath(draft)) return { name: pathOf(draft) };
+  return { name: isProtocol(draft) ? INLINE_PROTOCOL : INLINE_DRAFT, definition: draft };
+}
+
+export interface Given {
+  readonly file: string;
+  readonly draft: string;
+  readonly inline: Inline;
+  /** The files that the run depends on. */
+  readonly files: readonly string[];
+}
+
+export function given(
+  input: Input,
+  options: { readonly draft?: DraftInput; readonly faults?: string; readonly corpus?: string },
+): Given {
+  const { name: draft, definition } = draftGiven(options.draft ?? 'reference');
+  const others = filesOfOptions({ ...options, draft: definition === undefined ? draft : '' });
+  if (isPath(input)) return { file: pathOf(input), draft, inline: { definition }, files: [pathOf(input), ...others] };
+  const kind = /^composite-finality\/(task|workflow)$/.exec(String(Object(input).format))?.[1] ?? 'composite';
+  const file = isProtocol(input) ? INLINE_PROTOCOL : `inline.${kind}.json`;
+  return { file, draft, inline: { document: input, definition }, files: others };
+}
+
+/** An option that would do nothing for `what` is refused, because its user expects an effect. */
+export function refuseIdle(options: object, what: string, isIdle: (option: string) => boolean): void {
+  const [name, value] = Object.entries(options).find(([key, each]) => each !== undefined && isIdle(key)) ?? [];
+  if (name === undefined) return;
+  const flag = name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
+  throw usageError(`--${value === false ? 'no-' : ''}${flag} would do nothing for ${what}: leave it out`);
+}

@@ -1,0 +1,104 @@
+/** What all functions of the library share: how a run is watched, what it leaves on disk, and what it returns. */
+import {
+  checksOf,
+  formatted,
+  type Paint,
+  PLAIN,
+  partText,
+  type Report,
+  type RunHeader,
+  type RunRecord,
+} from '../../reports/index.ts';
+import type { Part } from '../../reports/text/part.ts';
+import { clausesOf, clauseText, meaningOf } from '../clause-text.ts';
+import { EXIT, type ExitCode, exitCode, notWritten } from '../exit-code.ts';
+import { pageAssets } from '../page-assets.ts';
+import { OpenRun, type RunPlace } from '../store/open-run.ts';
+import { written } from '../store/results.ts';
+
+export interface Control {
+  /** Ends the run early. Its outcome is then `interrupted`, and covers what was done. */
+  readonly signal?: AbortSignal;
+  /** Called when the inputs are accepted and the work begins. */
+  readonly onStart?: () => void;
+  readonly onProgress?: (text: string) => void;
+}
+
+export interface ReportOptions {
+  readonly junit?: string;
+  readonly html?: string;
+  /** Colours for the text of the outcome. */
+  readonly paint?: Paint;
+}
+
+export interface RunOptions extends Control, ReportOptions, RunPlace {}
+
+export interface Outcome<Result> {
+  /** True only if something required was judged, and all of it held. */
+  readonly ok: boolean;
+  /** What the command exits with. */
+  readonly exitCode: ExitCode;
+  readonly interrupted: boolean;
+  readonly kind: Report['kind'];
+  /** What the command prints with `--json`. */
+  readonly result: Result;
+  /** What the command prints without it. */
+  readonly text: string;
+  /** What `finality gate` and `finality report` read; null for a shard. */
+  readonly record: RunRecord | null;
+  /** What a shard did; null for a whole run. */
+  readonly part: Part | null;
+}
+
+type Finished = Report & { readonly interrupted?: boolean };
+
+/** The library stores a run only if it is asked to; a shard or a resumed run without a record would be lost. */
+export function openRun(header: RunHeader, options: RunPlace): OpenRun {
+  const needsRecord = options.events === undefined && (options.resume === true || header.shard !== null);
+  return new OpenRun(header, { ...options, store: options.store ?? needsRecord });
+}
+
+/** Ends the record and writes the reports that were asked for. `plan`: only if it changed during the run. */
+export function finish<R extends Finished>(
+  run: OpenRun,
+  report: R,
+  format: (paint: Paint) => string,
+  options: ReportOptions,
+  plan?: unknown,
+): Outcome<R['result']> {
+  const code = exitCode(report);
+  const record = run.end(report, code, plan);
+  const means = { paint: PLAIN, clauseText, clausesOf, meaningOf, pageAssets };
+  /** Each report is tried, also if another one cannot be written. */
+  const reports = (['junit', 'html'] as const).map((name) => {
+    const path = options[name];
+    return path === undefined || written(path, formatted(name, record, run.envelope, means));
+  });
+  const final = reports.every(Boolean) && run.isKept ? code : notWritten(code);
+  return { ...summary(report, final), text: format(options.paint ?? PLAIN), record, part: null };
+}
+
+/** A shard exits with 1 if something is violated already, else with 0: the verdict needs all shards. */
+export function finishPart<R extends Finished>(
+  run: OpenRun,
+  report: R,
+  did: string,
+  options: ReportOptions,
+): Outcome<R['result']> {
+  const { shard } = run.header;
+  if (shard === null) throw new Error('the whole is no part');
+  const isViolated = checksOf(report).some(({ required, verdict }) => required && verdict === 'violated');
+  const code = report.interrupted === true ? EXIT.interrupted : isViolated ? EXIT.violated : EXIT.held;
+  const violated = report.interrupted === true ? [] : run.endPart(report, code);
+  const part = { shard, did, violated, path: run.path };
+  const text = partText(part, options.paint ?? PLAIN);
+  return { ...summary(report, run.isKept ? code : notWritten(code)), text, record: null, part };
+}
+
+const summary = <R extends Finished>({ kind, result, interrupted = false }: R, code: ExitCode) => ({
+  ok: code === EXIT.held,
+  exitCode: code,
+  interrupted,
+  kind,
+  result: result as R['result'],
+});

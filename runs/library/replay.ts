@@ -1,0 +1,96 @@
+/** The schedule of a saved failure, run again against today's machines or another draft. */
+import { type InputProblem, type Parsed, parsed, refused } from '../../model/input.ts';
+import type { Observation } from '../../model/observation.ts';
+import type { ReplayResult } from '../../properties/results/result.ts';
+import { replayText } from '../../reports/index.ts';
+import { replayedWalk } from '../../sims/explorer/replayed-walk.ts';
+import { judgeReplay, replayResult } from '../../sims/run/failure.ts';
+import { runTape } from '../../sims/run/run.ts';
+import { traceLines } from '../../sims/run/trace-lines.ts';
+import type { System } from '../../sims/system.ts';
+import { readAnyFailure, systemNamed } from '../../sims/systems/index.ts';
+import { filesOfOptions } from '../fingerprints/asked-files.ts';
+import { InputError } from '../input-error.ts';
+import { isDraftFile } from '../inputs/drafts/draft-file.ts';
+import { failureJson } from '../inputs/failure-input.ts';
+import { isWalk, type Named, readWalk } from '../inputs/read-walk.ts';
+import { draftOf, systemFrom, systemUnder } from '../inputs/subject.ts';
+import { headerOf } from '../store/open-run.ts';
+import { refuseOverwriting } from '../store/results.ts';
+import { draftGiven, type Input, isPath, pathOf } from './given.ts';
+import { type Control, finish, type Outcome, openRun, type RunOptions } from './outcome.ts';
+
+export interface ReplayOptions extends Omit<RunOptions, keyof Control | 'resume'> {
+  /** Another draft; needed if the failure was found in a draft or protocol of one's own. */
+  readonly draft?: Input;
+  /** The text has every stimulus and what followed, not only registry steps. */
+  readonly full?: boolean;
+}
+
+export interface Replayed extends Outcome<ReplayResult> {
+  /** The whole run, as the lines of a trace. */
+  readonly trace: readonly string[];
+}
+
+/** `failure`: an id under `.finality/failures`, a path, or one of the `failures` of `simulate`. */
+export async function replay(failure: Input, options: ReplayOptions = {}): Promise<Replayed> {
+  refuseOverwriting(undefined, options);
+  const { path, json } = isPath(failure) ? failureJson(pathOf(failure)) : { path: undefined, json: parsed(failure) };
+  const draft = options.draft === undefined ? undefined : draftGiven(options.draft);
+  const played = json.ok ? playedAgain(json.value, draft) : json;
+  if (!played.ok) throw cannotReplay(path ?? 'the failure', played.problems);
+  const { system, result, trace } = played.value;
+  const draftFiles = filesOfOptions({ draft: draft?.definition === undefined ? (draft?.name ?? '') : '' });
+  const files = [...(path === undefined ? [] : [path]), ...draftFiles];
+  const run = openRun(headerOf('replay', files, { failure: result.id, draft: draftOf(system).name }), options);
+  const outcome = finish(
+    run,
+    { kind: 'replay', result },
+    (paint) => replayText(result, paint, options.full === true),
+    options,
+  );
+  return { ...outcome, trace: traceLines(draftOf(system), trace) };
+}
+
+interface Played {
+  readonly system: System;
+  readonly result: ReplayResult;
+  readonly trace: readonly Observation[];
+}
+
+function playedAgain(value: unknown, draft: ReturnType<typeof draftGiven> | undefined): Parsed<Played> {
+  let asked: System | undefined;
+  /** A failure file may come from anywhere, so a draft file that it names runs only if the caller names it too. */
+  const named: Named = (recorded, kind) => {
+    asked = draft === undefined ? undefined : systemFrom(draft.name, kind, draft.definition);
+    if (!isDraftFile(recorded)) return systemNamed(recorded);
+    if (asked !== undefined) return parsed(asked);
+    return refused('/draft', `it was found in the draft file ${recorded}`, `name it: --draft ${recorded}`);
+  };
+  const chosen = (recorded: System): System => (asked === undefined ? recorded : systemUnder(asked, recorded));
+  if (isWalk(value)) {
+    const read = readWalk(value, (recorded, kind) => {
+      const system = named(recorded, kind);
+      return system.ok ? parsed(chosen(system.value)) : system;
+    });
+    return read.ok
+      ? parsed({ ...replayedWalk(read.value.explorable, read.value.saved), system: read.value.system })
+      : read;
+  }
+  const read = readAnyFailure(value, named);
+  if (!read.ok) return read;
+  const { failure } = read.value;
+  const system = chosen(read.value.system);
+  const run = runTape(system, failure.act, failure.scenario, failure.tape);
+  return parsed({
+    system,
+    result: replayResult(failure, system, run, judgeReplay(failure, system, run)),
+    trace: run.trace,
+  });
+}
+
+function cannotReplay(path: string, problems: readonly InputProblem[]): InputError {
+  const error = new InputError(path, problems);
+  error.message = `CANNOT REPLAY\n${error.message}`;
+  return error;
+}

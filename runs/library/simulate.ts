@@ -1,0 +1,157 @@
+/** A campaign: many seeded runs of one document or protocol, judged by every property. */
+import type { CampaignResult } from '../../properties/results/result.ts';
+import { campaignText, earlyFailureText, PLAIN } from '../../reports/index.ts';
+import { journaled } from '../../sims/run/block-journal.ts';
+import { type FailingRun, scenarioOf } from '../../sims/run/campaign.ts';
+import { SeededChoices } from '../../sims/run/choices.ts';
+import { FirstLook } from '../../sims/run/first-look.ts';
+import { type ReadPlan, writtenIn } from '../../sims/run/plan.ts';
+import { runTape } from '../../sims/run/run.ts';
+import { searchCampaign } from '../../sims/run/search.ts';
+import { traceLines } from '../../sims/run/trace-lines.ts';
+import type { AnyScenario } from '../../sims/system.ts';
+import { usageError } from '../input-error.ts';
+import { type Count, corpusFrom, durationFrom, integerFrom, shardFrom } from '../inputs/documents.ts';
+import { draftOf, isProtocolFile, isTask, type Subject, subjectFrom } from '../inputs/subject.ts';
+import { notice } from '../notices.ts';
+import { headerOf, type OpenRun } from '../store/open-run.ts';
+import { freshSeed, MOST_RUNS, refuseOverwriting, saveFailures } from '../store/results.ts';
+import { type DraftInput, type Given, given, type Input, refuseIdle } from './given.ts';
+import { finish, finishPart, type Outcome, openRun, type RunOptions } from './outcome.ts';
+import { onWorkers, type WorkerOptions, workersFrom } from './work.ts';
+
+export const SIMULATE_DEFAULTS = { runs: '20000', seed: '1', faults: 'main', minimum: '1' } as const;
+
+/** Small enough for a kill, a budget or a shard to cost little. */
+const BLOCK_RUNS = 2_000;
+
+export interface TraceOptions {
+  readonly draft?: DraftInput;
+  /** Scenarios or faults by name, joined by commas, or a scenario file. */
+  readonly faults?: string;
+  readonly seed?: string;
+  readonly despiteLint?: boolean;
+}
+
+export interface PlanOptions extends TraceOptions {
+  readonly runs?: Count;
+  /** A property counts as held only if the runs exercised it this often. */
+  readonly minimum?: Count;
+  /** A folder of failure files, which are replayed first. */
+  readonly corpus?: string;
+}
+
+export interface CampaignOptions extends RunOptions, WorkerOptions {
+  /** Seconds, or `90s`, `10m`, `2h`: no run starts after this time. */
+  readonly timeBudget?: number | string;
+  /** Given the first counterexample as soon as there is one, long before the shortest is known. */
+  readonly onFirstFailure?: (text: string) => void;
+}
+
+export interface SimulateOptions extends PlanOptions, CampaignOptions {
+  /** `i/n`. */
+  readonly shard?: string;
+}
+
+export interface Simulated extends Outcome<CampaignResult> {
+  /** The shortest schedule of each violation, as the content of a failure file: `replay` takes it. */
+  readonly failures: readonly { readonly id: string; readonly property: string }[];
+}
+
+export async function simulate(input: Input, options: SimulateOptions = {}): Promise<Simulated> {
+  const shard = options.shard === undefined ? null : shardFrom(options.shard);
+  /** Refused before a record begins. */
+  workersFrom(options);
+  if (budgetOf(options) !== undefined && shard !== null)
+    throw usageError(
+      '--shard cannot be used with --time-budget: parts that end by the clock do not make one campaign; use --runs',
+    );
+  const asked = given(input, options);
+  refuseOverwriting(asked.file, options);
+  const planned = planFrom(asked, options);
+  return runCampaign(planned, openRun(headerOf('campaign', asked.files, planned.plan, shard), options), options);
+}
+
+/** Run number `run` of a campaign, as the lines of a trace. The same arguments give the same bytes on every machine. */
+export function traceOfRun(input: Input, run: Count, options: TraceOptions = {}): readonly string[] {
+  const index = integerFrom('--trace', run, 0, 999_999_999);
+  const { system, act, scenarios } = subjectOf(given(input, options), options);
+  const scenario = scenarioOf({ scenarios }, index);
+  const choices = new SeededChoices(`${options.seed ?? SIMULATE_DEFAULTS.seed}/${index}`);
+  const simulation = system.simulation(act, scenario);
+  simulation.run(choices);
+  return traceLines(draftOf(system), runTape(system, act, scenario, choices.tape(simulation.sites)).trace);
+}
+
+function subjectOf(asked: Given, options: TraceOptions): Subject {
+  const { file, draft } = asked;
+  if (isTask(file, draft)) refuseIdle(options, 'a delegated task', (option) => option === 'despiteLint');
+  if (isProtocolFile(file))
+    refuseIdle(options, "a protocol of one's own", (option) => option === 'despiteLint' || option === 'draft');
+  return subjectFrom(file, { ...options, ...asked, faults: options.faults ?? SIMULATE_DEFAULTS.faults });
+}
+
+export function planFrom(asked: Given, options: PlanOptions): ReadPlan {
+  const runs = integerFrom('--runs', options.runs ?? SIMULATE_DEFAULTS.runs, 1, MOST_RUNS);
+  const minimum = integerFrom('--minimum', options.minimum ?? SIMULATE_DEFAULTS.minimum, 1, 1_000_000_000);
+  const seed = freshSeed(String(options.seed ?? SIMULATE_DEFAULTS.seed));
+  const { kind, system, act, scenarios } = subjectOf(asked, options);
+  const corpus = options.corpus === undefined ? [] : corpusFrom(options.corpus, system);
+  const what = { kind, draft: system.name, written: writtenIn(system), act, scenarios: [...scenarios] };
+  return { plan: { ...what, seed, runs, minimum, corpus, blockRuns: BLOCK_RUNS }, system };
+}
+
+const budgetOf = ({ timeBudget }: CampaignOptions): number | undefined =>
+  timeBudget === undefined ? undefined : durationFrom('--time-budget', String(timeBudget));
+
+/** Runs the blocks that the record does not have yet. */
+export async function runCampaign(
+  { plan, system }: ReadPlan,
+  run: OpenRun,
+  options: CampaignOptions,
+): Promise<Simulated> {
+  const [workers, budgetMs] = [workersFrom(options), budgetOf(options)];
+  const { shard } = run.header;
+  const { onFirstFailure } = options;
+  const started = performance.now();
+  const look = onFirstFailure === undefined ? undefined : new FirstLook(system, plan);
+  const { result, found, interrupted } = await onWorkers(workers, options, ({ runner, stop, campaign, show }) => {
+    const failing = look && onFirstFailure && showingFirst(look, onFirstFailure);
+    return searchCampaign(journaled(runner, run), system, plan, plan.runs, plan.minimum, {
+      corpus: plan.corpus,
+      blockRuns: plan.blockRuns,
+      inFlight: workers * 2,
+      stop,
+      ...(budgetMs === undefined ? {} : { isEnough: () => performance.now() - started > budgetMs }),
+      ...(shard === null ? {} : { part: shard }),
+      progress: campaign(system.name),
+      ...(failing === undefined ? {} : { failing }),
+      shortening: (property, done, of) => show(`shortening the schedules of ${property}, ${done + 1} of ${of}`),
+    });
+  });
+  const idle = interrupted ? undefined : look?.withoutEffect(result.runs);
+  if (idle !== undefined) notice(`note: ${idle}`);
+  if (interrupted) notice(`interrupted: what is printed covers ${result.runs} of ${result.requested} runs`);
+  const report = { kind: 'campaign', result, interrupted } as const;
+  const failures = found.map(({ failure }) => failure);
+  if (shard !== null)
+    return { ...finishPart(run, report, `${result.runs} of ${plan.runs} runs of ${system.name}`, options), failures };
+  if (run.isStored) saveFailures(found);
+  /** After a time budget, the same plan with this many runs gives the same result. */
+  const done = { ...plan, runs: result.requested };
+  return { ...finish(run, report, (paint) => campaignText(result, paint), options, done), failures };
+}
+
+/** Looks into the first runs while the workers start, and then at what they bring, until one counterexample is shown. */
+function showingFirst(
+  look: FirstLook<unknown, AnyScenario>,
+  show: (text: string) => void,
+): ((runs: readonly FailingRun[]) => void) | undefined {
+  let found = look.begin();
+  if (found !== undefined) return void show(earlyFailureText(found, PLAIN));
+  return (runs) => {
+    if (found !== undefined) return;
+    found = look.among(runs);
+    if (found !== undefined) show(earlyFailureText(found, PLAIN));
+  };
+}

@@ -1,0 +1,38 @@
+/** The options that say how a target is started, killed and looked at: without them a run cannot be repeated. */
+import { quoted } from '../../reports/index.ts';
+import { withoutValue } from '../secrets.ts';
+
+const VALUED = [
+  'probe',
+  'startCmd',
+  'killCmd',
+  'standby',
+  'cutCmd',
+  'healCmd',
+  'failoverCmd',
+  'order',
+  'cardKey',
+] as const;
+
+export type TargetOptions = { readonly [name in (typeof VALUED)[number]]?: string } & {
+  /** Needed for a target behind HTTP: says that it is no production system. */
+  readonly yesSandbox?: boolean;
+  /** `Name: value`, for every request to an agent. */
+  readonly headers?: readonly string[];
+};
+
+/** The texts that may hold a password. */
+export const commandsIn = (options: TargetOptions): readonly string[] => VALUED.flatMap((name) => options[name] ?? []);
+
+/** As a shell reads them; undefined if there are none. Secrets are hidden first, so that the quotes stay whole. */
+export function targetOptionsIn(options: TargetOptions, conceal = (text: string): string => text): string | undefined {
+  const words = VALUED.flatMap((name) => {
+    const value = options[name];
+    return value === undefined ? [] : [`${flagOf(name)} ${quoted(conceal(value))}`];
+  });
+  const headers = (options.headers ?? []).map((line) => `--header ${quoted(withoutValue(line))}`);
+  const all = [...(options.yesSandbox === true ? ['--yes-sandbox'] : []), ...words, ...headers];
+  return all.length === 0 ? undefined : all.join(' ');
+}
+
+const flagOf = (name: string): string => `--${name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;

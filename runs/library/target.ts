@@ -1,0 +1,125 @@
+/** A role by its name, and a target that is opened for one run and leaves no process or folder behind. */
+import type { HttpCommands } from '../../conformance/process/targets/http.ts';
+import {
+  type CreateTarget,
+  inProcessTarget,
+  type TargetHost,
+  type TargetObject,
+} from '../../conformance/process/targets/in-process.ts';
+import { CannotStart, type Target } from '../../conformance/process/targets/target.ts';
+import type { Role } from '../../conformance/role.ts';
+import { ROLES, roleNamed } from '../../conformance/roles/index.ts';
+import { targetNamed, withServer } from '../../conformance/runner/named-target.ts';
+import { type Parsed, parsed } from '../../model/input.ts';
+import { EXIT } from '../exit.ts';
+import { InputError, orThrow, usageError } from '../input-error.ts';
+import { notice } from '../notices.ts';
+import { Scratch } from '../scratch.ts';
+import { type Conceal, concealing } from '../secrets.ts';
+import { takeStrayErrors } from '../stray-errors.ts';
+import { commandsIn, type TargetOptions } from './target-options.ts';
+
+export type RoleName = 'sink' | 'log' | 'saga' | 'delegator' | 'agent';
+
+export const ROLE_NAMES: string = ROLES.map(({ name }) => name).join(', ');
+
+export function roleFrom(name: string): Role {
+  const role = roleNamed(name);
+  if (role === undefined) throw usageError(`"${name}" is no role that can be tested; there is ${ROLE_NAMES}`);
+  return role;
+}
+
+/** What a `DecisionLog` has at least. */
+type Log = Readonly<Record<'write' | 'read', (...args: never[]) => Promise<unknown>>>;
+
+/** A name as on the command line, a function that starts an implementation in this process, or one that runs already. */
+export type TargetInput =
+  | string
+  | ((host: TargetHost) => TargetObject | Log | Promise<TargetObject | Log>)
+  | TargetObject
+  | Log
+  | Target;
+
+const isTarget = (input: object): input is Target => 'start' in input && 'cannotCrash' in input;
+
+export interface Naming {
+  /** As it was given; it may hold a password. */
+  readonly name: string;
+  /** As reports call it. */
+  readonly shown: string;
+  readonly conceal: Conceal;
+}
+
+export function namingOf(role: Role, input: TargetInput, options: TargetOptions): Naming {
+  const isRunnable = typeof input === 'function' || (typeof input === 'object' && input !== null);
+  if (typeof input !== 'string' && !isRunnable)
+    throw usageError(`${String(input)} is no target`, `give a name, or the function ${role.factory} of your module`);
+  const name = typeof input === 'string' ? input : isTarget(input) ? input.name : `the ${role.name}`;
+  const conceal = concealing([name, ...commandsIn(options)], process.env, options.headers);
+  return { name, shown: conceal.command(name), conceal };
+}
+
+/** `beforeLoading`: called before a module is loaded, which runs the target's code. */
+export async function withTarget<T>(
+  role: Role,
+  input: TargetInput,
+  options: TargetOptions & { readonly beforeLoading?: () => void },
+  work: (target: Target, scratch: Scratch) => Promise<T>,
+): Promise<T> {
+  const { name, shown, conceal } = namingOf(role, input, options);
+  const commands = commandsOf(options);
+  const scratch = new Scratch();
+  let target: Target | undefined;
+  let restore = (): void => {};
+  try {
+    if (name.startsWith('module:')) options.beforeLoading?.();
+    target = orThrow(shown, await opened(role, input, name, commands), EXIT.usage);
+    restore = takeStrayErrors(target);
+    return await work({ ...target, name: shown }, scratch);
+  } catch (error) {
+    throw concealed(error, conceal);
+  } finally {
+    restore();
+    await target
+      ?.end?.()
+      .catch((error: unknown) => {
+        if (!(error instanceof CannotStart)) throw concealed(error, conceal);
+        notice(`${conceal(error.message)}. It may still run: end it by hand.`);
+      })
+      .finally(scratch.end);
+    scratch.end();
+  }
+}
+
+/** A copy, because the stack, the cause and other members of an error may quote a secret too. */
+function concealed(error: unknown, conceal: Conceal): Error {
+  if (error instanceof InputError) {
+    const problems = error.problems.map((each) => ({ ...each, reason: conceal.quoted(each.reason) }));
+    return new InputError(conceal.quoted(error.source), problems, error.exitCode);
+  }
+  const { name, message, stack } = error instanceof Error ? error : new Error(String(error));
+  return Object.assign(new Error(), conceal({ name, message, stack }));
+}
+
+async function opened(role: Role, input: TargetInput, name: string, commands: HttpCommands): Promise<Parsed<Target>> {
+  if (typeof input === 'string') return targetNamed(role, input, commands);
+  if (isTarget(input)) return parsed(input);
+  const adapted = (create: unknown): CreateTarget => role.adapted?.(create as CreateTarget) ?? (create as CreateTarget);
+  if (typeof input === 'function') return parsed(withServer(inProcessTarget(name, adapted(input), true), commands));
+  /** The object belongs to the caller, so the end of a case does not close it. */
+  const shared: CreateTarget = async (host) => {
+    const made = await adapted(() => input)(host);
+    return { handle: (method, params) => made.handle(method, params) };
+  };
+  const cannotCrash = 'it is one object that cannot be started again: give a function that makes it';
+  return parsed(withServer({ ...inProcessTarget(name, shared, true), cannotCrash, severalAtOnce: false }, commands));
+}
+
+function commandsOf(options: TargetOptions): HttpCommands {
+  const { startCmd: start, killCmd: kill, order, headers, cardKey, standby } = options;
+  const { cutCmd: cut, healCmd: heal, failoverCmd: failover } = options;
+  if ((standby ?? cut ?? heal ?? failover) !== undefined && !/^.+:\d+$/.test(standby ?? ''))
+    throw usageError('--standby: --cut-cmd, --heal-cmd and --failover-cmd need it, as HOST:PORT');
+  const all = { start, kill, order, headers, cardKey, standby, cut, heal, failover };
+  return Object.fromEntries(Object.entries(all).filter(([, value]) => value !== undefined));
+}

@@ -1,0 +1,199 @@
+/** Every schedule of a composite, a delegated task, a saga or a protocol up to a bound, judged by every property. */
+import type { VerificationResult } from '../../properties/results/result.ts';
+import { verificationText } from '../../reports/index.ts';
+import type { ClosureScope } from '../../sims/explorer/closure.ts';
+import type { Progress } from '../../sims/explorer/explored.ts';
+import type { FoundTrace, Verified } from '../../sims/explorer/verified.ts';
+import { verifying } from '../../sims/systems/composite/explored/verification.ts';
+import { DELEGATION_BOUNDS } from '../../sims/systems/delegation/bounds.ts';
+import { verifyingDelegation } from '../../sims/systems/delegation/verification.ts';
+import { verifyingProtocol } from '../../sims/systems/protocol/verification.ts';
+import { verifyingSaga } from '../../sims/systems/saga/verification.ts';
+import { usageError } from '../input-error.ts';
+import { type Count, choiceFrom, draftFrom, integerFrom } from '../inputs/documents.ts';
+import { boundsFrom, EARLIER, exploredAct, refuseBesideTwoComposites } from '../inputs/exploration.ts';
+import {
+  delegationDraftFrom,
+  delegationFrom,
+  isProtocolFile,
+  isSaga,
+  isTask,
+  protocolFrom,
+  sagaBoundsOf,
+  sagaDraftFrom,
+  sagaFrom,
+} from '../inputs/subject.ts';
+import { notice } from '../notices.ts';
+import { headerOf } from '../store/open-run.ts';
+import { refuseOverwriting, saveTraces } from '../store/results.ts';
+import { type DraftInput, type Given, given, type Input, refuseIdle } from './given.ts';
+import { finish, type Outcome, openRun, type RunOptions } from './outcome.ts';
+import { inSlices } from './work.ts';
+
+export interface VerifyOptions extends RunOptions {
+  readonly draft?: DraftInput;
+  /** Required children of a composite, or participants of a protocol. */
+  readonly children?: Count;
+  /** All that may go wrong, joined by commas, or `none`. */
+  readonly allow?: string;
+  readonly composites?: Count;
+  readonly logAccess?: 'atomic' | 'split';
+  readonly order?: 'steps' | 'registry' | 'depth';
+  readonly maxStates?: Count;
+  /** MiB. */
+  readonly memory?: Count;
+  readonly symmetry?: boolean;
+  readonly deadMessages?: boolean;
+  readonly packing?: boolean;
+  readonly closure?: boolean;
+  readonly liveness?: boolean;
+  /** Assumptions of Theorem 2 to drop, joined by commas. */
+  readonly without?: string;
+  /** Seeded runs, for the properties that the search cannot judge. */
+  readonly runs?: Count;
+  readonly despiteLint?: boolean;
+}
+
+export interface Verification extends Outcome<VerificationResult> {
+  /** The shortest schedule of each violation: `check` takes its lines. */
+  readonly traces: readonly FoundTrace[];
+}
+
+export const VERIFY_DEFAULTS = {
+  allow: 'usual',
+  composites: '1',
+  logAccess: 'atomic',
+  order: 'steps',
+  maxStates: '500000000',
+  memory: '4096',
+  symmetry: true,
+  deadMessages: true,
+  packing: true,
+  closure: true,
+  runs: '12000',
+} as const;
+
+export const ORDERS = { steps: 'breadth first', registry: 'registry steps', depth: 'depth first' } as const;
+
+/** Each costs some kilobytes: it holds every step with everything that is said on it. */
+const MAX_GRAPH_STATES = 400_000;
+
+/** Options that mean nothing for some kinds of input. */
+const SPECIAL = [
+  ...['draft', 'children', 'allow', 'composites', 'logAccess', 'order', 'symmetry', 'deadMessages', 'packing'],
+  ...['closure', 'liveness', 'without', 'runs', 'despiteLint'],
+  ...EARLIER.map(({ row }) => row.bound.limits),
+];
+
+type Settings = Given & Omit<VerifyOptions, 'draft'> & Required<Pick<VerifyOptions, keyof typeof VERIFY_DEFAULTS>>;
+
+interface Limits {
+  readonly mostStates: number;
+  readonly mostBytes: number;
+}
+
+interface Search {
+  /** What the record says was asked. */
+  readonly plan: unknown;
+  readonly slices: Generator<Progress, Verified, boolean | undefined>;
+}
+
+export async function verify(input: Input, options: VerifyOptions = {}): Promise<Verification> {
+  const asked = given(input, options);
+  const search = searchFor(asked, options);
+  refuseOverwriting(asked.file, options);
+  const chosen = Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined));
+  const settings: Settings = { ...VERIFY_DEFAULTS, ...chosen, ...asked };
+  const { plan, slices } = search(settings, {
+    mostStates: integerFrom('--most-states', settings.maxStates, 1, 500_000_000),
+    mostBytes: integerFrom('--memory', settings.memory, 1, 1_000_000) * 2 ** 20,
+  });
+  const run = openRun(headerOf('verification', asked.files, plan), options);
+  const { value, seconds } = await inSlices(slices, progressText, options);
+  const { result, interrupted, withoutEffect } = value;
+  notice(`${result.states} states in ${seconds.toFixed(1)} s`);
+  if (withoutEffect !== undefined && search === compositeSearch) notice(`note: ${withoutEffect}`);
+  /** `check` cannot judge the traces of a protocol, because its properties are in its own file. */
+  const traces = search === protocolSearch ? [] : value.traces;
+  if (run.isStored) saveTraces(traces);
+  const report = { kind: 'verification', result, interrupted } as const;
+  return { ...finish(run, report, (paint) => verificationText(result, paint), options), traces };
+}
+
+function progressText({ phase, states, waiting, depth, bytes }: Progress, seconds: number): string {
+  if (phase !== undefined) return `${phase}: ${states} states`;
+  const rate = Math.round(states / seconds);
+  return `${states} states, ${rate} a second, ${waiting} waiting, depth ${depth}, ${Math.floor(bytes / 2 ** 20)} MiB`;
+}
+
+function searchFor({ file, draft }: Given, options: VerifyOptions): (settings: Settings, limits: Limits) => Search {
+  const takes = (what: string, ...own: readonly string[]): void =>
+    refuseIdle(options, what, (option) => SPECIAL.includes(option) && !own.includes(option));
+  if (isProtocolFile(file)) {
+    takes("a protocol of one's own", 'children', 'symmetry', 'deadMessages');
+    return protocolSearch;
+  }
+  if (isTask(file, draft)) {
+    takes('a delegated task', 'draft', 'liveness', 'closure');
+    return taskSearch;
+  }
+  if (!isSaga(file, draft)) return compositeSearch;
+  takes('a saga', 'draft', 'allow', 'closure', 'despiteLint');
+  return sagaSearch;
+}
+
+function compositeSearch(options: Settings, { mostStates, mostBytes }: Limits): Search {
+  const { act, draft } = exploredAct(options.file, draftFrom(options.draft, options.inline.definition), options);
+  const bounds = boundsFrom(options, draft);
+  const settings = {
+    order: ORDERS[choiceFrom('--order', options.order, ['steps', 'registry', 'depth'])],
+    symmetry: options.symmetry,
+    deadMessages: options.deadMessages,
+    packed: options.packing,
+    mostStates,
+    mostGraphStates: MAX_GRAPH_STATES,
+    closure: closureFrom(options, bounds.composites),
+    runs: integerFrom('--runs', options.runs, 0, 1_000_000),
+    mostBytes,
+  };
+  return { plan: { draft: draft.name, act, bounds, settings }, slices: verifying(draft, act, bounds, settings) };
+}
+
+function taskSearch({ file, draft: name, inline, liveness, closure }: Settings, limits: Limits): Search {
+  const draft = delegationDraftFrom(name);
+  const scope = liveness === true ? 'within the bounds' : closure ? 'small' : 'left out';
+  const settings = { ...limits, closure: scope } as const;
+  const delegation = delegationFrom(file, inline.document);
+  const slices = verifyingDelegation(draft, delegation, DELEGATION_BOUNDS, settings);
+  return { plan: { draft: draft.name, delegation, settings }, slices };
+}
+
+function sagaSearch(options: Settings, limits: Limits): Search {
+  const draft = sagaDraftFrom(options.draft);
+  const settings = { ...limits, closure: options.closure };
+  const bounds = sagaBoundsOf(options.allow);
+  const plan = sagaFrom(options.file, draft, options);
+  return { plan: { draft: draft.name, plan, bounds, settings }, slices: verifyingSaga(draft, plan, bounds, settings) };
+}
+
+function protocolSearch({ file, inline, children, symmetry, deadMessages }: Settings, limits: Limits): Search {
+  const system = protocolFrom(file, inline.document);
+  const participants =
+    children === undefined ? system.sent.protocol.participants : integerFrom('--children', children, 1, 8);
+  const settings = { participants, symmetry, deadMessages, ...limits };
+  return { plan: { draft: system.name, settings }, slices: verifyingProtocol(system, settings) };
+}
+
+function closureFrom({ liveness, closure, without }: Settings, composites: number): ClosureScope {
+  const isWithinBounds = liveness === true || without !== undefined;
+  if (isWithinBounds && composites === 2) refuseBesideTwoComposites('--liveness');
+  if (isWithinBounds && !closure)
+    throw usageError('--no-closure beside --liveness or --without: leave one of them out');
+  if (!isWithinBounds) return { kind: closure ? 'small' : 'left out' };
+  const dropped = without === undefined ? [] : without.split(',').map((each) => each.trim());
+  const unknown = dropped.find((each) => !['A5', 'A6', 'A7'].includes(each));
+  if (unknown !== undefined)
+    throw usageError(`--without ${without}: ${unknown} is none of A5, A6, A7 (--allow stop drops A4)`);
+  const fairness = { A5: !dropped.includes('A5'), A6: !dropped.includes('A6'), A7: !dropped.includes('A7') };
+  return { kind: 'within the bounds', fairness };
+}

@@ -1,0 +1,64 @@
+/** Long work, on worker threads or in slices of this thread, that reports its progress and stops on a signal. */
+import { availableParallelism } from 'node:os';
+import type { Progress } from '../../sims/run/added-up.ts';
+import type { JobRunner } from '../../sims/workers/jobs.ts';
+import { workerPool } from '../../sims/workers/worker-pool.ts';
+import { type Count, integerFrom } from '../inputs/documents.ts';
+import type { Control } from './outcome.ts';
+
+export interface WorkerOptions {
+  /** Threads; absent: one per processor, at most 8. */
+  readonly workers?: Count;
+}
+
+export const workersFrom = ({ workers }: WorkerOptions): number =>
+  workers === undefined ? Math.min(8, availableParallelism()) : integerFrom('--workers', workers, 1, 64);
+
+export interface Running {
+  readonly runner: JobRunner;
+  readonly stop: () => boolean;
+  readonly show: (text: string) => void;
+  /** Progress of a campaign, in runs per second since the start. */
+  readonly campaign: (label: string) => Progress;
+}
+
+function stopwatch(): () => number {
+  const started = performance.now();
+  return () => Math.max(0.001, (performance.now() - started) / 1000);
+}
+
+export async function onWorkers<T>(
+  workers: number,
+  { signal, onStart, onProgress: show = () => {} }: Control,
+  work: (running: Running) => Promise<T>,
+): Promise<T> {
+  onStart?.();
+  const runner = workerPool(workers);
+  const seconds = stopwatch();
+  const campaign =
+    (label: string): Progress =>
+    ({ runs, of, events, violations }) => {
+      const rate = Math.round(runs / seconds());
+      show(`${label}: ${runs} of ${of} runs, ${rate} runs/s, ${events} events, ${violations} violations`);
+    };
+  try {
+    return await work({ runner, stop: () => signal?.aborted === true, show, campaign });
+  } finally {
+    await runner.close();
+  }
+}
+
+/** The event loop runs between two slices. The generator is sent `true` once the signal is aborted. */
+export async function inSlices<Slice, Result>(
+  slices: Generator<Slice, Result, boolean | undefined>,
+  format: (slice: Slice, seconds: number) => string,
+  { signal, onStart, onProgress }: Control,
+): Promise<{ readonly value: Result; readonly seconds: number }> {
+  onStart?.();
+  const seconds = stopwatch();
+  for (let slice = slices.next(); ; slice = slices.next(signal?.aborted === true)) {
+    if (slice.done === true) return { value: slice.value, seconds: seconds() };
+    onProgress?.(format(slice.value, seconds()));
+    await new Promise((resolve) => setImmediate(resolve));
+  }
+}
