@@ -2,7 +2,7 @@
 import { Command } from 'commander';
 import type { DatabaseChoice } from '../../runs/queue/database.ts';
 import { withPlanOptions } from '../options/campaign-plan.ts';
-import { withReporting, withWorkers } from '../options/shared-options.ts';
+import { typed, withReporting, withWorkers } from '../options/shared-options.ts';
 import type { CollectOptions } from './queue/collect.ts';
 import type { EnqueueOptions } from './queue/enqueue.ts';
 import type { WorkOptions } from './queue/work.ts';
@@ -54,8 +54,8 @@ Examples:
   finality campaign enqueue act.json --runs 8000000 --seed 7
   name=$(finality campaign enqueue act.json --runs 8000000 --seed random)`,
     )
-    .action(async (file: string, options: EnqueueOptions) => {
-      process.exitCode = await (await queue()).enqueue(file, options);
+    .action(async (file: string, { attempts }: EnqueueOptions, command: Command) => {
+      process.exitCode = await (await queue()).enqueue(file, { ...typed(command), attempts });
     });
 }
 

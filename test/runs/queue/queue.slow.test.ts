@@ -17,7 +17,7 @@ const root = fileURLToPath(new URL('../../..', import.meta.url));
 const strict = join(root, 'examples', 'invoice-strict.composite.json');
 const server = serverFolder();
 const title = `a queue${server === undefined ? ' (skipped: no initdb on the PATH, nor where Debian has it)' : ''}`;
-const PLAN = { runs: '', seed: '1', faults: 'main', draft: 'reference', minimum: '1', attempts: '5' };
+const PLAN = { attempts: '5' };
 
 let cwd = '';
 const children: ChildProcess[] = [];
@@ -95,7 +95,7 @@ describe.skipIf(server === undefined)(title, () => {
     const plan = [strict, '--runs', '16000', '--seed', 'queue'];
     const first = await begin([...COMMAND, 'campaign', 'enqueue', ...plan], database).ended;
     expect(first).toMatchObject({ code: 0, err: expect.stringContaining('8 blocks are waiting') });
-    const again = await here(() => enqueue(strict, { ...PLAN, runs: '16000', seed: 'queue', database }));
+    const again = await here(() => enqueue(strict, { ...PLAN, runs: 16000, seed: 'queue', database }));
     expect(again).toMatchObject({ code: 0, said: expect.stringContaining('nothing was added') });
     const name = first.out.trim();
 
@@ -130,7 +130,7 @@ describe.skipIf(server === undefined)(title, () => {
 
   it('what fails again and again is shown, never judged, and done once its reason is gone', async () => {
     const database = await postgres.create('failing');
-    const plan = { ...PLAN, runs: '4000', database };
+    const plan = { ...PLAN, runs: 4000, database };
     expect(await here(() => enqueue(strict, { ...plan, attempts: '1' }))).toMatchObject({ code: 0 });
     const [campaign] = await postgres.query('select name from finality.campaigns', 'failing');
     const name = String(campaign?.name);
@@ -162,7 +162,7 @@ describe.skipIf(server === undefined)(title, () => {
     const database = await postgres.create('restarted');
     const draft = join(cwd, 'mine.ts');
     writeFileSync(draft, `export default { extends: 'reference', machines: { child: (given) => given.machine } };`);
-    expect(await here(() => enqueue(strict, { ...PLAN, draft, runs: '8000', database }))).toMatchObject({ code: 0 });
+    expect(await here(() => enqueue(strict, { ...PLAN, draft, runs: 8000, database }))).toMatchObject({ code: 0 });
     rmSync(draft);
     const [campaign] = await postgres.query('select name from finality.campaigns', 'restarted');
     const worker = work(database);
@@ -183,7 +183,7 @@ describe.skipIf(server === undefined)(title, () => {
 
   it('workers of another release are refused, and nothing that they left is collected', async () => {
     const database = await postgres.create('releases');
-    expect(await here(() => enqueue(strict, { ...PLAN, runs: '10', database }))).toMatchObject({ code: 0 });
+    expect(await here(() => enqueue(strict, { ...PLAN, runs: 10, database }))).toMatchObject({ code: 0 });
     const [campaign] = await postgres.query('select name from finality.campaigns', 'releases');
     const name = String(campaign?.name);
     const other = mkdtempSync(join(root, '.built-'));
@@ -218,7 +218,7 @@ describe.skipIf(server === undefined)(title, () => {
         postgres.query(`select * from information_schema.columns where table_schema like 'finality%'`, `own_${name}`);
       const before = await columns();
       const refused = { code: 3, said: expect.stringContaining(`a schema ${name} that is not the queue's`) };
-      expect(await here(() => enqueue(strict, { ...PLAN, runs: '10', database }))).toMatchObject(refused);
+      expect(await here(() => enqueue(strict, { ...PLAN, runs: 10, database }))).toMatchObject(refused);
       expect(await columns()).toEqual(before);
     },
   );
@@ -244,7 +244,7 @@ describe.skipIf(server === undefined)(title, () => {
       /of version 7, and this release knows version 1/,
       async () => {
         const database = await postgres.create('newer');
-        await here(() => enqueue(strict, { ...PLAN, runs: '10', database }));
+        await here(() => enqueue(strict, { ...PLAN, runs: 10, database }));
         await postgres.query('update finality.version set number = 7', 'newer');
         return database;
       },
