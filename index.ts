@@ -20,9 +20,8 @@ export * as outputs from './model/machine/setup.ts';
 export { type Observation, observationSchema, traceJsonSchema } from './model/observation.ts';
 export type { Output } from './model/outputs.ts';
 export * from './model/protocol/definition.ts';
-export { CompositeJudge } from './properties/judge.ts';
 export { lint } from './properties/lint/index.ts';
-export { type Judgement, judgementFor, type Monitor, type Property, type PropertyId } from './properties/property.ts';
+export type { Monitor, PropertyId } from './properties/property.ts';
 export { PROPERTIES } from './properties/registry.ts';
 export type {
   CampaignResult,
@@ -34,6 +33,20 @@ export type {
 } from './properties/results/result.ts';
 export type { TraceResult } from './properties/results/trace-result.ts';
 export { type CheckVerdict, type PropertyVerdict, propertyVerdict } from './properties/results/verdict.ts';
+export {
+  CompiledDraft,
+  CompositeJudge,
+  type Judgement,
+  judgementFor,
+  judgeReplay,
+  lengthOf,
+  type Property,
+  type Run,
+  readFailure,
+  runTape,
+  searchCampaign,
+  shrink,
+} from './runs/compatibility.ts';
 export { InputError } from './runs/input-error.ts';
 export { LintError } from './runs/inputs/composite-file.ts';
 export { type CheckOptions, check, type TraceInput } from './runs/library/check.ts';
@@ -53,13 +66,12 @@ export { type Simulated, type SimulateOptions, simulate, traceOfRun } from './ru
 export type { RoleName, TargetInput } from './runs/library/target.ts';
 export { type Verification, type VerifyOptions, verify } from './runs/library/verify.ts';
 export { type Choices, SeededChoices, type Tape, TapeChoices } from './sims/run/choices.ts';
-export { judgeReplay } from './sims/run/failure.ts';
-export { cutAt, lengthOf, type Run, runTape } from './sims/run/run.ts';
-export { searchCampaign } from './sims/run/search.ts';
-export { shrink } from './sims/run/shrink.ts';
+export { cutAt } from './sims/run/run.ts';
+export type { System } from './sims/system.ts';
 export { type Act, actSchema } from './sims/systems/composite/act.ts';
 export { actOfDocument, profileOf } from './sims/systems/composite/act-of-document.ts';
-export { CompiledDraft } from './sims/systems/composite/compiled-draft.ts';
 export { SCENARIOS, type Scenario, scenarioSchema } from './sims/systems/composite/scenario.ts';
+export { CompositeSystem } from './sims/systems/composite/system.ts';
+export { readAnyFailure, systemNamed } from './sims/systems/index.ts';
 export { TraceCheck } from './sims/traces/trace-check.ts';
 export { workerPool } from './sims/workers/worker-pool.ts';

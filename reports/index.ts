@@ -31,6 +31,6 @@ export { mutationMatrixText } from './text/mutation-matrix.ts';
 export { mutationTableText } from './text/mutation-table.ts';
 export { partJson, partText } from './text/part.ts';
 export { missingText, type QueuedCampaign, queueJson, queueText } from './text/queued.ts';
-export { replayText } from './text/replay.ts';
+export { recordedText, replayText } from './text/replay.ts';
 export { traceText } from './text/trace.ts';
 export { verificationText } from './text/verification.ts';

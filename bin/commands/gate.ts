@@ -1,6 +1,6 @@
 /** `finality gate RUN… --policy FILE`: whether what was run is enough and holds, with every reason. */
 import { hostname } from 'node:os';
-import { isAbsolute, resolve } from 'node:path';
+import { dirname, isAbsolute, resolve } from 'node:path';
 import { Command } from 'commander';
 import {
   baselineSchema,
@@ -20,7 +20,7 @@ import {
   updated,
 } from '../../reports/index.ts';
 import { exitCodeOfDecision } from '../../runs/exit-code.ts';
-import { since } from '../../runs/fingerprints/asked-files.ts';
+import { otherFilesOf, since } from '../../runs/fingerprints/asked-files.ts';
 import { InputError, usageError } from '../../runs/input-error.ts';
 import { jsonFrom } from '../../runs/inputs/documents.ts';
 import { currentJob } from '../../runs/store/job.ts';
@@ -61,7 +61,7 @@ export function gateCommand(): Command {
       `
 The answer is no if
   - a required check is violated, and the baseline does not accept it;
-  - a run that the policy asks for is missing, was killed or refused, or is of another job or an older build;
+  - a run that the policy asks for is missing, was killed or refused, or is of another job, build or release;
   - something required was not exercised or not judged, or is no longer required;
   - a fact is less than the policy asks for, such as the number of runs;
   - an entry of the baseline has expired, or its check holds again.
@@ -82,15 +82,19 @@ Accept a failure for some time:
     --reason "the bank cannot release yet" --owner payments --expires 2027-03-31`,
     )
     .action((runs: readonly string[], options: GateOptions) => {
-      process.exitCode = gate(runsFrom(runs).map(asGiven), options);
+      process.exitCode = gate(
+        runsFrom(runs).map((run) => asGiven(run, options)),
+        options,
+      );
     });
 }
 
-function asGiven({ path, record }: NamedRecord): GivenRun {
-  const { changed, absent } = since(path, record);
+function asGiven({ path, record }: NamedRecord, { policy, writePolicy }: GateOptions): GivenRun {
+  const { changed, absent, otherRelease } = since(path, record);
+  const run = { path, record, otherRelease, otherFiles: otherFilesOf(record, dirname(writePolicy ?? policy ?? '')) };
   /** In a job the files may be gone because it cleaned up. Otherwise, where the run was on this machine, its build was removed. */
   const isRemoved = record.header.job === null && isFromHere(path);
-  return { path, record, changed: isRemoved ? [...changed, ...absent] : changed, absent: isRemoved ? [] : absent };
+  return { ...run, changed: isRemoved ? [...changed, ...absent] : changed, absent: isRemoved ? [] : absent };
 }
 
 const isFromHere = (path: string): boolean =>
@@ -100,11 +104,11 @@ const isFromHere = (path: string): boolean =>
  * Records that were not handed in and speak against one that was: a run of the same that did not hold, or a command that was refused. Without
  * them `latest`, or a file that `--events` wrote twice, would hide what the run before it found.
  */
-function withObjections(given: readonly GivenRun[], job: Job | null): readonly GivenRun[] {
+function withObjections(given: readonly GivenRun[], job: Job | null, options: GateOptions): readonly GivenRun[] {
   const paths = new Set(given.map(({ path }) => resolve(path)));
   const others = runsKept().flatMap((path): readonly GivenRun[] => {
     const read = paths.has(resolve(path)) ? undefined : readRun(path);
-    return read?.ok === true ? [asGiven({ path, record: read.value })] : [];
+    return read?.ok === true ? [asGiven({ path, record: read.value }, options)] : [];
   });
   const objections = others.filter(({ path, record }) => {
     /** A job that begins with `rm -rf .finality` leaves what earlier ones kept in the system's folder for temporary files. */
@@ -128,7 +132,16 @@ function gate(runs: readonly GivenRun[], options: GateOptions): number {
       const standing = standingOf(run, run.record.header.job);
       if (standing.kind !== 'counts') note(`a gate will not count this run: ${standing.why}`);
     }
-    writeOrSay(writePolicy, policyOf(judging.map(({ record }) => record)), dryRun);
+    const records = judging.map(({ record }) => record);
+    const elsewhere = judging.filter(({ otherFiles }) => otherFiles?.here.length !== 0).map(({ record }) => record);
+    writeOrSay(
+      writePolicy,
+      policyOf(
+        records,
+        elsewhere.filter(({ header }) => header.folder !== undefined),
+      ),
+      dryRun,
+    );
     return 0;
   }
   if (options.policy === undefined)
@@ -139,10 +152,10 @@ function gate(runs: readonly GivenRun[], options: GateOptions): number {
   const job = currentJob();
   const baseline = baselineFrom(
     options,
-    runs.filter((run) => standingOf(run, job).kind !== 'outdated'),
+    runs.filter((run) => standingOf(run, job).kind !== 'outdated' && run.otherRelease === undefined),
   );
   const today = dayFrom('--today', options.today ?? new Date().toISOString().slice(0, 10));
-  const decision = decided(policy, baseline, withObjections(runs, job), today, job);
+  const decision = decided(policy, baseline, withObjections(runs, job, options), today, job);
   print(options.json === true ? decisionJson(decision) : decisionText(decision, paint()));
   return dryRun ? 0 : exitCodeOfDecision(decision);
 }

@@ -8,6 +8,7 @@ import { jobOfParts, joined, type RunHeader, type RunUnit } from '../../reports/
 import { badInput, InputError, usageError } from '../../runs/input-error.ts';
 import { finishTest } from '../../runs/library/conformance.ts';
 import { type WorkerOptions, workersFrom } from '../../runs/library/work.ts';
+import { checkRelease, roleOfParts } from '../../runs/store/earlier-parts.ts';
 import { currentJob } from '../../runs/store/job.ts';
 import { OpenRun } from '../../runs/store/open-run.ts';
 import { refuseOverwriting } from '../../runs/store/results.ts';
@@ -41,11 +42,13 @@ export async function merge(names: readonly string[], options: MergeOptions): Pr
       const { role: name } = Object(header.plan) as { readonly role?: unknown };
       /** An unknown role is refused by the schema, which says where it stands. */
       const role = roleNamed(String(name)) ?? DEFAULT_ROLE;
+      checkRelease(header);
       const read = planSchemaOf(role).safeParse(header.plan);
       if (!read.success) throw new InputError(names[0] ?? '', problemsOf(read.error.issues, header.plan));
       refuseTwoVersions(role.name, units);
       const run = new OpenRun(header, options, units);
-      const sum = resultOfParts(role, read.data, run);
+      const records = parts.map(({ record }) => record);
+      const sum = resultOfParts(roleOfParts(role, read.data.suite, records), read.data, run);
       if (!('missing' in sum)) return show(finishTest(run, sum, { ...options, ...asCommand() }), options);
       throw badInput(`${sum.missing} are in none of the files; nothing was judged`);
     }

@@ -5,11 +5,11 @@ import { badInput, InputError } from '../../runs/input-error.ts';
 import { systemFrom } from '../../runs/inputs/subject.ts';
 import { runCampaign } from '../../runs/library/simulate.ts';
 import type { WorkerOptions } from '../../runs/library/work.ts';
+import { checkRelease, migratedCampaign, readPlanOf } from '../../runs/store/earlier-parts.ts';
 import { OpenRun, type RunPlace } from '../../runs/store/open-run.ts';
 import { blockKey, readBlock } from '../../sims/run/block-journal.ts';
 import { blocksOf } from '../../sims/run/parts.ts';
 import type { ReadPlan } from '../../sims/run/plan.ts';
-import { readAnyPlan } from '../../sims/systems/index.ts';
 import { type Output, runAndShow } from './conclude.ts';
 
 /** Blocks that were done elsewhere come to what they would have come to here. `source`: where they are from, as a person names it. */
@@ -20,11 +20,13 @@ export async function addUpCampaign(
   settings: Output & RunPlace & WorkerOptions,
   named: typeof systemFrom = systemFrom,
 ): Promise<number> {
-  const read = readAnyPlan(header.plan, (name, kind) => parsed(named(name, kind)));
+  checkRelease(header);
+  const read = readPlanOf(header, (name, kind) => parsed(named(name, kind)));
   if (!read.ok) throw new InputError(source, read.problems);
   refuseGaps(read.value, units);
-  const run = new OpenRun(header, settings, units);
-  return (await runAndShow(settings, (own) => runCampaign(read.value, run, { ...settings, ...own }))).exitCode;
+  const campaign = migratedCampaign(header, { ...read.value, units });
+  const run = new OpenRun(header, settings, campaign.units);
+  return (await runAndShow(settings, (own) => runCampaign(campaign, run, { ...settings, ...own }))).exitCode;
 }
 
 /** Refuses an incomplete record, because missing blocks would be run here, which can take hours. */

@@ -4,6 +4,7 @@
  * `provide()` or replace them.
  */
 import type { AnyStateMachine } from 'xstate';
+import { withoutVersion } from '../format-version.ts';
 import { type InputProblem, type Parsed, parsed, pointerOf, refused } from '../input.ts';
 import type { RoleMachine } from '../machine/setup.ts';
 import { CLAIM_NAMES, type ClaimName, isClaimName } from './claims.ts';
@@ -16,6 +17,8 @@ import { isSwitchName, SWITCH_NAMES, type Switches } from './switches.ts';
 export type MachineChange = (given: RoleMachine, rules: Rules) => AnyStateMachine | RoleMachine;
 
 export interface DraftDefinition {
+  /** Of the format of draft files; absent means 1. */
+  readonly version?: 1;
   /** `reference`, `published`, or any other draft name. */
   readonly extends: string;
   /** Readings of ambiguities; `finality list switches` shows all of them. */
@@ -36,7 +39,10 @@ const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
 /**
  * Checks every member of what a file exports. `onlySwitches`: the file is JSON, which cannot hold rules or machines.
  */
-export function readDefinition(value: unknown, onlySwitches = false): Parsed<DraftDefinition> {
+export function readDefinition(file: unknown, onlySwitches = false): Parsed<DraftDefinition> {
+  const content = withoutVersion(file, 'draft');
+  if (!content.ok) return content;
+  const { value } = content;
   if (!isObject(value)) {
     const where = onlySwitches
       ? 'hold one object, { "extends": "reference" }'

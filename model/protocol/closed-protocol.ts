@@ -3,6 +3,7 @@
  * it came from. Every transition says what it is, so properties and schedules need nothing from the author.
  */
 import { type AnyStateMachine, createMachine } from 'xstate';
+import { withoutVersion } from '../format-version.ts';
 import { type InputProblem, type Parsed, parsed, pointerOf } from '../input.ts';
 import type { ClosedMachine } from '../machine/closed-machine.ts';
 import { type Omission, omissionsOf, readLeftOut, without } from '../machine/omissions.ts';
@@ -30,7 +31,9 @@ const MOST_STATES = 1024;
 
 /** `omit`: the name of a piece that is left out. Problems name the place in the definition. */
 export function closedProtocol(value: unknown, omit?: string): Parsed<ClosedProtocol> {
-  const read = definitionSchema.safeParse(value);
+  const content = withoutVersion(value, 'protocol');
+  if (!content.ok) return content;
+  const read = definitionSchema.safeParse(content.value);
   if (!read.success) {
     const problems = read.error.issues.map(
       (issue): InputProblem => ({

@@ -70,6 +70,8 @@ export type ProtocolProperty = {
 );
 
 export interface ProtocolDefinition {
+  /** Of the format of protocol files; absent means 1. */
+  readonly version?: 1;
   readonly name: string;
   /** How many participants there are unless `--children` says otherwise. */
   readonly participants: number;

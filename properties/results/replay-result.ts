@@ -5,6 +5,8 @@ import { type Plain, propertyIdSchema } from './plain.ts';
 import { timelineSchema } from './timeline.ts';
 
 /** The result of replaying a failure file. */
+const stimuli = z.array(z.object({ at: z.int(), stimulus: z.string(), showed: z.array(z.string()) }));
+
 export const replayResultSchema = z.object({
   verdict: z.enum(['FIXED', 'STILL FAILS', 'DIVERGED']),
   id: z.string(),
@@ -26,9 +28,8 @@ export const replayResultSchema = z.object({
     .nullable()
     .describe('Where the replay left the recorded path. Steps count stimuli from 1.'),
   alsoViolated: z.array(propertyIdSchema).describe('Other properties that this schedule violates.'),
-  full: z
-    .array(z.object({ at: z.int(), stimulus: z.string(), showed: z.array(z.string()) }))
-    .describe('Every stimulus and its observations.'),
+  full: stimuli.describe('Every stimulus and its observations.'),
+  recorded: stimuli.optional().describe('If the replay diverged: the failure as its file has it.'),
   timeline: timelineSchema.optional(),
 });
 export type ReplayResult = Plain<typeof replayResultSchema>;

@@ -28,7 +28,7 @@ export function decided(
     isCommand(run) || standing.kind === 'counts' || isMerged(run, counting) ? [] : [{ run, standing }],
   );
   const asked = evidence.flatMap((each) => {
-    const found = runs.filter(({ record }) => isMeant(each, record));
+    const found = runs.filter((run) => isEvidence(each, run));
     const there = distinct(found);
     /** If enough runs are as large as required, additional smaller runs only have to hold. */
     const isEnough = distinct(found.filter((run) => shortfalls(each, run).length === 0)) >= each.runs;
@@ -40,12 +40,18 @@ export function decided(
     const runsThere = there === 0 ? 'no run' : `${there} of ${each.runs} runs`;
     const asked = `of kind ${each.kind}${facts.length === 0 ? '' : ` with ${facts.join(', ')}`}`;
     const old = aside.filter(({ run }) => isMeant(each, run.record)).map(({ standing }) => standing.why);
-    const why = old.length === 0 ? `${runsThere} ${asked}` : old.join('; ');
+    const elsewhere = runs
+      .filter((run) => isMeant(each, run.record) && !found.includes(run))
+      .map(
+        (run) =>
+          `${run.path} is about another ${otherFilesOf(each, run).join(', ')} than the one here: run it here, or name its folder in the policy`,
+      );
+    const why = [...old, ...elsewhere].join('; ') || `${runsThere} ${asked}`;
     return [...judged, { about: each.name, run: null, answer: 'missing', why } as const];
   });
   /** Runs that the policy does not ask for are judged too, because they were given to the gate. */
   const others = runs
-    .filter(({ record }) => !evidence.some((each) => isMeant(each, record)))
+    .filter((run) => !evidence.some((each) => isEvidence(each, run)))
     .flatMap((run) => ofRun(nothingAsked(run), run, baseline, today));
   const reasons = [
     ...asked,
@@ -63,6 +69,13 @@ export function decided(
   const answers = new Set(reasons.map(({ answer }) => answer));
   return { answer: answers.has('no') ? 'no' : answers.has('missing') ? 'missing' : 'yes', reasons };
 }
+
+const otherFilesOf = ({ facts }: Evidence, { otherFiles }: GivenRun): readonly string[] =>
+  (facts.folder === undefined ? otherFiles?.here : otherFiles?.inFolder) ?? [];
+
+/** The same command in another folder may test another program. */
+const isEvidence = (evidence: Evidence, run: GivenRun): boolean =>
+  isMeant(evidence, run.record) && otherFilesOf(evidence, run).length === 0;
 
 /**
  * Whether a killed run was completed by another one. Never true for a target, because its result depends on more than
@@ -122,13 +135,18 @@ function ofRunSetAside(run: GivenRun, standing: Standing, question: Question): r
       return isAsked || runs.some(({ record }) => isOfTheSame(run.record, record))
         ? []
         : [{ about, run: run.path, answer: 'missing', why: standing.why }];
+    case 'other release':
+      return runs.some(({ record }) => isOfTheSame(run.record, record)) ? [] : objectionsOf(run, baseline, today);
     case 'foreign':
-    case 'unidentified': {
-      const { end } = run.record;
-      if (end === null || end.conclusion === 'held') return [];
-      return ofRun(nothingAsked(run), run, baseline, today).filter(({ answer }) => answer !== 'yes');
-    }
+    case 'unidentified':
+      return objectionsOf(run, baseline, today);
   }
+}
+
+function objectionsOf(run: GivenRun, baseline: Baseline, today: string): readonly Reason[] {
+  const { end } = run.record;
+  if (end === null || end.conclusion === 'held') return [];
+  return ofRun(nothingAsked(run), run, baseline, today).filter(({ answer }) => answer !== 'yes');
 }
 
 /** Different runs only: the same record, given several times, counts once. */

@@ -84,7 +84,11 @@ export function isOfTheSame(a: RunRecord, b: RunRecord): boolean {
 }
 
 const hasFact = (record: RunRecord, name: string, value: string | number): boolean =>
-  factsOf(record).some((fact) => fact.name === name && String(fact.value) === String(value));
+  factsOf(record).some((fact) => fact.name === name && fits(fact, String(value)));
+
+/** Only the default list has several scenarios, and a later release may add more at its end. */
+const fits = ({ name, value }: Named, asked: string): boolean =>
+  String(value) === asked || (name === 'scenarios' && asked.includes(', ') && String(value).startsWith(`${asked}, `));
 
 /** A run that never ended has no facts yet; the plan of a test names the target. A test that names no role is one of a sink. */
 function factsOf({ header, about }: RunRecord): readonly Named[] {
@@ -101,11 +105,11 @@ const isRole = ({ name }: Named): boolean => name === 'role';
 
 const folderOf = ({ folder }: RunRecord['header']): string => folder ?? '.';
 
-/** The strictest policy that these runs satisfy. */
-export function policyOf(runs: readonly RunRecord[]): Policy {
+/** The strictest policy that these runs satisfy. `elsewhere`: runs that only their folder identifies. */
+export function policyOf(runs: readonly RunRecord[], elsewhere: readonly RunRecord[] = []): Policy {
   const evidence = new Map<string, Evidence>();
   const questions = new Map(runs.map((run) => [`${folderOf(run.header)} ${questionOf(run.header)}`, run]));
-  for (const asked of namingFolders([...questions.values()])) {
+  for (const asked of namingFolders([...questions.values()], elsewhere)) {
     const question = questionIn(asked);
     const before = evidence.get(question);
     evidence.set(question, before === undefined ? asked : both(before, asked));
@@ -116,13 +120,15 @@ export function policyOf(runs: readonly RunRecord[]): Policy {
 const questionIn = ({ kind, facts }: Evidence): string => JSON.stringify([kind, facts]);
 
 /** Services of a monorepo often run the same command, each in its own folder. The folder then identifies the run. */
-function namingFolders(runs: readonly RunRecord[]): readonly Evidence[] {
-  const all = runs.map((run) => ({ asked: evidenceOf(run), folder: folderOf(run.header) }));
-  return all.map(({ asked, folder }) => {
+function namingFolders(runs: readonly RunRecord[], elsewhere: readonly RunRecord[]): readonly Evidence[] {
+  const all = runs.map((run) => ({ run, asked: evidenceOf(run), folder: folderOf(run.header) }));
+  return all.map(({ run, asked, folder }) => {
     const isElsewhereToo = all.some(
       (other) => other.folder !== folder && questionIn(other.asked) === questionIn(asked),
     );
-    return isElsewhereToo ? { ...asked, name: `${asked.name} in ${folder}`, facts: { ...asked.facts, folder } } : asked;
+    return isElsewhereToo || elsewhere.includes(run)
+      ? { ...asked, name: `${asked.name} in ${folder}`, facts: { ...asked.facts, folder } }
+      : asked;
   });
 }
 

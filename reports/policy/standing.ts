@@ -11,14 +11,26 @@ export interface Since {
    * there.
    */
   readonly absent: readonly string[];
+  /** The release that made the run, if it is not this one. */
+  readonly otherRelease?: string | undefined;
 }
 
-export type GivenRun = NamedRecord & Since;
+/** Files of a run that was made in another folder, and that have other content where a policy means them. */
+export interface OtherFiles {
+  /** For a policy that names no folder: in the working directory of the gate, or else beside the policy. */
+  readonly here: readonly string[];
+  /** For a policy that names the folder of the run: in that folder of the gate's repository. */
+  readonly inFolder: readonly string[];
+}
+
+export type GivenRun = NamedRecord & Since & { readonly otherFiles?: OtherFiles };
 
 export type Standing =
   | { readonly kind: 'counts' }
   /** Its build is gone, so its results do not apply to the current one. */
   | { readonly kind: 'outdated'; readonly why: string }
+  /** Another release judged it. It cannot prove a pass, and its violations count until this release has judged the same. */
+  | { readonly kind: 'other release'; readonly why: string }
   /** It cannot prove a pass, but its violations may still apply. */
   | { readonly kind: 'foreign' | 'unidentified'; readonly why: string };
 
@@ -27,12 +39,17 @@ const MOST_NAMED = 4;
 const SOURCES = 'with --sources and the files that it consists of';
 
 /** `job`: the job of the gate. Outside of a job, a gate accepts records of every job. */
-export function standingOf({ path, record: { header }, changed }: GivenRun, job: Job | null): Standing {
+export function standingOf({ path, record: { header }, changed, otherRelease }: GivenRun, job: Job | null): Standing {
   if (changed.length > 0) {
     const more = changed.length > MOST_NAMED ? ` and ${changed.length - MOST_NAMED} more` : '';
     const why = `${changed.slice(0, MOST_NAMED).join(', ')}${more} ${changed.length === 1 ? 'has' : 'have'} changed since ${path}: run it again`;
     return { kind: 'outdated', why };
   }
+  if (otherRelease !== undefined)
+    return {
+      kind: 'other release',
+      why: `${path} is of finality ${otherRelease}, which judged other things: run it again`,
+    };
   if (job !== null && !isSameJob(header.job, job)) {
     const sources = header.build === 'unknown' && header.kind !== 'trace' ? `${SOURCES}, and ` : '';
     const why = `${path} is of ${jobText(header.job)}, and this is ${jobText(job)}: run it ${sources}in this job, or give both the same FINALITY_JOB`;

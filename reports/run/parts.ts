@@ -25,11 +25,13 @@ export function joined(parts: readonly NamedRecord[]): Joined {
     if (end === null) return problem('this part never ended', 'run it again with --resume');
     if (header.shard.of !== of)
       return problem(`this is a part of ${header.shard.of}, the first of ${of}`, 'leave it out');
-    if (questionOf(header) !== questionOf(whole))
+    if (releaseOf(header) !== releaseOf(whole))
       return problem(
-        `this is a part of another run than ${first.path}`,
-        'run all parts with the same options and release',
+        `this part is of finality ${releaseOf(header)}, and ${first.path} of ${releaseOf(whole)}`,
+        'run all parts with one release: releases differ in what they judge',
       );
+    if (questionOf(header) !== questionOf(whole))
+      return problem(`this is a part of another run than ${first.path}`, 'run all parts with the same options');
     return [];
   });
   if (refused.length > 0) return { ok: false, problems: refused };
@@ -50,6 +52,10 @@ export function joined(parts: readonly NamedRecord[]): Joined {
   }
   return { ok: true, header: whole, units: parts.flatMap(({ record }) => record.units) };
 }
+
+/** Two builds call themselves 0.1.0; the version of their records tells them apart. */
+const releaseOf = ({ release, migratedFrom }: RunHeader): string =>
+  migratedFrom === undefined ? release : `${release} (events version ${migratedFrom})`;
 
 const isSamePart = (a: RunRecord, b: RunRecord): boolean => a.header.shard?.index === b.header.shard?.index;
 

@@ -5,6 +5,7 @@
 import * as z from 'zod';
 import type { InputProblem } from '../../model/input.ts';
 import { type Check, CONCLUSIONS, checkSchema, recordText as text } from '../check.ts';
+import { headerFrom3, unitFrom3 } from './events-3.ts';
 import { BUILDS } from './identity.ts';
 import {
   EVENTS_FORMAT,
@@ -49,8 +50,13 @@ const headerSchema = z.strictObject({
     .nullable(),
 });
 
+/** Only release 0.1.0 wrote version 3. Its units have no digests, so no later release may claim that version. */
+const header3Schema = headerSchema
+  .omit({ job: true, folder: true, build: true })
+  .extend({ version: z.literal(3), release: z.literal('0.1.0') });
+
 const lineSchema = z.discriminatedUnion('event', [
-  z.strictObject({ event: z.literal('unit'), key: text, value: z.json(), digest: text }),
+  z.strictObject({ event: z.literal('unit'), key: text, value: z.json(), digest: text.optional() }),
   z.strictObject({ event: z.literal('interrupted') }),
   z.strictObject({ event: z.literal('about'), name: text, value: z.union([text, z.number()]) }),
   z.strictObject({ event: z.literal('check'), ...checkSchema.shape }),
@@ -136,19 +142,20 @@ export class RunReader {
         'this is not the events file of a run',
         'give a file from .finality/runs, or one that --events wrote',
       );
-    if (version !== EVENTS_VERSION)
+    if (version !== EVENTS_VERSION && version !== 3)
       return this.refuse(
-        `version ${JSON.stringify(version)} is not ${EVENTS_VERSION}`,
-        'read it with the release that wrote it',
+        `the record has version ${JSON.stringify(version)}, and this release reads versions 3 to ${EVENTS_VERSION}`,
+        'read it with the release that wrote it, or a later one',
       );
-    const result = headerSchema.safeParse(value);
+    const result = (version === 3 ? header3Schema : headerSchema).safeParse(value);
     if (!result.success) return this.refuse(reasonOf(result.error), 'restore the file as it was written');
     const { format: _, version: __, ...header } = result.data;
-    this.header = header;
+    this.header = 'job' in header ? header : headerFrom3(header);
     return true;
   }
 
-  private continues({ key, value }: RunUnit, digest: string): boolean {
+  private continues({ key, value }: RunUnit, digest: string | undefined): boolean {
+    if (this.header?.migratedFrom === 3) return digest === undefined;
     return digest === this.chain.next(JSON.stringify({ event: 'unit', key, value }));
   }
 
@@ -157,9 +164,11 @@ export class RunReader {
     switch (line.event) {
       case 'interrupted':
         return true;
-      case 'unit':
-        this.units.set(line.key, { key: line.key, value: line.value });
+      case 'unit': {
+        const unit = { key: line.key, value: line.value };
+        this.units.set(line.key, this.header?.migratedFrom === 3 ? unitFrom3(unit) : unit);
         return true;
+      }
       case 'about':
         this.about.push({ name: line.name, value: line.value });
         return true;

@@ -18,9 +18,15 @@ export function replayText(result: ReplayResult, paint: Paint, full: boolean): s
     ...(also === '' ? [] : labelled('also', LABEL, [`${also} ${paint.red('violated')} by the same schedule`])),
   ];
   const everything = full
-    ? ['', paint.bold('Every stimulus and its observations'), ...indented(fullLines(result))]
+    ? ['', paint.bold('Every stimulus and its observations'), ...indented(fullLines(result.full))]
     : [];
-  return [`${verdictWord(result, paint)} ${oneLine(id)}`, ...indented(lines), ...everything].join('\n');
+  const recorded = result.recorded === undefined ? [] : ['', recordedText(result.recorded, paint)];
+  return [`${verdictWord(result, paint)} ${oneLine(id)}`, ...indented(lines), ...recorded, ...everything].join('\n');
+}
+
+/** The steps in a failure file, for a failure that cannot be played again. */
+export function recordedText(recorded: ReplayResult['full'], paint: Paint): string {
+  return [paint.bold('The failure as it was recorded'), ...indented(fullLines(recorded))].join('\n');
 }
 
 function verdictWord({ verdict }: ReplayResult, paint: Paint): string {
@@ -69,7 +75,7 @@ function endLines(result: ReplayResult, paint: Paint): readonly string[] {
   }
 }
 
-function fullLines({ full }: ReplayResult): readonly string[] {
+function fullLines(full: ReplayResult['full']): readonly string[] {
   return full.flatMap(({ at, stimulus, showed }) => [
     `${String(at).padStart(LABEL - 3)} ms  ${oneLine(stimulus)}`,
     ...showed.map((line) => `${' '.repeat(LABEL + 4)}${oneLine(line)}`),

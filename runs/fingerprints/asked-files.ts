@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, realpathSync } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { actDigest } from '../../model/composite/digest.ts';
-import type { AskedFile, RunRecord, Since } from '../../reports/index.ts';
+import type { AskedFile, OtherFiles, RunRecord, Since } from '../../reports/index.ts';
 import { namesIn, readBytes } from '../files.ts';
 import { fileOfDraft } from '../inputs/drafts/draft-file.ts';
 import { RUNS } from '../store/run-folders.ts';
@@ -63,11 +63,29 @@ export function since(record: string, { header }: RunRecord): Since {
     !isChanged ? [] : isFolder(found) ? changesIn({ path, digest }, found, header.files) : [path],
   );
   const absent = now.filter(({ found }) => found === undefined).map(({ path }) => path);
-  /** Another release has other cases and properties: its verdict on the same files is unknown. */
-  const release = header.release === VERSION ? [] : [`finality ${header.release}`];
   return {
-    changed: [...new Set([...release, ...changed])],
+    changed: [...new Set(changed)],
     absent: absent.filter((path) => !changed.includes(removed(path))),
+    otherRelease: header.release === VERSION ? undefined : header.release,
+  };
+}
+
+/**
+ * Compares the files of a run with those that a policy means. A folder is asked only if it has the first file, which is
+ * the program or the document: a gate may also run in a folder that has none of them.
+ */
+export function otherFilesOf({ header }: RunRecord, policyFolder: string): OtherFiles {
+  const [first] = header.files;
+  const differingIn = (...folders: readonly string[]): readonly string[] => {
+    const folder = folders.find((each) => first !== undefined && existsSync(resolve(each, first.path)));
+    if (folder === undefined) return [];
+    return header.files.flatMap(({ path, digest }) =>
+      (digestOf(resolve(folder, path)) ?? digest) === digest ? [] : [path],
+    );
+  };
+  return {
+    here: differingIn('', policyFolder),
+    inFolder: differingIn(join(repositoryRoot() ?? '', header.folder ?? '')),
   };
 }
 

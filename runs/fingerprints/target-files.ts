@@ -1,6 +1,6 @@
 /**
  * The files that a target consists of, as far as its name tells: those of its command, and the program files that these mention. Where the
- * program itself is not among them (`python3 -m sink`, a container, a URL), nothing says which build it is, and only `--sources` can.
+ * program itself is not among them (an installed module, a container, a URL), nothing says which build it is, and only `--sources` can.
  */
 import { existsSync, realpathSync, statSync } from 'node:fs';
 import { dirname, extname, isAbsolute, join, normalize, relative, resolve, sep } from 'node:path';
@@ -53,7 +53,7 @@ export function filesOfTarget(target: string, start = ''): TargetFiles {
 
 /** The words that are a file, also as in `--config=sink.json`, and what they mention. */
 export function filesOfCommand(command: string): TargetFiles {
-  const words = wordsOf(command);
+  const words = withModuleFiles(wordsOf(command));
   const named = [...new Set(words.flatMap((word) => [word, word.replace(/^[^=]*=/, '')]))].filter(isOwn);
   const files = withMentioned(named);
   const program = programOf(words);
@@ -61,6 +61,23 @@ export function filesOfCommand(command: string): TargetFiles {
   const isFound = files.some((file) => !named.includes(file) && !isShell(file));
   const isKnown = program !== undefined && (!isShell(program) || (isFound && !startsElsewhere(textOf(program))));
   return { files, isKnown };
+}
+
+/** Python looks for `-m NAME` in the working directory first. If the module is there, its files stand for its name. */
+function withModuleFiles(words: readonly string[]): readonly string[] {
+  const at = words.indexOf('-m');
+  const [program = '', ...flags] = words.slice(0, at).filter((word) => !/^(?!PYTHONSAFEPATH)\w+=/.test(word));
+  const isPlain = /(^|\/)(python|pypy)[\d.]*$/.test(program) && flags.every((flag) => /^-[uBO]+$/.test(flag));
+  if (at === -1 || !isPlain) return words;
+  const names = (words[at + 1] ?? '').split('.');
+  const path = names.join('/');
+  const main = isFile(join(path, '__init__.py'))
+    ? [join(path, '__main__.py')]
+    : [`${path}.py`, join(path, '__main__.py')];
+  const file = main.find(isFile);
+  if (file === undefined) return words;
+  const packages = names.map((_, last) => join(...names.slice(0, last + 1), '__init__.py')).filter(isFile);
+  return [...words.slice(0, at), file, ...packages, ...words.slice(at + 2)];
 }
 
 /** Whether what a shell script comes to, at its end or by `exec`, is in no file of this machine. */

@@ -2,9 +2,9 @@
 import { type InputProblem, type Parsed, parsed, refused } from '../../model/input.ts';
 import type { Observation } from '../../model/observation.ts';
 import type { ReplayResult } from '../../properties/results/result.ts';
-import { replayText } from '../../reports/index.ts';
+import { PLAIN, recordedText, replayText } from '../../reports/index.ts';
 import { replayedWalk } from '../../sims/explorer/replayed-walk.ts';
-import { judgeReplay, replayResult } from '../../sims/run/failure.ts';
+import { failureMembers, judgeReplay, replayResult } from '../../sims/run/failure.ts';
 import { runTape } from '../../sims/run/run.ts';
 import { traceLines } from '../../sims/run/trace-lines.ts';
 import type { System } from '../../sims/system.ts';
@@ -38,7 +38,7 @@ export async function replay(failure: Input, options: ReplayOptions = {}): Promi
   const { path, json } = isPath(failure) ? failureJson(pathOf(failure)) : { path: undefined, json: parsed(failure) };
   const draft = options.draft === undefined ? undefined : draftGiven(options.draft);
   const played = json.ok ? playedAgain(json.value, draft) : json;
-  if (!played.ok) throw cannotReplay(path ?? 'the failure', played.problems);
+  if (!played.ok) throw cannotReplay(path ?? 'the failure', played.problems, json.ok ? json.value : undefined);
   const { system, result, trace } = played.value;
   const draftFiles = filesOfOptions({ draft: draft?.definition === undefined ? (draft?.name ?? '') : '' });
   const files = [...(path === undefined ? [] : [path]), ...draftFiles];
@@ -89,8 +89,12 @@ function playedAgain(value: unknown, draft: ReturnType<typeof draftGiven> | unde
   });
 }
 
-function cannotReplay(path: string, problems: readonly InputProblem[]): InputError {
+/** A failure that cannot be played is shown as its file has it, unless it only needs its draft to be named. */
+function cannotReplay(path: string, problems: readonly InputProblem[], file: unknown): InputError {
+  const recorded = failureMembers.recorded.safeParse(Object(file).recorded);
+  const shown =
+    recorded.success && problems[0]?.pointer !== '/draft' ? `\n\n${recordedText(recorded.data, PLAIN)}` : '';
   const error = new InputError(path, problems);
-  error.message = `CANNOT REPLAY\n${error.message}`;
+  error.message = `CANNOT REPLAY\n${error.message}${shown}`;
   return error;
 }

@@ -15,8 +15,9 @@ import type { BlockResult } from '../../sims/run/campaign.ts';
 import { type Block, blocksOf } from '../../sims/run/parts.ts';
 import type { ReadPlan, WholePlan } from '../../sims/run/plan.ts';
 import type { SentDraft, System } from '../../sims/system.ts';
-import { readAnyPlan, systemNamed, systemOf } from '../../sims/systems/index.ts';
+import { systemNamed, systemOf } from '../../sims/systems/index.ts';
 import { EXIT } from '../exit-code.ts';
+import { canAddUp, readPlanOf } from '../store/earlier-parts.ts';
 import { VERSION } from '../version.ts';
 import { type Database, DatabaseProblem, rowsOf } from './database.ts';
 import { QUEUE } from './tables.ts';
@@ -94,8 +95,8 @@ export async function plannedCampaign(database: Database, name: string): Promise
   for (const line of row.header.split('\n')) reader.read(line);
   const run = reader.end();
   const sent = run.ok ? run.value.units.find(({ key }) => key === DRAFT)?.value : undefined;
-  const read = run.ok ? readAnyPlan(run.value.header.plan, (name) => draftSent(name, sent)) : run;
-  if (run.ok && run.value.header.release !== VERSION)
+  const read = run.ok ? readPlanOf(run.value.header, (name) => draftSent(name, sent)) : run;
+  if (run.ok && !canAddUp(run.value.header))
     throw new DatabaseProblem(
       `${name} was enqueued by release ${run.value.header.release}, and this is ${VERSION}`,
       'use the same release on every machine: another one may come to other results',

@@ -36,6 +36,11 @@ export function killedRun(header: RunHeader, events: string | undefined): Killed
   const read = readRun(path, reader);
   if (!read.ok) throw new InputError(path, read.problems);
   const { header: then, units, end } = read.value;
+  /** Releases differ in what they judge, so one run never has the work of two. `keepDisplaced` keeps the record. */
+  if (then.release !== header.release && then.kind === header.kind) {
+    notice(`--resume: ${runName(path)} is of finality ${then.release}, which judged other things, so it begins anew`);
+    return undefined;
+  }
   if (!isSameRun(then, header))
     throw usageError(`--resume: ${path} is the record of another run; give it the same options, or another --events`);
   if (end !== null) {

@@ -9,7 +9,7 @@ import type { JsonObject, JsonValue } from '../../model/json/canonical-json.ts';
 import { TRACE_FORMAT, TRACE_VERSION } from '../../model/observation.ts';
 import type { Recovery } from '../../properties/results/recovery.ts';
 import { type Entry, lineFrom } from './entry.ts';
-import { isPlainEntry, traceLinesOf } from './plain-entry.ts';
+import { isPlainEntry, JOURNAL, traceLinesOf } from './plain-entry.ts';
 import { Sequence } from './sequence.ts';
 
 type Problem = Recovery['journal']['problems'][number];
@@ -137,13 +137,14 @@ export class Journal {
   }
 
   private header({ format, version }: JsonObject): void {
-    const canRead = format === TRACE_FORMAT && version === TRACE_VERSION;
+    const known = format === JOURNAL.format ? JOURNAL : { format: TRACE_FORMAT, version: TRACE_VERSION };
+    const canRead = format === known.format && version === known.version;
     this.part = { sequence: new Sequence(), firstAt: Number.POSITIVE_INFINITY, canRead };
     this.parts.push(this.part);
     if (canRead) return;
     const what = `${JSON.stringify(format)}, version ${JSON.stringify(version)}`;
     this.note(
-      `from here on the journal is ${what}; this release reads ${TRACE_FORMAT}, version ${TRACE_VERSION}`,
+      `from here on the journal is ${what}; this release reads ${known.format}, version ${known.version}`,
       null,
     );
   }

@@ -5,6 +5,9 @@
  */
 import type { JsonObject, JsonValue } from '../../model/json/canonical-json.ts';
 
+/** The optional first line. An entry has no version of its own, because orchestrators use that member for other things. */
+export const JOURNAL = { format: 'composite-finality/journal', version: 1 } as const;
+
 export const isPlainEntry = (value: JsonObject): boolean =>
   typeof value.saga === 'string' && typeof value.entry === 'string' && value.type === undefined;
 

@@ -3,7 +3,7 @@ import * as z from 'zod';
 import { type InputProblem, type Parsed, parsed, pointerOf, refused } from '../../model/input.ts';
 import type { AnyScenario, System } from '../system.ts';
 import { type Failure, failureMembers } from './failure.ts';
-import type { SystemKind } from './kind.ts';
+import type { Migration, SystemKind } from './kind.ts';
 
 export function failureSchemaOf<Act, Scenario extends AnyScenario>(kind: SystemKind<Act, Scenario>) {
   const { id, draft, steps, tape, recorded } = failureMembers;
@@ -29,7 +29,7 @@ export interface ReadFailure<Act = unknown, Scenario extends AnyScenario = AnySc
 const REMEDY = 'give a file that `finality sim` wrote';
 
 /** The kind of system whose format a failure file has. */
-export function kindOfFailure<Kind extends Pick<SystemKind, 'failureFile'>>(
+export function kindOfFailure<Kind extends Pick<SystemKind, 'failureFile' | 'migrations'>>(
   value: unknown,
   kinds: readonly Kind[],
 ): Parsed<Kind> {
@@ -41,12 +41,21 @@ export function kindOfFailure<Kind extends Pick<SystemKind, 'failureFile'>>(
     const known = kinds.map(({ failureFile }) => `"${failureFile.format}"`).join(' or ');
     return refused('/format', `the format is ${JSON.stringify(format)}, not ${known}`, REMEDY);
   }
-  if (version === kind.failureFile.version) return parsed(kind);
+  if (version === kind.failureFile.version || migrationOf(kind, version) !== undefined) return parsed(kind);
   return refused(
     '/version',
     `the file has version ${JSON.stringify(version)}, this release replays version ${kind.failureFile.version}`,
     'replay it with the release that wrote it, or search again',
   );
+}
+
+const migrationOf = ({ migrations }: Pick<SystemKind, 'migrations'>, version: unknown): Migration | undefined =>
+  typeof version === 'number' ? migrations?.[version] : undefined;
+
+/** The JSON of a failure file in the current version of its format. */
+function migrated(file: Parameters<Migration>[0], kind: Pick<SystemKind, 'migrations'>): unknown {
+  const migration = migrationOf(kind, file.version);
+  return migration === undefined ? file : migrated(migration(file), kind);
 }
 
 /** `named` finds a draft by its name; a caller that can read files finds those that are files too. */
@@ -57,7 +66,7 @@ export function readFailure<Act, Scenario extends AnyScenario>(
 ): Parsed<ReadFailure<Act, Scenario>> {
   const known = kindOfFailure(value, [kind]);
   if (!known.ok) return known;
-  const result = failureSchemaOf(kind).safeParse(value);
+  const result = failureSchemaOf(kind).safeParse(migrated(Object(value), kind));
   if (!result.success) {
     const problems = result.error.issues.map(
       (issue): InputProblem => ({

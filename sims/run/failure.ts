@@ -165,6 +165,7 @@ export function replayResult(failure: Failure, system: System, run: Run, replaye
       .filter((each) => each.property !== judged && system.isRequired(propertyOf(system, each.property)))
       .map((each) => each.property),
     full: recordedSteps(run, run.trace.length),
+    ...(replayed.verdict === 'DIVERGED' ? { recorded: [...failure.recorded] } : {}),
     ...(violation === undefined ? {} : { timeline: failureTimeline(system, run, violation) }),
   };
 }
@@ -174,6 +175,8 @@ export type Replayed =
   | { readonly verdict: 'STILL FAILS'; readonly violation: Violation }
   /** The harness itself went another way while the parties had not: no statement about the draft is possible. */
   | { readonly verdict: 'DIVERGED'; readonly step: number; readonly expected: string; readonly got: string };
+
+export type ReplayRules = Pick<System, 'properties' | 'isRequired' | 'ownsStimuli'>;
 
 /** Observations that the engine chooses: a difference in one of them is no reaction of a party. */
 const ENGINE: ReadonlySet<string> = new Set([
@@ -196,7 +199,11 @@ function isOfTheEngine(line: string): boolean {
  * a change of the thing judged, so the verdict on the property counts; a different stimulus while all reactions were the
  * same is a change of the harness or of the file.
  */
-export function judgeReplay(failure: Failure, system: System, run: Run): Replayed {
+export function judgeReplay(
+  failure: Pick<Failure, 'property' | 'recorded'>,
+  system: ReplayRules,
+  run: Pick<Run, 'trace' | 'steps' | 'violations'>,
+): Replayed {
   const now = recordedSteps(run, run.trace.length);
   for (const [index, then] of failure.recorded.entries()) {
     const step = now[index];

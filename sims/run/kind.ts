@@ -4,10 +4,15 @@ import type { InputProblem, Parsed } from '../../model/input.ts';
 import type { PropertyId } from '../../properties/property.ts';
 import type { AnyScenario, System } from '../system.ts';
 
+type Members = Readonly<Record<string, unknown>>;
+export type Migration = (file: Members) => Members;
+
 export interface SystemKind<Act = unknown, Scenario extends AnyScenario = AnyScenario> {
   /** In plans: what kind of act they are about. */
   readonly name: 'composite' | 'delegated task' | 'protocol' | 'saga';
   readonly failureFile: System['failureFile'];
+  /** By earlier version of the failure file: turns its JSON into that of the next version. */
+  readonly migrations?: Readonly<Record<number, Migration>>;
   readonly act: z.ZodType<Act>;
   readonly scenario: z.ZodType<Scenario>;
   /** Null if each system of the kind has properties of its own. */

@@ -4,9 +4,9 @@ import { describe, expect, test, vi } from 'vitest';
 import { commandLine } from '../../bin/options/command-line.ts';
 import { COMMANDS } from '../../bin/options/command-list.ts';
 import { roleNamed } from '../../conformance/roles/index.ts';
+import { RELEASES } from './stored.ts';
 import { actionNames, exportedNames, flagsOf, keysOfResults, namesPrinted, type Surface } from './surface.ts';
 
-const RELEASES = ['9d641e7'];
 const ENTRY_POINTS: Readonly<Record<string, string>> = { '.': 'index.ts', './a2a': 'model/delegation/extension.ts' };
 
 const inRepository = (path: string): URL => new URL(`../../${path}`, import.meta.url);
@@ -46,6 +46,21 @@ describe.each(RELEASES)('what %s offered is still there', (release) => {
     expect(gone(names, [...exportedNames(file), ...(await exportedValues(file))])).toEqual([]);
   });
 
+  test('the programs up to this release import every export', () => {
+    const programs = RELEASES.slice(0, RELEASES.indexOf(release) + 1).map((each) =>
+      readFileSync(new URL(`${each}/program.test.ts`, import.meta.url), 'utf8'),
+    );
+    const imported =
+      programs
+        .flatMap((text) => text.match(/^import \{[^}]*\}/gm) ?? [])
+        .join()
+        .match(/\w+/g) ?? [];
+    const names = Object.values(surface.exports)
+      .flat()
+      .filter((name) => !name.startsWith('value '));
+    expect(gone(names, imported)).toEqual([]);
+  });
+
   test.each(Object.entries(surface.flags))('the flags of %s', async (name, flags) => {
     const words = name.split(' ');
     const { command } = commandLine(words);
@@ -55,9 +70,14 @@ describe.each(RELEASES)('what %s offered is still there', (release) => {
       commandLine([...words, ...flag.split(' ')])
         .command.slice(command.length)
         .join(' ');
-    const now = loaded && flagsOf(loaded)[today];
+    const all = loaded === undefined ? {} : flagsOf(loaded);
+    /** The role after `test` was a subcommand, and is an argument now. */
+    const now = all[today] ?? (today === 'test sink' ? all.test : undefined);
     expect(now).toBeDefined();
-    expect(gone(flags.map(inTodaysWords), now)).toEqual([]);
+    /** A flag that lists no choices any more checks its value itself. */
+    const isFree = (flag: string): boolean =>
+      flag.includes('=') && !now?.some((each) => each.startsWith(flag.replace(/=.*/, '=')));
+    expect(gone(flags.map(inTodaysWords), now).filter((flag) => !isFree(flag))).toEqual([]);
   });
 
   test.each(Object.entries(surface.cases))('the cases of the role %s', (role, ids) => {

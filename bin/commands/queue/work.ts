@@ -205,7 +205,7 @@ async function refuseOtherReleases(presence: Presence): Promise<void> {
   if (open.length === 0 || open.includes(VERSION)) return;
   throw new DatabaseProblem(
     `what is open was enqueued by release ${open.join(' and ')}, and this is ${VERSION}`,
-    'use the same release on every machine: another one may come to other results',
+    'finish it with that release, which this one can collect, or enqueue it again with this one',
     undefined,
     EXIT.badInput,
   );

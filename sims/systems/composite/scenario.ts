@@ -4,6 +4,7 @@
  * benign. Durations are in thousandths of the act's smallest TTL, so that one scenario fits acts of every time scale.
  */
 import * as z from 'zod';
+import { OPTIONAL_VERSION, withoutVersion } from '../../../model/format-version.ts';
 import type { InputProblem, Parsed } from '../../../model/input.ts';
 import { parsed, pointerOf, refused } from '../../../model/input.ts';
 import { MENU } from '../../run/choices.ts';
@@ -21,6 +22,8 @@ export type Faults = z.infer<typeof faultsSchema>;
 export const FAULT_CLASSES: readonly FaultKey[] = SIMULATED.map(({ key }) => key);
 
 export const scenarioSchema = z.strictObject({
+  /** Of the format of scenario files. `readScenario` removes it, so it changes no plan and no id. */
+  version: z.literal(OPTIONAL_VERSION).optional(),
   name: z.string().min(1).max(320),
   about: z.string().max(256),
   /** How many composites with the same sinks run at the same time. With one, mix-ups between composites cannot show. */
@@ -225,7 +228,9 @@ const SHARING = (['message', 'log access', 'prepare'] as const).map((place) =>
 
 /** Checks a scenario from outside. The weights that share a place must leave room for the benign choice. */
 export function readScenario(value: unknown): Parsed<Scenario> {
-  const result = scenarioSchema.safeParse(value);
+  const content = withoutVersion(value, 'scenario');
+  if (!content.ok) return content;
+  const result = scenarioSchema.safeParse(content.value);
   if (!result.success) {
     const problems = result.error.issues.map(
       (issue): InputProblem => ({

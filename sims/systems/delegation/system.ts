@@ -12,7 +12,7 @@ import { type Parsed, parsed } from '../../../model/input.ts';
 import type { Observation } from '../../../model/observation.ts';
 import { judgementFor, type Property } from '../../../properties/property.ts';
 import { DELEGATION_PROPERTIES } from '../../../properties/registry.ts';
-import type { SystemKind } from '../../run/kind.ts';
+import type { Migration, SystemKind } from '../../run/kind.ts';
 import type { Recorder } from '../../run/recorder.ts';
 import type { System } from '../../system.ts';
 import { canComeUpIn } from './can-come-up.ts';
@@ -22,6 +22,14 @@ import { type DelegationScenario, delegationScenarioSchema } from './scenario.ts
 import { DelegationSimulator } from './simulator.ts';
 
 const FAILURE_FILE = { format: 'composite-finality/task-failure', version: 2 } as const;
+
+/** Version 1 called the act `delegation`, and no organization left in its scenarios. */
+const fromVersion1: Migration = ({ delegation, scenario, ...file }) => ({
+  ...file,
+  version: 2,
+  act: delegation,
+  scenario: { organizationLeaves: false, ...Object(scenario) },
+});
 
 const delegationSchema: z.ZodType<Delegation> = z.strictObject({
   taskId: z.string().min(1).max(128),
@@ -120,6 +128,7 @@ export class DelegationSystem implements System<Delegation, DelegationScenario> 
 export const DELEGATION: SystemKind<Delegation, DelegationScenario> = {
   name: 'delegated task',
   failureFile: FAILURE_FILE,
+  migrations: { 1: fromVersion1 },
   act: delegationSchema,
   scenario: delegationScenarioSchema,
   propertyIds: DELEGATION_PROPERTY_NAMES,

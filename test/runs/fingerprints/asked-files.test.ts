@@ -38,7 +38,7 @@ test('a record is of files as they were: changed, gone, and the same with the li
   const record = recordOf(text, binary, gone);
   expect(since('a.ndjson', record)).toEqual({ changed: [], absent: [] });
   const older = { ...record, header: { ...record.header, release: '0.0.9' } };
-  expect(since('a.ndjson', older).changed).toEqual(['finality 0.0.9']);
+  expect(since('a.ndjson', older)).toEqual({ changed: [], absent: [], otherRelease: '0.0.9' });
   write('act.json', '{\r\n}\r\n');
   write('sink.jar', '\0\r\n');
   rmSync(join(folder, 'gone.json'));

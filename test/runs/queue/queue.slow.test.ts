@@ -11,6 +11,7 @@ import { collect, enqueue, status } from '../../../bin/commands/queue/index.ts';
 import { InputError } from '../../../runs/input-error.ts';
 import { VERSION } from '../../../runs/version.ts';
 import { COMMAND } from '../../command.ts';
+import { storedFiles } from '../../released/stored.ts';
 import { PASSWORD, Postgres, serverFolder } from './postgres.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
@@ -207,6 +208,27 @@ describe.skipIf(server === undefined)(title, () => {
     await postgres.query(`update finality.campaigns set header = replace(header, ${from}, ${to})`, 'releases');
     const refused = { code: 65, said: expect.stringContaining('was enqueued by release 0.0.9') };
     expect(await here(() => collect(name, { database }))).toMatchObject(refused);
+  });
+
+  it('a campaign of 930e9c1 is collected, and refused at once by a worker', async () => {
+    const database = await postgres.create('earlier');
+    await here(() => enqueue(strict, { ...PLAN, runs: '4000', database }));
+    const [campaign] = await postgres.query('select name from finality.campaigns', 'earlier');
+    const shards = [1, 2].map((index) => {
+      const text = storedFiles('930e9c1').get(`records/shard-${index}.events.ndjson`) ?? '';
+      return text.split('\n', 2).map((line) => JSON.parse(line));
+    });
+    const quoted = (value: unknown) => `$json$${JSON.stringify(value)}$json$`;
+    const header = quoted({ ...shards[0]?.[0], shard: null });
+    await postgres.query(`update finality.campaigns set release = '0.1.0', header = ${header}`, 'earlier');
+    expect(await work(database).ended).toMatchObject({ code: 65, err: expect.stringContaining('release 0.1.0') });
+    for (const [, { value }] of shards)
+      await postgres.query(
+        `insert into finality.blocks values ('${campaign?.name}', ${value.from}, ${quoted(value)})`,
+        'earlier',
+      );
+    const collected = await begin([...COMMAND, 'campaign', 'collect', String(campaign?.name)], database).ended;
+    expect(collected).toMatchObject({ code: 0, out: expect.stringContaining('30 of 30 required checks held') });
   });
 
   it.each(['finality', 'finality_queue'])(

@@ -118,3 +118,14 @@ describe('the journal that an orchestrator keeps for itself', () => {
     expect(sagas[0]?.needs[0]).toMatchObject({ kind: 'closed without proof' });
   });
 });
+
+test("an orchestrator's own journal may begin with its version, and a later one is not read", () => {
+  const intent = JSON.stringify({ saga: 'S-17', at: 1, entry: 'intent', step: 'payment', version: 7 });
+  const withHeader = (version: number) =>
+    seen([journalOf([JSON.stringify({ format: 'composite-finality/journal', version }), intent])]);
+  expect(withHeader(1)).toEqual(seen([journalOf([intent])]));
+  expect(withHeader(2).entries).toBe(0);
+  expect(withHeader(2).journal.problems[0]?.reason).toContain(
+    'this release reads composite-finality/journal, version 1',
+  );
+});

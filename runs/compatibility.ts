@@ -1,0 +1,188 @@
+/**
+ * The exports whose form has changed since the first release. Each accepts both forms and calls the current code, so
+ * only `index.ts` imports this file.
+ */
+import { type Draft, parseDraft } from '../model/composite/draft.ts';
+import { REFERENCE_SWITCHES, type Switches } from '../model/composite/switches.ts';
+import { type Parsed, parsed } from '../model/input.ts';
+import type { Observation } from '../model/observation.ts';
+import { CompositeJudge as Judge } from '../properties/judge.ts';
+import * as properties from '../properties/property.ts';
+import { ALL_PROPERTIES } from '../properties/registry.ts';
+import type { CampaignPlan } from '../sims/run/campaign.ts';
+import * as failures from '../sims/run/failure.ts';
+import { readFailure as readFailureOf } from '../sims/run/failure-file.ts';
+import * as runs from '../sims/run/run.ts';
+import type { RunJobs } from '../sims/run/run-jobs.ts';
+import * as search from '../sims/run/search.ts';
+import * as shrinking from '../sims/run/shrink.ts';
+import type { AnyScenario, System } from '../sims/system.ts';
+import type { Act } from '../sims/systems/composite/act.ts';
+import { CompiledDraft as Compiled } from '../sims/systems/composite/compiled-draft.ts';
+import { isRequired } from '../sims/systems/composite/required.ts';
+import type { Scenario } from '../sims/systems/composite/scenario.ts';
+import { COMPOSITE, CompositeSystem } from '../sims/systems/composite/system.ts';
+
+/** Members of a judgement that repeat one of its `readings`. */
+const READINGS = {
+  decisionTrust: 'decision_trust',
+  stalledState: 'stalled_state',
+  effectDef: 'effect_def',
+  contained: 'contained',
+  optionalWhen: 'optional_when',
+  profile: 'profile',
+  quorumOutcome: 'quorum_outcome',
+} as const;
+const MEMBERS = Object.keys(READINGS) as readonly (keyof typeof READINGS)[];
+
+type FlatJudgement = { readonly [Name in keyof typeof READINGS]: Switches[(typeof READINGS)[Name]] } & {
+  readonly assumesA7: boolean;
+};
+
+export interface Judgement extends properties.Judgement, FlatJudgement {}
+
+export interface Property extends Omit<properties.Property, 'monitor'> {
+  readonly monitor: (judgement: Judgement) => properties.Monitor<unknown, unknown>;
+}
+
+/** The readings that flat members were copied from. A flat member that differs from these was set by the caller. */
+const flattened = new WeakSet<Switches>();
+
+function withFlatMembers(judgement: properties.Judgement): Judgement {
+  const readings = { ...judgement.readings };
+  flattened.add(readings);
+  const flat = Object.fromEntries(MEMBERS.map((name) => [name, readings[READINGS[name]]]));
+  return { ...judgement, ...flat, assumesA7: readings.A7 === 'on', readings } as Judgement;
+}
+
+export function judgementFor(readings: Switches, witness?: properties.Witness): Judgement {
+  return withFlatMembers(properties.judgementFor(readings, witness));
+}
+
+/** Flat members count unless the caller has given `readings` of its own. */
+function withReadings(given: properties.Judgement | FlatJudgement): properties.Judgement {
+  if ('readings' in given && !(flattened.has(given.readings) && 'assumesA7' in given)) return given;
+  const flat = given as FlatJudgement;
+  const base = 'readings' in given ? given : properties.judgementFor(REFERENCE_SWITCHES);
+  const set = Object.fromEntries(MEMBERS.map((name) => [READINGS[name], flat[name]]));
+  return { ...base, readings: { ...base.readings, ...set, A7: flat.assumesA7 ? 'on' : 'off' } };
+}
+
+/** The monitor of a caller's own property gets a judgement with both sets of members. */
+const adapted = (property: Property): properties.Property =>
+  ALL_PROPERTIES.find((each) => each === property) ?? {
+    ...property,
+    monitor: (judgement) => property.monitor(withFlatMembers(judgement)),
+  };
+
+/** Judges share their monitors by the identity of their arguments, so each argument is converted once. */
+function once<From extends object, To>(convert: (from: From) => To): (from: From) => To {
+  const known = new WeakMap<From, To>();
+  return (from) => known.get(from) ?? (known.set(from, convert(from)).get(from) as To);
+}
+const allAdapted = once((list: readonly Property[]) => list.map(adapted));
+const judgementOf = once(withReadings);
+
+export class CompositeJudge extends Judge {
+  constructor(list: readonly Property[], judgement: properties.Judgement | FlatJudgement) {
+    super(allAdapted(list), judgementOf(judgement));
+  }
+}
+
+export class CompiledDraft extends Compiled {
+  constructor(draft: Draft, list: readonly Property[]) {
+    super(draft, allAdapted(list));
+  }
+}
+
+/** A compiled draft is judged by the properties that it was compiled with. */
+class CompiledSystem extends CompositeSystem {
+  override readonly properties: readonly properties.Property[];
+  private readonly given: Compiled;
+
+  constructor(compiled: Compiled) {
+    super(compiled.draft);
+    this.given = compiled;
+    this.properties = compiled.monitors.map(({ property }) => property);
+  }
+
+  override get compiled(): Compiled {
+    return this.given;
+  }
+}
+
+/** The first release took a draft where a system is taken now; the act and the scenario are then a composite's. */
+function systemOf<A, S extends AnyScenario>(given: System<A, S> | Compiled | Draft): System<A, S> {
+  if ('simulation' in given) return given;
+  const system = given instanceof Compiled ? new CompiledSystem(given) : new CompositeSystem(given);
+  return system as unknown as System<A, S>;
+}
+
+export type Run<A = Act, S extends AnyScenario = Scenario> = runs.Run<A, S>;
+
+export function runTape<A = Act, S extends AnyScenario = Scenario>(
+  system: System<A, S> | Compiled,
+  act: A,
+  scenario: S,
+  tape: runs.Start['tape'],
+): Run<A, S> {
+  return runs.runTape(systemOf(system), act, scenario, tape);
+}
+
+export function shrink<A = Act, S extends AnyScenario = Scenario>(
+  system: System<A, S> | Compiled,
+  start: runs.Start<A, S>,
+  property: properties.PropertyId,
+  polish: boolean,
+  budget?: number,
+): shrinking.Counterexample<A, S> | undefined {
+  return shrinking.shrink(systemOf(system), start, property, polish, budget);
+}
+
+interface Searched<A, S extends AnyScenario> extends search.Searched {
+  readonly found: readonly search.FoundFailure<A, S>[];
+}
+
+export function searchCampaign<A = Act, S extends AnyScenario = Scenario>(
+  runner: RunJobs,
+  system: System<A, S> | Draft,
+  plan: CampaignPlan<A, S>,
+  count: number,
+  minimum: number,
+  options?: search.CampaignOptions<A, S>,
+): Promise<Searched<A, S>> {
+  return search.searchCampaign(runner, systemOf(system), plan, count, minimum, options) as Promise<Searched<A, S>>;
+}
+
+export function judgeReplay(
+  failure: Pick<failures.Failure, 'property' | 'recorded'>,
+  system: failures.ReplayRules | Pick<Draft, 'switches'>,
+  run: Pick<Run, 'trace' | 'steps' | 'violations'>,
+): failures.Replayed {
+  if ('isRequired' in system) return failures.judgeReplay(failure, system, run);
+  return failures.judgeReplay(
+    failure,
+    { properties: ALL_PROPERTIES, isRequired: (each) => isRequired(each, system) },
+    run,
+  );
+}
+
+/** `children`: their number, or the act that has them. */
+export function lengthOf(
+  cut: readonly Observation[],
+  children: number | { readonly children: { readonly length: number } },
+): runs.Length {
+  return runs.lengthOf(cut, typeof children === 'number' ? children : children.children.length);
+}
+
+/** Reads the failure file of a composite. `readAnyFailure` reads those of all systems. */
+export function readFailure(
+  value: unknown,
+  draftNamed: (name: string) => Parsed<Draft> = parseDraft,
+): Parsed<{ readonly failure: failures.Failure<Act, Scenario>; readonly draft: Draft }> {
+  const read = readFailureOf(value, COMPOSITE, (name) => {
+    const draft = draftNamed(name);
+    return draft.ok ? parsed(new CompositeSystem(draft.value)) : draft;
+  });
+  return read.ok ? parsed({ failure: read.value.failure, draft: (read.value.system as CompositeSystem).draft }) : read;
+}

@@ -1,0 +1,201 @@
+/** What the releases stored opens whole, and is never taken for a pass of this release. */
+import { cpSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, describe, expect, test } from 'vitest';
+import { openedFailure } from '../../bin/commands/explore/opened-failure.ts';
+import { formatted, PLAIN, RUN_FORMATS, type RunRecord } from '../../reports/index.ts';
+import { runFrom } from '../../runs/store/run-file.ts';
+import { VERSION } from '../../runs/version.ts';
+import { judgeReplay } from '../../sims/run/failure.ts';
+import { runTape } from '../../sims/run/run.ts';
+import { readAnyFailure, systemNamed } from '../../sims/systems/index.ts';
+import { type Folder, folder } from '../bin/folder.ts';
+import { byLevel } from '../level.ts';
+import { ASSETS } from '../reports/html/assets.ts';
+import { RELEASES, type Release, storedFiles, unpack } from './stored.ts';
+import { keysOfValue } from './surface.ts';
+
+const folders = { '930e9c1': folder(), '9d641e7': folder() } satisfies Record<Release, Folder>;
+for (const release of RELEASES) unpack(release, folders[release].path);
+afterAll(() => {
+  for (const release of RELEASES) folders[release].remove();
+});
+
+const MEANS = {
+  paint: PLAIN,
+  clauseText: () => undefined,
+  clausesOf: () => [],
+  meaningOf: () => undefined,
+  pageAssets: () => ASSETS,
+};
+
+const records = (...names: readonly string[]): readonly string[] =>
+  names.map((name) => `records/${name}.events.ndjson`);
+const verdicts = ({ checks }: RunRecord): readonly string[] =>
+  checks.filter(({ required }) => required).map(({ name, verdict }) => `${name} ${verdict}`);
+
+/** The command in a folder, and the files that it finds there. */
+function inFolderOf(release: Release) {
+  const { path, finality, written } = folders[release];
+  return {
+    path,
+    written,
+    run: (line: string, ...more: readonly string[]) => finality([...line.split(' '), ...more]),
+    json: (name: string) => JSON.parse(readFileSync(join(path, name), 'utf8')),
+    record: (name: string): RunRecord => runFrom(join(path, name)).record,
+  };
+}
+
+describe.each(RELEASES)('the files of %s', (release) => {
+  const { path, run, json, record } = inFolderOf(release);
+  const files = [...storedFiles(release)];
+  const named = (pattern: RegExp) => files.filter(([name]) => pattern.test(name));
+  const keysGone = (name: string, out: string) =>
+    keysOfValue(json(name)).filter((key) => !keysOfValue(JSON.parse(out)).includes(key));
+
+  test.each(named(/\.events\.ndjson$/))('%s has all its facts and checks, in every format', (name, text) => {
+    const lines = text
+      .trimEnd()
+      .split('\n')
+      .map((line) => JSON.parse(line));
+    const stored = (kind: string) => lines.filter(({ event }) => event === kind).map(({ event: _, ...rest }) => rest);
+    const { record: read, envelope } = runFrom(join(path, name));
+    expect([read.about, read.checks, read.units.length]).toEqual([
+      stored('about'),
+      stored('check'),
+      stored('unit').length,
+    ]);
+    for (const format of RUN_FORMATS) {
+      const report = formatted(format, read, envelope, MEANS);
+      if (format !== 'annotations') expect(report, format).not.toBe('');
+    }
+  });
+
+  test.each(named(/^failures\/(?!sink|AGREEMENT|PROMISE).*\.json$/))('%s still fails in the same way', (_, text) => {
+    const read = readAnyFailure(JSON.parse(text));
+    if (!read.ok) throw new Error(JSON.stringify(read.problems));
+    const { failure, system } = read.value;
+    const replayed = judgeReplay(failure, system, runTape(system, failure.act, failure.scenario, failure.tape));
+    expect(replayed).toMatchObject({ verdict: 'STILL FAILS', violation: { property: failure.property } });
+  });
+
+  test('a failure of a composite opens in explore', () => {
+    const opened = openedFailure(json('failures/T1-c2c5da166d.json'), systemNamed);
+    expect(opened.ok && opened.value.origin).toContain('This is the failure T1-c2c5da166d.');
+  });
+
+  test('the shards of a campaign add up to what that release judged', () => {
+    const { code, err } = run('runs merge --workers 1 --events whole', ...records('shard-1', 'shard-2'));
+    expect([code, err]).toEqual([0, expect.stringContaining('the parts are of finality 0.1.0')]);
+    const whole = record('whole');
+    expect(whole.header.release).toBe('0.1.0');
+    expect(verdicts(whole)).toEqual(verdicts(record('records/sim-held.events.ndjson')));
+    const closures = (shard: RunRecord): number => Object(shard.units[0]?.value).exercised.at(-1);
+    const sum = records('shard-1', 'shard-2').reduce((all, name) => all + closures(record(name)), 0);
+    expect(whole.checks.find(({ name }) => name === 'T2 of C16')?.why.replaceAll(',', '')).toContain(` ${sum} `);
+  });
+
+  test('the shards of a sink add up to what that release judged', () => {
+    expect(run('runs merge --events sink', ...records('sink-shard-1', 'sink-shard-2')).code).toBe(1);
+    const then = runFrom(join(folders['930e9c1'].path, 'records/sink-merged.events.ndjson')).record;
+    expect(verdicts(record('sink'))).toEqual(verdicts(then));
+    const suite = ({ about }: RunRecord) => about.find(({ name }) => name === 'suite');
+    expect(suite(record('sink'))).toEqual(suite(record('records/sink-shard-1.events.ndjson')));
+  });
+
+  test('the gate reads the records, and asks for runs of this release', () => {
+    const { code, out } = run('gate --json --policy policy.json', ...records('sim-held', 'lint', 'sink-held'));
+    const reasons = Array(3).fill({ answer: 'missing', why: expect.stringContaining('is of finality 0.1.0') });
+    expect([code, JSON.parse(out), keysGone('json/gate.json', out)]).toMatchObject([2, { reasons }, []]);
+  });
+
+  if (byLevel({ run: release === '930e9c1', full: true })) {
+    test('runs are listed and compared', () => {
+      cpSync(join(path, 'records'), join(path, '.finality', 'runs'), { recursive: true });
+      const listed: readonly { kind: string }[] = JSON.parse(run('runs list --json').out);
+      expect(listed.length).toBeGreaterThanOrEqual(named(/\.events\.ndjson$/).length);
+      expect(listed.filter(({ kind }) => kind === 'unreadable')).toEqual([]);
+      const { out } = run('runs diff --json', ...records('sim-held', 'sim-M-20'));
+      expect(JSON.parse(out)).toEqual(json('json/diff.json'));
+    });
+
+    test('policy and baseline accept a run of this release, beside old records', () => {
+      const target = 'builtin:reference+takesALostCasForCommit';
+      const gate = 'gate --policy policy-broken.json';
+      expect(run(gate, ...records('sink-broken')).code, 'an old violation counts').toBe(1);
+      run(`test sink ${target} --events now --case timer-log-empty cas-lost-to-abort`);
+      expect(run(`${gate} --baseline baseline.json now`, ...records('sink-broken', 'lint')).code).toBe(0);
+    });
+
+    test('--resume does not mix a checkpoint with the work of this release, and keeps it', () => {
+      const [killed = ''] = records('killed');
+      const before = readFileSync(join(path, killed), 'utf8');
+      const { code, err } = run(
+        'sim documents/invoice-strict.composite.json --runs 20 --workers 1 --resume --events',
+        killed,
+      );
+      expect([code, err]).toEqual([2, expect.stringContaining('is of finality 0.1.0')]);
+      expect(record(killed).header.release).toBe(VERSION);
+      const kept = join(path, '.finality', 'runs');
+      const copies = readdirSync(kept).filter((name) => name.startsWith('campaign-'));
+      expect(copies.map((name) => readFileSync(join(kept, name), 'utf8'))).toContain(before);
+    });
+  }
+});
+
+describe('the files of 930e9c1', () => {
+  const { path, run, json, written } = inFolderOf('930e9c1');
+  const LEAK = 'failures/GATE-LEAK-b223e18e76.json';
+
+  test('a task failure is played as a corpus', () => {
+    cpSync(join(path, LEAK), join(path, 'corpus', 'leak.json'));
+    const { out } = run(
+      'sim documents/purchase.task.json --draft reference+M-62 --runs 1 --workers 1 --corpus corpus --json',
+    );
+    expect(JSON.parse(out).corpus).toMatchObject([{ id: 'GATE-LEAK-b223e18e76', failure: { property: 'GATE-LEAK' } }]);
+  });
+
+  test.each([
+    ['goes another way', { 'people 1': [] }, 2, 'DIVERGED'],
+    ['has a site that is gone', { gone: [1] }, 65, 'the act has no such site'],
+  ])('a failure whose tape %s is shown whole, with the reason', (_, tape, exitCode, reason) => {
+    const failure = json(LEAK);
+    const { code, out, err } = run('replay', written('other.json', JSON.stringify({ ...failure, tape })));
+    expect(code).toBe(exitCode);
+    const steps: readonly { stimulus: string; showed: readonly string[] }[] = failure.recorded;
+    for (const text of [reason, ...steps.flatMap(({ stimulus, showed }) => [stimulus, ...showed])])
+      expect(out + err).toContain(text);
+  });
+
+  if (byLevel({ run: false, full: true })) {
+    test('shards with violations get their counterexamples', () => {
+      const { code, out } = run('runs merge --workers 1 --json', ...records('bad-shard-1', 'bad-shard-2'));
+      const { properties, failures } = JSON.parse(out);
+      const violated = properties.filter(({ violations }: { violations: number }) => violations > 0);
+      expect([code, failures.length]).toEqual([1, violated.length]);
+    });
+
+    test('the policy of a task accepts the longer list of scenarios', () => {
+      run('sim documents/purchase.task.json --runs 4000 --workers 1 --events task');
+      expect(run('gate task --policy policy-task.json')).toMatchObject({ code: 0 });
+    });
+  }
+});
+
+describe('the files of 9d641e7', () => {
+  const { run } = inFolderOf('9d641e7');
+
+  test('the failure of a protocol still fails', () => {
+    const { code, out } = run('replay failures/AGREEMENT-465d462105.json --draft documents/hasty-commit.ts');
+    expect([code, out]).toEqual([1, expect.stringMatching(/STILL FAILS.*AGREEMENT: /s)]);
+  });
+
+  /** The task's shards have one scenario, which does not exercise every property. */
+  const shards = { task: 2, protocol: 0, saga: 1 };
+  test.each(Object.entries(shards).slice(0, byLevel({ run: 1, full: 3 })))(
+    'the shards of a %s add up',
+    (kind, code) => {
+      expect(run('runs merge --workers 1', ...records(`${kind}-shard-1`, `${kind}-shard-2`))).toMatchObject({ code });
+    },
+  );
+});

@@ -1,0 +1,80 @@
+/** A change of a format or a contract needs a new version of the package: add a row, and never edit a released one. */
+import { describe, expect, test } from 'vitest';
+import { PROTOCOL_VERSION } from '../../conformance/contract/contract.ts';
+import { readDefinition } from '../../model/composite/draft-definition.ts';
+import { OPTIONAL_VERSION } from '../../model/format-version.ts';
+import { TRACE_VERSION } from '../../model/observation.ts';
+import { closedProtocol } from '../../model/protocol/closed-protocol.ts';
+import { baselineSchema, policySchema } from '../../reports/index.ts';
+import { isLess } from '../../reports/policy/policy.ts';
+import { EVENTS_VERSION } from '../../reports/run/record.ts';
+import { VERSION } from '../../runs/version.ts';
+import { readScenario, SCENARIOS } from '../../sims/systems/composite/scenario.ts';
+import { COMPOSITE } from '../../sims/systems/composite/system.ts';
+import { DELEGATION } from '../../sims/systems/delegation/system.ts';
+import { PROTOCOL } from '../../sims/systems/protocol/system.ts';
+import { SAGA } from '../../sims/systems/saga/system.ts';
+import { sources } from '../sources.ts';
+
+/** Formats that are not named have version 1. */
+const VERSIONS: Readonly<Record<string, Readonly<Record<string, number | string>>>> = {
+  '0.1.0': { events: 4, 'task-failure': 2, contract: '0.1' },
+  '0.2.0': { events: 4, 'task-failure': 2, contract: '0.1' },
+};
+
+/** Formats whose version stands beside their name in a source file. */
+const WRITTEN = /'composite-finality\/([\w-]+)'\)?,\s*version: (?:z\.literal\()?(\d+)/g;
+
+function versionsInCode(): Readonly<Record<string, unknown>> {
+  const written = sources()
+    .filter(({ path }) => !path.startsWith('test/'))
+    .flatMap(({ text }) => [...text.matchAll(WRITTEN)].map(([, name, version]) => [name, Number(version)] as const));
+  const all = Object.entries({
+    ...Object.fromEntries(written),
+    events: EVENTS_VERSION,
+    trace: TRACE_VERSION,
+    policy: policySchema.shape.version.value,
+    baseline: baselineSchema.shape.version.value,
+    optional: OPTIONAL_VERSION,
+    contract: PROTOCOL_VERSION,
+  });
+  const failures = [COMPOSITE, DELEGATION, PROTOCOL, SAGA].map(({ failureFile }) => failureFile.format.split('/')[1]);
+  expect(all.map(([name]) => name)).toEqual(expect.arrayContaining([...failures, 'composite', 'task', 'workflow']));
+  return Object.fromEntries(all.filter(([, version]) => version !== 1));
+}
+
+test('the version of the package is the highest one, and stands for the versions of its formats and contracts', () => {
+  expect(versionsInCode()).toEqual(VERSIONS[VERSION]);
+  expect(Object.keys(VERSIONS).filter((other) => !isLess(other, VERSION))).toEqual([VERSION]);
+});
+
+describe('the optional version', () => {
+  const [scenario] = SCENARIOS;
+  const draft = { extends: 'reference' };
+
+  test('changes nothing if it is 1', () => {
+    const chart = { initial: 'a', states: { a: { on: { GO: 'b' } }, b: {} } };
+    const protocol = {
+      name: 'go',
+      participants: 1,
+      coordinator: { ...chart, states: { ...chart.states, b: { tags: 'gone' } } },
+      memory: { initial: 'a', states: { a: {} } },
+      participant: chart,
+      events: [{ name: 'it goes', to: 'coordinator', event: 'GO' }],
+      properties: [{ id: 'END', rule: 'it is gone', finally: [{ of: 'coordinator', tag: 'gone' }] }],
+    };
+    expect(readScenario({ ...scenario, version: 1 })).toEqual({ ok: true, value: scenario });
+    expect(readDefinition({ ...draft, version: 1 }, true)).toEqual({ ok: true, value: draft });
+    expect(closedProtocol({ ...protocol, version: 1 })).toEqual({ ...closedProtocol(protocol), ok: true });
+  });
+
+  test.each([
+    ['scenario', readScenario],
+    ['draft', readDefinition],
+    ['protocol', closedProtocol],
+  ] as const)('of a %s is the only problem if it is later', (what, read) => {
+    const reason = `the ${what} has version 2, and this release reads version 1`;
+    const problems = [{ pointer: '/version', reason, remedy: 'use a later release of finality' }];
+    expect(read({ version: 2, newMember: true })).toEqual({ ok: false, problems });
+  });
+});
