@@ -2,16 +2,18 @@
  * An orchestrator of sagas, to start from. It needs Node 20 or later and a TypeScript runner.
  *
  *     finality test saga stdio:"npx tsx saga.ts"
+ *     finality test saga module:./saga.ts            or import createOrchestrator in a test
  *
  * It passes as it is: it writes every call down before it makes it, finds out what became of a call without an answer,
  * undoes by dependency, and goes on after a SIGKILL at any moment. To test an engine of your own, keep the last part, and
  * replace `Saga` at the places marked YOURS. stdin and stdout carry one JSON-RPC message per line; write other output to
  * stderr.
  */
-import { closeSync, existsSync, fsyncSync, openSync, readFileSync, writeSync } from 'node:fs';
+import { closeSync, existsSync, fsyncSync, openSync, readFileSync, realpathSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { pathToFileURL } from 'node:url';
 
 interface Step {
   readonly step: string;
@@ -48,6 +50,8 @@ interface Entry {
 
 class Journal {
   readonly entries: Entry[];
+  /** Once it is closed, the sagas that write to it make no further call. */
+  isClosed = false;
   private readonly file: number;
 
   constructor(path: string) {
@@ -59,10 +63,15 @@ class Journal {
       .flatMap((line) => (line.startsWith('{') && line.endsWith('}') ? [JSON.parse(line)] : []));
     this.file = openSync(path, 'a');
     if (whole.length < text.length) writeSync(this.file, '\n');
-    process.once('exit', () => closeSync(this.file));
+  }
+
+  close(): void {
+    if (!this.isClosed) closeSync(this.file);
+    this.isClosed = true;
   }
 
   write(saga: string, entry: Omit<Entry, 'saga' | 'at'>): void {
+    if (this.isClosed) throw new Error('the journal is closed');
     const line: Entry = { saga, at: Date.now(), ...entry };
     writeSync(this.file, `${JSON.stringify(line)}\n`);
     fsyncSync(this.file);
@@ -249,6 +258,7 @@ class Saga {
 
   /** YOURS: the clients of your services. */
   private async call(method: 'GET' | 'POST', path: string, key?: string, body?: object): Promise<Answer> {
+    if (this.journal.isClosed) throw new Error('the journal is closed');
     try {
       const response = await fetch(`${this.begun.url}/${path}`, {
         method,
@@ -266,49 +276,66 @@ class Saga {
   }
 }
 
+// ---- the orchestrator as a function ------------------------------------------------------------------------------------
+
+/** `dataDir` outlives a crash. `close` stands for the crash where the orchestrator runs in the process of a test. */
+export function createOrchestrator({ dataDir }: { readonly dataDir: string }) {
+  const journal = new Journal(join(dataDir, 'sagas.ndjson'));
+  const endOf = (saga: string): Ended | undefined =>
+    journal.of(saga).findLast(({ ended }) => ended !== undefined)?.ended;
+
+  function run(saga: string): void {
+    const first = journal.of(saga)[0];
+    if (first?.begun === undefined) return;
+    new Saga(saga, first.begun, first.at, journal).run().catch((error: unknown) => {
+      if (!journal.isClosed) throw error;
+    });
+  }
+
+  async function handle(method: string, params: unknown): Promise<object> {
+    const { saga, workflow, url } = Object(params) as Begun & { readonly saga: string };
+    switch (method) {
+      case 'initialize':
+        return {
+          protocolVersion: '0.1',
+          orchestrator: { name: 'typescript-saga', version: '1' },
+          capabilities: { journal: true },
+        };
+      case 'saga.start':
+        if (journal.of(saga).length > 0) return {};
+        journal.write(saga, { entry: 'begun', begun: { workflow, url } });
+        run(saga);
+        return {};
+      case 'saga.result':
+        return endOf(saga) ?? { state: 'running' };
+      case 'saga.journal':
+        return { entries: journal.of(saga).filter(({ step }) => step !== undefined) };
+      default:
+        throw Object.assign(new Error(`there is no method ${method}`), { code: -32601 });
+    }
+  }
+
+  for (const saga of new Set(journal.entries.map((each) => each.saga))) if (endOf(saga) === undefined) run(saga);
+  return { handle, close: () => journal.close() };
+}
+
 // ---- the wire ------------------------------------------------------------------------------------------------------------
 
-const journal = new Journal(join(process.env.FINALITY_DATA_DIR ?? '.', 'sagas.ndjson'));
-const endOf = (saga: string): Ended | undefined => journal.of(saga).findLast(({ ended }) => ended !== undefined)?.ended;
-
-function run(saga: string): void {
-  const first = journal.of(saga)[0];
-  if (first?.begun !== undefined) void new Saga(saga, first.begun, first.at, journal).run();
+function serveStdio(): void {
+  const { handle } = createOrchestrator({ dataDir: process.env.FINALITY_DATA_DIR ?? '.' });
+  const answer = (id: unknown, said: object) =>
+    process.stdout.write(`${JSON.stringify({ jsonrpc: '2.0', id, ...said })}\n`);
+  createInterface({ input: process.stdin }).on('line', (line) => {
+    const { id, method, params } = JSON.parse(line);
+    handle(method, params).then(
+      (result) => answer(id, { result }),
+      (error) => answer(id, { error: { code: -32601, message: String(error) } }),
+    );
+  });
 }
 
-function handle(method: string, params: Begun & { readonly saga: string }): object {
-  const { saga, workflow, url } = params;
-  switch (method) {
-    case 'initialize':
-      return {
-        protocolVersion: '0.1',
-        orchestrator: { name: 'typescript-saga', version: '1' },
-        capabilities: { journal: true },
-      };
-    case 'saga.start':
-      if (journal.of(saga).length > 0) return {};
-      journal.write(saga, { entry: 'begun', begun: { workflow, url } });
-      run(saga);
-      return {};
-    case 'saga.result':
-      return endOf(saga) ?? { state: 'running' };
-    case 'saga.journal':
-      return { entries: journal.of(saga).filter(({ step }) => step !== undefined) };
-    default:
-      throw new Error(`there is no method ${method}`);
-  }
-}
+/** False if this file was imported, for example by a test. */
+const isProgram = (path = process.argv[1] ?? ''): boolean =>
+  [path, `${path}.ts`].some((each) => existsSync(each) && pathToFileURL(realpathSync(each)).href === import.meta.url);
 
-for (const saga of new Set(journal.entries.map((each) => each.saga))) if (endOf(saga) === undefined) run(saga);
-
-const answer = (id: unknown, said: object) =>
-  process.stdout.write(`${JSON.stringify({ jsonrpc: '2.0', id, ...said })}\n`);
-
-createInterface({ input: process.stdin }).on('line', (line) => {
-  const { id, method, params } = JSON.parse(line);
-  try {
-    answer(id, { result: handle(method, params) });
-  } catch (error) {
-    answer(id, { error: { code: -32601, message: String(error) } });
-  }
-});
+if (isProgram()) serveStdio();
