@@ -1,0 +1,50 @@
+#!/bin/bash
+# Runs the examples of docs/library.md in an empty project with the packed package: under vitest, under node:test, and
+# through the type checker. An example whose first line is `// FILE` is a part of that file.
+# Usage: scripts/try-package.sh PACKED.tgz
+set -euo pipefail
+packed=$(realpath "$1")
+root=$(cd "$(dirname "$0")/.." && pwd)
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+mkdir "$work/project" "$work/tmp"
+cd "$work/project"
+
+pinned() { node -p "const { devDependencies: all } = require('$root/package.json'); '$1@' + all['$1']"; }
+node -p "JSON.stringify({ private: true, type: 'module', overrides: require('$root/package.json').overrides })" >package.json
+npm install --prefer-offline --no-audit --no-fund --loglevel error "$packed" "$(pinned vitest)" "$(pinned tsx)" "$(pinned @types/node)"
+PATH=$PWD/node_modules/.bin:$PATH
+finality init typescript >/dev/null
+finality init saga typescript >/dev/null
+awk '/^```/ { first = ($0 == "```ts"); file = ""; next }
+  first { first = 0; if ($0 ~ /^\/\/ [a-z.]+\.ts$/) file = $2 }
+  file { print >> file }' node_modules/composite-finality/docs/library.md
+before=$(ls -A)
+
+export TMPDIR=$work/tmp NO_COLOR=1
+vitest run --reporter json --outputFile "$work/vitest.json" >"$work/vitest.log" 2>&1 &
+vitest=$!
+failed=0
+node --import tsx --test --test-reporter tap finality.node.ts >"$work/node.log" 2>&1 || { cat "$work/node.log"; failed=1; }
+node "$root/node_modules/typescript/bin/tsc" --noEmit --strict --skipLibCheck --module nodenext --target es2023 \
+  --allowImportingTsExtensions --types node finality.test.ts finality.node.ts || failed=1
+wait "$vitest" || { cat "$work/vitest.log"; failed=1; }
+
+node - "$work/vitest.json" <<'END'
+const tests = require(process.argv[2]).testResults.flatMap((file) => file.assertionResults);
+for (const { status, fullName, failureMessages } of tests) if (status === 'failed') console.log(fullName, failureMessages);
+const count = (status, start = '') => tests.filter((each) => each.status === status && each.fullName.startsWith(start)).length;
+const passed = ['sink conformance', 'log conformance', 'saga conformance', 'two-phase commit'].map((start) => count('passed', start));
+console.log(`vitest: ${count('passed')} passed (sink, log, saga, protocol: ${passed.join(', ')}), ${count('skipped')} skipped`);
+if (passed.includes(0) || count('skipped') === 0) process.exit(1);
+END
+echo "node:test: $(grep -E '^# (pass|skipped) ' "$work/node.log" | tr -d '#' | xargs)"
+grep -q '^# pass [1-9]' "$work/node.log"
+grep -q '^# skipped [1-9]' "$work/node.log"
+
+# The one file that an example asks for, and no other.
+grep -q '<script' report.html
+rm report.html
+diff <(echo "$before") <(ls -A)
+[ -z "$(find "$TMPDIR" -name 'finality-*')" ]
+exit "$failed"
