@@ -17,7 +17,11 @@ export interface ExplorationOptions extends ReadingOptions {
 }
 
 /** `--allow` had an option for each of its names. They are still read, but no longer shown. */
-export const EARLIER = EXPLORED.map((row) => {
+export const EARLIER: readonly {
+  readonly row: (typeof EXPLORED)[number];
+  readonly flag: string;
+  readonly option: string;
+}[] = EXPLORED.map((row) => {
   const flag = `--${row.bound.limits.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
   return { row, flag, option: row.bound.kind === 'switch' ? flag : `${flag} <value>` };
 });
