@@ -44,6 +44,8 @@ export const LIMITS = {
   /** How many times its own size a gzip stream may unpack to, once that is more than `documentBytes`. */
   gzipRatio: 500,
   workflowSteps: 64,
+  stepDependencies: 16,
+  taskEffects: 4,
   children: 256,
   /**
    * Open composites of one trace at a time; each takes some 25 kB until it ends. `finality check` has no such limit, and

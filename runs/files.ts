@@ -16,30 +16,62 @@ import {
 import { dirname, join } from 'node:path';
 import { LIMITS, type Parsed, parsed, refused } from '../model/input.ts';
 
+/** In place of a path. */
+export const STDIN = '-';
+
+export const shownName = (path: string): string => (path === STDIN ? 'standard input' : path);
+
+/** Whether an option that takes a name or a file is given a document. What kind it is stands in the file. */
+export const isDocumentName = (text: string): boolean => text === STDIN || /\.(?:jsonc?|ya?ml|gz)$/i.test(text);
+
+/** Standard input and pipes can be read only once, and a command may first look at the format of a file and then read it. */
+const readOnce = new Map<string, Parsed<Uint8Array>>();
+
 /** Reads a whole file without ever holding more than the limit: a 100 MB document is refused by its size. */
 export function readBytes(path: string, limit: number = LIMITS.documentBytes): Parsed<Uint8Array> {
   let descriptor: number | undefined;
   try {
-    descriptor = openSync(path, 'r');
+    const known = readOnce.get(path);
+    if (known !== undefined) return known;
+    descriptor = path === STDIN ? 0 : openSync(path, 'r');
     const stat = fstatSync(descriptor);
     if (stat.isDirectory()) return refused('', 'this is a directory', 'give a file');
-    const chunks: Uint8Array[] = [];
-    let length = 0;
-    for (;;) {
-      const chunk = new Uint8Array(64 * 1024);
-      const count = readSync(descriptor, chunk, 0, chunk.length, null);
-      if (count === 0) break;
-      length += count;
-      if (length > limit) {
-        return refused('', `the file is larger than ${limit} bytes`, 'split it; nothing was read into the harness');
-      }
-      chunks.push(chunk.subarray(0, count));
-    }
-    return parsed(Buffer.concat(chunks, length));
+    const bytes = stat.size > limit ? tooLarge(limit) : readToEnd(descriptor, limit);
+    if (path === STDIN || !stat.isFile()) readOnce.set(path, bytes);
+    return bytes;
   } catch (error) {
     return refused('', systemReason(error), 'check the path and its permissions');
   } finally {
-    if (descriptor !== undefined) closeSync(descriptor);
+    if (descriptor !== undefined && path !== STDIN) closeSync(descriptor);
+  }
+}
+
+const tooLarge = (limit: number): Parsed<Uint8Array> =>
+  refused('', `the file is larger than ${limit} bytes`, 'split it; nothing was read into the harness');
+
+function readToEnd(descriptor: number, limit: number): Parsed<Uint8Array> {
+  const chunks: Uint8Array[] = [];
+  const chunk = new Uint8Array(64 * 1024);
+  let length = 0;
+  for (let count = readWaiting(descriptor, chunk); count > 0; count = readWaiting(descriptor, chunk)) {
+    length += count;
+    if (length > limit) return tooLarge(limit);
+    chunks.push(chunk.slice(0, count));
+  }
+  return parsed(Buffer.concat(chunks, length));
+}
+
+/** Standard input may be a pipe that does not block, and whose writer is not ready yet. */
+function readWaiting(descriptor: number, chunk: Uint8Array): number {
+  for (;;) {
+    try {
+      return readSync(descriptor, chunk, 0, chunk.length, null);
+    } catch (error) {
+      const { code } = error as NodeJS.ErrnoException;
+      if (code === 'EOF') return 0;
+      if (code !== 'EAGAIN') throw error;
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10);
+    }
   }
 }
 

@@ -13,7 +13,7 @@ import { MachineTable } from '../../model/machine/table.ts';
 import { ambiguity } from '../../model/registry/index.ts';
 import { tableText } from '../../reports/index.ts';
 import { EXIT } from '../../runs/exit.ts';
-import { writeWhole } from '../../runs/files.ts';
+import { isDocumentName, writeWhole } from '../../runs/files.ts';
 import { badInput, InputError, usageError } from '../../runs/input-error.ts';
 import { draftFrom } from '../../runs/inputs/documents.ts';
 import { isDraftFile } from '../../runs/inputs/drafts/draft-file.ts';
@@ -52,7 +52,8 @@ Examples:
     .action((file: string, options: { readonly extends: string }) => {
       const base = parseDraft(options.extends);
       if (!base.ok) throw new InputError('--extends', base.problems, EXIT.usage);
-      if (!isDraftFile(file)) throw usageError(`${file}: a draft is a .ts, .js or .json file`);
+      if (!isDraftFile(file) || /^-$|\.gz$/i.test(file))
+        throw usageError(`${file}: a draft is a .ts, .js or .json file`);
       if (existsSync(file)) throw badInput(`${file} exists already, and is left as it is: name another file`);
       const written = writeWhole(file, starter(file, base.value.name));
       if (!written.ok) throw new InputError(file, written.problems);
@@ -62,7 +63,7 @@ Examples:
 }
 
 function starter(file: string, base: string): string {
-  if (file.endsWith('.json')) return `${JSON.stringify({ extends: base, switches: {} }, null, 2)}\n`;
+  if (isDocumentName(file)) return `${JSON.stringify({ extends: base, switches: {} }, null, 2)}\n`;
   return readFileSync(packaged('starters/draft.ts'), 'utf8')
     .replace("extends: 'published'", `extends: '${base}'`)
     .replace('finality compare published', `finality compare ${base}`)

@@ -1,6 +1,7 @@
 /** `finality export`: a draft for Spin, a counterexample for tools that read ITF. */
 import { Command } from 'commander';
-import { parsed } from '../../model/input.ts';
+import { utf8Of } from '../../model/files/encoding.ts';
+import { LIMITS, parsed } from '../../model/input.ts';
 import type { Observation } from '../../model/observation.ts';
 import { isPropertyId, PROPERTIES } from '../../properties/registry.ts';
 import { readBytes } from '../../runs/files.ts';
@@ -95,7 +96,8 @@ Example:
           return parsed(null);
         },
       });
-      const bytes = readBytes(file);
+      const packed = readBytes(file);
+      const bytes = packed.ok ? utf8Of(packed.value, LIMITS.documentBytes) : packed;
       const written = bytes.ok ? reader.write(bytes.value) : bytes;
       const read = written.ok ? reader.end() : written;
       if (!read.ok) throw new InputError(file, read.problems);

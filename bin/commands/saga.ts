@@ -1,18 +1,16 @@
 /** `finality saga JOURNAL`: what an operator needs to know of sagas that are still open. */
-import { createReadStream } from 'node:fs';
 import { resolve } from 'node:path';
 import { Command } from 'commander';
 import type { Recovery } from '../../properties/results/recovery.ts';
 import { recoveryJson, recoveryPage, recoveryText } from '../../reports/index.ts';
 import { EXIT, type ExitCode, notWritten } from '../../runs/exit.ts';
-import { systemReason, writeWhole } from '../../runs/files.ts';
+import { writeWhole } from '../../runs/files.ts';
 import { InputError, problemsText, usageError } from '../../runs/input-error.ts';
 import { durationFrom } from '../../runs/inputs/documents.ts';
+import { recoveryOfFiles } from '../../runs/inputs/journals.ts';
 import { workflowDocumentFrom } from '../../runs/inputs/workflow-file.ts';
 import { pageAssets } from '../../runs/page-assets.ts';
 import { refuseForeign } from '../../runs/store/results.ts';
-import { Journal } from '../../sims/recovery/journal.ts';
-import { recoveryOf } from '../../sims/recovery/recovery.ts';
 import { workflowRulesOf } from '../../sims/recovery/workflow-rules.ts';
 import { note, paint, print } from '../output/terminal.ts';
 
@@ -24,8 +22,6 @@ interface SagaOptions {
   readonly json?: boolean;
   readonly html?: string;
 }
-
-const STDIN = '-';
 
 export function sagaCommand(): Command {
   return new Command('saga')
@@ -47,8 +43,8 @@ owns it, and what may be done next. A saga is settled only if the journal proves
 
 A damaged journal is read as far as possible. A saga with a damaged or missing entry is not called settled.
 
-Exit codes: 0 no saga needs a person; 1 at least one does; 2 none is known to, but the journal is not whole; 64 usage; 65 no
-journal could be read.
+Exit codes: 0 no saga needs a person; 1 at least one does; 2 none is known to, but the journal is not whole or its times
+are not in ms; 64 usage; 65 no journal could be read.
 
 Examples:
   finality saga examples/journals/crashed-refund.trace.ndjson --at 2026-12-21T03:00:00Z
@@ -58,9 +54,7 @@ Examples:
     .action(async (files: readonly string[], options: SagaOptions) => {
       const at = options.at === undefined ? undefined : timeFrom(options.at);
       const workflows = (options.workflow ?? []).map((file) => workflowRulesOf(workflowDocumentFrom(file)));
-      const journal = new Journal();
-      for (const file of files) await read(file, journal);
-      const recovery = recoveryOf(journal, {
+      const recovery = await recoveryOfFiles({
         files,
         now: Date.now(),
         patienceMs: durationFrom('--patience', options.patience),
@@ -87,20 +81,7 @@ function writePage(file: string, recovery: Recovery, files: readonly string[]): 
 
 function exitCodeOf({ sagas, journal }: Recovery): ExitCode {
   if (sagas.some(({ state }) => state === 'needs a person')) return EXIT.violated;
-  return journal.unread > 0 || journal.missing > 0 ? EXIT.inconclusive : EXIT.held;
-}
-
-async function read(file: string, journal: Journal): Promise<void> {
-  journal.begin(file === STDIN ? 'standard input' : file);
-  try {
-    for await (const chunk of file === STDIN ? process.stdin : createReadStream(file)) journal.write(chunk);
-  } catch (error) {
-    if (!(error instanceof Error) || !('syscall' in error)) throw error;
-    throw new InputError(file, [
-      { pointer: '', reason: systemReason(error), remedy: 'check the path and its permissions' },
-    ]);
-  }
-  journal.end();
+  return journal.unread > 0 || journal.missing > 0 || journal.timeUnit !== undefined ? EXIT.inconclusive : EXIT.held;
 }
 
 function refuseEmpty({ entries, sagas, journal }: Recovery, files: readonly string[], saga: string | undefined): void {

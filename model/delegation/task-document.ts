@@ -32,7 +32,7 @@ const taskSchema = z
           })
           .readonly(),
       )
-      .max(4)
+      .max(LIMITS.taskEffects)
       .readonly(),
   })
   .refine(({ task_class, effects }) => task_class !== 'read_only' || effects.length === 0, {

@@ -4,7 +4,7 @@
  */
 import { type InputProblem, LIMITS } from '../input.ts';
 import { isJsonObject, type JsonObject } from '../json/canonical-json.ts';
-import { parseJson } from '../json/strict-json.ts';
+import { type JsonLimits, parseJson } from '../json/strict-json.ts';
 import { concatenated, hasUtf8Mark, Utf8Transcoder } from './encoding.ts';
 import { type Expected, HEAD_BYTES, otherFormatProblem } from './other-formats.ts';
 
@@ -29,7 +29,7 @@ type Mode = 'code' | 'string' | 'escape' | 'slash' | 'block comment' | 'star' | 
 
 export class JsonLines {
   private readonly maxBytes: number;
-  private readonly nesting: number;
+  private readonly limits: JsonLimits;
   private readonly transcoder = new Utf8Transcoder();
   private head: Uint8Array = new Uint8Array(0);
   private isStopped = false;
@@ -49,9 +49,10 @@ export class JsonLines {
   /** Its first line is a lone brace. */
   private isPretty = false;
 
-  constructor(maxBytes: number = LIMITS.traceLineBytes, nesting: number = LIMITS.nesting) {
+  constructor(maxBytes: number = LIMITS.traceLineBytes, rules: JsonLimits = {}) {
     this.maxBytes = maxBytes;
-    this.nesting = nesting;
+    /** Rounded, because a vendor's own fields may hold long numbers, and such lines are never hashed. */
+    this.limits = { bytes: maxBytes, integers: 'rounded', syntax: 'with comments', ...rules };
   }
 
   /** The objects that this chunk completes. */
@@ -227,13 +228,7 @@ export class JsonLines {
   }
 
   private parse(bytes: Uint8Array, line: number): JsonLine {
-    /** Rounded, because a vendor's own fields may hold long numbers, and such lines are never hashed. */
-    const json = parseJson(bytes, {
-      bytes: this.maxBytes,
-      nesting: this.nesting,
-      integers: 'rounded',
-      syntax: 'with comments',
-    });
+    const json = parseJson(bytes, this.limits);
     if (json.ok && isJsonObject(json.value)) return { ok: true, line, value: json.value };
     const [problem = NO_OBJECT] = json.ok ? [] : json.problems;
     /** The scanner counts lines from the beginning of the object. */

@@ -4,8 +4,22 @@
  * {@link JsonRefusal} thrown here.
  */
 
-import { type InputProblem, pointerOf } from '../input.ts';
+import { type InputProblem, LIMITS, pointerOf } from '../input.ts';
 import { type JsonValue, unicodeProblem } from './canonical-json.ts';
+
+export interface JsonRules {
+  /** Maximum depth of arrays and objects; LIMITS.nesting by default. */
+  readonly nesting?: number;
+  /**
+   * `exact` (default) refuses a plain integer that a double would change, because two order numbers must not have the
+   * same digest. `rounded` reads it like JSON.parse, for logs that are never hashed.
+   */
+  readonly integers?: 'exact' | 'rounded';
+  /** `with comments` also allows trailing commas, for files that people edit. Wire messages are `strict` (default). */
+  readonly syntax?: 'strict' | 'with comments';
+  /** `any` allows lone surrogates and noncharacters, which a record may quote from a program under test. */
+  readonly characters?: 'whole' | 'any';
+}
 
 export class JsonRefusal extends Error {
   readonly problem: InputProblem;
@@ -33,16 +47,17 @@ export class JsonScanner {
   private readonly text: string;
   private readonly nesting: number;
   private readonly exactIntegers: boolean;
-  /** Comments and trailing commas are allowed. */
   private readonly hasComments: boolean;
+  private readonly hasAnyCharacters: boolean;
   private readonly path: PropertyKey[] = [];
   private at = 0;
 
-  constructor(text: string, nesting: number, exactIntegers: boolean, hasComments: boolean) {
-    this.hasComments = hasComments;
+  constructor(text: string, { nesting = LIMITS.nesting, integers, syntax, characters }: JsonRules) {
     this.text = text;
     this.nesting = nesting;
-    this.exactIntegers = exactIntegers;
+    this.exactIntegers = integers !== 'rounded';
+    this.hasComments = syntax === 'with comments';
+    this.hasAnyCharacters = characters === 'any';
   }
 
   document(): JsonValue {
@@ -145,7 +160,7 @@ export class JsonScanner {
     }
     value += this.text.slice(from, this.at);
     this.at += 1;
-    const problem = unicodeProblem(value);
+    const problem = this.hasAnyCharacters ? undefined : unicodeProblem(value);
     if (problem !== undefined) {
       this.at = start;
       this.refuse(`a string contains ${problem}`, 'Write whole characters; I-JSON (RFC 7493) allows nothing else.');

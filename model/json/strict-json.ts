@@ -5,20 +5,11 @@
 
 import { LIMITS, type Parsed, parsed, refused } from '../input.ts';
 import type { JsonValue } from './canonical-json.ts';
-import { JsonRefusal, JsonScanner } from './json-scanner.ts';
+import { JsonRefusal, type JsonRules, JsonScanner } from './json-scanner.ts';
 
-export interface JsonLimits {
+export interface JsonLimits extends JsonRules {
   /** Maximum size in bytes; LIMITS.documentBytes by default. */
   readonly bytes?: number;
-  /** Maximum depth of arrays and objects; LIMITS.nesting by default. */
-  readonly nesting?: number;
-  /**
-   * `exact` (default) refuses a plain integer that a double would change, because two order numbers must not have the
-   * same digest. `rounded` reads it like JSON.parse, for logs that are never hashed.
-   */
-  readonly integers?: 'exact' | 'rounded';
-  /** `with comments` also allows trailing commas, for files that people edit. Wire messages are `strict` (default). */
-  readonly syntax?: 'strict' | 'with comments';
 }
 
 /**
@@ -36,9 +27,8 @@ export function parseJson(bytes: Uint8Array, limits: JsonLimits = {}): Parsed<Js
   }
   const text = strictText(bytes);
   if (!text.ok) return text;
-  const { nesting = LIMITS.nesting, integers, syntax } = limits;
   try {
-    return parsed(new JsonScanner(text.value, nesting, integers !== 'rounded', syntax === 'with comments').document());
+    return parsed(new JsonScanner(text.value, limits).document());
   } catch (refusal) {
     if (refusal instanceof JsonRefusal) return { ok: false, problems: [refusal.problem] };
     throw refusal;

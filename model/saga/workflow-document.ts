@@ -61,7 +61,7 @@ const provider = z.strictObject({
 const step = z.strictObject({
   step: id,
   class: z.enum(STEP_CLASSES).optional(),
-  after: z.array(id).max(16).default([]).describe('The steps that this one builds on.'),
+  after: z.array(id).max(LIMITS.stepDependencies).default([]).describe('The steps that this one builds on.'),
   provider,
   record: z.record(id, text).default({}).describe('What the journal keeps of the step; its class says which fields.'),
   forward: z.strictObject(contract),

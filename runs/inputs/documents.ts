@@ -5,9 +5,8 @@ import type * as z from 'zod';
 import { readSchedule, type SavedSchedule, type Schedules } from '../../conformance/search/schedules.ts';
 import { type CompositeDocument, readCompositeDocument } from '../../model/composite/composite-document.ts';
 import { type Draft, parseDraft, switchesWithoutEffect, underProfile } from '../../model/composite/draft.ts';
+import { bySchema } from '../../model/files/document.ts';
 import { type Parsed, parsed } from '../../model/input.ts';
-import { problemsOf } from '../../model/json/schema-problems.ts';
-import { parseJson } from '../../model/json/strict-json.ts';
 import { isPropertyId } from '../../properties/registry.ts';
 import type { CorpusSchedule } from '../../sims/run/corpus.ts';
 import { type Part, partFrom } from '../../sims/run/parts.ts';
@@ -15,19 +14,17 @@ import type { System } from '../../sims/system.ts';
 import { faultsFrom, readScenario, type Scenario } from '../../sims/systems/composite/scenario.ts';
 import { readAnyFailure } from '../../sims/systems/index.ts';
 import { EXIT } from '../exit.ts';
-import { readBytes, systemReason } from '../files.ts';
+import { isDocumentName, readBytes, shownName, systemReason } from '../files.ts';
 import { badInput, InputError, orThrow, usageError } from '../input-error.ts';
 import { notice } from '../notices.ts';
+import { FAILURE_FILE, fileFrom } from './document-file.ts';
 import { draftFromFile, draftFromValue, isDraftFile } from './drafts/draft-file.ts';
-
-/** A failure file holds every step of its schedule. */
-export const MOST_FAILURE_BYTES = 256 * 2 ** 20;
 
 /** What a reader makes of the bytes of a file, or of `value`, which the caller gave in its place. */
 export function readFrom<T>(path: string, read: (bytes: Uint8Array) => Parsed<T>, value?: object): T {
   const bytes = value === undefined ? readBytes(path) : parsed(Buffer.from(JSON.stringify(value)));
   const document = bytes.ok ? read(bytes.value) : bytes;
-  return orThrow(path, document);
+  return orThrow(shownName(path), document);
 }
 
 export const documentFrom = (path: string, value?: object): CompositeDocument =>
@@ -36,19 +33,12 @@ export const documentFrom = (path: string, value?: object): CompositeDocument =>
 /** A file of ours as its schema says it; `absent` where one that is not there is as good as that. */
 export function jsonFrom<T>(path: string, schema: z.ZodType<T>, absent?: T): T {
   if (absent !== undefined && !existsSync(path)) return absent;
-  const bytes = readBytes(path);
-  const json = bytes.ok ? parseJson(bytes.value) : bytes;
-  const read = json.ok ? schema.safeParse(json.value) : undefined;
-  if (read?.success === true) return read.data;
-  throw new InputError(path, json.ok ? problemsOf(read?.error.issues ?? [], json.value) : json.problems);
+  return fileFrom(path, { name: 'policy or baseline', kind: /^(policy|baseline)$/, read: bySchema(schema) });
 }
 
 /** A random schedule that `finality test` kept. */
 export function scheduleFrom(path: string, schedules: Schedules): SavedSchedule {
-  const bytes = readBytes(path);
-  const json = bytes.ok ? parseJson(bytes.value) : bytes;
-  const schedule = json.ok ? readSchedule(schedules, json.value) : json;
-  return orThrow(path, schedule);
+  return fileFrom(path, { name: 'saved schedule', kind: /schedule$/, read: (value) => readSchedule(schedules, value) });
 }
 
 /** The definitions of drafts that were given as values, which are needed again for another profile. */
@@ -83,9 +73,9 @@ export function draftUnder(draft: Draft, profile: Draft['switches']['profile']):
   return under.value;
 }
 
-/** `--faults`: a name, the main list, single faults, or a scenario file ending in .json. */
+/** `--faults`: a name, the main list, single faults, or a scenario file. */
 export function scenariosFrom(text: string): readonly Scenario[] {
-  if (!text.endsWith('.json')) {
+  if (!isDocumentName(text)) {
     const named = faultsFrom(text);
     if (named.ok) return named.value;
     throw new InputError(
@@ -94,11 +84,7 @@ export function scenariosFrom(text: string): readonly Scenario[] {
       EXIT.usage,
     );
   }
-  const bytes = readBytes(text);
-  const json = bytes.ok ? parseJson(bytes.value) : bytes;
-  const scenario = json.ok ? readScenario(json.value) : json;
-  if (scenario.ok) return [scenario.value];
-  throw new InputError(text, scenario.problems);
+  return [fileFrom(text, { name: 'scenario', kind: /^scenario$/, read: readScenario })];
 }
 
 /** A whole number, also as the command line gives it. */
@@ -138,11 +124,8 @@ export function shardFrom(text: string): Part {
 /** Every failure file of a folder, in the order of their names. A file of another kind of system cannot be played. */
 export function corpusFrom(folder: string, { failureFile }: Pick<System, 'failureFile'>): readonly CorpusSchedule[] {
   return filesOf(folder).flatMap((path) => {
-    const bytes = readBytes(path, MOST_FAILURE_BYTES);
-    const json = bytes.ok ? parseJson(bytes.value, { bytes: MOST_FAILURE_BYTES }) : bytes;
-    const failure = json.ok ? readAnyFailure(json.value) : json;
-    if (!failure.ok) throw new InputError(path, failure.problems);
-    const { format, id, property, act, scenario, tape } = failure.value.failure;
+    const { failure } = fileFrom(path, { ...FAILURE_FILE, read: (value) => readAnyFailure(value) });
+    const { format, id, property, act, scenario, tape } = failure;
     if (format !== failureFile.format)
       throw badInput(
         `${path}: its format is ${format}; what is simulated has failure files of format ${failureFile.format}`,
@@ -154,7 +137,7 @@ export function corpusFrom(folder: string, { failureFile }: Pick<System, 'failur
 /** A corpus begins empty; one that is not there is a mistake somewhere. */
 export function filesOf(folder: string): readonly string[] {
   try {
-    const names = readdirSync(folder).filter((name) => name.endsWith('.json'));
+    const names = readdirSync(folder).filter(isDocumentName);
     if (names.length === 0) notice(`note: the corpus ${folder} is empty`);
     return names.sort().map((name) => join(folder, name));
   } catch (error) {

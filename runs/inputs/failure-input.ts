@@ -1,23 +1,22 @@
 /** A failure by its id, looked up where failures are kept, or by the path of its file. */
 import { existsSync } from 'node:fs';
-import type { Parsed } from '../../model/input.ts';
-import { parseJson } from '../../model/json/strict-json.ts';
-import { failurePath, readBytes } from '../files.ts';
-import { MOST_FAILURE_BYTES } from './documents.ts';
+import { type Parsed, parsed, refused } from '../../model/input.ts';
+import { isJsonObject, type JsonValue } from '../../model/json/canonical-json.ts';
+import { failurePath } from '../files.ts';
+import { FAILURE_FILE, kindOf, readDocumentFile } from './document-file.ts';
 
 const isFailureId = (name: string): boolean => !/[/\\]|\.json$/.test(name) && existsSync(failurePath(name));
 
-/** Whether a file that may also be a document is a failure: each format says so in its first member. */
-export function isFailure(name: string): boolean {
-  if (isFailureId(name)) return true;
-  const { json } = name.endsWith('.json') ? failureJson(name) : { json: undefined };
-  const value = json?.ok === true ? json.value : undefined;
-  if (typeof value !== 'object' || value === null || !('format' in value)) return false;
-  return /^composite-finality\/([a-z]+-)?failure$/.test(String(value.format));
+/** Whether a file that may also be a document is a failure. */
+export const isFailure = (name: string): boolean =>
+  isFailureId(name) || FAILURE_FILE.kind.test(kindOf(name, FAILURE_FILE.maxBytes) ?? '');
+
+function failureValue(value: JsonValue): Parsed<JsonValue> {
+  if (isJsonObject(value) && FAILURE_FILE.kind.test(String(value.format))) return parsed(value);
+  return refused('/format', 'it is not that of a saved failure', 'give a file from .finality/failures, or its id');
 }
 
 export function failureJson(name: string): { readonly path: string; readonly json: Parsed<unknown> } {
   const path = isFailureId(name) ? failurePath(name) : name;
-  const bytes = readBytes(path, MOST_FAILURE_BYTES);
-  return { path, json: bytes.ok ? parseJson(bytes.value, { bytes: MOST_FAILURE_BYTES }) : bytes };
+  return { path, json: readDocumentFile(path, { ...FAILURE_FILE, read: failureValue }) };
 }

@@ -23,8 +23,10 @@ import { type SagaBounds, sagaBoundsFrom } from '../../sims/systems/saga/bounds.
 import { sagaScenariosNamed } from '../../sims/systems/saga/scenario.ts';
 import { SagaSystem } from '../../sims/systems/saga/system.ts';
 import { EXIT } from '../exit.ts';
+import { isDocumentName } from '../files.ts';
 import { orThrow } from '../input-error.ts';
 import { compositeFrom, holdToLint, type ReadingOptions } from './composite-file.ts';
+import { kindOf } from './document-file.ts';
 import { draftFrom, draftUnder, readFrom, scenariosFrom } from './documents.ts';
 import { isDraftFile, protocolFromFile, protocolFromValue } from './drafts/draft-file.ts';
 import { workflowExample } from './examples.ts';
@@ -43,9 +45,8 @@ export interface SubjectOptions extends ReadingOptions {
   readonly faults: string;
 }
 
-/** A delegated task is known by its name, or by the draft that is asked for. */
-export const isTask = (file: string, draft: string): boolean =>
-  file.endsWith('.task.json') || isDelegationDraftName(draft);
+/** A delegated task is known by its format, or by the draft that is asked for. */
+export const isTask = (file: string, draft: string): boolean => isDelegationDraftName(draft) || kindOf(file) === 'task';
 
 /** The same of a saga. */
 export const isSaga = (file: string, draft: string): boolean => isWorkflow(file) || isSagaDraftName(draft);
@@ -56,8 +57,8 @@ export function subjectFrom(file: string, options: SubjectOptions): Subject {
   return isTask(file, options.draft) ? taskFrom(file, options) : actFrom(file, options);
 }
 
-/** A document is JSON; code as the FILE is a protocol of one's own. */
-export const isProtocolFile = (file: string): boolean => isDraftFile(file) && !file.endsWith('.json');
+/** Code as the FILE is a protocol of one's own. */
+export const isProtocolFile = (file: string): boolean => isDraftFile(file) && !isDocumentName(file);
 
 /** A protocol of one's own, and the same without each of its pieces in turn. */
 export function piecesFrom(file: string): {

@@ -23,7 +23,7 @@ import {
   unitLine,
 } from '../../reports/index.ts';
 import type { Journal } from '../../sims/run/journal.ts';
-import { readBytes, systemReason, writeWhole } from '../files.ts';
+import { readBytes, STDIN, systemReason, writeWhole } from '../files.ts';
 import { asked, isAsItWas } from '../fingerprints/asked-files.ts';
 import { folderInRepository } from '../fingerprints/repository.ts';
 import { isFolder, nameOfFile } from '../fingerprints/target-files.ts';
@@ -54,6 +54,15 @@ export function headerOf(
   shard: Shard | null = null,
   build: Build = 'files',
 ): RunHeader {
+  /** What came from standard input cannot be looked at again. */
+  if (files.includes(STDIN))
+    return headerOf(
+      kind,
+      files.filter((path) => path !== STDIN),
+      plan,
+      shard,
+      'unknown',
+    );
   const first = files.find((path) => !isFolder(path));
   const artifact = first === undefined ? null : nameOfFile(first);
   const folder = folderInRepository();

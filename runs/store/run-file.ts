@@ -2,22 +2,21 @@
  * Where RUNs are kept: NDJSON under `.finality/runs`, written while the work goes on, and as a whole once it has ended; beside it an
  * envelope with what is different each time. What is in them is decided in `reports/run`.
  */
-import { closeSync, existsSync, openSync, readdirSync, readSync } from 'node:fs';
+import { closeSync, existsSync, openSync, readdirSync, readSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { type InputProblem, type Parsed, refused } from '../../model/input.ts';
+import { utf8Of } from '../../model/files/encoding.ts';
+import { JsonLines } from '../../model/files/json-lines.ts';
+import { type InputProblem, LIMITS, type Parsed, refused } from '../../model/input.ts';
 import { parseJson } from '../../model/json/strict-json.ts';
 import { type ReadRun, type RunEnvelope, RunReader, type RunRecord, readEnvelope } from '../../reports/index.ts';
 import { LineSplitter } from '../../sims/traces/line-splitter.ts';
-import { readBytes, systemReason } from '../files.ts';
+import { readBytes, STDIN, systemReason } from '../files.ts';
 import { isFolder } from '../fingerprints/target-files.ts';
 import { InputError } from '../input-error.ts';
 import { EVENTS, envelopePath, RUNS, runsKept } from './run-folders.ts';
 
-/** A block of 5,000 runs takes 60 kB; a schedule of a sink under test seldom more. */
-const LONGEST_LINE = 16 * 2 ** 20;
-
 /** Also one that `--events` named, and no trace. */
-const RECORD = /(?<!\.trace)\.ndjson$/;
+const RECORD = /(?<!\.trace)\.ndjson(?:\.gz)?$/;
 
 export interface KeptRun {
   readonly path: string;
@@ -64,19 +63,55 @@ function runPath(name: string): Parsed<string> {
   return { ok: true, value: !existsSync(name) && existsSync(kept) ? kept : name };
 }
 
+/** `reader`: one that the caller asks afterwards how the record was left; the record must then be as it was written. */
+export function readRun(path: string, reader?: RunReader): ReadRun {
+  if (reader !== undefined) return readAsWritten(path, reader);
+  if (path === STDIN || (existsSync(path) && !statSync(path).isFile())) return readAsSaved(path);
+  const written = readAsWritten(path, new RunReader());
+  if (written.ok && written.value.end !== null) return written;
+  const saved = readAsSaved(path);
+  if (written.ok) return saved.ok && saved.value.end !== null ? saved : written;
+  /** If not even the first line could be read as it was written, the other reading knows more. */
+  return saved.ok || /^(line 1)?$/.test(written.problems[0]?.pointer ?? '') ? saved : written;
+}
+
+/** A plan contains documents, which may be nested as deep as the limit themselves. */
+const RECORD_NESTING = 2 * LIMITS.nesting;
+
+/** A record that was saved again in another form. Each line is written anew as the run wrote it, so its seal still decides. */
+function readAsSaved(path: string): ReadRun {
+  const file = readBytes(path, LIMITS.savedRecordBytes);
+  const bytes = file.ok ? utf8Of(file.value, LIMITS.savedRecordBytes) : file;
+  if (!bytes.ok) return bytes;
+  const lines = new JsonLines(LIMITS.recordLineBytes, { nesting: RECORD_NESTING, characters: 'any' });
+  const reader = new RunReader();
+  const orOtherFormat = (read: ReadRun): ReadRun => {
+    const other = read.ok ? undefined : lines.otherFormat({ name: 'record of a run', kind: /^events$/ });
+    return other === undefined ? read : { ok: false, problems: [other] };
+  };
+  for (const part of [lines.write(bytes.value), lines.end()])
+    for (const each of part) {
+      if (!each.ok && each.damage !== 'truncated')
+        return orOtherFormat(
+          refused(`line ${each.line}`, each.problem.reason, 'give the events file of a run, as it was written'),
+        );
+      if (!each.ok || !reader.read(JSON.stringify(each.value))) return orOtherFormat(reader.end());
+    }
+  return reader.end();
+}
+
 /** Whatever stands behind the last line break was being written when the process died, and counts as not written. */
-/** `reader`: one that the caller asks afterwards how the record was left. */
-export function readRun(path: string, reader = new RunReader()): ReadRun {
+function readAsWritten(path: string, reader: RunReader): ReadRun {
   let descriptor: number | undefined;
   try {
     descriptor = openSync(path, 'r');
-    const splitter = new LineSplitter(LONGEST_LINE);
+    const splitter = new LineSplitter(LIMITS.recordLineBytes);
     const chunk = new Uint8Array(256 * 1024);
     const text = new TextDecoder('utf-8', { fatal: true });
     for (let count = readSync(descriptor, chunk); count > 0; count = readSync(descriptor, chunk)) {
       for (const split of splitter.feed(chunk.subarray(0, count))) {
         if (split.kind === 'too long')
-          return refused('', `a line is longer than ${LONGEST_LINE} bytes`, 'give the events file of a run');
+          return refused('', `a line is longer than ${LIMITS.recordLineBytes} bytes`, 'give the events file of a run');
         if (!reader.read(text.decode(split.bytes))) return reader.end();
       }
     }

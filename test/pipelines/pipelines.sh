@@ -148,8 +148,8 @@ policy_names_a_case_that_is_gone() { before; edit 'e.checks.push("renamed-since"
 policy_with_a_slip() { before; edit 'e.cheks=e.checks;delete e.checks'; tests; wants 65 cheks gates; }
 policy_without_evidence() { before; edit 'p.evidence=[]'; tests; wants '1|2|64|65' evidence gates; }
 policy_with_windows_line_ends() { before; sed -i 's/$/\r/' p.json; tests; wants 0 yes gates; }
-policy_with_a_byte_order_mark() { before; sed -i '1s/^/\xef\xbb\xbf/' p.json; tests; wants '0|65' 'yes|byte order mark' gates; }
-policy_from_powershell() { before; iconv -t UTF-16 p.json > q; mv q p.json; tests; wants 65 UTF gates; }
+policy_with_a_byte_order_mark() { before; sed -i '1s/^/\xef\xbb\xbf/' p.json; tests; wants 0 yes gates; }
+policy_from_powershell() { before; iconv -t UTF-16 p.json > q; mv q p.json; tests; wants 0 yes gates; }
 policy_wants_two_seeds_and_gets_one_twice() { cp "$HERE/examples/invoice-strict.composite.json" act.json; for s in 1 2; do finality sim act.json --runs 2000 --seed $s > /dev/null 2>&1; done; policy $RUNS; cp p.json said.json; wants 0 yes gates
   rm -rf .finality; for s in 1 1; do finality sim act.json --runs 2000 --seed $s > /dev/null 2>&1; done; wants 2 . gates; }
 policy_wants_more_runs() { cp "$HERE/examples/invoice-strict.composite.json" act.json; finality sim act.json --runs 4000 > /dev/null 2>&1; policy; rm -rf .finality; finality sim act.json --runs 2000 > /dev/null 2>&1; wants '1|2' 4,?000 gates; }

@@ -4,8 +4,8 @@
  */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import type { InputProblem } from '../../../model/input.ts';
-import { parseJson } from '../../../model/json/strict-json.ts';
+import { readDocument } from '../../../model/files/document.ts';
+import { type InputProblem, parsed } from '../../../model/input.ts';
 import { explorerPage, type PageAssets } from '../../../reports/index.ts';
 import { meaningOf } from '../../../runs/clause-text.ts';
 import type { Named } from '../../../runs/inputs/read-walk.ts';
@@ -133,7 +133,7 @@ export class ExplorationServer {
       return plain(429, `${MOST_OPENED} explorations are open: start finality explore again`);
     const file = await fileIn(bytes, request.headers['content-type'] ?? '');
     if (file === undefined) return plain(400, 'the request contains no file named "failure"');
-    const value = parseJson(file);
+    const value = readDocument(file, { name: 'saved failure', kind: /failure$/, read: parsed });
     const failure = value.ok ? openedFailure(value.value, this.options.named) : value;
     if (!failure.ok) return plain(422, problemText(failure.problems));
     return { ...plain(303, ''), headers: { location: this.addFailure(failure.value) } };

@@ -1,9 +1,12 @@
 /** `--card-key`: whether the signature of a card verifies, over the canonical form of the official SDK (A2A-CARD). */
 import { createPublicKey, type KeyObject } from 'node:crypto';
-import { readFileSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import type { AgentCard } from '@a2a-js/sdk';
 import type { FlattenedJWSInput } from 'jose';
-import { type Parsed, parsed, refused } from '../../../model/input.ts';
+import { readDocument } from '../../../model/files/document.ts';
+import { textOf } from '../../../model/files/encoding.ts';
+import { LIMITS, type Parsed, parsed, refused } from '../../../model/input.ts';
+import { isJsonObject } from '../../../model/json/canonical-json.ts';
 import { missing } from '../../process/targets/own-program.ts';
 
 /** `file` has one key, as a JWK or in PEM. No problem quotes it, since it may be a private one. */
@@ -11,8 +14,7 @@ export function readCardKey(file: string): Parsed<KeyObject> {
   const problems = missing({ '@a2a-js/sdk': '1', jose: '6' }).map((each) => ({ ...each, pointer: '--card-key' }));
   if (problems.length > 0) return { ok: false, problems };
   try {
-    const text = readFileSync(file, 'utf8').trim();
-    return parsed(createPublicKey(text.startsWith('{') ? { key: JSON.parse(text), format: 'jwk' } : text));
+    return parsed(keyIn(file));
   } catch {
     return refused(
       '--card-key',
@@ -20,6 +22,16 @@ export function readCardKey(file: string): Parsed<KeyObject> {
       'name a file with one public key, as a JWK or in PEM',
     );
   }
+}
+
+function keyIn(file: string): KeyObject {
+  if (file !== '-' && statSync(file).size > LIMITS.documentBytes) throw new RangeError('too large');
+  const bytes = readFileSync(file === '-' ? 0 : file);
+  const text = textOf(bytes, LIMITS.documentBytes);
+  const jwk = readDocument(bytes, { name: 'key', read: parsed });
+  if (jwk.ok && isJsonObject(jwk.value) && 'kty' in jwk.value)
+    return createPublicKey({ key: jwk.value, format: 'jwk' });
+  return createPublicKey(text.ok ? text.value : '');
 }
 
 /** `card`: as it was served. One signature is enough, since a card has two while its key is changed. */

@@ -7,18 +7,18 @@ import { basename, dirname, resolve } from 'node:path';
 import { builtFile, IS_SOURCE, packaged } from '../../../conformance/process/package-files.ts';
 import type { Draft } from '../../../model/composite/draft.ts';
 import { draftOf, readDefinition } from '../../../model/composite/draft-definition.ts';
-import { type Parsed, parsed, refused } from '../../../model/input.ts';
-import { parseJson } from '../../../model/json/strict-json.ts';
+import { readDocument } from '../../../model/files/document.ts';
+import { textOf } from '../../../model/files/encoding.ts';
+import { LIMITS, type Parsed, parsed, refused } from '../../../model/input.ts';
 import { OMIT } from '../../../model/machine/omissions.ts';
 import { MachineRefused } from '../../../model/machine/table.ts';
 import type { Incomplete } from '../../../model/protocol/pieces.ts';
 import type { SentProtocol } from '../../../sims/systems/protocol/system.ts';
-import { readBytes } from '../../files.ts';
+import { isDocumentName, readBytes } from '../../files.ts';
 import { notice } from '../../notices.ts';
 import { closedDefinition, type DraftAnswer, type DraftText } from './closing.ts';
 
-const NAME = /^(?<path>.+?\.(?:json|[cm]?[jt]s))(?:@(?<revision>[^+]+))?(?<more>(?:\+[^+]+)*)$/;
-const MOST_BYTES = 1024 * 1024;
+const NAME = /^(?<path>-|.+?\.(?:jsonc?|ya?ml|gz|[cm]?[jt]s))(?:@(?<revision>[^+]+))?(?<more>(?:\+[^+]+)*)$/i;
 const MOST_MEMORY = 1024;
 /** Of processor time, which a busy machine does not use up; starting up included. The largest machine of ours takes less than a second. */
 const MOST_SECONDS = 30;
@@ -44,7 +44,7 @@ interface Named {
 function fileNamed(name: string): Named {
   const { path = '', revision, more: said = '' } = NAME.exec(name)?.groups ?? {};
   const more = said.split('+').slice(1);
-  if (revision === undefined) return { path, file: path, more, bytes: readBytes(path, MOST_BYTES) };
+  if (revision === undefined) return { path, file: path, more, bytes: readBytes(path, LIMITS.draftBytes) };
   return { path, file: `${path}@${revision}`, more, bytes: committed(path, revision) };
 }
 
@@ -58,9 +58,9 @@ const readerProgram = (): readonly string[] =>
 export function draftFromFile(name: string, reader = readerProgram()): Parsed<Draft> {
   const { path, file, more, bytes } = fileNamed(name);
   if (!bytes.ok) return bytes;
-  if (path.endsWith('.json')) {
-    const json = parseJson(bytes.value);
-    const definition = json.ok ? readDefinition(json.value, true) : json;
+  if (isDocumentName(path)) {
+    const read = (value: unknown) => readDefinition(value, true);
+    const definition = readDocument(bytes.value, { name: 'draft', kind: /^draft$/, maxBytes: LIMITS.draftBytes, read });
     return definition.ok ? draftOf(definition.value, {}, file, more) : definition;
   }
   return draftIn(said({ path, more, bytes: bytes.value }, reader), { path, file, more });
@@ -119,14 +119,15 @@ function said(
   { path, more, bytes }: Omit<Named, 'file' | 'bytes'> & { readonly bytes: Uint8Array },
   reader: readonly string[],
 ): Parsed<Said> {
-  const answer = run({ path: resolve(path), text: new TextDecoder().decode(bytes), more }, reader);
+  const text = textOf(bytes, LIMITS.draftBytes);
+  const answer = text.ok ? run({ path: resolve(path), text: text.value, more }, reader) : text;
   return answer.ok ? withoutProblems(answer.value) : answer;
 }
 
 /** A file as it was at a revision. What it imports would be as it is today, so it may import packages only. */
 function committed(path: string, revision: string): Parsed<Uint8Array> {
   const show = ['-C', dirname(path), 'show', '--end-of-options', `${revision}:./${basename(path)}`];
-  const { status, stdout, stderr, error } = spawnSync('git', show, { maxBuffer: MOST_BYTES });
+  const { status, stdout, stderr, error } = spawnSync('git', show, { maxBuffer: LIMITS.draftBytes });
   if (error !== undefined) return refused('', `git cannot be run: ${error.message}`, 'install git, or name a file');
   if (status !== 0) {
     const reason = stderr.toString().trim().split('\n')[0] ?? '';

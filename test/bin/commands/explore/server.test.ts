@@ -102,7 +102,7 @@ describe('what else is asked of it', () => {
       JSON.stringify({ format: 'composite-finality/explored-failure', version: 1 }),
       /missing/,
     ],
-    ['that is no text', new Uint8Array([0xff, 0xfe, 0]), /UTF-8/],
+    ['that is no text', new Uint8Array([0x7b, 0xff]), /UTF-8/],
   ])('a file %s is refused with a reason', async (_, content, reason) => {
     const response = await open(content);
     expect(response.status).toBe(422);

@@ -1,0 +1,42 @@
+/** Traces and journals, judged as they are read. */
+import { unitWarning } from '../../model/files/times.ts';
+import type { Recovery } from '../../properties/results/recovery.ts';
+import type { TraceResult } from '../../properties/results/trace-result.ts';
+import { Journal } from '../../sims/recovery/journal.ts';
+import { type RecoveryQuestion, recoveryOf } from '../../sims/recovery/recovery.ts';
+import { TraceCheck, type TraceCheckOptions } from '../../sims/traces/trace-check.ts';
+import { shownName } from '../files.ts';
+import { orThrow } from '../input-error.ts';
+import { notice } from '../notices.ts';
+import { HeapGuard } from './heap-guard.ts';
+import { type ByteSource, streamInto } from './stream.ts';
+
+/** Reads no further than the first thing that is wrong. Only the heap limits how many composites are open. */
+export async function checkTrace(source: ByteSource, name: string, options: TraceCheckOptions): Promise<TraceResult> {
+  const check = new TraceCheck({ mostOpen: Number.POSITIVE_INFINITY, ...options });
+  orThrow(name, await streamInto(source, (chunk) => check.write(chunk)));
+  const result = orThrow(name, check.end(name));
+  if (check.timeUnit !== undefined) notice(`note: ${name}: ${unitWarning(check.timeUnit)}`);
+  return result;
+}
+
+/** The view and its text need about as much memory again as the entries. */
+const JOURNAL_SHARE = 0.5;
+const SAGAS_BETWEEN_CHECKS = 64;
+
+export async function recoveryOfFiles(question: RecoveryQuestion): Promise<Recovery> {
+  const names = question.files.map(shownName).join(', ');
+  const heap = new HeapGuard(JOURNAL_SHARE);
+  const journal = new Journal();
+  for (const path of question.files) {
+    const name = shownName(path);
+    journal.begin(name);
+    orThrow(name, await streamInto(path, (chunk) => journal.write(chunk), heap));
+    orThrow(name, journal.end());
+  }
+  let sagas = 0;
+  const beforeEach = () => {
+    if (++sagas % SAGAS_BETWEEN_CHECKS === 0) orThrow(names, heap.check());
+  };
+  return recoveryOf(journal, { ...question, beforeEach });
+}
