@@ -1,35 +1,60 @@
-/** Built-in sinks by name: `reference` and `mail`, each with faults behind a plus. */
-import { type Parsed, parsed, refused } from '../../../model/input.ts';
+/** Built-in sinks by name: `reference` and `mail`, each with mutants behind a plus. */
+import { type Parsed, refused } from '../../../model/input.ts';
+import { mutantRows, mutator, withMutants } from '../../mutant.ts';
 import type { CreateTarget } from '../../process/targets/in-process.ts';
-import { type Habit, RIGHT_HABITS, withHabit } from './mutants/habits.ts';
-import { MAIL_FAULTS, mailSink } from './reference/mail-sink.ts';
-import { referenceSink } from './reference/reference-sink.ts';
+import { ACTS } from './mutants/acts.ts';
+import { ANSWERS } from './mutants/answers.ts';
+import { CONCURRENCY } from './mutants/concurrency.ts';
+import { DECISIONS } from './mutants/decisions.ts';
+import { EFFECTS } from './mutants/effects.ts';
+import { MAIL_MUTANTS } from './mutants/mail.ts';
+import { MESSAGES } from './mutants/messages.ts';
+import { PREPARE } from './mutants/prepare.ts';
+import { RESERVATIONS } from './mutants/reservations.ts';
+import { STORAGE } from './mutants/storage.ts';
+import { VARIANTS } from './mutants/variants.ts';
+import { VERIFICATION } from './mutants/verification.ts';
+import { MailSink } from './reference/mail-sink.ts';
+import { ReferenceSink } from './reference/reference-sink.ts';
 
-/** `reference`, or `reference+HABIT`, which is wrong (or odd) in that one way. */
-export function builtinSink(name: string): Parsed<CreateTarget> {
-  const [base, ...habits] = name.split('+');
-  if (base === 'mail') return mailTarget(habits);
-  if (base !== 'reference')
-    return refused(
-      '',
-      `there is no built-in sink "${base}"`,
-      'use builtin:reference, or builtin:mail, which cannot prepare',
-    );
-  const unknown = habits.find((habit) => !Object.hasOwn(RIGHT_HABITS, habit));
-  if (unknown !== undefined)
-    return refused(
-      '',
-      `the built-in sink has no habit "${unknown}"`,
-      `it has: ${Object.keys(RIGHT_HABITS).join(', ')}`,
-    );
-  return parsed(referenceSink(withHabit(...(habits as Habit[]))));
+/** Variants are innermost, so that a mutant that is laid over one keeps its fault. */
+const MUTANTS = {
+  ...VARIANTS,
+  ...VERIFICATION,
+  ...PREPARE,
+  ...MESSAGES,
+  ...DECISIONS,
+  ...EFFECTS,
+  ...RESERVATIONS,
+  ...STORAGE,
+  ...ACTS,
+  ...CONCURRENCY,
+  ...ANSWERS,
+};
+
+export type SinkMutant = keyof typeof MUTANTS;
+export type MailMutant = keyof typeof MAIL_MUTANTS;
+
+export const SINK_MUTANTS = [...mutantRows('reference+', MUTANTS), ...mutantRows('mail+', MAIL_MUTANTS)];
+
+/** Each instance gets a copy of its host, because mutants wrap the host's methods. */
+export function referenceSink(...names: readonly SinkMutant[]): CreateTarget {
+  const mutate = mutator<ReferenceSink, SinkMutant>(MUTANTS, names);
+  return (host) => mutate(new ReferenceSink({ ...host })).open();
 }
 
-/** `mail` cannot prepare; `mail+FAULT` is wrong in that way as well. */
-function mailTarget(faults: readonly string[]): Parsed<CreateTarget> {
-  const [first, ...more] = faults;
-  const fault = MAIL_FAULTS.find((each) => each === first);
-  if (more.length > 0 || (first !== undefined && fault === undefined))
-    return refused('', `the mail sink has no fault "${faults.join('+')}"`, `it has one of: ${MAIL_FAULTS.join(', ')}`);
-  return parsed(mailSink(fault));
+export function mailSink(...names: readonly MailMutant[]): CreateTarget {
+  const mutate = mutator<MailSink, MailMutant>(MAIL_MUTANTS, names);
+  return (host) => mutate(new MailSink(host));
+}
+
+export function builtinSink(name: string): Parsed<CreateTarget> {
+  const [base, ...names] = name.split('+');
+  if (base === 'reference') return withMutants(MUTANTS, names, 'the built-in sink', referenceSink);
+  if (base === 'mail') return withMutants(MAIL_MUTANTS, names, 'the mail sink', mailSink);
+  return refused(
+    '',
+    `there is no built-in sink "${base}"`,
+    'use builtin:reference, or builtin:mail, which cannot prepare',
+  );
 }

@@ -1,0 +1,147 @@
+/** Mutants that promise wrongly. */
+import { mutant, wrap } from '../../../mutant.ts';
+import { notNow } from '../reference/answers.ts';
+import { handleIdOf } from '../reference/handles.ts';
+import { type Entry, isReserved } from '../reference/journal.ts';
+import type { Heard, Register } from '../reference/log-client.ts';
+import type { PrepareRequest } from '../reference/prepare.ts';
+import { isPreparing, isSilence, type Sink, type SinkMutants } from './hooks.ts';
+
+function onRefusal({ prepare }: Sink, act: (handleId: string, request: PrepareRequest) => unknown): void {
+  wrap(prepare, 'admit', async (admit, request, code) => {
+    if (code !== 'ok') await act(handleIdOf(request), request);
+    return admit(request, code);
+  });
+}
+
+function onRepeat({ prepare, journal }: Sink, act: (entry: Entry, request: PrepareRequest) => unknown): void {
+  wrap(prepare, 'repeat', async (repeat, request) => {
+    const entry = journal.get(request);
+    if (entry !== undefined && isReserved(entry)) await act(entry, request);
+    return repeat(request);
+  });
+}
+
+export const PREPARE = {
+  reservesBeforeItVerifies: mutant('Reserves for a handle that it refuses.', (sink) =>
+    onRefusal(sink, (handleId, child) =>
+      sink.provider.reserve({ ...child, handleId, reservationId: `leaked ${handleId}` }),
+    ),
+  ),
+  burnsWhatItRefuses: mutant('Consumes the id of a handle that it refuses.', (sink) =>
+    onRefusal(sink, (handleId) => sink.journal.consume(handleId)),
+  ),
+  burnsOnNotNow: mutant('Consumes the handle if the provider cannot reserve for now.', ({ prepare, journal }) =>
+    wrap(prepare, 'withoutReservation', (end, entry, why) =>
+      end(entry, why).finally(() => journal.consume(entry.handleId)),
+    ),
+  ),
+  saysDefiniteWhereTwoAreSilent: mutant(
+    'Says that nothing is reserved though its release went unanswered.',
+    ({ prepare }) =>
+      wrap(prepare, 'withoutReservation', (end, entry, why) =>
+        end(entry, why).catch((error) =>
+          Promise.reject(isSilence(error) ? notNow('NOT_NOW', error.message, true) : error),
+        ),
+      ),
+  ),
+  takesASecondHandle: mutant('Promises again for a child that has a live handle.', ({ prepare }) =>
+    wrap(prepare, 'isTaken', () => false),
+  ),
+  missesRacingRevocations: mutant('Misses a revocation that comes while it reserves.', ({ prepare }) =>
+    wrap(prepare, 'wasRevokedMeanwhile', () => false),
+  ),
+  postsAtPrepare: mutant('Posts as soon as it has promised.', ({ prepare, effects, journal }) =>
+    wrap(prepare, 'promise', async (promise, entry) => {
+      const answer = promise(entry);
+      await effects.post(journal.get(entry) ?? entry);
+      return answer;
+    }),
+  ),
+  reservesNothing: mutant('Promises without a reservation.', ({ provider }) =>
+    wrap(provider, 'reserve', async () => 'accepted'),
+  ),
+  promisesWhatMayBeReserved: mutant('Promises though the answer to its reservation was lost.', ({ provider }) =>
+    wrap(provider, 'reserve', (reserve, entry) => reserve(entry).then((is) => (is === 'unknown' ? 'accepted' : is))),
+  ),
+  takesLostReservesForRefused: mutant('Takes a lost answer to a reservation for a refusal.', ({ provider }) =>
+    wrap(provider, 'reserve', (reserve, entry) => reserve(entry).then((is) => (is === 'unknown' ? 'not now' : is))),
+  ),
+  reservesAgainOnRepeats: mutant('Reserves again for a repeated prepare.', (sink) =>
+    onRepeat(sink, (entry) => sink.provider.reserve({ ...entry, reservationId: `${entry.reservationId} again` })),
+  ),
+  restartsTheTtlOnRepeats: mutant('Restarts the TTL at a repeated prepare.', (sink) =>
+    onRepeat(sink, (entry, { ttlMs }) => sink.journal.put({ ...entry, deadline: sink.clock.now() + ttlMs })),
+  ),
+  sleepsInHoldAfterARepeat: mutant('Stops asking the log in HOLD after a repeated prepare.', (sink) =>
+    onRepeat(sink, (entry) => sink.journal.put({ ...entry, retryAt: null })),
+  ),
+  checksExpiryOnRepeats: mutant('Rejects a repeated prepare once the handle has expired.', ({ prepare }) =>
+    wrap(prepare, 'isRepeat', (isRepeat, request, code) => code !== 'EF-041' && isRepeat(request, code)),
+  ),
+  preparesAgainAfterRelease: mutant('Promises again with a handle that was released.', (sink) => {
+    const { prepare, reservations, journal } = sink;
+    wrap(
+      prepare,
+      'isRepeat',
+      (isRepeat, asked, code) => journal.get(asked)?.state !== 'RELEASED' && isRepeat(asked, code),
+    );
+    wrap(reservations, 'end', (end, entry) => {
+      if (entry.state !== 'RESERVING') journal.consumed.delete(entry.handleId);
+      return end(entry);
+    });
+  }),
+  preparesLate: mutant('Promises though the log has decided.', ({ log }) =>
+    wrap(log, 'read', async (read, register) => {
+      const heard = await read(register);
+      return isPreparing(register) && heard !== 'unreachable' ? 'EMPTY' : heard;
+    }),
+  ),
+  preparesWithoutTheLog: mutant('Promises without reading the log.', ({ log }) =>
+    wrap(log, 'read', async (read, register) => (isPreparing(register) ? 'EMPTY' : read(register))),
+  ),
+  sharesWhatItReadAtPrepare: mutant('Promises on an EMPTY that it read earlier for the composite.', ({ log }) => {
+    const empty = new Set<string>();
+    wrap(log, 'read', async (read, register) => {
+      const heard = isPreparing(register) && empty.has(register.compositeId) ? 'EMPTY' : await read(register);
+      if (heard === 'EMPTY') empty.add(register.compositeId);
+      return heard;
+    });
+  }),
+  readsBeforeItReserves: mutant('Reads the log before it reserves, and not after.', ({ prepare, log }) => {
+    const early = new WeakMap<Register, Heard>();
+    wrap(log, 'read', async (read, register) => early.get(register) ?? read(register));
+    wrap(prepare, 'reserve', async (reserve, entry) => {
+      early.set(entry, await log.read(entry));
+      return reserve(entry);
+    });
+  }),
+  takesRetiredForEmptyAtPrepare: mutant('Promises on a retired register.', ({ log }) =>
+    wrap(log, 'valueIn', (valueIn, register, answer) =>
+      isPreparing(register) && Object(answer).value === 'RETIRED' ? 'EMPTY' : valueIn(register, answer),
+    ),
+  ),
+  takesSilenceForEmptyAtPrepare: mutant('Promises if the log does not answer.', ({ log }) =>
+    wrap(log, 'valueIn', (valueIn, at, answer) =>
+      isPreparing(at) && isSilence(answer) ? 'EMPTY' : valueIn(at, answer),
+    ),
+  ),
+  keepsALateReservation: mutant('Keeps the reservation of a prepare that came too late.', ({ prepare, journal }) =>
+    wrap(prepare, 'tooLate', (tooLate, entry) => {
+      journal.remove(entry);
+      return tooLate(entry);
+    }),
+  ),
+  hasOneTtl: mutant('Uses a TTL of ten seconds for every promise.', ({ prepare }) =>
+    wrap(prepare, 'deadline', (deadline) => deadline(10_000)),
+  ),
+  countsTtlsIn32Bits: mutant('Keeps the TTL in 32 bits.', ({ prepare }) =>
+    wrap(prepare, 'deadline', (deadline, ttlMs) => deadline(ttlMs >>> 0)),
+  ),
+  capsLongTtls: mutant('Cuts a TTL to thirty days.', ({ prepare }) =>
+    wrap(prepare, 'deadline', (deadline, ttlMs) => deadline(Math.min(ttlMs, 30 * 24 * 3_600_000))),
+  ),
+  firesEarly: mutant('Rounds the deadline down to a whole second.', ({ prepare }) =>
+    wrap(prepare, 'deadline', (deadline, ttlMs) => Math.floor(deadline(ttlMs) / 1000) * 1000),
+  ),
+} satisfies SinkMutants;

@@ -1,0 +1,39 @@
+/** Only the log ends a promise. A timeout is a reason to ask it, never to release (CEF-TIM-01 to CEF-TIM-07). */
+import type { Effects } from './effects.ts';
+import type { Entry } from './journal.ts';
+import type { Heard } from './log-client.ts';
+import { Phase } from './parts.ts';
+import type { Reservations } from './reservations.ts';
+
+export class Decisions extends Phase<{ readonly effects: Effects; readonly reservations: Reservations }> {
+  /** The reservation timer, or the retry of a child in HOLD (CEF-HLD-06). */
+  async timerFires(entry: Entry): Promise<void> {
+    const heard = await this.sink.log.read(entry);
+    await (heard === 'EMPTY' ? this.proposeAbort(entry) : this.obey(entry, heard));
+  }
+
+  async proposeAbort(entry: Entry): Promise<void> {
+    await this.obey(entry, await this.sink.log.writeAbort(entry));
+  }
+
+  async obey(entry: Entry, heard: Heard): Promise<void> {
+    if (heard === 'COMMIT') await this.sink.effects.post(entry);
+    else if (heard === 'ABORT') await this.release(entry);
+    else if (heard === 'unreachable') await this.hold(entry);
+  }
+
+  /** Without the log the sink neither posts nor releases, however long that takes (CEF-HLD-02, CEF-HLD-03). */
+  async hold(entry: Entry): Promise<void> {
+    const { host, journal, clock } = this.sink;
+    const alert = { compositeId: entry.compositeId, reasonCode: 'EF-048', message: 'the log cannot be reached' };
+    if (!entry.alerted) host.notify('alert', alert);
+    journal.put({ ...entry, state: 'HOLD', retryAt: clock.nextRetry(), alerted: true });
+  }
+
+  /** RELEASED and the owed release are one write: a crash between two would leave the reservation for ever. */
+  async release(entry: Entry): Promise<void> {
+    const { journal, reservations } = this.sink;
+    journal.consumed.add(entry.handleId);
+    await reservations.end(journal.change({ ...entry, state: 'RELEASED', retryAt: null }));
+  }
+}

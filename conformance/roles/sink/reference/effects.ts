@@ -1,0 +1,64 @@
+/** After COMMIT: exactly one effect, however often the sink crashes or the provider fails (CEF-TIM-02, CEF-DIG-23). */
+import type { Entry } from './journal.ts';
+import { Phase } from './parts.ts';
+import type { Posted } from './provider.ts';
+
+export interface ProviderEvent {
+  readonly type: string;
+  readonly idempotencyKey?: string;
+}
+
+export class Effects extends Phase {
+  /** A repeated attempt looks for the effect first, because the provider may have forgotten the key by now. */
+  async post(before: Entry): Promise<void> {
+    const entry = this.recordIntent(before);
+    const earlier = before.state === 'POSTING' ? await this.findEarlier(entry) : undefined;
+    if (earlier === undefined) await this.send(entry);
+    else this.record(entry, earlier);
+  }
+
+  /** The journal says POSTING before the provider is asked. */
+  recordIntent(entry: Entry): Entry {
+    return this.sink.journal.put({ ...entry, state: 'POSTING', attempts: entry.attempts + 1, retryAt: null });
+  }
+
+  /** One key stands for all attempts. */
+  idempotencyKey(entry: Entry): string {
+    return entry.handleId;
+  }
+
+  findEarlier(entry: Entry): Promise<Posted | undefined> {
+    return this.sink.provider.lookUp(this.idempotencyKey(entry));
+  }
+
+  async send(entry: Entry): Promise<void> {
+    this.record(entry, await this.sink.provider.post(entry, this.idempotencyKey(entry)));
+  }
+
+  record(entry: Entry, posted: Posted): void {
+    const { journal, clock } = this.sink;
+    if (posted.kind === 'accepted')
+      journal.put({ ...entry, state: 'EFFECTUATED', effectId: posted.reference, retryAt: null });
+    else if (posted.kind === 'refused') this.cannotPost(entry);
+    else journal.put({ ...entry, state: 'POSTING', retryAt: clock.nextRetry() });
+  }
+
+  /** The composite is committed and this effect will never exist, so an operator must know (CEF-THM-A4). */
+  cannotPost(entry: Entry): void {
+    const { compositeId } = entry;
+    this.sink.host.notify('alert', {
+      compositeId,
+      reasonCode: 'CANNOT_POST',
+      message: 'the provider refused for good',
+    });
+    this.sink.journal.put({ ...entry, state: 'CANNOT_POST', retryAt: null });
+  }
+
+  /** A webhook may come early, late or twice, so it is only a reason to look the effect up. */
+  async onEvent(entry: Entry, { type, idempotencyKey = '' }: ProviderEvent): Promise<void> {
+    if (type !== 'effect.accepted' || entry.state !== 'POSTING') return;
+    const found = await this.sink.provider.lookUp(idempotencyKey);
+    const current = this.sink.journal.get(entry) ?? entry;
+    if (found?.kind === 'accepted' && current.state === 'POSTING') this.record(current, found);
+  }
+}

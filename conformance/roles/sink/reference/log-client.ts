@@ -1,0 +1,64 @@
+/** The sink's view of the decision log. An answer that cannot be trusted counts as no answer (CEF-TIM-07). */
+import { Refusal, type TargetHost } from '../../../process/targets/in-process.ts';
+import { ask, SINK_ID } from './answers.ts';
+import type { Journal } from './journal.ts';
+
+export type Heard = 'EMPTY' | 'COMMIT' | 'ABORT' | 'unreachable';
+
+export interface Register {
+  readonly compositeId: string;
+  readonly compositeDigest: string;
+}
+
+export interface LogAnswer {
+  readonly outcome?: string;
+  readonly value: string;
+  readonly retiredValue?: 'COMMIT' | 'ABORT';
+  readonly registerId: string;
+}
+
+export class LogClient {
+  private readonly host: TargetHost;
+  private readonly journal: Journal;
+
+  constructor(host: TargetHost, journal: Journal) {
+    this.host = host;
+    this.journal = journal;
+  }
+
+  async read(register: Register): Promise<Heard> {
+    const { compositeId, compositeDigest } = register;
+    return this.valueIn(register, await ask(this.host, 'log.read', { compositeId, compositeDigest }));
+  }
+
+  /** Returns the decision that stands afterwards: COMMIT if the coordinator was first (CEF-TIM-06). */
+  async writeAbort(register: Register): Promise<Heard> {
+    const { compositeId, compositeDigest } = register;
+    const params = { compositeId, compositeDigest, value: 'ABORT', writer: SINK_ID };
+    return this.valueAfterCas(register, await ask(this.host, 'log.cas', params));
+  }
+
+  valueIn(register: Register, answer: LogAnswer | Refusal): Heard {
+    if (answer instanceof Refusal || !this.isSameRegister(register, answer.registerId)) return 'unreachable';
+    const { value, retiredValue } = answer;
+    if (value === 'RETIRED') return retiredValue ?? 'unreachable';
+    return value === 'EMPTY' || value === 'COMMIT' || value === 'ABORT' ? value : 'unreachable';
+  }
+
+  /** A register that is still EMPTY after a write has not answered the question. */
+  valueAfterCas(register: Register, answer: LogAnswer | Refusal): Heard {
+    if (answer instanceof Refusal || (answer.outcome !== 'won' && answer.outcome !== 'refused')) return 'unreachable';
+    const value = this.valueIn(register, answer);
+    return value === 'EMPTY' ? 'unreachable' : value;
+  }
+
+  /** Another register than the one that answered first is another log, also after a crash. */
+  isSameRegister({ compositeId, compositeDigest }: Register, registerId: string): boolean {
+    const key = `${compositeId}\n${compositeDigest}`;
+    if (!this.journal.registers.has(key)) {
+      this.journal.registers.set(key, registerId);
+      this.journal.save();
+    }
+    return this.journal.registers.get(key) === registerId;
+  }
+}
