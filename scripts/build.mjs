@@ -57,11 +57,7 @@ await build({ ...page, outdir: join(folder, 'bin', 'page') });
 if (isForTests)
   await build({
     ...options,
-    entryPoints: [
-      'conformance/roles/sink/reference/reference-sink.ts',
-      'conformance/roles/sink/mutants/habits.ts',
-      'conformance/process/targets/in-process.ts',
-    ],
+    entryPoints: ['conformance/roles/sink/builtin.ts', 'conformance/process/targets/in-process.ts'],
     outdir: join(folder, 'conformance'),
     entryNames: '[name]',
   });

@@ -12,8 +12,7 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { inProcessTarget } from '../../conformance/process/targets/in-process.ts';
 import { stdioTarget } from '../../conformance/process/targets/stdio.ts';
-import { RIGHT_HABITS } from '../../conformance/roles/sink/mutants/habits.ts';
-import { referenceSink } from '../../conformance/roles/sink/reference/reference-sink.ts';
+import { referenceSink } from '../../conformance/roles/sink/builtin.ts';
 import { SINK_SCHEDULES } from '../../conformance/roles/sink/schedules/sink-schedules.ts';
 import { trialsOf } from '../../conformance/roles/sink/trials.ts';
 import { hunt } from '../../conformance/search/hunt.ts';
@@ -53,7 +52,7 @@ async function inTurn(one: () => Promise<unknown>, other: () => Promise<unknown>
 
 async function schedules(): Promise<object> {
   let folders = 0;
-  const target = inProcessTarget('in process', referenceSink(RIGHT_HABITS));
+  const target = inProcessTarget('in process', referenceSink());
   const player = SINK_SCHEDULES.player({ ...SETTINGS, target, dataDir: () => `memory-${++folders}` });
   let from = 0;
   const play = async () => {

@@ -1,8 +1,7 @@
 /** The right sink with a provider of its own instead of the harness's world, and without the methods that are named. */
 
 import { type CreateTarget, Refusal, type TargetHost } from '../../conformance/process/targets/in-process.ts';
-import { RIGHT_HABITS } from '../../conformance/roles/sink/mutants/habits.ts';
-import { referenceSink } from '../../conformance/roles/sink/reference/reference-sink.ts';
+import { referenceSink } from '../../conformance/roles/sink/builtin.ts';
 
 /** It accepts everything, once per key. */
 const provided = (host: TargetHost): TargetHost => ({
@@ -21,7 +20,7 @@ const provided = (host: TargetHost): TargetHost => ({
 export const withoutWorld =
   (...missing: readonly string[]): CreateTarget =>
   async (host) => {
-    const sink = await referenceSink(RIGHT_HABITS)(provided(host));
+    const sink = await referenceSink()(provided(host));
     return {
       handle: async (method, params) => {
         if (missing.includes(method)) throw new Refusal({ code: -32601, message: `no method ${method}` });

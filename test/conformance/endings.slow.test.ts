@@ -64,9 +64,8 @@ function moduleSink(name: string, body: string): string {
   writeFileSync(
     file,
     `import { createServer } from 'node:http';
-import { referenceSink } from ${JSON.stringify(join(built, 'reference-sink.js'))};
-import { withHabit } from ${JSON.stringify(join(built, 'habits.js'))};
-export const createSink = (host) => { ${body}; return referenceSink(withHabit())(host); };
+import { referenceSink } from ${JSON.stringify(join(built, 'builtin.js'))};
+export const createSink = (host) => { ${body}; return referenceSink()(host); };
 `,
   );
   return `module:${file}`;

@@ -1,15 +1,14 @@
 /** A sink that is right stays right, whatever lengths of time it claims; claims that contradict themselves are refused as such. */
 import { describe, expect, test } from 'vitest';
 import { type CreateTarget, inProcessTarget } from '../../conformance/process/targets/in-process.ts';
-import { type Habit, withHabit } from '../../conformance/roles/sink/mutants/habits.ts';
-import { referenceSink } from '../../conformance/roles/sink/reference/reference-sink.ts';
+import { referenceSink, type SinkMutant } from '../../conformance/roles/sink/builtin.ts';
 import { SINK } from '../../conformance/roles/sink/role.ts';
 import { runSuite } from '../../conformance/runner/suite.ts';
 
 const claiming =
-  (claims: object, habits: readonly Habit[]): CreateTarget =>
+  (claims: object, mutants: readonly SinkMutant[]): CreateTarget =>
   async (host) => {
-    const sink = await referenceSink(withHabit(...habits))(host);
+    const sink = await referenceSink(...mutants)(host);
     const handle = async (method: string, params: unknown) => {
       const answer = await sink.handle(method, params);
       if (method !== 'initialize') return answer;
@@ -19,10 +18,10 @@ const claiming =
     return { handle };
   };
 
-async function failuresOf(claims: object, habits: readonly Habit[], only?: readonly string[]) {
+async function failuresOf(claims: object, mutants: readonly SinkMutant[], only?: readonly string[]) {
   let folders = 0;
   const { cases } = await runSuite(SINK, {
-    target: inProcessTarget('a sink', claiming(claims, habits)),
+    target: inProcessTarget('a sink', claiming(claims, mutants)),
     version: 'test',
     patienceMs: 20_000,
     level: 'MUST',
@@ -41,8 +40,8 @@ describe('the right sink passes', () => {
     ['with retries as rare as its usual TTL', { retryMs: 10_000 }, []],
   ] as const)(
     '%s',
-    async (_, claims, habits) => {
-      expect(await failuresOf(claims, habits)).toEqual([]);
+    async (_, claims, mutants) => {
+      expect(await failuresOf(claims, mutants)).toEqual([]);
     },
     120_000,
   );

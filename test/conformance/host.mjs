@@ -1,7 +1,7 @@
 /**
- * Hosts the built-in sink in a process of its own: `node host.mjs stdio HABITS` or `node host.mjs http PORT HABITS`, so that the
- * same sink can be tested over each transport; `node host.mjs bank HABITS` has a real system behind it instead of the world, and
- * `node host.mjs plain HABITS` calls the world as a plain HTTP provider, and
+ * Hosts the built-in sink in a process of its own: `node host.mjs stdio MUTANTS` or `node host.mjs http PORT MUTANTS`, so that the
+ * same sink can be tested over each transport; `node host.mjs bank MUTANTS` has a real system behind it instead of the world, and
+ * `node host.mjs plain MUTANTS` calls the world as a plain HTTP provider, and
  * `node host.mjs lingering` does not end when it is asked to, and `node host.mjs torn` writes what it owes the provider after the
  * rest, without a transaction, and `node host.mjs resolute PORT` is a server that rejects a prepare for good if the provider or
  * the log does not answer. FINALITY_COMMAND says where the build is, FINALITY_DATA_DIR where it may write.
@@ -15,13 +15,12 @@ import { bank } from './bank.mjs';
 
 const built = join(dirname(process.env.FINALITY_COMMAND), '..', 'conformance');
 const load = (file) => import(pathToFileURL(join(built, file)).href);
-const { referenceSink } = await load('reference-sink.js');
-const { withHabit } = await load('habits.js');
+const { referenceSink } = await load('builtin.js');
 const { Refusal } = await load('in-process.js');
 
 const [mode, ...rest] = process.argv.slice(2);
 const isServer = mode === 'http' || mode === 'resolute';
-const habits = (isServer ? rest[1] : rest[0]) ?? '';
+const mutants = (isServer ? rest[1] : rest[0]) ?? '';
 
 class FileDisk extends Map {
   path = join(process.env.FINALITY_DATA_DIR, 'disk.json');
@@ -128,7 +127,7 @@ const resolute = (sink) => {
 };
 
 const create = (call, notify) =>
-  referenceSink(withHabit(...habits.split('+').filter((each) => each !== '')))({
+  referenceSink(...mutants.split('+').filter((each) => each !== ''))({
     dataDir: '',
     disk: mode === 'torn' ? new TornDisk() : new FileDisk(),
     call,

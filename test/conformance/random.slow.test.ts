@@ -5,13 +5,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { inProcessTarget } from '../../conformance/process/targets/in-process.ts';
-import { type Habit, withHabit } from '../../conformance/roles/sink/mutants/habits.ts';
-import { referenceSink } from '../../conformance/roles/sink/reference/reference-sink.ts';
+import { referenceSink, type SinkMutant } from '../../conformance/roles/sink/builtin.ts';
 import { SINK_SCHEDULES } from '../../conformance/roles/sink/schedules/sink-schedules.ts';
 import { hunt } from '../../conformance/search/hunt.ts';
 import { COMMAND } from '../command.ts';
 import { sample } from '../level.ts';
-import { ODD } from './sink/right-sinks.ts';
+import { VARIANTS } from './sink/suite.ts';
 
 let cwd = '';
 beforeAll(() => {
@@ -19,9 +18,9 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(cwd, { recursive: true, force: true }));
 
-function hunted(habits: readonly Habit[], runs: number, seed = 'test') {
+function hunted(mutants: readonly SinkMutant[], runs: number, seed = 'test') {
   let folders = 0;
-  const target = inProcessTarget('a sink', referenceSink(withHabit(...habits)));
+  const target = inProcessTarget('a sink', referenceSink(...mutants));
   const player = SINK_SCHEDULES.player({
     target,
     version: 'test',
@@ -42,12 +41,12 @@ function finality(...args: readonly string[]) {
 
 describe('random schedules', () => {
   /** Schedules are played in driven time only. */
-  const driven = ODD.filter((habit) => habit !== 'keepsItsOwnTime');
+  const driven = VARIANTS.filter((mutant) => mutant !== 'keepsItsOwnTime');
 
-  test.each(sample([[], ...driven.map((habit) => [habit])], 6))(
+  test.each(sample([[], ...driven.map((mutant) => [mutant])], 6))(
     'break nothing at a sink that is right: %s',
-    async (...habits) => {
-      const { found, couldNotRun } = await hunted(habits, habits.length === 0 ? 600 : 100);
+    async (...mutants) => {
+      const { found, couldNotRun } = await hunted(mutants, mutants.length === 0 ? 600 : 100);
       expect(found).toEqual([]);
       expect(couldNotRun).toBeNull();
     },
@@ -63,8 +62,8 @@ describe('random schedules', () => {
     ['endsWhateverIsPending', 4],
     ['obeysMessages', 3],
     ['releasesByTimer', 2],
-  ] as const)('find %s, in at most %i steps once shrunk', async (habit, most) => {
-    const { found } = await hunted([habit], 1_500);
+  ] as const)('find %s, in at most %i steps once shrunk', async (mutant, most) => {
+    const { found } = await hunted([mutant], 1_500);
     expect(found.length).toBe(1);
     expect(found[0]?.steps.length).toBeLessThanOrEqual(most);
   });

@@ -11,9 +11,8 @@ import { httpTarget } from '../../conformance/process/targets/http.ts';
 import { inProcessTarget } from '../../conformance/process/targets/in-process.ts';
 import { stdioTarget } from '../../conformance/process/targets/stdio.ts';
 import type { Target } from '../../conformance/process/targets/target.ts';
+import { referenceSink, type SinkMutant } from '../../conformance/roles/sink/builtin.ts';
 import { CASES } from '../../conformance/roles/sink/cases/index.ts';
-import { type Habit, withHabit } from '../../conformance/roles/sink/mutants/habits.ts';
-import { referenceSink } from '../../conformance/roles/sink/reference/reference-sink.ts';
 import { SINK } from '../../conformance/roles/sink/role.ts';
 import { runSuite } from '../../conformance/runner/suite.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
@@ -90,18 +89,18 @@ describe('the same sink', () => {
     ] as const,
   ])(
     '%s behind stdio and http is judged as in process',
-    async (_, habits: readonly Habit[], only: readonly string[] | undefined) => {
-      const inProcess = verdicts(await run(inProcessTarget('in process', referenceSink(withHabit(...habits))), only));
+    async (_, mutants: readonly SinkMutant[], only: readonly string[] | undefined) => {
+      const inProcess = verdicts(await run(inProcessTarget('in process', referenceSink(...mutants)), only));
       /** Every start costs a quarter of a second over stdio, and half a second over http: some of the cases will do. */
       /** What happens to lines happens to none but those of stdio. */
       const strict = CASES.filter(({ id, profile }) => profile === undefined && !id.startsWith('lines-'));
       const most = only ?? strict.filter((_, index) => index % 9 === 0).map(({ id }) => id);
-      const stdio = await run(stdioTarget(`${process.execPath} ${host} stdio ${habits.join('+')}`), most);
+      const stdio = await run(stdioTarget(`${process.execPath} ${host} stdio ${mutants.join('+')}`), most);
       expect(verdicts(stdio)).toEqual(inProcess.filter(({ id }) => most.includes(id)));
       const some = only ?? strict.filter((_, index) => index % 18 === 0).map(({ id }) => id);
       const port = await freePort();
       const pid = join(scratch, `pid-${port}`);
-      const start = `echo $$ > ${pid}; exec ${process.execPath} ${host} http ${port} ${habits.join('+')}`;
+      const start = `echo $$ > ${pid}; exec ${process.execPath} ${host} http ${port} ${mutants.join('+')}`;
       const http = await run(httpTarget(`http://127.0.0.1:${port}/`, { start, kill: `kill -9 $(cat ${pid})` }), some);
       expect(verdicts(http)).toEqual(inProcess.filter(({ id }) => some.includes(id)));
       expect([...http.oddities, ...stdio.oddities]).toEqual([]);

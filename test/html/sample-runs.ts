@@ -1,8 +1,7 @@
 /** Runs of each kind that a page must be able to show, as records. They are made anew, so they have what records have today. */
 
 import { type CreateTarget, inProcessTarget, Refusal } from '../../conformance/process/targets/in-process.ts';
-import { withHabit } from '../../conformance/roles/sink/mutants/habits.ts';
-import { referenceSink } from '../../conformance/roles/sink/reference/reference-sink.ts';
+import { referenceSink } from '../../conformance/roles/sink/builtin.ts';
 import { SINK } from '../../conformance/roles/sink/role.ts';
 import { runSuite } from '../../conformance/runner/suite.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
@@ -62,7 +61,7 @@ export async function hostileSinkRun(): Promise<RunRecord> {
 const REASON = `${HOSTILE_NAMES.image}${HOSTILE_NAMES.rightToLeft}${HOSTILE_NAMES.control}`;
 
 const hostileSink: CreateTarget = async (host) => {
-  const sink = await referenceSink(withHabit('takesALostCasForCommit'))(host);
+  const sink = await referenceSink('takesALostCasForCommit')(host);
   return {
     async handle(method, params) {
       if (method === 'sink.revoke') throw new Refusal({ code: -32603, message: HOSTILE_NAMES.image });

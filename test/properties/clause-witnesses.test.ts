@@ -16,7 +16,7 @@ import { type DocumentBreach, KNOWN_BREACHES, type KnownBreach } from '../../pro
 import { lint } from '../../properties/lint/index.ts';
 import { VECTORS } from '../../properties/vectors/index.ts';
 import type { RecordedTable } from '../../scripts/mutations-page.ts';
-import { ZOO } from '../conformance/sink/zoo.ts';
+import { EXPECTED } from '../conformance/sink/expected.ts';
 import { MITIGATION_PAIRS } from './mitigation-pairs.ts';
 import { OMISSION_PAIRS } from './omission-pairs.ts';
 import { PAIRS } from './property-pairs.ts';
@@ -57,7 +57,9 @@ function noticedBy({ breach }: Witness): readonly string[] {
       return omissions[breach.omission]?.match(/^[A-Z\d -]+$/)?.[0].split(' ') ?? [];
     case 'sink': {
       const row = killTable.split('\n').find((line) => line.startsWith(`| ${breach.habit} | `));
-      return ZOO.some(({ habit }) => habit === breach.habit) ? (row?.split(' | ')[2]?.match(/[\w-]+/g) ?? []) : [];
+      return EXPECTED.some(({ mutant }) => mutant === breach.habit)
+        ? (row?.split(' | ')[2]?.match(/[\w-]+/g) ?? [])
+        : [];
     }
     case 'document': {
       const before = brokenIn(exampleOf(breach));

@@ -25,11 +25,11 @@ import { COMMAND } from '../../command.ts';
 
 const TEST = ['test', 'sink', 'module:./sink.mjs', '--case', 'cas-lost-to-abort'];
 const STARTER = fileURLToPath(new URL('../../../starters/sink.py', import.meta.url));
-const BUILTIN = fileURLToPath(new URL('../../../conformance/roles/sink/reference', import.meta.url));
+const BUILTIN = fileURLToPath(new URL('../../../conformance/roles/sink', import.meta.url));
 /** It is wrong with one database, and cannot be loaded without any. */
-const SINK = `import { referenceSink, withHabit } from './builtin.mjs';
+const SINK = `import { referenceSink } from './builtin.mjs';
 if (process.env.DB === 'none') throw new Error('no database');
-export const createSink = referenceSink(withHabit(...(process.env.DB === 'mysql' ? ['takesALostCasForCommit'] : [])));
+export const createSink = referenceSink(...(process.env.DB === 'mysql' ? ['takesALostCasForCommit'] : []));
 `;
 
 let [cwd, good] = ['', ''];
@@ -37,7 +37,7 @@ let [cwd, good] = ['', ''];
 beforeAll(() => {
   good = mkdtempSync(join(tmpdir(), 'finality-good-'));
   cwd = good;
-  const contents = `export * from './reference-sink.ts';\nexport * from './habits.ts';`;
+  const contents = `export * from './builtin.ts';`;
   const outfile = join(cwd, 'builtin.mjs');
   buildSync({ stdin: { contents, resolveDir: BUILTIN }, bundle: true, format: 'esm', platform: 'node', outfile });
   writeFileSync(join(cwd, 'sink.mjs'), SINK);
@@ -104,9 +104,9 @@ it('finds a failure among records of several machines that were unpacked over ea
 });
 
 it('adds up no parts of two versions of a sink, also if no file tells them apart', () => {
-  const versioned = `import { referenceSink, withHabit } from './builtin.mjs';
+  const versioned = `import { referenceSink } from './builtin.mjs';
 export const createSink = async (host) => {
-  const sink = await referenceSink(withHabit())(host);
+  const sink = await referenceSink()(host);
   const version = process.env.VERSION;
   const handle = async (method, params) => {
     const answer = await sink.handle(method, params);

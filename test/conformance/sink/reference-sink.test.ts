@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { inProcessTarget, type TargetHost } from '../../../conformance/process/targets/in-process.ts';
-import { withHabit } from '../../../conformance/roles/sink/mutants/habits.ts';
-import { referenceSink } from '../../../conformance/roles/sink/reference/reference-sink.ts';
+import { referenceSink } from '../../../conformance/roles/sink/builtin.ts';
 import { SINK } from '../../../conformance/roles/sink/role.ts';
 import { runSuite } from '../../../conformance/runner/suite.ts';
 
@@ -40,7 +39,7 @@ function watched(host: TargetHost, confirmed: Set<string>, lost: Set<string>): T
 
 test('killed after any write, the reference sink still owes each release that the provider has not confirmed', async () => {
   const [confirmed, lost] = [new Set<string>(), new Set<string>()];
-  const create = referenceSink(withHabit());
+  const create = referenceSink();
   let folders = 0;
   await runSuite(SINK, {
     target: inProcessTarget('watched', (host) => create(watched(host, confirmed, lost))),

@@ -1,8 +1,7 @@
 /** A sink in this process shares nothing with the harness: what either does to a message afterwards, the other never sees. */
 import { expect, test } from 'vitest';
 import { type CreateTarget, inProcessTarget } from '../../../conformance/process/targets/in-process.ts';
-import { RIGHT_HABITS } from '../../../conformance/roles/sink/mutants/habits.ts';
-import { referenceSink } from '../../../conformance/roles/sink/reference/reference-sink.ts';
+import { referenceSink } from '../../../conformance/roles/sink/builtin.ts';
 import { SINK_SCHEDULES } from '../../../conformance/roles/sink/schedules/sink-schedules.ts';
 import { hunt } from '../../../conformance/search/hunt.ts';
 
@@ -17,7 +16,7 @@ function spoil(value: unknown): void {
 
 /** Right, but that it spoils every message once it has read it, and every answer once it has given it. */
 const spoiling: CreateTarget = async (host) => {
-  const sink = await referenceSink(RIGHT_HABITS)({
+  const sink = await referenceSink()({
     dataDir: host.dataDir,
     disk: host.disk,
     notify: (method, params) => host.notify(method, params),

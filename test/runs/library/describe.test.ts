@@ -1,7 +1,6 @@
 /** The suite inside a test runner: this very file is one use of it. */
 import { describe, expect, it } from 'vitest';
-import { withHabit } from '../../../conformance/roles/sink/mutants/habits.ts';
-import { referenceSink } from '../../../conformance/roles/sink/reference/reference-sink.ts';
+import { referenceSink } from '../../../conformance/roles/sink/builtin.ts';
 import { describeSinkConformance } from '../../../index.ts';
 import { withoutWorld } from '../../conformance/capabilities.ts';
 
@@ -10,7 +9,7 @@ describeSinkConformance(referenceSink(), { describe, it });
 describe('a sink with a fault', () => {
   it('fails the test of its case, with clause, schedule and fix', async () => {
     const tests = new Map<string, () => Promise<void>>();
-    describeSinkConformance(referenceSink(withHabit('takesALostCasForCommit')), {
+    describeSinkConformance(referenceSink('takesALostCasForCommit'), {
       describe: (_, body) => body(),
       it: (name, body) => tests.set(name.split(':')[0] ?? '', body),
     });

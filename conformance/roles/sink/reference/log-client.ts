@@ -28,7 +28,8 @@ export class LogClient {
 
   async read(register: Register): Promise<Heard> {
     const { compositeId, compositeDigest } = register;
-    return this.valueIn(register, await ask(this.host, 'log.read', { compositeId, compositeDigest }));
+    const asking = ask<LogAnswer>(this.host, 'log.read', { compositeId, compositeDigest });
+    return asking.then((answer) => this.valueIn(register, answer));
   }
 
   /** Returns the decision that stands afterwards: COMMIT if the coordinator was first (CEF-TIM-06). */

@@ -1,0 +1,70 @@
+/**
+ * Mutants on two levels. The search plays every case on a mutant and keeps `ROLE/kills.json`: one case for each mutant that
+ * breaks an expected clause. On every change a mutant meets only that case. `vitest run SEARCH --update` rewrites the file.
+ */
+import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { expect } from 'vitest';
+import type { CaseResult } from '../../properties/results/result.ts';
+
+export interface Expected<Name extends string = string> {
+  readonly mutant: Name;
+  /** Row of the registry, field case, clause, or public report that the fault comes from. */
+  readonly from: string;
+  /** Clauses and properties, each of which the suite must report. */
+  readonly breaks: readonly string[];
+}
+
+export function brokenIn(cases: readonly CaseResult[]): readonly string[] {
+  const found = cases.flatMap(({ failed, violated }) => [
+    ...failed.map(({ clause }) => clause),
+    ...violated.map(({ property }) => property),
+  ]);
+  return [...new Set(found)].sort();
+}
+
+export class Kills {
+  readonly recorded: Readonly<Record<string, string>>;
+  private readonly found: Record<string, string> = {};
+  private readonly file: string;
+
+  constructor(role: string) {
+    this.file = fileURLToPath(new URL(`${role}/kills.json`, import.meta.url));
+    this.recorded = JSON.parse(readFileSync(this.file, 'utf8'));
+  }
+
+  /** Plays the recorded case, which must fail for an expected clause and for none outside `allowed`. */
+  async replay(
+    { mutant, breaks }: Omit<Expected, 'from'>,
+    play: (only: readonly string[]) => Promise<{ readonly cases: readonly CaseResult[] }>,
+    allowed: readonly string[] = breaks,
+  ): Promise<void> {
+    const id = this.recorded[mutant];
+    if (id === undefined) throw new Error(`${this.file} has no case for ${mutant}: run the search with --update`);
+    const { cases } = await play([id]);
+    const broken = brokenIn(cases);
+    expect(cases.map((each) => [each.id, each.verdict.verdict])).toEqual([[id, 'failed']]);
+    expect(
+      breaks.filter((label) => broken.includes(label)),
+      `expected clauses among ${broken}`,
+    ).not.toEqual([]);
+    expect(
+      broken.filter((label) => !allowed.includes(label)),
+      'clauses that are not expected',
+    ).toEqual([]);
+  }
+
+  /** The recorded case stays while it kills; otherwise the first one that breaks most of what is expected replaces it. */
+  note({ mutant, breaks }: Omit<Expected, 'from'>, cases: readonly CaseResult[]): void {
+    const score = (each: CaseResult) => brokenIn([each]).filter((label) => breaks.includes(label)).length;
+    const killers = cases.filter((each) => score(each) > 0).sort((one, other) => score(other) - score(one));
+    const killer = killers.find(({ id }) => id === this.recorded[mutant]) ?? killers[0];
+    if (killer !== undefined) this.found[mutant] = killer.id;
+  }
+
+  /** After the search has noted every mutant. */
+  async check(): Promise<void> {
+    const sorted = Object.entries(this.found).sort(([one], [other]) => (one < other ? -1 : 1));
+    await expect(`${JSON.stringify(Object.fromEntries(sorted), null, 2)}\n`).toMatchFileSnapshot(this.file);
+  }
+}

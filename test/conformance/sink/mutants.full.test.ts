@@ -1,0 +1,45 @@
+/** The search: every case on every mutant. Each is caught by what its row names, and by nothing that does not follow. */
+import { expect, test } from 'vitest';
+import { mailSink } from '../../../conformance/roles/sink/builtin.ts';
+import { SINK } from '../../../conformance/roles/sink/role.ts';
+import type { CaseResult } from '../../../properties/results/result.ts';
+import { killTablePage } from '../../../scripts/kill-table-page.ts';
+import { brokenIn, Kills } from '../kills.ts';
+import { EXPECTED, EXPECTED_OF_MAIL, KILL_ROWS } from './expected.ts';
+import { suiteOf, suiteOn, withImplied } from './suite.ts';
+
+const kills = new Kills('sink');
+const table = new Map<string, readonly string[]>();
+
+function note(mutant: string, breaks: readonly string[], cases: readonly CaseResult[]): void {
+  kills.note({ mutant, breaks }, cases);
+  table.set(
+    mutant,
+    cases.filter(({ verdict }) => verdict.verdict === 'failed').map(({ id }) => id),
+  );
+}
+
+test.each(EXPECTED_OF_MAIL)('mail: $mutant', async ({ mutant, breaks }) => {
+  const { cases } = await suiteOf(mailSink(mutant));
+  note(`mail: ${mutant}`, breaks, cases);
+  expect(brokenIn(cases)).toEqual(breaks);
+});
+
+/** Some of them wait more than they work. */
+test.concurrent.each(EXPECTED)('$mutant', async ({ mutant, breaks }) => {
+  const { cases } = await suiteOn([mutant]);
+  const [broken, allowed] = [brokenIn(cases), withImplied(breaks)];
+  note(mutant, breaks, cases);
+  expect(broken, 'what the row names').toEqual(expect.arrayContaining([...breaks]));
+  expect(
+    broken.filter((label) => !allowed.includes(label)),
+    'what does not follow',
+  ).toEqual([]);
+  expect(cases.filter(({ verdict }) => verdict.verdict === 'could not run')).toEqual([]);
+});
+
+test('kills.json names a case that kills each of them', () => kills.check());
+
+test('docs/generated/kill-table.md says which case catches which (`npm run pages:kills` writes it)', async () => {
+  await expect(killTablePage(SINK, table, KILL_ROWS)).toMatchFileSnapshot('../../../docs/generated/kill-table.md');
+});

@@ -1,0 +1,49 @@
+/** The sink suite on a sink in this process. */
+import { type CreateTarget, inProcessTarget } from '../../../conformance/process/targets/in-process.ts';
+import { referenceSink, SINK_MUTANTS, type SinkMutant } from '../../../conformance/roles/sink/builtin.ts';
+import { SINK } from '../../../conformance/roles/sink/role.ts';
+import { runSuite } from '../../../conformance/runner/suite.ts';
+import type { ConformanceResult } from '../../../properties/results/result.ts';
+import { FOLLOWS_FROM_ANY, IMPLIED } from './expected.ts';
+
+/** A slow case mostly waits in real time. */
+const JOBS = 16;
+/** Every sink is shown the same composites, so they are issued once. */
+const known = new Map();
+
+export function suiteOf(create: CreateTarget, only?: readonly string[], jobs = JOBS): Promise<ConformanceResult> {
+  let folders = 0;
+  return runSuite(SINK, {
+    target: inProcessTarget('a sink', create),
+    version: 'test',
+    known,
+    patienceMs: 5_000,
+    jobs,
+    level: 'MUST',
+    ...(only === undefined ? {} : { only }),
+    dataDir: () => `memory-${++folders}`,
+  });
+}
+
+/** Cases that share one journal must not run at once. */
+export function suiteOn(names: readonly SinkMutant[], only?: readonly string[]): Promise<ConformanceResult> {
+  const jobs = names.includes('livesOutsideItsFolder') ? 1 : names.includes('keepsItsOwnTime') ? 2 * JOBS : JOBS;
+  return suiteOf(referenceSink(...names), only, jobs);
+}
+
+/** What a mutant may break, given what it must. */
+export function withImplied(breaks: readonly string[]): readonly string[] {
+  const found = new Set<string>([...breaks, ...FOLLOWS_FROM_ANY]);
+  for (const label of found) for (const more of IMPLIED[label] ?? []) found.add(more);
+  return [...found];
+}
+
+export const VARIANTS: readonly SinkMutant[] = SINK_MUTANTS.filter(({ isRight }) => isRight).map(
+  ({ name }) => name.replace('reference+', '') as SinkMutant,
+);
+
+export const blamedIn = ({ cases }: ConformanceResult): ConformanceResult['cases'] =>
+  cases.filter(({ verdict }) => verdict.verdict === 'failed' || verdict.verdict === 'could not run');
+
+export const passedIn = ({ cases }: ConformanceResult): number =>
+  cases.filter(({ verdict }) => verdict.verdict === 'passed').length;
