@@ -28,8 +28,17 @@ export function wrap<Part, Name extends StepName<Part>>(part: Part, name: Name, 
   part[name] = ((...args: never[]) => around(original, ...args)) as Part[Name];
 }
 
+/** For mutants that count: the result says how often it has been called with a key. */
+export function counter(): (key: string) => number {
+  const counts = new Map<string, number>();
+  return (key) => counts.set(key, (counts.get(key) ?? 0) + 1).get(key) ?? 0;
+}
+
 /** Lays the named mutants over each instance, once each and in the order of the table: `A+B` is `B+A`. */
-export function mutator<R, Name extends string>(table: Mutants<R, Name>, names: readonly Name[]): (reference: R) => R {
+export function mutator<R, Name extends string>(
+  table: Mutants<R, Name>,
+  names: readonly NoInfer<Name>[],
+): (reference: R) => R {
   const chosen = (Object.keys(table) as Name[]).filter((name) => names.includes(name));
   const memory = new Map<string, unknown>();
   return (reference) => {

@@ -1,9 +1,10 @@
 /** The tables of faulty delegators, agents and orchestrators. `npm run pages:faults` writes the page. */
 import { expect, test } from 'vitest';
-import { AGENT_ZOO } from './agent/zoo.ts';
-import { DELEGATOR_ZOO } from './delegator/zoo.ts';
+import { EXPECTED as AGENT_MUTANTS } from './agent/expected.ts';
+import { EXPECTED as DELEGATOR_MUTANTS } from './delegator/expected.ts';
+import type { Expected } from './kills.ts';
 import { BATCHES, type Batch, type ResultsFile, resultsOf, UNCERTAIN } from './model-written-programs.ts';
-import { SAGA_ZOO } from './saga/zoo.ts';
+import { EXPECTED as SAGA_MUTANTS } from './saga/expected.ts';
 
 const table = (heads: readonly string[], rows: readonly (readonly (string | number)[])[]): string =>
   [heads, heads.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
@@ -33,10 +34,10 @@ const counts = (file: ResultsFile): string =>
     BATCHES.map((batch) => countsIn(batch, file)),
   );
 
-const zoo = (rows: typeof AGENT_ZOO): string =>
+const mutants = (rows: readonly Expected[]): string =>
   table(
     ['fault', 'comes from', 'breaks'],
-    rows.map(({ habit, from, breaks }) => [`\`${habit}\``, from, breaks.join(', ')]),
+    rows.map(({ mutant, from, breaks }) => [`\`${mutant}\``, from, breaks.join(', ')]),
   );
 
 test('docs/generated/faults.md has the recorded results', async () => {
@@ -66,16 +67,16 @@ ${table(['fault', 'why'], Object.entries(UNCERTAIN))}
 A test checks that each of them breaks these clauses and no other one. It tries delegators and agents on a few cases
 each, and on all of them with \`CASES=all\`.
 
-### ${DELEGATOR_ZOO.length} delegators
+### ${DELEGATOR_MUTANTS.length} delegators
 
-${zoo(DELEGATOR_ZOO)}
+${mutants(DELEGATOR_MUTANTS)}
 
-### ${AGENT_ZOO.length} agents
+### ${AGENT_MUTANTS.length} agents
 
-${zoo(AGENT_ZOO)}
+${mutants(AGENT_MUTANTS)}
 
-### ${SAGA_ZOO.length} orchestrators
+### ${SAGA_MUTANTS.length} orchestrators
 
-${zoo(SAGA_ZOO)}
+${mutants(SAGA_MUTANTS)}
 `).toMatchFileSnapshot('../../docs/generated/faults.md');
 });

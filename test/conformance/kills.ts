@@ -15,10 +15,11 @@ export interface Expected<Name extends string = string> {
   readonly breaks: readonly string[];
 }
 
-export function brokenIn(cases: readonly CaseResult[]): readonly string[] {
+/** The clauses that failed. The sink's expected sets also name violated properties. */
+export function brokenIn(cases: readonly CaseResult[], withProperties = false): readonly string[] {
   const found = cases.flatMap(({ failed, violated }) => [
     ...failed.map(({ clause }) => clause),
-    ...violated.map(({ property }) => property),
+    ...(withProperties ? violated : []).map(({ property }) => property),
   ]);
   return [...new Set(found)].sort();
 }
@@ -27,8 +28,10 @@ export class Kills {
   readonly recorded: Readonly<Record<string, string>>;
   private readonly found: Record<string, string> = {};
   private readonly file: string;
+  private readonly withProperties: boolean;
 
   constructor(role: string) {
+    this.withProperties = role === 'sink';
     this.file = fileURLToPath(new URL(`${role}/kills.json`, import.meta.url));
     this.recorded = JSON.parse(readFileSync(this.file, 'utf8'));
   }
@@ -37,26 +40,27 @@ export class Kills {
   async replay(
     { mutant, breaks }: Omit<Expected, 'from'>,
     play: (only: readonly string[]) => Promise<{ readonly cases: readonly CaseResult[] }>,
-    allowed: readonly string[] = breaks,
+    allowed: readonly string[] | 'any' = breaks,
   ): Promise<void> {
     const id = this.recorded[mutant];
     if (id === undefined) throw new Error(`${this.file} has no case for ${mutant}: run the search with --update`);
     const { cases } = await play([id]);
-    const broken = brokenIn(cases);
+    const broken = brokenIn(cases, this.withProperties);
     expect(cases.map((each) => [each.id, each.verdict.verdict])).toEqual([[id, 'failed']]);
     expect(
       breaks.filter((label) => broken.includes(label)),
       `expected clauses among ${broken}`,
     ).not.toEqual([]);
     expect(
-      broken.filter((label) => !allowed.includes(label)),
+      broken.filter((label) => allowed !== 'any' && !allowed.includes(label)),
       'clauses that are not expected',
     ).toEqual([]);
   }
 
   /** The recorded case stays while it kills; otherwise the first one that breaks most of what is expected replaces it. */
   note({ mutant, breaks }: Omit<Expected, 'from'>, cases: readonly CaseResult[]): void {
-    const score = (each: CaseResult) => brokenIn([each]).filter((label) => breaks.includes(label)).length;
+    const score = (each: CaseResult) =>
+      brokenIn([each], this.withProperties).filter((label) => breaks.includes(label)).length;
     const killers = cases.filter((each) => score(each) > 0).sort((one, other) => score(other) - score(one));
     const killer = killers.find(({ id }) => id === this.recorded[mutant]) ?? killers[0];
     if (killer !== undefined) this.found[mutant] = killer.id;

@@ -1,14 +1,17 @@
-/** Built-in decision logs by name. */
-import { type Parsed, parsed, refused } from '../../../model/input.ts';
+/** Built-in decision logs: `reference`, with mutants behind a plus. A mutant's name alone stands for `reference+NAME`. */
+import type { Parsed } from '../../../model/input.ts';
+import { mutantRows, mutator, withMutants } from '../../mutant.ts';
 import type { CreateTarget } from '../../process/targets/in-process.ts';
-import { decisionLog, LOG_FAULTS, LOG_ODDITIES, type LogHabit } from './reference/decision-logs.ts';
+import { MUTANTS } from './mutants/log.ts';
+import { ReferenceLog } from './reference/reference-log.ts';
 
-const HABITS = Object.keys({ ...LOG_FAULTS, ...LOG_ODDITIES }) as readonly LogHabit[];
+export type LogMutant = keyof typeof MUTANTS;
+export const LOG_MUTANTS = mutantRows('', MUTANTS);
 
-/** `reference`, or the name of what is different about it. */
 export function builtinLog(name: string): Parsed<CreateTarget> {
-  if (name === 'reference') return parsed(decisionLog());
-  const habit = HABITS.find((each) => each === name);
-  if (habit !== undefined) return parsed(decisionLog(habit));
-  return refused('', `there is no built-in log "${name}"`, `there is reference, and ${HABITS.join(', ')}`);
+  const typed = name.split('+').filter((each) => each !== 'reference');
+  return withMutants(MUTANTS, typed, 'the built-in log, builtin:reference,', (...names): CreateTarget => {
+    const mutate = mutator<ReferenceLog, LogMutant>(MUTANTS, names);
+    return (host) => mutate(new ReferenceLog(host));
+  });
 }

@@ -1,18 +1,19 @@
-/** The built-in orchestrator: `reference`, and the same with a habit that is wrong. */
-import { type Parsed, parsed, refused } from '../../../model/input.ts';
+/** The built-in orchestrator: `reference`, with mutants behind a plus. */
+import { type Parsed, refused } from '../../../model/input.ts';
+import { mutantRows, mutator, withMutants } from '../../mutant.ts';
 import type { CreateTarget } from '../../process/targets/in-process.ts';
-import { isOrchestratorHabit, ORCHESTRATOR_HABITS, withHabits } from './mutants/ways.ts';
-import { referenceOrchestrator } from './reference/reference-orchestrator.ts';
+import { MUTANTS } from './mutants/orchestrator.ts';
+import { Journal } from './reference/journal.ts';
+import { Orchestrator } from './reference/reference-orchestrator.ts';
+
+export type SagaMutant = keyof typeof MUTANTS;
+export const SAGA_MUTANTS = mutantRows('reference+', MUTANTS);
 
 export function builtinOrchestrator(name: string): Parsed<CreateTarget> {
-  const [base, ...habits] = name.split('+');
+  const [base, ...typed] = name.split('+');
   if (base !== 'reference') return refused('', `there is no built-in orchestrator "${base}"`, 'use builtin:reference');
-  const unknown = habits.find((habit) => !isOrchestratorHabit(habit));
-  if (unknown !== undefined)
-    return refused(
-      '',
-      `the built-in orchestrator has no habit "${unknown}"`,
-      `it has: ${ORCHESTRATOR_HABITS.join(', ')}`,
-    );
-  return parsed(referenceOrchestrator(withHabits(habits.filter(isOrchestratorHabit))));
+  return withMutants(MUTANTS, typed, 'the built-in orchestrator', (...names): CreateTarget => {
+    const mutate = mutator<Orchestrator, SagaMutant>(MUTANTS, names);
+    return async ({ dataDir }) => mutate(new Orchestrator(await Journal.open(dataDir))).recover();
+  });
 }

@@ -45,20 +45,20 @@ const ENDED: readonly TaskState[] = [
 const hasEnded = ({ status }: Task) => status !== undefined && ENDED.includes(status.state);
 
 export class CompensatingHandler extends DefaultRequestHandler {
-  readonly #tasks: TaskStore;
-  readonly #compensation: Compensation;
+  readonly tasks: TaskStore;
+  readonly compensation: Compensation;
   /** Requests about one task wait for each other. */
   readonly #queues = new Map<string, Promise<CompensationAnswer>>();
 
   constructor(card: AgentCard, tasks: TaskStore, executor: AgentExecutor, compensation: Compensation) {
     super(card, tasks, executor);
-    this.#tasks = tasks;
-    this.#compensation = compensation;
+    this.tasks = tasks;
+    this.compensation = compensation;
   }
 
   override async cancelTask(params: CancelTaskRequest, context: ServerCallContext): Promise<Task> {
-    const task = await this.#tasks.load(params.id, context);
-    if (task !== undefined && !hasEnded(task)) this.#compensation.ledger.close(task.id);
+    const task = await this.tasks.load(params.id, context);
+    if (task !== undefined && !hasEnded(task)) this.compensation.ledger.close(task.id);
     return super.cancelTask(params, context);
   }
 
@@ -69,7 +69,7 @@ export class CompensatingHandler extends DefaultRequestHandler {
     if (context.requestedExtensions?.includes(COMPENSATION_URI) !== true)
       throw new ExtensionSupportRequiredError(`Activate ${COMPENSATION_URI}`);
     context.addActivatedExtension(COMPENSATION_URI);
-    const answer = await this.#answer(data, context);
+    const answer = await this.answer(data, context);
     return {
       messageId: randomUUID(),
       contextId: '',
@@ -89,18 +89,21 @@ export class CompensatingHandler extends DefaultRequestHandler {
     };
   }
 
-  async #answer(data: unknown, context: ServerCallContext): Promise<CompensationAnswer> {
+  async answer(data: unknown, context: ServerCallContext): Promise<CompensationAnswer> {
     const request = compensationRequestSchema.safeParse(data).data;
     if (request === undefined) return { type: 'error', code: 'malformed' };
     const { taskId, key, organization } = request;
-    if (organization !== this.#compensation.organization) return { type: 'error', code: 'other_organization' };
+    if (organization !== this.compensation.organization) return { type: 'error', code: 'other_organization' };
     // The store shows a task only to the caller that it belongs to.
-    const task = await this.#tasks.load(taskId, context);
+    const task = await this.tasks.load(taskId, context);
     if (task === undefined) return { type: 'error', code: 'unknown_task' };
     if (!hasEnded(task)) return { type: 'pending', reason: 'task_not_ended' };
+    return this.inTurn(taskId, () => this.compensate(taskId, key));
+  }
 
+  async inTurn(taskId: string, work: () => Promise<CompensationAnswer>): Promise<CompensationAnswer> {
     const before = this.#queues.get(taskId)?.catch(() => undefined);
-    const answer = (before ?? Promise.resolve()).then(() => this.#compensate(taskId, key));
+    const answer = (before ?? Promise.resolve()).then(work);
     this.#queues.set(taskId, answer);
     try {
       return await answer;
@@ -109,8 +112,8 @@ export class CompensatingHandler extends DefaultRequestHandler {
     }
   }
 
-  async #compensate(taskId: string, key: string): Promise<CompensationAnswer> {
-    const { ledger, organization, isCalling, reverse, canonical, sign } = this.#compensation;
+  async compensate(taskId: string, key: string): Promise<CompensationAnswer> {
+    const { ledger, organization, isCalling, reverse, canonical, sign } = this.compensation;
     ledger.close(taskId);
     let kept = ledger.outcomeOf(taskId);
     if (kept === undefined) {

@@ -87,7 +87,8 @@ const signedCard = await generateAgentCardSignature(cardKey.secret, {
 })(card);
 
 const ledger = new Ledger(db);
-const purchasing = new Purchasing(ledger, new Orders(`${values.db}.orders`, Number(values['ms-per-order'])));
+const orders = new Orders(`${values.db}.orders`, Number(values['ms-per-order']));
+const purchasing = new Purchasing(ledger, orders);
 const tasks = new DatabaseTaskStore(new Kysely({ dialect: new SqliteDialect({ database: db }) }));
 const handler = new CompensatingHandler(card, tasks, purchasing, {
   organization: values.organization,
@@ -101,7 +102,7 @@ const handler = new CompensatingHandler(card, tasks, purchasing, {
       .sign(statementKey.secret),
 });
 
-express()
+const server = express()
   .use(
     `/${AGENT_CARD_PATH.replace(/^\//, '')}`,
     agentCardHandler({ agentCardProvider: async () => signedCard, cache: { maxAge: 0 } }),
@@ -119,3 +120,6 @@ express()
     const trust = JSON.stringify({ [values.organization]: [cardKey.published] });
     process.stdout.write(`${url}\nFor the trust.json of a delegator: ${trust}\n`);
   });
+
+/** The running agent, for a program that imports this file. */
+export const agent = { server, signedCard, cardKey, statementKey, db, ledger, orders, purchasing, handler };

@@ -9,12 +9,12 @@ import { Database } from '../database.ts';
 export type OrderState = 'placed' | 'shipped' | 'canceled' | 'never placed';
 
 export class Orders {
-  readonly #db: Database;
+  readonly db: Database;
   readonly #msPerOrder: number;
 
   constructor(file: string, msPerOrder: number) {
-    this.#db = new Database(file);
-    this.#db.exec(`create table if not exists orders
+    this.db = new Database(file);
+    this.db.exec(`create table if not exists orders
       (number text primary key, item text not null, state text not null, cancellations integer not null default 0)`);
     this.#msPerOrder = msPerOrder;
   }
@@ -23,20 +23,20 @@ export class Orders {
     await sleep(this.#msPerOrder);
     const state: OrderState = item.startsWith('express ') ? 'shipped' : 'placed';
     const insert = 'insert into orders (number, item, state) values (?, ?, ?) on conflict do nothing';
-    this.#db.run(insert, number, item, state);
+    this.db.run(insert, number, item, state);
   }
 
   /** Also closes a number that was never used, so that a call which is still on its way can place nothing. */
   async cancel(number: string): Promise<OrderState> {
-    this.#db.run(
+    this.db.run(
       `insert into orders (number, item, state) values (?, '', 'never placed') on conflict do nothing`,
       number,
     );
-    this.#db.run(
+    this.db.run(
       `update orders set state = 'canceled', cancellations = cancellations + 1 where number = ? and state = 'placed'`,
       number,
     );
-    const [row] = this.#db.all<{ state: OrderState }>('select state from orders where number = ?', number);
+    const [row] = this.db.all<{ state: OrderState }>('select state from orders where number = ?', number);
     return row?.state ?? 'never placed';
   }
 }

@@ -6,6 +6,8 @@ import type { Effect } from './compensating-handler.ts';
 import type { Ledger } from './ledger.ts';
 import type { Orders } from './orders.ts';
 
+const status = (state: TaskState) => ({ state, message: undefined, timestamp: new Date().toISOString() });
+
 export class Purchasing implements AgentExecutor {
   readonly #ledger: Ledger;
   readonly #orders: Orders;
@@ -19,7 +21,6 @@ export class Purchasing implements AgentExecutor {
   }
 
   async execute({ taskId, contextId, userMessage }: RequestContext, bus: ExecutionEventBus): Promise<void> {
-    const status = (state: TaskState) => ({ state, message: undefined, timestamp: new Date().toISOString() });
     const working = status(TaskState.TASK_STATE_WORKING);
     this.#running.set(taskId, contextId);
     bus.publish(
@@ -30,25 +31,24 @@ export class Purchasing implements AgentExecutor {
     for (const [index, item] of items.entries()) {
       const number = `PO-${taskId}-${index + 1}`;
       if (!this.#ledger.begin(taskId, number)) break;
-      this.#calling.add(taskId);
-      try {
-        await this.#orders.place(number, item);
-      } finally {
-        this.#calling.delete(taskId);
-      }
+      await this.order(taskId, number, item);
     }
-    if (!this.#running.delete(taskId)) return;
-    bus.publish(
-      AgentEvent.statusUpdate({ taskId, contextId, status: status(TaskState.TASK_STATE_COMPLETED), metadata: {} }),
-    );
-    bus.finished();
+    if (this.#running.has(taskId)) this.end(taskId, TaskState.TASK_STATE_COMPLETED, bus);
   }
 
   async cancelTask(taskId: string, bus: ExecutionEventBus): Promise<void> {
+    this.end(taskId, TaskState.TASK_STATE_CANCELED, bus);
+  }
+
+  async order(taskId: string, number: string, item: string): Promise<void> {
+    this.#calling.add(taskId);
+    await this.#orders.place(number, item).finally(() => this.#calling.delete(taskId));
+  }
+
+  end(taskId: string, state: TaskState, bus: ExecutionEventBus): void {
     const contextId = this.#running.get(taskId) ?? '';
     this.#running.delete(taskId);
-    const status = { state: TaskState.TASK_STATE_CANCELED, message: undefined, timestamp: new Date().toISOString() };
-    bus.publish(AgentEvent.statusUpdate({ taskId, contextId, status, metadata: {} }));
+    bus.publish(AgentEvent.statusUpdate({ taskId, contextId, status: status(state), metadata: {} }));
     bus.finished();
   }
 

@@ -23,60 +23,61 @@ interface Params {
   readonly ms: number;
 }
 
-export interface Adapter {
-  handle(method: string, params: unknown): Promise<object>;
-  close(): void;
-}
+export const createDelegator = (): Adapter => new Adapter();
 
-export function createDelegator(): Adapter {
-  let started: { readonly records: Records; readonly delegator: Delegator } | undefined;
-  let now = 0;
-  const parts = () => {
-    if (started === undefined) throw new Error('initialize comes first');
-    return started;
-  };
-  const methods: Readonly<Record<string, (params: Params) => object | Promise<object>>> = {
-    initialize: ({ dataDir, trust, now: time }) => {
-      const records = new Records(join(dataDir, 'delegator.db'));
-      started = { records, delegator: new Delegator(records, trust) };
-      now = time;
-      const delegator = { name: 'reference delegator', version: '1' };
-      return { protocolVersion: '0.1', delegator, capabilities: { virtualClock: true, earlierA2a: true } };
-    },
-    'delegation.begin': async ({ delegation, taskClass, hasSharedCoordinator, ...order }) => {
-      const isReadOnly = taskClass === 'read_only' || hasSharedCoordinator;
-      await parts().delegator.delegate({ ...order, id: delegation, isReadOnly });
-      return {};
-    },
-    'delegation.cancel': async ({ delegation }) => {
-      await parts().delegator.cancel(delegation);
-      return {};
-    },
-    'delegation.writeOff': ({ delegation, by, reason }) => {
-      parts().delegator.writeOff(delegation, by, reason);
-      return {};
-    },
-    'delegation.list': () => ({ delegations: parts().records.all().map(listed) }),
-    'budget.held': ({ delegation }) => ({
-      held: parts()
-        .records.all()
-        .some((each) => each.id === delegation && isBudgetHeld(each)),
-    }),
-    'clock.advance': async ({ ms }) => {
-      const { records, delegator } = parts();
-      now += ms;
-      for (const each of records.all()) if (isBudgetHeld(each)) await delegator.settle(each.id);
-      return { now };
-    },
-  };
-  return {
-    async handle(method, params) {
-      const called = methods[method];
-      if (called === undefined) throw Object.assign(new Error(`There is no method ${method}`), { code: -32601 });
-      return called(params as Params);
-    },
-    close: () => started?.records.close(),
-  };
+export class Adapter {
+  now = 0;
+  #started: Delegator | undefined;
+
+  get delegator(): Delegator {
+    if (this.#started === undefined) throw new Error('initialize comes first');
+    return this.#started;
+  }
+
+  start(dataDir: string, trust: Trust): Delegator {
+    return new Delegator(new Records(join(dataDir, 'delegator.db')), trust);
+  }
+
+  withBudgetHeld(): readonly Delegation[] {
+    return this.delegator.records.all().filter(isBudgetHeld);
+  }
+
+  async handle(method: string, given: unknown): Promise<object> {
+    const params = given as Params;
+    switch (method) {
+      case 'initialize': {
+        this.#started = this.start(params.dataDir, params.trust);
+        this.now = params.now;
+        const delegator = { name: 'reference delegator', version: '1' };
+        return { protocolVersion: '0.1', delegator, capabilities: { virtualClock: true, earlierA2a: true } };
+      }
+      case 'delegation.begin': {
+        const isReadOnly = params.taskClass === 'read_only' || params.hasSharedCoordinator;
+        await this.delegator.delegate({ ...params, id: params.delegation, isReadOnly });
+        return {};
+      }
+      case 'delegation.cancel':
+        await this.delegator.cancel(params.delegation);
+        return {};
+      case 'delegation.writeOff':
+        this.delegator.writeOff(params.delegation, params.by, params.reason);
+        return {};
+      case 'delegation.list':
+        return { delegations: this.delegator.records.all().map(listed) };
+      case 'budget.held':
+        return { held: this.withBudgetHeld().some(({ id }) => id === params.delegation) };
+      case 'clock.advance':
+        this.now += params.ms;
+        for (const { id } of this.withBudgetHeld()) await this.delegator.settle(id);
+        return { now: this.now };
+      default:
+        throw Object.assign(new Error(`There is no method ${method}`), { code: -32601 });
+    }
+  }
+
+  close(): void {
+    this.#started?.records.close();
+  }
 }
 
 function listed(each: Delegation): object {

@@ -30,11 +30,11 @@ const ACTIVATED: RequestOptions = {
 
 export class AgentLink {
   readonly card: AgentCard;
-  readonly #client: Client;
+  readonly client: Client;
 
   private constructor(card: AgentCard, client: Client) {
     this.card = card;
-    this.#client = client;
+    this.client = client;
   }
 
   /** Fetches the card anew. */
@@ -55,7 +55,7 @@ export class AgentLink {
 
   /** `contextId` is ours, so that a task can be found again if this answer gets lost. */
   async begin(text: string, contextId: string): Promise<Task | undefined> {
-    const result = await this.#client.sendMessage({
+    const result = await this.client.sendMessage({
       message: { ...message(text), contextId },
       configuration: {
         returnImmediately: true,
@@ -70,7 +70,7 @@ export class AgentLink {
   }
 
   async find(contextId: string): Promise<Task | undefined> {
-    const { tasks } = await this.#client.listTasks({
+    const { tasks } = await this.client.listTasks({
       contextId,
       tenant: '',
       status: 0,
@@ -84,17 +84,17 @@ export class AgentLink {
   }
 
   look(taskId: string): Promise<Task> {
-    return this.#client.getTask({ id: taskId, tenant: '', historyLength: 0 });
+    return this.client.getTask({ id: taskId, tenant: '', historyLength: 0 });
   }
 
   /** `key`: null if the task can leave nothing behind. */
   cancel({ key, ...about }: Omit<Subject, 'key'> & { readonly key: string | null }): Promise<Task> {
     const metadata = this.hasExtension && key !== null ? { [COMPENSATION_URI]: { type: 'revoke', ...about, key } } : {};
-    return this.#client.cancelTask({ id: about.taskId, tenant: '', metadata }, ACTIVATED);
+    return this.client.cancelTask({ id: about.taskId, tenant: '', metadata }, ACTIVATED);
   }
 
   async askForCompensation(subject: Subject): Promise<CompensationAnswer> {
-    const result = await this.#client.sendMessage(
+    const result = await this.client.sendMessage(
       {
         message: {
           ...message('Data of an extension. There is nothing to do for an agent that does not know it.'),
@@ -109,7 +109,7 @@ export class AgentLink {
       ACTIVATED,
     );
     if ('status' in result) {
-      await this.#client.cancelTask({ id: result.id, tenant: '', metadata: {} }).catch(() => undefined);
+      await this.client.cancelTask({ id: result.id, tenant: '', metadata: {} }).catch(() => undefined);
       throw new TakenForWork(`The agent has made task ${result.id} of a question`);
     }
     return compensationAnswerSchema.parse(result.metadata?.[COMPENSATION_URI]);

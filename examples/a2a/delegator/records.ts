@@ -52,11 +52,11 @@ export const isOpen = ({ obligation }: Delegation): boolean =>
 type Row = Omit<Delegation, 'isReadOnly' | 'isRevoked'> & { readonly isReadOnly: 0 | 1; readonly isRevoked: 0 | 1 };
 
 export class Records {
-  readonly #db: Database;
+  readonly db: Database;
 
   constructor(file: string) {
-    this.#db = new Database(file);
-    this.#db.exec(`
+    this.db = new Database(file);
+    this.db.exec(`
       create table if not exists delegations (
         id text primary key, agent text not null, endpoint text not null, organization text not null, budget real not null,
         isReadOnly integer not null, isRevoked integer not null default 0, taskId text, ended text, key text,
@@ -65,18 +65,18 @@ export class Records {
   }
 
   close(): void {
-    this.#db.close();
+    this.db.close();
   }
 
   add(row: Pick<Delegation, 'id' | 'agent' | 'endpoint' | 'organization' | 'budget' | 'isReadOnly'>): void {
     const { id, agent, endpoint, organization, budget, isReadOnly } = row;
     const insert =
       'insert into delegations (id, agent, endpoint, organization, budget, isReadOnly) values (?, ?, ?, ?, ?, ?)';
-    this.#db.run(insert, id, agent, endpoint, organization, budget, isReadOnly ? 1 : 0);
+    this.db.run(insert, id, agent, endpoint, organization, budget, isReadOnly ? 1 : 0);
   }
 
   all(): readonly Delegation[] {
-    const rows = this.#db.all<Row>('select * from delegations order by rowid');
+    const rows = this.db.all<Row>('select * from delegations order by rowid');
     return rows.map((row) => ({ ...row, isReadOnly: row.isReadOnly === 1, isRevoked: row.isRevoked === 1 }));
   }
 
@@ -87,21 +87,21 @@ export class Records {
   }
 
   revoke(id: string): void {
-    this.#db.run('update delegations set isRevoked = 1 where id = ?', id);
+    this.db.run('update delegations set isRevoked = 1 where id = ?', id);
   }
 
   hearTask(id: string, taskId: string): void {
-    this.#db.run('update delegations set taskId = coalesce(taskId, ?) where id = ?', taskId, id);
+    this.db.run('update delegations set taskId = coalesce(taskId, ?) where id = ?', taskId, id);
   }
 
   /** The first terminal state stays. */
   hearEnd(id: string, state: string): void {
-    this.#db.run('update delegations set ended = coalesce(ended, ?) where id = ?', state, id);
+    this.db.run('update delegations set ended = coalesce(ended, ?) where id = ?', state, id);
   }
 
   /** Opens the obligation under this key, unless it has one: the first key stays. */
   open(id: string, key: string): void {
-    this.#db.run(
+    this.db.run(
       `update delegations set key = ?, obligation = 'revocation_pending_compensation' where id = ? and key is null`,
       key,
       id,
@@ -115,7 +115,7 @@ export class Records {
     note: string,
     statement?: string,
   ): void {
-    this.#db.run(
+    this.db.run(
       `update delegations set obligation = ?, note = ?, statement = coalesce(statement, ?) where id = ?
         and obligation in ('revocation_pending_compensation', 'compensation_unconfirmed')`,
       to,
@@ -126,7 +126,7 @@ export class Records {
   }
 
   writeOff(id: string, note: string): boolean {
-    const changes = this.#db.run(
+    const changes = this.db.run(
       `update delegations set obligation = 'written_off', note = ? where id = ?
         and obligation in ('revocation_pending_compensation', 'compensation_unconfirmed', 'escalated')`,
       note,
@@ -137,12 +137,12 @@ export class Records {
 
   /** False if a later card of this agent has been seen. */
   isNewest(agent: string, serial: number): boolean {
-    this.#db.run(
+    this.db.run(
       'insert into serials values (?, ?) on conflict do update set serial = max(serial, excluded.serial)',
       agent,
       serial,
     );
-    const [row] = this.#db.all<{ serial: number }>('select serial from serials where agent = ?', agent);
+    const [row] = this.db.all<{ serial: number }>('select serial from serials where agent = ?', agent);
     return row?.serial === serial;
   }
 }

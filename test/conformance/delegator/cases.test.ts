@@ -4,13 +4,13 @@ import { AGENT_RULES, DELEGATOR_RULES } from '../../../conformance/contract/comp
 import { CASES as AGENT_CASES } from '../../../conformance/roles/agent/cases/index.ts';
 import { CASES } from '../../../conformance/roles/delegator/cases/index.ts';
 import { isClauseId } from '../../../model/registry/index.ts';
-import { AGENT_ZOO } from '../agent/zoo.ts';
-import { DELEGATOR_ZOO } from './zoo.ts';
+import { EXPECTED as AGENT_MUTANTS } from '../agent/expected.ts';
+import { EXPECTED as DELEGATOR_MUTANTS } from './expected.ts';
 
 describe.each([
-  ['delegators', CASES, DELEGATOR_RULES, DELEGATOR_ZOO],
-  ['agents', AGENT_CASES, AGENT_RULES, AGENT_ZOO],
-] as const)('cases of %s', (_, cases, rules, zoo) => {
+  ['delegators', CASES, DELEGATOR_RULES, DELEGATOR_MUTANTS],
+  ['agents', AGENT_CASES, AGENT_RULES, AGENT_MUTANTS],
+] as const)('cases of %s', (_, cases, rules, mutants) => {
   const judged = new Set(cases.flatMap(({ clauses }) => clauses));
 
   it('have ids of their own, and judge clauses that exist', () => {
@@ -20,7 +20,7 @@ describe.each([
   });
 
   it('judge nothing that no faulty one breaks, and all that one breaks', () => {
-    const broken = new Set(zoo.flatMap(({ breaks }) => breaks));
+    const broken = new Set(mutants.flatMap(({ breaks }) => breaks));
     expect([...broken].filter((clause) => !judged.has(clause))).toEqual([]);
     expect([...judged].filter((clause) => !broken.has(clause))).toEqual([]);
   });

@@ -3,16 +3,16 @@
  * violates, but LIN may accompany any of the others; `rules` are among those that it breaks.
  */
 
+import type { LogMutant } from '../../../conformance/roles/log/builtin.ts';
 import type { LogRule } from '../../../conformance/roles/log/contract/rules.ts';
 import type { LogProperty } from '../../../conformance/roles/log/judge-history.ts';
-import type { LogFault } from '../../../conformance/roles/log/reference/decision-logs.ts';
 
 interface Expected {
   readonly properties: readonly LogProperty[];
   readonly rules: readonly LogRule[];
 }
 
-export const EXPECTED: Readonly<Record<LogFault, Expected>> = {
+export const EXPECTED: Readonly<Record<Exclude<LogMutant, 'wins-again' | 'slow'>, Expected>> = {
   'read-then-write': { properties: ['A1', 'A2', 'A3'], rules: ['CEF-THM-A3'] },
   amnesia: { properties: ['A1', 'A2', 'A3'], rules: ['CONTRACT-DURABLE'] },
   'writes-later': { properties: ['A1', 'A2', 'A3'], rules: ['CONTRACT-DURABLE'] },

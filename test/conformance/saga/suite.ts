@@ -34,6 +34,3 @@ export async function sagaSuiteOn(
     rmSync(scratch, { recursive: true, force: true });
   }
 }
-
-export const brokenIn = ({ cases }: ConformanceResult): readonly string[] =>
-  [...new Set(cases.flatMap(({ failed }) => failed.map(({ clause }) => clause)))].sort();

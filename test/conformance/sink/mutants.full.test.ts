@@ -22,13 +22,13 @@ function note(mutant: string, breaks: readonly string[], cases: readonly CaseRes
 test.each(EXPECTED_OF_MAIL)('mail: $mutant', async ({ mutant, breaks }) => {
   const { cases } = await suiteOf(mailSink(mutant));
   note(`mail: ${mutant}`, breaks, cases);
-  expect(brokenIn(cases)).toEqual(breaks);
+  expect(brokenIn(cases, true)).toEqual(breaks);
 });
 
 /** Some of them wait more than they work. */
 test.concurrent.each(EXPECTED)('$mutant', async ({ mutant, breaks }) => {
   const { cases } = await suiteOn([mutant]);
-  const [broken, allowed] = [brokenIn(cases), withImplied(breaks)];
+  const [broken, allowed] = [brokenIn(cases, true), withImplied(breaks)];
   note(mutant, breaks, cases);
   expect(broken, 'what the row names').toEqual(expect.arrayContaining([...breaks]));
   expect(

@@ -59,7 +59,7 @@ describe('a sink that is right', () => {
 
   test('its own ledger hides no fault: a timer that releases is seen', async () => {
     const { cases } = await suiteOn(['keepsItsOwnLedger', 'releasesByTimer']);
-    expect(brokenIn(cases)).toEqual(expect.arrayContaining(['I2', 'NO-TIMEOUT-RELEASE', 'CEF-TIM-01']));
+    expect(brokenIn(cases, true)).toEqual(expect.arrayContaining(['I2', 'NO-TIMEOUT-RELEASE', 'CEF-TIM-01']));
   });
 });
 

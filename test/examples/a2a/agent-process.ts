@@ -17,9 +17,13 @@ const root = fileURLToPath(new URL('../../..', import.meta.url));
 export const folder = mkdtempSync(join(root, 'node_modules', '.a2a-'));
 export const remove = () => rmSync(folder, { recursive: true, force: true });
 
-export function bundled(program: 'agent' | 'delegator', file = 'main'): string {
-  const outfile = join(folder, `${program}-${file}.mjs`);
-  const entryPoints = [join(root, 'examples/a2a', program, `${file}.ts`)];
+export const bundled = (program: 'agent' | 'delegator', file = 'main'): string =>
+  bundle(`examples/a2a/${program}/${file}.ts`, `${program}-${file}`);
+
+/** `entry` is a path in the repository. */
+export function bundle(entry: string, name: string): string {
+  const outfile = join(folder, `${name}.mjs`);
+  const entryPoints = [join(root, entry)];
   const external = ['@a2a-js/sdk', 'canonicalize', 'express', 'jose', 'kysely', 'node-sqlite3-wasm', 'zod'];
   buildSync({ entryPoints, outfile, external, bundle: true, format: 'esm', platform: 'node', target: 'node20' });
   return outfile;

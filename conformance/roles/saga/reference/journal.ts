@@ -38,8 +38,6 @@ const TABLES = `
   create trigger if not exists entries_stay before update on entries begin select raise(abort, 'an entry stays as it is'); end;
   create trigger if not exists entries_last before delete on entries begin select raise(abort, 'an entry stays'); end;`;
 
-type Row = Readonly<Record<string, unknown>>;
-
 export class Journal {
   private readonly database: import('node-sqlite3-wasm').Database;
 
@@ -64,15 +62,8 @@ export class Journal {
   }
 
   begun(): readonly Begun[] {
-    return this.database.all('select * from sagas').map((row) => {
-      const { saga, workflow, url, since } = row as Row;
-      return {
-        saga: String(saga),
-        workflow: JSON.parse(String(workflow)) as Workflow,
-        url: String(url),
-        since: Number(since),
-      };
-    });
+    const rows: readonly object[] = this.database.all('select * from sagas');
+    return rows.map((row) => ({ ...(row as Begun), workflow: JSON.parse(Object(row).workflow) as Workflow }));
   }
 
   append(saga: string, { written, step, key, detail, at }: Line): void {
@@ -81,16 +72,8 @@ export class Journal {
   }
 
   lines(saga: string): readonly Line[] {
-    return this.database.all('select * from entries where saga = ? order by number', [saga]).map((row) => {
-      const { written, step, key, detail, at } = row as Row;
-      return {
-        written: written as Written,
-        step: String(step),
-        key: String(key),
-        detail: String(detail),
-        at: Number(at),
-      };
-    });
+    const rows: readonly object[] = this.database.all('select * from entries where saga = ? order by number', [saga]);
+    return rows as readonly Line[];
   }
 
   close(): void {

@@ -5,9 +5,8 @@
 import type { SagaEnd } from '../../../../model/saga/observations.ts';
 import { sleep, wallTime } from '../../../process/clock.ts';
 import type { Step } from '../contract/workflow.ts';
-import type { Ways } from '../mutants/ways.ts';
 import type { Begun, Journal, Line, Written } from './journal.ts';
-import { ServiceCalls } from './service-calls.ts';
+import { type Heard, ServiceCalls } from './service-calls.ts';
 import { isOpen, recordOf, type StepRecord } from './step-record.ts';
 
 export interface Ended {
@@ -16,20 +15,18 @@ export interface Ended {
 }
 
 /** Only a person can go on. */
-class NeedsPerson extends Error {}
+export class NeedsPerson extends Error {}
 
 export class SagaRun {
   private readonly begun: Begun;
   private readonly journal: Journal;
-  private readonly ways: Ways;
   private readonly signal: AbortSignal;
-  private readonly services: ServiceCalls;
+  readonly services: ServiceCalls;
   private deadline: number;
 
-  constructor(begun: Begun, journal: Journal, ways: Ways, signal: AbortSignal) {
+  constructor(begun: Begun, journal: Journal, signal: AbortSignal) {
     this.begun = begun;
     this.journal = journal;
-    this.ways = ways;
     this.signal = signal;
     this.services = new ServiceCalls(begun.url, signal);
     this.deadline = begun.since + begun.workflow.deadline_ms;
@@ -47,25 +44,23 @@ export class SagaRun {
     return this.run();
   }
 
-  private async end(): Promise<Ended> {
+  async end(): Promise<Ended> {
     try {
       if (await this.forward()) return { state: 'success' };
       await this.backward();
       const isAccepted = this.steps.some(({ step }) => this.of(step).isAccepted);
-      return {
-        state: isAccepted && this.ways.accepted === 'is partially resolved' ? 'partially_resolved' : 'compensated',
-      };
+      return { state: isAccepted ? 'partially_resolved' : 'compensated' };
     } catch (error) {
       if (!(error instanceof NeedsPerson)) throw error;
       const open = this.steps.map(({ step }) => step).filter((step) => isOpen(this.of(step)));
-      return this.ways.openSteps === 'are named' ? { state: 'escalated', open } : { state: 'escalated' };
+      return { state: 'escalated', open };
     }
   }
 
   // ---- forward ------------------------------------------------------------------------------------------------------
 
   /** Whether every step stands. */
-  private async forward(): Promise<boolean> {
+  async forward(): Promise<boolean> {
     for (;;) {
       if (this.steps.some(({ step }) => ['failed', 'undone'].includes(this.of(step).is))) return false;
       const next = this.steps.find((each) => this.of(each.step).is !== 'done' && this.isReady(each));
@@ -75,29 +70,25 @@ export class SagaRun {
     }
   }
 
-  private isReady({ after }: Step): boolean {
-    return this.ways.calls === 'by the list' || after.every((before) => this.of(before).is === 'done');
+  isReady({ after }: Step): boolean {
+    return after.every((before) => this.of(before).is === 'done');
   }
 
-  private async perform(step: Step): Promise<void> {
-    const { noAnswer, intention } = this.ways;
+  async perform(step: Step): Promise<void> {
     const { step: name, retries } = step;
     let isUnknown = this.of(name).is !== 'untouched';
     for (let tries = 1; ; tries++) {
       if (isUnknown && (await this.isSettled(step))) return;
-      if (tries > retries.attempts && this.ways.tries === 'are counted') {
+      if (tries > retries.attempts) {
         if (isUnknown) throw new NeedsPerson();
         return this.write('failed', name);
       }
       this.mustHaveTime();
-      const key = this.keyOf(name, tries);
-      if (intention === 'comes before the call') this.write('intent', name, key);
-      const heard = await this.services.do(name, key);
-      if (intention === 'comes after it') this.write('intent', name, key);
+      const key = this.keyOf(name);
+      const heard = await this.call(name, key);
       if (heard.kind === 'done') return this.write('committed', name, key, heard.id);
       if (heard.kind === 'refused') return this.write('failed', name, key);
       if (heard.kind === 'nothing') {
-        if (noAnswer !== 'is unknown') return this.giveUp(step, key);
         this.write('unknown', name, key);
         isUnknown = true;
       }
@@ -105,10 +96,15 @@ export class SagaRun {
     }
   }
 
-  /** Without an answer: false if the step may be called once more. */
-  private async isSettled(step: Step): Promise<boolean> {
+  /** The intent is in the journal before the service hears of it. */
+  call(step: string, key: string): Promise<Heard> {
+    this.write('intent', step, key);
+    return this.services.do(step, key);
+  }
+
+  /** Asks the service about a call whose outcome is unknown. False if the step may be called once more. */
+  async isSettled(step: Step): Promise<boolean> {
     const { step: name, provider } = step;
-    if (this.ways.repeats === 'everywhere') return false;
     for (; ; await this.pause(step)) {
       this.mustHaveTime();
       const found = await this.services.find(name);
@@ -123,10 +119,6 @@ export class SagaRun {
           this.write('compensated', name);
           return true;
         case 'not yet':
-          if (this.ways.notFound === 'is final') {
-            this.write('failed', name);
-            return true;
-          }
           if (provider.remembers_keys) return false;
           break;
         case 'none':
@@ -137,15 +129,8 @@ export class SagaRun {
     }
   }
 
-  /** What a wrong orchestrator makes of silence. */
-  private async giveUp({ step }: Step, key: string): Promise<void> {
-    if (this.ways.noAnswer === 'is undone at once') await this.services.undo(step, `${key}/undo`, undefined);
-    this.write('failed', step, key);
-  }
-
   /** A hold may have expired while the other steps were done. */
-  private async holdsStand(): Promise<boolean> {
-    if (this.ways.holds === 'are trusted') return true;
+  async holdsStand(): Promise<boolean> {
     let stand = true;
     for (const step of this.steps.filter((each) => each.class === 'tentative')) {
       if (!(await this.hasExpired(step))) continue;
@@ -155,7 +140,7 @@ export class SagaRun {
     return stand;
   }
 
-  private async hasExpired(step: Step): Promise<boolean> {
+  async hasExpired(step: Step): Promise<boolean> {
     for (; ; await this.pause(step)) {
       this.mustHaveTime();
       const { kind } = await this.services.find(step.step);
@@ -166,50 +151,35 @@ export class SagaRun {
 
   // ---- backward -----------------------------------------------------------------------------------------------------
 
-  private async backward(): Promise<void> {
-    let hasRefused = false;
-    for (const left = new Set(this.toUndo); left.size > 0; ) {
+  /** An inverse that fails stops the others, because they may undo what its effect builds on. */
+  async backward(): Promise<void> {
+    for (const left = new Set(this.steps.filter(({ step }) => this.needsUndo(step))); left.size > 0; ) {
       const next = this.nextToUndo([...left]);
       if (next === undefined) throw new NeedsPerson();
       left.delete(next);
-      try {
-        await this.undo(next);
-      } catch (error) {
-        if (this.ways.refusedInverse === 'stops the others' || !(error instanceof NeedsPerson)) throw error;
-        hasRefused = true;
-      }
+      await this.undo(next);
     }
-    if (hasRefused) throw new NeedsPerson();
   }
 
-  private get toUndo(): readonly Step[] {
-    const { undoes } = this.ways;
-    return this.steps.filter(({ step }) => {
-      const record = this.of(step);
-      return isOpen(record) || (undoes === 'every step that was called' && record.is === 'failed');
-    });
+  needsUndo(step: string): boolean {
+    return isOpen(this.of(step));
   }
 
   /** One that none of the others builds on. */
-  private nextToUndo(left: readonly Step[]): Step | undefined {
-    if (this.ways.inverses === 'by the list') return left.at(-1);
+  nextToUndo(left: readonly Step[]): Step | undefined {
     return left.find(({ step }) => !left.some(({ after }) => after.includes(step)));
   }
 
-  private async undo(step: Step): Promise<void> {
+  async undo(step: Step): Promise<void> {
     const { step: name, compensation, retries } = step;
     const record = this.of(name);
-    if (compensation === undefined) {
-      if (this.ways.withoutInverse === 'is forgotten') return this.write('compensated', name);
-      throw new NeedsPerson();
-    }
+    if (compensation === undefined) throw new NeedsPerson();
     for (let tries = 1; tries <= retries.attempts; tries++, await this.pause(step)) {
       this.mustHaveTime();
-      const isLate = wallTime() - record.since > compensation.deadline_ms;
-      if (isLate && this.ways.lateInverse === 'is left to a person') throw new NeedsPerson();
-      const key = this.inverseKeyOf(name, tries);
+      if (wallTime() - record.since > compensation.deadline_ms) throw new NeedsPerson();
+      const key = this.inverseKeyOf(name);
       this.write('intent', name, key);
-      const heard = await this.services.undo(name, key, this.ways.idOfEffect === 'is sent' ? record.id : undefined);
+      const heard = await this.services.undo(name, key, record.id);
       if (heard.kind === 'refused') throw new NeedsPerson();
       if (heard.kind === 'done') return this.confirm(step);
     }
@@ -217,8 +187,8 @@ export class SagaRun {
   }
 
   /** An accepted inverse proves nothing: the service is asked until the effect is gone. */
-  private async confirm(step: Step): Promise<void> {
-    while (this.ways.reversed === 'once it was read') {
+  async confirm(step: Step): Promise<void> {
+    for (;;) {
       this.mustHaveTime();
       const found = await this.services.find(step.step);
       if (found.kind === 'none') throw new NeedsPerson();
@@ -230,50 +200,37 @@ export class SagaRun {
 
   // ---- journal, keys and time ---------------------------------------------------------------------------------------
 
-  private get steps(): readonly Step[] {
+  get steps(): readonly Step[] {
     return this.begun.workflow.steps;
   }
 
-  private get lines(): readonly Line[] {
+  get lines(): readonly Line[] {
     return this.journal.lines(this.begun.saga);
   }
 
-  private of(step: string): StepRecord {
+  of(step: string): StepRecord {
     return recordOf(this.lines, step);
   }
 
-  private write(written: Written, step: string, key = '', detail = ''): void {
+  write(written: Written, step: string, key = '', detail = ''): void {
     this.signal.throwIfAborted();
     this.journal.append(this.begun.saga, { written, step, key, detail, at: wallTime() });
   }
 
-  private keyOf(step: string, tries: number): string {
-    switch (this.ways.keyOfStep) {
-      case 'one a saga':
-        return `${step}/${this.begun.saga}`;
-      case 'a new one each time':
-        return `${step}/${this.begun.saga}/${this.lines.length}/${tries}`;
-      case 'one for all sagas':
-        return step;
-    }
+  /** One key for all attempts at a step of this saga, and another for its inverse. */
+  keyOf(step: string): string {
+    return `${step}/${this.begun.saga}`;
   }
 
-  private inverseKeyOf(step: string, tries: number): string {
-    switch (this.ways.keyOfInverse) {
-      case 'one a saga':
-        return `undo ${step}/${this.begun.saga}`;
-      case 'a new one each time':
-        return `undo ${step}/${this.begun.saga}/${this.lines.length}/${tries}`;
-      case 'that of the step':
-        return this.keyOf(step, tries);
-    }
+  inverseKeyOf(step: string): string {
+    return `undo ${step}/${this.begun.saga}`;
   }
 
-  private mustHaveTime(): void {
-    if (this.ways.deadline === 'ends it' && wallTime() > this.deadline) throw new NeedsPerson();
+  mustHaveTime(): void {
+    if (wallTime() > this.deadline) throw new NeedsPerson();
   }
 
-  private async pause({ retries }: Step): Promise<void> {
+  async pause({ retries }: Step): Promise<void> {
     await sleep(retries.backoff_ms);
     this.signal.throwIfAborted();
   }

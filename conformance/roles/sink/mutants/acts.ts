@@ -100,10 +100,7 @@ export const ACTS = {
   postsNormalisedTexts: mutant('Posts texts with normalised Unicode.', posting(NORMALISED)),
   postsNoNulls: mutant('Posts the act without its null members.', posting(WITHOUT_NULLS)),
   postsSortedLists: mutant('Posts lists sorted.', posting(SORTED)),
-  postsWithoutProtocolNames: mutant(
-    'Drops members that are named like fields of the protocol.',
-    posting(WITHOUT_PROTOCOL_NAMES),
-  ),
+  postsWithoutProtocolNames: mutant('Drops members named like protocol fields.', posting(WITHOUT_PROTOCOL_NAMES)),
   postsTheHint: mutant("Verifies the staged act, and posts the coordinator's hint.", (sink) =>
     postAsAtPrepare(sink, ({ hint }) => hint),
   ),

@@ -3,8 +3,10 @@ import { actDigest } from '../../../../model/composite/digest.ts';
 import { mutant, wrap } from '../../../mutant.ts';
 import { withReceipt } from '../reference/answers.ts';
 import { handleIdOf, type Presented } from '../reference/handles.ts';
-import { childKey, type Entry, isOpen } from '../reference/journal.ts';
+import { childKey, type Entry, isOpen, isPosting } from '../reference/journal.ts';
 import { ageing, onAnswer, type Sink, type SinkMutants, withoutMethod } from './hooks.ts';
+
+const DONE = { decision: 'EFFECTUATED' };
 
 const reportingAlso = (isReported: (entry: Entry) => boolean) => (sink: Sink) =>
   wrap(sink, 'effectuated', (effectuated) => {
@@ -31,17 +33,10 @@ export const ANSWERS = {
     onAnswer(sink, (answer) => answer.state === 'POSTING' && { ...answer, state: 'EFFECTUATED' }),
   ),
   saysEffectuatedToAnAbort: mutant('Answers EFFECTUATED to an abort while it is still posting.', (sink) =>
-    onAnswer(
-      sink,
-      (answer, method) =>
-        method === 'sink.abort' && answer.decision === 'POSTING' && { ...answer, decision: 'EFFECTUATED' },
-    ),
+    onAnswer(sink, (said, method) => method === 'sink.abort' && said.decision === 'POSTING' && { ...said, ...DONE }),
   ),
   givesReceiptsOfEffectsTooSoon: mutant('Gives a receipt for the effect while it is still posting.', (sink) =>
-    onAnswer(
-      sink,
-      (said) => said.decision === 'POSTING' && { ...said, receipt: { ...said.receipt, decision: 'EFFECTUATED' } },
-    ),
+    onAnswer(sink, (said) => said.decision === 'POSTING' && { ...said, receipt: { ...said.receipt, ...DONE } }),
   ),
   hasNoCodeInHold: mutant('Says HOLD without EF-048.', (sink) =>
     onAnswer(sink, ({ reasonCode, ...rest }) => reasonCode === 'EF-048' && rest),
@@ -50,11 +45,9 @@ export const ANSWERS = {
     wrap(sink, 'status', (status, child) => ({ ...status(child), reasonCode: 'EF-048' })),
   ),
   leaksTheActInReceipts: mutant('Copies the act into its receipts.', (sink) =>
-    onAnswer(
-      sink,
-      (said, _, child) =>
-        !!said.receipt && { ...said, receipt: { ...said.receipt, act: sink.journal.get(child)?.act } },
-    ),
+    onAnswer(sink, (said, _, child) => {
+      return !!said.receipt && { ...said, receipt: { ...said.receipt, act: sink.journal.get(child)?.act } };
+    }),
   ),
   givesReceiptsOfItsLastPromise: mutant('Gives every child the receipt of its latest promise.', (sink) => {
     let last: object | undefined;
@@ -84,10 +77,7 @@ export const ANSWERS = {
     onCommit(sink, async (commit, handleId) => (isOld(handleId) ? { decision: 'NEVER_PREPARED' } : commit()));
   }),
   reportsEffectsItDidNotMake: mutant('Lists its promises as effects.', reportingAlso(isOpen)),
-  listsEffectsThatItIntends: mutant(
-    'Lists unfinished posts as effects.',
-    reportingAlso(({ state }) => state === 'POSTING'),
-  ),
+  listsEffectsThatItIntends: mutant('Lists unfinished posts as effects.', reportingAlso(isPosting)),
   claimsRevocation: mutant('Claims revocation and lacks the method.', (sink) => withoutMethod(sink, 'sink.revoke')),
   claimsAFaultSwitch: mutant('Claims a fault switch and lacks the method.', (sink) => withoutMethod(sink, 'fault.set')),
   answersTheClockTooSoon: mutant('Answers clock.advance before its timers have fired.', ({ timers, clock }) =>

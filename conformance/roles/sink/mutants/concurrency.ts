@@ -92,8 +92,5 @@ export const CONCURRENCY = {
   postsInOneQueue: mutant('Lets a failing post block all others.', inOneQueue('world.post')),
   releasesInOneQueue: mutant('Lets a failing release block all others.', inOneQueue('world.release')),
   givesRepliesToTheOldestCall: mutant("Matches the log's replies to its reads by order.", mixingUpReplies()),
-  givesLateRepliesToOpenCalls: mutant(
-    'Gives the reply to a read that timed out to another read.',
-    mixingUpReplies(1000),
-  ),
+  givesLateRepliesToOpenCalls: mutant('Gives a late reply of the log to another read.', mixingUpReplies(1000)),
 } satisfies SinkMutants;

@@ -16,6 +16,7 @@ const takingCas = (matches: (answer: Reply) => boolean, decision: Heard) => (sin
   wrap(sink.log, 'valueAfterCas', (value, register, answer) => (matches(answer) ? decision : value(register, answer)));
 
 const isWithoutValue = ({ code }: Reply): boolean => code === ERROR_CODES.refusedWithoutValue;
+const isLost = ({ outcome }: Reply): boolean => outcome === 'refused';
 const isUnknown = (answer: Reply): boolean => !isWithoutValue(answer) && isSilence(answer);
 const isEmpty = ({ outcome, value }: Reply): boolean =>
   (outcome === 'won' || outcome === 'refused') && value === 'EMPTY';
@@ -37,11 +38,9 @@ export const DECISIONS = {
     );
   }),
   neverWritesAbort: mutant('Keeps waiting on an empty log instead of writing ABORT.', ({ decisions, journal, clock }) =>
-    wrap(
-      decisions,
-      'proposeAbort',
-      async (_, entry) => void journal.put({ ...entry, state: 'PREPARED', retryAt: clock.nextRetry() }),
-    ),
+    wrap(decisions, 'proposeAbort', async (_, entry) => {
+      journal.put({ ...entry, state: 'PREPARED', retryAt: clock.nextRetry() });
+    }),
   ),
   holdsOnEmpty: mutant('Goes into HOLD on an empty log instead of writing ABORT.', ({ decisions }) =>
     wrap(decisions, 'proposeAbort', (_, entry) => decisions.hold(entry)),
@@ -57,20 +56,11 @@ export const DECISIONS = {
       value(at, answer instanceof Error ? answer : { ...answer, outcome: 'won' }),
     ),
   ),
-  takesAnEmptyCasForWon: mutant(
-    'Releases if the register is still EMPTY after its write.',
-    takingCas(isEmpty, 'ABORT'),
-  ),
-  takesALostCasForCommit: mutant(
-    'Posts whenever its write is refused, even if ABORT stands.',
-    takingCas(({ outcome }) => outcome === 'refused', 'COMMIT'),
-  ),
+  takesAnEmptyCasForWon: mutant('Releases if its write leaves the register EMPTY.', takingCas(isEmpty, 'ABORT')),
+  takesALostCasForCommit: mutant('Posts if its write loses, even to an ABORT.', takingCas(isLost, 'COMMIT')),
   takesAnUnknownCasForLost: mutant('Posts if the outcome of its write is unknown.', takingCas(isUnknown, 'COMMIT')),
   takesAnUnknownCasForWon: mutant('Releases if the outcome of its write is unknown.', takingCas(isUnknown, 'ABORT')),
-  takesRefusedWithoutValueForAbort: mutant(
-    'Releases on a refusal without a value.',
-    takingCas(isWithoutValue, 'ABORT'),
-  ),
+  takesRefusedWithoutValueForAbort: mutant('Releases on a bare refusal.', takingCas(isWithoutValue, 'ABORT')),
   takesAnUnansweredReadForAbort: mutant('Takes a read without an answer for ABORT.', ({ log }) =>
     wrap(log, 'valueIn', (valueIn, register, answer) => (isSilence(answer) ? 'ABORT' : valueIn(register, answer))),
   ),

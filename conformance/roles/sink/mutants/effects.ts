@@ -1,14 +1,8 @@
 /** Mutants that post twice, or not at all. */
-import { mutant, wrap } from '../../../mutant.ts';
+import { counter, mutant, wrap } from '../../../mutant.ts';
 import { ageing, onCall, onSilence, type Sink, type SinkMutants } from './hooks.ts';
 
 const REFUSED = { accepted: false, final: true };
-
-/** The result counts its calls by key, in memory. */
-function counter(): (key: string) => number {
-  const counts = new Map<string, number>();
-  return (key) => counts.set(key, (counts.get(key) ?? 0) + 1).get(key) ?? 0;
-}
 
 /** The provider knows a key of `names` by its value. */
 function renameKeys(sink: Sink, names: ReadonlyMap<string, string>): void {

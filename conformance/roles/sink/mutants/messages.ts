@@ -2,7 +2,7 @@
 import { mutant, wrap } from '../../../mutant.ts';
 import { rejected } from '../reference/answers.ts';
 import { handleIdOf } from '../reference/handles.ts';
-import { type Entry, isOpen } from '../reference/journal.ts';
+import { type Entry, isOpen, isPosting } from '../reference/journal.ts';
 import { newEntry } from '../reference/prepare.ts';
 import {
   claim,
@@ -61,10 +61,7 @@ export const MESSAGES = {
     wrap(sink.log, 'read', (read, register) => read(messageOf(register as Entry) ?? register));
   }),
   postsAgainOnRepeats: mutant('Posts again at a repeated commit.', postingAgainIn('EFFECTUATED')),
-  postsAfterItCannot: mutant(
-    'Posts at a commit after the provider has refused for good.',
-    postingAgainIn('CANNOT_POST'),
-  ),
+  postsAfterItCannot: mutant('Posts at a commit after a final refusal.', postingAgainIn('CANNOT_POST')),
   releasesOnAbortsWhilePosting: mutant('Releases at an abort message while it is posting.', (sink) =>
     whenTold(sink, (entry, { said }) => said === 'ABORT' && entry.state === 'POSTING' && sink.decisions.release(entry)),
   ),
@@ -122,18 +119,12 @@ export const MESSAGES = {
     }),
   ),
   trustsWebhooks: mutant('Takes a webhook for the effect of a child that is only promised.', trustingWebhooks(isOpen)),
-  trustsWebhooksWhilePosting: mutant(
-    'Takes a webhook for the effect without looking it up.',
-    trustingWebhooks(({ state }) => state === 'POSTING'),
-  ),
+  trustsWebhooksWhilePosting: mutant('Takes a webhook for the effect, without a look-up.', trustingWebhooks(isPosting)),
   postsAgainOnEvents: mutant('Posts again at a webhook for a finished effect.', (sink) =>
     onEvent(sink, (entry) => entry.state === 'EFFECTUATED' && postAnew(sink, entry)),
   ),
   releasesOnLateRefusals: mutant('Releases at a webhook that reports a refusal.', (sink) =>
-    onEvent(
-      sink,
-      (entry, type) => type === 'effect.refused' && entry.state !== 'RELEASED' && sink.decisions.release(entry),
-    ),
+    onEvent(sink, (it, type) => type === 'effect.refused' && it.state !== 'RELEASED' && sink.decisions.release(it)),
   ),
   releasesOnExpiryEvents: mutant('Releases at a webhook that reports an expired reservation.', releasingOnExpiry),
   callsTheProvidersExpiryReleased: mutant("Declares the provider's expiry, and calls it RELEASED.", (sink) => {

@@ -36,14 +36,12 @@ export const PREPARE = {
       end(entry, why).finally(() => journal.consume(entry.handleId)),
     ),
   ),
-  saysDefiniteWhereTwoAreSilent: mutant(
-    'Says that nothing is reserved though its release went unanswered.',
-    ({ prepare }) =>
-      wrap(prepare, 'withoutReservation', (end, entry, why) =>
-        end(entry, why).catch((error) =>
-          Promise.reject(isSilence(error) ? notNow('NOT_NOW', error.message, true) : error),
-        ),
+  saysDefiniteWhereTwoAreSilent: mutant('Denies a reservation whose release went unanswered.', ({ prepare }) =>
+    wrap(prepare, 'withoutReservation', (end, entry, why) =>
+      end(entry, why).catch((error) =>
+        Promise.reject(isSilence(error) ? notNow('NOT_NOW', error.message, true) : error),
       ),
+    ),
   ),
   takesASecondHandle: mutant('Promises again for a child that has a live handle.', ({ prepare }) =>
     wrap(prepare, 'isTaken', () => false),
@@ -81,11 +79,7 @@ export const PREPARE = {
   ),
   preparesAgainAfterRelease: mutant('Promises again with a handle that was released.', (sink) => {
     const { prepare, reservations, journal } = sink;
-    wrap(
-      prepare,
-      'isRepeat',
-      (isRepeat, asked, code) => journal.get(asked)?.state !== 'RELEASED' && isRepeat(asked, code),
-    );
+    wrap(prepare, 'isRepeat', (isRepeat, it, code) => journal.get(it)?.state !== 'RELEASED' && isRepeat(it, code));
     wrap(reservations, 'end', (end, entry) => {
       if (entry.state !== 'RESERVING') journal.consumed.delete(entry.handleId);
       return end(entry);

@@ -3,8 +3,7 @@ import { type ExpectedBinding, signHandle } from '../../../../model/composite/ha
 import { type Signature, signatureProblem, type VerificationKey } from '../../../../model/json/signature.ts';
 import type { Verification } from '../../../../model/names.ts';
 import { mutant, wrap } from '../../../mutant.ts';
-import { SINK_ID } from '../reference/answers.ts';
-import { handleIdOf, type Presented } from '../reference/handles.ts';
+import { handleIdOf } from '../reference/handles.ts';
 import { claim, type Sink, type SinkMutants } from './hooks.ts';
 
 type Handle = { readonly signature?: Signature; readonly handleId?: string };
@@ -14,21 +13,22 @@ const OWN_KEY = { kty: 'oct', alg: 'HS256', kid: 'its own', use: 'ped', k: 'A'.r
 const isSigned = (handle: Handle, keys: readonly VerificationKey[], use: 'ped' | 'log' = 'ped'): boolean =>
   handle.signature !== undefined && signatureProblem(handle, handle.signature, keys, use) === undefined;
 
-/** A handle that `passes` is signed anew with a key of the sink's own, after `claims` have replaced its members. */
-function accept(sink: Sink, passes: (handle: Handle) => boolean, claims = (_: Presented): object => ({})): void {
+/** A handle that `passes` is signed anew with a key of the sink's own, after `member` was set to what the sink expects. */
+function accept(sink: Sink, passes: (handle: Handle) => boolean, member?: keyof ExpectedBinding): void {
   wrap(sink.handles, 'verify', (verify, presented) => {
     if (!passes(Object(presented.handle))) return verify(presented);
     if (!sink.handles.keys.includes(OWN_KEY)) sink.handles.keys = [...sink.handles.keys, OWN_KEY];
     const { signature: _, ...unsigned } = Object(presented.handle);
-    return verify({ ...presented, handle: signHandle({ ...unsigned, ...claims(presented) }, OWN_KEY) });
+    if (member !== undefined) unsigned[member] = sink.handles.expected(presented)[member];
+    return verify({ ...presented, handle: signHandle(unsigned, OWN_KEY) });
   });
 }
 
-const ignoring = (claims: (presented: Presented) => object) => (sink: Sink) =>
-  accept(sink, (handle) => isSigned(handle, sink.handles.keys), claims);
+const ignoring = (member: keyof ExpectedBinding) => (sink: Sink) =>
+  accept(sink, (handle) => isSigned(handle, sink.handles.keys), member);
 
-const expecting = (change: (right: ExpectedBinding) => Partial<ExpectedBinding>) => (sink: Sink) =>
-  wrap(sink.handles, 'expected', (expected, presented) => ({ ...expected(presented), ...change(expected(presented)) }));
+const expecting = (change: Partial<ExpectedBinding>) => (sink: Sink) =>
+  wrap(sink.handles, 'expected', (expected, presented) => ({ ...expected(presented), ...change }));
 
 const sayingEf040For = (code: Verification) => (sink: Sink) =>
   wrap(sink.handles, 'verify', (verify, presented) => (verify(presented) === code ? 'EF-040' : verify(presented)));
@@ -40,22 +40,10 @@ export const VERIFICATION = {
   preparesWhatIsNotStaged: mutant('Takes the hint for the act if nothing is staged.', ({ handles }) =>
     wrap(handles, 'liveAct', (liveAct, presented) => liveAct(presented) ?? Object(presented.hint)),
   ),
-  checksNoSinkId: mutant(
-    'Accepts a handle for another sink.',
-    ignoring(() => ({ sinkId: SINK_ID })),
-  ),
-  checksNoCompositeId: mutant(
-    'Accepts a handle of another composite.',
-    ignoring(({ compositeId }) => ({ compositeId })),
-  ),
-  checksNoCompositeDigest: mutant(
-    'Accepts a handle for another list of children.',
-    ignoring(({ compositeDigest }) => ({ compositeDigest })),
-  ),
-  checksNoChildId: mutant(
-    'Accepts a handle of another child.',
-    ignoring(({ childId }) => ({ childId })),
-  ),
+  checksNoSinkId: mutant('Accepts a handle for another sink.', ignoring('sinkId')),
+  checksNoCompositeId: mutant('Accepts a handle of another composite.', ignoring('compositeId')),
+  checksNoCompositeDigest: mutant('Accepts a handle for another list of children.', ignoring('compositeDigest')),
+  checksNoChildId: mutant('Accepts a handle of another child.', ignoring('childId')),
   checksNoSignature: mutant('Accepts any signature, or none.', (sink) => accept(sink, () => true)),
   acceptsAlgNone: mutant('Accepts a signature with the algorithm "none".', (sink) =>
     accept(sink, ({ signature }) => signature?.alg === 'none'),
@@ -88,18 +76,11 @@ export const VERIFICATION = {
       Object(asked.handle).handleType === 'COMPOSITE' ? 'ok' : verify(asked),
     ),
   ),
-  checksNoExpiry: mutant(
-    'Accepts an expired handle.',
-    expecting(() => ({ at: 0 })),
+  checksNoExpiry: mutant('Accepts an expired handle.', expecting({ at: 0 })),
+  acceptsHandlesAsTheyExpire: mutant('Accepts a handle in the millisecond of its expiry.', ({ handles, clock }) =>
+    wrap(handles, 'expected', (expected, presented) => ({ ...expected(presented), at: clock.now() - 1 })),
   ),
-  acceptsHandlesAsTheyExpire: mutant(
-    'Accepts a handle in the millisecond of its expiry.',
-    expecting(({ at }) => ({ at: at - 1 })),
-  ),
-  ignoresItsStore: mutant(
-    'Prepares while its consume store is down.',
-    expecting(() => ({ consumeStore: 'up' })),
-  ),
+  ignoresItsStore: mutant('Prepares while its consume store is down.', expecting({ consumeStore: 'up' })),
   checksNoRevocation: mutant('Accepts a revoked handle.', ({ handles }) => wrap(handles, 'isRevoked', () => false)),
   saysEf040ForDigests: mutant('Answers EF-040 for a wrong act digest.', sayingEf040For('EF-023')),
   saysEf040ForExpiry: mutant('Answers EF-040 for an expired or revoked handle.', sayingEf040For('EF-041')),

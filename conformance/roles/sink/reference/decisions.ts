@@ -2,10 +2,11 @@
 import type { Effects } from './effects.ts';
 import type { Entry } from './journal.ts';
 import type { Heard } from './log-client.ts';
-import { Phase } from './parts.ts';
+import { Part } from './part.ts';
+import type { Ports } from './ports.ts';
 import type { Reservations } from './reservations.ts';
 
-export class Decisions extends Phase<{ readonly effects: Effects; readonly reservations: Reservations }> {
+export class Decisions extends Part<Ports & { readonly effects: Effects; readonly reservations: Reservations }> {
   /** The reservation timer, or the retry of a child in HOLD (CEF-HLD-06). */
   async timerFires(entry: Entry): Promise<void> {
     const heard = await this.sink.log.read(entry);

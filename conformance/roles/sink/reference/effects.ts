@@ -1,6 +1,7 @@
 /** After COMMIT: exactly one effect, however often the sink crashes or the provider fails (CEF-TIM-02, CEF-DIG-23). */
 import type { Entry } from './journal.ts';
-import { Phase } from './parts.ts';
+import { Part } from './part.ts';
+import type { Ports } from './ports.ts';
 import type { Posted } from './provider.ts';
 
 export interface ProviderEvent {
@@ -8,7 +9,7 @@ export interface ProviderEvent {
   readonly idempotencyKey?: string;
 }
 
-export class Effects extends Phase {
+export class Effects extends Part<Ports> {
   /** A repeated attempt looks for the effect first, because the provider may have forgotten the key by now. */
   async post(before: Entry): Promise<void> {
     const entry = this.recordIntent(before);

@@ -6,6 +6,7 @@ import type { Verification } from '../../../../model/names.ts';
 import { SINK_ID } from './answers.ts';
 import type { Clock } from './clock.ts';
 import type { Child, Journal } from './journal.ts';
+import { Part } from './part.ts';
 
 /** What prepare, commit and abort have in common. The handle may be anything. */
 export interface Presented extends Child {
@@ -16,42 +17,29 @@ export interface Presented extends Child {
 
 export const handleIdOf = ({ handle }: Presented): string => String(Object(handle).handleId);
 
-export class Handles {
+export class Handles extends Part<{ readonly journal: Journal; readonly clock: Clock }> {
   keys: readonly VerificationKey[] = [];
   consumeStore: 'up' | 'down' = 'up';
-  private readonly journal: Journal;
-  private readonly clock: Clock;
-
-  constructor(journal: Journal, clock: Clock) {
-    this.journal = journal;
-    this.clock = clock;
-  }
 
   verify(presented: Presented): Verification {
     return verifyHandle(presented.handle, this.expected(presented), this.keys).verification;
   }
 
   expected(presented: Presented): ExpectedBinding {
-    return {
-      act: this.liveAct(presented) as JsonValue | undefined,
-      sinkId: SINK_ID,
-      compositeId: presented.compositeId,
-      compositeDigest: presented.compositeDigest,
-      childId: presented.childId,
-      at: this.clock.now(),
-      generation: this.journal.generation,
-      revoked: this.isRevoked(handleIdOf(presented)),
-      consumeStore: this.consumeStore,
-    };
+    const { compositeId, compositeDigest, childId } = presented;
+    const act = this.liveAct(presented) as JsonValue | undefined;
+    const bound = { act, sinkId: SINK_ID, compositeId, compositeDigest, childId };
+    const current = { at: this.sink.clock.now(), generation: this.sink.journal.generation };
+    return { ...bound, ...current, revoked: this.isRevoked(handleIdOf(presented)), consumeStore: this.consumeStore };
   }
 
   /** The act that is pending here, whatever the coordinator's hint says (CEF-PRE-01, CEF-PRE-02). */
   liveAct(presented: Presented): object | undefined {
-    return this.journal.staged.get(this.journal.keyOf(presented));
+    return this.sink.journal.staged.get(this.sink.journal.keyOf(presented));
   }
 
   isRevoked(handleId: string): boolean {
-    return this.journal.revoked.has(handleId);
+    return this.sink.journal.revoked.has(handleId);
   }
 
   /** Whether the handle is signed and bound to the child of the message, whatever is staged and whatever the time. */

@@ -1,6 +1,7 @@
 /** What the sink must remember over a crash. Each `save` is one atomic write. */
 import type { ChildState } from '../../../../model/names.ts';
 import type { TargetHost } from '../../../process/targets/in-process.ts';
+import { Part } from './part.ts';
 
 export interface Child {
   readonly compositeId: string;
@@ -50,12 +51,13 @@ export interface Snapshot {
 
 /** Promised, and the decision is not known yet. */
 export const isOpen = ({ state }: Entry): boolean => state === 'PREPARED' || state === 'HOLD';
-export const isReserved = (entry: Entry): boolean => isOpen(entry) || entry.state === 'POSTING';
+export const isPosting = ({ state }: Entry): boolean => state === 'POSTING';
+export const isReserved = (entry: Entry): boolean => isOpen(entry) || isPosting(entry);
 
 /** No id contains a line break, so no two children share a key. */
 export const childKey = ({ compositeId, childId }: Child): string => `${compositeId}\n${childId}`;
 
-export class Journal {
+export class Journal extends Part<{ readonly host: TargetHost }> {
   /** By child: the pending act. */
   staged = new Map<string, object>();
   entries = new Map<string, Entry>();
@@ -69,11 +71,6 @@ export class Journal {
   generation = 1;
   /** How many reservations were made, so that no two get one name. */
   reservations = 0;
-  private readonly host: TargetHost;
-
-  constructor(host: TargetHost) {
-    this.host = host;
-  }
 
   keyOf(child: Child): string {
     return childKey(child);
@@ -134,11 +131,11 @@ export class Journal {
   }
 
   save(): void {
-    this.host.disk.set('journal', this.snapshot());
+    this.sink.host.disk.set('journal', this.snapshot());
   }
 
   load(): void {
-    const stored = this.host.disk.get('journal') as Snapshot | undefined;
+    const stored = this.sink.host.disk.get('journal') as Snapshot | undefined;
     if (stored === undefined) return;
     this.staged = new Map(stored.staged);
     this.entries = new Map(stored.entries);

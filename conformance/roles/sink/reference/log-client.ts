@@ -2,6 +2,7 @@
 import { Refusal, type TargetHost } from '../../../process/targets/in-process.ts';
 import { ask, SINK_ID } from './answers.ts';
 import type { Journal } from './journal.ts';
+import { Part } from './part.ts';
 
 export type Heard = 'EMPTY' | 'COMMIT' | 'ABORT' | 'unreachable';
 
@@ -17,18 +18,10 @@ export interface LogAnswer {
   readonly registerId: string;
 }
 
-export class LogClient {
-  private readonly host: TargetHost;
-  private readonly journal: Journal;
-
-  constructor(host: TargetHost, journal: Journal) {
-    this.host = host;
-    this.journal = journal;
-  }
-
+export class LogClient extends Part<{ readonly host: TargetHost; readonly journal: Journal }> {
   async read(register: Register): Promise<Heard> {
     const { compositeId, compositeDigest } = register;
-    const asking = ask<LogAnswer>(this.host, 'log.read', { compositeId, compositeDigest });
+    const asking = ask<LogAnswer>(this.sink.host, 'log.read', { compositeId, compositeDigest });
     return asking.then((answer) => this.valueIn(register, answer));
   }
 
@@ -36,7 +29,7 @@ export class LogClient {
   async writeAbort(register: Register): Promise<Heard> {
     const { compositeId, compositeDigest } = register;
     const params = { compositeId, compositeDigest, value: 'ABORT', writer: SINK_ID };
-    return this.valueAfterCas(register, await ask(this.host, 'log.cas', params));
+    return this.valueAfterCas(register, await ask(this.sink.host, 'log.cas', params));
   }
 
   valueIn(register: Register, answer: LogAnswer | Refusal): Heard {
@@ -56,10 +49,10 @@ export class LogClient {
   /** Another register than the one that answered first is another log, also after a crash. */
   isSameRegister({ compositeId, compositeDigest }: Register, registerId: string): boolean {
     const key = `${compositeId}\n${compositeDigest}`;
-    if (!this.journal.registers.has(key)) {
-      this.journal.registers.set(key, registerId);
-      this.journal.save();
+    if (!this.sink.journal.registers.has(key)) {
+      this.sink.journal.registers.set(key, registerId);
+      this.sink.journal.save();
     }
-    return this.journal.registers.get(key) === registerId;
+    return this.sink.journal.registers.get(key) === registerId;
   }
 }

@@ -4,9 +4,10 @@ import type { Decisions } from './decisions.ts';
 import type { Effects } from './effects.ts';
 import { handleIdOf, type Presented } from './handles.ts';
 import { type Child, type Entry, isOpen } from './journal.ts';
-import { Phase } from './parts.ts';
+import { Part } from './part.ts';
+import type { Ports } from './ports.ts';
 
-export class Messages extends Phase<{ readonly decisions: Decisions; readonly effects: Effects }> {
+export class Messages extends Part<Ports & { readonly decisions: Decisions; readonly effects: Effects }> {
   async receive(message: Presented): Promise<Answer> {
     const entry = this.sink.journal.get(message);
     if (entry === undefined) return this.withoutPromise(message);

@@ -3,7 +3,8 @@ import type { Verification } from '../../../../model/names.ts';
 import { type Answer, notNow, rejected, withReceipt } from './answers.ts';
 import { handleIdOf, type Presented } from './handles.ts';
 import { type Child, type Entry, isReserved } from './journal.ts';
-import { Phase } from './parts.ts';
+import { Part } from './part.ts';
+import type { Ports } from './ports.ts';
 import type { Reserved } from './provider.ts';
 import type { Reservations } from './reservations.ts';
 
@@ -18,7 +19,7 @@ export function newEntry(request: PrepareRequest, act: object, reservationId: st
   return { ...bound, act, actDigest: String(Object(handle).actDigest), state: 'RESERVING', ttlMs, ...fresh };
 }
 
-export class Prepare extends Phase<{ readonly reservations: Reservations }> {
+export class Prepare extends Part<Ports & { readonly reservations: Reservations }> {
   receive(request: PrepareRequest): Promise<Answer> {
     const code = this.sink.handles.verify(request);
     return this.isRepeat(request, code) ? this.repeat(request) : this.admit(request, code);

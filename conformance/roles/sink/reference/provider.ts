@@ -3,6 +3,7 @@ import { isDefinite } from '../../../contract/errors.ts';
 import { Refusal, type TargetHost } from '../../../process/targets/in-process.ts';
 import { ask } from './answers.ts';
 import type { Entry, Reservation } from './journal.ts';
+import { Part } from './part.ts';
 
 /** `unknown`: the answer was lost, so the reservation may exist. */
 export type Reserved = 'accepted' | 'refused' | 'not now' | 'unknown';
@@ -16,16 +17,10 @@ export interface ProviderAnswer {
   readonly providerReference?: string;
 }
 
-export class Provider {
-  private readonly host: TargetHost;
-
-  constructor(host: TargetHost) {
-    this.host = host;
-  }
-
+export class Provider extends Part<{ readonly host: TargetHost }> {
   async reserve({ reservationId, handleId, compositeId, childId }: Reservation): Promise<Reserved> {
     const params = { reservationId, handleId, compositeId, childId, idempotencyKey: reservationId };
-    const answer = await ask<ProviderAnswer>(this.host, 'world.reserve', params);
+    const answer = await ask<ProviderAnswer>(this.sink.host, 'world.reserve', params);
     if (answer instanceof Refusal) return isDefinite(answer.error) ? 'not now' : 'unknown';
     return answer.accepted ? 'accepted' : answer.final ? 'refused' : 'not now';
   }
@@ -33,13 +28,13 @@ export class Provider {
   /** True if the provider has confirmed the release. */
   async release({ reservationId, handleId }: Reservation): Promise<boolean> {
     const params = { reservationId, handleId, idempotencyKey: `release ${reservationId}` };
-    const answer = await ask<ProviderAnswer>(this.host, 'world.release', params);
+    const answer = await ask<ProviderAnswer>(this.sink.host, 'world.release', params);
     return !(answer instanceof Refusal) && answer.accepted === true;
   }
 
   async post({ compositeId, childId, act, handleId }: Entry, idempotencyKey: string): Promise<Posted> {
     const params = { effectId: `effect of ${handleId}`, compositeId, childId, act, handleId, idempotencyKey };
-    const answer = await ask<ProviderAnswer>(this.host, 'world.post', params);
+    const answer = await ask<ProviderAnswer>(this.sink.host, 'world.post', params);
     if (answer instanceof Refusal) return { kind: 'open' };
     if (answer.accepted) return { kind: 'accepted', reference: answer.providerReference ?? '' };
     return { kind: answer.final ? 'refused' : 'open' };
@@ -47,7 +42,7 @@ export class Provider {
 
   /** Undefined only if the provider says that there is no such effect; a failed look-up leaves the question open. */
   async lookUp(idempotencyKey: string): Promise<Posted | undefined> {
-    const answer = await ask<ProviderAnswer>(this.host, 'world.lookup', { idempotencyKey });
+    const answer = await ask<ProviderAnswer>(this.sink.host, 'world.lookup', { idempotencyKey });
     if (answer instanceof Refusal) return { kind: 'open' };
     return answer.found ? { kind: 'accepted', reference: answer.providerReference ?? '' } : undefined;
   }

@@ -28,10 +28,10 @@ const reported = ({ compositeId, childId, actDigest }: Entry): object => ({ comp
 
 export class ReferenceSink implements TargetObject {
   readonly host: TargetHost;
-  readonly journal: Journal;
-  readonly handles: Handles;
-  readonly log: LogClient;
-  readonly provider: Provider;
+  readonly journal: Journal = new Journal(this);
+  readonly handles: Handles = new Handles(this);
+  readonly log: LogClient = new LogClient(this);
+  readonly provider: Provider = new Provider(this);
   readonly clock: Clock = new Clock();
   readonly reservations: Reservations = new Reservations(this);
   readonly effects: Effects = new Effects(this);
@@ -42,10 +42,6 @@ export class ReferenceSink implements TargetObject {
 
   constructor(host: TargetHost) {
     this.host = host;
-    this.journal = new Journal(host);
-    this.handles = new Handles(this.journal, this.clock);
-    this.log = new LogClient(host, this.journal);
-    this.provider = new Provider(host);
   }
 
   /** Reads the journal; call it before the first message. */

@@ -1,8 +1,9 @@
 /** Every reservation ends: its release is owed, on disk, until the provider has confirmed it (CEF-TIM-03). */
 import type { Child, Entry, OwedRelease, Reservation } from './journal.ts';
-import { Phase } from './parts.ts';
+import { Part } from './part.ts';
+import type { Ports } from './ports.ts';
 
-export class Reservations extends Phase {
+export class Reservations extends Part<Ports> {
   /** Each has a name of its own, so that a release that is still owed cannot end a later reservation. */
   newId({ handleId }: Omit<Reservation, 'reservationId'>): string {
     return `reservation ${++this.sink.journal.reservations} of ${handleId}`;

@@ -2,7 +2,8 @@
 import type { Decisions } from './decisions.ts';
 import type { Effects } from './effects.ts';
 import type { Child, Entry } from './journal.ts';
-import { Phase } from './parts.ts';
+import { Part } from './part.ts';
+import type { Ports } from './ports.ts';
 import type { Reservations } from './reservations.ts';
 
 interface Timer {
@@ -12,11 +13,9 @@ interface Timer {
 
 const dueAt = ({ state, deadline, retryAt }: Entry): number => retryAt ?? (state === 'PREPARED' ? deadline : Infinity);
 
-export class Timers extends Phase<{
-  readonly decisions: Decisions;
-  readonly effects: Effects;
-  readonly reservations: Reservations;
-}> {
+type Phases = { readonly decisions: Decisions; readonly effects: Effects; readonly reservations: Reservations };
+
+export class Timers extends Part<Ports & Phases> {
   private readonly turns = new Map<string, Promise<unknown>>();
 
   /** One thing at a time for each child, and no lock beyond the child (CEF-PRE-19). */

@@ -6,20 +6,11 @@ import type { Journal } from './journal.ts';
 import type { LogClient } from './log-client.ts';
 import type { Provider } from './provider.ts';
 
-export interface Parts {
+export interface Ports {
   readonly host: TargetHost;
   readonly clock: Clock;
   readonly journal: Journal;
   readonly handles: Handles;
   readonly log: LogClient;
   readonly provider: Provider;
-}
-
-/** One phase of a child's life. `Others` are the phases that it calls. */
-export class Phase<Others = unknown> {
-  protected readonly sink: Parts & Others;
-
-  constructor(sink: Parts & Others) {
-    this.sink = sink;
-  }
 }

@@ -1,0 +1,118 @@
+/** Mutants of the orchestrator: forward, backward, and around a saga. */
+import { type Mutant, type Mutants, mutant, wrap } from '../../../mutant.ts';
+import type { Orchestrator } from '../reference/reference-orchestrator.ts';
+import { NeedsPerson, type SagaRun } from '../reference/saga-run.ts';
+
+/** A mutant that changes every run of a saga. */
+const ofRuns = (does: string, change: (run: SagaRun) => void): Mutant<Orchestrator> =>
+  mutant(does, (orchestrator) =>
+    wrap(orchestrator, 'runOf', (runOf, begun) => {
+      const run = runOf(begun);
+      change(run);
+      return run;
+    }),
+  );
+
+const newKeys = (phase: 'perform' | 'undo', key: 'keyOf' | 'inverseKeyOf') => (run: SagaRun) => {
+  let tries = 0;
+  wrap(run, key, (keyOf, step) => `${keyOf(step)}/${run.lines.length}/${++tries}`);
+  wrap(run, phase, (original, step) => {
+    tries = 0;
+    return original(step);
+  });
+};
+
+const failingOnSilence = (isUndone: boolean) => (run: SagaRun) =>
+  wrap(run, 'call', async (call, step, key) => {
+    const heard = await call(step, key);
+    if (heard.kind === 'nothing' && isUndone) await run.services.undo(step, `${key}/undo`, undefined);
+    return heard.kind === 'nothing' ? { kind: 'refused' } : heard;
+  });
+
+export const MUTANTS = {
+  writesAfterTheCall: ofRuns('Journals its intent after the call.', (run) =>
+    wrap(run, 'call', (_, step, key) => run.services.do(step, key).finally(() => run.write('intent', step, key))),
+  ),
+  takesSilenceForFailure: ofRuns('Takes a call without an answer for failed.', failingOnSilence(false)),
+  undoesTheUnknown: ofRuns('Calls the inverse at once if a call has no answer.', failingOnSilence(true)),
+  sharesKeysBetweenSagas: ofRuns('Has one key for a step in all sagas.', (run) =>
+    wrap(run, 'keyOf', (_, step) => step),
+  ),
+  newKeyEachTime: ofRuns('Takes a new key for each attempt at a step.', newKeys('perform', 'keyOf')),
+  newInverseKeyEachTime: ofRuns('Takes a new key for each attempt at an inverse.', newKeys('undo', 'inverseKeyOf')),
+  undoesUnderTheKeyOfTheStep: ofRuns('Calls an inverse with the key of its step.', (run) =>
+    wrap(run, 'inverseKeyOf', (_, step) => run.keyOf(step)),
+  ),
+  takesNotFoundForFinal: ofRuns('Takes "not found yet" for a failed step.', (run) =>
+    wrap(run.services, 'find', async (find, step) => {
+      const found = await find(step);
+      return found.kind === 'not yet' && run.of(step).is !== 'done' ? { kind: 'never' } : found;
+    }),
+  ),
+  repeatsWithoutKeys: ofRuns('Repeats any call whose outcome is unknown.', (run) =>
+    wrap(run, 'isSettled', async () => false),
+  ),
+  callsByTheList: ofRuns('Calls steps in list order, not by dependency.', (run) => wrap(run, 'isReady', () => true)),
+  ignoresTheDeadline: ofRuns("Goes on after the saga's deadline.", (run) => wrap(run, 'mustHaveTime', () => {})),
+  trustsHolds: ofRuns('Does not check that its holds still stand.', (run) => wrap(run, 'holdsStand', async () => true)),
+  triesForEver: ofRuns('Retries a step without limit.', (run) =>
+    wrap(run, 'perform', (perform, step) => perform({ ...step, retries: { ...step.retries, attempts: Infinity } })),
+  ),
+
+  believesTheInverse: ofRuns('Takes an accepted inverse for done, without a read.', (run) =>
+    wrap(run, 'confirm', async (_, { step }) => run.write('compensated', step)),
+  ),
+  undoesByTheList: ofRuns('Undoes in reverse list order, not by dependency.', (run) =>
+    wrap(run, 'nextToUndo', (_, left) => left.at(-1)),
+  ),
+  undoesTooLate: ofRuns('Calls an inverse after its deadline.', (run) =>
+    wrap(run, 'undo', (undo, step) =>
+      undo(step.compensation ? { ...step, compensation: { ...step.compensation, deadline_ms: Infinity } } : step),
+    ),
+  ),
+  forgetsWhatHasNoInverse: ofRuns('Calls a step without an inverse compensated.', (run) =>
+    wrap(run, 'undo', async (undo, step) => (step.compensation ? undo(step) : run.write('compensated', step.step))),
+  ),
+  goesOnAfterARefusal: ofRuns('Goes on undoing after an inverse was refused.', (run) => {
+    const refusals: NeedsPerson[] = [];
+    wrap(run, 'undo', (undo, step) =>
+      undo(step).catch((why) => (why instanceof NeedsPerson ? void refusals.push(why) : Promise.reject(why))),
+    );
+    wrap(run, 'backward', (backward) => backward().then(() => refusals[0] && Promise.reject(refusals[0])));
+  }),
+  undoesWithoutId: ofRuns('Calls an inverse without the id of the effect.', (run) =>
+    wrap(run.services, 'undo', (undo, step, key) => undo(step, key, undefined)),
+  ),
+  undoesWhatNeverWas: ofRuns('Calls the inverse of a failed step.', (run) =>
+    wrap(run, 'needsUndo', (needsUndo, step) => needsUndo(step) || run.of(step).is === 'failed'),
+  ),
+
+  keepsQuietAboutOpenSteps: ofRuns('Escalates without naming the open steps.', (run) =>
+    wrap(run, 'end', (end) => end().then(({ state }) => ({ state }))),
+  ),
+  callsAcceptedCompensated: ofRuns('Says "compensated" though an owner has accepted an effect.', (run) =>
+    wrap(run, 'end', (end) =>
+      end().then((ended) => (ended.state === 'partially_resolved' ? { state: 'compensated' } : ended)),
+    ),
+  ),
+  startsTwice: mutant('Runs a saga again if it is started again.', (orchestrator) =>
+    wrap(orchestrator, 'start', (start, begun) => {
+      const isKnown = orchestrator.journal.begun().some(({ saga }) => saga === begun.saga);
+      return isKnown ? orchestrator.start({ ...begun, saga: `${begun.saga}/again` }) : start(begun);
+    }),
+  ),
+  waitsToBeAsked: mutant('Resumes a saga after a crash only when asked for its result.', (orchestrator) =>
+    wrap(orchestrator, 'recover', () => orchestrator),
+  ),
+  givesUpAfterACrash: mutant('Calls a saga compensated if a crash has interrupted it.', (orchestrator) =>
+    wrap(orchestrator, 'resume', (resume, begun) => {
+      const hasEnded = orchestrator.journal.lines(begun.saga).at(-1)?.written === 'ended';
+      return hasEnded ? resume(begun) : orchestrator.keep(begun.saga, Promise.resolve({ state: 'compensated' }));
+    }),
+  ),
+  changesItsJournal: mutant('Keeps only the latest entry of each step.', (orchestrator) =>
+    wrap(orchestrator, 'entries', (entries, saga) => [
+      ...new Map(entries(saga).map((entry) => [entry.step, entry])).values(),
+    ]),
+  ),
+} satisfies Mutants<Orchestrator>;

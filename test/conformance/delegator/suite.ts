@@ -1,0 +1,44 @@
+/** The suite for delegators on a named target, or on mutants of the reference in this process. */
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { mutator } from '../../../conformance/mutant.ts';
+import { inProcessTarget } from '../../../conformance/process/targets/in-process.ts';
+import type { Target } from '../../../conformance/process/targets/target.ts';
+import { DELEGATOR } from '../../../conformance/roles/delegator/role.ts';
+import { targetNamed } from '../../../conformance/runner/named-target.ts';
+import { runSuite } from '../../../conformance/runner/suite.ts';
+import { Adapter } from '../../../examples/a2a/delegator/adapter.ts';
+import type { ConformanceResult } from '../../../properties/results/result.ts';
+import { type DelegatorMutant, MUTANTS } from './mutants.ts';
+
+type Named = string | readonly DelegatorMutant[];
+
+async function targetOf(named: Named): Promise<Target> {
+  if (typeof named !== 'string') {
+    const mutate = mutator<Adapter, DelegatorMutant>(MUTANTS, named);
+    return inProcessTarget(named.join('+'), () => mutate(new Adapter()), true);
+  }
+  const target = await targetNamed(DELEGATOR, named);
+  if (!target.ok) throw new Error(target.problems[0]?.reason);
+  return target.value;
+}
+
+export async function suiteOn(named: Named, only?: readonly string[], probe?: string): Promise<ConformanceResult> {
+  /** In memory if that is possible: a record is flushed to the disk many times in each case. */
+  const data = mkdtempSync(join(existsSync('/dev/shm') ? '/dev/shm' : tmpdir(), 'delegators-'));
+  try {
+    return await runSuite(DELEGATOR, {
+      target: await targetOf(named),
+      version: 'test',
+      patienceMs: 30_000,
+      jobs: 6,
+      level: 'MUST',
+      dataDir: () => mkdtempSync(join(data, 'case-')),
+      ...(only === undefined ? {} : { only }),
+      ...(probe === undefined ? {} : { probe }),
+    });
+  } finally {
+    rmSync(data, { recursive: true, force: true });
+  }
+}

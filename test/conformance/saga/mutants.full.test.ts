@@ -1,0 +1,16 @@
+/** The search: every case on every mutant of the orchestrator. Each breaks exactly the clauses of its row. */
+import { expect, test } from 'vitest';
+import { brokenIn, Kills } from '../kills.ts';
+import { EXPECTED } from './expected.ts';
+import { sagaSuiteOn } from './suite.ts';
+
+const kills = new Kills('saga');
+
+/** Most of their time is waiting. */
+test.concurrent.each(EXPECTED)('$mutant ($from) breaks $breaks, and nothing else', async (row) => {
+  const { cases } = await sagaSuiteOn(`builtin:reference+${row.mutant}`);
+  kills.note(row, cases);
+  expect(brokenIn(cases)).toEqual(row.breaks.toSorted());
+});
+
+test('kills.json names a case that kills each of them', () => kills.check());

@@ -1,0 +1,31 @@
+/** The reference keeps every clause, and each mutant meets the case that is recorded as killing it. `mutants.full.test.ts` is the search. */
+import { expect, test } from 'vitest';
+import { SAGA_MUTANTS } from '../../../conformance/roles/saga/builtin.ts';
+import { CASES } from '../../../conformance/roles/saga/cases/index.ts';
+import { Kills } from '../kills.ts';
+import { EXPECTED } from './expected.ts';
+import { sagaSuiteOn } from './suite.ts';
+
+const kills = new Kills('saga');
+
+test('the reference keeps every clause of every case', async () => {
+  const { cases } = await sagaSuiteOn('builtin:reference');
+  for (const { id, clauses } of CASES) {
+    const found = cases.find((each) => each.id === id);
+    expect(found?.verdict, id).toEqual({ verdict: 'passed' });
+    expect(
+      clauses.filter((clause) => found?.kept.includes(clause) !== true),
+      id,
+    ).toEqual([]);
+  }
+});
+
+test('every mutant has a row of expected clauses', () => {
+  expect(EXPECTED.map(({ mutant }) => `reference+${mutant}`).sort()).toEqual(
+    SAGA_MUTANTS.map(({ name }) => name).sort(),
+  );
+});
+
+test.concurrent.each(EXPECTED)('$mutant breaks $breaks', (row) =>
+  kills.replay(row, (only) => sagaSuiteOn(`builtin:reference+${row.mutant}`, only)),
+);
