@@ -66,7 +66,9 @@ function postAsAtPrepare({ prepare, provider, host }: Sink, actOf: (request: Pre
 
 export const ACTS = {
   normalisesWhatIsStaged: mutant('Normalises the Unicode of a staged act.', staging(NORMALISED)),
-  trimsTexts: mutant('Trims the texts of a staged act.', staging(TRIMMED)),
+  trimsTexts: mutant('Trims the ids and texts of what is staged.', (sink) =>
+    wrap(sink, 'stage', (stage, staged) => stage(deeply(staged, TRIMMED) as typeof staged)),
+  ),
   readsDates: mutant('Rewrites texts of a staged act that look like dates.', staging(WITH_MILLISECONDS)),
   makesLists: mutant('Turns an object with the names 0, 1, 2 into a list.', staging(AS_LIST)),
   digestsLooseNumbers: mutant('Digests numbers as texts.', ({ handles }) =>
