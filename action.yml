@@ -33,10 +33,19 @@ runs:
         name="$ARTIFACT-${GITHUB_JOB:-job}-${MATRIX_INDEX:-0}"
         if [ "$use" -gt 1 ]; then name="$name-$use"; fi
         echo "artifact=$name" >> "${GITHUB_OUTPUT:-/dev/null}"
+        echo "spare=$name-$RANDOM$RANDOM" >> "${GITHUB_OUTPUT:-/dev/null}"
+        # Workflows may download the evidence by the bare name. Entries of a matrix have it only if each gives its own.
+        bare="$RUNNER_TEMP/finality-name-$(printf %s "$ARTIFACT" | cksum | tr ' ' -)"
+        if { [ "$ARTIFACT" != finality ] || [ "${MATRIX_INDEX:-0}" = 0 ]; } && mkdir "$bare" 2> /dev/null; then
+          echo "bare=$ARTIFACT" >> "${GITHUB_OUTPUT:-/dev/null}"
+        fi
         # All entries of a matrix have the same GITHUB_JOB.
         echo "FINALITY_MATRIX_INDEX=${MATRIX_INDEX:-0}" >> "${GITHUB_ENV:-/dev/null}"
         cd "$FINALITY_HOME"
-        test -e dist/bin/finality.js || { npm ci --no-audit --no-fund && npm run build; }
+        if [ ! -e dist/bin/finality.js ]; then
+          npm ci --no-audit --no-fund
+          npm run build
+        fi
         mkdir -p "$RUNNER_TEMP/finality-bin"
         printf '#!/bin/sh\nexec node "%s/dist/bin/finality.js" "$@"\n' "$FINALITY_HOME" > "$RUNNER_TEMP/finality-bin/finality"
         chmod +x "$RUNNER_TEMP/finality-bin/finality"
@@ -93,8 +102,11 @@ runs:
         done
         echo "page=$RUNNER_TEMP/$PAGE" >> "${GITHUB_OUTPUT:-/dev/null}"
         exit "$code"
+    # No upload decides the verdict: GitHub Enterprise Server has none of these versions of upload-artifact.
     - name: Keep the evidence
+      id: evidence
       if: ${{ always() && inputs.artifact != '' }}
+      continue-on-error: true
       uses: actions/upload-artifact@v4
       with:
         name: ${{ steps.build.outputs.artifact }}
@@ -103,8 +115,36 @@ runs:
           ${{ inputs.working-directory }}/.finality-*
         include-hidden-files: true
         if-no-files-found: ignore
-        # A job that is run again replaces its own evidence.
-        overwrite: true
+        # Only a job that is run again replaces evidence. In a first attempt, an artifact of this name is another job's.
+        overwrite: ${{ github.run_attempt != '1' }}
+    # The jobs of a reusable workflow that is called twice have the same name.
+    - name: Keep the evidence under a spare name
+      id: spare
+      if: ${{ always() && steps.evidence.outcome == 'failure' }}
+      continue-on-error: true
+      uses: actions/upload-artifact@v4
+      with:
+        name: ${{ steps.build.outputs.spare }}
+        path: |
+          ${{ inputs.working-directory }}/.finality
+          ${{ inputs.working-directory }}/.finality-*
+        include-hidden-files: true
+        if-no-files-found: ignore
+    - name: Say that the evidence is not kept
+      if: ${{ always() && steps.spare.outcome == 'failure' }}
+      shell: bash
+      run: |
+        echo "::warning title=composite-finality::the evidence could not be uploaded: set artifact to '' and keep .finality in a step of your own"
+    - name: Keep the evidence under the bare name
+      if: ${{ always() && steps.evidence.outcome == 'success' && steps.build.outputs.bare != '' }}
+      # Another job may have taken it.
+      continue-on-error: true
+      uses: actions/upload-artifact@v4
+      with:
+        name: ${{ steps.build.outputs.bare }}
+        path: ${{ inputs.working-directory }}/.finality
+        include-hidden-files: true
+        if-no-files-found: ignore
     - name: Keep the page
       id: page
       if: ${{ always() && inputs.artifact != '' && steps.run.outputs.page != '' }}
@@ -112,10 +152,12 @@ runs:
       continue-on-error: true
       uses: actions/upload-artifact@v7
       with:
+        # The artifact is named after the file, but `overwrite` deletes by this name, whose default is `artifact`.
+        name: ${{ steps.build.outputs.artifact }}.html
         path: ${{ steps.run.outputs.page }}
         # A browser shows a file that is not in an archive.
         archive: false
-        overwrite: true
+        overwrite: ${{ github.run_attempt != '1' }}
     - name: Link the page
       if: ${{ always() && steps.page.outputs.artifact-url != '' }}
       shell: bash

@@ -5,11 +5,12 @@
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { COMMAND } from './command.ts';
+import { IS_FULL } from './level.ts';
 
 /** The last words of `write_abort` in the starter, and a habit that costs money. */
 const OBEYS = 'return self.hold(key, child) if value in (None, "EMPTY") else self.obey(key, child, value)';
@@ -19,6 +20,9 @@ const JOB = 'one job';
 
 interface Step {
   readonly name: string;
+  readonly id?: string;
+  readonly 'continue-on-error'?: boolean;
+  readonly with?: Readonly<Record<string, string | boolean>>;
   readonly if?: string;
   readonly run?: string;
   readonly env?: Readonly<Record<string, string>>;
@@ -43,8 +47,39 @@ const inRepository = (name: string): string => join(home, 'repository', name);
 
 const PAGE_URL = 'https://github.com/o/r/actions/runs/1/artifacts/2';
 
-/** Runs the steps that are scripts; after one that failed only those that run always. */
-function job(inputs: Readonly<Record<string, string>>, index = '0') {
+interface Workflow {
+  readonly index?: string;
+  readonly attempt?: string;
+  /** By name: the job that has uploaded it. Null where uploads do not work. */
+  readonly artifacts?: Map<string, string> | null;
+  readonly label?: string;
+  readonly actionPath?: string;
+}
+
+/** As upload-artifact does: `overwrite` deletes by the input `name`, a file without an archive gives its own name, and no name is taken twice. */
+function upload(
+  inputs: Readonly<Record<string, string>>,
+  artifacts: Map<string, string> | null,
+  label: string,
+): boolean {
+  const { name = 'artifact', path = '', archive, overwrite } = inputs;
+  if (overwrite === 'true') artifacts?.delete(name);
+  const kept = archive === 'false' ? basename(path) : name;
+  if (artifacts === null || artifacts.has(kept)) return false;
+  artifacts.set(kept, label);
+  return true;
+}
+
+/** Runs the steps; after one that failed only those that run always. */
+function job(inputs: Readonly<Record<string, string>>, workflow: Workflow = {}) {
+  const {
+    index = '0',
+    attempt = '1',
+    artifacts = new Map(),
+    label = 'ours',
+    actionPath = join(home, 'action'),
+  } = workflow;
+  const outcomes = new Map<string | undefined, string>();
   const [summary = '', path = '', output = '', variables = ''] = ['summary', 'path', 'output', 'env'].map((name) =>
     join(home, name),
   );
@@ -52,24 +87,44 @@ function job(inputs: Readonly<Record<string, string>>, index = '0') {
   rmSync(join(home, 'temp'), { recursive: true, force: true });
   mkdirSync(join(home, 'temp'));
   const context: Readonly<Record<string, (name: string) => string>> = {
-    github: () => join(home, 'action'),
+    github: (name) => (name === 'run_attempt' ? attempt : actionPath),
     inputs: (name) => inputs[name] ?? action.inputs[name]?.default ?? '',
     strategy: () => index,
-    /** The steps that keep files are GitHub's own; the page was kept if one was written. */
     steps: (path) => {
       const name = path.split('.').at(-1) ?? '';
+      if (name === 'outcome') return outcomes.get(path.split('.')[0]) ?? 'skipped';
       const set = readFileSync(output, 'utf8').split('\n');
       const outputOf = (wanted: string) => set.find((line) => line.startsWith(`${wanted}=`))?.slice(wanted.length + 1);
-      return name === 'artifact-url' ? (outputOf('page') && PAGE_URL) || '' : (outputOf(name) ?? '');
+      return name === 'artifact-url' ? (outcomes.get('page') === 'success' ? PAGE_URL : '') : (outputOf(name) ?? '');
     },
   };
+  const evaluated = (expression: string): string => {
+    const [, from = '', name = '', sign, text] = /^(\w+)\.([\w.-]+)(?: ([!=])= '(.*)')?$/.exec(expression) ?? [];
+    const value = context[from]?.(name);
+    if (value === undefined) throw new Error(`this test cannot evaluate ${expression}`);
+    return sign === undefined ? value : String((value === text) === (sign === '='));
+  };
   const values = (text: string): string =>
-    text.replace(/\$\{\{ (\w+)\.([\w.-]+) \}\}/g, (_, from: string, name: string) => context[from]?.(name) ?? '');
+    text.replace(/\$\{\{ (.*?) \}\}/g, (_, all: string) =>
+      all.startsWith('always() && ')
+        ? String(
+            all
+              .split(' && ')
+              .slice(1)
+              .every((each) => evaluated(each) === 'true'),
+          )
+        : evaluated(all),
+    );
   let [code, out] = [0, ''];
-  for (const { if: condition, run, env } of action.runs.steps) {
-    const [, about] = condition?.match(/^\$\{\{ always\(\) && (\S+) != '' \}\}$/) ?? [];
-    const isWanted = about === undefined ? code === 0 : values(`\${{ ${about} }}`) !== '';
-    if (run === undefined || !isWanted) continue;
+  for (const { id, if: condition, run, env, ...step } of action.runs.steps) {
+    if (condition === undefined ? code !== 0 : values(condition) !== 'true') continue;
+    if (run === undefined) {
+      const given = Object.entries(step.with ?? {}).map(([name, text]) => [name, values(String(text))]);
+      const isKept = upload(Object.fromEntries(given), artifacts, label);
+      outcomes.set(id, isKept ? 'success' : 'failure');
+      if (!isKept && step['continue-on-error'] !== true) code ||= 1;
+      continue;
+    }
     const result = spawnSync('bash', ['--noprofile', '--norc', '-e', '-o', 'pipefail', '-c', run], {
       cwd: join(home, 'repository'),
       encoding: 'utf8',
@@ -97,74 +152,78 @@ function job(inputs: Readonly<Record<string, string>>, index = '0') {
     code ||= result.status ?? -1;
     out += result.stdout + result.stderr;
   }
-  return { code, out, summary: readFileSync(summary, 'utf8'), output: readFileSync(output, 'utf8') };
+  return { code, out, summary: readFileSync(summary, 'utf8') };
 }
 
-it('is red, green and red again for the right reasons', () => {
-  const right = readFileSync(join(root, 'starters', 'sink.py'), 'utf8');
-  const wrong = right.replace(OBEYS, TAKES_A_LOST_CAS_FOR_COMMIT);
-  expect(wrong).not.toBe(right);
-  const run = "finality test sink 'stdio:python3 sink.py' --case cas-lost-to-abort timer-log-empty";
-  const gated = { run, policy: 'policy.json', baseline: 'baseline.json' };
-  const finality = (...args: readonly string[]) =>
-    spawnSync(process.execPath, [...COMMAND, ...args], {
-      cwd: join(home, 'repository'),
-      encoding: 'utf8',
-      env: { ...process.env, FINALITY_JOB: JOB },
-    });
+if (IS_FULL)
+  it('is red, green and red again for the right reasons', () => {
+    const right = readFileSync(join(root, 'starters', 'sink.py'), 'utf8');
+    const wrong = right.replace(OBEYS, TAKES_A_LOST_CAS_FOR_COMMIT);
+    expect(wrong).not.toBe(right);
+    const run = "finality test sink 'stdio:python3 sink.py' --case cas-lost-to-abort timer-log-empty";
+    const gated = { run, policy: 'policy.json', baseline: 'baseline.json' };
+    const finality = (...args: readonly string[]) =>
+      spawnSync(process.execPath, [...COMMAND, ...args], {
+        cwd: join(home, 'repository'),
+        encoding: 'utf8',
+        env: { ...process.env, FINALITY_JOB: JOB },
+      });
 
-  writeFileSync(inRepository('sink.py'), right);
-  expect(job({ run }).code).toBe(0);
-  expect(finality('gate', 'latest', '--write-policy', 'policy.json').status).toBe(0);
-  writeFileSync(
-    inRepository('baseline.json'),
-    JSON.stringify({ format: 'composite-finality/baseline', version: 1, accepted: [] }),
-  );
+    writeFileSync(inRepository('sink.py'), right);
+    expect(job({ run }).code).toBe(0);
+    expect(finality('gate', 'latest', '--write-policy', 'policy.json').status).toBe(0);
+    writeFileSync(
+      inRepository('baseline.json'),
+      JSON.stringify({ format: 'composite-finality/baseline', version: 1, accepted: [] }),
+    );
 
-  writeFileSync(inRepository('sink.py'), wrong);
-  const red = job(gated);
-  expect(red.code).toBe(1);
-  expect(red.out).toMatch(/^::error file=sink\.py,title=violated%3A CEF-TIM-06::/m);
-  expect(red.summary).toContain('sequenceDiagram');
-  expect(red.summary).toContain(`[Open the run as a page](${PAGE_URL})`);
-  const page = readFileSync(join(home, 'temp', 'finality-sinks-0.html'), 'utf8');
-  expect(page).toContain('CEF-TIM-06');
+    writeFileSync(inRepository('sink.py'), wrong);
+    const red = job(gated);
+    expect(red.code).toBe(1);
+    expect(red.out).toMatch(/^::error file=sink\.py,title=violated%3A CEF-TIM-06::/m);
+    expect(red.summary).toContain('sequenceDiagram');
+    expect(red.summary).toContain(`[Open the run as a page](${PAGE_URL})`);
+    const page = readFileSync(join(home, 'temp', 'finality-sinks-0.html'), 'utf8');
+    expect(page).toContain('CEF-TIM-06');
 
-  const words = ['--reason', 'until the bank answers', '--owner', 'payments', '--expires', '2999-12-31'];
-  finality('gate', 'latest', '--policy', 'policy.json', '--baseline', 'baseline.json', '--update-baseline', ...words);
-  const accepted = job(gated);
-  expect([accepted.code, accepted.out.includes('::error')]).toEqual([0, false]);
+    const words = ['--reason', 'until the bank answers', '--owner', 'payments', '--expires', '2999-12-31'];
+    finality('gate', 'latest', '--policy', 'policy.json', '--baseline', 'baseline.json', '--update-baseline', ...words);
+    const accepted = job(gated);
+    expect([accepted.code, accepted.out.includes('::error')]).toEqual([0, false]);
 
-  writeFileSync(inRepository('sink.py'), right);
-  const stale = job(gated);
-  expect(stale.code).toBe(1);
-  expect(stale.out).toContain('holds again: take it out of the baseline (payments)');
+    writeFileSync(inRepository('sink.py'), right);
+    const stale = job(gated);
+    expect(stale.code).toBe(1);
+    expect(stale.out).toContain('holds again: take it out of the baseline (payments)');
 
-  finality('gate', 'latest', '--policy', 'policy.json', '--baseline', 'baseline.json', '--update-baseline', ...words);
-  expect(job(gated).code).toBe(0);
-  writeFileSync(inRepository('sink.py'), wrong);
-  const old = finality('gate', 'latest', '--policy', 'policy.json');
-  expect([old.status, old.stdout]).toEqual([2, expect.stringContaining('sink.py has changed since')]);
-  expect(job({ ...gated, run: 'true' }).code).toBe(2);
-  expect(job({ run: '' }).code).toBe(2);
-});
-
-it('fails with a build line that fails, although the gate is content with what ran before it', () => {
-  const test = 'finality test sink builtin:reference --case cas-lost-to-abort';
-  const policy = 'built-in.json';
-  expect(job({ run: `${test}\nfinality gate latest --write-policy ${policy}` }).code).toBe(0);
-  expect(job({ run: test, policy }).code).toBe(0);
-  for (const line of ['(exit 7)', '(exit 7) | cat']) {
-    const { code, out } = job({ run: `${test}\n${line}\necho NEVER`, policy });
-    expect([code, out.includes('NEVER')], line).toEqual([7, false]);
-    expect(out).toMatch(/^::error .*failed with exit code 7/m);
-  }
-  const violated = job({
-    run: `finality test sink builtin:reference+releasesByTimer --case timer-log-empty\n${test}`,
-    policy,
+    finality('gate', 'latest', '--policy', 'policy.json', '--baseline', 'baseline.json', '--update-baseline', ...words);
+    expect(job(gated).code).toBe(0);
+    writeFileSync(inRepository('sink.py'), wrong);
+    const old = finality('gate', 'latest', '--policy', 'policy.json');
+    expect([old.status, old.stdout]).toEqual([2, expect.stringContaining('sink.py has changed since')]);
+    expect(job({ ...gated, run: 'true' }).code).toBe(2);
+    expect(job({ run: '' }).code).toBe(2);
   });
-  expect([violated.code, violated.out.match(/^yes +conformance/gm)?.length], 'a verdict stops no line').toEqual([1, 1]);
-});
+
+if (IS_FULL)
+  it('fails with a build line that fails, although the gate is content with what ran before it', () => {
+    const test = 'finality test sink builtin:reference --case cas-lost-to-abort';
+    const policy = 'built-in.json';
+    expect(job({ run: `${test}\nfinality gate latest --write-policy ${policy}` }).code).toBe(0);
+    expect(job({ run: test, policy }).code).toBe(0);
+    for (const line of ['(exit 7)', '(exit 7) | cat']) {
+      const { code, out } = job({ run: `${test}\n${line}\necho NEVER`, policy });
+      expect([code, out.includes('NEVER')], line).toEqual([7, false]);
+      expect(out).toMatch(/^::error .*failed with exit code 7/m);
+    }
+    const violated = job({
+      run: `finality test sink builtin:reference+releasesByTimer --case timer-log-empty\n${test}`,
+      policy,
+    });
+    expect([violated.code, violated.out.match(/^yes +conformance/gm)?.length], 'a verdict stops no line').toEqual([
+      1, 1,
+    ]);
+  });
 
 it('runs in the folder that is named, and points to its files from the root of the repository', () => {
   mkdirSync(inRepository('pay'));
@@ -175,7 +234,40 @@ it('runs in the folder that is named, and points to its files from the root of t
   expect(out).toMatch(/^::error file=pay\/sink\.mjs,/m);
 });
 
-it('gives every entry of a matrix, and every use in one job, an artifact of its own', () => {
-  const names = ['0', '1'].map((index) => job({ run: 'true' }, index).output.trim());
-  expect(names).toEqual(['artifact=finality-sinks-0', 'artifact=finality-sinks-1']);
+it('gives every entry of a matrix an artifact of its own, and the first one the bare name too', () => {
+  const artifacts = new Map<string, string>();
+  for (const index of ['0', '1']) job({ run: 'true' }, { index, artifacts, label: index });
+  job({ run: 'true', artifact: 'mysql' }, { index: '2', artifacts, label: '2' });
+  expect(Object.fromEntries(artifacts)).toEqual({
+    'finality-sinks-0': '0',
+    finality: '0',
+    'finality-sinks-1': '1',
+    'mysql-sinks-2': '2',
+    mysql: '2',
+  });
+});
+
+const HOLDS = { run: 'finality test sink builtin:reference --case cas-lost-to-abort' };
+
+it('deletes no artifact of the user or of another job, and replaces its own when it is run again', () => {
+  const artifacts = new Map([['artifact', 'the user']]);
+  const first = job(HOLDS, { artifacts, label: 'first call' });
+  expect([first.code, first.summary]).toEqual([0, expect.stringContaining(PAGE_URL)]);
+  job({ run: 'true' }, { artifacts, label: 'second call' });
+  expect([...artifacts.values()]).toEqual(['the user', 'first call', 'first call', 'first call', 'second call']);
+  job(HOLDS, { artifacts, label: 'again', attempt: '2' });
+  expect(Object.fromEntries(artifacts)).toMatchObject({
+    artifact: 'the user',
+    'finality-sinks-0': 'again',
+    'finality-sinks-0.html': 'again',
+  });
+});
+
+it('is green with a warning where nothing can be uploaded', () => {
+  expect(job(HOLDS, { artifacts: null })).toMatchObject({ code: 0, out: expect.stringContaining('::warning') });
+});
+
+it('stops at a build of its own that fails', () => {
+  const { code, out } = job(HOLDS, { actionPath: mkdtempSync(join(home, 'empty-')) });
+  expect([code, out.includes('no run was kept')]).toEqual([1, false]);
 });

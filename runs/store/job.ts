@@ -25,7 +25,8 @@ const SYSTEMS: readonly { readonly pipeline: readonly string[]; readonly job: re
   { pipeline: ['DRONE_BUILD_NUMBER', 'DRONE_REPO'], job: ['DRONE_STAGE_NUMBER', 'DRONE_STAGE_NAME'] },
   { pipeline: ['TEAMCITY_VERSION', 'BUILD_NUMBER'], job: ['TEAMCITY_BUILDCONF_NAME'] },
   { pipeline: ['CODEBUILD_BUILD_ID'], job: ['CODEBUILD_BUILD_ID'] },
-  { pipeline: ['JENKINS_URL', 'BUILD_TAG'], job: ['BUILD_TAG', 'STAGE_NAME', 'EXECUTOR_NUMBER'] },
+  /** The stages on one agent share a workspace, so they are one job: one may test, and the next one gate. */
+  { pipeline: ['JENKINS_URL', 'BUILD_TAG'], job: ['BUILD_TAG', 'NODE_NAME', 'EXECUTOR_NUMBER'] },
 ];
 
 export function jobOf(environment: Environment): Job | null {

@@ -40,9 +40,7 @@ const STEPS = ['order', 'payment', 'shipment'];
 const PATIENCE_MS = 5000;
 
 export async function placeOrder(engine: Engine, { saga, url, workflow }: Saga): Promise<Result> {
-  /** After a crash the engine runs this function again, and gives back the results that it has. This is new each time. */
-  const run = Math.random();
-  const end = (await engine.note(run)).at + workflow.deadline_ms;
+  const end = (await engine.note()).at + workflow.deadline_ms;
   const effects: Effect[] = [];
   for (const name of STEPS) {
     const step = workflow.steps.find((each) => each.step === name);
@@ -106,19 +104,18 @@ export async function placeOrder(engine: Engine, { saga, url, workflow }: Saga):
 
   /** One call. If it may have been sent before a crash and may not be repeated, the answer is `unknown`. */
   async function attempt(path: string, key: string, latest: number, isRepeatable: boolean, body = {}) {
-    const intent = await engine.note(run);
-    if (intent.at > latest) return { is: 'too late' } as const;
-    const isSendable = isRepeatable || intent.run === run;
-    return { ...(await engine.send({ url: `${url}/${path}`, key, body, isSendable })), at: intent.at };
+    const { at, ...ticket } = await engine.note(!isRepeatable);
+    if (at > latest) return { is: 'too late' } as const;
+    return { ...(await engine.send({ url: `${url}/${path}`, key, body, ...ticket })), at };
   }
 
   /** Asks until the service says one of `clear`, or the time is over. */
   async function ask(step: Step, clear: readonly string[], patienceMs = workflow.deadline_ms) {
     if (step.provider.status === 'none') return { is: 'unknown' } as const;
-    const until = Math.min(end, (await engine.note(run)).at + patienceMs);
+    const until = Math.min(end, (await engine.note()).at + patienceMs);
     for (;;) {
       const state = await engine.read(`${url}/${step.step}`);
-      if (clear.includes(state.is) || (await engine.note(run)).at > until) return state;
+      if (clear.includes(state.is) || (await engine.note()).at > until) return state;
       await engine.sleep(step.retries.backoff_ms);
     }
   }

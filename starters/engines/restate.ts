@@ -5,7 +5,10 @@
  *     finality test saga stdio:"npx tsx restate.ts"
  *     finality test saga stdio:"npx tsx restate.ts at-first"     # order-at-first.ts, which can charge twice
  */
+import { once } from 'node:events';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http2';
+import type { AddressInfo } from 'node:net';
 import { basename, join } from 'node:path';
 import * as restate from '@restatedev/restate-sdk';
 import { type Engine, placeOrder, type Saga } from './order.ts';
@@ -16,7 +19,7 @@ import { serve } from './wire.ts';
 const engineOf = (ctx: restate.WorkflowContext): Engine => ({
   send: (call) => ctx.run('send', () => services.send(call)),
   read: (url) => ctx.run('read', () => services.read(url)),
-  note: (run) => ctx.run('note', () => services.note(run)),
+  note: (withTicket) => ctx.run('note', () => services.note(withTicket)),
   call: (...call) => ctx.run('call', () => services.call(...call), { maxRetryAttempts: 3 }),
   sleep: (ms) => ctx.sleep(ms),
 });
@@ -43,9 +46,12 @@ const name = `order-${basename(dataDir)}`.replace(/[^\w-]/g, '-');
 const portFile = join(dataDir, 'port');
 const isKnown = existsSync(portFile);
 
+/** How the server looks for a process that is gone: soon at first, and for about a week. Then it pauses the saga. */
+const retryPolicy = { initialInterval: 100, exponentiationFactor: 1.15, maxInterval: 10_000, maxAttempts: 60_000 };
+
 async function main(): Promise<void> {
-  const port = await restate.serve({
-    port: isKnown ? Number(readFileSync(portFile, 'utf8')) : 0,
+  /** YOURS: set `identityKeys` before other machines can reach this process. Without them it obeys every caller. */
+  const handler = restate.createEndpointHandler({
     services: [
       restate.workflow({
         name,
@@ -53,8 +59,7 @@ async function main(): Promise<void> {
           run: (ctx: restate.WorkflowContext, saga: Saga) =>
             (isAtFirst ? placeOrderAtFirst : placeOrder)(engineOf(ctx), saga),
         },
-        /** How soon the server looks for this process again. */
-        options: { retryPolicy: { initialInterval: 50, maxInterval: 500 } },
+        options: { retryPolicy },
       }),
     ],
     /** stdout is for answers. */
@@ -62,6 +67,9 @@ async function main(): Promise<void> {
       if (level === 'error') process.stderr.write(`${words.join(' ')}\n`);
     },
   });
+  const server = createServer(handler).listen(isKnown ? Number(readFileSync(portFile, 'utf8')) : 0, '127.0.0.1');
+  await once(server, 'listening');
+  const { port } = server.address() as AddressInfo;
   if (!isKnown) {
     await ask(`${admin}/deployments`, { uri: `http://127.0.0.1:${port}` });
     writeFileSync(portFile, String(port));

@@ -7,8 +7,8 @@ export interface Call {
   readonly url: string;
   readonly key: string;
   readonly body?: object;
-  /** False: this call may have been sent before a crash, and must not be sent twice. */
-  readonly isSendable: boolean;
+  /** From `note`, for a call that must not be sent twice. */
+  readonly ticket?: string;
 }
 
 export type Sent =
@@ -25,8 +25,12 @@ export type State =
   /** No answer, or none that is final. */
   | { readonly is: 'unknown' };
 
-export async function send({ url, key, body = {}, isSendable }: Call): Promise<Sent> {
-  if (!isSendable) return { is: 'unknown' };
+/** Tickets that this process has given out and not used. They are in memory on purpose: a crash must lose them. */
+const unused = new Set<string>();
+
+export async function send({ url, key, body = {}, ticket }: Call): Promise<Sent> {
+  /** The call may have been sent before a crash. */
+  if (ticket !== undefined && !unused.delete(ticket)) return { is: 'unknown' };
   try {
     const response = await post(url, key, body);
     if (response.status === 409) return { is: 'refused' };
@@ -50,8 +54,13 @@ export async function read(url: string): Promise<State> {
   }
 }
 
-/** Notes which run of the workflow passed here, and when. */
-export const note = async (run: number) => ({ run, at: Date.now() });
+/** The time, and if asked for, a ticket that lets this process send one call. */
+export async function note(withTicket = false): Promise<{ readonly at: number; readonly ticket?: string }> {
+  if (!withTicket) return { at: Date.now() };
+  const ticket = crypto.randomUUID();
+  unused.add(ticket);
+  return { at: Date.now(), ticket };
+}
 
 /** As one writes it at first: whatever is not a success is an error, and the engine tries again. */
 export async function call(url: string, key: string, body: object = {}): Promise<object> {

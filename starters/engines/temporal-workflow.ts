@@ -13,7 +13,8 @@ const { send } = proxyActivities<typeof services>({ startToCloseTimeout, retry: 
 
 const engine: Engine = {
   read,
-  note,
+  /** No ticket: the single attempt does its job, also if `note` and `send` run on different workers. */
+  note: () => note(),
   call,
   sleep,
   send: (each) => send(each).catch(() => ({ is: 'unknown' })),

@@ -1,9 +1,15 @@
 /** Sagas on engines that others wrote, with real servers, by the commands of docs/engines.md: red as written at first, green as written right. */
-import { spawnSync } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
+import { byLevel, IS_FULL } from '../../level.ts';
 import { blocksOf, runBlocks } from '../../page-commands.ts';
 import { QUICK_START } from '../../quick-start.ts';
 import { ENGINES, withTemporalSdk } from './engine-servers.ts';
@@ -13,7 +19,12 @@ const root = fileURLToPath(new URL('../../..', import.meta.url));
 const BUNDLE = `require('@temporalio/worker').bundleWorkflowCode({ workflowsPath: path.resolve('temporal-workflow.ts') })
   .then(({ code }) => fs.writeFileSync('workflow.js', code))`;
 
-/** As on the page, but with packages that are there, and for all cases translated once and not at each of a hundred starts. */
+const WITHOUT_KEYS = 'killed-after-the-effect-without-keys';
+
+/**
+ * As on the page, but with packages that are there, and translated once and not at each of a hundred starts. On every change
+ * each of the two sagas plays one case.
+ */
 function quicker(commands: string, engine: string): string {
   const options = '--bundle --packages=external --platform=node --format=esm --outfile=built.mjs --log-level=error';
   const build = [`'${root}/node_modules/.bin/esbuild' ${engine}.ts ${options}`];
@@ -21,43 +32,99 @@ function quicker(commands: string, engine: string): string {
     build.push(`ln -sfn '${withTemporalSdk()}/node_modules' node_modules`, `node -e "${BUNDLE}"`);
   return commands
     .replace(/^npm install .*$/m, build.join('\n'))
-    .replace(`"npx tsx ${engine}.ts"`, `"TEMPORAL_WORKFLOW_BUNDLE=workflow.js node ${QUICK_START} built.mjs"`);
+    .replaceAll(`"npx tsx ${engine}.ts`, `"TEMPORAL_WORKFLOW_BUNDLE=workflow.js node ${QUICK_START} built.mjs`)
+    .replace(/(built\.mjs.*").*/g, byLevel({ run: `$1 --case ${WITHOUT_KEYS}`, full: '$&' }));
 }
 
-test.each(Object.entries(ENGINES))(
+async function withServer(engine: keyof typeof ENGINES, work: () => Promise<void> | void): Promise<void> {
+  const { env, stop } = await ENGINES[engine]();
+  Object.assign(process.env, env);
+  try {
+    await work();
+  } finally {
+    for (const name of Object.keys(env)) delete process.env[name];
+    await stop();
+  }
+}
+
+const commandsFor = (engine: string): string =>
+  quicker(
+    blocksOf('docs/engines.md').find(({ text }) => text.startsWith(`finality init saga ${engine}`))?.text ?? '',
+    engine,
+  );
+
+function outputOf(text: string): string {
+  const [ran] = runBlocks([{ info: 'sh', text, follows: false }]).ran;
+  expect(ran?.code, ran?.output).toBe(0);
+  return ran?.output ?? '';
+}
+
+test.each(['dbos', 'restate', 'temporal'] as const)(
   '%s: killed after the payment it pays twice, unless the provider remembers keys or the saga is written right',
-  async (engine, start) => {
-    const commands = blocksOf('docs/engines.md').find(({ text }) => text.startsWith(`finality init saga ${engine}`));
-    const { env, stop } = await start();
-    Object.assign(process.env, env);
-    try {
-      const [ran] = runBlocks([{ info: 'sh', text: quicker(commands?.text ?? '', engine), follows: false }]).ran;
-      const [atFirst = '', right = ''] = (ran?.output ?? '').split(/^violated: .*$/m);
-      expect(ran?.code, ran?.output).toBe(0);
-      expect(atFirst.match(/^\S+ failed:/gm)).toEqual(['killed-after-the-effect-without-keys failed:']);
+  (engine) =>
+    withServer(engine, () => {
+      const [atFirst = '', right = ''] = outputOf(commandsFor(engine)).split(/^violated: .*$/m);
+      expect(atFirst.match(/^\S+ failed:/gm)).toEqual([`${WITHOUT_KEYS} failed:`]);
       expect(atFirst).toContain('SAGA-DOUBLE');
-      expect(right).toMatch(/^ +[5-9]\d of \d\d cases judged/m);
+      expect(right).toMatch(byLevel({ run: /^ +1 of 1 cases? judged/m, full: /^ +[5-9]\d of \d\d cases judged/m }));
       expect(right).toMatch(/^held: (\d+) of \1 required checks held$/m);
-    } finally {
-      for (const name of Object.keys(env)) delete process.env[name];
-      await stop();
-    }
-  },
+    }),
 );
 
-test('the starter for Temporal has the right types, and a wrong one would be noticed', () => {
-  const folder = mkdtempSync(join(withTemporalSdk(), 'starter-'));
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
-  cpSync(join(root, 'starters', 'engines'), folder, { recursive: true });
-  const source = readFileSync(join(folder, 'temporal.ts'), 'utf8');
-  writeFileSync(join(folder, 'wrong.ts'), source.replace('  taskQueue,\n', '  queue: taskQueue,\n'));
-  const compilerOptions = { incremental: false, paths: {}, typeRoots: [join(root, 'node_modules', '@types')] };
-  const files = ['temporal.ts', 'wrong.ts'];
-  const config = { extends: join(root, 'tsconfig.json'), compilerOptions, files, include: [] };
-  writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify(config));
-  const tsc = [join(root, 'node_modules', 'typescript', 'bin', 'tsc'), '--noEmit', '-p', folder];
-  const errors = spawnSync(process.execPath, tsc, { encoding: 'utf8' })
-    .stdout.trim()
-    .split(/\n(?! )/);
-  expect(errors).toEqual([expect.stringMatching(/wrong\.ts.*'queue' does not exist in type 'WorkerOptions'/s)]);
-});
+if (IS_FULL) {
+  test('restate: over HTTP/1.1, where it replays after every step, the saga pays once at a provider without keys', () =>
+    withServer('restate', () => {
+      const change = `sed -i 's/node:http2/node:http/; s/{ uri: /{ use_http_11: true, uri: /' restate.ts`;
+      const commands = commandsFor('restate')
+        .replace('\n', `\n${change}\n`)
+        .replace(/^.*at-first.*\n/m, '')
+        .replace(/built\.mjs"$/m, `$& --case status-without-keys ${WITHOUT_KEYS}`);
+      expect(outputOf(commands)).toMatch(/^ +2 of 2 cases judged.*^held: (\d+) of \1 required checks held$/ms);
+    }));
+
+  test('restate: a saga goes on after its process was away for 50 s', () =>
+    withServer('restate', async () => {
+      const dataDir = mkdtempSync(join(tmpdir(), 'finality-restate-'));
+      /** It never answers, so the saga stays in its first step. */
+      const provider = createServer().listen(0, '127.0.0.1');
+      await once(provider, 'listening');
+      onTestFinished(() => {
+        provider.close().closeAllConnections();
+        rmSync(dataDir, { recursive: true, force: true });
+      });
+      const start = () => {
+        const env = { ...process.env, FINALITY_DATA_DIR: dataDir };
+        const starter = spawn(process.execPath, ['--import', 'tsx', 'starters/engines/restate.ts'], { cwd: root, env });
+        onTestFinished(() => void starter.kill('SIGKILL'));
+        return starter;
+      };
+      const step = { step: 'order', provider: { remembers_keys: true }, retries: { attempts: 1 } };
+      const url = `http://127.0.0.1:${(provider.address() as AddressInfo).port}`;
+      const params = { saga: 'one', url, workflow: { deadline_ms: 600_000, steps: [step] } };
+      const called = () => once(provider, 'request', { signal: AbortSignal.timeout(60_000) });
+      const first = start();
+      first.stdin.write(`${JSON.stringify({ id: 1, method: 'saga.start', params })}\n`);
+      await called();
+      first.kill('SIGKILL');
+      await pause(50_000);
+      start();
+      expect((await called())[0].url).toBe('/order');
+    }));
+
+  test('the starter for Temporal has the right types, and a wrong one would be noticed', () => {
+    const folder = mkdtempSync(join(withTemporalSdk(), 'starter-'));
+    onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+    cpSync(join(root, 'starters', 'engines'), folder, { recursive: true });
+    const source = readFileSync(join(folder, 'temporal.ts'), 'utf8');
+    writeFileSync(join(folder, 'wrong.ts'), source.replace('  taskQueue,\n', '  queue: taskQueue,\n'));
+    const compilerOptions = { incremental: false, paths: {}, typeRoots: [join(root, 'node_modules', '@types')] };
+    const files = ['temporal.ts', 'wrong.ts'];
+    const config = { extends: join(root, 'tsconfig.json'), compilerOptions, files, include: [] };
+    writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify(config));
+    const tsc = [join(root, 'node_modules', 'typescript', 'bin', 'tsc'), '--noEmit', '-p', folder];
+    const errors = spawnSync(process.execPath, tsc, { encoding: 'utf8' })
+      .stdout.trim()
+      .split(/\n(?! )/);
+    expect(errors).toEqual([expect.stringMatching(/wrong\.ts.*'queue' does not exist in type 'WorkerOptions'/s)]);
+  });
+}

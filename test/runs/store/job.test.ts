@@ -3,18 +3,24 @@ import { jobOf } from '../../../runs/store/job.ts';
 
 const github = { GITHUB_RUN_ID: '7', GITHUB_JOB: 'sinks', GITHUB_RUN_ATTEMPT: '1', RUNNER_TRACKING_ID: 'github_a' };
 const gitlab = { GITLAB_CI: 'true', CI_PIPELINE_ID: '7', CI_JOB_ID: '70' };
+const jenkins = { JENKINS_URL: 'http://ci', BUILD_TAG: 'jenkins-pay-7', NODE_NAME: 'a', EXECUTOR_NUMBER: '0' };
 
 test.each([
   ['an entry of a matrix', github, { RUNNER_TRACKING_ID: 'github_b' }],
   ['an entry of a matrix, by the index that the action adds', github, { FINALITY_MATRIX_INDEX: '1' }],
   ['a second attempt', github, { GITHUB_RUN_ATTEMPT: '2' }],
   ['a parallel job of GitLab', gitlab, { CI_JOB_ID: '71' }],
+  ['another agent of Jenkins', jenkins, { NODE_NAME: 'b' }],
 ])('%s is a job of its own, in the same pipeline', (_, environment, change) => {
   const [one, other] = [jobOf(environment), jobOf({ ...environment, ...change })];
   expect(one).not.toBeNull();
   expect(other?.name).not.toBe(one?.name);
   expect(other?.pipeline).toBe(one?.pipeline);
   expect(jobOf({ ...environment, HOME: '/elsewhere' }), 'other variables do not count').toEqual(one);
+});
+
+test('on Jenkins the stage that gates is in the job of the stage that tested', () => {
+  expect(jobOf({ ...jenkins, STAGE_NAME: 'gate' })).toEqual(jobOf({ ...jenkins, STAGE_NAME: 'test' }));
 });
 
 test('FINALITY_JOB is stronger than the variables of the system, and without either there is no job', () => {
