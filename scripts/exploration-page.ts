@@ -46,7 +46,7 @@ export function explorationPage(table: RecordedTable): string {
     '',
     'Each draft differs from the reference in one switch, and some also have a rogue coordinator. `finality verify --draft NAME` with the',
     'bounds of the row prints the schedule. In the draft of the last column, none of these properties fails in any schedule within the same bounds.',
-    '(`test/sims/authors/defects.slow.test.ts` explores both.) AMB-07 is about closure: `finality verify --children 2 --without A7` shows the loop that never closes.',
+    '(`test/sims/authors/defects.full.test.ts` explores both.) AMB-07 is about closure: `finality verify --children 2 --without A7` shows the loop that never closes.',
     'AMB-10, 11, 12, 26 and 27 concern documents, receipts or time.',
     '',
     '| ambiguity | draft | what may go wrong | violated property and steps | registry | repaired by |',

@@ -1,5 +1,5 @@
 /**
- * Records the matrix of the reference for `test/sims/authors/matrix.slow.test.ts` and writes its page:
+ * Records the matrix of the reference for `test/sims/authors/matrix.full.test.ts` and writes its page:
  * `finality mutate --json | npx tsx scripts/record-necessity.ts`.
  */
 import { writeFileSync } from 'node:fs';

@@ -19,3 +19,6 @@ export function fullTest(name: string, body: () => unknown): void {
 
 /** The runs of a law: all in `.ci/full`, a fifth on every change. */
 export const runsOf = (all: number): number => (IS_FULL ? all : Math.ceil(all / 5));
+
+/** Rows of a table that only `.ci/full` runs. */
+export const fullRows = <T>(rows: readonly T[]): readonly T[] => (IS_FULL ? rows : []);

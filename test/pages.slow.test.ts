@@ -10,7 +10,7 @@ import { blocksOf, runBlocks, runPage } from './page-commands.ts';
 const NOT_RUN: readonly (readonly [page: string, start: string, reason: string])[] = [
   ['README.md', 'npm ci', 'installs everything anew; .ci/run does it, with the package in an empty folder'],
   ['CONTRIBUTING.md', 'npm ci', 'installs everything anew; .ci/run does it'],
-  ['docs/your-own-protocol.md', '', 'test/your-own-protocol.slow.test.ts runs it, and compares all that it prints'],
+  ['docs/your-own-protocol.md', '', 'test/your-own-protocol.full.test.ts runs it, and compares all that it prints'],
   ['docs/campaigns.md', '', 'needs a PostgreSQL server and several machines; test/runs/queue has a server of its own'],
   ['docs/ci.md', '', 'needs a repository with a sink; test/bin/commands/gate.slow.test.ts takes the same steps'],
   ['docs/engines.md', '', 'needs the servers of the engines; test/conformance/saga/engines.slow.test.ts starts them'],

@@ -7,17 +7,15 @@ import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { RunRecord } from '../../reports/run/index.ts';
 import { COMMAND } from '../command.ts';
-import { byLevel } from '../level.ts';
+import { byLevel, fullTest } from '../level.ts';
 import { type Browser, seriousFindings, startBrowser, unreachable } from './browser.ts';
 import { HOSTILE_NAMES } from './hostile-names.ts';
 import { failingRun, fileOfRecord, hostileSinkRun, inconclusiveRun, longTraceRun, passingRun } from './sample-runs.ts';
 
 const KINDS: Readonly<Record<string, () => RunRecord | Promise<RunRecord>>> = {
-  passing: passingRun,
   failing: failingRun,
-  inconclusive: inconclusiveRun,
-  long: longTraceRun,
   hostile: hostileSinkRun,
+  ...byLevel({ run: {}, full: { passing: passingRun, inconclusive: inconclusiveRun, long: longTraceRun } }),
 };
 /** The page without its trace. */
 const MOST_BYTES = 300_000;
@@ -72,7 +70,7 @@ describe.each(byLevel({ run: ['failing'], full: Object.keys(KINDS) }))('the page
 });
 
 test('a page without a long trace has less than 300 KB', () => {
-  for (const kind of ['passing', 'failing', 'inconclusive', 'hostile'])
+  for (const kind of Object.keys(KINDS).filter((each) => each !== 'long'))
     expect(readFileSync(file(kind)).length, kind).toBeLessThan(MOST_BYTES);
 });
 
@@ -92,7 +90,7 @@ test('the arrow keys go from event to event, and the panel says how things stood
   expect(await panel.textContent()).toMatch(/Broken.*I1/);
 });
 
-test('the page of a trace of 10,000 lines shows something about as soon as a short one', async () => {
+fullTest('the page of a trace of 10,000 lines shows something about as soon as a short one', async () => {
   const firstPaint = async (kind: string): Promise<number> => {
     const { page } = await browser.open(url(kind));
     return page.evaluate<number>(`new Promise((seen) => {

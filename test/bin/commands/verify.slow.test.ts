@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { VerificationResult } from '../../../properties/results/result.ts';
 import { COMMAND } from '../../command.ts';
-import { sample } from '../../level.ts';
+import { fullRows, fullTest, sample } from '../../level.ts';
 
 const SMALL = ['--children', '2', '--log-outages', '0', '--child-crashes', '0'];
 let cwd = '';
@@ -25,7 +25,7 @@ function finality(...args: readonly string[]) {
 const resultOf = (out: string) => JSON.parse(out) as VerificationResult & { readonly conclusion: string };
 
 describe('finality verify', () => {
-  it('is complete and green for the reference draft, and prints the same bytes again', () => {
+  fullTest('is complete and green for the reference draft, and prints the same bytes again', () => {
     const first = finality('verify', ...SMALL, '--json');
     expect(first.code).toBe(0);
     expect(resultOf(first.out)).toMatchObject({ conclusion: 'held', bounded: null, children: 2, failures: [] });
@@ -48,10 +48,15 @@ describe('finality verify', () => {
     expect(checked.out).toMatch(/T1 +violated/);
   });
 
-  it.each([
-    ['--most-states', '1000', 'more than 1000 states'],
-    ['--memory', '1', 'more than 1 MiB'],
-  ])('says that it is bounded where %s is %s, holds nothing, and exits 2', (option, value, why) => {
+  it.each(
+    sample(
+      [
+        ['--most-states', '1000', 'more than 1000 states'],
+        ['--memory', '1', 'more than 1 MiB'],
+      ],
+      2,
+    ),
+  )('says that it is bounded where %s is %s, holds nothing, and exits 2', (option, value, why) => {
     const { code, out } = finality('verify', '--children', '3', option, value, '--json');
     expect(code).toBe(2);
     const { bounded, properties } = resultOf(out);
@@ -59,7 +64,7 @@ describe('finality verify', () => {
     expect(properties.map(({ verdict }) => verdict)).not.toContain('held');
   });
 
-  it('judges Theorem 2 on request, and shows what an assumption is there for without requiring it', () => {
+  fullTest('judges Theorem 2 on request, and shows what an assumption is there for without requiring it', () => {
     expect(resultOf(finality('verify', ...SMALL, '--liveness', '--json').out).properties).toContainEqual({
       property: 'T2',
       required: true,
@@ -71,7 +76,7 @@ describe('finality verify', () => {
     expect(resultOf(out).failures[0]?.seen[0]).toMatch(/^then, for ever: retry fires/);
   });
 
-  it('judges beside every search whether an act always closes, and names the draft that never does', () => {
+  fullTest('judges beside every search whether an act always closes, and names the draft that never does', () => {
     const within = ['--children', '2', '--coordinator-crashes', '0', '--child-crashes', '0', '--lost-replies', 'none'];
     const { code, out } = finality('verify', ...within, '--draft', 'reference+M-19');
     expect(code).toBe(1);
@@ -80,15 +85,12 @@ describe('finality verify', () => {
   });
 
   it.each(
-    sample(
-      [
-        ['two composites', ['--composites', '2']],
-        ['a log in three steps', ['--log-access', 'split']],
-        ['a child that is stopped by law', ['--stops', '1']],
-        ['a draft without a log', ['--draft', 'reference+profile=mitigation_nocdl']],
-      ],
-      4,
-    ),
+    fullRows([
+      ['two composites', ['--composites', '2']],
+      ['a log in three steps', ['--log-access', 'split']],
+      ['a child that is stopped by law', ['--stops', '1']],
+      ['a draft without a log', ['--draft', 'reference+profile=mitigation_nocdl']],
+    ]),
   )('judges closure beside a search of %s', (_, options) => {
     const { out } = finality('verify', '--children', '1', ...SMALL.slice(2), ...options, '--json');
     const { properties, closure } = resultOf(out);
@@ -96,14 +98,14 @@ describe('finality verify', () => {
     expect(closure).toContain('small composites');
   });
 
-  it('says in its last line that closure was not judged, and refuses to leave out what it is asked for', () => {
+  fullTest('says in its last line that closure was not judged, and refuses to leave out what it is asked for', () => {
     const { code, out } = finality('verify', ...SMALL, '--no-closure');
     expect(code).toBe(0);
     expect(out.trimEnd().split('\n').at(-1)).toMatch(/^held: .*; whether it always closes was not judged$/);
     expect(finality('verify', ...SMALL, '--no-closure', '--liveness').code).toBe(64);
   });
 
-  it('prints what it has seen so far on Ctrl-C, and exits 130', async () => {
+  fullTest('prints what it has seen so far on Ctrl-C, and exits 130', async () => {
     const child = spawn(process.execPath, [...COMMAND, 'verify', '--children', '5', '--json'], { cwd });
     let [out, err] = ['', ''];
     child.stdout.on('data', (chunk: Buffer) => {

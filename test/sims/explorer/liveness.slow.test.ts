@@ -5,7 +5,7 @@ import type { Closure } from '../../../sims/explorer/closure.ts';
 import type { Fairness } from '../../../sims/explorer/liveness.ts';
 import { CALM, type CompositeBounds } from '../../../sims/systems/composite/explored/bounds.ts';
 import { closing } from '../../../sims/systems/composite/explored/closure.ts';
-import { sample } from '../../level.ts';
+import { fullTest, sample } from '../../level.ts';
 import { actOf } from './acts.ts';
 
 const ALL: Fairness = { A5: true, A6: true, A7: true };
@@ -38,13 +38,13 @@ describe('the reference draft', () => {
     expect(closure('reference', {}, bounds)).toMatchObject({ verdict: 'held', stuck: null, lasso: null });
   });
 
-  test('needs A4: once a child is stopped by law, COMMIT closes nothing any more', () => {
+  fullTest('needs A4: once a child is stopped by law, COMMIT closes nothing any more', () => {
     const open = closure('reference', {}, { stops: 1, lostReplies: 'none' });
     expect(open.verdict).toBe('violated');
     expect(open.stuck?.steps.map(({ name }) => name)).toContain('child is stopped by law');
   });
 
-  test('needs A5: nobody is forced to do anything', () => {
+  fullTest('needs A5: nobody is forced to do anything', () => {
     expect(closure('reference', { A5: false }).lasso).not.toBeNull();
   });
 
@@ -54,7 +54,7 @@ describe('the reference draft', () => {
     expect(stuck).toBeNull();
   });
 
-  test('needs A7: without a coordinator nobody decides', () => {
+  fullTest('needs A7: without a coordinator nobody decides', () => {
     const open = closure('reference', { A7: false });
     expect(open.lasso?.loop).toEqual([]);
     expect(lastOf(open)).not.toContain('deliver VOTE.PREPARED to leg');
@@ -62,11 +62,16 @@ describe('the reference draft', () => {
 });
 
 describe('a wrong draft never closes', () => {
-  test.each([
-    ['M-19', 'a child that waits instead of writing ABORT'],
-    ['M-26', 'a HOLD that is declared where the log was empty'],
-    ['M-27', 'a HOLD that never asks again'],
-  ])('%s: %s', (mutation) => {
+  test.each(
+    sample(
+      [
+        ['M-19', 'a child that waits instead of writing ABORT'],
+        ['M-26', 'a HOLD that is declared where the log was empty'],
+        ['M-27', 'a HOLD that never asks again'],
+      ],
+      3,
+    ),
+  )('%s: %s', (mutation) => {
     const { verdict, lasso } = closure(`reference+${mutation}`);
     expect(verdict).toBe('violated');
     expect(lasso).not.toBeNull();

@@ -8,6 +8,7 @@ import { searchCampaign } from '../../../sims/run/search.ts';
 import { MAIN_SCENARIOS, SCENARIOS } from '../../../sims/systems/composite/scenario.ts';
 import { inThisThread } from '../../../sims/workers/jobs.ts';
 import { workerPool } from '../../../sims/workers/worker-pool.ts';
+import { fullTest } from '../../level.ts';
 import { strictAct } from '../act-fixture.ts';
 import { composite } from '../fixture.ts';
 
@@ -25,7 +26,7 @@ describe('a campaign', () => {
     expect(addBlocks(addBlocks(a, b), c)).toEqual(whole);
   });
 
-  it('gives the same bytes on one worker and on two', async () => {
+  fullTest('gives the same bytes on one worker and on two', async () => {
     const draft = composite('reference+M-47');
     const results = [];
     for (const workers of [1, 2]) {
@@ -37,17 +38,20 @@ describe('a campaign', () => {
     expect(results[0]).toBe(results[1]);
   });
 
-  it('exercises every property on the fixed list of scenarios and finds nothing against the reference', async () => {
-    const { result } = await searchCampaign(inThisThread(), composite(), plan, 8_000, 1);
-    expect(result.properties.map(({ property, verdict }) => `${property} ${verdict}`)).toEqual(
-      PROPERTIES.map(({ id }) => `${id} held`),
-    );
-    expect(result.failures).toEqual([]);
-    expect(result.distinct).toBeGreaterThan(4_000);
-    /** Rare: a dead incarnation's CAS must land between the read and the CAS of its successor. */
-    const rare = ['coordinator found COMMIT', 'refused without value'];
-    for (const { id, count } of result.witnesses) if (!rare.includes(id)) expect(count, id).toBeGreaterThan(0);
-  });
+  fullTest(
+    'exercises every property on the fixed list of scenarios and finds nothing against the reference',
+    async () => {
+      const { result } = await searchCampaign(inThisThread(), composite(), plan, 8_000, 1);
+      expect(result.properties.map(({ property, verdict }) => `${property} ${verdict}`)).toEqual(
+        PROPERTIES.map(({ id }) => `${id} held`),
+      );
+      expect(result.failures).toEqual([]);
+      expect(result.distinct).toBeGreaterThan(4_000);
+      /** Rare: a dead incarnation's CAS must land between the read and the CAS of its successor. */
+      const rare = ['coordinator found COMMIT', 'refused without value'];
+      for (const { id, count } of result.witnesses) if (!rare.includes(id)) expect(count, id).toBeGreaterThan(0);
+    },
+  );
 
   it('stops where it is told to and says so', async () => {
     let blocks = 0;
@@ -62,7 +66,7 @@ describe('a campaign', () => {
     expect(exitCode({ kind: 'campaign', result })).not.toBe(0);
   });
 
-  it('reports a dead worker instead of an incomplete result', async () => {
+  fullTest('reports a dead worker instead of an incomplete result', async () => {
     const runner = workerPool(2);
     const job = { kind: 'block', draft: 'no such draft', plan, from: 0, runs: 1, wantHashes: false } as const;
     await expect(runner.do(job)).rejects.toThrow('no such draft');

@@ -5,13 +5,14 @@ import { SAGA_MUTATIONS, type WorkflowExample } from '../../../../model/saga/mut
 import { runTape } from '../../../../sims/run/run.ts';
 import { shrink } from '../../../../sims/run/shrink.ts';
 import { SagaSystem } from '../../../../sims/systems/saga/system.ts';
+import { sample } from '../../../level.ts';
 import { planOf, ran, sagaDraft } from './fixture.ts';
 
 const EXAMPLES: readonly WorkflowExample[] = ['order-payment-shipment', 'access-revocation', 'procurement'];
 const RUNS = 2_000;
 
 describe('the reference', () => {
-  test.each(EXAMPLES)('holds in every run of %s, and was asked everything', (example) => {
+  test.each(sample(EXAMPLES, 3))('holds in every run of %s, and was asked everything', (example) => {
     const plan = planOf(example);
     const { system, violated, exercised } = ran(sagaDraft('saga-reference'), plan, RUNS);
     expect([...violated.keys()]).toEqual([]);

@@ -14,7 +14,6 @@ import type { Act } from '../../sims/systems/composite/act.ts';
 import { CALM, type CompositeBounds } from '../../sims/systems/composite/explored/bounds.ts';
 import { verifying } from '../../sims/systems/composite/explored/verification.ts';
 import { DRAFT_READER } from '../command.ts';
-import { sample } from '../level.ts';
 import { actOf } from '../sims/explorer/acts.ts';
 
 interface Design {
@@ -80,7 +79,7 @@ function verified({ file, bounds, act = actOf(2) }: Design): VerificationResult 
 }
 
 describe('a protocol design breaks the claims that it cannot keep, and no other', () => {
-  test.each(sample(DESIGNS, 5))('$file breaks $breaks', (design) => {
+  test.each(DESIGNS)('$file breaks $breaks', (design) => {
     const { properties, bounded } = verified(design);
     expect(bounded).toBeNull();
     const broken = properties.filter(({ required, verdict }) => required && verdict === 'violated');

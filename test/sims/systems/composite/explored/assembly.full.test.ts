@@ -9,7 +9,6 @@ import { compositeAssembly } from '../../../../../sims/systems/composite/explore
 import { CALM, type CompositeBounds } from '../../../../../sims/systems/composite/explored/bounds.ts';
 import { isJudgedByStep } from '../../../../../sims/systems/composite/explored/observer.ts';
 import { isRequired } from '../../../../../sims/systems/composite/required.ts';
-import { fullTest, sample } from '../../../../level.ts';
 import { actOf } from '../../../explorer/acts.ts';
 
 function draftOf(name: string): Draft {
@@ -35,7 +34,7 @@ test('the reference draft violates nothing, whatever the order', () => {
   expect(explored.exercised).toEqual(expect.arrayContaining(['T1', 'NoSplit', 'I1', 'I2', 'I3', 'A1', 'A2', 'A3']));
 });
 
-fullTest('sorting the children changes no verdict', () => {
+test('sorting the children changes no verdict', () => {
   for (const name of ['reference', 'reference+M-17']) {
     const [plain, sorted] = [false, true].map((symmetry) => exploreDraft(name, TWO, { symmetry }));
     expect(sorted?.ended).toBe('complete');
@@ -44,20 +43,15 @@ fullTest('sorting the children changes no verdict', () => {
   }
 });
 
-test.each(
-  sample(
-    [
-      ['M-14', 'I2'],
-      ['M-17', 'T1'],
-      ['M-22', 'T1'],
-      ['M-30', 'NoSplit'],
-      ['M-34', 'RCPT'],
-      ['M-37', 'RCPT'],
-      ['M-47', 'DUP'],
-    ],
-    3,
-  ),
-)('%s violates %s', (mutation, property) => {
+test.each([
+  ['M-14', 'I2'],
+  ['M-17', 'T1'],
+  ['M-22', 'T1'],
+  ['M-30', 'NoSplit'],
+  ['M-34', 'RCPT'],
+  ['M-37', 'RCPT'],
+  ['M-47', 'DUP'],
+])('%s violates %s', (mutation, property) => {
   const explored = exploreDraft(`reference+${mutation}`, TWO);
   expect(explored.violated.map(({ id }) => id)).toContain(property);
 });
@@ -67,17 +61,12 @@ describe('children of every group', () => {
   if (first === undefined || second === undefined || third === undefined) throw new Error('three children');
   const act = (joinRule: string, ...children: Act['children']): Act => ({ ...actOf(1), joinRule, children });
 
-  test.each(
-    sample(
-      [
-        ['an optional child', 'reference', act('ALL_THEN_OPTIONAL', first, second, { ...third, required: false })],
-        ['a child that cannot prepare', MITIGATION, act('ALL_REQUIRED', first, second, { ...third, noPrepare: true })],
-        ['a quorum', MITIGATION, act('QUORUM(1)', first, second)],
-        ['a best effort', `${MITIGATION.replace('_cdl', '_nocdl')}`, act('BEST_EFFORT', first, second)],
-      ],
-      4,
-    ),
-  )('%s: the reference violates nothing that it claims', (_, name, composite) => {
+  test.each([
+    ['an optional child', 'reference', act('ALL_THEN_OPTIONAL', first, second, { ...third, required: false })],
+    ['a child that cannot prepare', MITIGATION, act('ALL_REQUIRED', first, second, { ...third, noPrepare: true })],
+    ['a quorum', MITIGATION, act('QUORUM(1)', first, second)],
+    ['a best effort', `${MITIGATION.replace('_cdl', '_nocdl')}`, act('BEST_EFFORT', first, second)],
+  ])('%s: the reference violates nothing that it claims', (_, name, composite) => {
     const explored = exploreDraft(name, { ...CALM, coordinatorCrashes: 1, refusals: true }, {}, composite);
     expect(explored.ended).toBe('complete');
     const required = PROPERTIES.filter((each) => isRequired(each, draftOf(name))).map(({ id }) => id as string);
@@ -92,25 +81,20 @@ describe('children of every group', () => {
   });
 });
 
-test.each(
-  sample(
-    [
-      ['a second coordinator', { secondCoordinator: true }, 'WIN'],
-      ['a handle that is revoked', { revocations: 1 }, 'CUR'],
-      ['an operator', { operatorActs: 1 }, 'OPS'],
-      ['a child that is stopped by law', { stops: 1 }, 'FENCE'],
-      ['wrong presentations and an undo', { attacks: 1 }, 'BIND'],
-      ['a store that is down', { storeDown: true, atOnce: true }, 'CODES'],
-      [
-        'a log that restarts, collects and answers from elsewhere',
-        { logRestarts: 1, logCollections: 1, replica: true },
-        'A1',
-      ],
-      ['an impatient child', { impatience: 1 }, 'A3'],
-    ] as const,
-    12,
-  ),
-)('with %s the reference violates nothing either', (_, bounds, exercised) => {
+test.each([
+  ['a second coordinator', { secondCoordinator: true }, 'WIN'],
+  ['a handle that is revoked', { revocations: 1 }, 'CUR'],
+  ['an operator', { operatorActs: 1 }, 'OPS'],
+  ['a child that is stopped by law', { stops: 1 }, 'FENCE'],
+  ['wrong presentations and an undo', { attacks: 1 }, 'BIND'],
+  ['a store that is down', { storeDown: true, atOnce: true }, 'CODES'],
+  [
+    'a log that restarts, collects and answers from elsewhere',
+    { logRestarts: 1, logCollections: 1, replica: true },
+    'A1',
+  ],
+  ['an impatient child', { impatience: 1 }, 'A3'],
+] as const)('with %s the reference violates nothing either', (_, bounds, exercised) => {
   const explored = exploreDraft('reference', { ...CALM, lostReplies: 'of writes', ...bounds });
   expect(explored.ended).toBe('complete');
   expect(explored.violated.map(({ id }) => id)).toEqual([]);

@@ -6,7 +6,6 @@ import { FIELD_CASES, type FieldCase } from '../../../sims/authors/field-cases.t
 import { type BlockResult, Campaign } from '../../../sims/run/campaign.ts';
 import { isRequired } from '../../../sims/systems/composite/required.ts';
 import { scenario } from '../../../sims/systems/composite/scenario.ts';
-import { sample } from '../../level.ts';
 import { draftNamed, strictAct } from '../act-fixture.ts';
 import { composite } from '../fixture.ts';
 
@@ -22,7 +21,7 @@ const fallen = ({ violations }: BlockResult): readonly PropertyId[] =>
   PROPERTIES.flatMap(({ id }, index) => ((violations[index] ?? 0) > 0 ? [id] : []));
 
 /** On every change, test/properties/field-cases.test.ts judges the stored trace of each. */
-describe.each(sample(FIELD_CASES, 6))('$id: $symptom', (each) => {
+describe.each(FIELD_CASES)('$id: $symptom', (each) => {
   it('gets the verdict of the table', () => {
     const result = fallen(judged(each.draft, each));
     expect(each.violates.filter((id) => !result.includes(id))).toEqual([]);

@@ -10,7 +10,6 @@ import { explore } from '../../../sims/explorer/search.ts';
 import { compositeAssembly } from '../../../sims/systems/composite/explored/assembly.ts';
 import { CALM } from '../../../sims/systems/composite/explored/bounds.ts';
 import { isJudgedByStep } from '../../../sims/systems/composite/explored/observer.ts';
-import { sample } from '../../level.ts';
 import { actOf } from '../explorer/acts.ts';
 
 const BY_STEP = PROPERTIES.filter(isJudgedByStep);
@@ -23,26 +22,24 @@ function searched(name: string, { bounds, children = 2 }: Defect, options: Parti
   return { rows, explored: explore(rows, { ...BOUNDLESS, symmetry: true, ...options }) };
 }
 
-describe.each(
-  sample(
-    DEFECTS.map((defect) => [defect.ambiguity, defect.draft, defect] as const),
-    4,
-  ),
-)('%s: %s', (_, name, defect) => {
-  const ids = Object.keys(defect.falls);
+describe.each(DEFECTS.map((defect) => [defect.ambiguity, defect.draft, defect] as const))(
+  '%s: %s',
+  (_, name, defect) => {
+    const ids = Object.keys(defect.falls);
 
-  test('falls in as many steps as the table says', () => {
-    const { rows, explored } = searched(name, defect, { order: 'registry steps', until: ids });
-    for (const [id, steps] of Object.entries(defect.falls)) {
-      const found = explored.violated.find((each) => each.id === id);
-      expect(found, id).toBeDefined();
-      if (found !== undefined) expect(wayOf(rows, found, true, String).length, id).toBe(steps);
-    }
-  });
+    test('falls in as many steps as the table says', () => {
+      const { rows, explored } = searched(name, defect, { order: 'registry steps', until: ids });
+      for (const [id, steps] of Object.entries(defect.falls)) {
+        const found = explored.violated.find((each) => each.id === id);
+        expect(found, id).toBeDefined();
+        if (found !== undefined) expect(wayOf(rows, found, true, String).length, id).toBe(steps);
+      }
+    });
 
-  test(`${defect.repaired} does not`, () => {
-    const { explored } = searched(defect.repaired, defect, {});
-    expect(explored.ended).toBe('complete');
-    expect(explored.violated.map(({ id }) => id).filter((id) => ids.includes(id))).toEqual([]);
-  });
-});
+    test(`${defect.repaired} does not`, () => {
+      const { explored } = searched(defect.repaired, defect, {});
+      expect(explored.ended).toBe('complete');
+      expect(explored.violated.map(({ id }) => id).filter((id) => ids.includes(id))).toEqual([]);
+    });
+  },
+);

@@ -2,7 +2,6 @@
 import { describe, expect, test } from 'vitest';
 import { parseDraft } from '../../../../../model/composite/draft.ts';
 import { closingSmall } from '../../../../../sims/systems/composite/explored/small-closure.ts';
-import { sample } from '../../../../level.ts';
 import { actOf } from '../../../explorer/acts.ts';
 
 function closure(name: string, children = 3) {
@@ -16,23 +15,18 @@ function closure(name: string, children = 3) {
 }
 
 describe('closure in small composites', () => {
-  test.each(sample(['reference', 'reference+profile=mitigation_cdl', 'reference+profile=mitigation_nocdl'], 3))(
+  test.each(['reference', 'reference+profile=mitigation_cdl', 'reference+profile=mitigation_nocdl'])(
     '%s closes on every fair way',
     (name) => {
       expect(closure(name)?.closure).toMatchObject({ verdict: 'held', stuck: null, lasso: null });
     },
   );
 
-  test.each(
-    sample(
-      [
-        ['M-19', 'a child that waits instead of writing ABORT'],
-        ['M-26', 'a HOLD that is declared where the log was empty'],
-        ['M-27', 'a HOLD that never asks again'],
-      ],
-      3,
-    ),
-  )('%s never closes: %s', (mutation) => {
+  test.each([
+    ['M-19', 'a child that waits instead of writing ABORT'],
+    ['M-26', 'a HOLD that is declared where the log was empty'],
+    ['M-27', 'a HOLD that never asks again'],
+  ])('%s never closes: %s', (mutation) => {
     const found = closure(`reference+${mutation}`);
     expect(found?.closure.verdict).toBe('violated');
     expect(found?.act.children.length).toBeLessThanOrEqual(2);

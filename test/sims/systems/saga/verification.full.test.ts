@@ -3,7 +3,6 @@ import { SAGA_MUTATIONS, type WorkflowExample } from '../../../../model/saga/mut
 import type { Verified } from '../../../../sims/explorer/verified.ts';
 import { NO_MISHAPS, SAGA_BOUNDS, type SagaBounds } from '../../../../sims/systems/saga/bounds.ts';
 import { verifyingSaga } from '../../../../sims/systems/saga/verification.ts';
-import { sample } from '../../../level.ts';
 import { planOf, sagaDraft } from './fixture.ts';
 
 const OPTIONS = { mostStates: 500_000, mostBytes: Number.POSITIVE_INFINITY };
@@ -35,7 +34,7 @@ const fallenIn = ({ properties }: Verified['result']) =>
   properties.filter(({ verdict }) => verdict === 'violated').map(({ property }) => property);
 
 describe('every schedule of a saga', () => {
-  it.each(sample(['order-payment-shipment', 'access-revocation', 'procurement'] as const, 3))(
+  it.each(['order-payment-shipment', 'access-revocation', 'procurement'] as const)(
     'keeps every property of the reference, and %s comes to an end',
     (example) => {
       const { bounded, properties } = verified('saga-reference', example, true);
@@ -45,7 +44,7 @@ describe('every schedule of a saga', () => {
   );
 
   /** On every change, `mutants.slow.test.ts` finds each of them in seeded runs. */
-  it.each(sample(SAGA_MUTATIONS, 10))('shows $id', ({ id, example, caughtBy }) => {
+  it.each(SAGA_MUTATIONS)('shows $id', ({ id, example, caughtBy }) => {
     const bounds = { ...NO_MISHAPS, cancellations: 1, ...NEEDED[id] };
     const result = verified(`saga-reference+${id}`, example, false, bounds);
     expect(result.bounded).toBeNull();

@@ -3,7 +3,6 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { ClaimName } from '../../model/composite/claims.ts';
 import type { PropertyId } from '../../properties/property.ts';
-import { sample } from '../level.ts';
 import { breaks, draftOf, simulated, verified } from './verdicts.ts';
 
 /** What each leaves out or does too early, and the properties that say so. */
@@ -17,7 +16,7 @@ const GIVEN: readonly (readonly [file: string, twin: string, what: string, falls
 /** One kind of mishap: enough for these, and quick. */
 const FEW = { childCrashes: 0, logOutages: 0, lostReplies: 'none', coordinatorCrashes: 1 } as const;
 
-describe.each(sample(GIVEN, 4))('%s', (file, twin, what, falls) => {
+describe.each(GIVEN)('%s', (file, twin, what, falls) => {
   test(`finality sim and finality verify notice that ${what}`, () => {
     const draft = draftOf(`given/${file}`);
     expect(simulated(draft, 8_000).violated).toEqual(expect.arrayContaining([...falls]));
@@ -42,7 +41,7 @@ const NOTICED_ELSEWHERE: Readonly<Record<string, ClaimName>> = {
 };
 
 describe('model-written designs', () => {
-  test.each(sample(Object.entries(LABELS), 7))('%s breaks %j', (name, expected) => {
+  test.each(Object.entries(LABELS))('%s breaks %j', (name, expected) => {
     const draft = draftOf(`model-written/${name}`);
     const few = simulated(draft, 1_000);
     if (expected.length === 0) return expect(few.violated).toEqual([]);

@@ -12,7 +12,6 @@ import { childAt } from '../../../sims/systems/composite/act.ts';
 import { compositeAssembly } from '../../../sims/systems/composite/explored/assembly.ts';
 import { CALM, type CompositeBounds } from '../../../sims/systems/composite/explored/bounds.ts';
 import { isJudgedByStep } from '../../../sims/systems/composite/explored/observer.ts';
-import { sample } from '../../level.ts';
 import { actOf } from './acts.ts';
 
 const BY_STEP = PROPERTIES.filter(isJudgedByStep);
@@ -42,26 +41,21 @@ describe('two composites that share no register', () => {
     expect([...two.exercised].sort()).toEqual([...one.exercised].sort());
   });
 
-  test.each(sample(['M-17', 'M-30', 'M-47'], 3))('%s violates what it does in one', (id) => {
+  test.each(['M-17', 'M-30', 'M-47'])('%s violates what it does in one', (id) => {
     const one = searched(`reference+${id}`, {}, 2).explored;
     const two = searched(`reference+${id}`, { composites: 2 }, 2).explored;
     expect(ids(two.violated)).toEqual(ids(one.violated));
   });
 
-  test.each(
-    sample(
-      [
-        ['crashes of either side', { coordinatorCrashes: 1, childCrashes: 1 }],
-        ['an outage of the log', { logOutages: 1 }],
-        ['lost answers', { lostReplies: 'of writes' }],
-        ['revocations and stops', { revocations: 1, stops: 1 }],
-        ['an operator', { operatorActs: 1 }],
-        ['a log that restarts and collects', { logRestarts: 1, logCollections: 1 }],
-        ['accesses in three parts', { logAccess: 'split' }],
-      ] as const,
-      7,
-    ),
-  )('the reference holds with %s', (_, bounds) => {
+  test.each([
+    ['crashes of either side', { coordinatorCrashes: 1, childCrashes: 1 }],
+    ['an outage of the log', { logOutages: 1 }],
+    ['lost answers', { lostReplies: 'of writes' }],
+    ['revocations and stops', { revocations: 1, stops: 1 }],
+    ['an operator', { operatorActs: 1 }],
+    ['a log that restarts and collects', { logRestarts: 1, logCollections: 1 }],
+    ['accesses in three parts', { logAccess: 'split' }],
+  ] as const)('the reference holds with %s', (_, bounds) => {
     const { explored } = searched('reference', { ...bounds, composites: 2 }, 1);
     expect(explored.ended).toBe('complete');
     expect(explored.violated).toEqual([]);
