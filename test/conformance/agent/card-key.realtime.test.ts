@@ -19,7 +19,7 @@ const ANOTHER = JSON.stringify(generateKeyPairSync('ed25519').publicKey.export({
 async function tested(key: string, mutants: readonly AgentMutant[] = [], id = 'card') {
   const port = await freePort();
   const cwd = join(folder, `card-key-${port}`);
-  mkdirSync(cwd);
+  mkdirSync(cwd, { recursive: true });
   writeFileSync(join(cwd, 'agent.db.card-key.json'), JSON.stringify(privateKey.export({ format: 'jwk' })));
   writeFileSync(join(cwd, 'key'), key);
   const target = [
