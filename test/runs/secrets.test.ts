@@ -1,3 +1,4 @@
+import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { concealing } from '../../runs/secrets.ts';
 
@@ -42,4 +43,80 @@ test('leaves texts alone that only speak of secrets', () => {
     'all tests pass: 5 of 5; exit code=3',
   ];
   expect(concealing('', {})(texts)).toEqual(texts);
+});
+
+const base64 = (text: string): string => Buffer.from(text).toString('base64');
+
+test.each([
+  ['X-Auth-Key: abc', 'the key abc is unknown', 'the key *** is unknown'],
+  ['X-Auth-Key: abc', 'abcd and fabc are words', 'abcd and fabc are words'],
+  ['Authorization: Bearer t0k3n', 'refused: t0k3n.', 'refused: ***.'],
+  ['Cookie: theme=dark-blue; session=s-12345', 'no session s-12345', 'no session ***'],
+  ['X-Key: Signature key="k-12345",sig="s-67890"', 'bad s-67890 for k-12345', 'bad *** for ***'],
+  [`Authorization: Basic ${base64('me:open sesame')}`, 'open sesame is wrong', '*** is wrong'],
+  [`Authorization: Basic ${base64('me:open sesame')}`, `got ${base64('me:open sesame')}`, 'got ***'],
+  ['X-Key: a/b+c=d"é', 'at ?k=a%2fb%2Bc%3Dd%22%C3%A9', 'at ?k=***'],
+  ['X-Key: a/b+c=d"é', String.raw`{"k":"a\/b+c=d\"\u00e9"}`, '{"k":"***"}'],
+  ['X-Key: a<b&c>d', 'a&lt;b&amp;c&#62;d', '***'],
+  ['X-Key: 0123456789abcdefghijklmnop', 'cut off at 0123456789abcd…', 'cut off at ***…'],
+])('hides the header %s in %s', (header, text, shown) => {
+  expect(concealing('', {}, [header])(text)).toBe(shown);
+});
+
+test('hides a header value in every encoding', () => {
+  const json = (text: string): string => JSON.stringify(text).slice(1, -1);
+  const value = fc.string({ unit: 'grapheme-ascii', minLength: 1, maxLength: 30 }).map((text) => `Q${text}7`);
+  const encode = fc.constantFrom(
+    (text: string) => text,
+    encodeURIComponent,
+    json,
+    (text: string) => json(json(text)),
+  );
+  fc.assert(
+    fc.property(value, encode, (secret, encoded) => {
+      expect(concealing('', {}, [`X-Key: ${secret}`])(`(${encoded(secret)})`)).not.toContain(encoded(secret));
+    }),
+    { seed: 1, numRuns: 200 },
+  );
+});
+
+test.each([
+  ['postgresql://app:apppass1@db/x', 'apppass1'],
+  ['rediss://:pw@db', 'pw'],
+  ['postgres:postgres://app:a/b#c?d@db/x', 'a/b#c?d'],
+  ['postgres:postgres://app:two@ats@db/x', 'two@ats'],
+  ['postgres:postgres://app:with space@db/x', 'with space'],
+  ['postgres//app:apppass1@db', 'apppass1'],
+  ['postgres:/app:apppass1@db', 'apppass1'],
+  ['app:apppass1@db:5432', 'apppass1'],
+  ['stdio:./sink --db mysql://app:xyz@db', 'xyz'],
+  ['redis-cli -p 7000 -a xyz shutdown', 'xyz'],
+  ['redis-server --requirepass xyz', 'xyz'],
+  ['mysqladmin -u root -pxyz shutdown', 'xyz'],
+  ['curl -u me:xyz http://127.0.0.1/', 'xyz'],
+  [`curl -H 'X-Auth-Key: xyz' http://127.0.0.1/`, 'xyz'],
+])('hides the password of %s, there and in an answer', (given, password) => {
+  const conceal = concealing(given, {});
+  expect(conceal.command(given)).not.toContain(password);
+  expect(conceal.quoted(`"${given}" is no target`)).not.toContain(password);
+  expect(conceal(`no login with ${password}`)).toBe('no login with ***');
+});
+
+test('hides a login that a target quotes as Basic authentication sends it, and one of the environment', () => {
+  const conceal = concealing('http://me:p%40ss@localhost/', { DATABASE_URL: 'postgres://app:apppass1@db/x' });
+  expect(conceal(`${base64('me:p@ss')} apppass1`)).toMatch(/^\*\*\*=* \*\*\*$/);
+});
+
+test.each([
+  'postgres:postgres://postgres@127.0.0.1:5432/postgres',
+  'http://alice@127.0.0.1:8080/rpc',
+  'http://127.0.0.1:8080/@agent',
+  'stdio:npx @scope/sink@1 --port 1',
+])('%s has no secret, and can be run again', (target) => {
+  expect(concealing(target, { PGPASSWORD: 'postgres' }, ['X-Version: 1']).command(target)).toBe(target);
+});
+
+test('a secret that is one of our own words changes no verdict', () => {
+  const result = { id: 'cancel', verdict: { verdict: 'failed' }, saw: 'cancel failed' };
+  expect(concealing('', {}, ['A: failed', 'B: cancel'])(result)).toEqual({ ...result, saw: '*** ***' });
 });

@@ -1,7 +1,14 @@
 /** The suite inside a test runner: this very file is one use of it. */
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { referenceSink } from '../../../conformance/roles/sink/builtin.ts';
-import { describeSinkConformance } from '../../../index.ts';
+import {
+  type DecisionLog,
+  type DescribeOptions,
+  describeConformance,
+  describeSinkConformance,
+  type RoleName,
+  type TargetInput,
+} from '../../../index.ts';
 import { withoutWorld } from '../../conformance/capabilities.ts';
 
 describeSinkConformance(referenceSink(), { describe, it });
@@ -33,5 +40,39 @@ describe('a sink with a fault', () => {
     });
     for (const [name, body] of tests) if (name !== 'some case applies') await body();
     await expect(tests.get('some case applies')?.()).rejects.toThrow('nothing was judged');
+  });
+});
+
+describe('the tests of any role', () => {
+  type Body = (context?: { skip(why: string): void }) => Promise<void>;
+  function registered(role: RoleName, target: TargetInput, options: Partial<DescribeOptions>) {
+    const tests = new Map<string, { readonly body: Body; readonly timeout: unknown }>();
+    const add = (name: string, body: Body, timeout?: number) => tests.set(name.split(':')[0] ?? '', { body, timeout });
+    describeConformance(role, target, { ...options, describe: (_, body) => body(), it: add });
+    return tests;
+  }
+  const empty: DecisionLog = { read: async () => ({ value: 'EMPTY' }), write: async () => ({ outcome: 'won' }) };
+
+  it('skip a case that does not apply, fail one that was not judged, and set their own timeout', async () => {
+    const tests = registered('log', empty, { cases: ['retired-is-not-empty', 'crash-keeps-decisions'] });
+    const skip = vi.fn();
+    await tests.get('retired-is-not-empty')?.body({ skip });
+    await expect(tests.get('crash-keeps-decisions')?.body({ skip })).rejects.toThrow('not judged');
+    expect(skip).toHaveBeenCalledOnce();
+    expect(tests.get('crash-keeps-decisions')?.timeout).toBeGreaterThan(3_600_000);
+  });
+
+  it('fail if the target cannot be loaded', async () => {
+    const tests = registered('saga', 'module:./none.mjs', { cases: ['all-goes-well'] });
+    await expect(tests.get('all-goes-well')?.body()).rejects.toThrow('cannot be loaded');
+  });
+
+  it('refuse a misspelt case beside a right one', () => {
+    expect(() => registered('log', empty, { cases: ['many-writers', 'many-writer'] })).toThrow(RangeError);
+  });
+
+  it('have one for random schedules, which fails for a mutant', async () => {
+    const tests = registered('sink', 'builtin:reference+releasesByTimer', { cases: [], runs: 30, maxFailures: 1 });
+    await expect(tests.get('random schedules')?.body()).rejects.toThrow('violated');
   });
 });
