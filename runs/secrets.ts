@@ -160,7 +160,7 @@ const secretsOf = (environment: Readonly<Record<string, string | undefined>>): r
 function patternOf(secret: string): RegExp {
   const body = (text: string): string => [...text].map(spellingsOf).join('');
   if (secret.length < SHORT)
-    return new RegExp(`(?<=^|[^\\w.-]|%[\\dA-Fa-f]{2}|\\\\[nrt])${body(secret)}(?![\\w-]|\\.\\w)`, 'g');
+    return new RegExp(`(?<=^|[^\\w.-]|%[\\dA-Fa-f]{2}|\\\\[nrt]|\\s-p)${body(secret)}(?![\\w-]|\\.\\w)`, 'g');
   /** A password such as `postgres` is also the scheme, the user and the database of a URL, which must stay. */
   if (/^[a-z]{1,10}$/.test(secret)) return new RegExp(`(?<!/)${body(secret)}(?![a-z:]*://)`, 'g');
   /** A message that is cut off may end within a token. */

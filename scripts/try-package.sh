@@ -11,7 +11,8 @@ mkdir "$work/project" "$work/tmp"
 cd "$work/project"
 
 pinned() { node -p "const { devDependencies: all } = require('$root/package.json'); '$1@' + all['$1']"; }
-node -p "JSON.stringify({ private: true, type: 'module', overrides: require('$root/package.json').overrides })" >package.json
+overrides=$(node -p "JSON.stringify(require('$root/package.json').overrides)")
+echo "{ \"private\": true, \"type\": \"module\", \"overrides\": $overrides }" >package.json
 npm install --prefer-offline --no-audit --no-fund --loglevel error "$packed" "$(pinned vitest)" "$(pinned tsx)" "$(pinned @types/node)"
 PATH=$PWD/node_modules/.bin:$PATH
 finality init typescript >/dev/null

@@ -41,7 +41,8 @@ export function given(
   const others = filesOfOptions({ ...options, draft: definition === undefined ? draft : '' });
   if (isPath(input)) return { file: pathOf(input), draft, inline: { definition }, files: [pathOf(input), ...others] };
   const kind = /^composite-finality\/(task|workflow)$/.exec(String(Object(input).format))?.[1] ?? 'composite';
-  const file = isProtocol(input) ? INLINE_PROTOCOL : `inline.${kind}.json`;
+  /** A composite has a `coordinator` too. */
+  const file = isProtocol(input) && !('format' in input) ? INLINE_PROTOCOL : `inline.${kind}.json`;
   return { file, draft, inline: { document: input, definition }, files: others };
 }
 

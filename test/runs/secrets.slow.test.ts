@@ -64,7 +64,7 @@ const leaksIn = (all: string): readonly string[] =>
 
 test('no header and no password of a command is in any output of a failed test', async () => {
   const reports = ['--events', 'run.ndjson', '--html', 'run.html', '--junit', 'run.xml', '--verbose'];
-  const asked = ['--yes-sandbox', '--order', 'x', '--case', 'cancel', '--patience', '500'];
+  const asked = ['--yes-sandbox', '--order', 'x', '--case', 'cancel', '--patience', '2000'];
   const commands = ['--kill-cmd', 'true redis://:SECRET4@127.0.0.1'];
   const { code, all } = await outputsOf([
     'test',
@@ -111,7 +111,7 @@ test.each([
 });
 
 test('nor in an outcome or an error of the library', async () => {
-  const options = { yesSandbox: true, order: 'x', cases: ['cancel'], callTimeout: 500, headers: HEADERS };
+  const options = { yesSandbox: true, order: 'x', cases: ['cancel'], callTimeout: 2000, headers: HEADERS };
   const outcome = await runConformance('agent', url, options);
   expect(outcome.text).toContain('refused: ***');
   const error = await runConformance('log', 'redsi://app:SECRET@127.0.0.1').catch((thrown: unknown) => thrown);

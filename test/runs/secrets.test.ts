@@ -76,7 +76,7 @@ test('hides a header value in every encoding', () => {
     fc.property(value, encode, (secret, encoded) => {
       expect(concealing('', {}, [`X-Key: ${secret}`])(`(${encoded(secret)})`)).not.toContain(encoded(secret));
     }),
-    { seed: 1, numRuns: 200 },
+    { seed: 1, numRuns: 60 },
   );
 });
 

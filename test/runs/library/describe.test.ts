@@ -11,7 +11,9 @@ import {
 } from '../../../index.ts';
 import { withoutWorld } from '../../conformance/capabilities.ts';
 
-describeSinkConformance(referenceSink(), { describe, it });
+const only = ['good-handle-is-prepared', 'timer-log-empty', 'crash-keeps-the-promise'];
+
+describeSinkConformance(referenceSink(), { describe, it, only });
 
 describe('a sink with a fault', () => {
   it('fails the test of its case, with clause, schedule and fix', async () => {
@@ -35,6 +37,7 @@ describe('a sink with a fault', () => {
   it('is not green where no case applies to it', async () => {
     const tests = new Map<string, () => Promise<void>>();
     describeSinkConformance(withoutWorld('sink.effects'), {
+      only,
       describe: (_, body) => body(),
       it: (name, body) => tests.set(name, body),
     });

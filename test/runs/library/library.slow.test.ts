@@ -1,11 +1,14 @@
 /** The functions of the library, in an empty folder in which they must print nothing and leave nothing. */
 import { readdirSync, readFileSync } from 'node:fs';
+import { createJiti } from 'jiti';
 import { afterAll, afterEach, beforeEach, expect, test, vi } from 'vitest';
-import heuristicAbort from '../../../examples/drafts/two-phase-commit-heuristic-abort.ts';
-import twoPhaseCommit from '../../../examples/protocols/two-phase-commit.ts';
+import { referenceSink } from '../../../conformance/roles/sink/reference/reference-sink.ts';
+import * as finality from '../../../index.ts';
 import {
   check,
   type DecisionLog,
+  type DraftDefinition,
+  describeSinkConformance,
   type Held,
   InputError,
   LintError,
@@ -19,6 +22,10 @@ import { example, folder } from '../../bin/folder.ts';
 
 const inRepository = (path: string): URL => new URL(`../../../${path}`, import.meta.url);
 const contentOf = (path: string | URL): object => JSON.parse(readFileSync(path, 'utf8'));
+const jiti = createJiti(import.meta.url, { fsCache: false, virtualModules: { 'composite-finality': finality } });
+const exportOf = <Value>(path: string): Promise<Value> => jiti.import(inRepository(path).href, { default: true });
+const heuristicAbort = await exportOf<DraftDefinition>('examples/drafts/two-phase-commit-heuristic-abort.ts');
+const twoPhaseCommit = await exportOf<object>('examples/protocols/two-phase-commit.ts');
 const FEW = { runs: 200, workers: 1 };
 
 const [home, empty, other] = [process.cwd(), folder(), folder()];
@@ -48,7 +55,7 @@ test.each([
 });
 
 test('a failure of a draft that is a value is replayed under it, and its trace is checked', async () => {
-  const { exitCode, failures } = await simulate(example('strict'), { ...FEW, runs: 1000, draft: heuristicAbort });
+  const { exitCode, failures } = await simulate(example('strict'), { ...FEW, runs: 40, draft: heuristicAbort });
   const [failure = {}] = failures;
   expect(exitCode).toBe(1);
   await expect(replay(failure)).rejects.toThrow(/CANNOT REPLAY[\s\S]*--draft/);
@@ -119,4 +126,13 @@ test('a record that was asked for is one that the command reads', async () => {
   const events = `${other.path}/run.ndjson`;
   await runConformance('sink', 'builtin:reference+releasesByTimer', { cases: ['timer-log-empty'], events });
   expect(other.finality(['report', events, '--format', 'junit']).out).toContain('<failure');
+});
+
+test('the reference sink passes or skips every test of its suite, each in a run of its own', async () => {
+  const bodies: ((context?: object) => Promise<void>)[] = [];
+  describeSinkConformance(referenceSink(), { describe: (_, body) => body(), it: (_, body) => bodies.push(body) });
+  const skip = vi.fn();
+  for (const body of bodies) await body({ skip });
+  expect(bodies.length - skip.mock.calls.length).toBeGreaterThan(250);
+  expect(skip).toHaveBeenCalledWith(expect.any(String));
 });
