@@ -41,11 +41,13 @@ export const MOST_STEPS = 8;
 
 export function sagaPlanOf(document: WorkflowDocument): Parsed<SagaPlan> {
   const isRead = ({ class: of }: WorkflowStep): boolean => of === 'read-only';
-  const builtOn = (step: WorkflowStep, seen: readonly string[] = []): readonly string[] =>
+  /** `seen` is shared by all paths from one step, because a ladder of reads has exponentially many paths. */
+  const builtOn = (step: WorkflowStep, seen = new Set<string>()): readonly string[] =>
     step.after.flatMap((name) => {
       const other = document.steps.find((each) => each.step === name);
-      if (other === undefined || seen.includes(name)) return [];
-      return isRead(other) ? builtOn(other, [...seen, name]) : [name];
+      if (other === undefined || seen.has(name)) return [];
+      seen.add(name);
+      return isRead(other) ? builtOn(other, seen) : [name];
     });
   const effective = document.steps.filter((each) => !isRead(each));
   if (effective.length === 0) return refused('/steps', 'every step only reads', 'give it a step with an effect');
@@ -57,7 +59,7 @@ export function sagaPlanOf(document: WorkflowDocument): Parsed<SagaPlan> {
     afterFailedInverse: document.after_failed_inverse ?? 'stop',
     steps: effective.map((each) => ({
       step: each.step,
-      after: [...new Set(builtOn(each))],
+      after: builtOn(each),
       hasInverse: each.compensation !== undefined,
       remembersKeys: each.provider.remembers_keys ?? false,
       notFound: each.provider.status ?? 'none',
