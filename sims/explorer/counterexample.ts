@@ -39,7 +39,7 @@ export function wayOf(rows: Rows, found: Found, symmetry: boolean, nameOf: (plac
   for (const [index, to] of found.chain.entries()) {
     if (index === 0) continue;
     const step = shortest(
-      successorsOf(rows, state).filter(({ next }) => isSame(symmetry ? sorted(next) : next, to)),
+      stepsThat(rows, state, ({ next }) => isSame(symmetry ? sorted(next) : next, to)),
       observer,
     );
     if (step === undefined) throw new RangeError(`no step leads to state ${index} of a way to ${found.id}`);
@@ -49,7 +49,7 @@ export function wayOf(rows: Rows, found: Found, symmetry: boolean, nameOf: (plac
   }
   if (found.kind === 'breach') {
     const last = shortest(
-      successorsOf(rows, state).filter(({ said }) => ear.isBroken(said)),
+      stepsThat(rows, state, ({ said }) => ear.isBroken(said)),
       observer,
       (said) => ear.until(said),
     );
@@ -58,6 +58,28 @@ export function wayOf(rows: Rows, found: Found, symmetry: boolean, nameOf: (plac
     steps.push(last);
   }
   return narrated(steps, rows, ear.brokenAt, nameOf);
+}
+
+/**
+ * An order reaches the children one after the other, and a monitor may tell who was first. A search with symmetry has them sorted, so
+ * a step that only exists in that order is taken there, and its children are put back in their places.
+ */
+function stepsThat(rows: Rows, state: Int32Array, fits: (step: Successor) => boolean): readonly Successor[] {
+  const inPlace = successorsOf(rows, state).filter(fits);
+  if (inPlace.length > 0) return inPlace;
+  const tuples = state.subarray(1);
+  const places = [...tuples.keys()].sort((a, b) => (tuples[a] as number) - (tuples[b] as number));
+  const placeOf = (child: number | null): number | null => (child === null ? null : (places[child] as number));
+  return successorsOf(rows, sorted(state))
+    .map((step) => ({
+      ...step,
+      child: placeOf(step.child),
+      said: step.said.map((each) => ({ ...each, child: placeOf(each.child) })),
+      next: step.next.map((whole, field) =>
+        field === 0 ? whole : (step.next[1 + places.indexOf(field - 1)] as number),
+      ),
+    }))
+    .filter(fits);
 }
 
 function initialState(rows: Rows): Int32Array {

@@ -3,7 +3,7 @@ import type { ClosedProtocol } from '../../../model/protocol/closed-protocol.ts'
 import type { Property } from '../../../properties/property.ts';
 import type { ExploredProperty } from '../../../properties/results/result.ts';
 import { type Closure, closingOf, closureWords, openEnds } from '../../explorer/closure.ts';
-import { wayOf } from '../../explorer/counterexample.ts';
+import { narrated, wayOf } from '../../explorer/counterexample.ts';
 import { coverageOf } from '../../explorer/coverage.ts';
 import { BOUNDLESS, type Explored, type Progress, type SearchOptions } from '../../explorer/explored.ts';
 import { Rows } from '../../explorer/rows.ts';
@@ -46,6 +46,12 @@ export function* verifyingProtocol(
     const way = wayOf(again, each, options.symmetry, participantName);
     return [failureOf(system, { participants }, property, way, [])];
   });
+  /** A search looks at steps, so it does not see a property that the initial states violate. */
+  const { observer } = rows.assembly;
+  const violatedAtFirst = observer?.step(0, 0, observer.prologue).violated ?? 0;
+  for (const property of safety.filter((_, bit) => (violatedAtFirst & (1 << bit)) !== 0))
+    found.push(failureOf(system, { participants }, property, narrated([], rows, 0, participantName), ['at the start']));
+  const violated = [...until, ...found.map(({ summary }) => summary.property)];
   for (const { property, closure } of ends)
     for (const [way, seen] of openEnds(closure)) found.push(failureOf(system, { participants }, property, way, seen));
   const sized = participants === protocol.participants ? '' : ` --children ${participants}`;
@@ -68,7 +74,7 @@ export function* verifyingProtocol(
       bytes: explored.bytes,
       properties: system.properties.map((each) => {
         const closure = ends.find(({ property }) => property === each)?.closure;
-        if (closure === undefined) return judged(each, explored);
+        if (closure === undefined) return judged(each, explored, violated.includes(each.id));
         const excuse = closure.verdict === 'not judged' ? 'the graph of all ways has too many states' : null;
         return { property: each.id, required: true, excuse, verdict: closure.verdict };
       }),
@@ -101,8 +107,7 @@ function* endsOf(
 /** Mishaps are not counted: each may happen whenever the charts take it. */
 const boundsOf = ({ mishaps }: ClosedProtocol) => mishaps.map(({ name }) => ({ name, value: 'any number of times' }));
 
-function judged({ id }: Property, explored: Explored): ExploredProperty {
-  const isViolated = explored.violated.some((found) => found.id === id);
+function judged({ id }: Property, explored: Explored, isViolated: boolean): ExploredProperty {
   const isExercised = explored.exercised.includes(id);
   const open = isExercised ? 'held' : 'not exercised';
   const verdict = isViolated ? 'violated' : explored.ended === 'complete' ? open : 'not judged';

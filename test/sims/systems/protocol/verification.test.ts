@@ -1,7 +1,7 @@
 /** A protocol of one's own over every schedule, and the same in time. */
 import { describe, expect, it } from 'vitest';
 import { parsed } from '../../../../model/input.ts';
-import { atLeast, type ProtocolDefinition } from '../../../../model/protocol/definition.ts';
+import { atLeast, every, type ProtocolDefinition, send, some } from '../../../../model/protocol/definition.ts';
 import { protocolFromFile } from '../../../../runs/inputs/drafts/draft-file.ts';
 import { Campaign } from '../../../../sims/run/campaign.ts';
 import { judgeReplay } from '../../../../sims/run/failure.ts';
@@ -57,6 +57,32 @@ describe('every schedule', () => {
       'coordinator notes of participant 1: prepared, now heard',
       'coordinator COMMIT, now committed',
     ]);
+  });
+
+  it('violates a rule that the initial states break', () => {
+    const properties = [{ id: 'START', rule: 'no participant may refuse', never: [some('may refuse')] }];
+    const { result, verdicts } = verdictsOf(systemOf({ ...TWO_PHASE_COMMIT, properties }), 2);
+    expect([verdicts, result.failures.map(({ steps }) => steps)]).toEqual([{ START: 'violated' }, [0]]);
+  });
+
+  it('shows a schedule under symmetry although a rule tells which participant an order reached first', () => {
+    const system = systemOf({
+      ...TWO_PHASE_COMMIT,
+      memory: {
+        initial: 'waiting',
+        states: {
+          waiting: { on: { prepared: 'heard', COMMIT: 'told', ABORT: { target: 'told', actions: send('abort') } } },
+          heard: { tags: 'heard', on: { ABORT: 'told' } },
+          told: { tags: 'told' },
+        },
+      },
+      properties: [
+        { id: 'ORDER', rule: 'none is told before another', never: [some('told'), some('heard')] },
+        { id: 'LATER', rule: 'none aborts once all are told', never: [every('told'), some('aborted')] },
+      ],
+      mishaps: [],
+    });
+    expect(verdictsOf(system, 3, true).verdicts).toEqual({ ORDER: 'violated', LATER: 'violated' });
   });
 
   it('holds a rule with a single condition, if that never comes true', () => {
