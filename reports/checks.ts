@@ -115,9 +115,23 @@ function campaignChecks(campaign: CampaignResult): readonly Check[] {
       shows: failures.filter(({ property }) => property === result.property).map(evidenceOfFailure),
     }),
   );
+  const neverStruck = (campaign.faults ?? [])
+    .filter(({ required, count }) => required && count === 0)
+    .map(
+      ({ name }): Check => ({
+        suite: 'properties',
+        subject: draft,
+        name: `fault "${name}" of ${composite}`,
+        required: true,
+        verdict: 'not exercised',
+        why: `it never struck in ${counted(runs, 'run')}; try more runs, or leave it out if it cannot happen`,
+        shows: [],
+      }),
+    );
   const judged = [
     ...campaign.corpus.map((each) => corpusCheck(each, draft)),
     ...orNothing('properties', draft, 'no required property was judged', checks),
+    ...neverStruck,
   ];
   return runs < requested ? [...judged, interrupted] : judged;
 }

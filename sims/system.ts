@@ -27,11 +27,38 @@ export class Counters {
   /** How often each letter was observed. */
   letters = new Float64Array(256);
   restartsOnCommit = 0;
+  /** How often each fault struck, by its place in `System.faults`. */
+  readonly struck: number[] = [];
 
   constructor(properties: number) {
     this.exercised = new Float64Array(properties);
     this.unjudged = new Float64Array(properties);
   }
+
+  strike(fault: number): void {
+    while (this.struck.length <= fault) this.struck.push(0);
+    this.struck[fault] = (this.struck[fault] as number) + 1;
+  }
+}
+
+/** A fault that a system can inject, as the scenarios of one campaign see it. */
+export interface CampaignFault {
+  readonly name: string;
+  /** `off`: no scenario has it. `required`: the user asked for it, so a campaign in which it never strikes is inconclusive. */
+  readonly use: 'off' | 'optional' | 'required';
+}
+
+/**
+ * The faults of a scenario that was chosen by name are asked for, unless the document gives them no occasion. The default list of
+ * scenarios is for all documents and any number of runs, so its faults are only counted.
+ */
+export function faultUse<Scenario>(
+  scenarios: readonly Scenario[],
+  weightIn: (scenario: Scenario) => number,
+  canStrike = true,
+): CampaignFault['use'] {
+  if (!scenarios.some((each) => weightIn(each) > 0)) return 'off';
+  return scenarios.length === 1 && canStrike ? 'required' : 'optional';
 }
 
 /** One act in one scenario, ready to run as often as asked. A run is a function of the choices. */
@@ -100,6 +127,8 @@ export interface System<Act = unknown, Scenario extends AnyScenario = AnyScenari
    * would be right. Absent if there is no other draft to compare with.
    */
   originals?(): readonly System<Act, Scenario>[];
+  /** Every fault, in the order in which a simulation counts them. */
+  faults(act: Act, scenarios: readonly Scenario[]): readonly CampaignFault[];
   /** What really happened over many runs. */
   witnesses(counters: Counters): readonly WitnessCount[];
   /** Says so if nothing that the draft changes has come up in any run so far. */

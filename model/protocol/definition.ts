@@ -49,7 +49,7 @@ export interface Happening {
   readonly event: string;
   /** It waits for this, or for all of these together. */
   readonly when?: OfParticipants | readonly OfParticipants[];
-  /** In a simulated run: how many ms after it has become possible; absent: 20. `verify` lets it happen at any moment. */
+  /** Of an event in a simulated run: the ms that it waits once it is possible; absent: 20. Mishaps and `verify` do not wait. */
   readonly after?: number;
 }
 

@@ -42,6 +42,10 @@ export const campaignResultSchema = z.object({
   minimum: z.int().describe('How often a property must be exercised to count as *held*.'),
   properties: z.array(propertyResultSchema),
   witnesses: z.array(witnessCountSchema),
+  faults: z
+    .array(z.object({ name: z.string(), required: z.boolean(), count: z.int() }))
+    .optional()
+    .describe('How often each fault struck. A required one that never did makes the campaign inconclusive.'),
   corpus: z.array(corpusResultSchema),
   failures: z.array(failureSummarySchema),
 });

@@ -22,6 +22,7 @@ export function aboutOf(report: Report): readonly Named[] {
         named('events', events),
         named('exercised at least', minimum),
         ...witnesses.map(({ id, count }) => named(`seen: ${id}`, count)),
+        ...(report.result.faults ?? []).map(({ name, count }) => named(`struck: ${name}`, count)),
       ];
     }
     case 'lint':

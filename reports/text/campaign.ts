@@ -16,7 +16,7 @@ export function campaignText(result: CampaignResult, paint: Paint): string {
 }
 
 export function campaignLines(result: CampaignResult, paint: Paint): readonly string[] {
-  const { properties, witnesses, corpus, failures, minimum } = result;
+  const { properties, witnesses, faults = [], corpus, failures, minimum } = result;
   return [
     paint.bold('Campaign'),
     ...indented(headerLines(result, paint)),
@@ -26,6 +26,7 @@ export function campaignLines(result: CampaignResult, paint: Paint): readonly st
     ...(witnesses.length === 0
       ? []
       : ['', paint.bold('What really happened'), ...indented(witnessTable(witnesses, paint))]),
+    ...(faults.length === 0 ? [] : ['', paint.bold('Faults that struck'), ...indented(faultTable(faults, paint))]),
     ...[...corpus.flatMap(({ failure }) => failure ?? []), ...failures].flatMap((failure) => [
       '',
       ...failureLines(failure, paint),
@@ -78,6 +79,16 @@ export function propertyTable(properties: readonly PropertyResult[], paint: Pain
     grouped(each.exercised),
     ...(violations ? [each.violations === 0 ? '' : grouped(each.violations)] : []),
     ...(unjudged ? [each.unjudged === 0 ? '' : grouped(each.unjudged)] : []),
+  ]);
+  return table(columns, rows, paint);
+}
+
+function faultTable(faults: NonNullable<CampaignResult['faults']>, paint: Paint): readonly string[] {
+  const columns: readonly Column[] = [{ title: 'fault' }, { title: 'required' }, { title: 'times', align: 'right' }];
+  const rows = faults.map(({ name, required, count }): readonly Cell[] => [
+    oneLine(name),
+    required ? 'yes' : 'no',
+    count === 0 ? { text: 'never', brush: paint.yellow } : grouped(count),
   ]);
   return table(columns, rows, paint);
 }

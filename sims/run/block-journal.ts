@@ -48,6 +48,7 @@ const blockSchema = z.strictObject({
   exercised: counts,
   unjudged: counts,
   witnesses: z.array(z.strictObject({ id: z.string(), about: z.string(), count: z.int().min(0) })).max(1_000),
+  struck: z.array(z.int().min(0)).max(10_000).optional(),
   hashes: z.base64(),
   failing: z
     .array(

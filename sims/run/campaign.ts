@@ -30,6 +30,8 @@ export interface BlockResult {
   readonly exercised: readonly number[];
   readonly unjudged: readonly number[];
   readonly witnesses: readonly WitnessCount[];
+  /** Per fault of the system: how often it struck. Absent in the blocks that earlier releases stored. */
+  readonly struck?: readonly number[] | undefined;
   /** One 53-bit hash per run; empty unless asked for. */
   readonly hashes: Float64Array;
   /** The first violating runs of each property, at most `KEPT` each. */
@@ -86,6 +88,7 @@ export class Campaign<Act, Scenario extends AnyScenario> {
       exercised: [...exercised],
       unjudged: [...unjudged],
       witnesses,
+      struck: this.system.faults(this.plan.act, this.plan.scenarios).map((_, fault) => counters.struck[fault] ?? 0),
       hashes,
       failing,
     };
@@ -109,6 +112,7 @@ export const NOTHING: BlockResult = {
   exercised: [],
   unjudged: [],
   witnesses: [],
+  struck: [],
   hashes: new Float64Array(0),
   failing: [],
 };
@@ -136,6 +140,7 @@ export function addBlocks(a: BlockResult, b: BlockResult): BlockResult {
     exercised: sum(a.exercised, b.exercised),
     unjudged: sum(a.unjudged, b.unjudged),
     witnesses: addWitnesses(a.witnesses, b.witnesses),
+    struck: a.struck && b.struck && sum(a.struck, b.struck),
     hashes: NOTHING.hashes,
     failing: kept,
   };

@@ -1,5 +1,5 @@
 /** Hears every observation of a run: for the monitors, for the recorder if there is one, and for the hash of the run. */
-import type { JointMonitor } from '../../properties/joint-monitor.ts';
+import type { Effect, JointMonitor } from '../../properties/joint-monitor.ts';
 import { Counters } from '../system.ts';
 import type { Letters } from './letters.ts';
 import type { Recorder } from './recorder.ts';
@@ -49,6 +49,15 @@ export class Listener {
     this.seen = 0;
     this.hashA = 0x811c9dc5 | 0;
     this.hashB = 0x1b873593 | 0;
+  }
+
+  /** Per act: what the monitors would make of this observation about the whole. They do not remember it. */
+  effectsOf(letter: number): readonly Effect[] {
+    const { judge, letters } = this;
+    return [...this.wholes].map((whole) => {
+      judge.step(whole, 0, letter, letters.all[letter] as (typeof letters.all)[number]);
+      return judge.effect;
+    });
   }
 
   /** `child`: place of the one that it is about, or -1. `cause`: place of the observation that led here, or -1. */

@@ -80,10 +80,23 @@ export async function searchCampaign<Act, Scenario extends AnyScenario>(
     minimum,
     properties: propertyResults(system, plan.act, total, minimum),
     witnesses: total.witnesses,
+    ...(total.struck === undefined ? {} : { faults: faultCounts(system, plan, total.struck) }),
     corpus: again,
     failures: found.map((each) => each.summary),
   };
   return { result, found, interrupted: end === 'stopped' };
+}
+
+function faultCounts<Act, Scenario extends AnyScenario>(
+  system: System<Act, Scenario>,
+  { act, scenarios }: CampaignPlan<Act, Scenario>,
+  struck: readonly number[],
+): NonNullable<CampaignResult['faults']> {
+  return system
+    .faults(act, scenarios)
+    .flatMap(({ name, use }, fault) =>
+      use === 'off' ? [] : [{ name, required: use === 'required', count: struck[fault] ?? 0 }],
+    );
 }
 
 function withTimeline<Act, Scenario extends AnyScenario>(

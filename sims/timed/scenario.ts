@@ -21,3 +21,6 @@ export const timedScenarioSchema = z.strictObject({
 });
 export type TimedScenario = z.infer<typeof timedScenarioSchema>;
 export type TimedFaults = TimedScenario['faults'];
+
+/** A run counts these faults first, and then each event of the assembly that has a budget. */
+export const MESSAGE_FAULTS = ['delay', 'loss', 'duplication', 'fate'] as const;

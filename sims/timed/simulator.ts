@@ -16,7 +16,7 @@ import { Listener } from '../run/listener.ts';
 import type { Recorder } from '../run/recorder.ts';
 import type { Standing } from '../run/standing.ts';
 import { Counters, type RunOutcome, type Simulation } from '../system.ts';
-import type { TimedFaults, TimedScenario } from './scenario.ts';
+import { MESSAGE_FAULTS, type TimedFaults, type TimedScenario } from './scenario.ts';
 
 /** How long a message takes, and how soon something happens by itself by default, in ms. */
 const LATENCY = 10;
@@ -39,6 +39,8 @@ export interface Timed {
   readonly names: { readonly head: string; readonly children: readonly string[]; readonly operator: string };
   /** How long after it has become possible an event comes by itself, in ms, by its name. One with a budget is a mishap. */
   readonly after: Readonly<Record<string, number>>;
+  /** The budgets of the mishaps that count as struck even if the party ignores them. */
+  readonly ignorable: readonly string[];
 }
 
 type Part = 'head' | 'leg' | 'child' | 'operator';
@@ -58,6 +60,9 @@ interface Happening {
   /** The fact that must hold, as a bit; 0: none. */
   readonly when: number;
   readonly isMishap: boolean;
+  /** Of a mishap: its place among the faults that a run counts. */
+  readonly fault: number;
+  readonly isIgnorable: boolean;
   readonly after: number;
   readonly name: string;
 }
@@ -184,7 +189,8 @@ export class TimedSimulator implements Simulation {
 
   private happeningsOf(party: number): readonly Happening[] {
     const { part, place } = this.parties[party] as Party;
-    const { assembly, after } = this.timed;
+    const { assembly, after, ignorable } = this.timed;
+    const mishaps = assembly.spontaneous.filter(({ budget }) => budget !== undefined).map(({ name }) => name);
     return assembly.spontaneous
       .filter(
         ({ at, of }) =>
@@ -195,6 +201,8 @@ export class TimedSimulator implements Simulation {
         event: event === undefined ? null : this.tableOf(part).event(event),
         when: when === undefined ? 0 : 1 << this.facts.number(when),
         isMishap: budget !== undefined,
+        fault: MESSAGE_FAULTS.length + mishaps.indexOf(name),
+        isIgnorable: budget !== undefined && ignorable.includes(budget),
         after: after[name] ?? SOON,
         name,
       }));
@@ -238,7 +246,10 @@ export class TimedSimulator implements Simulation {
   /** Faults sit at the top of a menu, so that lowering a choice is benign. */
   private strikes(site: number, fault: keyof TimedFaults): boolean {
     const weight = this.scenario.faults[fault];
-    return weight > 0 && this.choices.pick(site, MENU) >= MENU - weight;
+    const isDrawn = weight > 0 && this.choices.pick(site, MENU) >= MENU - weight;
+    /** A mishap that is drawn is only planned; it is counted when it comes. */
+    if (isDrawn && fault !== 'mishap') this.counters.strike(MESSAGE_FAULTS.indexOf(fault));
+    return isDrawn;
   }
 
   private late(site: number): number {
@@ -256,7 +267,9 @@ export class TimedSimulator implements Simulation {
     if (kind === HAPPENING) {
       const each = this.happenings[what] as Happening;
       if (!each.isMishap) this.coming[what] = 0;
-      if (each.event === null || !this.canHappen(each)) return;
+      const isTaken = this.canHappen(each);
+      if (each.isMishap && (isTaken || each.isIgnorable)) this.counters.strike(each.fault);
+      if (each.event === null || !isTaken) return;
       this.narrator?.stimulus(this.now, `${each.name} (${name})`);
       this.step(party, each.event);
       return;

@@ -10,10 +10,11 @@ import type { SystemKind } from '../../run/kind.ts';
 import type { NoReturn } from '../../run/no-return.ts';
 import type { Recorder } from '../../run/recorder.ts';
 import type { Start } from '../../run/run.ts';
-import type { Counters, SentDraft, System } from '../../system.ts';
+import { type CampaignFault, type Counters, faultUse, type SentDraft, type System } from '../../system.ts';
 import { type Act, actSchema, compositeName, misfitOf, withChildren } from './act.ts';
 import { CompiledDraft } from './compiled-draft.ts';
 import { compositeNoReturn } from './explored/no-return.ts';
+import { SIMULATED } from './mishaps.ts';
 import { canComeUp, isLeftOut, isRequired } from './required.ts';
 import { readScenario, type Scenario, scenarioSchema } from './scenario.ts';
 import { Simulator } from './simulator/simulator.ts';
@@ -107,6 +108,16 @@ export class CompositeSystem implements System<Act, Scenario> {
 
   nameOf({ compositeId }: Act): string {
     return compositeId;
+  }
+
+  /** An honest coordinator has no rogue acts, so a scenario asks for them only if it is named after them. */
+  faults(_act: Act, scenarios: readonly Scenario[]): readonly CampaignFault[] {
+    const asksForRogue =
+      this.draft.rules.coordinator === 'rogue' || scenarios.some(({ name }) => name.split('+').includes('rogue'));
+    return SIMULATED.map(({ name, key }) => ({
+      name,
+      use: faultUse(scenarios, ({ faults }) => faults[key], key !== 'rogue' || asksForRogue),
+    }));
   }
 
   witnesses(counters: Counters): ReturnType<typeof countWitnesses> {

@@ -1,6 +1,7 @@
 /** What comes by itself, with the numbers that the tables of a draft have for these events. */
 import type { MachineTable } from '../../../model/machine/table.ts';
 import { canGetLost, isOfTheWorld } from './bad-luck.ts';
+import type { Planned } from './planned.ts';
 import { BY_ITSELF, DELEGATOR, ORGANIZATION, type Side } from './timing.ts';
 
 /** Comes as soon as `of` would take it. */
@@ -26,17 +27,22 @@ export interface Arrival {
   readonly own: number;
   readonly isOfTheWorld: boolean;
   readonly canGetLost: boolean;
+  /** The fault that planned it, if one did. */
+  readonly fault: Planned['fault'] | undefined;
 }
 
 /** By side and event. */
 export type Arrivals = readonly [readonly Arrival[], readonly Arrival[]];
 
-export function arrivalsIn(tables: readonly [MachineTable, MachineTable]): Arrivals {
+export function arrivalsIn(tables: readonly [MachineTable, MachineTable], planned: readonly Planned[]): Arrivals {
   const at = (side: Side): readonly Arrival[] =>
-    tables[side].events.map(({ type }) => ({
+    tables[side].events.map(({ type }, number) => ({
       own: BY_ITSELF.findIndex(([of, each]) => of === side && type === each.type),
       isOfTheWorld: isOfTheWorld(type),
       canGetLost: canGetLost(type),
+      fault: planned.find(
+        (each) => each.side === side && each.events.some((event) => tables[side].event(event) === number),
+      )?.fault,
     }));
   return [at(DELEGATOR), at(ORGANIZATION)];
 }

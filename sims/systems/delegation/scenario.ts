@@ -52,7 +52,7 @@ export const delegationScenarioSchema = z.strictObject({
   faults: delegationFaultsSchema,
   /** Draw per run which fault classes are on, so that rare combinations of few faults are common. */
   swarm: z.boolean(),
-  /** At some moment the organization is gone for good: nothing reaches it, and nothing comes from it (GATE-19). */
+  /** From some moment until the run stands still, nothing reaches the organization and nothing comes from it (GATE-19). */
   organizationLeaves: z.boolean(),
   /** Faults begin only before this moment. */
   faultWindow: z.int().min(0).max(1_000_000),
@@ -128,14 +128,19 @@ export const DELEGATION_SCENARIOS: readonly DelegationScenario[] = [
     repeatedRun: 8,
   }),
   {
-    ...scenario('organization-gone', 'the organization is not heard of again, and the delegator restarts', 1, {
-      revocation: 40,
-      delay: 12,
-      loss: 6,
-      delegatorCrash: 6,
-      failure: 12,
-      visit: 8,
-    }),
+    ...scenario(
+      'organization-gone',
+      'the organization is not heard of until the run stands still, and the delegator restarts',
+      1,
+      {
+        revocation: 40,
+        delay: 12,
+        loss: 6,
+        delegatorCrash: 6,
+        failure: 12,
+        visit: 8,
+      },
+    ),
     organizationLeaves: true,
   },
 ];

@@ -10,7 +10,7 @@ import type { MachineTable } from '../../../model/machine/table.ts';
 import type { Timer } from '../../../model/names.ts';
 import type { ObservationBody } from '../../../model/observation.ts';
 import type { Output } from '../../../model/outputs.ts';
-import { type Choices, MENU } from '../../run/choices.ts';
+import type { Choices } from '../../run/choices.ts';
 import { EventQueue } from '../../run/event-queue.ts';
 import { Listener } from '../../run/listener.ts';
 import type { Recorder } from '../../run/recorder.ts';
@@ -20,8 +20,9 @@ import { resisted, withoutEffect } from './bad-luck.ts';
 import { type Arrival, type Arrivals, arrivalsIn, type ByItself, byItselfIn } from './by-itself.ts';
 import type { CompiledDelegation } from './compiled-delegation.ts';
 import { taskName } from './delegation.ts';
+import { TaskFaults } from './faults.ts';
 import { type Planned, plannedFor } from './planned.ts';
-import { DELEGATION_FAULT_CLASSES, type DelegationFaults, type DelegationScenario } from './scenario.ts';
+import type { DelegationScenario } from './scenario.ts';
 import { siteOf, sitesOf } from './sites.ts';
 import {
   BY_ITSELF,
@@ -52,6 +53,7 @@ export class DelegationSimulator implements Simulation {
   recorder: Recorder | undefined;
   narrator: Pick<Recorder, 'stimulus'> | undefined;
   counters: Counters;
+  now = 0;
 
   private readonly queue = new EventQueue();
   private readonly tables: readonly [MachineTable, MachineTable];
@@ -59,13 +61,11 @@ export class DelegationSimulator implements Simulation {
   /** Letters of the delegator's timers. */
   private readonly fired: readonly number[];
   private choices: Choices = { pick: () => 0 };
-  private now = 0;
   private cause = -1;
   private events = 0;
   private lastProgress = 0;
-  private on = 0;
   private cutOffUntil = 0;
-  /** From then on neither side hears of the other. */
+  /** From then on neither side hears of the other, until the organization returns. */
   private goneFrom = Number.POSITIVE_INFINITY;
   private readonly down: [boolean, boolean] = [false, false];
   private readonly states: readonly [Int32Array, Int32Array];
@@ -74,6 +74,7 @@ export class DelegationSimulator implements Simulation {
   /** Per task and timer: when it fires, and which of its starts counts. */
   private readonly deadlines: Float64Array;
   private readonly starts: Int32Array;
+  private readonly faults: TaskFaults;
   private readonly planned: readonly Planned[];
   private readonly byItself: readonly ByItself[];
   private readonly arrivals: Arrivals;
@@ -92,9 +93,10 @@ export class DelegationSimulator implements Simulation {
     this.coming = new Uint8Array(tasks * BY_ITSELF.length);
     this.deadlines = new Float64Array(tasks * 2);
     this.starts = new Int32Array(tasks * 2);
+    this.faults = new TaskFaults(scenario, this);
     this.planned = plannedFor(compiled.delegation.effects);
     this.byItself = byItselfIn(this.tables);
-    this.arrivals = arrivalsIn(this.tables);
+    this.arrivals = arrivalsIn(this.tables, this.planned);
   }
 
   run(choices: Choices): RunOutcome {
@@ -102,7 +104,7 @@ export class DelegationSimulator implements Simulation {
     const { queue, scenario } = this;
     let quiet = true;
     for (let slot = queue.pop(); slot >= 0; slot = queue.pop()) {
-      if (queue.time > Math.max(this.lastProgress, scenario.faultWindow) + QUIET) break;
+      if (queue.time > Math.max(this.lastProgress, scenario.faultWindow) + QUIET && !this.organizationReturns()) break;
       if (this.events >= scenario.maximumEvents) {
         quiet = false;
         break;
@@ -113,11 +115,29 @@ export class DelegationSimulator implements Simulation {
     }
     this.cause = -1;
     this.narrator?.stimulus(this.now, 'end of run');
-    const isGone = this.now >= this.goneFrom;
-    const ended = { type: 'task.ended', quiet, ...(isGone ? { organization: 'gone' as const } : {}) } as const;
-    for (let task = 0; task < scenario.tasks; task++) this.say('engine', ended, task);
+    for (let task = 0; task < scenario.tasks; task++) this.say('engine', this.ended(quiet), task);
     const { violated, hash } = this.listener;
     return { violated, events: this.events, quiet, hash };
+  }
+
+  private ended(quiet: boolean): ObservationBody {
+    return { type: 'task.ended', quiet, ...(this.now >= this.goneFrom ? { organization: 'gone' } : {}) };
+  }
+
+  /**
+   * Closure can only be judged once both sides answer, so an organization that is gone returns when the run stands still. It stays away
+   * if ending the run here violates a property, because its return would hide that.
+   */
+  private organizationReturns(): boolean {
+    if (this.now < this.goneFrom) return false;
+    const effects = this.listener.effectsOf(this.compiled.letter('engine', this.ended(true)));
+    if (effects.some(({ violated }) => violated.length > 0) || effects.every(({ unjudged }) => unjudged.length === 0))
+      return false;
+    this.goneFrom = Number.POSITIVE_INFINITY;
+    this.lastProgress = this.now;
+    this.narrator?.stimulus(this.now, 'the organization returns');
+    this.fault('the organization is reached again');
+    return true;
   }
 
   standing(task: number): readonly Standing[] {
@@ -136,39 +156,18 @@ export class DelegationSimulator implements Simulation {
     this.cutOffUntil = 0;
     this.down.fill(false);
     for (const array of [...this.states, this.coming, this.deadlines, this.starts]) array.fill(0);
-    const { swarm, tasks, organizationLeaves } = this.scenario;
-    const all = (1 << DELEGATION_FAULT_CLASSES.length) - 1;
-    /** Revocation is no fault: it is what the gate is about. */
-    this.on = swarm ? choices.pick(0, all + 1) | 1 : all;
+    const { tasks, organizationLeaves } = this.scenario;
+    this.faults.reset(choices);
     this.goneFrom = organizationLeaves ? CALL * choices.pick(1 + ORGANIZATION, 8) : Number.POSITIVE_INFINITY;
     this.narrator?.stimulus(0, 'tasks delegated');
     for (let task = 0; task < tasks; task++) {
       this.sayLetter(this.compiled.delegated(), task);
       this.push(LATENCY * task, DELEGATOR, task, { type: 'DELEGATE' });
-      for (const planned of this.planned) this.plan(task, planned);
+      for (const planned of this.planned) {
+        const drawn = this.faults.plan(task, planned);
+        if (drawn !== undefined) this.push(drawn.at, planned.side, task, drawn.event);
+      }
     }
-  }
-
-  /** Something that comes once, at some moment of the fault window, or not at all. */
-  private plan(task: number, { fault, side, events, spread }: Planned): void {
-    const site = siteOf(task, 'people');
-    if (!this.strikes(site, fault)) return;
-    /** Nothing planned happens before the first call usually ends. */
-    const at = CALL + this.some('delays', site) + this.choices.pick(site, 8) * spread;
-    const event = events[events.length === 1 ? 0 : this.choices.pick(site, events.length)];
-    if (event !== undefined) this.push(at, side, task, event);
-  }
-
-  /** Whether a fault of this class happens here; the faults sit at the top of a menu, so that lowering a choice is benign. */
-  private strikes(site: number, fault: keyof DelegationFaults): boolean {
-    const weight = this.scenario.faults[fault];
-    const isOn = (this.on & (1 << DELEGATION_FAULT_CLASSES.indexOf(fault))) !== 0;
-    return weight > 0 && isOn && this.now < this.scenario.faultWindow && this.choices.pick(site, MENU) >= MENU - weight;
-  }
-
-  private some(durations: 'delays' | 'outages', site: number): number {
-    const all = this.scenario[durations];
-    return all[this.choices.pick(site, all.length)] as number;
   }
 
   // ---- queue -----------------------------------------------------------------------------------------------------------
@@ -210,19 +209,20 @@ export class DelegationSimulator implements Simulation {
   /** What comes by itself: it finds a party down, unless it is the world's. */
   private arrives(side: Side, task: number, event: number): void {
     const table = this.tables[side];
-    const { own, isOfTheWorld, canGetLost } = this.arrivals[side][event] as Arrival;
+    const { own, isOfTheWorld, canGetLost, fault } = this.arrivals[side][event] as Arrival;
     if (own >= 0) this.coming[task * BY_ITSELF.length + own] = 0;
     if (this.down[side] && !isOfTheWorld) {
       this.expect(side, task);
       return;
     }
     /** A repeated question brings it back. */
-    if (canGetLost && this.strikes(siteOf(task, 'work'), 'loss')) {
+    if (canGetLost && this.faults.strikes(siteOf(task, 'work'), 'loss')) {
       this.fault(`${table.events[event]?.type} lost`, task);
       return;
     }
     const number = side === ORGANIZATION ? this.asTheWorldHasIt(task, event) : event;
     if (table.ignored[table.row(this.states[side][task] as number, number)] === 1) return;
+    if (fault !== undefined) this.faults.count(fault);
     this.narrateEvent(side, task, number, 'at the');
     this.step(side, task, number);
   }
@@ -232,9 +232,9 @@ export class DelegationSimulator implements Simulation {
     const meant = this.tables[ORGANIZATION].events[event] as OrganizationEvent;
     const site = siteOf(task, 'work');
     const idle = withoutEffect(meant);
-    if (idle !== undefined) return this.strikes(site, 'idleCall') ? this.eventOf(ORGANIZATION, idle) : event;
+    if (idle !== undefined) return this.faults.strikes(site, 'idleCall') ? this.eventOf(ORGANIZATION, idle) : event;
     const others = resisted(meant);
-    if (others.length === 0 || !this.strikes(site, 'refusal')) return event;
+    if (others.length === 0 || !this.faults.strikes(site, 'refusal')) return event;
     return this.eventOf(
       ORGANIZATION,
       others[others.length === 1 ? 0 : this.choices.pick(site, others.length)] as OrganizationEvent,
@@ -253,10 +253,10 @@ export class DelegationSimulator implements Simulation {
 
   private maybeCrash(side: Side): void {
     const site = 1 + side;
-    if (!this.strikes(site, side === DELEGATOR ? 'delegatorCrash' : 'organizationCrash')) return;
+    if (!this.faults.strikes(site, side === DELEGATOR ? 'delegatorCrash' : 'organizationCrash')) return;
     this.down[side] = true;
     this.fault(`${ROLES[side]} is down`);
-    this.queue.push(this.now + this.some('outages', site), RESTART, side, 0, this.listener.seen - 1);
+    this.queue.push(this.now + this.faults.duration('outages', site), RESTART, side, 0, this.listener.seen - 1);
   }
 
   private restart(side: Side): void {
@@ -283,6 +283,8 @@ export class DelegationSimulator implements Simulation {
     switch (output.type) {
       case 'observe':
         this.say(ROLES[side], output.observation, task);
+        if (output.observation.type === 'task.status' && this.faults.answersLate(task, this.compiled.delegation))
+          this.push(LATENCY / 2, ORGANIZATION, task, { type: 'ANSWER.late' });
         return;
       case 'send':
         this.send(side, task, output.message as unknown as DelegationMessage);
@@ -316,7 +318,7 @@ export class DelegationSimulator implements Simulation {
       if (!this.wouldTake(side, task, event) || (first >= 0 && this.wouldTake(side, task, first))) continue;
       this.coming[place] = 1;
       const site = siteOf(task, 'work');
-      const late = this.strikes(site, 'delay') ? this.some('delays', site) : 0;
+      const late = this.faults.delay(site, 0);
       this.queue.push(this.now + after + late, STIMULUS, task * 2 + side, event, this.listener.seen - 1);
     }
   }
@@ -330,26 +332,22 @@ export class DelegationSimulator implements Simulation {
     const to: Side = from === DELEGATOR ? ORGANIZATION : DELEGATOR;
     const site = siteOf(task, to === DELEGATOR ? 'to delegator' : 'to organization');
     if (this.now < this.cutOffUntil || this.now >= this.goneFrom) return;
-    if (this.strikes(site, 'partition')) {
-      this.cutOffUntil = this.now + this.some('outages', site);
+    if (this.faults.strikes(site, 'partition')) {
+      this.cutOffUntil = this.now + this.faults.duration('outages', site);
       this.fault('neither side reaches the other');
       return;
     }
-    if (this.strikes(site, 'loss')) {
+    if (this.faults.strikes(site, 'loss')) {
       this.fault(`${message.type} lost`, task);
       return;
     }
     const event = this.compiled.heardAs(to === DELEGATOR ? 'delegator' : 'organization', message);
-    this.post(to, task, event, this.latency(site));
-    if (this.strikes(site, 'duplication')) {
+    this.post(to, task, event, this.faults.delay(site, LATENCY));
+    if (this.faults.strikes(site, 'duplication')) {
       this.fault(`${message.type} repeated`, task);
-      this.post(to, task, event, LATENCY + this.some('delays', site));
+      this.post(to, task, event, LATENCY + this.faults.duration('delays', site));
     }
     this.misroute(task, message, site);
-  }
-
-  private latency(site: number): number {
-    return this.strikes(site, 'delay') ? this.some('delays', site) : LATENCY;
   }
 
   private post(to: Side, task: number, event: number, after: number): void {
@@ -361,9 +359,9 @@ export class DelegationSimulator implements Simulation {
     const { tasks } = this.scenario;
     if (message.type !== 'EVIDENCE' || tasks === 1) return;
     if (message.says !== 'reversed' && message.says !== 'nothing') return;
-    if (!this.strikes(site, 'forgery')) return;
+    if (!this.faults.strikes(site, 'forgery')) return;
     const event = this.eventOf(DELEGATOR, { ...message, flaw: 'other task' });
-    this.post(DELEGATOR, (task + 1) % tasks, event, this.latency(site));
+    this.post(DELEGATOR, (task + 1) % tasks, event, this.faults.delay(site, LATENCY));
   }
 
   // ---- observations ----------------------------------------------------------------------------------------------------
@@ -391,8 +389,7 @@ export class DelegationSimulator implements Simulation {
   }
 
   private sayLetter(letter: number, task: number): void {
-    const { listener } = this;
-    listener.hears(letter, task, -1, this.now, this.cause);
-    this.cause = listener.seen - 1;
+    this.listener.hears(letter, task, -1, this.now, this.cause);
+    this.cause = this.listener.seen - 1;
   }
 }

@@ -14,11 +14,11 @@ import { judgementFor, type Property } from '../../../properties/property.ts';
 import { DELEGATION_PROPERTIES } from '../../../properties/registry.ts';
 import type { Migration, SystemKind } from '../../run/kind.ts';
 import type { Recorder } from '../../run/recorder.ts';
-import type { System } from '../../system.ts';
-import { canComeUpIn } from './can-come-up.ts';
+import { type CampaignFault, faultUse, type System } from '../../system.ts';
+import { canComeUpIn, canStrikeIn } from './can-come-up.ts';
 import { CompiledDelegation } from './compiled-delegation.ts';
 import type { Delegation } from './delegation.ts';
-import { type DelegationScenario, delegationScenarioSchema } from './scenario.ts';
+import { DELEGATION_FAULT_CLASSES, type DelegationScenario, delegationScenarioSchema } from './scenario.ts';
 import { DelegationSimulator } from './simulator.ts';
 
 const FAILURE_FILE = { format: 'composite-finality/task-failure', version: 2 } as const;
@@ -118,6 +118,13 @@ export class DelegationSystem implements System<Delegation, DelegationScenario> 
 
   nameOf({ taskId }: Delegation): string {
     return taskId;
+  }
+
+  faults(delegation: Delegation, scenarios: readonly DelegationScenario[]): readonly CampaignFault[] {
+    return DELEGATION_FAULT_CLASSES.map((fault) => ({
+      name: fault.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`),
+      use: faultUse(scenarios, ({ faults }) => faults[fault], canStrikeIn(fault, delegation)),
+    }));
   }
 
   witnesses(): readonly [] {

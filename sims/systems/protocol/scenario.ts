@@ -14,6 +14,11 @@ export const protocolScenarioSchema = z.strictObject({
     /** A mishap of the definition comes, at some moment. */
     mishap: weight,
   }),
+  /**
+   * Mishaps strike where they are enabled, timers race with messages, and a message may be repeated many times. Absent in what earlier
+   * releases stored: there a mishap comes at a time that is drawn in advance, and their tapes keep that meaning.
+   */
+  whereEnabled: z.literal(true).optional(),
   delays: z.array(z.int().min(1).max(100_000)).min(1).max(16),
   maximumEvents: z.int().min(10).max(1_000_000),
 });
@@ -24,14 +29,15 @@ const NONE: ProtocolFaults = { delay: 0, loss: 0, duplication: 0, mishap: 0 };
 const scenario = (name: string, faults: Partial<ProtocolFaults>): ProtocolScenario => ({
   name,
   faults: { ...NONE, ...faults },
+  whereEnabled: true,
   delays: [5, 15, 40, 100, 250, 600],
   maximumEvents: 2_000,
 });
 
 export const PROTOCOL_SCENARIOS: readonly ProtocolScenario[] = [
   scenario('calm', {}),
-  scenario('mishaps', { delay: 16, mishap: 16 }),
-  scenario('bad-network', { delay: 24, loss: 8, duplication: 12, mishap: 8 }),
+  scenario('mishaps', { delay: 16, mishap: 32 }),
+  scenario('bad-network', { delay: 24, loss: 8, duplication: 16, mishap: 16 }),
 ];
 
 /** `main`: all of them; `none`: nothing goes wrong; or one by its name. */

@@ -12,12 +12,13 @@ import type { Recorder } from '../../run/recorder.ts';
 import type { Standing } from '../../run/standing.ts';
 import { Counters, type RunOutcome, type Simulation } from '../../system.ts';
 import { type CompiledProtocol, participantName } from './compiled-protocol.ts';
+import { MishapCountdowns, NETWORK_FAULTS } from './faults.ts';
 import type { ProtocolFaults, ProtocolScenario } from './scenario.ts';
 
 /** How long a message takes, and how soon something happens by itself if its definition does not say, in ms. */
 const LATENCY = 10;
 const SOON = 20;
-/** Eighths of the time within which a mishap comes. */
+/** Without `whereEnabled`: eighths of the time within which a mishap comes. */
 const SPREAD = 15;
 
 const MESSAGE = 0;
@@ -54,6 +55,14 @@ export class ProtocolSimulator implements Simulation {
   private readonly coming: Uint8Array;
   /** Per party and timer: which of its starts counts; 0 while it is off. */
   private readonly armed: Int32Array;
+  /** Like `coming` and `armed`: the time on the clock at which it is due. */
+  private readonly eventsDue: Float64Array;
+  private readonly timersDue: Float64Array;
+  /** Each mishap with each party that it can strike. */
+  private readonly slots: readonly { readonly party: number; readonly index: number }[];
+  private readonly countdowns: MishapCountdowns;
+  /** How far the clock has jumped ahead of the queue. */
+  private skipped = 0;
   private starts = 0;
   private choices: Choices = { pick: () => 0 };
   private now = 0;
@@ -87,6 +96,15 @@ export class ProtocolSimulator implements Simulation {
     this.timers = Object.keys(timers);
     this.coming = new Uint8Array(this.parties.length * events.length);
     this.armed = new Int32Array(this.parties.length * this.timers.length);
+    this.eventsDue = new Float64Array(this.coming.length);
+    this.timersDue = new Float64Array(this.armed.length);
+    this.slots = this.parties.flatMap(({ part }, party) =>
+      mishaps.flatMap(({ to }, mishap) => (to === part ? [{ party, index: events.length + mishap }] : [])),
+    );
+    this.countdowns = new MishapCountdowns(
+      this.slots.map(({ party }) => party * 2),
+      scenario.faults.mishap,
+    );
   }
 
   run(choices: Choices): RunOutcome {
@@ -97,13 +115,18 @@ export class ProtocolSimulator implements Simulation {
         quiet = false;
         break;
       }
-      this.now = this.queue.time;
+      const before = this.taken;
+      this.now = this.queue.time + this.skipped;
       this.cause = this.queue.cause[slot] as number;
       this.dispatch(this.queue.kind[slot] as number, this.queue.a[slot] as number, this.queue.b[slot] as number);
+      if (this.taken > before) this.offerMishaps();
       this.expect();
     }
     this.narrator?.stimulus(this.now, 'end of run');
     if (quiet) this.say(this.compiled.letter('engine', { type: 'protocol.ended' }, false), -1);
+    else
+      for (const property of this.compiled.aboutTheEnd)
+        this.counters.unjudged[property] = (this.counters.unjudged[property] as number) + 1;
     const { violated, hash } = this.listener;
     return { violated, events: this.taken, quiet, hash };
   }
@@ -126,18 +149,30 @@ export class ProtocolSimulator implements Simulation {
     this.cause = -1;
     this.taken = 0;
     this.starts = 0;
+    this.skipped = 0;
     this.narrator?.stimulus(0, 'the protocol begins');
     this.say(this.compiled.begun(this.participants), -1);
-    for (const party of this.parties.keys()) this.planMishaps(party);
+    if (this.scenario.whereEnabled) this.countdowns.reset(choices);
+    else this.planMishaps();
+    this.offerMishaps();
     this.expect();
   }
 
-  /** Each mishap comes at some moment, or not at all. */
-  private planMishaps(party: number): void {
-    for (const [index, { to }] of this.happenings.entries()) {
-      if (index < this.events.length || to !== this.parties[party]?.part || !this.strikes(party * 2, 'mishap'))
-        continue;
-      this.push(1 + this.choices.pick(party * 2, 8) * SPREAD, HAPPENING, party, index);
+  /** Without `whereEnabled`, each mishap comes at some time or not at all, whether or not its chart then takes it. */
+  private planMishaps(): void {
+    for (const { party, index } of this.slots)
+      if (this.strikes(party * 2, 'mishap'))
+        this.push(1 + this.choices.pick(party * 2, 8) * SPREAD, HAPPENING, party, index);
+  }
+
+  /** After each step every enabled mishap may strike. A strike is a step too, so they are then offered again. */
+  private offerMishaps(): void {
+    for (let slot = 0; this.scenario.whereEnabled && slot < this.slots.length && this.isInFaultWindow; slot++) {
+      const { party, index } = this.slots[slot] as (typeof this.slots)[number];
+      if (!this.countdowns.isPlanned(slot) || !this.canHappen(party, index) || !this.countdowns.strikes(slot)) continue;
+      this.cause = this.listener.seen - 1;
+      this.happen(party, index);
+      slot = -1;
     }
   }
 
@@ -148,7 +183,13 @@ export class ProtocolSimulator implements Simulation {
         const place = party * this.events.length + index;
         if (this.coming[place] === 1 || !this.canHappen(party, index)) continue;
         this.coming[place] = 1;
-        this.push(after + this.late(party * 2), HAPPENING, party, index);
+        this.eventsDue[place] = this.now + after;
+        this.push(
+          (after > SOON && this.overtakes(party * 2) ? 0 : after) + this.late(party * 2),
+          HAPPENING,
+          party,
+          index,
+        );
       }
     }
   }
@@ -198,7 +239,27 @@ export class ProtocolSimulator implements Simulation {
   /** Faults sit at the top of a menu, so that lowering a choice is benign. */
   private strikes(site: number, fault: keyof ProtocolFaults): boolean {
     const weight = this.scenario.faults[fault];
-    return weight > 0 && this.choices.pick(site, MENU) >= MENU - weight;
+    const isDrawn = weight > 0 && this.isInFaultWindow && this.choices.pick(site, MENU) >= MENU - weight;
+    if (isDrawn && fault !== 'mishap') this.counters.strike(NETWORK_FAULTS.indexOf(fault));
+    return isDrawn;
+  }
+
+  /** Faults end early enough for a correct protocol to come to its end. */
+  private get isInFaultWindow(): boolean {
+    return !this.scenario.whereEnabled || this.taken * 4 < this.scenario.maximumEvents;
+  }
+
+  /**
+   * Whether everything else is so slow that this timer or event comes first, however long it waits. It is then queued without its wait,
+   * and the clock jumps when it comes, so nothing happens before its time.
+   */
+  private overtakes(site: number): boolean {
+    return this.scenario.whereEnabled === true && this.strikes(site, 'delay');
+  }
+
+  private waitUntil(due: number): void {
+    this.skipped += Math.max(0, due - this.now);
+    this.now = Math.max(due, this.now);
   }
 
   private late(site: number): number {
@@ -207,7 +268,7 @@ export class ProtocolSimulator implements Simulation {
   }
 
   private push(after: number, kind: number, party: number, what: number): void {
-    this.queue.push(this.now + after, kind, party, what, this.listener.seen - 1);
+    this.queue.push(this.now - this.skipped + after, kind, party, what, this.listener.seen - 1);
   }
 
   private dispatch(kind: number, party: number, what: number): void {
@@ -218,10 +279,11 @@ export class ProtocolSimulator implements Simulation {
         this.step(party, what);
         return;
       case HAPPENING: {
-        if (what < this.events.length) this.coming[party * this.events.length + what] = 0;
+        const place = what < this.events.length ? party * this.events.length + what : -1;
+        if (place >= 0) this.coming[place] = 0;
         if (!this.canHappen(party, what)) return;
-        this.narrate(`${this.happenings[what]?.name}:`, party);
-        this.step(party, this.numbers[what] as number);
+        if (place >= 0) this.waitUntil(this.eventsDue[place] as number);
+        this.happen(party, what);
         return;
       }
       case TIMER: {
@@ -229,14 +291,24 @@ export class ProtocolSimulator implements Simulation {
         if (this.armed[timer] !== Math.floor(what / this.timers.length)) return;
         this.armed[timer] = 0;
         const name = this.timers[what % this.timers.length] as string;
+        const event = table.event({ type: `TIMER.${name}` });
+        const fault = NETWORK_FAULTS.length + this.compiled.protocol.mishaps.length + (what % this.timers.length);
+        if (!this.ignores(party, event)) this.counters.strike(fault);
+        this.waitUntil(this.timersDue[timer] as number);
         this.narrate(`timer ${name} fires at`, party);
-        this.step(party, table.event({ type: `TIMER.${name}` }));
+        this.step(party, event);
         return;
       }
     }
   }
 
   // ---- machines --------------------------------------------------------------------------------------------------------
+
+  private happen(party: number, index: number): void {
+    if (index >= this.events.length) this.counters.strike(NETWORK_FAULTS.length + index - this.events.length);
+    this.narrate(`${this.happenings[index]?.name}:`, party);
+    this.step(party, this.numbers[index] as number);
+  }
 
   private step(party: number, event: number): void {
     const table = this.tableOf(party);
@@ -269,8 +341,11 @@ export class ProtocolSimulator implements Simulation {
         const index = this.timers.indexOf(output.timer);
         const timer = party * this.timers.length + index;
         this.armed[timer] = output.type === 'arm' ? ++this.starts : 0;
+        if (output.type === 'disarm') return;
         const after = this.compiled.protocol.timers[output.timer] ?? 0;
-        if (output.type === 'arm') this.push(after, TIMER, party, this.starts * this.timers.length + index);
+        this.timersDue[timer] = this.now + after;
+        const wait = this.overtakes(party * 2) ? this.late(party * 2) : after;
+        this.push(wait, TIMER, party, this.starts * this.timers.length + index);
         return;
       }
       default:
@@ -286,9 +361,10 @@ export class ProtocolSimulator implements Simulation {
       return;
     }
     this.push(LATENCY + this.late(site), MESSAGE, to, event);
-    if (!this.strikes(site, 'duplication')) return;
-    this.fault(`${message} repeated`);
-    this.push(LATENCY * 2 + this.late(site), MESSAGE, to, event);
+    for (let copy = 2; (copy === 2 || this.scenario.whereEnabled) && this.strikes(site, 'duplication'); copy++) {
+      this.fault(`${message} repeated`);
+      this.push(LATENCY * copy + this.late(site), MESSAGE, to, event);
+    }
   }
 
   // ---- observations ----------------------------------------------------------------------------------------------------

@@ -8,8 +8,9 @@ import { judgementFor, type Property } from '../../../properties/property.ts';
 import { protocolProperty } from '../../../properties/protocol/property.ts';
 import type { SystemKind } from '../../run/kind.ts';
 import type { Recorder } from '../../run/recorder.ts';
-import type { System } from '../../system.ts';
+import type { CampaignFault, System } from '../../system.ts';
 import { CompiledProtocol } from './compiled-protocol.ts';
+import { protocolFaults } from './faults.ts';
 import { type ProtocolScenario, protocolScenarioSchema } from './scenario.ts';
 import { ProtocolSimulator } from './simulator.ts';
 
@@ -89,6 +90,10 @@ export class ProtocolSystem implements System<Group, ProtocolScenario> {
 
   nameOf({ participants }: Group): string {
     return `${this.sent.protocol.name}, ${participants} participants`;
+  }
+
+  faults(_group: Group, scenarios: readonly ProtocolScenario[]): readonly CampaignFault[] {
+    return protocolFaults(this.sent.protocol, scenarios);
   }
 
   witnesses(): readonly [] {

@@ -27,6 +27,9 @@ export const SAGA_TIMES: Readonly<Record<string, number>> = {
   'the owner accepts what remains': 3_000,
 };
 
+/** The budgets of the faults that a correct orchestrator ignores in every state. */
+export const IGNORABLE: readonly (keyof SagaBounds)[] = ['breakers', 'migrations', 'releases'];
+
 export function spontaneousIn({ steps }: SagaPlan): readonly Spontaneous[] {
   const plan = (name: string, event: PlanEvent, budget?: keyof SagaBounds): Spontaneous => ({
     name,

@@ -11,13 +11,13 @@ import { judgementFor, type Property } from '../../../properties/property.ts';
 import { SAGA_PROPERTIES } from '../../../properties/registry.ts';
 import type { SystemKind } from '../../run/kind.ts';
 import type { Recorder } from '../../run/recorder.ts';
-import type { System } from '../../system.ts';
-import { type TimedScenario, timedScenarioSchema } from '../../timed/scenario.ts';
+import { type CampaignFault, faultUse, type System } from '../../system.ts';
+import { MESSAGE_FAULTS, type TimedScenario, timedScenarioSchema } from '../../timed/scenario.ts';
 import { type Timed, TimedSimulator, tablesOf } from '../../timed/simulator.ts';
 import { sagaAssembly } from './assembly.ts';
 import { SAGA_BOUNDS } from './bounds.ts';
 import { CompiledSaga } from './compiled-saga.ts';
-import { SAGA_TIMES } from './happenings.ts';
+import { IGNORABLE, SAGA_TIMES, spontaneousIn } from './happenings.ts';
 
 const FAILURE_FILE = { format: 'composite-finality/saga-failure', version: 1 } as const;
 
@@ -99,7 +99,10 @@ export class SagaSystem implements System<SagaPlan, TimedScenario> {
     const { judge, letters } = compiled;
     const names = { head: 'orchestrator', children: plan.steps.map(({ step }) => step), operator: 'owner' };
     const end = compiled.ended();
-    return new TimedSimulator({ assembly, tables, judge, letters, end, names, after: SAGA_TIMES }, scenario);
+    return new TimedSimulator(
+      { assembly, tables, judge, letters, end, names, after: SAGA_TIMES, ignorable: IGNORABLE },
+      scenario,
+    );
   }
 
   trace(recorder: Recorder, plan: SagaPlan, end = recorder.letters.length): readonly Observation[] {
@@ -128,6 +131,21 @@ export class SagaSystem implements System<SagaPlan, TimedScenario> {
 
   nameOf({ workflow }: SagaPlan): string {
     return workflow;
+  }
+
+  faults(plan: SagaPlan, scenarios: readonly TimedScenario[]): readonly CampaignFault[] {
+    return [
+      ...MESSAGE_FAULTS.map((fault) => ({
+        name: fault === 'fate' ? 'a provider refuses, or acts late' : fault,
+        use: faultUse(scenarios, ({ faults }) => faults[fault]),
+      })),
+      ...spontaneousIn(plan)
+        .filter(({ budget }) => budget !== undefined)
+        .map(({ name }) => ({
+          name,
+          use: faultUse(scenarios, ({ faults }) => faults.mishap),
+        })),
+    ];
   }
 
   witnesses(): readonly [] {

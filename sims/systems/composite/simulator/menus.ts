@@ -68,6 +68,9 @@ export function meaningOf(menu: Menu, choice: number, on: number): number {
 
 const bitOf = (name: keyof Faults): number => 1 << FAULT_CLASSES.indexOf(name);
 
+/** The only class that has an effect on the way back from the log. */
+export const LOG_DELAY = bitOf('logDelay');
+
 /** The classes with a weight, one bit each in the order of FAULT_CLASSES. */
 export function classesOf(scenario: Scenario): number {
   return FAULT_CLASSES.reduce((mask, name) => (scenario.faults[name] > 0 ? mask | bitOf(name) : mask), 0);

@@ -37,7 +37,8 @@ export interface Engine {
   enoughPromised(composite: number): boolean;
 }
 
-export function applyPoke(engine: Engine, poke: Poke, site: number): void {
+/** False if the fault did not strike, because its target is down or the draft has no such act. */
+export function applyPoke(engine: Engine, poke: Poke, site: number): boolean {
   const { n, choices, wiring, letters } = engine;
   const c = engine.composites === 1 ? 0 : choices.pick(site, engine.composites);
   engine.narrator?.stimulus(engine.now, POKE_WORDS[poke]);
@@ -45,9 +46,9 @@ export function applyPoke(engine: Engine, poke: Poke, site: number): void {
     case 'attack': {
       const choice = choices.pick(site, 2 * n);
       const child = choice >> 1;
-      if (engine.isChildUp(child))
-        engine.stepChild(c * n + child, (choice & 1) === 0 ? wiring.childUndo : wiring.childEffectChanged);
-      return;
+      if (!engine.isChildUp(child)) return false;
+      engine.stepChild(c * n + child, (choice & 1) === 0 ? wiring.childUndo : wiring.childEffectChanged);
+      return true;
     }
     case 'revocation': {
       const child = choices.pick(site, n + 1) - 1;
@@ -57,38 +58,39 @@ export function applyPoke(engine: Engine, poke: Poke, site: number): void {
         engine.childRevoked[c * n + child] = 1;
         if (engine.isChildUp(child)) engine.stepChild(c * n + child, wiring.childRevoked);
       }
-      return;
+      return true;
     }
     case 'stop': {
       const child = choices.pick(site, engine.preparing);
-      if (!engine.isChildUp(child)) return;
+      if (!engine.isChildUp(child)) return false;
       engine.stopped[c] = 1;
       engine.emit(letters.stopped, c, child);
       engine.stepChild(c * n + child, wiring.childStop);
-      return;
+      return true;
     }
     case 'operator': {
       engine.operatorTarget = choices.pick(site, engine.preparing);
       const commits = engine.enoughPromised(c) && choices.pick(site, 2) === 1;
       engine.stepOperator(c, commits ? wiring.interveneCommit : wiring.interveneAbort);
-      return;
+      return true;
     }
     case 'impatience': {
       const child = choices.pick(site, n);
-      if (engine.isChildUp(child)) engine.stepChild(c * n + child, wiring.childImpatient);
-      return;
+      if (!engine.isChildUp(child)) return false;
+      engine.stepChild(c * n + child, wiring.childImpatient);
+      return true;
     }
     case 'rogue':
-      actAsRogue(engine, c, site);
-      return;
+      return actAsRogue(engine, c, site);
     case 'logRestart':
       for (let each = 0; each < engine.composites; each++) {
         engine.emit(letters.logCrashed, each, -1);
         engine.stepLog(each, wiring.logCrash);
       }
-      return;
+      return true;
     case 'collect':
       engine.stepLog(c, wiring.logCollect);
+      return true;
   }
 }
 
@@ -104,10 +106,11 @@ function revokeCompositeHandle(engine: Engine, c: number): void {
 }
 
 /** Only for drafts with a rogue coordinator; the machine of an honest one has no such events. */
-function actAsRogue(engine: Engine, c: number, site: number): void {
+function actAsRogue(engine: Engine, c: number, site: number): boolean {
   const { n, wiring } = engine;
   const choice = engine.choices.pick(site, 3 * n + 2 + ROGUE_RECEIPTS.length);
-  if (engine.compiled.draft.rules.coordinator !== 'rogue' || !engine.isUp(0)) return;
+  if (engine.compiled.draft.rules.coordinator !== 'rogue' || !engine.isUp(0)) return false;
   if (choice < 3 * n) engine.stepLeg(c * n + (choice % n), wiring.legRogue[Math.floor(choice / n)] as number);
   else engine.stepHead(c, wiring.headRogue[choice - 3 * n] as number);
+  return true;
 }

@@ -443,7 +443,8 @@ export class Simulator implements Engine, Simulation {
         return;
       case POKE: {
         this.events++;
-        applyPoke(this, menu.POKES[a] as Poke, this.site.poke + a);
+        const poke = menu.POKES[a] as Poke;
+        if (applyPoke(this, poke, this.site.poke + a)) this.counters.strike(FAULT_CLASSES.indexOf(poke));
         this.nextPoke(a);
         return;
       }
@@ -497,8 +498,11 @@ export class Simulator implements Engine, Simulation {
       delivered = this.prepareAt(index, child);
       if (event === PREPARE_RETRY && delivered === this.wiring.prepareOk) delivered = this.wiring.prepareAgain;
     } else if (this.wiring.refusable[event] !== undefined && this.inWindow) {
-      const meaning = this.pick(this.menus.prepare, this.site.prepare + child);
-      if (meaning === menu.REFUSE_ACT) delivered = this.wiring.refusable[event] as number;
+      const meaning = this.pick(this.menus.prepare, this.site.prepare + child, 0);
+      if (meaning === menu.REFUSE_ACT) {
+        this.counters.strike(FAULT_CLASSES.indexOf('refusal'));
+        delivered = this.wiring.refusable[event] as number;
+      }
     }
     const attempted = event === this.wiring.attempt || event === this.wiring.attemptAgain;
     if (attempted && !this.mayAttempt(index, child)) delivered = this.wiring.attemptRefused;
@@ -561,8 +565,13 @@ export class Simulator implements Engine, Simulation {
     return false;
   }
 
-  pick(of: menu.Menu, site: number): number {
-    return (of.any & this.on) === 0 ? menu.BENIGN : menu.meaningOf(of, this.choices.pick(site, MENU), this.on);
+  /** `effective`: the fault classes that the caller carries out, and that are therefore counted. */
+  pick(of: menu.Menu, site: number, effective: number = this.on): number {
+    if ((of.any & this.on) === 0) return menu.BENIGN;
+    const choice = this.choices.pick(site, MENU);
+    const struck = (of.classes[choice] as number) & this.on & effective;
+    if (struck !== 0) this.counters.strike(31 - Math.clz32(struck));
+    return menu.meaningOf(of, choice, this.on);
   }
 
   // ---- machines -------------------------------------------------------------------------------------------------------
@@ -915,7 +924,7 @@ export class Simulator implements Engine, Simulation {
   /** Only for a log that reads first and writes later (M-44): other parties may read in between. */
   private writeLater(instance: number, packed: number): void {
     const party = this.partyOf(instance);
-    const meaning = this.inWindow ? this.pick(this.menus.access, this.site.log + party) : menu.BENIGN;
+    const meaning = this.inWindow ? this.pick(this.menus.access, this.site.log + party, menu.LOG_DELAY) : menu.BENIGN;
     this.queue.push(this.now + this.timing.base + this.latencyOf(meaning), LOG_WRITE, instance, packed, this.obs - 1);
   }
 
@@ -931,7 +940,9 @@ export class Simulator implements Engine, Simulation {
   }
 
   private sendReply(instance: number, packed: number, reply: number): void {
-    const back = this.inWindow ? this.pick(this.menus.access, this.site.log + this.partyOf(instance)) : menu.BENIGN;
+    const back = this.inWindow
+      ? this.pick(this.menus.access, this.site.log + this.partyOf(instance), menu.LOG_DELAY)
+      : menu.BENIGN;
     const answered = (Math.floor(packed / 128) * 128 + reply) as number;
     this.queue.push(this.now + this.latencyOf(back), LOG_REPLY, instance, answered, this.obs - 1);
   }

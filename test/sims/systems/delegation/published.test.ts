@@ -42,7 +42,7 @@ describe('runs of delegated tasks', () => {
   it('have the same bytes everywhere', () => {
     const bytes = runs.flatMap(({ played }) => traceLines(system.draft, played.trace)).join('\n');
     expect(createHash('sha256').update(bytes).digest('hex')).toMatchInlineSnapshot(
-      `"aa4ea6b413119e60fb693d5717565de911a4d77fb74bdb8a8333d8a3c7238f2d"`,
+      `"11b539c7f33cd8c6ef23ed888d7ef98bb044a4d0c7f35e54e6728c5d069416ee"`,
     );
   });
 
