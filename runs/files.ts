@@ -46,6 +46,20 @@ export function readBytes(path: string, limit: number = LIMITS.documentBytes): P
   }
 }
 
+/** A file of any size, piece by piece; each chunk is valid until the next one is taken. Throws what the system throws. */
+export function* chunksOf(path: string): Generator<Buffer> {
+  const known = readOnce.get(path);
+  if (known?.ok === true) return yield Buffer.from(known.value);
+  const descriptor = openSync(path, 'r');
+  try {
+    const chunk = Buffer.allocUnsafe(256 * 1024);
+    for (let count = readWaiting(descriptor, chunk); count > 0; count = readWaiting(descriptor, chunk))
+      yield chunk.subarray(0, count);
+  } finally {
+    closeSync(descriptor);
+  }
+}
+
 const tooLarge = (limit: number): Parsed<Uint8Array> =>
   refused('', `the file is larger than ${limit} bytes`, 'split it; nothing was read into the harness');
 

@@ -8,7 +8,7 @@ import { isJsonObject, type JsonObject, type JsonValue } from '../json/canonical
 import { problemsOf } from '../json/schema-problems.ts';
 import { parseJson, strictText } from '../json/strict-json.ts';
 import { utf8Of } from './encoding.ts';
-import { type Expected, otherFormatProblem } from './other-formats.ts';
+import { declaredKind, type Expected, otherFormatProblem } from './other-formats.ts';
 import { parseYaml } from './yaml.ts';
 
 export interface DocumentKind<T> extends Expected {
@@ -30,16 +30,30 @@ export function readDocument<T>(file: Uint8Array, kind: DocumentKind<T>): Parsed
   const { maxBytes = LIMITS.documentBytes } = kind;
   const bytes = utf8Of(file, maxBytes);
   if (!bytes.ok) return bytes;
-  const document = isJson(bytes.value) ? fromJson(bytes.value, maxBytes, kind) : fromYaml(bytes.value, kind);
+  const inner = withoutFence(bytes.value);
+  const document = isJson(inner) ? fromJson(inner, maxBytes, kind) : fromYaml(inner, kind);
   const other = document.ok ? undefined : otherFormatProblem(bytes.value, kind);
   return other === undefined ? document : { ok: false, problems: [other] };
 }
 
 /** The end of the `format` of a document of ours, such as `workflow`. */
 export function formatOf(file: Uint8Array, maxBytes: number = LIMITS.documentBytes): string | undefined {
-  const document = readDocument(file, { name: 'document', maxBytes, read: parsed });
-  const format = document.ok && isJsonObject(document.value) ? document.value.format : undefined;
+  const bytes = utf8Of(file, maxBytes);
+  if (!bytes.ok) return undefined;
+  const document = readDocument(bytes.value, { name: 'document', maxBytes, read: parsed });
+  if (!document.ok) return declaredKind(bytes.value);
+  const format = isJsonObject(document.value) ? document.value.format : undefined;
   return typeof format === 'string' ? /^composite-finality\/(.+)$/.exec(format)?.[1] : undefined;
+}
+
+/** A text that was copied from Markdown with its code fence. The first line break stays, so that lines keep their numbers. */
+function withoutFence(bytes: Uint8Array): Uint8Array {
+  if (bytes[0] !== 0x60) return bytes;
+  const decoded = (part: Uint8Array) => new TextDecoder().decode(part);
+  const [start, end] = [bytes.indexOf(0x0a), bytes.lastIndexOf(0x0a, bytes.lastIndexOf(0x60))];
+  const isFenced =
+    /^```\w*\s*$/.test(decoded(bytes.subarray(0, start))) && decoded(bytes.subarray(end)).trim() === '```';
+  return isFenced ? bytes.subarray(start, end) : bytes;
 }
 
 /** JSON begins with a bracket or one of its comments; an empty file gets the message of JSON. */
@@ -61,7 +75,7 @@ function fromYaml<T>(bytes: Uint8Array, { read, name }: DocumentKind<T>): Parsed
       'Save it as JSON.',
     );
   const text = strictText(bytes);
-  const yaml = text.ok ? parseYaml(text.value) : text;
+  const yaml = text.ok ? parseYaml(text.value.replace(/\r(?!\n)/g, '\n')) : text;
   if (!yaml.ok) return yaml;
   const { value, lines } = yaml.value;
   if (!isJsonObject(value))

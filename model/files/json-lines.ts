@@ -22,6 +22,7 @@ export type JsonLine =
 
 const [TAB, LF, CR, SPACE, QUOTE, HASH, STAR, COMMA, SLASH] = [0x09, 0x0a, 0x0d, 0x20, 0x22, 0x23, 0x2a, 0x2c, 0x2f];
 const [OPEN_ARRAY, BACKSLASH, CLOSE_ARRAY, OPEN_OBJECT, CLOSE_OBJECT] = [0x5b, 0x5c, 0x5d, 0x7b, 0x7d];
+const BACKTICK = 0x60;
 const isSpace = (byte: number): boolean => byte === SPACE || byte === LF || byte === CR || byte === TAB;
 
 /** `text`: a line that does not begin with a bracket. `skipped`: the rest of a damaged line, or a comment. */
@@ -143,7 +144,8 @@ export class JsonLines {
   /** A byte between objects that is not white space. */
   private begin(byte: number): void {
     if (byte === COMMA || byte === SLASH) return;
-    if (byte === HASH) this.mode = 'skipped';
+    /** A comment, or the fence of a text that was copied from Markdown. */
+    if (byte === HASH || byte === BACKTICK) this.mode = 'skipped';
     else if (byte === OPEN_ARRAY && this.array === 'possible') this.array = 'open';
     else if (byte === CLOSE_ARRAY && this.array === 'open') this.array = 'possible';
     else {

@@ -64,7 +64,7 @@ const FORMATS: readonly Format[] = [
   ['a SARIF report', [/sarif/i, key('runs')], 'Give the record of the run, from .finality/runs or --events.'],
   [
     'a log with a prefix before the JSON of each line',
-    [/^(?![\s{"#/]|\[\s*[{\]\n\r])[^\n{]{1,300}\{ ?"[^\n]*\}\s*$/m, /^(?!\s*\[?\s*\{)/],
+    [/^(?![\s{"#/]|\[\s*[{\]\n\r])[^\n{]{1,300}\{ ?"[^\n]*\}\s*$/m, /^(?!\s*(?:\[\s*)?\{)/],
     `Remove the prefix, for example with sed -n 's/^[^{]*{/{/p', and give the result.`,
   ],
   [
@@ -94,17 +94,22 @@ export interface Expected {
   readonly kind?: RegExp;
 }
 
-const OUR_FORMAT = /^(?:\s*\[?\s*\{[^{}]*?"|(?:[^{]*\n)?)format"?: *["']?composite-finality\/([a-z-]+)/;
+const OUR_FORMAT = /^(?:\s*(?:\[\s*)?\{[^{}]*?"|(?:[^{]*\n)?)format"?: *["']?composite-finality\/([a-z-]+)/;
+
+const textOfHead = (head: Uint8Array): string => new TextDecoder().decode(head.subarray(0, HEAD_BYTES));
+
+/** The end of the `format` with which a file of ours begins, also if it is damaged further on. */
+export const declaredKind = (head: Uint8Array): string | undefined => OUR_FORMAT.exec(textOfHead(head))?.[1];
 
 /** Undefined if the file seems to be of the expected kind, or of no known one. */
 export function otherFormatProblem(head: Uint8Array, expected: Expected): InputProblem | undefined {
-  const text = new TextDecoder().decode(head.subarray(0, HEAD_BYTES));
+  const text = textOfHead(head);
   const problem = (name: string, remedy: string) => ({
     pointer: '',
     reason: `It is ${name}: this is no ${expected.name}.`,
     remedy,
   });
-  const [, kind] = OUR_FORMAT.exec(text) ?? [];
+  const kind = declaredKind(head);
   if (kind !== undefined) {
     const ours = expected.kind?.test(kind) === true ? undefined : OURS.find(([each]) => each.test(kind));
     return ours && problem(ours[1], `Give it to ${ours[2]}.`);

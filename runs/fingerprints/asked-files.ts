@@ -4,7 +4,7 @@ import { existsSync, realpathSync } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { actDigest } from '../../model/composite/digest.ts';
 import type { AskedFile, OtherFiles, RunRecord, Since } from '../../reports/index.ts';
-import { namesIn, readBytes } from '../files.ts';
+import { chunksOf, isDocumentName, namesIn, readBytes } from '../files.ts';
 import { fileOfDraft } from '../inputs/drafts/draft-file.ts';
 import { RUNS } from '../store/run-folders.ts';
 import { VERSION } from '../version.ts';
@@ -21,7 +21,7 @@ interface OptionsWithFiles {
 /** Those of a draft, of scenarios and of schedules, where they are named by a file or a folder. */
 export function filesOfOptions({ draft = '', faults = '', corpus, schedule }: OptionsWithFiles): readonly string[] {
   const played = [corpus, schedule].filter((path) => path !== undefined);
-  return [...withMentioned(fileOfDraft(draft)), ...(faults.endsWith('.json') ? [faults] : []), ...played];
+  return [...withMentioned(fileOfDraft(draft)), ...(isDocumentName(faults) ? [faults] : []), ...played];
 }
 
 /** Where there are more files, only their folder is in the record, and a change in it cannot be told by a name. */
@@ -143,11 +143,19 @@ function isOurs(path: string): boolean {
 
 /** A text is the same with the line ends of another system; what holds a zero byte near its beginning is no text, as Git sees it. */
 function digestOfFile(path: string): string | undefined {
-  const bytes = readBytes(path, Number.MAX_SAFE_INTEGER);
-  if (!bytes.ok) return undefined;
-  const isText = !bytes.value.subarray(0, 8_000).includes(0);
-  const text = isText ? Buffer.from(bytes.value).toString('latin1').replaceAll('\r\n', '\n') : undefined;
-  return `sha256:${createHash('sha256')
-    .update(text === undefined ? bytes.value : Buffer.from(text, 'latin1'))
-    .digest('hex')}`;
+  const hash = createHash('sha256');
+  let isText: boolean | undefined;
+  /** A carriage return at the end of a chunk may belong to a line feed in the next one. */
+  let held = '';
+  try {
+    for (const chunk of chunksOf(path)) {
+      isText ??= !chunk.subarray(0, 8_000).includes(0);
+      const text = held + chunk.toString('latin1');
+      held = isText && text.endsWith('\r') ? '\r' : '';
+      hash.update(isText ? text.slice(0, text.length - held.length).replaceAll('\r\n', '\n') : text, 'latin1');
+    }
+  } catch {
+    return undefined;
+  }
+  return `sha256:${hash.update(held).digest('hex')}`;
 }

@@ -252,7 +252,7 @@ const isSame = (a: Entry, b: Entry): boolean =>
 
 function damageOf({ damage, problem, text }: Extract<JsonLine, { ok: false }>): Unread {
   const reason = {
-    syntax: problem.reason,
+    syntax: `${problem.reason} ${problem.remedy}`,
     encoding: `${problem.reason} ${problem.remedy}`,
     truncated: 'it is torn off',
     'too long': `it is longer than ${LIMITS.traceLineBytes} bytes`,

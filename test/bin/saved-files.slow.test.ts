@@ -37,7 +37,8 @@ test('a composite, a draft, a scenario, a failure, a record and a policy', () =>
   const other = finality(['sim', act, '--draft', draft, '--faults', faults, '--trace', '1']);
   expect([other.code, other.out], other.err).toEqual([0, clean.out]);
 
-  expect(finality(['sim', act, '--draft', 'reference+M-17', '--runs', '200', '--workers', '1']).code).toBe(1);
+  const workflow = saved('order', textOf('workflows/order-payment-shipment.workflow.json'));
+  expect(finality(['sim', workflow, '--draft', 'saga-reference+M-84', '--runs', '20', '--workers', '1']).code).toBe(1);
   const [failure = ''] = readdirSync(join(cwd, '.finality/failures')).filter((name) => name.endsWith('.json'));
   const replayed = finality([
     'replay',

@@ -31,6 +31,7 @@ export const LAYOUTS: Readonly<Record<string, (lines: readonly object[]) => stri
   'without the last line break': (lines) => lines.map((line) => JSON.stringify(line)).join('\n'),
   'with blank lines and comments': (lines) =>
     lines.map((line) => `\n# a {\n${JSON.stringify(line)} // b\n \n`).join(''),
+  'in a code fence': (lines) => ['```json', ...lines.map((line) => JSON.stringify(line)), '```'].join('\n'),
   'with commas': (lines) => lines.map((line) => `${JSON.stringify(line)},\n`).join(''),
   'a minified array': (lines) => JSON.stringify(lines),
   'a pretty array': (lines) => JSON.stringify(lines, null, '\t'),

@@ -51,6 +51,11 @@ law.prop([fc.uint8Array({ maxLength: 40 })], SEEDED)('any bytes are read or refu
   expect(result.ok || result.problems.every(({ remedy }) => remedy.length > 0)).toBe(true);
 });
 
+test('a code fence is no part of a document, and YAML may end its lines with CR', () => {
+  for (const text of ['```json\n{"a":1,"b":2}\n```\n', '```yaml\r\na: 1\r\nb: 2\r\n```', 'a: 1\rb: 2\r'])
+    expect(anyDocument(text)).toEqual(parsed({ a: 1, b: 2 }));
+});
+
 test('wire messages stay strict', () => {
   for (const text of ['{"a":1,}', '[1,]', '{} // a', '/* a */ 1']) expect(parseJson(Buffer.from(text)).ok).toBe(false);
 });
@@ -69,6 +74,11 @@ describe.each([
       expect(read(file)).toEqual(clean);
       expect(formatOf(file)).toBe(format);
     }
+  });
+
+  test('keeps its kind when it is damaged, so that its own reader says where', () => {
+    for (const text of [`${stringify(value)}\ta: 1`, example(name).slice(0, -5)])
+      expect(formatOf(Buffer.from(text))).toBe(format);
   });
 
   test('is named when another kind is expected', () => {

@@ -1,5 +1,5 @@
 /** Streams, records and keys from files that were saved again. */
-import { generateKeyPairSync } from 'node:crypto';
+import { createHash, generateKeyPairSync } from 'node:crypto';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -9,6 +9,7 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { readCardKey } from '../../../conformance/roles/agent/card-key.ts';
 import { LIMITS, parsed } from '../../../model/input.ts';
 import { runLines } from '../../../reports/run/index.ts';
+import { asked } from '../../../runs/fingerprints/asked-files.ts';
 import { streamInto } from '../../../runs/inputs/stream.ts';
 import { readRun } from '../../../runs/store/run-file.ts';
 import { commented, ENCODINGS, LAYOUTS, packedOnWindows } from '../../model/saved-forms.ts';
@@ -71,4 +72,15 @@ test('a card key is the same as PEM and as JWK, however it is saved', () => {
       const key = readCardKey(saved(encode(text)));
       expect(key.ok && key.value.equals(publicKey)).toBe(true);
     }
+});
+
+test('the digest of a large text does not depend on its line ends, wherever they fall in a chunk', () => {
+  const digests = ['\n', '\r\n'].map((end) => asked([saved(`${`a${end}`.repeat(300_000)}\r`)])[0]?.digest);
+  expect(digests).toEqual(
+    Array(2).fill(
+      `sha256:${createHash('sha256')
+        .update(`${'a\n'.repeat(300_000)}\r`)
+        .digest('hex')}`,
+    ),
+  );
 });
