@@ -75,6 +75,10 @@ package() {
   bash scripts/try-command.sh "$work"/composite-finality-*.tgz "$work/empty"
 }
 
+library_page() {
+  bash scripts/try-package.sh "$work"/composite-finality-*.tgz
+}
+
 # same_bytes MAJOR…: the installed package gives the committed traces on these versions of Node.
 same_bytes() {
   local major
