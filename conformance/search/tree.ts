@@ -1,0 +1,132 @@
+/**
+ * The tree of fault schedules. A schedule grows only at calls that its own run made after its last fault, so the tree is
+ * learnt from the program. Nothing here plays anything.
+ */
+import * as z from 'zod';
+import { SeededChoices } from '../../sims/run/choices.ts';
+import { FAULT_NAMES, type FaultName, type FaultSchedule, faultNameSchema, scheduleText } from './faults.ts';
+
+/** A moment of a run at which a fault can strike. */
+export interface Point {
+  /** The same in every run that gets this far. */
+  readonly id: string;
+  /** The same for all tries of one call. */
+  readonly call: string;
+  readonly faults: readonly FaultName[];
+}
+
+/** What the search needs to know of a run. A role adds what its report needs. */
+export interface Played {
+  readonly points: readonly Point[];
+  /** For each fault that struck, the index of its point. */
+  readonly struck: readonly number[];
+  /** Labels of what the run broke. Failures with one label are reported as one. */
+  readonly broken: readonly string[];
+  /** Why the run has no verdict; null if it has one. */
+  readonly unjudged: string | null;
+  /** How it ended. Equal in two runs that differ only in retries. */
+  readonly ending: string;
+  /** Every try and effect, without the faults. Equal in two runs that are expected to react alike to a further fault. */
+  readonly history: string;
+}
+
+export const playedSchema = z.object({
+  points: z.array(z.object({ id: z.string(), call: z.string(), faults: z.array(faultNameSchema) })),
+  struck: z.array(z.int().min(0)),
+  broken: z.array(z.string()),
+  unjudged: z.string().nullable(),
+  ending: z.string(),
+  history: z.string(),
+});
+
+export interface Node<Run extends Played = Played> {
+  readonly schedule: FaultSchedule;
+  readonly run: Run;
+}
+
+export const isReached = ({ schedule, run }: Node): boolean => run.struck.length === schedule.length;
+
+/** What follows a failure mostly follows from it, so a run that failed is not extended. */
+const canGrow = (node: Node): boolean => isReached(node) && node.run.broken.length === 0 && node.run.unjudged === null;
+
+const laterPoints = ({ run }: Node): readonly Point[] => run.points.slice((run.struck.at(-1) ?? -1) + 1);
+
+const extended = ({ schedule }: Node, { id, faults }: Point): FaultSchedule[] =>
+  faults.map((fault) => [...schedule, { at: id, fault }]);
+
+/** Every schedule with one more fault. */
+export const childrenOf = (node: Node): readonly FaultSchedule[] =>
+  canGrow(node) ? laterPoints(node).flatMap((point) => extended(node, point)) : [];
+
+/** The further faults that are kept at a call which the run without faults makes too. */
+const SHORT_MENU: readonly FaultName[] = ['deaf', 'down', 'refused', 'kill-after', 'overlap', 'restart'];
+
+const shapeOf = ({ points, ending }: Played): string =>
+  JSON.stringify([points.map(({ call }) => call).filter((call, index, all) => call !== all[index - 1]), ending]);
+
+/**
+ * The children of a level that three heuristics keep:
+ * 1. Behind a fault that a retry healed, only that retry gets another fault.
+ * 2. Of the faults at one call that led to the same history, only the first is extended.
+ * 3. Only calls that the run without faults never makes get every fault; the others get a short menu.
+ */
+export function prunedChildren(level: readonly Node[], root: Played): readonly FaultSchedule[] {
+  const usual = new Set(root.points.map(({ call }) => call));
+  const seen = new Set<string>();
+  return level.filter(canGrow).flatMap((node) => {
+    const { schedule, run } = node;
+    const twin = JSON.stringify([schedule.map(({ at }) => at), run.history]);
+    if (seen.has(twin)) return [];
+    seen.add(twin);
+    const hit = run.points[run.struck.at(-1) ?? -1]?.call;
+    const isHealed = shapeOf(run) === shapeOf(root);
+    return laterPoints(node)
+      .filter(({ call }) => !isHealed || call === hit)
+      .flatMap((point) => {
+        /** A definite "not now" for a retry says nothing about the try before it, which programs get wrong. */
+        const isKept = (fault: FaultName) =>
+          !usual.has(point.call) || SHORT_MENU.includes(fault) || (fault === 'throttled' && point.call === hit);
+        return extended(node, { ...point, faults: point.faults.filter(isKept) });
+      });
+  });
+}
+
+/** Calls that only a fault leads to come first, then the faults in the order of the vocabulary. */
+export function likeliestFirst(schedules: readonly FaultSchedule[], root: Played): readonly FaultSchedule[] {
+  const usual = new Set(root.points.map(({ call }) => call));
+  const rank = (schedule: FaultSchedule): number => {
+    const last = schedule.at(-1);
+    if (last === undefined) return 0;
+    const isUsual = usual.has(last.at.slice(0, last.at.lastIndexOf('#')));
+    return (isUsual ? FAULT_NAMES.length : 0) + FAULT_NAMES.indexOf(last.fault);
+  };
+  return schedules.toSorted((a, b) => rank(a) - rank(b));
+}
+
+/** A number that depends on the seed and the schedule alone, so that every machine deals and samples alike. */
+export const lotOf = (seed: string, schedule: FaultSchedule): number =>
+  new SeededChoices(`${seed}/${scheduleText(schedule)}`).pick(0, 2 ** 30);
+
+const shuffled = (seed: string, schedules: readonly FaultSchedule[]): readonly FaultSchedule[] =>
+  schedules
+    .map((schedule) => ({ schedule, lot: lotOf(seed, schedule) }))
+    .sort((a, b) => a.lot - b.lot)
+    .map(({ schedule }) => schedule);
+
+/**
+ * At most `count` children, spread evenly over the planned parents. A parent's share does not depend on the runs of the
+ * others, so a machine that has played only some parents draws the same children for them.
+ */
+export function sampledChildren(
+  planned: readonly FaultSchedule[],
+  level: readonly Node[],
+  count: number,
+  seed: string,
+): readonly FaultSchedule[] {
+  const nodes = new Map(level.map((node) => [scheduleText(node.schedule), node]));
+  return shuffled(seed, planned).flatMap((parent, index) => {
+    const share = Math.ceil((count - index) / planned.length);
+    const node = nodes.get(scheduleText(parent));
+    return node === undefined || share <= 0 ? [] : shuffled(seed, childrenOf(node)).slice(0, share);
+  });
+}
