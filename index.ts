@@ -59,6 +59,7 @@ export {
   type TestRunner,
 } from './runs/library/describe.ts';
 export { type DoctorOptions, doctor } from './runs/library/doctor.ts';
+export { type EffectsOptions, type EffectsTested, testEffects } from './runs/library/effects.ts';
 export type { DraftInput, Input } from './runs/library/given.ts';
 export type { Outcome, RunOptions } from './runs/library/outcome.ts';
 export { type Replayed, type ReplayOptions, replay } from './runs/library/replay.ts';

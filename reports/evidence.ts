@@ -81,10 +81,10 @@ export function evidenceOfReplay(result: ReplayResult): Evidence {
 
 /** For one clause, or for the case as a whole if `clause` is null. */
 export function evidenceOfCase(each: CaseResult, tested: Tested, clause: string | null, rule: string): Evidence {
-  const { id, failed, violated, schedule, hint, warning, timeline, messages } = each;
+  const { id, failed, violated, schedule, hint, warning, timeline, messages, finding } = each;
   const counted = failed.filter((one) => clause === null || one.clause === clause);
   return {
-    id: null,
+    id: finding?.id ?? null,
     label: clause ?? id,
     rule,
     clauses: [...new Set(counted.map((one) => one.clause))],
@@ -97,7 +97,7 @@ export function evidenceOfCase(each: CaseResult, tested: Tested, clause: string 
     schedule,
     fix: hint,
     file: null,
-    replay: `${testCommand(tested)} --case ${id}`,
+    replay: finding === undefined ? `${testCommand(tested)} --case ${id}` : replayCommand(finding.id, tested),
     /** The case as a whole has them, and its clauses do not repeat them. */
     ...(timeline === undefined || clause !== null ? {} : { timeline }),
     ...(messages === undefined || clause !== null ? {} : { messages }),
@@ -122,6 +122,12 @@ export function evidenceOfFound(found: FoundScheduleResult, tested: Tested): Evi
 }
 
 type Tested = Pick<ConformanceResult, 'role' | 'target' | 'options'>;
+
+/** Of a failure that a search has saved. `finality replay` takes none of the options that a target may need. */
+export const replayCommand = (id: string, tested: Tested): string =>
+  tested.options === undefined
+    ? `finality replay ${id}`
+    : `${testCommand(tested)} --schedule .finality/failures/${id}.json`;
 
 export const testCommand = ({ role, target, options }: Tested): string =>
   `finality test ${role} ${quoted(target)}${options === undefined ? '' : ` ${options}`}`;

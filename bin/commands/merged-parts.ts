@@ -1,6 +1,6 @@
 /** `finality runs merge PART…`: the records of all parts of one run give the report that the run would have given on one machine. */
 
-import { DEFAULT_ROLE, roleNamed } from '../../conformance/roles/index.ts';
+import { DEFAULT_ROLE, EFFECTS, roleNamed } from '../../conformance/roles/index.ts';
 import { versionIn } from '../../conformance/runner/case-record.ts';
 import { planSchemaOf, resultOfParts } from '../../conformance/runner/plan.ts';
 import { problemsOf } from '../../model/json/schema-problems.ts';
@@ -40,6 +40,7 @@ export async function merge(names: readonly string[], options: MergeOptions): Pr
       return addUpCampaign(names[0] ?? '', header, units, { ...options, workers });
     case 'conformance': {
       const { role: name } = Object(header.plan) as { readonly role?: unknown };
+      if (name === EFFECTS.name) return mergeEffects(names[0] ?? '', header, units, options);
       /** An unknown role is refused by the schema, which says where it stands. */
       const role = roleNamed(String(name)) ?? DEFAULT_ROLE;
       checkRelease(header);
@@ -55,6 +56,19 @@ export async function merge(names: readonly string[], options: MergeOptions): Pr
     default:
       return refuseKind(header);
   }
+}
+
+async function mergeEffects(
+  first: string,
+  header: RunHeader,
+  units: readonly RunUnit[],
+  options: MergeOptions,
+): Promise<number> {
+  checkRelease(header);
+  const plan = EFFECTS.planSchema.safeParse(header.plan);
+  if (!plan.success) throw new InputError(first, problemsOf(plan.error.issues, header.plan));
+  const run = new OpenRun(header, options, units);
+  return show(finishTest(run, await EFFECTS.merged(plan.data, run), { ...options, ...asCommand() }), options);
 }
 
 /** The weakest statement of any part holds for the whole. */

@@ -2,7 +2,7 @@
 import { Command } from 'commander';
 import * as z from 'zod';
 import { adapterSchemas } from '../../conformance/contract/adapter-schemas.ts';
-import { ROLES } from '../../conformance/roles/index.ts';
+import { EFFECTS, ROLES } from '../../conformance/roles/index.ts';
 import { traceJsonSchema } from '../../model/observation.ts';
 import { baselineSchema, policySchema, recoveryJsonSchema, resultJsonSchema } from '../../reports/index.ts';
 import { usageError } from '../../runs/input-error.ts';
@@ -14,6 +14,7 @@ const SCHEMAS: Readonly<Record<string, () => object>> = {
       Object.fromEntries(ROLES.map(({ name, published }) => [name, published.methods])),
       Object.assign({}, ...ROLES.map(({ published }) => published.probe)),
     ),
+  effects: EFFECTS.jsonSchema,
   trace: traceJsonSchema,
   result: resultJsonSchema,
   recovery: recoveryJsonSchema,

@@ -2,9 +2,12 @@
 import { Command, Option } from 'commander';
 import { oneLine } from '../../reports/index.ts';
 import { FAILURES } from '../../runs/files.ts';
+import { usageError } from '../../runs/input-error.ts';
 import type { Count } from '../../runs/inputs/documents.ts';
 import { type CaseLog, logText, runConformance } from '../../runs/library/conformance.ts';
 import { type ConformanceOptions, CONFORMANCE_DEFAULTS as DEFAULTS } from '../../runs/library/conformance-plan.ts';
+import { type EffectsOptions, testEffects } from '../../runs/library/effects.ts';
+import { refuseIdle } from '../../runs/library/given.ts';
 import { ROLE_NAMES, type RoleName } from '../../runs/library/target.ts';
 import { roleIn } from '../options/role.ts';
 import { type Reporting, withReporting } from '../options/shared-options.ts';
@@ -21,10 +24,10 @@ interface TestOptions extends ConformanceOptions, Reporting {
 export function testCommand(): Command {
   const command = new Command('test')
     .usage('[options] [role] <target>')
-    .argument('[role]', `what the target is: ${ROLE_NAMES} (default: sink)`)
+    .argument('[role]', `what the target is: ${ROLE_NAMES}, or effects for a program as it is (default: sink)`)
     .argument(
       '[target]',
-      'stdio:"COMMAND", http://…, module:FILE, or builtin:reference; for a log also a store, such as redis:URL',
+      'stdio:"COMMAND", http://…, module:FILE, or builtin:reference; for a log also a store, such as redis:URL; for effects a file',
     )
     .option('--case <ids...>', 'only these cases; `finality list cases` names them all')
     .addOption(
@@ -58,6 +61,11 @@ export function testCommand(): Command {
       '--time-budget <time>',
       'start no more schedules after this time, for example 90s or 10m; --runs still limits',
     )
+    .optionsGroup('For effects:')
+    .option('--depth <n>', 'most faults in a schedule: 1, 2, or 3 for --runs seeded samples (default: 2)')
+    .option('--all', 'play every pair of faults, without pruning')
+    .option('--contain', 'run the program in a network namespace (default: where the machine allows it)')
+    .option('--no-contain', 'run it on the network of this machine; needs --yes-sandbox')
     .optionsGroup('For a real system:')
     .option('--probe <command>', 'a program that looks at the real system behind the target, if that does not show it')
     .option('--yes-sandbox', 'needed for http: says that the target is no production system')
@@ -83,7 +91,8 @@ The target is your service, or an adapter in front of it. It speaks JSON-RPC, on
 others: coordinator, decision log, provider, clock and network. docs/vendors.md shows how to begin with a sink, and
 docs/orchestrator-contract.md with an orchestrator of sagas. A decision log can be a store by its URL: see docs/logs.md.
 An agent is an A2A agent by its URL, which needs no adapter: docs/a2a-agents.md says what is judged. A delegator hands tasks
-to such agents: docs/delegator-contract.md.
+to such agents: docs/delegator-contract.md. The role effects needs no contract at all: a short file describes a program, service or
+MCP server as it is, and every fault is tried at each of its calls (docs/effects.md).
 
 Exit codes: 0 every clause that applies is kept; 1 one is broken; 2 something was not judged; 3 the target or its adapter could
 not be used; 64 usage; 70 our own fault; 130 interrupted (Ctrl-C prints what was done so far).
@@ -100,12 +109,15 @@ Examples:
   finality test log redis:redis://127.0.0.1:7000 --start-cmd 'redis-server --port 7000 --dir "$FINALITY_DATA_DIR"'
 
 With your own files:
+  finality test effects shop.effects.json --depth 1
   finality test sink stdio:"python3 sink.py" --schedule .finality/failures/sink-0a1b2c3d4e.json
   finality test sink stdio:"java -jar sink.jar" --probe "python3 look_at_the_bank.py"
   finality test sink http://127.0.0.1:8080/rpc --yes-sandbox --start-cmd ./up.sh --kill-cmd ./down.sh
   finality test agent http://127.0.0.1:4100 --yes-sandbox --order "Order 100 screws" --probe ./look.py`,
     )
     .action(async (first: string | undefined, second: string | undefined, options: TestOptions) => {
+      if (first === 'effects') return testAsItIs(second, command);
+      refuseIdle(typed(command), 'this role', (name) => ONLY_FOR_EFFECTS.includes(name));
       const { role, rest } = roleIn([first, second], ['target']);
       const { case: cases, header: headers = [], patience: callTimeout } = options;
       const asked = { ...options, ...(cases && { cases }), headers, callTimeout };
@@ -114,6 +126,22 @@ With your own files:
       );
       if (logs.length > 0) printLogs(logs, options.verbose === true);
     });
+}
+
+const ONLY_FOR_EFFECTS = ['depth', 'all', 'contain'];
+const ALSO_FOR_EFFECTS =
+  /^(jobs|timeout|timeBudget|runs|seed|shard|resume|sources|schedule|corpus|failFast|maxFailures|yesSandbox|json|junit|html|events)$/;
+
+/** The options that were typed: the defaults of the other roles are not those of a search. */
+const typed = (command: Command): EffectsOptions & Reporting =>
+  Object.fromEntries(Object.entries(command.opts()).filter(([name]) => command.getOptionValueSource(name) === 'cli'));
+
+async function testAsItIs(file: string | undefined, command: Command): Promise<void> {
+  if (file === undefined)
+    throw usageError('finality test effects needs a file', '`finality learn -- COMMAND` drafts one.');
+  const options = typed(command);
+  refuseIdle(options, 'effects', (name) => !ONLY_FOR_EFFECTS.includes(name) && !ALSO_FOR_EFFECTS.test(name));
+  await runAndShow(options, (own) => testEffects(file, { ...options, ...own }));
 }
 
 function printLogs(logs: readonly CaseLog[], isVerbose: boolean): void {

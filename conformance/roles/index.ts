@@ -7,6 +7,9 @@ import { LOG } from './log/role.ts';
 import { SAGA } from './saga/role.ts';
 import { SINK } from './sink/role.ts';
 
+/** A program without a contract: it is searched, and has no cases. */
+export * from './effects/role.ts';
+
 export const ROLES: readonly Role[] = [SINK, LOG, SAGA, DELEGATOR, AGENT];
 
 /** The role that a command line means if it names none. */

@@ -15,6 +15,8 @@ export interface DocumentKind<T> extends Expected {
   readonly read: (value: JsonValue) => Parsed<T>;
   /** LIMITS.documentBytes by default. */
   readonly maxBytes?: number;
+  /** Problems in JSON name their line too, as those in YAML always do. Only for small files. */
+  readonly namesLines?: boolean;
 }
 
 /** The `read` of a kind that a schema describes. */
@@ -62,9 +64,19 @@ function isJson(bytes: Uint8Array): boolean {
   return first === undefined || '{[/'.includes(String.fromCharCode(first));
 }
 
-function fromJson<T>(bytes: Uint8Array, maxBytes: number, { read }: DocumentKind<T>): Parsed<T> {
+function fromJson<T>(bytes: Uint8Array, maxBytes: number, { read, namesLines }: DocumentKind<T>): Parsed<T> {
   const json = parseJson(bytes, { bytes: maxBytes, syntax: 'with comments' });
-  return json.ok ? read(isJsonObject(json.value) ? withoutSchemaMember(json.value) : json.value) : json;
+  if (!json.ok) return json;
+  const document = read(isJsonObject(json.value) ? withoutSchemaMember(json.value) : json.value);
+  if (document.ok || namesLines !== true) return document;
+  /** Without its comments JSON is YAML. */
+  const blanked = (part: string) => (part.startsWith('"') ? part : part.replace(/[^\n]/g, ' '));
+  const yaml = parseYaml(
+    new TextDecoder().decode(bytes).replace(/"(?:\\.|[^"\\])*"|\/\/.*|\/\*[\s\S]*?\*\/|\t/g, blanked),
+  );
+  return yaml.ok
+    ? { ok: false, problems: document.problems.map((each) => withLine(each, yaml.value.lines)) }
+    : document;
 }
 
 function fromYaml<T>(bytes: Uint8Array, { read, name }: DocumentKind<T>): Parsed<T> {

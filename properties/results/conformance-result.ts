@@ -32,6 +32,19 @@ export const caseResultSchema = z.object({
     .describe(
       'Of a failed case: the latest messages; > to the implementation, < from it. Digests and signatures have numbers instead.',
     ),
+  finding: z
+    .object({
+      id: z.string().describe('Also the name of its saved file.'),
+      harm: z.string(),
+      cause: z.string(),
+      faults: z.string().describe('The shortest schedule that does the harm.'),
+      schedules: z.int().describe('How many schedules of the search do it.'),
+      reproduced: z
+        .tuple([z.int(), z.int()])
+        .describe('How many plays of that schedule failed, and how many there were.'),
+    })
+    .optional()
+    .describe('Of a case that a search over faults has failed.'),
 });
 export type CaseResult = Plain<typeof caseResultSchema>;
 
@@ -72,6 +85,28 @@ export const randomResultSchema = z.object({
     .describe('Why the runs ended early, and whose fault it was; null if they did not.'),
 });
 export type RandomResult = Plain<typeof randomResultSchema>;
+
+/** How much a search over the faults at a program's calls has covered. */
+export const searchResultSchema = z.object({
+  subject: z.enum(['program', 'service', 'MCP server']),
+  isContained: z.boolean(),
+  isPruned: z.boolean(),
+  isReplay: z.boolean().describe('Saved schedules were played in place of the search.'),
+  seed: z.string(),
+  levels: z.array(
+    z.object({
+      faults: z.int(),
+      possible: z.int().describe('Schedules of this length that the runs with one fault less allow.'),
+      planned: z.int().describe('Those that pruning and sampling left.'),
+      ran: z.int(),
+      failed: z.int(),
+      notJudged: z.int(),
+      notReached: z.int().describe('The program never made the call that a fault was planned for.'),
+    }),
+  ),
+  unreached: z.array(z.string()).describe('The first 200 schedules with a fault that was never reached.'),
+});
+export type SearchResult = Plain<typeof searchResultSchema>;
 
 /** How much of the child's machine the cases covered: visited and total numbers. */
 export const pathsWalkedSchema = z.object({
@@ -114,6 +149,7 @@ export const conformanceResultSchema = z.object({
     .array(z.string())
     .optional()
     .describe('Only of an agent: what a delegator has to do about it, after what was seen.'),
+  search: searchResultSchema.optional().describe('Only of `finality test effects`.'),
 });
 export type ConformanceResult = Plain<typeof conformanceResultSchema>;
 

@@ -70,6 +70,9 @@ export function aboutOf(report: Report): readonly Named[] {
         named('cases', cases.length),
         named('cases judged', judged),
         ...(random === null ? [] : [named('seed', random.seed), named('random schedules', random.runs)]),
+        ...(report.result.search?.levels ?? [])
+          .slice(1)
+          .map(({ faults, ran }) => named(`schedules of depth ${faults}`, ran)),
         ...unseen.map((each) => named('not seen', each)),
       ];
     }

@@ -5,7 +5,7 @@ import { isJsonObject, type JsonValue } from '../../model/json/canonical-json.ts
 import { failurePath } from '../files.ts';
 import { FAILURE_FILE, kindOf, readDocumentFile } from './document-file.ts';
 
-const isFailureId = (name: string): boolean => !/[/\\]|\.json$/.test(name) && existsSync(failurePath(name));
+export const isFailureId = (name: string): boolean => !/[/\\]|\.json$/.test(name) && existsSync(failurePath(name));
 
 /** Whether a file that may also be a document is a failure. */
 export const isFailure = (name: string): boolean =>

@@ -6,7 +6,7 @@ import type { TestPlan, TestResult } from '../../conformance/runner/plan.ts';
 import { runSuite, type SuiteOptions } from '../../conformance/runner/suite.ts';
 import { searched } from '../../conformance/search/result.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
-import { conformanceText } from '../../reports/index.ts';
+import { conformanceText, effectsText, type Paint } from '../../reports/index.ts';
 import { FAILURES } from '../files.ts';
 import { hasNoProgram, NO_PROGRAM } from '../fingerprints/absent-program.ts';
 import { durationFrom, integerFrom } from '../inputs/documents.ts';
@@ -100,7 +100,7 @@ export async function runConformance(
   }).finally(() => opened?.close());
 }
 
-function limitsOf({ callTimeout, jobs, timeout, timeBudget }: ConformanceOptions) {
+export function limitsOf({ callTimeout, jobs, timeout, timeBudget }: ConformanceOptions) {
   return {
     patienceMs: integerFrom('--patience', callTimeout ?? CONFORMANCE_DEFAULTS.callTimeout, 100, 600_000),
     jobs: integerFrom('--jobs', jobs ?? CONFORMANCE_DEFAULTS.jobs, 1, 64),
@@ -110,7 +110,7 @@ function limitsOf({ callTimeout, jobs, timeout, timeBudget }: ConformanceOptions
 }
 
 /** Aborted by the caller's signal or by the timeout, with the reason that cases which did not run will give. */
-function ending(signal: AbortSignal | undefined, seconds: number | undefined) {
+export function ending(signal: AbortSignal | undefined, seconds: number | undefined) {
   const end = new AbortController();
   const interrupt = (): void => end.abort('the run was interrupted');
   if (signal?.aborted === true) interrupt();
@@ -157,7 +157,12 @@ export function finishTest(
 ): Outcome<ConformanceResult> {
   const report = { kind: 'conformance', result, interrupted } as const;
   if (run.isStored) for (const { id, schedule } of schedules) saveSchedule(id, schedule);
-  if (run.header.shard === null) return finish(run, report, (paint) => conformanceText(result, paint), options);
+  const { search } = result;
+  const text = (paint: Paint) =>
+    search === undefined ? conformanceText(result, paint) : effectsText(result, search, paint);
+  if (run.header.shard === null) return finish(run, report, text, options);
+  const ran = search?.levels.reduce((sum, level) => sum + level.ran, 0);
+  if (ran !== undefined) return finishPart(run, report, `${ran} schedules, against ${result.target}`, options);
   const random = result.random === null ? '' : `, ${result.random.runs} random schedules`;
   return finishPart(run, report, `${result.cases.length} cases${random}, against ${result.target}`, options);
 }

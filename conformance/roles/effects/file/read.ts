@@ -1,0 +1,200 @@
+/** Reads an effects file: its schema, then what the parts must have in common. */
+import type * as z from 'zod';
+import type { DocumentKind } from '../../../../model/files/document.ts';
+import { type InputProblem, LIMITS, type Parsed, parsed, pointerOf } from '../../../../model/input.ts';
+import { problemsOf } from '../../../../model/json/schema-problems.ts';
+import { effectsFileSchema } from './schema.ts';
+import { type Effect, isFirst, routeOf, routeText, type Service, type Spec, specOf, TOOL } from './spec.ts';
+
+type Problem = (isSo: boolean, path: readonly PropertyKey[], reason: string, remedy: string) => void;
+
+export const EFFECTS_FILE: DocumentKind<Spec> = {
+  name: 'effects file',
+  kind: /^effects$/,
+  read: readSpec,
+  maxBytes: LIMITS.yamlBytes,
+  namesLines: true,
+};
+
+export function readSpec(value: unknown): Parsed<Spec> {
+  const read = effectsFileSchema.safeParse(value);
+  if (!read.success) return { ok: false, problems: problemsOf(read.error.issues.flatMap(specific), value) };
+  const spec = specOf(read.data);
+  const problems: InputProblem[] = [];
+  const problem: Problem = (isSo, path, reason, remedy) => {
+    if (isSo) problems.push({ pointer: pointerOf(path), reason, remedy });
+  };
+  checkSubject(spec, problem);
+  for (const service of spec.services) checkService(service, spec, problem);
+  for (const effect of spec.effects) checkEffect(effect, spec, problem);
+  for (const [index, name] of (spec.allOrNone ?? []).entries())
+    problem(!has(spec.effects, name), ['allOrNone', index], `There is no effect "${name}".`, oneOf(spec.effects));
+  return problems.length === 0 ? parsed(spec) : { ok: false, problems };
+}
+
+/** Of a union, the issues of the alternative that has the right type; of a bad member name, what is wrong with it. */
+function specific(issue: z.core.$ZodIssue): z.core.$ZodIssue[] {
+  const isOtherType = (issues: readonly z.core.$ZodIssue[]) =>
+    issues.some(({ code, path }) => code === 'invalid_type' && path.length === 0);
+  const inner =
+    issue.code === 'invalid_key'
+      ? issue.issues
+      : issue.code === 'invalid_union'
+        ? (issue.errors.find((issues) => !isOtherType(issues)) ?? issue.errors[0])
+        : undefined;
+  return inner?.flatMap((each) => specific({ ...each, path: [...issue.path, ...each.path] })) ?? [issue];
+}
+
+const has = (all: readonly { readonly name: string }[], wanted: string): boolean =>
+  all.some(({ name }) => name === wanted);
+
+const oneOf = (all: readonly { readonly name: string }[]): string =>
+  all.length === 0 ? 'Add it to the file.' : `Write one of: ${all.map(({ name }) => name).join(', ')}.`;
+
+function checkSubject(spec: Spec, problem: Problem): void {
+  const kinds = (['run', 'serve', 'mcp'] as const).filter((kind) => spec[kind] !== undefined);
+  problem(
+    kinds.length !== 1,
+    kinds.slice(1, 2),
+    kinds.length === 0 ? 'The file names no program.' : 'The file names two programs.',
+    'Keep one of "run" (a program that calls), "serve" (a service) and "mcp" (an MCP server).',
+  );
+  problem(spec.effects.length === 0, ['effects'], 'There is no effect to count.', 'Name one; see docs/effects.md.');
+  const [kind] = kinds;
+  if (kind === undefined) return;
+  for (const idle of kind === 'run' ? (['key'] as const) : (['outcome', 'worker', 'allOrNone'] as const))
+    problem(
+      spec[idle] !== undefined,
+      [idle],
+      `"${idle}" would do nothing beside "${kind}".`,
+      idle === 'key' ? 'Move it into the service that deduplicates.' : 'Remove it.',
+    );
+  if (kind === 'run') {
+    const signs = Object.values(spec.outcome ?? {}).flat();
+    const twice = signs.find((sign, index) => signs.indexOf(sign) !== index);
+    problem(twice !== undefined, ['outcome'], `${JSON.stringify(twice)} has two meanings.`, 'Keep it in one list.');
+    return;
+  }
+  const { run, url, port } = spec[kind] ?? {};
+  problem((run === undefined) === (url === undefined), [kind], 'It needs either "run" or "url".', 'Keep one of them.');
+  problem(
+    kind === 'serve' && run !== undefined && port === undefined && !run.includes('{port}'),
+    [kind],
+    'Nothing says where the service listens.',
+    'Add "port": "env:PORT", or a number, or write {port} in the command.',
+  );
+  problem(
+    url !== undefined && spec.services.length > 0,
+    ['services'],
+    'A server that is running already cannot be led to the harness.',
+    'Give "run" in place of "url", or count its effects by "list".',
+  );
+  problem(
+    spec.effects.length > 0 && spec.effects.every(({ at }) => at !== undefined),
+    ['effects'],
+    'No effect says which requests the harness should send.',
+    'Add an effect without "at", with the routes of the program under test.',
+  );
+}
+
+function checkService(service: Service, spec: Spec, problem: Problem): void {
+  const { name, env, host, command, upstream, routes = {} } = service;
+  const at = ['services', name];
+  const isMentioned = JSON.stringify([spec.run, spec.worker, spec.setup, spec.serve, spec.mcp, spec.env]).includes(
+    `{${name}.url}`,
+  );
+  problem(
+    env === undefined && host === undefined && command === undefined && !isMentioned,
+    at,
+    'Nothing leads the program to this service.',
+    `Add "env" (a variable for its base URL) or "host", or write {${name}.url} in the command.`,
+  );
+  problem(
+    host !== undefined && spec.services.some((other) => other.host === host && other.name < name),
+    [...at, 'host'],
+    'Two services have this host.',
+    'Make them one service with several effects.',
+  );
+  problem(
+    host !== undefined && /^(localhost|[\d.]+)$/.test(host),
+    [...at, 'host'],
+    'Only a name can be led to the harness.',
+    'Use "env" for a program that calls an address.',
+  );
+  problem(upstream !== undefined && !URL.canParse(upstream), [...at, 'upstream'], 'This is no URL.', 'Correct it.');
+  for (const route of Object.keys(routes))
+    problem(
+      !/^((GET|HEAD|POST|PUT|PATCH|DELETE) \/\S*|tool \S+)$/.test(route),
+      [...at, 'routes', route],
+      'This is no route.',
+      'Write "GET /prices" or "tool search".',
+    );
+}
+
+function checkEffect(effect: Effect, spec: Spec, problem: Problem): void {
+  const { name, at, routes, through = [] } = effect;
+  const here = ['effects', name];
+  const isThere = (verb: Parameters<typeof routeOf>[1]) => routeOf(effect, verb) !== undefined;
+  const service = spec.services.find((each) => each.name === at);
+  problem(at !== undefined && !service, [...here, 'at'], `There is no service "${at}".`, oneOf(spec.services));
+  const providers = spec.effects.filter((each) => each.at !== undefined);
+  for (const [index, other] of through.entries())
+    problem(!has(providers, other), [...here, 'through', index], `No service has "${other}".`, oneOf(providers));
+  for (const route of routes) {
+    const place = [...here, route.verb];
+    const ways = [route.call, route.tool, route.run].filter((way) => way !== undefined);
+    problem(ways.length !== 1, place, 'It needs exactly one of "call" and "tool".', 'Keep one; a list may have "run".');
+    problem(route.run !== undefined && at !== undefined, place, 'The harness counts this effect.', 'Remove "run".');
+    const isMcp = at === undefined ? spec.mcp !== undefined : service?.mcp === true;
+    problem(
+      ways.length === 1 && route.run === undefined && isMcp !== (route.method === TOOL),
+      place,
+      isMcp ? 'An MCP server has tools, not routes.' : 'Only an MCP server has tools.',
+      isMcp ? 'Write { "tool": "NAME" }.' : 'Write a route, such as "POST /seats".',
+    );
+    problem(
+      route.state !== undefined && route.stands === undefined,
+      place,
+      'Nothing says in which state an item stands.',
+      'Add "stands": ["captured"], with the words of your service.',
+    );
+    const isTaken = (service?.effects ?? [])
+      .flatMap((other) => other.routes)
+      .find((other) => routeText(other) === routeText(route) && other.when === undefined);
+    problem(
+      isTaken !== undefined && isTaken !== route && route.when === undefined && route.method !== 'GET',
+      place,
+      `${routeText(route)} has two meanings.`,
+      'Tell them apart by a field: { "call": "…", "when": { "type": "refund" } }.',
+    );
+  }
+  if (at === undefined && spec.run !== undefined) {
+    const isProbe = routes.length === 1 && routeOf(effect, 'list')?.run !== undefined;
+    problem(!isProbe, here, 'Nothing says where this effect happens.', 'Add "at", or give only "list": { "run": … }.');
+    return;
+  }
+  problem(!routes.some(({ verb }) => isFirst(verb)), here, 'No request begins this effect.', 'Add "do" or "prepare".');
+  if (service?.preset === undefined) {
+    problem(isThere('do') && isThere('prepare'), here, 'It has both "do" and "prepare".', 'Make them two effects.');
+    problem(isThere('prepare') && !isThere('commit'), here, 'A hold needs a "commit".', 'Add it, or write "do".');
+    for (const verb of ['commit', 'abort'] as const)
+      problem(
+        isThere(verb) && !isThere('prepare'),
+        [...here, verb],
+        'There is no "prepare".',
+        'Add it, or use "undo".',
+      );
+  }
+  problem(
+    at === undefined && !isThere('list') && providersOf(effect, spec).length === 0,
+    here,
+    'Nothing lets the harness count this effect.',
+    'Add "list", or name its provider under "services" and the effects there under "through".',
+  );
+}
+
+/** The effects at providers that carry out an effect of the program. A program with one effect needs no `through`. */
+export function providersOf({ through }: Effect, { effects }: Spec): readonly Effect[] {
+  const isAlone = effects.filter(({ at }) => at === undefined).length === 1;
+  return effects.filter(({ name, at }) => at !== undefined && (through?.includes(name) ?? isAlone));
+}

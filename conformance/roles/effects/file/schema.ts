@@ -1,0 +1,167 @@
+/** The effects file as it is written. docs/effects.md explains it; `spec.ts` checks what a schema cannot. */
+import * as z from 'zod';
+import { faultNameSchema } from '../../../search/faults.ts';
+
+export const FORMAT = 'composite-finality/effects';
+
+const matching = (pattern: RegExp, message: string, remedy: string) =>
+  z
+    .string()
+    .max(4_096)
+    .refine((text) => pattern.test(text), { message, params: { remedy } })
+    .meta({ pattern: pattern.source });
+
+const name = matching(/^[A-Za-z][\w-]{0,39}$/, 'This is no name', 'Use a letter, then letters, digits, - or _.');
+const command = z.string().min(1).max(16_384);
+const variable = matching(/^[A-Za-z_]\w*$/, 'This is no name of a variable', 'Write a name such as API_URL.');
+const pointer = matching(/^(\/.*)?$/, 'This is no JSON pointer', 'Begin it with a slash, as in "/data".');
+const call = matching(
+  /^(GET|HEAD|POST|PUT|PATCH|DELETE) \/\S*$/,
+  'This is no route',
+  'Write a method and a path, as in "POST /seats/:id/cancel".',
+);
+const key = matching(
+  /^(header|body|argument):\S+$/,
+  'This does not say where the key is',
+  'Write "header:Idempotency-Key", "body:FIELD" or, for a tool, "argument:NAME".',
+);
+const url = matching(/^https?:\/\/[^\s/@]+(\/\S*)?$/, 'This is no URL', 'Write http://HOST:PORT, without a password.');
+const strings = z.record(z.string(), z.string());
+const environment = z.record(variable, z.string());
+const members = z.record(z.string(), z.unknown());
+const words = z.array(z.union([z.string(), z.number(), z.boolean(), z.null()]));
+const without = z.array(faultNameSchema).optional().describe('Faults that are not tried.');
+
+const request = {
+  call: call.optional(),
+  tool: z.string().min(1).max(256).optional().describe('The name of an MCP tool, in place of `call`.'),
+  body: z.unknown().optional().describe('What the harness sends, as JSON.'),
+  with: members.optional().describe('The arguments that the harness gives to the tool.'),
+};
+
+const routeObject = z.strictObject({
+  ...request,
+  id: pointer.optional().describe('Where the answer has the id; "/id" by default.'),
+  when: members.optional().describe('Fields that a request must have, if several effects share the route.'),
+  status: z.int().min(200).max(299).optional().describe("Of the mock's answer; 200 by default."),
+  unchecked: z.boolean().optional().describe('Of an undo: it takes effect each time, also with nothing to undo.'),
+});
+const route = z.union([call, routeObject]).optional();
+
+const listObject = z.strictObject({
+  ...request,
+  run: command.optional().describe('A command that prints JSON or text, in place of `call`.'),
+  each: pointer.optional().describe('Where the answer has the items.'),
+  where: z.record(pointer, z.unknown()).optional().describe('What the items of one order have.'),
+  count: z.string().min(1).optional().describe('A text that the answer has once for each effect, in place of items.'),
+  state: pointer.optional().describe('Where an item has its state. Without it every item stands.'),
+  held: words.optional(),
+  stands: words.optional(),
+  gone: words.optional(),
+});
+
+const effect = z.strictObject({
+  at: name.optional().describe('The service that carries it out. Absent: the program under test does.'),
+  same: z.string().min(1).optional().describe('The field that makes two requests one effect, such as metadata.order.'),
+  do: route,
+  undo: route,
+  prepare: route,
+  commit: route,
+  abort: route,
+  read: route,
+  list: z.union([call, listObject]).optional(),
+  answer: members.optional().describe("Further members of the mock's answers."),
+  states: z
+    .strictObject({ held: z.string().optional(), stands: z.string().optional(), gone: z.string().optional() })
+    .optional()
+    .describe("The mock's words for `status`."),
+  refusal: z.int().min(400).max(499).optional().describe('The status with which the mock declines; 402 by default.'),
+  unique: z.boolean().optional().describe('The service answers 409 to a second effect with the same `same`.'),
+  optional: z.boolean().optional().describe('It may be missing after done, and may stand after failed.'),
+  idempotent: z.boolean().optional().describe('Whether a client may repeat its requests.'),
+  through: z.array(name).optional().describe("The effects at the program's providers that carry it out."),
+  without,
+});
+
+const service = z.strictObject({
+  env: variable.optional().describe('The variable that gets its base URL.'),
+  host: matching(/^[A-Za-z\d]([A-Za-z\d.-]*[A-Za-z\d])?$/, 'This is no host name', 'Write the name alone: "pay.test".')
+    .optional()
+    .describe('The name under which the program calls it.'),
+  key: key.optional().describe('Where a request has the key by which the service deduplicates.'),
+  preset: z.literal('stripe').optional(),
+  mcp: z.boolean().optional().describe('It is an MCP server. Implied if one of its routes is a tool.'),
+  command: variable.optional().describe('The variable that gets a command which serves its tools over stdio.'),
+  upstream: url.optional().describe('A sandbox that answers in place of the mock.'),
+  routes: members.optional().describe('Routes without an effect ("GET /prices", "tool search"), with their answers.'),
+});
+
+const server = {
+  run: command.optional(),
+  port: z
+    .union([
+      matching(/^env:[A-Za-z_]\w*$/, 'This is no port', 'Write "env:PORT" or a number.'),
+      z.int().min(1).max(65_535),
+    ])
+    .optional(),
+  url: url.optional().describe('A server that is running already, in place of `run`.'),
+  ready: call.optional(),
+  headers: strings.optional(),
+  env: environment.optional(),
+};
+
+const signs = z.array(z.union([z.int().min(0).max(255), z.string().min(1)])).optional();
+
+export const effectsFileSchema = z.strictObject({
+  $schema: z.string().optional(),
+  format: z.literal(FORMAT),
+  version: z.literal(1),
+  guessed: z.array(z.string()).optional().describe('What `finality learn` guessed. Check each line, then delete it.'),
+  run: command.optional().describe('A program that calls services, does one job and exits.'),
+  serve: z.strictObject(server).optional().describe('An HTTP service.'),
+  mcp: z
+    .strictObject({ ...server, path: pointer.optional() })
+    .optional()
+    .describe('An MCP server: over stdio, or over HTTP if it has a port or a URL.'),
+  worker: command.optional().describe('Runs beside `run`, and is what the kills hit.'),
+  setup: command.optional().describe('Runs before each schedule.'),
+  recover: command.optional().describe('Runs after each schedule, without faults, before the verdict.'),
+  cwd: z.string().optional(),
+  env: environment.optional(),
+  passEnv: z.array(variable).optional().describe('Variables that the program inherits.'),
+  allow: z
+    .array(
+      z.union([z.int().min(1).max(65_535), matching(/^\//, 'This is no socket', 'Write a port, or a whole path.')]),
+    )
+    .optional()
+    .describe('Loopback ports and Unix sockets that a contained program may reach.'),
+  outcome: z
+    .strictObject({ done: signs, failed: signs, ended: signs, escalated: signs, unknown: signs })
+    .optional()
+    .describe('What exit codes, or texts on stdout, claim.'),
+  key: key.optional().describe('Where the harness puts the idempotency key of its own requests.'),
+  services: z.record(name, service).optional(),
+  effects: z.record(name, effect),
+  allOrNone: z.array(name).min(2).optional(),
+  without,
+  limits: z
+    .strictObject({
+      runMs: z.int().min(100).max(3_600_000).optional(),
+      restarts: z.int().min(1).max(20).optional(),
+      calls: z.int().min(1).max(100_000).optional(),
+      outageTries: z.int().min(1).max(1_000).optional(),
+      outageMs: z.int().min(1).max(3_600_000).optional(),
+      slowMs: z.int().min(1).max(3_600_000).optional(),
+      lateMs: z.int().min(0).max(3_600_000).optional(),
+      settleMs: z.int().min(0).max(3_600_000).optional(),
+    })
+    .optional(),
+});
+
+export type EffectsFile = z.infer<typeof effectsFileSchema>;
+export type WrittenEffect = z.infer<typeof effect>;
+export type WrittenService = z.infer<typeof service>;
+export type WrittenRoute = z.infer<typeof routeObject>;
+export type WrittenList = z.infer<typeof listObject>;
+
+export const effectsJsonSchema = (): object => z.toJSONSchema(effectsFileSchema, { io: 'input' });

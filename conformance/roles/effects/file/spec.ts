@@ -1,0 +1,109 @@
+/** An effects file with its defaults and presets filled in: what the rest of the role works with. */
+import type { FaultName } from '../../../search/faults.ts';
+import type { EffectsFile, WrittenEffect, WrittenList, WrittenRoute, WrittenService } from './schema.ts';
+
+export const WRITING_VERBS = ['do', 'prepare', 'commit', 'abort', 'undo'] as const;
+export const VERBS = [...WRITING_VERBS, 'list', 'read'] as const;
+export type WritingVerb = (typeof WRITING_VERBS)[number];
+export type Verb = (typeof VERBS)[number];
+
+export const isFirst = (verb: Verb | null): boolean => verb === 'do' || verb === 'prepare';
+export const isInverse = (verb: Verb | null): boolean => verb === 'abort' || verb === 'undo';
+
+/** The method of a route that is an MCP tool; its path is the tool's name. */
+export const TOOL = 'tool';
+
+export interface Route extends WrittenRoute, WrittenList {
+  readonly verb: Verb;
+  readonly method: string;
+  readonly path: string;
+}
+
+export interface Effect extends Omit<WrittenEffect, Verb> {
+  readonly name: string;
+  readonly routes: readonly Route[];
+}
+
+export interface Service extends WrittenService {
+  readonly name: string;
+  readonly effects: readonly Effect[];
+}
+
+const LIMITS = {
+  runMs: 30_000,
+  restarts: 3,
+  calls: 500,
+  outageTries: 25,
+  outageMs: 10_000,
+  slowMs: 2_000,
+  /** By default a late request arrives when everything else is over. */
+  lateMs: Number.POSITIVE_INFINITY,
+  settleMs: 500,
+};
+
+export interface Spec extends Omit<EffectsFile, 'services' | 'effects' | 'limits'> {
+  readonly services: readonly Service[];
+  readonly effects: readonly Effect[];
+  readonly limits: Readonly<typeof LIMITS>;
+}
+
+export const routeOf = ({ routes }: Effect, verb: Verb): Route | undefined => routes.find((each) => each.verb === verb);
+
+export const routeText = ({ method, path }: Pick<Route, 'method' | 'path'>): string => `${method} ${path}`;
+
+/** Those of the faults that neither the file nor the effect leaves out. */
+export const allowed = <Name extends FaultName>(faults: readonly Name[], spec: Spec, effect?: Effect): Name[] =>
+  faults.filter((fault) => spec.without?.includes(fault) !== true && effect?.without?.includes(fault) !== true);
+
+export function routeFrom(verb: Verb, written: string | WrittenRoute | WrittenList): Route {
+  const route = typeof written === 'string' ? { call: written } : written;
+  const [method = '', path = ''] = route.tool === undefined ? (route.call?.split(' ') ?? []) : [TOOL, route.tool];
+  return { ...route, verb, method, path };
+}
+
+export const INTENTS = '/v1/payment_intents';
+export const REFUNDS = '/v1/refunds';
+
+const STRIPE_INTENTS: readonly Route[] = [
+  routeFrom('prepare', `POST ${INTENTS}`),
+  routeFrom('prepare', `POST ${INTENTS}/:id/confirm`),
+  routeFrom('commit', `POST ${INTENTS}/:id/capture`),
+  routeFrom('abort', `POST ${INTENTS}/:id/cancel`),
+  routeFrom('undo', `POST ${REFUNDS}`),
+  routeFrom('list', `GET ${INTENTS}`),
+  routeFrom('list', `GET ${INTENTS}/search`),
+  routeFrom('list', `GET ${REFUNDS}`),
+  routeFrom('read', `GET ${INTENTS}/:id`),
+];
+const STRIPE_REFUNDS: readonly Route[] = [routeFrom('list', `GET ${REFUNDS}`), routeFrom('read', `GET ${REFUNDS}/:id`)];
+
+const begins = (routes: readonly Route[], path: string): boolean =>
+  routes.some((route) => isFirst(route.verb) && route.path === path);
+
+function effectFrom(name: string, written: WrittenEffect, preset: Service['preset']): Effect {
+  const own = VERBS.flatMap((verb) => (written[verb] === undefined ? [] : [routeFrom(verb, written[verb])]));
+  const isIntent = begins(own, INTENTS) || (preset === 'stripe' && !own.some(({ verb }) => isFirst(verb)));
+  const known = isIntent ? STRIPE_INTENTS : preset === 'stripe' && begins(own, REFUNDS) ? STRIPE_REFUNDS : [];
+  const added = known.filter((route) => written.at !== undefined && !own.map(routeText).includes(routeText(route)));
+  return { ...written, name, routes: [...own, ...added] };
+}
+
+export function specOf(file: EffectsFile): Spec {
+  const effects = Object.entries(file.effects).map(([name, written]) =>
+    effectFrom(name, written, file.services?.[written.at ?? '']?.preset),
+  );
+  const services = Object.entries(file.services ?? {}).map(([name, written]): Service => {
+    const own = effects.filter(({ at }) => at === name);
+    const routes = own.flatMap((effect) => effect.routes);
+    const isStripe = written.preset === 'stripe' || begins(routes, INTENTS);
+    return {
+      ...(isStripe ? { preset: 'stripe', key: 'header:Idempotency-Key' } : {}),
+      mcp: routes.some(({ method }) => method === TOOL),
+      ...written,
+      ...(written.host === undefined ? {} : { host: written.host.toLowerCase() }),
+      name,
+      effects: own,
+    };
+  });
+  return { ...file, services, effects, limits: { ...LIMITS, ...(file.limits as Partial<typeof LIMITS>) } };
+}

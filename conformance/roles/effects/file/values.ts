@@ -1,0 +1,62 @@
+/** Placeholders in the texts of a file, and fields of JSON values. */
+
+export type Values = (name: string) => unknown;
+
+/** `${NAME}` belongs to the shell. */
+const PLACEHOLDER = /(?<!\$)\{([\w.-]+)\}/g;
+
+/** A placeholder that `values` does not know stays as it is. */
+export const filledText = (text: string, values: Values): string =>
+  text.replace(PLACEHOLDER, (whole, name: string) => String(values(name) ?? whole));
+
+/** A string that is one placeholder becomes the value itself, so that a number stays a number. */
+export function filled(template: unknown, values: Values): unknown {
+  if (typeof template === 'string')
+    return (/^\{[\w.-]+\}$/.test(template) ? values(template.slice(1, -1)) : undefined) ?? filledText(template, values);
+  if (Array.isArray(template)) return template.map((each) => filled(each, values));
+  if (!isObject(template)) return template;
+  return Object.fromEntries(Object.entries(template).map(([name, each]) => [name, filled(each, values)]));
+}
+
+export const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
+  typeof value === 'object' && value !== null;
+
+const memberAt = (value: unknown, path: readonly string[]): unknown =>
+  path.reduce((inner, name) => (isObject(inner) && Object.hasOwn(inner, name) ? inner[name] : undefined), value);
+
+/** `metadata.order`. */
+export const fieldOf = (value: unknown, dotted: string): unknown => memberAt(value, dotted.split('.'));
+
+/** `/data/0/id`. */
+export const pointedAt = (value: unknown, pointer: string): unknown =>
+  memberAt(
+    value,
+    pointer
+      .split('/')
+      .slice(1)
+      .map((name) => name.replaceAll('~1', '/').replaceAll('~0', '~')),
+  );
+
+/** A copy with one more field. */
+export function withField(value: unknown, [name, ...rest]: readonly string[], field: unknown): unknown {
+  if (name === undefined) return field;
+  return { ...(isObject(value) ? value : {}), [name]: withField(memberAt(value, [name]), rest, field) };
+}
+
+/** Every string, number and boolean in a value, with its dotted name. */
+export function leavesOf(value: unknown, name = ''): readonly (readonly [name: string, value: unknown])[] {
+  if (!isObject(value)) return value === undefined || value === null ? [] : [[name, value]];
+  return Object.entries(value).flatMap(([key, inner]) => leavesOf(inner, name === '' ? key : `${name}.${key}`));
+}
+
+export const asText = (value: unknown): string | undefined =>
+  value === undefined || value === null ? undefined : isObject(value) ? JSON.stringify(value) : String(value);
+
+/** Undefined if the text is not JSON. */
+export function jsonIn(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}

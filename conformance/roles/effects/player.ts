@@ -1,0 +1,94 @@
+/** Plays schedules against the program of an effects file: each in a stage of its own, at a site that is free. */
+import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { CouldNotRun } from '../../process/could-not-run.ts';
+import { killStrays } from '../../process/targets/stdio.ts';
+import type { FaultSchedule } from '../../search/faults.ts';
+import type { Spec } from './file/spec.ts';
+import { Site } from './sandbox/site.ts';
+import { playCaller } from './subjects/caller.ts';
+import type { Run } from './subjects/run.ts';
+import { playServer } from './subjects/server.ts';
+import { Halted, type Judged, Stage } from './subjects/stage.ts';
+
+export interface PlayerOptions {
+  readonly spec: Spec;
+  /** The folder of the file. */
+  readonly here: string;
+  readonly isContained: boolean;
+  readonly signal?: AbortSignal | undefined;
+}
+
+const NOTHING: Judged = { harms: [], warnings: [], ending: '' };
+
+export class EffectsPlayer {
+  private readonly options: PlayerOptions;
+  private readonly folder = realpathSync(mkdtempSync(join(tmpdir(), 'finality-')));
+  private readonly sites: Site[] = [];
+  private readonly free: Site[] = [];
+  private readonly stages = new Set<Stage>();
+
+  constructor(options: PlayerOptions) {
+    this.options = options;
+    options.signal?.addEventListener('abort', this.haltAll);
+    /** For a process that ends before its search does. */
+    process.once('exit', this.removeAll);
+  }
+
+  /** Undefined if the search was ended first. */
+  readonly play = async (schedule: FaultSchedule, root: Run | undefined): Promise<Run | undefined> => {
+    const { spec, here, signal } = this.options;
+    const isEnded = () => signal?.aborted === true;
+    if (isEnded()) return undefined;
+    const site = this.free.pop() ?? (await this.site());
+    const stage = new Stage({ spec, site, here, schedule, root });
+    this.stages.add(stage);
+    try {
+      if (isEnded()) return undefined;
+      const run = stage.runOf(await judged(stage));
+      return isEnded() ? undefined : run;
+    } finally {
+      await stage.end();
+      this.stages.delete(stage);
+      this.free.push(site);
+    }
+  };
+
+  async close(): Promise<void> {
+    this.options.signal?.removeEventListener('abort', this.haltAll);
+    await Promise.all(this.sites.map((site) => site.close()));
+    process.removeListener('exit', this.removeAll);
+    this.removeAll();
+  }
+
+  private async site(): Promise<Site> {
+    const site = new Site(this.options.spec, this.folder);
+    this.sites.push(site);
+    await site.open(this.options.isContained);
+    return site;
+  }
+
+  private readonly haltAll = (): void => {
+    for (const stage of this.stages) stage.halt();
+  };
+
+  private readonly removeAll = (): void => {
+    killStrays(this.folder);
+    rmSync(this.folder, { recursive: true, force: true, maxRetries: 5 });
+  };
+}
+
+async function judged(stage: Stage): Promise<Judged> {
+  const { setup, run } = stage.spec;
+  try {
+    stage.scope = null;
+    if (setup !== undefined) await stage.helper('setup', setup);
+    stage.scope = '';
+    return await (run === undefined ? playServer(stage) : playCaller(stage));
+  } catch (error) {
+    if (error instanceof CouldNotRun) stage.refuse(error);
+    else if (!(error instanceof Halted)) throw error;
+    return NOTHING;
+  }
+}

@@ -1,0 +1,102 @@
+/** MCP over streamable HTTP, as far as tools go: a call of a tool as a request, and a reply as its result. */
+import { isFirst, type Service, TOOL } from '../file/spec.ts';
+import { asText, fieldOf, isObject, jsonIn, leavesOf, withField } from '../file/values.ts';
+import { jsonReply, type RawReply, type RawRequest, type Reply, type Request } from './request.ts';
+
+export const MCP_VERSION = '2025-06-18';
+
+/** Undefined if the message is something else than the call of a tool. */
+export function toolRequest(raw: RawRequest): Request | undefined {
+  const message = jsonIn(raw.body.toString());
+  if (fieldOf(message, 'method') !== 'tools/call') return undefined;
+  const fields = fieldOf(message, 'params.arguments');
+  return {
+    raw,
+    method: TOOL,
+    path: asText(fieldOf(message, 'params.name')) ?? '',
+    fields: isObject(fields) ? fields : {},
+  };
+}
+
+const responseTo = (raw: RawRequest, member: object): RawReply =>
+  jsonReply(200, { jsonrpc: '2.0', id: fieldOf(jsonIn(raw.body.toString()), 'id'), ...member });
+
+/** A refusal is a result with `isError`; 429 and 5xx come from the transport. */
+export function toolReply(raw: RawRequest, { status, json }: Reply): RawReply {
+  if (status === 429 || status >= 500) return jsonReply(status, json);
+  const content = [{ type: 'text', text: typeof json === 'string' ? json : JSON.stringify(json) }];
+  const structured = isObject(json) && !Array.isArray(json) ? { structuredContent: json } : {};
+  return responseTo(raw, { result: { content, ...structured, isError: status >= 400 } });
+}
+
+/** The mock's answer to every message that calls no tool. */
+export function protocolReply(service: Service, raw: RawRequest): RawReply {
+  if (raw.method !== 'POST') return jsonReply(405, undefined);
+  const message = jsonIn(raw.body.toString());
+  if (fieldOf(message, 'id') === undefined) return jsonReply(202, undefined);
+  switch (fieldOf(message, 'method')) {
+    case 'initialize': {
+      const protocolVersion = fieldOf(message, 'params.protocolVersion') ?? MCP_VERSION;
+      const serverInfo = { name: service.name, version: '1' };
+      return responseTo(raw, { result: { protocolVersion, capabilities: { tools: {} }, serverInfo } });
+    }
+    case 'tools/list':
+      return responseTo(raw, { result: { tools: toolsOf(service) } });
+    case 'ping':
+      return responseTo(raw, { result: {} });
+    default:
+      return responseTo(raw, { error: { code: -32601, message: 'Method not found' } });
+  }
+}
+
+function toolsOf({ effects, routes = {}, key }: Service): readonly object[] {
+  const keyField = key?.startsWith('header:') === false ? [key.slice(key.indexOf(':') + 1)] : [];
+  const tool = (name: string, description: string, fields: readonly string[], isRead: boolean) => ({
+    name,
+    description,
+    inputSchema: {
+      type: 'object',
+      properties: fields.reduce<unknown>((all, field) => withField(all, [field.replace(/\..*/, '')], {}), {}),
+    },
+    annotations: { readOnlyHint: isRead },
+  });
+  return [
+    ...effects.flatMap(({ name, same, routes: own }) =>
+      own.map(({ verb, path, with: example }) => {
+        const isRead = verb === 'read' || verb === 'list';
+        const about = isFirst(verb) || verb === 'list' ? (same === undefined ? [] : [same]) : ['id'];
+        const fields = [...about, ...leavesOf(example).map(([field]) => field), ...(isRead ? [] : keyField)];
+        return tool(path, `${verb} ${name}`, fields, isRead);
+      }),
+    ),
+    ...Object.keys(routes).map((route) => tool(route.slice(`${TOOL} `.length), route, [], true)),
+  ];
+}
+
+/** The JSON-RPC response in a body, which is JSON or a stream of events. */
+export function responseIn(text: string): unknown {
+  const events = text
+    .split(/\r?\n\r?\n/)
+    .map((event) => [...event.matchAll(/^data: ?(.*)$/gm)].map(([, data]) => data));
+  const messages = [jsonIn(text), ...events.map((lines) => jsonIn(lines.join('\n')))];
+  return messages.find((message) => (fieldOf(message, 'result') ?? fieldOf(message, 'error')) !== undefined);
+}
+
+export interface ToolResult {
+  /** As HTTP would say it: 200, 400 for `isError` and for invalid calls, 500 for any other error. */
+  readonly status: number;
+  readonly text: string;
+  readonly json: unknown;
+}
+
+export function toolResult(response: unknown): ToolResult {
+  const result = fieldOf(response, 'result');
+  if (result === undefined) {
+    const isInvalid = [-32600, -32601, -32602].includes(Number(fieldOf(response, 'error.code')));
+    return { status: isInvalid ? 400 : 500, text: asText(fieldOf(response, 'error.message')) ?? '', json: undefined };
+  }
+  const content = fieldOf(result, 'content');
+  const text = (Array.isArray(content) ? content : []).map((part) => asText(fieldOf(part, 'text')) ?? '').join('\n');
+  const json = fieldOf(result, 'structuredContent') ?? jsonIn(text);
+  return { status: fieldOf(result, 'isError') === true ? 400 : 200, text, json };
+}

@@ -1,0 +1,122 @@
+/** A request of the program, whether it came as HTTP or as the call of a tool, and the route that it is for. */
+import type { IncomingHttpHeaders } from 'node:http';
+import { type Effect, type Route, type Service, TOOL } from '../file/spec.ts';
+import { asText, fieldOf, isObject, jsonIn, withField } from '../file/values.ts';
+
+export interface RawRequest {
+  readonly method: string;
+  /** Path and query. */
+  readonly url: string;
+  readonly headers: IncomingHttpHeaders;
+  readonly body: Buffer;
+}
+
+export interface Request {
+  readonly raw: RawRequest;
+  readonly method: string;
+  readonly path: string;
+  /** Of the query and the body, or the arguments of the tool. */
+  readonly fields: Readonly<Record<string, unknown>>;
+}
+
+export interface RawReply {
+  readonly status: number;
+  readonly headers: IncomingHttpHeaders;
+  readonly body: Buffer;
+}
+
+export interface Reply {
+  readonly status: number;
+  readonly json: unknown;
+  /** What an upstream sent: it is passed on as it is. */
+  readonly raw?: RawReply;
+}
+
+/** A request for an effect. */
+export interface Call {
+  readonly request: Request;
+  readonly effect: Effect;
+  readonly route: Route;
+  /** The request's fields and the parameters of its path. */
+  readonly fields: Readonly<Record<string, unknown>>;
+  /** The `:id` of its path. */
+  readonly id: string | undefined;
+}
+
+const MAX_FORM_FIELDS = 1_000;
+const MAX_FORM_DEPTH = 16;
+
+/** `metadata[order]=7` is the field `metadata.order`. */
+const formFields = (text: string): Readonly<Record<string, unknown>> =>
+  [...new URLSearchParams(text)]
+    .slice(0, MAX_FORM_FIELDS)
+    .reduce<unknown>(
+      (fields, [name, value]) => withField(fields, name.replaceAll(']', '').split('[', MAX_FORM_DEPTH), value),
+      {},
+    ) as Readonly<Record<string, unknown>>;
+
+export function httpRequest(raw: RawRequest): Request {
+  const [path = '', query = ''] = raw.url.split(/\?(.*)/s);
+  const text = raw.body.toString();
+  const json = jsonIn(text);
+  const body = isObject(json) ? json : /^[^\s=&]+=/.test(text) ? formFields(text) : {};
+  return { raw, method: raw.method, path, fields: { ...formFields(query), ...body } };
+}
+
+export function jsonReply(status: number, json: unknown): RawReply {
+  const headers = { 'content-type': 'application/json', ...(status === 429 ? { 'retry-after': '1' } : {}) };
+  return { status, headers, body: Buffer.from(status === 204 || json === undefined ? '' : JSON.stringify(json)) };
+}
+
+/** The parameters of the path, or undefined if the request is not for this route. */
+export function parametersOf(
+  route: Pick<Route, 'method' | 'path'>,
+  { method, path }: Request,
+): Readonly<Record<string, string>> | undefined {
+  if (route.method !== method) return undefined;
+  if (method === TOOL) return route.path === path ? {} : undefined;
+  const segments = (text: string) => text.replace(/\?.*/s, '').replace(/\/$/, '').split('/');
+  const [wanted, given] = [segments(route.path), segments(path)];
+  if (wanted.length !== given.length) return undefined;
+  const parameters: [string, string][] = [];
+  for (const [index, segment] of wanted.entries()) {
+    const value = given[index] ?? '';
+    const name = /^(?::(\w+)|\{(\w+)\})$/.exec(segment)?.slice(1).join('');
+    if (name !== undefined) parameters.push([name, decoded(value)]);
+    else if (segment !== value) return undefined;
+  }
+  return Object.fromEntries(parameters);
+}
+
+function decoded(segment: string): string {
+  try {
+    return decodeURIComponent(segment);
+  } catch {
+    return segment;
+  }
+}
+
+/** Of several routes that fit, the one with a condition wins, then the one with the fewest parameters. */
+export function callOf({ effects }: Service, request: Request): Call | undefined {
+  const fitting = effects.flatMap((effect) =>
+    effect.routes.flatMap((route) => {
+      const parameters = parametersOf(route, request);
+      const fields = { ...request.fields, ...parameters };
+      const isMet = Object.entries(route.when ?? {}).every(
+        ([name, is]) => asText(fieldOf(fields, name)) === asText(is),
+      );
+      if (parameters === undefined || !isMet) return [];
+      const rank = Object.keys(parameters).length - (route.when === undefined ? 0 : 100);
+      return [{ rank, call: { request, effect, route, fields, id: parameters.id } }];
+    }),
+  );
+  return fitting.sort((a, b) => a.rank - b.rank)[0]?.call;
+}
+
+/** `place`: `header:NAME`, `body:FIELD` or `argument:NAME`. A header may be a quoted string, as the IETF draft has it. */
+export function keyOf(place: string | undefined, { raw, fields }: Request): string | null {
+  if (place === undefined) return null;
+  const name = place.slice(place.indexOf(':') + 1);
+  const key = asText(place.startsWith('header:') ? raw.headers[name.toLowerCase()] : fieldOf(fields, name));
+  return key?.replace(/^"(.*)"$/, '$1') || null;
+}

@@ -1,0 +1,197 @@
+/** A search as an ordinary conformance result: a case for each rule and effect, and one for each depth that was asked for. */
+import { createHash } from 'node:crypto';
+import type { CaseResult, ConformanceResult } from '../../../properties/results/result.ts';
+import type { CheckVerdict } from '../../../properties/results/verdict.ts';
+import { clausesOf } from '../../runner/clause-results.ts';
+import { type FaultName, scheduleText } from '../../search/faults.ts';
+import { isReached, type Node } from '../../search/tree.ts';
+import type { Level, TreeFailure, TreeResult } from '../../search/tree-search.ts';
+import { type EffectsPlan, ROLE, type SavedFailure } from './plan.ts';
+import type { Run } from './subjects/run.ts';
+import { labelOf, RULES, type Rule, statementOf } from './verdict/rules.ts';
+import { scheduleOf, timelineOf } from './verdict/story.ts';
+
+export interface EffectsResult {
+  readonly result: ConformanceResult;
+  /** The failures, each as the content of its file. */
+  readonly schedules: readonly { readonly id: string; readonly schedule: SavedFailure }[];
+}
+
+/** Why the search ended before its plan. After a time budget, what was played counts as all that was asked for. */
+export type Stop = { readonly why: string; readonly isBudget: boolean } | null;
+
+const LEVELS = ['no-faults', 'single-faults', 'pairs', 'triples'];
+const PASSED: CheckVerdict = { verdict: 'passed' };
+const MAX_LISTED = 200;
+
+/** A server's rules that only one of these faults can break. */
+const NEEDS: Readonly<Partial<Record<Rule, readonly FaultName[]>>> = {
+  'EFFECT-HINT': ['overlap'],
+  'EFFECT-EXCLUSIVE': ['race', 'opposite'],
+  'EFFECT-PAYLOAD': ['other-payload'],
+};
+
+const ruleIn = (label: string): Rule => label.replace(/\..*/, '') as Rule;
+const notJudged = (why: string): CheckVerdict => ({ verdict: 'could not run', fault: 'limit', why });
+
+const plain = (id: string, title: string, verdict: CheckVerdict, kept: readonly string[] = []): CaseResult => ({
+  id,
+  title,
+  verdict,
+  failed: [],
+  kept,
+  violated: [],
+  schedule: [],
+  hint: '',
+});
+
+export function resultOf(plan: EffectsPlan, { levels, failures }: TreeResult<Run>, stop: Stop): EffectsResult {
+  const nodes = levels.flatMap((level) => level.nodes);
+  const coverage = levels.map((level) => {
+    const id = plan.only === null || level.faults === 0 ? (LEVELS[level.faults] ?? '') : 'replay';
+    const title = `Every planned schedule with ${level.faults} ${level.faults === 1 ? 'fault' : 'faults'} is played and judged.`;
+    return plain(id, title, coverageOf(level, levels[0]?.nodes[0], plan, stop));
+  });
+  const gap = coverage.slice(0, 2).find(({ verdict }) => verdict.verdict === 'could not run')?.verdict;
+  const asked = plan.only?.flatMap(({ breaks }) => breaks.filter((label) => plan.cases.includes(label))) ?? plan.cases;
+  const labels = [...new Set([...asked, ...failures.map(({ label }) => label)])];
+  const judged = labels
+    .toSorted((a, b) => RULES.indexOf(ruleIn(a)) - RULES.indexOf(ruleIn(b)))
+    .map((label) => {
+      const failure = failures.find((each) => each.label === label);
+      if (failure !== undefined) return failedCase(failure, plan);
+      const verdict = gap ?? exercised(label, plan, nodes);
+      return plain(label, statementOf(ruleIn(label)), verdict, verdict === PASSED ? [ruleIn(label)] : []);
+    });
+  const rows = judged.map(({ id, title, hint }) => ({ id, title, hint, clauses: [ruleIn(id)] }));
+  const unreached = nodes.filter(
+    (node) => !isReached(node) && node.run.broken.length === 0 && node.run.unjudged === null,
+  );
+  const result: ConformanceResult = {
+    target: plan.target,
+    ...(plan.isContained ? {} : { options: '--no-contain --yes-sandbox' }),
+    role: ROLE,
+    sink: nodes.length === 0 ? null : { name: plan.target, version: '' },
+    suite: plan.suite,
+    requirements: 'effects/1',
+    profile:
+      plan.canPrepare === false
+        ? 'mitigation'
+        : plan.canPrepare === true && failures.length === 0 && gap === undefined
+          ? 'strict'
+          : null,
+    level: 'MUST',
+    clauses: clausesOf(rows, judged, (id) => ({ level: 'MUST', statement: statementOf(id as Rule) })),
+    cases: [...judged, ...coverage],
+    coverage: { paths: [0, 0], states: [0, 0], transitions: [0, 0] },
+    random: null,
+    oddities: warningsOf(nodes),
+    unseen: [...(stop?.isBudget === true ? [`the schedules that did not run: ${stop.why}`] : []), ...plan.limitations],
+    search: {
+      subject: plan.subject,
+      isContained: plan.isContained,
+      isPruned: plan.isPruned,
+      isReplay: plan.only !== null,
+      seed: plan.seed,
+      levels: levels.map(({ faults, possible, planned, nodes: own }) => ({
+        faults,
+        possible,
+        planned,
+        ran: own.length,
+        failed: own.filter(({ run }) => run.broken.length > 0).length,
+        notJudged: own.filter(({ run }) => run.unjudged !== null).length,
+        notReached: own.filter((node) => unreached.includes(node)).length,
+      })),
+      unreached: unreached.slice(0, MAX_LISTED).map(({ schedule }) => scheduleText(schedule)),
+    },
+  };
+  const saved = new Map(failures.map((failure) => [idOf(failure, plan), failure]));
+  return {
+    result,
+    schedules: [...saved].map(([id, { schedule, run }]) => ({
+      id,
+      schedule: {
+        format: 'composite-finality/effects-failure',
+        version: 1,
+        target: plan.target,
+        breaks: run.broken,
+        steps: [...schedule],
+      },
+    })),
+  };
+}
+
+function coverageOf(
+  { faults, planned, possible, nodes }: Level<Run>,
+  root: Node<Run> | undefined,
+  plan: EffectsPlan,
+  stop: Stop,
+): CheckVerdict {
+  const unjudged = nodes.find(({ run }) => run.unjudged !== null);
+  if (unjudged !== undefined) {
+    const { run, schedule } = unjudged;
+    /** A program that cannot be run at all is unusable; everything else is only not judged. */
+    const fault = run.blame === 'harness' || (run.blame === 'target' && faults === 0) ? run.blame : 'limit';
+    return {
+      verdict: 'could not run',
+      fault,
+      why: faults === 0 ? `${run.unjudged}` : `${run.unjudged} (${scheduleText(schedule)})`,
+    };
+  }
+  const isFirst = faults < 2 || plan.only !== null;
+  if (nodes.length < planned && (isFirst || stop?.isBudget !== true || nodes.length === 0))
+    return notJudged(
+      `${nodes.length} of ${planned} schedules were played: ${stop?.why ?? 'the others are in no shard'}`,
+    );
+  const missed = nodes.find((node) => !isReached(node) && node.run.broken.length === 0);
+  if (isFirst && missed !== undefined)
+    return notJudged(
+      `the program never made the call of ${scheduleText(missed.schedule)}: it has changed, or differs from run to run`,
+    );
+  if (possible > 0) return PASSED;
+  if (faults > 1) return { verdict: 'not applicable', why: 'no schedule with fewer faults could be extended' };
+  const isSound = root?.run.broken.length === 0 && root.run.unjudged === null;
+  return notJudged(
+    isSound ? 'the file leaves out every fault' : 'no fault is tried until the program succeeds without faults',
+  );
+}
+
+function exercised(label: string, { subject, only }: EffectsPlan, nodes: readonly Node<Run>[]): CheckVerdict {
+  const needs = subject === 'program' || only !== null ? undefined : NEEDS[ruleIn(label)];
+  const effect = label.slice(label.indexOf('.') + 1);
+  const isTried = nodes.some(({ schedule }) =>
+    schedule.some(({ at, fault }) => at.startsWith(`${effect}.`) && needs?.includes(fault)),
+  );
+  return needs === undefined || isTried
+    ? PASSED
+    : { verdict: 'not applicable', why: `no request could get the fault ${needs.join(' or ')}` };
+}
+
+/** Two rules that one schedule breaks share its file. */
+function idOf({ schedule, run }: Node<Run>, { target }: EffectsPlan): string {
+  const digest = createHash('sha256')
+    .update(JSON.stringify([target, schedule]))
+    .digest('hex');
+  return `${ruleIn(run.broken[0] ?? ROLE)}-${digest.slice(0, 10)}`;
+}
+
+function failedCase(failure: TreeFailure<Run>, plan: EffectsPlan): CaseResult {
+  const { label, run, schedule, count, reproduced } = failure;
+  const { harm = '', cause = '', fix = '', effect = null } = run.harms.find((each) => labelOf(each) === label) ?? {};
+  const rule = ruleIn(label);
+  return {
+    ...plain(label, statementOf(rule), { verdict: 'failed' }),
+    failed: [{ clause: rule, saw: `${harm}: ${cause}` }],
+    schedule: scheduleOf(run.story, effect),
+    hint: fix,
+    timeline: timelineOf(run.story, effect),
+    finding: { id: idOf(failure, plan), harm, cause, faults: scheduleText(schedule), schedules: count, reproduced },
+  };
+}
+
+function warningsOf(nodes: readonly Node<Run>[]): readonly string[] {
+  return [...new Set(nodes.flatMap(({ run }) => run.warnings))].slice(0, MAX_LISTED).map((warning) => {
+    const [first, ...others] = nodes.filter(({ run }) => run.warnings.includes(warning));
+    return `${warning}: with ${scheduleText(first?.schedule ?? [])}${others.length === 0 ? '' : `, and in ${others.length} more`}`;
+  });
+}

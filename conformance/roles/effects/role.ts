@@ -1,0 +1,30 @@
+/**
+ * A program as it is, under test. This role has no contract and no list of cases: a file describes the program, and the
+ * search finds the schedules. So it is no `Role`, and this is all that the rest of the code sees of it.
+ */
+import { EFFECTS_FILE } from './file/read.ts';
+import { effectsJsonSchema } from './file/schema.ts';
+import { effectsPlanSchema, ROLE, SUITE, savedFailureSchema } from './plan.ts';
+import { whyNotContained } from './sandbox/network.ts';
+import { scopeOf } from './scope.ts';
+import { mergedEffects, searchEffects } from './search.ts';
+import { EFFECT_RULES } from './verdict/rules.ts';
+
+export type { EffectsFile } from './file/schema.ts';
+export type { Spec as EffectsSpec } from './file/spec.ts';
+export type { EffectsPlan, SavedFailure } from './plan.ts';
+export type { EffectsResult } from './result.ts';
+
+export const EFFECTS = {
+  name: ROLE,
+  suite: SUITE,
+  rules: EFFECT_RULES as Readonly<Record<string, string>>,
+  jsonSchema: effectsJsonSchema,
+  planSchema: effectsPlanSchema,
+  failureSchema: savedFailureSchema,
+  file: EFFECTS_FILE,
+  scopeOf,
+  whyNotContained,
+  search: searchEffects,
+  merged: mergedEffects,
+} as const;

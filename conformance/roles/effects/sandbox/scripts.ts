@@ -1,0 +1,78 @@
+/** Three small CommonJS programs that run outside the harness's process. They are written into the folder of a search. */
+
+/** Preloaded into Node programs: a connection to any other machine goes to the harness, whatever agent makes it. */
+export const PRELOAD = String.raw`
+const { Socket } = require('node:net');
+const port = Number(process.env.FINALITY_PROXY_PORT);
+const isLocal = (host) => !host || /^(localhost|127\.[\d.]+|::1?|0\.0\.0\.0)$/.test(host);
+const connect = Socket.prototype.connect;
+Socket.prototype.connect = function (...given) {
+  const args = Array.isArray(given[0]) ? given[0] : given;
+  const [first, second] = args;
+  if (first !== null && typeof first === 'object') {
+    if (!first.path && !isLocal(first.host)) args[0] = { ...first, host: '127.0.0.1', port };
+  } else if (typeof second === 'string' && !isLocal(second)) args.splice(0, 2, port, '127.0.0.1');
+  return connect.apply(this, given);
+};
+`;
+
+/** Serves the tools at a URL over stdio. A call whose connection breaks gets the error of a closed connection. */
+export const BRIDGE = String.raw`
+const { request } = require('node:http');
+let session = {};
+const say = (message) => process.stdout.write(JSON.stringify(message) + '\n');
+require('node:readline').createInterface(process.stdin).on('line', (line) => {
+  if (line.trim() === '') return;
+  const { id } = JSON.parse(line);
+  const fail = (code, message) => id !== undefined && say({ jsonrpc: '2.0', id, error: { code, message } });
+  const headers = { 'content-type': 'application/json', accept: 'application/json, text/event-stream', ...session };
+  const sent = request(process.argv[2], { method: 'POST', headers, agent: false }, (response) => {
+    let text = '';
+    if (response.headers['mcp-session-id']) session = { 'mcp-session-id': response.headers['mcp-session-id'] };
+    response.setEncoding('utf8').on('data', (part) => (text += part));
+    response.on('error', () => fail(-32000, 'Connection closed')).on('end', () => {
+      if (response.statusCode > 299) return fail(-32603, 'HTTP ' + response.statusCode);
+      for (const data of text.startsWith('{') ? [text] : text.match(/(?<=^data:).*\S.*/gm) ?? []) say(JSON.parse(data));
+    });
+  });
+  sent.on('error', () => fail(-32000, 'Connection closed')).end(line);
+});
+`;
+
+/**
+ * Holds a namespace open, and hands the harness sockets that belong to it. It reports the names that programs look up,
+ * and ends every process in the namespace when the harness is gone.
+ */
+export const KEEPER = `
+const fs = require('node:fs');
+const net = require('node:net');
+process.on('message', ({ id, listen, connect }) => {
+  const fail = (error) => process.send({ id, error: error.message });
+  if (connect !== undefined) {
+    const socket = net.connect(connect, 'localhost', () => process.send({ id }, socket)).on('error', fail);
+  } else {
+    const server = net.createServer().on('error', fail);
+    server.listen(listen, '127.0.0.1', () => process.send({ id }, server, () => server.close()));
+  }
+});
+const names = require('node:dgram').createSocket('udp4');
+names.on('message', (query, from) => {
+  const labels = [];
+  for (let at = 12; query[at] > 0; at += query[at] + 1) labels.push(query.toString('latin1', at + 1, at + 1 + query[at]));
+  if (labels.length === 0) return;
+  process.send({ lookedUp: labels.join('.') });
+  query.writeUInt16BE(0x8183, 2);
+  names.send(query, from.port, from.address);
+});
+names.bind(53, '127.0.0.1', () => process.send({ id: 0 }));
+process.on('disconnect', () => {
+  const own = fs.readlinkSync('/proc/self/ns/net');
+  if (own === process.argv[2]) process.exit(1);
+  for (const pid of fs.readdirSync('/proc').map(Number)) {
+    try {
+      if (pid !== process.pid && fs.readlinkSync('/proc/' + pid + '/ns/net') === own) process.kill(pid, 'SIGKILL');
+    } catch {}
+  }
+  process.exit(0);
+});
+`;

@@ -1,0 +1,61 @@
+/** What an effects file lets the harness judge, and what it does not. */
+import { type Effect, routeOf, type Spec } from './file/spec.ts';
+import type { EffectsPlan } from './plan.ts';
+import { labelOf, type Rule } from './verdict/rules.ts';
+
+export function scopeOf(
+  spec: Spec,
+  isContained: boolean,
+): Pick<EffectsPlan, 'subject' | 'cases' | 'canPrepare' | 'limitations'> {
+  const isCaller = spec.run !== undefined;
+  const served = spec.effects.filter(({ at }) => at === undefined);
+  const whole: readonly Rule[] = [
+    ...(spec.allOrNone === undefined ? [] : ['EFFECT-ALL-OR-NONE' as const]),
+    'EFFECT-ENDS',
+    'EFFECT-WORKS',
+  ];
+  return {
+    subject: isCaller ? 'program' : spec.mcp === undefined ? 'service' : 'MCP server',
+    cases: [
+      ...spec.effects.flatMap((effect) => rulesOf(effect, spec).map((rule) => labelOf({ rule, effect: effect.name }))),
+      ...whole,
+    ],
+    canPrepare: isCaller ? null : served.every((effect) => routeOf(effect, 'abort') !== undefined),
+    limitations: limitationsOf(spec, isContained),
+  };
+}
+
+function rulesOf(effect: Effect, spec: Spec): readonly Rule[] {
+  const isServed = effect.at === undefined && spec.run === undefined;
+  const isCounted = !isServed || routeOf(effect, 'list') !== undefined;
+  const isRequired = isCounted && effect.optional !== true;
+  const hasKey = isServed && spec.key !== undefined;
+  const applies: Readonly<Partial<Record<Rule, boolean>>> = {
+    'SAGA-DOUBLE': isCounted,
+    'SAGA-PHANTOM': routeOf(effect, 'undo')?.unchecked === true,
+    'SAGA-SUCCESS': isRequired && !isServed,
+    'SAGA-LEAK': isRequired,
+    'EFFECT-HINT': isServed && spec.mcp !== undefined && !hasKey,
+    'EFFECT-EXCLUSIVE': isServed && routeOf(effect, 'abort') !== undefined,
+    'EFFECT-ACK': isRequired && isServed,
+    'EFFECT-PAYLOAD': hasKey,
+    'EFFECT-REPLAY': hasKey,
+  };
+  return (Object.keys(applies) as Rule[]).filter((rule) => applies[rule]);
+}
+
+function limitationsOf(spec: Spec, isContained: boolean): string[] {
+  const mocked = spec.services.filter(({ upstream }) => upstream === undefined).map(({ name }) => name);
+  const left = [...new Set([...(spec.without ?? []), ...spec.effects.flatMap(({ without = [] }) => without)])];
+  const isRunning = (spec.serve ?? spec.mcp)?.url !== undefined;
+  const lines: readonly (readonly [boolean, string])[] = [
+    [!isContained, 'what else the program reached: it was not contained'],
+    [left.length > 0, `the faults that the file leaves out: ${left.join(', ')}`],
+    [isRunning, 'kills: the server was running already'],
+    [mocked.length > 0, `whether the real ${mocked.join(', ')} ${mocked.length === 1 ? 'is' : 'are'} like the mock`],
+    [true, 'writes that the file does not count, crashes between two calls, and fsync'],
+    [spec.recover === undefined, 'repairs by a webhook or a nightly job: the file has no "recover"'],
+    [true, "the draft's strict profile, which needs a log and handles"],
+  ];
+  return lines.flatMap(([applies, text]) => (applies ? [text] : []));
+}

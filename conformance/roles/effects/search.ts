@@ -1,0 +1,89 @@
+/** The search over one effects file: the generic tree search, with this role's player and result. */
+import type { Journal } from '../../../sims/run/journal.ts';
+import type { Part } from '../../../sims/run/parts.ts';
+import { preciseTime } from '../../process/clock.ts';
+import { scheduleText } from '../../search/faults.ts';
+import { searchTree, type TreeOptions } from '../../search/tree-search.ts';
+import type { Spec } from './file/spec.ts';
+import type { EffectsPlan } from './plan.ts';
+import { EffectsPlayer } from './player.ts';
+import { type EffectsResult, resultOf, type Stop } from './result.ts';
+import { type Run, runSchema } from './subjects/run.ts';
+import { labelOf } from './verdict/rules.ts';
+
+export interface SearchOptions {
+  readonly spec: Spec;
+  /** The folder of the file. */
+  readonly here: string;
+  readonly jobs: number;
+  readonly journal?: Journal;
+  readonly part?: Part;
+  /** Its reason says why, as a clause. */
+  readonly signal?: AbortSignal;
+  readonly budgetMs?: number;
+  /** No schedule begins once so many different failures are known. */
+  readonly maxFailures?: number;
+  readonly progress?: (text: string) => void;
+  /** Told of each different failure as soon as it is seen, before it is confirmed. */
+  readonly found?: (text: string) => void;
+}
+
+const treeOf = (plan: EffectsPlan): Omit<TreeOptions<Run>, 'play'> => {
+  const { only, ...rest } = plan;
+  return { ...rest, runSchema, ...(only === null ? {} : { only: only.map(({ steps }) => steps) }) };
+};
+
+export async function searchEffects(plan: EffectsPlan, options: SearchOptions): Promise<EffectsResult> {
+  const {
+    spec,
+    here,
+    journal,
+    part,
+    signal,
+    budgetMs = Number.POSITIVE_INFINITY,
+    maxFailures = Number.POSITIVE_INFINITY,
+  } = options;
+  const server = spec.serve ?? spec.mcp;
+  /** Without a network of their own, two runs cannot both have one port. */
+  const jobs = !plan.isContained && (typeof server?.port === 'number' || server?.url !== undefined) ? 1 : options.jobs;
+  const player = new EffectsPlayer({ spec, here, isContained: plan.isContained, signal });
+  const began = preciseTime();
+  const labels = new Set<string>();
+  let levelBegan = began;
+  let failed = 0;
+  let stop: Stop = null;
+  try {
+    const tree = await searchTree<Run>({
+      ...treeOf(plan),
+      ...(journal === undefined ? {} : { journal }),
+      ...(part === undefined ? {} : { part }),
+      jobs,
+      play: player.play,
+      isEnough() {
+        if (labels.size >= maxFailures) stop ??= { why: 'enough failures were found', isBudget: false };
+        if (preciseTime() - began > budgetMs) stop ??= { why: 'the time budget was used up', isBudget: true };
+        return stop !== null;
+      },
+      played({ schedule, run }, done, planned) {
+        if (run.broken.length > 0) failed++;
+        for (const harm of run.harms.filter((each) => !labels.has(labelOf(each)))) {
+          labels.add(labelOf(harm));
+          options.found?.(`${harm.harm} (${scheduleText(schedule)})`);
+        }
+        const left = Math.ceil((((preciseTime() - levelBegan) / done) * (planned - done)) / 1000);
+        options.progress?.(
+          `depth ${schedule.length}: ${done} of ${planned} schedules, ${failed} failed so far, about ${left} s left`,
+        );
+        if (done === planned) levelBegan = preciseTime();
+      },
+    });
+    return resultOf(plan, tree, signal?.aborted === true ? { why: String(signal.reason), isBudget: false } : stop);
+  } finally {
+    await player.close();
+  }
+}
+
+/** The result of all shards, from what they have kept. A schedule that is in none of them is not judged. */
+export async function mergedEffects(plan: EffectsPlan, journal: Journal): Promise<EffectsResult> {
+  return resultOf(plan, await searchTree<Run>({ ...treeOf(plan), journal, play: async () => undefined }), null);
+}

@@ -1,0 +1,115 @@
+/** A program that calls: it is started, started again while its outcome is unknown, and then held to what it claims. */
+import { CouldNotRun } from '../../../process/could-not-run.ts';
+import { allowed, routeOf } from '../file/spec.ts';
+import { jsonIn } from '../file/values.ts';
+import type { Program } from '../sandbox/program.ts';
+import { type Change, callsIn } from '../verdict/events.ts';
+import { judgeCaller, type Outcome } from '../verdict/judge-caller.ts';
+import { listed } from './items.ts';
+import { Halted, type Judged, type Stage } from './stage.ts';
+
+const OUTCOMES: readonly Outcome[] = ['unknown', 'escalated', 'failed', 'ended', 'done'];
+const NOT_STARTED = [126, 127];
+
+/** A text on stdout counts before the exit code. What the file does not list is a crash. */
+function outcomeOf({ spec: { outcome = { done: [0], failed: [1] } } }: Stage, program: Program): Outcome {
+  const code = program.exit?.code ?? null;
+  if (program.isKilled || code === null) return 'unknown';
+  const whose = (fits: (sign: string | number) => boolean) => OUTCOMES.find((each) => outcome[each]?.some(fits));
+  const printed = whose((sign) => typeof sign === 'string' && program.output.stdout.includes(sign));
+  return printed ?? whose((sign) => sign === code) ?? 'unknown';
+}
+
+export async function playCaller(stage: Stage): Promise<Judged> {
+  const { spec } = stage;
+  const outcomes: Outcome[] = [];
+  const probed: Change[] = [];
+  let last: Program | undefined;
+  try {
+    if (spec.worker !== undefined) void keepWorking(stage, spec.worker);
+    /** Starts that a fault has cut short do not count against the program. */
+    for (let restarts = 0; restarts <= spec.limits.restarts; restarts++) {
+      const struck = stage.injector.struck.length;
+      last = await life(stage);
+      outcomes.push(await claimed(stage, last));
+      if (outcomes.at(-1) !== 'unknown' || stage.problem !== undefined) break;
+      if (stage.injector.struck.length > struck) restarts--;
+    }
+    await stage.settle();
+    await stage.recover();
+    probed.push(...(await probe(stage)));
+  } catch (error) {
+    if (!(error instanceof Halted)) throw error;
+    outcomes.push('unknown');
+  }
+  const said = last === undefined ? '' : `${last.exit?.text}${last.said === '' ? '' : `: ${last.said}`}`;
+  const outcome = outcomes.at(-1) ?? 'unknown';
+  if (stage.root === undefined && callsIn(stage.events).length + probed.length === 0)
+    stage.refuse(new CouldNotRun('target', `the program made no call that reached the harness; it ${said}`));
+  const { events, isFlooded, root } = stage;
+  const judged = judgeCaller({
+    spec,
+    events,
+    probed,
+    outcome,
+    said,
+    isFlooded,
+    expected: root?.orders,
+    scrubbed: stage.scrubbed,
+  });
+  if (judged.differs !== undefined) stage.refuse(new CouldNotRun('target', judged.differs));
+  return { ...judged, ending: `${outcomes} ${judged.world}` };
+}
+
+async function life(stage: Stage): Promise<Program> {
+  const { spec } = stage;
+  if (spec.worker === undefined) stage.nextLife();
+  else stage.provider.endOutages();
+  stage.watch('the program');
+  const program = stage.start(spec.run ?? '');
+  program.child.stdin.end();
+  if (spec.worker === undefined) stage.victim = program;
+  const { code, text } = await stage.until(program.exited);
+  if (NOT_STARTED.includes(code ?? 0)) throw new CouldNotRun('target', `the program ${text}: ${program.said}`);
+  if (spec.worker === undefined) await stage.site.drained();
+  await stage.until(stage.provider.idle());
+  return program;
+}
+
+/** A kill just before the exit leaves all that the program did, and takes away its claim. */
+async function claimed(stage: Stage, program: Program): Promise<Outcome> {
+  const outcome = outcomeOf(stage, program);
+  if (program.isKilled) return outcome;
+  if (outcome !== 'unknown' && stage.faultAt('exit', allowed(['kill-at-exit'], stage.spec)) !== undefined) {
+    stage.note('crash', `is killed just before it reports "${outcome}"`);
+    return 'unknown';
+  }
+  stage.note('other', `${program.exit?.text}, which means "${outcome}"`);
+  return outcome;
+}
+
+/** A worker is started again whenever a fault has ended it, or it has crashed on one. */
+async function keepWorking(stage: Stage, command: string): Promise<void> {
+  for (let crashes = 0; !stage.signal.aborted; ) {
+    stage.nextLife();
+    const worker = stage.start(command);
+    stage.victim = worker;
+    const { text } = await worker.exited;
+    if (!worker.isKilled && ++crashes > stage.spec.limits.restarts)
+      stage.halt(new CouldNotRun('target', `the worker ${text}: ${worker.said}`));
+  }
+}
+
+/** Effects that the program has in a store of its own. */
+async function probe(stage: Stage): Promise<readonly Change[]> {
+  const changes: Change[] = [];
+  for (const effect of stage.spec.effects) {
+    const list = routeOf(effect, 'list');
+    if (list?.run === undefined) continue;
+    const text = await stage.helper(`list of ${effect.name}`, list.run);
+    const found = listed(effect.name, list, text, jsonIn(text), stage.values);
+    stage.note('other', `has ${found.text}`);
+    changes.push(...found.changes);
+  }
+  return changes;
+}

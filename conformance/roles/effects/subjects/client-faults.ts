@@ -1,0 +1,151 @@
+/** What the client does to one request of an order, for each fault of the vocabulary. */
+import type { ClientFaultName } from '../../../search/faults.ts';
+import { allowed, isFirst, routeOf, type WritingVerb } from '../file/spec.ts';
+import { leavesOf } from '../file/values.ts';
+import type { Heard } from '../verdict/events.ts';
+import type { Order, Session } from './session.ts';
+import type { Stage } from './stage.ts';
+
+export type ServiceFault = Exclude<ClientFaultName, 'kill-at-exit'>;
+
+export interface Step {
+  readonly stage: Stage;
+  readonly session: Session;
+  readonly order: Order;
+  readonly verb: WritingVerb;
+  /** The verb that begins the effect. */
+  readonly first: WritingVerb;
+  /** Begins another order, which is finished and judged like this one. */
+  another(): Order;
+  /** Told if the key got a success for another payload. */
+  acceptedOtherPayload(): void;
+  /** Whether what was acknowledged so far is still there. */
+  isIntact(): Promise<boolean>;
+}
+
+/** How long a call to the provider is held for a second request to overtake it. */
+const OVERTAKE_MS = 300;
+/** Long enough for a request to be read, and too short for most to be answered. */
+const MOMENT_MS = 1;
+
+const opposite = (verb: WritingVerb): WritingVerb => (verb === 'commit' ? 'abort' : 'commit');
+
+/** The payload with its first number raised by one; undefined if it has none. */
+function otherPayload({ session, order, verb }: Step): unknown {
+  const { payload } = session.message(order, verb);
+  if (!leavesOf(payload).some(([, value]) => typeof value === 'number')) return undefined;
+  let isChanged = false;
+  return JSON.parse(JSON.stringify(payload), (_, value: unknown) => {
+    if (isChanged || typeof value !== 'number') return value;
+    isChanged = true;
+    return value + 1;
+  });
+}
+
+export function faultsAt(step: Step): readonly ServiceFault[] {
+  const { stage, session, order, verb } = step;
+  const hasKey = stage.spec.key !== undefined;
+  const isDecision = (verb === 'commit' || verb === 'abort') && routeOf(order.effect, opposite(verb)) !== undefined;
+  const applies: Readonly<Record<ServiceFault, boolean>> = {
+    overlap: session.mayRepeat(order, verb),
+    repeat: true,
+    'overlap-other': true,
+    race: isDecision,
+    opposite: isDecision,
+    'other-payload': hasKey && isFirst(verb) && otherPayload(step) !== undefined,
+    'new-key': hasKey && !isFirst(verb),
+    'repeat-late': hasKey && !isFirst(verb),
+    'hang-up': true,
+    restart: session.canKill,
+    'kill-during': session.canKill,
+  };
+  const names = (Object.keys(applies) as ServiceFault[]).filter((name) => applies[name]);
+  return allowed(names, stage.spec, order.effect);
+}
+
+/**
+ * Sends the requests at the same moment. The first call that reaches a provider is held there until a second one does, so
+ * that the requests overlap however fast the server is; `meanwhile` is sent during that time.
+ */
+async function together(
+  { stage, session }: Step,
+  requests: readonly (readonly [Order, WritingVerb])[],
+  meanwhile?: () => Promise<Heard>,
+): Promise<void> {
+  const sends = [];
+  for (const [order, verb] of requests) sends.push(await session.prepare(order, verb));
+  const further: Promise<unknown>[] = [];
+  let release: (() => void) | undefined;
+  stage.provider.gate = async () => {
+    if (release !== undefined) return release();
+    const overtaken = new Promise<void>((resolve) => {
+      release = resolve;
+    });
+    const sent = meanwhile?.().catch(() => {});
+    if (sent !== undefined) further.push(sent);
+    await Promise.race([overtaken, stage.pause(OVERTAKE_MS), ...further]);
+  };
+  await stage.until(Promise.all(sends.map((send) => send().answer)));
+  stage.provider.gate = undefined;
+  await stage.until(Promise.all(further));
+}
+
+/** Does something while the request is open: when it reaches a provider, or a moment after it was sent. */
+async function during({ stage, session, order, verb }: Step, act: (hangUp: () => void) => unknown): Promise<void> {
+  const { answer, hangUp } = (await session.prepare(order, verb))();
+  const hasProvider = stage.spec.services.length > 0;
+  const reached = new Promise<void>((resolve) => {
+    stage.provider.gate = () => {
+      resolve();
+      return stage.pause(20);
+    };
+  });
+  await stage.until(Promise.race([answer, hasProvider ? reached : stage.pause(MOMENT_MS)]));
+  stage.provider.gate = undefined;
+  await act(hangUp);
+  await stage.until(answer);
+}
+
+/** Each ends before the client clarifies the request's outcome, if it is still unclear. */
+export const CLIENT_ACTS: Readonly<Record<ServiceFault, (step: Step) => Promise<unknown>>> = {
+  overlap(step) {
+    const { session, order, verb } = step;
+    const request = [order, verb] as const;
+    return together(step, [request, request], () => session.once(order, verb));
+  },
+  async repeat({ session, order, verb }) {
+    if ((await session.clarify(order, verb)) === 'ok') await session.once(order, verb);
+  },
+  'overlap-other': (step) =>
+    together(step, [
+      [step.order, step.verb],
+      [step.another(), step.first],
+    ]),
+  race: (step) =>
+    together(step, [
+      [step.order, step.verb],
+      [step.order, opposite(step.verb)],
+    ]),
+  async opposite({ session, order, verb }) {
+    if ((await session.clarify(order, verb)) === 'ok') await session.once(order, opposite(verb));
+  },
+  async 'other-payload'(step) {
+    const { session, order, verb } = step;
+    if ((await session.clarify(order, verb)) !== 'ok') return;
+    if ((await session.once(order, verb, { payload: otherPayload(step) })) === 'ok') step.acceptedOtherPayload();
+  },
+  async 'new-key'({ session, order, verb }) {
+    if ((await session.clarify(order, verb)) === 'ok')
+      await session.once(order, verb, { key: `${order.name}-${verb}-again` });
+  },
+  async 'repeat-late'({ session, order, verb, first }) {
+    if ((await session.clarify(order, verb)) === 'ok') await session.once(order, first);
+  },
+  'hang-up': (step) => during(step, (hangUp) => hangUp()),
+  async restart({ stage, session, order, verb, isIntact }) {
+    if ((await session.clarify(order, verb)) !== 'ok') return;
+    await stage.kill();
+    if ((await isIntact()) && session.mayRepeat(order, verb)) await session.once(order, verb);
+  },
+  'kill-during': (step) => during(step, () => step.stage.kill()),
+};

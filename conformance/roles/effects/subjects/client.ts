@@ -1,0 +1,184 @@
+/** How the harness calls a program that serves: over HTTP, or by MCP over stdio or HTTP. */
+import { once } from 'node:events';
+import { type IncomingHttpHeaders, request } from 'node:http';
+import { connect, isIP, type Socket } from 'node:net';
+import { connect as connectSecurely } from 'node:tls';
+import { CouldNotRun } from '../../../process/could-not-run.ts';
+import type { EffectsFile } from '../file/schema.ts';
+import type { Route } from '../file/spec.ts';
+import { filled, filledText, jsonIn, type Values, withField } from '../file/values.ts';
+import type { Program } from '../sandbox/program.ts';
+import type { Stage } from './stage.ts';
+
+export interface Answer {
+  /** Null if no whole reply came. */
+  readonly status: number | null;
+  readonly text: string;
+  readonly json: unknown;
+}
+
+export const NO_ANSWER: Answer = { status: null, text: '', json: undefined };
+
+export interface Sending<Reply = Answer> {
+  readonly answer: Promise<Reply>;
+  hangUp(): void;
+}
+
+export interface Message {
+  readonly route: Route;
+  readonly values: Values;
+  /** With the placeholders filled. */
+  readonly payload: unknown;
+  readonly key: string | null;
+}
+
+export interface Client {
+  /** After the server was started, until it answers. */
+  open(): Promise<void>;
+  /** Connects, and returns a function that sends at once: several messages can then leave at the same moment. */
+  prepare(message: Message): Promise<() => Sending>;
+  /** What the server says about repeats of this route; undefined if it says nothing. */
+  isIdempotent(route: Route): boolean | undefined;
+}
+
+export type ServerSpec = NonNullable<EffectsFile['mcp']>;
+
+export const payloadOf = (route: Route, values: Values): unknown => filled(route.with ?? route.body, values);
+
+/** The message's payload and headers, with its key where the file wants it. */
+export function keyed(
+  place: string | undefined,
+  { payload, key }: Message,
+): readonly [unknown, Record<string, string>] {
+  if (place === undefined || key === null) return [payload, {}];
+  const name = place.slice(place.indexOf(':') + 1);
+  return place.startsWith('header:') ? [payload, { [name]: key }] : [withField(payload, name.split('.'), key), {}];
+}
+
+export interface HttpReply extends Answer {
+  readonly headers: IncomingHttpHeaders;
+}
+
+const POLL_MS = 15;
+const MAX_REPLY = 16 * 2 ** 20;
+
+/** The server's HTTP port. Every request has a connection of its own. */
+export class HttpPort {
+  private readonly stage: Stage;
+  private readonly server: ServerSpec;
+  private readonly url: URL;
+
+  constructor(stage: Stage, server: ServerSpec) {
+    this.stage = stage;
+    this.server = server;
+    this.url = new URL(
+      server.url ?? `http://localhost:${typeof server.port === 'number' ? server.port : stage.site.programPort}`,
+    );
+  }
+
+  async ready(program: Program | undefined): Promise<void> {
+    const { stage, server } = this;
+    const [method = '', path = ''] = server.ready?.split(' ') ?? [];
+    for (;;) {
+      const socket = server.ready === undefined ? await this.socket() : undefined;
+      socket?.destroy();
+      const reply = server.ready === undefined ? undefined : await (await this.prepare(method, path, {}))().answer;
+      if (socket !== undefined || (reply?.status ?? 500) < 400) return;
+      if (program === undefined) throw new CouldNotRun('target', `${this.url.origin} does not answer`);
+      if (program.exit !== undefined)
+        throw new CouldNotRun('target', `the server ${program.exit.text} before it was ready: ${program.said}`);
+      await stage.until(stage.pause(POLL_MS));
+      stage.signal.throwIfAborted();
+    }
+  }
+
+  async prepare(
+    method: string,
+    path: string,
+    headers: Record<string, string>,
+    json?: unknown,
+  ): Promise<() => Sending<HttpReply>> {
+    const { stage, server, url } = this;
+    const socket = await this.socket();
+    const silence = { ...NO_ANSWER, headers: {} };
+    if (socket === undefined) return () => ({ answer: Promise.resolve(silence), hangUp: () => {} });
+    const body = json === undefined ? undefined : JSON.stringify(json);
+    const all = {
+      host: url.host,
+      ...(body === undefined ? {} : { 'content-type': 'application/json', 'content-length': Buffer.byteLength(body) }),
+      ...(filled(server.headers ?? {}, stage.values) as object),
+      ...headers,
+    };
+    return () => {
+      const sent = request({
+        method,
+        path: `${url.pathname.replace(/\/$/, '')}${path}` || '/',
+        headers: all,
+        createConnection: () => socket,
+      });
+      const answer = new Promise<HttpReply>((resolve) => {
+        sent.on('error', () => resolve(silence)).end(body);
+        sent.on('response', (response) => {
+          let text = '';
+          response.setEncoding('utf8').on('data', (part: string) => {
+            text += part;
+            if (text.length > MAX_REPLY)
+              stage.halt(new CouldNotRun('target', 'the server sent a reply of more than 16 MiB'));
+          });
+          response.on('error', () => resolve(silence));
+          response.on('end', () =>
+            resolve({ status: response.statusCode ?? null, headers: response.headers, text, json: jsonIn(text) }),
+          );
+        });
+      });
+      return {
+        answer: stage
+          .until(answer)
+          .catch(() => silence)
+          .finally(() => socket.destroy()),
+        hangUp: () => void sent.destroy(),
+      };
+    };
+  }
+
+  /** Undefined if nothing listens. */
+  private async socket(): Promise<Socket | undefined> {
+    const { protocol, hostname, port } = this.url;
+    const host = hostname.replace(/^\[|\]$/g, '');
+    try {
+      let socket: Socket;
+      if (this.server.url === undefined) socket = await this.stage.site.network.connect(Number(port || 80));
+      else if (protocol === 'https:') {
+        socket = connectSecurely({
+          host,
+          port: Number(port || 443),
+          ...(isIP(host) === 0 ? { servername: host } : {}),
+        });
+        await once(socket, 'secureConnect', { signal: this.stage.signal });
+      } else {
+        socket = connect(Number(port || 80), host);
+        await once(socket, 'connect', { signal: this.stage.signal });
+      }
+      return socket.setNoDelay().on('error', () => {});
+    } catch {
+      return undefined;
+    }
+  }
+}
+
+export function pathOf({ route, values }: Message): string {
+  const encoded: Values = (name) => (values(name) === undefined ? undefined : encodeURIComponent(String(values(name))));
+  return filledText(route.path.replace(/(?<=[/=]):(id|order)\b/g, '{$1}'), encoded);
+}
+
+export function httpClient(stage: Stage, server: ServerSpec): Client {
+  const port = new HttpPort(stage, server);
+  return {
+    open: () => port.ready(stage.victim),
+    prepare(message) {
+      const [payload, headers] = keyed(stage.spec.key, message);
+      return port.prepare(message.route.method, pathOf(message), headers, payload);
+    },
+    isIdempotent: () => true,
+  };
+}

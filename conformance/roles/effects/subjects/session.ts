@@ -1,0 +1,207 @@
+/** A server under test and a careful client of it: one that repeats a request under its key until the answer is clear. */
+import { CouldNotRun } from '../../../process/could-not-run.ts';
+import { type Effect, isFirst, type Route, routeOf, routeText, type WritingVerb } from '../file/spec.ts';
+import { asText, jsonIn, pointedAt, type Values } from '../file/values.ts';
+import { type CallEvent, CLIENT, type Heard, heardFrom, PROGRAM } from '../verdict/events.ts';
+import {
+  type Answer,
+  type Client,
+  httpClient,
+  type Message,
+  pathOf,
+  payloadOf,
+  type Sending,
+  type ServerSpec,
+} from './client.ts';
+import { type Listed, listed, stateIn } from './items.ts';
+import { mcpClient } from './mcp-client.ts';
+import { Halted, type Stage } from './stage.ts';
+
+/** What the client knows of one order. */
+export interface Order {
+  readonly effect: Effect;
+  readonly name: string;
+  /** Every id that a successful first request has returned. */
+  readonly ids: string[];
+  readonly heard: Partial<Record<WritingVerb, Heard>>;
+}
+
+/** A request that differs from the order's usual one. Its answer does not count as the order's. */
+export interface Variation {
+  readonly key?: string;
+  readonly payload?: unknown;
+}
+
+const RETRY_MS = [0, 20, 100, 300, 800];
+
+export class Session {
+  readonly isMcp: boolean;
+  private readonly stage: Stage;
+  private readonly server: ServerSpec;
+  private readonly client: Client;
+  private opening: Promise<void> | undefined;
+
+  constructor(stage: Stage) {
+    const { serve, mcp } = stage.spec;
+    this.stage = stage;
+    this.server = mcp ?? serve ?? {};
+    this.isMcp = mcp !== undefined;
+    this.client = (this.isMcp ? mcpClient : httpClient)(stage, this.server);
+  }
+
+  get canKill(): boolean {
+    return this.server.run !== undefined;
+  }
+
+  /** Starts the server if it is not running. */
+  async up(): Promise<void> {
+    const { stage } = this;
+    const { run, port, env } = this.server;
+    const ended = stage.victim?.isKilled === true || stage.victim?.child.exitCode != null ? stage.victim : undefined;
+    if (ended !== undefined) await ended.exited;
+    if (stage.signal.aborted) throw new Halted();
+    if (this.opening === undefined || (stage.victim?.exit !== undefined && (ended ?? stage.victim) === stage.victim)) {
+      if (stage.victim?.isKilled === false) stage.note('crash', `${stage.victim.exit?.text}: ${stage.victim.said}`);
+      stage.nextLife();
+      stage.watch('the start of the server');
+      const variable = typeof port === 'string' ? { [port.slice('env:'.length)]: '{port}' } : {};
+      if (run !== undefined) stage.victim = stage.start(run, { ...env, ...variable });
+      this.opening = stage.until(this.client.open());
+    }
+    await this.opening;
+  }
+
+  /** Whether the server's own statement is what promises that a repeat does no harm. */
+  isHinted({ effect }: Order, verb: WritingVerb): boolean {
+    return this.isMcp && this.client.isIdempotent(this.route(effect, verb)) === true;
+  }
+
+  mayRepeat({ effect }: Order, verb: WritingVerb): boolean {
+    return (
+      effect.idempotent ??
+      (this.stage.spec.key !== undefined || this.client.isIdempotent(this.route(effect, verb)) === true)
+    );
+  }
+
+  message(order: Order, verb: WritingVerb | 'list', variation: Variation = {}): Message {
+    const route = this.route(order.effect, verb);
+    const usual = this.stage.spec.key === undefined || verb === 'list' ? null : `${order.name}-${verb}`;
+    const key = variation.key ?? usual;
+    const own: Readonly<Record<string, unknown>> = { order: order.name, id: order.ids[0], key };
+    const values: Values = (name) => (Object.hasOwn(own, name) ? own[name] : this.stage.values(name));
+    return { route, values, key, payload: variation.payload ?? payloadOf(route, values) };
+  }
+
+  /** Connects; the function that is returned sends the request once. */
+  async prepare(order: Order, verb: WritingVerb, variation?: Variation): Promise<() => Sending<Heard>> {
+    const { stage } = this;
+    await this.up();
+    const message = this.message(order, verb, variation);
+    const send = await this.client.prepare(message);
+    return () => {
+      const label = `${routeText({ ...message.route, path: pathOf(message) })}${isFirst(verb) ? ` for ${order.name}` : ''}`;
+      const about = { effect: order.effect.name, verb, subject: order.name, key: message.key, life: stage.life };
+      const event: CallEvent = {
+        type: 'call',
+        from: CLIENT,
+        to: PROGRAM,
+        label,
+        ...about,
+        fault: null,
+        changes: [],
+        isReplay: false,
+        heard: 'unknown',
+        reply: 'no reply',
+      };
+      stage.events.push(event);
+      stage.watch(`the request ${routeText(message.route)}`);
+      const { answer, hangUp } = send();
+      const heard = answer.then((reply) => {
+        stage.provider.endOutages();
+        return this.received(order, verb, event, reply, variation === undefined);
+      });
+      return { answer: heard, hangUp };
+    };
+  }
+
+  async once(order: Order, verb: WritingVerb, variation?: Variation): Promise<Heard> {
+    return this.stage.until((await this.prepare(order, verb, variation))().answer);
+  }
+
+  /** Sends the request unless its outcome is clear already, and repeats it while that is safe and the outcome is not. */
+  async clarify(order: Order, verb: WritingVerb): Promise<Heard> {
+    for (const ms of RETRY_MS) {
+      const before = order.heard[verb];
+      if (before === 'ok' || before === 'refused' || (before !== undefined && !this.mayRepeat(order, verb))) break;
+      if (ms > 0) await this.stage.pause(ms);
+      await this.once(order, verb);
+    }
+    return order.heard[verb] ?? 'unknown';
+  }
+
+  /** What the server lists for the order; undefined if the file has no `list`, or it needs an id that is not known. */
+  async look(order: Order): Promise<Listed | undefined> {
+    const list = routeOf(order.effect, 'list');
+    const needsId = /\{id\}|:id\b/.test(JSON.stringify(list ?? null));
+    if (list === undefined || (needsId && order.ids.length === 0)) return undefined;
+    const message = this.message(order, 'list');
+    await this.up();
+    if (list.run !== undefined) {
+      const text = await this.stage.helper('list', list.run, message.values);
+      return listed(order.effect.name, list, text, jsonIn(text), message.values);
+    }
+    this.stage.watch(`the request ${routeText(list)}`);
+    const { status, text, json } = await this.stage.until((await this.client.prepare(message))().answer);
+    if (status === 404) return listed(order.effect.name, list, '', undefined, message.values);
+    if (status === null || heardFrom(status) !== 'ok')
+      throw new CouldNotRun(
+        'target',
+        `${routeText(list)} got ${status === null ? 'no reply' : `an error: ${text.slice(0, 200)}`}`,
+      );
+    return listed(order.effect.name, list, text, json, message.values);
+  }
+
+  private route(effect: Effect, verb: WritingVerb | 'list'): Route {
+    const route = routeOf(effect, verb);
+    if (route === undefined) throw new RangeError(`${effect.name} has no ${verb}`);
+    return route;
+  }
+
+  private received(
+    order: Order,
+    verb: WritingVerb,
+    event: CallEvent,
+    { status, text, json }: Answer,
+    counts: boolean,
+  ): Heard {
+    if (status === null) event.heard = 'unknown';
+    else {
+      const id = isFirst(verb) ? asText(pointedAt(json, this.route(order.effect, verb).id ?? '/id')) : undefined;
+      event.heard = this.heardIn(order, verb, status, json);
+      const how = this.isMcp ? (status === 200 ? 'ok' : 'with an error') : status;
+      const detail =
+        event.heard === 'ok' ? (id === undefined ? '' : `, id ${id}`) : ` ${text.replace(/\s+/g, ' ').slice(0, 100)}`;
+      event.reply = `answered ${how}${detail}`.trimEnd();
+      if (counts && event.heard === 'ok' && id !== undefined && !order.ids.includes(id)) order.ids.push(id);
+    }
+    const before = order.heard[verb];
+    /** After a try without an answer, an error may only mean "done already". Under a key a first request must say so. */
+    const isDoubtful =
+      before === 'unknown' &&
+      event.heard !== 'ok' &&
+      (event.heard === 'busy' || this.isMcp || !isFirst(verb) || event.key === null);
+    if (counts && before !== 'ok' && !isDoubtful && (before !== 'refused' || event.heard === 'ok'))
+      order.heard[verb] = event.heard;
+    return event.heard;
+  }
+
+  /** A success whose body shows the opposite state is a refusal. A tool's error does not say that nothing happened. */
+  private heardIn({ effect }: Order, verb: WritingVerb, status: number, json: unknown): Heard {
+    const heard = heardFrom(status);
+    if (this.isMcp && heard === 'refused') return 'unknown';
+    const list = routeOf(effect, 'list');
+    const shown = list?.state === undefined ? undefined : stateIn(list, json);
+    const isOpposite = (verb === 'commit' && shown === 'gone') || (verb === 'abort' && shown === 'stands');
+    return heard === 'ok' && isOpposite ? 'refused' : heard;
+  }
+}

@@ -1,0 +1,259 @@
+/** What every run has, whatever its subject: a fresh folder and order, the services, the processes, and its limits. */
+import { createHash, randomBytes } from 'node:crypto';
+import { mkdtempSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
+import { join, resolve } from 'node:path';
+import { CouldNotRun } from '../../../process/could-not-run.ts';
+import type { FaultName, FaultSchedule } from '../../../search/faults.ts';
+import { Injector } from '../../../search/injector.ts';
+import type { Spec } from '../file/spec.ts';
+import { filledText, type Values } from '../file/values.ts';
+import { sameOf } from '../provider/ledger.ts';
+import { type Host, Provider } from '../provider/provider.ts';
+import type { Call } from '../provider/request.ts';
+import { environmentOf, shellWord, urlOf } from '../sandbox/environment.ts';
+import { type Exit, killFound, Program } from '../sandbox/program.ts';
+import type { Site } from '../sandbox/site.ts';
+import { callsIn, changesIn, type Event, PROGRAM } from '../verdict/events.ts';
+import { type Harm, labelOf, RULES } from '../verdict/rules.ts';
+import { storyOf } from '../verdict/story.ts';
+import type { Run } from './run.ts';
+
+export interface StageOptions {
+  readonly spec: Spec;
+  readonly site: Site;
+  /** The folder of the file. */
+  readonly here: string;
+  readonly schedule: FaultSchedule;
+  /** The run without faults; undefined if this is it. */
+  readonly root: Run | undefined;
+}
+
+/** What a subject has found out. */
+export interface Judged {
+  readonly harms: readonly Harm[];
+  readonly warnings: readonly string[];
+  /** How it ended, for pruning. */
+  readonly ending: string;
+  /** The events that explain the harms. */
+  readonly shown?: readonly Event[];
+  readonly orders?: Run['orders'];
+}
+
+/** Thrown by what waits for a run that has reached a limit. */
+export class Halted extends Error {}
+
+export class Stage implements Host {
+  readonly spec: Spec;
+  readonly site: Site;
+  readonly schedule: FaultSchedule;
+  readonly root: Run | undefined;
+  readonly nonce = randomBytes(5).toString('hex');
+  readonly order = `order-${this.nonce}`;
+  readonly events: Event[] = [];
+  readonly injector: Injector;
+  readonly provider: Provider;
+  life = 0;
+  /** Begins the names of points; null while no fault is tried. */
+  scope: string | null = '';
+  /** Calls are still recorded as points, but none gets a fault. */
+  isSpared = false;
+  /** The process that kills hit. */
+  victim: Program | undefined;
+  /** The program made more calls than the limit. */
+  isFlooded = false;
+  /** Why the run cannot be judged. */
+  problem: CouldNotRun | undefined;
+  subjectOf: (call: Call) => string | undefined = sameOf;
+  private readonly here: string;
+  private readonly dir: string;
+  private readonly programs: Program[] = [];
+  private readonly over = new AbortController();
+  private readonly halted: Promise<never>;
+  private timer: NodeJS.Timeout | undefined;
+
+  constructor({ spec, site, here, schedule, root }: StageOptions) {
+    this.spec = spec;
+    this.site = site;
+    this.here = here;
+    this.schedule = schedule;
+    this.root = root;
+    this.dir = mkdtempSync(join(site.folder, 'run-'));
+    this.injector = new Injector(schedule);
+    this.provider = new Provider(this);
+    this.halted = new Promise((_, reject) => this.signal.addEventListener('abort', () => reject(new Halted())));
+    this.halted.catch(() => {});
+    site.visitor = {
+      request: (service, raw, response) => this.provider.receive(service, raw, response),
+      unknownHost: (name) =>
+        this.refuse(
+          new CouldNotRun(
+            'adapter',
+            `the program tried to reach ${name}, which the file does not name: add a service with this "host"`,
+          ),
+        ),
+      refused: (why) => this.refuse(new CouldNotRun('target', why)),
+    };
+  }
+
+  get signal(): AbortSignal {
+    return this.over.signal;
+  }
+
+  readonly values: Values = (name) => {
+    if (name.endsWith('.url') && this.site.ports.has(name.slice(0, -4))) return urlOf(this.site, name.slice(0, -4));
+    const { order, dir, here } = this;
+    return new Map<string, unknown>(Object.entries({ order, dir, here, port: this.site.programPort })).get(name);
+  };
+
+  /** Replaces what is new in every run. */
+  readonly scrubbed = (text: string): string =>
+    text
+      .replaceAll(this.dir, '{dir}')
+      .replaceAll(`_${this.nonce}`, '')
+      .replaceAll(this.nonce, '1')
+      .replace(/(?<=127\.0\.0\.1:)\d+/g, 'PORT');
+
+  faultAt<Name extends FaultName>(call: string, faults: readonly Name[]): Name | undefined {
+    return this.scope === null ? undefined : this.injector.at(`${this.scope}${call}`, this.isSpared ? [] : faults);
+  }
+
+  start(command: string, own: Readonly<Record<string, string>> = {}, values = this.values): Program {
+    if (this.signal.aborted) throw new Halted();
+    const { spec, site, here, dir } = this;
+    const variables = Object.entries({ ...spec.env, ...own }).map(([name, text]) => [name, filledText(text, values)]);
+    const word = (name: string) => (values(name) === undefined ? undefined : shellWord(String(values(name))));
+    const launch = {
+      command: filledText(command, word),
+      cwd: resolve(here, filledText(spec.cwd ?? '.', values)),
+      env: environmentOf(spec, site, here, dir, Object.fromEntries(variables)),
+      network: site.network,
+      flooded: () => this.halt(new CouldNotRun('target', 'the program printed more than 64 MiB, and was ended')),
+    };
+    const program = new Program(launch, `${this.nonce}-${this.programs.length}`);
+    this.programs.push(program);
+    return program;
+  }
+
+  /** Runs a command of the file that is not under test, and returns what it prints. */
+  async helper(name: string, command: string, values = this.values): Promise<string> {
+    this.watch(`"${name}"`);
+    const program = this.start(command, {}, values);
+    program.child.stdin.end();
+    const { code, text }: Exit = await this.until(program.exited);
+    if (code !== 0) throw new CouldNotRun('adapter', `"${name}" ${text}: ${program.said}`);
+    return program.output.stdout;
+  }
+
+  /** Starts the time limit anew. */
+  watch(what: string): void {
+    const { runMs } = this.spec.limits;
+    clearTimeout(this.timer);
+    const why = `${what} was ended after ${runMs} ms: it hangs, or needs a higher "limits": { "runMs": … }`;
+    this.timer = setTimeout(() => this.halt(new CouldNotRun('target', why)), runMs);
+  }
+
+  until<T>(work: Promise<T>): Promise<T> {
+    return Promise.race([work, this.halted]);
+  }
+
+  pause(ms: number): Promise<void> {
+    let timer: NodeJS.Timeout | undefined;
+    const passed = new Promise<void>((done) => {
+      timer = setTimeout(done, ms);
+    });
+    return this.until(passed).catch(() => clearTimeout(timer));
+  }
+
+  async kill(): Promise<void> {
+    const { victim } = this;
+    if (victim !== undefined && !victim.isKilled && victim.exit === undefined) this.note('crash', 'is killed');
+    await victim?.kill();
+  }
+
+  /** Before each start of the program under test. */
+  nextLife(): void {
+    if (this.life++ > 0) this.note('restart', 'is started again');
+    this.provider.endOutages();
+  }
+
+  note(kind: 'crash' | 'restart' | 'other', text: string, party = PROGRAM): void {
+    this.events.push({ type: 'note', kind, party, text });
+  }
+
+  refuse(error: CouldNotRun): void {
+    if (!this.signal.aborted) this.problem ??= error;
+  }
+
+  flooded(): void {
+    this.isFlooded = true;
+    this.halt();
+  }
+
+  halt(error?: CouldNotRun): void {
+    if (error !== undefined) this.refuse(error);
+    this.over.abort();
+  }
+
+  /** Lets everything that is on its way arrive. */
+  async settle(): Promise<void> {
+    await this.until(this.provider.idle());
+    await this.until(this.provider.deliverLate());
+  }
+
+  /** Runs the command that repairs, if the file has one. */
+  async recover(): Promise<void> {
+    if (this.spec.recover === undefined) return;
+    this.scope = null;
+    this.provider.endOutages();
+    this.note('other', 'runs its "recover" command');
+    await this.helper('recover', this.spec.recover);
+    await this.settle();
+  }
+
+  async end(): Promise<void> {
+    clearTimeout(this.timer);
+    this.halt();
+    await Promise.all(this.programs.map((program) => program.kill()));
+    const first = this.programs[0]?.child.pid;
+    if (first !== undefined) killFound(first, this.site.network.has);
+    this.site.clear();
+    await rm(this.dir, { recursive: true, force: true, maxRetries: 3 }).catch(() => {});
+  }
+
+  /** A harm is not held against a program that was refused something, or got a wrong answer to a read. */
+  runOf({ harms: found, warnings, ending, shown = this.events, orders = {} }: Judged): Run {
+    const [unanswered] = this.provider.unknownReads;
+    const unread = `the program read ${unanswered}, which the file does not name: add it as "read" or "list" of an effect, or to the "routes" of the service`;
+    const problem =
+      this.problem ?? (unanswered !== undefined && found.length > 0 ? new CouldNotRun('adapter', unread) : undefined);
+    const harms = (problem === undefined ? found : [])
+      .filter((harm, index, all) => all.findIndex((other) => labelOf(other) === labelOf(harm)) === index)
+      .sort((a, b) => RULES.indexOf(a.rule) - RULES.indexOf(b.rule))
+      .map((harm) => ({ ...harm, harm: this.scrubbed(harm.harm), cause: this.scrubbed(harm.cause) }));
+    const tries = this.events.map((event) => [
+      event.type === 'call' ? [event.from, event.effect, event.verb, event.heard === 'refused'] : event.type,
+      changesIn(event).map(({ to }) => to),
+    ]);
+    const isLate = callsIn(this.events).some(({ fault }) => fault === 'late');
+    return {
+      points: this.injector.points.map((point) => ({ ...point, faults: [...point.faults] })),
+      struck: this.injector.struck,
+      broken: harms.map(labelOf),
+      unjudged: problem === undefined ? null : this.scrubbed(problem.message),
+      ending,
+      history: createHash('sha256')
+        .update(JSON.stringify([tries, ending, isLate]))
+        .digest('hex')
+        .slice(0, 16),
+      harms,
+      blame: problem?.fault ?? null,
+      warnings:
+        harms.length > 0
+          ? []
+          : [...new Set([...warnings, ...(unanswered === undefined ? [] : [unread])])].map(this.scrubbed),
+      story: harms.length > 0 ? [...storyOf(shown, this.scrubbed)] : [],
+      orders,
+    };
+  }
+}

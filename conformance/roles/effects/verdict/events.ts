@@ -1,0 +1,65 @@
+/** What a run records. The verdict and its explanation are pure functions of these events. */
+import type { FaultName } from '../../../search/faults.ts';
+import type { Verb } from '../file/spec.ts';
+
+/** A hold, an effect that stands, or one that was voided or undone. */
+export type State = 'held' | 'stands' | 'gone';
+
+/** One thing in the world, such as a payment, gets a new state. */
+export interface Change {
+  readonly effect: string;
+  /** The value of the field `same`: the order that it is for. */
+  readonly subject: string;
+  readonly id: string;
+  readonly to: State;
+}
+
+/** What a caller can conclude from a reply. `busy`: not now; `unknown`: it may or may not have happened. */
+export type Heard = 'ok' | 'refused' | 'busy' | 'unknown';
+
+/** Recorded when the request arrives, and completed when it is answered. */
+export interface CallEvent {
+  readonly type: 'call';
+  readonly from: string;
+  readonly to: string;
+  /** Method and path. */
+  readonly label: string;
+  readonly effect: string | null;
+  readonly verb: Verb | null;
+  readonly subject: string;
+  readonly key: string | null;
+  /** Counts the starts of the program. */
+  readonly life: number;
+  readonly fault: FaultName | null;
+  changes: readonly Change[];
+  /** The answer is the one that was stored under the key. */
+  isReplay: boolean;
+  heard: Heard;
+  /** The reply in a few words; empty if the fault says it. */
+  reply: string;
+}
+
+export type Event =
+  | CallEvent
+  /** A request that was on its way has arrived. */
+  | { readonly type: 'late'; readonly call: CallEvent; readonly changes: readonly Change[] }
+  | {
+      readonly type: 'note';
+      readonly kind: 'crash' | 'restart' | 'other';
+      readonly party: string;
+      readonly text: string;
+    };
+
+export const PROGRAM = 'program';
+export const CLIENT = 'client';
+
+export const changesIn = (event: Event): readonly Change[] => (event.type === 'note' ? [] : event.changes);
+
+export const callsIn = (events: readonly Event[]): readonly CallEvent[] =>
+  events.filter((event) => event.type === 'call');
+
+export function heardFrom(status: number): Heard {
+  if (status >= 200 && status < 300) return 'ok';
+  if ([408, 409, 423, 425, 429].includes(status)) return 'busy';
+  return status >= 400 && status < 500 ? 'refused' : 'unknown';
+}

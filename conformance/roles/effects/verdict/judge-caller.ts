@@ -1,0 +1,149 @@
+/** The verdict on a run of a program that calls: its claim against the effects that were counted. */
+import { type Effect, isFirst, type Spec } from '../file/spec.ts';
+import { harmIn } from './diagnosis.ts';
+import { type Change, callsIn, changesIn, type Event } from './events.ts';
+import { type Claim, countsOf, luckyIn, type Tally } from './monitors.ts';
+import type { Harm } from './rules.ts';
+
+/** `ended` claims nothing but that the work is over; `escalated` hands it to a person; `unknown` asks to be run again. */
+export type Outcome = 'done' | 'failed' | 'ended' | 'escalated' | 'unknown';
+
+type Orders = Record<string, string[]>;
+
+export interface CallerRun {
+  readonly spec: Spec;
+  readonly events: readonly Event[];
+  /** What probes found in the program's own stores. */
+  readonly probed: readonly Change[];
+  readonly outcome: Outcome;
+  /** How its last start ended, and its last words. */
+  readonly said: string;
+  readonly isFlooded: boolean;
+  /** The orders of the run without faults; undefined if this is that run. */
+  readonly expected: Orders | undefined;
+  scrubbed(text: string): string;
+}
+
+export interface CallerVerdict {
+  readonly harms: readonly Harm[];
+  readonly warnings: readonly string[];
+  readonly orders: Orders;
+  /** What is left, in a form that can be compared. */
+  readonly world: string;
+  /** Why the run cannot be compared with the one without faults. */
+  readonly differs?: string;
+}
+
+interface Account extends Tally {
+  /** Null if the program has one order: then a second value of `same` is a second effect. */
+  readonly order: string | null;
+  readonly events: readonly Event[];
+  readonly hasKeys: boolean;
+}
+
+const CLAIMS: Readonly<Record<Outcome, Claim>> = {
+  done: 'stands',
+  failed: 'gone',
+  ended: 'settled',
+  escalated: 'open',
+  unknown: 'open',
+};
+const SAID: Readonly<Record<Outcome, string>> = {
+  done: 'the program reported success',
+  failed: 'the program reported failure',
+  ended: 'the program has ended',
+  escalated: '',
+  unknown: '',
+};
+
+export function judgeCaller(run: CallerRun): CallerVerdict {
+  const { spec, events, expected, outcome, scrubbed } = run;
+  const begun = callsIn(events).filter(({ verb }) => isFirst(verb));
+  const ordersOf = (name: string) =>
+    [...new Set(begun.filter(({ effect }) => effect === name).map(({ subject }) => scrubbed(subject)))].sort();
+  const orders = Object.fromEntries(spec.effects.map(({ name }) => [name, ordersOf(name)]));
+  const known = expected ?? orders;
+  const accounts = spec.effects.flatMap((effect) => accountsOf(effect, known[effect.name] ?? [], run));
+  const counted = accounts.flatMap((account) => {
+    const harm = harmIn(account, { ...account, said: SAID[outcome] });
+    return harm === undefined
+      ? []
+      : [account.order === null ? harm : { ...harm, harm: `${harm.harm} (${account.order})` }];
+  });
+  const others = [stuck(run), CLAIMS[outcome] === 'open' ? undefined : split(spec, accounts)].filter(
+    (harm) => harm !== undefined,
+  );
+  const foreign = spec.effects.find(
+    ({ name }) => (known[name]?.length ?? 0) > 1 && orders[name]?.some((order) => !known[name]?.includes(order)),
+  );
+  return {
+    harms: counted.length > 0 ? counted : others.slice(0, 1),
+    warnings: [
+      ...accounts.flatMap(({ effect, events: own, claim, hasKeys }) => luckyIn(effect, own, claim, hasKeys)),
+      ...(outcome === 'escalated' ? ['the program handed the order to a person'] : []),
+    ],
+    orders: expected === undefined ? orders : {},
+    world: JSON.stringify(accounts.map(({ changes }) => Object.values(countsOf(changes)).join(''))),
+    ...(foreign === undefined
+      ? {}
+      : {
+          differs: `"${foreign.same}" of ${foreign.name} has other values than without faults: the program differs from run to run, or "same" names the wrong field`,
+        }),
+  };
+}
+
+function accountsOf(effect: Effect, orders: readonly string[], run: CallerRun): readonly Account[] {
+  const { spec, probed, outcome, expected, scrubbed } = run;
+  /** Without faults a program that claims nothing must have done everything. */
+  const claimed = expected === undefined && outcome === 'ended' ? 'stands' : CLAIMS[outcome];
+  const claim = effect.optional === true ? 'open' : claimed;
+  const hasKeys = spec.services.find(({ name }) => name === effect.at)?.key !== undefined;
+  return (orders.length > 1 ? orders : [null]).map((order) => {
+    const isOwn = (about: { readonly effect: string | null; readonly subject: string }) =>
+      about.effect === effect.name && (order === null || scrubbed(about.subject) === order);
+    const events = run.events.filter(
+      (event) => event.type !== 'note' && isOwn(event.type === 'late' ? event.call : event),
+    );
+    const changes = [...run.events.flatMap(changesIn), ...probed].filter(isOwn);
+    return { effect: effect.name, order, claim, events, changes, hasKeys };
+  });
+}
+
+function stuck({ spec, outcome, expected, said, isFlooded }: CallerRun): Harm | undefined {
+  const flood = `it made more than ${spec.limits.calls} calls, and was ended`;
+  if (expected === undefined && outcome !== 'done' && outcome !== 'ended')
+    return {
+      rule: 'EFFECT-WORKS',
+      effect: null,
+      harm: 'the program does not succeed even without faults',
+      cause: isFlooded ? flood : `it ${said}`,
+      fix: 'if it misses something in an answer of the mock, add that under "answer"; if it misses a variable, under "env"; check "outcome"',
+    };
+  if (outcome !== 'unknown') return undefined;
+  return {
+    rule: 'EFFECT-ENDS',
+    effect: null,
+    harm: 'the program never comes to an outcome',
+    cause: isFlooded ? flood : `it was started ${spec.limits.restarts} more times without a fault, and last ${said}`,
+    fix: 'stop retrying after a refusal, and take up open work after a restart; if a person must decide, list that exit code under "escalated"',
+  };
+}
+
+function split({ allOrNone = [] }: Spec, accounts: readonly Account[]): Harm | undefined {
+  const members = accounts.filter(({ effect }) => allOrNone.includes(effect));
+  /** Orders of different effects belong together only if they have the same value. */
+  for (const order of new Set(members.map((account) => account.order))) {
+    const own = members.filter((account) => account.order === order || account.order === null);
+    const names = (stand: boolean) =>
+      own.filter(({ changes }) => countsOf(changes).stands > 0 === stand).map(({ effect }) => effect);
+    if (names(true).length === 0 || names(false).length === 0) continue;
+    return {
+      rule: 'EFFECT-ALL-OR-NONE',
+      effect: null,
+      harm: `${names(true).join(' and ')} stands without ${names(false).join(' and ')}${order === null ? '' : ` (${order})`}`,
+      cause: 'the program ended although only some of its steps had taken effect',
+      fix: 'finish the other steps, or undo those that stand, before the program ends',
+    };
+  }
+  return undefined;
+}

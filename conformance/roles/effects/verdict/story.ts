@@ -1,0 +1,123 @@
+/** The events of a run as the few rows that a reader needs, and those rows as a schedule and a timeline. */
+import * as z from 'zod';
+import type { ScheduleStep } from '../../../../properties/results/result.ts';
+import type { Timeline, TimelineEvent } from '../../../../properties/results/timeline.ts';
+import { CALL_FAULTS, type CallFaultName } from '../../../search/faults.ts';
+import { type CallEvent, type Change, CLIENT, type Event, PROGRAM } from './events.ts';
+
+export const rowSchema = z.object({
+  kind: z.enum(['message', 'fault', 'crash', 'restart', 'other']),
+  from: z.string(),
+  to: z.string().nullable(),
+  text: z.string(),
+  /** What became of a call. */
+  result: z.string(),
+  /** The effects that it changed. */
+  changed: z.array(z.string()),
+});
+export type Row = z.infer<typeof rowSchema>;
+
+const MAX_ROWS = 60;
+const WORDS = { held: 'is held', stands: 'TAKES EFFECT', gone: 'is undone' } as const;
+
+const changesText = (changes: readonly Change[]): readonly string[] =>
+  changes.map(({ effect, id, to }) => `${effect} ${id} ${WORDS[to]}`);
+
+/** A key that differs from run to run gets a number, so that the same schedule gives the same report. */
+function keyNamer(): (key: string) => string {
+  const random: string[] = [];
+  return (key) => {
+    if (key.length <= 48 && !/[\da-f]{8}|(?=[a-z]*\d)[a-z\d]{10}|\d\.\d{6}/i.test(key)) return key;
+    if (!random.includes(key)) random.push(key);
+    return `#${random.indexOf(key) + 1}`;
+  };
+}
+
+function callRow(call: CallEvent, keyName: (key: string) => string): Row {
+  const { from, to, label, key, fault, changes, isReplay, reply } = call;
+  const struck = fault !== null && fault in CALL_FAULTS ? [CALL_FAULTS[fault as CallFaultName].text] : [];
+  const result = [...changesText(changes), ...(isReplay ? ['no new effect, the key is known'] : []), ...struck, reply];
+  return {
+    kind: fault === null ? 'message' : 'fault',
+    from,
+    to,
+    text: `${label}${key === null ? '' : `, key ${keyName(key)}`}`,
+    result: result.filter((part) => part !== '').join('; '),
+    changed: changes.map(({ effect }) => effect),
+  };
+}
+
+/** `scrubbed` removes what is new in every run. */
+export function storyOf(events: readonly Event[], scrubbed: (text: string) => string): readonly Row[] {
+  const named = keyNamer();
+  const rows = events.map((event): Row => {
+    if (event.type === 'call') return callRow(event, (key) => named(scrubbed(key)));
+    if (event.type === 'note')
+      return { kind: event.kind, from: event.party, to: null, text: event.text, result: '', changed: [] };
+    const what = changesText(event.changes).join('; ') || 'no effect';
+    const changed = event.changes.map(({ effect }) => effect);
+    return {
+      kind: 'fault',
+      from: event.call.to,
+      to: null,
+      text: `gets the late ${event.call.label}: ${what}`,
+      result: '',
+      changed,
+    };
+  });
+  const all = folded(rows.map((row) => ({ ...row, text: scrubbed(row.text), result: scrubbed(row.result) })));
+  if (all.length <= MAX_ROWS) return all;
+  const gap: Row = {
+    kind: 'other',
+    from: PROGRAM,
+    to: null,
+    text: `makes ${all.length - MAX_ROWS} more calls`,
+    result: '',
+    changed: [],
+  };
+  return [...all.slice(0, MAX_ROWS / 2), gap, ...all.slice(-MAX_ROWS / 2)];
+}
+
+/** Retries that went alike are one row. */
+function folded(rows: readonly Row[]): readonly Row[] {
+  const runs: { readonly row: Row; times: number }[] = [];
+  for (const row of rows) {
+    const last = runs.at(-1);
+    if (last !== undefined && JSON.stringify(last.row) === JSON.stringify(row)) last.times++;
+    else runs.push({ row, times: 1 });
+  }
+  return runs.map(({ row, times }) => (times === 1 ? row : { ...row, text: `${row.text} (${times} times)` }));
+}
+
+export const scheduleOf = (rows: readonly Row[], effect: string | null): readonly ScheduleStep[] =>
+  rows.map(({ from, to, text, result, changed }) => ({
+    text: `${from} ${text}${result === '' ? '' : `: ${result}`}`,
+    from,
+    to,
+    ...(effect !== null && changed.includes(effect) ? { isWrong: true as const } : {}),
+  }));
+
+/** A call is an arrow to the service, and what became of it an event there. */
+export function timelineOf(rows: readonly Row[], effect: string | null): Timeline {
+  const present = new Set(rows.flatMap(({ from, to }) => [from, to ?? from]));
+  const names = [...new Set([CLIENT, PROGRAM, ...present])].filter((name) => present.has(name));
+  const events: TimelineEvent[] = [];
+  const witnesses: number[] = [];
+  const add = (party: string, event: Pick<TimelineEvent, 'kind' | 'text' | 'cause'>) =>
+    events.push({ seq: events.length, at: events.length, party: names.indexOf(party), ...event }) - 1;
+  for (const { kind, from, to, text, result, changed } of rows) {
+    const what = changed.length > 0 ? 'effect' : kind;
+    const sent = add(from, { kind: to === null ? what : 'message', text });
+    const last = to === null ? sent : add(to, { kind: what, text: result, cause: sent });
+    if (effect !== null && changed.includes(effect)) witnesses.push(last);
+  }
+  return {
+    clock: 'steps',
+    parties: names.map((name) => ({ name, role: name === PROGRAM || name === CLIENT ? name : 'service' })),
+    properties: [],
+    events,
+    omitted: 0,
+    witnesses: [...new Set([...witnesses.slice(-2), ...(events.length === 0 ? [] : [events.length - 1])])],
+    charts: [],
+  };
+}

@@ -1,0 +1,223 @@
+/** Tests a program as it is: the search over the faults at its calls, as an effects file describes them. */
+import { dirname, isAbsolute, join, resolve } from 'node:path';
+import {
+  EFFECTS,
+  type EffectsPlan,
+  type EffectsResult,
+  type EffectsSpec,
+  type SavedFailure,
+} from '../../conformance/roles/index.ts';
+import { bySchema } from '../../model/files/document.ts';
+import type { ConformanceResult } from '../../properties/results/result.ts';
+import { failurePath } from '../files.ts';
+import { asked, digestOfAll, filesOfOptions } from '../fingerprints/asked-files.ts';
+import { filesOfCommand, isFile, nameOfFile, wordsOf } from '../fingerprints/target-files.ts';
+import { usageError } from '../input-error.ts';
+import { fileFrom, kindOf } from '../inputs/document-file.ts';
+import { type Count, filesOf, integerFrom, shardFrom } from '../inputs/documents.ts';
+import { isFailureId } from '../inputs/failure-input.ts';
+import { notice } from '../notices.ts';
+import { concealing } from '../secrets.ts';
+import { headerOf } from '../store/open-run.ts';
+import { refuseOverwriting } from '../store/results.ts';
+import { ending, finishTest, limitsOf } from './conformance.ts';
+import type { ConformanceOptions } from './conformance-plan.ts';
+import { pathOf } from './given.ts';
+import { type Outcome, openRun, type RunOptions } from './outcome.ts';
+
+type Shared =
+  | 'jobs'
+  | 'timeout'
+  | 'timeBudget'
+  | 'seed'
+  | 'shard'
+  | 'sources'
+  | 'schedule'
+  | 'corpus'
+  | 'failFast'
+  | 'maxFailures';
+
+export interface EffectsOptions extends RunOptions, Pick<ConformanceOptions, Shared>, Containment {
+  /** The most faults in one schedule: 1, 2 (the default) or 3. */
+  readonly depth?: Count;
+  /** Plays every pair, without pruning. */
+  readonly all?: boolean;
+  /** How many schedules of three faults are sampled. */
+  readonly runs?: Count;
+}
+
+export interface Containment {
+  /** In a network namespace. Absent: where the machine allows it. */
+  readonly contain?: boolean;
+  /** Says that nothing which the program can reach is a production system. */
+  readonly yesSandbox?: boolean;
+}
+
+export interface EffectsTested extends Outcome<ConformanceResult> {
+  /** The failures, each as the content of a file for `schedule` or `corpus`. */
+  readonly schedules: EffectsResult['schedules'];
+}
+
+const DEPTH = 2;
+const SAMPLES = 200;
+
+export async function testEffects(file: string | URL, options: EffectsOptions = {}): Promise<EffectsTested> {
+  const path = pathOf(file);
+  refuseOverwriting(path, options);
+  const { budgetMs, seconds, jobs } = limitsOf(options);
+  const maxFailures =
+    options.failFast === true ? 1 : options.maxFailures && integerFrom('--max-failures', options.maxFailures, 1, 100);
+  const spec = fileFrom(path, EFFECTS.file);
+  const here = resolve(dirname(path));
+  const shard = options.shard === undefined ? null : shardFrom(options.shard);
+  if (shard !== null && budgetMs !== undefined)
+    throw usageError('--shard and --time-budget: parts that end by the clock do not add up to one run');
+  const { files, build } = buildOf(path, spec, options.sources ?? []);
+  const plan = planOf(nameOfFile(path), digestOfAll(asked(files)), spec, options);
+  const resume = options.resume === true && build === 'files';
+  if (options.resume === true && !resume)
+    notice('--resume: nothing says that the program is still the same, so it begins anew; --sources can say it');
+  const run = openRun(headerOf('conformance', [...files, ...filesOfOptions(options)], plan, shard, build), {
+    ...options,
+    resume,
+  });
+  const conceal = concealingOf(spec);
+  options.onStart?.();
+  const { end, release } = ending(options.signal, seconds);
+  try {
+    const found = await EFFECTS.search(plan, {
+      spec,
+      here,
+      jobs,
+      signal: end.signal,
+      journal: {
+        recalled: (key) => run.recalled(key),
+        keep: (key, value) => run.keep(key, concealRun(value, conceal)),
+      },
+      progress: (text) => options.onProgress?.(text),
+      found: (text) => plan.only === null && notice(conceal(`found: ${text}`)),
+      ...(shard === null ? {} : { part: shard }),
+      ...(budgetMs === undefined ? {} : { budgetMs }),
+      ...(typeof maxFailures === 'number' ? { maxFailures } : {}),
+    });
+    const interrupted = options.signal?.aborted === true;
+    if (interrupted) notice('interrupted: what is printed covers only the schedules that were done');
+    const { schedules } = found;
+    return { ...finishTest(run, { result: conceal(found.result), schedules }, options, interrupted), schedules };
+  } finally {
+    release();
+    run.close();
+  }
+}
+
+export const isEffectsFailure = (name: string): boolean =>
+  kindOf(isFailureId(name) ? failurePath(name) : name) === 'effects-failure';
+
+/** A failure file may come from anywhere, so the program that it names runs only for an id of this folder's own store. */
+export function replayEffects(name: string, options: RunOptions): Promise<EffectsTested> {
+  if (isFailureId(name))
+    return testEffects(failureFrom(failurePath(name)).target, { ...options, schedule: failurePath(name) });
+  throw usageError(
+    `${name} was found in the program of ${failureFrom(name).target}, which is run only if you name it`,
+    `finality test effects FILE --schedule ${name}`,
+  );
+}
+
+/** The names of calls and rules come from the file, and the search needs them back as they were. */
+function concealRun(run: unknown, conceal: <Value>(value: Value) => Value): unknown {
+  const { points, broken, ending: end } = Object(run);
+  return { ...conceal(Object(run)), points, broken, ending: end };
+}
+
+const commandsOf = ({ run, serve, mcp, worker, setup, recover, effects }: EffectsSpec): readonly string[] =>
+  [
+    run ?? serve?.run ?? mcp?.run ?? '',
+    worker,
+    setup,
+    recover,
+    ...effects.flatMap(({ routes }) => routes.map((route) => route.run)),
+  ].filter((command) => command !== undefined);
+
+function concealingOf(spec: EffectsSpec): ReturnType<typeof concealing> {
+  const server = spec.serve ?? spec.mcp;
+  const variables = { ...spec.env, ...server?.env };
+  const passed = (spec.passEnv ?? []).map((name) => process.env[name] ?? '');
+  const headers = Object.entries(server?.headers ?? {}).filter(([name]) => /auth|key|token|secret|cookie/i.test(name));
+  return concealing(
+    [...commandsOf(spec), ...Object.values(variables), ...passed],
+    { ...process.env, ...variables },
+    headers.map((header) => header.join(': ')),
+  );
+}
+
+/** The file and the program's own files. Commands name them from the folder of the file. */
+function buildOf(path: string, spec: EffectsSpec, sources: readonly string[]) {
+  const absent = sources.filter((each) => asked([each]).length === 0);
+  if (absent.length > 0) throw usageError(`--sources ${absent.join(' ')}: there is no such file that could be read`);
+  const fromHere = (word: string): string => {
+    const there = join(dirname(path), word.replace('{here}/', ''));
+    return !isAbsolute(word) && isFile(there) ? there : word;
+  };
+  const found = commandsOf(spec).map((command) =>
+    filesOfCommand(
+      wordsOf(command)
+        .map((word) => JSON.stringify(fromHere(word)))
+        .join(' '),
+    ),
+  );
+  const files = [...new Set([path, ...found.flatMap((each) => each.files), ...sources])];
+  return { files, build: found[0]?.isKnown === true || sources.length > 0 ? 'files' : 'unknown' } as const;
+}
+
+/** Whether the program is contained. Wherever something real could be reached, the user must say that it is a sandbox. */
+export function containment({ contain, yesSandbox }: Containment, spec?: EffectsSpec): boolean {
+  const running = (spec?.serve ?? spec?.mcp)?.url;
+  const remote = spec?.services.find(
+    ({ upstream }) => upstream !== undefined && !/^https?:\/\/(127\.0\.0\.1|localhost|\[::1\])([:/]|$)/.test(upstream),
+  );
+  const why =
+    running === undefined
+      ? contain === false
+        ? '--no-contain was given'
+        : EFFECTS.whyNotContained()
+      : 'the server is running already';
+  if (contain === true && why !== null) throw usageError(`--contain: ${why}`);
+  if (yesSandbox === true) return why === null;
+  if (remote !== undefined)
+    throw usageError(
+      `every schedule has real effects at the upstream of ${remote.name}`,
+      'Say --yes-sandbox if that is what it is for.',
+    );
+  if (why === null) return true;
+  throw usageError(
+    `the program cannot be contained: ${why}. So a client that ignores the base URL and the proxy variables reaches the real provider, with any key that it finds in a file.`,
+    'Say --yes-sandbox if nothing that it can reach is a production system.',
+  );
+}
+
+const failureFrom = (path: string): SavedFailure =>
+  fileFrom(path, { name: 'saved failure of effects', read: bySchema(EFFECTS.failureSchema) });
+
+function planOf(target: string, digest: string | null, spec: EffectsSpec, options: EffectsOptions): EffectsPlan {
+  const { schedule, corpus, runs } = options;
+  const depth = integerFrom('--depth', options.depth ?? (runs === undefined ? DEPTH : 3), 1, 3);
+  if (runs !== undefined && depth < 3)
+    throw usageError('--runs is the number of schedules with three faults: it needs --depth 3');
+  const kept = schedule !== undefined ? [schedule] : corpus === undefined ? null : filesOf(corpus);
+  const only = kept?.map(failureFrom) ?? null;
+  const samples = depth < 3 ? 0 : integerFrom('--runs', runs ?? SAMPLES, 1, 1_000_000);
+  const isContained = containment(options, spec);
+  return {
+    role: EFFECTS.name,
+    target,
+    digest,
+    suite: EFFECTS.suite,
+    ...EFFECTS.scopeOf(spec, isContained),
+    isContained,
+    depth,
+    isPruned: options.all !== true,
+    samples,
+    seed: String(options.seed ?? '1'),
+    only,
+  };
+}

@@ -1,0 +1,89 @@
+/** Every rule has a faulty program that only it catches, and a right twin. On every change they get only the faults that matter. */
+import { describe, expect, it } from 'vitest';
+import { RULES } from '../../../conformance/roles/effects/verdict/rules.ts';
+import type { EffectsFile } from '../../../conformance/roles/index.ts';
+import type { FaultName } from '../../../conformance/search/faults.ts';
+import { byLevel } from '../../level.ts';
+import { failedIn, fileOf, only, tester } from './tested.ts';
+
+const { tested } = tester();
+
+const checkout = fileOf('checkout');
+const FILES: Readonly<Record<string, EffectsFile>> = {
+  checkout,
+  batch: { ...checkout, outcome: { ended: [0, 1] } },
+  payments: fileOf('payments'),
+  notes: fileOf('notes'),
+};
+
+const MUTANTS: readonly (readonly [file: string, mutant: string, fault: FaultName, fails: string[], cause: RegExp])[] =
+  [
+    [
+      'checkout',
+      'newKey',
+      'kill-at-exit',
+      ['SAGA-DOUBLE.pay', 'SAGA-DOUBLE.seat'],
+      /after the restart .* new idempotency key/,
+    ],
+    ['checkout', 'undoesBlindly', 'refused', ['SAGA-PHANTOM.seat'], /without knowing/],
+    ['checkout', 'unknownIsSuccess', 'down', ['SAGA-SUCCESS.pay'], /taken for a success/],
+    ['checkout', 'unknownIsFailure', 'reply-cut', ['SAGA-LEAK.pay', 'SAGA-LEAK.seat'], /taken for a failure/],
+    ['batch', 'chargesWithoutSeat', 'refused', ['EFFECT-ALL-OR-NONE'], /only some of its steps/],
+    ['checkout', 'staleLock', 'kill-before', ['EFFECT-ENDS'], /3 more times without a fault/],
+    ['checkout', 'refusesAll', 'refused', ['EFFECT-WORKS'], /exited with 1/],
+    ['payments', 'checkThenAct', 'overlap', ['SAGA-DOUBLE.pay'], /arrived together/],
+    ['payments', 'noProviderKey', 'kill-after', ['SAGA-DOUBLE.charge'], /without an idempotency key/],
+    ['payments', 'voidSaysOk', 'race', ['EFFECT-EXCLUSIVE.pay'], /both requests/],
+    ['payments', 'ignoresPayload', 'other-payload', ['EFFECT-PAYLOAD.pay'], /payload was not compared/],
+    ['payments', 'freshId', 'repeat-late', ['EFFECT-REPLAY.pay'], /new id/],
+    ['notes', 'falseHint', 'repeat', ['EFFECT-HINT.note'], /carried out anew/],
+    ['notes', 'lostUpdate', 'overlap-other', ['EFFECT-ACK.note'], /second write replaced the first/],
+  ];
+
+const rulesIn = (labels: readonly string[]): string[] => [...new Set(labels.map((label) => label.replace(/\..*/, '')))];
+
+describe('a faulty program', () => {
+  it('exists for every rule', () => {
+    expect(rulesIn(MUTANTS.flatMap(([, , , fails]) => fails)).sort()).toEqual([...RULES].sort());
+  });
+
+  it.each(MUTANTS)('%s with %s is caught by %s, and by one rule only', async (file, MUTANT, fault, fails, cause) => {
+    const { result, exitCode } = await tested({ ...FILES[file], env: { MUTANT }, ...only(fault) });
+    expect([failedIn(result), exitCode]).toEqual([fails, 1]);
+    const { finding } = result.cases.find(({ id }) => id === fails[0]) ?? {};
+    expect(finding?.cause).toMatch(cause);
+    expect(finding?.reproduced).toEqual([3, 3]);
+  });
+
+  it('that keeps its payments in memory loses one that it has acknowledged', async () => {
+    const { result } = await tested(
+      { ...FILES.payments, env: { MUTANT: 'volatile' }, ...only('restart') },
+      { failFast: true, jobs: 1 },
+    );
+    expect(failedIn(result)).toEqual(['EFFECT-ACK.pay']);
+    expect(result.profile).toBeNull();
+  });
+});
+
+describe('the right twin', () => {
+  it.each(Object.keys(FILES))('%s holds', async (name) => {
+    const faults = MUTANTS.flatMap(([file, , fault]) => (file === name ? [fault] : []));
+    const { text, exitCode, result } = await tested(
+      { ...FILES[name], ...byLevel({ run: only(...faults), full: {} }) },
+      { depth: byLevel({ run: 1, full: name === 'batch' ? 1 : 2 }) },
+    );
+    expect(exitCode, text).toBe(0);
+    expect(result.profile).toBe({ payments: 'strict', notes: 'mitigation' }[name] ?? null);
+  });
+
+  it('of a tool that promises nothing only gets a warning for its repeats', async () => {
+    const { exitCode, result } = await tested({
+      ...FILES.notes,
+      env: { MUTANT: 'noHint' },
+      ...only('repeat', 'overlap'),
+    });
+    expect(exitCode).toBe(0);
+    expect(result.oddities).toEqual([expect.stringContaining('a repeat is not safe')]);
+    expect(result.cases.find(({ id }) => id === 'EFFECT-HINT.note')?.verdict.verdict).toBe('not applicable');
+  });
+});
