@@ -13,7 +13,8 @@ cd "$work/project"
 pinned() { node -p "const { devDependencies: all } = require('$root/package.json'); '$1@' + all['$1']"; }
 overrides=$(node -p "JSON.stringify(require('$root/package.json').overrides)")
 echo "{ \"private\": true, \"type\": \"module\", \"overrides\": $overrides }" >package.json
-npm install --prefer-offline --no-audit --no-fund --loglevel error "$packed" "$(pinned vitest)" "$(pinned tsx)" "$(pinned @types/node)"
+npm install --prefer-offline --no-audit --no-fund --loglevel error "$packed" "$(pinned vitest)" "$(pinned tsx)" "$(pinned @types/node)" \
+  "$(pinned fast-check)"
 PATH=$PWD/node_modules/.bin:$PATH
 finality init typescript >/dev/null
 finality init saga typescript >/dev/null

@@ -2,7 +2,6 @@
  * `composite-finality/fast-check`: arbitraries of schedules, so that a user's own `fc.assert` drives the simulator. fast-check is an
  * optional peer, so nothing else imports this folder.
  */
-import { fileURLToPath } from 'node:url';
 import type { DelegationPropertyName } from '../../model/delegation/property-names.ts';
 import type { SagaPropertyName } from '../../model/saga/property-names.ts';
 import type { CompositePropertyId } from '../../properties/property.ts';
@@ -14,7 +13,9 @@ import type { DelegationScenario } from '../../sims/systems/delegation/scenario.
 import { DELEGATION } from '../../sims/systems/delegation/system.ts';
 import { SAGA } from '../../sims/systems/saga/system.ts';
 import type { TimedScenario } from '../../sims/timed/scenario.ts';
-import { subjectFrom } from '../inputs/subject.ts';
+import { usageError } from '../input-error.ts';
+import { type Subject, subjectFrom } from '../inputs/subject.ts';
+import { type DraftInput, given, type Input } from '../library/given.ts';
 import { Schedules } from './arbitrary.ts';
 import { Player } from './player.ts';
 
@@ -23,28 +24,30 @@ export type { PlayedRun, Schedule } from './schedule.ts';
 export type { Schedules };
 
 export interface ScheduleOptions {
-  /** As `--draft`. Default: `reference`. */
-  readonly draft?: string;
+  /** A name, a file, or what `defineDraft` returns. Default: `reference`. */
+  readonly draft?: DraftInput;
   /** As `--faults`. Default: `main`, all scenarios. */
   readonly faults?: string;
+  /** Go on with a document that the lint refuses. */
+  readonly despiteLint?: boolean;
 }
 
 export function compositeSchedules(
-  document: string | URL,
+  document: Input,
   options: ScheduleOptions = {},
 ): Schedules<CompositePropertyId, Scenario> {
   return schedulesOf(COMPOSITE, document, options);
 }
 
 export function taskSchedules(
-  document: string | URL,
+  document: Input,
   options: ScheduleOptions = {},
 ): Schedules<DelegationPropertyName, DelegationScenario> {
   return schedulesOf(DELEGATION, document, options);
 }
 
 export function sagaSchedules(
-  document: string | URL,
+  document: Input,
   options: ScheduleOptions = {},
 ): Schedules<SagaPropertyName, TimedScenario> {
   return schedulesOf(SAGA, document, options);
@@ -52,16 +55,20 @@ export function sagaSchedules(
 
 function schedulesOf<Id extends string, Act, Kind extends AnyScenario>(
   kind: SystemKind<Act, Kind>,
-  document: string | URL,
-  { draft = 'reference', faults = 'main' }: ScheduleOptions,
+  document: Input,
+  { draft = 'reference', faults = 'main', despiteLint = false }: ScheduleOptions,
 ): Schedules<Id, Kind> {
-  const file = document instanceof URL ? fileURLToPath(document) : document;
-  const subject = subjectFrom(file, { draft, faults });
-  if (subject.kind !== kind.name) throw new TypeError(`${file} is a ${subject.kind}, not a ${kind.name}`);
+  const subjectUnder = (under: DraftInput): Subject => {
+    const asked = given(document, { draft: under });
+    const subject = subjectFrom(asked.file, { ...asked, faults, despiteLint });
+    if (subject.kind !== kind.name) throw usageError(`${asked.file} is a ${subject.kind}, not a ${kind.name}`);
+    return subject;
+  };
+  const subject = subjectUnder(draft);
   const players = new Map([[draft, new Player(subject)]]);
-  const playerOf = (name = draft): Player => {
-    const player = players.get(name) ?? new Player(subjectFrom(file, { draft: name, faults }));
-    players.set(name, player);
+  const playerOf = (under = draft): Player => {
+    const player = players.get(under) ?? new Player(subjectUnder(under));
+    players.set(under, player);
     return player;
   };
   return new Schedules(playerOf, subject.scenarios as readonly Kind[], kind.scenario);

@@ -1,8 +1,10 @@
 /** `composite-finality/fast-check`, as a user's test drives it. */
+import { readFileSync } from 'node:fs';
 import { compositeSchedules, type Schedule, sagaSchedules, taskSchedules } from 'composite-finality/fast-check';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { closure, noReleaseOnTimeout, theorem1 } from '../../examples/fast-check/properties.ts';
+import { defineDraft } from '../../model/composite/draft-definition.ts';
 
 const INVOICE = 'examples/invoice-strict.composite.json';
 const PURCHASE = 'examples/a2a/purchase.task.json';
@@ -67,6 +69,13 @@ describe('a failure is played again', () => {
     const found = counterexampleOf(property);
     expect(schedules.of(JSON.parse(JSON.stringify(found))).play().trace).toEqual(found.play().trace);
   });
+});
+
+test('a document and a draft may be values', () => {
+  const draft = defineDraft({ extends: 'reference', rules: { commitRequires: 'all_votes_but_one' } });
+  const schedules = compositeSchedules(JSON.parse(readFileSync(INVOICE, 'utf8')), { draft });
+  const found = counterexampleOf(fc.property(schedules, (schedule) => schedule.play().assertHolds('NoSplit')));
+  expect(found.play('reference').violations).toEqual([]);
 });
 
 test('the empty tape has no fault', () => {
