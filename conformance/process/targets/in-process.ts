@@ -164,11 +164,16 @@ class ObjectLife implements Life {
   }
 }
 
-/** A `Refusal`, or any error with a numeric `code`, says what to answer; the codes of Node's own errors are texts. */
+/**
+ * What an error would be on a wire. A numeric `code` is that of JSON-RPC; the codes of Node's own errors are texts. An
+ * error without `data` may have `reasonCode`, and `kind` or `definite`, as members of its own.
+ */
 function errorOf(thrown: unknown): object {
-  const { code, message, data } = Object(thrown) as Partial<RpcError>;
-  if (typeof code !== 'number') return { code: ERROR_CODES.indefinite, message: String(thrown) };
-  return { code, message: String(message), ...(data === undefined ? {} : { data }) };
+  const { code, message, data, reasonCode, definite, kind } = Object(thrown) as Readonly<Record<string, unknown>>;
+  const own = { reasonCode, kind: typeof definite === 'boolean' ? (definite ? 'definite' : 'indefinite') : kind };
+  const said = data !== undefined ? { data } : (own.reasonCode ?? own.kind) === undefined ? {} : { data: own };
+  if (typeof code !== 'number') return { code: ERROR_CODES.indefinite, message: String(thrown), ...said };
+  return { code, message: String(message), ...said };
 }
 
 /** The disk as one life sees it. Writes of a killed implementation are ignored. */
