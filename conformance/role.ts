@@ -1,4 +1,5 @@
 /** A role under test, as one definition. The runner and the commands know no more of it; `roles/index.ts` lists them all. */
+
 import * as z from 'zod';
 import type { Parsed } from '../model/input.ts';
 import type { ConformanceResult } from '../properties/results/result.ts';
@@ -7,6 +8,7 @@ import type { HttpCommands } from './process/targets/http.ts';
 import type { CreateTarget } from './process/targets/in-process.ts';
 import type { Target } from './process/targets/target.ts';
 import type { Checkup, ExamineOptions, NoteStep } from './runner/doctor.ts';
+import type { RoleOptions } from './runner/role-options.ts';
 import type { Schedules } from './search/schedules.ts';
 import type { Trial, TrialOptions } from './trial.ts';
 
@@ -34,6 +36,8 @@ export interface RoleDefinition<Case extends CaseRow, T extends Trial, Learnt ex
   own?(name: string, commands: HttpCommands): Parsed<Target> | Promise<Parsed<Target>> | undefined;
   /** What a module exports may have an interface of the role's own. */
   adapted?(create: CreateTarget): CreateTarget;
+  /** Of the options that not every role has, those that this one obeys. Any other is refused. */
+  readonly options?: RoleOptions;
   /** Random schedules; absent if the role has none. */
   readonly schedules?: Schedules;
   /** What `finality init` writes, by language. */

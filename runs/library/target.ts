@@ -1,4 +1,5 @@
 /** A role by its name, and a target that is opened for one run and leaves no process or folder behind. */
+
 import type { HttpCommands } from '../../conformance/process/targets/http.ts';
 import {
   type CreateTarget,
@@ -10,6 +11,7 @@ import { CannotStart, type Target } from '../../conformance/process/targets/targ
 import type { Role } from '../../conformance/role.ts';
 import { ROLES, roleNamed } from '../../conformance/roles/index.ts';
 import { targetNamed, withServer } from '../../conformance/runner/named-target.ts';
+import { ignoredOptions } from '../../conformance/runner/role-options.ts';
 import { type Parsed, parsed } from '../../model/input.ts';
 import { EXIT } from '../exit.ts';
 import { InputError, orThrow, usageError } from '../input-error.ts';
@@ -68,6 +70,8 @@ export async function withTarget<T>(
 ): Promise<T> {
   const { name, shown, conceal } = namingOf(role, input, options);
   const commands = commandsOf(options);
+  const ignored = ignoredOptions(role, name, { ...commands, probe: options.probe });
+  if (ignored.length > 0) throw new InputError(shown, ignored, EXIT.usage);
   const scratch = new Scratch();
   let target: Target | undefined;
   let restore = (): void => {};

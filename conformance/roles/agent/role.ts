@@ -1,8 +1,10 @@
 /** An A2A agent under test. */
+
 import * as z from 'zod';
 import { refused } from '../../../model/input.ts';
 import { AGENT_RULES } from '../../contract/compensation-rules.ts';
 import { defineRole } from '../../role.ts';
+import { ANY_TARGET, BY_URL, STARTED_BY_COMMANDS } from '../../runner/role-options.ts';
 import { agentTarget } from './agent-target.ts';
 import { CASES, SUITE_VERSION } from './cases/index.ts';
 import { agentDoctor } from './doctor.ts';
@@ -19,6 +21,7 @@ export const AGENT = defineRole({
   requirements: { id: 'a2a-compensation-gate/1' },
   rules: AGENT_RULES,
   published: { methods: {}, probe: EFFECTS_PROBE },
+  options: { ...STARTED_BY_COMMANDS, probe: ANY_TARGET, order: BY_URL, headers: BY_URL, cardKey: BY_URL },
   factory: 'createAgent',
   own: agentTarget,
   builtin: (name) => refused('', `there is no built-in agent "${name}"`, 'there is reference'),

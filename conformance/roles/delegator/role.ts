@@ -1,8 +1,10 @@
 /** A delegator under test. */
+
 import * as z from 'zod';
 import { refused } from '../../../model/input.ts';
 import { unknownCapabilities } from '../../contract/contract.ts';
 import { defineRole } from '../../role.ts';
+import { ANY_TARGET, STARTED_BY_COMMANDS } from '../../runner/role-options.ts';
 import { builtinDelegator } from './builtin.ts';
 import { CASES, SUITE_VERSION } from './cases/index.ts';
 import { BUDGET_PROBE, capabilitiesSchema, DELEGATOR_METHODS, KNOWN_CAPABILITIES } from './contract/methods.ts';
@@ -18,6 +20,7 @@ export const DELEGATOR = defineRole({
   requirements: { id: 'a2a-compensation-gate/1' },
   rules: DELEGATOR_RULES,
   published: { methods: DELEGATOR_METHODS, probe: BUDGET_PROBE },
+  options: { ...STARTED_BY_COMMANDS, probe: ANY_TARGET },
   factory: 'createDelegator',
   own: builtinDelegator,
   builtin: (name) => refused('', `there is no built-in delegator "${name}"`, 'use builtin:reference'),

@@ -15,6 +15,12 @@ const KILLING = LOG_CASES.filter(({ kills }) => kills === true).map(({ id }) => 
 /** What a run must have judged before a log is called strict. */
 const NEEDED = ['first-write-decides', 'many-writers', 'readers-beside-a-writer', 'settings-keep-promises', ...KILLING];
 
+const IN_A_SERVER = { names: /^(?!(builtin|sqlite)[:+])/, called: 'a log whose data is in a server' };
+const STORE = {
+  names: /^(?!(builtin|sqlite|stdio|module|https?)[:+])[^ ]+:/,
+  called: 'a server that is given by its URL, such as redis://…',
+};
+
 export const LOG = defineRole({
   name: 'log',
   suite: LOG_SUITE_VERSION,
@@ -22,6 +28,7 @@ export const LOG = defineRole({
   requirements: { id: 'draft-das-composite-execution-finality-01/1' },
   rules: LOG_RULES,
   published: { methods: LOG_METHODS },
+  options: { start: IN_A_SERVER, kill: IN_A_SERVER, standby: STORE, cut: STORE, heal: STORE, failover: STORE },
   factory: 'createLog',
   builtin: builtinLog,
   own: storeTarget,

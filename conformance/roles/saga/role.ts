@@ -1,7 +1,9 @@
 /** An orchestrator of sagas under test. */
+
 import * as z from 'zod';
 import { unknownCapabilities } from '../../contract/contract.ts';
 import { defineRole, type Starter } from '../../role.ts';
+import { STARTED_BY_COMMANDS } from '../../runner/role-options.ts';
 import { builtinOrchestrator } from './builtin.ts';
 import { Scene } from './cases/case.ts';
 import { CASES, SUITE_VERSION } from './cases/index.ts';
@@ -9,6 +11,7 @@ import { capabilitiesSchema, KNOWN_CAPABILITIES, SAGA_METHODS, SERVICE_CALLS } f
 import { SAGA_RULES } from './contract/rules.ts';
 import { sagaDoctor } from './doctor.ts';
 import { SagaTrial } from './trial.ts';
+import { workflowLimitations } from './workflows.ts';
 
 /** The same workflow on an engine that others wrote. */
 function onEngine(name: string, ...needs: readonly string[]): Starter {
@@ -24,6 +27,7 @@ export const SAGA = defineRole({
   requirements: { id: 'agent-workflow-compensation/1' },
   rules: SAGA_RULES,
   published: { methods: { ...SAGA_METHODS, ...SERVICE_CALLS } },
+  options: STARTED_BY_COMMANDS,
   factory: 'createOrchestrator',
   builtin: builtinOrchestrator,
   builtinUsesFiles: true,
@@ -40,11 +44,12 @@ export const SAGA = defineRole({
   play: (each, trial) => new Scene(trial, each).run(),
   doctor: sagaDoctor,
   learn: ({ capabilities }) => ({ capabilities }),
-  summary({ capabilities }) {
+  summary({ capabilities }, { judged }) {
     if (capabilities === null) return {};
     return {
       warnings: unknownCapabilities(capabilities, KNOWN_CAPABILITIES),
       limitations: [
+        ...workflowLimitations(capabilities.workflows, `${judged.length} of ${CASES.length}`),
         'replaced: the services that the steps call, and the owner',
         ...(capabilities.journal === true ? [] : ['its journal: it has no capability journal']),
         'a crash is the death of the process: what a missing fsync loses at a power cut is not seen',

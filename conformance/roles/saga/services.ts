@@ -184,9 +184,12 @@ export class Services {
         return this.cut(mishap);
       case 'not now':
         witness.note(step.step, 'answers: not now');
-        if (state.tries.undo.length >= step.retries.attempts) witness.undoAnswered(step.step, 'failed');
+        if (state.tries.undo.length < step.retries.attempts) return NOT_NOW;
+        await this.letOthersBegin(step);
+        witness.undoAnswered(step.step, 'failed');
         return NOT_NOW;
       case 'refused':
+        await this.letOthersBegin(step);
         return this.answered(refusal('its state does not allow it'), undefined, () =>
           witness.undoAnswered(step.step, 'failed'),
         );
@@ -210,6 +213,17 @@ export class Services {
   }
 
   // ---- what happens -------------------------------------------------------------------------------------------------
+
+  /**
+   * Holds back the failure of an inverse while another one may be on its way. An inverse that arrives meanwhile began
+   * before the orchestrator could know of the failure, and does not break SAGA-43.
+   */
+  private async letOthersBegin(failing: Step): Promise<void> {
+    const { workflow, lateMs } = this.options;
+    const standing = workflow.steps.filter(({ step }) => this.stands(step));
+    const mayBegin = ({ step }: Step) => step !== failing.step && !standing.some(({ after }) => after.includes(step));
+    if (standing.some(mayBegin)) await sleep(lateMs);
+  }
 
   /** The id of the effect; null if it is refused. */
   private takeEffect(step: Step, key: string): string | null {

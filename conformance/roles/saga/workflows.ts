@@ -65,6 +65,32 @@ export const NOTICE = workflow('notice', [
   step('card', 'cards', ['letter'], 'block'),
 ]);
 
+const NAMES = [ORDER, TRIP, NOTICE].map((each) => each.workflow);
+
+/** The name by which a target says that it runs a workflow of the suite. */
+export const declaredAs = (name: string): string => (name === ORDER.workflow ? name : `finality/${name}`);
+
+/**
+ * The suite's workflows that a target runs, by its capability `workflows`. A short name such as `trip` may be a workflow
+ * of its own, so it counts only beside `order-payment-shipment`, which shows that the list was written for the suite.
+ */
+export function suiteWorkflowsIn(declared: readonly string[] | undefined): readonly string[] {
+  if (declared === undefined) return NAMES;
+  const isForTheSuite = declared.includes(ORDER.workflow);
+  return NAMES.filter((name) => declared.includes(`finality/${name}`) || (isForTheSuite && declared.includes(name)));
+}
+
+/** What a run leaves out because of the capability `workflows`. */
+export function workflowLimitations(declared: readonly string[] | undefined, judged: string): readonly string[] {
+  const run = suiteWorkflowsIn(declared);
+  const others = NAMES.filter((name) => !run.includes(name)).map(declaredAs);
+  const own = (declared ?? []).filter((name) => !run.includes(name.replace(/^finality\//, '')));
+  return [
+    ...(others.length === 0 ? [] : [`${judged} cases were judged: it does not declare ${others.join(', ')}`]),
+    ...(own.length === 0 ? [] : [`its own workflows, which the suite does not run: ${own.join(', ')}`]),
+  ];
+}
+
 /** The same document where some steps are different. */
 export const changed = (document: Workflow, changes: Changes, whole: Partial<Workflow> = {}): Workflow => ({
   ...document,

@@ -1,8 +1,11 @@
 /** A sink under test. */
+
 import * as z from 'zod';
 import { unknownCapabilities } from '../../contract/contract.ts';
 import { firstTurnOf } from '../../played/acts.ts';
+import { NotJudged } from '../../process/could-not-run.ts';
 import { defineRole } from '../../role.ts';
+import { ANY_TARGET, STARTED_BY_COMMANDS } from '../../runner/role-options.ts';
 import { builtinSink } from './builtin.ts';
 import { Scene } from './cases/case.ts';
 import { CASES, SUITE_VERSION } from './cases/index.ts';
@@ -23,6 +26,7 @@ export const SINK = defineRole({
   requirements: REQUIREMENTS,
   rules: SINK_RULES,
   published: { methods: SINK_METHODS, probe: PROBE_METHODS },
+  options: { ...STARTED_BY_COMMANDS, probe: ANY_TARGET },
   factory: 'createSink',
   builtin: builtinSink,
   schedules: SINK_SCHEDULES,
@@ -39,15 +43,21 @@ export const SINK = defineRole({
   open: (options, { isPlain }, each) =>
     new Trial(options, { ...each, firstTurn: isPlain || each === undefined ? undefined : firstTurnOf(each.id) }),
   notApplicable(each, trial) {
-    if (trial.sight === null)
-      return 'its effects cannot be seen: it has no capability world, no probe was given, and it has no sink.effects';
     const { prepare } = trial.capabilities;
     if (each.profile === 'mitigation' && prepare) return 'it can prepare';
     if (each.profile !== 'mitigation' && !prepare)
       return 'it declares that it cannot prepare (no_prepare): the strict profile is refused to it';
     return each.notFor?.(trial) ?? null;
   },
-  play: (each, trial) => each.run(new Scene(trial)),
+  async play(each, trial) {
+    if (trial.sight === null)
+      trial.hopeless =
+        'its effects cannot be seen: it has no capability world, no probe was given, and it has no sink.effects';
+    else if (trial.capabilities.world === true && trial.options.probe !== undefined)
+      trial.hopeless = 'the probe would not be asked, because it claims world: leave out --probe, or the capability';
+    if (trial.hopeless !== null) throw new NotJudged(trial.hopeless);
+    await each.run(new Scene(trial));
+  },
   doctor: sinkDoctor,
   learn: ({ capabilities, sight, isPlain }) => ({ capabilities, sight, isPlain }),
   isAsked: ({ profile }, { capabilities }) =>

@@ -10,7 +10,7 @@ import type { Workflow } from '../contract/workflow.ts';
 import type { Planned } from '../mishaps.ts';
 import { seenAt } from '../seen.ts';
 import type { Outcome, Saga, SagaTrial } from '../trial.ts';
-import { ORDER } from '../workflows.ts';
+import { declaredAs, ORDER, suiteWorkflowsIn } from '../workflows.ts';
 
 export interface SagaCase extends CaseRow {
   /** Absent: order, payment and shipment. Times grow with `slower`, for an orchestrator that needs more of it. */
@@ -65,9 +65,10 @@ export class Scene {
     const { needs, mishaps = [], kills = false } = this.each;
     const { capabilities, cannotCrash } = this.trial;
     const { workflow } = this.workflow;
-    if (capabilities.workflows?.includes(workflow) === false) return `it does not run the workflow ${workflow}`;
+    if (!suiteWorkflowsIn(capabilities.workflows).includes(workflow))
+      return `it does not declare the suite's workflow ${declaredAs(workflow)}`;
     if (needs === 'journal' && capabilities.journal !== true)
-      return 'not judged: it exports no journal entries (capability journal)';
+      return 'it exports no journal entries (capability journal)';
     if (needs !== undefined && capabilities[needs] !== true) return `it has no capability ${needs}`;
     return kills || mishaps.some(({ what }) => what.startsWith('killed')) ? cannotCrash : null;
   }
@@ -137,7 +138,8 @@ export class Scene {
       const isOfAStep = recorder.trace[seq]?.type.startsWith('step.') === true;
       const isDoubled = isOfAStep && (property === 'SAGA-DOUBLE' || property === 'SAGA-KEY');
       const clause = (isDoubled ? this.each.doubled : undefined) ?? clauseBroken(property, recorder.trace, seq);
-      trial.check({ clause, ok: false, saw: this.seen(property, seq), mayBeLate });
+      /** An inverse that was sent before the failure of another may arrive after it. */
+      trial.check({ clause, ok: false, saw: this.seen(property, seq), mayBeLate: mayBeLate || clause === 'SAGA-43' });
     }
     const missed = sagas.find(({ services }) => services.unused !== undefined)?.services.unused;
     if (missed !== undefined && trial.failures.length === 0)

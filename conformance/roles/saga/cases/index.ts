@@ -8,7 +8,7 @@ import { REMEMBERED_CASES } from './remembered.ts';
 import { UNCLEAR_CASES } from './unclear.ts';
 
 /** It rises with every change of what is judged. */
-export const SUITE_VERSION = '0.3';
+export const SUITE_VERSION = '0.4';
 
 export const CASES: readonly SagaCase[] = [
   ...FORWARD_CASES,

@@ -1,0 +1,46 @@
+/** SAGA-43 is broken only by an inverse that begins after the refusal of another one was delivered. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import { expect, test } from 'vitest';
+import type { CreateTarget } from '../../../conformance/process/targets/in-process.ts';
+import { SAGA } from '../../../conformance/roles/saga/role.ts';
+import { suiteOn } from '../wrapped.ts';
+
+type Undo = (step: string) => Promise<unknown>;
+
+/** Runs the suite's trip, whose last step is refused, and undoes the two others as it is told. */
+const trip =
+  (undoBoth: (undo: Undo) => Promise<unknown>): CreateTarget =>
+  () => {
+    let result: Promise<object> | undefined;
+    const run = async (url: string) => {
+      const post = async (path: string, body: object = {}) => {
+        const request = { method: 'POST', headers: { 'idempotency-key': path }, body: JSON.stringify(body) };
+        return Object(await (await fetch(`${url}/${path}`, request)).json());
+      };
+      const done = new Map<string, object>();
+      for (const step of ['flight', 'hotel', 'insurance']) done.set(step, await post(step));
+      await undoBoth((step) => post(`${step}/inverse`, done.get(step)));
+      return { state: 'escalated', open: ['flight', 'hotel'] };
+    };
+    return {
+      async handle(method, params) {
+        if (method === 'saga.start') result = run(Object(params).url);
+        if (method === 'saga.result') return result ?? {};
+        return { protocolVersion: '0.1', orchestrator: { name: 'trip', version: '1' }, capabilities: {} };
+      },
+    };
+  };
+
+async function brokenBy(undoBoth: Parameters<typeof trip>[0]) {
+  const { cases, exit } = await suiteOn(SAGA, trip(undoBoth), { only: ['inverse-refused-beside-another'] });
+  return { exit, broken: cases.flatMap(({ failed }) => failed.map(({ clause }) => clause)) };
+}
+
+test('two inverses that are sent together pass, also if the second arrives later', async () => {
+  const together = (undo: Undo) => Promise.all([undo('flight'), sleep(30).then(() => undo('hotel'))]);
+  expect(await brokenBy(together)).toEqual({ exit: 0, broken: [] });
+});
+
+test('an inverse that is sent after the refusal has arrived fails', async () => {
+  expect(await brokenBy((undo) => undo('flight').then(() => undo('hotel')))).toEqual({ exit: 1, broken: ['SAGA-43'] });
+});
