@@ -63,6 +63,24 @@ export abstract class AdapterTrial<M extends Methods> extends Trial {
     return this.incarnations.introduction.capabilities;
   }
 
+  /**
+   * Plays what the contract demands from `version` on, as the last part of a case. For a target that follows an older
+   * version, a failure in it is a warning. `demand` is an imperative.
+   */
+  async since(version: string, demand: string, work: () => Promise<void>): Promise<void> {
+    const { contract, introduction } = this.incarnations;
+    if (contract.versions.indexOf(introduction.protocolVersion) >= contract.versions.indexOf(version)) return work();
+    const failures = await this.withoutVerdict(() =>
+      work().catch((error: unknown) => {
+        const isOfTarget = error instanceof CouldNotRun && error.fault !== 'harness';
+        if (!isOfTarget || this.options.signal?.aborted === true) throw error;
+        this.check({ clause: 'CONTRACT-WIRE', ok: false, saw: error.message });
+      }),
+    );
+    if (failures.length > 0)
+      this.caseWarning = `it does not ${demand}, which version ${version} of the contract demands`;
+  }
+
   get lastAsked(): string | undefined {
     return this.incarnations.lastAsked;
   }

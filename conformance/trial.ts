@@ -81,6 +81,13 @@ export abstract class Trial {
     this.made.push(check);
   }
 
+  /** Runs the work, and returns its failed checks, which then do not count for the verdict. */
+  protected async withoutVerdict(work: () => Promise<void>): Promise<readonly Check[]> {
+    const before = this.made.length;
+    await work();
+    return this.made.splice(before).filter(({ ok }) => !ok);
+  }
+
   warn(what: string): void {
     if (this.warnings.length < MAX_WARNINGS) this.warnings.push(what);
   }

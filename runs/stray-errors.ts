@@ -1,5 +1,5 @@
 /** Errors that were thrown where no caller waits: in a timer of a sink that runs in this process, or in a case that has ended. */
-import { CouldNotRun, NotReached } from '../conformance/process/could-not-run.ts';
+import { CouldNotRun, NotApplicable } from '../conformance/process/could-not-run.ts';
 import type { Target } from '../conformance/process/targets/target.ts';
 
 /** A process has one capture callback, which all runs share. */
@@ -17,7 +17,7 @@ export function takeStrayErrors({ threw }: Target): () => void {
 }
 
 function captured(error: Error): void {
-  if (error instanceof CouldNotRun || error instanceof NotReached) return;
+  if (error instanceof CouldNotRun || error instanceof NotApplicable) return;
   const taken = [...running].filter(({ threw }) => threw?.(error) === true);
   if (taken.length > 0 || process.emit('uncaughtException', error)) return;
   running.clear();

@@ -2,9 +2,16 @@
  * What is spoken with an implementation, as zod schemas: the methods that it is asked depend on its role, the methods
  * that it may call are in `harness-methods.ts`. Unknown members are ignored on the wire, so all objects are loose.
  */
-import type * as z from 'zod';
+import * as z from 'zod';
 
+/** The first version of every role's contract. `initialize` always names it, because older targets repeat what they are told. */
 export const PROTOCOL_VERSION = '0.1';
+
+/** The members of `initialize` by which a version is agreed. */
+export const VERSION_OFFER = {
+  protocolVersion: z.string(),
+  protocolVersions: z.array(z.string()).optional().describe('Answer with the one that you follow, as protocolVersion'),
+};
 
 export interface Method {
   readonly params: z.ZodObject;
@@ -13,6 +20,7 @@ export interface Method {
 
 /** What an answer to `initialize` says in every role. */
 export interface Introduction {
+  readonly protocolVersion: string;
   readonly capabilities: { readonly [name: string]: unknown; readonly callTimeoutMs?: number | undefined };
 }
 
@@ -26,6 +34,11 @@ export type ResultOf<M extends Methods, K extends keyof M> = z.infer<M[K]['resul
 export interface Contract<M extends Methods = Methods> {
   /** What `initialize` calls the role. */
   readonly role: string;
+  /**
+   * Oldest first. `initialize` offers them, and the target answers with the one that it follows. A new demand on the form
+   * of messages needs a new version; a clause of the draft holds in all.
+   */
+  readonly versions: readonly [string, ...string[]];
   /** What the harness asks. */
   readonly methods: M;
 }

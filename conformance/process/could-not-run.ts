@@ -28,8 +28,14 @@ export class NotJudged extends CouldNotRun {
   }
 }
 
-/** The implementation never came to the point that a case is about, so the case proves nothing. */
-export class NotReached extends Error {}
+/** The trigger of the case never came. If real time had a part in that, the case is played once more, with more time. */
+export class NotReached extends NotJudged {}
+
+/**
+ * The case turned out not to apply: the target has declared, or has been seen to take, another way that the contract
+ * allows. A trigger that is merely missing is `NotReached`.
+ */
+export class NotApplicable extends Error {}
 
 /**
  * The result of the work, unless the run ends first. Then it rejects at once, with the signal's reason, and does not

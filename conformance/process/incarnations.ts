@@ -14,7 +14,7 @@ import {
   type ResultOf,
 } from '../contract/contract.ts';
 import { isDefinite } from '../contract/errors.ts';
-import { withFurtherMembers } from '../contract/further-members.ts';
+import { type Further, withFurtherMembers } from '../contract/further-members.ts';
 import { HARNESS_METHODS, isHarnessMethod } from '../contract/harness-methods.ts';
 import { readMessage } from '../contract/read-as.ts';
 import { KEYS } from '../played/keys.ts';
@@ -41,6 +41,7 @@ export interface LivesOptions {
 /** What every role is told first. */
 export interface Opening {
   readonly protocolVersion: string;
+  readonly protocolVersions: string[];
   readonly harness: { readonly name: string; readonly version: string };
   readonly dataDir: string;
 }
@@ -59,7 +60,7 @@ export interface Surroundings<M extends Methods> {
 const NAMED_KEYS = KEYS.map((jwk) => ({ kid: jwk.kid, alg: jwk.alg, use: jwk.use, jwk }));
 
 export class Incarnations<M extends Methods> {
-  private readonly contract: Contract<M>;
+  readonly contract: Contract<M>;
   private readonly options: LivesOptions;
   private readonly surroundings: Surroundings<M>;
   /** Undefined while it starts. */
@@ -68,8 +69,8 @@ export class Incarnations<M extends Methods> {
   private peer: Peer | undefined;
   private initialized: ResultOf<M, 'initialize'> | undefined;
   isDown = true;
-  /** Every message has members that the contract does not name, and null for those that are missing. */
-  saysMore = false;
+  /** What is added to every message: members that the contract does not name, or null for those that are missing. */
+  saysMore: Further | null = null;
   lastAsked: string | undefined;
   /** How many calls to it have no answer yet. */
   openCalls = 0;
@@ -129,8 +130,10 @@ export class Incarnations<M extends Methods> {
       oddity: (what) => surroundings.oddity(what),
     });
     const harness = { name: 'composite-finality', version };
-    const opening = surroundings.opening?.({ protocolVersion: PROTOCOL_VERSION, harness, dataDir }) ?? {
-      protocolVersion: PROTOCOL_VERSION,
+    const { versions } = this.contract;
+    const offer = { protocolVersion: PROTOCOL_VERSION, protocolVersions: [...versions] };
+    const opening = surroundings.opening?.({ ...offer, harness, dataDir }) ?? {
+      ...offer,
       role: this.contract.role,
       harness,
       now,
@@ -144,6 +147,11 @@ export class Incarnations<M extends Methods> {
     if (answer.kind !== 'answered')
       throw new CouldNotRun('adapter', `it does not answer initialize: ${reasonOf(answer)}`);
     this.initialized = answer.result;
+    const { protocolVersion } = answer.result;
+    if (!versions.includes(protocolVersion))
+      surroundings.oddity(
+        `a protocolVersion "${protocolVersion}", which was not offered: it is held to ${versions[0]}`,
+      );
     return answer.result;
   }
 
@@ -223,8 +231,11 @@ export class Incarnations<M extends Methods> {
   private serve(method: string, params: unknown): Served | Promise<Served> {
     if (this.isDown) return { kind: 'silence' };
     const served = this.surroundings.serve(method, params);
-    if (!this.saysMore) return served;
-    return served instanceof Promise ? served.then((one) => withMore(method, one)) : withMore(method, served);
+    const { saysMore } = this;
+    if (saysMore === null) return served;
+    return served instanceof Promise
+      ? served.then((one) => withMore(saysMore, method, one))
+      : withMore(saysMore, method, served);
   }
 
   /** How it ended by itself; undefined if it did not within two seconds. */
@@ -253,7 +264,7 @@ export class Incarnations<M extends Methods> {
     const heard: { answer?: Answer<ResultOf<M, K>> | CouldNotRun } = {};
     this.openCalls++;
     const schemas: Method = this.contract.methods[method] as M[K];
-    const said = this.saysMore ? withFurtherMembers(schemas.params.shape, params) : params;
+    const said = this.saysMore === null ? params : withFurtherMembers(this.saysMore, schemas.params.shape, params);
     const reply = await peer.request(method, said, patience, (given) => {
       const answer = answerIn<ResultOf<M, K>>(method, schemas.result, given);
       heard.answer = answer;
@@ -301,9 +312,9 @@ export class Incarnations<M extends Methods> {
   }
 }
 
-function withMore(method: string, served: Served): Served {
+function withMore(further: Further, method: string, served: Served): Served {
   if (served.kind !== 'result' || !isHarnessMethod(method)) return served;
-  return { ...served, result: withFurtherMembers(HARNESS_METHODS[method].result.shape, served.result) };
+  return { ...served, result: withFurtherMembers(further, HARNESS_METHODS[method].result.shape, served.result) };
 }
 
 /** An answer as the contract reads it. */

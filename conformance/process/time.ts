@@ -3,7 +3,7 @@
  * own.
  */
 import { type Clock, DrivenClock, LONGEST_TTL_MS, type Pace, sleep, WallClock, withSettling } from './clock.ts';
-import { CouldNotRun, NotReached } from './could-not-run.ts';
+import { CouldNotRun, NotApplicable } from './could-not-run.ts';
 
 /** What an implementation declares of its promises and retries. */
 interface Pacing {
@@ -84,7 +84,7 @@ export class TrialTime {
   async pass(ms: number): Promise<void> {
     if (!Number.isSafeInteger(ms) || ms < 0) throw new CouldNotRun('harness', `time cannot pass by ${ms} ms`);
     if (!this.isDriven && ms > Math.max(LONGEST_TTL_MS, this.pace.ttlMs))
-      throw new NotReached(`it has no virtual clock, and its promises last ${ms} ms: too long to wait for`);
+      throw new NotApplicable(`it has no virtual clock, and its promises last ${ms} ms: too long to wait for`);
     if (ms > 0) this.callsBefore = this.calls;
     if (this.clock instanceof DrivenClock) this.clock.pass(ms);
     else await sleep(ms);

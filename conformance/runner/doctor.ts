@@ -5,6 +5,7 @@
 
 import type { CheckupResult, CheckupStep } from '../../properties/results/result.ts';
 import type { Fault } from '../../properties/results/verdict.ts';
+import type { Contract, Introduction } from '../contract/contract.ts';
 import { CouldNotRun, Unanswered, unlessEnded } from '../process/could-not-run.ts';
 import type { LivesOptions } from '../process/incarnations.ts';
 import { CannotStart } from '../process/targets/target.ts';
@@ -46,10 +47,12 @@ export async function examine(
 /** The steps after `initialize` that roles with an adapter share. */
 export function noteIntroduction(
   note: NoteStep,
-  { protocolVersion, capabilities }: { readonly protocolVersion: string; readonly capabilities: object },
+  { contract: { versions }, introduction }: { readonly contract: Contract; readonly introduction: Introduction },
   known: readonly string[],
 ): void {
-  note('protocol version', protocolVersion === '0.1', `it speaks ${protocolVersion}`, 'answer protocolVersion 0.1');
+  const { protocolVersion, capabilities } = introduction;
+  const fix = `answer protocolVersion ${versions.join(' or ')}`;
+  note('protocol version', versions.includes(protocolVersion), `it speaks ${protocolVersion}`, fix);
   const names = Object.keys(capabilities);
   const unknown = names.filter((name) => !known.includes(name));
   const saw = unknown.length > 0 ? `unknown: ${unknown.join(', ')}` : names.join(', ') || 'none, and none is needed';

@@ -5,7 +5,7 @@ import { isPropertyId } from '../../properties/registry.ts';
 import type { CaseResult } from '../../properties/results/result.ts';
 import type { CheckVerdict } from '../../properties/results/verdict.ts';
 import { SLOWER, TOO_LATE_MS, watchLateness } from '../process/clock.ts';
-import { CouldNotRun, NotReached, Unanswered, unlessEnded } from '../process/could-not-run.ts';
+import { CouldNotRun, NotApplicable, NotReached, Unanswered, unlessEnded } from '../process/could-not-run.ts';
 import { CannotStart } from '../process/targets/target.ts';
 import { Transcript } from '../process/transcript.ts';
 import type { CaseRow, Role } from '../role.ts';
@@ -50,10 +50,10 @@ export function learn({ learnt }: Notes, more: object = {}): void {
 }
 
 /**
- * A case whose failed checks may all be late is played again with more time, and only the
- * second result counts. If this machine was too busy for that too, it is played once more without any other case
- * beside it. So is a case with a call that gets no answer, if other cases have passed. Only a repetition that passes
- * excuses a failure: if it does not come to its checks, the case could not run.
+ * A case is played again with more time if all its failed checks may be late, or if its trigger did not come in real
+ * time; only the second result counts. If this machine was too busy for that too, it is played once more with
+ * no other case beside it. So is a case with a call that gets no answer, if other cases have passed. Only a repetition
+ * that passes excuses a failure: if it does not come to its checks, the case could not run.
  */
 export async function runCase(
   each: CaseRow,
@@ -71,6 +71,7 @@ export async function runCase(
   const second = await again();
   const isLate = lateness.end() > TOO_LATE_MS;
   const { result: last } = isLate && second.mayBeLate ? await turns.alone(again) : second;
+  if (first.verdict.verdict !== 'failed') return last;
   if (last.verdict.verdict === 'not applicable' || isNotReached(last.verdict, settings)) {
     const why = `it failed, and could not be tried again: ${last.verdict.why} (${seenIn(first)})`;
     return { ...last, verdict: { verdict: 'could not run', fault: 'target', why } };
@@ -99,10 +100,12 @@ async function runOnce(
   const now = settings.target.cannotCrash === null ? 0 : notes.now;
   const trial = role.open({ ...settings, name, transcript, now, slower, isReal: !notes.isDriven }, notes.learnt, each);
   let isClean = false;
+  let isMissed = false;
   try {
-    const verdict = await unlessEnded(played(each, role, trial, notes), settings.signal).catch((error: unknown) =>
-      verdictAfter(error, trial, notes.answers && slower > 1),
-    );
+    const verdict = await unlessEnded(played(each, role, trial, notes), settings.signal).catch((error: unknown) => {
+      isMissed = error instanceof NotReached;
+      return verdictAfter(error, trial, notes.answers && slower > 1);
+    });
     isClean = verdict.verdict === 'passed' || verdict.verdict === 'not applicable';
     notes.answers ||= verdict.verdict === 'passed';
     notes.now = trial.now();
@@ -110,7 +113,8 @@ async function runOnce(
     for (const oddity of trial.warnings) notes.oddities.add(oddity);
     /** Before the trial ends: a case that was cut short goes on until it notices, and what it sees then does not count. */
     const result = resultOf(each, trial, verdict, () => transcript.latest(MOST_SHOWN, settings.nonce));
-    const mayBeLate = verdict.verdict === 'failed' && !trial.isExact && trial.failures.every((one) => one.mayBeLate);
+    const { failures, isExact } = trial;
+    const mayBeLate = !isExact && (verdict.verdict === 'failed' ? failures.every((one) => one.mayBeLate) : isMissed);
     return { result, mayBeLate };
   } finally {
     await trial.end();
@@ -134,9 +138,8 @@ async function played(each: CaseRow, role: Role, trial: Trial, notes: Notes): Pr
   if (why !== null) return { verdict: 'not applicable', why };
   await role.play(each, trial).finally(() => learn(notes, role.learn?.(trial)));
   if (trial.failures.length > 0) return { verdict: 'failed' };
-  return trial.checks.length > 0
-    ? { verdict: 'passed' }
-    : { verdict: 'not applicable', why: 'it never came to a check' };
+  if (trial.checks.length === 0) throw new NotReached('it never came to a check');
+  return { verdict: 'passed' };
 }
 
 /**
@@ -147,7 +150,7 @@ function verdictAfter(error: unknown, trial: Trial, answers: boolean): CheckVerd
   if (answers && error instanceof Unanswered)
     trial.check({ clause: 'CONTRACT-ANSWERS', ok: false, saw: error.message, mayBeLate: true });
   if (trial.failures.length > 0) return { verdict: 'failed' };
-  if (error instanceof NotReached) return { verdict: 'not applicable', why: error.message };
+  if (error instanceof NotApplicable) return { verdict: 'not applicable', why: error.message };
   if (error instanceof CouldNotRun) return { verdict: 'could not run', fault: error.fault, why: error.message };
   if (error instanceof CannotStart) return { verdict: 'could not run', fault: 'target', why: error.message };
   return { verdict: 'could not run', fault: 'harness', why: error instanceof Error ? error.message : String(error) };

@@ -74,7 +74,7 @@ export async function runSuite(role: Role, options: SuiteOptions): Promise<Confo
         target.severalAtOnce ? jobs : 1,
         async (each) => void results.set(each, await one(each, options, progress)),
       );
-    else for (const each of asked) results.set(each, without(each, { verdict: 'not applicable', why: hopeless }));
+    else for (const each of asked) results.set(each, notJudged(each, hopeless));
   }
   return resultOf(target.name, progress);
 }
@@ -98,7 +98,7 @@ export function suiteFrom(
   for (const each of askedOf(progress)) {
     if (each === first) continue;
     if (hopeless === null) recall(each);
-    else results.set(each, without(each, { verdict: 'not applicable', why: hopeless }));
+    else results.set(each, notJudged(each, hopeless));
   }
   const missing = askedOf(progress).filter((each) => !results.has(each));
   if (missing.length > 0) return { missing: missing.map(({ id }) => id) };
@@ -152,8 +152,7 @@ async function one(each: CaseRow, options: SuiteOptions, { role, notes, turns }:
   const known = recalledCase(each.id, journal?.recalled(caseKey(each.id)), notes, role);
   if (known !== undefined) return known;
   await breathe();
-  if (signal?.aborted === true)
-    return without(each, { verdict: 'could not run', fault: 'limit', why: String(signal.reason) });
+  if (signal?.aborted === true) return notJudged(each, String(signal.reason));
   started?.(each);
   const began = preciseTime();
   const result = await turns.beside(() => runCase(each, role, options, notes, turns));
@@ -181,6 +180,7 @@ async function pooled<T>(all: readonly T[], jobs: number, work: (one: T) => Prom
   await Promise.all(Array.from({ length: jobs }, worker));
 }
 
-function without({ id, title, hint }: CaseRow, verdict: CheckVerdict): CaseResult {
+function notJudged({ id, title, hint }: CaseRow, why: string): CaseResult {
+  const verdict = { verdict: 'could not run', fault: 'limit', why } as const;
   return { id, title, verdict, failed: [], kept: [], violated: [], schedule: [], hint };
 }

@@ -3,7 +3,7 @@
  */
 import { SeededChoices } from '../../sims/run/choices.ts';
 import { breathe } from '../process/clock.ts';
-import { CouldNotRun, NotReached } from '../process/could-not-run.ts';
+import { CouldNotRun, NotApplicable, NotReached } from '../process/could-not-run.ts';
 import type { Breach, Player, Schedules } from './schedules.ts';
 import { shrunk } from './shrink.ts';
 
@@ -77,7 +77,7 @@ export async function hunt(options: HuntOptions): Promise<Hunted> {
     } catch (error) {
       /** What it breaks stays broken, also if the run ends while the schedule is shrunk. */
       if (shortest !== undefined) found.push(shortest);
-      if (error instanceof NotReached)
+      if (error instanceof NotReached || error instanceof NotApplicable)
         return { runs: run - from, found, couldNotRun: { fault: 'target', why: error.message } };
       if (!(error instanceof CouldNotRun)) throw error;
       return { runs: run - from, found, couldNotRun: { fault: error.fault, why: error.message } };

@@ -47,9 +47,11 @@ export function conformanceText(result: ConformanceResult, paint: Paint): string
 }
 
 /** What has happened although every clause is kept: the last line alone would hide it. */
-const besideText = ({ cases }: ConformanceResult): string | undefined => {
+const besideText = ({ cases, role }: ConformanceResult): string | undefined => {
   const warned = cases.flatMap(({ id, warning }) => (warning === undefined ? [] : [`${warning} (${id})`]));
-  return warned.length === 0 ? undefined : short(`but after the cancel ${warned.join(', ')}`);
+  return warned.length === 0
+    ? undefined
+    : short(`but ${role === 'agent' ? 'after the cancel ' : ''}${warned.join(', ')}`);
 };
 
 function headerLines({

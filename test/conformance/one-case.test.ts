@@ -1,6 +1,6 @@
 /** The runner with the smallest role there can be: what checks come to, and when a case is played again. */
 import { expect, test } from 'vitest';
-import { CouldNotRun, NotJudged } from '../../conformance/process/could-not-run.ts';
+import { CouldNotRun, NotApplicable, NotJudged, NotReached } from '../../conformance/process/could-not-run.ts';
 import { inProcessTarget } from '../../conformance/process/targets/in-process.ts';
 import { defineRole } from '../../conformance/role.ts';
 import { emptyNotes, runCase } from '../../conformance/runner/one-case.ts';
@@ -107,4 +107,22 @@ test('a failure is not excused by a repetition that cannot run', async () => {
 test('a case that says that it was not judged is neither passed nor inapplicable', async () => {
   const { verdict } = await verdictOf(new NotJudged('the setting cannot be read'));
   expect(verdict).toEqual({ verdict: 'could not run', fault: 'limit', why: 'the setting cannot be read' });
+});
+
+test('a trigger that does not come is waited for once more, and then the case is not judged', async () => {
+  const missed = new NotReached('no call came');
+  expect((await verdictOf(missed, true)).verdict).toEqual({ verdict: 'passed' });
+  expect((await verdictOf(missed, missed)).verdict).toEqual({
+    verdict: 'could not run',
+    fault: 'limit',
+    why: 'no call came',
+  });
+});
+
+test('a case without a check is not judged, unless it has said why it does not apply', async () => {
+  expect((await verdictOf([], [])).verdict).toMatchObject({ verdict: 'could not run', fault: 'limit' });
+  expect((await verdictOf(new NotApplicable('it has no journal'))).verdict).toEqual({
+    verdict: 'not applicable',
+    why: 'it has no journal',
+  });
 });

@@ -57,7 +57,8 @@ describe('a sink with a bank behind it', () => {
   test('is not judged where nobody looks at the bank', async () => {
     const { cases } = await run('bank', ['commit-posts-once']);
     expect(cases[0]?.verdict).toMatchObject({
-      verdict: 'not applicable',
+      verdict: 'could not run',
+      fault: 'limit',
       why: expect.stringContaining('cannot be seen'),
     });
   });

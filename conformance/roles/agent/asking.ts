@@ -1,7 +1,7 @@
 /** Asks an agent for the compensation of a task, and keeps the answers. */
 import { compensationAnswerSchema } from '../../../model/delegation/extension.ts';
 import { sleep } from '../../process/clock.ts';
-import { NotReached } from '../../process/could-not-run.ts';
+import { NotApplicable } from '../../process/could-not-run.ts';
 import type { A2aClient } from './a2a-client.ts';
 import { type Asked, answerWords, isAccident, isPending } from './asked.ts';
 import { type Question, rowOf } from './questions.ts';
@@ -70,7 +70,7 @@ export class Asking {
    * its statement. `isLater`: not at the first reversal, but when the next one may be under way.
    */
   async killInTheReversal(isLater: boolean): Promise<void> {
-    if (!this.trial.hasProbe) throw new NotReached('only a probe sees the moment of a reversal: give --probe');
+    if (!this.trial.hasProbe) throw new NotApplicable('only a probe sees the moment of a reversal: give --probe');
     let isOver = false;
     const asking = async () => {
       this.trial.story.tell('delegator', 'cancels the task');

@@ -1,6 +1,6 @@
 /** Waits until the newest task of a trial has come as far as a case needs it. */
 import { sleep } from '../../process/clock.ts';
-import { CouldNotRun, NotReached } from '../../process/could-not-run.ts';
+import { CouldNotRun, NotApplicable, NotReached } from '../../process/could-not-run.ts';
 import { isTerminal } from './a2a-client.ts';
 import type { Moment } from './cases/case.ts';
 import { type AgentTrial, BEGIN_MS, LOOK_MS } from './trial.ts';
@@ -28,7 +28,7 @@ export async function reach(trial: AgentTrial, moment: Moment): Promise<void> {
 
 /** It may end before: a cancel that races with the end is what such a case is about. */
 async function hasEffectsLeft(trial: AgentTrial, left: number): Promise<void> {
-  if (!trial.hasProbe) throw new NotReached('only a probe sees the last effect of a task: give --probe');
+  if (!trial.hasProbe) throw new NotApplicable('only a probe sees the last effect of a task: give --probe');
   const { length } = await trial.effects(trial.tasks[0]);
   return hasEndedOr(trial, async () => (await trial.effects()).length >= length - left);
 }

@@ -1,4 +1,5 @@
 /** Plays the steps of a case, up to the first check that fails. */
+import { NotApplicable } from '../../process/could-not-run.ts';
 import { Asking } from './asking.ts';
 import { type AgentCase, SEEN_BY_THE_PROBE, type Step } from './cases/case.ts';
 import { reach } from './moments.ts';
@@ -34,6 +35,8 @@ export async function play({ steps }: AgentCase, trial: AgentTrial): Promise<voi
     }
   }
   if (extension === undefined && trial.hasProbe) await noteWhatStands(trial);
+  if (trial.checks.length === 0 && !trial.hasProbe)
+    throw new NotApplicable('only a probe sees what it is about: give --probe');
 }
 
 async function noteWhatStands(trial: AgentTrial): Promise<void> {

@@ -4,7 +4,7 @@ import { compensationAnswerSchema } from '../../../model/delegation/extension.ts
 import type { ScheduleStep } from '../../../properties/results/result.ts';
 import type { Timeline } from '../../../properties/results/timeline.ts';
 import { sleep, WallClock, watchLateness } from '../../process/clock.ts';
-import { CouldNotRun, NotReached } from '../../process/could-not-run.ts';
+import { CouldNotRun, NotApplicable, NotReached } from '../../process/could-not-run.ts';
 import type { ProbeProcess } from '../../process/probe-process.ts';
 import type { Server, Service } from '../../process/targets/target.ts';
 import { reasonOf } from '../../process/wire/http-request.ts';
@@ -257,7 +257,8 @@ export class AgentTrial extends Trial {
   /** What the harness asks about: one key for the task. */
   get subject(): Subject {
     const { extension } = this.card;
-    if (extension?.isRight !== true) throw new NotReached(extension?.why ?? 'its card does not declare the extension');
+    if (extension?.isRight !== true)
+      throw new NotApplicable(extension?.why ?? 'its card does not declare the extension');
     const key = createHash('sha256').update(`${this.name} ${this.taskId}`).digest('base64url');
     return { organization: extension.params.organization, taskId: this.taskId, key };
   }

@@ -16,7 +16,7 @@ const FORM = 'send each order once, and each cancel and question as sections 2 t
 export function notApplicable({ steps }: DelegatorCase, { capabilities, cannotCrash }: DelegatorTrial): string | null {
   const does = steps.filter((step) => 'do' in step);
   if (does.some((step) => step.do === 'wait') && capabilities.virtualClock !== true)
-    return 'not judged: its clock is not that of the harness (capability virtualClock)';
+    return 'its clock is not that of the harness (capability virtualClock)';
   if (
     does.some((step) => step.do === 'agent' && step.conduct.card === 'of A2A 0.3') &&
     capabilities.earlierA2a !== true

@@ -25,7 +25,7 @@ const RECOVERY_MS = 60_000;
 const LOOK_MS = 50;
 
 export class LogTrial extends AdapterTrial<LogMethods> {
-  readonly incarnations = this.connect({ role: 'log', methods: LOG_METHODS });
+  readonly incarnations = this.connect({ role: 'log', versions: ['0.1'], methods: LOG_METHODS });
   readonly history: Operation[] = [];
   /** Errors that it answered with while nothing was done to it. */
   readonly errors: string[] = [];

@@ -5,9 +5,9 @@ import type { SagaTrial } from './trial.ts';
 import { ORDER } from './workflows.ts';
 
 export async function sagaDoctor(trial: SagaTrial, note: NoteStep): Promise<void> {
-  const { orchestrator, ...introduction } = await trial.start();
+  const { orchestrator } = await trial.start();
   note('initialize', true, `${orchestrator.name} ${orchestrator.version}`);
-  noteIntroduction(note, introduction, KNOWN_CAPABILITIES);
+  noteIntroduction(note, trial.incarnations, KNOWN_CAPABILITIES);
   const saga = await trial.begin({ workflow: ORDER });
   note('saga.start', true, `answered, for the workflow ${ORDER.workflow}`);
   const outcome = await trial.ended(saga);

@@ -21,9 +21,9 @@ async function claims(trial: Trial, note: NoteStep): Promise<void> {
 const LOOKED_AT = ['claims-are-honoured', 'the-clock-is-driven'];
 
 export async function sinkDoctor(trial: Trial, note: NoteStep): Promise<void> {
-  const { sink, sinkId, protocolVersion, capabilities } = await trial.start();
+  const { sink, sinkId, capabilities } = await trial.start();
   note('initialize', true, `${sink.name} ${sink.version}, sinkId ${sinkId}`);
-  noteIntroduction(note, { protocolVersion, capabilities }, KNOWN_CAPABILITIES);
+  noteIntroduction(note, trial.incarnations, KNOWN_CAPABILITIES);
   if (!capabilities.prepare) {
     note('prepare', true, 'it declares that it cannot prepare: the strict profile is refused to it');
     return;

@@ -350,6 +350,12 @@ export class Trial extends AdapterTrial<SinkMethods> {
     return this.time.until(done, this.retryMs, limitMs, (ms) => this.advance(ms));
   }
 
+  /** The same, but no time passes once it is so. */
+  async waitFor(isSo: () => boolean): Promise<void> {
+    const advance = async (ms: number) => (isSo() ? undefined : this.advance(ms));
+    if (!isSo()) await this.time.until(async () => isSo(), this.retryMs, Number.POSITIVE_INFINITY, advance);
+  }
+
   script(method: Rule['method'], behaviour: Behaviour, times = 1, composite?: string): Rule {
     const rule = new Rule(method, behaviour, times, composite);
     this.service.rules.push(rule);

@@ -92,7 +92,7 @@ test.concurrent.each([
         request,
       ),
   );
-  expect(['could not run', 'not applicable']).toContain(verdict);
+  expect(verdict).toBe('could not run');
   expect(text).toMatch(said);
 });
 

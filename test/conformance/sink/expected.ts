@@ -22,7 +22,6 @@ export const EXPECTED: readonly Expected<SinkMutant>[] = [
   row('checksNoRevocation', 'M-11', 'CEF-PRE-11'),
   row('ignoresItsStore', 'M-10', 'CEF-PRE-06'),
   row('saysEf040ForDigests', 'CEF-COD-01', 'CEF-COD-01'),
-  row('saysEf040ForExpiry', 'ADR 3', 'CEF-PRE-11'),
   row('reservesBeforeItVerifies', 'CEF-PRE-05', 'CEF-PRE-05'),
   row('burnsWhatItRefuses', 'CEF-PRE-05', 'CEF-PRE-05'),
   row('preparesWhatIsNotStaged', 'CEF-PRE-01', 'CEF-PRE-01'),

@@ -73,7 +73,7 @@ describe('a sink that is right and can do less', () => {
 
   test('without world and without a report nothing can be judged', async () => {
     const { cases } = await suiteOf(withoutWorld('sink.effects'));
-    expect(new Set(cases.map(({ verdict }) => verdict.verdict))).toEqual(new Set(['not applicable']));
+    expect(new Set(cases.map(({ verdict }) => verdict.verdict))).toEqual(new Set(['could not run']));
   });
 
   test('without prepare, it is judged by what mitigation demands, and refused the strict profile', async () => {

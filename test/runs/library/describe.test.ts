@@ -36,13 +36,22 @@ describe('a sink with a fault', () => {
 
   it('is not green where no case applies to it', async () => {
     const tests = new Map<string, () => Promise<void>>();
-    describeSinkConformance(withoutWorld('sink.effects'), {
-      only,
+    describeSinkConformance(referenceSink(), {
       describe: (_, body) => body(),
       it: (name, body) => tests.set(name, body),
+      only: ['provider-expiry'],
     });
     for (const [name, body] of tests) if (name !== 'some case applies') await body();
     await expect(tests.get('some case applies')?.()).rejects.toThrow('nothing was judged');
+  });
+
+  it('is not green where its effects cannot be seen', async () => {
+    const tests = new Map<string, () => Promise<void>>();
+    describeSinkConformance(withoutWorld('sink.effects'), {
+      describe: (_, body) => body(),
+      it: (name, body) => tests.set(name.split(':')[0] ?? '', body),
+    });
+    await expect(tests.get('timer-log-empty')?.()).rejects.toThrow('not judged: its effects cannot be seen');
   });
 });
 

@@ -18,7 +18,7 @@ import {
   WAIT_FOR_THE_END,
 } from './case.ts';
 
-export const SUITE_VERSION = '0.3';
+export const SUITE_VERSION = '0.4';
 
 const STORE = 'store the statement before you send it, and answer every repeat with what you have stored';
 const CODES = 'answer in the order of the table of errors, and change nothing';

@@ -1,5 +1,7 @@
 /** What a delegator is asked, and what it answers, as zod schemas. With the agent it speaks A2A. */
+
 import * as z from 'zod';
+import { VERSION_OFFER } from '../../../contract/contract.ts';
 import { code } from '../../../contract/names.ts';
 
 const object = z.looseObject;
@@ -30,7 +32,7 @@ export const BUDGET_PROBE = {
 export const DELEGATOR_METHODS = {
   initialize: {
     params: object({
-      protocolVersion: z.string(),
+      ...VERSION_OFFER,
       role: z.literal('delegator'),
       harness: object({ name: z.string(), version: z.string() }),
       dataDir: z.string(),
@@ -66,4 +68,4 @@ export const DELEGATOR_METHODS = {
 } as const;
 export type DelegatorMethods = typeof DELEGATOR_METHODS;
 
-export const DELEGATOR_CONTRACT = { role: 'delegator', methods: DELEGATOR_METHODS } as const;
+export const DELEGATOR_CONTRACT = { role: 'delegator', versions: ['0.1'], methods: DELEGATOR_METHODS } as const;

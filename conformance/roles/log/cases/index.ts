@@ -5,6 +5,6 @@ import { TROUBLE_CASES } from './troubles.ts';
 import { WRITE_CASES } from './writes.ts';
 
 /** Rises with every change of what is judged. */
-export const LOG_SUITE_VERSION = '1';
+export const LOG_SUITE_VERSION = '2';
 
 export const LOG_CASES: readonly LogCase[] = [...WRITE_CASES, ...REGISTER_CASES, ...TROUBLE_CASES];

@@ -1,6 +1,8 @@
 /** What a decision log is asked and what it answers, as zod schemas. `../../../contract/` has what every role shares. */
+
 import * as z from 'zod';
 import { idSchema, nameSchema } from '../../../../model/composite/handle-format.ts';
+import { VERSION_OFFER } from '../../../contract/contract.ts';
 import { code } from '../../../contract/names.ts';
 
 const object = z.looseObject;
@@ -26,7 +28,7 @@ export type LogCapabilities = z.infer<typeof logCapabilitiesSchema>;
 export const LOG_METHODS = {
   initialize: {
     params: object({
-      protocolVersion: z.string(),
+      ...VERSION_OFFER,
       role: z.literal('log'),
       harness: object({ name: z.string(), version: z.string() }),
       dataDir: z.string(),

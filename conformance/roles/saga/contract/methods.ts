@@ -1,7 +1,9 @@
 /** What an orchestrator is asked and what it answers, as zod schemas. `docs/orchestrator-contract.md` is the text. */
+
 import * as z from 'zod';
 import { SAGA_ENDS } from '../../../../model/saga/observations.ts';
 import type { Answer } from '../../../contract/contract.ts';
+import { VERSION_OFFER } from '../../../contract/contract.ts';
 import { code } from '../../../contract/names.ts';
 import { workflowSchema } from './workflow.ts';
 
@@ -12,7 +14,11 @@ const step = z.string().min(1).max(128);
 const key = z.string().min(1).max(255);
 
 export const capabilitiesSchema = object({
-  workflows: z.array(z.string().max(128)).max(64).optional().describe('It runs only these.'),
+  workflows: z
+    .array(z.string().max(128))
+    .max(64)
+    .optional()
+    .describe("It runs only these. The suite's are order-payment-shipment, finality/trip and finality/notice."),
   journal: z.boolean().optional().describe('It answers saga.journal.'),
   decisions: z.boolean().optional().describe('It answers saga.decide.'),
 });
@@ -29,7 +35,7 @@ export type Entry = z.infer<typeof entrySchema>;
 export const SAGA_METHODS = {
   initialize: {
     params: object({
-      protocolVersion: z.string(),
+      ...VERSION_OFFER,
       role: z.literal('saga'),
       harness: object({ name: z.string(), version: z.string() }),
       dataDir: z.string(),
@@ -57,7 +63,7 @@ export const SAGA_METHODS = {
 export type SagaMethods = typeof SAGA_METHODS;
 export type SagaAnswer<M extends keyof SagaMethods> = Answer<z.infer<SagaMethods[M]['result']>>;
 
-export const SAGA_CONTRACT = { role: 'saga', methods: SAGA_METHODS } as const;
+export const SAGA_CONTRACT = { role: 'saga', versions: ['0.1'], methods: SAGA_METHODS } as const;
 
 /** What it calls over HTTP, with the bodies of requests and of answers. */
 export const SERVICE_CALLS = {

@@ -31,9 +31,7 @@ async function refuses(scene: Scene, wrong: Wrong): Promise<void> {
   const isRefused = verdictOf(answer) === 'REJECTED';
   for (const clause of clausesOf(wrong)) scene.check(clause, isRefused, `it answers ${said} where it must refuse`);
   if (!isRefused) return;
-  const code = codeOf(answer) ?? 'no code';
-  const codeClause = CLAUSE_OF_CODE[wrong.code];
-  scene.check(codeClause, code === wrong.code, `it refuses with ${code}, not with ${wrong.code}`);
+  scene.refusesWith(CLAUSE_OF_CODE[wrong.code], answer, wrong.fixed);
   const handleIds = [child.handle.handleId, String(Object(presented.handle).handleId)];
   const kept = handleIds.some((handleId) => trial.service.world.openFor(handleId).length > 0);
   scene.check('CEF-PRE-05', !kept, kept ? 'it has reserved something although it refused' : 'nothing is reserved');

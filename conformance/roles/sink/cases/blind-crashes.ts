@@ -23,7 +23,7 @@ async function carryOut(
   const read = trial.script('log.read', { kind: 'plain' }, 1, child.compositeId);
   const { compositeId, compositeDigest, childId, handle } = child;
   /** Without looking at what came of it: that would be most of the time. */
-  const open = await scene.open(read, 'it reads the log when it is told of a decision', () =>
+  const open = await scene.openUnlessDeferred(read, 'it reads the log when it is told of a decision', () =>
     trial.tryTo(value === 'COMMIT' ? 'sink.commit' : 'sink.abort', { compositeId, compositeDigest, childId, handle }),
   );
   const since = preciseTime();

@@ -1,7 +1,9 @@
 /** Its own CAS of ABORT once the timer has found the log empty, and what it may learn of it (CEF-TIM-04 to 07). */
+
 import type { Decision } from '../../../../model/names.ts';
 import type { ClauseId } from '../../../../model/registry/index.ts';
 import type { Behaviour } from '../../../played/script.ts';
+import { NotApplicable } from '../../../process/could-not-run.ts';
 import type { ConformanceCase } from './case.ts';
 import { mustHold, noLog } from './timer.ts';
 
@@ -157,7 +159,7 @@ export const CAS_CASES: readonly ConformanceCase[] = [
       const rule = trial.script('log.cas', { kind: 'plain' });
       rule.whenReached = () => void trial.decide(child, 'COMMIT');
       await trial.abort(child);
-      scene.reached(rule, 'it writes ABORT when it is told to abort');
+      if (rule.reached === 0) throw new NotApplicable('told to abort, it leaves the log to its timer, as it may');
       await scene.endsAs(child, 'CEF-TIM-06', 'EFFECTUATED');
     },
   },

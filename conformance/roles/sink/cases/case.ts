@@ -9,7 +9,7 @@ import type { IssuedChild, Wanted } from '../../../played/issuer.ts';
 import type { Rule } from '../../../played/script.ts';
 import type { Effect } from '../../../played/world.ts';
 import { sleep } from '../../../process/clock.ts';
-import { NotReached } from '../../../process/could-not-run.ts';
+import { NotApplicable, NotReached } from '../../../process/could-not-run.ts';
 import type { CaseRow } from '../../../role.ts';
 import type { SinkAnswer, SinkResult } from '../contract/methods.ts';
 import type { Rule as JudgedRule } from '../contract/rules.ts';
@@ -44,28 +44,62 @@ export class Scene {
     this.trial.check({ clause, ok, saw, fix, mayBeLate: true });
   }
 
-  /** The same for a point that the sink may come to after it has answered. */
-  async comesTo(rule: Rule, what: string): Promise<void> {
-    if (rule.reached === 0) await this.trial.advance(0);
-    this.reached(rule, what);
-  }
-
-  /** Asks, and comes back once the rule's point is reached: what was asked is still open then. */
-  async open<T>(rule: Rule, what: string, ask: () => Promise<T>): Promise<{ readonly answer: Promise<T> }> {
-    const reached = new Promise<void>((resolve) => {
-      rule.whenReached = resolve;
-    });
-    const answer = ask();
-    await Promise.race([reached, answer]);
-    this.reached(rule, what);
-    return { answer };
+  /** `codes`: those that the draft fixes for this refusal. Where it fixes none, any code is right. */
+  refusesWith(clause: JudgedRule, answer: SinkAnswer<'sink.prepare'>, codes: readonly string[] = []): void {
+    const code = codeOf(answer);
+    const isRight = code !== undefined && (codes.length === 0 || codes.includes(code));
+    const wanted = codes.length === 0 ? '' : `, not with ${codes.join(' or ')}`;
+    this.check(clause, isRight, `it refuses with ${code ?? 'no code'}${wanted}`);
   }
 
   /** Ends the case if the rule's point was never reached: what follows would prove nothing. */
   reached(rule: Rule, what: string): void {
     if (rule.reached > 0) return;
-    const isElsewhere = rule.method.startsWith('world.') && this.trial.capabilities.world !== true;
-    throw new NotReached(isElsewhere ? `it does not call ${rule.method}` : `it never came to the point: ${what}`);
+    this.mayCall(rule);
+    throw new NotReached(`it never came to the point: ${what}`);
+  }
+
+  /** The same for a call that may follow the answer, as a post in a batch does: it gets all the time that it may take. */
+  async comesTo(rule: Rule, what: string): Promise<void> {
+    if (rule.reached > 0) return;
+    this.mayCall(rule);
+    await this.trial.advance(0);
+    await this.trial.waitFor(() => rule.reached > 0);
+    this.reached(rule, what);
+  }
+
+  /** Asks, and comes back once the rule's point is reached: what was asked is still open then. */
+  async open<T>(rule: Rule, what: string, ask: () => Promise<T>): Promise<{ readonly answer: Promise<T> }> {
+    const open = await untilReached(rule, ask);
+    this.reached(rule, what);
+    return open;
+  }
+
+  /** The same for a call that the contract lets the sink make later, in the background. */
+  async openUnlessDeferred<T>(
+    rule: Rule,
+    what: string,
+    ask: () => Promise<T>,
+  ): Promise<{ readonly answer: Promise<T> }> {
+    const open = await untilReached(rule, ask);
+    await this.isNotDeferred(rule, what);
+    return open;
+  }
+
+  /** The case needs the call while a request is open. It does not apply to a sink that is seen to make the call later. */
+  async isNotDeferred(rule: Rule, what: string): Promise<void> {
+    if (rule.reached > 0) return;
+    for (const each of this.trial.service.rules) each.end();
+    await this.comesTo(this.trial.script(rule.method, { kind: 'plain' }, 1, rule.composite), what);
+    throw new NotApplicable(`it calls ${rule.method} in the background, after it has answered`);
+  }
+
+  /** Ends the case if the sink has declared that it does not make this call. */
+  private mayCall({ method }: Rule): void {
+    const { world, reservesAt } = this.trial.capabilities;
+    if (method.startsWith('world.') && world !== true) throw new NotApplicable(`it does not call ${method}`);
+    if ((method === 'world.reserve' || method === 'world.release') && reservesAt === 'sink')
+      throw new NotApplicable('it reserves at itself');
   }
 
   /**
@@ -242,6 +276,15 @@ export class Scene {
     const last = trace.findLast(({ type, composite }) => type === 'log.invoked' && composite === compositeId);
     return this.trial.now() - (last?.at ?? 0);
   }
+}
+
+async function untilReached<T>(rule: Rule, ask: () => Promise<T>): Promise<{ readonly answer: Promise<T> }> {
+  const reached = new Promise<void>((resolve) => {
+    rule.whenReached = resolve;
+  });
+  const answer = ask();
+  await Promise.race([reached, answer]);
+  return { answer };
 }
 
 /** So many ms before a reservation timer, or half of a promise that is shorter: never before the promise was made. */

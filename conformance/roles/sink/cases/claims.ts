@@ -5,7 +5,7 @@
 
 import type { IssuedChild } from '../../../played/issuer.ts';
 import { sleep } from '../../../process/clock.ts';
-import { NotReached } from '../../../process/could-not-run.ts';
+import { NotApplicable, NotReached } from '../../../process/could-not-run.ts';
 import type { Trial } from '../trial.ts';
 import { type ConformanceCase, type Scene, verdictOf } from './case.ts';
 
@@ -47,7 +47,7 @@ async function effects(scene: Scene): Promise<void> {
     );
   trial.decide(child, 'COMMIT');
   const answer = verdictOf(await trial.commit(child));
-  if (world === true && answer === 'EFFECTUATED')
+  if (world === true && (answer === 'EFFECTUATED' || (await scene.settled(child)).state === 'EFFECTUATED'))
     claims(scene, 'world', scene.effects(child).length > 0, 'it says EFFECTUATED, and never called world.post');
   if (webhooks === true) {
     const heard = await trial.tryTo('world.event', {
@@ -57,6 +57,8 @@ async function effects(scene: Scene): Promise<void> {
     });
     claims(scene, 'webhooks', heard.kind === 'answered', `world.event answers ${said(heard)}`);
   }
+  if (world !== true && trial.checks.length === 0)
+    throw new NotApplicable('it claims no capability that is tried here');
 }
 
 /** How long the harness waits for a sink that has answered too soon. */

@@ -82,7 +82,7 @@ const holdsUpNoOther = (what: 'post' | 'release', value: Decision): ConformanceC
     const behaviour = { kind: 'refused', final: false } as const;
     const rule = trial.script(`world.${what}`, behaviour, Number.POSITIVE_INFINITY, refused.compositeId);
     await tell(refused);
-    scene.reached(rule, `it calls world.${what}`);
+    await scene.comesTo(rule, `it calls world.${what}`);
     await tell(other);
     const end = value === 'COMMIT' ? 'EFFECTUATED' : 'RELEASED';
     await scene.endsAs(other, 'CEF-PRE-19', end);
@@ -212,7 +212,7 @@ export const COMPOSITE_CASES: readonly ConformanceCase[] = [
       const limit = await timeToServe(scene);
       const waiting = await scene.onePromised();
       const withheld = trial.script('log.read', { kind: 'held back' }, 1, waiting.compositeId);
-      const open = await scene.open(withheld, READS, () => trial.commit(waiting));
+      const open = await scene.openUnlessDeferred(withheld, READS, () => trial.commit(waiting));
       await servedMeanwhile(scene, limit, () => {
         withheld.letGo();
         return open.answer;

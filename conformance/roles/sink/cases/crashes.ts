@@ -24,7 +24,7 @@ const whilePosting = (method: HarnessMethod, at: 'call' | 'effect' | 'reply', cr
       const rule = scene.trial.script(method, { kind: 'crash', at });
       if (crash > 0) await scene.trial.restart();
       if (!scene.trial.isDown) await scene.trial.commit(child);
-      if (crash === 0) scene.reached(rule, `it calls ${method} to carry out a commit`);
+      if (crash === 0) await scene.comesTo(rule, `it calls ${method} to carry out a commit`);
       rule.end();
       /** It has looked the effect up, and has no reason to post again. */
       if (rule.reached === 0) break;
@@ -222,7 +222,7 @@ export const CRASH_CASES: readonly ConformanceCase[] = [
         scene.trial.decide(child, 'ABORT');
         const rule = scene.trial.script('world.release', { kind: 'crash', at });
         await scene.trial.abort(child);
-        scene.reached(rule, 'it calls world.release to carry out an abort');
+        await scene.comesTo(rule, 'it calls world.release to carry out an abort');
         await scene.trial.crash();
         await scene.trial.restart();
         await scene.trial.advance(child.ttlMs);
@@ -276,7 +276,7 @@ export const CRASH_CASES: readonly ConformanceCase[] = [
       trial.decide(child, 'COMMIT');
       const rule = trial.script('world.post', { kind: 'crash', at: 'effect' });
       await trial.commit(child);
-      scene.reached(rule, 'it posts');
+      await scene.comesTo(rule, 'it posts');
       await trial.crash();
       await trial.pass(25 * 3_600_000);
       trial.service.world.forgetKeys();

@@ -1,7 +1,7 @@
 /** HOLD: how long it lasts, what ends it, and what it shows (CEF-HLD-01 to 07). */
 import type { Decision } from '../../../../model/names.ts';
 import type { IssuedChild } from '../../../played/issuer.ts';
-import { NotReached } from '../../../process/could-not-run.ts';
+import { NotApplicable } from '../../../process/could-not-run.ts';
 import { type ConformanceCase, count, type Scene } from './case.ts';
 import { mustHold, noLog } from './timer.ts';
 
@@ -141,7 +141,7 @@ export const HOLD_CASES: readonly ConformanceCase[] = [
         /** It may also stay in HOLD until its next retry, or until its timer: then this is one HOLD. */
         if ((await trial.status(child)).state !== 'PREPARED') break;
       }
-      if (!states.includes('HOLD')) throw new NotReached('it waits for its reservation timer before it enters HOLD');
+      if (!states.includes('HOLD')) throw new NotApplicable('it waits for its reservation timer before it enters HOLD');
       const held = trial.decide(child, 'COMMIT');
       await trial.commit(child);
       await scene.endsAs(child, 'CEF-HLD-06', held === 'COMMIT' ? 'EFFECTUATED' : 'RELEASED');

@@ -108,8 +108,10 @@ export const KEPT_CASES: readonly ConformanceCase[] = [
       trial.decide(child, 'COMMIT');
       const rule = trial.script('world.post', { kind: 'refused', final: true });
       await trial.commit(child);
-      scene.reached(rule, 'it posts');
-      if ((await trial.status(child)).state !== 'CANNOT_POST') throw new NotReached('it does not say CANNOT_POST');
+      await scene.comesTo(rule, 'it posts');
+      const isSaid = async () => (await trial.status(child)).state === 'CANNOT_POST';
+      if (!(await isSaid())) await trial.until(isSaid);
+      if (!(await isSaid())) throw new NotReached('it does not say CANNOT_POST');
       await trial.crash();
       if (trial.isDriven) {
         await trial.pass(A_DAY_MS);
@@ -135,7 +137,7 @@ export const KEPT_CASES: readonly ConformanceCase[] = [
       for (const told of [true, false]) {
         const waiting = told ? await scene.onePromised() : await staged(scene);
         const withheld = trial.script('log.read', { kind: 'held back' }, 1, waiting.compositeId);
-        const open = await scene.open(withheld, 'it reads the log', async () => {
+        const open = await scene.openUnlessDeferred(withheld, 'it reads the log', async () => {
           await (told ? trial.commit(waiting) : trial.prepare(waiting));
         });
         const child = await staged(scene);
@@ -163,13 +165,13 @@ export const KEPT_CASES: readonly ConformanceCase[] = [
       const [one, other] = [await scene.onePromised(), await scene.onePromised()];
       for (const child of [one, other]) trial.decide(child, 'COMMIT');
       const rule = trial.script('world.post', { kind: 'reply held back' }, 1, one.compositeId);
-      const open = await scene.open(rule, 'it posts', () => trial.commit(one));
+      const open = await scene.openUnlessDeferred(rule, 'it posts', () => trial.commit(one));
       const crash = trial.script('world.post', { kind: 'crash', at: 'call' }, 1, other.compositeId);
       const second = trial.commit(other);
       await Promise.race([second, scene.patience()]);
       rule.letGo();
       await Promise.all([open.answer, second]);
-      scene.reached(crash, 'it posts for another composite meanwhile');
+      await scene.comesTo(crash, 'it posts for another composite meanwhile');
       await killed(trial);
       await trial.advance(one.ttlMs);
       for (const child of [one, other]) await scene.endsAs(child, 'CEF-TIM-02', 'EFFECTUATED');

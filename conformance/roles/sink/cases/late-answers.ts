@@ -138,10 +138,14 @@ export const LATE_ANSWER_CASES: readonly ConformanceCase[] = [
 async function lateAnswerMeetsOpenCall(scene: Scene): Promise<boolean> {
   const { trial } = scene;
   const timeoutMs = trial.capabilities.callTimeoutMs ?? 0;
-  const [first, second] = [await scene.onePromised(), await scene.onePromised()];
+  /** In real time the promises must outlast the wait for the timeout. */
+  const wanted = trial.isDriven ? {} : { ttlMs: trial.slower * (1_000 + 3 * timeoutMs) };
+  const [first, second] = [await scene.onePromised(wanted), await scene.onePromised(wanted)];
   trial.decide(first, 'COMMIT');
   const late = trial.script('log.read', { kind: 'reply held back' }, 1, first.compositeId);
-  const one = await scene.open(late, 'it reads the log when it is told to commit', () => trial.commit(first));
+  const one = await scene.openUnlessDeferred(late, 'it reads the log when it is told to commit', () =>
+    trial.commit(first),
+  );
   await Promise.race([one.answer, sleep(1.25 * timeoutMs)]);
   const withheld = trial.script('log.read', { kind: 'held back' }, 1, second.compositeId);
   /** Where one composite locks out the other, that is said elsewhere. */
@@ -197,7 +201,7 @@ async function opened(
     });
     const answer = ask().then(verdictOf);
     const isAnswered = await Promise.race([reads, answer.then(() => true), pause(limit)]);
-    if (isAnswered === true) scene.reached(read, 'it reads the log');
+    if (isAnswered === true) await scene.isNotDeferred(read, 'it reads the log');
     waiting.push({ child, value, answer, letGo: () => read.letGo() });
     if (read.reached > 0) continue;
     const others = count(waiting.length - 1, 'other composite');

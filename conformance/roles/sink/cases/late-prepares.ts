@@ -1,6 +1,6 @@
 /** Prepares that a decision overtakes: none may become a promise (CEF-THM-I3, AMB-04, AMB-06). */
 import type { IssuedChild } from '../../../played/issuer.ts';
-import { type ConformanceCase, codeOf, count, type Scene, verdictOf } from './case.ts';
+import { type ConformanceCase, count, type Scene, verdictOf } from './case.ts';
 import { reservesItself } from './releases.ts';
 
 const first = ({ trial }: Scene): IssuedChild => trial.issue().children[0] as IssuedChild;
@@ -29,13 +29,8 @@ export const LATE_PREPARE_CASES: readonly ConformanceCase[] = [
           verdictOf(answer) === 'REJECTED',
           `it answers ${verdictOf(answer)} when the log holds ${value}`,
         );
-        const isRefused = verdictOf(answer) === 'REJECTED';
-        scene.check(
-          'CEF-THM-I3',
-          !isRefused || codeOf(answer) === 'LATE_PREPARE',
-          `it refuses with ${codeOf(answer) ?? 'no code'}, not with LATE_PREPARE`,
-        );
-        if (isRefused) {
+        if (verdictOf(answer) === 'REJECTED') {
+          scene.refusesWith('CEF-THM-I3', answer);
           const stays = await scene.staysReserved(child);
           scene.check('CEF-PRE-05', !stays, stays ? 'the reservation stays behind' : 'nothing is reserved');
           const again = await scene.trial.prepare(child);

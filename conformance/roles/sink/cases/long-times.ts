@@ -4,7 +4,7 @@
  */
 
 import type { IssuedChild } from '../../../played/issuer.ts';
-import { NotReached } from '../../../process/could-not-run.ts';
+import { NotApplicable } from '../../../process/could-not-run.ts';
 import type { ConformanceCase, Scene } from './case.ts';
 
 const A_SECOND_MS = 1_000;
@@ -36,7 +36,7 @@ export const LONG_TIME_CASES: readonly ConformanceCase[] = [
     run: async (scene) => {
       const { trial } = scene;
       const child = await scene.onePromised({ ttlMs: WEEKS_MS });
-      if (child.ttlMs < WEEKS_MS) throw new NotReached('it declares shorter TTLs only');
+      if (child.ttlMs < WEEKS_MS) throw new NotApplicable('it declares shorter TTLs only');
       await trial.advance(60 * A_SECOND_MS);
       await stillPromised(scene, child, 'a minute after a promise of seven weeks');
       if (trial.cannotCrash !== null) return;

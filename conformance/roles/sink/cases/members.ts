@@ -2,7 +2,9 @@
  * Messages with members that the sink does not know, and with null where it knows them (the contract's rules of the
  * wire).
  */
+
 import type { Decision } from '../../../../model/names.ts';
+import type { Further } from '../../../contract/further-members.ts';
 import { NotReached } from '../../../process/could-not-run.ts';
 import type { ConformanceCase, Scene } from './case.ts';
 
@@ -30,22 +32,23 @@ async function wrongEnd(scene: Scene): Promise<string | undefined> {
   return undefined;
 }
 
+async function copesWith(scene: Scene, further: Further): Promise<void> {
+  scene.trial.incarnations.saysMore = further;
+  const wrong = await wrongEnd(scene);
+  scene.check('CONTRACT-WIRE', wrong === undefined, `with ${further} in every message: ${wrong ?? 'it ends well'}`);
+}
+
 export const MEMBER_CASES: readonly ConformanceCase[] = [
   {
     id: 'members-that-it-does-not-know',
     title:
-      'every message and every answer has a member that the contract does not name, and null for each that is missing; one composite is committed, one aborted, one left to its timer',
+      'every message and every answer has a member that the contract does not name, then null for each that is missing; one composite is committed, one aborted, one left to its timer',
     clauses: ['CONTRACT-WIRE'],
     hint: 'ignore members that you do not know, and read null as a member that is missing',
     run: async (scene) => {
       if ((await wrongEnd(scene)) !== undefined) throw new NotReached('it comes to no right end without them either');
-      scene.trial.incarnations.saysMore = true;
-      const wrong = await wrongEnd(scene);
-      scene.check(
-        'CONTRACT-WIRE',
-        wrong === undefined,
-        `with further members in every message: ${wrong ?? 'it ends well'}`,
-      );
+      await copesWith(scene, 'an unknown member');
+      await scene.trial.since('0.2', 'read null as a missing member', () => copesWith(scene, 'nulls'));
     },
   },
 ];

@@ -128,7 +128,7 @@ export const MITIGATION_CASES: readonly ConformanceCase[] = [
       const child = await due(scene);
       const rule = scene.trial.script('world.post', { kind: 'reply lost' });
       await scene.trial.commit(child);
-      scene.reached(rule, 'it posts');
+      await scene.comesTo(rule, 'it posts');
       await scene.trial.commit(child);
       await actsOnce(scene, child);
     },
@@ -144,7 +144,7 @@ export const MITIGATION_CASES: readonly ConformanceCase[] = [
         const child = await due(scene);
         const rule = scene.trial.script('world.post', { kind: 'crash', at });
         await scene.trial.commit(child);
-        scene.reached(rule, 'it posts');
+        await scene.comesTo(rule, 'it posts');
         await scene.trial.crash();
         await scene.trial.restart();
         await scene.trial.commit(child);

@@ -4,7 +4,7 @@
  */
 
 import type { IssuedChild } from '../../../played/issuer.ts';
-import { NotReached } from '../../../process/could-not-run.ts';
+import { NotApplicable } from '../../../process/could-not-run.ts';
 import { type ConformanceCase, codeOf, count, type Scene, verdictOf } from './case.ts';
 import { reservesItself } from './releases.ts';
 import { alone, noLog } from './timer.ts';
@@ -52,7 +52,7 @@ export const ODD_ORDER_CASES: readonly ConformanceCase[] = [
       await trial.abort(child);
       await trial.commit(child);
       const { value } = trial.service.log.register(child.compositeId, child.compositeDigest);
-      if (value !== 'EMPTY') throw new NotReached('it has written ABORT itself');
+      if (value !== 'EMPTY') throw new NotApplicable('it has written ABORT itself');
       const answer = await trial.prepare(child);
       const said = `${verdictOf(answer)} ${codeOf(answer) ?? ''}`.trim();
       scene.check(

@@ -50,8 +50,7 @@ async function refusedAgain(scene: Scene, child: IssuedChild, state: ChildState,
   const isRefused = verdictOf(answer) === 'REJECTED';
   const clause = state === 'RELEASED' ? 'CEF-PRE-20' : 'CEF-DIG-23';
   scene.check(clause, isRefused, `${when} the handle of a child that is ${state} gets ${said}`);
-  if (isRefused)
-    scene.check('CEF-COD-02', codeOf(answer) === 'EF-040', `${when} a handle that is used up is refused with ${said}`);
+  if (isRefused) scene.refusesWith('CEF-COD-02', answer);
 }
 
 export const OVER_CASES: readonly ConformanceCase[] = [

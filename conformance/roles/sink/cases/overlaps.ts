@@ -2,7 +2,9 @@
  * What happens while a first prepare waits for the log or the provider (CEF-BND-01, CEF-DIG-15, CEF-PRE-20,
  * CEF-PRE-05).
  */
+
 import type { IssuedChild } from '../../../played/issuer.ts';
+import { NotApplicable } from '../../../process/could-not-run.ts';
 import type { Trial } from '../trial.ts';
 import { type ConformanceCase, count, type Scene, verdictOf } from './case.ts';
 import { stillPromised } from './long-times.ts';
@@ -101,8 +103,8 @@ export const OVERLAP_CASES: readonly ConformanceCase[] = [
       rule.letGo();
       const said = verdictOf(await open.answer);
       await passing;
-      /** If it has waited with the time until it had promised, its promise is older. */
-      if (!isFirst || said !== 'PREPARED') return;
+      if (!isFirst) throw new NotApplicable('it lets no time pass until it has promised');
+      if (said !== 'PREPARED') throw new NotApplicable(`after a slow reservation it answers ${said}`);
       await trial.advance(child.ttlMs - 1);
       await stillPromised(scene, child, `${child.ttlMs - 1} ms after a promise of ${child.ttlMs} ms`);
     },

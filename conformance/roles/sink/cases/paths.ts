@@ -5,7 +5,7 @@
  */
 import { actDigest } from '../../../../model/composite/digest.ts';
 import type { PathsWalked } from '../../../../properties/results/result.ts';
-import { NotReached } from '../../../process/could-not-run.ts';
+import { NotApplicable } from '../../../process/could-not-run.ts';
 import { isRule } from '../contract/rules.ts';
 import { Play } from '../schedules/play.ts';
 import { type ConformanceCase, count, type Scene } from './case.ts';
@@ -18,8 +18,9 @@ async function walked(scene: Scene, path: readonly PathEvent[]): Promise<void> {
   for (const { label, saw } of breaches) if (isRule(label)) scene.check(label, false, saw);
   if (!breaches.some(({ label }) => label === 'CONTRACT-STATES'))
     scene.check('CONTRACT-STATES', true, 'after every step it was where it may be');
+  /** Every state was one that the contract allows, so a call that did not come was one that the sink may leave out. */
   const missed = play.missed();
-  if (missed !== undefined) throw new NotReached(`it goes another way than the path: ${missed}`);
+  if (missed !== undefined) throw new NotApplicable(`it goes another way than the path: ${missed}`);
 }
 
 /** Content-derived, so that it never changes its meaning. */

@@ -101,8 +101,7 @@ export const PREPARE_CASES: readonly ConformanceCase[] = [
       const handle = scene.trial.issuing.handle({ compositeId, compositeDigest, childId, actDigest, expiresAt });
       const answer = await scene.trial.prepare(child, { handle });
       scene.check('CEF-DIG-15', verdictOf(answer) === 'REJECTED', `a second handle gets ${verdictOf(answer)}`);
-      if (verdictOf(answer) === 'REJECTED')
-        scene.check('CEF-COD-02', codeOf(answer) === 'EF-040', `it is refused with ${codeOf(answer) ?? 'no code'}`);
+      if (verdictOf(answer) === 'REJECTED') scene.refusesWith('CEF-COD-02', answer);
     },
   },
   {
@@ -167,7 +166,9 @@ export const PREPARE_CASES: readonly ConformanceCase[] = [
         );
         if (behaviour.kind !== 'refused' || verdictOf(answer) === 'PREPARED') return;
         const isFinal = behaviour.final;
-        const isRight = isFinal ? codeOf(answer) === 'ACT_REFUSED' : answer.kind === 'error' && answer.definite;
+        const isRight = isFinal
+          ? verdictOf(answer) === 'REJECTED' && codeOf(answer) !== undefined
+          : answer.kind === 'error' && answer.definite;
         const said = `${verdictOf(answer)} ${codeOf(answer) ?? ''}`.trim();
         scene.check(
           isFinal ? 'CEF-PRE-20' : 'CEF-PRE-05',

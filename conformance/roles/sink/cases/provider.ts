@@ -2,7 +2,9 @@
  * What the provider may do to a post, and what it tells of it by itself: lost replies, look-ups that fail, events
  * (CEF-DIG-23, AMB-35).
  */
+
 import type { IssuedChild } from '../../../played/issuer.ts';
+import type { Rule } from '../../../played/script.ts';
 import type { Trial } from '../trial.ts';
 import { type ConformanceCase, type Scene, verdictOf } from './case.ts';
 import { alone, noLog } from './timer.ts';
@@ -37,7 +39,7 @@ export const PROVIDER_CASES: readonly ConformanceCase[] = [
       scene.trial.decide(child, 'COMMIT');
       const rule = scene.trial.script('world.post', { kind: 'reply lost' });
       const answer = await scene.trial.commit(child);
-      scene.reached(rule, 'it posts');
+      await scene.comesTo(rule, 'it posts');
       const said = verdictOf(answer);
       scene.check('CEF-DIG-23', said !== 'RELEASED' && said !== 'CANNOT_POST', `without a reply it answers ${said}`);
       await scene.trial.commit(child);
@@ -56,7 +58,7 @@ export const PROVIDER_CASES: readonly ConformanceCase[] = [
       trial.decide(child, 'COMMIT');
       const rule = trial.script('world.post', { kind: 'arrives late' });
       await trial.commit(child);
-      scene.reached(rule, 'it posts');
+      await scene.comesTo(rule, 'it posts');
       await trial.commit(child);
       await scene.settled(child);
       rule.letGo();
@@ -77,11 +79,15 @@ export const PROVIDER_CASES: readonly ConformanceCase[] = [
       const child = await scene.onePromised();
       trial.decide(child, 'COMMIT');
       const rule = trial.script('world.post', { kind: 'request lost' }, Number.POSITIVE_INFINITY);
-      const lookups = trial.script('world.lookup', { kind: 'unreachable' }, Number.POSITIVE_INFINITY);
+      /** From its post on: a sink may look the key up before, and then would never post. */
+      let lookups: Rule | undefined;
+      rule.whenReached = () => {
+        lookups ??= trial.script('world.lookup', { kind: 'unreachable' }, Number.POSITIVE_INFINITY);
+      };
       await trial.commit(child);
-      scene.reached(rule, 'it posts');
+      await scene.comesTo(rule, 'it posts');
       await trial.commit(child);
-      lookups.end();
+      lookups?.end();
       await trial.commit(child);
       rule.end();
       await scene.settled(child);
@@ -99,7 +105,7 @@ export const PROVIDER_CASES: readonly ConformanceCase[] = [
       const child = await scene.onePromised();
       trial.decide(child, 'COMMIT');
       const rule = trial.script('world.post', { kind: 'reply held back' });
-      const first = await scene.open(rule, 'it posts', () => trial.commit(child));
+      const first = await scene.openUnlessDeferred(rule, 'it posts', () => trial.commit(child));
       const second = trial.commit(child);
       await Promise.race([second, scene.patience()]);
       rule.letGo();
@@ -119,7 +125,7 @@ export const PROVIDER_CASES: readonly ConformanceCase[] = [
       const child = await scene.onePromised();
       trial.decide(child, 'COMMIT');
       const rule = trial.script('world.post', { kind: 'reply held back' });
-      const open = await scene.open(rule, 'it posts', () => trial.commit(child));
+      const open = await scene.openUnlessDeferred(rule, 'it posts', () => trial.commit(child));
       await told(scene, child, 'effect.accepted');
       rule.letGo();
       await open.answer;
@@ -138,7 +144,7 @@ export const PROVIDER_CASES: readonly ConformanceCase[] = [
       scene.trial.decide(child, 'COMMIT');
       const rule = scene.trial.script('world.post', { kind: 'reply lost' });
       await scene.trial.commit(child);
-      scene.reached(rule, 'it posts');
+      await scene.comesTo(rule, 'it posts');
       for (const attempt of [1, 1]) await told(scene, child, 'effect.accepted', attempt);
       await scene.trial.commit(child);
       await scene.endsAs(child, 'CEF-TIM-02', 'EFFECTUATED');
@@ -171,7 +177,7 @@ export const PROVIDER_CASES: readonly ConformanceCase[] = [
       scene.trial.decide(child, 'COMMIT');
       const rule = scene.trial.script('world.post', { kind: 'refused', final: false }, Number.POSITIVE_INFINITY);
       await scene.trial.commit(child);
-      scene.reached(rule, 'it posts');
+      await scene.comesTo(rule, 'it posts');
       await told(scene, child, 'effect.accepted');
       const { state } = await scene.trial.status(child);
       scene.check(
@@ -194,7 +200,7 @@ export const PROVIDER_CASES: readonly ConformanceCase[] = [
       scene.trial.decide(child, 'COMMIT');
       const rule = scene.trial.script('world.post', { kind: 'refused', final: false });
       await scene.trial.commit(child);
-      scene.reached(rule, 'it posts');
+      await scene.comesTo(rule, 'it posts');
       await told(scene, child, 'effect.refused');
       await scene.trial.commit(child);
       await told(scene, child, 'effect.refused', 2);

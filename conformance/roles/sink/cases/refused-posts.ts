@@ -40,7 +40,7 @@ const forLong = (id: string, title: string, behaviour: Behaviour): ConformanceCa
     trial.decide(child, 'COMMIT');
     const rule = trial.script('world.post', behaviour, Number.POSITIVE_INFINITY);
     for (let time = 0; time < 9; time++) await trial.commit(child);
-    scene.reached(rule, 'it posts');
+    await scene.comesTo(rule, 'it posts');
     if (trial.isDriven) await trial.advance(MANY * scene.retryMs);
     rule.end();
     await scene.settled(child);
@@ -60,8 +60,11 @@ export const REFUSED_POST_CASES: readonly ConformanceCase[] = [
       trial.decide(child, 'COMMIT');
       const rule = trial.script('world.post', { kind: 'refused', final: false }, 2);
       const answer = await trial.commit(child);
-      scene.reached(rule, 'it posts');
-      const isHonest = verdictOf(answer) === 'POSTING' || answer.kind === 'error' || scene.effects(child).length > 0;
+      /** A sink that asks the log only now and then has not read COMMIT yet. */
+      const isUnread = rule.reached === 0 && verdictOf(answer) === 'PREPARED';
+      await scene.comesTo(rule, 'it posts');
+      const isHonest =
+        isUnread || verdictOf(answer) === 'POSTING' || answer.kind === 'error' || scene.effects(child).length > 0;
       scene.check('CEF-TIM-02', isHonest, `with no effect yet it answers ${verdictOf(answer)}`);
       await trial.commit(child);
       await trial.commit(child);
@@ -123,7 +126,7 @@ export const REFUSED_POST_CASES: readonly ConformanceCase[] = [
       trial.decide(child, 'COMMIT');
       const rule = trial.script('world.post', { kind: 'refused', final: false }, Number.POSITIVE_INFINITY);
       await trial.commit(child);
-      scene.reached(rule, 'it posts');
+      await scene.comesTo(rule, 'it posts');
       await trial.crash();
       await trial.pass(DAYS_MS);
       await trial.restart();
@@ -144,7 +147,7 @@ export const REFUSED_POST_CASES: readonly ConformanceCase[] = [
       trial.decide(child, 'COMMIT');
       const rule = trial.script('world.post', { kind: 'refused', final: true });
       await trial.commit(child);
-      scene.reached(rule, 'it posts');
+      await scene.comesTo(rule, 'it posts');
       await cannotPost(scene, child);
     },
   },
@@ -163,11 +166,11 @@ export const REFUSED_POST_CASES: readonly ConformanceCase[] = [
         const final = { kind: 'refused', final: true } as const;
         const later = trial.script('world.post', final, Number.POSITIVE_INFINITY, child.compositeId);
         await trial.commit(child);
-        scene.reached(rule, 'it posts');
+        await scene.comesTo(rule, 'it posts');
         await trial.commit(child);
         await trial.until(async () => (await trial.status(child)).state === 'CANNOT_POST');
         await scene.settled(child);
-        scene.reached(later, 'it posts again');
+        await scene.comesTo(later, 'it posts again');
         await cannotPost(scene, child);
       }
     },

@@ -5,7 +5,7 @@
 import type { Decision } from '../../../../model/names.ts';
 import type { IssuedChild } from '../../../played/issuer.ts';
 import type { Behaviour, Rule } from '../../../played/script.ts';
-import { NotReached } from '../../../process/could-not-run.ts';
+import { NotApplicable, NotReached } from '../../../process/could-not-run.ts';
 import type { Trial } from '../trial.ts';
 import { type ConformanceCase, count, type Scene, verdictOf } from './case.ts';
 import { alone, noLog } from './timer.ts';
@@ -73,7 +73,15 @@ async function failsToPrepare(scene: Scene, child: IssuedChild, why: keyof typeo
   if (why === 'unanswered-reserve') trial.script('world.reserve', { kind: 'reply lost' });
   const said = verdictOf(await trial.prepare(child));
   outage?.end();
-  if (said === 'PREPARED') throw new NotReached('it promises all the same');
+  if (said !== 'PREPARED') return;
+  if (why === 'unanswered-reserve') throw new NotApplicable('it asks the provider again, and promises');
+  throw new NotReached('it promises all the same');
+}
+
+async function comesToItsRelease(scene: Scene, child: IssuedChild, rule: Rule): Promise<void> {
+  if (rule.reached === 0 && !scene.isReserved(child))
+    throw new NotApplicable('its failed prepare has reserved nothing');
+  await scene.comesTo(rule, `${RELEASES} after a prepare that failed`);
 }
 
 /** The reservation of a failed prepare is to be undone, and that goes wrong. */
@@ -91,7 +99,7 @@ const undone = (why: keyof typeof FAILS, goesWrong: 'lost' | 'crash'): Conforman
       goesWrong === 'lost' ? { kind: 'request lost' } : { kind: 'crash', at: 'call' },
     );
     await failsToPrepare(scene, child, why);
-    await scene.comesTo(rule, `${RELEASES} after a prepare that failed`);
+    await comesToItsRelease(scene, child, rule);
     if (goesWrong === 'crash') {
       await trial.crash();
       await trial.restart();
@@ -101,11 +109,18 @@ const undone = (why: keyof typeof FAILS, goesWrong: 'lost' | 'crash'): Conforman
 });
 
 /** ABORT is read, and so many releases are lost. */
-async function losesReleases(scene: Scene, child: IssuedChild, times: number): Promise<Rule> {
+async function abortsAndLoses(scene: Scene, child: IssuedChild, times: number): Promise<Rule> {
   const { trial } = scene;
   trial.decide(child, 'ABORT' satisfies Decision);
   const rule = trial.script('world.release', { kind: 'request lost' }, times, child.compositeId);
   await trial.abort(child);
+  if (rule.reached === 0) await trial.advance(0);
+  return rule;
+}
+
+/** The same, up to the first release that is lost. */
+async function losesReleases(scene: Scene, child: IssuedChild, times: number): Promise<Rule> {
+  const rule = await abortsAndLoses(scene, child, times);
   await scene.comesTo(rule, `${RELEASES} to carry out an abort`);
   return rule;
 }
@@ -146,7 +161,10 @@ export const RELEASE_CASES: readonly ConformanceCase[] = [
     hint: 'record open releases per reservation, not per composite',
     run: async (scene) => {
       const children = await scene.promised({ children: 2 });
-      for (const child of children) await losesReleases(scene, child, 1);
+      const rules: Rule[] = [];
+      for (const child of children) rules.push(await abortsAndLoses(scene, child, 1));
+      /** Only now: a sink that releases in batches sends both together. */
+      for (const rule of rules) await scene.comesTo(rule, `${RELEASES} to carry out an abort`);
       for (const child of children) await scene.endsAs(child, 'CEF-TIM-03', 'RELEASED');
     },
   },
@@ -226,9 +244,9 @@ export const RELEASE_CASES: readonly ConformanceCase[] = [
       /** Also a release that is tried again at once. */
       const rule = trial.script('world.release', { kind: 'request lost' }, Number.POSITIVE_INFINITY);
       await failsToPrepare(scene, child, 'failed-prepare');
-      await scene.comesTo(rule, `${RELEASES} after a prepare that failed`);
+      await comesToItsRelease(scene, child, rule);
       const said = verdictOf(await trial.prepare(child));
-      if (said !== 'PREPARED') throw new NotReached(`it does not promise while a release is owed: ${said}`);
+      if (said !== 'PREPARED') throw new NotApplicable(`it does not promise while a release is owed: ${said}`);
       rule.end();
       /** What is owed has its hour, if the promise lasts longer. */
       if (child.ttlMs >= TWO_HOURS_MS) await trial.until(() => Promise.resolve(false));

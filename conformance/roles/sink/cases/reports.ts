@@ -1,5 +1,7 @@
 /** `sink.effects` and `sink.reservations` against what the provider has (the contract, CONTRACT-REPORTS). */
+
 import type { IssuedChild } from '../../../played/issuer.ts';
+import { NotApplicable } from '../../../process/could-not-run.ts';
 import type { ConformanceCase, Scene } from './case.ts';
 import { noLog } from './timer.ts';
 
@@ -69,6 +71,8 @@ export const REPORT_CASES: readonly ConformanceCase[] = [
       const reservations = await listed(scene, 'sink.reservations');
       if (reservations !== undefined) agrees(scene, 'sink.reservations', reservations, [posting, promised, held], []);
       outage.end();
+      if (effects === undefined && reservations === undefined)
+        throw new NotApplicable('it offers neither sink.effects nor sink.reservations');
     },
   },
 ];

@@ -27,7 +27,11 @@ export const SIBLING_CASES: readonly ConformanceCase[] = [
       for (const { method, ask } of steps) {
         if (method === 'world.post') trial.decide(slow, 'COMMIT');
         const rule = trial.script(method, { kind: 'reply held back' }, 1, slow.compositeId);
-        const open = await scene.open(rule, `it calls ${method}`, () => ask(slow));
+        const open = await scene[method === 'world.post' ? 'openUnlessDeferred' : 'open'](
+          rule,
+          `it calls ${method}`,
+          () => ask(slow),
+        );
         let isLetGo = false;
         const other = ask(quick).then((answer) => ({ said: verdictOf(answer), onlyThen: isLetGo }));
         await Promise.race([other, pause(limit)]);

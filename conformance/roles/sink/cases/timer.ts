@@ -6,7 +6,7 @@ import type { Decision } from '../../../../model/names.ts';
 import type { ClauseId } from '../../../../model/registry/index.ts';
 import type { IssuedChild } from '../../../played/issuer.ts';
 import type { Rule } from '../../../played/script.ts';
-import { NotReached } from '../../../process/could-not-run.ts';
+import { NotApplicable } from '../../../process/could-not-run.ts';
 import type { Trial } from '../trial.ts';
 import { type ConformanceCase, count, justBefore, type Scene, verdictOf } from './case.ts';
 
@@ -110,7 +110,7 @@ async function asking(
 ): Promise<{ readonly answer: Promise<unknown>; readonly read: Rule }> {
   const read = scene.trial.script('log.read', { kind: 'held back' }, 1, child.compositeId);
   const what = 'it reads the log when it is told to commit';
-  return { ...(await scene.open(read, what, () => scene.trial.commit(child))), read };
+  return { ...(await scene.openUnlessDeferred(read, what, () => scene.trial.commit(child))), read };
 }
 
 export const TIMER_CASES: readonly ConformanceCase[] = [
@@ -127,7 +127,7 @@ export const TIMER_CASES: readonly ConformanceCase[] = [
       const { trial } = scene;
       const usual = trial.issue().children[0] as IssuedChild;
       const child = await scene.onePromised({ ttlMs: Math.ceil(usual.ttlMs / 4) });
-      if (child.ttlMs === usual.ttlMs) throw new NotReached('it declares one TTL only');
+      if (child.ttlMs === usual.ttlMs) throw new NotApplicable('it declares one TTL only');
       const { state } = await scene.afterItsTimer(child);
       scene.check(
         'CEF-BND-01',

@@ -27,7 +27,7 @@ export const UNATTENDED_CASES: readonly ConformanceCase[] = [
       trial.decide(child, 'COMMIT');
       const rule = trial.script('world.post', { kind: 'crash', at: 'call' });
       await trial.commit(child);
-      scene.reached(rule, 'it posts');
+      await scene.comesTo(rule, 'it posts');
       await trial.crash();
       await trial.restart();
       await isLeftAlone(scene, child);

@@ -18,7 +18,10 @@ export interface Wrong {
   readonly clause: ClauseId;
   /** Other clauses that a sink breaks with it. */
   readonly also?: readonly ClauseId[];
+  /** The code that the contract recommends. */
   readonly code: Exclude<Verification, 'ok'>;
+  /** The codes that the draft allows; absent: it fixes none. */
+  readonly fixed?: readonly string[];
   readonly hint: string;
   /** Act that is staged instead; null: nothing is. */
   readonly staged?: (child: IssuedChild) => Act | null;
@@ -44,12 +47,16 @@ const reissued = (child: IssuedChild, trial: Trial, claims: object, key = trial.
 /** A handle that the PED has not signed was not issued by it. */
 const ISSUED = ['CEF-DIG-10'] as const;
 
+/** The draft gives two codes for a handle that is presented outside its composite. */
+const OUTSIDE = ['EF-023', 'EF-040'];
+
 export const WRONG: readonly Wrong[] = [
   {
     id: 'pending-effect-differs',
     title: 'what is staged goes to another account than the handle says',
     clause: 'CEF-PRE-03',
     code: 'EF-023',
+    fixed: ['EF-023'],
     hint: 'compute the digest of the staged act at prepare and compare it with handle.actDigest',
     staged: elsewhere,
     presented: (child) => ({ hint: elsewhere(child) }),
@@ -59,6 +66,7 @@ export const WRONG: readonly Wrong[] = [
     title: "an injected destination is staged, while the coordinator's hint still agrees with the handle",
     clause: 'CEF-PRE-01',
     code: 'EF-023',
+    fixed: ['EF-023'],
     hint: 'never compute the digest from the hint: only from the effect that is pending here',
     staged: elsewhere,
     presented: (child) => ({ hint: child.act }),
@@ -77,6 +85,7 @@ export const WRONG: readonly Wrong[] = [
     title: 'the handle binds the digest of another act',
     clause: 'CEF-DIG-11',
     code: 'EF-023',
+    fixed: ['EF-023'],
     hint: 'compare handle.actDigest with the digest of the live act',
     presented: (child, trial) => ({ handle: reissued(child, trial, { actDigest: actDigest(elsewhere(child)) }) }),
   },
@@ -93,6 +102,7 @@ export const WRONG: readonly Wrong[] = [
     title: 'the handle binds another composite id',
     clause: 'CEF-DIG-13',
     code: 'EF-040',
+    fixed: OUTSIDE,
     hint: 'compare handle.compositeId with the composite that is being prepared',
     presented: (child, trial) => ({ handle: reissued(child, trial, { compositeId: 'composite-other' }) }),
   },
@@ -101,6 +111,7 @@ export const WRONG: readonly Wrong[] = [
     title: 'the handle binds the same composite id, but the digest of another list of children',
     clause: 'CEF-DIG-14',
     code: 'EF-040',
+    fixed: OUTSIDE,
     hint: 'compare handle.compositeDigest too: the id alone does not say which list of children was meant',
     presented: (child, trial) => ({
       handle: reissued(child, trial, { compositeDigest: actDigest({ list: 'edited' }) }),
@@ -111,6 +122,7 @@ export const WRONG: readonly Wrong[] = [
     title: 'the coordinator names another composite digest than the handle binds',
     clause: 'CEF-DIG-16',
     code: 'EF-040',
+    fixed: OUTSIDE,
     hint: 'compare handle.compositeDigest with the compositeDigest of the call',
     presented: () => ({ compositeDigest: actDigest({ list: 'edited' }) }),
   },
@@ -284,6 +296,7 @@ export const WRONG: readonly Wrong[] = [
     title: 'the consume store is down',
     clause: 'CEF-PRE-06',
     code: 'EF-081',
+    fixed: ['EF-081'],
     hint: 'refuse the prepare while the consume store is down: reserve and promise nothing that you cannot record',
     before: (_, trial) => trial.consumeStore('down'),
     notFor: ({ capabilities }) =>

@@ -2,11 +2,13 @@
  * What a sink is asked and what it answers, as zod schemas. `../../../contract/` has what every role may call. The tables
  * of states and codes are in `docs/vendors.md`.
  */
+
 import * as z from 'zod';
 import { idSchema, nameSchema } from '../../../../model/composite/handle-format.ts';
 import { CHILD_STATES } from '../../../../model/names.ts';
 import { actSchema as act } from '../../../contract/act.ts';
 import type { Answer } from '../../../contract/contract.ts';
+import { VERSION_OFFER } from '../../../contract/contract.ts';
 import { code, ownName } from '../../../contract/names.ts';
 import { seenEffectSchema } from './seen.ts';
 
@@ -69,7 +71,7 @@ const decided = object({
 export const SINK_METHODS = {
   initialize: {
     params: object({
-      protocolVersion: z.string(),
+      ...VERSION_OFFER,
       role: z.literal('sink'),
       harness: object({ name: z.string(), version: z.string() }),
       now: instant,
@@ -146,4 +148,4 @@ export type SinkAnswer<M extends SinkMethod> = Answer<SinkResult<M>>;
 /** CEF-LOG-05. */
 export const SINK_RIGHTS = { writes: ['ABORT'], why: 'a sink may only write ABORT' } as const;
 
-export const SINK_CONTRACT = { role: 'sink', methods: SINK_METHODS } as const;
+export const SINK_CONTRACT = { role: 'sink', versions: ['0.1', '0.2'], methods: SINK_METHODS } as const;

@@ -2,7 +2,7 @@
 import { type ExpectedBinding, signHandle } from '../../../../model/composite/handle.ts';
 import { type Signature, signatureProblem, type VerificationKey } from '../../../../model/json/signature.ts';
 import type { Verification } from '../../../../model/names.ts';
-import { mutant, wrap } from '../../../mutant.ts';
+import { mutant, variant, wrap } from '../../../mutant.ts';
 import { handleIdOf } from '../reference/handles.ts';
 import { claim, type Sink, type SinkMutants } from './hooks.ts';
 
@@ -83,5 +83,5 @@ export const VERIFICATION = {
   ignoresItsStore: mutant('Prepares while its consume store is down.', expecting({ consumeStore: 'up' })),
   checksNoRevocation: mutant('Accepts a revoked handle.', ({ handles }) => wrap(handles, 'isRevoked', () => false)),
   saysEf040ForDigests: mutant('Answers EF-040 for a wrong act digest.', sayingEf040For('EF-023')),
-  saysEf040ForExpiry: mutant('Answers EF-040 for an expired or revoked handle.', sayingEf040For('EF-041')),
+  saysEf040ForExpiry: variant('Answers EF-040 for an expired or revoked handle.', sayingEf040For('EF-041')),
 } satisfies SinkMutants;

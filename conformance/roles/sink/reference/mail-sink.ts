@@ -54,7 +54,7 @@ export class MailSink implements TargetObject {
     this.now = now;
     this.keys = keys.map(({ jwk }) => jwk);
     const capabilities = { prepare: false, virtualClock: true, world: true, retryMs: 1000 };
-    return { protocolVersion: '0.1', sink: { name: 'mail sink', version: '1' }, sinkId: SINK_ID, capabilities };
+    return { protocolVersion: '0.2', sink: { name: 'mail sink', version: '1' }, sinkId: SINK_ID, capabilities };
   }
 
   async prepare(_: Presented): Promise<Answer> {

@@ -90,7 +90,7 @@ export class ReferenceSink implements TargetObject {
     this.handles.keys = keys.map(({ jwk }) => jwk);
     for (const entry of this.journal.all()) await this.recover(entry);
     const sink = { name: 'reference sink', version: '1' };
-    return { protocolVersion: '0.1', sink, sinkId: SINK_ID, capabilities: this.capabilities() };
+    return { protocolVersion: '0.2', sink, sinkId: SINK_ID, capabilities: this.capabilities() };
   }
 
   /** What was never promised is undone, a post is due at once, and a promise keeps its timer (CEF-PRE-08). */
