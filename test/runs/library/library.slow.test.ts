@@ -55,7 +55,7 @@ test.each([
 });
 
 test('a failure of a draft that is a value is replayed under it, and its trace is checked', async () => {
-  const { exitCode, failures } = await simulate(example('strict'), { ...FEW, runs: 40, draft: heuristicAbort });
+  const { exitCode, failures } = await simulate(example('strict'), { ...FEW, runs: 1000, draft: heuristicAbort });
   const [failure = {}] = failures;
   expect(exitCode).toBe(1);
   await expect(replay(failure)).rejects.toThrow(/CANNOT REPLAY[\s\S]*--draft/);
