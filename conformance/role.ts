@@ -4,6 +4,7 @@ import * as z from 'zod';
 import type { Parsed } from '../model/input.ts';
 import type { ConformanceResult } from '../properties/results/result.ts';
 import type { Published } from './contract/adapter-schemas.ts';
+import type { MutantRow } from './mutant.ts';
 import type { HttpCommands } from './process/targets/http.ts';
 import type { CreateTarget } from './process/targets/in-process.ts';
 import type { Target } from './process/targets/target.ts';
@@ -30,6 +31,8 @@ export interface RoleDefinition<Case extends CaseRow, T extends Trial, Learnt ex
   readonly factory: string;
   /** What comes after `builtin:`. */
   builtin(name: string): Parsed<CreateTarget>;
+  /** The mutants and right variants among the built-in targets. */
+  readonly mutants?: readonly MutantRow[];
   /** They keep files, and call over HTTP. */
   readonly builtinUsesFiles?: true;
   /** Targets of kinds that only this role has, such as a store by its URL; undefined if the name is none of them. */

@@ -2,18 +2,18 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { mutant, mutator, wrap } from '../../conformance/mutant.ts';
-import { LOG_MUTANTS } from '../../conformance/roles/log/builtin.ts';
-import { SAGA_MUTANTS } from '../../conformance/roles/saga/builtin.ts';
-import { SINK_MUTANTS } from '../../conformance/roles/sink/builtin.ts';
+import { LOG } from '../../conformance/roles/log/role.ts';
+import { SAGA } from '../../conformance/roles/saga/role.ts';
+import { SINK } from '../../conformance/roles/sink/role.ts';
 import { MUTANTS as OF_AGENT } from './agent/mutants.ts';
 import { MUTANTS as OF_DELEGATOR } from './delegator/mutants.ts';
 
-const namesIn = (rows: readonly { readonly name: string }[]) => rows.map(({ name }) => name.replace(/^\w+\+/, ''));
+const namesIn = (rows: readonly { readonly name: string }[] = []) => rows.map(({ name }) => name.replace(/^\w+\+/, ''));
 
 test.each([
-  ['conformance/roles/sink/reference', namesIn(SINK_MUTANTS)],
-  ['conformance/roles/log/reference', namesIn(LOG_MUTANTS)],
-  ['conformance/roles/saga/reference', namesIn(SAGA_MUTANTS)],
+  ['conformance/roles/sink/reference', namesIn(SINK.mutants)],
+  ['conformance/roles/log/reference', namesIn(LOG.mutants)],
+  ['conformance/roles/saga/reference', namesIn(SAGA.mutants)],
   ['examples/a2a/delegator', Object.keys(OF_DELEGATOR)],
   ['examples/a2a/agent', Object.keys(OF_AGENT)],
 ])('no file of %s names a mutant', (path, names) => {

@@ -1,7 +1,7 @@
 /** A decision log under test. */
 import { NotJudged } from '../../process/could-not-run.ts';
 import { defineRole } from '../../role.ts';
-import { builtinLog } from './builtin.ts';
+import { builtinLog, LOG_MUTANTS } from './builtin.ts';
 import { LOG_CASES, LOG_SUITE_VERSION } from './cases/index.ts';
 import { LogScene } from './cases/scene.ts';
 import { LOG_METHODS } from './contract/methods.ts';
@@ -31,6 +31,7 @@ export const LOG = defineRole({
   options: { start: IN_A_SERVER, kill: IN_A_SERVER, standby: STORE, cut: STORE, heal: STORE, failover: STORE },
   factory: 'createLog',
   builtin: builtinLog,
+  mutants: LOG_MUTANTS,
   own: storeTarget,
   adapted: adaptedLog,
   starters: { python: { file: 'log.py', run: 'stdio:"python3 FILE"' } },

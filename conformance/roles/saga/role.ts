@@ -4,7 +4,7 @@ import * as z from 'zod';
 import { unknownCapabilities } from '../../contract/contract.ts';
 import { defineRole, type Starter } from '../../role.ts';
 import { STARTED_BY_COMMANDS } from '../../runner/role-options.ts';
-import { builtinOrchestrator } from './builtin.ts';
+import { builtinOrchestrator, SAGA_MUTANTS } from './builtin.ts';
 import { Scene } from './cases/case.ts';
 import { CASES, SUITE_VERSION } from './cases/index.ts';
 import { capabilitiesSchema, KNOWN_CAPABILITIES, SAGA_METHODS, SERVICE_CALLS } from './contract/methods.ts';
@@ -30,6 +30,7 @@ export const SAGA = defineRole({
   options: STARTED_BY_COMMANDS,
   factory: 'createOrchestrator',
   builtin: builtinOrchestrator,
+  mutants: SAGA_MUTANTS,
   builtinUsesFiles: true,
   starters: {
     python: { file: 'saga.py', run: 'stdio:"python3 FILE"' },

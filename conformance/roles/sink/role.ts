@@ -6,7 +6,7 @@ import { firstTurnOf } from '../../played/acts.ts';
 import { NotJudged } from '../../process/could-not-run.ts';
 import { defineRole } from '../../role.ts';
 import { ANY_TARGET, STARTED_BY_COMMANDS } from '../../runner/role-options.ts';
-import { builtinSink } from './builtin.ts';
+import { builtinSink, SINK_MUTANTS } from './builtin.ts';
 import { Scene } from './cases/case.ts';
 import { CASES, SUITE_VERSION } from './cases/index.ts';
 import { pathCoverage } from './cases/paths.ts';
@@ -29,6 +29,7 @@ export const SINK = defineRole({
   options: { ...STARTED_BY_COMMANDS, probe: ANY_TARGET },
   factory: 'createSink',
   builtin: builtinSink,
+  mutants: SINK_MUTANTS,
   schedules: SINK_SCHEDULES,
   starters: {
     python: { file: 'sink.py', run: 'stdio:"python3 FILE"' },
