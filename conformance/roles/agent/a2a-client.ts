@@ -74,10 +74,20 @@ const interfaceSchema = z.object({
   tenant: text.nullish(),
 });
 
+const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
+
+/** A card of 0.3 has one version, a main URL and further ones. Version and transport may be left at their defaults. */
+function interfacesIn03(card: Readonly<Record<string, unknown>>): readonly unknown[] {
+  const main = { url: card.url, transport: card.preferredTransport ?? 'JSONRPC' };
+  return [main, ...listOf(card.additionalInterfaces)].map((each) => {
+    const { url, transport } = Object(each) as Readonly<Record<string, unknown>>;
+    return { url, protocolBinding: transport, protocolVersion: card.protocolVersion ?? '0.3.0' };
+  });
+}
+
 /** The first interface of a card that this client speaks; undefined if there is none. */
 export function addressIn(card: Readonly<Record<string, unknown>>): Address | undefined {
-  const { supportedInterfaces } = card;
-  const offered = (Array.isArray(supportedInterfaces) ? supportedInterfaces : []).flatMap((each) => {
+  const offered = [...listOf(card.supportedInterfaces), ...interfacesIn03(card)].flatMap((each) => {
     const { data } = interfaceSchema.safeParse(each);
     return data?.protocolBinding === 'JSONRPC' ? [data] : [];
   });
@@ -110,7 +120,7 @@ export class A2aClient {
   }
 
   /** New work. `stream`: with an answer that begins before the work is done. */
-  order(at: Address, words: string, contextId: string, messageId: string, stream: boolean): Promise<Reply> {
+  order(at: Address, words: string, contextId: string | undefined, messageId: string, stream: boolean): Promise<Reply> {
     const message = { messageId, contextId, role: 'ROLE_USER', parts: [{ text: words }] };
     return stream
       ? this.call(at, 'SendStreamingMessage', { message }, false)

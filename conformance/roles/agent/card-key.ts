@@ -1,13 +1,13 @@
-/** `--card-key`: whether the signature of a card verifies, over the canonical form of the official SDK (A2A-CARD). */
+/** `--card-key`: whether the signature of a card verifies (A2A-CARD). */
 import { createPublicKey, type KeyObject } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
-import type { AgentCard } from '@a2a-js/sdk';
 import type { FlattenedJWSInput } from 'jose';
 import { readDocument } from '../../../model/files/document.ts';
 import { textOf } from '../../../model/files/encoding.ts';
 import { LIMITS, type Parsed, parsed, refused } from '../../../model/input.ts';
 import { isJsonObject } from '../../../model/json/canonical-json.ts';
 import { missing } from '../../process/targets/own-program.ts';
+import { type SignedText, signedTexts } from './signed-texts.ts';
 
 /** `file` has one key, as a JWK or in PEM. No problem quotes it, since it may be a private one. */
 export function readCardKey(file: string): Parsed<KeyObject> {
@@ -34,15 +34,21 @@ function keyIn(file: string): KeyObject {
   return createPublicKey(text.ok ? text.value : '');
 }
 
-/** `card`: as it was served. One signature is enough, since a card has two while its key is changed. */
-export async function isSignedWith(card: unknown, key: KeyObject): Promise<boolean> {
-  const [{ canonicalizeAgentCard }, { flattenedVerify }] = await Promise.all([import('@a2a-js/sdk'), import('jose')]);
+/**
+ * The text that a signature of the card verifies over; undefined if there is none. `card`: as it was served. One signature
+ * is enough, since a card has two while its key is changed.
+ */
+export async function textSignedWith(card: unknown, key: KeyObject): Promise<SignedText | undefined> {
+  const { flattenedVerify } = await import('jose');
   try {
-    const served = card as AgentCard;
-    const payload = Buffer.from(canonicalizeAgentCard(served)).toString('base64url');
-    await Promise.any(served.signatures.map((each) => flattenedVerify({ ...each, payload } as FlattenedJWSInput, key)));
-    return true;
+    const { signatures } = card as { readonly signatures: readonly FlattenedJWSInput[] };
+    for (const signed of await signedTexts(card as object)) {
+      const payload = Buffer.from(signed.text).toString('base64url');
+      const tries = await Promise.allSettled(signatures.map((each) => flattenedVerify({ ...each, payload }, key)));
+      if (tries.some(({ status }) => status === 'fulfilled')) return signed;
+    }
   } catch {
-    return false;
+    // A card that the SDK cannot read has no text that was signed.
   }
+  return undefined;
 }

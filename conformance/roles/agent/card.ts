@@ -50,7 +50,7 @@ export function readCard(value: unknown): Card {
   if (address === undefined)
     throw new CouldNotRun(
       'target',
-      'its card names no interface with JSON-RPC of A2A 1.0 or 0.3 in supportedInterfaces',
+      'its card names no interface with JSON-RPC of A2A 1.0 or 0.3, in supportedInterfaces or in url',
     );
   const found = (capabilities?.extensions ?? []).find(
     (each) => (Object(each) as { readonly uri?: unknown }).uri === COMPENSATION_URI,

@@ -6,7 +6,7 @@ import { isTerminal } from './a2a-client.ts';
 import { answerWords } from './asked.ts';
 import type { Asking } from './asking.ts';
 import { type Card, wrongSuccession } from './card.ts';
-import { isSignedWith } from './card-key.ts';
+import { textSignedWith } from './card-key.ts';
 import type { Sight } from './cases/case.ts';
 import type { SeenEffect } from './effects-probe.ts';
 import { codeIn, notStated, refusalIn, right, type Seen, wrong } from './seen.ts';
@@ -20,7 +20,8 @@ const PAUSE_MS = 1_000;
 const SHOWN = [20, 40] as const;
 
 const KEEP_KEYS = 'keep keys and serial on disk; give a new key a new kid, and its card a higher serial';
-const SIGN = 'sign the card after its last change, without its default values, and keep the card key over a restart';
+const SIGN =
+  'sign the card after its last change, and keep the card key over a restart. The texts of section 8.4.1 (with `"tags":[]`), of the JavaScript SDK (without) and of the Python SDK (`1.0` for 1) were tried';
 const LIST_ALL =
   'list every effect, under the name by which the other side knows it (the number on the order, not your own)';
 
@@ -85,7 +86,9 @@ export class Sights {
     if (card.extension?.isRight !== true) return wrong(card.extension?.why ?? 'the extension is not declared');
     if (!card.isSigned) return wrong('the card has no signature with alg and kid');
     const { cardKey } = this.trial.service;
-    if (cardKey !== undefined && !(await isSignedWith(card.served, cardKey)))
+    const signed = cardKey && (await textSignedWith(card.served, cardKey));
+    if (signed?.warning !== undefined) this.trial.caseWarning = signed.warning;
+    if (cardKey !== undefined && signed === undefined)
       return wrong('no signature of the card verifies with the key of --card-key', { fix: SIGN });
     const { manifest } = card.extension.params;
     if (new URL(manifest).origin !== new URL(cardAt).origin)
