@@ -1,4 +1,4 @@
-/** Packages that are too heavy for a dependency: npm installs them when a test asks for them, and they are kept with node_modules. */
+/** Packages that are too heavy for a dependency: they are installed when a test asks for them, and they are kept with node_modules. */
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -16,4 +16,16 @@ export function installed(name: string, packages: readonly string[], more: objec
   const options = ['--ignore-scripts', '--no-audit', '--no-fund', '--prefer-offline'];
   execFileSync('npm', ['install', ...options, ...packages], { cwd: folder, stdio: ['ignore', 'ignore', 'inherit'] });
   return folder;
+}
+
+/** The folder with the programs of a package of conda-forge, such as `valkey-server=9.1.0`. */
+export function fromCondaForge(pinned: string): string {
+  const folder = join(cache, pinned.replace('=', '-'));
+  const done = join(folder, 'installed');
+  if (!existsSync(done)) {
+    const options = ['--quiet', '--yes', '--prefix', folder, '--override-channels', '--channel', 'conda-forge'];
+    execFileSync('micromamba', ['create', ...options, pinned], { stdio: ['ignore', 'ignore', 'inherit'] });
+    writeFileSync(done, '');
+  }
+  return join(folder, 'bin');
 }

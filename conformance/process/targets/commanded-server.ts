@@ -1,14 +1,16 @@
 /** A server that is started and killed by commands: the store behind a target. It is left as it was found. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { preciseTime, sleep } from '../clock.ts';
-import { CouldNotRun } from '../could-not-run.ts';
+import { CouldNotRun, NotJudged } from '../could-not-run.ts';
 import { ended, type HttpCommands } from './http.ts';
 import { killGroup } from './process-group.ts';
 import { CannotStart, type Network, type Server } from './target.ts';
-import { type Address, endOfConnection, isListening } from './tcp-proxy.ts';
+import { type Address, addressText, endOfConnection, isListening } from './tcp-proxy.ts';
 
 const STARTING_MS = 60_000;
 const GOING_MS = 10_000;
+/** For a command that cuts, heals or fails over. */
+const STANDBY_MS = 120_000;
 const LOOK_MS = 50;
 /** A server may refuse to start as long as something of the killed one is left. */
 const AGAIN_MS = 500;
@@ -16,10 +18,10 @@ const AGAIN_MS = 500;
 export class CommandedServer implements Server {
   readonly cannotCrash: string | null;
   readonly network: Network | null;
-  readonly standby: NonNullable<Server['standby']>;
+  readonly standby?: NonNullable<Server['standby']>;
   private readonly commands: HttpCommands;
-  /** Null if it is not known: then the commands must return once the server is up, and once it is gone. */
-  private readonly at: Address | null;
+  /** Where it may listen. Null if that is not known: then the commands must return once the server is up, and once it is gone. */
+  private readonly at: (() => readonly Address[]) | null;
   private preparing: Promise<void> | undefined;
   /** Empty for a server that ran before the test: it goes on after the test, with its own data. */
   private dataDir = '';
@@ -30,15 +32,16 @@ export class CommandedServer implements Server {
   /** Commands run one after the other, so that the end of a run waits for the one that an interrupted case began. */
   private queue: Promise<unknown> = Promise.resolve();
 
-  constructor(at: Address | null, commands: HttpCommands, network: Network | null) {
-    this.at = at;
+  constructor(at: Address | (() => readonly Address[]) | null, commands: HttpCommands, network: Network | null) {
+    this.at = at === null || typeof at === 'function' ? at : () => [at];
     this.commands = commands;
     this.network = network;
-    this.standby = Object.fromEntries(
-      (['cut', 'heal', 'failover'] as const).flatMap((what) =>
-        commands[what] === undefined ? [] : [[what, () => this.queued(() => this.tellStandby(what))]],
-      ),
-    );
+    if (commands.standby !== undefined)
+      this.standby = Object.fromEntries(
+        (['cut', 'heal', 'failover'] as const).flatMap((what) =>
+          commands[what] === undefined ? [] : [[what, () => this.queued(() => this.tellStandby(what))]],
+        ),
+      );
     this.cannotCrash =
       commands.start === undefined
         ? 'it cannot be killed: give --start-cmd, and --kill-cmd if the server does not stay in the foreground'
@@ -48,7 +51,7 @@ export class CommandedServer implements Server {
   /** Starts it if nothing listens there. `dataDir` is kept for all its lives. */
   prepare(dataDir: string): Promise<void> {
     this.preparing ??= this.queued(async () => {
-      if (this.commands.start === undefined || this.at === null || (await isListening(this.at))) return;
+      if (this.commands.start === undefined || (await this.isUp())) return;
       this.dataDir = dataDir;
       await this.started(() => this.isOver);
     });
@@ -77,7 +80,7 @@ export class CommandedServer implements Server {
     this.network?.restore(this.lastTold === 'failover' ? 'standby' : 'primary');
     await this.restarted();
     /** After a failover, healing would make the new primary follow the old one. */
-    if (this.lastTold === 'cut' && this.commands.heal !== undefined) await done(this.commands.heal);
+    if (this.lastTold === 'cut' && this.commands.heal !== undefined) await done(this.commands.heal, STANDBY_MS);
   }
 
   async end(): Promise<void> {
@@ -103,7 +106,12 @@ export class CommandedServer implements Server {
 
   private async tellStandby(what: 'cut' | 'heal' | 'failover'): Promise<void> {
     this.lastTold = what;
-    await done(this.commands[what] ?? '');
+    const code = await done(this.commands[what] ?? '', STANDBY_MS);
+    if (code !== 0) throw new NotJudged(failure(what, code));
+  }
+
+  private async isUp(): Promise<boolean> {
+    return this.at === null || (await Promise.all(this.at().map((each) => isListening(each)))).includes(true);
   }
 
   private async restarted(): Promise<void> {
@@ -113,7 +121,6 @@ export class CommandedServer implements Server {
   }
 
   private async started(isGivenUp: () => boolean): Promise<void> {
-    const { at } = this;
     const { start = '' } = this.commands;
     const until = preciseTime() + STARTING_MS;
     const goesOn = () => preciseTime() < until && !isGivenUp();
@@ -132,26 +139,32 @@ export class CommandedServer implements Server {
       starting.once('exit', (code) => {
         failed = code !== 0;
       });
-      for (; !failed && goesOn(); await sleep(LOOK_MS)) if (at === null || (await isListening(at))) return;
+      for (; !failed && goesOn(); await sleep(LOOK_MS)) if (await this.isUp()) return;
     }
-    throw new CannotStart(`nothing listens at ${at?.host}:${at?.port} ${STARTING_MS / 1000} s after: ${start}`);
+    const where = this.at?.().map(addressText).join(', ');
+    throw new CannotStart(`nothing listens at ${where} ${STARTING_MS / 1000} s after: ${start}`);
   }
 
   /** An open connection shows that the server has ended, also if a supervisor starts it again at once. */
   private async killed(): Promise<void> {
-    const { at } = this;
+    const [at = null] = this.at?.() ?? [];
     const { kill } = this.commands;
     const gone = at === null ? Promise.resolve(true) : endOfConnection(at, GOING_MS);
     if (at !== null) await isListening(at);
-    if (kill !== undefined) await done(kill);
+    const code = kill === undefined ? 0 : await done(kill);
+    /** Without an address only the exit code shows whether anything was killed. The command may kill its own shell. */
+    if (at === null && code !== 0 && code !== null) throw new NotJudged(failure('kill', code));
     /** A start command that stays in the foreground is the server, or its shell. */
     if (this.starting?.pid !== undefined) killGroup(this.starting.pid);
     this.starting = undefined;
-    if (!(await gone))
-      throw new CannotStart(`${at?.host}:${at?.port} still answers after it was killed: give --kill-cmd`);
+    if (at !== null && !(await gone))
+      throw new CannotStart(`${addressText(at)} still answers after it was killed: give --kill-cmd`);
     this.isDown = true;
   }
 }
 
-const done = (command: string): Promise<void> =>
-  ended(spawn('/bin/sh', ['-c', command], { detached: true, stdio: 'ignore' }));
+const done = (command: string, withinMs?: number): Promise<number | null> =>
+  ended(spawn('/bin/sh', ['-c', command], { detached: true, stdio: 'ignore' }), withinMs);
+
+const failure = (what: string, code: number | null): string =>
+  `--${what}-cmd ${code === null ? 'was killed' : `exited with code ${code}`}: run it by itself to see why`;

@@ -132,13 +132,14 @@ class HttpLife implements Life {
   }
 }
 
-/** A command that hangs is killed. */
-export async function ended(command: ChildProcess): Promise<void> {
+/** Its exit code; null if it was killed, as one that hangs is. */
+export function ended(command: ChildProcess, withinMs = KILLING_MS): Promise<number | null> {
   const late = setTimeout(() => {
     if (command.pid !== undefined) killGroup(command.pid);
-  }, KILLING_MS);
-  await new Promise((resolve) => command.once('exit', resolve).once('error', resolve));
-  clearTimeout(late);
+  }, withinMs);
+  return new Promise<number | null>((resolve) => {
+    command.once('exit', resolve).once('error', () => resolve(null));
+  }).finally(() => clearTimeout(late));
 }
 
 /** A message is a JSON object; what is in it is looked at elsewhere. */

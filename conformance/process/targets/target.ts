@@ -62,14 +62,16 @@ export interface Server {
   kill(): Promise<void>;
   /** Resolves once it takes connections. */
   start(): Promise<void>;
-  /** Lies between the target and the server; null if the connection is encrypted, or leads to no single address. */
+  /** Lies between the target and the server; null if the target makes its connections by itself. */
   readonly network: Network | null;
-  /** What can be done with another node of it, by name; absent: there is no such command. */
+  /** What can be done with another node of it, by name. Absent if no other node was named. */
   readonly standby?: Readonly<Partial<Record<'cut' | 'heal' | 'failover', () => Promise<void>>>>;
 }
 
 /** What the harness can do to the connections between a target and its server. */
 export interface Network {
+  /** Bytes that have come to it so far, from either side. */
+  readonly carried: number;
   /** Ends every connection; new ones are taken. */
   cut(): void;
   /**

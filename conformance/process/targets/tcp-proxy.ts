@@ -1,32 +1,38 @@
-/** Lies between a client library and its server, on a port of this machine. It knows no protocol. */
+/** Lies between a client library and its server, on a port of this machine. It knows no protocol, so it carries TLS too. */
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import type { Network } from './target.ts';
 
-export interface Address {
+export interface TcpAddress {
   readonly host: string;
   readonly port: number;
 }
 
+/** `path`: a socket in the file system. */
+export type Address = TcpAddress | { readonly path: string };
+
+export const addressText = (at: Address): string =>
+  'path' in at ? at.path : `${at.host.includes(':') ? `[${at.host}]` : at.host}:${at.port}`;
+
 export class TcpProxy implements Network {
-  private readonly primary: Address;
-  private readonly standby: Address;
-  private to: Address;
+  primary: Address;
+  carried = 0;
+  private readonly standby: Address | undefined;
+  private to: 'primary' | 'standby' = 'primary';
   private readonly sockets = new Set<Socket>();
   private readonly server: Server;
   private state: 'open' | 'no replies' | 'still' = 'open';
   private isRestored = false;
-  private opening: Promise<Address> | undefined;
+  private opening: Promise<TcpAddress> | undefined;
 
-  constructor(primary: Address, standby = primary) {
+  constructor(primary: Address, standby?: Address) {
     this.primary = primary;
     this.standby = standby;
-    this.to = primary;
     this.server = createServer((client) => this.join(client));
     this.server.unref();
   }
 
   /** Where it listens. */
-  open(): Promise<Address> {
+  open(): Promise<TcpAddress> {
     this.opening ??= new Promise((resolve, reject) => {
       this.server.once('error', reject).listen(0, '127.0.0.1', () => {
         const at = this.server.address();
@@ -51,20 +57,20 @@ export class TcpProxy implements Network {
 
   lead(to: 'primary' | 'standby'): void {
     if (this.isRestored) return;
-    this.to = this[to];
+    this.to = to;
     this.cut();
   }
 
   restore(to: 'primary' | 'standby'): void {
     /** A connection that has lost a reply would wait for it forever. */
-    if (this.state !== 'open' || this.to !== this[to]) this.lead(to);
+    if (this.state !== 'open' || this.to !== to) this.lead(to);
     this.become('open');
     this.isRestored = true;
   }
 
   /** Where new connections lead. */
   get leadsTo(): Address {
-    return this.to;
+    return this[this.to] ?? this.primary;
   }
 
   close(): void {
@@ -73,7 +79,7 @@ export class TcpProxy implements Network {
   }
 
   private join(client: Socket): void {
-    const server = connect(this.to);
+    const server = connect(this.leadsTo);
     for (const [from, into] of [
       [client, server],
       [server, client],
@@ -81,13 +87,15 @@ export class TcpProxy implements Network {
       this.sockets.add(from);
       from.setNoDelay(true);
       from.on('data', (bytes) => {
+        this.carried += bytes.length;
         if (from === client || this.state !== 'no replies') into.write(bytes);
       });
       /** The other side is told by the end of its connection. */
       from.on('error', () => {});
       from.on('close', () => {
         this.sockets.delete(from);
-        into.destroy();
+        /** A server says why it refuses, and then closes. */
+        into.destroySoon();
       });
       if (this.state === 'still') from.pause();
     }

@@ -33,7 +33,9 @@ export interface Setting {
   readonly value: string;
   /** What goes wrong with this value; absent if it is right. */
   readonly risk?: string;
-  /** What to set instead; only with `risk`. */
+  /** Why the value could not be read. Durability is not judged then. */
+  readonly unread?: string;
+  /** What to do; only with `risk` or `unread`. */
   readonly remedy?: string;
 }
 

@@ -1,5 +1,7 @@
 /** `finality doctor` for a decision log: the handshake, one decision, and every setting that durability depends on. */
 
+import { randomUUID } from 'node:crypto';
+import { ERROR_CODES } from '../../contract/errors.ts';
 import type { NoteStep } from '../../runner/doctor.ts';
 import { COORDINATOR } from './cases/scene.ts';
 import type { LogTrial } from './trial.ts';
@@ -7,7 +9,8 @@ import type { LogTrial } from './trial.ts';
 export async function logDoctor(trial: LogTrial, note: NoteStep): Promise<void> {
   const { log, logId } = await trial.start();
   note('initialize', true, `${log.name} ${log.version}, logId ${logId}`);
-  const register = trial.register();
+  /** A log that outlives the checkup may have the registers of an earlier one. */
+  const register = trial.register({ compositeId: `doctor.${randomUUID()}` });
   const { answer: before } = await trial.read(COORDINATOR, register);
   note(
     'log.read',
@@ -32,9 +35,13 @@ export async function logDoctor(trial: LogTrial, note: NoteStep): Promise<void> 
     'answer outcome refused, with the value that the register holds',
     true,
   );
+  const errors = new Set(trial.errors);
   const { heard } = await trial.ask('log.settings', {});
-  const settings = heard?.kind === 'answered' ? heard.result.settings : [];
-  for (const { name, value, risk, remedy } of settings)
-    note(name, risk === undefined, risk === undefined ? value : `${value}: ${risk}`, remedy ?? null, true);
-  for (const error of new Set(trial.errors)) note('errors', false, error, 'look for the cause in the log of the store');
+  if (heard?.kind === 'error' && heard.code !== ERROR_CODES.methodNotFound)
+    note('log.settings', false, heard.message, 'let it read the settings: without them durability is not judged', true);
+  for (const { name, value, risk, unread, remedy } of heard?.kind === 'answered' ? heard.result.settings : []) {
+    const wrong = risk ?? unread;
+    note(name, wrong === undefined, wrong === undefined ? value : `${value}: ${wrong}`, remedy ?? null, true);
+  }
+  for (const error of errors) note('errors', false, error, 'look for the cause in the log of the store');
 }

@@ -17,7 +17,7 @@ afterAll(() => {
 
 test('a password is in no output, record or page, and the command that repeats a case starts the server', async () => {
   const { url, start } = await servers.redis('--requirepass', PASSWORD);
-  const target = url.replace('redis://', `redis://:${PASSWORD}@`);
+  const target = url.replace('redis:redis://', `redis://:${PASSWORD}@`);
   const options = ['--start-cmd', start, '--case', 'crash-keeps-decisions', '--html', 'page.html', '--verbose'];
   const { stdout, stderr, status } = spawnSync(process.execPath, [...COMMAND, 'test', 'log', target, ...options], {
     cwd,

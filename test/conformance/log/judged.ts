@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { HttpCommands } from '../../../conformance/process/targets/http.ts';
 import { LOG } from '../../../conformance/roles/log/role.ts';
+import { examine } from '../../../conformance/runner/doctor.ts';
 import { targetNamed } from '../../../conformance/runner/named-target.ts';
 import { runSuite } from '../../../conformance/runner/suite.ts';
 import type { ConformanceResult } from '../../../properties/results/result.ts';
@@ -41,3 +42,29 @@ export const broken = ({ cases }: ConformanceResult) =>
       ? [`${id}: ${[...new Set(failed.map(({ clause }) => clause))].sort().join(' ')}`]
       : [];
   });
+
+/** What `doctor` sees, by step; a step that is not right begins with `BAD`. */
+export async function examined(url: string): Promise<Readonly<Record<string, string>>> {
+  const target = await targetNamed(LOG, url);
+  if (!target.ok) throw new Error(target.problems.map(({ reason }) => reason).join());
+  const options = { target: target.value, version: 'test', patienceMs: 20_000, dataDir: tmpdir() };
+  try {
+    const { steps } = await examine(LOG.checkup(options), options);
+    return Object.fromEntries(steps.map(({ step, ok, saw }) => [step, ok ? saw : `BAD ${saw}`]));
+  } finally {
+    await target.value.end?.();
+  }
+}
+
+/** The steps of `doctor` that are not right. A server that has just been started may need a moment. */
+export async function wrongAt(url: string): Promise<readonly string[]> {
+  let steps = await examined(url);
+  while (/starting up|not yet accepting|LOADING/.test(steps.start ?? '')) steps = await examined(url);
+  return Object.entries(steps).flatMap(([step, saw]) => (saw.startsWith('BAD') ? [`${step}:${saw.slice(3)}`] : []));
+}
+
+export const judgedIn = ({ cases }: ConformanceResult): readonly string[] =>
+  cases.filter(({ verdict }) => verdict.verdict === 'passed' || verdict.verdict === 'failed').map(({ id }) => id);
+
+/** The clauses that a log breaks if it forgets a decision. */
+export const FORGETS = 'CEF-THM-A1 CEF-THM-A2 CEF-THM-A3 CONTRACT-DURABLE';

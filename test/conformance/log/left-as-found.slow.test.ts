@@ -2,10 +2,13 @@
 import { execFileSync, execSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { Kvm } from '@nats-io/kv';
+import { connect } from '@nats-io/transport-node';
 import { afterAll, expect, test, vi } from 'vitest';
 import { folder } from '../../bin/folder.ts';
-import { broken, judged } from './judged.ts';
-import { portOf, Servers, type StartedBy } from './servers.ts';
+import { IS_FULL } from '../../level.ts';
+import { broken, judged, wrongAt } from './judged.ts';
+import { PASSWORD, portOf, Servers, type StartedBy } from './servers.ts';
 
 const servers = new Servers();
 const cwd = folder();
@@ -18,7 +21,11 @@ const redisCli = (server: StartedBy, ...words: readonly string[]) =>
   execFileSync('redis-cli', ['-p', String(portOf(server)), ...words], { encoding: 'utf8' }).trim();
 
 /** Interrupts the case once `isReached` holds. */
-async function interrupted(server: Parameters<typeof judged>[0], id: string, isReached: () => boolean) {
+async function interrupted(
+  server: Parameters<typeof judged>[0],
+  id: string,
+  isReached: () => boolean | Promise<boolean>,
+) {
   const end = new AbortController();
   const result = judged(server, [id], end.signal);
   await vi.waitUntil(isReached, { timeout: 60_000, interval: 20 }).finally(() => end.abort('interrupted'));
@@ -33,6 +40,57 @@ test("keys of the user's stay, and those of a run go, also in the middle of a ne
   await interrupted({ url: redis.url }, 'reply-is-lost', () => redisCli(redis, 'dbsize') !== '1');
   expect([redisCli(redis, 'keys', '*'), redisCli(redis, 'get', theirs)]).toEqual([theirs, 'theirs']);
 });
+
+const printed = (program: string, ...args: readonly string[]) =>
+  execFileSync(program, args, { encoding: 'utf8' }).split('\n').filter(Boolean);
+
+type Row = readonly [string, () => Promise<StartedBy>, (port: number) => Promise<readonly unknown[]>];
+const POSTGRES: Row = [
+  'PostgreSQL',
+  () => servers.postgres(),
+  async (port) =>
+    printed('psql', `postgres://finality@127.0.0.1:${port}/postgres`, '-Atc', 'TABLE pg_stat_user_tables'),
+];
+const OTHERS: readonly Row[] = [
+  [
+    'MariaDB',
+    () => servers.mysql('mariadb'),
+    async (port) =>
+      printed('mariadb', '-h127.0.0.1', `-P${port}`, '-uapp', `-p${PASSWORD}`, '-Ne', 'SHOW TABLES', 'test'),
+  ],
+  [
+    'etcd',
+    () => servers.etcd(),
+    async (port) => {
+      const everything = JSON.stringify({ key: 'AA==', range_end: 'AA==' });
+      const response = await fetch(`http://127.0.0.1:${port}/v3/kv/range`, { method: 'POST', body: everything });
+      return ((await response.json()) as { readonly kvs?: readonly unknown[] }).kvs ?? [];
+    },
+  ],
+  [
+    'NATS',
+    () => servers.nats(),
+    async (port) => {
+      const connection = await connect({ port });
+      return new Kvm(connection)
+        .list()
+        .next()
+        .finally(() => connection.close());
+    },
+  ],
+];
+
+if (IS_FULL)
+  test.each([POSTGRES, ...OTHERS])(
+    '%s holds nothing after doctor and an interrupted case',
+    async (_, make, contents) => {
+      const server = await servers.running(await make());
+      await wrongAt(server.url);
+      await interrupted({ url: server.url }, 'reply-is-lost', async () => (await contents(portOf(server))).length > 0);
+      expect(await contents(portOf(server))).toEqual([]);
+      await server.stop();
+    },
+  );
 
 test('a server is not killed if --start-cmd would start it with other data', async () => {
   const redis = await servers.running(await servers.redis());

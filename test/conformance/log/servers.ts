@@ -1,6 +1,7 @@
 /** Real servers of each store: the command that starts one in the foreground, on a free port with temporary data. */
 import { execFileSync, spawn } from 'node:child_process';
-import { chownSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { once } from 'node:events';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -9,6 +10,11 @@ import type { HttpCommands } from '../../../conformance/process/targets/http.ts'
 import { killGroup } from '../../../conformance/process/targets/process-group.ts';
 import { isListening } from '../../../conformance/process/targets/tcp-proxy.ts';
 import { freePort } from '../../free-port.ts';
+import { fromCondaForge } from '../../installed.ts';
+import { type Certificates, makeCertificates } from './certificates.ts';
+
+/** Of the ordinary role `app`. */
+export const PASSWORD = 'open/sesame@4711';
 
 export interface StartedBy extends HttpCommands {
   /** What a user types after `finality test log`. */
@@ -21,27 +27,50 @@ export class Servers {
   private made = 0;
   /** Made once and copied, because making one takes seconds. */
   private clusterOfPostgres: string | undefined;
-  private folderOfMariadb: string | undefined;
+  private readonly foldersOfMysql = new Map<string, string>();
+  private madeCertificates: Certificates | undefined;
+  private readonly binOfPostgres: string | undefined;
+  private readonly groups = new Set<number>();
 
-  private readonly groups: number[] = [];
+  /** `binOfPostgres`: absent for Debian's. */
+  constructor(binOfPostgres?: string) {
+    this.binOfPostgres = binOfPostgres;
+    ownedByPostgres(this.folder);
+  }
+
+  get certificates(): Certificates {
+    if (this.madeCertificates === undefined) {
+      const folder = this.folderFor('certificates');
+      this.madeCertificates = makeCertificates(folder);
+      ownedByPostgres(folder);
+    }
+    return this.madeCertificates;
+  }
 
   end(): void {
     for (const pid of this.groups) killGroup(pid);
     rmSync(this.folder, { recursive: true, force: true, maxRetries: 5 });
   }
 
-  /** Starts it as a user would before a test. It runs until `end`. */
-  async running<T extends StartedBy>(server: T): Promise<T> {
+  /** Starts it as a user would before a test. It runs until `stop` or `end`. */
+  async running<T extends StartedBy>(server: T): Promise<T & { stop(): Promise<void> }> {
     const data = this.folderFor('data');
     mkdirSync(data);
     const env = { ...process.env, FINALITY_DATA_DIR: data };
     const child = spawn('/bin/sh', ['-c', server.start], { detached: true, stdio: 'ignore', env });
-    this.groups.push(child.pid as number);
+    const pid = child.pid as number;
+    const ended = once(child, 'exit');
+    this.groups.add(pid);
     while (!(await isListening({ host: '127.0.0.1', port: portOf(server) }))) {
       if (child.exitCode) throw new Error(`exit ${child.exitCode}: ${server.start}`);
       await pause(20);
     }
-    return server;
+    const stop = async () => {
+      this.groups.delete(pid);
+      killGroup(pid);
+      await ended;
+    };
+    return { ...server, stop };
   }
 
   folderFor(what: string): string {
@@ -74,11 +103,13 @@ export class Servers {
     };
   }
 
-  async etcd(): Promise<StartedBy> {
+  async etcd(...options: readonly string[]): Promise<StartedBy> {
     const [clients, peers] = [`http://127.0.0.1:${await freePort()}`, `http://127.0.0.1:${await freePort()}`];
     const urls = `--listen-client-urls ${clients} --advertise-client-urls ${clients} --listen-peer-urls ${peers}`;
     const cluster = `--initial-advertise-peer-urls ${peers} --initial-cluster default=${peers}`;
-    return { url: `etcd:${clients}`, start: `exec etcd --data-dir "$FINALITY_DATA_DIR/etcd" ${urls} ${cluster}` };
+    const quick = '--heartbeat-interval 40 --election-timeout 200';
+    const start = `exec etcd --data-dir "$FINALITY_DATA_DIR/etcd" ${[urls, cluster, quick, ...options].join(' ')}`;
+    return { url: `etcd:${clients}`, start };
   }
 
   /** Three nodes; the standby is the one that can be cut off. They run until they are told to end. */
@@ -91,38 +122,60 @@ export class Servers {
     return { url: 'etcd:http://10.98.70.2:2379', standby: '10.98.72.2:2379', cut, heal, up, end };
   }
 
-  async nats(): Promise<StartedBy> {
+  async nats(...options: readonly string[]): Promise<StartedBy> {
     const port = await freePort();
-    const start = `PATH="$PATH:/usr/sbin" exec nats-server -js -sd "$FINALITY_DATA_DIR" -a 127.0.0.1 -p ${port}`;
+    const start = `PATH="$PATH:/usr/sbin" exec nats-server -js -sd "$FINALITY_DATA_DIR" -a 127.0.0.1 -p ${port} ${options.join(' ')}`;
     return { url: `nats:nats://127.0.0.1:${port}`, start };
   }
 
-  async mariadb(...settings: readonly string[]): Promise<StartedBy> {
+  /** `sql` is run at each start, once the user `app` exists. */
+  async mysql(
+    flavor: 'mariadb' | 'mysql',
+    settings: readonly string[] = [],
+    sql = '',
+  ): Promise<StartedBy & { readonly socket: string }> {
     const port = await freePort();
-    const data = this.folderFor('mariadb');
-    this.folderOfMariadb ??= this.installDb();
-    execFileSync('cp', ['-a', this.folderOfMariadb, data]);
-    const options = ['--no-defaults', `--datadir=${data}`, `--port=${port}`, '--bind-address=127.0.0.1', ...settings];
-    const start = `PATH="$PATH:/usr/sbin" exec mariadbd ${options.join(' ')} --socket=${data}/socket ${asRoot()}`;
-    return { url: `mysql:mysql://root@127.0.0.1:${port}/test`, start };
+    const data = this.folderFor(flavor);
+    const program = flavor === 'mariadb' ? 'mariadbd' : join(fromCondaForge('mysql-server=9.6.0'), 'mysqld');
+    const small = flavor === 'mariadb' ? ['--innodb-log-file-size=8M'] : ['--mysqlx=OFF', '--performance-schema=OFF'];
+    const template = this.foldersOfMysql.get(flavor) ?? this.folderFor('installed');
+    if (!this.foldersOfMysql.has(flavor)) {
+      const [installer, how] =
+        flavor === 'mariadb' ? ['mariadb-install-db', '--skip-test-db'] : [program, '--initialize-insecure'];
+      execFileSync(installer, ['--no-defaults', `--datadir=${template}`, how, ...small, ...AS_ROOT], { stdio: 'pipe' });
+      /** Each copy draws a server id of its own. */
+      rmSync(join(template, 'auto.cnf'), { force: true });
+      this.foldersOfMysql.set(flavor, template);
+    }
+    execFileSync('cp', ['-a', template, data]);
+    const user = `CREATE USER IF NOT EXISTS app IDENTIFIED BY '${PASSWORD}';\nGRANT ALL ON test.* TO app;`;
+    writeFileSync(`${data}.sql`, `CREATE DATABASE IF NOT EXISTS test;\n${user}\n${sql}\n`);
+    const socket = join(data, 'socket');
+    const places = [`--datadir=${data}`, `--port=${port}`, '--bind-address=127.0.0.1', `--socket=${socket}`];
+    const options = ['--no-defaults', ...places, `--init-file=${data}.sql`, ...small, ...settings, ...AS_ROOT];
+    const start = `PATH="$PATH:/usr/sbin" exec ${program} ${options.join(' ')}`;
+    return { url: `mysql:mysql://app:${encodeURIComponent(PASSWORD)}@127.0.0.1:${port}/test`, start, socket };
   }
 
-  private installDb(): string {
-    const data = this.folderFor('installed');
-    const options = ['--no-defaults', `--datadir=${data}`, '--auth-root-authentication-method=normal', asRoot()];
-    execFileSync('mariadb-install-db', options.filter(Boolean), { stdio: 'pipe' });
-    return data;
-  }
-
-  async postgres(...settings: readonly string[]): Promise<StartedBy> {
+  /** `data` is also the folder of its socket. */
+  async postgres(...settings: readonly string[]): Promise<StartedBy & { readonly data: string }> {
     const port = await freePort();
     const data = this.folderFor('postgres');
     this.clusterOfPostgres ??= this.initdb();
     execFileSync('cp', ['-a', this.clusterOfPostgres, data]);
     const options = settings.map((each) => `-c ${each}`).join(' ');
-    const server = `${postgresFolder()}/postgres -D ${data} -h 127.0.0.1 -p ${port} -k '' ${options}`;
-    const start = isRoot() ? `exec setpriv --reuid=nobody --regid=nogroup --clear-groups ${server}` : `exec ${server}`;
-    return { url: `postgres:postgres://finality:secret-word@127.0.0.1:${port}/postgres`, start };
+    const start = `exec ${this.program('postgres')} -D ${data} -h 127.0.0.1 -p ${port} -k ${data} ${options}`;
+    return { url: `postgres:postgres://finality:secret-word@127.0.0.1:${port}/postgres`, start, data };
+  }
+
+  /** Of a primary that runs. */
+  async standbyOf(primary: StartedBy): Promise<StartedBy> {
+    const port = await freePort();
+    const data = this.folderFor('standby');
+    const source = `'host=127.0.0.1 port=${portOf(primary)} user=finality'`;
+    const copy = `${this.program('pg_basebackup')} -R -N -c fast -D ${data} -d ${source}`;
+    const start = `${copy} && exec ${this.program('postgres')} -D ${data} -h 127.0.0.1 -p ${port} -k ''`;
+    return { url: `postgresql://finality@127.0.0.1:${port}/postgres`, start };
   }
 
   /** A primary, and a standby that gets what the primary has written a moment later. They run until they are told to end. */
@@ -131,8 +184,7 @@ export class Servers {
     const [first, second] = [this.folderFor('primary'), this.folderFor('standby')];
     this.clusterOfPostgres ??= this.initdb();
     execFileSync('cp', ['-a', this.clusterOfPostgres, first]);
-    const run = (program: string, words: string) =>
-      `${isRoot() ? 'setpriv --reuid=nobody --regid=nogroup --clear-groups ' : ''}${postgresFolder()}/${program} ${words}`;
+    const run = (program: string, words: string) => `${this.program(program)} ${words}`;
     const start = (data: string, port: number) =>
       run('pg_ctl', `-D ${data} -w -l ${data}.log -o "-h 127.0.0.1 -p ${port} -k ''" start`);
     const source = (port: number) => `host=127.0.0.1 port=${port} user=finality`;
@@ -151,19 +203,26 @@ export class Servers {
     };
   }
 
+  /** With the superuser `finality` and the ordinary role `app`. */
   private initdb(): string {
     const data = this.folderFor('cluster');
-    const options = ['-D', data, '-A', 'trust', '-U', 'finality', '-N', '--locale=C', '-E', 'UTF8'];
-    if (!isRoot()) {
-      execFileSync(`${postgresFolder()}/initdb`, options);
-      return data;
-    }
-    /** PostgreSQL refuses to run as root. */
-    const id = (flag: string) => Number(execFileSync('id', [flag, 'nobody'], { encoding: 'utf8' }));
-    chownSync(this.folder, id('-u'), id('-g'));
-    execFileSync(`${postgresFolder()}/initdb`, options, { uid: id('-u'), gid: id('-g'), cwd: this.folder });
+    const run = (command: string, input = '') =>
+      execFileSync('/bin/sh', ['-c', command], { cwd: this.folder, input, stdio: 'pipe' });
+    run(`${this.program('initdb')} -D ${data} -A trust -U finality -N --locale=C -E UTF8`);
+    const role = `CREATE ROLE app LOGIN PASSWORD '${PASSWORD}'; GRANT CREATE ON SCHEMA public TO app\n`;
+    run(`${this.program('postgres')} --single -F -D ${data} postgres`, role);
     return data;
   }
+
+  /** PostgreSQL refuses to run as root. */
+  private program(name: string): string {
+    const user = isRoot() ? 'setpriv --reuid=nobody --regid=nogroup --clear-groups ' : '';
+    return `${user}${join(this.binOfPostgres ?? postgresFolder(), name)}`;
+  }
+}
+
+function ownedByPostgres(folder: string): void {
+  if (isRoot()) execFileSync('chown', ['-R', 'nobody:nogroup', folder]);
 }
 
 export const portOf = ({ url }: Pick<StartedBy, 'url'>): number => Number(/:(\d+)(?:[/?]|$)/.exec(url)?.[1]);
@@ -171,7 +230,7 @@ export const portOf = ({ url }: Pick<StartedBy, 'url'>): number => Number(/:(\d+
 export const isRoot = (): boolean => process.getuid?.() === 0;
 
 /** MariaDB wants to be told that it is meant. */
-const asRoot = (): string => (isRoot() ? '--user=root' : '');
+const AS_ROOT = isRoot() ? ['--user=root'] : [];
 
 function postgresFolder(): string {
   const debian = '/usr/lib/postgresql';

@@ -1,5 +1,8 @@
 /** Crashes of the log, and troubles of the network between the log and its parties. */
-import { sleep } from '../../../process/clock.ts';
+
+import { ERROR_CODES } from '../../../contract/errors.ts';
+import { preciseTime, sleep } from '../../../process/clock.ts';
+import { NotJudged, NotReached } from '../../../process/could-not-run.ts';
 import type { Network } from '../../../process/targets/target.ts';
 import type { Breach } from '../judge-history.ts';
 import type { LogTrial } from '../trial.ts';
@@ -11,8 +14,9 @@ const UNKNOWN =
 const CUTS = 8;
 const STILL_MS = 600;
 const HEARD_MS = 250;
-/** For a standby to have what was made at the start. */
-const REPLICATED_MS = 1_500;
+/** For a standby to find its primary again after a crash, and to catch up. */
+const REPLICATED_MS = 15_000;
+const LOOK_MS = 100;
 
 /** Races on several registers, while something happens to the log. */
 async function amidRaces(scene: LogScene, trouble: () => Promise<void>): Promise<void> {
@@ -44,6 +48,53 @@ const networkOf = ({ server }: LogTrial): Network => {
   if (network === null) throw new RangeError('there is no network');
   return network;
 };
+
+/** A fault of the proxy shows nothing if the log has reached its store by another way. */
+export async function throughProxy(network: Pick<Network, 'carried'>, work: () => Promise<void>): Promise<void> {
+  const before = network.carried;
+  await work();
+  if (network.carried === before)
+    throw new NotJudged(
+      'no byte went through the proxy, so the log has not met the fault: name the server by one address',
+    );
+}
+
+function amidNetworkFault(scene: LogScene, fault: (network: Network) => Promise<void>): Promise<void> {
+  const network = networkOf(scene.trial);
+  return throughProxy(network, () => amidRaces(scene, () => fault(network)));
+}
+
+/** Null if the standby was named with this command. A standby without any command is for the case to report. */
+function needsStandby({ server }: LogTrial, command: 'cut' | 'failover'): string | null {
+  const standby = server?.standby;
+  const isAsked = standby !== undefined && (command in standby || (standby.cut ?? standby.failover) === undefined);
+  return isAsked ? null : `no --standby and --${command}-cmd were given`;
+}
+
+function standbyCommand({ server }: LogTrial, command: 'cut' | 'failover'): () => Promise<void> {
+  const run = server?.standby?.[command];
+  if (run === undefined) throw new NotJudged(`--standby was given without --${command}-cmd`);
+  return run;
+}
+
+/** Waits until the standby shows a decision of the primary. Returns what it answers instead, or null. Only during trouble. */
+async function standbyLags(trial: LogTrial): Promise<string | null> {
+  const register = trial.register();
+  const until = preciseTime() + REPLICATED_MS;
+  await trial.write(COORDINATOR, register, 'COMMIT');
+  networkOf(trial).lead('standby');
+  try {
+    for (; ; await sleep(LOOK_MS)) {
+      const { heard } = await trial.ask('log.read', register);
+      const said =
+        heard?.kind === 'answered' ? heard.result.value : heard?.kind === 'error' ? heard.message : 'nothing';
+      if (said === 'COMMIT') return null;
+      if (preciseTime() > until || heard?.kind === 'crashed') return said;
+    }
+  } finally {
+    networkOf(trial).lead('primary');
+  }
+}
 
 export const TROUBLE_CASES: readonly LogCase[] = [
   {
@@ -84,7 +135,7 @@ export const TROUBLE_CASES: readonly LogCase[] = [
       const { trial } = scene;
       const registers = Array.from({ length: 4 }, () => trial.register());
       const network = networkOf(trial);
-      await trial.duringTrouble(async () => {
+      const loseReplies = async () => {
         for (const register of registers) {
           network.become('no replies');
           const written = trial.write(COORDINATOR, register, 'COMMIT');
@@ -94,7 +145,8 @@ export const TROUBLE_CASES: readonly LogCase[] = [
           await written;
           await scene.write(parties(3), register);
         }
-      });
+      };
+      await throughProxy(network, () => trial.duringTrouble(loseReplies));
       await scene.settle(parties(3), registers);
       scene.judge();
     },
@@ -106,10 +158,10 @@ export const TROUBLE_CASES: readonly LogCase[] = [
     hint: UNKNOWN,
     notFor: needsNetwork,
     async run(scene) {
-      await amidRaces(scene, async () => {
+      await amidNetworkFault(scene, async (network) => {
         for (let cut = 0; cut < CUTS; cut++) {
           await sleep(20);
-          networkOf(scene.trial).cut();
+          network.cut();
         }
       });
       scene.judge();
@@ -122,11 +174,11 @@ export const TROUBLE_CASES: readonly LogCase[] = [
     hint: UNKNOWN,
     notFor: needsNetwork,
     async run(scene) {
-      await amidRaces(scene, async () => {
+      await amidNetworkFault(scene, async (network) => {
         await sleep(30);
-        networkOf(scene.trial).become('still');
+        network.become('still');
         await sleep(STILL_MS);
-        networkOf(scene.trial).become('open');
+        network.become('open');
       });
       scene.judge();
     },
@@ -138,12 +190,21 @@ export const TROUBLE_CASES: readonly LogCase[] = [
     hint: 'change the setting, and run `finality doctor log` again',
     async run(scene) {
       const { heard } = await scene.trial.ask('log.settings', {});
-      if (heard?.kind !== 'answered') return;
-      for (const { name, value, risk, remedy } of heard.result.settings)
+      if (heard?.kind === 'error' && heard.code !== ERROR_CODES.methodNotFound)
+        throw new NotJudged(`its settings could not be read: ${heard.message}`);
+      const settings = heard?.kind === 'answered' ? heard.result.settings : [];
+      if (settings.length === 0) throw new NotReached('it shows no settings');
+      for (const { name, value, risk, remedy } of settings.filter(({ unread }) => unread === undefined))
         scene.check(
           'CONTRACT-DURABLE',
           risk === undefined,
           `${name} is ${value}${risk === undefined ? '' : `: ${risk}; ${remedy ?? ''}`}`,
+        );
+      const unread = settings.filter((each) => each.unread !== undefined);
+      const [first] = unread;
+      if (first !== undefined)
+        throw new NotJudged(
+          `${unread.map(({ name }) => name).join(', ')} could not be read (${first.unread}): ${first.remedy ?? 'look at it yourself'}`,
         );
     },
   },
@@ -152,16 +213,17 @@ export const TROUBLE_CASES: readonly LogCase[] = [
     title: 'A node is cut off, the others decide, and a party asks the node that was cut off.',
     clauses: OF_HISTORIES,
     hint: 'read by agreement of the nodes, or at the primary: a node that is cut off does not know what it has missed',
-    notFor: (trial) =>
-      needsNetwork(trial) ??
-      (trial.server?.standby?.cut === undefined ? 'no --standby and --cut-cmd were given' : null),
+    notFor: (trial) => needsNetwork(trial) ?? needsStandby(trial, 'cut'),
     async run(scene) {
       const { trial } = scene;
       const network = networkOf(trial);
+      const cut = standbyCommand(trial, 'cut');
       const registers = [trial.register(), trial.register()];
-      await sleep(REPLICATED_MS);
+      const lag = await trial.duringTrouble(() => standbyLags(trial));
+      /** Silence after the cut is a right answer only from a node that spoke before it. */
+      if (lag !== null) throw new NotJudged(`the standby does not show a decision even before it is cut off: ${lag}`);
       await trial.duringTrouble(async () => {
-        await trial.server?.standby?.cut?.();
+        await cut();
         for (const register of registers) await trial.write(COORDINATOR, register, 'COMMIT');
         network.lead('standby');
         for (const register of registers) await trial.read({ name: 'child-1', role: 'child' }, register);
@@ -177,17 +239,17 @@ export const TROUBLE_CASES: readonly LogCase[] = [
     title: 'A standby takes over right after the primary has answered a write.',
     clauses: ['CONTRACT-DURABLE'],
     hint: 'answer a write only once the node that may take over has it: replicate synchronously, or by consensus',
-    notFor: (trial) =>
-      needsNetwork(trial) ??
-      (trial.server?.standby?.failover === undefined ? 'no --standby and --failover-cmd were given' : null),
+    notFor: (trial) => needsNetwork(trial) ?? needsStandby(trial, 'failover'),
     async run(scene) {
       const { trial } = scene;
+      const failover = standbyCommand(trial, 'failover');
       const registers = Array.from({ length: 3 }, () => trial.register());
-      await sleep(REPLICATED_MS);
+      /** A standby that takes no reads before it is promoted is given the whole time. */
+      await trial.duringTrouble(() => standbyLags(trial));
       await trial.duringTrouble(async () => {
         await trial.server?.standby?.cut?.();
         for (const register of registers) await trial.write(COORDINATOR, register, 'COMMIT');
-        await trial.server?.standby?.failover?.();
+        await failover();
         networkOf(trial).lead('standby');
       });
       await scene.settle(parties(3), registers);

@@ -1,8 +1,8 @@
 /** etcd by its JSON gateway: one transaction that puts a new key, or returns what the key holds. */
-import type { Held, Register } from '../decision-log.ts';
-import type { Store } from './store.ts';
-
-const LATE_MS = 5_000;
+import { sleep } from '../../../process/clock.ts';
+import type { Held, Register, Setting } from '../decision-log.ts';
+import { EtcdGateway } from './etcd-gateway.ts';
+import { closingOnError, messageOf, type Store, setting, unread } from './store.ts';
 
 const encoded = (text: string): string => Buffer.from(text).toString('base64');
 
@@ -21,36 +21,29 @@ const heldIn = (range: Range | undefined): Held => {
 
 export const ETCD: Store = {
   title: 'etcd',
+  schemes: ['etcd', 'etcds'],
   port: 2379,
+  transports: ['disable'],
   mistakes: {
     serializable: 'reads what its node has, which a node that is cut off from the others does not notice',
     'get-then-put': 'reads the key, and puts it in a second request if it was empty',
   },
-  async open(url, id, mistake) {
-    const { origin, username, password } = url;
-    const headers: Record<string, string> = { 'content-type': 'application/json' };
-    const ask = async <T>(path: string, body: object): Promise<T> => {
-      const signal = AbortSignal.timeout(LATE_MS);
-      const response = await fetch(`${origin}/v3/${path}`, {
-        method: 'POST',
-        headers,
-        body: JSON.stringify(body),
-        signal,
-      });
-      const answer = (await response.json()) as T & { readonly error?: string };
-      if (!response.ok) throw new Error(`etcd answers ${response.status}: ${answer.error ?? ''}`);
-      return answer;
-    };
-    if (username !== '') {
-      const user = { name: decodeURIComponent(username), password: decodeURIComponent(password) };
-      headers.authorization = (await ask<{ readonly token: string }>('auth/authenticate', user)).token;
-    }
+  async open(connection, id, mistake) {
+    const gateway = new EtcdGateway(connection);
+    const ask = <T>(path: string, body: object) => gateway.ask<T>(path, body);
     const prefix = `finality/${id}`;
     const keyOf = ({ compositeId, compositeDigest }: Register) =>
       encoded(`${prefix}/${compositeDigest}/${compositeId}`);
     const range = (register: Register) =>
       ask<Range>('kv/range', { key: keyOf(register), serializable: mistake === 'serializable' }).then(heldIn);
-    const { version } = await ask<{ readonly version: string }>('maintenance/status', {});
+    const version = await closingOnError(
+      () => gateway.close(),
+      async () => {
+        /** Shows that the node has a quorum, and that the user may read there. */
+        await ask('kv/range', { key: encoded(`${prefix}/`) });
+        return (JSON.parse(await gateway.get('version')) as { readonly etcdserver: string }).etcdserver;
+      },
+    );
     return {
       version,
       namespace: `the keys ${prefix}/*`,
@@ -75,14 +68,36 @@ export const ETCD: Store = {
       read: range,
       /** `0` is the character after `/`. */
       remove: () => ask('kv/deleterange', { key: encoded(`${prefix}/`), range_end: encoded(`${prefix}0`) }),
-      close: async () => {},
-      async settings() {
-        const { members = [] } = await ask<{ readonly members?: readonly object[] }>('cluster/member/list', {});
-        return [
-          { name: 'members', value: `${members.length}, which agree before a write is answered` },
-          { name: 'fsync', value: 'before every answer, unless it was started with --unsafe-no-fsync' },
-        ];
-      },
+      close: async () => gateway.close(),
+      settings: async () => [await fsyncOf(gateway, encoded(`${prefix}/probe`))],
     };
   },
 };
+
+/** A follower may answer a write that the others have synced before it has. */
+const LOOKS = 10;
+const LOOK_MS = 100;
+
+/** `--unsafe-no-fsync` is shown nowhere, but the count of syncs in the metrics stands still during a write. */
+async function fsyncOf(gateway: EtcdGateway, key: string): Promise<Setting> {
+  const syncs = async () => {
+    const [, count] = /^etcd_disk_wal_fsync_duration_seconds_count (\S+)/m.exec(await gateway.get('metrics')) ?? [];
+    if (count === undefined) throw new Error('its metrics do not count syncs');
+    return Number(count);
+  };
+  try {
+    const before = await syncs();
+    await gateway.ask('kv/put', { key, value: '' });
+    for (let look = 0; look < LOOKS; look++, await sleep(LOOK_MS))
+      if ((await syncs()) > before) return { name: 'fsync', value: 'this node syncs its writes' };
+  } catch (error) {
+    return unread('fsync', messageOf(error), 'name a node that serves /metrics at its client port');
+  }
+  return setting(
+    'fsync',
+    'off',
+    true,
+    'a power failure can lose every decision',
+    'start etcd without --unsafe-no-fsync',
+  );
+}

@@ -5,7 +5,7 @@
 import { randomBytes } from 'node:crypto';
 import { preciseTime, sleep } from '../../../process/clock.ts';
 import type { DecisionLog } from '../decision-log.ts';
-import type { OpenStore } from './store.ts';
+import { messageOf, type OpenStore } from './store.ts';
 
 /** For a store that is recovering from a crash when the run ends. */
 const REMOVING_MS = 15_000;
@@ -18,7 +18,7 @@ export class Namespaces {
   /** `create` gets the random part of the name. */
   async add(
     create: (id: string) => Promise<OpenStore>,
-  ): Promise<{ readonly store: OpenStore; readonly log: DecisionLog }> {
+  ): Promise<{ readonly store: OpenStore; readonly log: Namespace }> {
     const made = create(randomBytes(6).toString('hex')).then((store) => {
       const namespace = new Namespace(store, () => this.open.delete(namespace));
       this.open.add(namespace);
@@ -75,7 +75,7 @@ class Namespace implements DecisionLog {
       try {
         if (await within(until - preciseTime(), this.remove())) return [];
       } catch (error) {
-        reason = error instanceof Error ? error.message : String(error);
+        reason = messageOf(error);
       }
     }
     this.disconnect();

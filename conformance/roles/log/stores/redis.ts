@@ -1,34 +1,54 @@
-/** Redis: one command that writes only if the key is new, and returns what it holds. */
+/** Redis and Valkey: one command that writes only if the key is new, and returns what it holds. */
+import type { Redis } from 'ioredis';
 import type { Held, Register, Setting } from '../decision-log.ts';
-import { library, type Store } from './store.ts';
+import { closingOnError, library, messageOf, type Store, setting, unread } from './store.ts';
+import { tlsOptions } from './tls.ts';
 
 const heldIn = (text: string): Held => JSON.parse(text) as Held;
+/** Enough to find a slot of one node among a hundred. */
+const MAX_TAGS = 1_000;
 
 export const REDIS: Store = {
   title: 'Redis',
+  schemes: ['redis', 'rediss', 'valkey', 'valkeys'],
   port: 6379,
+  transports: ['disable'],
   mistakes: { 'get-then-set': 'reads the key, and sets it in a second command if it was empty' },
-  async open(url, id, mistake) {
+  async open({ proxy, server, tls, user, password, database }, id, mistake) {
     const { Redis } = await library('ioredis', () => import('ioredis'));
-    const redis = new Redis(url.href, { lazyConnect: true, connectTimeout: 5_000 });
-    let last: Error | undefined;
+    const redis = new Redis({
+      ...proxy,
+      username: user,
+      password,
+      db: Number(database) || 0,
+      ...(tls === null ? {} : { tls: tlsOptions(tls, server) }),
+      lazyConnect: true,
+      connectTimeout: 5_000,
+      /** That check needs INFO, which an ordinary user may lack. */
+      enableReadyCheck: false,
+    });
+    let first: Error | undefined;
     /** It connects again by itself; what was asked meanwhile is asked again. */
     redis.on('error', (error: Error) => {
-      last = error;
+      first ??= error;
     });
-    const info = await redis
-      .connect()
-      .then(() => redis.info())
-      .catch((error: unknown) => {
-        redis.disconnect();
-        throw last ?? error;
-      });
-    const version = /^redis_version:(\S+)/m.exec(info)?.[1] ?? '';
-    const prefix = `finality:{${id}}:`;
+    const { prefix, hello } = await closingOnError(
+      () => redis.disconnect(),
+      async () => {
+        const failed = new Promise<never>((_, reject) => redis.once('error', reject));
+        const greeted = redis.connect().then(async () => ({
+          prefix: await prefixOn(redis, id),
+          hello: (await redis.call('HELLO').catch(() => [])) as readonly unknown[],
+        }));
+        return Promise.race([failed, greeted]).catch((error: unknown) => Promise.reject(first ?? error));
+      },
+    );
+    const said = (name: string) => (hello.includes(name) ? String(hello[hello.indexOf(name) + 1]) : 'unknown');
     const keyOf = ({ compositeId, compositeDigest }: Register) => `${prefix}${compositeDigest}:${compositeId}`;
     const written = new Set<string>();
     return {
-      version,
+      ...(said('server') === 'valkey' ? { title: 'Valkey' } : {}),
+      version: said('version'),
       namespace: `the keys ${prefix}*`,
       async write(register, value, { name }) {
         written.add(keyOf(register));
@@ -51,53 +71,54 @@ export const REDIS: Store = {
       async remove() {
         if (written.size > 0) await redis.del(...written);
       },
-      async settings() {
-        const all = new Map<string, string>();
-        for (const name of ['appendonly', 'appendfsync', 'maxmemory-policy']) {
-          const [, value = ''] = (await redis.config('GET', name)) as string[];
-          all.set(name, value);
-        }
-        return settingsOf(all, await redis.info('replication'));
-      },
+      settings: () => Promise.all([...CONFIG.map((each) => configOf(redis, each)), replicasOf(redis)]),
       close: () => Promise.resolve(redis.disconnect()),
     };
   },
 };
 
-function settingsOf(all: ReadonlyMap<string, string>, replication: string): readonly Setting[] {
-  const setting = (name: string, isWrong: (value: string) => boolean, risk: string, remedy: string): Setting => {
-    const value = all.get(name) ?? '';
-    return isWrong(value) ? { name, value, risk, remedy } : { name, value };
-  };
-  const replicas = Number(/^connected_slaves:(\d+)/m.exec(replication)?.[1] ?? 0);
-  return [
-    setting(
-      'appendonly',
-      (value) => value !== 'yes',
-      'a crash forgets decisions, and a second writer wins',
-      'set appendonly yes',
-    ),
-    setting(
-      'appendfsync',
-      (value) => value !== 'always',
-      'a power failure forgets the decisions of the last second',
-      'set appendfsync always',
-    ),
-    setting(
-      'maxmemory-policy',
-      (value) => value.startsWith('allkeys'),
-      'decisions are evicted when memory is full',
-      'set maxmemory-policy noeviction',
-    ),
-    {
-      name: 'replicas',
-      value: String(replicas),
-      ...(replicas === 0
-        ? {}
-        : {
-            risk: 'Redis replicates after it has answered, so a failover forgets decisions, also with WAIT',
-            remedy: 'use one node, or a store with consensus such as etcd',
-          }),
-    },
-  ];
+/** In a cluster the tag in braces puts all keys into one slot, and that must be a slot of this node. */
+async function prefixOn(redis: Redis, id: string): Promise<string> {
+  for (let tag = 0; ; tag++) {
+    const prefix = `finality:{${id}-${tag}}:`;
+    try {
+      await redis.get(prefix);
+      return prefix;
+    } catch (error) {
+      if (tag === MAX_TAGS || !/^(MOVED|CLUSTERDOWN Hash slot)/.test(messageOf(error))) throw error;
+    }
+  }
+}
+
+type Config = readonly [name: string, right: RegExp, remedy: string, risk: string];
+
+const CONFIG: readonly Config[] = [
+  ['appendonly', /^yes$/, 'yes', 'a crash forgets decisions, and a second writer wins'],
+  ['appendfsync', /^always$/, 'always', 'a power failure forgets the decisions of the last second'],
+  ['no-appendfsync-on-rewrite', /^no$/, 'no', 'a power failure during a background save forgets decisions'],
+  ['maxmemory-policy', /^(?!allkeys)/, 'noeviction', 'decisions are evicted when memory is full'],
+];
+
+async function configOf(redis: Redis, [name, right, remedy, risk]: Config): Promise<Setting> {
+  const allow = 'test with a user that may run CONFIG GET (+config|get)';
+  try {
+    const [, value] = (await redis.config('GET', name)) as readonly string[];
+    if (value === undefined) return unread(name, 'CONFIG GET does not show it', allow);
+    return setting(name, value, !right.test(value), risk, `set ${name} ${remedy}`);
+  } catch (error) {
+    return unread(name, messageOf(error), allow);
+  }
+}
+
+async function replicasOf(redis: Redis): Promise<Setting> {
+  const info = await redis.info('replication').catch(messageOf);
+  const [, count] = /^connected_slaves:(\d+)/m.exec(info) ?? [];
+  if (count === undefined) return unread('replicas', info, 'test with a user that may run INFO (+info)');
+  return setting(
+    'replicas',
+    count,
+    count !== '0',
+    'Redis replicates after it has answered, so a failover forgets decisions, also with WAIT',
+    'use one node, or a store with consensus such as etcd',
+  );
 }

@@ -1,4 +1,4 @@
-/** `postgres:URL`, `redis:URL` and so on: a store as a decision log under test, with the harness in front of its server. */
+/** `postgresql://…`, `redis://…` and so on: a store as a decision log under test, with a proxy in front of its server. */
 import { type Parsed, parsed, refused } from '../../../../model/input.ts';
 import { preciseTime, sleep } from '../../../process/clock.ts';
 import { CouldNotRun } from '../../../process/could-not-run.ts';
@@ -6,61 +6,85 @@ import { CommandedServer } from '../../../process/targets/commanded-server.ts';
 import type { HttpCommands } from '../../../process/targets/http.ts';
 import { inProcessTarget } from '../../../process/targets/in-process.ts';
 import type { Target } from '../../../process/targets/target.ts';
-import { type Address, isListening, TcpProxy } from '../../../process/targets/tcp-proxy.ts';
-import { logTarget } from '../log-target.ts';
+import { TcpProxy } from '../../../process/targets/tcp-proxy.ts';
+import type { Setting } from '../decision-log.ts';
+import { type Introduced, logTarget } from '../log-target.ts';
+import { CannotConnect, Connector } from './connector.ts';
 import { STORES } from './index.ts';
 import { Namespaces } from './namespaces.ts';
 import { sqliteTarget } from './sqlite-target.ts';
-import { MissingLibrary, type Store } from './store.ts';
+import { messageOf, type Store } from './store.ts';
+import { readTls, tlsText } from './tls.ts';
+import { readUrl } from './url.ts';
 
-const ENCRYPTED = /^(https|rediss|tls|mysqls):$/;
 /** For a server that was just started. */
 const WAKING_MS = 30_000;
 const LOOK_MS = 200;
+/** What follows a plus in the URLs of other clients, and is no mistake. */
+const DRIVER = /^(unix|socket|tls|ssl|psycopg2?|asyncpg|pg8000|pymysql|mysqldb|mysqlconnector|aiomysql|asyncmy)$/;
 
-/** Undefined if the name is no store's. `KIND+MISTAKE:URL` makes that mistake. */
+/** Undefined if the name is no store's. It is a URL, or `KIND:` and a URL; `KIND+MISTAKE:` makes that mistake. */
 export function storeTarget(name: string, commands: HttpCommands): Parsed<Target> | undefined {
-  const [, kind = '', mistake, rest = ''] = /^([a-z]+)(?:\+([a-z-]+))?:(.*)$/s.exec(name) ?? [];
-  if (kind === 'sqlite') return sqliteTarget(name, rest, mistake);
-  const store = Object.hasOwn(STORES, kind) ? STORES[kind] : undefined;
+  const [, kind = '', plus, rest = ''] = /^([a-z]+)(?:\+([a-z\d-]+))?:(.*)$/s.exec(name) ?? [];
+  if (kind === 'sqlite') return sqliteTarget(name, rest, plus);
+  const store = STORES.find(({ schemes }) => schemes.includes(kind));
   if (store === undefined) return undefined;
+  const mistake = DRIVER.test(plus ?? '') ? undefined : plus;
   if (mistake !== undefined && !Object.hasOwn(store.mistakes, mistake)) {
     const known = Object.keys(store.mistakes);
     return refused('', `${kind} has no mistake "${mistake}"`, `there is ${known.join(', ')}`);
   }
-  const address = rest.startsWith('//') ? `${kind}:${rest}` : rest;
-  const url = URL.canParse(address) ? new URL(address) : null;
-  if (url === null || url.hostname === '')
-    return refused('', `it names no ${store.title}`, `give ${kind}:${kind}://HOST:PORT`);
-  return parsed(targetOf(store, name, url, mistake, commands));
+  const address = /^[a-z][a-z\d+]*:\/\//i.test(rest)
+    ? rest
+    : `${mistake === undefined && plus !== undefined ? `${kind}+${plus}` : kind}://${rest.replace(/^\/\//, '')}`;
+  const url = readUrl(address, store, process.env);
+  if (!url.ok) return url;
+  const transports = readTls(url.value, store, process.env);
+  if (!transports.ok) return transports;
+  const standby = commands.standby === undefined ? undefined : readUrl(commands.standby, { port: store.port }, {});
+  if (standby?.ok === false || (standby === undefined && (commands.cut ?? commands.failover) !== undefined))
+    return refused('--standby', 'it names no other node', 'give --standby HOST:PORT');
+  const proxy = new TcpProxy(url.value.endpoints[0], standby?.value.endpoints[0]);
+  const connector = new Connector(url.value, transports.value, proxy);
+  return parsed(targetOf(name, store, mistake, commands, { proxy, connector }));
 }
 
-function targetOf(store: Store, name: string, url: URL, mistake: string | undefined, commands: HttpCommands): Target {
-  const at = { host: url.hostname.replace(/^\[|\]$/g, ''), port: Number(url.port || store.port) };
-  const isPlain = !ENCRYPTED.test(url.protocol) && /^(|disable)$/.test(url.searchParams.get('sslmode') ?? '');
-  const proxy = isPlain ? new TcpProxy(at, addressIn(commands.standby)) : null;
-  const server = new CommandedServer(at, commands, proxy);
+function targetOf(
+  name: string,
+  store: Store,
+  mistake: string | undefined,
+  commands: HttpCommands,
+  { proxy, connector }: { readonly proxy: TcpProxy; readonly connector: Connector },
+): Target {
+  const server = new CommandedServer(() => connector.endpoints, commands, proxy);
   const namespaces = new Namespaces();
+  const isStarted = commands.start !== undefined;
+  /** A standby needs seconds to come back after a crash of its primary. What was seen in an earlier case still counts. */
+  const risks = new Map<string, Setting>();
   let isOver = false;
-  const open = async () => {
-    const near = new URL(url);
-    if (proxy !== null) {
-      const { host, port } = await proxy.open();
-      near.host = `${host}:${port}`;
-    }
-    const add = () => namespaces.add((id) => store.open(near, id, mistake));
-    const {
-      log,
-      store: { version, keepsMs },
-    } = await awake(add, () => commands.start !== undefined && !isOver);
-    return {
-      log,
-      name: store.title,
-      version,
-      ...(keepsMs === undefined ? {} : { keepsMs }),
-    };
-  };
-  let opened: ReturnType<typeof open> | undefined;
+
+  const open = (): Promise<Introduced> =>
+    connector.connect(async (connection) => {
+      const { log, store: made } = await namespaces.add((id) => store.open(connection, id, mistake));
+      const settings = async () => {
+        const now = await log.settings();
+        for (const each of now) if (each.risk !== undefined) risks.set(each.name, each);
+        return [
+          { name: 'connection', value: tlsText(connection.tls) },
+          ...now.map((each) => risks.get(each.name) ?? each),
+        ];
+      };
+      /** The case about settings reports an error of its own. */
+      if (isStarted) await settings().catch(() => {});
+      const { title = store.title, version, keepsMs } = made;
+      return {
+        log: { write: log.write, read: log.read, remove: () => log.remove(), settings },
+        name: title,
+        version,
+        ...(keepsMs === undefined ? {} : { keepsMs }),
+      };
+    });
+  let opened: Promise<Introduced> | undefined;
   const target = inProcessTarget(
     name,
     logTarget(() => opened ?? open()),
@@ -72,12 +96,8 @@ function targetOf(store: Store, name: string, url: URL, mistake: string | undefi
     server,
     start: async (dataDir) => {
       await server.prepare(dataDir);
-      if (!(await isListening(proxy?.leadsTo ?? at)))
-        throw new CouldNotRun('target', `nothing listens at ${at.host}:${at.port}: start the store`);
-      opened = open();
-      await opened.catch((error: unknown) => {
-        throw new CouldNotRun('target', error instanceof Error ? error.message : String(error));
-      });
+      opened = awake(open, () => isStarted && !isOver);
+      await opened;
       return target.start(dataDir);
     },
     end: async () => {
@@ -86,27 +106,22 @@ function targetOf(store: Store, name: string, url: URL, mistake: string | undefi
         await server.restore();
       } finally {
         for (const left of await namespaces.removeAll()) process.emitWarning(`${store.title}: ${left}`);
-        proxy?.close();
+        proxy.close();
         await server.end();
       }
     },
   };
 }
 
-function addressIn(standby: string | undefined): Address | undefined {
-  const [, host, port] = /^(.+):(\d+)$/.exec(standby ?? '') ?? [];
-  return host === undefined ? undefined : { host, port: Number(port) };
-}
-
 /** A store takes connections before it answers. */
 async function awake<T>(open: () => Promise<T>, mayBeStarting: () => boolean): Promise<T> {
   const until = preciseTime() + WAKING_MS;
-  for (;;) {
+  for (; ; await sleep(LOOK_MS)) {
     try {
       return await open();
     } catch (error) {
-      if (error instanceof MissingLibrary || !mayBeStarting() || preciseTime() >= until) throw error;
-      await sleep(LOOK_MS);
+      if (error instanceof CannotConnect || !mayBeStarting() || preciseTime() >= until)
+        throw new CouldNotRun('target', messageOf(error));
     }
   }
 }

@@ -1,7 +1,12 @@
 /** What all stores have in common. */
+import type { Address, TcpAddress } from '../../../process/targets/tcp-proxy.ts';
 import type { DecisionLog, Setting } from '../decision-log.ts';
+import type { Tls, TlsDefaults } from './tls.ts';
+import type { StoreUrl, UrlDefaults } from './url.ts';
 
 export interface OpenStore extends Pick<DecisionLog, 'write' | 'read'> {
+  /** Of the server, if it is not the store's title. */
+  readonly title?: string;
   /** Of the server. */
   readonly version: string;
   /** After how long it forgets a decision, if it does. */
@@ -14,13 +19,23 @@ export interface OpenStore extends Pick<DecisionLog, 'write' | 'read'> {
   close(): Promise<void>;
 }
 
-export interface Store {
+/** How a client library reaches its server. Every byte goes through the proxy, with or without TLS. */
+export interface Connection extends Pick<StoreUrl, 'user' | 'password' | 'database' | 'params'> {
+  /** Where to connect to. */
+  readonly proxy: TcpAddress;
+  /** Where the proxy leads now. */
+  server(): Address;
+  readonly tls: Tls | null;
+}
+
+export interface Store extends UrlDefaults, TlsDefaults {
   readonly title: string;
-  readonly port: number;
+  /** What its URLs begin with. The first is its name on the command line. */
+  readonly schemes: readonly [string, ...string[]];
   /** Ways of writing or reading that are seen in the field and are wrong: what each does, by name. */
   readonly mistakes: Readonly<Record<string, string>>;
   /** `id`: random, for the name of what it makes. `mistake`: one of them, or undefined for what is right. */
-  open(url: URL, id: string, mistake: string | undefined): Promise<OpenStore>;
+  open(connection: Connection, id: string, mistake: string | undefined): Promise<OpenStore>;
 }
 
 /** What an installation lacks, and how to add it. */
@@ -33,5 +48,29 @@ export async function library<T>(name: string, load: () => Promise<T>): Promise<
   } catch (error) {
     if ((error as { readonly code?: unknown }).code !== 'ERR_MODULE_NOT_FOUND') throw error;
     throw new MissingLibrary(`the client library ${name} is not installed: npm install --save-dev ${name}`);
+  }
+}
+
+/** A setting that was read. It carries the risk and the remedy only if its value is wrong. */
+export const setting = (name: string, value: string, isWrong: boolean, risk: string, remedy: string): Setting =>
+  isWrong ? { name, value, risk, remedy } : { name, value };
+
+/** A setting that the store did not show. */
+export const unread = (name: string, why: string, remedy: string): Setting => ({
+  name,
+  value: 'not known',
+  unread: why.trim().slice(0, 500),
+  remedy,
+});
+
+export const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
+
+/** Closes the client if the store cannot be opened with it. */
+export async function closingOnError<T>(close: () => unknown, open: () => Promise<T>): Promise<T> {
+  try {
+    return await open();
+  } catch (error) {
+    await close();
+    throw error;
   }
 }

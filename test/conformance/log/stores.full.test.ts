@@ -1,19 +1,19 @@
 /** Real servers, right and wrong: what each store in a configuration comes to was worked out before the first run. */
 import { execSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { afterAll, describe, expect, test } from 'vitest';
-import { broken, judged } from './judged.ts';
-import { isRoot, Servers } from './servers.ts';
+import { afterAll, describe, expect, test, vi } from 'vitest';
+import { freePort } from '../../free-port.ts';
+import { broken, examined, FORGETS, judged, judgedIn, wrongAt } from './judged.ts';
+import { isRoot, portOf, Servers } from './servers.ts';
 
 const servers = new Servers();
 afterAll(() => servers.end());
-
-const FORGETS = 'CEF-THM-A1 CEF-THM-A2 CEF-THM-A3 CONTRACT-DURABLE';
 
 describe('PostgreSQL', () => {
   test('as Debian configures it may be called strict', async () => {
     const result = await judged(await servers.postgres());
     expect([result.profile, ...broken(result)]).toEqual(['strict']);
+    expect(judgedIn(result)).toHaveLength(12);
   });
 
   test('refuses the loser of a race without a value if it inserts and reads in one statement', async () => {
@@ -31,6 +31,24 @@ describe('PostgreSQL', () => {
 });
 
 describe('PostgreSQL with an asynchronous standby', () => {
+  test('is not strict for an ordinary role, also while the standby looks for its primary after a crash', async () => {
+    const primary = await servers.running(await servers.postgres());
+    await wrongAt(primary.url);
+    await servers.running(await servers.standbyOf(primary));
+    const url = primary.url.replace('finality:', 'app:');
+    await vi.waitUntil(async () => (await wrongAt(url)).length > 0, { timeout: 60_000 });
+    const kill = `kill -9 -$(head -1 ${primary.data}/postmaster.pid)`;
+    try {
+      const result = await judged({ url, start: primary.start, kill }, [
+        'crash-keeps-decisions',
+        'settings-keep-promises',
+      ]);
+      expect([result.profile, ...broken(result)]).toEqual(['mitigation', 'settings-keep-promises: CONTRACT-DURABLE']);
+    } finally {
+      execSync(kill);
+    }
+  });
+
   test('forgets decisions if the standby is promoted', async () => {
     const { up, end, ...postgres } = await servers.replicatedPostgres();
     try {
@@ -111,12 +129,12 @@ describe.skipIf(!isRoot())(`an etcd node that is cut off from the others${whyNot
 
 describe('MariaDB', () => {
   test('as Debian configures it may be called strict', async () => {
-    const result = await judged(await servers.mariadb());
+    const result = await judged(await servers.mysql('mariadb'));
     expect([result.profile, ...broken(result)]).toEqual(['strict']);
   });
 
   test('refuses the loser without a value if its transaction has read before', async () => {
-    const { url, start } = await servers.mariadb('--innodb-flush-log-at-trx-commit=0');
+    const { url, start } = await servers.mysql('mariadb', ['--innodb-flush-log-at-trx-commit=0']);
     const only = ['many-writers', 'settings-keep-promises'];
     const result = await judged({ url: url.replace('mysql:', 'mysql+snapshot:'), start }, only);
     expect(broken(result)).toEqual(['many-writers: CEF-LOG-03', 'settings-keep-promises: CONTRACT-DURABLE']);
@@ -133,6 +151,22 @@ describe('NATS JetStream', () => {
     const { url, start } = await servers.nats();
     const result = await judged({ url: url.replace('nats:', 'nats+ttl:'), start }, ['decisions-do-not-expire']);
     expect(broken(result)).toEqual(['decisions-do-not-expire: CEF-THM-A1 CEF-THM-A2 CEF-THM-A3 CONTRACT-RETENTION']);
+  });
+});
+
+describe('NATS JetStream in a cluster', () => {
+  test('keeps its bucket on three nodes, and takes a token', async () => {
+    const routes = [await freePort(), await freePort(), await freePort()].map((port) => `nats://127.0.0.1:${port}`);
+    const nodes = await Promise.all(
+      routes.map(async (route, index) => {
+        const cluster = `--name n${index} --cluster_name c --cluster ${route} --routes ${routes.join()}`;
+        return servers.running(await servers.nats('--auth the-token', cluster));
+      }),
+    );
+    const url = `nats://the-token@${nodes.map((node) => `127.0.0.1:${portOf(node)}`).join()}`;
+    await vi.waitUntil(async () => (await examined(url)).replicas === '3', { timeout: 120_000 });
+    expect(broken(await judged({ url }, ['readers-beside-a-writer']))).toEqual([]);
+    await Promise.all(nodes.map(({ stop }) => stop()));
   });
 });
 
