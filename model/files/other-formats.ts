@@ -64,7 +64,7 @@ const FORMATS: readonly Format[] = [
   ['a SARIF report', [/sarif/i, key('runs')], 'Give the record of the run, from .finality/runs or --events.'],
   [
     'a log with a prefix before the JSON of each line',
-    [/^(?![\s{"#/]|\[\s*[{\]\n\r])[^\n{]{1,300}\{ ?"[^\n]*\}\s*$/m, /^(?!\s*(?:\[\s*)?\{)/],
+    [/(?:^|\n)(?![\s{"#/-]|[a-z_]+: |\[\s*[{\]\n\r])[^\n{]{1,300}\{ ?"[^\n]*\}\r?(?:\n|$)/, /^(?!\s*(?:\[\s*)?\{)/],
     `Remove the prefix, for example with sed -n 's/^[^{]*{/{/p', and give the result.`,
   ],
   [
@@ -96,7 +96,9 @@ export interface Expected {
 
 const OUR_FORMAT = /^(?:\s*(?:\[\s*)?\{[^{}]*?"|(?:[^{]*\n)?)format"?: *["']?composite-finality\/([a-z-]+)/;
 
-const textOfHead = (head: Uint8Array): string => new TextDecoder().decode(head.subarray(0, HEAD_BYTES));
+/** Without a code fence or comments at its beginning. */
+const textOfHead = (head: Uint8Array): string =>
+  new TextDecoder().decode(head.subarray(0, HEAD_BYTES)).replace(/^(?:(?:```|\/\/|#)[^\n]*\n|\r?\n)+/, '');
 
 /** The end of the `format` with which a file of ours begins, also if it is damaged further on. */
 export const declaredKind = (head: Uint8Array): string | undefined => OUR_FORMAT.exec(textOfHead(head))?.[1];

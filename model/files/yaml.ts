@@ -21,6 +21,7 @@ export function parseYaml(text: string): Parsed<YamlDocument> {
     const { contents, errors, warnings } = yaml.parseDocument(text, options);
     const [error] = [...errors, ...warnings];
     if (error !== undefined) {
+      if (error.code === 'RESOURCE_EXHAUSTION') throw new RangeError(error.message);
       const { line, col } = lineCounter.linePos(error.pos[0]);
       const what = error.code === 'MULTIPLE_DOCS' ? 'a second document begins' : error.message.slice(0, 200);
       return refused('', `line ${line}, column ${col}: ${what}.`, 'Correct the YAML at this place.');

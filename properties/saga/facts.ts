@@ -272,6 +272,15 @@ function factsAfter(before: Facts, observation: Observation): Facts {
   }
 }
 
+/** All properties are shown the same line after the same facts, so they share the result, and with it the memory. */
+let latest: { readonly before: Facts; readonly observation: Observation; readonly after: Facts } | undefined;
+
+function sharedFactsAfter(before: Facts, observation: Observation): Facts {
+  if (latest?.before !== before || latest.observation !== observation)
+    latest = { before, observation, after: factsAfter(before, observation) };
+  return latest.after;
+}
+
 export interface Judged {
   readonly exercised?: boolean;
   readonly violated?: boolean;
@@ -320,7 +329,7 @@ export function sagaProperty(
       child: null,
       ...(doubt && { doubt }),
       step(before, child, observation) {
-        const whole = factsAfter(before, observation);
+        const whole = sharedFactsAfter(before, observation);
         return { whole, child, ...judge(before, observation, whole) };
       },
     }),
