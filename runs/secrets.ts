@@ -14,9 +14,10 @@ const ARGUMENTS = '[^\\n|;&]{0,500}?\\s';
 
 /** Each keeps its first group and hides what follows. */
 const PATTERNS: readonly RegExp[] = [
-  /** `https://user:password@host`. A user alone is no secret, unless it is as long as a token. */
+  /** `https://user:password@host`. A user alone is no secret, unless it is as long as a token, or is NATS's token. */
   /([a-z][a-z\d+.-]{0,31}:\/\/)[^\s/?#"':]*:[^\s/?#"]+(?=@)/gi,
-  /((?:https?|nats|tls):\/\/)[^\s/?#@"':]{16,}:?(?=@)/gi,
+  /(https?:\/\/)[^\s/?#@"':]{16,}:?(?=@)/gi,
+  /((?:nats|tls):\/\/)[^\s/?#@"':]+:?(?=@)/gi,
   /(\bauthorization["']?\s*[:=]\s*["']?(?:(?:basic|bearer|digest|token)\s+)?)[^\s"',;]+/gi,
   /(\b(?:bearer|basic)\s+)[\w.~+/=-]{8,}/gi,
   /** In the query of a URL also short names. */
@@ -124,8 +125,11 @@ function loginsIn(text: string): readonly Login[] {
     const login = word.slice(0, Math.max(0, word.lastIndexOf('@')));
     const scheme = /^(?:[^/]*:\/\/+|[\w+.=-]*(?::[a-z]+)?(?::\/|\/\/))/.exec(login)?.[0] ?? '';
     const [, user = '', password = ''] = /^([^:]*):(.+)$/s.exec(login.slice(scheme.length)) ?? [];
-    /** `http://host:8080/@name` has a port and a path. */
-    return password === '' || /^\d{2,5}[/?]/.test(password) ? [] : [{ user, password }];
+    /** `http://host:8080/@name` has a port and a path. A store's URL has an `@` after its port only in a parameter. */
+    const isPort = /^(?:postgres|mysql|mariadb|redis|valkey|etcd|nats)/.test(scheme)
+      ? /^\d{2,5}[/?].*=/
+      : /^\d{2,5}[/?]/;
+    return password === '' || isPort.test(password) ? [] : [{ user, password }];
   });
 }
 

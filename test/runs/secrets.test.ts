@@ -83,6 +83,8 @@ test('hides a header value in every encoding', () => {
 test.each([
   ['postgresql://app:apppass1@db/x', 'apppass1'],
   ['rediss://:pw@db', 'pw'],
+  ['nats://t0ken@db', 't0ken'],
+  ['postgresql://app:12/pass@db/x', '12/pass'],
   ['postgres:postgres://app:a/b#c?d@db/x', 'a/b#c?d'],
   ['postgres:postgres://app:two@ats@db/x', 'two@ats'],
   ['postgres:postgres://app:with space@db/x', 'with space'],
@@ -109,6 +111,7 @@ test('hides a login that a target quotes as Basic authentication sends it, and o
 
 test.each([
   'postgres:postgres://postgres@127.0.0.1:5432/postgres',
+  'postgresql://db:5432/x?user=app@corp',
   'http://alice@127.0.0.1:8080/rpc',
   'http://127.0.0.1:8080/@agent',
   'stdio:npx @scope/sink@1 --port 1',
