@@ -1,6 +1,5 @@
 /** A change of a format or a contract needs a new version of the package: add a row, and never edit a released one. */
 import { describe, expect, test } from 'vitest';
-import { PROTOCOL_VERSION } from '../../conformance/contract/contract.ts';
 import { readDefinition } from '../../model/composite/draft-definition.ts';
 import { OPTIONAL_VERSION } from '../../model/format-version.ts';
 import { TRACE_VERSION } from '../../model/observation.ts';
@@ -16,19 +15,22 @@ import { PROTOCOL } from '../../sims/systems/protocol/system.ts';
 import { SAGA } from '../../sims/systems/saga/system.ts';
 import { sources } from '../sources.ts';
 
-/** Formats that are not named have version 1. */
+/** Formats that are not named have version 1, and contracts 0.1. */
 const VERSIONS: Readonly<Record<string, Readonly<Record<string, number | string>>>> = {
-  '0.1.0': { events: 4, 'task-failure': 2, contract: '0.1' },
-  '0.2.0': { events: 4, 'task-failure': 2, contract: '0.1' },
+  '0.1.0': { events: 4, 'task-failure': 2 },
+  '0.2.0': { events: 4, 'task-failure': 2, 'contract of sink': '0.2' },
 };
 
 /** Formats whose version stands beside their name in a source file. */
 const WRITTEN = /'composite-finality\/([\w-]+)'\)?,\s*version: (?:z\.literal\()?(\d+)/g;
 
+const CONTRACT = /role: '(\w+)',\s*versions: \[[^\]]*'([\d.]+)'\]/g;
+
 function versionsInCode(): Readonly<Record<string, unknown>> {
-  const written = sources()
-    .filter(({ path }) => !path.startsWith('test/'))
-    .flatMap(({ text }) => [...text.matchAll(WRITTEN)].map(([, name, version]) => [name, Number(version)] as const));
+  const product = sources().filter(({ path }) => !path.startsWith('test/'));
+  const found = (pattern: RegExp) => product.flatMap(({ text }) => [...text.matchAll(pattern)]);
+  const written = found(WRITTEN).map(([, name, version]) => [name, Number(version)] as const);
+  const contracts = found(CONTRACT).map(([, role, version]) => [`contract of ${role}`, version] as const);
   const all = Object.entries({
     ...Object.fromEntries(written),
     events: EVENTS_VERSION,
@@ -36,11 +38,12 @@ function versionsInCode(): Readonly<Record<string, unknown>> {
     policy: policySchema.shape.version.value,
     baseline: baselineSchema.shape.version.value,
     optional: OPTIONAL_VERSION,
-    contract: PROTOCOL_VERSION,
+    ...Object.fromEntries(contracts),
   });
   const failures = [COMPOSITE, DELEGATION, PROTOCOL, SAGA].map(({ failureFile }) => failureFile.format.split('/')[1]);
   expect(all.map(([name]) => name)).toEqual(expect.arrayContaining([...failures, 'composite', 'task', 'workflow']));
-  return Object.fromEntries(all.filter(([, version]) => version !== 1));
+  expect(contracts.length).toBeGreaterThanOrEqual(4);
+  return Object.fromEntries(all.filter(([, version]) => version !== 1 && version !== '0.1'));
 }
 
 test('the version of the package is the highest one, and stands for the versions of its formats and contracts', () => {
