@@ -36,6 +36,8 @@ export function ignoredOptions(
 ): readonly InputProblem[] {
   return (Object.keys(FLAGS) as Option[]).flatMap((option) => {
     const kinds = options[option];
+    if (option === 'kill' && kinds === BY_URL && given.kill !== undefined && given.start === undefined)
+      return [{ pointer: FLAGS.kill, reason: 'the target could not be started again', remedy: 'give --start-cmd too' }];
     const isGiven = [given[option] ?? []].flat().length > 0;
     if (!isGiven || kinds?.names.test(target) === true) return [];
     const reason = kinds === undefined ? `the role ${name} has no use for it` : `it is only for ${kinds.called}`;

@@ -28,3 +28,8 @@ test('the refusal names the flag and the role, and is a usage error', async () =
     problems: [{ pointer: '--probe', reason: 'the role saga has no use for it' }],
   });
 });
+
+test('a command that kills a target is of use only with one that starts it', () => {
+  expect(ignoredOptions(roleFrom('sink'), URL, { kill: 'down' })).toMatchObject([{ pointer: '--kill-cmd' }]);
+  expect(ignoredOptions(roleFrom('sink'), URL, { kill: 'down', start: 'up' })).toEqual([]);
+});
