@@ -12,7 +12,6 @@ export const capabilitiesSchema = object({
   virtualClock: z.boolean().optional().describe('It answers clock.advance, and has no other clock.'),
   earlierA2a: z.boolean().optional().describe('It also works with agents that speak only A2A 0.3.'),
 });
-export type Capabilities = z.infer<typeof capabilitiesSchema>;
 export const KNOWN_CAPABILITIES = Object.keys(capabilitiesSchema.shape);
 
 export const OBLIGATIONS = ['none', 'open', 'escalated', 'discharged', 'written_off'] as const;

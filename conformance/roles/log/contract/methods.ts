@@ -22,7 +22,6 @@ export const logCapabilitiesSchema = object({
   /** It forgets a decision after so long. */
   keepsMs: z.int().min(1).optional(),
 });
-export type LogCapabilities = z.infer<typeof logCapabilitiesSchema>;
 
 /** What the harness asks a decision log. */
 export const LOG_METHODS = {

@@ -22,7 +22,6 @@ export const capabilitiesSchema = object({
   journal: z.boolean().optional().describe('It answers saga.journal.'),
   decisions: z.boolean().optional().describe('It answers saga.decide.'),
 });
-export type Capabilities = z.infer<typeof capabilitiesSchema>;
 export const KNOWN_CAPABILITIES = Object.keys(capabilitiesSchema.shape);
 
 const entrySchema = object({
