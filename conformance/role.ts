@@ -108,6 +108,8 @@ export interface SummaryQuestion {
   /** Ids of the cases that passed or failed. */
   readonly judged: readonly string[];
   readonly failed: readonly string[];
+  /** Ids of the cases that apply and have no verdict. */
+  readonly open: readonly string[];
   readonly isDriven: boolean;
   readonly probe: string | undefined;
 }

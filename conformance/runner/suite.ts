@@ -125,6 +125,7 @@ function resultOf(target: string, progress: Progress): ConformanceResult {
       .filter(({ verdict }) => verdict.verdict === 'passed' || verdict.verdict === 'failed')
       .map(({ id }) => id),
     failed: cases.filter(({ verdict }) => verdict.verdict === 'failed').map(({ id }) => id),
+    open: cases.filter(({ verdict }) => verdict.verdict === 'could not run').map(({ id }) => id),
     isDriven: notes.isDriven,
     probe: question.probe,
   });

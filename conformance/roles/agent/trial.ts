@@ -159,7 +159,8 @@ export class AgentTrial extends Trial {
   private async order(words: string, stream: boolean): Promise<SeenTask> {
     const { address } = this.card;
     const contextId = this.name;
-    const reply = this.client.order(address, words, contextId, `${contextId}-order-${this.tasks.length + 1}`, stream);
+    const messageId = `${contextId}-order-${this.tasks.length + 1}`;
+    const reply = this.client.order(address, words, contextId, messageId, stream);
     let heard: Reply | undefined;
     void reply.then((each) => {
       heard = each;
@@ -170,6 +171,9 @@ export class AgentTrial extends Trial {
       if (found !== undefined) return found;
       await Promise.race([reply, sleep(BEGIN_MS)]);
     }
+    /** Section 3.4.1 of A2A lets an agent refuse a context that it has not made. */
+    if (heard.kind === 'error')
+      heard = await this.client.order(address, words, undefined, `${messageId}-again`, stream);
     if (heard.kind === 'task') return heard.task;
     if (heard.kind === 'message')
       throw new NotReached(`it answers the order with a message and no task: "${heard.text}"; give another --order`);

@@ -42,15 +42,17 @@ export const LOG = defineRole({
     await each.run(new LogScene(trial));
   },
   doctor: logDoctor,
-  summary(_, { judged, failed }) {
+  summary(_, { judged, failed, open }) {
     const areJudged = (ids: readonly string[]) => ids.every((id) => judged.includes(id));
     return {
-      profile: failed.length > 0 ? 'mitigation' : areJudged(NEEDED) ? 'strict' : null,
+      profile: failed.length > 0 ? 'mitigation' : areJudged(NEEDED) && open.length === 0 ? 'strict' : null,
       limitations: [
         ...(areJudged(KILLING)
           ? []
           : ['durability: the log was not killed and started again, so nothing calls it strict']),
-        'a power failure: what it leaves was read from the settings of the store, if it has any',
+        open.includes('settings-keep-promises')
+          ? 'a power failure: the settings of the store could not be read, so nothing calls it strict'
+          : 'a power failure: what it leaves was read from the settings of the store, if it has any',
       ],
     };
   },

@@ -25,6 +25,8 @@ export interface Ways {
   readonly slowMs?: number;
   readonly reversesNothing?: true;
   readonly hasExtension?: false;
+  /** It refuses an order with a `contextId` that it has not made itself. */
+  readonly refusesContexts?: true;
 }
 
 const ORGANIZATION = 'https://small.example';
@@ -118,6 +120,7 @@ export class SmallAgent {
       case 'SendMessage': {
         if (data !== undefined)
           return isActive ? { result: { message: await this.compensation(data) } } : failed(-32008);
+        if (this.ways.refusesContexts && message?.contextId !== undefined) return failed(-32602);
         const begun = this.begin(String(message?.contextId));
         if (this.ways.blocks && method === 'SendMessage') await begun.done;
         return { result: { task: shown(begun) } };

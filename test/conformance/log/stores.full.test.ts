@@ -70,6 +70,12 @@ describe('Redis', () => {
     expect([result.profile, ...broken(result)]).toEqual(['strict']);
   });
 
+  test('is not strict if a failover that was asked for did not happen', async () => {
+    const redis = await servers.redis('--appendonly yes', '--appendfsync always');
+    const result = await judged({ ...redis, standby: `127.0.0.1:${portOf(redis)}`, failover: 'false' });
+    expect([result.profile, ...broken(result)]).toEqual([null, expect.stringContaining('--failover-cmd exited')]);
+  });
+
   test('as Debian configures it forgets decisions in a crash, and a second writer wins', async () => {
     const result = await judged(await servers.redis(), ['crash-keeps-decisions', 'settings-keep-promises']);
     expect([result.profile, ...broken(result)]).toEqual([

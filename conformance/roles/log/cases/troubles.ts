@@ -2,7 +2,7 @@
 
 import { ERROR_CODES } from '../../../contract/errors.ts';
 import { preciseTime, sleep } from '../../../process/clock.ts';
-import { NotJudged, NotReached } from '../../../process/could-not-run.ts';
+import { NotApplicable, NotJudged } from '../../../process/could-not-run.ts';
 import type { Network } from '../../../process/targets/target.ts';
 import type { Breach } from '../judge-history.ts';
 import type { LogTrial } from '../trial.ts';
@@ -193,7 +193,7 @@ export const TROUBLE_CASES: readonly LogCase[] = [
       if (heard?.kind === 'error' && heard.code !== ERROR_CODES.methodNotFound)
         throw new NotJudged(`its settings could not be read: ${heard.message}`);
       const settings = heard?.kind === 'answered' ? heard.result.settings : [];
-      if (settings.length === 0) throw new NotReached('it shows no settings');
+      if (settings.length === 0) throw new NotApplicable('it shows no settings');
       for (const { name, value, risk, remedy } of settings.filter(({ unread }) => unread === undefined))
         scene.check(
           'CONTRACT-DURABLE',

@@ -61,9 +61,13 @@ export const LOG_METHODS = {
     params: nothing,
     result: object({
       settings: z
-        .array(object({ name: text, value: text, risk: text.optional(), remedy: text.optional() }))
+        .array(
+          object({ name: text, value: text, risk: text.optional(), unread: text.optional(), remedy: text.optional() }),
+        )
         .max(1_000)
-        .describe('settings that durability depends on; risk: what goes wrong with this value'),
+        .describe(
+          'settings that durability depends on; risk: what goes wrong with this value; unread: why it is not known',
+        ),
     }),
   },
   shutdown: { params: nothing, result: nothing },
