@@ -6,7 +6,9 @@ import { ROLES } from '../../conformance/roles/index.ts';
 import { example, folder } from './folder.ts';
 
 const strict = example('strict');
-const journal = fileURLToPath(new URL('../../examples/journals/crashed-refund.trace.ndjson', import.meta.url));
+const inExamples = (path: string) => fileURLToPath(new URL(`../../examples/${path}`, import.meta.url));
+const journal = inExamples('journals/crashed-refund.trace.ndjson');
+const protocol = inExamples('protocols/two-phase-commit.ts');
 const { finality, remove } = folder();
 afterAll(remove);
 
@@ -21,8 +23,8 @@ const RUNS: readonly (readonly [command: string, code: number, says: RegExp])[] 
   ['test agent builtin:reference --case card', 0, /held/],
   ['schema trace', 0, /"\$schema"/],
   ['lint STRICT --events lint.ndjson', 0, /no finding|held|accepted/i],
-  ['sim STRICT --runs 20 --workers 1', 2, /inconclusive/],
-  ['verify --children 1 --allow none --no-closure --most-states 10', 2, /more than 10 states/],
+  ['sim PROTOCOL --runs 1 --workers 1', 2, /inconclusive/],
+  ['verify PROTOCOL --children 2', 0, /held/],
   ['draft init my-draft.ts', 0, /my-draft\.ts/],
   ['compare reference refrence', 64, /refrence/],
   ['mutate --only M-02 --workers 1', 0, /M-02/],
@@ -47,7 +49,7 @@ test('every command and every role is among them', () => {
 });
 
 test.each(RUNS)('finality %s exits %i', (command, wanted, says) => {
-  const files: Readonly<Record<string, string>> = { STRICT: strict, JOURNAL: journal };
+  const files: Readonly<Record<string, string>> = { STRICT: strict, JOURNAL: journal, PROTOCOL: protocol };
   const { code, out, err } = finality(command.split(' ').map((word) => files[word] ?? word));
   expect([code, `${out}${err}`]).toEqual([wanted, expect.stringMatching(says)]);
 });
