@@ -38,8 +38,7 @@ async function program(asked: string | undefined): Promise<Command> {
     .showHelpAfterError('(add --help for usage and examples)')
     .addHelpText(
       'after',
-      `
-Exit codes: 0 pass; 1 violated; 2 inconclusive; 3 target unusable; 64 usage;
+      `Exit codes: 0 pass; 1 violated; 2 inconclusive; 3 target unusable; 64 usage;
 65 bad input or output; 70 internal error; 130 interrupted. More: COMMAND --help`,
     );
   for (const [name, { task, description, load }] of Object.entries(COMMANDS)) {

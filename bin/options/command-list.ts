@@ -34,6 +34,11 @@ export const COMMANDS: Readonly<Record<string, Listed>> = {
     description: 'say which clauses your implementation breaks, and how',
     load: async () => (await import('../commands/test.ts')).testCommand(),
   },
+  learn: {
+    task: TEST,
+    description: 'draft the file with which a program is tested as it is',
+    load: async () => (await import('../commands/learn.ts')).learnCommand(),
+  },
   schema: {
     task: TEST,
     description: 'print the JSON Schema of a contract or file format',

@@ -103,7 +103,12 @@ export async function testEffects(file: string | URL, options: EffectsOptions = 
     const interrupted = options.signal?.aborted === true;
     if (interrupted) notice('interrupted: what is printed covers only the schedules that were done');
     const { schedules } = found;
-    return { ...finishTest(run, { result: conceal(found.result), schedules }, options, interrupted), schedules };
+    /** A replay must be told again that the upstream is a sandbox. */
+    const again = remoteIn(spec) === undefined ? {} : { options: '--yes-sandbox' };
+    return {
+      ...finishTest(run, { result: conceal({ ...again, ...found.result }), schedules }, options, interrupted),
+      schedules,
+    };
   } finally {
     release();
     run.close();
@@ -169,12 +174,19 @@ function buildOf(path: string, spec: EffectsSpec, sources: readonly string[]) {
   return { files, build: found[0]?.isKnown === true || sources.length > 0 ? 'files' : 'unknown' } as const;
 }
 
+interface Reach extends Pick<EffectsSpec, 'serve' | 'mcp'> {
+  readonly services: readonly Pick<EffectsSpec['services'][number], 'name' | 'upstream'>[];
+}
+
+const LOOPBACK = /^https?:\/\/(127\.0\.0\.1|localhost|\[::1\])(:\d+)?(\/|$)/;
+
+const remoteIn = ({ services }: Reach) =>
+  services.find(({ upstream }) => upstream !== undefined && !LOOPBACK.test(upstream));
+
 /** Whether the program is contained. Wherever something real could be reached, the user must say that it is a sandbox. */
-export function containment({ contain, yesSandbox }: Containment, spec?: EffectsSpec): boolean {
-  const running = (spec?.serve ?? spec?.mcp)?.url;
-  const remote = spec?.services.find(
-    ({ upstream }) => upstream !== undefined && !/^https?:\/\/(127\.0\.0\.1|localhost|\[::1\])([:/]|$)/.test(upstream),
-  );
+export function containment({ contain, yesSandbox }: Containment, spec: Reach): boolean {
+  const running = (spec.serve ?? spec.mcp)?.url;
+  const remote = remoteIn(spec);
   const why =
     running === undefined
       ? contain === false

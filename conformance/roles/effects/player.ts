@@ -10,7 +10,7 @@ import { Site } from './sandbox/site.ts';
 import { playCaller } from './subjects/caller.ts';
 import type { Run } from './subjects/run.ts';
 import { playServer } from './subjects/server.ts';
-import { Halted, type Judged, Stage } from './subjects/stage.ts';
+import { Halted, type Judged, Stage, type Watcher } from './subjects/stage.ts';
 
 export interface PlayerOptions {
   readonly spec: Spec;
@@ -18,6 +18,7 @@ export interface PlayerOptions {
   readonly here: string;
   readonly isContained: boolean;
   readonly signal?: AbortSignal | undefined;
+  readonly watcher?: Watcher;
 }
 
 const NOTHING: Judged = { harms: [], warnings: [], ending: '' };
@@ -38,11 +39,11 @@ export class EffectsPlayer {
 
   /** Undefined if the search was ended first. */
   readonly play = async (schedule: FaultSchedule, root: Run | undefined): Promise<Run | undefined> => {
-    const { spec, here, signal } = this.options;
+    const { spec, here, signal, watcher } = this.options;
     const isEnded = () => signal?.aborted === true;
     if (isEnded()) return undefined;
     const site = this.free.pop() ?? (await this.site());
-    const stage = new Stage({ spec, site, here, schedule, root });
+    const stage = new Stage({ spec, site, here, schedule, root, watcher });
     this.stages.add(stage);
     try {
       if (isEnded()) return undefined;

@@ -4,6 +4,7 @@
  */
 import { EFFECTS_FILE } from './file/read.ts';
 import { effectsJsonSchema } from './file/schema.ts';
+import { learn } from './learn/learn.ts';
 import { effectsPlanSchema, ROLE, SUITE, savedFailureSchema } from './plan.ts';
 import { whyNotContained } from './sandbox/network.ts';
 import { scopeOf } from './scope.ts';
@@ -27,4 +28,5 @@ export const EFFECTS = {
   whyNotContained,
   search: searchEffects,
   merged: mergedEffects,
+  learn,
 } as const;

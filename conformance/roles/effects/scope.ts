@@ -50,6 +50,7 @@ function limitationsOf(spec: Spec, isContained: boolean): string[] {
   const isRunning = (spec.serve ?? spec.mcp)?.url !== undefined;
   const lines: readonly (readonly [boolean, string])[] = [
     [!isContained, 'what else the program reached: it was not contained'],
+    [(spec.guessed ?? []).length > 0, 'whether the lines of the file under "guessed" are true'],
     [left.length > 0, `the faults that the file leaves out: ${left.join(', ')}`],
     [isRunning, 'kills: the server was running already'],
     [mocked.length > 0, `whether the real ${mocked.join(', ')} ${mocked.length === 1 ? 'is' : 'are'} like the mock`],

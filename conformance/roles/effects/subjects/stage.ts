@@ -10,7 +10,7 @@ import type { Spec } from '../file/spec.ts';
 import { filledText, type Values } from '../file/values.ts';
 import { sameOf } from '../provider/ledger.ts';
 import { type Host, Provider } from '../provider/provider.ts';
-import type { Call } from '../provider/request.ts';
+import type { Call, RawRequest } from '../provider/request.ts';
 import { environmentOf, shellWord, urlOf } from '../sandbox/environment.ts';
 import { type Exit, killFound, Program } from '../sandbox/program.ts';
 import type { Site } from '../sandbox/site.ts';
@@ -27,6 +27,13 @@ export interface StageOptions {
   readonly schedule: FaultSchedule;
   /** The run without faults; undefined if this is it. */
   readonly root: Run | undefined;
+  readonly watcher: Watcher | undefined;
+}
+
+/** Told of all that the program tries, also of what is refused. */
+export interface Watcher {
+  request(service: string, raw: RawRequest, order: string): void;
+  unknownHost(name: string): void;
 }
 
 /** What a subject has found out. */
@@ -72,7 +79,7 @@ export class Stage implements Host {
   private readonly halted: Promise<never>;
   private timer: NodeJS.Timeout | undefined;
 
-  constructor({ spec, site, here, schedule, root }: StageOptions) {
+  constructor({ spec, site, here, schedule, root, watcher }: StageOptions) {
     this.spec = spec;
     this.site = site;
     this.here = here;
@@ -84,14 +91,15 @@ export class Stage implements Host {
     this.halted = new Promise((_, reject) => this.signal.addEventListener('abort', () => reject(new Halted())));
     this.halted.catch(() => {});
     site.visitor = {
-      request: (service, raw, response) => this.provider.receive(service, raw, response),
-      unknownHost: (name) =>
-        this.refuse(
-          new CouldNotRun(
-            'adapter',
-            `the program tried to reach ${name}, which the file does not name: add a service with this "host"`,
-          ),
-        ),
+      request: (service, raw, response) => {
+        watcher?.request(service, raw, this.order);
+        this.provider.receive(service, raw, response);
+      },
+      unknownHost: (name) => {
+        watcher?.unknownHost(name);
+        const why = `the program tried to reach ${name}, which the file does not name: add a service with this "host"`;
+        this.refuse(new CouldNotRun('adapter', why));
+      },
       refused: (why) => this.refuse(new CouldNotRun('target', why)),
     };
   }
