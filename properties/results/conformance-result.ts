@@ -42,6 +42,9 @@ export const caseResultSchema = z.object({
       reproduced: z
         .tuple([z.int(), z.int()])
         .describe('How many plays of that schedule failed, and how many there were.'),
+      others: z
+        .array(z.object({ cause: z.string(), fix: z.string(), faults: z.string() }))
+        .describe('Causes of the same harm that need another fix, each with its first schedule.'),
     })
     .optional()
     .describe('Of a case that a search over faults has failed.'),

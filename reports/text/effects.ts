@@ -58,7 +58,7 @@ export function effectsText(result: ConformanceResult, search: SearchResult, pai
 function failureLines(cases: readonly CaseResult[], result: ConformanceResult, paint: Paint): readonly string[] {
   const [first] = cases;
   if (first?.finding === undefined) return [];
-  const { id, cause, faults, schedules, reproduced } = first.finding;
+  const { id, cause, faults, schedules, reproduced, others: causes } = first.finding;
   const [failed, played] = reproduced;
   const width = String(first.schedule.length).length + 2;
   const steps = first.schedule.flatMap(({ text, isWrong }, index) =>
@@ -79,6 +79,7 @@ function failureLines(cases: readonly CaseResult[], result: ConformanceResult, p
       ...labelled('Faults', LABEL, wrapped(`${faults}${flaky}${others}`)),
       ...labelled('Cause', LABEL, wrapped(cause)),
       ...labelled('Fix', LABEL, wrapped(first.hint)),
+      ...labelled('Also', LABEL, paragraphs(causes.map((each) => `${each.faults}: ${each.cause}. Fix: ${each.fix}`))),
       ...labelled('Replay', LABEL, [paint.cyan(oneLine(replayCommand(id, result)))]),
     ]),
   ];

@@ -59,7 +59,7 @@ export function resultOf(plan: EffectsPlan, { levels, failures }: TreeResult<Run
     .toSorted((a, b) => RULES.indexOf(ruleIn(a)) - RULES.indexOf(ruleIn(b)))
     .map((label) => {
       const failure = failures.find((each) => each.label === label);
-      if (failure !== undefined) return failedCase(failure, plan);
+      if (failure !== undefined) return failedCase(failure, plan, nodes);
       const verdict = gap ?? exercised(label, plan, nodes);
       return plain(label, statementOf(ruleIn(label)), verdict, verdict === PASSED ? [ruleIn(label)] : []);
     });
@@ -175,17 +175,32 @@ function idOf({ schedule, run }: Node<Run>, { target }: EffectsPlan): string {
   return `${ruleIn(run.broken[0] ?? ROLE)}-${digest.slice(0, 10)}`;
 }
 
-function failedCase(failure: TreeFailure<Run>, plan: EffectsPlan): CaseResult {
+function failedCase(failure: TreeFailure<Run>, plan: EffectsPlan, nodes: readonly Node<Run>[]): CaseResult {
   const { label, run, schedule, count, reproduced } = failure;
   const { harm = '', cause = '', fix = '', effect = null } = run.harms.find((each) => labelOf(each) === label) ?? {};
   const rule = ruleIn(label);
+  const others = nodes
+    .flatMap((node) =>
+      node.run.harms
+        .filter((each) => labelOf(each) === label)
+        .map((each) => ({ cause: each.cause, fix: each.fix, faults: scheduleText(node.schedule) })),
+    )
+    .filter((each, index, all) => each.fix !== fix && all.findIndex((other) => other.fix === each.fix) === index);
   return {
     ...plain(label, statementOf(rule), { verdict: 'failed' }),
     failed: [{ clause: rule, saw: `${harm}: ${cause}` }],
     schedule: scheduleOf(run.story, effect),
     hint: fix,
     timeline: timelineOf(run.story, effect),
-    finding: { id: idOf(failure, plan), harm, cause, faults: scheduleText(schedule), schedules: count, reproduced },
+    finding: {
+      id: idOf(failure, plan),
+      harm,
+      cause,
+      faults: scheduleText(schedule),
+      schedules: count,
+      reproduced,
+      others,
+    },
   };
 }
 

@@ -72,9 +72,12 @@ if (IS_FULL) {
   });
 
   it('a service behind express-idempotency charges twice', async () => {
-    const { result } = await example('pay', {}, only('overlap', 'repeat', 'reply-lost'));
+    const { result } = await example('pay', {}, only('overlap', 'repeat', 'restart', 'reply-lost'));
     expect(failedIn(result)).toEqual(['SAGA-DOUBLE.charge']);
-    expect(findingOf(result, 'SAGA-DOUBLE.charge')?.faults).toBe('reply-lost at pay.do/charge.do#1');
+    expect(findingOf(result, 'SAGA-DOUBLE.charge')).toMatchObject({
+      faults: 'restart at pay.do/do#1',
+      others: [{ faults: 'reply-lost at pay.do/charge.do#1' }],
+    });
   });
 
   describe.each([

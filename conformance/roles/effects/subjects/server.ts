@@ -118,7 +118,7 @@ class ServerRun {
       if (fault !== undefined) {
         flow.fault = fault;
         flow.isReckless ||= fault === 'repeat' && !session.mayRepeat(order, verb);
-        stage.note('other', `begins a fault: ${CLIENT_FAULTS[fault]}`, CLIENT);
+        stage.note('other', `injects ${fault}: ${CLIENT_FAULTS[fault]}`, CLIENT);
         await CLIENT_ACTS[fault](step);
       }
       const isDecided =
@@ -169,6 +169,7 @@ class ServerRun {
     const struck = stage.schedule[0]?.at;
     for (const flow of this.flows) {
       const seen: Event[] = [];
+      const before = harms.length;
       for (const order of flow.orders) {
         let listed = await session.look(order);
         if (this.verdict(flow, order, listed).harms.some(({ rule }) => /ACK|LEAK|SUCCESS/.test(rule))) {
@@ -185,13 +186,12 @@ class ServerRun {
         else harms.push(...verdict.harms);
         if (listed !== undefined)
           seen.push({ type: 'note', kind: 'other', party: 'program', text: `lists ${listed.text}` });
-        else seen.push({ type: 'note', kind: 'other', party: CLIENT, text: `is done with ${order.name}` });
       }
       const events = stage.events.slice(flow.from, flow.to);
       const isStruck =
         struck !== undefined &&
         (flow.fault !== null || events.some((event) => event.type === 'call' && event.fault !== null));
-      if (isStruck || (seen.length > 0 && harms.length > 0 && shown.length < 12)) shown.push(...events, ...seen);
+      if (isStruck || (harms.length > before && shown.length < 12)) shown.push(...events, ...seen);
     }
     shown.push(...stage.events.slice(this.flows.at(-1)?.to));
     const overlaps = this.flows.map(({ fault }) => (fault === 'overlap' || fault === 'race' ? fault : ''));
