@@ -1,13 +1,17 @@
 /** The package of third-party programs in `examples/effects`, installed from its lock file when a test first needs it. */
 import { execFileSync } from 'node:child_process';
-import { existsSync, statSync } from 'node:fs';
+import { copyFileSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 export const EXAMPLES = fileURLToPath(new URL('../../../examples/effects', import.meta.url));
 
 export function installExamples(): void {
-  const [lock, installed] = [join(EXAMPLES, 'package-lock.json'), join(EXAMPLES, 'node_modules', '.package-lock.json')];
-  if (existsSync(installed) && statSync(installed).mtimeMs >= statSync(lock).mtimeMs) return;
+  const [lock, installed] = [
+    join(EXAMPLES, 'package-lock.json'),
+    join(EXAMPLES, 'node_modules', '.installed-from.json'),
+  ];
+  if (existsSync(installed) && readFileSync(installed).equals(readFileSync(lock))) return;
   execFileSync('npm', ['ci', '--no-audit', '--no-fund'], { cwd: EXAMPLES, stdio: 'pipe' });
+  copyFileSync(lock, installed);
 }
