@@ -15,6 +15,7 @@ const { name } = tools.find((tool) => tool.name.includes('refund'));
 
 for (let attempt = 0; attempt < 3; attempt++) {
   const result = await client.callTool({ name, arguments: { order, ...(KEYED && { key: order }) } }).catch(() => {});
-  if (result !== undefined) process.exit(result.isError ? 1 : 0);
+  if (result !== undefined && !result.isError) process.exit(0);
+  if (result?.content[0].text.includes('declined')) process.exit(1);
 }
 process.exit(75);

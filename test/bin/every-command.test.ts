@@ -21,6 +21,8 @@ const RUNS: readonly (readonly [command: string, code: number, says: RegExp])[] 
   ['test saga builtin:reference --case reply-lost', 0, /held/],
   ['test delegator builtin:reference --case canceled', 0, /held/],
   ['test agent builtin:reference --case card', 0, /held/],
+  ['test effects nowhere.effects.json', 65, /no such file/],
+  ['learn', 64, /command/i],
   ['schema trace', 0, /"\$schema"/],
   ['lint STRICT --events lint.ndjson', 0, /no finding|held|accepted/i],
   ['sim PROTOCOL --runs 1 --workers 1', 2, /inconclusive/],

@@ -21,9 +21,9 @@ export function toolRequest(raw: RawRequest): Request | undefined {
 const responseTo = (raw: RawRequest, member: object): RawReply =>
   jsonReply(200, { jsonrpc: '2.0', id: fieldOf(jsonIn(raw.body.toString()), 'id'), ...member });
 
-/** A refusal is a result with `isError`; 429 and 5xx come from the transport. */
+/** A refusal and a rate limit are both results with `isError`, which a caller must tell apart; a 5xx comes from the transport. */
 export function toolReply(raw: RawRequest, { status, json }: Reply): RawReply {
-  if (status === 429 || status >= 500) return jsonReply(status, json);
+  if (status >= 500) return jsonReply(status, json);
   const content = [{ type: 'text', text: typeof json === 'string' ? json : JSON.stringify(json) }];
   const structured = isObject(json) && !Array.isArray(json) ? { structuredContent: json } : {};
   return responseTo(raw, { result: { content, ...structured, isError: status >= 400 } });

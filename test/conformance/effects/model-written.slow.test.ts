@@ -1,0 +1,45 @@
+/** The programs of the blind trial: each fault is caught by the schedule that first caught it, which its right design holds. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { expect, test } from 'vitest';
+import { sample } from '../../level.ts';
+import { failedIn, fileOf, tester } from './tested.ts';
+
+interface Caught {
+  readonly broke?: string;
+  readonly steps?: readonly object[];
+}
+
+const FOLDER = fileURLToPath(new URL('model-written', import.meta.url));
+const firstRun: Record<string, Record<string, Caught>> = JSON.parse(
+  readFileSync(join(FOLDER, 'first-run.json'), 'utf8'),
+);
+
+/** What the first run missed. */
+const CAUGHT_SINCE: Readonly<Record<string, Caught>> = {
+  'any-tool-error-is-no': {
+    broke: 'SAGA-LEAK.flight',
+    steps: [
+      { at: 'flight.do#1', fault: 'reply-lost' },
+      { at: 'flight.do#2', fault: 'throttled' },
+    ],
+  },
+};
+
+const faults = Object.entries(firstRun).flatMap(([program, variants]) =>
+  Object.entries(variants)
+    .filter(([variant]) => variant !== 'right')
+    .map(([variant, caught]) => ({ program, variant, ...(CAUGHT_SINCE[variant] ?? caught) })),
+);
+const { tested, written } = tester();
+
+test.each(sample(faults, 11))('$program with $variant breaks $broke', async ({ program, variant, broke, steps }) => {
+  const file = fileOf('program', join(FOLDER, program));
+  const failure = { format: 'composite-finality/effects-failure', version: 1, target: program, breaks: [broke], steps };
+  const schedule = written(failure, `${variant}.json`);
+  const failed = async (VARIANT: string) =>
+    failedIn((await tested({ ...file, passEnv: [], env: { ...file.env, VARIANT } }, { schedule })).result);
+  expect(await failed(variant)).toContain(broke);
+  expect(await failed('right')).toEqual([]);
+});
