@@ -24,6 +24,10 @@ export function brokenIn(cases: readonly CaseResult[], withProperties = false): 
   return [...new Set(found)].sort();
 }
 
+/** Cases that broke off by a fault of the target or the harness. A mutant may keep a trigger from coming: that is not judged. */
+export const erredIn = (cases: readonly CaseResult[]): readonly CaseResult[] =>
+  cases.filter(({ verdict }) => verdict.verdict === 'could not run' && verdict.fault !== 'limit');
+
 export class Kills {
   readonly recorded: Readonly<Record<string, string>>;
   private readonly found: Record<string, string> = {};

@@ -11,7 +11,7 @@ import { runSuite } from '../../../conformance/runner/suite.ts';
 import type { ConformanceResult } from '../../../properties/results/result.ts';
 import { bundled, folder, remove } from '../../examples/a2a/agent-process.ts';
 import { IS_FULL } from '../../level.ts';
-import { brokenIn, Kills } from '../kills.ts';
+import { brokenIn, erredIn, Kills } from '../kills.ts';
 import { EXPECTED, PLAYED } from './expected.ts';
 import { mutantCommand } from './mutant-command.ts';
 import { type AgentMutant, MUTANTS } from './mutants.ts';
@@ -70,7 +70,7 @@ if (IS_FULL) {
     const only = process.env.CASES === 'all' ? undefined : ['card', ...(PLAYED[row.mutant] ?? [])];
     const { cases } = await suiteOn([row.mutant], only);
     kills.note(row, cases);
-    expect(cases.filter(({ verdict }) => verdict.verdict === 'could not run')).toEqual([]);
+    expect(erredIn(cases)).toEqual([]);
     const seen = cases.flatMap(({ id, failed }) => failed.map(({ clause, saw }) => `${id}: ${clause}, ${saw}`));
     expect(brokenIn(cases), seen.join('\n')).toEqual(row.breaks.toSorted());
   });

@@ -1,6 +1,6 @@
 /** The search: every case on every mutant of the delegator. Each breaks exactly the clauses of its row. */
 import { expect, test } from 'vitest';
-import { brokenIn, Kills } from '../kills.ts';
+import { brokenIn, erredIn, Kills } from '../kills.ts';
 import { EXPECTED } from './expected.ts';
 import { suiteOn } from './suite.ts';
 
@@ -9,7 +9,7 @@ const kills = new Kills('delegator');
 test.each(EXPECTED)('$mutant ($from) breaks $breaks, and nothing else', async (row) => {
   const { cases } = await suiteOn([row.mutant]);
   kills.note(row, cases);
-  expect(cases.filter(({ verdict }) => verdict.verdict === 'could not run')).toEqual([]);
+  expect(erredIn(cases)).toEqual([]);
   expect(brokenIn(cases)).toEqual(row.breaks.toSorted());
 });
 

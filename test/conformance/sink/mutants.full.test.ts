@@ -4,7 +4,7 @@ import { mailSink } from '../../../conformance/roles/sink/builtin.ts';
 import { SINK } from '../../../conformance/roles/sink/role.ts';
 import type { CaseResult } from '../../../properties/results/result.ts';
 import { killTablePage } from '../../../scripts/kill-table-page.ts';
-import { brokenIn, Kills } from '../kills.ts';
+import { brokenIn, erredIn, Kills } from '../kills.ts';
 import { EXPECTED, EXPECTED_OF_MAIL, KILL_ROWS } from './expected.ts';
 import { suiteOf, suiteOn, withImplied } from './suite.ts';
 
@@ -35,7 +35,7 @@ test.concurrent.each(EXPECTED)('$mutant', async ({ mutant, breaks }) => {
     broken.filter((label) => !allowed.includes(label)),
     'what does not follow',
   ).toEqual([]);
-  expect(cases.filter(({ verdict }) => verdict.verdict === 'could not run')).toEqual([]);
+  expect(erredIn(cases)).toEqual([]);
 });
 
 test('kills.json names a case that kills each of them', () => kills.check());

@@ -83,5 +83,7 @@ export const VERIFICATION = {
   ignoresItsStore: mutant('Prepares while its consume store is down.', expecting({ consumeStore: 'up' })),
   checksNoRevocation: mutant('Accepts a revoked handle.', ({ handles }) => wrap(handles, 'isRevoked', () => false)),
   saysEf040ForDigests: mutant('Answers EF-040 for a wrong act digest.', sayingEf040For('EF-023')),
-  saysEf040ForExpiry: variant('Answers EF-040 for an expired or revoked handle.', sayingEf040For('EF-041')),
+  saysEf040ForExpiry: variant('Answers EF-040 for an expired or revoked handle.', ({ prepare }) =>
+    wrap(prepare, 'admit', (admit, request, code) => admit(request, code === 'EF-041' ? 'EF-040' : code)),
+  ),
 } satisfies SinkMutants;
