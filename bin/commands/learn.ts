@@ -37,7 +37,7 @@ Nothing is forwarded without --upstream. The draft goes to standard output; its 
 
 Exit codes: 0 drafted; 3 the program made no call that writes; 64 usage; 130 interrupted.
 
-Examples, with your own files:
+Examples:
   finality learn --url SEATS_URL -- node checkout.js --order {order} > shop.effects.json
   finality test effects shop.effects.json`,
     )
