@@ -23,8 +23,13 @@ const handOf = (design: string) =>
 let passedInAll = 0;
 
 describe.each(BATCHES)('a right sink of the batch %s', (batch) => {
+  const names = designsOf(batch).map(({ name }) => name);
   /** Those with a clock of their own wait more than they work. */
-  test.concurrent.each(designsOf(batch).map(({ name }) => name))('%s', async (name) => {
+  test.concurrent.each(names.filter((name) => !name.includes('http')))('%s', isNotBlamed);
+  /** Their clients give up on a call after some real milliseconds, so they do not share the event loop with others. */
+  for (const name of names.filter((each) => each.includes('http'))) test(name, () => isNotBlamed(name));
+
+  async function isNotBlamed(name: string): Promise<void> {
     const { cases } = await runSuite(SINK, {
       /** They may use files, and log and world over HTTP. */
       target: inProcessTarget(name, await rightSink(batch, name), true),
@@ -41,7 +46,7 @@ describe.each(BATCHES)('a right sink of the batch %s', (batch) => {
     const passed = cases.filter(({ verdict }) => verdict.verdict === 'passed');
     if (IS_FULL) expect(passed.length).toBeGreaterThanOrEqual(8);
     passedInAll += passed.length;
-  });
+  }
 });
 
 test('most of these cases applied', () => {
