@@ -7,7 +7,7 @@ import { fullTest } from '../../level.ts';
 import { sagaSuiteOn } from './suite.ts';
 
 const starter = (name: string) => fileURLToPath(new URL(`../../../starters/${name}`, import.meta.url));
-const tsx = fileURLToPath(new URL('../../../../node_modules/tsx/dist/cli.mjs', import.meta.url));
+const tsx = fileURLToPath(new URL('../../../node_modules/tsx/dist/cli.mjs', import.meta.url));
 /** Each start costs a third of a second. */
 const SOME = [
   'late-request-without-keys',
