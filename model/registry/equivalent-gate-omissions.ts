@@ -7,6 +7,7 @@ export const EQUIVALENT_GATE_OMISSIONS: readonly Equivalent[] = [
     omissions: [
       'delegator.task.RESTART',
       'delegator.task.RESTART/restarted',
+      'delegator.working.STATUS:canceled/status.received',
       'delegator.working.STATUS:failed/status.received',
       'delegator.working.STATUS:rejected/status.received',
       'delegator.working.CANCELED_AND_COMPENSATED/status.received',
@@ -121,6 +122,8 @@ export const EQUIVALENT_GATE_OMISSIONS: readonly Equivalent[] = [
       'organization.completed.CANCEL_AND_COMPENSATE/NOT_CANCELABLE',
       'organization.failed.CANCEL',
       'organization.failed.CANCEL/NOT_CANCELABLE',
+      'organization.failed.CANCEL_AND_COMPENSATE',
+      'organization.failed.CANCEL_AND_COMPENSATE/NOT_CANCELABLE',
       'organization.canceled.CANCEL',
       'organization.canceled.CANCEL/NOT_CANCELABLE',
       'organization.canceled.CANCEL_AND_COMPENSATE',
@@ -134,6 +137,7 @@ export const EQUIVALENT_GATE_OMISSIONS: readonly Equivalent[] = [
   {
     why: 'a cancel need not be followed (GATE-12): the task ends by itself, and its compensation is requested anyway',
     omissions: [
+      'organization.working.CANCEL',
       'organization.working.CANCEL_AND_COMPENSATE',
       'organization.working.CANCEL_AND_COMPENSATE:it_can_do_both_at_once',
       'organization.working.CANCEL_AND_COMPENSATE:it_can_do_both_at_once/cancel_and_compensate',
