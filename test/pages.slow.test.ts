@@ -24,7 +24,7 @@ const isLeftOut = (page: string) => (commands: string) =>
   NOT_RUN.some(([of, start]) => of === page && commands.startsWith(start));
 
 /** Their commands take seconds, and run on every change. */
-const SHORT = ['README.md', 'docs/traces.md', 'docs/recovery.md'];
+const SHORT = ['docs/traces.md', 'docs/recovery.md'];
 
 const docs = readdirSync(new URL('../docs', import.meta.url), { recursive: true, encoding: 'utf8' });
 const pages = [
