@@ -51,7 +51,7 @@ export async function hostileSinkRun(): Promise<RunRecord> {
     version: 'test',
     patienceMs: 5_000,
     level: 'MUST',
-    only: ['timer-log-empty', 'cas-lost-to-abort', 'second-handle-for-a-child', 'hold-then-empty'],
+    only: ['timer-log-empty', 'cas-lost-to-abort', 'one-member-changed', 'hold-then-empty'],
     dataDir: () => `memory-${++folders}`,
   });
   return record({ kind: 'conformance', result });
