@@ -10,11 +10,12 @@ import type { CreateTarget } from './process/targets/in-process.ts';
 import type { Target } from './process/targets/target.ts';
 import type { Checkup, ExamineOptions, NoteStep } from './runner/doctor.ts';
 import type { RoleOptions } from './runner/role-options.ts';
+import type { ScheduleGenerator } from './search/generator.ts';
 import type { Schedules } from './search/schedules.ts';
 import type { Trial, TrialOptions } from './trial.ts';
 
 /** `Learnt`: what the cases so far have shown of the implementation, as JSON that is stored with every result. */
-export interface RoleDefinition<Case extends CaseRow, T extends Trial, Learnt extends object> {
+export interface RoleDefinition<Case extends CaseRow, T extends Trial, Learnt extends object, Scenario = unknown> {
   /** As on the command line, and as `initialize` calls the role. */
   readonly name: string;
   /** Version of the suite: it rises with every change of what is judged. */
@@ -43,6 +44,8 @@ export interface RoleDefinition<Case extends CaseRow, T extends Trial, Learnt ex
   readonly options?: RoleOptions;
   /** Random schedules; absent if the role has none. */
   readonly schedules?: Schedules;
+  /** Generated schedules, which are searched after the named cases; absent if the role has none. */
+  readonly generator?: ScheduleGenerator<Scenario, Case, Learnt>;
   /** What `finality init` writes, by language. */
   readonly starters: Readonly<Record<string, Starter>>;
 
@@ -69,8 +72,8 @@ export interface Role extends RoleDefinition<CaseRow, Trial, object> {
   checkup(options: ExamineOptions): Checkup;
 }
 
-export function defineRole<Case extends CaseRow, T extends Trial, Learnt extends object>(
-  definition: RoleDefinition<Case, T, Learnt>,
+export function defineRole<Case extends CaseRow, T extends Trial, Learnt extends object, Scenario>(
+  definition: RoleDefinition<Case, T, Learnt, Scenario>,
 ): Role {
   const role: Role = {
     ...definition,

@@ -4,6 +4,7 @@ import type { Timeline } from '../properties/results/timeline.ts';
 import type { KnownComposites } from './played/issuer.ts';
 import type { Target } from './process/targets/target.ts';
 import type { Transcript } from './process/transcript.ts';
+import type { Spare } from './search/spare.ts';
 
 /** What all trials of a run have in common. */
 export interface TrialSettings {
@@ -36,6 +37,11 @@ export interface TrialOptions extends TrialSettings {
   readonly now?: number;
   /** The implementation is known to have a clock of its own. */
   readonly isReal?: boolean;
+  /**
+   * Given to generated schedules only: `start` may take the process that the schedule before has left, and `end` may leave
+   * it. Folders of `dataDir` last until the run ends. A failure is shrunk and confirmed without it.
+   */
+  readonly spare?: Spare;
 }
 
 /** One thing that was looked at, and whether it was as its rule says. */

@@ -64,9 +64,14 @@ export const injectionSchema = z.strictObject({
   at: z.string().max(1_024).describe('The call, and after # which time it is made, counted from 1.'),
   fault: faultNameSchema,
 });
-export type Injection = Readonly<z.infer<typeof injectionSchema>>;
-export type FaultSchedule = readonly Injection[];
+
+/** `Name`: a role with a generator has fault names of its own. */
+export interface Injection<Name extends string = FaultName> {
+  readonly at: string;
+  readonly fault: Name;
+}
+export type FaultSchedule<Name extends string = FaultName> = readonly Injection<Name>[];
 
 /** Also identifies the schedule. */
-export const scheduleText = (schedule: FaultSchedule): string =>
+export const scheduleText = (schedule: FaultSchedule<string>): string =>
   schedule.length === 0 ? 'no fault' : schedule.map(({ at, fault }) => `${fault} at ${at}`).join(', then ');

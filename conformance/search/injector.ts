@@ -2,19 +2,19 @@
 import type { FaultName, FaultSchedule } from './faults.ts';
 import type { Point } from './tree.ts';
 
-export class Injector {
-  readonly points: Point[] = [];
+export class Injector<Known extends string = FaultName> {
+  readonly points: Point<Known>[] = [];
   /** For each fault that struck, the index of its point. */
   readonly struck: number[] = [];
-  private readonly schedule: FaultSchedule;
+  private readonly schedule: FaultSchedule<Known>;
   private readonly counts = new Map<string, number>();
 
-  constructor(schedule: FaultSchedule) {
+  constructor(schedule: FaultSchedule<Known>) {
     this.schedule = schedule;
   }
 
   /** Records a call at which `faults` could strike, and returns the one that the schedule has for it. */
-  at<Name extends FaultName>(call: string, faults: readonly Name[]): Name | undefined {
+  at<Name extends Known>(call: string, faults: readonly Name[]): Name | undefined {
     const count = (this.counts.get(call) ?? 0) + 1;
     this.counts.set(call, count);
     const id = `${call}#${count}`;

@@ -7,12 +7,12 @@ import { SeededChoices } from '../../sims/run/choices.ts';
 import { FAULT_NAMES, type FaultName, type FaultSchedule, faultNameSchema, scheduleText } from './faults.ts';
 
 /** A moment of a run at which a fault can strike. */
-export interface Point {
+export interface Point<Name extends string = FaultName> {
   /** The same in every run that gets this far. */
   readonly id: string;
   /** The same for all tries of one call. */
   readonly call: string;
-  readonly faults: readonly FaultName[];
+  readonly faults: readonly Name[];
 }
 
 /** What the search needs to know of a run. A role adds what its report needs. */

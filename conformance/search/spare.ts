@@ -1,0 +1,28 @@
+/** Holds what one trial leaves to the next trial of the same job, such as a process that need not be started again. */
+export interface Reusable {
+  end(): Promise<void>;
+}
+
+export class Spare {
+  private kept: Reusable | undefined;
+
+  /** What the trial before has left, if it is of this class. The caller now has to end it, or leave it again. */
+  take<Kept extends Reusable>(kind: abstract new (...args: never[]) => Kept): Kept | undefined {
+    const { kept } = this;
+    if (!(kept instanceof kind)) return undefined;
+    this.kept = undefined;
+    return kept;
+  }
+
+  /** For a trial's `end`, if it has no failure and has left nothing open. The runner ends what no trial takes. */
+  async leave(kept: Reusable): Promise<void> {
+    await this.end();
+    this.kept = kept;
+  }
+
+  async end(): Promise<void> {
+    const { kept } = this;
+    this.kept = undefined;
+    await kept?.end();
+  }
+}
