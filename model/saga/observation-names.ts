@@ -35,6 +35,7 @@ export const OWN_SAGA_OBSERVATIONS: Readonly<Partial<Record<ObservationType, str
   'journal.lost': 'the prefix check of the journal (M-92) as an oracle sees it',
   'inverse.permitted': 'the authorization that an inverse needs (SAGA-63) must be visible before the call',
   'inverse.proved': 'the closures of AMB-X02: a receipt of containment, and the acknowledgment of another organization',
+  'key.forgotten': 'a repeat is safe only while the provider remembers its key (SAGA-54)',
   'target.changed': 'only an oracle sees that the state in which an inverse applies is over (SAGA-32)',
   'saga.ended':
     'a saga that hangs is visible only at the end, and only the recorder knows whether everything was quiet',

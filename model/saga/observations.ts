@@ -25,13 +25,35 @@ export const isBounce = (line: {
   readonly bounced?: unknown;
 }): boolean => line.type === 'inverse.answered' && line.outcome === 'failed' && line.bounced === true;
 
-const outcome = z.enum(['ok', 'failed']);
+/**
+ * Answers that settle nothing. `error`: 500, 502 or 504, before or after the effect. `busy`: an earlier call under the key
+ * is still running. `throttled`: 429; this call was not carried out, which says nothing about earlier ones.
+ */
+export const OPEN_OUTCOMES = ['error', 'busy', 'throttled'] as const;
+export type OpenOutcome = (typeof OPEN_OUTCOMES)[number];
+
+/** What an answer means. A recorder may write `failed` for every status but 2xx, so the status takes precedence. */
+export function outcomeOf<Outcome extends string>(answer: {
+  readonly outcome: Outcome;
+  readonly httpStatus?: number | undefined;
+}): Outcome | OpenOutcome {
+  const { outcome, httpStatus = 0 } = answer;
+  if (outcome !== 'failed') return outcome;
+  if (httpStatus === 429) return 'throttled';
+  return httpStatus === 500 || httpStatus === 502 || httpStatus === 504 || httpStatus === 408 ? 'error' : outcome;
+}
+
+const answer = {
+  httpStatus: z.int().min(100).max(599).optional(),
+  retryAfterMs: z.int().min(0).optional(),
+  stored: z.boolean().optional(),
+};
 const closure = z.enum(CLOSURES);
 
 export const SAGA_OBSERVATIONS = [
   kind(
     'saga.started',
-    'The first line about a saga: its steps that have an effect, and the steps that each of them depends on. A `conditional` step may be left out. `provider`: the service that remembers its keys.',
+    'The first line about a saga: its steps that have an effect, and the steps that each of them depends on. A `conditional` step may be left out. `provider`: the service that remembers its keys; `forgetsKeysAfterMs`: for how long after the first call under each.',
     {
       steps: z
         .array(
@@ -42,6 +64,7 @@ export const SAGA_OBSERVATIONS = [
             approvedBy: id.optional(),
             conditional: z.boolean().optional(),
             provider: id.optional(),
+            forgetsKeysAfterMs: z.int().min(1).optional(),
           }),
         )
         .max(256),
@@ -60,8 +83,13 @@ export const SAGA_OBSERVATIONS = [
   kind('step.called', 'The orchestrator asks for a step, under an idempotency key.', { key: id }),
   kind(
     'step.answered',
-    'The answer to a call reached the orchestrator. `in part`: some sinks of a composite have posted, and the others never will.',
-    { outcome: z.enum(['ok', 'failed', 'in part']) },
+    'The answer to a call reached the orchestrator. `in part`: some sinks of a composite have posted, and the others never will. `error`: 500, 502 or 504, so the effect is unknown; `stored`: the provider gives this answer to every call under the key. `busy`: an earlier call under the key is still running. `throttled`: 429, this call was not carried out. `retryAfterMs`: its Retry-After.',
+    { outcome: z.enum(['ok', 'failed', 'in part', ...OPEN_OUTCOMES]), ...answer },
+  ),
+  kind(
+    'key.forgotten',
+    'The time for which the provider remembers a key of a step, or of its inverse, is over: a call under it acts again.',
+    { key: id },
   ),
   kind(
     'step.timed.out',
@@ -88,8 +116,8 @@ export const SAGA_OBSERVATIONS = [
   ),
   kind(
     'inverse.answered',
-    'The answer to the call of an inverse; it proves no effect (SAGA-66). `bounced`, with `failed`: an inverse that was confirmed has been taken back for good, and the effect stands again.',
-    { outcome, bounced: z.boolean().optional() },
+    'The answer to the call of an inverse; it proves no effect (SAGA-66). `bounced`, with `failed`: an inverse that was confirmed has been taken back for good, and the effect stands again. The other members are those of `step.answered`.',
+    { outcome: z.enum(['ok', 'failed', ...OPEN_OUTCOMES]), ...answer, bounced: z.boolean().optional() },
   ),
   kind(
     'inverse.committed',

@@ -40,6 +40,9 @@ const provider = z.strictObject({
   name: id,
   commitment: text.optional().describe('What in its answers proves that the effect is there.'),
   remembers_keys: z.boolean().optional().describe('Whether the same key never has a second effect.'),
+  forgets_keys_after_ms: duration
+    .optional()
+    .describe('In ms, from the first call under a key. A later call under it acts again. If absent: never.'),
   status: z
     .enum(['final', 'provisional', 'none'])
     .optional()

@@ -44,6 +44,8 @@ export function sagaWords(observation: Observation): string | undefined {
       return `calls ${step} under key ${observation.key}`;
     case 'step.answered':
       return `${answers} ${step}: ${observation.outcome}`;
+    case 'key.forgotten':
+      return `FORGETS the key ${observation.key} of ${step}`;
     case 'step.timed.out':
       return `hears nothing of ${step} in time`;
     case 'step.committed':
