@@ -2,9 +2,11 @@
  * What runs from choices alone: composites under a draft, delegated tasks, or a protocol of one's own. Everything that records, shortens,
  * repeats, deals out and keeps runs (`run/`) is written against this, and knows no role. `systems/` has the systems.
  */
+
 import type { Draft } from '../model/composite/draft.ts';
 import type { Observation } from '../model/observation.ts';
 import type { Judgement, Property } from '../properties/property.ts';
+import type { PropertySet } from '../properties/property-set.ts';
 import type { WitnessCount } from '../properties/results/result.ts';
 import type { Choices } from './run/choices.ts';
 import type { NoReturn } from './run/no-return.ts';
@@ -12,8 +14,8 @@ import type { Recorder } from './run/recorder.ts';
 import type { Standing } from './run/standing.ts';
 
 export interface RunOutcome {
-  /** One bit per property, in the order of the system's properties; `Simulation.violatedAt` has the places. */
-  readonly violated: number;
+  /** `Simulation.violatedAt` has the places. */
+  readonly violated: PropertySet;
   readonly events: number;
   readonly quiet: boolean;
   /** 53-bit hash of the order of observations, times left out. */

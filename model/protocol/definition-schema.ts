@@ -39,5 +39,5 @@ export const definitionSchema = z.strictObject({
         .refine((each) => (each.never === undefined) !== (each.finally === undefined), 'say either never or finally'),
     )
     .min(1)
-    .max(30),
+    .max(128),
 });

@@ -3,10 +3,12 @@
  * recognised by a pattern in the trace of generic scenarios. In every run with the pattern, no required property may
  * fail.
  */
+
 import type { Example } from '../../model/delegation/mutations.ts';
 import { childOf, type Observation } from '../../model/observation.ts';
 import type { WorkflowExample } from '../../model/saga/mutations.ts';
 import type { PropertyId } from '../../properties/property.ts';
+import { hasProperty } from '../../properties/property-set.ts';
 import { SeededChoices } from '../run/choices.ts';
 import { Recorder } from '../run/recorder.ts';
 import type { AnyScenario, Simulation, System } from '../system.ts';
@@ -229,7 +231,7 @@ export function judgeControl<Act, Scenario extends AnyScenario>(
     if (!shows(trace, control.shows) || control.never?.(trace) === true) continue;
     seen++;
     for (const [index, property] of system.properties.entries())
-      if ((violated & (1 << index)) !== 0 && system.isRequired(property)) flagged.add(property.id);
+      if (hasProperty(violated, index) && system.isRequired(property)) flagged.add(property.id);
   }
   return { seen, flagged: [...flagged].filter((each) => !(control.mayComplain ?? []).includes(each)) };
 }

@@ -2,10 +2,12 @@
  * Finds the properties that notice a missing piece of the gate's charts, by seeded runs of several tasks. The complete
  * charts run first. Up to a piece, a run without that piece is identical, so only the runs that reach it are repeated.
  */
+
 import { DELEGATION_REFERENCE, parseDelegationDraft } from '../../model/delegation/draft.ts';
 import { builtForDelegation, DELEGATION_MACHINES } from '../../model/delegation/machines.ts';
 import { MachineTable } from '../../model/machine/table.ts';
 import type { PropertyId } from '../../properties/property.ts';
+import { hasProperty, NO_PROPERTIES, type PropertySet, withProperty } from '../../properties/property-set.ts';
 import { DELEGATION_PROPERTIES } from '../../properties/registry.ts';
 import { SeededChoices } from '../run/choices.ts';
 import { Counters } from '../system.ts';
@@ -29,7 +31,7 @@ export interface DelegationOccasionsJob extends SeededTasks {
 /** What the complete charts do. */
 export interface DelegationOccasions {
   /** Per task and run: a bit for each of `DELEGATION_PROPERTIES` that it exercises. */
-  readonly exercised: readonly (readonly number[])[];
+  readonly exercised: readonly (readonly PropertySet[])[];
   /** For each piece that is reached, as in a draft name after `omit=`: the runs of each task that reach it. */
   readonly reached: Readonly<Record<string, readonly (readonly number[])[]>>;
 }
@@ -44,8 +46,8 @@ export interface DelegationOmissionJob extends SeededTasks {
 /** Each is a bit for each of `DELEGATION_PROPERTIES`. */
 export interface ShownOfDelegation {
   /** In the first failing run, after which the search ends. */
-  readonly violated: number;
-  readonly exercised: number;
+  readonly violated: PropertySet;
+  readonly exercised: PropertySet;
 }
 
 export function delegationOccasions({ tasks, seed, runs }: DelegationOccasionsJob): DelegationOccasions {
@@ -76,7 +78,7 @@ export function delegationOccasions({ tasks, seed, runs }: DelegationOccasionsJo
 export function judgeDelegationOmission({ omission, tasks, seed, runs }: DelegationOmissionJob): ShownOfDelegation {
   const draft = parseDelegationDraft(`gate-reference+omit=${omission}`);
   if (!draft.ok) throw new RangeError(`the charts of the gate have no ${omission}`);
-  let exercised = 0;
+  let exercised = NO_PROPERTIES;
   for (const [index, task] of tasks.entries()) {
     const numbers = runs[index] ?? [];
     if (numbers.length === 0) continue;
@@ -84,14 +86,14 @@ export function judgeDelegationOmission({ omission, tasks, seed, runs }: Delegat
     for (const number of numbers) {
       const shown = run(number);
       exercised |= shown.exercised;
-      if (shown.violated !== 0) return { violated: shown.violated, exercised };
+      if (shown.violated !== NO_PROPERTIES) return { violated: shown.violated, exercised };
     }
   }
-  return { violated: 0, exercised };
+  return { violated: NO_PROPERTIES, exercised };
 }
 
-export const delegationProperties = (bits: number): readonly PropertyId[] =>
-  DELEGATION_PROPERTIES.flatMap(({ id }, index) => ((bits & (1 << index)) !== 0 ? [id] : []));
+export const delegationProperties = (bits: PropertySet): readonly PropertyId[] =>
+  DELEGATION_PROPERTIES.flatMap(({ id }, index) => (hasProperty(bits, index) ? [id] : []));
 
 /** Does one run of a task after the other, each in its scenario. */
 function runsOf(compiled: CompiledDelegation, seed: string): (number: number) => ShownOfDelegation {
@@ -105,7 +107,10 @@ function runsOf(compiled: CompiledDelegation, seed: string): (number: number) =>
     const { violated } = (simulators[number % simulators.length] as DelegationSimulator).run(choices);
     return {
       violated,
-      exercised: counters.exercised.reduce((bits, times, at) => (times > 0 ? bits | (1 << at) : bits), 0),
+      exercised: counters.exercised.reduce(
+        (bits, times, at) => (times > 0 ? withProperty(bits, at) : bits),
+        NO_PROPERTIES,
+      ),
     };
   };
 }

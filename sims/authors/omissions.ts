@@ -3,12 +3,14 @@
  * each transition was taken. Up to that transition, a run without the piece is identical, so only these runs can show
  * that it is missing. A piece that no run reaches is not searched for: *did nothing*.
  */
+
 import type { Draft } from '../../model/composite/draft.ts';
 import { BUILT, MACHINES, type MachineKind } from '../../model/composite/machines.ts';
 import { DELEGATION_REFERENCE } from '../../model/delegation/draft.ts';
 import { builtForDelegation, DELEGATION_MACHINES } from '../../model/delegation/machines.ts';
 import { whyEquivalent } from '../../model/registry/equivalent-omissions.ts';
 import type { PropertyId } from '../../properties/property.ts';
+import { NO_PROPERTIES } from '../../properties/property-set.ts';
 import { DELEGATION_PROPERTIES, PROPERTIES } from '../../properties/registry.ts';
 import type { MatrixRow, MutationMatrixResult } from '../../properties/results/matrix-result.ts';
 import { SeededChoices } from '../run/choices.ts';
@@ -217,8 +219,8 @@ async function judgedOfDelegation(
     return rowOf(omission, 'did nothing', `none of ${DELEGATION_RUNS} runs of each task comes to it`);
   }
   const shown = await runner.do({ ...seeded, kind: 'gate omission', omission, runs });
-  if (shown.violated !== 0) return rowOf(omission, 'killed', null, delegationProperties(shown.violated));
-  const all = exercised.flat().reduce((bits, each) => bits | each, 0);
+  if (shown.violated !== NO_PROPERTIES) return rowOf(omission, 'killed', null, delegationProperties(shown.violated));
+  const all = exercised.flat().reduce((bits, each) => bits | each, NO_PROPERTIES);
   /** Runs that do not reach the piece are the same without it. */
   const others = exercised.flatMap((ofTask, task) => {
     const repeated = new Set(runs[task]);

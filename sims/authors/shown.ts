@@ -1,6 +1,8 @@
 /** Runs selected runs of a campaign, and reports what they show about a draft. */
+
 import type { Draft } from '../../model/composite/draft.ts';
 import type { PropertyId } from '../../properties/property.ts';
+import { hasProperty, NO_PROPERTIES } from '../../properties/property-set.ts';
 import { PROPERTIES } from '../../properties/registry.ts';
 import { SeededChoices } from '../run/choices.ts';
 import { Counters } from '../system.ts';
@@ -21,7 +23,7 @@ export function shownBy(draft: Draft, plan: CompositePlan, runs: readonly number
   const simulators = new Map<number, Simulator>();
   const counters = new Counters(PROPERTIES.length);
   const choices = new SeededChoices('');
-  let violated = 0;
+  let violated = NO_PROPERTIES;
   for (const run of runs) {
     const index = run % plan.scenarios.length;
     const simulator = simulators.get(index) ?? new Simulator(compiled, plan.act, plan.scenarios[index] as Scenario);
@@ -33,7 +35,7 @@ export function shownBy(draft: Draft, plan: CompositePlan, runs: readonly number
   const required = (isShown: (index: number) => boolean) =>
     PROPERTIES.filter((each, index) => isShown(index) && isRequired(each, draft)).map(({ id }) => id);
   return {
-    violated: required((index) => (violated & (1 << index)) !== 0),
+    violated: required((index) => hasProperty(violated, index)),
     exercised: required((index) => (counters.exercised[index] as number) > 0),
   };
 }

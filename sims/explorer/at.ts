@@ -1,4 +1,5 @@
 /** The middle of a step: what has changed so far, and what is still to be done. */
+import type { PropertySet } from '../../properties/property-set.ts';
 import type { Caller } from './assembly.ts';
 import type { Said, Side } from './observer.ts';
 import type { CompositePart, Tuple, Whole } from './parties.ts';
@@ -14,9 +15,9 @@ export interface At {
   readonly program: readonly number[];
   /** A fact of the composite that must hold, or must not hold, before the step, as given by `conditionOf`; 0: none. */
   readonly when: number;
-  readonly exercised: number;
-  readonly violated: number;
-  readonly unjudged: number;
+  readonly exercised: PropertySet;
+  readonly violated: PropertySet;
+  readonly unjudged: PropertySet;
   /** Registry steps up to the end of the first violation. */
   readonly violatedAt: number;
   readonly said: readonly Said[];

@@ -1,5 +1,7 @@
 /** Reads a path that a search has found, step by step, with every observation on it. */
+
 import type { Observation } from '../../model/observation.ts';
+import { NO_PROPERTIES, type PropertySet, propertySet } from '../../properties/property-set.ts';
 import { registrySteps } from '../../properties/registry-steps.ts';
 import type { Found } from './explored.ts';
 import type { Observer } from './observer.ts';
@@ -128,7 +130,7 @@ class Ear {
   /** Index in the trace, which begins with the prologue; -1 if not violated yet. */
   brokenAt = -1;
   private readonly observer: Observer | undefined;
-  private readonly bit: number;
+  private readonly bit: PropertySet;
   private readonly wholes: number[];
   private readonly children: number[];
   private heard: number;
@@ -136,7 +138,7 @@ class Ear {
   constructor(rows: Rows, observer: Observer | undefined, property: string | undefined) {
     this.observer = observer;
     const index = property === undefined ? -1 : (observer?.properties.indexOf(property) ?? -1);
-    this.bit = index < 0 ? 0 : 1 << index;
+    this.bit = propertySet(index < 0 ? [] : [index]);
     this.wholes = Array.from({ length: rows.reactions.composites }, () => observer?.initial ?? 0);
     this.children = rows.initialTuples.map(() => 0);
     this.heard = this.wholes.length;
@@ -150,7 +152,7 @@ class Ear {
       const { whole, child: memory, violated } = observer.step(before, this.children[child ?? -1] ?? 0, letter);
       this.wholes[composite] = whole;
       if (child !== null) this.children[child] = memory;
-      if ((violated & this.bit) !== 0 && this.brokenAt < 0) this.brokenAt = this.heard;
+      if ((violated & this.bit) !== NO_PROPERTIES && this.brokenAt < 0) this.brokenAt = this.heard;
       this.heard++;
     }
   }
@@ -169,7 +171,7 @@ class Ear {
       const heard = observer.step(wholes[composite] as number, children[child ?? -1] ?? 0, letter);
       wholes[composite] = heard.whole;
       if (child !== null) children[child] = heard.child;
-      if ((heard.violated & this.bit) !== 0) return said.slice(0, index + 1);
+      if ((heard.violated & this.bit) !== NO_PROPERTIES) return said.slice(0, index + 1);
     }
     return [];
   }

@@ -3,6 +3,7 @@
  * closed state after which no step violates anything either. Only the ways from the states that are asked about are
  * searched, so no graph of all states is needed.
  */
+import { NO_PROPERTIES } from '../../properties/property-set.ts';
 import type { Scene } from './scene.ts';
 import type { Successor, Successors } from './successors.ts';
 
@@ -103,6 +104,6 @@ export class GoodEnds {
   }
 
   private isHarmless({ violated }: Successor): boolean {
-    return (violated & this.scene.required) === 0;
+    return (violated & this.scene.required) === NO_PROPERTIES;
   }
 }

@@ -1,4 +1,5 @@
 /** Evaluates the observer's effects during a search: exercised properties, and the shortest path to each violation. */
+import { indexesIn, NO_PROPERTIES } from '../../properties/property-set.ts';
 import type { Rows } from './rows.ts';
 
 /** Accumulated over the parts of a step. */
@@ -12,8 +13,8 @@ export interface Sum {
 export const NOTHING_YET: Sum = { length: 0, violated: new Map() };
 
 export class Judged {
-  exercised = 0;
-  unjudged = 0;
+  exercised = NO_PROPERTIES;
+  unjudged = NO_PROPERTIES;
   readonly took = new Set<number>();
   /** Per bit: the state before the violating step, and the length of the path. */
   readonly breaches = new Map<number, { readonly from: number; readonly length: number }>();
@@ -44,8 +45,8 @@ export class Judged {
     this.exercised |= exercised;
     this.unjudged |= unjudged;
     for (const row of took) this.took.add(row);
-    for (const bit of bitsOf(violated)) this.breach(bit, violatedAt);
-    if (violated !== 0 && this.byLength) return;
+    for (const bit of indexesIn(violated)) this.breach(bit, violatedAt);
+    if (violated !== NO_PROPERTIES && this.byLength) return;
     if (number >= this.known.length) {
       const longer = new Uint8Array(Math.max(number + 1, this.known.length * 2));
       longer.set(this.known);
@@ -60,9 +61,9 @@ export class Judged {
     this.exercised |= exercised;
     this.unjudged |= unjudged;
     for (const row of took) this.took.add(row);
-    if (violated === 0) return { length: sum.length + length, violated: sum.violated };
+    if (violated === NO_PROPERTIES) return { length: sum.length + length, violated: sum.violated };
     const all = new Map(sum.violated);
-    for (const bit of bitsOf(violated)) if (!all.has(bit)) all.set(bit, sum.length + violatedAt);
+    for (const bit of indexesIn(violated)) if (!all.has(bit)) all.set(bit, sum.length + violatedAt);
     return { length: sum.length + length, violated: all };
   }
 
@@ -82,10 +83,4 @@ export class Judged {
     if (known !== undefined && (!this.byLength || known.length <= total)) return;
     this.breaches.set(bit, { from: this.state, length: total });
   }
-}
-
-function bitsOf(mask: number): readonly number[] {
-  const bits: number[] = [];
-  for (let bit = 0; bit < 32; bit++) if ((mask & (1 << bit)) !== 0) bits.push(bit);
-  return bits;
 }

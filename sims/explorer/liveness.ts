@@ -8,6 +8,7 @@
  * A7: if no child has promised and nothing is decided, a coordinator restarts and decides. A4 is a bound: no child is
  * stopped.
  */
+import { NO_PROPERTIES } from '../../properties/property-set.ts';
 import { componentsOf } from './components.ts';
 import { type Edge, type Graph, wayTo } from './graph.ts';
 import type { Successor } from './successors.ts';
@@ -44,7 +45,7 @@ export class Liveness {
     this.closed = Uint8Array.from(states, (state) => {
       const open = rows.wholeOf(state[0] as number).composites.some(({ memory }) => {
         const end = rows.assembly.observer?.ended(memory, { A7: true, up: true });
-        return end !== undefined && (end.violated !== 0 || end.unjudged !== 0);
+        return end !== undefined && (end.violated !== NO_PROPERTIES || end.unjudged !== NO_PROPERTIES);
       });
       return open ? 0 : 1;
     });

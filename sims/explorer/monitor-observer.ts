@@ -1,8 +1,10 @@
 /** Monitors as the observer of an exploration, for every system whose observations are letters. */
+
 import type { Role } from '../../model/names.ts';
 import type { Observation, ObservationBody } from '../../model/observation.ts';
 import type { Letter } from '../../properties/compiled-monitor.ts';
 import type { JointMonitor } from '../../properties/joint-monitor.ts';
+import { propertySet } from '../../properties/property-set.ts';
 import { registrySteps } from '../../properties/registry-steps.ts';
 import type { Heard, Observer, Said, Side, Speaker } from './observer.ts';
 
@@ -21,7 +23,6 @@ export interface Listening {
 }
 
 const NOTHING = -1;
-const bits = (indexes: readonly number[]) => indexes.reduce((mask, index) => mask | (1 << index), 0);
 
 export function monitorObserver(listening: Listening): Observer {
   const { judge, letters, prologue, end, letter, roleOf, fired, observation } = listening;
@@ -31,9 +32,9 @@ export function monitorObserver(listening: Listening): Observer {
     return {
       whole: judge.whole,
       child: judge.child,
-      exercised: bits(exercised),
-      violated: bits(violated),
-      unjudged: bits(unjudged),
+      exercised: propertySet(exercised),
+      violated: propertySet(violated),
+      unjudged: propertySet(unjudged),
     };
   };
   const lengths = new Map<string, number>();

@@ -2,8 +2,10 @@
  * The interface of an observer of an exploration: it receives letters and returns states of its memory, all as
  * integers.
  */
+
 import type { Observation, ObservationBody } from '../../model/observation.ts';
 import type { Group, LogAccess, LogReply } from '../../model/outputs.ts';
+import type { PropertySet } from '../../properties/property-set.ts';
 
 /**
  * The effect of an observation on the memories of the whole and of one child, and its result, with one bit per
@@ -12,9 +14,9 @@ import type { Group, LogAccess, LogReply } from '../../model/outputs.ts';
 export interface Heard {
   readonly whole: number;
   readonly child: number;
-  readonly exercised: number;
-  readonly violated: number;
-  readonly unjudged: number;
+  readonly exercised: PropertySet;
+  readonly violated: PropertySet;
+  readonly unjudged: PropertySet;
 }
 
 export type Speaker = 'head' | 'leg' | 'child' | 'log' | 'operator' | 'engine';

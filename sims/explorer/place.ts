@@ -2,6 +2,7 @@
 
 import type { Message } from '../../model/outputs.ts';
 import { otherHalfOf } from '../../properties/other-half.ts';
+import { hasProperty, NO_PROPERTIES, type PropertySet } from '../../properties/property-set.ts';
 import type { ExploredPlace, GoodEnd, Underway } from '../../properties/results/exploration.ts';
 import type { Timeline } from '../../properties/results/timeline.ts';
 import { pointIn } from '../run/no-return.ts';
@@ -36,9 +37,9 @@ export class Places {
     if (steps === undefined) return undefined;
     const { scene, system, subject } = this.explorable;
     const state = steps.at(-1)?.next ?? this.walks.start;
-    const violated = steps.reduce((bits, step) => bits | step.violated, 0);
+    const violated = steps.reduce((bits, step) => bits | step.violated, NO_PROPERTIES);
     this.ends.allow(MOST_STEPS);
-    const isLost = (violated & scene.required) !== 0;
+    const isLost = (violated & scene.required) !== NO_PROPERTIES;
     return {
       subject,
       draft: system.name,
@@ -86,9 +87,9 @@ export class Places {
     });
   }
 
-  private named(bits: number): readonly string[] {
+  private named(set: PropertySet): readonly string[] {
     const { properties } = this.explorable.scene.rows.assembly.observer ?? { properties: [] };
-    return properties.filter((_, index) => (bits & (1 << index)) !== 0);
+    return properties.filter((_, index) => hasProperty(set, index));
   }
 
   private underwayAt(state: Int32Array): readonly Underway[] {

@@ -2,9 +2,11 @@
  * One party's reaction to one stimulus, from the machines' tables: its outputs, its log access with the consequences,
  * and the observer's result. Works on wholes and tuples as values; `rows.ts` turns the results into integers.
  */
+
 import type { EventObject } from '../../model/machine/setup.ts';
 import { MachineRefused, MachineTable } from '../../model/machine/table.ts';
 import type { Group, LogAccess, LogReply, Message, Output } from '../../model/outputs.ts';
+import { NO_PROPERTIES } from '../../properties/property-set.ts';
 import type { Assembly, Kind } from './assembly.ts';
 import {
   type At,
@@ -74,9 +76,9 @@ export class Reactions {
       composite: this.compositeOf(tuple.kind),
       program: [],
       when: 0,
-      exercised: 0,
-      violated: 0,
-      unjudged: 0,
+      exercised: NO_PROPERTIES,
+      violated: NO_PROPERTIES,
+      unjudged: NO_PROPERTIES,
       violatedAt: 0,
       said: [],
       took: [],
@@ -165,7 +167,8 @@ export class Reactions {
       exercised: at.exercised | heard.exercised,
       violated: at.violated | heard.violated,
       unjudged: at.unjudged | heard.unjudged,
-      violatedAt: heard.violated !== 0 && at.violated === 0 ? observer.length(said, true) : at.violatedAt,
+      violatedAt:
+        heard.violated !== NO_PROPERTIES && at.violated === NO_PROPERTIES ? observer.length(said, true) : at.violatedAt,
       said,
     };
   }

@@ -2,6 +2,7 @@
  * The steps of an assembly as rows of integers. The effect of a step depends on the whole (heads, log, budgets) and on
  * the one child that it is about, so each pair is computed only once, from the machines' tables.
  */
+import type { PropertySet } from '../../properties/property-set.ts';
 import type { Assembly } from './assembly.ts';
 import type { At } from './at.ts';
 import { DeadMessages } from './dead-messages.ts';
@@ -24,10 +25,9 @@ export const EFFECT = 4;
 /** The observer's result for a step or a part of one; equal results have the same number. */
 export interface Effect {
   readonly name: string;
-  /** One bit per property. */
-  readonly exercised: number;
-  readonly violated: number;
-  readonly unjudged: number;
+  readonly exercised: PropertySet;
+  readonly violated: PropertySet;
+  readonly unjudged: PropertySet;
   /** Registry steps of the whole part, and up to the end of the first violation. */
   readonly length: number;
   readonly violatedAt: number;

@@ -1,4 +1,5 @@
 /** An assembly together with what counts as a good end of it: where failures are followed, and where people look around. */
+import type { PropertySet } from '../../properties/property-set.ts';
 import type { Rows } from './rows.ts';
 import type { Successor } from './successors.ts';
 
@@ -6,8 +7,8 @@ export interface Scene {
   readonly rows: Rows;
   /** The name of the child at a place. */
   readonly nameOf: (place: number) => string;
-  /** One bit per property of the observer that a good end must not violate. */
-  readonly required: number;
+  /** The properties of the observer that a good end must not violate. */
+  readonly required: PropertySet;
   /** Whether everything that the act owes has been done. */
   readonly isClosed: (state: Int32Array) => boolean;
   /** A step on which a good end must not count, although it uses no budget: a lost answer, a restart that never comes. */

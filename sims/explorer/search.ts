@@ -2,7 +2,9 @@
  * Searches the states of an assembly. Every state is visited once and keeps the state from which it was first reached.
  * Breadth first, or in the order of registry steps, the path to each state is a shortest one.
  */
+
 import { MachineRefused } from '../../model/machine/table.ts';
+import { hasProperty } from '../../properties/property-set.ts';
 import type { Ended, Explored, Found, Progress, SearchOptions } from './explored.ts';
 import { Frontier } from './frontier.ts';
 import { Judged, NOTHING_YET, type Sum } from './judged.ts';
@@ -154,8 +156,8 @@ class Search {
           ([bit, { from }]): Found => ({ id: properties[bit] ?? '', kind: 'breach', chain: this.chainTo(from) }),
         ),
       ],
-      exercised: properties.filter((_, bit) => (this.judged.exercised & (1 << bit)) !== 0),
-      unjudged: properties.filter((_, bit) => (this.judged.unjudged & (1 << bit)) !== 0),
+      exercised: properties.filter((_, bit) => hasProperty(this.judged.exercised, bit)),
+      unjudged: properties.filter((_, bit) => hasProperty(this.judged.unjudged, bit)),
       took: this.judged.took,
     };
   }

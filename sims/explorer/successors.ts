@@ -2,7 +2,9 @@
  * The steps of one state in full: their targets and all observations, in order. Slow; used to read a path back, and by
  * callers that need more than numbers. Children keep their places.
  */
+
 import { MachineRefused } from '../../model/machine/table.ts';
+import { NO_PROPERTIES, type PropertySet } from '../../properties/property-set.ts';
 import type { At } from './at.ts';
 import { holds, type Rows } from './rows.ts';
 
@@ -22,13 +24,13 @@ export interface Successor {
   /** The step uses a budget, so it never has to happen. */
   readonly fault: boolean;
   /** One bit per property of the observer that the step violates. */
-  readonly violated: number;
+  readonly violated: PropertySet;
 }
 
 interface Partial {
   readonly state: Int32Array;
   readonly said: readonly Spoken[];
-  readonly violated: number;
+  readonly violated: PropertySet;
 }
 
 /**
@@ -43,7 +45,7 @@ interface Part {
   readonly tuple: number;
   readonly program: readonly number[];
   readonly said: readonly Spoken[];
-  readonly violated: number;
+  readonly violated: PropertySet;
 }
 
 const MOST_REACTIONS = 64;
@@ -69,7 +71,7 @@ export class Successors {
       for (const part of this.stepsAt(state, place)) {
         if (part.when !== 0 && !holds(part.when, facts)) continue;
         const { name, fault } = part;
-        const begun = applied({ state, said: [], violated: 0 }, place, part);
+        const begun = applied({ state, said: [], violated: NO_PROPERTIES }, place, part);
         for (const { state: next, said, violated } of this.goOn(begun, part.program, 0))
           found.push({ name, child, said, next, fault, violated });
       }

@@ -39,7 +39,7 @@ export function blockValue({ hashes, ...block }: BlockResult): unknown {
   return { ...block, hashes: base64Of(new Uint8Array(bytes.buffer)) };
 }
 
-const counts = z.array(z.int().min(0)).max(32);
+const counts = z.array(z.int().min(0)).max(1024);
 const blockSchema = z.strictObject({
   from: z.int().min(0),
   runs: z.int().min(0),

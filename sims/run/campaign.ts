@@ -2,7 +2,9 @@
  * Many seeded runs of one draft and act over a list of scenarios, in blocks. Run k uses scenario k modulo their number and
  * the seed `${seed}/${k}`, so what a campaign does depends on nothing but its plan, however its blocks are dealt out.
  */
+
 import type { PropertyId } from '../../properties/property.ts';
+import { hasProperty, NO_PROPERTIES, type PropertySet } from '../../properties/property-set.ts';
 import type { WitnessCount } from '../../properties/results/result.ts';
 import { type AnyScenario, Counters, type Simulation, type System } from '../system.ts';
 import { SeededChoices, type Tape } from './choices.ts';
@@ -76,7 +78,7 @@ export class Campaign<Act, Scenario extends AnyScenario> {
       const outcome = simulation.run(this.choices);
       events += outcome.events;
       if (wantHashes) hashes[k - from] = outcome.hash;
-      if (outcome.violated !== 0) this.keep(k, simulation, outcome.violated, violations, failing);
+      if (outcome.violated !== NO_PROPERTIES) this.keep(k, simulation, outcome.violated, violations, failing);
     }
     const witnesses = this.system.witnesses(counters);
     const { exercised, unjudged } = counters;
@@ -94,9 +96,15 @@ export class Campaign<Act, Scenario extends AnyScenario> {
     };
   }
 
-  private keep(k: number, simulation: Simulation, violated: number, violations: number[], failing: FailingRun[]): void {
+  private keep(
+    k: number,
+    simulation: Simulation,
+    violated: PropertySet,
+    violations: number[],
+    failing: FailingRun[],
+  ): void {
     for (const [index, property] of this.system.properties.entries()) {
-      if ((violated & (1 << index)) === 0) continue;
+      if (!hasProperty(violated, index)) continue;
       violations[index] = (violations[index] ?? 0) + 1;
       if ((violations[index] ?? 0) > KEPT) continue;
       failing.push({ run: k, property: property.id, tape: this.choices.tape(simulation.sites) });

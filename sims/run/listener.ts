@@ -1,5 +1,7 @@
 /** Hears every observation of a run: for the monitors, for the recorder if there is one, and for the hash of the run. */
+
 import type { Effect, JointMonitor } from '../../properties/joint-monitor.ts';
+import { hasProperty, NO_PROPERTIES, withProperty } from '../../properties/property-set.ts';
 import { Counters } from '../system.ts';
 import type { Letters } from './letters.ts';
 import type { Recorder } from './recorder.ts';
@@ -9,8 +11,7 @@ export class Listener {
   readonly violatedAt: Int32Array;
   private recorder: Recorder | undefined;
   private counters: Counters;
-  /** One bit per monitor. */
-  violated = 0;
+  violated = NO_PROPERTIES;
   /** Observations so far. */
   seen = 0;
   private readonly judge: JointMonitor;
@@ -45,7 +46,7 @@ export class Listener {
     this.wholes.fill(0);
     this.children.fill(0);
     this.violatedAt.fill(-1);
-    this.violated = 0;
+    this.violated = NO_PROPERTIES;
     this.seen = 0;
     this.hashA = 0x811c9dc5 | 0;
     this.hashB = 0x1b873593 | 0;
@@ -82,8 +83,8 @@ export class Listener {
     for (const monitor of exercised) counters.exercised[monitor] = (counters.exercised[monitor] as number) + 1;
     for (const monitor of unjudged) counters.unjudged[monitor] = (counters.unjudged[monitor] as number) + 1;
     for (const monitor of violated) {
-      if ((this.violated & (1 << monitor)) !== 0) continue;
-      this.violated |= 1 << monitor;
+      if (hasProperty(this.violated, monitor)) continue;
+      this.violated = withProperty(this.violated, monitor);
       this.violatedAt[monitor] = this.seen;
     }
     this.seen++;

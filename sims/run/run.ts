@@ -2,8 +2,10 @@
  * One run, whole: what it was (draft, act, scenario, tape), what it showed, and which properties it broke where.
  * The same four inputs give the same run on every machine.
  */
+
 import type { Observation } from '../../model/observation.ts';
 import type { PropertyId } from '../../properties/property.ts';
+import { hasProperty } from '../../properties/property-set.ts';
 import { registrySteps } from '../../properties/registry-steps.ts';
 import type { AnyScenario, Simulation, System } from '../system.ts';
 import { type Tape, TapeChoices } from './choices.ts';
@@ -53,7 +55,7 @@ export function recordedRun<Act, Scenario extends AnyScenario>(
   simulation.recorder = undefined;
   simulation.narrator = undefined;
   const violations = system.properties.flatMap(({ id }, index): readonly Violation[] =>
-    (outcome.violated & (1 << index)) === 0 ? [] : [{ property: id, at: simulation.violatedAt[index] as number }],
+    !hasProperty(outcome.violated, index) ? [] : [{ property: id, at: simulation.violatedAt[index] as number }],
   );
   return {
     act,

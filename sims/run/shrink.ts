@@ -3,7 +3,9 @@
  * choice added. A candidate is accepted only if the *same* property is violated and (registry steps, faults, size) gets smaller, or
  * stays equal with a smaller tape, so shrinking ends.
  */
+
 import type { PropertyId } from '../../properties/property.ts';
+import { hasProperty } from '../../properties/property-set.ts';
 import type { AnyScenario, Simulation, System } from '../system.ts';
 import { TapeChoices } from './choices.ts';
 import { Recorder } from './recorder.ts';
@@ -83,7 +85,7 @@ class Attempts<Act, Scenario extends AnyScenario> {
     const simulation = this.simulation(act, scenario);
     simulation.recorder = this.recorder;
     const choices = new TapeChoices(tape, simulation.sites);
-    if ((simulation.run(choices).violated & (1 << this.property)) === 0) return undefined;
+    if (!hasProperty(simulation.run(choices).violated, this.property)) return undefined;
     const cut = this.system.trace(this.recorder, act, (simulation.violatedAt[this.property] as number) + 1);
     const [children, ...size] = this.system.size(act, scenario);
     return { act, scenario, tape: choices.consumed(simulation.sites), length: lengthOf(cut, children), size };

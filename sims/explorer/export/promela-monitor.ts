@@ -1,5 +1,7 @@
 /** The monitor of one property as a table over the letters that it distinguishes. */
+
 import { MachineRefused } from '../../../model/machine/table.ts';
+import { NO_PROPERTIES } from '../../../properties/property-set.ts';
 import type { Observer } from '../observer.ts';
 
 /** A monitor over the letters that it looks at. Letter 0 stands for all others. */
@@ -50,7 +52,7 @@ export function monitorOf(observer: Observer, letters: readonly HeardLetter[], s
         rows.set(`${numberIn(wholes, whole)} ${numberIn(children, child)} ${letter}`, {
           whole: numberIn(wholes, heard.whole),
           child: ofChild ? numberIn(children, heard.child) : -1,
-          violated: heard.violated === 0 ? 0 : 1,
+          violated: heard.violated === NO_PROPERTIES ? 0 : 1,
         });
         const next = [heard.whole, ...(ofChild ? each.with(place, heard.child).sort((a, b) => a - b) : each)];
         if (known.has(String(next))) continue;

@@ -1,5 +1,7 @@
 /** A protocol of one's own that people walk through by hand. Its mishaps may happen any number of times. */
+
 import * as z from 'zod';
+import { NO_PROPERTIES, propertySet } from '../../../properties/property-set.ts';
 import type { Explorable } from '../../explorer/explorable.ts';
 import { Rows } from '../../explorer/rows.ts';
 import { protocolAssembly } from './assembly.ts';
@@ -20,11 +22,11 @@ export function protocolExplorable(system: ProtocolSystem, participants: number)
     scene: {
       rows,
       nameOf: participantName,
-      required: -1,
+      required: propertySet([...system.properties.keys()]),
       isClosed: (state) =>
         rows.wholeOf(state[0] as number).composites.every(({ memory }) => {
           const end = observer?.ended(memory, { A7: true, up: true });
-          return end !== undefined && end.violated === 0 && end.unjudged === 0;
+          return end !== undefined && (end.violated | end.unjudged) === NO_PROPERTIES;
         }),
       isLuck: ({ name }) => mishaps.has(name),
     },

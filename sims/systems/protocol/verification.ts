@@ -1,6 +1,8 @@
 /** Every schedule of a protocol of one's own, judged by its properties; in the words of any exploration. */
+
 import type { ClosedProtocol } from '../../../model/protocol/closed-protocol.ts';
 import type { Property } from '../../../properties/property.ts';
+import { hasProperty, NO_PROPERTIES } from '../../../properties/property-set.ts';
 import type { ExploredProperty } from '../../../properties/results/result.ts';
 import { type Closure, closingOf, closureWords, openEnds } from '../../explorer/closure.ts';
 import { narrated, wayOf } from '../../explorer/counterexample.ts';
@@ -48,8 +50,8 @@ export function* verifyingProtocol(
   });
   /** A search looks at steps, so it does not see a property that the initial states violate. */
   const { observer } = rows.assembly;
-  const violatedAtFirst = observer?.step(0, 0, observer.prologue).violated ?? 0;
-  for (const property of safety.filter((_, bit) => (violatedAtFirst & (1 << bit)) !== 0))
+  const violatedAtFirst = observer?.step(0, 0, observer.prologue).violated ?? NO_PROPERTIES;
+  for (const property of safety.filter((_, bit) => hasProperty(violatedAtFirst, bit)))
     found.push(failureOf(system, { participants }, property, narrated([], rows, 0, participantName), ['at the start']));
   const violated = [...until, ...found.map(({ summary }) => summary.property)];
   for (const { property, closure } of ends)

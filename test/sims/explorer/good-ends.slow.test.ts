@@ -1,6 +1,8 @@
 /** What is searched from single states must be what the whole graph says, looked at from its good ends backwards. */
+
 import { expect, test } from 'vitest';
 import { parseDraft } from '../../../model/composite/draft.ts';
+import { NO_PROPERTIES } from '../../../properties/property-set.ts';
 import { GoodEnds } from '../../../sims/explorer/good-ends.ts';
 import { building, type Edge } from '../../../sims/explorer/graph.ts';
 import { Successors } from '../../../sims/explorer/successors.ts';
@@ -28,7 +30,7 @@ test.each([
   if (graph === undefined) throw new Error('the graph is too large');
   const ends = new GoodEnds(scene, new Successors(scene.rows), Number.POSITIVE_INFINITY);
   const happens = graph.edges.map((edges) => edges.filter(({ step }) => !step.fault && !scene.isLuck(step)));
-  const isHarmful = ({ step }: Edge) => (step.violated & scene.required) !== 0;
+  const isHarmful = ({ step }: Edge) => (step.violated & scene.required) !== NO_PROPERTIES;
   const allBefore = (targets: readonly number[], by: (edge: Edge) => boolean): ReadonlySet<number> => {
     const before: number[][] = graph.states.map(() => []);
     for (const [from, edges] of happens.entries()) for (const edge of edges) if (by(edge)) before[edge.to]?.push(from);

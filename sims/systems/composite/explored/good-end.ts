@@ -1,5 +1,7 @@
 /** A composite act as a scene: an end is good if nothing is violated that the draft claims, and nothing stays open. */
+
 import type { Draft } from '../../../../model/composite/draft.ts';
+import { NO_PROPERTIES, propertySet } from '../../../../properties/property-set.ts';
 import { PROPERTIES } from '../../../../properties/registry.ts';
 import { Rows } from '../../../explorer/rows.ts';
 import type { Scene } from '../../../explorer/scene.ts';
@@ -17,7 +19,7 @@ const LUCK = /\bact:(refused|at_once)\b|\bverification:EF-081\b|\bpresented:(?!b
 export function compositeScene(draft: Draft, act: Act, bounds: CompositeBounds): Scene {
   const rows = new Rows(compositeAssembly(draft, act, bounds, JUDGED), { deadMessages: true });
   const { observer } = rows.assembly;
-  const required = JUDGED.reduce((bits, each, index) => (isRequired(each, draft) ? bits | (1 << index) : bits), 0);
+  const required = propertySet(JUDGED.flatMap((each, index) => (isRequired(each, draft) ? [index] : [])));
   const isUnheard = (letter: number) => {
     const heard = observer?.observation(letter, 0, undefined, 0);
     return heard?.type === 'log.answered' && (heard.outcome === 'unknown' || heard.outcome === 'refused_no_value');
@@ -29,7 +31,7 @@ export function compositeScene(draft: Draft, act: Act, bounds: CompositeBounds):
     isClosed: (state) =>
       rows.wholeOf(state[0] as number).composites.every(({ memory }) => {
         const end = observer?.ended(memory, { A7: true, up: true });
-        return end !== undefined && ((end.violated | end.unjudged) & required) === 0;
+        return end !== undefined && ((end.violated | end.unjudged) & required) === NO_PROPERTIES;
       }),
     isLuck: ({ name, said }) => LUCK.test(name) || said.some(({ letter }) => isUnheard(letter)),
   };

@@ -1,8 +1,10 @@
 /** The monitors of a draft as the observer of an exploration. */
+
 import type { Draft } from '../../../../model/composite/draft.ts';
 import type { Observation } from '../../../../model/observation.ts';
 import { LOG_REPLIES, type LogAccess } from '../../../../model/outputs.ts';
 import type { Property } from '../../../../properties/property.ts';
+import { propertySet } from '../../../../properties/property-set.ts';
 import { registrySteps } from '../../../../properties/registry-steps.ts';
 import type { Heard, Observer, Said } from '../../../explorer/observer.ts';
 import { type Act, compositeName, groupOf } from '../act.ts';
@@ -35,7 +37,6 @@ export function compositeObserver(draft: Draft, act: Act, properties: readonly P
   const compiled = new CompiledDraft(draft, properties);
   const letters = new EngineLetters(compiled);
   const { judge } = compiled;
-  const bits = (indexes: readonly number[]) => indexes.reduce((mask, index) => mask | (1 << index), 0);
   const step = (whole: number, child: number, letter: number): Heard => {
     judge.step(whole, child, letter, compiled.letters[letter] as (typeof compiled.letters)[number]);
     const { exercised, violated, unjudged } = judge.effect;
@@ -43,9 +44,9 @@ export function compositeObserver(draft: Draft, act: Act, properties: readonly P
     return {
       whole: nextWhole,
       child: nextChild,
-      exercised: bits(exercised),
-      violated: bits(violated),
-      unjudged: bits(unjudged),
+      exercised: propertySet(exercised),
+      violated: propertySet(violated),
+      unjudged: propertySet(unjudged),
     };
   };
   const prologue = letters.issued(

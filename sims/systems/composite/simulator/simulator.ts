@@ -12,6 +12,7 @@
 import { MachineRefused } from '../../../../model/machine/table.ts';
 import { BOUNDS, TIMERS, type Timer } from '../../../../model/names.ts';
 import { LOG_REPLIES } from '../../../../model/outputs.ts';
+import { NO_PROPERTIES, withProperty } from '../../../../properties/property-set.ts';
 import { type Choices, MENU } from '../../../run/choices.ts';
 import { EventQueue } from '../../../run/event-queue.ts';
 import type { Recorder } from '../../../run/recorder.ts';
@@ -127,7 +128,7 @@ export class Simulator implements Engine, Simulation {
   private lastProgress = 0;
   private hashA = 0;
   private hashB = 0;
-  private violated = 0;
+  private violated = NO_PROPERTIES;
 
   readonly n: number;
   readonly required: number;
@@ -327,7 +328,7 @@ export class Simulator implements Engine, Simulation {
     this.lastProgress = 0;
     this.hashA = 0x811c9dc5 | 0;
     this.hashB = 0x1b873593 | 0;
-    this.violated = 0;
+    this.violated = NO_PROPERTIES;
     for (const array of [
       this.heads,
       this.legs,
@@ -1108,7 +1109,7 @@ export class Simulator implements Engine, Simulation {
     for (let k = 0; k < violated.length; k++) {
       const p = violated[k] as number;
       if ((this.violatedAt[p] as number) < 0) this.violatedAt[p] = this.obs - 1;
-      this.violated |= 1 << p;
+      this.violated = withProperty(this.violated, p);
     }
     this.cause = this.obs - 1;
   }

@@ -31,7 +31,7 @@ describe('an act with 256 children', () => {
       const simulator = system.simulation(act, scenario);
       for (let run = 0; run < 6; run++) {
         choices.reseed(`many/${index}/${run}`);
-        expect(simulator.run(choices)).toMatchObject({ violated: 0, quiet: true });
+        expect(simulator.run(choices)).toMatchObject({ violated: 0n, quiet: true });
       }
     }
   });

@@ -15,7 +15,7 @@ describe.each(simulators)('in the scenario %s', (_, simulator) => {
 
   law.prop([tape], { numRuns: runsOf(1000) })('the reference violates nothing, whatever the tape', (drawn) => {
     const outcome = simulator.run(new TapeChoices(drawn, simulator.sites));
-    expect(outcome.violated).toBe(0);
+    expect(outcome.violated).toBe(0n);
     expect(outcome.quiet).toBe(true);
   });
 

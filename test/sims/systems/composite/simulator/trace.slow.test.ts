@@ -1,4 +1,5 @@
 /** What a recorded run shows: well-formed observations, in order, that every other judge reads the same way. */
+
 import { fc, test as law } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import { MUTATIONS } from '../../../../../model/composite/mutations.ts';
@@ -6,6 +7,7 @@ import { type Observation, observationSchema } from '../../../../../model/observ
 import { CompositeJudge } from '../../../../../properties/judge.ts';
 import type { PropertyId } from '../../../../../properties/property.ts';
 import { judgementFor } from '../../../../../properties/property.ts';
+import { hasProperty } from '../../../../../properties/property-set.ts';
 import { PROPERTIES } from '../../../../../properties/registry.ts';
 import { type Tape, TapeChoices } from '../../../../../sims/run/choices.ts';
 import { Recorder } from '../../../../../sims/run/recorder.ts';
@@ -142,7 +144,7 @@ describe('the compiled monitors of the simulator and the judge of recorded trace
       const verdicts = judged(composite(draft).trace(recorder, ACT), draft);
       for (const id of verdicts.violated) seen.add(id);
       expect(verdicts).toEqual({
-        violated: PROPERTIES.filter((_, bit) => (outcome.violated & (1 << bit)) !== 0).map(({ id }) => id),
+        violated: PROPERTIES.filter((_, bit) => hasProperty(outcome.violated, bit)).map(({ id }) => id),
         at: [...simulator.violatedAt],
         exercised: [...counters.exercised],
         unjudged: [...counters.unjudged],
