@@ -1,5 +1,6 @@
 /** The public interface of the package: what the commands do (docs/library.md), and the parts of the model and the simulator. */
 
+export type { DecisionLog, Held, Register, Setting, Writer, Written } from './conformance/contract/decision-log.ts';
 export {
   type CreateTarget as CreateSink,
   Refusal,
@@ -8,7 +9,6 @@ export {
   type TargetObject,
   type TargetObject as InProcessSink,
 } from './conformance/process/targets/in-process.ts';
-export type { DecisionLog, Held, Register, Setting, Writer, Written } from './conformance/roles/log/decision-log.ts';
 export type { ClaimName } from './model/composite/claims.ts';
 export type { CompositeDocument } from './model/composite/composite-document.ts';
 export { readCompositeDocument } from './model/composite/composite-document.ts';

@@ -41,13 +41,15 @@ await build({
   outdir: join(folder, 'bin'),
   entryNames: '[name]',
 });
-/** The A2A programs that are built in; the SDK that they need is a peer, and optional. */
+/** The example programs that are built in. The SDK that those of A2A need is a peer, and optional. */
 await build({
   ...options,
   entryPoints: {
     'a2a-agent': 'examples/a2a/agent/main.ts',
     'a2a-agent-probe': 'examples/a2a/agent/probe.ts',
     'a2a-delegator': 'examples/a2a/delegator/adapter-process.ts',
+    coordinator: 'examples/coordinator/main.ts',
+    'log-server': 'examples/coordinator/log-server.ts',
   },
   outdir: join(folder, 'bin'),
 });

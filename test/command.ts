@@ -9,7 +9,17 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
-const SOURCES = ['model', 'properties', 'sims', 'conformance', 'reports', 'runs', 'bin', 'examples/a2a'];
+const SOURCES = [
+  'model',
+  'properties',
+  'sims',
+  'conformance',
+  'reports',
+  'runs',
+  'bin',
+  'examples/a2a',
+  'examples/coordinator',
+];
 const FILES = ['index.ts', 'package-lock.json', 'tsconfig.json', 'tsconfig.build.json', 'scripts/build.mjs'];
 const BUILT = '.built-';
 /** Milliseconds after which a build of other sources is removed: no test that still uses it is running then. */

@@ -1,8 +1,8 @@
 /** A decision log in TypeScript as an implementation that answers the contract. */
 import type { Decision } from '../../../model/names.ts';
+import type { DecisionLog, Register, Writer } from '../../contract/decision-log.ts';
 import { ERROR_CODES } from '../../contract/errors.ts';
 import { type CreateTarget, Refusal, type TargetObject } from '../../process/targets/in-process.ts';
-import type { DecisionLog, Register, Writer } from './decision-log.ts';
 
 export interface Introduced {
   readonly log: DecisionLog;

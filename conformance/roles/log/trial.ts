@@ -7,6 +7,7 @@ import type { Decision } from '../../../model/names.ts';
 import type { ScheduleStep } from '../../../properties/results/result.ts';
 import { AdapterTrial } from '../../adapter-trial.ts';
 import type { Answer, ParamsOf, ResultOf } from '../../contract/contract.ts';
+import type { Register, Writer } from '../../contract/decision-log.ts';
 import { preciseTime, sleep } from '../../process/clock.ts';
 import { CouldNotRun } from '../../process/could-not-run.ts';
 import type { Server } from '../../process/targets/target.ts';
@@ -14,7 +15,6 @@ import type { About } from '../../runner/recorder.ts';
 import type { Identity, TrialOptions } from '../../trial.ts';
 import { observedRead, observedWrite, readAnswer, writeAnswer } from './answers.ts';
 import { LOG_METHODS, type LogMethods } from './contract/methods.ts';
-import type { Register, Writer } from './decision-log.ts';
 import type { Operation, Read, Write } from './history.ts';
 import { LOG_TELLING } from './telling.ts';
 

@@ -1,8 +1,9 @@
 /** A directed case of a decision log: what is done, and what its history must show. */
+
+import type { Register, Writer } from '../../../contract/decision-log.ts';
 import type { CaseRow } from '../../../role.ts';
 import { breachWords } from '../breach-words.ts';
 import type { LogRule } from '../contract/rules.ts';
-import type { Register, Writer } from '../decision-log.ts';
 import { type Breach, judgeHistory, type LogProperty } from '../judge-history.ts';
 import type { LogTrial } from '../trial.ts';
 

@@ -1,6 +1,7 @@
 /** etcd by its JSON gateway: one transaction that puts a new key, or returns what the key holds. */
+
+import type { Held, Register, Setting } from '../../../contract/decision-log.ts';
 import { sleep } from '../../../process/clock.ts';
-import type { Held, Register, Setting } from '../decision-log.ts';
 import { EtcdGateway } from './etcd-gateway.ts';
 import { closingOnError, messageOf, type Store, setting, unread } from './store.ts';
 

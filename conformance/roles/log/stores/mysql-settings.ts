@@ -1,5 +1,5 @@
 /** The settings of MariaDB and MySQL that decide whether a decision is kept. */
-import type { Setting } from '../decision-log.ts';
+import type { Setting } from '../../../contract/decision-log.ts';
 import { messageOf, setting, unread } from './store.ts';
 
 type Query = (sql: string) => Promise<readonly Readonly<Record<string, unknown>>[]>;

@@ -2,7 +2,7 @@
 import { connect } from 'node:net';
 import type { PoolOptions, ResultSetHeader, RowDataPacket } from 'mysql2';
 import type { Decision } from '../../../../model/names.ts';
-import type { Register } from '../decision-log.ts';
+import type { Register } from '../../../contract/decision-log.ts';
 import { mysqlSettings } from './mysql-settings.ts';
 import { type Connection, closingOnError, library, type Store } from './store.ts';
 import { hostOf } from './tls.ts';

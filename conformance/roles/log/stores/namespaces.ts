@@ -3,8 +3,8 @@
  * nothing of the user's. All of them are removed, also after a case that failed or was interrupted.
  */
 import { randomBytes } from 'node:crypto';
+import type { DecisionLog } from '../../../contract/decision-log.ts';
 import { preciseTime, sleep } from '../../../process/clock.ts';
-import type { DecisionLog } from '../decision-log.ts';
 import { messageOf, type OpenStore } from './store.ts';
 
 /** For a store that is recovering from a crash when the run ends. */

@@ -1,6 +1,6 @@
 /** NATS JetStream: `create` of a key-value bucket, which fails if the key is there. */
 import { readFileSync } from 'node:fs';
-import type { Held, Register, Setting } from '../decision-log.ts';
+import type { Held, Register, Setting } from '../../../contract/decision-log.ts';
 import { closingOnError, library, messageOf, type Store, setting, unread } from './store.ts';
 import { tlsOptions } from './tls.ts';
 

@@ -3,7 +3,7 @@ import { Socket } from 'node:net';
 import { basename, dirname, join } from 'node:path';
 import type { Pool, PoolConfig } from 'pg';
 import type { Decision } from '../../../../model/names.ts';
-import type { Setting } from '../decision-log.ts';
+import type { Setting } from '../../../contract/decision-log.ts';
 import { type Connection, closingOnError, library, type Store, setting, unread } from './store.ts';
 import { tlsOptions } from './tls.ts';
 
@@ -39,7 +39,7 @@ export const POSTGRES: Store = {
       async () => {
         const { rows } = await pool.query('SHOW server_version');
         await pool.query(
-          `CREATE TABLE ${table} (id text, digest text, value text NOT NULL, writer text NOT NULL, PRIMARY KEY (id, digest))`,
+          `CREATE TABLE IF NOT EXISTS ${table} (id text, digest text, value text NOT NULL, writer text NOT NULL, PRIMARY KEY (id, digest))`,
         );
         return String(rows[0]?.server_version).split(' ')[0] ?? '';
       },

@@ -1,6 +1,6 @@
 /** Redis and Valkey: one command that writes only if the key is new, and returns what it holds. */
 import type { Redis } from 'ioredis';
-import type { Held, Register, Setting } from '../decision-log.ts';
+import type { Held, Register, Setting } from '../../../contract/decision-log.ts';
 import { closingOnError, library, messageOf, type Store, setting, unread } from './store.ts';
 import { tlsOptions } from './tls.ts';
 

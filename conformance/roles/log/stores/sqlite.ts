@@ -2,7 +2,7 @@
 
 import { rmSync } from 'node:fs';
 import type { Decision } from '../../../../model/names.ts';
-import type { DecisionLog, Register, Setting } from '../decision-log.ts';
+import type { DecisionLog, Register, Setting } from '../../../contract/decision-log.ts';
 
 export const SQLITE_MISTAKES: Readonly<Record<string, string>> = {
   'read-then-write': 'reads the row, and writes it in a second step if there was none',

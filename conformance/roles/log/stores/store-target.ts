@@ -1,5 +1,6 @@
 /** `postgresql://…`, `redis://…` and so on: a store as a decision log under test, with a proxy in front of its server. */
 import { type Parsed, parsed, refused } from '../../../../model/input.ts';
+import type { Setting } from '../../../contract/decision-log.ts';
 import { preciseTime, sleep } from '../../../process/clock.ts';
 import { CouldNotRun } from '../../../process/could-not-run.ts';
 import { CommandedServer } from '../../../process/targets/commanded-server.ts';
@@ -7,7 +8,6 @@ import type { HttpCommands } from '../../../process/targets/http.ts';
 import { inProcessTarget } from '../../../process/targets/in-process.ts';
 import type { Target } from '../../../process/targets/target.ts';
 import { TcpProxy } from '../../../process/targets/tcp-proxy.ts';
-import type { Setting } from '../decision-log.ts';
 import { type Introduced, logTarget } from '../log-target.ts';
 import { CannotConnect, Connector } from './connector.ts';
 import { STORES } from './index.ts';

@@ -1,6 +1,7 @@
 /** What all stores have in common. */
+
+import type { DecisionLog, Setting } from '../../../contract/decision-log.ts';
 import type { Address, TcpAddress } from '../../../process/targets/tcp-proxy.ts';
-import type { DecisionLog, Setting } from '../decision-log.ts';
 import type { Tls, TlsDefaults } from './tls.ts';
 import type { StoreUrl, UrlDefaults } from './url.ts';
 

@@ -1,8 +1,8 @@
 /**
  * A decision log as the harness asks one: a write-once register for each composite (CEF-LOG-01). Stores, and logs in
- * TypeScript, are put behind this interface; logs in other languages answer the same over the wire (`contract/`).
+ * TypeScript, are put behind this interface; logs in other languages answer the same over the wire (`../roles/log/contract/`).
  */
-import type { Decision } from '../../../model/names.ts';
+import type { Decision } from '../../model/names.ts';
 
 /** Two registers are the same only if both texts are equal, character by character. */
 export type Register = {

@@ -1,0 +1,45 @@
+/** A decision log as an HTTP server, in the form in which sinks call one (docs/adapter.md). See README.md. */
+import { randomUUID } from 'node:crypto';
+import { parseArgs } from 'node:util';
+import { openDecisionLog } from 'composite-finality/log';
+import { type Members, type Plain, RpcError, serve, warn } from './rpc.ts';
+
+const { values } = parseArgs({ options: { store: { type: 'string' }, port: { type: 'string', default: '0' } } });
+const log = await openDecisionLog(values.store ?? '').catch((error: Error) => {
+  warn(`--store: ${error.message}`);
+  process.exit(2);
+});
+
+/** The first server writes a random name into the store, so a store that has lost its data is another register. */
+const IDENTITY = { compositeId: 'the identity of this log', compositeDigest: 'none' };
+await log.write(IDENTITY, 'ABORT', { name: randomUUID(), role: 'coordinator' });
+const { writer: registerId } = await log.read(IDENTITY);
+
+async function handle(method: string, { compositeId, compositeDigest, value, writer, role }: Members): Promise<object> {
+  if (method === 'initialize') {
+    const about = { log: { name: 'log server', version: '1' }, capabilities: { checksWriters: true } };
+    return { protocolVersion: '0.1', logId: 'log-server', ...about };
+  }
+  if (method === 'log.settings') return { settings: (await log.settings?.()) ?? [] };
+  if (method !== 'log.read' && method !== 'log.cas') throw new RpcError(-32601, `there is no ${method}`);
+  if (typeof compositeId !== 'string' || typeof compositeDigest !== 'string')
+    throw new RpcError(-32602, 'compositeId and compositeDigest are texts');
+  const register = { compositeId, compositeDigest };
+  if (method === 'log.read') return { ...(await log.read(register)), registerId };
+  if (typeof writer !== 'string' || (value !== 'ABORT' && (value !== 'COMMIT' || role === 'child')))
+    throw new RpcError(-32602, 'writer is a text, and value is ABORT or, for a coordinator, COMMIT');
+  const written = await log.write(register, value, { name: writer, role: role === 'child' ? role : 'coordinator' });
+  if (written.outcome === 'won') return { outcome: 'won', value, registerId };
+  if (written.value === undefined) throw new RpcError(-32021, 'refused: the register is taken');
+  return { ...written, registerId };
+}
+
+const plain: Plain = ({ method, url = '' }, body) => {
+  const { pathname, searchParams } = new URL(url, 'http://127.0.0.1');
+  const [, id] = /\/composites\/([^/]+)\/decision$/.exec(pathname) ?? [];
+  if (id === undefined) return undefined;
+  const params = { ...body, compositeId: decodeURIComponent(id), compositeDigest: searchParams.get('digest') };
+  return { method: method === 'GET' ? 'log.read' : 'log.cas', params };
+};
+
+serve(Number(values.port), handle, plain);

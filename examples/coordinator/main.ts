@@ -1,0 +1,111 @@
+/** The reference coordinator as a process: real time, files, sinks over HTTP, and a real log. See README.md. */
+import { createHash } from 'node:crypto';
+import {
+  closeSync,
+  fsyncSync,
+  mkdirSync,
+  openSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  writeFileSync,
+} from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { parseArgs } from 'node:util';
+import { type Composite, Coordinator, type Join, logOver, type Ports } from 'composite-finality/coordinator';
+import type { DecisionLog } from 'composite-finality/log';
+import { call, type Members, RpcError, serve, warn } from './rpc.ts';
+
+const { values } = parseArgs({
+  options: {
+    data: { type: 'string', default: process.env.FINALITY_DATA_DIR ?? '' },
+    log: { type: 'string', default: '' },
+    sink: { type: 'string', multiple: true, default: [] },
+    ped: { type: 'string' },
+    port: { type: 'string', default: '0' },
+  },
+});
+const { data, log: logUrl, ped } = values;
+const sinks = new Map(values.sink.map((each) => [each.split('=', 1)[0], each.slice(each.indexOf('=') + 1)]));
+if (
+  data === '' ||
+  !/^(https?|postgres(ql)?|etcds?):\/\//.test(logUrl) ||
+  ![...sinks.values()].every((url) => URL.canParse(url))
+) {
+  warn('give --data FOLDER, --log http://…, postgres://… or etcd://…, and --sink ID=URL for each sink');
+  process.exit(2);
+}
+
+/** The store is opened at the first call that finds it running, so the coordinator can start while it is away. */
+function logInStore(): DecisionLog {
+  let opening: Promise<DecisionLog> | undefined;
+  const opened = () => {
+    opening ??= import('composite-finality/log')
+      .then(({ openDecisionLog }) => openDecisionLog(logUrl))
+      .catch((error: Error) => {
+        opening = undefined;
+        warn(`the log cannot be opened: ${error.message}`);
+        throw error;
+      });
+    return opening;
+  };
+  return { write: async (...args) => (await opened()).write(...args), read: async (at) => (await opened()).read(at) };
+}
+
+/** One file for each composite, replaced as a whole and synced together with its folder. */
+const store: Ports['store'] = {
+  all: () =>
+    readdirSync(data)
+      .filter((name) => name.endsWith('.join'))
+      .map((name) => JSON.parse(readFileSync(join(data, name), 'utf8')) as [string, Join]),
+  save(key, kept) {
+    const path = join(data, `${createHash('sha256').update(key).digest('hex')}.join`);
+    writeFileSync(`${path}.new`, JSON.stringify([key, kept]), { flush: true });
+    renameSync(`${path}.new`, path);
+    const folder = openSync(data, 'r');
+    fsyncSync(folder);
+    closeSync(folder);
+  },
+};
+
+/** Without a PED, EH_C is current until it expires. */
+async function route(method: string, params: Members): Promise<Members> {
+  if (method.startsWith('sink.')) return call(sinks.get(String(params.sinkId)) ?? '', method, params);
+  if (ped !== undefined) return call(ped, method, params);
+  return { current: Date.now() < Number(Object(params.handle).expiresAt) };
+}
+
+async function until(time: number): Promise<void> {
+  while (Date.now() < time) await sleep(Math.min(time - Date.now(), 3_600_000));
+}
+
+mkdirSync(data, { recursive: true });
+const coordinator = new Coordinator({
+  name: 'coordinator',
+  log: logUrl.startsWith('http') ? logOver((method, params) => call(logUrl, method, params)) : logInStore(),
+  call: route,
+  alert: (alert) => warn(`ALERT ${JSON.stringify(alert)}`),
+  compensates: ped !== undefined,
+  clock: { now: Date.now, until },
+  store,
+});
+coordinator.resume();
+
+serve(Number(values.port), async (method, params) => {
+  const composite = params as unknown as Composite;
+  if (method === 'initialize') {
+    const capabilities = { mitigation: true, compensation: ped !== undefined };
+    return { protocolVersion: '0.1', coordinator: { name: 'reference coordinator', version: '1' }, capabilities };
+  }
+  if (method === 'coordinator.effectuate') {
+    if (!Array.isArray(composite.children) || !Number.isFinite(composite.deadlineAt))
+      throw new RpcError(-32602, 'a composite has children and a deadlineAt');
+    const isReachable = composite.children.every(({ sinkId }) => sinks.has(sinkId));
+    return isReachable ? coordinator.effectuate(composite) : { accepted: false, reasonCode: 'UNKNOWN_SINK' };
+  }
+  if (method !== 'coordinator.receipt') throw new RpcError(-32601, `there is no ${method}`);
+  const receipt = coordinator.receipt(composite);
+  if (receipt === undefined) throw new RpcError(-32010, 'there is no such composite');
+  return receipt;
+});

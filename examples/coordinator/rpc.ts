@@ -1,0 +1,78 @@
+/** JSON-RPC over HTTP, as the contracts have it: one POST for each request. */
+import { createServer, type IncomingMessage } from 'node:http';
+import type { AddressInfo } from 'node:net';
+
+export type Members = Readonly<Record<string, unknown>>;
+
+const TIMEOUT_MS = 5_000;
+const MAX_BYTES = 1 << 20;
+
+export const warn = (line: string): void => void process.stderr.write(`${line}\n`);
+
+export class RpcError extends Error {
+  readonly code: number;
+
+  constructor(code: number, message: string) {
+    super(message);
+    this.code = code;
+  }
+}
+
+export async function call(url: string, method: string, params: object): Promise<Members> {
+  const response = await fetch(url, {
+    method: 'POST',
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify({ jsonrpc: '2.0', id: 1, method, params }),
+    signal: AbortSignal.timeout(TIMEOUT_MS),
+  });
+  const { result, error } = (await response.json()) as { readonly result?: Members; readonly error?: RpcError };
+  if (result === undefined) throw new RpcError(error?.code ?? -32011, error?.message ?? 'no result');
+  return result;
+}
+
+/** A request without `method` in its body is no JSON-RPC message; `plain` says which call it stands for, if any. */
+export type Plain = (request: IncomingMessage, body: Members) => { method: string; params: Members } | undefined;
+
+/** Listens on loopback, and prints its URL as the first line. An error that is no {@link RpcError} is indefinite. */
+export function serve(port: number, handle: (method: string, params: Members) => Promise<object>, plain?: Plain): void {
+  const server = createServer(async (request, response) => {
+    const send = (status: number, body: object) =>
+      response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(body));
+    let id: unknown = null;
+    let isPlain = false;
+    try {
+      const body = await bodyOf(request);
+      const twin = body.method === undefined ? plain?.(request, body) : undefined;
+      const { method, params } = twin ?? body;
+      [id, isPlain] = [body.id ?? null, twin !== undefined];
+      if (typeof method !== 'string') throw new RpcError(-32600, 'POST a JSON-RPC request');
+      const result = await handle(method, Object(params));
+      send(200, isPlain ? result : { jsonrpc: '2.0', id, result });
+    } catch (thrown) {
+      const code = thrown instanceof RpcError ? thrown.code : -32011;
+      const error = { code, message: thrown instanceof Error ? thrown.message : String(thrown) };
+      if (!isPlain) send(200, { jsonrpc: '2.0', id, error });
+      /** In plain HTTP a status means that nothing happened, and a broken connection that the outcome is unknown. */ else if (
+        code === -32011
+      )
+        response.destroy();
+      else send(code === -32021 ? 409 : 400, { error });
+    }
+  });
+  server.listen(port, '127.0.0.1', () =>
+    process.stdout.write(`http://127.0.0.1:${(server.address() as AddressInfo).port}\n`),
+  );
+}
+
+async function bodyOf(request: IncomingMessage): Promise<Members> {
+  let text = '';
+  for await (const part of request.setEncoding('utf8')) {
+    text += part;
+    if (text.length > MAX_BYTES) throw new RpcError(-32600, 'the request is longer than 1 MiB');
+  }
+  try {
+    return Object(JSON.parse(text || '{}'));
+  } catch {
+    throw new RpcError(-32700, 'the request is not JSON');
+  }
+}
