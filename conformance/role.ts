@@ -11,7 +11,6 @@ import type { Target } from './process/targets/target.ts';
 import type { Checkup, ExamineOptions, NoteStep } from './runner/doctor.ts';
 import type { RoleOptions } from './runner/role-options.ts';
 import type { ScheduleGenerator } from './search/generator.ts';
-import type { Schedules } from './search/schedules.ts';
 import type { Trial, TrialOptions } from './trial.ts';
 
 /** `Learnt`: what the cases so far have shown of the implementation, as JSON that is stored with every result. */
@@ -42,8 +41,6 @@ export interface RoleDefinition<Case extends CaseRow, T extends Trial, Learnt ex
   adapted?(create: CreateTarget): CreateTarget;
   /** Of the options that not every role has, those that this one obeys. Any other is refused. */
   readonly options?: RoleOptions;
-  /** Random schedules; absent if the role has none. */
-  readonly schedules?: Schedules;
   /** Generated schedules, which are searched after the named cases; absent if the role has none. */
   readonly generator?: ScheduleGenerator<Scenario, Case, Learnt>;
   /** What `finality init` writes, by language. */

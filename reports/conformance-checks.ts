@@ -54,7 +54,7 @@ export function conformanceChecks(result: ConformanceResult): readonly Check[] {
             'schedules',
             'random schedules',
             randomVerdict(result.random),
-            true,
+            result.random.found.length === 0 || result.random.found.some(({ isKnown }) => isKnown !== true),
             randomWhy(result.random),
             result.random.found.map((each) => evidenceOfFound(each, result)),
           ),
@@ -72,6 +72,8 @@ export function conformanceChecks(result: ConformanceResult): readonly Check[] {
 function clauseShows({ clause, rule }: ClauseResult, result: ConformanceResult): readonly Evidence[] {
   const { cases } = result;
   const breaking = cases.filter(({ failed }) => failed.some((each) => each.clause === clause));
+  const found = result.random?.found.find(({ breaks }) => breaks?.includes(clause));
+  if (breaking.length === 0 && found !== undefined) return [evidenceOfFound(found, result)];
   return breaking.slice(0, 1).map((each) => evidenceOfCase(each, result, clause, rule));
 }
 
@@ -128,7 +130,8 @@ export function clauseWhy({ clause, verdict, cases, rule }: ClauseResult, result
     case 'passed':
       return rule;
     case 'failed': {
-      const seen = result.cases.flatMap(({ id, failed }) =>
+      const generated = result.random?.found.flatMap((each) => each.case ?? []) ?? [];
+      const seen = [...result.cases, ...generated].flatMap(({ id, failed }) =>
         failed.filter((each) => each.clause === clause).map(({ saw }) => `${saw} (${id})`),
       );
       return seen[0] ?? `broken in ${cases.join(', ')}`;

@@ -118,6 +118,8 @@ export function evidenceOfFound(found: FoundScheduleResult, tested: Tested): Evi
     fix,
     file: null,
     replay: `${testCommand(tested)} --schedule .finality/failures/${id}.json`,
+    ...(found.case?.timeline === undefined ? {} : { timeline: found.case.timeline }),
+    ...(found.case?.messages === undefined ? {} : { messages: found.case.messages }),
   };
 }
 

@@ -1,5 +1,6 @@
 /** `finality test [ROLE] TARGET`: tests a real implementation; the harness plays all other parties. */
 import { Command, Option } from 'commander';
+import { SEARCH_DEFAULTS } from '../../conformance/runner/search-record.ts';
 import { oneLine } from '../../reports/index.ts';
 import { FAILURES } from '../../runs/files.ts';
 import { usageError } from '../../runs/input-error.ts';
@@ -51,18 +52,19 @@ export function testCommand(): Command {
       'how long to wait for an answer, in real time; ten times its callTimeoutMs if that is longer',
       DEFAULTS.callTimeout,
     )
-    .optionsGroup('Random schedules, after the cases:')
-    .option('--runs <n>', 'number of random schedules', DEFAULTS.runs)
-    .option('--seed <text>', 'the same seed gives the same schedules', DEFAULTS.seed)
+    .optionsGroup('The search over generated schedules, after the cases (docs/search.md):')
+    .option('--runs <n>', "number of schedules; 0 for no search (default: the role's own, and 0 with --case)")
+    .option(
+      '--depth <n>',
+      `most faults in a schedule (default: ${SEARCH_DEFAULTS.depth}); for effects 1, 2, or 3 for --runs seeded samples (default: 2)`,
+    )
+    .option('--seed <text>', `the same seed gives the same schedules (default: ${SEARCH_DEFAULTS.seed})`)
+    .option('--search-only', 'leave out the named cases')
     .option('--schedule <file>', 'play only this schedule, which an earlier run kept')
     .option('--corpus <folder>', 'first play the schedules in this folder, in which the target failed before')
-    .option('--max-failures <n>', 'stop after so many kinds of failure', DEFAULTS.maxFailures)
-    .option(
-      '--time-budget <time>',
-      'start no more schedules after this time, for example 90s or 10m; --runs still limits',
-    )
+    .option('--max-failures <n>', `stop after so many kinds of failure (default: ${SEARCH_DEFAULTS.mostFailures})`)
+    .option('--time-budget <time>', 'search until this time is over, for example 90s or 10m; --runs still limits')
     .optionsGroup('For effects:')
-    .option('--depth <n>', 'most faults in a schedule: 1, 2, or 3 for --runs seeded samples (default: 2)')
     .option('--all', 'play every pair of faults, without pruning')
     .option('--contain', 'run the program in a network namespace (default: where the machine allows it)')
     .option('--no-contain', 'run it on the network of this machine; needs --yes-sandbox')
@@ -128,9 +130,9 @@ With your own files:
     });
 }
 
-const ONLY_FOR_EFFECTS = ['depth', 'all', 'contain'];
+const ONLY_FOR_EFFECTS = ['all', 'contain'];
 const ALSO_FOR_EFFECTS =
-  /^(jobs|timeout|timeBudget|runs|seed|shard|resume|sources|schedule|corpus|failFast|maxFailures|yesSandbox|json|junit|html|events)$/;
+  /^(jobs|depth|timeout|timeBudget|runs|seed|shard|resume|sources|schedule|corpus|failFast|maxFailures|yesSandbox|json|junit|html|events)$/;
 
 /** The options that were typed: the defaults of the other roles are not those of a search. */
 const typed = (command: Command): EffectsOptions & Reporting =>

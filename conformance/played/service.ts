@@ -77,6 +77,8 @@ export class Service {
   readonly rules: Rule[] = [];
   /** How many calls did not get a plain answer. */
   troubles = 0;
+  /** Asked about a call for which no rule is scripted. */
+  otherwise: ((method: HarnessMethod, composite: string | undefined) => Rule | undefined) | undefined;
   private readonly witness: Witness;
   private readonly rights: Rights;
 
@@ -98,7 +100,8 @@ export class Service {
       return { kind: 'error', error: { code: ERROR_CODES.invalidParams, message: why } };
     }
     const params: object = read.data;
-    const rule = this.rules.find((each) => each.takes(method, this.compositeOf(method, params)));
+    const composite = this.compositeOf(method, params);
+    const rule = this.rules.find((each) => each.takes(method, composite)) ?? this.otherwise?.(method, composite);
     if (rule !== undefined && rule.behaviour.kind !== 'plain') this.troubles++;
     if (rule?.behaviour.kind === 'held back' || rule?.behaviour.kind === 'lost late')
       return rule.heldBack().then(() => this.behave(method, params, rule));

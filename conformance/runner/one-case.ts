@@ -9,12 +9,14 @@ import { CouldNotRun, NotApplicable, NotReached, Unanswered, unlessEnded } from 
 import { CannotStart } from '../process/targets/target.ts';
 import { Transcript } from '../process/transcript.ts';
 import type { CaseRow, Role } from '../role.ts';
-import type { Identity, Trial, TrialSettings } from '../trial.ts';
+import type { Identity, Trial, TrialOptions, TrialSettings } from '../trial.ts';
 import { withoutTrial } from './schedule-lines.ts';
 import type { Turns } from './turns.ts';
 
 /** Characters of messages in a result. All that were kept are in the transcript. */
 const MOST_SHOWN = 50_000;
+
+type CaseSettings = TrialSettings & Pick<TrialOptions, 'spare'>;
 
 /** What the cases so far have shown, whatever the role. */
 export interface Notes {
@@ -53,17 +55,22 @@ export function learn({ learnt }: Notes, more: object = {}): void {
  * A case is played again with more time if all its failed checks may be late, or if its trigger did not come in real
  * time; only the second result counts. If this machine was too busy for that too, it is played once more with
  * no other case beside it. So is a case with a call that gets no answer, if other cases have passed. Only a repetition
- * that passes excuses a failure: if it does not come to its checks, the case could not run.
+ * that passes excuses a failure: if it does not come to its checks, the case could not run. `caseOf` is asked
+ * for each play.
  */
 export async function runCase(
-  each: CaseRow,
+  caseOf: () => CaseRow,
   role: Role,
-  settings: TrialSettings,
+  settings: CaseSettings,
   notes: Notes,
   turns: Turns,
 ): Promise<CaseResult> {
-  const again = () => runOnce(each, role, settings, notes, SLOWER);
-  const { result: first, mayBeLate } = await runOnce(each, role, settings, notes, 1);
+  const { spare, ...fresh } = settings;
+  const again = async () => {
+    await spare?.end();
+    return runOnce(caseOf(), role, fresh, notes, SLOWER);
+  };
+  const { result: first, mayBeLate } = await runOnce(caseOf(), role, settings, notes, 1);
   if (notes.answers && first.verdict.verdict === 'could not run' && first.verdict.fault === 'target')
     return (await turns.alone(again)).result;
   if (!mayBeLate) return first;
@@ -77,7 +84,7 @@ export async function runCase(
     return { ...last, verdict: { verdict: 'could not run', fault: 'target', why } };
   }
   if (last.verdict.verdict === 'passed')
-    notes.oddities.add(`${each.id} failed in real time, and did not with more time: ${seenIn(first)}`);
+    notes.oddities.add(`${first.id} failed in real time, and did not with more time: ${seenIn(first)}`);
   return last;
 }
 
@@ -87,10 +94,10 @@ const isNotReached = (verdict: CheckVerdict, { signal }: TrialSettings): verdict
 const seenIn = ({ failed, violated }: CaseResult): string =>
   [...failed.map(({ clause, saw }) => `${clause}: ${saw}`), ...violated.map(({ property: id }) => id)].join('; ');
 
-async function runOnce(
+export async function runOnce(
   each: CaseRow,
   role: Role,
-  settings: TrialSettings,
+  settings: CaseSettings,
   notes: Notes,
   slower: number,
 ): Promise<{ readonly result: CaseResult; readonly mayBeLate: boolean }> {
@@ -122,7 +129,8 @@ async function runOnce(
   }
 }
 
-async function played(each: CaseRow, role: Role, trial: Trial, notes: Notes): Promise<CheckVerdict> {
+/** Starts the trial, and notes what the implementation says of itself. */
+export async function introduced(role: Role, trial: Trial, notes: Notes): Promise<void> {
   await trial.start();
   const { identity } = trial;
   notes.identity ??= identity;
@@ -134,6 +142,10 @@ async function played(each: CaseRow, role: Role, trial: Trial, notes: Notes): Pr
     );
   notes.isDriven = trial.isDriven;
   learn(notes, role.learn?.(trial));
+}
+
+async function played(each: CaseRow, role: Role, trial: Trial, notes: Notes): Promise<CheckVerdict> {
+  await introduced(role, trial, notes);
   const why = role.notApplicable(each, trial);
   if (why !== null) return { verdict: 'not applicable', why };
   await role.play(each, trial).finally(() => learn(notes, role.learn?.(trial)));

@@ -1,18 +1,19 @@
 /**
  * All directed cases against one implementation, each in a data folder and a process of its own, and what they show for
- * each clause. A case whose point was never reached shows nothing, and one that could not run is never a pass.
+ * each clause; then the role's search, if one is asked for. A case whose point was never reached shows nothing, and one that could not run is never a pass.
  */
-import type { CaseResult, ConformanceLevel, ConformanceResult } from '../../properties/results/result.ts';
+import type { CaseResult, ConformanceLevel, ConformanceResult, RandomResult } from '../../properties/results/result.ts';
 import type { CheckVerdict } from '../../properties/results/verdict.ts';
 import type { Journal } from '../../sims/run/journal.ts';
-import type { Part } from '../../sims/run/parts.ts';
 import { ruleNamed } from '../contract/rules.ts';
 import { breathe, preciseTime } from '../process/clock.ts';
 import type { CaseRow, Role } from '../role.ts';
-import type { TrialSettings } from '../trial.ts';
+import { pooled } from '../search/pooled.ts';
 import { caseKey, caseRecord, recalledCase } from './case-record.ts';
 import { clausesOf } from './clause-results.ts';
 import { emptyNotes, type Notes, runCase } from './one-case.ts';
+import { Search, type SearchOptions } from './search.ts';
+import { SEARCH_DEFAULTS, type Searched, type SearchPlan } from './search-record.ts';
 import { Turns } from './turns.ts';
 
 /** In real time most of a case is waiting. */
@@ -27,16 +28,16 @@ export interface SuiteQuestion {
   readonly probe?: string;
 }
 
-export interface SuiteOptions extends TrialSettings, SuiteQuestion {
+/** The first case is in every `part`, because the others depend on what it learns. */
+export interface SuiteOptions extends SearchOptions, SuiteQuestion {
   readonly probe?: string;
   /** How many cases run at once, if the target can be started several times; absent: 1. */
   readonly jobs?: number;
   readonly started?: (each: CaseRow) => void;
   /** Told of every case that was run, and of the real ms that it took. */
   readonly judged?: (result: CaseResult, ms: number) => void;
-  readonly journal?: Journal;
-  /** Only this part of the cases; the first case is in every part, because the others depend on what it learns. */
-  readonly part?: Part;
+  /** The search that follows the cases; absent: none. `{}` is the role's default, and `only: []` runs it alone. */
+  readonly search?: Partial<SearchPlan>;
 }
 
 /** One run of a suite: what is asked, and what was learnt and found so far. */
@@ -60,6 +61,8 @@ export async function runSuite(role: Role, options: SuiteOptions): Promise<Confo
   const { target, part } = options;
   const progress = begun(role, options);
   const { notes, results } = progress;
+  const jobs = (inRealTime = REAL_TIME_JOBS): number =>
+    target.severalAtOnce ? Math.max(notes.isDriven ? 1 : inRealTime, options.jobs ?? 1) : 1;
   const [first] = wantedBy(progress);
   if (first !== undefined) {
     results.set(first, await one(first, options, progress));
@@ -67,16 +70,15 @@ export async function runSuite(role: Role, options: SuiteOptions): Promise<Confo
     const all = askedOf(progress).filter((each) => each !== first);
     /** Dealt out in turn: cases of a kind, and so of a length, stand beside each other. */
     const asked = part === undefined ? all : all.filter((_, index) => index % part.of === part.index - 1);
-    const jobs = notes.isDriven ? (options.jobs ?? 1) : Math.max(REAL_TIME_JOBS, options.jobs ?? 1);
     if (hopeless === null)
-      await pooled(
-        asked,
-        target.severalAtOnce ? jobs : 1,
-        async (each) => void results.set(each, await one(each, options, progress)),
-      );
+      await pooled(asked, jobs(), async (each) => void results.set(each, await one(each, options, progress)));
     else for (const each of asked) results.set(each, notJudged(each, hopeless));
+    notes.hopeless ??= hopeless;
   }
-  return resultOf(target.name, progress);
+  const { generator } = role;
+  if (generator === undefined || options.search === undefined) return resultOf(target.name, progress);
+  const search = new Search(role, generator, { ...SEARCH_DEFAULTS, ...options.search }, options, notes);
+  return resultOf(target.name, progress, await search.result(() => jobs(generator.realTimeJobs)));
 }
 
 /** The result of all parts from what was kept of each case, or the ids of the cases of which nothing was. */
@@ -85,6 +87,7 @@ export function suiteFrom(
   target: string,
   question: SuiteQuestion,
   journal: Journal,
+  searched?: Searched,
 ): { readonly result: ConformanceResult } | { readonly missing: readonly string[] } {
   const progress = begun(role, question);
   const { notes, results } = progress;
@@ -102,7 +105,7 @@ export function suiteFrom(
   }
   const missing = askedOf(progress).filter((each) => !results.has(each));
   if (missing.length > 0) return { missing: missing.map(({ id }) => id) };
-  return { result: resultOf(target, progress) };
+  return { result: resultOf(target, progress, searched) };
 }
 
 const wantedBy = ({ role, question: { only } }: Progress): readonly CaseRow[] =>
@@ -116,7 +119,7 @@ function askedOf(progress: Progress): readonly CaseRow[] {
   );
 }
 
-function resultOf(target: string, progress: Progress): ConformanceResult {
+function resultOf(target: string, progress: Progress, searched?: Searched): ConformanceResult {
   const { role, question, notes, results } = progress;
   const judged = askedOf(progress).filter((each) => results.has(each));
   const cases = judged.flatMap((each) => results.get(each) ?? []);
@@ -130,6 +133,8 @@ function resultOf(target: string, progress: Progress): ConformanceResult {
     probe: question.probe,
   });
   const { profile = null, coverage = NO_COVERAGE, warnings = [], limitations = [], posture } = summary ?? {};
+  const random = searched?.random ? besideCases(searched, searched.random, cases) : null;
+  const fresh = (random?.found ?? []).flatMap((each) => (each.isKnown === true ? [] : (each.case ?? [])));
   return {
     target,
     role: role.name,
@@ -138,14 +143,32 @@ function resultOf(target: string, progress: Progress): ConformanceResult {
     requirements: role.requirements.id,
     profile,
     level: question.level,
-    clauses: clausesOf(judged, cases, (id) => ruleNamed(id, role.rules)),
+    clauses: clausesOf(judged, [...cases, ...fresh], (id) => ruleNamed(id, role.rules)),
     cases,
     coverage,
-    random: null,
-    oddities: [...[...notes.oddities].sort(), ...warnings],
-    unseen: limitations,
+    random,
+    oddities: [...[...notes.oddities].sort(), ...(searched?.warnings ?? []), ...warnings],
+    unseen: [...limitations, ...(searched?.limitations ?? [])],
     ...(posture === undefined ? {} : { posture }),
   };
+}
+
+/**
+ * A default search mostly finds again what a named case has found. Such a failure is marked, and is no violation of its
+ * own, so that a baseline which excuses the case still excuses the run.
+ */
+function besideCases({ isDefault }: Searched, random: RandomResult, cases: readonly CaseResult[]): RandomResult {
+  if (isDefault !== true) return random;
+  const broken = new Set(
+    cases.flatMap(({ failed, violated }) => [
+      ...failed.map(({ clause }) => clause),
+      ...violated.map(({ property }) => property),
+    ]),
+  );
+  const found = random.found.map((each) =>
+    each.run !== null && each.breaks?.some((label) => broken.has(label)) ? { ...each, isKnown: true as const } : each,
+  );
+  return { ...random, found };
 }
 
 async function one(each: CaseRow, options: SuiteOptions, { role, notes, turns }: Progress): Promise<CaseResult> {
@@ -156,7 +179,7 @@ async function one(each: CaseRow, options: SuiteOptions, { role, notes, turns }:
   if (signal?.aborted === true) return notJudged(each, String(signal.reason));
   started?.(each);
   const began = preciseTime();
-  const result = await turns.beside(() => runCase(each, role, options, notes, turns));
+  const result = await turns.beside(() => runCase(() => each, role, options, notes, turns));
   judged?.(result, preciseTime() - began);
   if (isWorthKeeping(result.verdict, options)) journal?.keep(caseKey(each.id), caseRecord(result, notes));
   return result;
@@ -170,15 +193,6 @@ const isWorthKeeping = (verdict: CheckVerdict, { part, signal }: SuiteOptions): 
 function whyHopeless(result: CaseResult | undefined, { identity, hopeless }: Notes): string | null {
   if (hopeless !== null || identity !== null || result?.verdict.verdict !== 'could not run') return hopeless;
   return result.verdict.fault === 'limit' ? null : 'it never started';
-}
-
-/** All of them, so many at once, in this order. */
-async function pooled<T>(all: readonly T[], jobs: number, work: (one: T) => Promise<void>): Promise<void> {
-  const waiting = all[Symbol.iterator]();
-  const worker = async () => {
-    for (const each of waiting) await work(each);
-  };
-  await Promise.all(Array.from({ length: jobs }, worker));
 }
 
 function notJudged({ id, title, hint }: CaseRow, why: string): CaseResult {

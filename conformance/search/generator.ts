@@ -18,6 +18,8 @@
  *   process that serves many schedules.
  */
 import type * as z from 'zod';
+import type { ScheduleStep } from '../../properties/results/result.ts';
+import type { CaseRow } from '../role.ts';
 import type { Dice } from './dice.ts';
 import type { Injector } from './injector.ts';
 
@@ -44,6 +46,12 @@ export interface ScheduleGenerator<Scenario, Case, Learnt> {
   readonly faults: Readonly<Record<string, FaultKind>>;
   /** How many schedules a run plays by default. `isDriven`: the target has the virtual clock. */
   defaultRuns(learnt: Learnt, isDriven: boolean): number;
+  /** Why no schedule can be played against the target; null or absent if they can. A default run then says so, and has no search. */
+  whyNot?(learnt: Learnt, isDriven: boolean): string | null;
+  /** So many schedules run at once in real time, unless `--jobs` says more; absent: 4. */
+  readonly realTimeJobs?: number;
+  /** Only of a role whose schedules release 0.1.0 has saved. */
+  readonly version1?: Version1<Scenario, unknown>;
   /** A few small scenarios, whose trees of faults get about half of the schedules. Only those that the target can play. */
   bases(learnt: Learnt): readonly Scenario[];
   /** An unusual scenario that the target can play. */
@@ -63,4 +71,13 @@ export interface ScheduleGenerator<Scenario, Case, Learnt> {
    * over kinds. A fault that lasts is asked for once, and remembered by the role.
    */
   caseOf(scenario: Scenario, injector: Injector<string>, learnt: Learnt): Case;
+}
+
+export type AnyGenerator = ScheduleGenerator<unknown, CaseRow, object>;
+
+/** Version 1 of a saved schedule is a list of steps. */
+export interface Version1<Scenario, Step> {
+  readonly step: z.ZodType<Step>;
+  scenarioOf(steps: readonly Step[]): Scenario;
+  describe(step: Step): ScheduleStep;
 }

@@ -1,11 +1,13 @@
 /** One run's side of the search: it numbers the calls, says which fault is due, and records what was reached. */
-import type { FaultName, FaultSchedule } from './faults.ts';
+import type { FaultName, FaultSchedule, Injection } from './faults.ts';
 import type { Point } from './tree.ts';
 
 export class Injector<Known extends string = FaultName> {
   readonly points: Point<Known>[] = [];
   /** For each fault that struck, the index of its point. */
   readonly struck: number[] = [];
+  /** The faults that struck: the schedule that repeats this run. */
+  readonly played: Injection<Known>[] = [];
   private readonly schedule: FaultSchedule<Known>;
   private readonly counts = new Map<string, number>();
 
@@ -18,10 +20,17 @@ export class Injector<Known extends string = FaultName> {
     const count = (this.counts.get(call) ?? 0) + 1;
     this.counts.set(call, count);
     const id = `${call}#${count}`;
-    const planned = this.schedule.find(({ at }) => at === id)?.fault;
+    const planned = this.planned(id, call, faults);
     const due = faults.find((name) => name === planned);
-    if (due !== undefined) this.struck.push(this.points.length);
+    if (due !== undefined) {
+      this.struck.push(this.points.length);
+      this.played.push({ at: id, fault: due });
+    }
     this.points.push({ id, call, faults });
     return due;
+  }
+
+  protected planned(id: string, _call: string, _faults: readonly Known[]): Known | undefined {
+    return this.schedule.find(({ at }) => at === id)?.fault;
   }
 }

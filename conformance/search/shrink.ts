@@ -1,4 +1,6 @@
 /** Shorter schedules that still fail. */
+import type { FaultSchedule } from './faults.ts';
+import type { Schedule } from './saved.ts';
 
 /** Leaves out single steps and runs of them until nothing more can be left out. */
 export async function shrunk<Step>(
@@ -16,4 +18,51 @@ export async function shrunk<Step>(
     if (best.length === before || size > best.length) size = Math.min(size - 1, best.length);
   }
   return best;
+}
+
+/**
+ * Fewer faults and a simpler scenario, in turn, until neither can be had. `fails` returns the schedule with the faults
+ * that struck, if it still fails.
+ */
+export async function shrunkSchedule(
+  schedule: Schedule,
+  smaller: (scenario: unknown) => readonly unknown[],
+  fails: (schedule: Schedule) => Promise<Schedule | undefined>,
+): Promise<Schedule> {
+  const tried = new Set([JSON.stringify(schedule)]);
+  const firstFailing = async (candidates: readonly Schedule[]): Promise<Schedule | undefined> => {
+    for (const candidate of candidates) {
+      const { size } = tried;
+      const failing = tried.add(JSON.stringify(candidate)).size > size ? await fails(candidate) : undefined;
+      if (failing !== undefined) return failing;
+    }
+    return undefined;
+  };
+  const simpler = ({ scenario, steps }: Schedule) => smaller(scenario).map((each) => ({ scenario: each, steps }));
+  const fewer = ({ scenario, steps }: Schedule) => withFewerFaults(steps).map((each) => ({ scenario, steps: each }));
+  let best = schedule;
+  for (let before: Schedule | undefined; before !== best; ) {
+    before = best;
+    for (const candidatesOf of [fewer, simpler])
+      for (let next: Schedule | undefined = best; next !== undefined; next = await firstFailing(candidatesOf(best)))
+        best = next;
+  }
+  return best;
+}
+
+/** Without all faults, without a half, without one. A fault that goes may take a retry with it, and so renumber the later tries. */
+function withFewerFaults(steps: FaultSchedule<string>): readonly FaultSchedule<string>[] {
+  const half = steps.length >> 1;
+  const halves = half < 2 ? [] : [steps.slice(half), steps.slice(0, half)];
+  const withoutOne = steps.flatMap(({ at: gone }, index) => {
+    const call = gone.slice(0, gone.lastIndexOf('#') + 1);
+    const earlier = steps
+      .slice(index + 1)
+      .map(({ at, fault }) => ({
+        at: at.startsWith(call) ? `${call}${Number(at.slice(call.length)) - 1}` : at,
+        fault,
+      }));
+    return [steps.toSpliced(index, 1), [...steps.slice(0, index), ...earlier]];
+  });
+  return steps.length === 0 ? [] : [[], ...halves, ...withoutOne];
 }

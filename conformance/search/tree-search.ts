@@ -7,6 +7,7 @@ import type * as z from 'zod';
 import type { Journal } from '../../sims/run/journal.ts';
 import type { Part } from '../../sims/run/parts.ts';
 import { type FaultSchedule, scheduleText } from './faults.ts';
+import { pooled } from './pooled.ts';
 import { shrunk } from './shrink.ts';
 import {
   childrenOf,
@@ -186,24 +187,4 @@ class TreeSearch<Run extends Played> {
     if (run !== undefined) journal?.keep(key, run);
     return run;
   }
-}
-
-/** The results that are not undefined, in the order of the items. After an error no further item begins. */
-async function pooled<Item, Result>(
-  items: readonly Item[],
-  jobs: number,
-  work: (item: Item) => Promise<Result | undefined>,
-): Promise<readonly Result[]> {
-  const results: (Result | undefined)[] = [];
-  const errors: unknown[] = [];
-  const waiting = items.entries();
-  const worker = async () => {
-    for (const [index, item] of waiting) {
-      if (errors.length > 0) return;
-      results[index] = await work(item).catch((error: unknown) => void errors.push(error));
-    }
-  };
-  await Promise.all(Array.from({ length: jobs }, worker));
-  if (errors.length > 0) throw errors[0];
-  return results.filter((result) => result !== undefined);
 }

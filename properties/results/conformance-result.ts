@@ -73,6 +73,20 @@ export const foundScheduleResultSchema = z.object({
     .boolean()
     .describe('False if the failure was seen once, but not when the same schedule was replayed.'),
   run: z.int().nullable().describe('Index of the run, before shrinking; null if a file was replayed.'),
+  breaks: z.array(z.string()).optional().describe('All clauses and properties that the shrunken schedule breaks.'),
+  scenario: z.unknown().optional().describe("The shrunken scenario, in the role's own terms."),
+  faults: z
+    .array(z.object({ at: z.string(), fault: z.string(), text: z.string() }))
+    .optional()
+    .describe(
+      'The faults that are left after shrinking: the call and its try, the name of the fault, and what it does.',
+    ),
+  case: caseResultSchema.optional().describe('The shrunken schedule as a failed case, with its timeline and messages.'),
+  schedules: z.int().optional().describe('How many schedules of the search broke this first.'),
+  isKnown: z
+    .literal(true)
+    .optional()
+    .describe('Of a default search: a named case breaks the same, so this is no violation of its own.'),
 });
 export type FoundScheduleResult = Plain<typeof foundScheduleResultSchema>;
 
@@ -86,6 +100,9 @@ export const randomResultSchema = z.object({
     .object({ fault: faultSchema, why: z.string() })
     .nullable()
     .describe('Why the runs ended early, and whose fault it was; null if they did not.'),
+  depth: z.int().optional().describe('The most faults in a schedule of a base scenario.'),
+  byFaults: z.array(z.int()).optional().describe('How many of the runs had no fault, one, two, and so on.'),
+  drawn: z.int().optional().describe('How many of the runs had a drawn scenario.'),
 });
 export type RandomResult = Plain<typeof randomResultSchema>;
 

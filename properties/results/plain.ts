@@ -11,7 +11,7 @@ export const propertyIdSchema = z.string() as unknown as z.ZodType<PropertyId>;
 export const citedSchema = z.string() as unknown as z.ZodType<Cited>;
 
 type Atom = string | number | boolean | null | undefined;
-type DeepReadonly<T> = T extends Atom ? T : { readonly [K in keyof T]: DeepReadonly<T[K]> };
+type DeepReadonly<T> = unknown extends T ? T : T extends Atom ? T : { readonly [K in keyof T]: DeepReadonly<T[K]> };
 
 /** The type that a schema describes, deeply readonly. */
 export type Plain<Schema extends z.ZodType> = DeepReadonly<z.infer<Schema>>;

@@ -2,7 +2,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type * as z from 'zod';
-import { readSchedule, type SavedSchedule, type Schedules } from '../../conformance/search/schedules.ts';
+import { readSchedule, type SavedSchedule, type Searchable } from '../../conformance/search/saved.ts';
 import { type CompositeDocument, readCompositeDocument } from '../../model/composite/composite-document.ts';
 import { type Draft, parseDraft, switchesWithoutEffect, underProfile } from '../../model/composite/draft.ts';
 import { bySchema } from '../../model/files/document.ts';
@@ -36,9 +36,9 @@ export function jsonFrom<T>(path: string, schema: z.ZodType<T>, absent?: T): T {
   return fileFrom(path, { name: 'policy or baseline', kind: /^(policy|baseline)$/, read: bySchema(schema) });
 }
 
-/** A random schedule that `finality test` kept. */
-export function scheduleFrom(path: string, schedules: Schedules): SavedSchedule {
-  return fileFrom(path, { name: 'saved schedule', kind: /schedule$/, read: (value) => readSchedule(schedules, value) });
+/** A generated schedule that `finality test` kept. */
+export function scheduleFrom(path: string, role: Searchable): SavedSchedule {
+  return fileFrom(path, { name: 'saved schedule', kind: /schedule$/, read: (value) => readSchedule(role, value) });
 }
 
 /** The definitions of drafts that were given as values, which are needed again for another profile. */

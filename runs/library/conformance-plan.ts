@@ -1,15 +1,17 @@
 /** The options of a conformance run, and what they ask for: its plan, and the header of its record. */
 import type { Role } from '../../conformance/role.ts';
 import type { TestPlan } from '../../conformance/runner/plan.ts';
-import type { Schedules } from '../../conformance/search/schedules.ts';
+import { SEARCH_DEFAULTS } from '../../conformance/runner/search-record.ts';
 import type { ConformanceLevel } from '../../properties/results/result.ts';
 import type { RunHeader } from '../../reports/index.ts';
 import { asked, digestOfAll, filesOfOptions } from '../fingerprints/asked-files.ts';
 import { filesOfCommand, filesOfTarget } from '../fingerprints/target-files.ts';
 import { usageError } from '../input-error.ts';
 import { type Count, choiceFrom, filesOf, integerFrom, scheduleFrom, shardFrom } from '../inputs/documents.ts';
+import { notice } from '../notices.ts';
 import { failedBefore } from '../store/failed-before.ts';
 import { headerOf } from '../store/open-run.ts';
+import { refuseIdle } from './given.ts';
 import type { RunOptions } from './outcome.ts';
 import type { Naming } from './target.ts';
 import type { TargetOptions } from './target-options.ts';
@@ -27,15 +29,19 @@ export interface ConformanceOptions extends TargetOptions, RunOptions {
   /** Real ms to wait for an answer. */
   readonly callTimeout?: Count;
   readonly jobs?: Count;
-  /** Random schedules, after the cases. */
+  /** Generated schedules, after the cases; 0: none. Absent: as many as the role says, and none if cases are named. */
   readonly runs?: Count;
+  /** The most faults in a schedule of a base scenario. */
+  readonly depth?: Count;
+  /** Only the search, without the named cases. */
+  readonly searchOnly?: boolean;
   readonly seed?: string;
   /** A file with the only schedule to play. */
   readonly schedule?: string;
-  /** A folder of schedules to play before the random ones. */
+  /** A folder of schedules to play before the generated ones. */
   readonly corpus?: string;
   readonly maxFailures?: Count;
-  /** Seconds, or `90s`, `10m`, `2h`: no random schedule starts after this time. */
+  /** Seconds, or `90s`, `10m`, `2h`: no generated schedule starts after this time. Without `runs` the search goes on until then. */
   readonly timeBudget?: number | string;
   /** Files and folders that the target consists of, if its name does not say. */
   readonly sources?: readonly string[];
@@ -47,9 +53,6 @@ export const CONFORMANCE_DEFAULTS = {
   level: 'must',
   callTimeout: '30000',
   jobs: '4',
-  runs: '0',
-  seed: '1',
-  maxFailures: '3',
 } as const;
 
 export function planned(
@@ -92,20 +95,44 @@ export function planned(
   };
 }
 
-export function schedulesOf({ name, schedules }: Role): Schedules {
-  if (schedules !== undefined) return schedules;
-  throw usageError(`--runs, --schedule and --corpus: there are no random schedules for a ${name}`);
+const MAX_DEPTH = 8;
+const OF_THE_SEARCH = ['seed', 'depth', 'timeBudget', 'maxFailures', 'searchOnly', 'schedule', 'corpus'];
+
+/** `schedule` plays that file and nothing else. Named cases leave the search out, unless an option asks for it. */
+function searchOf({ name, generator }: Role, options: ConformanceOptions) {
+  const { schedule, corpus: folder, cases, depth, timeBudget, searchOnly = false, failFast = false } = options;
+  const given = options.runs === undefined ? undefined : integerFrom('--runs', options.runs, 0, 100_000_000);
+  const isRaised = depth !== undefined || timeBudget !== undefined || searchOnly;
+  const maxFailures = integerFrom('--max-failures', options.maxFailures ?? SEARCH_DEFAULTS.mostFailures, 1, 100);
+  const none = { seed: String(options.seed ?? SEARCH_DEFAULTS.seed), runs: 0, mostFailures: maxFailures, corpus: [] };
+  if (generator === undefined) {
+    const idle = { ...options, searchOnly: searchOnly || undefined, runs: given === 0 ? undefined : given };
+    refuseIdle(idle, `a ${name}, for which no schedules are generated`, (each) =>
+      [...OF_THE_SEARCH, 'runs'].includes(each),
+    );
+    return none;
+  }
+  if (searchOnly && (cases !== undefined || given === 0 || schedule !== undefined))
+    throw usageError('--search-only cannot be given with --case, --only-failed, --schedule or --runs 0');
+  const paths = schedule !== undefined ? [schedule] : folder === undefined ? [] : filesOf(folder);
+  const corpus = paths.map((path) => scheduleFrom(path, { name, generator }));
+  const runs = schedule !== undefined ? 0 : (given ?? (cases === undefined || isRaised ? null : 0));
+  if (runs === 0) refuseIdle({ depth }, 'a run without a search', () => true);
+  if (runs === 0 && (options.seed ?? timeBudget) !== undefined)
+    notice('note: this run has no search, so --seed and --time-budget do nothing');
+  if (runs === 0 && corpus.length === 0) return none;
+  return {
+    ...none,
+    runs,
+    mostFailures: failFast ? 1 : maxFailures,
+    corpus,
+    depth: integerFrom('--depth', depth ?? SEARCH_DEFAULTS.depth, 1, MAX_DEPTH),
+    isDefault: runs === null && depth === undefined && timeBudget === undefined,
+  };
 }
 
-/** `schedule` plays that file and nothing else. */
 function planOf(role: Role, target: string, digest: string | null, options: ConformanceOptions): TestPlan {
-  const { schedule, corpus: folder, cases } = options;
-  const paths = schedule !== undefined ? [schedule] : folder === undefined ? [] : filesOf(folder);
-  const corpus = paths.map((path) => scheduleFrom(path, schedulesOf(role)));
-  const runs =
-    schedule !== undefined ? 0 : integerFrom('--runs', options.runs ?? CONFORMANCE_DEFAULTS.runs, 0, 100_000_000);
-  /** Refused before anything runs. */
-  if (runs > 0) schedulesOf(role);
+  const { schedule, cases, searchOnly } = options;
   return {
     role: role.name,
     target,
@@ -116,11 +143,8 @@ function planOf(role: Role, target: string, digest: string | null, options: Conf
       'SHOULD',
       'MAY',
     ]),
-    only: schedule !== undefined ? [] : cases === undefined ? null : [...cases],
+    only: schedule !== undefined || searchOnly === true ? [] : cases === undefined ? null : [...cases],
     probe: options.probe ?? null,
-    seed: String(options.seed ?? CONFORMANCE_DEFAULTS.seed),
-    runs,
-    mostFailures: integerFrom('--max-failures', options.maxFailures ?? CONFORMANCE_DEFAULTS.maxFailures, 1, 100),
-    corpus,
+    ...searchOf(role, options),
   };
 }

@@ -1,10 +1,9 @@
-/** Tests a real implementation of a role: its directed cases, then random schedules. The harness plays all other parties. */
+/** Tests a real implementation of a role: its named cases, then generated schedules. The harness plays all other parties. */
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
-import type { Role } from '../../conformance/role.ts';
-import type { TestPlan, TestResult } from '../../conformance/runner/plan.ts';
+import { searchIn } from '../../conformance/runner/plan.ts';
 import { runSuite, type SuiteOptions } from '../../conformance/runner/suite.ts';
-import { searched } from '../../conformance/search/result.ts';
+import { type NamedSchedule, savedSchedules } from '../../conformance/search/saved.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
 import { conformanceText, effectsText, type Paint } from '../../reports/index.ts';
 import { FAILURES } from '../files.ts';
@@ -14,7 +13,7 @@ import { notice } from '../notices.ts';
 import type { OpenRun } from '../store/open-run.ts';
 import { refuseOverwriting, saveSchedule, written } from '../store/results.ts';
 import { VERSION } from '../version.ts';
-import { CONFORMANCE_DEFAULTS, type ConformanceOptions, planned, schedulesOf } from './conformance-plan.ts';
+import { CONFORMANCE_DEFAULTS, type ConformanceOptions, planned } from './conformance-plan.ts';
 import { finish, finishPart, type Outcome, openRun, type ReportOptions } from './outcome.ts';
 import { namingOf, type RoleName, roleFrom, type TargetInput, withTarget } from './target.ts';
 import { targetOptionsIn } from './target-options.ts';
@@ -28,8 +27,8 @@ export interface CaseLog {
 
 export interface Conformance extends Outcome<ConformanceResult> {
   readonly logs: readonly CaseLog[];
-  /** The random schedules that the target failed in, each as the content of a file for `schedule` or `corpus`. */
-  readonly schedules: TestResult['schedules'];
+  /** The generated schedules that the target failed in, each as the content of a file for `schedule` or `corpus`. */
+  readonly schedules: readonly NamedSchedule[];
 }
 
 export const logText = ({ log, messages }: CaseLog): string =>
@@ -66,6 +65,8 @@ export async function runConformance(
     const { end, release } = ending(options.signal, seconds);
     const logs = new Map<string, CaseLog>();
     let [started, folders] = [0, 0];
+    const search = searchIn(plan);
+    const began = performance.now();
     const suite: SuiteOptions = {
       ...limits,
       target,
@@ -75,6 +76,10 @@ export async function runConformance(
       ...(plan.probe === null ? {} : { probe: plan.probe }),
       ...(plan.only === null ? {} : { only: plan.only }),
       ...(run.header.shard === null ? {} : { part: run.header.shard }),
+      ...(search === undefined ? {} : { search }),
+      ...(budgetMs === undefined ? {} : { isOutOfTime: () => performance.now() - began > budgetMs }),
+      searching: (played, of, failures) =>
+        options.onProgress?.(`schedule ${played}${of === null ? '' : ` of ${of}`}, ${failures} kinds of failure`),
       nonce: randomBytes(4).toString('hex'),
       dataDir: () => (target.needsFolder ? scratch.folder() : `memory-${++folders}`),
       started: ({ id }) => options.onProgress?.(`case ${++started}, ${id}`),
@@ -85,7 +90,7 @@ export async function runConformance(
       },
       journal: { recalled: (key) => run.recalled(key), keep: (key, value) => run.keep(key, conceal(value)) },
     };
-    const { result: judged, schedules } = conceal(await played(role, plan, suite, budgetMs, options).finally(release));
+    const judged = conceal(await runSuite(role, suite).finally(release));
     const further = targetOptionsIn(options, conceal.command);
     const result = {
       ...judged,
@@ -93,6 +98,7 @@ export async function runConformance(
       ...(further === undefined ? {} : { options: further }),
       unseen: judged.sink === null && hasNoProgram(name) ? [...judged.unseen, NO_PROGRAM] : judged.unseen,
     };
+    const schedules = savedSchedules(result);
     const interrupted = options.signal?.aborted === true;
     if (interrupted) notice('interrupted: what is printed covers only the cases that were done');
     if (run.isStored) for (const each of logs.values()) written(join(FAILURES, `${each.id}.log`), logText(each));
@@ -123,35 +129,16 @@ export function ending(signal: AbortSignal | undefined, seconds: number | undefi
   return { end, release };
 }
 
-async function played(
-  role: Role,
-  plan: TestPlan,
-  suite: Omit<SuiteOptions, 'known'>,
-  budgetMs: number | undefined,
-  { onProgress }: ConformanceOptions,
-): Promise<TestResult> {
-  const began = performance.now();
-  const result = await runSuite(role, suite);
-  if (plan.runs === 0 && plan.corpus.length === 0) return { result, schedules: [] };
-  const schedules = schedulesOf(role);
-  const random = await searched(
-    {
-      ...plan,
-      ...suite,
-      ...(budgetMs === undefined ? {} : { isEnough: () => performance.now() - began > budgetMs }),
-      schedules,
-      player: schedules.player(suite),
-      played: (index: number) => onProgress?.(`run ${index}`),
-    },
-    plan.target,
-  );
-  return { result: { ...result, random: random.result }, schedules: random.schedules };
+interface Tested {
+  readonly result: ConformanceResult;
+  /** The files of its failures. */
+  readonly schedules?: readonly { readonly id: string; readonly schedule: object }[];
 }
 
 /** Ends a conformance run, also one that was merged from shards. */
 export function finishTest(
   run: OpenRun,
-  { result, schedules }: TestResult,
+  { result, schedules = savedSchedules(result) }: Tested,
   options: ReportOptions,
   interrupted = false,
 ): Outcome<ConformanceResult> {

@@ -27,13 +27,17 @@ const TEST_TIMEOUT_MS = 24 * 3_600_000;
 
 /** A test fails if its case failed, could not run or was not judged. It is skipped if its case does not count. */
 export function describeConformance(roleName: RoleName, target: TargetInput, options: DescribeOptions): void {
-  const { describe, it, only, patienceMs, cases = only, runs, corpus, schedule, ...rest } = options;
+  const { describe, it, only, patienceMs, cases = only, ...others } = options;
+  const { runs, corpus, schedule, seed, depth, timeBudget, maxFailures, searchOnly, ...rest } = others;
   const role = roleFrom(roleName);
   const shared = { ...(patienceMs !== undefined && { callTimeout: patienceMs }), ...rest };
   const unknown = options.cases?.find((id) => !role.cases.some((each) => each.id === id));
   if (unknown !== undefined) throw new RangeError(`the role ${role.name} has no case ${unknown}`);
-  const wanted = schedule !== undefined ? [] : role.cases.filter(({ id }) => cases?.includes(id) ?? true);
-  const hasSchedules = Number(runs ?? 0) !== 0 || (corpus ?? schedule) !== undefined;
+  const wanted =
+    schedule !== undefined || searchOnly === true ? [] : role.cases.filter(({ id }) => cases?.includes(id) ?? true);
+  const isAsked = runs === undefined ? (depth ?? timeBudget ?? searchOnly) !== undefined : Number(runs) !== 0;
+  const isDefault = runs === undefined && cases === undefined && schedule === undefined && role.generator !== undefined;
+  const hasSchedules = isAsked || isDefault || (corpus ?? schedule) !== undefined;
   if (wanted.length === 0 && !hasSchedules) throw new RangeError('no case has one of these ids');
   let [judged, whyNot] = [0, 'no case was run'];
   describe(`${role.name} conformance`, () => {
@@ -50,7 +54,9 @@ export function describeConformance(roleName: RoleName, target: TargetInput, opt
       });
     if (hasSchedules)
       register(it, 'random schedules', async () => {
-        const { ok, text } = await runConformance(roleName, target, { ...options, ...shared, cases: [] });
+        const alone = (isAsked || isDefault) && schedule === undefined ? { searchOnly: true } : { cases: [] };
+        const { ok, text, result } = await runConformance(roleName, target, { ...others, ...shared, ...alone });
+        if (!isAsked && result.random === null) return result.unseen.at(-1) ?? 'no schedule applies to the target';
         if (!ok) throw new Error(text);
         return void judged++;
       });

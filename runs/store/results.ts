@@ -1,7 +1,6 @@
 /** What commands do with their results at the edge: save failures, write reports, draw a seed. */
 import { randomBytes } from 'node:crypto';
 import { resolve } from 'node:path';
-import type { SavedSchedule } from '../../conformance/search/schedules.ts';
 import type { FoundTrace } from '../../sims/explorer/verified.ts';
 import { failurePath, tracePath, writeWhole } from '../files.ts';
 import { badInput, orThrow, problemsText, usageError } from '../input-error.ts';
@@ -32,8 +31,8 @@ export function saveTraces(traces: readonly FoundTrace[]): void {
   for (const { id, lines } of traces) written(tracePath(id), `${lines.join('\n')}\n`);
 }
 
-/** A random schedule that an implementation failed in, as `finality test --schedule` plays it. */
-export function saveSchedule(id: string, schedule: SavedSchedule): void {
+/** A generated schedule that an implementation failed in, as `finality test --schedule` plays it. */
+export function saveSchedule(id: string, schedule: object): void {
   written(failurePath(id), `${JSON.stringify(schedule, null, 1)}\n`);
 }
 

@@ -10,12 +10,10 @@ import { loadavg, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
-import { inProcessTarget } from '../../conformance/process/targets/in-process.ts';
 import { stdioTarget } from '../../conformance/process/targets/stdio.ts';
 import { referenceSink } from '../../conformance/roles/sink/builtin.ts';
-import { SINK_SCHEDULES } from '../../conformance/roles/sink/schedules/sink-schedules.ts';
 import { trialsOf } from '../../conformance/roles/sink/trials.ts';
-import { hunt } from '../../conformance/search/hunt.ts';
+import { searchOf } from '../conformance/sink/suite.ts';
 
 const ROUNDS = 9;
 const SCHEDULES = 1_000;
@@ -51,21 +49,10 @@ async function inTurn(one: () => Promise<unknown>, other: () => Promise<unknown>
 }
 
 async function schedules(): Promise<object> {
-  let folders = 0;
-  const target = inProcessTarget('in process', referenceSink());
-  const player = SINK_SCHEDULES.player({ ...SETTINGS, target, dataDir: () => `memory-${++folders}` });
-  let from = 0;
+  let seed = 0;
   const play = async () => {
-    const { runs, found } = await hunt({
-      seed: 'bench',
-      from,
-      runs: SCHEDULES,
-      mostFailures: 1,
-      schedules: SINK_SCHEDULES,
-      player,
-    });
+    const { runs, found } = await searchOf(referenceSink(), { seed: String(++seed), runs: SCHEDULES });
     if (runs !== SCHEDULES || found.length > 0) throw new Error('the right sink has failed');
-    from += SCHEDULES;
   };
   const yardstick = async () => {
     let text = JSON.stringify(MESSAGE);

@@ -5,29 +5,12 @@ import { inProcessTarget } from '../../conformance/process/targets/in-process.ts
 import { defineRole } from '../../conformance/role.ts';
 import { emptyNotes, runCase } from '../../conformance/runner/one-case.ts';
 import { Turns } from '../../conformance/runner/turns.ts';
-import { type Check, Trial } from '../../conformance/trial.ts';
+import type { Check } from '../../conformance/trial.ts';
 import { refused } from '../../model/input.ts';
+import { EmptyTrial } from './empty-trial.ts';
 
 /** What a trial sees: a check that may be late and holds or not, other checks, or why it ends before a check. */
 type Seen = boolean | readonly Check[] | Error;
-
-class EmptyTrial extends Trial {
-  readonly identity = { name: 'a target', version: '1' };
-  readonly lastAsked = undefined;
-  start = async () => {};
-  now = () => 0;
-  schedule = () => [];
-  timeline = () => ({
-    clock: 'ms' as const,
-    parties: [],
-    properties: [],
-    events: [],
-    omitted: 0,
-    witnesses: [],
-    charts: [],
-  });
-  end = async () => {};
-}
 
 const LATE: Check = { clause: 'RULE', ok: false, saw: 'two effects', mayBeLate: true };
 
@@ -61,7 +44,7 @@ async function verdictOf(...seen: readonly Seen[]) {
   const notes = emptyNotes(role);
   const turns = new Turns();
   const run = (id: string) =>
-    turns.beside(() => runCase({ id, title: '', clauses: ['RULE'], hint: '' }, role, settings, notes, turns));
+    turns.beside(() => runCase(() => ({ id, title: '', clauses: ['RULE'], hint: '' }), role, settings, notes, turns));
   /** Another case ends in the same moment, and must not prevent the repetition. */
   const [result] = await Promise.all([run('a-case'), run('beside')]);
   return { ...result, notes };

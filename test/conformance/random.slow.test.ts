@@ -4,13 +4,10 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { inProcessTarget } from '../../conformance/process/targets/in-process.ts';
 import { referenceSink, type SinkMutant } from '../../conformance/roles/sink/builtin.ts';
-import { SINK_SCHEDULES } from '../../conformance/roles/sink/schedules/sink-schedules.ts';
-import { hunt } from '../../conformance/search/hunt.ts';
 import { COMMAND } from '../command.ts';
 import { sample } from '../level.ts';
-import { VARIANTS } from './sink/suite.ts';
+import { searchOf, VARIANTS } from './sink/suite.ts';
 
 let cwd = '';
 beforeAll(() => {
@@ -18,17 +15,8 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(cwd, { recursive: true, force: true }));
 
-function hunted(mutants: readonly SinkMutant[], runs: number, seed = 'test') {
-  let folders = 0;
-  const target = inProcessTarget('a sink', referenceSink(...mutants));
-  const player = SINK_SCHEDULES.player({
-    target,
-    version: 'test',
-    patienceMs: 20_000,
-    dataDir: () => `memory-${++folders}`,
-  });
-  return hunt({ seed, runs, mostFailures: 1, schedules: SINK_SCHEDULES, player });
-}
+const hunted = (mutants: readonly SinkMutant[], runs: number, seed = 'test') =>
+  searchOf(referenceSink(...mutants), { seed, runs, mostFailures: 1 });
 
 function finality(...args: readonly string[]) {
   const { status, stdout, stderr } = spawnSync(process.execPath, [...COMMAND, 'test', 'sink', ...args], {
@@ -46,9 +34,9 @@ describe('random schedules', () => {
   test.each(sample([[], ...driven.map((mutant) => [mutant])], 6))(
     'break nothing at a sink that is right: %s',
     async (...mutants) => {
-      const { found, couldNotRun } = await hunted(mutants, mutants.length === 0 ? 600 : 100);
+      const { found, stuck } = await hunted(mutants, mutants.length === 0 ? 600 : 100);
       expect(found).toEqual([]);
-      expect(couldNotRun).toBeNull();
+      expect(stuck).toBeNull();
     },
   );
 
@@ -65,7 +53,7 @@ describe('random schedules', () => {
   ] as const)('find %s, in at most %i steps once shrunk', async (mutant, most) => {
     const { found } = await hunted([mutant], 1_500);
     expect(found.length).toBe(1);
-    expect(found[0]?.steps.length).toBeLessThanOrEqual(most);
+    expect(Object(found[0]?.scenario).steps.length).toBeLessThanOrEqual(most);
   });
 
   test('are the same for the same seed', async () => {
@@ -85,7 +73,7 @@ describe('finality test sink', () => {
   test('keeps what random schedules found, and plays it again', () => {
     const found = finality(target, '--case', 'good-handle-is-prepared', '--runs', '200', '--max-failures', '1');
     expect(found.code).toBe(1);
-    const [file = ''] = readdirSync(join(cwd, '.finality', 'failures'));
+    const [file = ''] = readdirSync(join(cwd, '.finality', 'failures')).filter((name) => name.endsWith('.json'));
     expect(found.out).toContain(`--schedule .finality/failures/${file}`);
     const again = finality(target, '--schedule', join('.finality', 'failures', file));
     expect(again.code).toBe(1);
@@ -95,7 +83,7 @@ describe('finality test sink', () => {
     writeFileSync(broken, readFileSync(join(cwd, '.finality', 'failures', file), 'utf8').replace('prepare', 'perhaps'));
     const refused = finality(target, '--schedule', broken);
     expect(refused.code).toBe(65);
-    expect(refused.err).toContain('/steps/0');
+    expect(refused.err).toContain('/scenario/steps/0');
   });
 
   test('breaks nothing at the built-in sink', () => {

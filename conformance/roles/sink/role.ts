@@ -15,7 +15,7 @@ import { PROBE_METHODS } from './contract/probe-methods.ts';
 import { SINK_RULES } from './contract/rules.ts';
 import { sinkDoctor } from './doctor.ts';
 import { REQUIREMENTS } from './requirements.ts';
-import { SINK_SCHEDULES } from './schedules/sink-schedules.ts';
+import { SINK_GENERATOR } from './schedules/generator.ts';
 import { Trial } from './trial.ts';
 import { unseenAt } from './unseen.ts';
 
@@ -30,7 +30,7 @@ export const SINK = defineRole({
   factory: 'createSink',
   builtin: builtinSink,
   mutants: SINK_MUTANTS,
-  schedules: SINK_SCHEDULES,
+  generator: SINK_GENERATOR,
   starters: {
     python: { file: 'sink.py', run: 'stdio:"python3 FILE"' },
     typescript: { file: 'sink.ts', run: 'stdio:"npx tsx FILE"' },

@@ -2,8 +2,9 @@
 import { type CreateTarget, inProcessTarget } from '../../../conformance/process/targets/in-process.ts';
 import { referenceSink, SINK_MUTANTS, type SinkMutant } from '../../../conformance/roles/sink/builtin.ts';
 import { SINK } from '../../../conformance/roles/sink/role.ts';
+import type { SearchPlan } from '../../../conformance/runner/search-record.ts';
 import { runSuite } from '../../../conformance/runner/suite.ts';
-import type { ConformanceResult } from '../../../properties/results/result.ts';
+import type { ConformanceResult, RandomResult } from '../../../properties/results/result.ts';
 import { FOLLOWS_FROM_ANY, IMPLIED } from './expected.ts';
 
 /** A slow case mostly waits in real time. */
@@ -11,18 +12,21 @@ const JOBS = 16;
 /** Every sink is shown the same composites, so they are issued once. */
 const known = new Map();
 
-export function suiteOf(create: CreateTarget, only?: readonly string[], jobs = JOBS): Promise<ConformanceResult> {
+/** The search alone. */
+export async function searchOf(create: CreateTarget, search: Partial<SearchPlan> = {}): Promise<RandomResult> {
+  const { random } = await runSuite(SINK, { ...settingsOf(create), jobs: 1, only: [], search });
+  if (random === null) throw new Error('the search did not run');
+  return random;
+}
+
+function settingsOf(create: CreateTarget) {
   let folders = 0;
-  return runSuite(SINK, {
-    target: inProcessTarget('a sink', create),
-    version: 'test',
-    known,
-    patienceMs: 5_000,
-    jobs,
-    level: 'MUST',
-    ...(only === undefined ? {} : { only }),
-    dataDir: () => `memory-${++folders}`,
-  });
+  const target = inProcessTarget('a sink', create);
+  return { target, version: 'test', patienceMs: 5_000, level: 'MUST', dataDir: () => `memory-${++folders}` } as const;
+}
+
+export function suiteOf(create: CreateTarget, only?: readonly string[], jobs = JOBS): Promise<ConformanceResult> {
+  return runSuite(SINK, { ...settingsOf(create), known, jobs, ...(only === undefined ? {} : { only }) });
 }
 
 /** Cases that share one journal must not run at once. */

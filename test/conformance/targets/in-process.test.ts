@@ -1,9 +1,8 @@
 /** A sink in this process shares nothing with the harness: what either does to a message afterwards, the other never sees. */
 import { expect, test } from 'vitest';
-import { type CreateTarget, inProcessTarget } from '../../../conformance/process/targets/in-process.ts';
+import type { CreateTarget } from '../../../conformance/process/targets/in-process.ts';
 import { referenceSink } from '../../../conformance/roles/sink/builtin.ts';
-import { SINK_SCHEDULES } from '../../../conformance/roles/sink/schedules/sink-schedules.ts';
-import { hunt } from '../../../conformance/search/hunt.ts';
+import { searchOf } from '../sink/suite.ts';
 
 /** Every member of it, and of what it holds. */
 function spoil(value: unknown): void {
@@ -43,20 +42,5 @@ const spoiling: CreateTarget = async (host) => {
 };
 
 test('a sink that spoils every message that it had in hand is judged like one that does not', async () => {
-  let folders = 0;
-  const target = inProcessTarget('spoiling', spoiling);
-  const player = SINK_SCHEDULES.player({
-    target,
-    version: 'test',
-    patienceMs: 20_000,
-    dataDir: () => `memory-${++folders}`,
-  });
-  const { runs, found, couldNotRun } = await hunt({
-    seed: 'spoilt',
-    runs: 60,
-    mostFailures: 1,
-    schedules: SINK_SCHEDULES,
-    player,
-  });
-  expect({ runs, found, couldNotRun }).toEqual({ runs: 60, found: [], couldNotRun: null });
+  expect(await searchOf(spoiling, { seed: 'spoilt', runs: 60 })).toMatchObject({ runs: 60, found: [], stuck: null });
 });

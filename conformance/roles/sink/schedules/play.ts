@@ -5,18 +5,15 @@ import { isPropertyId } from '../../../../properties/registry.ts';
 import type { IssuedChild } from '../../../played/issuer.ts';
 import type { Behaviour, Rule } from '../../../played/script.ts';
 import { NotReached } from '../../../process/could-not-run.ts';
-import type { Breach } from '../../../search/schedules.ts';
 import { Scene } from '../cases/case.ts';
 import type { Trial } from '../trial.ts';
 import { PossibleStates } from './possible-states.ts';
 import { type Step, TTL_MS } from './schedule.ts';
 
-export async function play(trial: Trial, steps: readonly Step[]): Promise<readonly Breach[]> {
-  const { capabilities } = await trial.start();
-  if (!capabilities.prepare) throw new NotReached('it cannot prepare: there is nothing to schedule');
-  if (!trial.isDriven) throw new NotReached('it has no virtual clock: schedules are played in driven time only');
-  if (trial.sight === null) throw new NotReached('its effects cannot be seen');
-  return new Play(trial).run(steps);
+/** Something that must not be, under the clause or the property that forbids it. */
+export interface Breach {
+  readonly label: string;
+  readonly saw: string;
 }
 
 export class Play {

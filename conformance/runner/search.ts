@@ -1,0 +1,198 @@
+/**
+ * The search of a role, after its named cases: the corpus, then numbered batches of generated schedules, then the
+ * shrinking of what failed. A batch depends only on the seed and its number, so jobs and shards can deal them out.
+ */
+import type { ConformanceLevel, FoundScheduleResult } from '../../properties/results/result.ts';
+import type { Journal } from '../../sims/run/journal.ts';
+import type { Part } from '../../sims/run/parts.ts';
+import { CouldNotRun, unlessEnded } from '../process/could-not-run.ts';
+import type { Role } from '../role.ts';
+import { scheduleText } from '../search/faults.ts';
+import type { AnyGenerator } from '../search/generator.ts';
+import { pooled } from '../search/pooled.ts';
+import { Spare } from '../search/spare.ts';
+import { type Extent, type Failure, type Outcome, Tally } from '../search/tally.ts';
+import type { TrialSettings } from '../trial.ts';
+import { Batches } from './batches.ts';
+import { SchedulePlayer } from './generated-case.ts';
+import { introduced, type Notes } from './one-case.ts';
+import {
+  batchSize,
+  KEPT,
+  NO_CORPUS,
+  type Replayed,
+  SEARCH_DEFAULTS,
+  type Searched,
+  type SearchPlan,
+  searchedFrom,
+} from './search-record.ts';
+
+export interface SearchOptions extends TrialSettings {
+  readonly level: ConformanceLevel;
+  readonly journal?: Journal;
+  readonly part?: Part;
+  /** True once the time budget is used up. It limits the `runs` of the plan, and raises the role's default. */
+  readonly isOutOfTime?: () => boolean;
+  /** Told after each batch. `of`: null if the time budget decides. */
+  readonly searching?: (played: number, of: number | null, failures: number) => void;
+}
+
+export class Search {
+  private readonly role: Role;
+  private readonly generator: AnyGenerator;
+  private readonly plan: SearchPlan;
+  private readonly options: SearchOptions;
+  private readonly notes: Notes;
+
+  constructor(role: Role, generator: AnyGenerator, plan: SearchPlan, options: SearchOptions, notes: Notes) {
+    this.role = role;
+    this.generator = generator;
+    this.plan = plan;
+    this.options = options;
+    this.notes = notes;
+  }
+
+  /** `jobs`: how many schedules may run at once, asked when the target is known. */
+  async result(jobs: () => number): Promise<Searched> {
+    const { role, generator, plan, options, notes } = this;
+    const { journal, part } = options;
+    const stuck = await this.introduction();
+    const player = new SchedulePlayer(role, generator, options, notes);
+    const extent = KEPT.extent.recalled(journal) ?? this.extent(stuck === null);
+    if (stuck === null || part !== undefined) KEPT.extent.keep(journal, extent);
+    const tally = new Tally(extent, plan.mostFailures);
+    const replayed = stuck === null ? await this.replayed(player) : { found: [], stuck };
+    if (stuck !== null && part !== undefined && !this.isEnded) {
+      KEPT.corpus.keep(journal, replayed);
+      KEPT.batch.keep(journal, [
+        { run: 0, verdict: { verdict: 'could not run', ...stuck }, faults: 0, isDrawn: false },
+      ]);
+    }
+    tally.stuck = stuck;
+    if (extent.runs !== 0 && extent.whyNot === null) await this.playBatches(player, extent, tally, jobs());
+    const found = await pooled(tally.failures, jobs(), (failure) => this.shrunk(player, failure));
+    return searchedFrom(plan, { extent, replayed, tally, found }, part !== undefined);
+  }
+
+  private get isEnded(): boolean {
+    return this.options.signal?.aborted === true;
+  }
+
+  private get ending(): NonNullable<Replayed['stuck']> {
+    return { fault: 'limit', why: String(this.options.signal?.reason) };
+  }
+
+  /** Starts the target once if no named case has. Returns why nothing can be played; null if something can. */
+  private async introduction(): Promise<Replayed['stuck']> {
+    const { role, options, notes } = this;
+    if (this.isEnded) return this.ending;
+    if (notes.hopeless !== null) return { fault: 'limit', why: notes.hopeless };
+    if (notes.identity !== null) return null;
+    const trial = role.open({ ...options, name: 'search' }, notes.learnt);
+    try {
+      await unlessEnded(introduced(role, trial, notes), options.signal);
+      notes.now = trial.now();
+      return null;
+    } catch (error) {
+      if (!(error instanceof Error)) throw error;
+      return { fault: error instanceof CouldNotRun ? error.fault : 'target', why: error.message };
+    } finally {
+      await trial.end();
+    }
+  }
+
+  private extent(isKnown: boolean): Extent {
+    const { generator, plan, notes } = this;
+    const { isDriven, learnt } = notes;
+    if (!isKnown) return { runs: plan.runs ?? 1, isDriven, whyNot: null };
+    const whyNot = plan.runs === 0 ? null : (generator.whyNot?.(learnt, isDriven) ?? null);
+    if (plan.isDefault && whyNot !== null) return { runs: 0, isDriven, whyNot };
+    const isOpenEnded = plan.runs === null && this.options.isOutOfTime !== undefined;
+    return { runs: isOpenEnded ? null : (plan.runs ?? this.defaultRuns), isDriven, whyNot };
+  }
+
+  private get defaultRuns(): number {
+    const { learnt, isDriven } = this.notes;
+    const { depth, isDefault } = this.plan;
+    const usual = this.generator.defaultRuns(learnt, isDriven);
+    return isDefault ? usual : Math.max(usual, batchSize(this.plan)) * 2 ** Math.max(0, depth - SEARCH_DEFAULTS.depth);
+  }
+
+  /** The first shard plays the corpus. A schedule of which no fault strikes any more has shown nothing. */
+  private async replayed(player: SchedulePlayer): Promise<Replayed> {
+    const { journal, part } = this.options;
+    if (this.plan.corpus.length === 0 || (part?.index ?? 1) > 1) return NO_CORPUS;
+    const before = KEPT.corpus.recalled(journal);
+    if (before !== undefined) return before;
+    const found: FoundScheduleResult[] = [];
+    let stuck: Replayed['stuck'] = null;
+    for (const [index, saved] of this.plan.corpus.entries()) {
+      const play = await player.play(`saved-${index + 1}`, saved);
+      const { verdict } = play.result;
+      const label = play.broken.find((each) => saved.breaks.includes(each)) ?? play.broken[0];
+      for (const warning of play.warnings) this.notes.oddities.add(warning);
+      if (label !== undefined) found.push(player.finding(label, null, play));
+      else if (verdict.verdict === 'could not run') stuck ??= { fault: verdict.fault, why: verdict.why };
+      else if (verdict.verdict === 'not applicable') stuck ??= { fault: 'limit', why: verdict.why };
+      else if (saved.steps.length > 0 && play.schedule.steps.length === 0)
+        stuck ??= { fault: 'limit', why: `the target no longer makes the calls of ${scheduleText(saved.steps)}` };
+    }
+    if (stuck === null || (part !== undefined && !this.isEnded)) KEPT.corpus.keep(journal, { found, stuck });
+    return { found, stuck };
+  }
+
+  private async playBatches(player: SchedulePlayer, { runs }: Extent, tally: Tally, jobs: number): Promise<void> {
+    const { journal, part, isOutOfTime, searching } = this.options;
+    const batches = new Batches(this.generator, this.plan, player);
+    const size = batchSize(this.plan);
+    const stride = part?.of ?? 1;
+    const atLeast = this.plan.runs === null ? this.defaultRuns : 0;
+    const done = new Map<number, readonly Outcome[]>();
+    let next = (part?.index ?? 1) - 1;
+    let due = next;
+    const isWanted = (batch: number): boolean =>
+      !tally.isOver &&
+      batch * size < (runs ?? Number.POSITIVE_INFINITY) &&
+      (batch * size < atLeast || isOutOfTime?.() !== true);
+    const job = async (spare: Spare): Promise<void> => {
+      while (isWanted(next)) {
+        const batch = next;
+        next += stride;
+        const count = Math.min(size, (runs ?? Number.POSITIVE_INFINITY) - batch * size);
+        const recalled = KEPT.batch.recalled(journal, batch);
+        const isOver = () => tally.isOver || this.isEnded;
+        const outcomes = recalled ?? (await batches.played(batch, count, spare, isOver));
+        const isWhole = outcomes.length === count && !this.isEnded;
+        /** A batch without a verdict may get one another time, but `merge` must know that it was tried. */
+        const isJudged = outcomes.every(({ verdict }) => verdict.verdict !== 'could not run');
+        if (recalled === undefined && isWhole && (isJudged || part !== undefined))
+          KEPT.batch.keep(journal, outcomes, batch);
+        done.set(
+          batch,
+          this.isEnded ? outcomes.filter(({ verdict }) => verdict.verdict !== 'could not run') : outcomes,
+        );
+        for (; done.has(due); due += stride) {
+          tally.add(done.get(due) ?? []);
+          done.delete(due);
+        }
+        searching?.(tally.played, runs, tally.failures.length);
+        if (this.isEnded) return;
+      }
+    };
+    await pooled(
+      Array.from({ length: jobs }, () => new Spare()),
+      jobs,
+      (spare) => job(spare).finally(() => spare.end()),
+    );
+    if (this.isEnded && !tally.isOver) tally.stuck = this.ending;
+  }
+
+  private async shrunk(player: SchedulePlayer, failure: Failure): Promise<FoundScheduleResult> {
+    const { journal } = this.options;
+    if (this.isEnded) return player.finding(failure.label, failure.run, failure);
+    const before = KEPT.found.recalled(journal, failure.run);
+    const found = before ?? (await player.shrunk(failure));
+    if (before === undefined && !this.isEnded) KEPT.found.keep(journal, found, failure.run);
+    return found;
+  }
+}
