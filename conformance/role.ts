@@ -3,6 +3,7 @@
 import * as z from 'zod';
 import type { Parsed } from '../model/input.ts';
 import type { ConformanceResult } from '../properties/results/result.ts';
+import type { CaseRow } from './case-row.ts';
 import type { Published } from './contract/adapter-schemas.ts';
 import type { MutantRow } from './mutant.ts';
 import type { HttpCommands } from './process/targets/http.ts';
@@ -83,16 +84,7 @@ export function defineRole<Case extends CaseRow, T extends Trial, Learnt extends
   return role;
 }
 
-export interface CaseRow {
-  /** Permanent. */
-  readonly id: string;
-  /** What is done, in a sentence. */
-  readonly title: string;
-  /** Every clause of the draft and rule of the contract that it judges. */
-  readonly clauses: readonly string[];
-  /** The usual fix. */
-  readonly hint: string;
-}
+export type { CaseRow };
 
 /** A file in `starters/`, and the target that runs it; FILE stands for the name of the copy. */
 export interface Starter {

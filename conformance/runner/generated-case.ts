@@ -36,8 +36,8 @@ interface How {
 }
 
 const LEVELS: readonly ConformanceLevel[] = ['MUST', 'SHOULD', 'MAY'];
-/** Plays for shrinking one failure. The limit of time is for targets that are slow to start. */
-const SHRINKING = { driven: 150, real: 6, ms: 20_000 } as const;
+/** Plays for shrinking one failure. The limit of time is for targets that are slow to start, or run in real time. */
+const SHRINKING = { plays: 200, ms: 20_000 } as const;
 
 export class SchedulePlayer {
   /** What the named cases have shown. Schedules do not add to it, so that none depends on another. */
@@ -98,7 +98,7 @@ export class SchedulePlayer {
     const { signal } = this.settings;
     const deadline = preciseTime() + SHRINKING.ms;
     /** Each play of a target that does not answer takes the whole timeout. */
-    const maxPlays = label === 'CONTRACT-ANSWERS' ? 0 : SHRINKING[this.notes.isDriven ? 'driven' : 'real'];
+    const maxPlays = label === 'CONTRACT-ANSWERS' ? 0 : SHRINKING.plays;
     let plays = 0;
     const least = await shrunkSchedule(
       schedule,

@@ -19,7 +19,7 @@
  */
 import type * as z from 'zod';
 import type { ScheduleStep } from '../../properties/results/result.ts';
-import type { CaseRow } from '../role.ts';
+import type { CaseRow } from '../case-row.ts';
 import type { Dice } from './dice.ts';
 import type { Injector } from './injector.ts';
 

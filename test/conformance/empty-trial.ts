@@ -18,4 +18,3 @@ export class EmptyTrial extends Trial {
   });
   end = async () => {};
 }
-

@@ -51,7 +51,12 @@ const toy = ({ isWrong, mayBeLate, makesNoCall, whyNot, began }: Toy = {}): Role
         const menu = makesNoCall === true ? [] : ['lost', 'busy', 'kill'];
         for (let fault = injector.at(`pay ${amount}`, menu); fault; fault = injector.at(`pay ${amount}`, menu))
           met.push(fault);
-        trial.check({ clause: 'ONCE', ok: isWrong?.(met.join(' '), amount, trial) !== true, saw: 'paid twice', mayBeLate });
+        trial.check({
+          clause: 'ONCE',
+          ok: isWrong?.(met.join(' '), amount, trial) !== true,
+          saw: 'paid twice',
+          mayBeLate,
+        });
       }
     },
     generator: {
@@ -61,7 +66,8 @@ const toy = ({ isWrong, mayBeLate, makesNoCall, whyNot, began }: Toy = {}): Role
       whyNot: () => whyNot ?? null,
       bases: () => [[1], [1, 2]],
       draw: (dice) => Array.from({ length: dice.int(1, 12) }, () => dice.magnitude(1, 10_000)),
-      smaller: (amounts: number[]) => amounts.map((_, index) => amounts.toSpliced(index, 1)).filter((each) => each.length),
+      smaller: (amounts: number[]) =>
+        amounts.map((_, index) => amounts.toSpliced(index, 1)).filter((each) => each.length),
       caseOf: (amounts, injector) => ({ ...ROW, amounts, injector }),
     },
   });

@@ -1,0 +1,11 @@
+/** What the runner knows of a case, named or generated. */
+export interface CaseRow {
+  /** Permanent. */
+  readonly id: string;
+  /** What is done, in a sentence. */
+  readonly title: string;
+  /** Every clause of the draft and rule of the contract that it judges. */
+  readonly clauses: readonly string[];
+  /** The usual fix. */
+  readonly hint: string;
+}
