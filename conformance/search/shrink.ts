@@ -56,12 +56,10 @@ function withFewerFaults(steps: FaultSchedule<string>): readonly FaultSchedule<s
   const halves = half < 2 ? [] : [steps.slice(half), steps.slice(0, half)];
   const withoutOne = steps.flatMap(({ at: gone }, index) => {
     const call = gone.slice(0, gone.lastIndexOf('#') + 1);
-    const earlier = steps
-      .slice(index + 1)
-      .map(({ at, fault }) => ({
-        at: at.startsWith(call) ? `${call}${Number(at.slice(call.length)) - 1}` : at,
-        fault,
-      }));
+    const earlier = steps.slice(index + 1).map(({ at, fault }) => ({
+      at: at.startsWith(call) ? `${call}${Number(at.slice(call.length)) - 1}` : at,
+      fault,
+    }));
     return [steps.toSpliced(index, 1), [...steps.slice(0, index), ...earlier]];
   });
   return steps.length === 0 ? [] : [[], ...halves, ...withoutOne];
