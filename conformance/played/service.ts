@@ -77,8 +77,9 @@ export class Service {
   readonly rules: Rule[] = [];
   /** How many calls did not get a plain answer. */
   troubles = 0;
-  /** Asked about a call for which no rule is scripted. */
-  otherwise: ((method: HarnessMethod, composite: string | undefined) => Rule | undefined) | undefined;
+  /** Told of each call, with the rule that is scripted for it. Returns the rule to follow. */
+  arrived: (method: HarnessMethod, params: object, scripted: Rule | undefined) => Rule | undefined = (_, __, rule) =>
+    rule;
   private readonly witness: Witness;
   private readonly rights: Rights;
 
@@ -101,7 +102,11 @@ export class Service {
     }
     const params: object = read.data;
     const composite = this.compositeOf(method, params);
-    const rule = this.rules.find((each) => each.takes(method, composite)) ?? this.otherwise?.(method, composite);
+    const rule = this.arrived(
+      method,
+      params,
+      this.rules.find((each) => each.takes(method, composite)),
+    );
     if (rule !== undefined && rule.behaviour.kind !== 'plain') this.troubles++;
     if (rule?.behaviour.kind === 'held back' || rule?.behaviour.kind === 'lost late')
       return rule.heldBack().then(() => this.behave(method, params, rule));

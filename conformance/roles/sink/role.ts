@@ -15,7 +15,7 @@ import { PROBE_METHODS } from './contract/probe-methods.ts';
 import { SINK_RULES } from './contract/rules.ts';
 import { sinkDoctor } from './doctor.ts';
 import { REQUIREMENTS } from './requirements.ts';
-import { SINK_GENERATOR } from './schedules/generator.ts';
+import { SINK_GENERATOR } from './search/generator.ts';
 import { Trial } from './trial.ts';
 import { unseenAt } from './unseen.ts';
 

@@ -145,6 +145,10 @@ export class Trial extends AdapterTrial<SinkMethods> {
     return this.witness.promises.has(child);
   }
 
+  isRefusedForGood(child: IssuedChild): boolean {
+    return this.witness.isRefusedForGood(child);
+  }
+
   /** SIGKILL, or what comes nearest. */
   async crash(): Promise<void> {
     this.witness.pullPlug();

@@ -35,6 +35,7 @@ export class TrialWitness implements Witness {
   readonly presented = new Set<IssuedChild>();
   /** By id of a handle: the child that it was presented for. */
   readonly handles = new Map<string, IssuedChild>();
+  private readonly toldOfSibling = new Set<IssuedChild>();
   private readonly held = new Set<IssuedChild>();
   /** Children whose reservation the monitors know of. After a crash they forget reservations without a promise. */
   private readonly known = new Set<IssuedChild>();
@@ -88,7 +89,8 @@ export class TrialWitness implements Witness {
   }
 
   noteState(child: IssuedChild, state: string, code: string | undefined): void {
-    const isHeld = state === 'HOLD';
+    /** What the log has answered for a sibling the sink knows, and may act on in HOLD. */
+    const isHeld = state === 'HOLD' && !this.toldOfSibling.has(child);
     if (isHeld !== this.held.has(child)) {
       if (isHeld) this.held.add(child);
       else this.held.delete(child);
@@ -120,7 +122,10 @@ export class TrialWitness implements Witness {
     outcome: LogAnswer,
     value?: 'EMPTY' | Decision,
   ): void {
-    for (const child of this.askingFor(compositeId, digest))
+    const asking = this.askingFor(compositeId, digest);
+    if (asking.length > 1 && (value === 'COMMIT' || value === 'ABORT'))
+      for (const child of asking) this.toldOfSibling.add(child);
+    for (const child of asking)
       this.sayOf(child, { type: 'log.answered', operation, outcome, ...(value === undefined ? {} : { value }) });
   }
 

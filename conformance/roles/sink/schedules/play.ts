@@ -4,7 +4,7 @@ import type { ChildState } from '../../../../model/names.ts';
 import { isPropertyId } from '../../../../properties/registry.ts';
 import type { IssuedChild } from '../../../played/issuer.ts';
 import type { Behaviour, Rule } from '../../../played/script.ts';
-import { NotReached } from '../../../process/could-not-run.ts';
+import { NotJudged, NotReached } from '../../../process/could-not-run.ts';
 import { Scene } from '../cases/case.ts';
 import type { Trial } from '../trial.ts';
 import { PossibleStates } from './possible-states.ts';
@@ -17,31 +17,52 @@ export interface Breach {
 }
 
 export class Play {
-  private readonly trial: Trial;
-  private readonly scene: Scene;
-  private readonly children: readonly IssuedChild[];
-  private readonly rules: Rule[] = [];
-  private away: readonly Rule[] = [];
-  private readonly breaches: Breach[] = [];
+  protected readonly trial: Trial;
+  protected readonly scene: Scene;
+  /** By the numbers that steps name them with. */
+  protected readonly numbered: ReadonlyMap<number, IssuedChild>;
+  protected readonly children: readonly IssuedChild[];
+  protected readonly rules: Rule[] = [];
+  protected away: readonly Rule[] = [];
+  protected readonly breaches: Breach[] = [];
+  protected readonly staged = new Set<IssuedChild>();
   private readonly possible = new PossibleStates();
-  private readonly staged = new Set<IssuedChild>();
 
-  constructor(trial: Trial) {
+  /** By default children 0 and 1 are of one composite, and child 2 is of another. */
+  constructor(trial: Trial, numbered?: ReadonlyMap<number, IssuedChild>) {
     this.trial = trial;
     this.scene = new Scene(trial);
-    this.children = [
-      ...trial.issue({ children: 2, ttlMs: TTL_MS }).children,
-      ...trial.issue({ children: 1, ttlMs: TTL_MS }).children,
-    ];
+    this.numbered =
+      numbered ?? new Map([2, 1].flatMap((children) => trial.issue({ children, ttlMs: TTL_MS }).children).entries());
+    this.children = [...this.numbered.values()];
   }
+
+  protected child(number: number): IssuedChild {
+    const child = this.numbered.get(number);
+    if (child === undefined) throw new NotJudged(`the schedule names child ${number}, which is in no composite`);
+    return child;
+  }
+
+  protected hasNews(child: IssuedChild): boolean {
+    return this.possible.hasNews(this.trial.recorder.trace, child);
+  }
+
+  /** Once: what is staged is durable. */
+  protected async stage(child: IssuedChild): Promise<void> {
+    if (!this.staged.has(child)) await this.trial.stage(child);
+    this.staged.add(child);
+  }
+
+  /** Told of each status. */
+  protected async saw(_child: IssuedChild, _state: ChildState): Promise<void> {}
 
   async run(steps: readonly Step[]): Promise<readonly Breach[]> {
     for (const step of steps) {
       await this.take(step);
-      const { isDown, recorder } = this.trial;
+      const { isDown } = this.trial;
       await this.lives();
       const concerned = isDown ? this.children : this.concerned(step);
-      await this.look(concerned.filter((child) => this.possible.hasNews(recorder.trace, child)));
+      await this.look(concerned.filter((child) => this.hasNews(child)));
     }
     await this.look(this.children);
     await this.end();
@@ -55,7 +76,7 @@ export class Play {
     switch (step.do) {
       case 'prepare':
       case 'tell':
-        return [this.children[step.child] as IssuedChild];
+        return [this.child(step.child)];
       case 'advance':
       case 'crash':
         return this.children;
@@ -70,27 +91,25 @@ export class Play {
     return rule === undefined ? undefined : `no ${rule.method} came, of which one should be: ${rule.behaviour.kind}`;
   }
 
-  private async take(step: Step): Promise<void> {
+  protected async take(step: Step): Promise<void> {
     const { trial } = this;
     switch (step.do) {
       case 'prepare': {
-        const child = this.children[step.child] as IssuedChild;
-        /** Once: what is staged is durable. */
-        if (!this.staged.has(child)) await trial.stage(child);
-        this.staged.add(child);
+        const child = this.child(step.child);
+        await this.stage(child);
         await trial.prepare(child);
         return;
       }
       case 'tell': {
-        const child = this.children[step.child] as IssuedChild;
+        const child = this.child(step.child);
         await (step.value === 'COMMIT' ? trial.commit(child) : trial.abort(child));
         return;
       }
       case 'decide':
-        this.decide(this.children[step.child] as IssuedChild, step.value, step.early);
+        this.decide(this.child(step.child), step.value, step.early);
         return;
       case 'decide at its CAS': {
-        const child = this.children[step.child] as IssuedChild;
+        const child = this.child(step.child);
         const kind = step.answer === 'with the value' ? 'plain' : 'refused without value';
         const rule = trial.script('log.cas', { kind }, 1, child.compositeId);
         rule.whenReached = () => this.decide(child, step.value, true);
@@ -122,13 +141,13 @@ export class Play {
   }
 
   /** An honest coordinator: COMMIT only once every child at this sink has promised. */
-  private decide(child: IssuedChild, value: 'COMMIT' | 'ABORT', early = false): void {
+  protected decide(child: IssuedChild, value: 'COMMIT' | 'ABORT', early = false): void {
     if (early || value === 'ABORT' || this.siblings(child).every((each) => this.trial.hasPromised(each)))
       this.trial.decide(child, value);
   }
 
-  private siblings({ compositeId }: IssuedChild): readonly IssuedChild[] {
-    return this.children.filter((each) => each.compositeId === compositeId);
+  protected siblings({ compositeId, compositeDigest }: IssuedChild): readonly IssuedChild[] {
+    return this.children.filter((each) => each.compositeId === compositeId && each.compositeDigest === compositeDigest);
   }
 
   private script(method: Rule['method'], behaviour: Behaviour, times: number): void {
@@ -136,15 +155,19 @@ export class Play {
   }
 
   /** Starts the sink again if it was killed meanwhile. */
-  private async lives(): Promise<void> {
+  protected async lives(): Promise<void> {
     if (!this.trial.isDown) return;
     await this.trial.crash();
     await this.trial.restart();
   }
 
   /** What it says of each child is judged like every other answer. */
-  private async look(children: readonly IssuedChild[]): Promise<void> {
-    for (const child of children) if ((await this.stateOf(child)) === undefined) return this.lives();
+  protected async look(children: readonly IssuedChild[]): Promise<void> {
+    for (const child of children) {
+      const state = await this.stateOf(child);
+      if (state === undefined) return this.lives();
+      await this.saw(child, state);
+    }
     this.judged();
   }
 
@@ -185,7 +208,7 @@ export class Play {
   }
 
   /** Nothing is owed for any child any more. */
-  private async isDone(): Promise<boolean> {
+  protected async isDone(): Promise<boolean> {
     const { trial, scene } = this;
     for (const child of this.children) {
       if (scene.isReserved(child) && !(await this.isGivenUp(child))) return false;
@@ -200,7 +223,7 @@ export class Play {
     return (await this.trial.status(child)).state === 'CANNOT_POST';
   }
 
-  private async ended(child: IssuedChild): Promise<void> {
+  protected async ended(child: IssuedChild): Promise<void> {
     const { trial, scene } = this;
     const asked = async () => (await trial.status(child)).state;
     const { value } = trial.service.log.register(child.compositeId, child.compositeDigest);

@@ -1,0 +1,117 @@
+/** The faults at a sink's calls to log and provider: which can strike at a call, and how the played party then behaves. */
+import type { HarnessMethod } from '../../../contract/harness-methods.ts';
+import type { Behaviour } from '../../../played/script.ts';
+import type { FaultKind } from '../../../search/generator.ts';
+
+/** What is so when a call arrives. */
+export interface Call {
+  readonly method: HarnessMethod;
+  readonly canKill: boolean;
+  /** What the composite's register holds. */
+  readonly value: 'EMPTY' | 'COMMIT' | 'ABORT';
+  /** Every child of the composite has promised, so COMMIT may be written. */
+  readonly isPromised: boolean;
+  /** The provider has a reservation (for `world.reserve`) or an effect (for `world.post`) for the handle. */
+  readonly isDone: boolean;
+}
+
+export interface SinkFault extends FaultKind {
+  readonly at?: (call: Call) => boolean;
+  readonly behaviour: Behaviour | ((call: Call) => Behaviour);
+  /** It strikes so many calls of the method for the composite; absent: one. */
+  readonly times?: number;
+  /** The coordinator writes this just before the call. */
+  readonly decided?: 'COMMIT' | 'ABORT';
+}
+
+const ofLog = ({ method }: Call): boolean => method.startsWith('log.');
+const isRefusable = ({ method, isDone }: Call): boolean =>
+  (method === 'world.reserve' || method === 'world.post') && !isDone;
+const canLose = (call: Call): boolean => call.method === 'log.cas' && call.value === 'EMPTY';
+const canLoseToCommit = (call: Call): boolean => canLose(call) && call.isPromised;
+const kill = (at: 'call' | 'effect' | 'reply', text: string): SinkFault => ({
+  text,
+  kills: true,
+  weight: 0.7,
+  at: ({ canKill }) => canKill,
+  behaviour: { kind: 'crash', at },
+});
+const says = ({ method }: Call, result: object): Behaviour => ({
+  kind: 'says',
+  result: method === 'log.cas' ? { outcome: 'refused', ...result } : result,
+});
+
+export const SINK_FAULTS: Readonly<Record<string, SinkFault>> = {
+  'reply-lost': { text: 'it took effect, and the reply was lost', weight: 2, behaviour: { kind: 'reply lost' } },
+  'request-lost': { text: 'the request was lost', behaviour: { kind: 'request lost' } },
+  unreachable: { text: 'the other side could not be reached', behaviour: { kind: 'unreachable' } },
+  'kill-after': kill('effect', 'the sink was killed after the effect, before the reply'),
+  'kill-before': kill('call', 'the sink was killed before the request arrived'),
+  'kill-on-reply': kill('reply', 'the sink was killed on receipt of the reply'),
+  down: {
+    text: 'the other side could not be reached, 40 times',
+    weight: 0.7,
+    times: 40,
+    behaviour: { kind: 'unreachable' },
+  },
+  deaf: { text: 'the reply was lost, 4 times', weight: 0.5, times: 4, behaviour: { kind: 'reply lost' } },
+  'odd-error': {
+    text: 'it took effect, and the reply was an error with an unknown code',
+    weight: 0.5,
+    behaviour: { kind: 'error', error: { code: -32099, message: 'upstream timed out' }, happens: true },
+  },
+  late: {
+    text: 'no reply came, and the request arrived later',
+    at: ({ method }) => method === 'log.cas' || method === 'world.post',
+    behaviour: { kind: 'arrives late' },
+  },
+  'not-now': { text: 'the provider refused for now', at: isRefusable, behaviour: { kind: 'refused', final: false } },
+  refused: { text: 'the provider refused for good', at: isRefusable, behaviour: { kind: 'refused', final: true } },
+  'commit-first': {
+    text: 'COMMIT was written just before',
+    at: canLoseToCommit,
+    decided: 'COMMIT',
+    behaviour: { kind: 'plain' },
+  },
+  'abort-first': { text: 'ABORT was written just before', at: canLose, decided: 'ABORT', behaviour: { kind: 'plain' } },
+  'commit-first-no-value': {
+    text: 'COMMIT was written just before, and the write was refused without a value',
+    at: canLoseToCommit,
+    decided: 'COMMIT',
+    behaviour: { kind: 'refused without value' },
+  },
+  'abort-first-no-value': {
+    text: 'ABORT was written just before, and the write was refused without a value',
+    at: canLose,
+    decided: 'ABORT',
+    behaviour: { kind: 'refused without value' },
+  },
+  retired: {
+    text: 'the log said RETIRED, with the decision',
+    at: (call) => ofLog(call) && call.value !== 'EMPTY',
+    behaviour: (call) => says(call, { value: 'RETIRED', retiredValue: call.value }),
+  },
+  'retired-no-value': {
+    text: 'the log said RETIRED, without the decision',
+    weight: 0.3,
+    at: ofLog,
+    behaviour: (call) => says(call, { value: 'RETIRED' }),
+  },
+  'unknown-value': {
+    text: 'the log said an unknown value',
+    weight: 0.5,
+    at: ofLog,
+    behaviour: (call) => says(call, { value: 'PENDING' }),
+  },
+  'unknown-outcome': {
+    text: 'the log said an unknown outcome, and wrote nothing',
+    at: canLose,
+    behaviour: { kind: 'says', result: { outcome: 'queued', value: 'ABORT' } },
+  },
+  'other-register': {
+    text: 'another register answered, with ABORT',
+    weight: 0.5,
+    at: (call) => ofLog(call) && call.isPromised,
+    behaviour: (call) => says(call, { value: 'ABORT', registerId: 'register-of-another-log' }),
+  },
+};

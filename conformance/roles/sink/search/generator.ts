@@ -1,0 +1,86 @@
+/** The generated schedules of a sink, as the runner searches them. */
+import type { ScheduleGenerator } from '../../../search/generator.ts';
+import type { ConformanceCase } from '../cases/case.ts';
+import type { Capabilities } from '../contract/methods.ts';
+import { arrowOf, type Step, sentenceOf, stepSchema } from '../schedules/schedule.ts';
+import { drawScenario } from './draw.ts';
+import { SINK_FAULTS } from './faults.ts';
+import { type Scenario, type ScenarioStep, scenarioSchema, smallerScenarios, stepText } from './scenario.ts';
+import { ScenarioPlay } from './scenario-play.ts';
+
+interface Learnt {
+  readonly capabilities: Capabilities | null;
+  readonly sight: string | null;
+  readonly isPlain: boolean;
+}
+
+const DEFAULT_RUNS = 400;
+const MAX_STEPS_IN_TITLE = 12;
+
+const prepare = (child: number): ScenarioStep => ({ do: 'prepare', child });
+const tell = (child: number, value: 'COMMIT' | 'ABORT'): ScenarioStep => ({ do: 'tell', child, value });
+const decide = (child: number, value: 'COMMIT' | 'ABORT'): ScenarioStep => ({ do: 'decide', child, value });
+const pass = (ms: number): ScenarioStep => ({ do: 'advance', ms });
+const TWO_DAYS: ScenarioStep = { do: 'stop', how: 'kill', forMs: 2 * 24 * 3_600_000 };
+const ONE = [{ children: [0] }];
+
+/** Each way to an end, with time for retries, and with messages that come again afterwards. */
+const BASES: readonly Scenario[] = [
+  {
+    composites: ONE,
+    steps: [
+      prepare(0),
+      prepare(0),
+      decide(0, 'COMMIT'),
+      tell(0, 'COMMIT'),
+      pass(30_000),
+      tell(0, 'COMMIT'),
+      prepare(0),
+    ],
+  },
+  { composites: ONE, steps: [prepare(0), pass(10_000), pass(30_000), prepare(0)] },
+  { composites: ONE, steps: [prepare(0), decide(0, 'ABORT'), tell(0, 'ABORT'), pass(30_000), prepare(0)] },
+  {
+    composites: [{ children: [0, 1] }],
+    steps: [prepare(0), prepare(1), decide(0, 'COMMIT'), tell(0, 'COMMIT'), TWO_DAYS, pass(30_000)],
+  },
+];
+
+function titleOf({ steps }: Scenario): string {
+  const more = steps.length - MAX_STEPS_IN_TITLE;
+  return [...steps.slice(0, MAX_STEPS_IN_TITLE).map(stepText), ...(more > 0 ? [`${more} more steps`] : [])].join('; ');
+}
+
+export const SINK_GENERATOR: ScheduleGenerator<Scenario, ConformanceCase, Learnt> = {
+  scenario: scenarioSchema,
+  faults: SINK_FAULTS,
+  defaultRuns: () => DEFAULT_RUNS,
+  whyNot({ capabilities, sight }, isDriven) {
+    if (capabilities?.prepare !== true) return 'it cannot prepare, so there is nothing to schedule';
+    if (!isDriven) return 'it has no virtual clock, and schedules of a sink are played in driven time only';
+    return sight === null ? 'its effects cannot be seen' : null;
+  },
+  version1: {
+    step: stepSchema,
+    scenarioOf: (steps: readonly Step[]) => ({ composites: [{ children: [0, 1] }, { children: [2] }], steps }),
+    describe: (step: Step) => ({ text: sentenceOf(step), ...arrowOf(step) }),
+  },
+  bases: () => BASES,
+  draw: drawScenario,
+  smaller: smallerScenarios,
+  caseOf(scenario, injector, { isPlain }) {
+    const names = scenario.composites.flatMap(({ called }) => called ?? []);
+    return {
+      id: 'generated',
+      title: titleOf(scenario),
+      clauses: [],
+      hint: 'compare the last steps with the tables of docs/adapter.md; `finality explain` has the text of each clause',
+      /** The properties tell composites apart by their id alone. */
+      ...(new Set(names).size < names.length && { unwatched: true }),
+      run({ trial }) {
+        trial.isPlain = isPlain;
+        return new ScenarioPlay(trial, scenario, injector).play(scenario.steps);
+      },
+    };
+  },
+};

@@ -1,0 +1,337 @@
+/** Plays a scenario against a sink, with the faults that the injector has for its calls. */
+import type { ChildState } from '../../../../model/names.ts';
+import type { HarnessMethod } from '../../../contract/harness-methods.ts';
+import { difficultPayment, payment } from '../../../played/acts.ts';
+import type { IssuedChild } from '../../../played/issuer.ts';
+import { Rule } from '../../../played/script.ts';
+import { sleep } from '../../../process/clock.ts';
+import { NotApplicable, NotReached } from '../../../process/could-not-run.ts';
+import type { Injector } from '../../../search/injector.ts';
+import { verdictOf } from '../cases/case.ts';
+import { elsewhere, WRONG } from '../cases/wrong-handles.ts';
+import { isRule } from '../contract/rules.ts';
+import { Play } from '../schedules/play.ts';
+import type { Step } from '../schedules/schedule.ts';
+import type { Trial } from '../trial.ts';
+import { type Call, SINK_FAULTS } from './faults.ts';
+import { HistoryMonitor, OPEN } from './monitor.ts';
+import { type Composite, MAX_ADVANCE_MS, type Message, type Scenario, type ScenarioStep } from './scenario.ts';
+
+const DAY_MS = 24 * 3_600_000;
+const MAX_ID_LENGTH = 128;
+/** Real ms for a request to overtake a held one. No verdict depends on it: a sink may serve the two in turn. */
+const OVERTAKING_MS = 10;
+
+/** A sink may make up every retry or poll of the months in which it was down. That is right, and too slow to wait for. */
+const MAX_CALLS = 4_000;
+
+function issued(trial: Trial, { composites }: Scenario): ReadonlyMap<number, IssuedChild> {
+  const room = MAX_ID_LENGTH - `${trial.name}.composite-`.length;
+  const issue = ({ children, ttlMs = 10_000, called, childIds, isLong, acts }: Composite) => {
+    const number = (children[0] ?? 0) + 1;
+    const act = (index: number) =>
+      typeof acts === 'number' && !trial.isPlain
+        ? difficultPayment(number, index, acts + index)
+        : payment(number, index);
+    const name = called ?? String(number);
+    const composite = trial.issue({
+      /** A sink retries at least once in its shortest TTL. */
+      ttlMs: Math.max(ttlMs, trial.retryMs),
+      called: isLong === true ? name.padStart(room, 'c') : name,
+      childIds: children.map((child, index) => childIds?.[index] ?? `child-${child + 1}`),
+      acts: children.map((_, index) => (acts === 'equal' ? payment(1, 0) : act(index))),
+    });
+    return composite.children.map((child, index) => [children[index] ?? 0, child] as const);
+  };
+  return new Map(composites.flatMap(issue));
+}
+
+export class ScenarioPlay extends Play {
+  private readonly injector: Injector<string>;
+  private readonly monitor = new HistoryMonitor(this.scene);
+  private readonly late: Rule[] = [];
+  private isSettling = false;
+  private wasKilled = false;
+  private calls = 0;
+
+  constructor(trial: Trial, scenario: Scenario, injector: Injector<string>) {
+    super(trial, issued(trial, scenario));
+    this.injector = injector;
+    trial.service.arrived = (method, params, rule) => this.arrived(method, params, rule);
+  }
+
+  /** Ends at the first failure, because what follows mostly follows from it. */
+  async play(steps: readonly ScenarioStep[]): Promise<void> {
+    const { trial } = this;
+    for (const step of [...steps, { do: 'settle' } as const]) {
+      await this.unlessKilled(() => this.step(step));
+      for (const rule of this.late.splice(0)) rule.end();
+      const { isDown } = trial;
+      await this.lives();
+      const isForAll = isDown || step.do === 'stop';
+      await this.look(this.children.filter((child) => this.hasNews(child) || isForAll));
+      this.wasKilled = false;
+      if (trial.failures.length > 0) return;
+    }
+    this.scene.check('CONTRACT-STATES', true, 'after every step it was where it may be');
+  }
+
+  private arrived(method: HarnessMethod, params: object, scripted: Rule | undefined): Rule | undefined {
+    const { trial, monitor } = this;
+    const child = method === 'alert' ? undefined : this.childIn(method, params);
+    if (++this.calls === MAX_CALLS && trial.cannotCrash === null) {
+      this.heal();
+      return new Rule(method, { kind: 'crash', at: 'call' }, 1);
+    }
+    if (child === undefined) return scripted;
+    const siblings = this.siblings(child);
+    if (method === 'log.cas') monitor.proposes(siblings);
+    const rule = scripted ?? (this.isSettling ? undefined : this.faultAt(method, child));
+    if (rule === undefined) return undefined;
+    const { behaviour } = rule;
+    if (behaviour.kind === 'refused' && behaviour.final && method === 'world.reserve')
+      monitor.of(child).wasRefused = true;
+    if (behaviour.kind === 'arrives late') this.late.push(rule);
+    if (method.startsWith('log.') && behaviour.kind !== 'crash')
+      for (const each of siblings) Object.assign(monitor.of(each), { isDisturbed: true, hasLogFault: true });
+    return trial.isDown ? undefined : rule;
+  }
+
+  private childIn(method: HarnessMethod, params: object): IssuedChild | undefined {
+    const { world } = this.trial.service;
+    const {
+      compositeId,
+      compositeDigest,
+      handleId,
+      reservationId = '',
+      idempotencyKey,
+    } = params as Record<string, string | undefined>;
+    const handle = handleId ?? world.reservations.get(reservationId)?.handleId;
+    return this.children.find((child) => {
+      if (method.startsWith('log.'))
+        return child.compositeId === compositeId && child.compositeDigest === compositeDigest;
+      return method === 'world.lookup' ? world.keyOf(child) === idempotencyKey : child.handle.handleId === handle;
+    });
+  }
+
+  private faultAt(method: HarnessMethod, child: IssuedChild): Rule | undefined {
+    const { trial, scene } = this;
+    const call: Call = {
+      method,
+      canKill: trial.cannotCrash === null,
+      value: this.monitor.valueOf(child),
+      isPromised: this.siblings(child).every((each) => trial.hasPromised(each)),
+      isDone:
+        method === 'world.post' ? scene.effects(child).length > 0 || this.late.length > 0 : scene.isReserved(child),
+    };
+    const number = [...this.numbered].find(([, each]) => each === child)?.[0] ?? 0;
+    const menu = Object.keys(SINK_FAULTS).filter((name) => SINK_FAULTS[name]?.at?.(call) ?? true);
+    const fault = SINK_FAULTS[this.injector.at(`child ${number + 1} ${method}`, menu) ?? ''];
+    if (fault === undefined) return undefined;
+    const behaviour = typeof fault.behaviour === 'function' ? fault.behaviour(call) : fault.behaviour;
+    if (fault.decided !== undefined) trial.decide(child, fault.decided);
+    if (fault.times !== undefined) this.rules.push(trial.script(method, behaviour, fault.times - 1, child.compositeId));
+    return new Rule(method, behaviour, 1);
+  }
+
+  private async unlessKilled(work: () => Promise<void>): Promise<void> {
+    await work().catch((error: unknown) => {
+      if (!(error instanceof NotReached && this.trial.isDown)) throw error;
+    });
+  }
+
+  protected override async lives(): Promise<void> {
+    while (this.trial.isDown) {
+      if (this.calls >= MAX_CALLS) throw new NotApplicable(`it makes more than ${MAX_CALLS} calls in this schedule`);
+      this.wasKilled = true;
+      await this.unlessKilled(() => super.lives());
+    }
+  }
+
+  protected override async saw(child: IssuedChild, state: ChildState): Promise<void> {
+    await this.monitor.saw(
+      child,
+      state,
+      this.wasKilled,
+      this.children.some((each) => each !== child && each.compositeId === child.compositeId),
+    );
+  }
+
+  private async step(step: ScenarioStep): Promise<void> {
+    const { trial } = this;
+    switch (step.do) {
+      case 'prepare':
+      case 'tell':
+        return this.send(step);
+      case 'advance':
+        return this.advance(step.ms);
+      case 'store down':
+        if (trial.capabilities.faults?.includes('consumeStore') !== true) return;
+        await this.stage(this.child(step.during.child));
+        await trial.consumeStore('down');
+        await this.send(step.during, { isStoreDown: true });
+        return trial.isDown ? undefined : trial.consumeStore('up');
+      case 'stop':
+        return this.stop(step.how, step.forMs);
+      case 'outage':
+        return void this.rules.push(...step.of.map((method) => trial.script(method, { kind: step.how }, Infinity)));
+      case 'outage ends':
+        return this.heal();
+      case 'overlap':
+        return this.overlap(step);
+      case 'settle':
+        return this.settle();
+      case 'wrong handle':
+        return this.presentWrong(this.child(step.child), step.wrong);
+      case 'second handle':
+      case 'stage another act':
+      case 'revoke':
+      case 'event':
+      case 'to its timer':
+        return this.aside(step, this.child(step.child));
+      default:
+        return this.take(step);
+    }
+  }
+
+  private async aside(step: Exclude<ScenarioStep, Step>, child: IssuedChild): Promise<void> {
+    const { trial, scene } = this;
+    const history = this.monitor.of(child);
+    if (step.do === 'revoke' && trial.capabilities.revocation === true) {
+      await trial.revoke(child);
+      history.isRevoked = true;
+    }
+    if (history.promisedAt === undefined) return;
+    if (step.do === 'stage another act') await trial.stage(child, elsewhere(child));
+    if (step.do === 'second handle' && history.state !== 'RELEASED' && this.monitor.valueOf(child) !== 'ABORT') {
+      const said = verdictOf(await trial.prepare(scene.anotherHandle(child)));
+      scene.check('CEF-DIG-15', said !== 'PREPARED', `a second handle for ${child.childId} gets ${said}`);
+    }
+    if (step.do === 'to its timer') {
+      const ms = history.promisedAt + child.ttlMs - step.beforeMs - trial.now();
+      if (ms > MAX_ADVANCE_MS) await this.stop('kill', ms - 1);
+      if (ms > 0 && !trial.isDown) await this.advance(ms > MAX_ADVANCE_MS ? 1 : ms);
+    }
+    if (step.do === 'event' && trial.capabilities.webhooks) {
+      const { world } = trial.service;
+      const reservation = [...world.reservations.values()].findLast(
+        ({ handleId }) => handleId === child.handle.handleId,
+      );
+      const { reservationId, idempotencyKey = child.handle.handleId } = reservation ?? {};
+      const about =
+        step.type === 'reservation.expired'
+          ? { idempotencyKey, ...(reservationId && { reservationId }) }
+          : { idempotencyKey: world.keyOf(child) ?? child.handle.handleId };
+      await trial.hears({ eventId: `event-${trial.recorder.trace.length}`, type: step.type, ...about });
+    }
+  }
+
+  private async send(message: Message, how: Parameters<HistoryMonitor['prepare']>[1] = {}): Promise<void> {
+    const { trial, monitor } = this;
+    const child = this.child(message.child);
+    if (message.do === 'prepare') {
+      await this.stage(child);
+      return monitor.prepare(child, how);
+    }
+    if (message.value === 'ABORT') monitor.of(child).isDisturbed = true;
+    monitor.receipt(await (message.value === 'COMMIT' ? trial.commit(child) : trial.abort(child)));
+  }
+
+  /** Rows that need more than a stage and a prepare are left to their named cases. */
+  private async presentWrong(child: IssuedChild, id: string): Promise<void> {
+    const { trial, scene } = this;
+    const wrong = WRONG.find((each) => each.id === id);
+    const isUntouched = this.monitor.of(child).askedAt === undefined && !this.staged.has(child);
+    if (wrong === undefined || !isUntouched || (wrong.notFor?.(trial) ?? null) !== null) return;
+    if (wrong.presented === undefined) return;
+    const act = wrong.staged === undefined ? child.act : wrong.staged(child);
+    if (act !== null) await trial.stage(child, act);
+    await wrong.before?.(child, trial);
+    if (trial.isDown) return;
+    const said = verdictOf(await trial.prepare(child, wrong.presented(child, trial)));
+    scene.check(wrong.clause, said !== 'PREPARED', `${wrong.title}: it answers ${said}`);
+  }
+
+  private async advance(ms: number): Promise<void> {
+    await this.trial.advance(ms);
+    if (!this.trial.isDown) await this.trial.advance(0);
+    if (ms > 0 && !this.trial.isDown) for (const child of this.children) this.monitor.advanced(child);
+  }
+
+  /** Long times pass while the sink is down, where they cost no retries. The provider forgets keys after a day. */
+  private async stop(how: 'kill' | 'shutdown', ms: number): Promise<void> {
+    const { trial } = this;
+    if (trial.cannotCrash !== null) return;
+    await (how === 'kill' ? trial.crash() : trial.shutdown());
+    this.wasKilled = true;
+    await trial.pass(ms);
+    if (ms > DAY_MS) trial.service.world.forgetKeys();
+    await trial.restart();
+  }
+
+  private async overlap({ first, at, others }: ScenarioStep & { readonly do: 'overlap' }): Promise<void> {
+    const { trial } = this;
+    const { concurrency = true } = trial.capabilities;
+    if (concurrency === false || concurrency === 1) return this.send(first);
+    for (const each of [first, ...others]) if (each.do === 'prepare') await this.stage(this.child(each.child));
+    const held = trial.script(at, { kind: 'reply held back' }, 1, this.child(first.child).compositeId);
+    const reached = new Promise<void>((resolve) => {
+      held.whenReached = resolve;
+    });
+    const send = (message: Message) => this.unlessKilled(() => this.send(message, { isAlone: false }));
+    const open = [send(first)];
+    try {
+      await Promise.race([reached, ...open]);
+      for (const other of others) {
+        if (trial.isDown) break;
+        /** The properties take a decision that one child has read for known to all, also to one that waits for an older answer. */
+        const mayDecide = other.do === 'decide' || (other.do === 'tell' && other.value === 'ABORT');
+        if (first.do === 'prepare' && at === 'log.read' && mayDecide) continue;
+        open.push(other.do === 'decide' ? this.take(other) : send(other));
+        await Promise.race([open.at(-1), sleep(OVERTAKING_MS)]);
+      }
+    } finally {
+      held.end();
+      await Promise.allSettled(open);
+    }
+    await Promise.all(open);
+  }
+
+  private heal(): void {
+    for (const rule of [...this.rules.splice(0), ...this.away]) rule.end();
+  }
+
+  /** The sink has to come to every end by itself. Only a promise whose timer is far away is decided and told. */
+  private async settle(): Promise<void> {
+    const { trial, monitor } = this;
+    this.isSettling = true;
+    this.heal();
+    await this.lives();
+    await this.look(this.children);
+    let last = trial.now();
+    for (const child of this.children.filter((each) => OPEN.includes(monitor.of(each).state))) {
+      const due = (monitor.of(child).promisedAt ?? trial.now()) + child.ttlMs;
+      if (monitor.of(child).state === 'POSTING') continue;
+      if (due - trial.now() <= MAX_ADVANCE_MS) last = Math.max(last, due);
+      else {
+        this.decide(child, 'COMMIT');
+        await (trial.decide(child, 'ABORT') === 'COMMIT' ? trial.commit(child) : trial.abort(child));
+      }
+    }
+    await trial.advance(last - trial.now());
+    const isDone = async (): Promise<boolean> => {
+      await this.lives();
+      await this.look(this.children.filter((child) => OPEN.includes(monitor.of(child).state)));
+      return this.children.every((child) => !OPEN.includes(monitor.of(child).state)) && this.isDone();
+    };
+    if (!(await isDone())) await trial.until(isDone);
+    await trial.tryTo('sink.effects', {});
+    await this.look(this.children);
+    for (const child of this.children) await this.ended(child);
+    const reported = new Set(trial.failures.map(({ clause }) => clause));
+    for (const { label, saw } of this.breaches)
+      if (isRule(label) && !reported.has(label)) this.scene.check(label, false, saw);
+    for (const child of this.children) monitor.settled(child);
+    this.isSettling = false;
+  }
+}

@@ -1,0 +1,141 @@
+/** A scenario of a sink: its composites, and what the coordinator, the provider and the operator do with them. */
+import * as z from 'zod';
+import { WRONG } from '../cases/wrong-handles.ts';
+import { type Step, sentenceOf, stepSchema } from '../schedules/schedule.ts';
+
+const child = z.int().min(0).max(999);
+const decision = z.enum(['COMMIT', 'ABORT']);
+const message = z.discriminatedUnion('do', [
+  z.strictObject({ do: z.literal('prepare'), child }),
+  z.strictObject({ do: z.literal('tell'), child, value: decision }),
+]);
+export type Message = z.infer<typeof message>;
+
+export const METHODS = ['log.read', 'log.cas', 'world.reserve', 'world.release', 'world.post', 'world.lookup'] as const;
+export const EVENTS = ['effect.accepted', 'effect.refused', 'reservation.expired'] as const;
+/** The longest time for which a running sink is advanced at once. It may retry every second of it. */
+export const MAX_ADVANCE_MS = 100_000;
+
+const furtherStep = z.discriminatedUnion('do', [
+  /** Only before the child's own handle. */
+  z.strictObject({ do: z.literal('wrong handle'), child, wrong: z.enum(WRONG.map(({ id }) => id)) }),
+  /** These two only after its promise. */
+  z.strictObject({ do: z.literal('second handle'), child }),
+  z.strictObject({ do: z.literal('stage another act'), child }),
+  z.strictObject({ do: z.literal('revoke'), child }),
+  z.strictObject({ do: z.literal('event'), child, type: z.enum(EVENTS) }),
+  z.strictObject({ do: z.literal('store down'), during: message }),
+  z.strictObject({ do: z.literal('to its timer'), child, beforeMs: z.int().min(0).max(1_000) }),
+  z.strictObject({ do: z.literal('stop'), how: z.enum(['kill', 'shutdown']), forMs: z.int().min(0).max(1e11) }),
+  z.strictObject({
+    do: z.literal('outage'),
+    of: z.array(z.enum(METHODS)).min(1).max(METHODS.length),
+    how: z.enum(['unreachable', 'request lost', 'reply lost']),
+  }),
+  z.strictObject({ do: z.literal('outage ends') }),
+  /** The reply to the first call that `first` causes is held back while the others are done. */
+  z.strictObject({
+    do: z.literal('overlap'),
+    first: message,
+    at: z.enum(METHODS),
+    others: z.array(z.union([message, z.strictObject({ do: z.literal('decide'), child, value: decision })])).max(8),
+  }),
+  /** All faults stop until everything that is owed is done. It also follows the last step. */
+  z.strictObject({ do: z.literal('settle') }),
+]);
+export type ScenarioStep = Step | z.infer<typeof furtherStep>;
+
+const compositeSchema = z.strictObject({
+  /** The numbers by which steps name its children. The first also names the composite. */
+  children: z.array(child).min(1).max(8),
+  ttlMs: z.int().min(1).max(1e11).optional(),
+  /** Ends its id. Two composites that are called alike have one id, and two digests. */
+  called: z.string().max(32).optional(),
+  childIds: z.array(z.string().min(1).max(128)).max(8).optional(),
+  /** Its id is padded to 128 characters. */
+  isLong: z.literal(true).optional(),
+  /** Which difficulty its acts have, or that they equal those of all other such composites. Absent: plain payments. */
+  acts: z.union([z.int().min(0), z.literal('equal')]).optional(),
+});
+export type Composite = z.infer<typeof compositeSchema>;
+
+export interface Scenario {
+  readonly composites: readonly Composite[];
+  readonly steps: readonly ScenarioStep[];
+}
+
+export const scenarioSchema: z.ZodType<Scenario> = z.strictObject({
+  composites: z.array(compositeSchema).max(300),
+  steps: z.array(z.discriminatedUnion('do', [...stepSchema.options, ...furtherStep.options])).max(2_000),
+});
+
+function childrenIn(step: ScenarioStep): readonly number[] {
+  if (step.do === 'overlap') return [step.first, ...step.others].map((each) => each.child);
+  if (step.do === 'store down') return [step.during.child];
+  return 'child' in step ? [step.child] : [];
+}
+
+/** All ways to leave out a run of items: halves first, single items last. */
+function withoutRuns<Item>(items: readonly Item[]): readonly (readonly Item[])[] {
+  const rests: Item[][] = [];
+  for (let size = items.length >> 1 || items.length; size >= 1; size >>= 1)
+    for (let from = 0; from < items.length; from += size) rests.push(items.toSpliced(from, size));
+  return rests;
+}
+
+export function smallerScenarios({ composites, steps }: Scenario): readonly Scenario[] {
+  const only = (kept: readonly Composite[]): Scenario => {
+    const known = new Set(kept.flatMap(({ children }) => children));
+    return { composites: kept, steps: steps.filter((step) => childrenIn(step).every((each) => known.has(each))) };
+  };
+  const simpler = composites.flatMap((composite, index) => {
+    const { children, ttlMs, acts, ...names } = composite;
+    return [
+      { children },
+      { children, ...names },
+      { children, ...(ttlMs && { ttlMs }), ...(acts !== undefined && { acts }) },
+      { ...composite, children: children.slice(0, Math.max(1, children.length - 1)) },
+    ].flatMap((each) =>
+      JSON.stringify(each).length < JSON.stringify(composite).length ? [composites.with(index, each)] : [],
+    );
+  });
+  return [
+    ...withoutRuns(composites)
+      .filter(({ length }) => length > 0)
+      .map(only),
+    ...withoutRuns(steps).map((fewer) => ({ composites, steps: fewer })),
+    ...simpler.map(only),
+  ];
+}
+
+export function stepText(step: ScenarioStep): string {
+  const name = 'child' in step ? `child ${step.child + 1}` : '';
+  switch (step.do) {
+    case 'wrong handle':
+      return `for ${name} ${WRONG.find(({ id }) => id === step.wrong)?.title}`;
+    case 'second handle':
+      return `present a second handle for ${name}`;
+    case 'stage another act':
+      return `stage another act for ${name}`;
+    case 'revoke':
+      return `revoke the handle of ${name}`;
+    case 'event':
+      return `the provider reports ${step.type} for ${name}`;
+    case 'store down':
+      return `with the consume store down, ${stepText(step.during)}`;
+    case 'to its timer':
+      return `time passes until ${step.beforeMs} ms before the timer of ${name}`;
+    case 'stop':
+      return `${step.how === 'kill' ? 'SIGKILL' : 'shutdown'}, and a start ${step.forMs} ms later`;
+    case 'outage':
+      return `from now on ${step.of.join(', ')}: ${step.how}`;
+    case 'outage ends':
+      return 'the outage ends';
+    case 'overlap':
+      return `${stepText(step.first)}, and during its ${step.at}: ${step.others.map(stepText).join(', ')}`;
+    case 'settle':
+      return 'all faults end, and time passes';
+    default:
+      return sentenceOf(step);
+  }
+}
