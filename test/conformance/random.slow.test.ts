@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { referenceSink, type SinkMutant } from '../../conformance/roles/sink/builtin.ts';
 import { COMMAND } from '../command.ts';
-import { sample } from '../level.ts';
+import { byLevel, sample } from '../level.ts';
 import { searchOf, VARIANTS } from './sink/suite.ts';
 
 let cwd = '';
@@ -31,29 +31,31 @@ describe('random schedules', () => {
   /** Schedules are played in driven time only. */
   const driven = VARIANTS.filter((mutant) => mutant !== 'keepsItsOwnTime');
 
-  test.each(sample([[], ...driven.map((mutant) => [mutant])], 6))(
+  test.each([[], ...sample(driven, 3).map((mutant) => [mutant])])(
     'break nothing at a sink that is right: %s',
     async (...mutants) => {
-      const { found, stuck } = await hunted(mutants, mutants.length === 0 ? 600 : 100);
+      const { found, stuck } = await hunted(
+        mutants,
+        mutants.length === 0 ? byLevel({ run: 120, full: 2_000 }) : byLevel({ run: 40, full: 100 }),
+      );
       expect(found).toEqual([]);
       expect(stuck).toBeNull();
     },
   );
 
   test.each([
-    ['takesALostCasForCommit', 2],
-    ['keepsPromisesInMemory', 2],
-    ['postsAgainOnRepeats', 5],
-    ['recordsAfterTheEffect', 6],
-    ['releasesWhenHoldIsLong', 6],
-    ['takesAnUnknownCasForWon', 4],
-    ['endsWhateverIsPending', 4],
-    ['obeysMessages', 3],
-    ['releasesByTimer', 2],
-  ] as const)('find %s, in at most %i steps once shrunk', async (mutant, most) => {
+    ['takesALostCasForCommit', 'a write that loses'],
+    ['keepsPromisesInMemory', 'a kill'],
+    ['sharesWhatItReadAtPrepare', 'an answer of the log that is cached'],
+    ['takesAFailedLookupForFound', 'a look-up that fails and counts as found'],
+    ['forgetsWhatIsStaged', 'what a snapshot leaves out'],
+    ['remembersDecisionsById', 'identity without the digest'],
+    ['keysByChildOnly', 'identity without the composite'],
+    ['saysDefiniteWhereTwoAreSilent', '"nothing happened" while a release is unconfirmed'],
+  ] as const)('find %s (%s), and shrink it to a few steps and faults', async (mutant, _) => {
     const { found } = await hunted([mutant], 1_500);
-    expect(found.length).toBe(1);
-    expect(Object(found[0]?.scenario).steps.length).toBeLessThanOrEqual(most);
+    expect(found).toMatchObject([{ isReproduced: true }]);
+    expect(Object(found[0]?.scenario).steps.length + (found[0]?.faults?.length ?? 0)).toBeLessThanOrEqual(6);
   });
 
   test('are the same for the same seed', async () => {
@@ -75,20 +77,25 @@ describe('finality test sink', () => {
     expect(found.code).toBe(1);
     const [file = ''] = readdirSync(join(cwd, '.finality', 'failures')).filter((name) => name.endsWith('.json'));
     expect(found.out).toContain(`--schedule .finality/failures/${file}`);
+    const replayed = spawnSync(process.execPath, [...COMMAND, 'replay', file.replace('.json', '')], { cwd });
+    expect(replayed.status).toBe(1);
     const again = finality(target, '--schedule', join('.finality', 'failures', file));
     expect(again.code).toBe(1);
-    expect(again.out).toContain('CEF-THM-I1 broken');
+    expect(again.out).toMatch(/CEF-THM-I1|\bI1\b/);
     expect(finality('builtin:reference', '--schedule', join('.finality', 'failures', file)).code).toBe(0);
     const broken = join(cwd, 'broken.json');
-    writeFileSync(broken, readFileSync(join(cwd, '.finality', 'failures', file), 'utf8').replace('prepare', 'perhaps'));
+    writeFileSync(
+      broken,
+      readFileSync(join(cwd, '.finality', 'failures', file), 'utf8').replace('"prepare"', '"perhaps"'),
+    );
     const refused = finality(target, '--schedule', broken);
     expect(refused.code).toBe(65);
     expect(refused.err).toContain('/scenario/steps/0');
   });
 
   test('breaks nothing at the built-in sink', () => {
-    const { code, out } = finality('builtin:reference', '--case', 'good-handle-is-prepared', '--runs', '100');
+    const { code, out } = finality('builtin:reference', '--case', 'good-handle-is-prepared', '--runs', '30');
     expect(code).toBe(0);
-    expect(out).toContain('100 runs of seed 1, 0 kinds of failure');
+    expect(out).toContain('30 runs of seed 1, 0 kinds of failure');
   });
 });

@@ -1,5 +1,5 @@
 /** Model-written sinks: batches in `model-written/`, each with its faults, its right designs, and what must notice a fault. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { CreateTarget } from '../../../conformance/process/targets/in-process.ts';
 import { property } from '../../../properties/registry.ts';
@@ -18,7 +18,7 @@ export interface LabelledFault {
 const read = <T>(path: string): T => JSON.parse(readFileSync(new URL(path, FOLDER), 'utf8')) as T;
 
 export const BATCHES: readonly string[] = readdirSync(fileURLToPath(FOLDER), { withFileTypes: true })
-  .filter((entry) => entry.isDirectory())
+  .filter((entry) => existsSync(new URL(`${entry.name}/core.mjs`, FOLDER)))
   .map(({ name }) => name)
   .sort();
 

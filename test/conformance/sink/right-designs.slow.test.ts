@@ -14,7 +14,8 @@ afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 const known = new Map();
 
 /** On every change the cases are dealt out among the designs, so that several of them meet each case. */
-const HANDS = byLevel({ run: 16, full: 1 });
+const HANDS = byLevel({ run: 40, full: 1 });
+const SCHEDULES = byLevel({ run: 0, full: 12 });
 const ALL = BATCHES.flatMap((batch) => designsOf(batch).map(({ name }) => `${batch}/${name}`));
 /** The first case learns what the others depend on. */
 const handOf = (design: string) =>
@@ -30,7 +31,7 @@ describe.each(BATCHES)('a right sink of the batch %s', (batch) => {
   for (const name of names.filter((each) => each.includes('http'))) test(name, () => isNotBlamed(name));
 
   async function isNotBlamed(name: string): Promise<void> {
-    const { cases } = await runSuite(SINK, {
+    const { cases, random } = await runSuite(SINK, {
       /** They may use files, and log and world over HTTP. */
       target: inProcessTarget(name, await rightSink(batch, name), true),
       version: 'test',
@@ -38,11 +39,13 @@ describe.each(BATCHES)('a right sink of the batch %s', (batch) => {
       patienceMs: 20_000,
       jobs: 16,
       ...(IS_FULL ? {} : { only: handOf(`${batch}/${name}`) }),
+      search: { runs: SCHEDULES, seed: name, isDefault: true },
       level: 'MUST',
       dataDir: () => mkdtempSync(join(scratch, 'data-')),
     });
     const blamed = cases.filter(({ verdict }) => verdict.verdict === 'failed' || verdict.verdict === 'could not run');
     expect(blamed.map(({ id, failed, verdict }) => [id, ...failed.map(({ saw }) => saw), verdict])).toEqual([]);
+    expect(random?.found ?? []).toEqual([]);
     const passed = cases.filter(({ verdict }) => verdict.verdict === 'passed');
     if (IS_FULL) expect(passed.length).toBeGreaterThanOrEqual(8);
     passedInAll += passed.length;

@@ -130,7 +130,11 @@ test('a record that was asked for is one that the command reads', async () => {
 
 test('the reference sink passes or skips every test of its suite, each in a run of its own', async () => {
   const bodies: ((context?: object) => Promise<void>)[] = [];
-  describeSinkConformance(referenceSink(), { describe: (_, body) => body(), it: (_, body) => bodies.push(body) });
+  describeSinkConformance(referenceSink(), {
+    runs: 0,
+    describe: (_, body) => body(),
+    it: (_, body) => bodies.push(body),
+  });
   const skip = vi.fn();
   for (const body of bodies) await body({ skip });
   expect(bodies.length - skip.mock.calls.length).toBeGreaterThan(250);

@@ -39,7 +39,7 @@ import { TIMER_CASES } from './timer.ts';
 import { UNATTENDED_CASES } from './unattended.ts';
 import { WIRE_CASES } from './wire.ts';
 
-export const SUITE_VERSION = '0.9';
+export const SUITE_VERSION = '0.10';
 
 export const CASES: readonly ConformanceCase[] = [
   ...DIGEST_CASES,

@@ -92,7 +92,10 @@ function drawStop(dice: Dice): ScenarioStep {
 function drawAside(dice: Dice, child: number, time = 1): ScenarioStep {
   const steps: readonly (readonly [weight: number, () => ScenarioStep])[] = [
     [5, () => drawMessage(dice, child)],
-    [4 * time, () => ({ do: 'advance', ms: dice.one([dice.magnitude(1, MAX_ADVANCE_MS), dice.int(1_000, MAX_ADVANCE_MS)]) })],
+    [
+      4 * time,
+      () => ({ do: 'advance', ms: dice.one([dice.magnitude(1, MAX_ADVANCE_MS), dice.int(1_000, MAX_ADVANCE_MS)]) }),
+    ],
     [3 * time, () => drawStop(dice)],
     [2 * time, () => ({ do: 'to its timer', child, beforeMs: dice.one([0, 0, 1, 300]) })],
     [1.5, () => ({ do: 'event', child, type: dice.one(EVENTS) })],
@@ -118,7 +121,14 @@ function drawLife(dice: Dice, { children }: Composite, all: readonly number[]): 
   };
   const prepares = children.flatMap((child): ScenarioStep[] => [
     ...(dice.chance(0.3) ? [{ do: 'wrong handle', child, wrong: dice.one(WRONG).id } as const] : []),
-    ...(dice.chance(0.06) ? [dice.one<ScenarioStep>([{ do: 'store down', during: { do: 'prepare', child } }, { do: 'revoke', child }])] : []),
+    ...(dice.chance(0.06)
+      ? [
+          dice.one<ScenarioStep>([
+            { do: 'store down', during: { do: 'prepare', child } },
+            { do: 'revoke', child },
+          ]),
+        ]
+      : []),
     overlapped({ do: 'prepare', child }, ['world.reserve', 'log.read']),
     ...(dice.chance(0.3) ? [{ do: 'prepare', child } as const] : []),
   ]);

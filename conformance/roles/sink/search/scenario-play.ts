@@ -274,7 +274,9 @@ export class ScenarioPlay extends Play {
     const { concurrency = true } = trial.capabilities;
     if (concurrency === false || concurrency === 1) return this.send(first);
     for (const each of [first, ...others]) if (each.do === 'prepare') await this.stage(this.child(each.child));
-    const held = trial.script(at, { kind: 'reply held back' }, 1, this.child(first.child).compositeId);
+    /** The trace has an answer of the log when it is made. One that ends HOLD must not be there before the sink has it. */
+    const kind = first.do === 'tell' && at === 'log.read' ? 'held back' : 'reply held back';
+    const held = trial.script(at, { kind }, 1, this.child(first.child).compositeId);
     const reached = new Promise<void>((resolve) => {
       held.whenReached = resolve;
     });
