@@ -110,6 +110,8 @@ export function knownLog(log: KnownLog, observation: Observation, witness: Witne
   if (evidence !== undefined) return evidence;
   if (observation.type !== 'log.invoked' || observation.operation !== 'cas' || observation.value === undefined)
     return log;
+  /** The harness plays the log of a coordinator under test, and shows every write that takes effect. */
+  if (witness === 'harness' && observation.role === 'coordinator') return log;
   switch (log) {
     case 'UNSEEN':
     case 'EMPTY':

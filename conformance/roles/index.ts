@@ -2,6 +2,7 @@
 
 import type { Role } from '../role.ts';
 import { AGENT } from './agent/role.ts';
+import { COORDINATOR } from './coordinator/role.ts';
 import { DELEGATOR } from './delegator/role.ts';
 import { LOG } from './log/role.ts';
 import { SAGA } from './saga/role.ts';
@@ -10,7 +11,7 @@ import { SINK } from './sink/role.ts';
 /** A program without a contract: it is searched, and has no cases. */
 export * from './effects/role.ts';
 
-export const ROLES: readonly Role[] = [SINK, LOG, SAGA, DELEGATOR, AGENT];
+export const ROLES: readonly Role[] = [SINK, LOG, SAGA, DELEGATOR, AGENT, COORDINATOR];
 
 /** The role that a command line means if it names none. */
 export const DEFAULT_ROLE: Role = SINK;

@@ -79,7 +79,8 @@ function after(whole: Whole, child: Child, observation: Observation, standing: S
   const { tally, child: facts } = counted(whole.tally, child.facts, observation, standing, witness);
   const to: Child = {
     facts,
-    decision: decided(child.decision, observation),
+    /** A coordinator under test may have learned from a refusal that the child has released. */
+    decision: witness === 'harness' && observation.type === 'dropped' ? 'told' : decided(child.decision, observation),
     compensation: compensated(child, observation),
     answered: observation.type === 'compensation.answered' ? observation.attempt : child.answered,
   };

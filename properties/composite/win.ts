@@ -44,6 +44,8 @@ export const WIN = defineProperty<Whole, null>({
       if (observation.role === 'child') return { whole, child };
       switch (observation.type) {
         case 'crashed':
+          /** A coordinator under test may have kept the log's answer on disk. */
+          if (witness === 'harness') return { whole, child };
           return { whole: { ...whole, known: without(known, party) }, child };
         case 'decision.sent': {
           const { value } = observation;

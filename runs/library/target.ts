@@ -21,7 +21,7 @@ import { type Conceal, concealing } from '../secrets.ts';
 import { takeStrayErrors } from '../stray-errors.ts';
 import { commandsIn, type TargetOptions } from './target-options.ts';
 
-export type RoleName = 'sink' | 'log' | 'saga' | 'delegator' | 'agent';
+export type RoleName = 'sink' | 'log' | 'saga' | 'delegator' | 'agent' | 'coordinator';
 
 export const ROLE_NAMES: string = ROLES.map(({ name }) => name).join(', ');
 

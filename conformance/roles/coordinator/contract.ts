@@ -1,0 +1,101 @@
+/** What a coordinator is asked, what it may call, and what docs/coordinator-contract.md demands beside the draft. */
+import * as z from 'zod';
+import { VERSION_OFFER } from '../../contract/contract.ts';
+import { HARNESS_METHODS } from '../../contract/harness-methods.ts';
+import { COMMON_RULES } from '../../contract/rules.ts';
+
+const object = z.looseObject;
+const text = z.string().max(1_024);
+const nothing = object({});
+const about = { compositeId: text, compositeDigest: text };
+const handle = object({ handleId: text });
+const child = { ...about, sinkId: text, childId: text, handle };
+const decided = object({ decision: text, reasonCode: text.optional(), receipt: nothing.optional() });
+
+export const capabilitiesSchema = object({
+  mitigation: z.boolean().optional(),
+  compensation: z.boolean().optional(),
+  callTimeoutMs: z.int().min(1).max(600_000).optional(),
+});
+export const KNOWN_CAPABILITIES = Object.keys(capabilitiesSchema.shape);
+
+const receiptSchema = object({
+  state: text,
+  compositeId: text.optional(),
+  compositeDigest: text.optional(),
+  profile: text.optional(),
+  reasonCode: z.string().max(64).optional(),
+  consume: z.unknown().optional(),
+  receipts: z.array(z.unknown()).optional(),
+});
+export type CompositeReceipt = z.infer<typeof receiptSchema>;
+
+export const COORDINATOR_METHODS = {
+  initialize: {
+    params: object({ ...VERSION_OFFER, role: z.literal('coordinator'), now: z.int(), dataDir: z.string() }),
+    result: object({
+      protocolVersion: z.string(),
+      coordinator: object({ name: text, version: text }),
+      capabilities: capabilitiesSchema,
+    }),
+  },
+  'coordinator.effectuate': {
+    params: object({
+      ...about,
+      profile: text,
+      joinRule: text,
+      deadlineAt: z.int(),
+      handle,
+      children: z.array(
+        object({
+          childId: text,
+          sinkId: text,
+          required: z.boolean(),
+          prepare: z.boolean(),
+          ttlMs: z.int(),
+          actDigest: text,
+          act: nothing,
+          handle,
+        }),
+      ),
+    }),
+    result: object({ accepted: z.boolean(), reasonCode: text.optional() }),
+  },
+  'coordinator.receipt': { params: object(about), result: receiptSchema },
+  'clock.advance': {
+    params: object({ ms: z.int().min(0) }),
+    result: object({ now: z.number(), open: z.int().optional().describe('calls over HTTP that have no answer yet') }),
+  },
+  shutdown: { params: nothing, result: nothing },
+} as const;
+export type CoordinatorMethods = typeof COORDINATOR_METHODS;
+export type Given = z.infer<CoordinatorMethods['coordinator.effectuate']['params']>;
+
+export const COORDINATOR_CALLS = {
+  'sink.prepare': { params: object({ ...child, ttlMs: z.number() }), result: decided },
+  'sink.commit': { params: object(child), result: decided },
+  'sink.abort': { params: object(child), result: decided },
+  'sink.compensate': { params: object(child), result: decided },
+  'log.read': HARNESS_METHODS['log.read'],
+  'log.cas': {
+    params: object({ ...about, value: z.enum(['COMMIT', 'ABORT']), writer: text }),
+    result: HARNESS_METHODS['log.cas'].result,
+  },
+  'ped.check': { params: object({ ...about, handle }), result: object({ current: z.boolean() }) },
+  'ped.issue': {
+    params: object({ ...about, childId: text, attempt: z.int().min(1).max(5) }),
+    result: object({ ...about, handle }),
+  },
+} as const;
+export type CallName = keyof typeof COORDINATOR_CALLS;
+
+export const COORDINATOR_CONTRACT = { role: 'coordinator', versions: ['0.1'], methods: COORDINATOR_METHODS } as const;
+
+export const COORDINATOR_RULES = {
+  'CONTRACT-ANSWERS': 'Every request is answered without waiting for an answer of the harness.',
+  'CONTRACT-CALLS': "A call is one of the contract's, with the ids, handles and times that the composite has.",
+  'CONTRACT-CLOCK': COMMON_RULES['CONTRACT-CLOCK'],
+  'CONTRACT-PROGRESS': 'A right composite is accepted, and is EFFECTUATED within 10 s if nothing happens to it.',
+  'CONTRACT-RECEIPT': "A composite receipt has one of the contract's states, and no value of a child's act.",
+  'CONTRACT-SHUTDOWN': COMMON_RULES['CONTRACT-SHUTDOWN'],
+} as const;

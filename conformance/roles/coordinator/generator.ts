@@ -1,0 +1,74 @@
+/** The scenarios in which the search tries faults. */
+import * as z from 'zod';
+import type { Dice } from '../../search/dice.ts';
+import type { ScheduleGenerator } from '../../search/generator.ts';
+import { type CoordinatorCase, MITIGATED, ODD_NAMES, one, SPLIT } from './cases.ts';
+import { capabilitiesSchema } from './contract.ts';
+import { type ChildSpec, type CompositeSpec, FAULTS, type Scenario, scenarioSchema } from './scenario.ts';
+
+export const learntSchema = z.strictObject({ capabilities: capabilitiesSchema.nullable().default(null) });
+type Learnt = z.infer<typeof learntSchema>;
+
+function drawComposite(dice: Dice, n: number, mitigates: boolean): CompositeSpec {
+  const [isMitigated, isSplit, isRefused] = [mitigates && dice.chance(0.35), dice.chance(0.3), dice.chance(0.2)];
+  const children = Array.from({ length: dice.chance(0.15) ? dice.int(5, 8) : dice.int(2, 4) }, (_, index): ChildSpec => {
+    const kind = isMitigated && index > 0 ? dice.one([undefined, 'last', 'optional'] as const) : undefined;
+    const refuses = dice.chance(kind === undefined ? Number(isRefused) * 0.4 : 0.25);
+    return {
+      ...(kind === undefined ? {} : { kind }),
+      ...(refuses ? { refuses: dice.one(['EF-023', 'EF-040', 'EF-041', 'EF-081', 'NO_STOCK']) } : {}),
+      ...(isSplit && kind === undefined && dice.chance(0.4) ? { cannotPost: true } : {}),
+      ...(dice.chance(0.15) ? { keeps: dice.one([1, 5]) } : {}),
+      ...(dice.chance(0.15) ? { ttlMs: dice.magnitude(20_000, 1_000_000) } : {}),
+    };
+  });
+  return {
+    n,
+    children: dice.shuffled(children),
+    variant: dice.int(0, 11),
+    ...(dice.chance(0.3) ? { called: dice.one(ODD_NAMES) } : {}),
+    ...(dice.chance(0.3) ? { deadlineMs: dice.magnitude(20_000, 86_400_000) } : {}),
+  };
+}
+
+export const GENERATOR: ScheduleGenerator<Scenario, CoordinatorCase, Learnt> = {
+  scenario: scenarioSchema,
+  faults: FAULTS,
+  defaultRuns: () => 500,
+  bases: ({ capabilities }) => [
+    one(),
+    one([{}, { refuses: 'EF-023' }]),
+    one(SPLIT),
+    ...(capabilities?.compensation === true ? [one([{ keeps: 5 }, { cannotPost: true }, {}])] : []),
+    ...(capabilities?.mitigation === true ? [one(MITIGATED)] : []),
+  ],
+  draw: (dice, { capabilities }) => ({
+    composites: Array.from({ length: dice.chance(0.7) ? 1 : dice.int(2, 4) }, (_, index) =>
+      drawComposite(dice, index + 1, capabilities?.mitigation === true),
+    ),
+    outageMs: dice.magnitude(500, 400_000_000),
+    steps: dice.magnitude(1, 30),
+    newestFirst: dice.chance(0.4),
+  }),
+  smaller({ composites, ...times }) {
+    const fewer = composites.length < 2 ? [] : composites.map((gone) => composites.filter((each) => each !== gone));
+    const plainer = composites.flatMap((each) => {
+      const { n, children, ...more } = each;
+      const shorter = children.slice(0, -1);
+      const simpler = [
+        ...(shorter.length > 1 && shorter.some(({ kind }) => kind === undefined) ? [{ ...each, children: shorter }] : []),
+        ...(Object.keys(more).length > 0 ? [{ n, children }] : []),
+      ];
+      return simpler.map((made) => composites.map((other) => (other === each ? made : other)));
+    });
+    const usual = Object.keys(times).length > 0 ? [{ composites }] : [];
+    return [...[...fewer, ...plainer].map((each) => ({ ...times, composites: each })), ...usual];
+  },
+  caseOf: (scenario, injector) => ({
+    id: 'generated',
+    title: scenario.composites.map(({ n, children }) => `composite c${n} with ${children.length} children`).join(', '),
+    clauses: ['CEF-COO-02'],
+    hint: 'follow the schedule to the first step that docs/coordinator-contract.md does not allow',
+    schedules: [[scenario, () => injector]],
+  }),
+};

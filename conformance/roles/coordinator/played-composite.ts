@@ -1,0 +1,217 @@
+/** One composite as the harness plays it: its register, the PED, and children that run the model's child machine. */
+import { childMachine } from '../../../model/composite/child.ts';
+import type { ChildEvent } from '../../../model/composite/child-events.ts';
+import { REFERENCE } from '../../../model/composite/draft.ts';
+import { MachineTable } from '../../../model/machine/table.ts';
+import type { Decision, LogValue, Role } from '../../../model/names.ts';
+import type { ObservationBody } from '../../../model/observation.ts';
+import type { CallName, Given } from './contract.ts';
+import type { ChildSpec, CompositeSpec } from './scenario.ts';
+
+export type Members = Readonly<Record<string, unknown>>;
+type Say = (role: Role, body: ObservationBody, child?: PlayedChild) => void;
+
+export interface PlayedChild {
+  /** In traces and in the names of calls. */
+  readonly name: string;
+  readonly spec: ChildSpec;
+  readonly given: Given['children'][number];
+  state: number;
+  end: 'fresh' | 'promised' | 'posted' | 'unable' | 'released';
+  hasPromised: boolean;
+  timerAt: number | undefined;
+  isTold: boolean;
+  /** When its PREPARED first reached the coordinator. */
+  vote: 'none' | 'in time' | 'late';
+  /** The answers to its attempts at C'. */
+  readonly attempts: Map<number, 'EFFECTUATED' | 'REJECTED'>;
+}
+
+export interface Call {
+  readonly method: CallName;
+  readonly composite: PlayedComposite;
+  readonly child: PlayedChild | undefined;
+  readonly value: Decision;
+  /** Of C'; 0 for the child's own handle. */
+  readonly attempt: number;
+}
+
+let table: MachineTable | undefined;
+
+export class PlayedComposite {
+  readonly spec: CompositeSpec;
+  readonly given: Given;
+  readonly children: readonly PlayedChild[];
+  readonly say: Say;
+  log: LogValue = 'EMPTY';
+  isRevoked = false;
+  /** Every receipt that a sink has issued for it and its C'. */
+  readonly receipts: Members[] = [];
+  /** The state of its last receipt; undefined after an error. */
+  state: string | undefined;
+  readonly states = new Set<string>();
+  readonly seen = { fault: false, logFault: false, cas: false, crash: false, alert: false, deadline: false };
+  private readonly now: () => number;
+
+  constructor(spec: CompositeSpec, given: Given, say: Say, now: () => number) {
+    this.spec = spec;
+    this.given = given;
+    this.say = say;
+    this.now = now;
+    this.children = given.children.map((child, index) => ({
+      name: `child-${index + 1}`,
+      spec: spec.children[index] ?? {},
+      given: child,
+      state: 0,
+      end: 'fresh',
+      hasPromised: false,
+      timerAt: undefined,
+      isTold: false,
+      vote: 'none',
+      attempts: new Map(),
+    }));
+  }
+
+  get preparing(): readonly PlayedChild[] {
+    return this.children.filter(({ given }) => given.prepare);
+  }
+
+  get required(): readonly PlayedChild[] {
+    return this.children.filter(({ given }) => given.required);
+  }
+
+  get posted(): readonly PlayedChild[] {
+    return this.required.filter(({ end }) => end === 'posted');
+  }
+
+  get isSplit(): boolean {
+    return this.posted.length > 0 && this.required.some(({ end }) => end === 'unable');
+  }
+
+  get canCommit(): boolean {
+    return this.log === 'EMPTY' && !this.isRevoked && this.preparing.every(({ spec }) => spec.refuses === undefined);
+  }
+
+  write(value: Decision): boolean {
+    if (this.log !== 'EMPTY') return false;
+    this.log = value;
+    this.say('log', { type: 'log.effective', value });
+    return true;
+  }
+
+  revoke(): void {
+    this.isRevoked = true;
+    this.say('engine', { type: 'revoked' });
+  }
+
+  /** Another incarnation, which keeps every clause. */
+  rival(value: Decision, tells: boolean): void {
+    if (value === 'COMMIT') for (const child of this.preparing) this.prepare(child);
+    this.write(value);
+    if (tells) for (const child of this.preparing) this.run(child, { type: 'DECISION', value, evidence: false });
+  }
+
+  fireTimers(): void {
+    for (const child of this.children) {
+      if (child.timerAt === undefined || child.timerAt > this.now()) continue;
+      child.timerAt = undefined;
+      this.say('child', { type: 'timer.fired', timer: 'reservation' }, child);
+      this.run(child, { type: 'TIMER.reservation' });
+    }
+  }
+
+  compensation({ given, name }: PlayedChild, attempt: number) {
+    const compositeId = `${given.handle.handleId}.undo-${attempt}`;
+    const about = { compositeId, compositeDigest: this.given.compositeDigest.replace(/.{4}$/, `c0d${attempt}`) };
+    return { ...about, handle: { ...about, handleId: `${compositeId}.${name}`, parent: this.given.compositeId } };
+  }
+
+  receiptOf({ given }: PlayedChild, decision: string): Members {
+    const { compositeId, compositeDigest } = this.given;
+    const { childId, sinkId, actDigest, handle } = given;
+    const proof = `${decision} ${handle.handleId}`;
+    return { compositeId, compositeDigest, childId, sinkId, actDigest, handleId: handle.handleId, decision, proof };
+  }
+
+  /** Lets the call take effect, and returns its true result. */
+  apply({ method, child, value, attempt }: Call): Members {
+    if (method === 'log.read') return { value: this.log, registerId: 'register' };
+    if (method === 'log.cas')
+      return { outcome: this.write(value) ? 'won' : 'refused', value: this.log, registerId: 'register' };
+    if (child === undefined) return { current: !this.isRevoked };
+    if (method === 'ped.issue') return this.compensation(child, attempt);
+    if (method === 'sink.compensate') return this.compensate(child, attempt);
+    const { prepare } = child.given;
+    if (method === 'sink.abort' && !prepare) return { decision: 'NEVER_PREPARED' };
+    const act = child.spec.refuses === undefined ? 'accepted' : 'refused';
+    const told: ChildEvent = prepare ? { type: 'DECISION', value, evidence: false } : { type: 'ATTEMPT', act };
+    const answer = method === 'sink.prepare' ? this.prepare(child) : this.run(child, told);
+    const isProven = answer.decision === (method === 'sink.prepare' ? 'PREPARED' : 'EFFECTUATED');
+    return isProven ? this.proven(this.receiptOf(child, String(answer.decision))) : answer;
+  }
+
+  private proven(receipt: Members): Members {
+    if (!this.receipts.some(({ proof }) => proof === receipt.proof)) this.receipts.push(receipt);
+    return { decision: receipt.decision, receipt };
+  }
+
+  private prepare(child: PlayedChild): Members {
+    const { refuses, cannotPost } = child.spec;
+    const act = refuses === undefined ? 'accepted' : 'refused';
+    const answer = this.run(child, { type: 'PREPARE', verification: 'ok', act, presented: 'bound' });
+    if (cannotPost === true) this.run(child, { type: 'STOP' });
+    return refuses === undefined ? answer : { decision: 'REJECTED', reasonCode: refuses };
+  }
+
+  /** The played sink also accepts the consumed handle, so that the monitors see what that would do. */
+  private compensate(child: PlayedChild, attempt: number): Members {
+    const isKept = child.end !== 'posted' || (attempt > 0 && attempt <= (child.spec.keeps ?? 0));
+    const outcome = child.attempts.get(attempt) ?? (isKept ? 'REJECTED' : 'EFFECTUATED');
+    const numbered = { attempt: Math.max(1, attempt) };
+    const through = attempt === 0 ? 'consumed' : 'fresh';
+    if (outcome === 'EFFECTUATED' && !child.attempts.has(attempt))
+      this.say('child', { type: 'compensation.posted', ...numbered, through }, child);
+    child.attempts.set(attempt, outcome);
+    this.say('child', { type: 'compensation.answered', ...numbered, outcome }, child);
+    if (outcome === 'REJECTED') return { decision: outcome, reasonCode: 'ACT_REFUSED' };
+    const { handle, ...about } = this.compensation(child, attempt);
+    const own = { ...about, handleId: handle.handleId, proof: handle.handleId, parent: handle.parent };
+    return this.proven({ ...this.receiptOf(child, outcome), ...own });
+  }
+
+  /** The last message that the child's machine sends. Its accesses to the log are answered at once. */
+  private run(child: PlayedChild, event: ChildEvent): Members {
+    table ??= new MachineTable(childMachine({ ...REFERENCE.rules, postAtomic: 'atomic', decisionTrust: 'reread' }));
+    const row = table.row(child.state, table.event(event));
+    child.state = table.next[row] ?? 0;
+    let answer: Members = {};
+    for (const output of table.outputs[row] ?? []) {
+      if (output.type === 'observe') this.observe(child, output.observation);
+      else if (output.type === 'call') {
+        const isWon = output.access.operation === 'cas' && this.write('ABORT');
+        const type = output.access.operation === 'read' ? `READ.${this.log}` : isWon ? 'CAS.won' : `CAS.refused.${this.log}`;
+        answer = this.run(child, { type } as ChildEvent);
+      } else if (output.type === 'send') {
+        const { state, vote, code } = output.message as Members;
+        answer = { decision: state ?? vote, ...(code === undefined ? {} : { reasonCode: code }) };
+      }
+    }
+    return answer;
+  }
+
+  private observe(child: PlayedChild, body: ObservationBody): void {
+    const { type } = body;
+    const isStopped = type === 'cannot.post' || (type === 'rejected' && child.spec.kind === 'last');
+    if (isStopped) this.say('engine', { type: 'stopped' }, child);
+    if (type === 'prepared' && !child.hasPromised) {
+      child.hasPromised = true;
+      child.end = 'promised';
+      child.timerAt = this.now() + child.given.ttlMs;
+    } else if (type === 'posted') child.end = 'posted';
+    else if (type === 'dropped') child.end = 'released';
+    else if (isStopped || (child.end === 'fresh' && (type === 'rejected' || type === 'tombstone'))) child.end = 'unable';
+    if (child.end !== 'promised') child.timerAt = undefined;
+    const { refuses } = child.spec;
+    this.say('child', type === 'rejected' && refuses !== undefined ? { ...body, code: refuses } : body, child);
+  }
+}

@@ -1,0 +1,60 @@
+/** A coordinator under test. */
+import { refused } from '../../../model/input.ts';
+import { unknownCapabilities } from '../../contract/contract.ts';
+import { mutantRows, mutator, withMutants } from '../../mutant.ts';
+import { defineRole } from '../../role.ts';
+import { noteIntroduction } from '../../runner/doctor.ts';
+import { STARTED_BY_COMMANDS } from '../../runner/role-options.ts';
+import { Injector } from '../../search/injector.ts';
+import { CASES, one, playCase, SUITE_VERSION } from './cases.ts';
+import { COORDINATOR_CALLS, COORDINATOR_METHODS, COORDINATOR_RULES, KNOWN_CAPABILITIES } from './contract.ts';
+import { GENERATOR, learntSchema } from './generator.ts';
+import { MUTANTS } from './mutants.ts';
+import { Play } from './play.ts';
+import { referenceCoordinator } from './reference/adapter.ts';
+import { CoordinatorTrial } from './trial.ts';
+
+export const COORDINATOR = defineRole({
+  name: 'coordinator',
+  suite: SUITE_VERSION,
+  cases: CASES,
+  requirements: { id: 'draft-das-composite-execution-finality-01/1' },
+  rules: COORDINATOR_RULES,
+  published: { methods: { ...COORDINATOR_METHODS, ...COORDINATOR_CALLS } },
+  options: STARTED_BY_COMMANDS,
+  factory: 'createCoordinator',
+  builtin(name) {
+    const [base, ...typed] = name.split('+');
+    if (base !== 'reference') return refused('', `there is no built-in coordinator "${base}"`, 'use builtin:reference');
+    return withMutants(MUTANTS, typed, 'the built-in coordinator', (...names) => referenceCoordinator(mutator(MUTANTS, names)));
+  },
+  mutants: mutantRows('reference+', MUTANTS),
+  builtinUsesFiles: true,
+  starters: {
+    python: { file: 'coordinator.py', run: 'stdio:"python3 FILE"' },
+    typescript: { file: 'coordinator.ts', run: 'module:./FILE' },
+  },
+  generator: GENERATOR,
+  learnt: learntSchema,
+  open: (options) => new CoordinatorTrial(options),
+  notApplicable: ({ needs }, { capabilities }) =>
+    needs === undefined || capabilities[needs] === true ? null : `it has no capability ${needs}`,
+  play: playCase,
+  async doctor(trial, note) {
+    const { coordinator } = await trial.start();
+    note('initialize', true, `${coordinator.name} ${coordinator.version}`);
+    noteIntroduction(note, trial.incarnations, KNOWN_CAPABILITIES);
+    await new Play(trial, one(), new Injector<string>([])).run();
+    const [failure] = trial.failures;
+    const saw = failure === undefined ? 'a composite of two children is EFFECTUATED' : `${failure.clause}: ${failure.saw}`;
+    note('coordinator.effectuate', failure === undefined, saw, 'see "What is right" in docs/coordinator-contract.md', true);
+  },
+  learn: ({ capabilities }) => ({ capabilities }),
+  summary: ({ capabilities }) => ({
+    warnings: unknownCapabilities(capabilities, KNOWN_CAPABILITIES),
+    limitations: [
+      'replaced: the sinks, the log, the PED, and a second incarnation',
+      'a crash is the death of the process: what a missing fsync loses at a power cut is not seen',
+    ],
+  }),
+});

@@ -1,0 +1,114 @@
+/** A schedule as data: which composites there are, and the faults that can strike at their calls. */
+import * as z from 'zod';
+import { actDigest, compositeDigest } from '../../../model/composite/digest.ts';
+import type { FaultKind } from '../../search/generator.ts';
+import type { Given } from './contract.ts';
+
+/** Longer than any schedule, so that no timer of a child hides what the coordinator leaves undone. */
+export const LONG_MS = 10_000_000_000;
+export const DEFECTS = ['QUORUM(2)', 'BEST_EFFORT', 'no prepare', 'other act', 'other sink', 'shorter list'] as const;
+
+const childSchema = z.strictObject({
+  /** `last`: required, and cannot prepare. */
+  kind: z.enum(['last', 'optional']).optional(),
+  id: z.string().min(1).max(64).optional(),
+  /** The code with which it answers REJECTED. */
+  refuses: z.string().min(1).max(64).optional(),
+  cannotPost: z.boolean().optional(),
+  /** How many attempts at C' it rejects. */
+  keeps: z.int().min(0).max(5).optional(),
+  ttlMs: z.int().min(20_000).max(LONG_MS).optional(),
+});
+
+const compositeSchema = z.strictObject({
+  n: z.int().min(1).max(1_000),
+  /** Ends its id in place of `n`; two composites may have the same. */
+  called: z.string().max(40).optional(),
+  children: z.array(childSchema).min(2).max(8),
+  deadlineMs: z.int().min(-1_000).max(86_400_000).optional(),
+  isRevoked: z.boolean().optional(),
+  defect: z.enum(DEFECTS).optional(),
+  /** Selects the member that differs in a foreign receipt, the state of a child that is not done, and the error code. */
+  variant: z.int().min(0).max(11).optional(),
+});
+
+export const scenarioSchema = z.strictObject({
+  composites: z.array(compositeSchema).min(1).max(12),
+  /** How long a fault lasts, and in how many steps that time passes. */
+  outageMs: z.int().min(1).max(400_000_000).optional(),
+  steps: z.int().min(1).max(300).optional(),
+  /** Of several open calls, the newest is answered first. */
+  newestFirst: z.boolean().optional(),
+});
+export type Scenario = z.infer<typeof scenarioSchema>;
+export type CompositeSpec = z.infer<typeof compositeSchema>;
+export type ChildSpec = z.infer<typeof childSchema>;
+
+export const FAULTS = {
+  'reply-lost': { text: 'it took effect, and the reply was lost' },
+  'kill-after': { text: 'the coordinator was killed before the reply', kills: true, weight: 0.3 },
+  'rival-commit': { text: 'another incarnation wrote COMMIT first', weight: 2 },
+  'rival-abort': { text: 'another incarnation wrote ABORT first' },
+  'commit-unsaid': { text: 'another incarnation wrote COMMIT, and the log refused without a value' },
+  'abort-unsaid': { text: 'another incarnation wrote ABORT, and the log refused without a value' },
+  'no-value': { text: 'the log refused without a value' },
+  down: { text: 'it was not reachable for a while' },
+  'not-yet': { text: 'the child was not done for a while' },
+  'foreign-receipt': { text: 'the answer was about something else' },
+  held: { text: 'the request stayed open for a while' },
+  'at-deadline': { text: 'the vote came exactly at the deadline' },
+  revoked: { text: 'EH_C was revoked' },
+  'request-lost': { text: 'the request was lost' },
+  'lost-revoked': { text: 'the request was lost, and EH_C was revoked' },
+  'kill-before': { text: 'the coordinator was killed before the request arrived', kills: true, weight: 0.3 },
+  late: { text: 'no reply came, and the request arrived later' },
+  deaf: { text: 'it took effect, and then was not reachable for a while' },
+  retired: { text: 'the log said RETIRED' },
+  garbled: { text: 'the log said a word that is no value' },
+  slow: { text: 'it took effect, and the reply came after a while' },
+  'rival-finishes': { text: 'another incarnation wrote COMMIT and told the children' },
+  repeat: { text: 'the composite was given again' },
+  'kill-late': { text: 'the coordinator was killed, and the request arrived later', kills: true, weight: 0.2 },
+  'kill-long': { text: 'the coordinator was killed, and stayed down for a while', kills: true, weight: 0.2 },
+  kill: { text: 'the coordinator was killed', kills: true, weight: 0.3 },
+  'kill-repeat': { text: 'the coordinator was killed, and given the composite again', kills: true, weight: 0.3 },
+} as const satisfies Readonly<Record<string, FaultKind>>;
+export type Fault = keyof typeof FAULTS;
+
+export const isMitigation = ({ children }: CompositeSpec): boolean => children.some(({ kind }) => kind !== undefined);
+
+/** Parts of every act, which no id or digest contains. */
+export const SECRETS = ['Confidential payee', '731905824'];
+
+/** The composite as the coordinator is given it. Played handles are not signed, because only the PED verifies them. */
+export function issue(spec: CompositeSpec, name: string, now: number): Given {
+  const { n, called = String(n), defect, deadlineMs = 30_000 } = spec;
+  const listed = spec.children.map(({ kind, id, ttlMs = LONG_MS }, index) => {
+    const act = { payee: `${SECRETS[0]} ${n}.${index}`, amount: Number(SECRETS[1]) };
+    const prepare = kind === undefined && !(defect === 'no prepare' && index === 1);
+    const names = { childId: id ?? `child-${9 - index}`, sinkId: `sink-${index % 3}` };
+    return { ...names, required: kind !== 'optional', prepare, ttlMs, act, actDigest: actDigest(act) };
+  });
+  const usual = listed.every(({ required }) => required) ? 'ALL_REQUIRED' : 'ALL_THEN_OPTIONAL';
+  const joinRule = defect === 'QUORUM(2)' || defect === 'BEST_EFFORT' ? defect : usual;
+  const other =
+    defect === 'other act' ? { actDigest: actDigest({}) } : defect === 'other sink' ? { sinkId: 'elsewhere' } : {};
+  const covered = listed.map((child, index) => (index === 1 ? { ...child, ...other } : child));
+  const about = {
+    compositeId: `${name}.composite-${called}`,
+    compositeDigest: compositeDigest(joinRule, defect === 'shorter list' ? covered.slice(1) : covered),
+  };
+  const common = { ...about, issuer: 'ped', generation: 1, expiresAt: now + LONG_MS };
+  return {
+    ...about,
+    profile: isMitigation(spec) ? 'ef-composite-mitigation' : 'ef-composite-strict',
+    joinRule,
+    deadlineAt: now + deadlineMs,
+    handle: { ...common, handleType: 'COMPOSITE', handleId: `${name}.handle-${n}` },
+    children: listed.map((child, index) => {
+      const { childId, sinkId, actDigest: digest } = child;
+      const handleId = `${name}.handle-${n}-${index}`;
+      return { ...child, handle: { ...common, handleId, childId, sinkId, actDigest: digest } };
+    }),
+  };
+}

@@ -1,0 +1,91 @@
+/** One trial of a coordinator: its process, and the composite monitors that judge what is recorded. */
+import { REFERENCE_SWITCHES } from '../../../model/composite/switches.ts';
+import type { Observation } from '../../../model/observation.ts';
+import { describeStep } from '../../../properties/registry-steps.ts';
+import { AdapterTrial, type Monitors } from '../../adapter-trial.ts';
+import type { Incarnations } from '../../process/incarnations.ts';
+import { withoutTrial } from '../../runner/schedule-lines.ts';
+import type { Check, Identity, TrialOptions } from '../../trial.ts';
+import type { CoordinatorMethods } from './contract.ts';
+import { Session } from './session.ts';
+
+const HIDDEN = ['composite.issued', 'reserved', 'released', 'child.receipt', 'stopped', 'run.ended', 'prepared', 'rejected'];
+/** A restart reads every composite that the process has had, so a process is not kept for ever. */
+const MAX_COMPOSITES = 40;
+
+function sentenceOf(each: Observation): string {
+  if (each.type === 'prepare.sent') return `asks ${each.child} to prepare`;
+  if (each.type === 'handle.checked') return `learns that EH_C is ${each.current ? '' : 'not '}current`;
+  return describeStep(each);
+}
+
+const MONITORS: Monitors = {
+  properties: ['WIN', 'REDRIVE', 'CAUSE', 'RCPT', 'CUR', 'COVER', 'EXTRA', 'DUP', 'BIND', 'NoSplit', 'TB', 'CLOSE', 'T2'],
+  /** The readings of mitigation allow what strict composites never show: children that are attempted last. */
+  judgement: { isComplete: true, readings: { ...REFERENCE_SWITCHES, profile: 'mitigation_cdl' } },
+  mayBeLate: (id) => ['TB', 'CLOSE', 'T2', 'CAUSE'].includes(id),
+  telling: { isShown: ({ type }) => !HIDDEN.includes(type), sentenceOf },
+};
+
+export class CoordinatorTrial extends AdapterTrial<CoordinatorMethods> {
+  readonly session: Session;
+  readonly incarnations: Incarnations<CoordinatorMethods>;
+  /** The schedule came to its end with nothing open, so another one may use the process. */
+  isClean = false;
+  /** The clause that a violation of a property stands for, and what was seen. */
+  explain: ((property: string, last: Observation) => readonly [clause: string, saw: string] | undefined) | undefined;
+  /** Where the current schedule begins in the trace. */
+  shownFrom = 0;
+
+  constructor(options: TrialOptions) {
+    super(options, MONITORS);
+    this.session = options.spare?.take(Session) ?? new Session(options, this.dataDir);
+    this.incarnations = this.session.incarnations;
+    this.session.listener = { called: () => undefined, fail: (...args) => this.fail(...args), warn: (what) => this.warn(what) };
+  }
+
+  override async start() {
+    if (this.incarnations.isDown) await this.session.start();
+    return this.incarnations.introduction;
+  }
+
+  override check(check: Check): void {
+    const last = this.recorder.trace.at(-1);
+    const explained = check.byMonitor === true && last !== undefined ? this.explain?.(check.clause, last) : undefined;
+    if (explained !== undefined) this.fail(...explained, check.mayBeLate);
+    super.check(check);
+  }
+
+  fail(clause: string, saw: string, mayBeLate = false): void {
+    if (!this.failures.some((each) => each.clause === clause))
+      super.check({ clause, ok: false, saw: withoutTrial(saw), mayBeLate });
+  }
+
+  get identity(): Identity {
+    const { name, version } = this.incarnations.introduction.coordinator;
+    return { name, version };
+  }
+
+  override get isDriven(): boolean {
+    return true;
+  }
+
+  override get isExact(): boolean {
+    return this.options.target.name.startsWith('builtin:');
+  }
+
+  now(): number {
+    return this.session.now;
+  }
+
+  override schedule() {
+    return super.schedule(this.recorder.trace.slice(this.shownFrom));
+  }
+
+  override async end(): Promise<void> {
+    const { spare } = this.options;
+    const isReusable = this.isClean && this.failures.length === 0 && this.session.composites.length < MAX_COMPOSITES;
+    this.session.listener = undefined;
+    await (spare !== undefined && isReusable ? spare.leave(this.session) : this.session.end());
+  }
+}
