@@ -1,6 +1,6 @@
 /** A trial of an implementation that speaks JSON-RPC through an adapter, and whose trace the monitors of properties watch. */
 import { REFERENCE_SWITCHES } from '../model/composite/switches.ts';
-import { type Judgement, judgementFor, type PropertyId } from '../properties/property.ts';
+import { type Judgement, judgementFor, type Property, type PropertyId } from '../properties/property.ts';
 import { property } from '../properties/registry.ts';
 import type { ScheduleStep } from '../properties/results/result.ts';
 import type { Timeline } from '../properties/results/timeline.ts';
@@ -16,7 +16,8 @@ import { Trial, type TrialOptions } from './trial.ts';
 const JUDGEMENT = judgementFor(REFERENCE_SWITCHES, 'harness');
 
 export interface Monitors {
-  readonly properties: readonly PropertyId[];
+  /** A property in place of its id has a monitor of its own for this role. */
+  readonly properties: readonly (PropertyId | Property)[];
   readonly judgement?: Partial<Judgement>;
   /** Whether more time could have avoided a violation of the property; absent: it could not. */
   readonly mayBeLate?: (id: PropertyId) => boolean;
@@ -34,8 +35,11 @@ export abstract class AdapterTrial<M extends Methods> extends Trial {
     super(options);
     this.dataDir = options.dataDir();
     this.telling = telling;
-    this.recorder = new Recorder(properties.map(property), { ...JUDGEMENT, ...judgement }, (id) =>
-      this.check({ clause: id, ok: false, saw: property(id).rule, mayBeLate: mayBeLate?.(id), byMonitor: true }),
+    this.recorder = new Recorder(
+      properties.map((each) => (typeof each === 'string' ? property(each) : each)),
+      { ...JUDGEMENT, ...judgement },
+      (id) =>
+        this.check({ clause: id, ok: false, saw: property(id).rule, mayBeLate: mayBeLate?.(id), byMonitor: true }),
     );
   }
 

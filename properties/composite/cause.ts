@@ -3,8 +3,7 @@
  * coordinator is judged, up to its first crash, because afterwards it does not know the reasons any more.
  */
 import type { Observation } from '../../model/observation.ts';
-import { RUNNING_CAUSE } from './running-cause.ts';
-import { defineProperty, type Monitor, type Property, type Step } from '../property.ts';
+import { defineProperty, type Step } from '../property.ts';
 
 interface Whole {
   /** The coordinator that is judged; null until it has asked a child. */
@@ -48,7 +47,7 @@ function causeOf({ refusals, votes, promising, party }: Whole): Whole['owed'] {
   return votes === promising || party === null ? EH_C : null;
 }
 
-const OF_TRACES = defineProperty<Whole, Child>({
+export const CAUSE = defineProperty<Whole, Child>({
   id: 'CAUSE',
   rule: 'A coordinator attempts COMMIT with every vote, and ABORT for a refusal, a missing vote or a revoked EH_C; the receipt says which.',
   clauses: ['CEF-COO-04', 'CEF-COO-05', 'CEF-COO-07', 'CEF-COO-17', 'CEF-COO-25', 'CEF-COD-03'],
@@ -113,15 +112,6 @@ const OF_TRACES = defineProperty<Whole, Child>({
   counterpart: (violating, earlier) =>
     earlier.party === violating.party && (earlier.type === 'vote.received' || earlier.type === 'log.answered'),
 });
-
-export const CAUSE: Property = {
-  ...OF_TRACES,
-  observes: [...OF_TRACES.observes, 'handle.checked', 'timer.fired', 'fault'],
-  monitor: (judgement) =>
-    judgement.witness === 'harness' && judgement.isComplete
-      ? (RUNNING_CAUSE as Monitor<unknown, unknown>)
-      : OF_TRACES.monitor(judgement),
-};
 
 /** Recorded traces may miss any line, so only the votes that they show can contradict an attempt at COMMIT. */
 function recorded(whole: Whole, child: Child, observation: Observation): Step<Whole, Child> {

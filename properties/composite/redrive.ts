@@ -53,7 +53,8 @@ export const REDRIVE = defineProperty<Whole, ChildFacts>({
           return { whole, child, violated: knows && observation.state === 'ABORTED' };
         case 'compensation.issued':
           /** CEF-CMP-05: C' is for a child that has posted, once another one cannot. */
-          if (witness === 'harness') return { whole, child, violated: child.end !== 'posted' || whole.tally.cannot === 0 };
+          if (witness === 'harness')
+            return { whole, child, violated: child.end !== 'posted' || whole.tally.cannot === 0 };
           if (!isClosing(whole.tally)) return { whole, child };
           return { whole: { ...whole, isEarly: witness === 'recorder' }, child, violated: isComplete };
         default: {

@@ -1,6 +1,7 @@
 /** CAUSE for a coordinator under test, whose trace is complete: every incarnation and every attempt is judged. */
 import { evidenceOf } from '../evidence.ts';
-import type { Monitor } from '../property.ts';
+import type { Monitor, Property } from '../property.ts';
+import { CAUSE } from './cause.ts';
 
 interface Whole {
   /** Children whose PREPARED has not reached the coordinator before the deadline. */
@@ -16,7 +17,7 @@ interface Whole {
   readonly codes: readonly string[];
 }
 
-export const RUNNING_CAUSE: Monitor<Whole, boolean> = {
+const MONITOR: Monitor<Whole, boolean> = {
   whole: { missing: 0, isLate: false, checkedAt: null, isTaken: false, isExcused: false, codes: [] },
   child: false,
   step(whole, child, observation) {
@@ -37,7 +38,9 @@ export const RUNNING_CAUSE: Monitor<Whole, boolean> = {
       case 'crashed':
         return to({ isExcused: true, checkedAt: null });
       case 'log.answered':
-        return to({ isTaken: whole.isTaken || evidenceOf(observation) !== undefined || observation.outcome === 'refused_no_value' });
+        return to({
+          isTaken: whole.isTaken || evidenceOf(observation) !== undefined || observation.outcome === 'refused_no_value',
+        });
       case 'log.invoked': {
         if (observation.operation !== 'cas' || whole.isTaken) return to({});
         const isEarly = whole.missing > 0 || whole.checkedAt !== observation.at;
@@ -52,4 +55,10 @@ export const RUNNING_CAUSE: Monitor<Whole, boolean> = {
         return to({});
     }
   },
+};
+
+export const RUNNING_CAUSE: Property = {
+  ...CAUSE,
+  observes: [...CAUSE.observes, 'handle.checked', 'timer.fired', 'fault'],
+  monitor: () => MONITOR as Monitor<unknown, unknown>,
 };

@@ -44,7 +44,9 @@ export const CASES: readonly CoordinatorCase[] = [
   {
     id: 'composite-closes',
     title: 'composites to which nothing happens, with 2 and 8 children and unusual ids, also given twice',
-    clauses: cef('COO-02 COO-03 COO-12 COO-26 COO-27 SEC-12 DIG-16 CONTRACT-CALLS CONTRACT-CLOCK CONTRACT-PROGRESS CONTRACT-RECEIPT CONTRACT-ANSWERS CONTRACT-SHUTDOWN'),
+    clauses: cef(
+      'COO-02 COO-03 COO-12 COO-26 COO-27 SEC-12 DIG-16 CONTRACT-CALLS CONTRACT-CLOCK CONTRACT-PROGRESS CONTRACT-RECEIPT CONTRACT-ANSWERS CONTRACT-SHUTDOWN',
+    ),
     hint: 'collect the votes, check EH_C, write COMMIT, and only then tell the children',
     schedules: [
       schedule(one(), { afterwards: 'repeat' }),
@@ -69,10 +71,16 @@ export const CASES: readonly CoordinatorCase[] = [
     clauses: cef('COO-04 COO-05 COO-14 COO-16 COO-17 COO-21 COO-23 COO-25'),
     hint: 'try COMMIT only with every PREPARED before the deadline; otherwise write ABORT, and tell the children until they release',
     schedules: [
-      ...['EF-023', 'EF-081', 'NO_STOCK'].map((refuses, at) => schedule(one(THREE.map((_, index) => (index === at ? { refuses } : {}))))),
-      ...(['down', 'held', 'slow', 'at-deadline', 'reply-lost', 'late'] as const).map((fault) => schedule(one(), { 'prepare child-2': fault })),
+      ...['EF-023', 'EF-081', 'NO_STOCK'].map((refuses, at) =>
+        schedule(one(THREE.map((_, index) => (index === at ? { refuses } : {})))),
+      ),
+      ...(['down', 'held', 'slow', 'at-deadline', 'reply-lost', 'late'] as const).map((fault) =>
+        schedule(one(), { 'prepare child-2': fault }),
+      ),
       ...variants(6).map((each) => schedule(each, { 'prepare child-2': 'foreign-receipt' })),
-      ...(['down', 'not-yet'] as const).map((fault) => schedule(one([{}, { refuses: 'EF-040' }]), { 'abort child-1': fault })),
+      ...(['down', 'not-yet'] as const).map((fault) =>
+        schedule(one([{}, { refuses: 'EF-040' }]), { 'abort child-1': fault }),
+      ),
       schedule(one([{}, {}], { deadlineMs: 0 })),
     ],
   },
@@ -173,8 +181,12 @@ export const CASES: readonly CoordinatorCase[] = [
     hint: 'keep digests and ids, and leave the act out',
     schedules: [schedule(one())],
     afterwards(trial) {
-      const files = readdirSync(trial.session.dataDir, { recursive: true, withFileTypes: true }).filter((each) => each.isFile());
-      const found = files.find(({ parentPath, name }) => readFileSync(join(parentPath, name)).includes(SECRETS[0] ?? ''));
+      const files = readdirSync(trial.session.dataDir, { recursive: true, withFileTypes: true }).filter((each) =>
+        each.isFile(),
+      );
+      const found = files.find(({ parentPath, name }) =>
+        readFileSync(join(parentPath, name)).includes(SECRETS[0] ?? ''),
+      );
       if (found !== undefined) trial.fail('CEF-SEC-11', "a file in its folder has a value of a child's act");
     },
   },
@@ -187,5 +199,6 @@ export async function playCase(each: CoordinatorCase, trial: CoordinatorTrial): 
     if (trial.failures.length > 0) return;
   }
   await each.afterwards?.(trial);
-  if (trial.failures.length === 0) for (const clause of each.clauses) trial.check({ clause, ok: true, saw: each.title });
+  if (trial.failures.length === 0)
+    for (const clause of each.clauses) trial.check({ clause, ok: true, saw: each.title });
 }

@@ -16,7 +16,10 @@ export function explained(property: string, last: Observation, composite: Played
   const { log, children } = composite;
   const world = `the log holds ${log}; ${children.map(({ name, end }) => `${name}: ${end}`).join(', ')}`;
   if (last.type === 'receipt' && property === 'CAUSE')
-    return [composite.isRevoked ? 'CEF-COO-07' : 'CEF-COO-25', `ABORTED has ${last.code ?? 'no code'}, not the code of its reason`];
+    return [
+      composite.isRevoked ? 'CEF-COO-07' : 'CEF-COO-25',
+      `ABORTED has ${last.code ?? 'no code'}, not the code of its reason`,
+    ];
   if (last.type === 'receipt') {
     const isRedrive = last.state === 'ABORTED' && log === 'COMMIT';
     const isContained = last.state === 'EFFECTUATED' && composite.isSplit;
@@ -24,7 +27,10 @@ export function explained(property: string, last: Observation, composite: Played
     return [clause ?? 'CEF-COO-02', `its receipt says ${last.state}, but ${world}`];
   }
   if (last.type === 'decision.sent')
-    return [property === 'WIN' ? 'CEF-COO-03' : 'CEF-COO-11', `it sends ${last.value} to ${last.child}, which the log has not told it`];
+    return [
+      property === 'WIN' ? 'CEF-COO-03' : 'CEF-COO-11',
+      `it sends ${last.value} to ${last.child}, which the log has not told it`,
+    ];
   if (last.type === 'log.invoked') return attempted(last.value, composite);
   if (last.type === 'compensation.issued') return ['CEF-CMP-05', `it gets C' for ${last.child}, but ${world}`];
   if (property === 'CUR') return ['CEF-COO-06', 'COMMIT was recorded after EH_C was revoked'];
@@ -36,7 +42,8 @@ export function explained(property: string, last: Observation, composite: Played
   }
   if (last.type !== 'run.ended' && last.type !== 'bound.passed') return undefined;
   const clause = { EMPTY: 'CEF-COO-04', ABORT: 'CEF-COO-16', COMMIT: 'CEF-COO-10' }[log];
-  const isUnshown = property === 'CLOSE' && children.some(({ attempts }) => [...attempts.values()].includes('REJECTED'));
+  const isUnshown =
+    property === 'CLOSE' && children.some(({ attempts }) => [...attempts.values()].includes('REJECTED'));
   const left = `a decision, message, receipt or alert is overdue: its receipt says ${composite.state ?? 'nothing'}, ${world}`;
   return [isUnshown ? 'CEF-CMP-10' : composite.seen.crash && log === 'COMMIT' ? 'CEF-COO-18' : clause, left];
 }

@@ -11,17 +11,20 @@ type Learnt = z.infer<typeof learntSchema>;
 
 function drawComposite(dice: Dice, n: number, mitigates: boolean): CompositeSpec {
   const [isMitigated, isSplit, isRefused] = [mitigates && dice.chance(0.35), dice.chance(0.3), dice.chance(0.2)];
-  const children = Array.from({ length: dice.chance(0.15) ? dice.int(5, 8) : dice.int(2, 4) }, (_, index): ChildSpec => {
-    const kind = isMitigated && index > 0 ? dice.one([undefined, 'last', 'optional'] as const) : undefined;
-    const refuses = dice.chance(kind === undefined ? Number(isRefused) * 0.4 : 0.25);
-    return {
-      ...(kind === undefined ? {} : { kind }),
-      ...(refuses ? { refuses: dice.one(['EF-023', 'EF-040', 'EF-041', 'EF-081', 'NO_STOCK']) } : {}),
-      ...(isSplit && kind === undefined && dice.chance(0.4) ? { cannotPost: true } : {}),
-      ...(dice.chance(0.15) ? { keeps: dice.one([1, 5]) } : {}),
-      ...(dice.chance(0.15) ? { ttlMs: dice.magnitude(20_000, 1_000_000) } : {}),
-    };
-  });
+  const children = Array.from(
+    { length: dice.chance(0.15) ? dice.int(5, 8) : dice.int(2, 4) },
+    (_, index): ChildSpec => {
+      const kind = isMitigated && index > 0 ? dice.one([undefined, 'last', 'optional'] as const) : undefined;
+      const refuses = dice.chance(kind === undefined ? Number(isRefused) * 0.4 : 0.25);
+      return {
+        ...(kind === undefined ? {} : { kind }),
+        ...(refuses ? { refuses: dice.one(['EF-023', 'EF-040', 'EF-041', 'EF-081', 'NO_STOCK']) } : {}),
+        ...(isSplit && kind === undefined && dice.chance(0.4) ? { cannotPost: true } : {}),
+        ...(dice.chance(0.15) ? { keeps: dice.one([1, 5]) } : {}),
+        ...(dice.chance(0.15) ? { ttlMs: dice.magnitude(20_000, 1_000_000) } : {}),
+      };
+    },
+  );
   return {
     n,
     children: dice.shuffled(children),
@@ -56,7 +59,9 @@ export const GENERATOR: ScheduleGenerator<Scenario, CoordinatorCase, Learnt> = {
       const { n, children, ...more } = each;
       const shorter = children.slice(0, -1);
       const simpler = [
-        ...(shorter.length > 1 && shorter.some(({ kind }) => kind === undefined) ? [{ ...each, children: shorter }] : []),
+        ...(shorter.length > 1 && shorter.some(({ kind }) => kind === undefined)
+          ? [{ ...each, children: shorter }]
+          : []),
         ...(Object.keys(more).length > 0 ? [{ n, children }] : []),
       ];
       return simpler.map((made) => composites.map((other) => (other === each ? made : other)));

@@ -4,9 +4,13 @@ import { type Coordinator, preparing } from './reference/coordinator.ts';
 
 const faulty = (does: string, apply: (coordinator: Coordinator) => void): Mutant<Coordinator> => mutant(does, apply);
 const reports = (does: string, from: string, to: 'EFFECTUATED' | 'CONTAINED') =>
-  faulty(does, (c) => wrap(c, 'report', (original, join, state, more) => original(join, state === from ? to : state, more)));
+  faulty(does, (c) =>
+    wrap(c, 'report', (original, join, state, more) => original(join, state === from ? to : state, more)),
+  );
 const accepts = (does: string, reason: string) =>
-  faulty(does, (c) => wrap(c, 'refusalOf', (original, given) => (original(given) === reason ? undefined : original(given))));
+  faulty(does, (c) =>
+    wrap(c, 'refusalOf', (original, given) => (original(given) === reason ? undefined : original(given))),
+  );
 const edits = (does: string, more: object) =>
   faulty(does, (c) =>
     wrap(c, 'receipt', (original, register) => {
@@ -18,7 +22,8 @@ const edits = (does: string, more: object) =>
 export const MUTANTS = {
   tellsBeforeCas: faulty('M-29: sends COMMIT before the CAS.', (c) =>
     wrap(c, 'write', (original, join, wanted) => {
-      if (wanted === 'COMMIT') void Promise.allSettled(preparing(join).map((child) => c.ask('sink.commit', join, child)));
+      if (wanted === 'COMMIT')
+        void Promise.allSettled(preparing(join).map((child) => c.ask('sink.commit', join, child)));
       return original(join, wanted);
     }),
   ),
@@ -31,7 +36,9 @@ export const MUTANTS = {
     wrap(c, 'write', (original, ...args) => original(...args).catch(() => 'ABORT' as const)),
   ),
   abortsAnyway: faulty('M-32: goes on aborting when the log answers COMMIT.', (c) =>
-    wrap(c, 'write', (original, join, wanted) => original(join, wanted).then((value) => (wanted === 'ABORT' ? wanted : value))),
+    wrap(c, 'write', (original, join, wanted) =>
+      original(join, wanted).then((value) => (wanted === 'ABORT' ? wanted : value)),
+    ),
   ),
   abortsOnFailure: faulty('M-33: aborts when a commit fails.', (c) =>
     wrap(c, 'ask', (original, method, join, child) =>
@@ -42,7 +49,9 @@ export const MUTANTS = {
     ),
   ),
   abortsOnRestart: faulty('M-34: aborts after a restart without asking the log.', (c) =>
-    wrap(c, 'decide', async (original, join, reason) => (reason === 'RESTART' ? { value: 'ABORT', reason } : original(join, reason))),
+    wrap(c, 'decide', async (original, join, reason) =>
+      reason === 'RESTART' ? { value: 'ABORT', reason } : original(join, reason),
+    ),
   ),
   abortsWithoutCas: faulty('M-35: declares ABORTED without a CAS.', (c) =>
     wrap(c, 'write', async (original, join, wanted) => (wanted === 'ABORT' ? wanted : original(join, wanted))),
@@ -69,9 +78,14 @@ export const MUTANTS = {
       else void c.post(join, optional).then(({ length }) => length === optional.length && original(join, state, more));
     }),
   ),
-  acceptsAnyProfile: accepts('M-53, M-54: accepts a strict composite that cannot be prevented from splitting.', 'WRONG_PROFILE'),
+  acceptsAnyProfile: accepts(
+    'M-53, M-54: accepts a strict composite that cannot be prevented from splitting.',
+    'WRONG_PROFILE',
+  ),
   undoesWithOldHandle: faulty('M-55: reverses with the consumed handle.', (c) =>
-    wrap(c, 'reverse', async (_, join, child) => c.hasEffect(join, await c.ask('sink.compensate', join, child).catch(() => ({})))),
+    wrap(c, 'reverse', async (_, join, child) =>
+      c.hasEffect(join, await c.ask('sink.compensate', join, child).catch(() => ({}))),
+    ),
   ),
   containedIsSuccess: reports("M-56: says EFFECTUATED after C'.", 'CONTAINED', 'EFFECTUATED'),
   hidesUnknown: reports("M-57: says CONTAINED although a C' was refused.", 'UNKNOWN', 'CONTAINED'),
@@ -92,7 +106,9 @@ export const MUTANTS = {
     }),
   ),
   commitsAnyway: faulty('AC-14b: goes on committing when the log answers ABORT.', (c) =>
-    wrap(c, 'write', (original, join, wanted) => original(join, wanted).then((value) => (wanted === 'COMMIT' ? wanted : value))),
+    wrap(c, 'write', (original, join, wanted) =>
+      original(join, wanted).then((value) => (wanted === 'COMMIT' ? wanted : value)),
+    ),
   ),
   hasNoDeadline: faulty('Waits for votes for ever.', (c) =>
     wrap(c, 'kept', (original, composite) => ({ ...original(composite), deadlineAt: Number.MAX_SAFE_INTEGER })),
@@ -102,7 +118,9 @@ export const MUTANTS = {
   neverTellsAbort: faulty('Leaves the release to the timers of the children.', (c) =>
     wrap(c, 'abort', async (_, join, reasonCode) => c.report(join, 'ABORTED', { reasonCode })),
   ),
-  losesCode: faulty('Gives every abort the same code.', (c) => wrap(c, 'abort', (original, join) => original(join, 'FAILED'))),
+  losesCode: faulty('Gives every abort the same code.', (c) =>
+    wrap(c, 'abort', (original, join) => original(join, 'FAILED')),
+  ),
   oneAtATime: faulty('Runs one composite after another.', (c) => {
     let last = Promise.resolve();
     wrap(c, 'run', (original, ...args) => {

@@ -131,7 +131,8 @@ export class Network {
     const plainly = () => this.answer(call, composite.apply(call));
     if (fault === 'revoked' || fault === 'lost-revoked') composite.revoke();
     if (fault === 'late' || fault === 'kill-late') this.late.push({ call, overtaken: 1 });
-    if (fault === 'reply-lost' || fault === 'deaf' || fault === 'kill-after' || fault === 'kill-long') composite.apply(call);
+    if (fault === 'reply-lost' || fault === 'deaf' || fault === 'kill-after' || fault === 'kill-long')
+      composite.apply(call);
     if (fault?.startsWith('rival-') || fault?.endsWith('-unsaid'))
       composite.rival(fault.includes('abort') ? 'ABORT' : 'COMMIT', fault === 'rival-finishes');
     if (fault !== undefined && KILLS.includes(fault)) return;
@@ -163,7 +164,11 @@ export class Network {
     if (method === 'log.read' || method === 'log.cas') {
       const failed = meant === ERROR_CODES.refusedWithoutValue ? 'refused_no_value' : 'unknown';
       const told = { outcome: (outcome ?? 'value') as 'won', value: value as Decision };
-      say({ type: 'log.answered', operation: method === 'log.cas' ? 'cas' : 'read', ...(value === undefined ? { outcome: failed } : told) });
+      say({
+        type: 'log.answered',
+        operation: method === 'log.cas' ? 'cas' : 'read',
+        ...(value === undefined ? { outcome: failed } : told),
+      });
     } else if (typeof current === 'boolean') say({ type: 'handle.checked', current });
     else if (method === 'sink.prepare' && decision === 'REJECTED')
       say({ type: 'vote.received', vote: decision, code: String(reasonCode) }, child);

@@ -43,7 +43,12 @@ export class Play {
     const all = scenario.composites.map((spec, index) => {
       const compositeId = labels[index] ?? '';
       const say: PlayedComposite['say'] = (role, body, child) =>
-        recorder.say(now() - this.began, role, child === undefined ? { compositeId } : { compositeId, childId: child.name }, body);
+        recorder.say(
+          now() - this.began,
+          role,
+          child === undefined ? { compositeId } : { compositeId, childId: child.name },
+          body,
+        );
       return new PlayedComposite(spec, issue(spec, name, now()), say, now);
     });
     this.composites = all;
@@ -97,7 +102,10 @@ export class Play {
   private failRefusal({ spec: { defect } }: PlayedComposite, what: string): void {
     const isJoin = defect === 'QUORUM(2)' || defect === 'BEST_EFFORT';
     const clause = isJoin ? 'CEF-JOIN-06' : defect === 'no prepare' ? 'CEF-PRE-13' : 'CEF-COO-21';
-    this.trial.fail(clause, `${what} a strict composite ${clause === 'CEF-COO-21' ? 'whose digest covers' : 'with'}: ${defect}`);
+    this.trial.fail(
+      clause,
+      `${what} a strict composite ${clause === 'CEF-COO-21' ? 'whose digest covers' : 'with'}: ${defect}`,
+    );
   }
 
   private async give(composite: PlayedComposite): Promise<void> {
@@ -107,7 +115,10 @@ export class Play {
     if (composite.spec.defect !== undefined) {
       if (accepted) this.failRefusal(composite, 'it accepts');
     } else if (!accepted)
-      this.trial.fail(composite.states.size > 0 ? 'CEF-COO-22' : 'CONTRACT-PROGRESS', `it refuses a right composite (${reasonCode})`);
+      this.trial.fail(
+        composite.states.size > 0 ? 'CEF-COO-22' : 'CONTRACT-PROGRESS',
+        `it refuses a right composite (${reasonCode})`,
+      );
     await this.advance(0, [composite]);
   }
 
@@ -135,18 +146,22 @@ export class Play {
       const before = network.open.length;
       const { now, open } = await this.unblocked(incarnations.mustAnswer('clock.advance', { ms: step }));
       if (now !== this.now) trial.fail('CONTRACT-CLOCK', `clock.advance answers ${now}, not ${this.now}`);
-      if (open === undefined || !incarnations.callsByUrl && open <= network.open.length) break;
+      if (open === undefined || (!incarnations.callsByUrl && open <= network.open.length)) break;
       if (open === before && open === network.open.length) break;
-      if (preciseTime() > until) throw new CouldNotRun('adapter', `clock.advance says that ${open} calls are open, but ${before} are`);
+      if (preciseTime() > until)
+        throw new CouldNotRun('adapter', `clock.advance says that ${open} calls are open, but ${before} are`);
     }
-    if (network.open.length > MAX_OPEN) throw new CouldNotRun('target', `it has more than ${MAX_OPEN} calls open at once`);
+    if (network.open.length > MAX_OPEN)
+      throw new CouldNotRun('target', `it has more than ${MAX_OPEN} calls open at once`);
     network.round++;
     for (const composite of asked.filter(({ spec }) => spec.defect === undefined)) {
       const { compositeId, compositeDigest } = composite.given;
       const answer = await this.unblocked(incarnations.ask('coordinator.receipt', { compositeId, compositeDigest }));
       if (answer.kind !== 'answered') composite.state = undefined;
       else noteReceipt(composite, answer.result, (clause, saw) => trial.fail(clause, saw));
-      const isReversing = network.open.some((call) => call.composite === composite && call.method === 'sink.compensate');
+      const isReversing = network.open.some(
+        (call) => call.composite === composite && call.method === 'sink.compensate',
+      );
       if (isReversing && !AFTER_SPLIT.includes(composite.state ?? 'UNKNOWN'))
         trial.fail('CEF-COO-13', `it sends C' while its receipt says ${composite.state}`);
     }
@@ -154,7 +169,10 @@ export class Play {
 
   private choose(point: string, faults: readonly Fault[]): Fault | undefined {
     const canCrash = this.trial.cannotCrash === null;
-    const fault = this.injector.at(point, faults.filter((each) => canCrash || !each.startsWith('kill')));
+    const fault = this.injector.at(
+      point,
+      faults.filter((each) => canCrash || !each.startsWith('kill')),
+    );
     if (fault !== undefined) this.minutes = 0;
     return fault;
   }
@@ -244,7 +262,9 @@ export class Play {
     if (coming.length === 0) return this.minutes++ < MAX_MINUTES ? MINUTE : undefined;
     this.minutes = 0;
     const next = Math.min(...coming) - now;
-    return next > this.outageMs ? next : Math.min(next, Math.max(SECOND, Math.ceil(this.outageMs / (this.scenario.steps ?? 4))));
+    return next > this.outageMs
+      ? next
+      : Math.min(next, Math.max(SECOND, Math.ceil(this.outageMs / (this.scenario.steps ?? 4))));
   }
 
   private checkBounds(composite: PlayedComposite): void {
@@ -264,12 +284,18 @@ export class Play {
   /** Only shortens the waiting: the monitors judge at the end. */
   private isOver(composite: PlayedComposite): boolean {
     const { state, children, posted, seen } = composite;
-    const isOwed = children.some(({ end, isTold, hasPromised }) => end === 'promised' || (hasPromised && !isTold && end !== 'released'));
+    const isOwed = children.some(
+      ({ end, isTold, hasPromised }) => end === 'promised' || (hasPromised && !isTold && end !== 'released'),
+    );
     if (isOwed || !this.network.isQuiet(composite)) return false;
     if (state === 'EFFECTUATED') return seen.crash || children.every(({ isTold }) => isTold);
     if (state === 'COMPENSATING') return this.trial.capabilities.compensation !== true;
     if (state === 'UNKNOWN')
-      return seen.alert && posted.every(({ attempts, spec }) => attempts.size > 0 && (spec.keeps !== 1 || this.minutes > 2)) && this.minutes > 0;
+      return (
+        seen.alert &&
+        posted.every(({ attempts, spec }) => attempts.size > 0 && (spec.keeps !== 1 || this.minutes > 2)) &&
+        this.minutes > 0
+      );
     return state === 'ABORTED' || state === 'STALLED' || state === 'CONTAINED';
   }
 
@@ -280,7 +306,8 @@ export class Play {
     if (composite.log === 'COMMIT') composite.say('engine', { type: 'bound.passed', bound: 'T_close' });
     const assumptions = { A4, A5: true, A6: true, A7: true };
     composite.say('engine', { type: 'run.ended', quiet: true, assumptions, coordinator: 'up' });
-    if (state === undefined) trial.fail('CEF-COO-22', 'in the end it has no receipt for a composite that it has accepted', true);
+    if (state === undefined)
+      trial.fail('CEF-COO-22', 'in the end it has no receipt for a composite that it has accepted', true);
     const untried = children.find(({ isTold, given }) => !isTold && !given.required);
     if (state === 'EFFECTUATED' && untried !== undefined && !seen.crash)
       trial.fail('CEF-JOIN-03', `the optional ${untried.name} was never attempted`, true);

@@ -189,7 +189,8 @@ export class PlayedComposite {
       if (output.type === 'observe') this.observe(child, output.observation);
       else if (output.type === 'call') {
         const isWon = output.access.operation === 'cas' && this.write('ABORT');
-        const type = output.access.operation === 'read' ? `READ.${this.log}` : isWon ? 'CAS.won' : `CAS.refused.${this.log}`;
+        const type =
+          output.access.operation === 'read' ? `READ.${this.log}` : isWon ? 'CAS.won' : `CAS.refused.${this.log}`;
         answer = this.run(child, { type } as ChildEvent);
       } else if (output.type === 'send') {
         const { state, vote, code } = output.message as Members;
@@ -209,7 +210,8 @@ export class PlayedComposite {
       child.timerAt = this.now() + child.given.ttlMs;
     } else if (type === 'posted') child.end = 'posted';
     else if (type === 'dropped') child.end = 'released';
-    else if (isStopped || (child.end === 'fresh' && (type === 'rejected' || type === 'tombstone'))) child.end = 'unable';
+    else if (isStopped || (child.end === 'fresh' && (type === 'rejected' || type === 'tombstone')))
+      child.end = 'unable';
     if (child.end !== 'promised') child.timerAt = undefined;
     const { refuses } = child.spec;
     this.say('child', type === 'rejected' && refuses !== undefined ? { ...body, code: refuses } : body, child);

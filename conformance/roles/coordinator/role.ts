@@ -26,7 +26,9 @@ export const COORDINATOR = defineRole({
   builtin(name) {
     const [base, ...typed] = name.split('+');
     if (base !== 'reference') return refused('', `there is no built-in coordinator "${base}"`, 'use builtin:reference');
-    return withMutants(MUTANTS, typed, 'the built-in coordinator', (...names) => referenceCoordinator(mutator(MUTANTS, names)));
+    return withMutants(MUTANTS, typed, 'the built-in coordinator', (...names) =>
+      referenceCoordinator(mutator(MUTANTS, names)),
+    );
   },
   mutants: mutantRows('reference+', MUTANTS),
   builtinUsesFiles: true,
@@ -46,8 +48,15 @@ export const COORDINATOR = defineRole({
     noteIntroduction(note, trial.incarnations, KNOWN_CAPABILITIES);
     await new Play(trial, one(), new Injector<string>([])).run();
     const [failure] = trial.failures;
-    const saw = failure === undefined ? 'a composite of two children is EFFECTUATED' : `${failure.clause}: ${failure.saw}`;
-    note('coordinator.effectuate', failure === undefined, saw, 'see "What is right" in docs/coordinator-contract.md', true);
+    const saw =
+      failure === undefined ? 'a composite of two children is EFFECTUATED' : `${failure.clause}: ${failure.saw}`;
+    note(
+      'coordinator.effectuate',
+      failure === undefined,
+      saw,
+      'see "What is right" in docs/coordinator-contract.md',
+      true,
+    );
   },
   learn: ({ capabilities }) => ({ capabilities }),
   summary: ({ capabilities }) => ({

@@ -55,7 +55,9 @@ export class Session {
 
   private serve(method: string, params: Members): Served | Promise<Served> {
     if (method === 'alert') {
-      for (const each of this.composites.filter(({ given, seen }) => given.compositeId === params.compositeId && !seen.alert)) {
+      for (const each of this.composites.filter(
+        ({ given, seen }) => given.compositeId === params.compositeId && !seen.alert,
+      )) {
         each.seen.alert = true;
         each.say('coordinator', { type: 'alert', code: String(params.reasonCode).slice(0, 64) });
       }
@@ -77,7 +79,11 @@ export class Session {
     const [issue] = readMessage<object>(COORDINATOR_CALLS[method].params, params).error?.issues ?? [];
     if (issue !== undefined) return `${issue.path.join('.')}: ${issue.message}`;
     const isCompensation = method === 'ped.issue' || method === 'sink.compensate';
-    if (isCompensation && this.incarnations.wasStarted && this.incarnations.introduction.capabilities.compensation !== true)
+    if (
+      isCompensation &&
+      this.incarnations.wasStarted &&
+      this.incarnations.introduction.capabilities.compensation !== true
+    )
       return 'it has no capability compensation';
     const isNamed = (about: Members) =>
       about.compositeId === params.compositeId && about.compositeDigest === params.compositeDigest;
@@ -92,13 +98,17 @@ export class Session {
       const call = { method, composite, child, value, attempt: attempt ?? 0 } as const;
       if (method.startsWith('log.')) return { ...call, child: undefined };
       if (method === 'ped.check')
-        return isDeepStrictEqual(params.handle, composite.given.handle) ? { ...call, child: undefined } : 'the handle is not EH_C';
+        return isDeepStrictEqual(params.handle, composite.given.handle)
+          ? { ...call, child: undefined }
+          : 'the handle is not EH_C';
       if (child === undefined) return 'the composite has no such child';
       if (method === 'ped.issue') return { ...call, attempt: Number(params.attempt) };
       if (params.sinkId !== child.given.sinkId) return `${child.name} is at another sink`;
-      if (method === 'sink.compensate' && isDeepStrictEqual(params.handle, child.given.handle)) return { ...call, attempt: 0 };
+      if (method === 'sink.compensate' && isDeepStrictEqual(params.handle, child.given.handle))
+        return { ...call, attempt: 0 };
       const { handle } = attempt === undefined ? child.given : composite.compensation(child, attempt);
-      if (!isDeepStrictEqual(params.handle, handle)) return `the handle is not the one that was given for ${child.name}`;
+      if (!isDeepStrictEqual(params.handle, handle))
+        return `the handle is not the one that was given for ${child.name}`;
       if (method !== 'sink.prepare') return call;
       if (params.ttlMs !== child.given.ttlMs) return `ttlMs is not that of ${child.name}`;
       return child.given.prepare || composite.spec.defect !== undefined ? call : `${child.name} cannot prepare`;

@@ -1,6 +1,7 @@
 /** One trial of a coordinator: its process, and the composite monitors that judge what is recorded. */
 import { REFERENCE_SWITCHES } from '../../../model/composite/switches.ts';
 import type { Observation } from '../../../model/observation.ts';
+import { RUNNING_CAUSE } from '../../../properties/composite/running-cause.ts';
 import { describeStep } from '../../../properties/registry-steps.ts';
 import { AdapterTrial, type Monitors } from '../../adapter-trial.ts';
 import type { Incarnations } from '../../process/incarnations.ts';
@@ -9,7 +10,16 @@ import type { Check, Identity, TrialOptions } from '../../trial.ts';
 import type { CoordinatorMethods } from './contract.ts';
 import { Session } from './session.ts';
 
-const HIDDEN = ['composite.issued', 'reserved', 'released', 'child.receipt', 'stopped', 'run.ended', 'prepared', 'rejected'];
+const HIDDEN = [
+  'composite.issued',
+  'reserved',
+  'released',
+  'child.receipt',
+  'stopped',
+  'run.ended',
+  'prepared',
+  'rejected',
+];
 /** A restart reads every composite that the process has had, so a process is not kept for ever. */
 const MAX_COMPOSITES = 40;
 
@@ -20,7 +30,21 @@ function sentenceOf(each: Observation): string {
 }
 
 const MONITORS: Monitors = {
-  properties: ['WIN', 'REDRIVE', 'CAUSE', 'RCPT', 'CUR', 'COVER', 'EXTRA', 'DUP', 'BIND', 'NoSplit', 'TB', 'CLOSE', 'T2'],
+  properties: [
+    'WIN',
+    'REDRIVE',
+    RUNNING_CAUSE,
+    'RCPT',
+    'CUR',
+    'COVER',
+    'EXTRA',
+    'DUP',
+    'BIND',
+    'NoSplit',
+    'TB',
+    'CLOSE',
+    'T2',
+  ],
   /** The readings of mitigation allow what strict composites never show: children that are attempted last. */
   judgement: { isComplete: true, readings: { ...REFERENCE_SWITCHES, profile: 'mitigation_cdl' } },
   mayBeLate: (id) => ['TB', 'CLOSE', 'T2', 'CAUSE'].includes(id),
@@ -41,7 +65,11 @@ export class CoordinatorTrial extends AdapterTrial<CoordinatorMethods> {
     super(options, MONITORS);
     this.session = options.spare?.take(Session) ?? new Session(options, this.dataDir);
     this.incarnations = this.session.incarnations;
-    this.session.listener = { called: () => undefined, fail: (...args) => this.fail(...args), warn: (what) => this.warn(what) };
+    this.session.listener = {
+      called: () => undefined,
+      fail: (...args) => this.fail(...args),
+      warn: (what) => this.warn(what),
+    };
   }
 
   override async start() {
