@@ -59,7 +59,7 @@ const KILLS: Readonly<Record<keyof typeof MUTANTS, readonly [string, string?]>> 
   commitsAnyway: ['the-log-decides'],
   hasNoDeadline: ['votes-and-deadline', 'CEF-COO-04'],
   trustsDigest: ['wrong-composites', 'CEF-COO-21'],
-  forgetsOnRestart: ['kill-at-every-call', 'CEF-COO-22'],
+  forgetsOnRestart: ['kill-at-every-call', 'CEF-COO-04'],
   neverTellsAbort: ['votes-and-deadline', 'CEF-COO-16'],
   losesCode: ['votes-and-deadline', 'CEF-COO-25'],
   oneAtATime: ['composites-do-not-wait', 'CEF-PRE-19'],
