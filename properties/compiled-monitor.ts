@@ -90,19 +90,16 @@ export class CompiledMonitor {
   }
 
   private fill(whole: number, child: number, own: number, source: Letter): number {
-    const step = this.monitor.step(
-      this.wholes.states[whole],
-      this.children.states[child],
-      observationOf(source),
-      standingOf(source.about),
-    );
-    const next = this.children.index(step.child);
+    const wholeState = this.wholes.states[whole];
+    const childState = this.children.states[child];
+    const step = this.monitor.step(wholeState, childState, observationOf(source), standingOf(source.about));
+    const next = step.child === childState ? child : this.children.index(step.child);
     const row =
       (step.exercised === true ? EXERCISED : 0) |
       (step.violated === true ? VIOLATED : 0) |
       (step.unjudged === true ? UNJUDGED : 0) |
       (next << NEXT_CHILD_SHIFT) |
-      (this.wholes.index(step.whole) << NEXT_WHOLE_SHIFT);
+      ((step.whole === wholeState ? whole : this.wholes.index(step.whole)) << NEXT_WHOLE_SHIFT);
     while (next >> this.childBits > 0) this.widen(this.letterBits, this.childBits + 1);
     const index = this.index(whole, child, own);
     if (index >= DENSE_ROWS) {
@@ -134,10 +131,17 @@ export class CompiledMonitor {
 export const nextWhole = (row: number): number => row >>> NEXT_WHOLE_SHIFT;
 export const nextChild = (row: number): number => (row >>> NEXT_CHILD_SHIFT) & (CHILDREN - 1);
 
+const observations = new WeakMap<Letter, Observation>();
+
 /** A letter as an observation with neutral names, which is all that a monitor may look at. */
-function observationOf({ role, body, about, party, child: name = 'child' }: Letter): Observation {
+function observationOf(letter: Letter): Observation {
+  const known = observations.get(letter);
+  if (known !== undefined) return known;
+  const { role, body, about, party, child: name = 'child' } = letter;
   const child = about === 'composite' ? {} : { child: name };
-  return { ...body, seq: 0, at: 0, composite: 'composite', party: party ?? role, role, ...child } as Observation;
+  const made = { ...body, seq: 0, at: 0, composite: 'composite', party: party ?? role, role, ...child } as Observation;
+  observations.set(letter, made);
+  return made;
 }
 
 export function standingOf(about: Letter['about']): Standing {

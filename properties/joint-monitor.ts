@@ -29,51 +29,90 @@ export interface Effect {
 
 const NO_EFFECT: Effect = { exercised: [], unjudged: [], violated: [] };
 
-/** Limits of the fields in a key. Both are checked, and far larger than needed. */
-const CHILDREN = 4096;
+/** Limits of the fields that share a word. Both are checked, and far larger than needed. */
+const CHILD_BITS = 12;
+const CHILDREN = 1 << CHILD_BITS;
 const LETTERS = 4096;
 
-function mixed(whole: number, child: number, letter: number): number {
-  const hash = Math.imul(whole, 0x9e3779b1) ^ Math.imul(child, 0x85ebca6b) ^ Math.imul(letter, 0xc2b2ae35);
-  return hash ^ (hash >>> 15);
-}
+/** A transition is four adjacent words: whole + 1 (0 in a free slot), letter and child, next whole, effect and next child. */
+const SLOT = 4;
 
 /** When more transitions are kept, all are dropped; acts with many children rarely meet one twice. */
 const MOST_TRANSITIONS = 1 << 21;
 
+/** Tuples of one width, numbered in the order in which they were met. */
 class Tuples {
-  readonly all: Int32Array[] = [];
-  private readonly byKey = new Map<string, number>();
+  /** The tuple that `load` fills and `index` numbers. */
+  readonly current: Int32Array;
+  size = 0;
+  private data: Int32Array;
+  /** Open addressing: the number of a tuple + 1, or 0. */
+  private slots = new Int32Array(256);
 
-  index(tuple: Int32Array): number {
-    const key = tuple.join();
-    const known = this.byKey.get(key);
-    if (known !== undefined) return known;
-    const index = this.all.length;
-    this.byKey.set(key, index);
-    this.all.push(tuple);
-    return index;
+  constructor(width: number) {
+    this.current = new Int32Array(width);
+    this.data = new Int32Array(width * 128);
+    this.index();
   }
 
-  clear(): void {
-    this.all.length = 0;
-    this.byKey.clear();
+  load(number: number): Int32Array {
+    const { current, data } = this;
+    for (let k = 0; k < current.length; k++) current[k] = data[number * current.length + k] as number;
+    return current;
   }
+
+  index(): number {
+    const slot = this.slotOf(this.current, 0);
+    if (this.slots[slot] !== 0) return (this.slots[slot] as number) - 1;
+    this.data.set(this.current, this.size * this.current.length);
+    this.slots[slot] = ++this.size;
+    if (this.size * 2 === this.slots.length) this.grow();
+    return this.size - 1;
+  }
+
+  /** The slot of the tuple that begins at `from`, or the free slot for it. */
+  private slotOf(words: Int32Array, from: number): number {
+    const { data, slots } = this;
+    const width = this.current.length;
+    let hash = 0;
+    for (let k = 0; k < width; k++) hash = Math.imul(hash ^ (words[from + k] as number), 0x9e3779b1) ^ (hash >>> 13);
+    for (let slot = hash ^ (hash >>> 16); ; slot++) {
+      slot &= slots.length - 1;
+      if (slots[slot] === 0) return slot;
+      const at = ((slots[slot] as number) - 1) * width;
+      let same = 0;
+      while (same < width && data[at + same] === words[from + same]) same++;
+      if (same === width) return slot;
+    }
+  }
+
+  private grow(): void {
+    const data = new Int32Array(this.data.length * 2);
+    data.set(this.data);
+    this.data = data;
+    this.slots = new Int32Array(this.slots.length * 2);
+    for (let each = 0; each < this.size; each++) this.slots[this.slotOf(data, each * this.current.length)] = each + 1;
+  }
+}
+
+/** The slot of a transition, or the free slot for it. */
+function slotIn(table: Int32Array, first: number, second: number): number {
+  const hash = Math.imul(first, 0x9e3779b1) ^ Math.imul(second, 0x85ebca6b);
+  const mask = table.length - SLOT;
+  let at = (hash ^ (hash >>> 15)) & mask;
+  while (table[at] !== 0 && (table[at] !== first || table[at + 1] !== second)) at = (at + SLOT) & mask;
+  return at;
 }
 
 export class JointMonitor {
   readonly monitors: readonly CompiledMonitor[];
-  private readonly wholes = new Tuples();
-  private readonly children = new Tuples();
+  private wholes: Tuples;
+  private children: Tuples;
   private readonly effects: Effect[] = [NO_EFFECT];
-  private readonly effectByKey = new Map<string, number>();
-  /** Open addressing over exact keys; see `slotOf`. */
-  private keys = new Float64Array(1 << 12).fill(-1);
-  private wholeAfter = new Int32Array(1 << 12);
-  private childAfter = new Int32Array(1 << 12);
-  private effectOf = new Int32Array(1 << 12);
+  private readonly effectByKey = new Map<string, number>([['', 0]]);
+  private table = new Int32Array(SLOT << 10);
   private count = 0;
-  /** Each monitor's own number for a letter, indexed by letter. */
+  /** Per letter, for each monitor that looks at it: its index, its own number for the letter, and 1 if the child is in its scope. */
   private readonly observers: (Int32Array | undefined)[] = [];
 
   /** Set by `step`: the tuples after the transition, and its effect. */
@@ -83,7 +122,8 @@ export class JointMonitor {
 
   constructor(monitors: readonly CompiledMonitor[]) {
     this.monitors = monitors;
-    this.internInitial();
+    this.wholes = new Tuples(monitors.length);
+    this.children = new Tuples(monitors.length);
   }
 
   /**
@@ -96,11 +136,10 @@ export class JointMonitor {
 
   /** Drops every tuple and transition, but keeps the monitors' own tables and the letters. */
   forget(): void {
-    this.wholes.clear();
-    this.children.clear();
-    this.keys.fill(-1);
+    this.wholes = new Tuples(this.monitors.length);
+    this.children = new Tuples(this.monitors.length);
+    this.table.fill(0);
     this.count = 0;
-    this.internInitial();
   }
 
   /**
@@ -108,105 +147,78 @@ export class JointMonitor {
    * observation is about, or the initial one if there is none.
    */
   step(whole: number, child: number, letter: number, source: Letter): void {
-    const key = (whole * CHILDREN + child) * LETTERS + letter;
-    const slot = this.slotOf(key, mixed(whole, child, letter));
-    if (this.keys[slot] !== key) {
-      this.fill(whole, child, letter, source, key);
-      return;
-    }
-    this.whole = this.wholeAfter[slot] as number;
-    this.child = this.childAfter[slot] as number;
-    this.effect = this.effects[this.effectOf[slot] as number] as Effect;
+    const second = (letter << CHILD_BITS) | child;
+    let at = slotIn(this.table, whole + 1, second);
+    if (this.table[at] === 0) at = this.fill(whole, child, letter, source);
+    const rest = this.table[at + 3] as number;
+    this.whole = this.table[at + 2] as number;
+    this.child = rest & (CHILDREN - 1);
+    this.effect = this.effects[rest >>> CHILD_BITS] as Effect;
   }
 
-  private slotOf(key: number, hash: number): number {
-    const { keys } = this;
-    const mask = keys.length - 1;
-    let slot = hash & mask;
-    while (keys[slot] !== -1 && keys[slot] !== key) slot = (slot + 1) & mask;
-    return slot;
-  }
-
-  private fill(whole: number, child: number, letter: number, source: Letter, key: number): void {
-    const wholeTuple = Int32Array.from(this.wholes.all[whole] as Int32Array);
-    const childTuple = Int32Array.from(this.children.all[child] as Int32Array);
+  /** Computes a transition, and returns its slot. */
+  private fill(whole: number, child: number, letter: number, source: Letter): number {
+    const wholeTuple = this.wholes.load(whole);
+    const childTuple = this.children.load(child);
     const observers = this.observersOf(letter, source);
-    const exercised: number[] = [];
-    const unjudged: number[] = [];
-    const violated: number[] = [];
-    for (let k = 0; k < observers.length; k += 2) {
+    /** Two characters for each monitor with a flag: its index, and the flags. */
+    let flagged = '';
+    for (let k = 0; k < observers.length; k += 3) {
       const index = observers[k] as number;
-      const monitor = this.monitors[index] as CompiledMonitor;
       if (wholeTuple[index] === FROZEN) continue;
-      /** A child outside a property's scope has no state for it. */
-      const beside = !isInScope(monitor.property, standingOf(source.about));
-      const before = beside ? 0 : (childTuple[index] as number);
+      const hasState = observers[k + 2] === 1;
+      const before = hasState ? (childTuple[index] as number) : 0;
+      const monitor = this.monitors[index] as CompiledMonitor;
       const row = monitor.step(wholeTuple[index] as number, before, observers[k + 1] as number, source);
-      wholeTuple[index] = nextWhole(row);
-      if (source.about !== 'composite' && !beside) childTuple[index] = nextChild(row);
-      if ((row & EXERCISED) !== 0) exercised.push(index);
-      if ((row & UNJUDGED) !== 0) unjudged.push(index);
-      if ((row & VIOLATED) !== 0) {
-        violated.push(index);
-        wholeTuple[index] = FROZEN;
-      }
+      wholeTuple[index] = (row & VIOLATED) === 0 ? nextWhole(row) : FROZEN;
+      if (hasState && source.about !== 'composite') childTuple[index] = nextChild(row);
+      const flags = row & (EXERCISED | UNJUDGED | VIOLATED);
+      if (flags !== 0) flagged += String.fromCharCode(index, flags);
     }
-    this.whole = this.wholes.index(wholeTuple);
-    this.child = this.children.index(childTuple);
-    if (this.children.all.length > CHILDREN) throw new RangeError('more child tuples than a key has room for');
-    const effect = this.effectIndex({ exercised, unjudged, violated });
-    this.effect = this.effects[effect] as Effect;
-    if (this.count * 2 >= this.keys.length) this.grow();
-    const slot = this.slotOf(key, mixed(whole, child, letter));
-    this.keys[slot] = key;
-    this.wholeAfter[slot] = this.whole;
-    this.childAfter[slot] = this.child;
-    this.effectOf[slot] = effect;
-    this.count++;
+    const childAfter = this.children.index();
+    if (childAfter >= CHILDREN) throw new RangeError('more child tuples than a key has room for');
+    if (++this.count * 2 * SLOT > this.table.length) this.grow();
+    const { table } = this;
+    const second = (letter << CHILD_BITS) | child;
+    const at = slotIn(table, whole + 1, second);
+    table[at] = whole + 1;
+    table[at + 1] = second;
+    table[at + 2] = this.wholes.index();
+    table[at + 3] = ((this.effectByKey.get(flagged) ?? this.addEffect(flagged)) << CHILD_BITS) | childAfter;
+    return at;
   }
 
   private observersOf(letter: number, source: Letter): Int32Array {
     const known = this.observers[letter];
     if (known !== undefined) return known;
     if (letter >= LETTERS) throw new RangeError('more letters than a key has room for');
-    const pairs = this.monitors.flatMap((monitor, index) => {
+    const triples = this.monitors.flatMap((monitor, index) => {
       const own = monitor.addLetter(source);
-      return own < 0 ? [] : [index, own];
+      return own < 0 ? [] : [index, own, Number(isInScope(monitor.property, standingOf(source.about)))];
     });
-    const observers = Int32Array.from(pairs);
+    const observers = Int32Array.from(triples);
     this.observers[letter] = observers;
     return observers;
   }
 
-  private effectIndex(effect: Effect): number {
-    if (effect.exercised.length + effect.unjudged.length + effect.violated.length === 0) return 0;
-    const key = JSON.stringify(effect);
-    const known = this.effectByKey.get(key);
-    if (known !== undefined) return known;
-    this.effects.push(effect);
-    this.effectByKey.set(key, this.effects.length - 1);
-    return this.effects.length - 1;
+  private addEffect(flagged: string): number {
+    const pairs = Array.from({ length: flagged.length / 2 }, (_, pair) => pair * 2);
+    const having = (flag: number) =>
+      pairs.filter((at) => (flagged.charCodeAt(at + 1) & flag) !== 0).map((at) => flagged.charCodeAt(at));
+    const index = this.effects.length;
+    if (index >= 2 ** (32 - CHILD_BITS)) throw new RangeError('more effects than a transition has room for');
+    this.effects.push({ exercised: having(EXERCISED), unjudged: having(UNJUDGED), violated: having(VIOLATED) });
+    this.effectByKey.set(flagged, index);
+    return index;
   }
 
   private grow(): void {
-    const { keys, wholeAfter, childAfter, effectOf } = this;
-    this.keys = new Float64Array(keys.length * 2).fill(-1);
-    this.wholeAfter = new Int32Array(keys.length * 2);
-    this.childAfter = new Int32Array(keys.length * 2);
-    this.effectOf = new Int32Array(keys.length * 2);
-    for (const [from, key] of keys.entries()) {
-      if (key === -1) continue;
-      const pair = Math.floor(key / LETTERS);
-      const slot = this.slotOf(key, mixed(Math.floor(pair / CHILDREN), pair % CHILDREN, key % LETTERS));
-      this.keys[slot] = key;
-      this.wholeAfter[slot] = wholeAfter[from] as number;
-      this.childAfter[slot] = childAfter[from] as number;
-      this.effectOf[slot] = effectOf[from] as number;
+    const { table } = this;
+    this.table = new Int32Array(table.length * 2);
+    for (let from = 0; from < table.length; from += SLOT) {
+      if (table[from] === 0) continue;
+      const at = slotIn(this.table, table[from] as number, table[from + 1] as number);
+      for (let word = 0; word < SLOT; word++) this.table[at + word] = table[from + word] as number;
     }
-  }
-
-  private internInitial(): void {
-    this.wholes.index(new Int32Array(this.monitors.length));
-    this.children.index(new Int32Array(this.monitors.length));
   }
 }

@@ -40,7 +40,10 @@ export interface RoleMachine {
 
 /** The key of an event: its type, then its parameters in alphabetical order. */
 export function eventKey(event: EventObject): string {
-  const { type, ...parameters } = event as EventObject & Record<string, unknown>;
-  const names = Object.keys(parameters).sort();
+  const { type } = event;
+  const parameters = event as EventObject & Record<string, unknown>;
+  const names = Object.keys(event)
+    .filter((name) => name !== 'type')
+    .sort();
   return names.length === 0 ? type : `${type}{${names.map((name) => `${name}:${String(parameters[name])}`).join(',')}}`;
 }

@@ -33,17 +33,76 @@ export const headOf = (side: Side): number => (side === 2 ? 1 : 0);
 export const sideOfHead = (head: number): Side => (head === 0 ? 0 : 2);
 export const callerOf = (side: Side): Caller => (side === 1 ? 'child' : side === 3 ? 'operator' : 'head');
 
-export const withTuple = (at: At, change: Partial<Tuple>): At => ({ ...at, tuple: { ...at.tuple, ...change } });
-export const withWhole = (at: At, change: Partial<Whole>): At => ({ ...at, whole: { ...at.whole, ...change } });
+/** Copies are written out member by member: one shape for all of them is several times faster than spreading. */
+export const changed = (at: At, change: Partial<At>): At => ({
+  whole: change.whole ?? at.whole,
+  tuple: change.tuple ?? at.tuple,
+  composite: change.composite ?? at.composite,
+  program: change.program ?? at.program,
+  when: change.when ?? at.when,
+  exercised: change.exercised ?? at.exercised,
+  violated: change.violated ?? at.violated,
+  unjudged: change.unjudged ?? at.unjudged,
+  violatedAt: change.violatedAt ?? at.violatedAt,
+  said: change.said ?? at.said,
+  took: change.took ?? at.took,
+});
+
+const moved = (at: At, whole: Whole, tuple: Tuple): At => ({
+  whole,
+  tuple,
+  composite: at.composite,
+  program: at.program,
+  when: at.when,
+  exercised: at.exercised,
+  violated: at.violated,
+  unjudged: at.unjudged,
+  violatedAt: at.violatedAt,
+  said: at.said,
+  took: at.took,
+});
+
+export const withTuple = (at: At, change: Partial<Omit<Tuple, 'kind'>>): At =>
+  moved(at, at.whole, {
+    kind: at.tuple.kind,
+    legs: change.legs ?? at.tuple.legs,
+    child: change.child ?? at.tuple.child,
+    toChild: change.toChild ?? at.tuple.toChild,
+    toLeg: change.toLeg ?? at.tuple.toLeg,
+    timers: change.timers ?? at.tuple.timers,
+    pending: change.pending ?? at.tuple.pending,
+    down: change.down ?? at.tuple.down,
+    revoked: change.revoked ?? at.tuple.revoked,
+    memory: change.memory ?? at.tuple.memory,
+  });
+
+export const withWhole = (at: At, change: Partial<Whole>): At =>
+  moved(
+    at,
+    {
+      heads: change.heads ?? at.whole.heads,
+      composites: change.composites ?? at.whole.composites,
+      operator: change.operator ?? at.whole.operator,
+      strays: change.strays ?? at.whole.strays,
+      used: change.used ?? at.whole.used,
+      logDown: change.logDown ?? at.whole.logDown,
+    },
+    at.tuple,
+  );
+
 /** The same step, now about another composite. */
-export const about = (at: At, composite: number): At => (at.composite === composite ? at : { ...at, composite });
+export const about = (at: At, composite: number): At => (at.composite === composite ? at : changed(at, { composite }));
 export const partOf = ({ whole, composite }: At): CompositePart => {
   const part = whole.composites[composite];
   if (part === undefined) throw new RangeError(`no composite ${composite}`);
   return part;
 };
-export const withPart = (at: At, change: Partial<CompositePart>): At =>
-  withWhole(at, { composites: at.whole.composites.with(at.composite, { ...partOf(at), ...change }) });
+export const withPart = (at: At, change: Partial<CompositePart>): At => {
+  const part = partOf(at);
+  const { log = part.log, revoked = part.revoked, memory = part.memory } = change;
+  if (log === part.log && revoked === part.revoked && memory === part.memory) return at;
+  return withWhole(at, { composites: at.whole.composites.with(at.composite, { log, revoked, memory }) });
+};
 
 /** Packs a fact, its composite and its sign into one number. */
 export const conditionOf = (fact: number, composite: number, mustHold: boolean): number =>
@@ -55,5 +114,7 @@ export const withHead = (at: At, head: number, change: Partial<Whole['heads'][nu
   const { heads } = at.whole;
   const part = heads[head];
   if (part === undefined) throw new RangeError(`no head ${head}`);
-  return withWhole(at, { heads: heads.with(head, { ...part, ...change }) });
+  const { state = part.state, timers = part.timers, pending = part.pending } = change;
+  if (state === part.state && timers === part.timers && pending === part.pending) return at;
+  return withWhole(at, { heads: heads.with(head, { state, timers, pending }) });
 };

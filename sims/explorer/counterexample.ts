@@ -6,7 +6,7 @@ import { registrySteps } from '../../properties/registry-steps.ts';
 import type { Found } from './explored.ts';
 import type { Observer } from './observer.ts';
 import type { Rows } from './rows.ts';
-import { sortTuples } from './sorted-tuples.ts';
+import { isSame, sortTuples } from './sorted-tuples.ts';
 import type { Path } from './standings.ts';
 import { type Spoken, type Successor, successorsOf } from './successors.ts';
 
@@ -181,8 +181,4 @@ function sorted(state: Int32Array): Int32Array {
   const copy = Int32Array.from(state);
   sortTuples(copy);
   return copy;
-}
-
-function isSame(a: Int32Array, b: Int32Array): boolean {
-  return a.every((field, index) => field === b[index]);
 }

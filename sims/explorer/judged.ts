@@ -58,16 +58,20 @@ export class Judged {
   /** Adds one part of a step. Its violations count when the step has ended. */
   plus(sum: Sum, number: number): Sum {
     const { exercised, violated, unjudged, length, violatedAt, took } = this.rows.effects.value(number);
+    if (violated === NO_PROPERTIES) {
+      if (this.known[number] !== 1) this.hear(number);
+      return length === 0 ? sum : { length: sum.length + length, violated: sum.violated };
+    }
     this.exercised |= exercised;
     this.unjudged |= unjudged;
     for (const row of took) this.took.add(row);
-    if (violated === NO_PROPERTIES) return { length: sum.length + length, violated: sum.violated };
     const all = new Map(sum.violated);
     for (const bit of indexesIn(violated)) if (!all.has(bit)) all.set(bit, sum.length + violatedAt);
     return { length: sum.length + length, violated: all };
   }
 
   arrives({ violated }: Sum): void {
+    if (violated.size === 0) return;
     for (const [bit, length] of violated) this.breach(bit, length);
   }
 

@@ -10,6 +10,8 @@ const MOST_KINDS = 31;
 
 export class Link {
   private readonly numbers = new Map<string, number>();
+  /** By object, because a table returns the same message for a row every time. */
+  private readonly bits = new WeakMap<Message, number>();
   private readonly messages: Message[] = [];
   private readonly kindOf: (message: Message) => string;
 
@@ -18,6 +20,12 @@ export class Link {
   }
 
   bitOf(message: Message): number {
+    const bit = this.bits.get(message) ?? this.bitOfKind(message);
+    this.bits.set(message, bit);
+    return bit;
+  }
+
+  private bitOfKind(message: Message): number {
     const key = this.kindOf(message);
     const known = this.numbers.get(key);
     if (known !== undefined) return 1 << known;

@@ -11,6 +11,7 @@ import type { Assembly, Kind } from './assembly.ts';
 import {
   type At,
   about,
+  changed,
   headOf,
   partOf,
   ROLES,
@@ -43,6 +44,7 @@ export class Reactions {
   readonly toLeg: Link;
   readonly accesses: LogAccesses;
   readonly composites: number;
+  private readonly heard = new Map<Message, (readonly EventObject[])[]>();
   private readonly addressees: readonly (readonly Group[])[];
 
   constructor(assembly: Assembly) {
@@ -161,16 +163,15 @@ export class Reactions {
     const heardAs = ofChild ? observer.about(letter, this.groupOf(at.tuple)) : letter;
     const heard = observer.step(partOf(at).memory, ofChild ? at.tuple.memory : 0, heardAs);
     const said = [...at.said, { letter: heardAs, ofChild, composite: at.composite }];
-    return {
-      ...withPart(at, { memory: heard.whole }),
-      tuple: ofChild ? { ...at.tuple, memory: heard.child } : at.tuple,
+    const told = withPart(at, { memory: heard.whole });
+    return changed(ofChild && heard.child !== at.tuple.memory ? withTuple(told, { memory: heard.child }) : told, {
       exercised: at.exercised | heard.exercised,
       violated: at.violated | heard.violated,
       unjudged: at.unjudged | heard.unjudged,
       violatedAt:
         heard.violated !== NO_PROPERTIES && at.violated === NO_PROPERTIES ? observer.length(said, true) : at.violatedAt,
       said,
-    };
+    });
   }
 
   groupOf({ kind }: Tuple): Group {
@@ -247,7 +248,8 @@ export class Reactions {
         at = this.say(at, true, (observer) => observer.invoked(1, output.access));
       }
       at = this.said(at, 'child', 0, output);
-      at = withTuple(at, { timers: this.timersAfter(at.tuple.timers, output) });
+      const timers = this.timersAfter(at.tuple.timers, output);
+      if (timers !== at.tuple.timers) at = withTuple(at, { timers });
     }
     return access === undefined ? [at] : this.accesses.calls(at, 1, access, cause);
   }
@@ -297,7 +299,7 @@ export class Reactions {
   /** Records that a row was used, unless its event is ignored. */
   takes(at: At, role: RoleName, table: MachineTable, row: number): At {
     if (table.ignored[row] === 1) return at;
-    return { ...at, took: [...at.took, row * ROLES.length + ROLES.indexOf(role)] };
+    return changed(at, { took: [...at.took, row * ROLES.length + ROLES.indexOf(role)] });
   }
 
   private timersAfter(timers: number, output: Output): number {
@@ -307,7 +309,11 @@ export class Reactions {
   }
 
   hearings(message: Message, kind: number, revoked: boolean): readonly EventObject[] {
-    return this.assembly.heardByChild(message, this.kinds[kind] as Kind, revoked);
+    const known = this.heard.get(message) ?? [];
+    this.heard.set(message, known);
+    const key = kind * 2 + Number(revoked);
+    known[key] ??= this.assembly.heardByChild(message, this.kinds[kind] as Kind, revoked);
+    return known[key];
   }
 
   /** Events of the leg that can deliver a kind of message, by the number of the kind. */

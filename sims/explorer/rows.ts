@@ -47,6 +47,9 @@ export interface Reductions {
   readonly deadMessages: boolean;
 }
 
+/** Beyond this index a list stays sparse, to save memory. */
+const MAX_DENSE = 4096;
+
 export const PLAIN: Reductions = { deadMessages: false };
 
 export class Rows {
@@ -161,7 +164,7 @@ export class Rows {
     const known = rows[tuple];
     if (known !== undefined) return known;
     const made = this.rowOf(this.stimuli.ofChild(this.start(whole, tuple)));
-    rows[tuple] = made;
+    put(rows, tuple, made);
     return made;
   }
 
@@ -187,10 +190,8 @@ export class Rows {
     const { reactions } = this;
     if (item >= 0 && !reactions.isFor(item, this.tuples.value(tuple).kind)) return undefined;
     const key = item >= 0 ? 2 * item : -2 * item - 1;
-    const byWhole = this.itemRows[key] ?? [];
-    this.itemRows[key] = byWhole;
-    const rows = byWhole[whole] ?? [];
-    byWhole[whole] = rows;
+    const byWhole = this.itemRows[key] ?? put(this.itemRows, key, []);
+    const rows = byWhole[whole] ?? put(byWhole, whole, []);
     const known = rows[tuple];
     if (known !== undefined) return known;
     const at = reactions.carriesOut(this.start(whole, tuple), item);
@@ -199,8 +200,7 @@ export class Rows {
       tuple: this.tupleAfter(at),
       effect: this.effectOf('', at),
     };
-
-    rows[tuple] = made;
+    put(rows, tuple, made);
     return made;
   }
 
@@ -297,6 +297,13 @@ export class Rows {
     });
     this.carries[number] = this.classes.number(classes.join());
   }
+}
+
+/** Fills the gap before the entry, because an array with large gaps becomes a slow dictionary. */
+function put<Value>(list: (Value | undefined)[], index: number, value: Value): Value {
+  while (list.length < index && index < MAX_DENSE) list.push(undefined);
+  list[index] = value;
+  return value;
 }
 
 /** Whether the condition of an entry holds, given the facts of each composite. */

@@ -10,7 +10,7 @@ import { Frontier } from './frontier.ts';
 import { Judged, NOTHING_YET, type Sum } from './judged.ts';
 import { Layout, type Widths, widthsFor } from './layout.ts';
 import { EFFECT, holds, ORDERS, type Rows, STRIDE, TUPLE, WHEN, WHOLE } from './rows.ts';
-import { place, sortTuples } from './sorted-tuples.ts';
+import { copy, isSame, place, sortTuples } from './sorted-tuples.ts';
 import { grown, StateStore } from './state-store.ts';
 
 const WHOLE_ALONE = -1;
@@ -214,7 +214,7 @@ class Search {
 
   private takeSlowly(row: Int32Array, entry: number, child: number): void {
     const { next } = this;
-    next.set(this.current);
+    copy(this.current, next);
     next[0] = row[entry + WHOLE] as number;
     if (child !== WHOLE_ALONE) next[child] = row[entry + TUPLE] as number;
     this.finish(next, row[entry + ORDERS] as number, 0, this.judged.plus(NOTHING_YET, row[entry + EFFECT] as number));
@@ -237,18 +237,18 @@ class Search {
     }
     const settled = this.settle(state);
     if (settled === undefined) {
-      this.next.set(state);
+      copy(state, this.next);
       this.arrive(sum);
       return;
     }
     if (reactions === MOST_REACTIONS)
       throw new MachineRefused(`coordinator-head: it never comes to rest in ${rows.describeWhole(state[0] as number)}`);
     const { row, facts } = settled;
-    const rest = Int32Array.from(state);
+    const rest = state.slice();
     for (let entry = 0; entry < row.length; entry += STRIDE) {
       const when = row[entry + WHEN] as number;
       if (when !== 0 && !holds(when, facts)) continue;
-      const branch = Int32Array.from(rest);
+      const branch = rest.slice();
       branch[0] = row[entry + WHOLE] as number;
       this.finish(
         branch,
@@ -297,12 +297,12 @@ class Search {
     const { current, layout, code, currentCode } = this;
     if (this.options.symmetry) {
       const { next } = this;
-      for (let field = 0; field < current.length; field++) next[field] = current[field] as number;
+      copy(current, next);
       next[0] = whole;
       if (child !== WHOLE_ALONE) place(next, child, tuple);
       layout.encode(next, code);
     } else {
-      for (let word = 0; word < code.length; word++) code[word] = currentCode[word] as number;
+      copy(currentCode, code);
       layout.change(code, 0, current[0] as number, whole);
       if (child !== WHOLE_ALONE) layout.change(code, child, current[child] as number, tuple);
     }
@@ -387,9 +387,4 @@ class Search {
     layout.encode(this.current, this.currentCode);
     this.noteRoom();
   }
-}
-
-function isSame(a: Int32Array, b: Int32Array): boolean {
-  for (let field = 0; field < a.length; field++) if (a[field] !== b[field]) return false;
-  return true;
 }

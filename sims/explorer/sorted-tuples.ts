@@ -26,3 +26,13 @@ export function sortTuples(state: Int32Array): void {
     state[to + 1] = tuple;
   }
 }
+
+/** For a few numbers a loop is faster than `set`. */
+export function copy(from: Int32Array, to: Int32Array): void {
+  for (let field = 0; field < from.length; field++) to[field] = from[field] as number;
+}
+
+export function isSame(a: Int32Array, b: Int32Array): boolean {
+  for (let field = 0; field < a.length; field++) if (a[field] !== b[field]) return false;
+  return true;
+}

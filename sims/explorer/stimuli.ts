@@ -277,6 +277,7 @@ export class Stimuli {
 
   /** Armed timers that the machine knows, each with its event. */
   private firing(armed: number, table: MachineTable): readonly Firing[] {
+    if (armed === 0) return [];
     return this.reactions.assembly.timers.flatMap((name, index) => {
       const bit = 1 << index;
       const type = `TIMER.${name}`;

@@ -137,9 +137,12 @@ function addWitnesses(a: readonly WitnessCount[], b: readonly WitnessCount[]): r
 /** Adds up two blocks; hashes are left to `distinctHashes`. */
 export function addBlocks(a: BlockResult, b: BlockResult): BlockResult {
   const failing = [...a.failing, ...b.failing].sort((x, y) => x.run - y.run);
-  const kept = failing.filter(
-    (each, index) => failing.slice(0, index).filter((other) => other.property === each.property).length < KEPT,
-  );
+  const counts = new Map<PropertyId, number>();
+  const kept = failing.filter(({ property }) => {
+    const before = counts.get(property) ?? 0;
+    counts.set(property, before + 1);
+    return before < KEPT;
+  });
   return {
     from: Math.min(a.from, b.from),
     runs: a.runs + b.runs,

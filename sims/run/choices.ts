@@ -76,13 +76,15 @@ function grow(array: Int32Array): Int32Array<ArrayBuffer> {
   return grown;
 }
 
+const NO_CHOICES: readonly number[] = [];
+
 /** Reads a tape; a value is taken modulo n, so every list of naturals is a valid tape. */
 export class TapeChoices implements Choices {
   private readonly tapes: readonly (readonly number[])[];
   private readonly positions: Int32Array;
 
   constructor(tape: Tape, siteNames: readonly string[]) {
-    this.tapes = siteNames.map((name) => tape[name] ?? []);
+    this.tapes = siteNames.map((name) => tape[name] ?? NO_CHOICES);
     this.positions = new Int32Array(siteNames.length);
   }
 
@@ -96,11 +98,10 @@ export class TapeChoices implements Choices {
 
   /** What was read of each sub-tape; the rest never mattered. */
   consumed(siteNames: readonly string[]): Tape {
-    return trimmed(
-      Object.fromEntries(
-        siteNames.map((name, site) => [name, (this.tapes[site] ?? []).slice(0, this.positions[site])]),
-      ),
-    );
+    const read: [string, readonly number[]][] = [];
+    for (const [site, values] of this.tapes.entries())
+      if (this.positions[site] !== 0) read.push([siteNames[site] as string, values.slice(0, this.positions[site])]);
+    return trimmed(Object.fromEntries(read));
   }
 }
 

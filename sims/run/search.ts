@@ -63,10 +63,21 @@ export async function searchCampaign<Act, Scenario extends AnyScenario>(
     part === undefined
       ? system.properties.filter((each) => failingOf(total, each.id).length > 0 && !system.isLeftOut(each))
       : [];
-  for (const [done, { id }] of fallen.entries()) {
+  const causes: (Shrunk<Act, Scenario> & { readonly isRequired: boolean })[] = [];
+  for (const [done, property] of fallen.entries()) {
+    const { id } = property;
     options.shortening?.(id, done, fallen.length);
-    const shortest = await shortestOf(runner, system, plan, failingOf(total, id));
-    if (shortest !== undefined) found.push(withTimeline(system, shortest));
+    const isRequired = system.isRequired(property);
+    /** Only the first property of a cause is shrunk from many runs; the others start from its schedule. */
+    const cause = causes.find(
+      (each) => each.isRequired === isRequired && each.counterexample.run.violations.some((one) => one.property === id),
+    );
+    const [shortest] = await (cause === undefined
+      ? shrunkOf(runner, system, plan, failingOf(total, id))
+      : shrinkAll(runner, system, id, [{ run: cause.run, start: cause.counterexample.run }], false));
+    if (shortest === undefined) continue;
+    causes.push({ ...shortest, isRequired });
+    found.push(withTimeline(system, foundOf(system, shortest)));
   }
   const result: CampaignResult = {
     draft: system.name,
@@ -144,45 +155,59 @@ interface Shrunk<Act, Scenario extends AnyScenario> {
 /** Runs whose shrunken form is polished: the shortest few. */
 const POLISHED = 6;
 
-/** Shrinks the first failing runs, polishes the shortest few and keeps the shortest; ties go to the earlier run. */
+/** Shrinks each start; the shortest comes first, and ties go to the earlier run. */
+async function shrinkAll<Act, Scenario extends AnyScenario>(
+  runner: RunJobs,
+  system: System<Act, Scenario>,
+  property: PropertyId,
+  starts: readonly { readonly run: number; readonly start: Start<Act, Scenario> }[],
+  polish: boolean,
+): Promise<readonly Shrunk<Act, Scenario>[]> {
+  const shrunk = await Promise.all(
+    starts.map(async ({ run, start: { act, scenario, tape } }): Promise<Shrunk<Act, Scenario>> => {
+      const start = { act, scenario, tape };
+      const result = await runner.do({ kind: 'shrink', draft: system.sent, start, property, polish });
+      if (result === undefined) throw new Error(`run ${run} of ${system.name} violated ${property} once and not again`);
+      return { run, counterexample: result as Counterexample<Act, Scenario> };
+    }),
+  );
+  return shrunk.sort((a, b) => compareLengths(a.counterexample.length, b.counterexample.length) || a.run - b.run);
+}
+
+/** Shrinks the first failing runs of one property, and polishes the shortest few. */
+async function shrunkOf<Act, Scenario extends AnyScenario>(
+  runner: RunJobs,
+  system: System<Act, Scenario>,
+  plan: CampaignPlan<Act, Scenario>,
+  failing: readonly FailingRun[],
+): Promise<readonly Shrunk<Act, Scenario>[]> {
+  const property = failing[0]?.property;
+  if (property === undefined) return [];
+  const starts = failing
+    .slice(0, KEPT)
+    .map(({ run, tape }) => ({ run, start: { act: plan.act, scenario: scenarioOf(plan, run), tape } }));
+  const roughly = await shrinkAll(runner, system, property, starts, false);
+  const best = roughly.slice(0, POLISHED).map(({ run, counterexample }) => ({ run, start: counterexample.run }));
+  return shrinkAll(runner, system, property, best, true);
+}
+
+function foundOf<Act, Scenario extends AnyScenario>(
+  system: System<Act, Scenario>,
+  { run, counterexample }: Shrunk<Act, Scenario>,
+): FoundFailure<Act, Scenario> {
+  const failure = failureOf(system, counterexample);
+  return { failure, summary: summaryOf(system as System, counterexample, run, failure) };
+}
+
+/** The shortest schedule that the failing runs of one property shrink to. */
 export async function shortestOf<Act, Scenario extends AnyScenario>(
   runner: RunJobs,
   system: System<Act, Scenario>,
   plan: CampaignPlan<Act, Scenario>,
   failing: readonly FailingRun[],
 ): Promise<FoundFailure<Act, Scenario> | undefined> {
-  const property = failing[0]?.property;
-  if (property === undefined) return undefined;
-  const shrinkAll = async (
-    starts: readonly { readonly run: number; readonly start: Start<Act, Scenario> }[],
-    polish: boolean,
-  ) => {
-    const shrunk = await Promise.all(
-      starts.map(async ({ run, start }): Promise<Shrunk<Act, Scenario>> => {
-        const shrunk = await runner.do({ kind: 'shrink', draft: system.sent, start, property, polish });
-        const counterexample = shrunk as Counterexample<Act, Scenario> | undefined;
-        if (counterexample === undefined)
-          throw new Error(`run ${run} of ${system.name} violated ${property} once and not again`);
-        return { run, counterexample };
-      }),
-    );
-    return [...shrunk].sort(
-      (a, b) => compareLengths(a.counterexample.length, b.counterexample.length) || a.run - b.run,
-    );
-  };
-  const starts = failing.map(({ run, tape }) => ({
-    run,
-    start: { act: plan.act, scenario: scenarioOf(plan, run), tape },
-  }));
-  const roughly = await shrinkAll(starts.slice(0, KEPT), false);
-  const polished = await shrinkAll(
-    roughly.slice(0, POLISHED).map(({ run, counterexample }) => ({ run, start: counterexample.run })),
-    true,
-  );
-  const best = polished[0] ?? roughly[0];
-  if (best === undefined) return undefined;
-  const failure = failureOf(system, best.counterexample);
-  return { failure, summary: summaryOf(system as System, best.counterexample, best.run, failure) };
+  const [best] = await shrunkOf(runner, system, plan, failing);
+  return best && foundOf(system, best);
 }
 
 /** What a hunt for several properties at once brought in. */

@@ -9,7 +9,7 @@ import { hasProperty } from '../../properties/property-set.ts';
 import type { AnyScenario, Simulation, System } from '../system.ts';
 import { TapeChoices } from './choices.ts';
 import { Recorder } from './recorder.ts';
-import { compareLengths, type Length, lengthOf, type Run, runTape, type Start, type Violation } from './run.ts';
+import { compareLengths, type Length, lengthOf, type Run, recordedRun, type Start, type Violation } from './run.ts';
 import { shorten, tapeSize } from './tape-shrinker.ts';
 
 export interface Counterexample<Act = unknown, Scenario extends AnyScenario = AnyScenario> {
@@ -45,7 +45,7 @@ export function shrink<Act, Scenario extends AnyScenario>(
   };
   shorten({
     tape: () => best.tape,
-    tryTape: (tape) => accept(attempts.run({ ...best, tape })),
+    tryTape: (tape) => accept(attempts.run({ act: best.act, scenario: best.scenario, tape }, best.length)),
     trySettings: () => {
       const { act, scenario, tape } = best;
       return system
@@ -57,7 +57,7 @@ export function shrink<Act, Scenario extends AnyScenario>(
     isSpent: () => attempts.spent,
     polished: () => (polish ? attempts.sitesOf(best) : []),
   });
-  const run = runTape(system, best.act, best.scenario, best.tape);
+  const run = recordedRun(system, best, sharedSimulation(system, best.act, best.scenario));
   const violation = run.violations.find((each) => each.property === property);
   return violation && { run, violation, length: best.length };
 }
@@ -66,7 +66,7 @@ export function shrink<Act, Scenario extends AnyScenario>(
 class Attempts<Act, Scenario extends AnyScenario> {
   private readonly system: System<Act, Scenario>;
   private readonly property: number;
-  private readonly simulations = new Map<string, Simulation>();
+  private last: { readonly act: Act; readonly scenario: Scenario; readonly simulation: Simulation } | undefined;
   private readonly recorder = new Recorder();
   private left: number;
 
@@ -80,15 +80,18 @@ class Attempts<Act, Scenario extends AnyScenario> {
     return this.left <= 0;
   }
 
-  run({ act, scenario, tape }: Start<Act, Scenario>): Candidate<Act, Scenario> | undefined {
+  /** Undefined if the run does not violate the property, or is longer than `than`. */
+  run({ act, scenario, tape }: Start<Act, Scenario>, than?: Length): Candidate<Act, Scenario> | undefined {
     if (this.left-- <= 0) return undefined;
     const simulation = this.simulation(act, scenario);
     simulation.recorder = this.recorder;
     const choices = new TapeChoices(tape, simulation.sites);
     if (!hasProperty(simulation.run(choices).violated, this.property)) return undefined;
-    const cut = this.system.trace(this.recorder, act, (simulation.violatedAt[this.property] as number) + 1);
+    const end = (simulation.violatedAt[this.property] as number) + 1;
     const [children, ...size] = this.system.size(act, scenario);
-    return { act, scenario, tape: choices.consumed(simulation.sites), length: lengthOf(cut, children), size };
+    const length = lengthOf(this.system.trace(this.recorder, act, end), children);
+    if (than !== undefined && compareLengths(length, than) > 0) return undefined;
+    return { act, scenario, tape: choices.consumed(simulation.sites), length, size };
   }
 
   sitesOf({ act, scenario }: Start<Act, Scenario>): readonly string[] {
@@ -96,13 +99,28 @@ class Attempts<Act, Scenario extends AnyScenario> {
   }
 
   private simulation(act: Act, scenario: Scenario): Simulation {
-    const key = JSON.stringify([act, scenario]);
-    const known = this.simulations.get(key);
-    if (known !== undefined) return known;
-    const made = this.system.simulation(act, scenario);
-    this.simulations.set(key, made);
-    return made;
+    if (this.last?.act !== act || this.last.scenario !== scenario)
+      this.last = { act, scenario, simulation: sharedSimulation(this.system, act, scenario) };
+    return this.last.simulation;
   }
+}
+
+const simulations = new WeakMap<object, Map<string, Simulation>>();
+const MAX_SIMULATIONS = 256;
+
+/** The shrinkings of one system share its simulations, because building one costs as much as many runs. */
+function sharedSimulation<Act, Scenario extends AnyScenario>(
+  system: System<Act, Scenario>,
+  act: Act,
+  scenario: Scenario,
+): Simulation {
+  const known = simulations.get(system) ?? new Map<string, Simulation>();
+  simulations.set(system, known);
+  const key = JSON.stringify([act, scenario]);
+  const simulation = known.get(key) ?? system.simulation(act, scenario);
+  if (known.size >= MAX_SIMULATIONS) known.clear();
+  known.set(key, simulation);
+  return simulation;
 }
 
 type Comparable = Pick<Candidate<unknown, AnyScenario>, 'length' | 'size' | 'tape'>;

@@ -79,7 +79,16 @@ const CAMPAIGNS = 12;
 /** Does jobs one after the other, keeping the last campaigns compiled. */
 export class JobDoer {
   private readonly campaigns = new Map<string, Campaign<unknown, AnyScenario>>();
-  private system: System | undefined;
+  private readonly systems = new Map<string, System>();
+
+  /** The blocks and the shrinkings of a draft share one system, and so its tables. */
+  private systemOf(draft: SentDraft): System {
+    const key = JSON.stringify(draft);
+    const system = this.systems.get(key) ?? systemOf(draft);
+    if (this.systems.size >= CAMPAIGNS) this.systems.clear();
+    this.systems.set(key, system);
+    return system;
+  }
 
   do<J extends Job>(job: J): JobResults[J['kind']];
   do(job: Job): JobResults[Job['kind']] {
@@ -87,16 +96,12 @@ export class JobDoer {
     if (job.kind === 'gate omission') return judgeDelegationOmission(job);
     if (job.kind === 'block') {
       const key = JSON.stringify([job.draft, job.plan]);
-      const campaign = this.campaigns.get(key) ?? new Campaign(systemOf(job.draft), job.plan);
+      const campaign = this.campaigns.get(key) ?? new Campaign(this.systemOf(job.draft), job.plan);
       if (this.campaigns.size >= CAMPAIGNS) this.campaigns.clear();
       this.campaigns.set(key, campaign);
       return campaign.block(job.from, job.runs, job.wantHashes);
     }
-    if (job.kind === 'shrink') {
-      const name = typeof job.draft === 'string' ? job.draft : job.draft.name;
-      if (this.system?.name !== name) this.system = systemOf(job.draft);
-      return shrink(this.system, job.start, job.property, job.polish);
-    }
+    if (job.kind === 'shrink') return shrink(this.systemOf(job.draft), job.start, job.property, job.polish);
     if (job.kind === 'control') return judgeControl(systemOf(job.draft), job.plan);
     const draft = received(job.draft);
     switch (job.kind) {

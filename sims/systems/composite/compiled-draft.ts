@@ -77,7 +77,8 @@ export class CompiledDraft {
   private readonly unprepareds: (number | undefined)[] = [];
   private readonly foreigns: (number | undefined)[] = [];
 
-  private readonly operations = { head: [], leg: [], child: [], log: [], operator: [] } as Record<
+  /** Per machine and row: what `operationsOf` has compiled. */
+  readonly operations = { head: [], leg: [], child: [], log: [], operator: [] } as Record<
     MachineKind,
     (Int32Array | undefined)[]
   >;
@@ -140,6 +141,8 @@ export class CompiledDraft {
     const outputs = this[kind].outputs[row];
     if (outputs === undefined) throw new RangeError(`row ${row} of ${kind} is not filled`);
     const compiled = Int32Array.from(outputs.flatMap((output) => this.operation(kind, output)));
+    /** An array with large gaps would become a slow dictionary. */
+    while (this.operations[kind].length < row) this.operations[kind].push(undefined);
     this.operations[kind][row] = compiled;
     return compiled;
   }

@@ -145,17 +145,18 @@ export function traceOf(
     const child = act.children[recorder.children[seq] as number];
     if (source === undefined) throw new RangeError(`no letter ${letter}`);
     const cause = recorder.causes[seq] as number;
-    return {
+    /** Assigned one by one, because spreading optional members takes most of the time of a shrinking. */
+    const observation: Record<string, unknown> = {
       seq,
       at: recorder.times[seq],
       composite: compositeName(act, recorder.composites[seq] as number),
       role: source.role,
       party: source.role === 'child' && child !== undefined ? child.child : (source.party ?? source.role),
-      ...(child === undefined ? {} : { child: child.child }),
-      ...(child?.handle === undefined || source.role !== 'child' ? {} : { handle: child.handle }),
-      ...(cause < 0 ? {} : { cause }),
-      ...source.body,
-    } as Observation;
+    };
+    if (child !== undefined) observation.child = child.child;
+    if (child?.handle !== undefined && source.role === 'child') observation.handle = child.handle;
+    if (cause >= 0) observation.cause = cause;
+    return Object.assign(observation, source.body) as Observation;
   });
 }
 

@@ -75,6 +75,9 @@ export function compositeObserver(draft: Draft, act: Act, properties: readonly P
       ...source.body,
     } as Observation;
   };
+  /** By object, because a table returns the same observation for a row every time. */
+  const letterMap = () => new WeakMap<object, number>();
+  const spoken = { head: letterMap(), leg: letterMap(), child: letterMap(), log: letterMap(), operator: letterMap() };
   const lengths = new Map<string, number>();
   const length = (said: readonly Said[], isEnd: boolean): number => {
     const key = `${isEnd} ${said.map(({ letter, ofChild, composite }) => `${letter}.${ofChild}.${composite}`).join()}`;
@@ -94,7 +97,10 @@ export function compositeObserver(draft: Draft, act: Act, properties: readonly P
     prologue,
     step,
     said: (speaker, head, body, ofChild) => {
-      const letter = compiled.letter(ROLES[speaker], body, ofChild);
+      const isOfTable = speaker !== 'engine';
+      const known = isOfTable ? spoken[speaker].get(body) : undefined;
+      const letter = known ?? compiled.letter(ROLES[speaker], body, ofChild);
+      if (isOfTable && known === undefined) spoken[speaker].set(body, letter);
       return head === 1 ? compiled.bySecond(letter, SECOND) : letter;
     },
     about: (letter, group) =>

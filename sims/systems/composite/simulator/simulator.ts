@@ -173,6 +173,9 @@ export class Simulator implements Engine, Simulation {
   private readonly judgedWhole: Int32Array;
   private readonly judgedChild: Int32Array;
 
+  /** The bytes of all arrays that begin a run as zeros, so that one call clears them. */
+  private readonly memory: Uint8Array;
+
   readonly timing: Timing;
   readonly site: Sites;
   readonly wiring: Wiring;
@@ -231,31 +234,43 @@ export class Simulator implements Engine, Simulation {
     this.unprepared = Uint8Array.from(isUnprepared, Number);
     this.preparing = this.required - isUnprepared.filter((each) => each).length;
     this.counters = new Counters(compiled.monitors.length);
-    this.heads = new Int32Array(C * 2);
-    this.legs = new Int32Array(C * n * 2);
-    this.children = new Int32Array(C * n);
-    this.logs = new Int32Array(C);
-    this.operatorStates = new Int32Array(C);
-    this.down = new Uint8Array(parties);
-    this.crashes = new Int32Array(parties);
-    this.cutOffUntil = new Float64Array(parties);
-    this.noLogUntil = new Float64Array(parties);
-    this.lastTrouble = new Float64Array(parties);
-    this.generation = new Int32Array(instances * T);
-    this.armed = new Uint8Array(instances * T);
-    this.deadline = new Float64Array(instances * T);
-    this.calls = new Int32Array(instances);
-    this.pending = new Uint8Array(instances);
-    this.watched = new Uint8Array(instances * BOUNDS.length);
-    this.promised = new Uint8Array(C);
-    this.attempted = new Uint8Array(C);
-    this.childRevoked = new Uint8Array(C * n);
-    this.handleRevoked = new Uint8Array(C);
-    this.stopped = new Uint8Array(C);
+    /** No instance or party needs more than this many bytes. */
+    const buffer = new ArrayBuffer((instances + parties) * (128 + 16 * T + BOUNDS.length) + 256);
+    let used = 0;
+    const carve = <View extends ArrayBufferView>(
+      kind: new (buffer: ArrayBuffer, offset: number, length: number) => View,
+      length: number,
+    ): View => {
+      const view = new kind(buffer, used, length);
+      used += Math.ceil(view.byteLength / 8) * 8;
+      return view;
+    };
+    this.heads = carve(Int32Array, C * 2);
+    this.legs = carve(Int32Array, C * n * 2);
+    this.children = carve(Int32Array, C * n);
+    this.logs = carve(Int32Array, C);
+    this.operatorStates = carve(Int32Array, C);
+    this.down = carve(Uint8Array, parties);
+    this.crashes = carve(Int32Array, parties);
+    this.cutOffUntil = carve(Float64Array, parties);
+    this.noLogUntil = carve(Float64Array, parties);
+    this.lastTrouble = carve(Float64Array, parties);
+    this.generation = carve(Int32Array, instances * T);
+    this.armed = carve(Uint8Array, instances * T);
+    this.deadline = carve(Float64Array, instances * T);
+    this.calls = carve(Int32Array, instances);
+    this.pending = carve(Uint8Array, instances);
+    this.watched = carve(Uint8Array, instances * BOUNDS.length);
+    this.promised = carve(Uint8Array, C);
+    this.attempted = carve(Uint8Array, C);
+    this.childRevoked = carve(Uint8Array, C * n);
+    this.handleRevoked = carve(Uint8Array, C);
+    this.stopped = carve(Uint8Array, C);
     const P = compiled.monitors.length;
     this.violatedAt = new Int32Array(P);
-    this.judgedWhole = new Int32Array(C);
-    this.judgedChild = new Int32Array(C * n);
+    this.judgedWhole = carve(Int32Array, C);
+    this.judgedChild = carve(Int32Array, C * n);
+    this.memory = new Uint8Array(buffer, 0, used);
 
     this.timing = timingOf(act, scenario);
     this.wiring = new Wiring(compiled, act, this.preparing, this.required);
@@ -329,32 +344,7 @@ export class Simulator implements Engine, Simulation {
     this.hashA = 0x811c9dc5 | 0;
     this.hashB = 0x1b873593 | 0;
     this.violated = NO_PROPERTIES;
-    for (const array of [
-      this.heads,
-      this.legs,
-      this.children,
-      this.logs,
-      this.operatorStates,
-      this.crashes,
-      this.generation,
-      this.calls,
-      this.judgedWhole,
-      this.judgedChild,
-    ])
-      array.fill(0);
-    for (const array of [
-      this.down,
-      this.armed,
-      this.pending,
-      this.watched,
-      this.promised,
-      this.attempted,
-      this.childRevoked,
-      this.handleRevoked,
-      this.stopped,
-    ])
-      array.fill(0);
-    for (const array of [this.cutOffUntil, this.deadline, this.noLogUntil, this.lastTrouble]) array.fill(0);
+    this.memory.fill(0);
     this.goneParty = -1;
     this.slowClock = false;
     this.violatedAt.fill(-1);
@@ -582,7 +572,7 @@ export class Simulator implements Engine, Simulation {
     const table = this.compiled.head;
     const row = table.heard(this.heads[head] as number, event);
     this.heads[head] = table.next[row] as number;
-    const operations = this.compiled.operationsOf('head', row);
+    const operations = this.compiled.operations.head[row] ?? this.compiled.operationsOf('head', row);
     const second = head >= this.composites;
     const c = second ? head - this.composites : head;
     const instance = second ? this.secondHeads + c : c;
@@ -616,7 +606,7 @@ export class Simulator implements Engine, Simulation {
     const table = this.compiled.leg;
     const row = table.heard(this.legs[index] as number, event);
     this.legs[index] = table.next[row] as number;
-    const operations = this.compiled.operationsOf('leg', row);
+    const operations = this.compiled.operations.leg[row] ?? this.compiled.operationsOf('leg', row);
     const second = index >= this.children.length;
     const own = second ? index - this.children.length : index;
     const child = own % this.n;
@@ -635,7 +625,7 @@ export class Simulator implements Engine, Simulation {
     const table = this.compiled.child;
     const row = table.heard(this.children[index] as number, event);
     this.children[index] = table.next[row] as number;
-    const operations = this.compiled.operationsOf('child', row);
+    const operations = this.compiled.operations.child[row] ?? this.compiled.operationsOf('child', row);
     const instance = this.composites + index;
     const child = index % this.n;
     for (let i = 0; i < operations.length; i += 3) {
@@ -699,7 +689,7 @@ export class Simulator implements Engine, Simulation {
     const register = this.sharedRegister ? 0 : c;
     const row = log.heard(this.logs[register] as number, event);
     this.logs[register] = log.next[row] as number;
-    const operations = this.compiled.operationsOf('log', row);
+    const operations = this.compiled.operations.log[row] ?? this.compiled.operationsOf('log', row);
     let reply = SILENT;
     for (let i = 0; i < operations.length; i += 3) {
       const a = operations[i + 1] as number;
