@@ -14,14 +14,17 @@ export interface Known<T> {
 export function knownFields<T>(schema: z.ZodType<T>, value: JsonObject): Known<T> {
   let ignored = 0;
   const copy = (shape: unknown, from: unknown): unknown => {
+    if (typeof from !== 'object' || from === null) return from;
     if (shape instanceof z.ZodOptional) return copy(shape.unwrap(), from);
     if (shape instanceof z.ZodArray && Array.isArray(from)) return from.map((item) => copy(shape.element, item));
-    if (!(shape instanceof z.ZodObject) || typeof from !== 'object' || from === null) return from;
+    if (!(shape instanceof z.ZodObject)) return from;
     const fields: Readonly<Record<string, unknown>> = shape.shape;
-    const members = Object.entries(from);
-    const named = members.filter(([name]) => Object.hasOwn(fields, name));
-    ignored += members.length - named.length;
-    return Object.fromEntries(named.map(([name, member]) => [name, copy(fields[name], member)]));
+    const named: Record<string, unknown> = {};
+    for (const name of Object.keys(from)) {
+      if (Object.hasOwn(fields, name)) named[name] = copy(fields[name], (from as JsonObject)[name]);
+      else ignored++;
+    }
+    return named;
   };
   return { value: copy(schema, value) as T, ignored };
 }
