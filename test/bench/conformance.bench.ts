@@ -1,5 +1,6 @@
 /**
- * `npm run bench:conformance`: random schedules a second against the right sink in process, beside a fixed piece of work that no
+ * `npm run bench:conformance [ROLE…]`: for each role that has a search, the seconds of a default run of its reference and of a
+ * faulty target, and its schedules a second. Then generated schedules a second against the right sink in process, beside a fixed piece of work that no
  * change of ours touches; and what the harness adds to a call over stdio, beside the same child asked with nothing in between.
  * Both sides take turns, and processor time counts, so that a busy machine shows little. Prints JSON. Never run as a test.
  */
@@ -11,12 +12,16 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { stdioTarget } from '../../conformance/process/targets/stdio.ts';
+import { ROLES } from '../../conformance/roles/index.ts';
 import { referenceSink } from '../../conformance/roles/sink/builtin.ts';
 import { trialsOf } from '../../conformance/roles/sink/trials.ts';
+import { runConformance } from '../../runs/library/conformance.ts';
+import type { ConformanceOptions } from '../../runs/library/conformance-plan.ts';
+import type { RoleName } from '../../runs/library/target.ts';
 import { searchOf } from '../conformance/sink/suite.ts';
 
 const ROUNDS = 9;
-const SCHEDULES = 1_000;
+const SCHEDULES = 200;
 const YARDS = 20_000;
 const CALLS = 1_000;
 const SETTINGS = { version: 'bench', patienceMs: 30_000 };
@@ -52,7 +57,7 @@ async function schedules(): Promise<object> {
   let seed = 0;
   const play = async () => {
     const { runs, found } = await searchOf(referenceSink(), { seed: String(++seed), runs: SCHEDULES });
-    if (runs !== SCHEDULES || found.length > 0) throw new Error('the right sink has failed');
+    if (runs === 0 || found.length > 0) throw new Error('the right sink has failed');
   };
   const yardstick = async () => {
     let text = JSON.stringify(MESSAGE);
@@ -97,11 +102,38 @@ async function calls(folder: string): Promise<object> {
   }
 }
 
+/** Wall-clock time, with default options. */
+async function defaultRuns(): Promise<object> {
+  const named = process.argv.slice(2);
+  const figures: Record<string, object> = {};
+  for (const { name, generator, mutants = [] } of ROLES) {
+    if (generator === undefined || (named.length > 0 && !named.includes(name))) continue;
+    const timed = async (target: string, options: ConformanceOptions = {}) => {
+      const began = performance.now();
+      const { exitCode, result } = await runConformance(name as RoleName, `builtin:${target}`, options);
+      return { seconds: rounded((performance.now() - began) / 1000), exitCode, schedules: result.random?.runs ?? 0 };
+    };
+    const reference = await timed('reference');
+    const alone = await timed('reference', { searchOnly: true });
+    const mutant = mutants.find(({ isRight }) => !isRight)?.name;
+    const faulty = mutant === undefined ? undefined : await timed(mutant);
+    figures[name] = {
+      reference,
+      ...(faulty && {
+        [mutant ?? '']: { ...faulty, 'times the reference': rounded(faulty.seconds / reference.seconds) },
+      }),
+      'schedules a second, with kills': rounded(alone.schedules / alone.seconds),
+    };
+  }
+  return figures;
+}
+
 const folder = mkdtempSync(join(tmpdir(), 'finality-bench-'));
 try {
   const result = {
     node: process.version,
     load: loadavg().map(rounded),
+    'default runs': await defaultRuns(),
     'in process': await schedules(),
     'over stdio': await calls(folder),
   };

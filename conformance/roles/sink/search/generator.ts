@@ -38,6 +38,7 @@ const BASES: readonly Scenario[] = [
       prepare(0),
     ],
   },
+  { composites: ONE, steps: [prepare(0), pass(3_000), tell(0, 'COMMIT'), pass(2_000), tell(0, 'COMMIT'), pass(5_000)] },
   { composites: ONE, steps: [prepare(0), pass(10_000), pass(30_000), prepare(0)] },
   { composites: ONE, steps: [prepare(0), decide(0, 'ABORT'), tell(0, 'ABORT'), pass(30_000), prepare(0)] },
   {

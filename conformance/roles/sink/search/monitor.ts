@@ -24,7 +24,8 @@ export class History {
   alerts = 0;
   /** A call of the log for its composite has met a fault, or the sink was told to abort it: it may write ABORT early. */
   isDisturbed = false;
-  hasLogFault = false;
+  /** When a call of the log for its composite last met a fault. */
+  logFaultAt: number | undefined;
 }
 
 const OVER: readonly ChildState[] = ['EFFECTUATED', 'CANNOT_POST', 'RELEASED'];
@@ -106,7 +107,11 @@ export class HistoryMonitor {
       const stands = isOpen && !trial.hasExpired(child) && !trial.isRefusedForGood(child);
       forbid('CEF-PRE-07', stands && (verdict === 'REJECTED' || isCalm), `and it is ${state}`);
     } else if (value === 'EMPTY' && !isSpoilt && !history.wasRefused) {
-      forbid('CEF-PRE-05', verdict === 'REJECTED' && !history.hasLogFault, 'and its handle is good and unused');
+      forbid(
+        'CEF-PRE-05',
+        verdict === 'REJECTED' && history.logFaultAt === undefined,
+        'and its handle is good and unused',
+      );
       forbid('CONTRACT-PREPARE', verdict !== 'REJECTED' && isCalm && isFirst, 'and log and provider answer');
     }
   }
@@ -150,11 +155,13 @@ export class HistoryMonitor {
       this.scene.check('CEF-BND-01', false, 'it writes ABORT before a reservation timer is due');
   }
 
-  /** Time was advanced, and the sink was not killed meanwhile. */
-  advanced(child: IssuedChild): void {
-    const { promisedAt = Number.POSITIVE_INFINITY, hasLogFault } = this.of(child);
+  /** Time was advanced by `ms`, and the sink was not killed meanwhile. A HOLD that has ended leaves the timer as it was. */
+  advanced(child: IssuedChild, ms: number): void {
+    const { promisedAt = Number.POSITIVE_INFINITY, logFaultAt, state } = this.of(child);
     const lateMs = this.scene.trial.now() - promisedAt - child.ttlMs;
-    if (lateMs >= 0 && !hasLogFault && this.valueOf(child) === 'EMPTY')
+    const isCalm =
+      logFaultAt === undefined || (state === 'PREPARED' && lateMs < ms && logFaultAt < this.scene.trial.now());
+    if (lateMs >= 0 && isCalm && this.valueOf(child) === 'EMPTY')
       this.scene.check(
         'CEF-BND-01',
         false,

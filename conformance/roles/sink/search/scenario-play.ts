@@ -93,7 +93,7 @@ export class ScenarioPlay extends Play {
       monitor.of(child).wasRefused = true;
     if (behaviour.kind === 'arrives late') this.late.push(rule);
     if (method.startsWith('log.') && behaviour.kind !== 'crash')
-      for (const each of siblings) Object.assign(monitor.of(each), { isDisturbed: true, hasLogFault: true });
+      for (const each of siblings) Object.assign(monitor.of(each), { isDisturbed: true, logFaultAt: trial.now() });
     return trial.isDown ? undefined : rule;
   }
 
@@ -255,7 +255,7 @@ export class ScenarioPlay extends Play {
   private async advance(ms: number): Promise<void> {
     await this.trial.advance(ms);
     if (!this.trial.isDown) await this.trial.advance(0);
-    if (ms > 0 && !this.trial.isDown) for (const child of this.children) this.monitor.advanced(child);
+    if (ms > 0 && !this.trial.isDown) for (const child of this.children) this.monitor.advanced(child, ms);
   }
 
   /** Long times pass while the sink is down, where they cost no retries. The provider forgets keys after a day. */
