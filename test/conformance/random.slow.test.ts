@@ -31,7 +31,7 @@ describe('random schedules', () => {
   /** Schedules are played in driven time only. */
   const driven = VARIANTS.filter((mutant) => mutant !== 'keepsItsOwnTime');
 
-  test.each([[], ...sample(driven, 3).map((mutant) => [mutant])])(
+  test.each([[], ...sample(driven, 9).map((mutant) => [mutant])])(
     'break nothing at a sink that is right: %s',
     async (...mutants) => {
       const { found, stuck } = await hunted(

@@ -1,8 +1,9 @@
-/** Every model-written fault is caught, by the case that has been seen to catch it, on a labelled clause. */
+/** Every model-written fault is caught, by the case that has been seen to catch it, on a labelled clause. On every change a sample is tried. */
 import { describe, expect, test } from 'vitest';
 import { inProcessTarget } from '../../../conformance/process/targets/in-process.ts';
 import { SINK } from '../../../conformance/roles/sink/role.ts';
 import { runSuite } from '../../../conformance/runner/suite.ts';
+import { sample } from '../../level.ts';
 import { ALLOWED, BATCHES, caughtBy, faultsOf, faultySink, names } from './model-written-sinks.ts';
 
 const caught = caughtBy();
@@ -11,7 +12,7 @@ const known = new Map();
 describe.each(BATCHES)('a sink of the batch %s', (batch) => {
   const faults = faultsOf(batch).filter(({ name }) => ALLOWED[`${batch}/${name}`] === undefined);
 
-  test.each(faults.map((fault) => [fault.name, fault] as const))('%s', async (name, fault) => {
+  test.each(sample(faults, 4).map((fault) => [fault.name, fault] as const))('%s', async (name, fault) => {
     const id = caught[batch]?.[name];
     if (id === undefined) expect.fail(`no case is known to catch it: ${fault.wrong}`);
     let folders = 0;
