@@ -98,7 +98,8 @@ describe('the same sink', () => {
       const most = only ?? strict.filter((_, index) => index % byLevel({ run: 27, full: 9 }) === 0).map(({ id }) => id);
       const stdio = await run(stdioTarget(`${process.execPath} ${host} stdio ${mutants.join('+')}`), most);
       expect(verdicts(stdio)).toEqual(inProcess.filter(({ id }) => most.includes(id)));
-      const some = only ?? strict.filter((_, index) => index % byLevel({ run: 54, full: 18 }) === 0).map(({ id }) => id);
+      const some =
+        only ?? strict.filter((_, index) => index % byLevel({ run: 54, full: 18 }) === 0).map(({ id }) => id);
       const port = await freePort();
       const pid = join(scratch, `pid-${port}`);
       const start = `echo $$ > ${pid}; exec ${process.execPath} ${host} http ${port} ${mutants.join('+')}`;
