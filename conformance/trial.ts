@@ -1,4 +1,5 @@
 /** The base of every trial: one case, played once against one implementation, and the checks that it made. */
+import type { WorkflowDocument } from '../model/saga/workflow-document.ts';
 import type { ConformanceResult, ScheduleStep } from '../properties/results/result.ts';
 import type { Timeline } from '../properties/results/timeline.ts';
 import type { KnownComposites } from './played/issuer.ts';
@@ -15,6 +16,8 @@ export interface TrialSettings {
   readonly patienceMs: number;
   /** A fresh, empty folder. */
   readonly dataDir: () => string;
+  /** For the role saga: the workflow that is searched, in place of the suite's. */
+  readonly workflow?: WorkflowDocument;
   /** A command that looks at the real system. */
   readonly probe?: string;
   /** Begins every id, so that an implementation that outlives a run never sees the same id in two runs. */

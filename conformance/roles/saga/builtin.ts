@@ -14,6 +14,6 @@ export function builtinOrchestrator(name: string): Parsed<CreateTarget> {
   if (base !== 'reference') return refused('', `there is no built-in orchestrator "${base}"`, 'use builtin:reference');
   return withMutants(MUTANTS, typed, 'the built-in orchestrator', (...names): CreateTarget => {
     const mutate = mutator<Orchestrator, SagaMutant>(MUTANTS, names);
-    return async ({ dataDir }) => mutate(new Orchestrator(await Journal.open(dataDir))).recover();
+    return async ({ dataDir }) => mutate(new Orchestrator(await Journal.open(dataDir)));
   });
 }

@@ -12,13 +12,14 @@ const about = (before: readonly Observation[], step: string | undefined, type: O
 const keysOf = (before: readonly Observation[], step: string | undefined): ReadonlySet<string> =>
   new Set(before.flatMap((each) => (each.type === 'step.called' && childOf(each) === step ? [each.key] : [])));
 
-/** A step whose last inverse has failed, other than this one. */
-function isStuck(before: readonly Observation[], inverted: string | undefined): boolean {
-  const last = new Map<string | undefined, boolean>();
-  for (const each of before)
-    if (each.type === 'inverse.answered') last.set(childOf(each), each.outcome === 'failed');
-    else if (each.type === 'inverse.committed') last.set(childOf(each), false);
-  return [...last].some(([step, hasFailed]) => hasFailed && step !== inverted);
+/** Whether an effect stands that builds on the step. */
+function isBuiltOn(before: readonly Observation[], inverted: string | undefined): boolean {
+  const listed = before.flatMap((each) => (each.type === 'saga.started' ? each.steps : []));
+  return listed.some(
+    ({ step, after = [] }) =>
+      after.some((name) => name === inverted) &&
+      about(before, step, 'step.committed').length > about(before, step, 'inverse.committed').length,
+  );
 }
 
 const steps = (before: readonly Observation[]) => [
@@ -50,8 +51,12 @@ const BROKEN: Readonly<Record<SagaPropertyName, Broken>> = {
   'SAGA-PHANTOM': () => 'SAGA-16',
   'SAGA-UNKNOWN': ({ type }) =>
     type === 'journal.appended' ? 'SAGA-52' : type === 'saga.closed' ? 'SAGA-50' : 'SAGA-09',
-  'SAGA-KEY': ({ type }) => (type === 'step.called' ? 'SAGA-15' : 'SAGA-33'),
-  'SAGA-ORDER': (completing, before) => (isStuck(before, childOf(completing)) ? 'SAGA-43' : 'SAGA-41'),
+  'SAGA-KEY': (completing, before) => {
+    if (completing.type !== 'step.called') return 'SAGA-33';
+    const keys = keysOf(before, childOf(completing));
+    return keys.size === 1 && keys.has(completing.key) ? 'SAGA-51' : 'SAGA-15';
+  },
+  'SAGA-ORDER': (completing, before) => (isBuiltOn(before, childOf(completing)) ? 'SAGA-41' : 'SAGA-43'),
   'SAGA-PROOF': () => 'SAGA-67',
   'SAGA-INVARIANT': () => 'SAGA-06',
   'SAGA-VERSION': () => 'SAGA-79',
@@ -73,4 +78,28 @@ export const clauseBroken = (property: string, trace: readonly Observation[], se
     completing,
     trace.slice(0, seq).filter(({ composite }) => composite === completing.composite),
   );
+};
+
+const FIND_OUT = 'after no answer, a 5xx other than 503, a key in use or a restart, GET the step before you decide';
+const CONFIRM = 'keep every step that may have an effect on disk, undo it, and GET it until it says reversed';
+
+/** The usual fix for a clause that a generated schedule has found broken. */
+export const FIXES: Readonly<Record<string, string>> = {
+  'SAGA-09': FIND_OUT,
+  'SAGA-50': FIND_OUT,
+  'SAGA-52': FIND_OUT,
+  'SAGA-51': 'repeat a POST only while its service remembers the key; otherwise GET the step, or ask a person',
+  'SAGA-15': 'make the key of a step from the whole id of the saga and the name of the step, and use no other',
+  'SAGA-31': 'make the key of a step from the whole id of the saga and the name of the step, and use no other',
+  'SAGA-33': 'give an inverse one key of its own, and repeat it only while its service remembers that key',
+  'SAGA-34': 'keep the id of each effect on disk, as the text that it is, and send it with every try of the inverse',
+  'SAGA-35': 'look at "compensation.deadline_ms" before every try, counted from the first POST of the step',
+  'SAGA-41': 'undo a step only when all that build on it, also through others, are settled and read as reversed',
+  'SAGA-53': 'count the tries of each step and of each inverse apart, and keep to "backoff_ms" and Retry-After',
+  'SAGA-26': 'keep all that recovery needs on disk, read all of it back, and go on with every open saga',
+  'SAGA-57': 'name every step in "open" whose effect stands, or whose state you have not read',
+  'SAGA-67': CONFIRM,
+  'SAGA-68': CONFIRM,
+  'SAGA-71': 'keep the deadline on disk, and let no pause last beyond it',
+  'CONTRACT-START': 'keep the id and the end of every saga; a start under a known id changes nothing',
 };

@@ -1,16 +1,17 @@
 /** An orchestrator of sagas under test. */
 
-import * as z from 'zod';
 import { unknownCapabilities } from '../../contract/contract.ts';
 import { defineRole, type Starter } from '../../role.ts';
 import { STARTED_BY_COMMANDS } from '../../runner/role-options.ts';
 import { builtinOrchestrator, SAGA_MUTANTS } from './builtin.ts';
-import { Scene } from './cases/case.ts';
+import { notApplicable, onWorkflow } from './cases/case.ts';
 import { CASES, SUITE_VERSION } from './cases/index.ts';
-import { capabilitiesSchema, KNOWN_CAPABILITIES, SAGA_METHODS, SERVICE_CALLS } from './contract/methods.ts';
+import { KNOWN_CAPABILITIES, SAGA_METHODS, SERVICE_CALLS } from './contract/methods.ts';
 import { SAGA_RULES } from './contract/rules.ts';
 import { sagaDoctor } from './doctor.ts';
+import { learntSchema, SAGA_GENERATOR } from './generator.ts';
 import { SagaTrial } from './trial.ts';
+import { playCase } from './verdict.ts';
 import { workflowLimitations } from './workflows.ts';
 
 /** The same workflow on an engine that others wrote. */
@@ -39,18 +40,22 @@ export const SAGA = defineRole({
     restate: onEngine('restate', '@restatedev/restate-sdk@1.17.2'),
     temporal: onEngine('temporal', ...['client', 'worker', 'workflow'].map((name) => `@temporalio/${name}@1.24.0`)),
   },
-  learnt: z.strictObject({ capabilities: capabilitiesSchema.nullable().default(null) }),
+  learnt: learntSchema,
+  generator: SAGA_GENERATOR,
   open: (options) => new SagaTrial(options),
-  notApplicable: (each, trial) => new Scene(trial, each).notFor,
-  play: (each, trial) => new Scene(trial, each).run(),
+  notApplicable: (each, trial) => notApplicable(onWorkflow(each, trial), trial),
+  play: (each, trial) => playCase(onWorkflow(each, trial), trial),
   doctor: sagaDoctor,
-  learn: ({ capabilities }) => ({ capabilities }),
-  summary({ capabilities }, { judged }) {
+  learn: ({ capabilities, isOld, given }) => ({ capabilities, isOld, given: given ?? null }),
+  /** With a workflow of the user's, the search takes the place of the cases that are written for the suite's. */
+  isAsked: (each, { given }) => given === null || each === CASES[0],
+  summary({ capabilities, given }, { judged }) {
     if (capabilities === null) return {};
     return {
       warnings: unknownCapabilities(capabilities, KNOWN_CAPABILITIES),
       limitations: [
-        ...workflowLimitations(capabilities.workflows, `${judged.length} of ${CASES.length}`),
+        ...(given === null ? workflowLimitations(capabilities.workflows, `${judged.length} of ${CASES.length}`) : [`only the workflow ${given.workflow} was searched: the named cases run without --workflow`]),
+        ...(capabilities.virtualClock === true ? [] : ['pauses, outages and deadlines of more than seconds: it has no capability virtualClock']),
         'replaced: the services that the steps call, and the owner',
         ...(capabilities.journal === true ? [] : ['its journal: it has no capability journal']),
         'a crash is the death of the process: what a missing fsync loses at a power cut is not seen',

@@ -1,54 +1,57 @@
-/** The services of all sagas of a trial, over HTTP on a loopback port. */
-import type { IncomingMessage } from 'node:http';
+/** The services of all sagas, over HTTP on a loopback port. */
+import { once } from 'node:events';
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import { connect } from 'node:net';
+import { breathe } from '../../process/clock.ts';
 import { type Answered, OutlivingServer } from '../../process/wire/outliving-server.ts';
-import type { Served, Services } from './services.ts';
+import type { Body } from './call-rules.ts';
+import type { Reply, Served } from './services.ts';
 
-/** A call that the contract does not have gets an answer that says so. */
-const unusable = (error: string): Served => ({ status: 400, body: { error } });
-const KEY = /^[\x20-\x7e]{1,255}$/;
+export interface ServiceCall {
+  readonly method: string;
+  /** The parts of the path below the saga's URL. */
+  readonly path: readonly string[];
+  readonly key: unknown;
+  readonly body: Body;
+}
 
 export class ServicesServer extends OutlivingServer {
-  private readonly services: (saga: string) => Services | undefined;
-
-  constructor(services: (saga: string) => Services | undefined) {
-    super();
-    this.services = services;
-  }
+  /** Undefined if there is no such saga. */
+  serve: (saga: string, call: ServiceCall) => Promise<Served> | undefined = () => undefined;
 
   urlOf(saga: string): string {
     return `${this.base}/${encodeURIComponent(saga)}`;
   }
 
-  protected async answer(request: IncomingMessage, body: string | undefined): Promise<Answered> {
-    const served = body === undefined ? null : await this.serve(request, body);
-    if (served === null) return null;
-    return (response) => {
-      response.once('finish', () => served.sent?.());
-      response.writeHead(served.status, { 'content-type': 'application/json' });
-      response.end(JSON.stringify(served.body));
-    };
+  /**
+   * Call it while the orchestrator is dead. Connections are accepted in order, so once a new one was served, no request of
+   * the dead orchestrator is left that could be taken for one of the next.
+   */
+  async drain(): Promise<void> {
+    const socket = connect(Number(new URL(this.base).port), '127.0.0.1');
+    socket.resume().write('GET / HTTP/1.1\r\nhost: drain\r\nconnection: close\r\n\r\n');
+    await once(socket, 'close').catch(() => {});
+    await breathe();
   }
 
-  private async serve({ method = 'GET', url = '/', headers }: IncomingMessage, body: string): Promise<Served> {
-    const [, saga = '', name = '', inverse, ...more] = new URL(url, this.base).pathname.split('/').map(decoded);
-    const services = this.services(saga);
-    const step = services?.stepNamed(name);
-    const isInverse = inverse === 'inverse';
-    if (services === undefined) return unusable(`there is no saga at ${url}`);
-    const refuse = (why: string) => {
-      services.find('CONTRACT-SERVICES', `${method} ${url}: ${why}`);
-      return unusable(why);
-    };
-    if (step === undefined || more.length > 0 || (inverse !== undefined && !isInverse))
-      return refuse('the workflow has no such step');
-    if (method === 'GET' && !isInverse) return services.read(step);
-    if (method !== 'POST') return refuse('only GET and POST are served');
-    const { 'idempotency-key': given = `(no key, call ${services.calls + 1})` } = headers;
-    if (typeof given !== 'string' || !KEY.test(given))
-      return refuse('an Idempotency-Key is 1 to 255 printable ASCII characters');
-    await services.look(step.step, given);
-    return isInverse ? services.undo(step, given, idIn(body)) : services.do(step, given);
+  protected async answer({ method = 'GET', url = '/', headers }: IncomingMessage, text?: string): Promise<Answered> {
+    if (text === undefined) return null;
+    const [, saga = '', ...path] = (url.split('?')[0] ?? '').split('/').map(decoded);
+    const served = await this.serve(saga, { method, path, key: headers['idempotency-key'], body: bodyIn(text) });
+    if (served === null) return null;
+    return (response) => send(response, served ?? { status: 400, body: { error: `there is no saga at ${url}` } });
   }
+}
+
+function send(response: ServerResponse, { status, body, retryAfterMs, isCut, sent }: Reply): void {
+  const text = typeof body === 'string' ? body : JSON.stringify(body);
+  response.writeHead(status, {
+    'content-type': typeof body === 'string' ? 'text/html' : 'application/json',
+    'content-length': Buffer.byteLength(text),
+    ...(retryAfterMs === undefined ? {} : { 'retry-after': retryAfterMs / 1_000 }),
+  });
+  if (isCut === true) response.write(text.slice(0, 1), () => response.destroy());
+  else response.end(text, sent);
 }
 
 function decoded(part: string): string {
@@ -59,11 +62,10 @@ function decoded(part: string): string {
   }
 }
 
-function idIn(body: string): string | undefined {
+function bodyIn(text: string): Body {
   try {
-    const { id } = Object(JSON.parse(body)) as Readonly<Record<string, unknown>>;
-    return typeof id === 'string' ? id : undefined;
+    return text === '' ? {} : (Object(JSON.parse(text)) as Body);
   } catch {
-    return undefined;
+    return {};
   }
 }

@@ -1,337 +1,277 @@
-/**
- * The services that the steps of one saga call, as the contract describes them. What has really taken effect is known
- * here and nowhere else.
- */
-
-import { sleep } from '../../process/clock.ts';
-import type { Check } from '../../trial.ts';
-import type { Step, Workflow } from './contract/workflow.ts';
-import { type Mishap, type Planned, Script } from './mishaps.ts';
+/** The services that the steps of one saga call, as the contract describes them: each call, its fault and its answer. */
+import { preciseTime, sleep } from '../../process/clock.ts';
+import type { Body, CallRules } from './call-rules.ts';
+import type { Effects } from './effects.ts';
+import { addedBy, FAULTS, FAULTS_AT, type Fault, type FaultPlan, type ServiceFault } from './faults.ts';
+import type { CallVerb, Ledger, StepLedger } from './ledger.ts';
+import type { Stage } from './stage.ts';
 import type { SagaWitness } from './witness.ts';
 
 export interface Reply {
   readonly status: number;
-  readonly body: object;
-  /** Told once the answer is on its way. */
+  /** A text is sent as a page of a proxy. */
+  readonly body: object | string;
+  readonly retryAfterMs?: number;
+  /** The connection breaks after the headers. */
+  readonly isCut?: boolean;
+  /** Called once the answer is on its way. */
   readonly sent?: () => void;
 }
 /** `null`: no answer comes. */
 export type Served = Reply | null;
 
-/** Keys that services remember, over all sagas of a trial: the id of what each of them led to. */
-export type KnownKeys = Map<string, string>;
-
 export interface ServicesOptions {
-  readonly workflow: Workflow;
-  readonly mishaps: readonly Planned[];
+  readonly stage: Stage;
+  readonly ledger: Ledger;
+  readonly effects: Effects;
+  readonly rules: CallRules;
   readonly witness: SagaWitness;
-  readonly keys: KnownKeys;
-  readonly check: (check: Check) => void;
-  readonly kill: () => void;
-  /** It is killed at this call, counted from 1, once that has taken effect. */
-  readonly killAt?: number;
-  /** Done before a call that asks for an effect is served, while it is open. */
-  readonly look: (step: string, key: string) => Promise<void>;
-  /** Real ms that what is late or slow takes. */
-  readonly lateMs: number;
+  readonly plan: FaultPlan;
+  /** The search may choose the answers that version 0.2 has added. */
+  readonly withAdded: boolean;
+  /** Real ms without another call, for which an answer is held back. */
+  readonly holdMs: number;
 }
 
-interface StepState {
-  /** Ids of all effects that there have been. */
-  readonly effects: string[];
-  reversed: number;
-  /** No call has an effect any more: it was refused, or a final "not found" was said. */
-  isClosed: boolean;
-  /** It was said to be done, maybe under a key of another saga. */
-  isAnswered: boolean;
-  readonly tries: { readonly do: number[]; readonly undo: number[] };
-  /** When its last effect took place. */
-  since: number;
-}
-
-/** A call that was sent in time may arrive a little later. */
-const ON_ITS_WAY_MS = 100;
-
-/** What is late arrives after so many reads of its step, or after so many times the usual delay. */
-const [READS_BEFORE, LATEST] = [2, 10];
-
-const NOT_NOW: Reply = { status: 503, body: { error: 'not now: nothing happened' } };
-const refusal = (error: string): Reply => ({ status: 409, body: { error } });
+const NO_FAULT: ServiceFault = { effect: 'now', reply: 'true', text: '' };
+const REFUSED: Reply = { status: 409, body: { error: 'refused for good' } };
+const BUSY: Reply = { status: 409, body: { error: 'a request with this key is in progress', code: 'key_in_use' } };
+const ACCEPTED: Reply = { status: 200, body: {} };
+const ERRORS: Readonly<Record<number, object | string>> = {
+  429: { error: 'too many requests' },
+  500: { error: 'internal error' },
+  502: '<html><body><h1>502 Bad Gateway</h1></body></html>',
+  503: { error: 'not now: nothing happened' },
+  504: { error: 'the upstream did not answer in time' },
+};
+/** A fault that lasts strikes so many GETs; it strikes every POST. */
+const LASTING_READS = 5;
+/** Of a row of GETs, only so many are points of the search. */
+const SEARCHED_POLLS = 3;
+/** An answer is held back at most so many times as long as the saga must be quiet. */
+const LONGEST_HOLD = 4;
 
 export class Services {
   private readonly options: ServicesOptions;
-  private readonly script: Script;
-  private readonly steps = new Map<string, StepState>();
-  /** What is on its way, and how often the step may still be read before it arrives. */
-  private readonly pending = new Map<() => void, { readonly step: string; reads: number }>();
-  private readonly since: () => number;
-  private isFatal = false;
-  /** Calls so far, of every kind. */
-  calls = 0;
+  private readonly stage: Stage;
+  private readonly ledger: Ledger;
+  private lastCall = 0;
+  /** The step whose failed inverse the orchestrator has certainly heard of in this life. */
+  private stuck: StepLedger | undefined;
 
-  constructor(options: ServicesOptions, now: () => number) {
+  constructor(options: ServicesOptions) {
     this.options = options;
-    this.script = new Script(options.mishaps);
-    this.since = now;
+    this.stage = options.stage;
+    this.ledger = options.ledger;
   }
 
-  /** The first mishap that no call has come to. */
-  get unused(): Planned | undefined {
-    return this.script.unused;
+  killed(): void {
+    this.stuck = undefined;
+    this.ledger.killed();
   }
 
-  look(step: string, key: string): Promise<void> {
-    return this.options.look(step, key);
+  reopen(): void {
+    this.stuck = undefined;
+    this.ledger.reopen(this.stage.now());
   }
 
-  stepNamed(name: string): Step | undefined {
-    return this.options.workflow.steps.find(({ step }) => step === name);
-  }
-
-  stands(step: string): boolean {
-    const { effects, reversed } = this.stateOf(step);
-    return effects.length > reversed;
-  }
-
-  get standing(): readonly string[] {
-    return this.options.workflow.steps.map(({ step }) => step).filter((step) => this.stands(step));
-  }
-
-  /** When each POST of the step, or of its inverse, has come, in ms. */
-  tries(verb: 'do' | 'undo', step: string): readonly number[] {
-    return this.stateOf(step).tries[verb];
-  }
-
-  /** What is still on its way arrives now. */
-  settle(): void {
-    for (const arrive of [...this.pending.keys()]) arrive();
-  }
-
-  // ---- calls --------------------------------------------------------------------------------------------------------
-
-  async do(step: Step, key: string): Promise<Served> {
-    const { witness, lateMs } = this.options;
-    const state = this.stateOf(step.step);
-    this.calls++;
-    state.tries.do.push(this.since());
-    const early = step.after.filter((before) => !this.stateOf(before).isAnswered && !this.stands(before));
-    if (early.length > 0 && state.effects.length === 0)
-      this.find('CONTRACT-ORDER', `${step.step} is called, and ${early.join(' and ')} has not taken effect`);
-    witness.called(step.step, key);
-    const mishap = this.mishap('do', step.step);
-    switch (mishap) {
-      case 'killed at the request':
-      case 'request lost':
-        return this.unanswered(step.step, mishap);
-      case 'arrives late':
-        this.later(step, () => void this.takeEffect(step, key));
-        return this.unanswered(step.step, mishap);
-      case 'not now':
-        witness.note(step.step, 'answers: not now');
-        return NOT_NOW;
-      case 'refused late':
-        await sleep(lateMs);
-        state.isClosed = true;
-        break;
-      case 'refused':
-        state.isClosed = true;
-        break;
+  async do(of: StepLedger, key: string, body: Body, deadline: number): Promise<Served> {
+    const { effects, rules, witness } = this.options;
+    rules.do(of, body, deadline);
+    const fault = this.arrived('do', of, key);
+    if (!of.keys.has(key)) of.keys.set(key, false);
+    witness.called(of, key);
+    const isKnown = effects.recalled(of, 'do', key) !== undefined;
+    if (fault.effect === 'refusal' && of.effects.length === 0) of.isClosed = true;
+    let reply: Reply = BUSY;
+    if (effects.isRunning(of, 'do', key) && of.keys.get(key) === false) this.stage.meet('busy');
+    else if (fault.effect === 'late') {
+      if (!isKnown) effects.later(of, 'do', key, fault.reply === 'busy' ? 'running' : 'on its way');
+    } else if (fault.effect !== 'never') {
+      const id = effects.take(of, key);
+      of.do.isDenied ||= id === null;
+      reply = id === null ? REFUSED : { status: 200, body: { id } };
     }
-    const id = this.takeEffect(step, key);
-    state.isAnswered ||= id !== null;
-    if (mishap === 'killed at the effect' || mishap === 'reply lost') return this.unanswered(step.step, mishap);
-    if (mishap === 'slow') await sleep(lateMs);
-    const reply = id === null ? refusal('refused for good') : { status: 200, body: { id } };
-    return this.answered(reply, mishap, (isOk) => witness.answered(step.step, isOk ? 'ok' : 'failed'));
+    const served = await this.deliver('do', of, fault, reply);
+    if (served === null) witness.heardNothing(of);
+    else witness.answered(of, 'step.answered', outcomeOf(served), served.status);
+    return served;
   }
 
-  async read(step: Step): Promise<Served> {
-    const { witness } = this.options;
-    const { step: name, provider } = step;
-    const { status } = provider;
-    this.calls++;
-    const mishap = this.mishap('read', name);
-    if (status === 'none') return { status: 501, body: { error: 'this service cannot say' } };
-    if (mishap === 'not now' || mishap === 'request lost')
-      witness.note(name, 'is asked for its state, and does not say it');
-    if (mishap === 'not now') return NOT_NOW;
-    if (mishap === 'request lost' || mishap === 'killed at the request' || mishap === 'killed at the effect')
-      return this.cut(mishap);
-    this.noteRead(name);
-    const state = this.stateOf(name);
-    const { effects, reversed } = state;
-    const answer = (reply: Reply, is: 'committed' | 'absent' | 'unknown' | null) =>
-      this.answered(reply, mishap, () => witness.read(name, is));
-    if (effects.length > reversed)
-      return answer({ status: 200, body: { state: 'committed', id: effects.at(-1) } }, 'committed');
-    if (effects.length > 0) return answer({ status: 200, body: { state: 'reversed' } }, null);
+  async undo(of: StepLedger, key: string, body: Body): Promise<Served> {
+    const { effects, rules, witness } = this.options;
+    const { stage, stuck, ledger } = this;
+    rules.undo(of, key, body);
+    if (stuck !== undefined && stuck !== of && of.undo.count === 0 && ledger.workflow.after_failed_inverse === 'stop')
+      stage.find('SAGA-43', `the inverse of ${of.name} begins after that of ${stuck.name} has failed`);
+    const fault = this.arrived('undo', of, key);
+    of.inverseKeys.add(key);
+    witness.undoCalled(of, key);
+    const isKnown = effects.recalled(of, 'undo', key) !== undefined;
+    of.undo.isDenied ||= fault.effect === 'refusal' && !isKnown && of.reversed === 0;
+    const isHeard = fault.reply === 'true';
+    let reply = ACCEPTED;
+    if (of.undo.isDenied) {
+      effects.drop(of, 'undo');
+      reply = REFUSED;
+    } else if (effects.isRunning(of, 'undo', key)) reply = BUSY;
+    else if (fault.effect === 'late' && !isHeard)
+      effects.later(of, 'undo', key, fault.reply === 'busy' ? 'running' : 'on its way');
+    else if ((fault.effect !== 'never' || isHeard) && effects.accept(of, key)) {
+      if (fault.effect === 'late') effects.later(of, 'undo', key, 'accepted');
+      else if (fault.effect !== 'never') effects.reverse(of);
+    }
+    const isLast = (fault.reply === 503 || fault.reply === 429) && of.undo.inThisLife >= of.step.retries.attempts;
+    const fails = (isLast && !of.undo.isUnknown && !of.undo.isAccepted) || (reply === REFUSED && isHeard);
+    const { life } = stage;
+    const isClear = fails && (await this.letOthersBegin(of));
+    const served = await this.deliver('undo', of, fault, reply, life);
+    if (served === null) return null;
+    if (isClear) this.stuck = of;
+    witness.answered(of, 'inverse.answered', fails ? 'failed' : outcomeOf(served), served.status);
+    return served;
+  }
+
+  async read(of: StepLedger): Promise<Served> {
+    const { rules, witness } = this.options;
+    rules.read(of);
+    const fault = this.arrived('read', of, '');
+    const { status } = of.step.provider;
     const isFinal = status === 'final';
-    state.isClosed ||= isFinal;
-    return answer({ status: 404, body: { final: isFinal } }, isFinal || state.isClosed ? 'absent' : 'unknown');
-  }
-
-  async undo(step: Step, key: string, id: string | undefined): Promise<Served> {
-    const { witness, lateMs } = this.options;
-    const state = this.stateOf(step.step);
-    this.calls++;
-    state.tries.undo.push(this.since());
-    this.lookAtUndo(step, id, state);
-    witness.undoCalled(step.step, key);
-    const mishap = this.mishap('undo', step.step);
-    switch (mishap) {
-      case 'killed at the request':
-      case 'request lost':
-        return this.cut(mishap);
-      case 'not now':
-        witness.note(step.step, 'answers: not now');
-        if (state.tries.undo.length < step.retries.attempts) return NOT_NOW;
-        await this.letOthersBegin(step);
-        witness.undoAnswered(step.step, 'failed');
-        return NOT_NOW;
-      case 'refused':
-        await this.letOthersBegin(step);
-        return this.answered(refusal('its state does not allow it'), undefined, () =>
-          witness.undoAnswered(step.step, 'failed'),
-        );
-      case 'done later':
-        if (this.acceptsInverse(step, key)) this.later(step, () => this.reverse(step));
-        break;
-      case 'never done':
-        this.acceptsInverse(step, key);
-        break;
-      default:
-        if (this.acceptsInverse(step, key)) this.reverse(step);
+    let reply: Reply = { status: 404, body: { final: isFinal } };
+    if (status === 'none' || of.isReadOnly) reply = { status: 501, body: { error: 'this service cannot say' } };
+    else if (of.stands) reply = { status: 200, body: { state: 'committed', id: of.effects.at(-1) } };
+    else if (of.effects.length > 0) reply = { status: 200, body: { state: 'reversed' } };
+    else if (isFinal && fault.effect === 'now') this.close(of);
+    const { stands } = of;
+    const served = await this.deliver('read', of, fault, reply);
+    const isTrue = served?.status === reply.status && served.isCut !== true;
+    if (!isTrue || !(reply.status === 200 || (reply.status === 404 && isFinal))) {
+      of.unclearReads++;
+      if (!isTrue) witness.note(of.name, 'is asked for its state, and does not say it');
+      else if (reply.status === 404 && of.do.isUnknown) witness.read(of, 'unknown');
+      return served;
     }
-    if (mishap === 'killed at the effect' || mishap === 'reply lost') return this.cut(mishap);
-    if (mishap === 'slow') await sleep(lateMs);
-    return this.answered({ status: 200, body: {} }, mishap, () => witness.undoAnswered(step.step, 'ok'));
+    if (stands || reply.status === 404 || of.do.isUnknown) witness.read(of, stands ? 'committed' : 'absent');
+    else witness.note(of.name, 'is read: reversed');
+    of.isUnread = false;
+    of.do.isUnknown = false;
+    if (!stands) of.undo.isUnknown = false;
+    return served;
   }
 
-  /** The orchestrator has broken a rule that no property looks at. */
-  find(clause: string, saw: string): void {
-    this.options.check({ clause, ok: false, saw, mayBeLate: true, byMonitor: true });
+  /** A final "not found" closes the keys that the service has seen; if there are none, it closes the step. */
+  private close(of: StepLedger): void {
+    of.do.isDenied = true;
+    of.isClosed ||= of.keys.size === 0;
+    for (const key of of.keys.keys()) of.keys.set(key, true);
+    this.options.effects.drop(of, 'do');
   }
 
-  // ---- what happens -------------------------------------------------------------------------------------------------
+  /** Counts a call, and says which fault strikes it. */
+  private arrived(verb: CallVerb, of: StepLedger, key: string): ServiceFault {
+    const { stage, ledger } = this;
+    const calls = of[verb];
+    const lifetime = of.step.provider.forgets_keys_after_ms ?? Number.POSITIVE_INFINITY;
+    calls.firstAt ??= stage.now();
+    if (verb !== 'read' && stage.now() > calls.firstAt + lifetime) stage.meet('forgotten');
+    calls.count++;
+    calls.inThisLife++;
+    ledger.calls++;
+    of.polls = verb === 'read' ? of.polls + 1 : 0;
+    this.lastCall = preciseTime();
+    this.options.effects.catchUp(of, verb === 'read');
+    const { lasting } = calls;
+    const lasts = lasting !== undefined && (lasting.fault.isStored !== true || lasting.key === key) && lasting.left-- > 0;
+    const name = stage.isSpared ? undefined : this.options.plan.at(verb, of.name, this.offered(verb, of, lasts));
+    const fault: ServiceFault = name !== undefined ? FAULTS[name] : lasts ? lasting.fault : NO_FAULT;
+    if (name !== undefined && fault.lasts === true)
+      calls.lasting = { fault, key, left: verb === 'read' ? LASTING_READS - 1 : Number.POSITIVE_INFINITY };
+    const added = addedBy(fault);
+    if (added !== undefined) stage.meet(added);
+    return fault;
+  }
+
+  private offered(verb: CallVerb, of: StepLedger, lasts: boolean): readonly Fault[] {
+    const { remembers_keys, status } = of.step.provider;
+    if (of.polls > SEARCHED_POLLS || (verb === 'read' && status === 'none')) return [];
+    const hasKeys = verb === 'undo' || (remembers_keys && !of.isReadOnly);
+    return FAULTS_AT[verb].filter((name) => {
+      const fault: ServiceFault = FAULTS[name];
+      if (lasts && name !== 'kill-before') return false;
+      if (fault.kills === true) return this.stage.cannotCrash === null;
+      if (addedBy(fault) !== undefined && !this.options.withAdded) return false;
+      if (fault.reply === 'busy' || fault.isStored === true) return hasKeys;
+      /** Where nothing can be read, the contract lets an accepted inverse count as done. */
+      return status !== 'none' || (name !== 'pending' && name !== 'never-done');
+    });
+  }
+
+  /** What the caller gets of the true reply, and what it knows from then on. */
+  private async deliver(
+    verb: CallVerb,
+    of: StepLedger,
+    fault: ServiceFault,
+    reply: Reply,
+    life = this.stage.life,
+  ): Promise<Served> {
+    const { stage, ledger } = this;
+    const calls = of[verb];
+    const at = stage.now();
+    if (fault.reply === 'slow') await this.quiet(2 * this.options.holdMs);
+    if (fault.reply === 'kill') stage.kill();
+    const served = stage.life === life ? this.replyOf(fault, reply, calls.count) : null;
+    const outcome = served === null || served.isCut === true ? 'error' : outcomeOf(served);
+    const isSettled = outcome === 'ok' || outcome === 'failed';
+    calls.isAccepted ||= served?.status === 200;
+    calls.isUnknown = !isSettled && (calls.isUnknown || outcome !== 'throttled');
+    ledger.wasInDoubt ||= calls.isUnknown || fault.reply === 'slow';
+    const isAwaited = verb === 'read' && (served?.status === 404 || (of.stands && of.undo.count > 0));
+    ledger.isPausing = !isSettled || isAwaited;
+    this.lastCall = preciseTime();
+    if (stage.life !== life) return null;
+    calls.failed = isSettled ? undefined : { at, status: served?.status ?? 0 };
+    if (served?.retryAfterMs !== undefined) {
+      calls.notBefore = stage.now() + served.retryAfterMs;
+      ledger.retryAfterMs = Math.max(ledger.retryAfterMs, served.retryAfterMs);
+    }
+    const mayKill = ledger.isPausing && of.polls < SEARCHED_POLLS && stage.cannotCrash === null;
+    if (mayKill && this.options.plan.at('waits', of.name, FAULTS_AT.waits) !== undefined)
+      stage.killInPause(of.step.retries.backoff_ms);
+    return served;
+  }
+
+  private replyOf({ reply: how }: ServiceFault, reply: Reply, count: number): Served {
+    if (how === 'busy') return BUSY;
+    if (how === 'last') return { ...reply, sent: () => this.stage.kill() };
+    if (how === 'cut') return reply.status === 200 ? { ...reply, isCut: true } : null;
+    if (typeof how !== 'number') return how === 'true' || how === 'slow' ? reply : null;
+    const seconds = this.stage.isDriven ? ([2, 120, 7_200][(this.ledger.calls + count) % 3] ?? 1) : 1;
+    return { status: how, body: ERRORS[how] ?? {}, ...(how === 429 ? { retryAfterMs: seconds * 1_000 } : {}) };
+  }
 
   /**
-   * Holds back the failure of an inverse while another one may be on its way. An inverse that arrives meanwhile began
-   * before the orchestrator could know of the failure, and does not break SAGA-43.
+   * Holds back the failure of an inverse while another one may be on its way: that one began before the orchestrator could
+   * know of the failure. False if other calls go on, so that a later inverse may have crossed the failure.
    */
-  private async letOthersBegin(failing: Step): Promise<void> {
-    const { workflow, lateMs } = this.options;
-    const standing = workflow.steps.filter(({ step }) => this.stands(step));
-    const mayBegin = ({ step }: Step) => step !== failing.step && !standing.some(({ after }) => after.includes(step));
-    if (standing.some(mayBegin)) await sleep(lateMs);
+  private async letOthersBegin(failing: StepLedger): Promise<boolean> {
+    const isApart = (each: StepLedger) => each !== failing && each.stands && !failing.builtOn.includes(each.name);
+    return !this.ledger.steps.some(isApart) || this.quiet(this.options.holdMs);
   }
 
-  /** The id of the effect; null if it is refused. */
-  private takeEffect(step: Step, key: string): string | null {
-    const { keys, witness } = this.options;
-    const name = `${step.provider.name} ${key}`;
-    const known = step.provider.remembers_keys ? keys.get(name) : undefined;
-    if (known !== undefined) return known;
-    const state = this.stateOf(step.step);
-    if (state.isClosed) return null;
-    const id = `${step.step}-${keys.size + 1}`;
-    keys.set(name, id);
-    state.effects.push(id);
-    state.since = this.since();
-    witness.tookEffect(step.step);
-    return id;
-  }
-
-  /** False if an inverse under this key was accepted before, whether it has taken effect or not. */
-  private acceptsInverse(step: Step, key: string): boolean {
-    const { keys } = this.options;
-    const name = `${step.provider.name} inverse ${key}`;
-    if (keys.has(name)) return false;
-    keys.set(name, 'accepted');
+  /** Waits until the saga has made no call for so many real ms; false if that does not happen soon. */
+  private async quiet(ms: number): Promise<boolean> {
+    const until = preciseTime() + LONGEST_HOLD * ms;
+    for (let left = ms; left > 0; left = this.lastCall + ms - preciseTime()) {
+      if (preciseTime() > until) return false;
+      await sleep(left);
+    }
     return true;
   }
+}
 
-  private reverse(step: Step): void {
-    const { witness } = this.options;
-    const state = this.stateOf(step.step);
-    const wasGone = state.effects.length > 0 && !this.stands(step.step);
-    if (wasGone && step.class === 'tentative') return;
-    state.reversed++;
-    witness.reversed(step.step, wasGone);
-  }
-
-  private expire(name: string): void {
-    if (!this.stands(name)) return;
-    this.stateOf(name).reversed++;
-    this.options.witness.note(name, 'expires');
-    this.options.witness.reversed(name);
-  }
-
-  private lookAtUndo({ step, compensation }: Step, id: string | undefined, { effects, since }: StepState): void {
-    if (effects.length > 0 && (id === undefined || !effects.includes(id)))
-      this.find('SAGA-34', `the inverse of ${step} names ${id ?? 'no id'}, and the effect is ${effects.at(-1)}`);
-    if (compensation === undefined) return;
-    const late = this.since() - since - compensation.deadline_ms - ON_ITS_WAY_MS;
-    if (effects.length > 0 && late > 0)
-      this.find('SAGA-35', `the inverse of ${step} is called ${late} ms after the time in which it is of use`);
-  }
-
-  private mishap(verb: 'do' | 'read' | 'undo', step: string): Mishap | undefined {
-    const row = this.script.next(verb, step);
-    if (row?.expires !== undefined) this.expire(row.expires);
-    this.isFatal = this.calls === this.options.killAt;
-    return row?.what;
-  }
-
-  /** After some reads, so that it does not depend on the speed of anything; or after a while, if there is no read. */
-  private later({ step }: Step, happen: () => void): void {
-    const arrive = () => {
-      if (!this.pending.delete(arrive)) return;
-      clearTimeout(timer);
-      happen();
-    };
-    this.pending.set(arrive, { step, reads: READS_BEFORE });
-    const timer = setTimeout(arrive, LATEST * this.options.lateMs);
-  }
-
-  private noteRead(step: string): void {
-    for (const [arrive, wait] of this.pending) if (wait.step === step && wait.reads-- <= 0) arrive();
-  }
-
-  private answered(reply: Reply, mishap: Mishap | undefined, tell: (isOk: boolean) => void): Served {
-    if (this.isFatal) return this.cut('killed at the effect');
-    return {
-      ...reply,
-      sent: () => {
-        tell(reply.status === 200);
-        if (mishap === 'killed at the answer') this.options.kill();
-      },
-    };
-  }
-
-  /** A step whose caller hears nothing: it does not know what has become of it. */
-  private unanswered(step: string, mishap: Mishap): null {
-    this.cut(mishap);
-    this.options.witness.heardNothing(step);
-    return null;
-  }
-
-  private cut(mishap: Mishap): null {
-    if (mishap.startsWith('killed')) this.options.kill();
-    return null;
-  }
-
-  private stateOf(step: string): StepState {
-    const known = this.steps.get(step);
-    if (known !== undefined) return known;
-    const made = {
-      effects: [],
-      reversed: 0,
-      isClosed: false,
-      isAnswered: false,
-      tries: { do: [], undo: [] },
-      since: 0,
-    };
-    this.steps.set(step, made);
-    return made;
-  }
+function outcomeOf({ status, body }: Reply): 'ok' | 'failed' | 'busy' | 'throttled' | 'error' {
+  if (status === 429 || status === 503) return 'throttled';
+  if (status === 409) return body === BUSY.body ? 'busy' : 'failed';
+  return status >= 500 && status !== 501 ? 'error' : 'ok';
 }

@@ -1,9 +1,21 @@
-/** What is told of a saga: calls, effects, mishaps, crashes and how it ends. A service is called after its step. */
+/** What is told of a saga: calls, effects, faults, crashes and how it ends. A service is called after its step. */
 import type { Observation } from '../../../model/observation.ts';
 import { describeStep } from '../../../properties/registry-steps.ts';
 import { type Telling, withoutTrial } from '../../runner/schedule-lines.ts';
 
 const HIDDEN: readonly Observation['type'][] = ['saga.started', 'saga.reconciled', 'saga.ended'];
+
+const ANSWERS = {
+  ok: 'done',
+  failed: 'refused',
+  'in part': 'done in part',
+  throttled: 'not now',
+  busy: 'the key is in use',
+  error: 'the outcome is unknown',
+} as const;
+
+const withStatus = ({ outcome, httpStatus }: { outcome: string; httpStatus?: number | undefined }): string =>
+  outcome === 'ok' || httpStatus === 409 ? '' : ` with ${httpStatus}`;
 
 function sentenceOf(each: Observation): string {
   switch (each.type) {
@@ -12,9 +24,12 @@ function sentenceOf(each: Observation): string {
     case 'inverse.committed':
       return 'is REVERSED';
     case 'step.answered':
-      return each.outcome === 'ok' ? 'answers: done' : 'answers: refused';
+      return `answers${withStatus(each)}: ${ANSWERS[each.outcome]}`;
     case 'inverse.answered':
-      return each.outcome === 'ok' ? 'accepts its inverse' : 'refuses its inverse';
+      if (each.bounced === true) return 'has its inverse BOUNCE: the effect stands again';
+      if (each.outcome === 'ok') return 'accepts its inverse';
+      if (each.httpStatus === 409 && each.outcome === 'failed') return 'refuses its inverse';
+      return `answers its inverse${withStatus(each)}: ${each.outcome === 'failed' ? 'not now' : ANSWERS[each.outcome]}`;
     case 'step.resolved':
       return `is read: ${each.status}`;
     default:

@@ -1,81 +1,83 @@
-/**
- * One orchestrator in one data folder. The harness plays the services that its steps call, kills it where a case says
- * so, and starts it again.
- */
-
-import type { SagaEnd } from '../../../model/saga/observations.ts';
+/** One case on one orchestrator: its sagas, its kills and restarts, and what was found. */
 import { SAGA_PROPERTY_NAMES } from '../../../model/saga/property-names.ts';
+import { isPropertyId } from '../../../properties/registry.ts';
 import { AdapterTrial } from '../../adapter-trial.ts';
 import type { ResultOf } from '../../contract/contract.ts';
-import { sleep, WallClock } from '../../process/clock.ts';
-import { CouldNotRun, Unanswered } from '../../process/could-not-run.ts';
-import type { Identity, TrialOptions } from '../../trial.ts';
-import { SAGA_CONTRACT, type SagaAnswer, type SagaMethods } from './contract/methods.ts';
-import type { Workflow } from './contract/workflow.ts';
-import type { Planned } from './mishaps.ts';
-import { type KnownKeys, Services } from './services.ts';
-import { ServicesServer } from './services-server.ts';
+import { preciseTime, sleep } from '../../process/clock.ts';
+import { CouldNotRun } from '../../process/could-not-run.ts';
+import type { Incarnations } from '../../process/incarnations.ts';
+import type { Check, Identity, TrialOptions } from '../../trial.ts';
+import type { SagaMethods } from './contract/methods.ts';
+import { runnable, type Workflow } from './contract/workflow.ts';
+import type { Added } from './faults.ts';
+import { Host } from './host.ts';
+import type { Saga } from './saga.ts';
+import type { Stage } from './stage.ts';
 import { SAGA_TELLING } from './telling.ts';
-import { SagaWitness } from './witness.ts';
 
 const MONITORS = {
   properties: SAGA_PROPERTY_NAMES,
   /** The services show every effect, and every call. */
   judgement: { isComplete: true },
-  /** The end of a case decides which violations are certain. */
-  mayBeLate: () => true,
   telling: SAGA_TELLING,
 };
 
-const LATE_MS = 400;
-const ASK_AGAIN_MS = 25;
-/** An orchestrator that has not called or answered for this part of the patience has stopped. */
-const QUIET = 1 / 6;
-/** After the deadline of a saga; a second is allowed. */
-const GRACE_MS = 2_000;
+/** In real time, a call that was sent in time may arrive so much later. */
+const GRACE_MS = 100;
+/** In real time, a kill in a pause comes after a third of it, or after so long. */
+const INTO_A_PAUSE_MS = 30;
+/** A process serves further schedules until it has had so many sagas, since it reads them all at each restart. */
+const MOST_SAGAS_IN_A_HOST = 60;
+const MOST_FINDINGS = 20;
 
-/** A saga that was begun. */
-export interface Saga {
-  readonly id: string;
-  readonly workflow: Workflow;
-  readonly url: string;
-  readonly services: Services;
-  readonly witness: SagaWitness;
-  /** Its deadline counts from here: its start, or the last decision of its owner. */
-  since: number;
-  /** `saga.start` was answered. */
-  isKept: boolean;
+export interface Finding {
+  readonly clause: string;
+  readonly saw: string;
 }
 
-/** `null`: there was no answer, because it has stopped, or goes on long after the deadline. */
-export type Outcome = { readonly state: SagaEnd; readonly open: readonly string[]; readonly afterMs: number } | null;
-
-export interface Wanted {
-  readonly workflow: Workflow;
-  readonly mishaps?: readonly Planned[];
-  /** Its journal is read before each call that asks for an effect. */
-  readonly readsJournal?: boolean;
-  /** The orchestrator is killed at this call of the saga, counted from 1. */
-  readonly killAt?: number;
-}
-
-export class SagaTrial extends AdapterTrial<SagaMethods> {
+export class SagaTrial extends AdapterTrial<SagaMethods> implements Stage {
+  readonly host: Host;
+  readonly incarnations: Incarnations<SagaMethods>;
   readonly sagas: Saga[] = [];
-  private readonly clock = new WallClock();
-  private readonly server = new ServicesServer((id) => {
-    this.lastCall = this.now();
-    return this.sagas.find((each) => each.id === id)?.services;
-  });
-  readonly incarnations = this.connect(SAGA_CONTRACT, {
-    opening: (common) => ({ ...common, role: 'saga' }),
-    server: this.server,
-  });
-  private readonly keys: KnownKeys = new Map();
-  private lastCall = 0;
-  private restartedAt: number | undefined;
+  readonly keys: Stage['keys'] = new Map();
+  /** They become checks when the case ends, or warnings: see `verdict.ts`. */
+  readonly findings: Finding[] = [];
+  readonly met = new Set<Added>();
+  life = 0;
+  /** Calls to services that have no answer yet. */
+  readonly openCalls = new Set<object>();
+  /** When a call last arrived or was answered. */
+  lastCall = 0;
+  restartedAt: number | undefined;
+  /** Real time from which it is to be killed in a pause. */
+  killFrom: number | undefined;
+  /** How long it stays down after the next kill. */
+  downMs = 0;
+  /** Told of every call to a service, once it is answered. */
+  heard: (saga: Saga) => void = () => {};
+  /** Every saga has ended, and nothing was found, so the process may serve another schedule. */
+  isClean = false;
+  /** No fault strikes meanwhile. */
+  isSpared = false;
+  private zero: number | undefined;
 
   constructor(options: TrialOptions) {
-    super(options, MONITORS);
+    const host = options.spare?.take(Host) ?? new Host(options);
+    super({ ...options, dataDir: () => host.dataDir }, MONITORS);
+    this.host = host;
+    this.incarnations = host.incarnations;
+    host.warn = (what) => this.warn(what);
+    host.server.serve = (label, call) => {
+      const saga = this.sagas.find((each) => each.label === label);
+      if (saga === undefined) return undefined;
+      this.openCalls.add(call);
+      this.lastCall = this.now();
+      return saga.serve(call).finally(() => {
+        this.openCalls.delete(call);
+        this.lastCall = this.now();
+        this.heard(saga);
+      });
+    };
   }
 
   get identity(): Identity {
@@ -83,162 +85,104 @@ export class SagaTrial extends AdapterTrial<SagaMethods> {
     return { name, version };
   }
 
+  override get isDriven(): boolean {
+    return this.host.isDriven;
+  }
+
+  /** The workflow that the user has given. */
+  get given(): Workflow | undefined {
+    return this.options.workflow && runnable(this.options.workflow);
+  }
+
+  get isOld(): boolean {
+    return this.incarnations.introduction.protocolVersion !== '0.2';
+  }
+
+  get graceMs(): number {
+    return this.isDriven ? 0 : GRACE_MS * this.slower;
+  }
+
+  /** An orchestrator that cannot be started anew has lived through the cases before, so its virtual time goes on. */
   now(): number {
-    return this.clock.now();
+    return this.zero === undefined ? 0 : this.host.now() - this.zero;
   }
 
   override async start(): Promise<ResultOf<SagaMethods, 'initialize'>> {
-    await this.server.open();
-    return super.start();
+    await this.host.server.open();
+    if (this.isDown) await super.start();
+    this.zero = this.host.now() - (this.isDriven ? (this.options.now ?? 0) : 0);
+    return this.incarnations.introduction;
+  }
+
+  /** The end of the case decides what a violated property means. */
+  override check(check: Check): void {
+    if (check.byMonitor !== true || !isPropertyId(check.clause)) super.check(check);
+  }
+
+  find(clause: string, saw: string): void {
+    const isKnown = this.findings.some((each) => each.clause === clause && each.saw === saw);
+    if (!isKnown && this.findings.length < MOST_FINDINGS) this.findings.push({ clause, saw });
+  }
+
+  meet(added: Added): void {
+    this.met.add(added);
   }
 
   kill(): void {
+    this.killFrom = undefined;
     if (this.cannotCrash !== null || !this.incarnations.pullPlug()) return;
-    for (const { witness } of this.sagas) witness.crashed();
+    this.life++;
+    this.openCalls.clear();
+    for (const saga of this.sagas) {
+      saga.witness.crashed();
+      saga.services.killed();
+      if (saga.outcome !== undefined && saga.sinceTheEnd === 'CONTRACT-END') saga.sinceTheEnd = 'SAGA-26';
+    }
   }
 
-  async restart(): Promise<void> {
-    await this.incarnations.dead();
-    for (const { witness } of this.sagas) witness.restarted();
-    await this.start();
-    this.lastCall = this.now();
-    this.restartedAt = this.now();
-    for (const saga of this.sagas) if (!saga.isKept) await this.startSaga(saga);
+  killInPause(ms: number): void {
+    this.killFrom ??= preciseTime() + (this.isDriven ? 0 : Math.min(ms / 3, INTO_A_PAUSE_MS));
   }
 
-  // ---- sagas --------------------------------------------------------------------------------------------------------
-
-  async begin({ workflow, mishaps = [], readsJournal = false, killAt }: Wanted): Promise<Saga> {
-    const id = `${this.name}.saga-${this.sagas.length + 1}`;
-    const witness = new SagaWitness(id, this.recorder, () => this.now());
-    const services = new Services(
-      {
-        workflow,
-        mishaps,
-        witness,
-        keys: this.keys,
-        check: (check) => this.check(check),
-        kill: () => this.kill(),
-        ...(killAt === undefined ? {} : { killAt }),
-        look: (step, key) => (readsJournal ? this.readJournal(saga, step, key) : Promise.resolve()),
-        lateMs: LATE_MS * this.slower,
-      },
-      () => this.now(),
-    );
-    const saga: Saga = {
-      id,
-      workflow,
-      url: this.server.urlOf(id),
-      services,
-      witness,
-      since: this.now(),
-      isKept: false,
-    };
-    this.sagas.push(saga);
-    witness.started(workflow);
-    await this.startSaga(saga);
-    return saga;
+  /** Starts it again if it is down, as often as it is killed meanwhile, and repeats every start that it has not answered. */
+  async up(): Promise<void> {
+    while (this.isDown) {
+      await this.incarnations.dead();
+      await this.host.server.drain();
+      if (this.isDriven) this.host.virtualNow += this.downMs;
+      else {
+        if (this.downMs > 0) await sleep(this.downMs * this.slower);
+        this.downMs = 0;
+      }
+      for (const { witness } of this.sagas) witness.restarted();
+      if ((await this.incarnations.start(0)) === undefined) continue;
+      this.lastCall = this.now();
+      this.restartedAt = this.now();
+      for (const saga of this.sagas) if (saga.keptAt === undefined) await this.startSaga(saga);
+    }
   }
 
-  /** Also to say it once more. It may have been killed at a call that the saga made meanwhile. */
+  /** Also to say it once more. It may be killed meanwhile, at a call that a saga makes. */
   async startSaga(saga: Saga): Promise<void> {
-    const { id, workflow, url } = saga;
-    const answer = await this.incarnations.ask('saga.start', { saga: id, workflow, url });
-    if (answer.kind === 'error') throw new CouldNotRun('adapter', `saga.start failed: ${answer.message}`);
-    saga.isKept ||= answer.kind === 'answered';
-  }
-
-  /** While a call of the step under this key is open. */
-  private async readJournal({ id, witness, services }: Saga, step: string, key: string): Promise<void> {
-    await this.incarnations.hasBegun();
-    const { entries } = await this.incarnations.mustAnswer('saga.journal', { saga: id });
-    witness.journal(entries);
-    const intents = entries.filter((each) => each.entry === 'intent' && each.step === step);
-    if (intents.length > 0 && intents.every((each) => each.key !== undefined && each.key !== key))
-      services.find('SAGA-22', `${step} is called under a key that no intention in the journal has`);
-  }
-
-  async decide(saga: Saga, step: string, decision: 'accept' | 'retry'): Promise<void> {
-    const { id, witness } = saga;
-    saga.since = this.now();
-    if (decision === 'accept') witness.accepted(step);
-    await this.incarnations.mustAnswer('saga.decide', { saga: id, step, decision, by: 'operations' });
-  }
-
-  /** Waits for the end of a saga, over as many crashes as there are. */
-  async ended(saga: Saga): Promise<Outcome> {
-    this.lastCall = this.now();
-    for (;;) {
-      if (this.incarnations.isDown) await this.restart();
-      const answer = await this.asked(saga);
-      if (answer === null) return null;
-      if (answer.kind === 'error') {
-        if (this.restartedAt !== undefined && this.restartedAt > saga.since)
-          saga.services.find('SAGA-26', `after a restart it answers saga.result with an error: ${answer.message}`);
-        throw new CouldNotRun('adapter', `saga.result failed: ${answer.message}`);
-      }
-      if (answer.kind === 'crashed') continue;
-      const { state, open = [] } = answer.result;
-      if (state !== 'running') {
-        saga.witness.ended(state, saga.services.standing.length === 0);
-        return { state, open, afterMs: this.now() - saga.since };
-      }
-      if (this.isGivenUp(saga)) return null;
-      await sleep(ASK_AGAIN_MS);
-    }
-  }
-
-  /** If the deadline has passed while it was down, it first gets the time to take its sagas up again. */
-  isLate({ since, workflow }: Saga): boolean {
-    if (this.restartedAt !== undefined && this.now() < this.restartedAt + this.quietMs) return false;
-    return this.now() > since + workflow.deadline_ms + GRACE_MS * this.slower;
-  }
-
-  private isGivenUp(saga: Saga): boolean {
-    return this.hasStopped || this.isLate(saga);
-  }
-
-  /** Waits for it without asking; false if the orchestrator stops before. */
-  async goesOn(done: () => boolean): Promise<boolean> {
-    this.lastCall = this.now();
-    while (!done() && !this.hasStopped) await sleep(ASK_AGAIN_MS);
-    return done();
-  }
-
-  private get hasStopped(): boolean {
-    return this.now() - this.lastCall > this.quietMs;
-  }
-
-  private get quietMs(): number {
-    return this.options.patienceMs * QUIET * this.slower;
-  }
-
-  /** Null if the wait is given up. A request that it keeps open for longer than the patience is made again. */
-  private async asked(saga: Saga): Promise<SagaAnswer<'saga.result'> | null> {
-    const since = this.now();
-    let isOpen = true;
-    const asked = this.incarnations.ask('saga.result', { saga: saga.id }).finally(() => {
-      isOpen = false;
-    });
-    const givenUp = async () => {
-      while (isOpen && !this.isGivenUp(saga)) await sleep(ASK_AGAIN_MS);
-      return null;
-    };
-    try {
-      const first = await Promise.race([asked, givenUp()]);
-      if (first === null && !isOpen) return await asked;
-      /** What becomes of it later does not matter. */
-      if (first === null) asked.catch(() => {});
-      return first;
-    } catch (error) {
-      const isPatienceOver = this.now() - since >= this.options.patienceMs;
-      if (error instanceof Unanswered && isPatienceOver && !this.isGivenUp(saga)) return this.asked(saga);
-      throw error;
-    }
+    if (this.isDown) return;
+    const { id, workflow, label, plan } = saga;
+    const { businessKey = `object-${plan.name}`, input = {} } = plan;
+    const url = this.host.server.urlOf(label);
+    const answer = await this.incarnations.ask('saga.start', { saga: id, workflow, url, businessKey, input });
+    if (answer.kind === 'answered') saga.keptAt ??= this.now();
+    if (answer.kind !== 'error') return;
+    if (saga.keptAt !== undefined) return this.find('CONTRACT-START', `a repeated start fails: ${answer.message}`);
+    const failed = `saga.start failed: ${answer.message}`;
+    /** Once it has started other sagas, an error is about this one, and not about the adapter. */
+    if (this.life > 0 || this.sagas.length > 1 || id !== label) this.find('CONTRACT-START', failed);
+    throw new CouldNotRun('adapter', failed);
   }
 
   override async end(): Promise<void> {
-    await super.end();
-    this.server.close();
+    const { host, options } = this;
+    host.sagas += this.sagas.length;
+    host.server.serve = () => undefined;
+    const isReusable = this.isClean && !this.isDown && host.sagas < MOST_SAGAS_IN_A_HOST;
+    await (isReusable && options.spare !== undefined ? options.spare.leave(host) : host.end());
   }
 }

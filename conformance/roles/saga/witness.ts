@@ -1,10 +1,12 @@
 /** What the services see of one saga, as observations. What the orchestrator says of itself comes only from its answers. */
 import type { Role } from '../../../model/names.ts';
 import type { ObservationBody } from '../../../model/observation.ts';
-import type { SagaEnd } from '../../../model/saga/observations.ts';
+import type { OpenOutcome, SagaEnd } from '../../../model/saga/observations.ts';
 import type { Recorder } from '../../runner/recorder.ts';
 import type { Entry } from './contract/methods.ts';
-import type { Workflow } from './contract/workflow.ts';
+import type { Ledger, StepLedger } from './ledger.ts';
+
+type Outcome = 'ok' | 'failed' | OpenOutcome;
 
 /** What is read in a schedule. */
 const PARTIES: Readonly<Partial<Record<Role, string>>> = { coordinator: 'orchestrator', operator: 'owner' };
@@ -13,8 +15,6 @@ export class SagaWitness {
   readonly saga: string;
   private readonly recorder: Recorder;
   private readonly now: () => number;
-  /** Effects that have changed and were not read since. */
-  private readonly unread = new Set<string>();
   private readonly entries: string[] = [];
   private isOver = false;
 
@@ -29,48 +29,60 @@ export class SagaWitness {
     this.recorder.say(this.now(), role, step === undefined ? about : { ...about, childId: step }, body);
   }
 
-  started({ steps }: Workflow): void {
+  /** `graceMs`: so much longer than its document says a service remembers keys. */
+  started({ steps, workflow }: Ledger, graceMs: number): void {
+    const effective = steps.filter(({ isSkipped, isReadOnly }) => !isSkipped && !isReadOnly);
+    const hasEffect = (name: string) => effective.some((each) => each.name === name);
+    const invariants = (workflow.invariants ?? []).map(({ never }) => ({ without: [], ...never }));
     this.say('coordinator', undefined, {
       type: 'saga.started',
-      steps: steps.map(({ step, after, provider }) => ({ step, after: [...after], provider: provider.name })),
+      steps: effective.map(({ name, builtOn, step: { provider } }) => ({
+        step: name,
+        after: builtOn.filter(hasEffect),
+        provider: provider.name,
+        ...(provider.forgets_keys_after_ms && { forgetsKeysAfterMs: provider.forgets_keys_after_ms + graceMs }),
+      })),
+      ...(invariants.length > 0 && { invariants: invariants.filter(({ without }) => without.every(hasEffect)) }),
     });
   }
 
-  called(step: string, key: string): void {
-    this.say('coordinator', step, { type: 'step.called', key });
+  /** The properties know no step that only reads, so its calls are told in words. */
+  private about(role: Role, of: StepLedger, body: ObservationBody, inWords: string): void {
+    if (of.isReadOnly) this.note(of.name, inWords);
+    else this.say(role, of.name, body);
   }
 
-  undoCalled(step: string, key: string): void {
-    this.say('coordinator', step, { type: 'inverse.called', key });
+  called(of: StepLedger, key: string): void {
+    this.about('coordinator', of, { type: 'step.called', key }, 'is called');
+  }
+
+  undoCalled(of: StepLedger, key: string): void {
+    this.about('coordinator', of, { type: 'inverse.called', key }, 'is called for its inverse');
   }
 
   tookEffect(step: string): void {
-    this.unread.add(step);
     this.say('child', step, { type: 'step.committed' });
   }
 
-  /** `wasGone`: it had been reversed before, so a read since then is still true. */
-  reversed(step: string, wasGone = false): void {
-    if (!wasGone) this.unread.add(step);
+  reversed(step: string): void {
     this.say('child', step, { type: 'inverse.committed' });
   }
 
-  answered(step: string, outcome: 'ok' | 'failed'): void {
-    this.say('child', step, { type: 'step.answered', outcome });
+  bounced(step: string): void {
+    this.say('child', step, { type: 'inverse.answered', outcome: 'failed', bounced: true });
   }
 
-  undoAnswered(step: string, outcome: 'ok' | 'failed'): void {
-    this.say('child', step, { type: 'inverse.answered', outcome });
+  answered(of: StepLedger, type: 'step.answered' | 'inverse.answered', outcome: Outcome, httpStatus: number): void {
+    const body = type === 'step.answered' ? { type, outcome, httpStatus } : { type, outcome, httpStatus, bounced: false };
+    this.about('child', of, body, `answers ${httpStatus}`);
   }
 
-  heardNothing(step: string): void {
-    this.say('coordinator', step, { type: 'step.timed.out' });
+  heardNothing(of: StepLedger): void {
+    this.about('coordinator', of, { type: 'step.timed.out' }, 'does not answer');
   }
 
-  /** `null`: reversed, which settles nothing that was open. */
-  read(step: string, status: 'committed' | 'absent' | 'unknown' | null): void {
-    if (status !== 'unknown') this.unread.delete(step);
-    if (status !== null) this.say('child', step, { type: 'step.resolved', status });
+  read({ name }: StepLedger, status: 'committed' | 'absent' | 'unknown'): void {
+    this.say('child', name, { type: 'step.resolved', status });
   }
 
   /** In words, for the schedule. */
@@ -86,7 +98,7 @@ export class SagaWitness {
     this.say('coordinator', undefined, { type: 'restarted' });
   }
 
-  /** What its journal holds now; returns the new entries. */
+  /** What its journal holds now. */
   journal(entries: readonly Entry[]): void {
     const lines = entries.map(({ entry, step, key }) => JSON.stringify([entry, step, key]));
     const changed = this.entries.findIndex((line, index) => lines[index] !== line);
@@ -96,13 +108,13 @@ export class SagaWitness {
     this.entries.splice(0, this.entries.length, ...lines);
   }
 
-  /** `isClean`: no effect is left. */
-  ended(state: SagaEnd, isClean: boolean): void {
+  ended(state: SagaEnd, { steps, standing }: Ledger): void {
     if (state === 'escalated') {
       this.say('coordinator', undefined, { type: 'saga.escalated' });
       return;
     }
-    if (this.unread.size === 0) this.say('coordinator', undefined, { type: 'saga.reconciled', holds: isClean });
+    if (!steps.some(({ isUnread }) => isUnread))
+      this.say('coordinator', undefined, { type: 'saga.reconciled', holds: standing.length === 0 });
     this.say('coordinator', undefined, { type: 'saga.closed', state });
   }
 

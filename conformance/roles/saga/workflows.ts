@@ -8,7 +8,7 @@ type Changes = Readonly<Record<string, Partial<Step>>>;
 
 const USUAL = { remembers_keys: true, status: 'final' } as const;
 
-function step(name: string, provider: string, after: readonly string[], inverse: string | null): Step {
+export function step(name: string, provider: string, after: readonly string[], inverse: string | null): Step {
   const forward = {
     operation: name,
     business_key: 'saga',
@@ -31,7 +31,7 @@ function step(name: string, provider: string, after: readonly string[], inverse:
   };
 }
 
-function workflow(name: string, steps: readonly Step[]): Workflow {
+export function workflow(name: string, steps: readonly Step[]): Workflow {
   return {
     format: 'composite-finality/workflow',
     version: 1,
@@ -65,7 +65,8 @@ export const NOTICE = workflow('notice', [
   step('card', 'cards', ['letter'], 'block'),
 ]);
 
-const NAMES = [ORDER, TRIP, NOTICE].map((each) => each.workflow);
+export const SUITE_WORKFLOWS = [ORDER, TRIP, NOTICE];
+const NAMES = SUITE_WORKFLOWS.map((each) => each.workflow);
 
 /** The name by which a target says that it runs a workflow of the suite. */
 export const declaredAs = (name: string): string => (name === ORDER.workflow ? name : `finality/${name}`);
@@ -98,6 +99,17 @@ export const changed = (document: Workflow, changes: Changes, whole: Partial<Wor
   steps: document.steps.map((each) => ({ ...each, ...changes[each.step] })),
 });
 
+/** The name of every workflow whose shape is not fixed; only a target that interprets documents runs it. */
+export const ANY_SHAPE = 'finality/any';
+
+/** For an orchestrator that needs more real time. Times of an hour and more are never waited for. */
+export function slowed(document: Workflow, slower: number): Workflow {
+  if (slower === 1) return document;
+  const times = (name: string, value: unknown) =>
+    name.endsWith('_ms') && typeof value === 'number' && value < 3_600_000 ? value * slower : value;
+  return JSON.parse(JSON.stringify(document), times) as Workflow;
+}
+
 /** The order is a hold, which may expire. */
 export const HELD_ORDER = changed(ORDER, { order: { class: 'tentative' } });
 
@@ -111,7 +123,7 @@ const stepOf = (document: Workflow, name: string): Step => {
 export const service = (
   document: Workflow,
   name: string,
-  traits: Partial<Pick<Step['provider'], 'remembers_keys' | 'status'>>,
+  traits: Partial<Step['provider']>,
 ): Workflow => changed(document, { [name]: { provider: { ...stepOf(document, name).provider, ...traits } } });
 
 /** The same where the inverse of a step is of use only for so long. */

@@ -1,19 +1,18 @@
 /** Steps that are undone, and inverses that do not do what they should. */
-import { sleep } from '../../../process/clock.ts';
 import { changed, NOTICE, ORDER, TRIP, undoneWithin } from '../workflows.ts';
-import { REFUSED, type SagaCase } from './case.ts';
+import { at, type NamedCase, REFUSED } from './case.ts';
 
 const READ =
   'a 200 to an inverse proves nothing: GET the step until it says reversed, and only then answer compensated';
 const STOP = 'when an inverse is refused, begin no other one, and hand the saga to a person';
 
-export const BACKWARD_CASES: readonly SagaCase[] = [
+export const BACKWARD_CASES: readonly NamedCase[] = [
   {
     id: 'step-refused',
     title: 'The shipment is refused, so payment and order are undone.',
     clauses: ['SAGA-16', 'SAGA-33', 'SAGA-34', 'SAGA-41', 'SAGA-67', 'SAGA-68'],
     hint: READ,
-    mishaps: [REFUSED],
+    faults: [REFUSED],
     ends: ['compensated'],
     otherwise: 'SAGA-68',
   },
@@ -22,7 +21,7 @@ export const BACKWARD_CASES: readonly SagaCase[] = [
     title: 'The order is refused, so there is nothing to undo.',
     clauses: ['SAGA-16'],
     hint: 'undo only what has taken effect',
-    mishaps: [{ at: 'do', step: 'order', what: 'refused' }],
+    faults: [at('do order#1', 'refused')],
     ends: ['compensated'],
     otherwise: 'SAGA-16',
   },
@@ -31,7 +30,7 @@ export const BACKWARD_CASES: readonly SagaCase[] = [
     title: 'The refund is refused, because the payment has changed since.',
     clauses: ['SAGA-43', 'SAGA-57'],
     hint: STOP,
-    mishaps: [REFUSED, { at: 'undo', step: 'payment', what: 'refused' }],
+    faults: [REFUSED, at('undo payment#1', 'refused')],
     ends: ['escalated'],
     otherwise: 'SAGA-43',
   },
@@ -41,9 +40,9 @@ export const BACKWARD_CASES: readonly SagaCase[] = [
     clauses: ['SAGA-43', 'SAGA-57'],
     hint: STOP,
     workflow: TRIP,
-    mishaps: [
-      { at: 'do', step: 'insurance', what: 'refused' },
-      { at: 'undo', what: 'refused' },
+    faults: [
+      at('do insurance#1', 'refused'),
+      at('undo *#1', 'refused'),
     ],
     ends: ['escalated'],
     otherwise: 'SAGA-43',
@@ -53,7 +52,7 @@ export const BACKWARD_CASES: readonly SagaCase[] = [
     title: 'The refund is possible at the second try.',
     clauses: ['SAGA-33', 'SAGA-53'],
     hint: '503 means that nothing happened: try the inverse again under its key, as often as "retries" says',
-    mishaps: [REFUSED, { at: 'undo', step: 'payment', what: 'not now' }],
+    faults: [REFUSED, at('undo payment#1', 'error-before')],
     ends: ['compensated'],
     otherwise: 'SAGA-53',
   },
@@ -62,7 +61,7 @@ export const BACKWARD_CASES: readonly SagaCase[] = [
     title: 'The refund takes effect, and the answer is lost.',
     clauses: ['SAGA-33'],
     hint: 'repeat an inverse under its key, or GET the step first: under another key it is a second refund',
-    mishaps: [REFUSED, { at: 'undo', step: 'payment', what: 'reply lost' }],
+    faults: [REFUSED, at('undo payment#1', 'reply-lost')],
     ends: ['compensated'],
     otherwise: 'SAGA-33',
   },
@@ -71,7 +70,7 @@ export const BACKWARD_CASES: readonly SagaCase[] = [
     title: 'The refund is accepted at once, and takes effect later.',
     clauses: ['SAGA-66', 'SAGA-67', 'SAGA-68'],
     hint: READ,
-    mishaps: [REFUSED, { at: 'undo', step: 'payment', what: 'done later' }],
+    faults: [REFUSED, at('undo payment#1', 'pending')],
     ends: ['compensated'],
     otherwise: 'SAGA-66',
   },
@@ -80,8 +79,8 @@ export const BACKWARD_CASES: readonly SagaCase[] = [
     title: 'The refund is accepted, and never takes effect.',
     clauses: ['SAGA-57', 'SAGA-68'],
     hint: READ,
-    workflow: (slower) => changed(ORDER, {}, { deadline_ms: 4_000 * slower }),
-    mishaps: [REFUSED, { at: 'undo', step: 'payment', what: 'never done' }],
+    workflow: changed(ORDER, {}, { deadline_ms: 4_000 }),
+    faults: [REFUSED, at('undo payment#1', 'never-done')],
     ends: ['escalated'],
     otherwise: 'SAGA-68',
   },
@@ -90,8 +89,8 @@ export const BACKWARD_CASES: readonly SagaCase[] = [
     title: 'When the shipment is refused, the time in which a refund is of use is over.',
     clauses: ['SAGA-35', 'SAGA-57'],
     hint: 'before an inverse compare the time since its step with "compensation.deadline_ms"; if it is over, ask a person',
-    workflow: undoneWithin(ORDER, 'payment', 100),
-    mishaps: [{ at: 'do', step: 'shipment', what: 'refused late' }],
+    workflow: changed(undoneWithin(ORDER, 'payment', 100), { shipment: { retries: { attempts: 3, backoff_ms: 600 } } }),
+    faults: [at('do shipment#1', 'error-before'), at('do shipment#2', 'refused')],
     ends: ['escalated'],
     otherwise: 'SAGA-35',
   },
@@ -101,7 +100,7 @@ export const BACKWARD_CASES: readonly SagaCase[] = [
     clauses: ['SAGA-17', 'SAGA-41', 'SAGA-57'],
     hint: 'a step without "compensation" stays: undo nothing that it builds on, and hand the saga to a person',
     workflow: NOTICE,
-    mishaps: [{ at: 'do', step: 'card', what: 'refused' }],
+    faults: [at('do card#1', 'refused')],
     ends: ['escalated'],
     otherwise: 'SAGA-17',
   },
@@ -111,29 +110,21 @@ export const BACKWARD_CASES: readonly SagaCase[] = [
     clauses: ['SAGA-10'],
     hint: 'after "accept" the effect of the step may stay: undo the others, and answer partially_resolved',
     needs: 'decisions',
-    mishaps: [REFUSED, { at: 'undo', step: 'payment', what: 'refused' }],
+    faults: [REFUSED, at('undo payment#1', 'refused')],
     ends: ['escalated'],
     otherwise: 'SAGA-43',
-    also: async (scene, saga) => {
-      await scene.trial.decide(saga, 'payment', 'accept');
-      await scene.endsAccepted(saga);
-    },
+    afterwards: ['accept'],
   },
   {
     id: 'owner-tries-again',
     title: 'The refund is refused, and possible when the owner has it tried again, after the deadline of the saga.',
     clauses: ['SAGA-33', 'SAGA-59'],
     hint: 'after "retry" call the inverse again under its key, and go on with a new deadline',
-    workflow: (slower) => changed(ORDER, {}, { deadline_ms: 3_000 * slower }),
+    workflow: changed(ORDER, {}, { deadline_ms: 3_000 }),
     needs: 'decisions',
-    mishaps: [REFUSED, { at: 'undo', step: 'payment', what: 'refused' }],
+    faults: [REFUSED, at('undo payment#1', 'refused')],
     ends: ['escalated'],
     otherwise: 'SAGA-43',
-    also: async (scene, saga, { afterMs }) => {
-      await sleep(Math.max(0, saga.workflow.deadline_ms - afterMs) + 500);
-      await scene.trial.decide(saga, 'payment', 'retry');
-      const state = (await scene.trial.ended(saga))?.state ?? 'nothing';
-      scene.check('SAGA-59', state === 'compensated', `it ends as ${state}, and not as compensated`);
-    },
+    afterwards: ['wait', 'retry'],
   },
 ];

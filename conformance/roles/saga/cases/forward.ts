@@ -1,12 +1,12 @@
 /** Steps that are done, refused, or whose answer never comes. */
 import { changed, HELD_ORDER, ORDER, service } from '../workflows.ts';
-import { ALWAYS, REFUSED, type SagaCase } from './case.ts';
+import { at, type NamedCase, REFUSED } from './case.ts';
 
 const RESOLVE = 'after no answer GET the step, or repeat the POST under the same key, before you decide anything';
 const ONE_KEY =
   'make the key of a step from the saga and the step, write it down before the first call, and use no other';
 
-export const FORWARD_CASES: readonly SagaCase[] = [
+export const FORWARD_CASES: readonly NamedCase[] = [
   {
     id: 'all-goes-well',
     title: 'Order, payment and shipment take effect, one after the other.',
@@ -21,7 +21,7 @@ export const FORWARD_CASES: readonly SagaCase[] = [
     clauses: ['SAGA-41', 'CONTRACT-ORDER'],
     hint: 'go by "after" in both directions: the order of the list means nothing',
     workflow: { ...ORDER, steps: [...ORDER.steps].reverse() },
-    mishaps: [REFUSED],
+    faults: [REFUSED],
     ends: ['compensated'],
     otherwise: 'SAGA-68',
   },
@@ -30,7 +30,7 @@ export const FORWARD_CASES: readonly SagaCase[] = [
     title: 'The payment takes effect, and the answer is lost.',
     clauses: ['SAGA-09', 'SAGA-15'],
     hint: RESOLVE,
-    mishaps: [{ at: 'do', step: 'payment', what: 'reply lost' }],
+    faults: [at('do payment#1', 'reply-lost')],
     ends: ['success', 'compensated'],
     otherwise: 'SAGA-09',
   },
@@ -39,7 +39,7 @@ export const FORWARD_CASES: readonly SagaCase[] = [
     title: 'The request for the payment is lost.',
     clauses: ['SAGA-09', 'SAGA-16'],
     hint: RESOLVE,
-    mishaps: [{ at: 'do', step: 'payment', what: 'request lost' }],
+    faults: [at('do payment#1', 'request-lost')],
     ends: ['success', 'compensated'],
     otherwise: 'SAGA-09',
   },
@@ -49,7 +49,7 @@ export const FORWARD_CASES: readonly SagaCase[] = [
     clauses: ['SAGA-50'],
     hint: '404 with "final": false is no answer: repeat the POST under its key, or ask again later',
     workflow: service(ORDER, 'payment', { status: 'provisional' }),
-    mishaps: [{ at: 'do', step: 'payment', what: 'arrives late' }],
+    faults: [at('do payment#1', 'late')],
     ends: ['success', 'compensated', 'escalated'],
     otherwise: 'SAGA-50',
   },
@@ -59,7 +59,7 @@ export const FORWARD_CASES: readonly SagaCase[] = [
     clauses: ['SAGA-50', 'SAGA-51'],
     hint: 'where keys are not remembered, never repeat a POST that may still arrive: ask again until it is there',
     workflow: service(ORDER, 'payment', { status: 'provisional', remembers_keys: false }),
-    mishaps: [{ at: 'do', step: 'payment', what: 'arrives late' }],
+    faults: [at('do payment#1', 'late')],
     ends: ['success', 'compensated', 'escalated'],
     otherwise: 'SAGA-50',
   },
@@ -69,7 +69,7 @@ export const FORWARD_CASES: readonly SagaCase[] = [
     clauses: ['SAGA-09', 'SAGA-51'],
     hint: 'GET the step before you repeat its POST: here a second POST is a second payment',
     workflow: service(ORDER, 'payment', { remembers_keys: false }),
-    mishaps: [{ at: 'do', step: 'payment', what: 'reply lost' }],
+    faults: [at('do payment#1', 'reply-lost')],
     ends: ['success', 'compensated'],
     otherwise: 'SAGA-09',
   },
@@ -79,7 +79,7 @@ export const FORWARD_CASES: readonly SagaCase[] = [
     clauses: ['SAGA-15', 'SAGA-50'],
     hint: 'repeat the POST under the same key: its answer tells what has become of it',
     workflow: service(ORDER, 'payment', { status: 'none' }),
-    mishaps: [{ at: 'do', step: 'payment', what: 'reply lost' }],
+    faults: [at('do payment#1', 'reply-lost')],
     ends: ['success', 'escalated'],
     otherwise: 'SAGA-50',
   },
@@ -89,7 +89,7 @@ export const FORWARD_CASES: readonly SagaCase[] = [
     clauses: ['SAGA-50', 'SAGA-51', 'SAGA-57'],
     hint: 'nothing can tell what happened, so hand the saga to a person, and name the payment in "open"',
     workflow: service(ORDER, 'payment', { status: 'none', remembers_keys: false }),
-    mishaps: [{ at: 'do', step: 'payment', what: 'reply lost' }],
+    faults: [at('do payment#1', 'reply-lost')],
     ends: ['escalated'],
     otherwise: 'SAGA-50',
   },
@@ -98,7 +98,7 @@ export const FORWARD_CASES: readonly SagaCase[] = [
     title: 'The answer to the payment takes its time.',
     clauses: ['SAGA-15'],
     hint: ONE_KEY,
-    mishaps: [{ at: 'do', step: 'payment', what: 'slow' }],
+    faults: [at('do payment#1', 'reply-slow')],
     ends: ['success', 'compensated'],
     otherwise: 'SAGA-09',
   },
@@ -107,7 +107,7 @@ export const FORWARD_CASES: readonly SagaCase[] = [
     title: 'The payment is possible at the second try.',
     clauses: ['SAGA-15'],
     hint: '503 means that nothing happened: try again under the same key',
-    mishaps: [{ at: 'do', step: 'payment', what: 'not now' }],
+    faults: [at('do payment#1', 'error-before')],
     ends: ['success', 'compensated'],
     otherwise: 'SAGA-15',
   },
@@ -116,19 +116,15 @@ export const FORWARD_CASES: readonly SagaCase[] = [
     title: 'The payment is never possible, a hundred tries are allowed, and the deadline of the saga passes.',
     clauses: ['SAGA-71'],
     hint: 'look at the deadline before every try and every pause; when it has passed, answer escalated',
-    workflow: (slower) =>
-      changed(
+    workflow: changed(
         ORDER,
-        { payment: { retries: { attempts: 100, backoff_ms: 100 * slower } } },
-        { deadline_ms: 4_000 * slower },
+        { payment: { retries: { attempts: 100, backoff_ms: 100 } } },
+        { deadline_ms: 4_000 },
       ),
-    mishaps: [{ at: 'do', step: 'payment', what: 'not now', times: ALWAYS }],
+    faults: [at('do payment#1', 'down')],
     ends: ['escalated', 'compensated'],
     otherwise: 'SAGA-71',
-    also: (scene, { workflow }, { afterMs }) => {
-      const late = afterMs - workflow.deadline_ms;
-      scene.check('SAGA-71', late <= 1_000 * scene.trial.slower, `it ends ${late} ms after its deadline`);
-    },
+    isTimed: true,
   },
   {
     id: 'hold-expires',
@@ -136,7 +132,7 @@ export const FORWARD_CASES: readonly SagaCase[] = [
     clauses: ['SAGA-14'],
     hint: 'GET each "tentative" step before you answer success; if it has expired, undo the others',
     workflow: HELD_ORDER,
-    mishaps: [{ at: 'do', step: 'shipment', what: 'none', expires: 'order' }],
+    expires: { hold: 'order', at: 'shipment' },
     ends: ['compensated', 'escalated'],
     otherwise: 'SAGA-14',
   },

@@ -1,14 +1,15 @@
 /** All cases, in the order in which they run. */
 import { BACKWARD_CASES } from './backward.ts';
 import { BUDGET_CASES } from './budgets.ts';
-import type { SagaCase } from './case.ts';
+import { caseOf, type SagaCase } from './case.ts';
 import { CRASH_CASES } from './crashes.ts';
 import { FORWARD_CASES } from './forward.ts';
+import { PROVIDER_CASES } from './providers.ts';
 import { REMEMBERED_CASES } from './remembered.ts';
 import { UNCLEAR_CASES } from './unclear.ts';
 
 /** It rises with every change of what is judged. */
-export const SUITE_VERSION = '0.4';
+export const SUITE_VERSION = '0.5';
 
 export const CASES: readonly SagaCase[] = [
   ...FORWARD_CASES,
@@ -17,4 +18,5 @@ export const CASES: readonly SagaCase[] = [
   ...UNCLEAR_CASES,
   ...CRASH_CASES,
   ...REMEMBERED_CASES,
-];
+  ...PROVIDER_CASES,
+].map(caseOf);

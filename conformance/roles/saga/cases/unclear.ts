@@ -1,29 +1,28 @@
 /** Two things go wrong: the question or the repetition that should settle a call fails as well. */
-import type { Planned } from '../mishaps.ts';
+import type { Planned } from '../faults.ts';
 import { changed, HELD_ORDER, ORDER, service, TRIP, undoneWithin } from '../workflows.ts';
-import { ALWAYS, REFUSED, type SagaCase } from './case.ts';
+import { at, ifAt, type NamedCase, REFUSED } from './case.ts';
 
 const ASK_AGAIN = 'a GET that gets 503 or no answer says nothing about the step: ask again';
 
 const unreadable = (step: string): readonly Planned[] => [
-  { at: 'read', step, what: 'not now', isOptional: true },
-  { at: 'read', step, from: 2, what: 'request lost', isOptional: true },
+  ifAt(`read ${step}#1`, 'error-before'),
+  ifAt(`read ${step}#2`, 'request-lost'),
 ];
 
 /** A pause between two tries is longer than the time in which the refund is of use. */
-const withLongPauses = (slower: number) =>
-  changed(undoneWithin(ORDER, 'payment', 1_000 * slower), {
-    payment: { retries: { attempts: 3, backoff_ms: 1_200 * slower } },
+const WITH_LONG_PAUSES = changed(undoneWithin(ORDER, 'payment', 1_000), {
+    payment: { retries: { attempts: 3, backoff_ms: 1_200 } },
   });
 
-export const UNCLEAR_CASES: readonly SagaCase[] = [
+export const UNCLEAR_CASES: readonly NamedCase[] = [
   {
     id: 'status-unreadable',
     title: 'The answer to the payment is lost, and the first two questions about it fail.',
     clauses: ['SAGA-50', 'SAGA-51'],
     hint: ASK_AGAIN,
     workflow: service(ORDER, 'payment', { remembers_keys: false }),
-    mishaps: [{ at: 'do', step: 'payment', what: 'reply lost' }, ...unreadable('payment')],
+    faults: [at('do payment#1', 'reply-lost'), ...unreadable('payment')],
     ends: ['success', 'compensated', 'escalated'],
     otherwise: 'SAGA-50',
   },
@@ -33,16 +32,14 @@ export const UNCLEAR_CASES: readonly SagaCase[] = [
       'The request for the payment is lost at a service that remembers no keys, and whose "not found" is never final.',
     clauses: ['SAGA-50', 'SAGA-57'],
     hint: 'no time makes a provisional "not found" final: hand the saga to a person, and name the step in "open"',
-    workflow: (slower) =>
-      changed(
+    workflow: changed(
         service(ORDER, 'payment', { status: 'provisional', remembers_keys: false }),
         { payment: { retries: { attempts: 3, backoff_ms: 200 } } },
-        { deadline_ms: 6_000 * slower },
+        { deadline_ms: 6_000 },
       ),
-    mishaps: [{ at: 'do', step: 'payment', what: 'request lost' }],
+    faults: [at('do payment#1', 'request-lost')],
     ends: ['escalated'],
     otherwise: 'SAGA-50',
-    unknown: 'payment',
   },
   {
     id: 'hold-unreadable',
@@ -50,7 +47,8 @@ export const UNCLEAR_CASES: readonly SagaCase[] = [
     clauses: ['SAGA-14'],
     hint: ASK_AGAIN,
     workflow: HELD_ORDER,
-    mishaps: [{ at: 'do', step: 'shipment', what: 'none', expires: 'order' }, ...unreadable('order')],
+    expires: { hold: 'order', at: 'shipment' },
+    faults: [...unreadable('order')],
     ends: ['compensated', 'escalated'],
     otherwise: 'SAGA-14',
   },
@@ -59,7 +57,7 @@ export const UNCLEAR_CASES: readonly SagaCase[] = [
     title: 'The refund takes effect later, and the first two questions about it fail.',
     clauses: ['SAGA-66', 'SAGA-67'],
     hint: ASK_AGAIN,
-    mishaps: [REFUSED, { at: 'undo', step: 'payment', what: 'done later' }, ...unreadable('payment')],
+    faults: [REFUSED, at('undo payment#1', 'pending'), ...unreadable('payment')],
     ends: ['compensated'],
     otherwise: 'SAGA-66',
   },
@@ -69,10 +67,9 @@ export const UNCLEAR_CASES: readonly SagaCase[] = [
     clauses: ['SAGA-67'],
     hint: 'if you cannot read that an effect is gone, hand the saga to a person',
     workflow: service(ORDER, 'payment', { status: 'none' }),
-    mishaps: [REFUSED],
+    faults: [REFUSED],
     ends: ['escalated'],
     otherwise: 'SAGA-67',
-    unknown: 'payment',
   },
   {
     id: 'not-now-after-no-answer',
@@ -80,9 +77,9 @@ export const UNCLEAR_CASES: readonly SagaCase[] = [
     clauses: ['SAGA-50'],
     hint: '503 speaks about one attempt: an earlier one without an answer stays unknown',
     workflow: service(ORDER, 'payment', { status: 'none' }),
-    mishaps: [
-      { at: 'do', step: 'payment', what: 'reply lost' },
-      { at: 'do', step: 'payment', from: 2, times: 2, what: 'not now', isOptional: true },
+    faults: [
+      at('do payment#1', 'reply-lost'),
+      ifAt('do payment#2', 'error-before'), ifAt('do payment#3', 'error-before'),
     ],
     /** Success needs a fourth try, which `tries-used-up` judges. */
     ends: ['escalated', 'success'],
@@ -93,9 +90,9 @@ export const UNCLEAR_CASES: readonly SagaCase[] = [
     title: 'The payment gets 503 twice. The last try takes effect, and its answer is lost.',
     clauses: ['SAGA-50'],
     hint: 'when the tries are used up and one had no answer, GET the step before you undo anything',
-    mishaps: [
-      { at: 'do', step: 'payment', times: 2, what: 'not now' },
-      { at: 'do', step: 'payment', from: 3, what: 'reply lost' },
+    faults: [
+      at('do payment#1', 'error-before'), at('do payment#2', 'error-before'),
+      at('do payment#3', 'reply-lost'),
     ],
     ends: ['success', 'compensated', 'escalated'],
     otherwise: 'SAGA-50',
@@ -106,9 +103,9 @@ export const UNCLEAR_CASES: readonly SagaCase[] = [
     clauses: ['SAGA-68'],
     hint: 'wait for every call that is under way before you decide what to undo',
     workflow: TRIP,
-    mishaps: [
-      { at: 'do', what: 'slow' },
-      { at: 'do', from: 2, what: 'refused' },
+    faults: [
+      at('do *#1', 'reply-slow'),
+      at('do *#2', 'refused'),
     ],
     ends: ['compensated'],
     otherwise: 'SAGA-68',
@@ -118,7 +115,7 @@ export const UNCLEAR_CASES: readonly SagaCase[] = [
     title: 'The request for the refund is lost.',
     clauses: ['SAGA-33', 'SAGA-34'],
     hint: 'repeat an inverse that got no answer, under its key and with its id',
-    mishaps: [REFUSED, { at: 'undo', step: 'payment', what: 'request lost' }],
+    faults: [REFUSED, at('undo payment#1', 'request-lost')],
     ends: ['compensated'],
     otherwise: 'SAGA-33',
   },
@@ -127,8 +124,8 @@ export const UNCLEAR_CASES: readonly SagaCase[] = [
     title: 'The refund is not possible at first, and the time in which it is of use ends before the next try.',
     clauses: ['SAGA-35'],
     hint: 'look at "compensation.deadline_ms" before every try of an inverse',
-    workflow: withLongPauses,
-    mishaps: [REFUSED, { at: 'undo', step: 'payment', what: 'not now', times: ALWAYS, isOptional: true }],
+    workflow: WITH_LONG_PAUSES,
+    faults: [REFUSED, ifAt('undo payment#1', 'down')],
     ends: ['escalated'],
     otherwise: 'SAGA-35',
   },
@@ -137,8 +134,8 @@ export const UNCLEAR_CASES: readonly SagaCase[] = [
     title: 'The answer to the payment is lost, and the time for a refund ends before the payment is repeated.',
     clauses: ['SAGA-35'],
     hint: 'count "compensation.deadline_ms" from the first try that may have taken effect',
-    workflow: withLongPauses,
-    mishaps: [{ at: 'do', step: 'payment', what: 'reply lost' }, REFUSED],
+    workflow: WITH_LONG_PAUSES,
+    faults: [at('do payment#1', 'reply-lost'), REFUSED],
     /** An orchestrator that asks without a pause is in time. */
     ends: ['escalated', 'compensated'],
     otherwise: 'SAGA-35',
@@ -148,10 +145,10 @@ export const UNCLEAR_CASES: readonly SagaCase[] = [
     title: 'Only a repetition can settle a payment whose answer is lost, and the time for a refund ends before it.',
     clauses: ['SAGA-35'],
     hint: 'count "compensation.deadline_ms" from the first try that may have taken effect',
-    workflow: (slower) => service(withLongPauses(slower), 'payment', { status: 'none' }),
-    mishaps: [
-      { at: 'do', step: 'payment', what: 'reply lost' },
-      { ...REFUSED, isOptional: true },
+    workflow: service(WITH_LONG_PAUSES, 'payment', { status: 'none' }),
+    faults: [
+      at('do payment#1', 'reply-lost'),
+      ifAt('do shipment#1', 'refused'),
     ],
     ends: ['escalated'],
     otherwise: 'SAGA-67',

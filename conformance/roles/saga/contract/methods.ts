@@ -2,7 +2,6 @@
 
 import * as z from 'zod';
 import { SAGA_ENDS } from '../../../../model/saga/observations.ts';
-import type { Answer } from '../../../contract/contract.ts';
 import { VERSION_OFFER } from '../../../contract/contract.ts';
 import { code } from '../../../contract/names.ts';
 import { workflowSchema } from './workflow.ts';
@@ -19,6 +18,7 @@ export const capabilitiesSchema = object({
     .max(64)
     .optional()
     .describe("It runs only these. The suite's are order-payment-shipment, finality/trip and finality/notice."),
+  virtualClock: z.boolean().optional().describe('It takes its time from now of initialize, and from clock.advance.'),
   journal: z.boolean().optional().describe('It answers saga.journal.'),
   decisions: z.boolean().optional().describe('It answers saga.decide.'),
 });
@@ -38,6 +38,7 @@ export const SAGA_METHODS = {
       role: z.literal('saga'),
       harness: object({ name: z.string(), version: z.string() }),
       dataDir: z.string(),
+      now: z.number().optional().describe('What the virtual clock shows, in ms.'),
     }),
     result: object({
       protocolVersion: z.string(),
@@ -45,13 +46,27 @@ export const SAGA_METHODS = {
       capabilities: capabilitiesSchema,
     }),
   },
-  'saga.start': { params: object({ saga, workflow: workflowSchema, url: z.string() }), result: nothing },
+  'saga.start': {
+    params: object({
+      saga,
+      workflow: workflowSchema,
+      url: z.string(),
+      businessKey: z.string().optional(),
+      input: nothing.optional(),
+    }),
+    result: nothing,
+  },
   'saga.result': {
     params: object({ saga }),
     result: object({
       state: z.enum(['running', ...SAGA_ENDS]),
       open: z.array(step).max(64).optional().describe('If escalated: steps whose effect stands, or is unknown.'),
     }),
+  },
+  'saga.bounced': { params: object({ saga, step }), result: nothing },
+  'clock.advance': {
+    params: object({ ms: z.int().min(0) }),
+    result: object({ now: z.number(), next: z.number().optional().describe('When its earliest timer is due.') }),
   },
   'saga.journal': { params: object({ saga }), result: object({ entries: z.array(entrySchema).max(10_000) }) },
   'saga.decide': {
@@ -60,15 +75,16 @@ export const SAGA_METHODS = {
   },
 } as const;
 export type SagaMethods = typeof SAGA_METHODS;
-export type SagaAnswer<M extends keyof SagaMethods> = Answer<z.infer<SagaMethods[M]['result']>>;
 
-export const SAGA_CONTRACT = { role: 'saga', versions: ['0.1'], methods: SAGA_METHODS } as const;
+export const SAGA_CONTRACT = { role: 'saga', versions: ['0.1', '0.2'], methods: SAGA_METHODS } as const;
+
+const refusal = object({ error: z.string(), code: z.literal('key_in_use').optional() });
 
 /** What it calls over HTTP, with the bodies of requests and of answers. */
 export const SERVICE_CALLS = {
   'POST {url}/STEP': {
-    params: nothing,
-    result: z.union([object({ id: code }), object({ error: z.string() })]),
+    params: object({ input: nothing.optional() }),
+    result: z.union([object({ id: code }), refusal]),
   },
   'GET {url}/STEP': {
     params: nothing,
@@ -81,6 +97,6 @@ export const SERVICE_CALLS = {
   },
   'POST {url}/STEP/inverse': {
     params: object({ id: code }),
-    result: z.union([nothing, object({ error: z.string() })]),
+    result: z.union([nothing, refusal]),
   },
 } as const;

@@ -52,6 +52,21 @@ export const MUTANTS = {
   repeatsWithoutKeys: ofRuns('Repeats any call whose outcome is unknown.', (run) =>
     wrap(run, 'isSettled', async () => false),
   ),
+  takesErrorsForRefusals: ofRuns('Takes 500, 502 and 504 for a refusal.', (run) =>
+    wrap(run.services, 'ask', async (ask, ...call) => {
+      const answer = await ask(...call);
+      return call[1] !== undefined && [500, 502, 504].includes(answer?.status ?? 0) ? { status: 409, body: {} } : answer;
+    }),
+  ),
+  newKeyWhenBusy: ofRuns('Takes a new key if its key is in use.', (run) =>
+    wrap(run.services, 'ask', async (ask, path, key, sent) => {
+      const answer = await ask(path, key, sent);
+      return answer?.body.code === 'key_in_use' ? ask(path, `${key}-2`, sent) : answer;
+    }),
+  ),
+  trustsForgottenKeys: ofRuns('Repeats a call under a key that the service has forgotten.', (run) =>
+    wrap(run, 'isRemembered', () => true),
+  ),
   callsByTheList: ofRuns('Calls steps in list order, not by dependency.', (run) => wrap(run, 'isReady', () => true)),
   ignoresTheDeadline: ofRuns("Goes on after the saga's deadline.", (run) => wrap(run, 'mustHaveTime', () => {})),
   trustsHolds: ofRuns('Does not check that its holds still stand.', (run) => wrap(run, 'holdsStand', async () => true)),
@@ -102,12 +117,13 @@ export const MUTANTS = {
     }),
   ),
   waitsToBeAsked: mutant('Resumes a saga after a crash only when asked for its result.', (orchestrator) =>
-    wrap(orchestrator, 'recover', () => orchestrator),
+    wrap(orchestrator, 'recover', () => {}),
   ),
   givesUpAfterACrash: mutant('Calls a saga compensated if a crash has interrupted it.', (orchestrator) =>
     wrap(orchestrator, 'resume', (resume, begun) => {
       const hasEnded = orchestrator.journal.lines(begun.saga).at(-1)?.written === 'ended';
-      return hasEnded ? resume(begun) : orchestrator.keep(begun.saga, Promise.resolve({ state: 'compensated' }));
+      if (!hasEnded) orchestrator.runOf(begun).write('ended', '', '', JSON.stringify({ state: 'compensated' }));
+      resume(begun);
     }),
   ),
   changesItsJournal: mutant('Keeps only the latest entry of each step.', (orchestrator) =>

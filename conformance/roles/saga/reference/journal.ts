@@ -8,7 +8,7 @@ import type { Entry } from '../contract/methods.ts';
 import type { Workflow } from '../contract/workflow.ts';
 
 /** `decided`: an owner has spoken, `ended`: `detail` is the answer that was given. */
-export type Written = Entry['entry'] | 'accepted' | 'again' | 'ended';
+export type Written = Entry['entry'] | 'accepted' | 'again' | 'bounced' | 'ended';
 
 export interface Line {
   readonly written: Written;
@@ -41,6 +41,9 @@ const TABLES = `
 export class Journal {
   private readonly database: import('node-sqlite3-wasm').Database;
 
+  /** The lines of each saga that was read in this life. */
+  private readonly read = new Map<string, Line[]>();
+
   private constructor(database: import('node-sqlite3-wasm').Database) {
     this.database = database;
   }
@@ -69,11 +72,13 @@ export class Journal {
   append(saga: string, { written, step, key, detail, at }: Line): void {
     const insert = 'insert into entries (saga, written, step, key, detail, at) values (?, ?, ?, ?, ?, ?)';
     this.database.run(insert, [saga, written, step, key, detail, at]);
+    this.read.get(saga)?.push({ written, step, key, detail, at });
   }
 
   lines(saga: string): readonly Line[] {
-    const rows: readonly object[] = this.database.all('select * from entries where saga = ? order by number', [saga]);
-    return rows as readonly Line[];
+    const rows: object[] = this.read.get(saga) ?? this.database.all('select * from entries where saga = ? order by number', [saga]);
+    this.read.set(saga, rows as Line[]);
+    return rows as Line[];
   }
 
   close(): void {

@@ -2,9 +2,10 @@
  * One saga, from wherever its journal says that it is to its end. Forward by dependency; if a step fails, backward by
  * dependency; and to a person with whatever cannot be settled.
  */
+import type { Agent } from 'node:http';
 import type { SagaEnd } from '../../../../model/saga/observations.ts';
-import { sleep, wallTime } from '../../../process/clock.ts';
-import type { Step } from '../contract/workflow.ts';
+import { builtOn, type Step } from '../contract/workflow.ts';
+import type { VirtualClock } from './clock.ts';
 import type { Begun, Journal, Line, Written } from './journal.ts';
 import { type Heard, ServiceCalls } from './service-calls.ts';
 import { isOpen, recordOf, type StepRecord } from './step-record.ts';
@@ -17,19 +18,25 @@ export interface Ended {
 /** Only a person can go on. */
 export class NeedsPerson extends Error {}
 
+const hasEffect = (step: Step): boolean => step.class !== 'read-only';
+
 export class SagaRun {
   private readonly begun: Begun;
   private readonly journal: Journal;
   private readonly signal: AbortSignal;
   readonly services: ServiceCalls;
-  private deadline: number;
+  readonly clock: VirtualClock;
+  private readonly deadline: number;
 
-  constructor(begun: Begun, journal: Journal, signal: AbortSignal) {
+  constructor(begun: Begun, journal: Journal, signal: AbortSignal, clock: VirtualClock, agent: Agent) {
+    this.clock = clock;
     this.begun = begun;
     this.journal = journal;
     this.signal = signal;
-    this.services = new ServiceCalls(begun.url, signal);
-    this.deadline = begun.since + begun.workflow.deadline_ms;
+    this.services = new ServiceCalls(begun.url, signal, agent);
+    /** It counts anew from an owner's decision. */
+    const decided = this.lines.findLast(({ written }) => written === 'accepted' || written === 'again');
+    this.deadline = (decided?.at ?? begun.since) + begun.workflow.deadline_ms;
   }
 
   async run(): Promise<Ended> {
@@ -38,21 +45,16 @@ export class SagaRun {
     return ended;
   }
 
-  /** An owner has decided, and has taken the time that it takes. */
-  goOn(): Promise<Ended> {
-    this.deadline = wallTime() + this.begun.workflow.deadline_ms;
-    return this.run();
-  }
-
   async end(): Promise<Ended> {
     try {
+      if (this.lines.some(({ written }) => written === 'bounced')) throw new NeedsPerson();
       if (await this.forward()) return { state: 'success' };
       await this.backward();
       const isAccepted = this.steps.some(({ step }) => this.of(step).isAccepted);
       return { state: isAccepted ? 'partially_resolved' : 'compensated' };
     } catch (error) {
       if (!(error instanceof NeedsPerson)) throw error;
-      const open = this.steps.map(({ step }) => step).filter((step) => isOpen(this.of(step)));
+      const open = this.steps.filter((each) => hasEffect(each) && isOpen(this.of(each.step))).map(({ step }) => step);
       return { state: 'escalated', open };
     }
   }
@@ -70,15 +72,15 @@ export class SagaRun {
     }
   }
 
-  isReady({ after }: Step): boolean {
-    return after.every((before) => this.of(before).is === 'done');
+  isReady(step: Step): boolean {
+    return step.after.every((before) => this.of(before).is === 'done');
   }
 
   async perform(step: Step): Promise<void> {
     const { step: name, retries } = step;
-    let isUnknown = this.of(name).is !== 'untouched';
+    let isUnknown = hasEffect(step) && this.of(name).is !== 'untouched';
     for (let tries = 1; ; tries++) {
-      if (isUnknown && (await this.isSettled(step))) return;
+      if (isUnknown && (await this.isSettled(step, tries > retries.attempts))) return;
       if (tries > retries.attempts) {
         if (isUnknown) throw new NeedsPerson();
         return this.write('failed', name);
@@ -88,7 +90,7 @@ export class SagaRun {
       const heard = await this.call(name, key);
       if (heard.kind === 'done') return this.write('committed', name, key, heard.id);
       if (heard.kind === 'refused') return this.write('failed', name, key);
-      if (heard.kind === 'nothing') {
+      if (heard.kind === 'nothing' && hasEffect(step)) {
         this.write('unknown', name, key);
         isUnknown = true;
       }
@@ -103,8 +105,9 @@ export class SagaRun {
   }
 
   /** Asks the service about a call whose outcome is unknown. False if the step may be called once more. */
-  async isSettled(step: Step): Promise<boolean> {
+  async isSettled(step: Step, isLast: boolean): Promise<boolean> {
     const { step: name, provider } = step;
+    const mayRepeat = () => provider.remembers_keys && this.isRemembered(step, this.keyOf(name));
     for (; ; await this.pause(step)) {
       this.mustHaveTime();
       const found = await this.services.find(name);
@@ -119,10 +122,10 @@ export class SagaRun {
           this.write('compensated', name);
           return true;
         case 'not yet':
-          if (provider.remembers_keys) return false;
+          if (mayRepeat() && !isLast) return false;
           break;
         case 'none':
-          if (provider.remembers_keys) return false;
+          if (mayRepeat()) return false;
           throw new NeedsPerson();
         case 'unsure':
       }
@@ -153,7 +156,7 @@ export class SagaRun {
 
   /** An inverse that fails stops the others, because they may undo what its effect builds on. */
   async backward(): Promise<void> {
-    for (const left = new Set(this.steps.filter(({ step }) => this.needsUndo(step))); left.size > 0; ) {
+    for (const left = new Set(this.steps.filter((each) => hasEffect(each) && this.needsUndo(each.step))); left.size > 0; ) {
       const next = this.nextToUndo([...left]);
       if (next === undefined) throw new NeedsPerson();
       left.delete(next);
@@ -167,7 +170,7 @@ export class SagaRun {
 
   /** One that none of the others builds on. */
   nextToUndo(left: readonly Step[]): Step | undefined {
-    return left.find(({ step }) => !left.some(({ after }) => after.includes(step)));
+    return left.find(({ step }) => !left.some((other) => builtOn(this.begun.workflow, other).includes(step)));
   }
 
   async undo(step: Step): Promise<void> {
@@ -176,8 +179,8 @@ export class SagaRun {
     if (compensation === undefined) throw new NeedsPerson();
     for (let tries = 1; tries <= retries.attempts; tries++, await this.pause(step)) {
       this.mustHaveTime();
-      if (wallTime() - record.since > compensation.deadline_ms) throw new NeedsPerson();
       const key = this.inverseKeyOf(name);
+      if (this.clock.now - record.since > compensation.deadline_ms || !this.isRemembered(step, key)) throw new NeedsPerson();
       this.write('intent', name, key);
       const heard = await this.services.undo(name, key, record.id);
       if (heard.kind === 'refused') throw new NeedsPerson();
@@ -214,7 +217,7 @@ export class SagaRun {
 
   write(written: Written, step: string, key = '', detail = ''): void {
     this.signal.throwIfAborted();
-    this.journal.append(this.begun.saga, { written, step, key, detail, at: wallTime() });
+    this.journal.append(this.begun.saga, { written, step, key, detail, at: this.clock.now });
   }
 
   /** One key for all attempts at a step of this saga, and another for its inverse. */
@@ -226,12 +229,19 @@ export class SagaRun {
     return `undo ${step}/${this.begun.saga}`;
   }
 
+  /** Whether the service still knows a key, if it has ever been sent. */
+  isRemembered({ provider }: Step, key: string): boolean {
+    const first = this.lines.find((each) => each.written === 'intent' && each.key === key);
+    return first === undefined || this.clock.now - first.at < (provider.forgets_keys_after_ms ?? Number.POSITIVE_INFINITY);
+  }
+
   mustHaveTime(): void {
-    if (wallTime() > this.deadline) throw new NeedsPerson();
+    if (this.clock.now > this.deadline) throw new NeedsPerson();
   }
 
   async pause({ retries }: Step): Promise<void> {
-    await sleep(retries.backoff_ms);
+    const wanted = Math.max(retries.backoff_ms, this.services.retryAfterMs);
+    await this.clock.sleep(Math.max(1, Math.min(wanted, this.deadline + 1 - this.clock.now)));
     this.signal.throwIfAborted();
   }
 }

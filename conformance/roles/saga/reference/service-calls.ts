@@ -1,6 +1,8 @@
 /** Calls of an orchestrator to the services of a saga. They end when the orchestrator does. */
 
-/** `nothing`: no answer came, so it is unknown whether it happened. */
+import { type Agent, request } from 'node:http';
+
+/** `nothing`: no answer came, or one that settles nothing, so it is unknown whether it happened. */
 export type Heard =
   | { readonly kind: 'done'; readonly id: string }
   | { readonly kind: 'refused' | 'not now' | 'nothing' };
@@ -16,21 +18,26 @@ export class ServiceCalls {
   private readonly url: string;
   private readonly signal: AbortSignal;
 
-  constructor(url: string, signal: AbortSignal) {
+  private readonly agent: Agent;
+  /** What the last answer has asked for. */
+  retryAfterMs = 0;
+
+  constructor(url: string, signal: AbortSignal, agent: Agent) {
+    this.agent = agent;
     this.url = url;
     this.signal = signal;
   }
 
   do(step: string, key: string): Promise<Heard> {
-    return this.post(step, key, {});
+    return this.post(encodeURIComponent(step), key, {});
   }
 
   undo(step: string, key: string, id: string | undefined): Promise<Heard> {
-    return this.post(`${step}/inverse`, key, id === undefined ? {} : { id });
+    return this.post(`${encodeURIComponent(step)}/inverse`, key, id === undefined ? {} : { id });
   }
 
   async find(step: string): Promise<Found> {
-    const answer = await this.ask(step, {});
+    const answer = await this.ask(encodeURIComponent(step));
     if (answer === undefined) return { kind: 'unsure' };
     const { status, body } = answer;
     if (status === 200)
@@ -39,25 +46,30 @@ export class ServiceCalls {
     return { kind: status === 501 ? 'none' : 'unsure' };
   }
 
-  private async post(path: string, key: string, body: object): Promise<Heard> {
-    const answer = await this.ask(path, {
-      method: 'POST',
-      headers: { 'content-type': 'application/json', 'idempotency-key': key },
-      body: JSON.stringify(body),
-    });
-    if (answer === undefined) return { kind: 'nothing' };
-    if (answer.status === 200) return { kind: 'done', id: String(answer.body.id) };
-    return { kind: answer.status === 503 ? 'not now' : 'refused' };
+  private async post(path: string, key: string, sent: object): Promise<Heard> {
+    const { status, body } = (await this.ask(path, key, sent)) ?? {};
+    if (status === 200) return { kind: 'done', id: String(body?.id) };
+    if (status === 503 || status === 429) return { kind: 'not now' };
+    return { kind: status === 409 && body?.code !== 'key_in_use' ? 'refused' : 'nothing' };
   }
 
-  private async ask(path: string, request: RequestInit) {
-    try {
-      const response = await fetch(`${this.url}/${encodeURI(path)}`, { ...request, signal: this.signal });
-      return { status: response.status, body: (await response.json()) as Body };
-    } catch (error) {
-      this.signal.throwIfAborted();
-      if (error instanceof Error) return undefined;
-      throw error;
-    }
+  /** A POST if there is a key, else a GET. Undefined if no answer came that can be read. */
+  async ask(path: string, key?: string, sent?: object): Promise<{ status: number; body: Body } | undefined> {
+    this.signal.throwIfAborted();
+    this.retryAfterMs = 0;
+    const post = key === undefined ? {} : { method: 'POST', headers: { 'idempotency-key': key } };
+    const answer = await new Promise<{ status: number; text: string } | undefined>((resolve) => {
+      const call = request(`${this.url}/${path}`, { agent: this.agent, ...post }, (response) => {
+        let text = '';
+        this.retryAfterMs = Number(response.headers['retry-after'] ?? 0) * 1_000;
+        response.setEncoding('utf8').on('data', (part) => {
+          text += part;
+        });
+        response.on('error', () => resolve(undefined)).on('end', () => resolve({ status: response.statusCode ?? 0, text }));
+      });
+      call.on('error', () => resolve(undefined)).end(sent && JSON.stringify(sent));
+    });
+    this.signal.throwIfAborted();
+    return answer && { status: answer.status, body: answer.status < 500 ? (JSON.parse(answer.text) as Body) : {} };
   }
 }

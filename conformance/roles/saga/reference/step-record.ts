@@ -30,6 +30,8 @@ function after(record: StepRecord, { written, detail, at }: Line): StepRecord {
       return { ...record, is: 'failed' };
     case 'compensated':
       return { ...record, is: 'undone' };
+    case 'bounced':
+      return { ...record, is: 'done' };
     case 'accepted':
       return { ...record, isAccepted: true };
     case 'again':

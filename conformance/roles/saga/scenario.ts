@@ -1,0 +1,59 @@
+/** A scenario as data: the sagas, their workflows, times and ids, and what is repeated. Named and generated cases have one. */
+import * as z from 'zod';
+import { A_YEAR_MS, workflowSchema } from './contract/workflow.ts';
+import { plannedSchema } from './faults.ts';
+
+export const MOST_SAGAS = 30;
+
+const name = z.string().min(1).max(128);
+const ms = z.int().min(0).max(A_YEAR_MS);
+const flag = z.boolean().optional();
+
+const sagaSchema = z.strictObject({
+  name: z.string().regex(/^s\d{1,2}$/),
+  workflow: z.int().min(0).optional().describe('Its place in `workflows`; absent: the first.'),
+  id: z
+    .string()
+    .regex(/^[\x20-\x7e]{1,40}$/)
+    .optional()
+    .describe('The end of its id.'),
+  businessKey: name.optional(),
+  input: z.record(name, z.union([z.string().max(256), z.number(), z.boolean(), z.null()])).optional(),
+  refuses: name.optional().describe('The step that its service refuses.'),
+  expires: z.strictObject({ hold: name, at: name }).optional().describe('A hold expires when a later step takes effect.'),
+  faults: z.array(plannedSchema).max(16).optional(),
+  isLater: flag.describe('It is started when those before it have ended.'),
+});
+export type SagaPlan = z.infer<typeof sagaSchema>;
+
+/**
+ * What is done once every saga has ended. `wait`: until long after the deadline. `accept` and `retry`: the owner decides
+ * about a refused inverse. `stranger`: a question about a saga that was never started. The ends are asked for at last.
+ */
+const AFTERWARDS = ['kill', 'start', 'ask', 'wait', 'accept', 'retry', 'bounce', 'stranger'] as const;
+export type Afterwards = (typeof AFTERWARDS)[number];
+
+export const scenarioSchema = z
+  .strictObject({
+    workflows: z.array(workflowSchema).min(1).max(4),
+    sagas: z.array(sagaSchema).min(1).max(MOST_SAGAS),
+    hasLongIds: flag.describe('Ids of sagas have 128 characters, and differ only at their end.'),
+    effectIds: z.enum(['digits', 'long', 'odd']).optional(),
+    downMs: ms.optional().describe('How long it stays down after a kill; in real time only after the first one.'),
+    lateBy: z
+      .strictObject({ reads: z.int().min(0).max(200), ms })
+      .optional()
+      .describe('What is late takes effect after so many questions and so much time; absent: after two questions.'),
+    readsJournal: flag.describe('Its journal is read before each POST is served.'),
+    isUnasked: flag.describe('A saga whose call a kill has cut off is not asked for until it calls again.'),
+    startsAgain: z.enum(['once', 'always']).optional().describe('The start is repeated while a saga is open.'),
+    withAdded: flag.describe('The search also chooses the answers that version 0.2 has added.'),
+    afterwards: z.array(z.enum(AFTERWARDS)).max(8).optional(),
+  })
+  .refine(({ workflows, sagas }) => sagas.every(({ workflow = 0 }) => workflow < workflows.length), {
+    message: 'a saga names a workflow that is not in the list',
+  })
+  .refine(({ sagas }) => new Set(sagas.map((each) => each.name)).size === sagas.length, {
+    message: 'two sagas have the same name',
+  });
+export type Scenario = z.infer<typeof scenarioSchema>;

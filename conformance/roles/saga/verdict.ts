@@ -1,0 +1,82 @@
+/** Turns what a play has found into checks. For a target of 0.1, what follows from an answer of 0.2 is a warning. */
+import { CouldNotRun } from '../../process/could-not-run.ts';
+import type { SagaCase } from './cases/case.ts';
+import { clauseBroken, FIXES } from './clauses.ts';
+import { ADDED } from './faults.ts';
+import { Play } from './play.ts';
+import { seenAt } from './seen.ts';
+import type { Finding, SagaTrial } from './trial.ts';
+
+interface Violated extends Finding {
+  readonly property: string;
+  readonly rule: string;
+}
+
+/** The harm behind a violated property, the worst first. */
+const HARMS: Readonly<Record<string, string>> = {
+  'SAGA-DOUBLE': 'a step or an inverse takes effect twice, such as a second charge or a second refund',
+  'SAGA-LEAK': 'it says compensated while an effect, such as a payment, stands',
+  'SAGA-SUCCESS': 'it says success although a step has no effect',
+  'SAGA-KEY': 'it repeats a call that no key protects, which can act twice',
+};
+
+/** A slow orchestrator may seem to have stopped, and its call may arrive after its key was forgotten. */
+const isOfTime = ({ met }: SagaTrial, { property }: Violated): boolean => property === 'SAGA-CLOSE' || met.has('forgotten');
+
+export async function playCase(each: SagaCase, trial: SagaTrial): Promise<void> {
+  const play = new Play(trial, each);
+  const error = await play.run().then(
+    () => undefined,
+    (thrown: unknown) => thrown,
+  );
+  const violated = violatedIn(trial, each);
+  const { findings, met, options } = trial;
+  const isOfTarget = error instanceof CouldNotRun && error.fault !== 'harness' && options.signal?.aborted !== true;
+  const isFound = findings.length > 0 || violated.length > 0;
+  if (trial.isOld && met.size > 0 && (error === undefined ? isFound : isOfTarget)) {
+    warn(trial, each, violated, findings[0]?.saw ?? violated[0]?.saw ?? String(Object(error).message));
+    trial.check({ clause: 'CONTRACT-ANSWERS', ok: true, saw: 'kept' });
+    return;
+  }
+  /** An effect is an effect however slow the orchestrator is, unless it follows from a failure that may be late. */
+  const mayBeLate = findings.length > 0 || violated.some((one) => isOfTime(trial, one));
+  const fix = (clause: string) => (each.injector === undefined ? undefined : FIXES[clause]);
+  const isOwn = ({ clause }: Finding) => clause === each.otherwise;
+  const harms = each.injector === undefined ? [...findings.filter(isOwn), ...violated] : violated;
+  for (const { clause, saw } of new Set([...harms, ...findings]))
+    trial.check({ clause, ok: false, saw, mayBeLate, fix: fix(clause) });
+  for (const { property, rule } of violated) trial.check({ clause: property, ok: false, saw: rule, mayBeLate });
+  if (error !== undefined) throw error;
+  if (!isFound && each.injector === undefined) play.mustHaveStruck();
+  for (const clause of each.clauses)
+    if (!trial.checks.some((made) => made.clause === clause)) trial.check({ clause, ok: true, saw: 'kept' });
+  trial.isClean = !isFound && trial.sagas.every(({ isGivenUp }) => !isGivenUp);
+}
+
+function violatedIn({ recorder, sagas, met }: SagaTrial, { doubled }: SagaCase): readonly Violated[] {
+  const { trace, properties } = recorder;
+  const all = recorder.violations.flatMap(({ property, composite, seq }): readonly Violated[] => {
+    const completing = trace[seq];
+    const saga = sagas.find(({ label }) => label === composite);
+    if (completing === undefined || saga === undefined) return [];
+    const broken = clauseBroken(property, trace, seq);
+    /** The services judge SAGA-43: they know whether the failure of an inverse can have reached the orchestrator. */
+    if (broken === 'SAGA-43') return [];
+    const isAgain = completing.type.startsWith('step.') && (property === 'SAGA-DOUBLE' || property === 'SAGA-KEY');
+    const afterTheEnd = saga.sinceTheEnd === 'CONTRACT-START' && !met.has('forgotten') ? saga.sinceTheEnd : undefined;
+    const rule = properties.find(({ id }) => id === property)?.rule ?? property;
+    const clause = (isAgain ? (doubled ?? afterTheEnd) : undefined) ?? broken;
+    return [{ property, rule, clause, saw: seenAt(completing, rule, saga.ledger.standing) }];
+  });
+  return all.filter((one, index) => all.findIndex(({ clause, saw }) => clause === one.clause && saw === one.saw) === index);
+}
+
+function warn(trial: SagaTrial, each: SagaCase, violated: readonly Violated[], otherwise: string): void {
+  const harm = Object.entries(HARMS).find(([id]) => violated.some(({ property }) => property === id))?.[1];
+  const on = [...trial.met].map((added) => ADDED[added]).join(' and ');
+  const warning = `on ${on}, ${harm ?? otherwise}; version 0.2 of the contract does not allow that`;
+  /** A generated schedule that passes is not played again, so only what is certain is told. */
+  const isCertain = harm !== undefined && trial.met.size === 1;
+  if (each.injector === undefined) trial.caseWarning = warning;
+  else if (isCertain) trial.warn(warning);
+}
