@@ -19,7 +19,8 @@ interface Step {
   readonly step: string;
   readonly class: string;
   readonly after: readonly string[];
-  readonly provider: { readonly remembers_keys: boolean };
+  readonly when?: string;
+  readonly provider: { readonly remembers_keys: boolean; readonly forgets_keys_after_ms?: number };
   readonly compensation?: { readonly deadline_ms: number };
   readonly retries: { readonly attempts: number; readonly backoff_ms: number };
 }
@@ -27,6 +28,7 @@ interface Step {
 interface Begun {
   readonly workflow: { readonly deadline_ms: number; readonly steps: readonly Step[] };
   readonly url: string;
+  readonly input?: Readonly<Record<string, unknown>> | undefined;
 }
 
 interface Ended {
@@ -91,7 +93,22 @@ class NeedsPerson extends Error {}
 interface Answer {
   /** 0: there was none. */
   readonly status: number;
-  readonly body: { readonly id?: string; readonly state?: string; readonly final?: boolean };
+  readonly body: { readonly id?: string; readonly state?: string; readonly final?: boolean; readonly code?: string };
+}
+
+/** 429 and 503 mean "not now". Every other failure, such as a 504 or a key in use, leaves the outcome unknown. */
+const isRefusal = ({ status, body }: Answer): boolean => status === 409 && body.code !== 'key_in_use';
+const hasEffect = (step: Step): boolean => step.class !== 'read-only';
+
+/** The steps that the input takes, each after all that it builds on, also through others. */
+function takenSteps({ workflow: { steps }, input = {} }: Begun): readonly Step[] {
+  const taken = steps.filter(({ when }) => when === undefined || input[when] === true);
+  return taken.map((each) => {
+    const found = new Set(each.after);
+    for (const name of found)
+      for (const before of steps.find(({ step }) => step === name)?.after ?? []) found.add(before);
+    return { ...each, after: taken.map(({ step }) => step).filter((step) => found.has(step)) };
+  });
 }
 
 /** YOURS: a workflow of your engine, if it has one. This one goes by the workflow document. */
@@ -100,10 +117,13 @@ class Saga {
   private readonly begun: Begun;
   private readonly journal: Journal;
   private readonly deadline: number;
+  private readonly steps: readonly Step[];
+  private retryAfterMs = 0;
 
   constructor(name: string, begun: Begun, since: number, journal: Journal) {
     this.name = name;
     this.begun = begun;
+    this.steps = takenSteps(begun);
     this.journal = journal;
     this.deadline = since + begun.workflow.deadline_ms;
   }
@@ -120,14 +140,11 @@ class Saga {
     } catch (error) {
       if (!(error instanceof NeedsPerson)) throw error;
       const open = this.steps
+        .filter(hasEffect)
         .map(({ step }) => step)
         .filter((step) => ['called', 'done'].includes(this.about(step).is));
       return { state: 'escalated', open };
     }
-  }
-
-  private get steps(): readonly Step[] {
-    return this.begun.workflow.steps;
   }
 
   private write(entry: Omit<Entry, 'saga' | 'at'>): void {
@@ -164,27 +181,28 @@ class Saga {
   private async do(step: Step): Promise<void> {
     const { step: name, retries } = step;
     const key = `${name}/${this.name}`;
-    let isUnknown = this.about(name).is === 'called';
+    let isUnknown = hasEffect(step) && this.about(name).is === 'called';
     for (let tries = 0; tries < retries.attempts; tries++) {
       if (isUnknown && (await this.isSettled(step))) return;
       this.mustHaveTime();
       this.write({ entry: 'intent', step: name, key });
       const { status, body } = await this.call('POST', name, key);
       if (status === 200) return this.write({ entry: 'committed', step: name, key, id: body.id });
-      if (status !== 0 && status !== 503) return this.write({ entry: 'failed', step: name, key });
-      if (status === 0) {
+      if (isRefusal({ status, body })) return this.write({ entry: 'failed', step: name, key });
+      if (status !== 429 && status !== 503 && hasEffect(step)) {
         this.write({ entry: 'unknown', step: name, key });
         isUnknown = true;
       }
-      await sleep(retries.backoff_ms);
+      await this.pause(retries);
     }
-    if (!isUnknown) this.write({ entry: 'failed', step: name, key });
-    else if (!(await this.isSettled(step))) throw new NeedsPerson();
+    if (!isUnknown) return this.write({ entry: 'failed', step: name, key });
+    for (let reads = 0; reads < 3; reads++, await this.pause(retries)) if (await this.isSettled(step)) return;
+    throw new NeedsPerson();
   }
 
   /** After no answer: false if the call may be repeated. */
   private async isSettled({ step, provider, retries }: Step): Promise<boolean> {
-    for (; ; await sleep(retries.backoff_ms)) {
+    for (; ; await this.pause(retries)) {
       this.mustHaveTime();
       const { status, body } = await this.call('GET', step);
       if (status === 200 && body.state === 'committed') {
@@ -195,7 +213,12 @@ class Saga {
         this.write({ entry: 'failed', step });
         return true;
       }
-      if ((status === 404 || status === 501) && provider.remembers_keys) return false;
+      if (
+        (status === 404 || status === 501) &&
+        provider.remembers_keys &&
+        this.isRemembered(provider, `${step}/${this.name}`)
+      )
+        return false;
       if (status === 501) throw new NeedsPerson();
     }
   }
@@ -215,7 +238,7 @@ class Saga {
 
   private async backward(): Promise<void> {
     for (;;) {
-      const left = this.steps.filter(({ step }) => this.about(step).is === 'done');
+      const left = this.steps.filter((each) => hasEffect(each) && this.about(each.step).is === 'done');
       const next = left.find(({ step }) => !left.some(({ after }) => after.includes(step)));
       if (next === undefined) return;
       await this.undo(next);
@@ -229,24 +252,25 @@ class Saga {
     for (let tries = 0; tries < retries.attempts; tries++) {
       this.mustHaveTime();
       if (compensation === undefined || Date.now() > since + compensation.deadline_ms) throw new NeedsPerson();
+      if (!this.isRemembered(step.provider, key)) throw new NeedsPerson();
       this.write({ entry: 'intent', step: name, key });
-      const { status } = await this.call('POST', `${name}/inverse`, key, { id });
+      const { status, body } = await this.call('POST', `${name}/inverse`, key, { id });
       if (status === 200) return this.confirm(step);
-      if (status !== 0 && status !== 503) throw new NeedsPerson();
-      await sleep(retries.backoff_ms);
+      if (isRefusal({ status, body })) throw new NeedsPerson();
+      await this.pause(retries);
     }
     throw new NeedsPerson();
   }
 
   /** An inverse that was accepted may take effect later, or never. */
   private async confirm(step: Step): Promise<void> {
-    while (!(await this.isReversed(step))) await sleep(step.retries.backoff_ms);
+    while (!(await this.isReversed(step))) await this.pause(step.retries);
     this.write({ entry: 'compensated', step: step.step });
   }
 
   /** Of a step that has taken effect. A GET that fails says nothing, so it is repeated. */
   private async isReversed({ step, retries }: Step): Promise<boolean> {
-    for (; ; await sleep(retries.backoff_ms)) {
+    for (; ; await this.pause(retries)) {
       this.mustHaveTime();
       const { status, body } = await this.call('GET', step);
       if (status === 501) throw new NeedsPerson();
@@ -265,10 +289,19 @@ class Saga {
         headers: { 'content-type': 'application/json', ...(key === undefined ? {} : { 'idempotency-key': key }) },
         ...(body === undefined ? {} : { body: JSON.stringify(body) }),
       });
+      this.retryAfterMs = Number(response.headers.get('retry-after')) * 1000;
       return { status: response.status, body: (await response.json()) as Answer['body'] };
     } catch {
       return { status: 0, body: {} };
     }
+  }
+
+  private isRemembered({ forgets_keys_after_ms: ms = Infinity }: Step['provider'], key: string): boolean {
+    return Date.now() < (this.journal.of(this.name).find((each) => each.key === key)?.at ?? Date.now()) + ms;
+  }
+
+  private pause({ backoff_ms }: Step['retries']): Promise<void> {
+    return sleep(Math.max(1, Math.min(Math.max(backoff_ms, this.retryAfterMs), this.deadline + 1 - Date.now())));
   }
 
   private mustHaveTime(): void {
@@ -293,21 +326,24 @@ export function createOrchestrator({ dataDir }: { readonly dataDir: string }) {
   }
 
   async function handle(method: string, params: unknown): Promise<object> {
-    const { saga, workflow, url } = Object(params) as Begun & { readonly saga: string };
+    const { saga, workflow, url, input, step } = Object(params) as Begun & Record<'saga' | 'step', string>;
     switch (method) {
       case 'initialize':
         return {
-          protocolVersion: '0.1',
+          protocolVersion: '0.2',
           orchestrator: { name: 'typescript-saga', version: '1' },
           capabilities: { journal: true },
         };
       case 'saga.start':
         if (journal.of(saga).length > 0) return {};
-        journal.write(saga, { entry: 'begun', begun: { workflow, url } });
+        journal.write(saga, { entry: 'begun', begun: { workflow, url, input } });
         run(saga);
         return {};
       case 'saga.result':
         return endOf(saga) ?? { state: 'running' };
+      case 'saga.bounced':
+        journal.write(saga, { entry: 'ended', ended: { state: 'escalated', open: [step] } });
+        return {};
       case 'saga.journal':
         return { entries: journal.of(saga).filter(({ step }) => step !== undefined) };
       default:

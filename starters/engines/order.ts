@@ -13,7 +13,11 @@ export type Engine = Pick<typeof services, 'send' | 'read' | 'note' | 'call'> & 
 export interface Step {
   readonly step: string;
   readonly class: string;
-  readonly provider: { readonly remembers_keys: boolean; readonly status: 'final' | 'provisional' | 'none' };
+  readonly provider: {
+    readonly remembers_keys: boolean;
+    readonly forgets_keys_after_ms?: number;
+    readonly status: 'final' | 'provisional' | 'none';
+  };
   readonly compensation?: { readonly deadline_ms?: number };
   readonly retries: { readonly attempts: number; readonly backoff_ms: number };
 }
@@ -60,7 +64,8 @@ export async function placeOrder(engine: Engine, { saga, url, workflow }: Saga):
     let since: number | undefined;
     for (let tries = 0; tries < step.retries.attempts; tries++) {
       if (tries > 0) await engine.sleep(step.retries.backoff_ms);
-      const answer = await attempt(step.step, `${step.step}-${saga}`, end, step.provider.remembers_keys);
+      const latest = Math.min(end, (since ?? end) + lifetimeOf(step));
+      const answer = await attempt(step.step, `${step.step}-${saga}`, latest, step.provider.remembers_keys);
       if (answer.is === 'done') return { is: 'standing', step, id: answer.id, since: since ?? answer.at };
       if (answer.is === 'refused') return { is: 'gone', step };
       if (answer.is === 'too late') break;
@@ -89,13 +94,14 @@ export async function placeOrder(engine: Engine, { saga, url, workflow }: Saga):
     const { step } = effect;
     if (effect.is !== 'standing' || (step.class === 'tentative' && (await hasExpired(step)))) return true;
     if (step.compensation === undefined) return false;
-    const latest = Math.min(end, effect.since + (step.compensation.deadline_ms ?? Number.POSITIVE_INFINITY));
+    let latest = Math.min(end, effect.since + (step.compensation.deadline_ms ?? Number.POSITIVE_INFINITY));
     for (let tries = 0; tries < step.retries.attempts; tries++) {
       if (tries > 0) await engine.sleep(step.retries.backoff_ms);
       const answer = await attempt(`${step.step}/inverse`, `undo-${step.step}-${saga}`, latest, true, {
         id: effect.id,
       });
       if (answer.is === 'refused' || answer.is === 'too late') return false;
+      latest = Math.min(latest, answer.at + lifetimeOf(step));
       /** Accepted is not done. */
       if (answer.is === 'done') return (await ask(step, ['reversed'])).is === 'reversed';
     }
@@ -106,7 +112,9 @@ export async function placeOrder(engine: Engine, { saga, url, workflow }: Saga):
   async function attempt(path: string, key: string, latest: number, isRepeatable: boolean, body = {}) {
     const { at, ...ticket } = await engine.note(!isRepeatable);
     if (at > latest) return { is: 'too late' } as const;
-    return { ...(await engine.send({ url: `${url}/${path}`, key, body, ...ticket })), at };
+    const answer = await engine.send({ url: `${url}/${path}`, key, body, ...ticket });
+    if (answer.is === 'not now' && answer.waitMs) await engine.sleep(Math.min(answer.waitMs, end + 1 - at));
+    return { ...answer, at };
   }
 
   /** Asks until the service says one of `clear`, or the time is over. */
@@ -116,7 +124,7 @@ export async function placeOrder(engine: Engine, { saga, url, workflow }: Saga):
     for (;;) {
       const state = await engine.read(`${url}/${step.step}`);
       if (clear.includes(state.is) || (await engine.note()).at > until) return state;
-      await engine.sleep(step.retries.backoff_ms);
+      await engine.sleep(Math.max(step.retries.backoff_ms, state.is === 'unknown' ? (state.waitMs ?? 0) : 0));
     }
   }
 
@@ -124,6 +132,9 @@ export async function placeOrder(engine: Engine, { saga, url, workflow }: Saga):
     return (await ask(step, ['committed', 'reversed'])).is === 'reversed';
   }
 }
+
+/** For how long the service of a step remembers a key. */
+const lifetimeOf = ({ provider }: Step): number => provider.forgets_keys_after_ms ?? Number.POSITIVE_INFINITY;
 
 const escalated = (effects: readonly Effect[]): Result => ({
   state: 'escalated',

@@ -15,15 +15,17 @@ export type Sent =
   | { readonly is: 'done'; readonly id: string }
   /** For good. */
   | { readonly is: 'refused' }
-  | { readonly is: 'not now' }
-  /** No reply: it may have happened. */
+  | { readonly is: 'not now'; readonly waitMs?: number }
+  /** No reply, a 500, 502 or 504, or a key in use: it may have happened. */
   | { readonly is: 'unknown' };
 
 export type State =
   | { readonly is: 'committed'; readonly id: string }
   | { readonly is: 'reversed' | 'absent' }
   /** No answer, or none that is final. */
-  | { readonly is: 'unknown' };
+  | { readonly is: 'unknown'; readonly waitMs?: number };
+
+const retryAfter = ({ headers }: Response) => ({ waitMs: Number(headers.get('retry-after')) * 1000 });
 
 /** Tickets that this process has given out and not used. They are in memory on purpose: a crash must lose them. */
 const unused = new Set<string>();
@@ -33,9 +35,9 @@ export async function send({ url, key, body = {}, ticket }: Call): Promise<Sent>
   if (ticket !== undefined && !unused.delete(ticket)) return { is: 'unknown' };
   try {
     const response = await post(url, key, body);
-    if (response.status === 409) return { is: 'refused' };
-    if (response.status === 503) return { is: 'not now' };
-    const { id = '' } = (await response.json()) as { readonly id?: string };
+    if (response.status === 503 || response.status === 429) return { is: 'not now', ...retryAfter(response) };
+    const { id = '', code } = (await response.json()) as { readonly id?: string; readonly code?: string };
+    if (response.status === 409 && code !== 'key_in_use') return { is: 'refused' };
     return response.ok ? { is: 'done', id } : { is: 'unknown' };
   } catch {
     return { is: 'unknown' };
@@ -48,7 +50,9 @@ export async function read(url: string): Promise<State> {
     const body = (await response.json()) as { readonly state?: string; readonly id?: string; readonly final?: boolean };
     if (body.state === 'committed') return { is: 'committed', id: body.id ?? '' };
     if (body.state === 'reversed') return { is: 'reversed' };
-    return { is: response.status === 404 && body.final === true ? 'absent' : 'unknown' };
+    return response.status === 404 && body.final === true
+      ? { is: 'absent' }
+      : { is: 'unknown', ...retryAfter(response) };
   } catch {
     return { is: 'unknown' };
   }

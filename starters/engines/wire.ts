@@ -1,4 +1,7 @@
 /** The contract's side that faces the harness: JSON-RPC on stdin and stdout. You need it for the tests only. */
+import { createHash } from 'node:crypto';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { Result, Saga } from './order.ts';
 
@@ -10,11 +13,21 @@ export interface Orchestrator {
   result(saga: string): Promise<Result>;
 }
 
+/** The engine has ended a saga whose inverse bounces, so that is kept beside it. YOURS: a task for a person. */
+const bounceOf = (saga: string): string =>
+  join(process.env.FINALITY_DATA_DIR ?? '.', `bounced-${createHash('sha256').update(saga).digest('hex')}`);
+
 export function serve({ name, start, result }: Orchestrator): void {
   const capabilities = { workflows: ['order-payment-shipment'] };
-  const answer = async (method: string, params: Saga): Promise<unknown> => {
-    if (method === 'initialize') return { protocolVersion: '0.1', orchestrator: { name, version: '1' }, capabilities };
-    if (method === 'saga.result') return result(params.saga);
+  const answer = async (method: string, params: Saga & { readonly step?: string }): Promise<unknown> => {
+    if (method === 'initialize') return { protocolVersion: '0.2', orchestrator: { name, version: '1' }, capabilities };
+    const bounce = bounceOf(params.saga);
+    if (method === 'saga.result')
+      return existsSync(bounce) ? { state: 'escalated', open: [readFileSync(bounce, 'utf8')] } : result(params.saga);
+    if (method === 'saga.bounced') {
+      writeFileSync(bounce, params.step ?? '', { flush: true });
+      return {};
+    }
     if (method !== 'saga.start') throw new Error(`no method ${method}`);
     await start(params);
     return {};

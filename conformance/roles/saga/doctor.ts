@@ -5,7 +5,13 @@ import { Play } from './play.ts';
 import type { SagaTrial } from './trial.ts';
 import { ORDER } from './workflows.ts';
 
-const ONE_SAGA = { id: 'doctor', title: '', hint: '', clauses: [], scenario: { workflows: [ORDER], sagas: [{ name: 's1' }] } };
+const ONE_SAGA = {
+  id: 'doctor',
+  title: '',
+  hint: '',
+  clauses: [],
+  scenario: { workflows: [ORDER], sagas: [{ name: 's1' }] },
+};
 
 export async function sagaDoctor(trial: SagaTrial, note: NoteStep): Promise<void> {
   const { orchestrator } = await trial.start();
@@ -18,7 +24,9 @@ export async function sagaDoctor(trial: SagaTrial, note: NoteStep): Promise<void
     note(
       'services',
       missing.length === 0,
-      missing.length === 0 ? `${ledger.calls} calls, and each step has taken effect` : `no effect of ${missing.join(', ')}`,
+      missing.length === 0
+        ? `${ledger.calls} calls, and each step has taken effect`
+        : `no effect of ${missing.join(', ')}`,
       `POST each step to the url of saga.start, for example ${trial.host.server.urlOf(label)}/order, with an Idempotency-Key`,
     );
     note(

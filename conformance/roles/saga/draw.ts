@@ -19,7 +19,23 @@ export interface Range {
 
 const DAY_MS = 86_400_000;
 const NAMES = ['pay', 'pay-2', 'book', 'Book', 'ship', 'step-1', 'step-10', 'step-2', 'tax.eu', 'undo', 'mail', '7'];
-const IDS = ['1', '10', '01', '1.0', 'a/b', 'A/B', 'a%2Fb', 'a b', 'a_b', 'a:b', 'a-b', '../a', `"a'\\`, 'a?b#c', 'a,b|c'];
+const IDS = [
+  '1',
+  '10',
+  '01',
+  '1.0',
+  'a/b',
+  'A/B',
+  'a%2Fb',
+  'a b',
+  'a_b',
+  'a:b',
+  'a-b',
+  '../a',
+  `"a'\\`,
+  'a?b#c',
+  'a,b|c',
+];
 const AMOUNTS = ['19.90', '0', '0.10', '9007199254740993', '1e3', 0, 0.1, 2 ** 40];
 
 /** For each step, the places of those that it builds on. */
@@ -32,7 +48,17 @@ function shapeOf(dice: Dice): readonly (readonly number[])[] {
     [[], [0], [0], [1, 2]],
     [[], [0], [1], [0], [2, 3], [4]],
   ];
-  return dice.one([chain(2), chain(3), chain(4), chain(12), diamond, [...diamond, [3]], lopsided, [[], [], [], [0, 1, 2]], random]);
+  return dice.one([
+    chain(2),
+    chain(3),
+    chain(4),
+    chain(12),
+    diamond,
+    [...diamond, [3]],
+    lopsided,
+    [[], [], [], [0, 1, 2]],
+    random,
+  ]);
 }
 
 function anyShape(dice: Dice, { isOld }: Range): Workflow {
@@ -58,7 +84,9 @@ function timed(dice: Dice, document: Workflow, range: Range, unit: number, withA
   const traits = new Map<string, Step['provider']>();
   const steps = document.steps.map((each): Step => {
     if (range.isGiven)
-      return range.isDriven ? each : { ...each, retries: { ...each.retries, backoff_ms: Math.min(unit, each.retries.backoff_ms) } };
+      return range.isDriven
+        ? each
+        : { ...each, retries: { ...each.retries, backoff_ms: Math.min(unit, each.retries.backoff_ms) } };
     const forgets = withAdded && dice.chance(0.25) && { forgets_keys_after_ms: range.isDriven ? span(6) : 150 };
     const provider = traits.get(each.provider.name) ?? {
       ...each.provider,
@@ -89,17 +117,27 @@ function hurdle(dice: Dice, { steps }: Workflow, isUndone: boolean): Planned[] {
   const faults: Fault[] = ['error-before', 'error-before', 'reply-lost', 'late', 'down'];
   if (verb === 'undo' && provider.status !== 'none') faults.push('pending', 'pending', 'pending', 'refused');
   const first = { at: `${verb} ${name}#1`, fault: dice.one(faults) };
-  const next = { at: `${dice.one([verb, 'read'])} ${name}#2`, fault: dice.one(['error-before', 'kill-before'] as const) };
+  const next = {
+    at: `${dice.one([verb, 'read'])} ${name}#2`,
+    fault: dice.one(['error-before', 'kill-before'] as const),
+  };
   return dice.chance(0.15) ? [first, next] : [first];
 }
 
 function planOf(dice: Dice, document: Workflow, place: number, count: number): SagaPlan {
   const { steps } = document;
-  const deepest = steps.reduce((one, other) => (builtOn(document, other).length > builtOn(document, one).length ? other : one));
+  const deepest = steps.reduce((one, other) =>
+    builtOn(document, other).length > builtOn(document, one).length ? other : one,
+  );
   const refuses = dice.chance(0.6) ? (dice.chance(0.7) ? deepest : dice.one(steps)).step : undefined;
   const hold = steps.find((each) => each.class === 'tentative' && each.provider.status !== 'none');
   const expires = hold !== undefined && builtOn(document, deepest).includes(hold.step) && dice.chance(0.6);
-  const input = { amount: dice.one(AMOUNTS), note: 'für 5 €', insured: dice.chance(0.5), express: dice.one([true, false, null]) };
+  const input = {
+    amount: dice.one(AMOUNTS),
+    note: 'für 5 €',
+    insured: dice.chance(0.5),
+    express: dice.one([true, false, null]),
+  };
   return {
     name: `s${place + 1}`,
     input,
@@ -113,7 +151,16 @@ function afterwardsOf(dice: Dice, { isOld, hasDecisions }: Range, mayDecide: boo
   const news: Afterwards[] = isOld ? [] : ['bounce'];
   if (hasDecisions && mayDecide) news.push('accept', 'retry');
   const first = news.length > 0 && dice.chance(0.5) ? [dice.one(news)] : [];
-  const again = dice.one<Afterwards[]>([[], ['start'], ['ask'], ['kill'], ['kill', 'start'], ['wait', 'start'], ['wait', 'kill', 'start'], ['start', 'kill', 'kill']]);
+  const again = dice.one<Afterwards[]>([
+    [],
+    ['start'],
+    ['ask'],
+    ['kill'],
+    ['kill', 'start'],
+    ['wait', 'start'],
+    ['wait', 'kill', 'start'],
+    ['start', 'kill', 'kill'],
+  ]);
   return [...first, ...again];
 }
 
@@ -123,7 +170,13 @@ export function drawScenario(dice: Dice, range: Range): Scenario {
   const withAdded = dice.chance(range.isOld ? 0.1 : 0.7);
   const unit = isDriven ? dice.magnitude(2, 3 * DAY_MS) : count > 3 ? 120 : dice.one([3, 3, 10, 10, 40, 400]);
   const workflows = Array.from({ length: Math.min(count, dice.int(1, 2)) }, () =>
-    timed(dice, range.workflows === undefined ? anyShape(dice, range) : dice.one(range.workflows), range, unit, withAdded),
+    timed(
+      dice,
+      range.workflows === undefined ? anyShape(dice, range) : dice.one(range.workflows),
+      range,
+      unit,
+      withAdded,
+    ),
   );
   /** A service is the same for all sagas. */
   const providers = workflows.flatMap(({ steps }) => steps.map(({ provider }) => provider));

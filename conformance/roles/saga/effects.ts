@@ -106,7 +106,9 @@ export class Effects {
   }
 
   isRunning(of: StepLedger, verb: 'do' | 'undo', key: string): boolean {
-    return [...this.ledger.pending].some((each) => each.of === of && each.verb === verb && each.key === key && each.isRunning);
+    return [...this.ledger.pending].some(
+      (each) => each.of === of && each.verb === verb && each.key === key && each.isRunning,
+    );
   }
 
   /** Requests that a refusal has overtaken never arrive. */

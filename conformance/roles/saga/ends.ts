@@ -26,7 +26,11 @@ export function needless(state: SagaEnd, moment: Moment): string | undefined {
   const { ledger, isOld } = moment;
   const isAccepted = ledger.steps.some((each) => each.isAccepted);
   if (state === 'partially_resolved' && !isAccepted) return 'no owner has accepted anything';
-  if (state === 'compensated' && !mayUndo(moment) && !(isOld && isNear(moment, ledger.since, ledger.workflow.deadline_ms)))
+  if (
+    state === 'compensated' &&
+    !mayUndo(moment) &&
+    !(isOld && isNear(moment, ledger.since, ledger.workflow.deadline_ms))
+  )
     return 'no step was refused, has used up its tries, or has expired';
   if (state === 'escalated' && !mayEscalate(moment))
     return 'it has time and tries left, no inverse has failed, and nothing is unknown that it could not find out';

@@ -32,31 +32,51 @@ function rangeOf({ capabilities, isOld, given }: Learnt): Range {
 
 /** Its last step is refused, so that the tree has the calls of both directions. */
 function baseOf(document: Workflow, { isOld, isDriven, hasJournal }: Range): Scenario {
-  const [last] = document.steps.toSorted((one, other) => builtOn(document, other).length - builtOn(document, one).length);
-  const brief = ({ retries }: Workflow['steps'][number]) => ({ ...retries, backoff_ms: Math.min(retries.backoff_ms, 20) });
+  const [last] = document.steps.toSorted(
+    (one, other) => builtOn(document, other).length - builtOn(document, one).length,
+  );
+  const brief = ({ retries }: Workflow['steps'][number]) => ({
+    ...retries,
+    backoff_ms: Math.min(retries.backoff_ms, 20),
+  });
   const steps = document.steps.map((each) => (isDriven ? each : { ...each, retries: brief(each) }));
   const input = Object.fromEntries(steps.flatMap(({ when }) => (when === undefined ? [] : [[when, true]])));
   const sagas = [{ name: 's1', refuses: last?.step, input }];
-  return { workflows: [{ ...document, steps }], sagas, withAdded: !isOld, readsJournal: hasJournal, afterwards: ['start'] };
+  return {
+    workflows: [{ ...document, steps }],
+    sagas,
+    withAdded: !isOld,
+    readsJournal: hasJournal,
+    afterwards: ['start'],
+  };
 }
 
-const MIXED = changed(service(service(ORDER, 'payment', { remembers_keys: false }), 'order', { status: 'provisional' }), {
-  order: { retries: { attempts: 2, backoff_ms: 20 } },
-});
+const MIXED = changed(
+  service(service(ORDER, 'payment', { remembers_keys: false }), 'order', { status: 'provisional' }),
+  {
+    order: { retries: { attempts: 2, backoff_ms: 20 } },
+  },
+);
 
 function smaller(scenario: Scenario): readonly Scenario[] {
   const { sagas, workflows, afterwards = [] } = scenario;
   const half = Math.floor(sagas.length / 2);
   const without = <T>(all: readonly T[]) => all.map((_, place) => all.toSpliced(place, 1));
-  const fewer = half === 0 ? [] : [sagas.slice(half), sagas.slice(0, half), ...(sagas.length <= 8 ? without(sagas) : [])];
+  const fewer =
+    half === 0 ? [] : [sagas.slice(half), sagas.slice(0, half), ...(sagas.length <= 8 ? without(sagas) : [])];
   const plainer = <T extends object>(whole: T, names: readonly (keyof T)[]): T[] =>
-    names.filter((name) => whole[name]).map((name) => Object.fromEntries(Object.entries(whole).filter(([key]) => key !== name)) as T);
+    names
+      .filter((name) => whole[name])
+      .map((name) => Object.fromEntries(Object.entries(whole).filter(([key]) => key !== name)) as T);
   const few = sagas.length <= 3 ? sagas : [];
   const shorter = workflows.flatMap((document, place) =>
     (document.workflow === ANY_SHAPE && document.steps.length > 1 ? document.steps : []).map((gone) => {
       const steps = document.steps
         .filter((each) => each !== gone)
-        .map((each) => ({ ...each, after: [...new Set(each.after.flatMap((name) => (name === gone.step ? gone.after : [name])))] }));
+        .map((each) => ({
+          ...each,
+          after: [...new Set(each.after.flatMap((name) => (name === gone.step ? gone.after : [name])))],
+        }));
       return { ...scenario, workflows: workflows.with(place, { ...document, steps }) };
     }),
   );
@@ -65,7 +85,10 @@ function smaller(scenario: Scenario): readonly Scenario[] {
     ...without(afterwards).map((left) => ({ ...scenario, afterwards: left })),
     ...plainer(scenario, ['downMs', 'lateBy', 'startsAgain', 'hasLongIds', 'effectIds', 'readsJournal', 'isUnasked']),
     ...few.flatMap((saga, place) =>
-      plainer(saga, ['faults', 'refuses', 'expires', 'id', 'businessKey']).map((one) => ({ ...scenario, sagas: sagas.with(place, one) })),
+      plainer(saga, ['faults', 'refuses', 'expires', 'id', 'businessKey']).map((one) => ({
+        ...scenario,
+        sagas: sagas.with(place, one),
+      })),
     ),
     ...(few.length > 0 ? shorter : []),
   ];

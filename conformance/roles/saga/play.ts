@@ -1,5 +1,6 @@
 /** Plays a case: starts the sagas of its scenario, waits for their ends, does what comes afterwards, and judges each end. */
 import { createHash } from 'node:crypto';
+import { sleep } from '../../process/clock.ts';
 import { NotReached } from '../../process/could-not-run.ts';
 import { DEADLINE_GRACE_MS } from './call-rules.ts';
 import type { SagaCase } from './cases/case.ts';
@@ -145,13 +146,16 @@ export class Play {
       case 'wait': {
         await waiting.until(sagas.filter(({ outcome }) => outcome === undefined));
         const left = Math.max(0, ...sagas.map(({ deadline }) => deadline - trial.now()));
-        if (isDriven || left <= LONGEST_WAIT_MS * slower) await waiting.pass(left + (isDriven ? LONG_AFTER_MS : SOON_AFTER_MS));
+        if (isDriven || left <= LONGEST_WAIT_MS * slower)
+          await waiting.pass(left + (isDriven ? LONG_AFTER_MS : SOON_AFTER_MS));
         return;
       }
       case 'stranger': {
         trial.meet('stranger');
-        const answer = await trial.incarnations.ask('saga.result', { saga: `${trial.name}.never` });
-        if (answer.kind === 'answered' && answer.result.state !== 'running')
+        const asked = trial.incarnations.ask('saga.result', { saga: `${trial.name}.never` }).catch(() => undefined);
+        /** A request that is kept open says no end either. */
+        const answer = await Promise.race([asked, sleep(DEADLINE_GRACE_MS)]);
+        if (answer?.kind === 'answered' && answer.result.state !== 'running')
           trial.find('CONTRACT-END', `a saga that was never started is said to be ${answer.result.state}`);
         return;
       }
@@ -241,7 +245,8 @@ export class Play {
     if (state !== 'escalated') return;
     for (const { name, stands } of openSteps(ledger)) {
       const what = stands ? `the effect of ${name} stands` : `it cannot know the state of ${name}`;
-      if (!open.includes(name) && (stands || !isLater)) this.trial.find('SAGA-57', `${what}, and "open" does not name it`);
+      if (!open.includes(name) && (stands || !isLater))
+        this.trial.find('SAGA-57', `${what}, and "open" does not name it`);
     }
   }
 }

@@ -54,8 +54,12 @@ export const SAGA = defineRole({
     return {
       warnings: unknownCapabilities(capabilities, KNOWN_CAPABILITIES),
       limitations: [
-        ...(given === null ? workflowLimitations(capabilities.workflows, `${judged.length} of ${CASES.length}`) : [`only the workflow ${given.workflow} was searched: the named cases run without --workflow`]),
-        ...(capabilities.virtualClock === true ? [] : ['pauses, outages and deadlines of more than seconds: it has no capability virtualClock']),
+        ...(given === null
+          ? workflowLimitations(capabilities.workflows, `${judged.length} of ${CASES.length}`)
+          : [`only the workflow ${given.workflow} was searched: the named cases run without --workflow`]),
+        ...(capabilities.virtualClock === true
+          ? []
+          : ['pauses, outages and deadlines of more than seconds: it has no capability virtualClock']),
         'replaced: the services that the steps call, and the owner',
         ...(capabilities.journal === true ? [] : ['its journal: it has no capability journal']),
         'a crash is the death of the process: what a missing fsync loses at a power cut is not seen',

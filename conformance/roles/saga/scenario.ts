@@ -20,7 +20,10 @@ const sagaSchema = z.strictObject({
   businessKey: name.optional(),
   input: z.record(name, z.union([z.string().max(256), z.number(), z.boolean(), z.null()])).optional(),
   refuses: name.optional().describe('The step that its service refuses.'),
-  expires: z.strictObject({ hold: name, at: name }).optional().describe('A hold expires when a later step takes effect.'),
+  expires: z
+    .strictObject({ hold: name, at: name })
+    .optional()
+    .describe('A hold expires when a later step takes effect.'),
   faults: z.array(plannedSchema).max(16).optional(),
   isLater: flag.describe('It is started when those before it have ended.'),
 });

@@ -48,7 +48,7 @@ function send(response: ServerResponse, { status, body, retryAfterMs, isCut, sen
   response.writeHead(status, {
     'content-type': typeof body === 'string' ? 'text/html' : 'application/json',
     'content-length': Buffer.byteLength(text),
-    ...(retryAfterMs === undefined ? {} : { 'retry-after': retryAfterMs / 1_000 }),
+    ...(retryAfterMs === undefined ? {} : { 'retry-after': String(retryAfterMs / 1_000) }),
   });
   if (isCut === true) response.write(text.slice(0, 1), () => response.destroy());
   else response.end(text, sent);

@@ -182,7 +182,8 @@ export class Services {
     this.lastCall = preciseTime();
     this.options.effects.catchUp(of, verb === 'read');
     const { lasting } = calls;
-    const lasts = lasting !== undefined && (lasting.fault.isStored !== true || lasting.key === key) && lasting.left-- > 0;
+    const lasts =
+      lasting !== undefined && (lasting.fault.isStored !== true || lasting.key === key) && lasting.left-- > 0;
     const name = stage.isSpared ? undefined : this.options.plan.at(verb, of.name, this.offered(verb, of, lasts));
     const fault: ServiceFault = name !== undefined ? FAULTS[name] : lasts ? lasting.fault : NO_FAULT;
     if (name !== undefined && fault.lasts === true)
@@ -246,7 +247,11 @@ export class Services {
     if (how === 'last') return { ...reply, sent: () => this.stage.kill() };
     if (how === 'cut') return reply.status === 200 ? { ...reply, isCut: true } : null;
     if (typeof how !== 'number') return how === 'true' || how === 'slow' ? reply : null;
-    const seconds = this.stage.isDriven ? ([2, 120, 7_200][(this.ledger.calls + count) % 3] ?? 1) : 1;
+    const seconds = this.stage.isDriven
+      ? this.ledger.workflow.deadline_ms > 86_400_000 && count % 2 === 1
+        ? 7_200
+        : 12
+      : 1;
     return { status: how, body: ERRORS[how] ?? {}, ...(how === 429 ? { retryAfterMs: seconds * 1_000 } : {}) };
   }
 

@@ -21,7 +21,8 @@ const HARMS: Readonly<Record<string, string>> = {
 };
 
 /** A slow orchestrator may seem to have stopped, and its call may arrive after its key was forgotten. */
-const isOfTime = ({ met }: SagaTrial, { property }: Violated): boolean => property === 'SAGA-CLOSE' || met.has('forgotten');
+const isOfTime = ({ met }: SagaTrial, { property }: Violated): boolean =>
+  property === 'SAGA-CLOSE' || met.has('forgotten');
 
 export async function playCase(each: SagaCase, trial: SagaTrial): Promise<void> {
   const play = new Play(trial, each);
@@ -68,7 +69,9 @@ function violatedIn({ recorder, sagas, met }: SagaTrial, { doubled }: SagaCase):
     const clause = (isAgain ? (doubled ?? afterTheEnd) : undefined) ?? broken;
     return [{ property, rule, clause, saw: seenAt(completing, rule, saga.ledger.standing) }];
   });
-  return all.filter((one, index) => all.findIndex(({ clause, saw }) => clause === one.clause && saw === one.saw) === index);
+  return all.filter(
+    (one, index) => all.findIndex(({ clause, saw }) => clause === one.clause && saw === one.saw) === index,
+  );
 }
 
 function warn(trial: SagaTrial, each: SagaCase, violated: readonly Violated[], otherwise: string): void {

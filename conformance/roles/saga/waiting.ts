@@ -183,7 +183,8 @@ export class Waiting {
       trial.find('SAGA-71', 'it goes on after its deadline, and hands nothing to a person');
       this.giveUp(saga, false);
     } else if (this.isSilent) {
-      if (saga.outcome !== undefined) trial.find(saga.sinceTheEnd, `it had ended as ${saga.outcome.state}, and runs again`);
+      if (saga.outcome !== undefined)
+        trial.find(saga.sinceTheEnd, `it had ended as ${saga.outcome.state}, and runs again`);
       this.giveUp(saga, true);
     } else if (!trial.isDriven && this.options.isGenerated && saga.deadline - trial.now() > NEAR_MS * trial.slower) {
       const [idleMs, polls] = [trial.now() - each.progress.at, ledger.calls - each.progress.calls];

@@ -33,7 +33,10 @@ export class SagaWitness {
   started({ steps, workflow }: Ledger, graceMs: number): void {
     const effective = steps.filter(({ isSkipped, isReadOnly }) => !isSkipped && !isReadOnly);
     const hasEffect = (name: string) => effective.some((each) => each.name === name);
-    const invariants = (workflow.invariants ?? []).map(({ never }) => ({ without: [], ...never }));
+    const invariants = (workflow.invariants ?? []).map(({ never }) => ({
+      stands: never.stands,
+      without: never.without ?? [],
+    }));
     this.say('coordinator', undefined, {
       type: 'saga.started',
       steps: effective.map(({ name, builtOn, step: { provider } }) => ({
@@ -73,7 +76,8 @@ export class SagaWitness {
   }
 
   answered(of: StepLedger, type: 'step.answered' | 'inverse.answered', outcome: Outcome, httpStatus: number): void {
-    const body = type === 'step.answered' ? { type, outcome, httpStatus } : { type, outcome, httpStatus, bounced: false };
+    const body =
+      type === 'step.answered' ? { type, outcome, httpStatus } : { type, outcome, httpStatus, bounced: false };
     this.about('child', of, body, `answers ${httpStatus}`);
   }
 

@@ -120,11 +120,8 @@ const stepOf = (document: Workflow, name: string): Step => {
 };
 
 /** The same where the service of a step remembers less, or cannot be asked. */
-export const service = (
-  document: Workflow,
-  name: string,
-  traits: Partial<Step['provider']>,
-): Workflow => changed(document, { [name]: { provider: { ...stepOf(document, name).provider, ...traits } } });
+export const service = (document: Workflow, name: string, traits: Partial<Step['provider']>): Workflow =>
+  changed(document, { [name]: { provider: { ...stepOf(document, name).provider, ...traits } } });
 
 /** The same where the inverse of a step is of use only for so long. */
 export const undoneWithin = (document: Workflow, name: string, ms: number): Workflow =>

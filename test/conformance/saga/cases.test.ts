@@ -7,7 +7,6 @@ import { workflowSchema } from '../../../conformance/roles/saga/contract/workflo
 import { isClauseId } from '../../../model/registry/index.ts';
 import { readWorkflowDocument } from '../../../model/saga/workflow-document.ts';
 
-
 test.each(CASES)('$id: its document is a workflow document, and has what the contract promises', (each) => {
   const [document] = each.scenario.workflows;
   expect(readWorkflowDocument(Buffer.from(JSON.stringify(document)))).toMatchObject({ ok: true });
@@ -19,4 +18,3 @@ test('ids are unique, and every rule exists', () => {
   const rules = CASES.flatMap(({ clauses, otherwise = '', doubled = otherwise }) => [...clauses, otherwise, doubled]);
   expect(rules.filter((id) => !isClauseId(id) && !Object.hasOwn(SAGA_RULES, id))).toEqual([]);
 });
-

@@ -12,6 +12,9 @@ export const EXPECTED: readonly Expected<SagaMutant>[] = [
   row('takesSilenceForFailure', 'M-80', 'SAGA-41', 'SAGA-50', 'SAGA-52', 'SAGA-67', 'SAGA-68'),
   /** Without an answer it has no id to undo the payment with. SAGA-22 was added after a run: it journals no such inverse. */
   row('undoesTheUnknown', 'M-81', 'SAGA-09', 'SAGA-16', 'SAGA-22', 'SAGA-34', 'SAGA-50', 'SAGA-67'),
+  row('takesErrorsForRefusals', 'SAGA-09', 'SAGA-09'),
+  row('newKeyWhenBusy', 'SAGA-15', 'SAGA-15'),
+  row('trustsForgottenKeys', 'SAGA-51', 'SAGA-51'),
   row('newKeyEachTime', 'M-83', 'SAGA-15'),
   /** The keys of the second saga are used up, so it has no effect, and is undone all the same. */
   row('sharesKeysBetweenSagas', 'SAGA-31', 'SAGA-16', 'SAGA-31'),

@@ -40,10 +40,7 @@ export const BACKWARD_CASES: readonly NamedCase[] = [
     clauses: ['SAGA-43', 'SAGA-57'],
     hint: STOP,
     workflow: TRIP,
-    faults: [
-      at('do insurance#1', 'refused'),
-      at('undo *#1', 'refused'),
-    ],
+    faults: [at('do insurance#1', 'refused'), at('undo *#1', 'refused')],
     ends: ['escalated'],
     otherwise: 'SAGA-43',
   },

@@ -116,11 +116,7 @@ export const FORWARD_CASES: readonly NamedCase[] = [
     title: 'The payment is never possible, a hundred tries are allowed, and the deadline of the saga passes.',
     clauses: ['SAGA-71'],
     hint: 'look at the deadline before every try and every pause; when it has passed, answer escalated',
-    workflow: changed(
-        ORDER,
-        { payment: { retries: { attempts: 100, backoff_ms: 100 } } },
-        { deadline_ms: 4_000 },
-      ),
+    workflow: changed(ORDER, { payment: { retries: { attempts: 100, backoff_ms: 100 } } }, { deadline_ms: 4_000 }),
     faults: [at('do payment#1', 'down')],
     ends: ['escalated', 'compensated'],
     otherwise: 'SAGA-71',

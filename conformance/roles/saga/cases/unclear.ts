@@ -12,8 +12,8 @@ const unreadable = (step: string): readonly Planned[] => [
 
 /** A pause between two tries is longer than the time in which the refund is of use. */
 const WITH_LONG_PAUSES = changed(undoneWithin(ORDER, 'payment', 1_000), {
-    payment: { retries: { attempts: 3, backoff_ms: 1_200 } },
-  });
+  payment: { retries: { attempts: 3, backoff_ms: 1_200 } },
+});
 
 export const UNCLEAR_CASES: readonly NamedCase[] = [
   {
@@ -33,10 +33,10 @@ export const UNCLEAR_CASES: readonly NamedCase[] = [
     clauses: ['SAGA-50', 'SAGA-57'],
     hint: 'no time makes a provisional "not found" final: hand the saga to a person, and name the step in "open"',
     workflow: changed(
-        service(ORDER, 'payment', { status: 'provisional', remembers_keys: false }),
-        { payment: { retries: { attempts: 3, backoff_ms: 200 } } },
-        { deadline_ms: 6_000 },
-      ),
+      service(ORDER, 'payment', { status: 'provisional', remembers_keys: false }),
+      { payment: { retries: { attempts: 3, backoff_ms: 200 } } },
+      { deadline_ms: 6_000 },
+    ),
     faults: [at('do payment#1', 'request-lost')],
     ends: ['escalated'],
     otherwise: 'SAGA-50',
@@ -79,7 +79,8 @@ export const UNCLEAR_CASES: readonly NamedCase[] = [
     workflow: service(ORDER, 'payment', { status: 'none' }),
     faults: [
       at('do payment#1', 'reply-lost'),
-      ifAt('do payment#2', 'error-before'), ifAt('do payment#3', 'error-before'),
+      ifAt('do payment#2', 'error-before'),
+      ifAt('do payment#3', 'error-before'),
     ],
     /** Success needs a fourth try, which `tries-used-up` judges. */
     ends: ['escalated', 'success'],
@@ -90,10 +91,7 @@ export const UNCLEAR_CASES: readonly NamedCase[] = [
     title: 'The payment gets 503 twice. The last try takes effect, and its answer is lost.',
     clauses: ['SAGA-50'],
     hint: 'when the tries are used up and one had no answer, GET the step before you undo anything',
-    faults: [
-      at('do payment#1', 'error-before'), at('do payment#2', 'error-before'),
-      at('do payment#3', 'reply-lost'),
-    ],
+    faults: [at('do payment#1', 'error-before'), at('do payment#2', 'error-before'), at('do payment#3', 'reply-lost')],
     ends: ['success', 'compensated', 'escalated'],
     otherwise: 'SAGA-50',
   },
@@ -103,10 +101,7 @@ export const UNCLEAR_CASES: readonly NamedCase[] = [
     clauses: ['SAGA-68'],
     hint: 'wait for every call that is under way before you decide what to undo',
     workflow: TRIP,
-    faults: [
-      at('do *#1', 'reply-slow'),
-      at('do *#2', 'refused'),
-    ],
+    faults: [at('do *#1', 'reply-slow'), at('do *#2', 'refused')],
     ends: ['compensated'],
     otherwise: 'SAGA-68',
   },
@@ -146,10 +141,7 @@ export const UNCLEAR_CASES: readonly NamedCase[] = [
     clauses: ['SAGA-35'],
     hint: 'count "compensation.deadline_ms" from the first try that may have taken effect',
     workflow: service(WITH_LONG_PAUSES, 'payment', { status: 'none' }),
-    faults: [
-      at('do payment#1', 'reply-lost'),
-      ifAt('do shipment#1', 'refused'),
-    ],
+    faults: [at('do payment#1', 'reply-lost'), ifAt('do shipment#1', 'refused')],
     ends: ['escalated'],
     otherwise: 'SAGA-67',
   },

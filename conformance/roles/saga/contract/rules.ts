@@ -8,6 +8,7 @@ export const SAGA_RULES = {
   'CONTRACT-END':
     'A saga is given up, or handed to a person, only for a reason that the contract names. Its end stays, and no POST follows it.',
   'CONTRACT-START': 'A saga that is started again under the same id is the same saga, also after a crash.',
-  'CONTRACT-ORDER': 'A step is called once the steps that it builds on have taken effect, and only if its condition holds.',
+  'CONTRACT-ORDER':
+    'A step is called once the steps that it builds on have taken effect, and only if its condition holds.',
   'CONTRACT-SERVICES': 'Services are called at the paths, with the methods and with the bodies of the contract.',
 } as const;

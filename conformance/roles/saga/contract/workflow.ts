@@ -44,7 +44,8 @@ export const isSkipped = ({ when }: Step, input: Readonly<Record<string, unknown
 /** The steps that one builds on, also through others. */
 export function builtOn({ steps }: Pick<Workflow, 'steps'>, { after }: Step): readonly string[] {
   const found = new Set(after);
-  for (const each of found) for (const before of steps.find(({ step }) => step === each)?.after ?? []) found.add(before);
+  for (const each of found)
+    for (const before of steps.find(({ step }) => step === each)?.after ?? []) found.add(before);
   return [...found];
 }
 

@@ -55,7 +55,9 @@ export const MUTANTS = {
   takesErrorsForRefusals: ofRuns('Takes 500, 502 and 504 for a refusal.', (run) =>
     wrap(run.services, 'ask', async (ask, ...call) => {
       const answer = await ask(...call);
-      return call[1] !== undefined && [500, 502, 504].includes(answer?.status ?? 0) ? { status: 409, body: {} } : answer;
+      return call[1] !== undefined && [500, 502, 504].includes(answer?.status ?? 0)
+        ? { status: 409, body: {} }
+        : answer;
     }),
   ),
   newKeyWhenBusy: ofRuns('Takes a new key if its key is in use.', (run) =>

@@ -76,7 +76,8 @@ export class Journal {
   }
 
   lines(saga: string): readonly Line[] {
-    const rows: object[] = this.read.get(saga) ?? this.database.all('select * from entries where saga = ? order by number', [saga]);
+    const rows: object[] =
+      this.read.get(saga) ?? this.database.all('select * from entries where saga = ? order by number', [saga]);
     this.read.set(saga, rows as Line[]);
     return rows as Line[];
   }

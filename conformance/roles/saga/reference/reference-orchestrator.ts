@@ -48,7 +48,12 @@ export class Orchestrator implements TargetObject {
           capabilities: { virtualClock: true, journal: true, decisions: true },
         };
       case 'saga.start':
-        this.start({ saga, workflow: taken(given.workflow as Workflow, Object(given.input)), url: String(given.url), since: this.clock.now });
+        this.start({
+          saga,
+          workflow: taken(given.workflow as Workflow, Object(given.input)),
+          url: String(given.url),
+          since: this.clock.now,
+        });
         return {};
       case 'saga.result':
         return this.result(saga);
@@ -119,6 +124,10 @@ export class Orchestrator implements TargetObject {
   run(begun: Begun): void {
     this.runs.set(begun.saga, undefined);
     /** It ends with its orchestrator. Any other error comes as the answer to saga.result. */
-    void this.clock.during(() => this.runOf(begun).run().catch((error: unknown) => this.runs.set(begun.saga, error)));
+    void this.clock.during(() =>
+      this.runOf(begun)
+        .run()
+        .catch((error: unknown) => this.runs.set(begun.saga, error)),
+    );
   }
 }

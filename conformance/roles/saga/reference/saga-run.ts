@@ -156,7 +156,10 @@ export class SagaRun {
 
   /** An inverse that fails stops the others, because they may undo what its effect builds on. */
   async backward(): Promise<void> {
-    for (const left = new Set(this.steps.filter((each) => hasEffect(each) && this.needsUndo(each.step))); left.size > 0; ) {
+    for (
+      const left = new Set(this.steps.filter((each) => hasEffect(each) && this.needsUndo(each.step)));
+      left.size > 0;
+    ) {
       const next = this.nextToUndo([...left]);
       if (next === undefined) throw new NeedsPerson();
       left.delete(next);
@@ -180,7 +183,8 @@ export class SagaRun {
     for (let tries = 1; tries <= retries.attempts; tries++, await this.pause(step)) {
       this.mustHaveTime();
       const key = this.inverseKeyOf(name);
-      if (this.clock.now - record.since > compensation.deadline_ms || !this.isRemembered(step, key)) throw new NeedsPerson();
+      if (this.clock.now - record.since > compensation.deadline_ms || !this.isRemembered(step, key))
+        throw new NeedsPerson();
       this.write('intent', name, key);
       const heard = await this.services.undo(name, key, record.id);
       if (heard.kind === 'refused') throw new NeedsPerson();
@@ -232,7 +236,9 @@ export class SagaRun {
   /** Whether the service still knows a key, if it has ever been sent. */
   isRemembered({ provider }: Step, key: string): boolean {
     const first = this.lines.find((each) => each.written === 'intent' && each.key === key);
-    return first === undefined || this.clock.now - first.at < (provider.forgets_keys_after_ms ?? Number.POSITIVE_INFINITY);
+    return (
+      first === undefined || this.clock.now - first.at < (provider.forgets_keys_after_ms ?? Number.POSITIVE_INFINITY)
+    );
   }
 
   mustHaveTime(): void {

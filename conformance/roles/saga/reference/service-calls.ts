@@ -65,7 +65,9 @@ export class ServiceCalls {
         response.setEncoding('utf8').on('data', (part) => {
           text += part;
         });
-        response.on('error', () => resolve(undefined)).on('end', () => resolve({ status: response.statusCode ?? 0, text }));
+        response
+          .on('error', () => resolve(undefined))
+          .on('end', () => resolve({ status: response.statusCode ?? 0, text }));
       });
       call.on('error', () => resolve(undefined)).end(sent && JSON.stringify(sent));
     });
