@@ -64,6 +64,7 @@ export function testCommand(): Command {
     .option('--corpus <folder>', 'first play the schedules in this folder, in which the target failed before')
     .option('--max-failures <n>', `stop after so many kinds of failure (default: ${SEARCH_DEFAULTS.mostFailures})`)
     .option('--time-budget <time>', 'search until this time is over, for example 90s or 10m; --runs still limits')
+    .option('--workflow <file>', 'for a saga: search the steps of this workflow document')
     .optionsGroup('For effects:')
     .option('--all', 'play every pair of faults, without pruning')
     .option('--contain', 'run the program in a network namespace (default: where the machine allows it)')

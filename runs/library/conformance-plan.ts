@@ -45,6 +45,8 @@ export interface ConformanceOptions extends TargetOptions, RunOptions {
   readonly timeBudget?: number | string;
   /** Files and folders that the target consists of, if its name does not say. */
   readonly sources?: readonly string[];
+  /** For a saga: a workflow document, whose steps are searched in place of the suite's cases. */
+  readonly workflow?: string;
   /** `i/n`. */
   readonly shard?: string;
 }
@@ -61,6 +63,8 @@ export function planned(
   options: ConformanceOptions,
 ): { readonly plan: TestPlan; readonly header: () => RunHeader } {
   const { cases, sources = [], cardKey, probe } = options;
+  if (options.workflow !== undefined && role.name !== 'saga')
+    throw usageError(`--workflow: the role ${role.name} has no use for it; leave it out`);
   const unknown = cases?.find((id) => !role.cases.some((each) => each.id === id));
   if (unknown !== undefined)
     throw usageError(
@@ -82,6 +86,7 @@ export function planned(
   const files = [
     ...own.files,
     ...sources,
+    ...(options.workflow === undefined ? [] : [options.workflow]),
     ...(cardKey === undefined ? [] : [cardKey]),
     ...filesOfCommand(probe ?? '').files,
   ];
@@ -132,7 +137,8 @@ function searchOf({ name, generator }: Role, options: ConformanceOptions) {
 }
 
 function planOf(role: Role, target: string, digest: string | null, options: ConformanceOptions): TestPlan {
-  const { schedule, cases, searchOnly } = options;
+  /** The other named cases are written for the suite's workflows. */
+  const { schedule, searchOnly, cases = options.workflow === undefined ? undefined : ['all-goes-well'] } = options;
   return {
     role: role.name,
     target,

@@ -1,4 +1,5 @@
 /** Tests a real implementation of a role: its named cases, then generated schedules. The harness plays all other parties. */
+
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 import { searchIn } from '../../conformance/runner/plan.ts';
@@ -9,6 +10,7 @@ import { conformanceText, effectsText, type Paint } from '../../reports/index.ts
 import { FAILURES } from '../files.ts';
 import { hasNoProgram, NO_PROGRAM } from '../fingerprints/absent-program.ts';
 import { durationFrom, integerFrom } from '../inputs/documents.ts';
+import { workflowDocumentFrom } from '../inputs/workflow-file.ts';
 import { notice } from '../notices.ts';
 import type { OpenRun } from '../store/open-run.ts';
 import { refuseOverwriting, saveSchedule, written } from '../store/results.ts';
@@ -58,6 +60,7 @@ export async function runConformance(
     opened = openRun(made, { ...options, resume });
     return opened;
   };
+  const workflow = options.workflow === undefined ? undefined : workflowDocumentFrom(options.workflow);
   /** If loading a module fails, it is the run that failed, so its record begins first. */
   return withTarget(role, input, { ...options, beforeLoading: open }, async (target, scratch) => {
     const run = open();
@@ -74,6 +77,7 @@ export async function runConformance(
       signal: end.signal,
       level: plan.level,
       ...(plan.probe === null ? {} : { probe: plan.probe }),
+      ...(workflow === undefined ? {} : { workflow }),
       ...(plan.only === null ? {} : { only: plan.only }),
       ...(run.header.shard === null ? {} : { part: run.header.shard }),
       ...(search === undefined ? {} : { search }),

@@ -47,8 +47,6 @@ export const SAGA = defineRole({
   play: (each, trial) => playCase(onWorkflow(each, trial), trial),
   doctor: sagaDoctor,
   learn: ({ capabilities, isOld, given }) => ({ capabilities, isOld, given: given ?? null }),
-  /** With a workflow of the user's, the search takes the place of the cases that are written for the suite's. */
-  isAsked: (each, { given }) => given === null || each === CASES[0],
   summary({ capabilities, given }, { judged }) {
     if (capabilities === null) return {};
     return {
