@@ -111,7 +111,8 @@ export class Play {
       if (answer.kind === 'error') trial.find('CONTRACT-CAPABILITIES', `saga.journal fails: ${answer.message}`);
       if (answer.kind !== 'answered') return;
       const { entries } = answer.result;
-      saga.witness.journal(entries);
+      const effective = saga.ledger.steps.filter((each) => !each.isSkipped && !each.isReadOnly).map(({ name }) => name);
+      saga.witness.journal(entries.filter((each) => effective.includes(each.step)));
       const intents = entries.filter((each) => each.entry === 'intent' && each.step === step);
       if (intents.length > 0 && intents.every((each) => each.key !== undefined && each.key !== key))
         trial.find('SAGA-22', `${step} is called under a key that no intention in the journal has`);
