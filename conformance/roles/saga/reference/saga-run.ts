@@ -247,7 +247,8 @@ export class SagaRun {
 
   async pause({ retries }: Step): Promise<void> {
     const wanted = Math.max(retries.backoff_ms, this.services.retryAfterMs);
-    await this.clock.sleep(Math.max(1, Math.min(wanted, this.deadline + 1 - this.clock.now)));
+    const left = this.deadline + 1 - this.clock.now;
+    await this.clock.sleep(left > 0 ? Math.min(wanted, left) : wanted);
     this.signal.throwIfAborted();
   }
 }
