@@ -29,7 +29,7 @@ export const EXPECTED: readonly Expected<SagaMutant>[] = [
   /** What has no inverse, or one that comes too late, stays as well, and what it builds on is undone. */
   row('goesOnAfterARefusal', 'M-91', 'SAGA-41', 'SAGA-43'),
   row('undoesTooLate', 'M-96', 'SAGA-35'),
-  row('ignoresTheDeadline', 'SAGA-71', 'SAGA-71'),
+  row('ignoresTheDeadline', 'SAGA-71', 'SAGA-53', 'SAGA-71'),
   row('triesForEver', 'SAGA-53', 'SAGA-53'),
   row('forgetsWhatHasNoInverse', 'SAGA-17', 'SAGA-17', 'SAGA-41', 'SAGA-67', 'SAGA-68'),
   row('trustsHolds', 'SAGA-14', 'SAGA-14'),
