@@ -5,7 +5,8 @@
  */
 import * as z from 'zod';
 import { joinRuleSchema } from './composite/join-rule.ts';
-import { APPROVAL_FLAWS, FLAWS, OBLIGATION_STATES, TERMINAL_STATUSES, TESTIMONIES } from './delegation/words.ts';
+import { STATEMENT_FLAWS, statedEffectsSchema, TESTED_SIDES, WIRE_OBSERVATIONS } from './delegation/wire-observations.ts';
+import { APPROVAL_FLAWS, OBLIGATION_STATES, TERMINAL_STATUSES, TESTIMONIES } from './delegation/words.ts';
 import { BOUNDS, CHILD_STATES, COMPOSITE_STATES, REJECTION_CODES, TIMERS, VERIFICATIONS } from './names.ts';
 import { type envelope, id, kind } from './observation-envelope.ts';
 import { SAGA_OBSERVATIONS } from './saga/observations.ts';
@@ -176,19 +177,20 @@ export const observationSchema = z.discriminatedUnion('type', [
   ),
   kind(
     'task.delegated',
-    'A task is delegated to another organization. In this and the following observations of the delegation gate, `composite` names the task.',
+    'A task is delegated to another organization. In this and the following observations of the delegation gate, `composite` names the task. `tested`: the trace shows this side as the other one sees it over A2A.',
     {
       taskClass: id,
       organization: id,
       hasSharedCoordinator: z.boolean(),
       /** The largest number of effects that the task is meant to have. Absent if unknown. */
       effects: z.int().min(0).optional(),
+      tested: z.enum(TESTED_SIDES).optional(),
     },
   ),
   kind(
     'task.created',
-    'Oracle: the organization has created a task. A second one for the same delegation is tracked by neither side (AG-03).',
-    {},
+    'Oracle: the organization has created a task. A second one for the same delegation is tracked by neither side (AG-03). `unlisted`: the delegator cannot find it with ListTasks.',
+    { unlisted: z.literal(true).optional() },
   ),
   kind(
     'task.forgotten',
@@ -234,14 +236,18 @@ export const observationSchema = z.discriminatedUnion('type', [
     'A human answers a request for approval. `flaw`: why the answer does not approve this call; `accepted`: whether the organization takes it as an approval.',
     { flaw: z.enum([...APPROVAL_FLAWS, 'expired']).optional(), accepted: z.boolean() },
   ),
-  kind('compensation.requested', 'The delegator asks for compensation, under an idempotency key.', {
+  kind('compensation.requested', 'The delegator asks for compensation, under an idempotency key. `sharedKey`: another task has that key; `undeclared`: it has not seen the extension in the card since its last question, and the card lacks it.', {
     key: z.int().min(1),
+    sharedKey: z.literal(true).optional(),
+    undeclared: z.literal(true).optional(),
   }),
-  kind('evidence.sent', 'The organization answers under a key; `repeat`: it has answered under this key before.', {
+  kind('evidence.sent', 'The organization answers under a key; `repeat`: it has answered under this key before. `payload`: a digest of the statement without its key; `effects`: those that it lists.', {
     evidence: z.enum(['acknowledgement', 'declaration']),
     says: z.enum(TESTIMONIES),
     key: z.int().min(1),
     repeat: z.boolean().optional(),
+    payload: id.optional(),
+    effects: statedEffectsSchema.optional(),
   }),
   kind(
     'evidence.received',
@@ -249,7 +255,7 @@ export const observationSchema = z.discriminatedUnion('type', [
     {
       evidence: z.enum(['acknowledgement', 'declaration']),
       says: z.enum(TESTIMONIES),
-      flaw: z.enum(FLAWS).optional(),
+      flaw: z.enum(STATEMENT_FLAWS).optional(),
       accepted: z.boolean(),
     },
   ),
@@ -284,6 +290,7 @@ export const observationSchema = z.discriminatedUnion('type', [
       tags: z.array(id).max(64),
     },
   ),
+  ...WIRE_OBSERVATIONS,
   ...SAGA_OBSERVATIONS,
 ]);
 

@@ -1,5 +1,6 @@
 /** All properties, in the order in which they are printed. The type requires an entry for every name. */
-import { DELEGATION_PROPERTY_NAMES } from '../model/delegation/property-names.ts';
+import { DELEGATION_PROPERTY_NAMES, WIRE_PROPERTY_NAMES } from '../model/delegation/property-names.ts';
+import type { TestedSide } from '../model/delegation/wire-observations.ts';
 import { SAGA_PROPERTY_NAMES } from '../model/saga/property-names.ts';
 import { A1 } from './composite/a1.ts';
 import { A2 } from './composite/a2.ts';
@@ -40,6 +41,8 @@ import { GATE_IDREV } from './delegation/identity.ts';
 import { GATE_LEAK } from './delegation/leak.ts';
 import { GATE_DURA, GATE_FINAL, GATE_LATE, GATE_SURF } from './delegation/record.ts';
 import { GATE_RELEASE, GATE_SKIP, GATE_TIMEOUT } from './delegation/release.ts';
+import { GATE_CALLER, GATE_ENDS, GATE_QUIET, GATE_SPARE, GATE_STATES, GATE_TRUE, GATE_UNDO } from './delegation/wire/agent.ts';
+import { GATE_DUE, GATE_FIRST, GATE_HOLD, GATE_LIST, GATE_ORDER, GATE_OWNKEY, GATE_WORK } from './delegation/wire/delegator.ts';
 import { GATE_WRITEOFF } from './delegation/write-off.ts';
 import type { Property, PropertyId } from './property.ts';
 import { PROPERTY_IDS } from './property.ts';
@@ -103,6 +106,20 @@ const BY_ID: Readonly<Record<PropertyId, Property>> = {
   'GATE-ASK': GATE_ASK,
   'GATE-ANSWER': GATE_ANSWER,
   'GATE-CLOSE': GATE_CLOSE,
+  'GATE-HOLD': GATE_HOLD,
+  'GATE-FIRST': GATE_FIRST,
+  'GATE-ORDER': GATE_ORDER,
+  'GATE-OWNKEY': GATE_OWNKEY,
+  'GATE-WORK': GATE_WORK,
+  'GATE-LIST': GATE_LIST,
+  'GATE-DUE': GATE_DUE,
+  'GATE-ENDS': GATE_ENDS,
+  'GATE-QUIET': GATE_QUIET,
+  'GATE-TRUE': GATE_TRUE,
+  'GATE-STATES': GATE_STATES,
+  'GATE-UNDO': GATE_UNDO,
+  'GATE-SPARE': GATE_SPARE,
+  'GATE-CALLER': GATE_CALLER,
   'SAGA-LEAK': SAGA_LEAK,
   'SAGA-SUCCESS': SAGA_SUCCESS,
   'SAGA-DOUBLE': SAGA_DOUBLE,
@@ -128,6 +145,17 @@ export const PROPERTIES: readonly Property[] = PROPERTY_IDS.map((id) => BY_ID[id
 
 /** The properties of a delegated task. */
 export const DELEGATION_PROPERTIES: readonly Property[] = DELEGATION_PROPERTY_NAMES.map((id) => BY_ID[id]);
+
+const withWire = (side: TestedSide): readonly Property[] => [
+  ...DELEGATION_PROPERTIES,
+  ...WIRE_PROPERTY_NAMES[side].map((id) => BY_ID[id]),
+];
+
+/** The properties of a delegated task of which one side is seen over A2A. */
+export const TESTED_PROPERTIES: Readonly<Record<TestedSide, readonly Property[]>> = {
+  delegator: withWire('delegator'),
+  agent: withWire('agent'),
+};
 
 /** The properties of a saga. */
 export const SAGA_PROPERTIES: readonly Property[] = SAGA_PROPERTY_NAMES.map((id) => BY_ID[id]);

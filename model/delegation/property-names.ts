@@ -22,4 +22,13 @@ export const DELEGATION_PROPERTY_NAMES = [
   'GATE-ANSWER',
   'GATE-CLOSE',
 ] as const;
-export type DelegationPropertyName = (typeof DELEGATION_PROPERTY_NAMES)[number];
+
+/** Names of the further properties of a side that is seen over A2A. */
+export const WIRE_PROPERTY_NAMES = {
+  delegator: ['GATE-HOLD', 'GATE-FIRST', 'GATE-ORDER', 'GATE-OWNKEY', 'GATE-WORK', 'GATE-LIST', 'GATE-DUE'],
+  agent: ['GATE-ENDS', 'GATE-QUIET', 'GATE-TRUE', 'GATE-STATES', 'GATE-UNDO', 'GATE-SPARE', 'GATE-CALLER'],
+} as const;
+
+export type DelegationPropertyName =
+  | (typeof DELEGATION_PROPERTY_NAMES)[number]
+  | (typeof WIRE_PROPERTY_NAMES)['delegator' | 'agent'][number];

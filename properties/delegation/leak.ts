@@ -35,6 +35,7 @@ export const GATE_LEAK = defineProperty<Whole, null>({
     'obligation',
     'writeoff.decided',
     'budget.released',
+    'budget.held',
   ],
   monitor: ({ witness }) => ({
     whole: { isShared: false, unwanted: false, standing: 0, isReleased: false, isWrittenOff: false, hadEffects: false },
@@ -71,6 +72,8 @@ function counted(whole: Whole, observation: Observation): Whole {
       return observation.state === 'written_off' ? { ...whole, isWrittenOff: true } : whole;
     case 'budget.released':
       return { ...whole, isReleased: true };
+    case 'budget.held':
+      return { ...whole, isReleased: false };
     default:
       return whole;
   }

@@ -2,7 +2,7 @@
  * Registry steps of a delegation, in words and as arrows. One step is one party's reaction to one stimulus. Each
  * reaction begins with an observation of the stimulus, so counting these observations counts the steps.
  */
-import type { Observation, ObservationType } from '../../model/observation.ts';
+import type { Observation, ObservationOf, ObservationType } from '../../model/observation.ts';
 
 const OPENINGS: ReadonlySet<ObservationType> = new Set([
   'cancel.sent',
@@ -51,6 +51,27 @@ const SAYS = {
 
 const through = ({ by }: { readonly by?: 'delegates' | undefined }): string =>
   by === undefined ? '' : ' through its delegates';
+
+const CALLS = {
+  order: 'order',
+  list: 'search for the task',
+  look: 'look at the task',
+  cancel: 'cancel',
+  question: 'question',
+  'cancel of a new task': 'cancel of the new task',
+} as const;
+
+const EFFECTS_SHOWN = 4;
+
+/** The latest effects, since a late one is most often the point. */
+function effectsWords(effects: ObservationOf<'effects.seen'>['effects']): string {
+  const each = effects.slice(-EFFECTS_SHOWN).map(({ reference, standing, reversals }) => {
+    const times = reversals > 1 ? ` ${reversals} times` : '';
+    return `${reference} ${standing ? 'standing' : `reversed${times}`}`;
+  });
+  const earlier = effects.length > EFFECTS_SHOWN ? [`${effects.length - EFFECTS_SHOWN} earlier effects`] : [];
+  return effects.length === 0 ? 'no effect of the task' : [...earlier, ...each].join(', ');
+}
 
 /** One observation of the gate in words; undefined for other observations. */
 export function delegationWords(observation: Observation): string | undefined {
@@ -108,6 +129,29 @@ export function delegationWords(observation: Observation): string | undefined {
       return `shows the record to reconciliation as ${observation.as}`;
     case 'archived':
       return 'ARCHIVES the record';
+    case 'cancel.received':
+      return `sends the cancel${observation.key === undefined ? '' : ` under key ${observation.key}`}`;
+    case 'call.answered':
+      return `answers the ${CALLS[observation.call]} with ${observation.detail ?? observation.outcome}`;
+    case 'card.sent':
+      return `serves a card ${observation.detail ?? `that says: ${observation.says}`}`;
+    case 'evidence.confirmed':
+      return `has shown a card that makes its statement count: ${SAYS[observation.says]}`;
+    case 'budget.held':
+      return 'holds the budget again';
+    case 'record.listed': {
+      const { obligation, lacksReferences } = observation;
+      if (obligation === undefined) return 'does not list the delegation';
+      return `lists the obligation as ${obligation}${lacksReferences ? ', without all references of the receipt' : ''}`;
+    }
+    case 'delegator.idle':
+      return 'has done all that is due';
+    case 'wait.expired':
+      return `has had its time, and this has not come: ${observation.for}`;
+    case 'status.seen':
+      return observation.state === 'unknown' ? 'does not know the task' : `says that the task is ${observation.state}`;
+    case 'effects.seen':
+      return `has ${effectsWords(observation.effects)}`;
     case 'task.ended':
       return observation.quiet ? 'sees nothing more happen' : 'is cut short';
     default:
@@ -122,8 +166,12 @@ export function delegationWords(observation: Observation): string | undefined {
 export function reachedBy(observation: Observation): 'organization' | 'delegator' | null | undefined {
   switch (observation.type) {
     case 'cancel.sent':
+    case 'cancel.received':
     case 'compensation.requested':
       return 'organization';
+    case 'call.answered':
+    case 'card.sent':
+    case 'status.seen':
     case 'task.status':
     case 'evidence.sent':
     case 'cancel.refused':

@@ -10,7 +10,7 @@ import { type Parsed, parsed } from '../../model/input.ts';
 import type { Observation, ObservationType } from '../../model/observation.ts';
 import { isSagaDraftName } from '../../model/saga/draft.ts';
 import { type Judgement, judgementFor, type Property, type PropertyId } from '../../properties/property.ts';
-import { DELEGATION_PROPERTIES, PROPERTIES, SAGA_PROPERTIES } from '../../properties/registry.ts';
+import { DELEGATION_PROPERTIES, PROPERTIES, SAGA_PROPERTIES, TESTED_PROPERTIES } from '../../properties/registry.ts';
 import type { TraceResult } from '../../properties/results/trace-result.ts';
 import { CompositeCheck } from './composite-check.ts';
 import { CompositesJudged } from './composites-judged.ts';
@@ -94,9 +94,11 @@ export class TraceCheck {
   }
 
   /** The judge of a composite, a delegated task or a saga. The first observation shows which of these it is. */
-  private checkOf({ composite: name, type }: Observation): CompositeCheck {
+  private checkOf(first: Observation): CompositeCheck {
+    const { composite: name, type } = first;
+    const side = first.type === 'task.delegated' ? first.tested : undefined;
     const { rogueCoordinator = false, named = [] } = this.options;
-    const properties = OF_ANOTHER_KIND[type] ?? PROPERTIES;
+    const properties = side === undefined ? (OF_ANOTHER_KIND[type] ?? PROPERTIES) : TESTED_PROPERTIES[side];
     return new CompositeCheck(name, { judgement: this.judgement, rogueCoordinator, named }, properties, this.timelines);
   }
 }

@@ -1,0 +1,84 @@
+/**
+ * What one side of a delegation sees of the other over A2A. `finality test delegator` and `finality test agent` write
+ * these lines beside those of the gate, and the properties in `properties/delegation/wire/` read them.
+ */
+import * as z from 'zod';
+import { kind } from '../observation-envelope.ts';
+import { FLAWS, TESTIMONIES } from './words.ts';
+
+export const TESTED_SIDES = ['delegator', 'agent'] as const;
+export type TestedSide = (typeof TESTED_SIDES)[number];
+
+/** Why a statement does not count: the flaws of the model, and the checks that only the extension has. */
+export const STATEMENT_FLAWS = [...FLAWS, 'malformed', 'not quiet', 'too early', 'unlisted key'] as const;
+export type StatementFlaw = (typeof STATEMENT_FLAWS)[number];
+
+/** What a delegator lists as the state of an obligation. */
+export const LISTED_OBLIGATIONS = ['none', 'open', 'escalated', 'discharged', 'written_off'] as const;
+
+const reference = z.string().max(256);
+const detail = z.string().max(1024).optional();
+const flag = z.literal(true).optional();
+
+export const statedEffectsSchema = z
+  .array(z.looseObject({ reference, outcome: z.enum(['reversed', 'standing', 'unknown']) }))
+  .max(1000);
+
+export const WIRE_OBSERVATIONS = [
+  kind('cancel.received', 'A cancel reaches the agent; `key`: the idempotency key in it.', {
+    key: z.int().min(1).optional(),
+  }),
+  kind(
+    'call.answered',
+    'What the delegator gets for a call. `none`: no usable answer; `error`: one of the three errors of the extension; `new task`: the agent took a question for work. `says` and `flaw` describe a statement in the answer. `stranger`: the caller cannot see the task.',
+    {
+      call: z.enum(['order', 'list', 'look', 'cancel', 'question', 'cancel of a new task']),
+      outcome: z.enum(['answer', 'none', 'not found', 'error', 'new task']),
+      detail,
+      says: z.enum(TESTIMONIES).optional(),
+      flaw: z.enum(STATEMENT_FLAWS).optional(),
+      stranger: flag,
+    },
+  ),
+  kind(
+    'card.sent',
+    'The agent answers a request for its card. `counts`: whether a delegator must believe it; `perhaps` if that depends on which earlier cards it has kept. `alone`: the agent has no other task for which the card may have been fetched.',
+    {
+      says: z.enum(['keys', 'identity lost', 'no extension']),
+      counts: z.enum(['yes', 'perhaps', 'no']),
+      detail,
+      alone: flag,
+    },
+  ),
+  kind('evidence.confirmed', 'Oracle: a statement without a flaw was followed by a card that lists its key.', {
+    says: z.enum(TESTIMONIES),
+  }),
+  kind('budget.held', 'The budget hold begins again; `byRevocation`: as it must when a completed task is revoked.', {
+    byRevocation: flag,
+  }),
+  kind(
+    'record.listed',
+    'What the delegator lists about the task; without `obligation`, nothing. `lacksReferences`: it omits some of the receipt.',
+    { obligation: z.enum(LISTED_OBLIGATIONS).optional(), lacksReferences: flag },
+  ),
+  kind('delegator.idle', 'The delegator has done all that was due, and has no call open.', {}),
+  kind(
+    'wait.expired',
+    'The tested side has had its whole time, and the other side has let it go on. `for`: what has not come.',
+    { for: z.string().max(1024) },
+  ),
+  kind('status.seen', 'The state of the task in an answer of the agent; `unknown` if it does not know the task.', {
+    state: z.string().max(256),
+    call: z.enum(['cancel', 'look']),
+  }),
+  kind(
+    'effects.seen',
+    'Oracle: all that the task has done so far. `moment`: `calls over` once every call that began before the cancel has had time to end; `statement` as the first statement arrives; `settled` at least one call later.',
+    {
+      effects: z
+        .array(z.looseObject({ reference, standing: z.boolean(), reversals: z.int().min(0), fee: z.boolean().optional() }))
+        .max(1000),
+      moment: z.enum(['calls over', 'statement', 'settled']).optional(),
+    },
+  ),
+] as const;

@@ -1,0 +1,36 @@
+/** Makes properties whose monitors share one fold over the observations, and differ in what they demand of a step. */
+import type { Observation, ObservationType } from '../../../model/observation.ts';
+import { defineProperty, type Property } from '../../property.ts';
+
+interface Demand<Account> extends Pick<Property, 'id' | 'rule' | 'clauses' | 'exercisedWhen'> {
+  readonly kind?: Property['kind'];
+  /** Whether the observation keeps the rule; undefined if the rule says nothing about it. */
+  holds(observation: Observation, before: Account, after: Account): boolean | undefined;
+  /** The type of the earlier observation that a violation contradicts. */
+  readonly contradicts: ObservationType;
+}
+
+export const propertiesOn =
+  <Account>(
+    initial: Account,
+    next: (account: Account, observation: Observation) => Account,
+    observes: readonly ObservationType[],
+  ) =>
+  ({ holds, contradicts, kind = 'safety', ...about }: Demand<Account>): Property =>
+    defineProperty<Account, null>({
+      ...about,
+      kind,
+      assumptions: [],
+      scope: 'listed',
+      observes,
+      monitor: () => ({
+        whole: initial,
+        child: null,
+        step(before, child, observation) {
+          const whole = next(before, observation);
+          const isKept = holds(observation, before, whole);
+          return { whole, child, exercised: isKept !== undefined, violated: isKept === false };
+        },
+      }),
+      counterpart: (_violating, earlier) => earlier.type === contradicts,
+    });
