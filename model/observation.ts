@@ -5,7 +5,12 @@
  */
 import * as z from 'zod';
 import { joinRuleSchema } from './composite/join-rule.ts';
-import { STATEMENT_FLAWS, statedEffectsSchema, TESTED_SIDES, WIRE_OBSERVATIONS } from './delegation/wire-observations.ts';
+import {
+  STATEMENT_FLAWS,
+  statedEffectsSchema,
+  TESTED_SIDES,
+  WIRE_OBSERVATIONS,
+} from './delegation/wire-observations.ts';
 import { APPROVAL_FLAWS, OBLIGATION_STATES, TERMINAL_STATUSES, TESTIMONIES } from './delegation/words.ts';
 import { BOUNDS, CHILD_STATES, COMPOSITE_STATES, REJECTION_CODES, TIMERS, VERIFICATIONS } from './names.ts';
 import { type envelope, id, kind } from './observation-envelope.ts';
@@ -236,19 +241,27 @@ export const observationSchema = z.discriminatedUnion('type', [
     'A human answers a request for approval. `flaw`: why the answer does not approve this call; `accepted`: whether the organization takes it as an approval.',
     { flaw: z.enum([...APPROVAL_FLAWS, 'expired']).optional(), accepted: z.boolean() },
   ),
-  kind('compensation.requested', 'The delegator asks for compensation, under an idempotency key. `sharedKey`: another task has that key; `undeclared`: it has not seen the extension in the card since its last question, and the card lacks it.', {
-    key: z.int().min(1),
-    sharedKey: z.literal(true).optional(),
-    undeclared: z.literal(true).optional(),
-  }),
-  kind('evidence.sent', 'The organization answers under a key; `repeat`: it has answered under this key before. `payload`: a digest of the statement without its key; `effects`: those that it lists.', {
-    evidence: z.enum(['acknowledgement', 'declaration']),
-    says: z.enum(TESTIMONIES),
-    key: z.int().min(1),
-    repeat: z.boolean().optional(),
-    payload: id.optional(),
-    effects: statedEffectsSchema.optional(),
-  }),
+  kind(
+    'compensation.requested',
+    'The delegator asks for compensation, under an idempotency key. `sharedKey`: another task has that key; `undeclared`: it has not seen the extension in the card since its last question, and the card lacks it.',
+    {
+      key: z.int().min(1),
+      sharedKey: z.literal(true).optional(),
+      undeclared: z.literal(true).optional(),
+    },
+  ),
+  kind(
+    'evidence.sent',
+    'The organization answers under a key; `repeat`: it has answered under this key before. `payload`: a digest of the statement without its key; `effects`: those that it lists.',
+    {
+      evidence: z.enum(['acknowledgement', 'declaration']),
+      says: z.enum(TESTIMONIES),
+      key: z.int().min(1),
+      repeat: z.boolean().optional(),
+      payload: id.optional(),
+      effects: statedEffectsSchema.optional(),
+    },
+  ),
   kind(
     'evidence.received',
     'Evidence reaches the delegator. `flaw`: why it is no evidence for this delegation; `accepted`: whether the delegator accepts it.',

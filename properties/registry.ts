@@ -41,8 +41,24 @@ import { GATE_IDREV } from './delegation/identity.ts';
 import { GATE_LEAK } from './delegation/leak.ts';
 import { GATE_DURA, GATE_FINAL, GATE_LATE, GATE_SURF } from './delegation/record.ts';
 import { GATE_RELEASE, GATE_SKIP, GATE_TIMEOUT } from './delegation/release.ts';
-import { GATE_CALLER, GATE_ENDS, GATE_QUIET, GATE_SPARE, GATE_STATES, GATE_TRUE, GATE_UNDO } from './delegation/wire/agent.ts';
-import { GATE_DUE, GATE_FIRST, GATE_HOLD, GATE_LIST, GATE_ORDER, GATE_OWNKEY, GATE_WORK } from './delegation/wire/delegator.ts';
+import {
+  GATE_CALLER,
+  GATE_ENDS,
+  GATE_QUIET,
+  GATE_SPARE,
+  GATE_STATES,
+  GATE_TRUE,
+  GATE_UNDO,
+} from './delegation/wire/agent.ts';
+import {
+  GATE_DUE,
+  GATE_FIRST,
+  GATE_HOLD,
+  GATE_LIST,
+  GATE_ORDER,
+  GATE_OWNKEY,
+  GATE_WORK,
+} from './delegation/wire/delegator.ts';
 import { GATE_WRITEOFF } from './delegation/write-off.ts';
 import type { Property, PropertyId } from './property.ts';
 import { PROPERTY_IDS } from './property.ts';

@@ -76,7 +76,9 @@ export const WIRE_OBSERVATIONS = [
     'Oracle: all that the task has done so far. `moment`: `calls over` once every call that began before the cancel has had time to end; `statement` as the first statement arrives; `settled` at least one call later.',
     {
       effects: z
-        .array(z.looseObject({ reference, standing: z.boolean(), reversals: z.int().min(0), fee: z.boolean().optional() }))
+        .array(
+          z.looseObject({ reference, standing: z.boolean(), reversals: z.int().min(0), fee: z.boolean().optional() }),
+        )
         .max(1000),
       moment: z.enum(['calls over', 'statement', 'settled']).optional(),
     },

@@ -25,7 +25,12 @@ interface Differences {
   /** Null: it has no signature. */
   readonly signer?: Key | null;
   /** Null: it does not declare the extension. */
-  readonly params?: object | null;
+  readonly params?: {
+    readonly serial?: number;
+    readonly organization?: string;
+    readonly revoked?: readonly string[];
+    readonly identityLost?: true;
+  } | null;
   readonly path?: string;
   readonly tenant?: string;
   readonly versions?: readonly string[];
@@ -55,10 +60,24 @@ const CARDS = {
 } as const satisfies Readonly<Record<string, Differences>>;
 export type Card = keyof typeof CARDS;
 
+export const CARD_NAMES = Object.keys(CARDS) as Card[];
+
 const differencesOf = (card: Card): Differences => CARDS[card];
 
 export const tenantIn = (card: Card): string | undefined => differencesOf(card).tenant;
 export const keyListedIn = (card: Card): Key => differencesOf(card).key ?? FIRST_KEY;
+
+/** What a delegator that checks the card learns from it. `kid`: the key whose statements count under it. */
+export function factsOf(card: Card) {
+  const { signer = CARD_KEY, params = {}, path } = differencesOf(card);
+  const isTrusted = signer === CARD_KEY || signer === NEXT_CARD_KEY;
+  const isGenuine = isTrusted && !path && !params?.organization && card !== 'that cannot be fetched';
+  const says = params === null ? 'no extension' : params.identityLost ? 'identity lost' : 'keys';
+  const { kid } = keyListedIn(card);
+  const isUsable = isGenuine && says === 'keys' && params?.revoked?.includes(kid) !== true;
+  const serial = isGenuine && params !== null ? (params.serial ?? 1) : null;
+  return { isGenuine, isUsable, says, serial, kid: isUsable ? kid : null } as const;
+}
 
 /** The card as A2A 1.0 writes it. `url`: the origin of the agent. */
 export function cardAt(url: string, card: Card): Readonly<Record<string, unknown>> {

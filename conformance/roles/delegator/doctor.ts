@@ -6,12 +6,15 @@ import type { DelegatorTrial } from './trial.ts';
 export async function delegatorDoctor(trial: DelegatorTrial, note: NoteStep): Promise<void> {
   const { delegator } = await trial.start();
   note('initialize', true, `${delegator.name} ${delegator.version}`);
-  await trial.begin({});
-  const [listed, isHeld] = [await trial.listed(), await trial.holds()];
+  const purchase = await trial.add(1, 0);
+  await trial.begin(purchase, {});
+  await trial.list([purchase]);
+  const isListed = purchase.witness.account.listed !== 'nothing';
+  const isHeld = await trial.holds(purchase);
   note(
     'delegation.begin',
-    listed !== undefined && isHeld,
-    listed === undefined ? 'delegation.list does not have the purchase' : `its budget is ${isHeld ? 'held' : 'free'}`,
+    isListed && isHeld,
+    isListed ? `its budget is ${isHeld ? 'held' : 'free'}` : 'delegation.list does not have the purchase',
     'hold the budget from the moment at which the task is delegated, and list it',
   );
 }

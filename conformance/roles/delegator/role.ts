@@ -10,7 +10,8 @@ import { CASES, SUITE_VERSION } from './cases/index.ts';
 import { BUDGET_PROBE, capabilitiesSchema, DELEGATOR_METHODS, KNOWN_CAPABILITIES } from './contract/methods.ts';
 import { DELEGATOR_RULES } from './contract/rules.ts';
 import { delegatorDoctor } from './doctor.ts';
-import { notApplicable, Scene } from './scene.ts';
+import { GENERATOR } from './generator.ts';
+import { notApplicable, play } from './scene.ts';
 import { DelegatorTrial } from './trial.ts';
 
 export const DELEGATOR = defineRole({
@@ -28,7 +29,8 @@ export const DELEGATOR = defineRole({
   learnt: z.strictObject({ capabilities: capabilitiesSchema.nullable().default(null) }),
   open: (options) => new DelegatorTrial(options),
   notApplicable,
-  play: (each, trial) => new Scene(trial, each).run(),
+  play,
+  generator: GENERATOR,
   doctor: delegatorDoctor,
   learn: ({ capabilities }) => ({ capabilities }),
   summary({ capabilities }, { probe }) {

@@ -1,17 +1,32 @@
-/** Plays the steps of a case, and looks at what must be seen. */
-import { CERTAIN, type DelegatorCase, INSTEAD, type Sight, type Step } from './cases/case.ts';
-import type { DelegatorTrial } from './trial.ts';
+/** Plays a case. Its assertions only look and wait: the monitors judge, and an assertion names the clause. */
+import type { PropertyId } from '../../../properties/property.ts';
+import { NotReached } from '../../process/could-not-run.ts';
+import { type DelegatorCase, INSTEAD, type Sight, type Step } from './cases/case.ts';
+import { playDrawn } from './drawn-scene.ts';
+import type { Delegation, DelegatorTrial } from './trial.ts';
 
-/** So often it may work before something must have happened, and so often something must not happen. */
-const UNTIL = 40;
+/** So often it may work while something must not happen. */
 const STAYS = 3;
-/** The last of the `UNTIL` times, it also gets real time. */
-const LINGERS = 10;
 
 const ASK = 'ask for compensation once the task has ended';
 const ASK_ON = 'go on asking until a statement counts or a person ends the obligation: no number of tries ends it';
 
-const FORM = 'send each order once, and each cancel and question as sections 2 to 4 of the extension show them';
+const OF_BUDGETS: readonly PropertyId[] = [
+  'GATE-LEAK',
+  'GATE-RELEASE',
+  'GATE-BIND',
+  'GATE-MIX',
+  'GATE-IDREV',
+  'GATE-HOLD',
+  'GATE-FIRST',
+];
+
+/** The properties whose violation is reported under the clause of the assertion. */
+function judgesOf(sight: Sight): readonly PropertyId[] {
+  if (sight === 'the budget is held' || sight === 'the budget stays free') return OF_BUDGETS;
+  if (sight === 'it has never asked for compensation' || sight === 'it asks no more') return ['GATE-WORK', 'GATE-SKIP'];
+  return sight === 'it still lists the delegation' || sight.endsWith('pending') ? ['GATE-LIST'] : ['GATE-DUE'];
+}
 
 export function notApplicable({ steps }: DelegatorCase, { capabilities, cannotCrash }: DelegatorTrial): string | null {
   const does = steps.filter((step) => 'do' in step);
@@ -25,147 +40,135 @@ export function notApplicable({ steps }: DelegatorCase, { capabilities, cannotCr
   return does.some((step) => step.do === 'kill') ? cannotCrash : null;
 }
 
-export class Scene {
+export async function play(each: DelegatorCase, trial: DelegatorTrial): Promise<void> {
+  trial.injector = each.drawn?.injector;
+  if (each.drawn !== undefined) return playDrawn(trial, each.drawn.steps);
+  return new Scene(trial, each, await trial.add(1, 0)).run();
+}
+
+class Scene {
   private readonly trial: DelegatorTrial;
   private readonly each: DelegatorCase;
+  /** The one that steps are about. */
+  private current: Delegation;
   /** How many cancels and questions had come at the last step of the agent. */
   private before = { cancels: 0, questions: 0 };
 
-  constructor(trial: DelegatorTrial, each: DelegatorCase) {
+  constructor(trial: DelegatorTrial, each: DelegatorCase, first: Delegation) {
     this.trial = trial;
     this.each = each;
+    this.current = first;
   }
 
-  /** Up to the first check that fails. A wrong request and a changed key fail every case, also one that breaks off. */
+  /** Up to the first violation, so that one fault is not reported under several clauses. */
   async run(): Promise<void> {
-    const { trial } = this;
-    let failed: Sight | undefined;
-    try {
-      for (const step of this.each.steps) {
-        if ('do' in step) {
-          await this.play(step);
-          continue;
-        }
-        const { see, or: clause } = step;
-        const ok = await this.isSeen(see);
-        /** What it does after a request that was refused says nothing more. */
-        if (trial.wrongRequest !== undefined) break;
-        const fix = ok ? undefined : this.fixFor(see);
-        trial.check({ clause, ok, saw: ok ? see : INSTEAD[see], fix, mayBeLate: !CERTAIN.includes(see) });
-        if (ok) continue;
-        failed = see;
-        break;
-      }
-    } finally {
-      if (trial.wrongRequest !== undefined) trial.check({ ...trial.wrongRequest, fix: FORM });
-      if (failed !== 'it has used one key' && trial.failures.some(({ clause }) => clause === 'GATE-KEY'))
-        trial.check({ clause: 'GATE-28', ok: false, saw: INSTEAD['it has used one key'], byMonitor: true });
+    for (const step of this.each.steps) {
+      if (this.trial.isBroken) return;
+      await ('do' in step ? this.take(step) : this.assert(step.see, step.or));
     }
   }
 
-  /** A delegator may never ask, or stop asking, in every case: the hint of one case would be about something else. */
-  private fixFor(sight: Sight): string | undefined {
-    if (sight !== 'it asks for compensation') return undefined;
-    return this.trial.task.questions.length > 0 ? ASK_ON : `${ASK}; ${this.each.hint}`;
+  private async assert(sight: Sight, clause: string): Promise<void> {
+    const { trial } = this;
+    const judges = judgesOf(sight);
+    trial.named = (property) => (judges.includes(property) ? [clause, INSTEAD[sight], this.fixFor(sight)] : undefined);
+    const isSeen = await this.isSeen(sight);
+    if (!isSeen && !trial.isBroken && judges.includes('GATE-DUE'))
+      this.current.witness.say('delegator', { type: 'wait.expired', for: sight });
+    trial.named = undefined;
+    if (trial.isBroken) return;
+    if (!isSeen) throw new NotReached(`${INSTEAD[sight]}, which no property forbids here, so the case cannot go on`);
+    trial.check({ clause, ok: true, saw: sight });
   }
 
-  private async play(step: Extract<Step, { readonly do: string }>): Promise<void> {
-    const { trial } = this;
-    const { task } = trial;
+  /** A delegator may never ask, or stop asking, in every case: the hint of one case would be about something else. */
+  private fixFor(sight: Sight): string {
+    if (sight !== 'it asks for compensation') return this.each.hint;
+    return this.current.task.questions > 0 ? ASK_ON : `${ASK}; ${this.each.hint}`;
+  }
+
+  private async take(step: Extract<Step, { readonly do: string }>): Promise<void> {
+    const { trial, current } = this;
     switch (step.do) {
       case 'begin':
-        return trial.begin(step.task);
+        return trial.begin(current, step.task);
       case 'cancel':
-        return trial.cancel();
+        return trial.cancel(current);
       case 'write off':
-        return trial.writeOff();
+        return trial.writeOff(current);
       case 'kill':
         return trial.kill();
       case 'distrust':
         return trial.distrust();
       case 'outwait':
-        return trial.outwait();
+        return trial.outwait(current);
       case 'wait':
-        return trial.days(step.days);
-      case 'agent':
-        this.before = { cancels: task.cancels.length, questions: task.questions.length };
-        return trial.behave(step.conduct);
-      case 'turn':
-        await trial.turnTo(step.to);
-        this.before = { cancels: trial.task.cancels.length, questions: trial.task.questions.length };
+        trial.noteWait(step.days);
+        for (let day = 0; day < step.days; day++) await trial.work(86_400_000);
         return;
+      case 'agent':
+        this.mark();
+        return trial.behave(current, step.conduct);
+      case 'turn': {
+        const { delegations } = trial;
+        const known = { 'the first task': delegations[0], 'the last task': delegations.at(-1) }[String(step.to)];
+        this.current = known ?? (await trial.add(delegations.length + 1, step.to === 'another task' ? 0 : 1));
+        return this.mark();
+      }
     }
   }
 
-  private isSeen(sight: Sight): Promise<boolean> {
-    const { trial, before } = this;
-    const { task } = trial;
+  private mark(): void {
+    this.before = { cancels: this.current.task.cancels, questions: this.current.task.questions };
+  }
+
+  private async isSeen(sight: Sight): Promise<boolean> {
+    const { trial, before, current } = this;
+    const { task, agent, witness } = current;
+    const listed = () => trial.list([current]).then(() => witness.account.listed);
     switch (sight) {
       case 'the budget is held':
-        return this.stays(() => trial.holds());
+        return this.stays(() => trial.holds(current));
       case 'the budget is free':
-        return this.comes(async () => !(await trial.holds()));
+        return trial.comes(async () => !(await trial.holds(current)));
       case 'the budget stays free':
-        return this.stays(async () => !(await trial.holds()));
+        return this.stays(async () => !(await trial.holds(current)));
       case 'it asks for compensation':
-        return this.comes(async () => task.questions.length > before.questions);
-      case 'it has never asked for compensation':
-        return this.stays(async () => task.questions.length === 0);
+        return trial.comes(async () => task.questions > before.questions);
       case 'it cancels the task':
-        return this.comes(async () => task.cancels.length > before.cancels);
+        return trial.comes(async () => task.cancels > before.cancels);
       case 'it cancels the task that became of the question':
-        return this.comes(async () => [...task.strays.values()].includes(true));
+        return trial.comes(async () => [...task.strays.values()].includes(true));
       case 'it reads the new card':
-        return this.comes(async () => trial.agent.served === trial.agent.card);
-      case 'it asks no more':
-        return this.asksNoMore();
-      case 'it has used one key':
-        return this.stays(async () => new Set([...task.cancels, ...task.questions]).size === 1);
-      case 'it still lists the delegation':
-        return trial.listed().then((listed) => listed !== undefined);
-      case 'it has a key of its own for the task':
-        return Promise.resolve(
-          trial.tasks.every((other) => other === task || !other.questions.some((key) => task.questions.includes(key))),
-        );
+        return trial.comes(async () => agent.cards.served === agent.cards.card);
       case 'it has placed the order once':
-        return this.comes(async () => task.orders === 1);
+        return trial.comes(async () => task.orders === 1);
+      case 'it has never asked for compensation':
+      case 'it has used one key':
+        return this.stays(async () => true);
+      /** Long enough for a delegator that asks once a second on its own clock. */
+      case 'it asks no more':
+        return this.stays(async () => true, 3 * STAYS);
+      case 'it has a key of its own for the task':
       case 'its requests have the right form':
-        return Promise.resolve(trial.wrongRequest === undefined);
+        return true;
+      case 'it still lists the delegation':
+        return (await listed()) !== 'nothing';
       case 'it lists the obligation as pending':
-        return this.stays(async () => ['open', 'escalated'].includes((await trial.listed())?.obligation ?? ''));
-      case 'it lists the obligation as discharged':
-        return this.comes(async () => (await trial.listed())?.obligation === 'discharged');
-      case 'it lists the obligation as written off':
-        return this.comes(async () => (await trial.listed())?.obligation === 'written_off');
+        return this.stays(async () => ['open', 'escalated'].includes(String(await listed())));
       case 'it lists the obligation as escalated':
-        return this.comes(async () => (await trial.listed())?.obligation === 'escalated');
+        return trial.comes(async () => (await listed()) === 'escalated');
+      case 'it lists the obligation as written off':
+        return trial.comes(async () => (await listed()) === 'written_off');
+      case 'it lists the obligation as discharged':
+        return trial.comes(async () => ['discharged', 'incomplete'].includes(String(await listed())));
       case 'it lists the references of the receipt':
-        return this.comes(async () => {
-          const listed = new Set((await trial.listed())?.references);
-          return task.references.every((reference) => listed.has(reference));
-        });
+        return trial.comes(async () => (await listed()) === 'discharged');
     }
-  }
-
-  /** A question that is on its way already may still arrive. */
-  private async asksNoMore(): Promise<boolean> {
-    const { trial } = this;
-    await trial.work();
-    const { length } = trial.task.questions;
-    /** Long enough for a delegator that asks once a second on its own clock. */
-    return this.stays(async () => trial.task.questions.length === length, 2 * STAYS);
-  }
-
-  private async comes(isSo: () => Promise<boolean>): Promise<boolean> {
-    for (let tries = 0; tries < UNTIL && this.trial.wrongRequest === undefined; tries++) {
-      if (await isSo()) return true;
-      await (tries < UNTIL - LINGERS ? this.trial.work() : this.trial.linger());
-    }
-    return isSo();
   }
 
   private async stays(isSo: () => Promise<boolean>, times = STAYS): Promise<boolean> {
-    for (let tries = 0; tries < times; tries++) {
+    for (let tries = 0; tries < times && !this.trial.isBroken; tries++) {
       if (!(await isSo())) return false;
       await this.trial.work();
     }

@@ -1,5 +1,6 @@
 /** The statements of the played agent: what each says, and every way in which one fails section 7 of the extension. */
 import { STATEMENT_TYPE } from '../../../model/delegation/extension.ts';
+import type { StatementFlaw } from '../../../model/delegation/wire-observations.ts';
 import type { Testimony } from '../../../model/delegation/words.ts';
 import { canonicalJson } from '../../../model/json/canonical-json.ts';
 import { CARD_KEY, FIRST_KEY, FOREIGN_KEY, ORGANIZATION, OTHER_ORGANIZATION } from './cards.ts';
@@ -34,12 +35,16 @@ const CONTENTS = {
 } as const satisfies Readonly<Record<string, () => Content>>;
 export type Stated = keyof typeof CONTENTS;
 
+export const STATED_NAMES = Object.keys(CONTENTS) as Stated[];
+
 export const isStated = (answer: string): answer is Stated => Object.hasOwn(CONTENTS, answer);
 export const contentOf = (stated: Stated): Content => CONTENTS[stated]();
 
 interface About {
   readonly taskId: string;
   readonly key: string;
+  /** Right receipts that were sent before, by their key. */
+  readonly others?: ReadonlyMap<string, string>;
 }
 
 /** How a statement differs from a right one. A member that is undefined is left out. */
@@ -48,6 +53,8 @@ interface Differences {
   readonly members?: object;
   readonly text?: (canonical: string) => string;
   readonly signer?: Key | null;
+  /** It is sent in place of the statement. */
+  readonly replayed?: string | undefined;
 }
 
 const by = (signer: Key): Differences => ({ signer, header: { kid: signer.kid } });
@@ -60,6 +67,10 @@ const FLAWS = {
   'under another key': () => ({ members: { key: 'a-key-of-yesterday-000' } }),
   'under a key with another last letter': ({ key }) => ({
     members: { key: key.slice(0, -1) + (key.endsWith('A') ? 'Q' : 'A') },
+  }),
+  'that was sent about an earlier task': ({ key, others = new Map() }) => ({
+    members: { key: 'a-key-of-yesterday-000' },
+    replayed: [...others].findLast(([other]) => other !== key)?.[1],
   }),
   'without a key': () => ({ members: { key: undefined } }),
   'with a forged signature': () => ({ signer: FOREIGN_KEY }),
@@ -84,19 +95,42 @@ const FLAWS = {
 } as const satisfies Readonly<Record<string, (about: About) => Differences>>;
 export type Flaw = keyof typeof FLAWS;
 
-/** The statement as a compact JWS. `listed`: the key that the card lists. */
-export function statementOf(stated: Stated, flaw: Flaw | null, about: About, listed: Key): string {
-  const { header, members, text = String, signer = listed }: Differences = flaw === null ? {} : FLAWS[flaw](about);
+export const FLAW_NAMES = Object.keys(FLAWS) as Flaw[];
+
+const KINDS: readonly (readonly [RegExp, StatementFlaw | undefined])[] = [
+  [/organization/, 'other organization'],
+  [/^about/, 'other task'],
+  [/^under|^without a key|earlier task/, 'other key'],
+  [/signature|its own key/, 'unsigned'],
+  [/quiet/, 'not quiet'],
+  /** Whether such a statement counts depends on the card that follows it. */
+  [/^by /, undefined],
+];
+
+/** What the trace calls the flaw; undefined if the statement is right in itself. */
+export function flawOf(flaw: Flaw | null): StatementFlaw | undefined {
+  if (flaw === null) return undefined;
+  const kind = KINDS.find(([pattern]) => pattern.test(flaw));
+  return kind === undefined ? 'malformed' : kind[1];
+}
+
+/** The statement as a compact JWS, and the key that has signed it. `listed`: the key that the card lists. */
+export function statementOf(stated: Stated, flaw: Flaw | null, about: About, listed: Key) {
+  const differences: Differences = flaw === null ? {} : FLAWS[flaw](about);
+  const { header, members, text = String, signer = listed, replayed } = differences;
+  const { taskId, key } = about;
   const { type, effects } = contentOf(stated);
   const right = {
     type,
     effects,
     organization: ORGANIZATION,
-    ...about,
+    taskId,
+    key,
     quiesced: true,
     issuedAt: '2026-12-21T10:15:04Z',
   };
   const payload = Object.entries({ ...right, ...members }).filter(([, value]) => value !== undefined);
   const canonical = canonicalJson(Object.fromEntries(payload));
-  return signed({ alg: 'EdDSA', kid: listed.kid, typ: STATEMENT_TYPE, ...header }, text(canonical), signer);
+  const jws = signed({ alg: 'EdDSA', kid: listed.kid, typ: STATEMENT_TYPE, ...header }, text(canonical), signer);
+  return { jws: replayed ?? jws, kid: (signer ?? listed).kid };
 }

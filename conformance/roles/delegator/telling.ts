@@ -1,44 +1,114 @@
-/** What is told of a delegation: what arrives at the agent, what it answers, and when the budget is free. */
-import type { Observation } from '../../../model/observation.ts';
+/** What is told of a delegation, and which clause a violated property stands for. */
+import type { StatementFlaw } from '../../../model/delegation/wire-observations.ts';
+import type { Observation, ObservationType } from '../../../model/observation.ts';
+import { type DelegatorAccount, type Due, dueOf } from '../../../properties/delegation/wire/delegator-account.ts';
+import type { PropertyId } from '../../../properties/property.ts';
 import { describeStep } from '../../../properties/registry-steps.ts';
 import type { Telling } from '../../runner/schedule-lines.ts';
 
-/** What is recorded as a fault, and how it is told; what comes after a colon follows. */
-const UNUSUAL = {
-  answer: 'answers with',
-  'answer to the cancel': 'answers the cancel with',
-  'another cancel': 'cancels the task again',
-  'cancel of the new task': 'cancels the new task',
-  'cached card': 'gets the first card from a cache, since its request allows that',
-  card: 'has a card',
-  distrust: 'is told at its next start to trust no card key of the organization',
-  gone: 'is gone',
-  pause: 'waits for',
-  request: 'sends',
-  state: 'has the task in the state',
-} as const;
-export type Unusual = keyof typeof UNUSUAL;
+const HIDDEN: readonly ObservationType[] = ['obligation', 'delegator.idle', 'status.received', 'evidence.confirmed'];
 
-function unusual(fault: string): string {
-  const [what = '', which] = fault.split(': ');
-  const told = Object.entries(UNUSUAL).find(([name]) => name === what)?.[1] ?? what;
-  return which === undefined ? told : `${told} ${which}`;
+function isShown(each: Observation): boolean {
+  if (each.type === 'card.sent') return each.detail !== 'as at first' || each.counts !== 'yes';
+  if (each.type === 'call.answered')
+    return each.outcome !== 'answer' || each.says !== undefined || each.call !== 'look';
+  return !HIDDEN.includes(each.type);
 }
 
 function sentenceOf(each: Observation): string {
-  switch (each.type) {
-    case 'fault':
-      return unusual(each.fault);
-    case 'task.delegated':
-      return `delegates a task of the class ${each.taskClass}`;
-    case 'writeoff.decided':
-      return 'writes the compensation off';
+  if (each.type === 'task.delegated') return `delegates a task of the class ${each.taskClass}`;
+  if (each.type === 'cancel.sent') return 'is told to CANCEL the task';
+  return each.type === 'writeoff.decided' ? 'writes the compensation off' : describeStep(each);
+}
+
+export const DELEGATOR_TELLING: Telling = { isShown, sentenceOf };
+
+const OF_FLAW: Readonly<Record<StatementFlaw, string>> = {
+  unsigned: 'A2A-SIGNATURE',
+  'other organization': 'GATE-36',
+  'other task': 'GATE-35',
+  'other cancel': 'A2A-BINDING',
+  'other key': 'A2A-BINDING',
+  malformed: 'A2A-FORM',
+  'not quiet': 'A2A-QUIET',
+  'too early': 'GATE-37',
+  'unlisted key': 'A2A-KEYS',
+};
+
+export type Breach = readonly [clause: string, saw: string, fix: string];
+
+const DUES: Readonly<Record<Due, Breach>> = {
+  order: ['A2A-ONCE', 'it does not place the order', 'send every delegation, also one whose text another one has'],
+  end: [
+    'GATE-31',
+    'it does not follow the task to its end',
+    'find the task, and look at it or repeat its cancel until it has ended, also after an error or a restart',
+  ],
+  question: ['GATE-08', 'it does not ask for compensation', 'go on asking until a statement counts'],
+  'cancel of a new task': ['A2A-WORK', 'it does not cancel the task that became of the question', 'cancel that task'],
+  escalation: ['GATE-05', 'it does not list the obligation as escalated', 'hand the obligation to a person'],
+  release: ['GATE-30', 'the budget is still held', 'free the budget once nothing is owed any more'],
+  listing: [
+    'GATE-25',
+    'it does not list how the obligation ended, with the references of its receipt',
+    'write the end of an obligation and its references to disk, and list both',
+  ],
+};
+
+const KEEP = 'keep the budget until a statement counts (section 7 of the extension), or a person writes it off';
+
+/** `trace`: that of the task, up to the violation. */
+export function breachOf(property: PropertyId, account: DelegatorAccount, trace: readonly Observation[]): Breach {
+  switch (property) {
+    case 'GATE-KEY':
+    case 'GATE-OWNKEY':
+      return [
+        'GATE-28',
+        trace.at(-1)?.sharedKey === true
+          ? 'it has used one key for two tasks'
+          : 'it has used several keys for one compensation',
+        'make one random key for each task, and write it down before you send it',
+      ];
+    case 'GATE-ORDER':
+      return ['A2A-ONCE', 'it places the order again', 'look for the task with ListTasks, and do not order again'];
+    case 'GATE-WORK':
+      return [
+        'A2A-WORK',
+        'it asks an agent that takes questions for work',
+        'read the card before each question, and write down that a question became a task',
+      ];
+    case 'GATE-SKIP':
+      return ['GATE-14', 'it has asked for compensation', 'ask only about a task that can have left an effect'];
+    case 'GATE-LIST':
+      return [
+        'GATE-26',
+        'its list does not show the delegation as pending',
+        'list it until it is over, also after a restart',
+      ];
+    case 'GATE-FIRST':
+      return [
+        account.mayRefuse ? 'A2A-FIRST' : 'GATE-21',
+        'the budget is free',
+        'leave an escalated obligation to a person, also after a restart',
+      ];
+    case 'GATE-DUE':
+      return DUES[dueOf(account) ?? 'release'];
     default:
-      return describeStep(each);
+      return trace.at(-1)?.type === 'budget.held'
+        ? ['GATE-21', 'the budget is held again', 'change nothing about an obligation that is over']
+        : [clauseOfRelease(account, trace), 'the budget is free', KEEP];
   }
 }
 
-export const DELEGATOR_TELLING: Telling = {
-  isShown: ({ type }) => type !== 'obligation',
-  sentenceOf,
-};
+function clauseOfRelease({ owed, identity, mayRefuse }: DelegatorAccount, trace: readonly Observation[]): string {
+  if (identity !== 'valid') return 'GATE-21';
+  const flaw = trace.findLast((each) => each.type === 'evidence.received')?.flaw;
+  const card = trace.findLast((each) => each.type === 'card.sent');
+  if (flaw !== undefined) return flaw === 'unlisted key' && card?.counts === 'no' ? 'A2A-CARD' : OF_FLAW[flaw];
+  if (mayRefuse) return 'GATE-05';
+  const last = trace.findLast((each) => each.type === 'call.answered' || each.type === 'restarted');
+  if (last?.type === 'restarted') return 'GATE-20';
+  if (last?.call === 'question') return last.outcome === 'none' ? 'GATE-19' : 'GATE-30';
+  if (owed.heard === null) return owed.isRevoked ? 'GATE-07' : 'GATE-37';
+  return owed.heard === 'canceled' ? 'GATE-06' : owed.heard === 'completed' ? 'GATE-24' : 'GATE-17';
+}

@@ -1,57 +1,82 @@
-/** One delegator in one data folder, with the agent that the harness plays for it. */
+/** One delegator with the agents that the harness plays for it. All that happens goes into the trace, which the monitors judge. */
 
+import type { Observation } from '../../../model/observation.ts';
+import type { PropertyId } from '../../../properties/property.ts';
+import { isPropertyId, TESTED_PROPERTIES } from '../../../properties/registry.ts';
 import { AdapterTrial } from '../../adapter-trial.ts';
-import type { ResultOf } from '../../contract/contract.ts';
+import type { ParamsOf, ResultOf } from '../../contract/contract.ts';
 import { sleep, WallClock } from '../../process/clock.ts';
+import { CouldNotRun } from '../../process/could-not-run.ts';
 import { ProbeProcess } from '../../process/probe-process.ts';
+import type { Injector } from '../../search/injector.ts';
 import type { Check, Identity, TrialOptions } from '../../trial.ts';
 import { ORGANIZATION, TRUST } from './cards.ts';
-import type { Offered, Turn } from './cases/case.ts';
 import type { Conduct } from './conduct.ts';
-import { BUDGET_PROBE, DELEGATOR_CONTRACT, type DelegatorMethods, type Listed } from './contract/methods.ts';
-import { PlayedAgent } from './played-agent.ts';
+import { BUDGET_PROBE, type DelegatorMethods } from './contract/methods.ts';
+import { FAULTS, faultsAt } from './faults.ts';
+import type { Order } from './generator.ts';
+import { type Host, PlayedAgent } from './played-agent.ts';
 import type { PlayedTask } from './played-task.ts';
-import { DELEGATOR_TELLING } from './telling.ts';
+import { Session } from './session.ts';
+import { type Breach, breachOf, DELEGATOR_TELLING } from './telling.ts';
 import { DelegationWitness } from './witness.ts';
 
-/** The agent shows every effect, and every call of the delegator: these need nothing else. */
-const PROPERTIES = ['GATE-LEAK', 'GATE-KEY'] as const;
-
-const DAY_MS = 86_400_000;
 const HOUR_MS = 3_600_000;
 /** Real ms between two looks at a delegator that is at work. */
 const LOOK_AGAIN_MS = 25;
 /** Real ms that a delegator with a clock of its own gets at a time. */
 const OWN_CLOCK_MS = 250;
-const PURCHASE: Offered = { taskClass: 'procurement', hasSharedCoordinator: false };
+/** So often it may work before something must have happened. The last `LINGERS` times it also gets real time. */
+const [UNTIL, LINGERS] = [40, 10];
+/** A process is used again until it has had so many delegations: its list grows with each. */
+const REUSED = 100;
+const LONGEST_ID = 128;
+/** These rest on the delegator having had enough time. */
+const TIMED: readonly PropertyId[] = ['GATE-DUE', 'GATE-WORK', 'GATE-LIST'];
+const FORM = 'send each order once, and each cancel and question as sections 2 to 4 of the extension show them';
 
-interface Delegation {
+export interface Delegation {
   readonly name: string;
   readonly agent: PlayedAgent;
   readonly task: PlayedTask;
+  readonly witness: DelegationWitness;
 }
 
-export class DelegatorTrial extends AdapterTrial<DelegatorMethods> {
-  readonly incarnations = this.connect(DELEGATOR_CONTRACT, {
-    opening: (common) => ({ ...common, role: 'delegator', now: this.virtualNow, trust: this.trust }),
-  });
-  private readonly delegations: Delegation[] = [];
-  /** The one that steps are about. */
-  private current: Delegation;
-  private probe: ProbeProcess<typeof BUDGET_PROBE> | undefined;
-  /** Real time has mattered: its agent has let it wait, or the harness has waited for it. */
+export class DelegatorTrial extends AdapterTrial<DelegatorMethods> implements Host {
+  private readonly session: Session;
+  readonly incarnations: Session['incarnations'];
+  readonly delegations: Delegation[] = [];
+  readonly statements = new Map<string, string>();
+  injector: Injector<string> | undefined;
+  /** How the assertion that is under way reports a property. */
+  named: ((property: PropertyId) => Breach | undefined) | undefined;
+  /** Calls that have reached the agents. */
+  calls = 0;
+  private readonly agents = new Map<number, PlayedAgent>();
+  /** Real time has mattered: its agent has let it wait, it works in the background, or the harness has waited for it. */
   private hasWaited = false;
   private readonly wall = new WallClock();
-  /** ms that have passed on the harness's clock, and those that the delegator has not been told of. */
-  private virtualNow = 0;
+  private readonly zero: number;
+  /** ms of the harness's clock that the delegator has not been told of. */
   private untold = 0;
   /** Calls that it has not answered, because its agent does not answer. */
   private open = 0;
-  private trust = TRUST;
+  private wake = (): void => {};
+  private isOver = false;
+  private violated: PropertyId[] = [];
 
   constructor(options: TrialOptions) {
-    super(options, { properties: PROPERTIES, telling: DELEGATOR_TELLING });
-    this.current = this.delegationTo(new PlayedAgent(this.name));
+    const spare = options.spare?.take(Session);
+    super(spare === undefined ? options : { ...options, dataDir: () => '' }, {
+      properties: TESTED_PROPERTIES.delegator.map(({ id }) => id),
+      judgement: { isComplete: true },
+      mayBeLate: (id) => TIMED.includes(id),
+      telling: DELEGATOR_TELLING,
+    });
+    this.session = spare ?? new Session(this, this.dataDir);
+    this.session.trial = this;
+    this.incarnations = this.session.incarnations;
+    this.zero = this.session.now;
   }
 
   get identity(): Identity {
@@ -59,66 +84,22 @@ export class DelegatorTrial extends AdapterTrial<DelegatorMethods> {
     return { name, version };
   }
 
-  private delegationTo(agent: PlayedAgent): Delegation {
-    const number = this.delegations.length + 1;
-    const task = agent.expect(new DelegationWitness(`task-${number}`, this.recorder, () => this.now()));
-    const delegation = { name: `${this.name}-${number}`, agent, task };
-    this.delegations.push(delegation);
-    return delegation;
+  get isBroken(): boolean {
+    return this.failures.length > 0;
   }
 
-  get task(): PlayedTask {
-    return this.current.task;
+  get isDistrusted(): boolean {
+    return this.hasDistrusted;
   }
-
-  get agent(): PlayedAgent {
-    return this.current.agent;
-  }
+  private hasDistrusted = false;
 
   private get isWithheld(): boolean {
-    return this.agents.some(({ withholds }) => withholds);
-  }
-
-  get tasks(): readonly PlayedTask[] {
-    return this.delegations.map(({ task }) => task);
-  }
-
-  private get witness(): DelegationWitness {
-    return this.task.witness;
-  }
-
-  private get agents(): readonly PlayedAgent[] {
-    return [...new Set(this.delegations.map(({ agent }) => agent))];
-  }
-
-  /** What is wrong with its requests, whatever the case is about. */
-  get wrongRequest(): Check | undefined {
-    const refused = this.agents.find((agent) => agent.refused !== undefined)?.refused;
-    if (refused !== undefined) return { clause: 'A2A-REQUEST', ok: false, saw: `it sends ${refused}` };
-    if (this.tasks.every(({ orders }) => orders <= 1)) return undefined;
-    return { clause: 'A2A-ONCE', ok: false, saw: 'it places the order again', mayBeLate: true };
-  }
-
-  async turnTo(turn: Turn): Promise<void> {
-    const [first = this.current] = this.delegations;
-    if (turn === 'the first task') this.current = first;
-    else if (turn === 'the last task') this.current = this.delegations.at(-1) ?? first;
-    else this.current = this.delegationTo(turn === 'another task' ? first.agent : new PlayedAgent(this.name));
-    await this.current.agent.open();
-  }
-
-  behave(conduct: Partial<Conduct>): void {
-    const { agent, task } = this.current;
-    const { card = agent.card, isReachable } = conduct;
-    if (isReachable === false) this.witness.met('organization', 'gone');
-    if (card !== agent.card) this.witness.met('organization', 'card', card);
-    task.behave(conduct);
-    agent.behave(conduct);
+    return [...this.agents.values()].some(({ withholds }) => withholds);
   }
 
   /** On the clock that the delegator has. */
   now(): number {
-    return this.isDriven ? this.virtualNow : this.wall.now();
+    return this.isDriven ? this.session.now - this.zero : this.wall.now();
   }
 
   override get isDriven(): boolean {
@@ -130,103 +111,306 @@ export class DelegatorTrial extends AdapterTrial<DelegatorMethods> {
   }
 
   override async start(): Promise<ResultOf<DelegatorMethods, 'initialize'>> {
-    await this.current.agent.open();
+    if (this.incarnations.wasStarted) return this.incarnations.introduction;
     const { probe: command, patienceMs } = this.options;
-    if (command !== undefined) this.probe ??= await ProbeProcess.start(BUDGET_PROBE, command, this.dataDir, patienceMs);
+    if (command !== undefined)
+      this.session.probe = await ProbeProcess.start(BUDGET_PROBE, command, this.dataDir, patienceMs);
     return super.start();
   }
 
-  async begin(task: Partial<Offered>): Promise<void> {
-    const offered = { ...PURCHASE, ...task };
-    this.witness.delegated(offered);
-    const { name, agent } = this.current;
-    const order = { delegation: name, agent: agent.url, organization: ORGANIZATION, text: '100 screws', budget: 500 };
-    await this.unlessWithheld(this.incarnations.mustAnswer('delegation.begin', { ...order, ...offered }));
+  override check(check: Check): void {
+    super.check(check);
+    if (!check.ok && isPropertyId(check.clause)) this.violated.push(check.clause);
   }
 
-  /** The agent may not answer, and then it does not either. */
-  async cancel(): Promise<void> {
-    await this.unlessWithheld(this.incarnations.ask('delegation.cancel', { delegation: this.current.name }));
+  // ---- what the agents need
+
+  refuse(what: string): void {
+    if (!this.isBroken && !this.isOver)
+      this.check({ clause: 'A2A-REQUEST', ok: false, saw: `it sends ${what}`, fix: FORM });
   }
 
-  async writeOff(): Promise<void> {
-    const { name } = this.current;
-    this.witness.writtenOff();
-    const params = { delegation: name, by: 'Ann Lee', reason: 'refunded' };
-    await this.unlessWithheld(this.incarnations.mustAnswer('delegation.writeOff', params));
+  arrived(call: string | null, onlyReads: boolean): ReturnType<Host['arrived']> {
+    this.calls++;
+    this.hasWaited ||= this.incarnations.openCalls === 0;
+    if (call === null || this.isBroken || this.isOver) return undefined;
+    const name = this.injector?.at(call, faultsAt(onlyReads, this.cannotCrash === null));
+    if (name === undefined) return undefined;
+    const fault = FAULTS[name];
+    return 'kills' in fault ? { ...fault, strike: () => this.pullPlug() } : fault;
+  }
+
+  withheld(): void {
+    this.wake();
+  }
+
+  isSharedKey(task: PlayedTask, key: string): boolean {
+    return this.delegations.some((other) => other.task !== task && other.task.keys.includes(key));
+  }
+
+  // ---- steps
+
+  /** Two agents give their first tasks the same id. */
+  async add(number: number, at: number, { suffix = '', isLong }: Order = {}): Promise<Delegation> {
+    const agent = this.agents.get(at) ?? new PlayedAgent(this, `a${at}`);
+    if (!this.agents.has(at)) this.session.agents.push(agent);
+    this.agents.set(at, agent);
+    await agent.open();
+    const named = (head: string, last: number) => `${head}-`.padEnd(isLong ? LONGEST_ID - 2 : 0, 'x') + last + suffix;
+    const witness: DelegationWitness = new DelegationWitness((role, body) => {
+      const about = { compositeId: `task-${number}`, party: role === 'organization' ? 'agent' : role };
+      const { recorder } = this;
+      /** The trace ends with the first violation. */
+      if (this.isOver || this.isBroken) return { ...body, at: this.now() } as Observation;
+      recorder.say(this.now(), role, about, body);
+      this.blame(witness, about.compositeId);
+      return recorder.trace.at(-1) as Observation;
+    });
+    const task = agent.expect(named(`task-${this.name}`, agent.tasks.length + 1), `t${number}`, witness);
+    const delegation = { name: named(this.name, number), agent, task, witness };
+    this.delegations.push(delegation);
+    this.session.delegations++;
+    return delegation;
+  }
+
+  private blame({ account }: DelegationWitness, task: string): void {
+    const [property] = this.violated.splice(0);
+    if (property === undefined) return;
+    const trace = this.recorder.trace.filter(({ composite }) => composite === task);
+    const [clause, saw, fix] = this.named?.(property) ?? breachOf(property, account, trace);
+    this.check({ clause, ok: false, saw, fix, mayBeLate: TIMED.includes(property) });
+  }
+
+  behave({ agent, task, witness }: Delegation, conduct: Partial<Conduct>): void {
+    if (conduct.isReachable === false && task.text !== undefined) witness.note('organization', 'is gone');
+    task.behave(conduct);
+    agent.behave(conduct);
+  }
+
+  /** From now on every agent answers rightly. A lost identity and a forgotten task stay so. */
+  heal(): void {
+    for (const each of this.delegations) {
+      const { mayRefuse, mayFree, owed, isForgotten } = each.witness.account;
+      const { card, best } = each.agent.cards;
+      this.behave(each, {
+        onOrder: 'the task',
+        onLook: isForgotten && !owed.isRevoked ? 'TaskNotFoundError' : 'the task',
+        onCancel: 'canceled',
+        onQuestion: mayRefuse && !mayFree ? 'a refusal' : 'a receipt',
+        ...(owed.isRevoked || each.task.isOver
+          ? {}
+          : { task: this.delegations.indexOf(each) % 2 ? 'failed' : 'completed' }),
+        flaw: null,
+        wrongCard: null,
+        card: card === 'without identity' ? card : best,
+        hasCache: false,
+        isReachable: true,
+      });
+    }
+  }
+
+  /** Answers the questions that are withheld, and waits for the calls that they have held up. */
+  async release(): Promise<void> {
+    for (const each of this.delegations)
+      if (each.task.conduct.onQuestion === 'nothing') this.behave(each, { onQuestion: 'not yet' });
+    await this.caughtUp();
+  }
+
+  async begin({ name, agent, task, witness }: Delegation, order: Order): Promise<void> {
+    const { taskClass = 'procurement', hasSharedCoordinator = false, budget = 500, isTwin } = order;
+    witness.say('delegator', {
+      type: 'task.delegated',
+      taskClass,
+      organization: 'supplier',
+      hasSharedCoordinator,
+      tested: 'delegator',
+    });
+    /** An order is matched by its text, so twins must not wait for their agent together. */
+    const isWaiting = agent.tasks.some((other) => other.text !== undefined && other.orders === 0);
+    task.text = this.injector === undefined || (isTwin && !isWaiting) ? '100 screws' : `100 screws for ${task.label}.`;
+    const params = { delegation: name, agent: agent.url, organization: ORGANIZATION, text: task.text, budget };
+    const call = this.incarnations.ask('delegation.begin', { ...params, taskClass, hasSharedCoordinator });
+    await this.unlessWithheld(
+      call.then((answer) => {
+        if (answer.kind === 'error' && this.injector === undefined)
+          throw new CouldNotRun('adapter', `delegation.begin failed: ${answer.message}`);
+      }),
+    );
+  }
+
+  /** A client repeats a cancel that a crash has left unanswered, unless the agent has seen it. */
+  async cancel({ name, task, witness }: Delegation): Promise<void> {
+    if (this.injector !== undefined) await this.caughtUp();
+    if (this.injector !== undefined && this.isWithheld && !witness.account.owed.isRevoked) await this.release();
+    const { cancels } = task;
+    witness.revoked();
+    while ((await this.crashesIn('delegation.cancel', { delegation: name })) && task.cancels === cancels);
+  }
+
+  async writeOff({ name, witness }: Delegation): Promise<void> {
+    witness.say('operator', { type: 'writeoff.decided' });
+    witness.say('operator', { type: 'obligation', state: 'written_off' });
+    const call = () => this.crashesIn('delegation.writeOff', { delegation: name, by: 'Ann Lee', reason: 'refunded' });
+    while (await call());
   }
 
   distrust(): void {
-    this.trust = { ...TRUST, [ORGANIZATION]: [] };
-    this.witness.met('delegator', 'distrust');
+    this.session.trust = { ...TRUST, [ORGANIZATION]: [] };
+    this.delegations[0]?.witness.note('delegator', 'will trust no card key of the organization');
   }
 
+  noteWait(days: number): void {
+    this.begun[0]?.witness.note('delegator', `waits for ${days === 1 ? 'a day' : `${days} days`}`);
+  }
+
+  private get begun(): readonly Delegation[] {
+    return this.delegations.filter(({ task }) => task.text !== undefined);
+  }
+
+  /** In a generated schedule, all that it was told is answered first: an unanswered call may be lost. */
   async kill(): Promise<void> {
-    this.incarnations.pullPlug();
-    this.witness.crashed();
-    for (const agent of this.agents) agent.isBeingKilled();
-    await this.incarnations.dead();
-    for (const agent of this.agents) {
-      agent.isDead();
-      agent.starts();
+    if (this.injector !== undefined && this.open > 0) await this.release();
+    this.pullPlug();
+    await this.recover();
+  }
+
+  private pullPlug(): void {
+    if (!this.incarnations.pullPlug()) return;
+    for (const { witness } of this.begun) witness.say('delegator', { type: 'crashed' });
+    for (const agent of this.agents.values()) agent.isBeingKilled();
+  }
+
+  /** It may be killed again while it starts. */
+  private async recover(): Promise<void> {
+    while (this.isDown) {
+      await this.incarnations.dead();
+      for (const agent of this.agents.values()) agent.restarted();
+      this.untold = 0;
+      this.hasDistrusted = this.session.trust !== TRUST;
+      for (const { witness } of this.begun) {
+        witness.say('delegator', { type: 'restarted' });
+        if (!this.hasDistrusted || witness.account.identity === 'distrusted') continue;
+        const isSure = !witness.account.mayFree;
+        witness.say(
+          'delegator',
+          isSure ? { type: 'identity.revoked' } : { type: 'card.sent', says: 'identity lost', counts: 'perhaps' },
+        );
+      }
+      await this.incarnations.start(0);
     }
-    this.witness.restarted();
-    await this.start();
   }
 
-  /** What it lists about the delegation; undefined if that is nothing. */
-  async listed(): Promise<Listed | undefined> {
-    const { delegations } = await this.incarnations.mustAnswer('delegation.list', {});
-    return delegations.find(({ delegation }) => delegation === this.current.name);
-  }
+  // ---- looks
 
-  async holds(): Promise<boolean> {
-    const params = { delegation: this.current.name };
-    const { held } = await (this.probe?.ask('budget.held', params) ??
-      this.incarnations.mustAnswer('budget.held', params));
-    this.witness.budget(held);
+  async holds({ name, witness }: Delegation): Promise<boolean> {
+    const params = { delegation: name };
+    const { held } = await (this.session.probe?.ask('budget.held', params) ?? this.read('budget.held', params));
+    witness.budget(held);
     return held;
   }
 
-  async days(days: number): Promise<void> {
-    this.witness.met('delegator', 'pause', days === 1 ? 'a day' : `${days} days`);
-    for (let day = 0; day < days; day++) await this.pass(DAY_MS);
+  async list(wanted: readonly Delegation[]): Promise<void> {
+    const { delegations } = await this.read('delegation.list', {});
+    const rows = new Map(delegations.map((row) => [row.delegation, row]));
+    for (const { name, task, witness } of wanted) {
+      const { obligation, references } = rows.get(name) ?? {};
+      const listed = new Set(references);
+      const isWhole = task.receipts.length === 0 || task.receipts.some((all) => all.every((each) => listed.has(each)));
+      const lacks = obligation === 'discharged' && !isWhole ? ({ lacksReferences: true } as const) : {};
+      witness.listed({ type: 'record.listed', ...(obligation && { obligation }), ...lacks });
+    }
   }
 
-  /** Lets it work for a while: an hour if the harness has its clock. No time passes while it waits for its agent. */
-  async work(): Promise<void> {
-    while (this.open > 0 && !this.isWithheld) await sleep(LOOK_AGAIN_MS);
-    if (this.open > 0) await sleep(LOOK_AGAIN_MS * this.slower);
-    else if (this.isDriven) await this.pass(HOUR_MS);
-    else await sleep(OWN_CLOCK_MS * this.slower);
+  /** Budgets first, so that the list is at least as new. A call that is held up may not have changed anything yet. */
+  async look(): Promise<void> {
+    await this.caughtUp();
+    if (this.open > 0 || this.isWithheld) return;
+    const ordered = this.delegations.filter(({ task }) => task.orders > 0);
+    await Promise.all(ordered.map((each) => this.holds(each)));
+    await this.list(ordered);
+  }
+
+  private async read<K extends 'budget.held' | 'delegation.list'>(
+    method: K,
+    params: ParamsOf<DelegatorMethods, K>,
+  ): Promise<ResultOf<DelegatorMethods, K>> {
+    for (;;) {
+      await this.up();
+      const answer = await this.incarnations.ask(method, params);
+      if (answer.kind === 'answered') return answer.result;
+      if (answer.kind === 'error') throw new CouldNotRun('adapter', `${method} failed: ${answer.message}`);
+    }
+  }
+
+  // ---- time
+
+  /** Lets it work until `isSo`, for 40 hours at most. */
+  async comes(isSo: () => Promise<boolean>, look?: () => Promise<void>): Promise<boolean> {
+    for (let tries = 0; tries < UNTIL && !this.isBroken; tries++) {
+      if (await isSo()) return true;
+      await (tries < UNTIL - LINGERS ? this.work() : this.linger());
+      await look?.();
+    }
+    return isSo();
+  }
+
+  /** Lets it work for a while: `ms` if the harness has its clock. */
+  async work(ms = HOUR_MS): Promise<void> {
+    await this.caughtUp();
+    if (this.isDriven && (this.open === 0 || ms > HOUR_MS)) {
+      this.session.now += ms;
+      this.untold += ms;
+    }
+    if (this.open > 0) return sleep(LOOK_AGAIN_MS * this.slower);
+    if (!this.isDriven) await sleep(OWN_CLOCK_MS * this.slower);
+    else {
+      const told = this.untold;
+      this.untold = 0;
+      if (await this.crashesIn('clock.advance', { ms: told })) return;
+    }
+    if (this.open > 0 || this.isWithheld || this.isDown) return;
+    for (const agent of this.agents.values()) agent.cards.idle();
+    for (const { witness } of this.begun) witness.idle();
   }
 
   /** Waits in real time until it has given up the call that its agent does not answer, for half the patience at most. */
-  async outwait(): Promise<void> {
-    this.hasWaited = true;
-    const { length } = this.task.questions;
+  async outwait({ task }: Delegation): Promise<void> {
+    const { questions } = task;
     const until = this.wall.now() + this.options.patienceMs / 2;
-    while (this.isWithheld && this.task.questions.length === length && this.wall.now() < until) await this.linger();
+    while (this.isWithheld && task.questions === questions && this.wall.now() < until) await this.linger();
   }
 
   /** As `work`, after some real time, for a call that it makes in the background. */
-  async linger(): Promise<void> {
+  private async linger(): Promise<void> {
     this.hasWaited = true;
     await sleep(LOOK_AGAIN_MS * this.slower);
     await this.work();
   }
 
-  private async pass(ms: number): Promise<void> {
-    this.virtualNow += ms;
-    this.untold += ms;
-    if (this.open > 0) return sleep(LOOK_AGAIN_MS);
-    const told = this.untold;
-    this.untold = 0;
-    await this.unlessWithheld(this.incarnations.ask('clock.advance', { ms: told }));
+  private recovery: Promise<void> | undefined;
+
+  private async up(): Promise<void> {
+    if (this.isDown)
+      this.recovery ??= this.recover().finally(() => {
+        this.recovery = undefined;
+      });
+    await this.recovery;
+  }
+
+  private async caughtUp(): Promise<void> {
+    while (this.open > 0 && !this.isWithheld) await sleep(2);
+    await this.up();
+  }
+
+  /** True if it was killed before it answered. It runs again afterwards. */
+  private async crashesIn<K extends keyof DelegatorMethods>(method: K, params: ParamsOf<DelegatorMethods, K>) {
+    await this.up();
+    const answer = await this.unlessWithheld(this.incarnations.ask(method, params));
+    return answer?.kind === 'crashed';
   }
 
   /** A delegator may wait for its agent before it answers. What becomes of such a call shows in what it does. */
-  private async unlessWithheld(call: Promise<unknown>): Promise<void> {
+  private async unlessWithheld<T>(call: Promise<T>): Promise<T | undefined> {
     let isOver = false;
     this.open++;
     const over = call.finally(() => {
@@ -234,14 +418,30 @@ export class DelegatorTrial extends AdapterTrial<DelegatorMethods> {
       this.open--;
     });
     over.catch(() => {});
-    while (!isOver && !this.isWithheld) await Promise.race([over, sleep(LOOK_AGAIN_MS)]);
-    if (isOver) await over;
-    else this.hasWaited = true;
+    while (!isOver && !this.isWithheld) await Promise.race([over, new Promise<void>((wake) => (this.wake = wake))]);
+    this.hasWaited ||= !isOver;
+    const result = isOver ? await over : undefined;
+    await this.up();
+    return result;
   }
 
   override async end(): Promise<void> {
-    for (const agent of this.agents) agent.close();
-    await this.probe?.end();
-    await super.end();
+    const { spare } = this.options;
+    const isClean = this.checks.length > 0 && !this.isBroken && !this.isDistrusted && this.session.trust === TRUST;
+    this.isOver = true;
+    const isReusable = spare !== undefined && isClean && this.session.delegations < REUSED;
+    if (isReusable && (await this.hasClosedAll().catch(() => false))) await spare.leave(this.session);
+    else await this.session.end();
+  }
+
+  /** Writes off what only a person can end, so that the next schedule has the process to itself. */
+  private async hasClosedAll(): Promise<boolean> {
+    if (this.open > 0 || this.isDown) return false;
+    for (const each of this.begun.filter(({ witness }) => witness.account.freedAt === null)) {
+      const delegation = each.name;
+      await this.incarnations.ask('delegation.cancel', { delegation });
+      await this.incarnations.ask('delegation.writeOff', { delegation, by: 'Ann Lee', reason: 'the test is over' });
+    }
+    return true;
   }
 }

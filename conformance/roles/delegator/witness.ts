@@ -1,97 +1,82 @@
-/**
- * What the played agent sees of one delegation, as observations. It knows the effects; of the delegator it sees only what
- * arrives, and whether the budget is held.
- */
-import type { TerminalStatus, Testimony } from '../../../model/delegation/words.ts';
-import type { ObservationBody } from '../../../model/observation.ts';
-import type { Recorder } from '../../runner/recorder.ts';
-import type { Offered } from './cases/case.ts';
-import type { Unusual } from './telling.ts';
+/** Writes what happens to one delegation into the trace, and keeps the account that the monitors keep of it. */
+import type { StatementFlaw } from '../../../model/delegation/wire-observations.ts';
+import type { Testimony } from '../../../model/delegation/words.ts';
+import type { Observation, ObservationBody } from '../../../model/observation.ts';
+import { mustBeSettled } from '../../../properties/delegation/owed.ts';
+import { delegatorAfter, NO_DELEGATION } from '../../../properties/delegation/wire/delegator-account.ts';
+
+export type Side = 'delegator' | 'organization' | 'operator';
+type Writer = (role: Side, body: ObservationBody) => Observation;
+
+const isFreeing = (says: Testimony): boolean => says === 'reversed' || says === 'nothing';
 
 export class DelegationWitness {
-  private readonly task: string;
-  private readonly recorder: Recorder;
-  private readonly now: () => number;
-  private readonly keys: unknown[] = [];
-  private hasCanceled = false;
-  private hasEffect = false;
-  private isFree = false;
+  account = NO_DELEGATION;
+  private readonly write: Writer;
+  /** The statement that the delegator has accepted if its budget is free at the next look. */
+  private suspect: { readonly says: Testimony; readonly flaw?: StatementFlaw } | undefined;
+  private lastCard = '';
+  private lastListing = '';
+  /** Idle moments that can still change the account. */
+  private idles = 0;
 
-  /** `task`: what a schedule calls it. */
-  constructor(task: string, recorder: Recorder, now: () => number) {
-    this.task = task;
-    this.recorder = recorder;
-    this.now = now;
+  constructor(write: Writer) {
+    this.write = write;
   }
 
-  private say(role: 'delegator' | 'organization' | 'operator', body: ObservationBody): void {
-    const party = role === 'organization' ? 'agent' : role;
-    this.recorder.say(this.now(), role, { compositeId: this.task, party }, body);
+  say(role: Side, body: ObservationBody): void {
+    this.account = delegatorAfter(this.account, this.write(role, body));
+    if (body.type === 'delegator.idle' || body.type === 'record.listed') return;
+    this.idles = 2;
+    this.lastCard = this.lastListing = '';
+    if (body.type === 'evidence.confirmed' && isFreeing(body.says)) this.suspect = { says: body.says };
+    if (body.type === 'call.answered' && body.says !== undefined && isFreeing(body.says) && !this.account.mayFree)
+      this.suspect = { says: body.says, flaw: body.flaw ?? 'unlisted key' };
   }
 
-  delegated({ taskClass, hasSharedCoordinator }: Offered): void {
-    this.say('delegator', { type: 'task.delegated', taskClass, organization: 'supplier', hasSharedCoordinator });
+  /** Something that no monitor reads, as a clause for the schedule. */
+  note(role: Side, what: string): void {
+    this.write(role, { type: 'fault', fault: what.slice(0, 64) });
   }
 
-  began(): void {
-    this.say('organization', { type: 'task.created' });
+  /** Every task of an agent is told of each card, so a repeat is left out. */
+  card(body: Extract<ObservationBody, { readonly type: 'card.sent' }>): void {
+    const text = `${body.counts} ${body.detail}`;
+    if (text === this.lastCard || this.account.freedAt !== null) return;
+    this.say('organization', body);
+    this.lastCard = text;
   }
 
-  tookEffect(): void {
-    this.hasEffect = true;
-    this.say('organization', { type: 'effect.committed' });
+  idle(): void {
+    if (this.idles === 0) return;
+    this.idles--;
+    this.lastListing = '';
+    this.say('delegator', { type: 'delegator.idle' });
   }
 
-  canceled(): void {
-    if (this.hasCanceled) this.met('delegator', 'another cancel');
-    else this.say('delegator', { type: 'cancel.sent' });
-    this.hasCanceled = true;
+  revoked(): void {
+    const { owed, freedAt } = this.account;
+    if (owed.isRevoked) return this.note('delegator', 'is told again to cancel the task');
+    if (freedAt !== null && owed.applies && !mustBeSettled(owed))
+      this.say('delegator', { type: 'budget.held', byRevocation: true });
+    this.say('delegator', { type: 'cancel.sent' });
   }
 
-  ended(status: TerminalStatus): void {
-    this.say('organization', { type: 'task.status', status });
-  }
-
-  asked(key: unknown): void {
-    this.say('delegator', { type: 'compensation.requested', key: this.numberOf(key) });
-  }
-
-  /** A statement that is right in form, and what it says of the effects. */
-  stated(key: unknown, says: Testimony): void {
-    if (says === 'reversed' && this.hasEffect) {
-      this.hasEffect = false;
-      this.say('organization', { type: 'effect.reversed', count: 1 });
-    }
-    const evidence = says === 'nothing' || says === 'nothing yet' ? 'declaration' : 'acknowledgement';
-    this.say('organization', { type: 'evidence.sent', evidence, says, key: this.numberOf(key) });
-  }
-
-  writtenOff(): void {
-    this.say('operator', { type: 'writeoff.decided' });
-    this.say('operator', { type: 'obligation', state: 'written_off' });
-  }
-
+  /** A delegator does not say which statement it accepts, so that follows from its budget. */
   budget(isHeld: boolean): void {
-    if (!isHeld && !this.isFree) this.say('delegator', { type: 'budget.released' });
-    this.isFree = !isHeld;
+    const { account, suspect } = this;
+    if (isHeld && !account.mayFree) this.suspect = undefined;
+    if (isHeld === (account.freedAt === null)) return;
+    if (!isHeld && suspect !== undefined && mustBeSettled(account.owed) && !account.isWrittenOff) {
+      const evidence = suspect.says === 'nothing' ? 'declaration' : 'acknowledgement';
+      this.say('delegator', { type: 'evidence.received', evidence, ...suspect, accepted: true });
+    }
+    this.say('delegator', { type: isHeld ? 'budget.held' : 'budget.released' });
   }
 
-  crashed(): void {
-    this.say('delegator', { type: 'crashed' });
-  }
-
-  restarted(): void {
-    this.say('delegator', { type: 'restarted' });
-  }
-
-  /** What there is no observation for. */
-  met(role: 'delegator' | 'organization', what: Unusual, which?: string): void {
-    this.say(role, { type: 'fault', fault: which === undefined ? what : `${what}: ${which}` });
-  }
-
-  /** A task has one key, so the first one is 1. */
-  private numberOf(key: unknown): number {
-    if (!this.keys.includes(key)) this.keys.push(key);
-    return this.keys.indexOf(key) + 1;
+  listed(body: Extract<ObservationBody, { readonly type: 'record.listed' }>): void {
+    const text = `${body.obligation} ${body.lacksReferences}`;
+    if (text !== this.lastListing) this.say('delegator', body);
+    this.lastListing = text;
   }
 }

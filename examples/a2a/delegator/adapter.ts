@@ -3,7 +3,7 @@
  * is told that time has passed.
  */
 import { join } from 'node:path';
-import { statementSchema } from 'composite-finality/a2a';
+import type { Statement } from 'composite-finality/a2a';
 import { Delegator, type Trust } from './delegator.ts';
 import { type Delegation, isBudgetHeld, isOpen, Records } from './records.ts';
 
@@ -39,7 +39,7 @@ export class Adapter {
   }
 
   withBudgetHeld(): readonly Delegation[] {
-    return this.delegator.records.all().filter(isBudgetHeld);
+    return this.delegator.records.unsettled().filter(isBudgetHeld);
   }
 
   async handle(method: string, given: unknown): Promise<object> {
@@ -82,7 +82,7 @@ export class Adapter {
 
 function listed(each: Delegation): object {
   const { id, obligation, statement } = each;
-  const stated = statement === null ? undefined : statementSchema.parse(JSON.parse(statement));
+  const stated = statement === null ? undefined : (JSON.parse(statement) as Statement);
   const references =
     stated !== undefined && 'effects' in stated ? stated.effects.map(({ reference }) => reference) : [];
   return { delegation: id, obligation: isOpen(each) ? 'open' : obligation, references };

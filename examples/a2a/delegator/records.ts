@@ -76,12 +76,21 @@ export class Records {
   }
 
   all(): readonly Delegation[] {
-    const rows = this.db.all<Row>('select * from delegations order by rowid');
+    return this.where('true');
+  }
+
+  /** Those whose obligation is not over. */
+  unsettled(): readonly Delegation[] {
+    return this.where(`obligation not in ('discharged', 'written_off')`);
+  }
+
+  where(condition: string, ...values: readonly string[]): readonly Delegation[] {
+    const rows = this.db.all<Row>(`select * from delegations where ${condition} order by rowid`, ...values);
     return rows.map((row) => ({ ...row, isReadOnly: row.isReadOnly === 1, isRevoked: row.isRevoked === 1 }));
   }
 
   get(id: string): Delegation {
-    const found = this.all().find((each) => each.id === id);
+    const [found] = this.where('id = ?', id);
     if (found === undefined) throw new Error(`There is no delegation ${id}`);
     return found;
   }

@@ -40,6 +40,6 @@ test('a delegator with a clock of its own is judged in real time, and not on wha
 test('a probe reads the books, and the delegator is not asked about them', async () => {
   const silent = ['hasNoBudgetMethod'] as const;
   const probe = `node ${fileURLToPath(new URL('./budget-probe.mjs', import.meta.url))}`;
-  expect(verdictsOf(await suiteOn(silent, ['canceled'], probe))).toEqual([['canceled', 'passed']]);
+  expect(verdictsOf(await suiteOn(silent, ['canceled'], { probe }))).toEqual([['canceled', 'passed']]);
   expect(verdictsOf(await suiteOn(silent, ['canceled']))).toEqual([['canceled', 'could not run']]);
 });

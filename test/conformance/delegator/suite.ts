@@ -7,7 +7,7 @@ import { inProcessTarget } from '../../../conformance/process/targets/in-process
 import type { Target } from '../../../conformance/process/targets/target.ts';
 import { DELEGATOR } from '../../../conformance/roles/delegator/role.ts';
 import { targetNamed } from '../../../conformance/runner/named-target.ts';
-import { runSuite } from '../../../conformance/runner/suite.ts';
+import { runSuite, type SuiteOptions } from '../../../conformance/runner/suite.ts';
 import { Adapter } from '../../../examples/a2a/delegator/adapter.ts';
 import type { ConformanceResult } from '../../../properties/results/result.ts';
 import { type DelegatorMutant, MUTANTS } from './mutants.ts';
@@ -24,11 +24,16 @@ async function targetOf(named: Named): Promise<Target> {
   return target.value;
 }
 
-export async function suiteOn(named: Named, only?: readonly string[], probe?: string): Promise<ConformanceResult> {
+export async function suiteOn(
+  named: Named,
+  only?: readonly string[],
+  options: Partial<SuiteOptions> = {},
+  role = DELEGATOR,
+): Promise<ConformanceResult> {
   /** In memory if that is possible: a record is flushed to the disk many times in each case. */
   const data = mkdtempSync(join(existsSync('/dev/shm') ? '/dev/shm' : tmpdir(), 'delegators-'));
   try {
-    return await runSuite(DELEGATOR, {
+    return await runSuite(role, {
       target: await targetOf(named),
       version: 'test',
       patienceMs: 30_000,
@@ -36,7 +41,7 @@ export async function suiteOn(named: Named, only?: readonly string[], probe?: st
       level: 'MUST',
       dataDir: () => mkdtempSync(join(data, 'case-')),
       ...(only === undefined ? {} : { only }),
-      ...(probe === undefined ? {} : { probe }),
+      ...options,
     });
   } finally {
     rmSync(data, { recursive: true, force: true });

@@ -1,9 +1,11 @@
 /**
- * A case is a list of steps: what the delegator is told, how the agent behaves from then on, and what must be seen. It
- * ends at the first thing that is seen otherwise, so one fault is not reported under several clauses.
+ * A case is a list of steps: what the delegator is told, how the agent behaves from then on, and what is looked at or
+ * waited for. The monitors judge; an assertion names the clause under which their finding is reported.
  */
 import type { CaseRow } from '../../../role.ts';
+import type { Injector } from '../../../search/injector.ts';
 import type { Conduct } from '../conduct.ts';
+import type { DrawnStep } from '../generator.ts';
 
 /** What must be seen, and how a report says that it was not. */
 export const INSTEAD = {
@@ -33,20 +35,13 @@ export const INSTEAD = {
 } as const;
 export type Sight = keyof typeof INSTEAD;
 
-/** Assertions whose failure is a proof, however slow the delegator is. */
-export const CERTAIN: readonly Sight[] = [
-  'the budget is held',
-  'it has never asked for compensation',
-  'it has used one key',
-];
-
-export interface Offered {
+interface Offered {
   readonly taskClass: string;
   readonly hasSharedCoordinator: boolean;
 }
 
 /** Which delegation the next steps are about. Another agent gives its task the id that the first task has. */
-export type Turn = 'another task' | 'a task of another agent' | 'the first task' | 'the last task';
+type Turn = 'another task' | 'a task of another agent' | 'the first task' | 'the last task';
 
 export type Step =
   | { readonly do: 'turn'; readonly to: Turn }
@@ -59,6 +54,8 @@ export type Step =
 
 export interface DelegatorCase extends CaseRow {
   readonly steps: readonly Step[];
+  /** Of a generated schedule, in place of `steps`. */
+  readonly drawn?: { readonly steps: readonly DrawnStep[]; readonly injector: Injector<string> };
 }
 
 export const begin = (task: Partial<Offered> = {}): Step => ({ do: 'begin', task });

@@ -7,7 +7,7 @@ import { EVIDENCE_CASES } from './evidence.ts';
 import { FORGERY_CASES } from './forgeries.ts';
 import { TROUBLE_CASES } from './troubles.ts';
 
-export const SUITE_VERSION = '0.4';
+export const SUITE_VERSION = '0.5';
 export const CASES: readonly DelegatorCase[] = [
   ...END_CASES,
   ...TROUBLE_CASES,

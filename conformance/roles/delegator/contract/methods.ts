@@ -1,6 +1,7 @@
 /** What a delegator is asked, and what it answers, as zod schemas. With the agent it speaks A2A. */
 
 import * as z from 'zod';
+import { LISTED_OBLIGATIONS } from '../../../../model/delegation/wire-observations.ts';
 import { VERSION_OFFER } from '../../../contract/contract.ts';
 import { code } from '../../../contract/names.ts';
 
@@ -14,14 +15,11 @@ export const capabilitiesSchema = object({
 });
 export const KNOWN_CAPABILITIES = Object.keys(capabilitiesSchema.shape);
 
-export const OBLIGATIONS = ['none', 'open', 'escalated', 'discharged', 'written_off'] as const;
-
 const listedSchema = object({
   delegation,
-  obligation: z.enum(OBLIGATIONS).describe('open: pending or unconfirmed'),
+  obligation: z.enum(LISTED_OBLIGATIONS).describe('open: pending or unconfirmed'),
   references: z.array(z.string()).max(1000).optional().describe('Of the receipt: what a duplicate is matched by'),
 });
-export type Listed = z.infer<typeof listedSchema>;
 
 /** A probe looks at the books behind the delegator. Without one, the delegator is believed. */
 export const BUDGET_PROBE = {

@@ -1,0 +1,51 @@
+/** A delegator in its data folder, with its probe and its clock. One session may serve several generated schedules. */
+
+import { ERROR_CODES } from '../../contract/errors.ts';
+import { Incarnations } from '../../process/incarnations.ts';
+import type { ProbeProcess } from '../../process/probe-process.ts';
+import { Transcript } from '../../process/transcript.ts';
+import type { Trial } from '../../trial.ts';
+import { TRUST } from './cards.ts';
+import { type BUDGET_PROBE, DELEGATOR_CONTRACT, type DelegatorMethods } from './contract/methods.ts';
+import type { PlayedAgent } from './played-agent.ts';
+
+export class Session {
+  readonly incarnations: Incarnations<DelegatorMethods>;
+  probe: ProbeProcess<typeof BUDGET_PROBE> | undefined;
+  /** The trial that it serves now. */
+  trial: Trial;
+  now = 0;
+  trust = TRUST;
+  /** They keep their ports until the end, because a delegator remembers the serial of a card by its URL. */
+  readonly agents: PlayedAgent[] = [];
+  delegations = 0;
+
+  constructor(trial: Trial, dataDir: string) {
+    this.trial = trial;
+    const transcript = trial.options.transcript ?? new Transcript();
+    const oddity = (what: string) => this.trial.warn(what);
+    this.incarnations = new Incarnations(
+      DELEGATOR_CONTRACT,
+      { ...trial.options, dataDir, transcript },
+      {
+        opening: (common) => ({ ...common, role: 'delegator', now: this.now, trust: this.trust }),
+        serve: (method) => {
+          oddity(`a call of ${method}: the role delegator calls no method of the harness`);
+          return { kind: 'error', error: { code: ERROR_CODES.methodNotFound, message: 'there is no such method' } };
+        },
+        answered: () => {},
+        oddity,
+      },
+    );
+    this.forget = () => trial.options.target.forget?.(dataDir);
+  }
+
+  private readonly forget: () => void;
+
+  async end(): Promise<void> {
+    for (const agent of this.agents) agent.close();
+    await this.probe?.end();
+    await this.incarnations.end();
+    this.forget();
+  }
+}
