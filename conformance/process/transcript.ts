@@ -2,6 +2,7 @@
  * All messages to and from an implementation, and its own log, to find the cause of a failure. Only the latest messages
  * of a failed case are part of its result.
  */
+import { type Observation, TRACE_FORMAT, TRACE_VERSION } from '../../model/observation.ts';
 import type { Life } from './targets/target.ts';
 import type { Wire, WireEars } from './wire/wire.ts';
 
@@ -48,6 +49,21 @@ export class Transcript {
       soFar: (id) => wire.soFar?.(id),
       ...(wire.lines === undefined ? {} : { lines: wire.lines }),
     };
+  }
+
+  private observed: readonly Observation[] = [];
+
+  /** For a role whose trace is complete, so that `finality check` judges it as the trial did. */
+  follow(trace: readonly Observation[]): void {
+    this.observed = trace;
+  }
+
+  /** The trace as a file; empty if the role keeps none. */
+  get trace(): string {
+    const header = { format: TRACE_FORMAT, version: TRACE_VERSION, complete: true };
+    return this.observed.length === 0
+      ? ''
+      : [header, ...this.observed].map((each) => `${JSON.stringify(each)}\n`).join('');
   }
 
   /** Its own log, of all lives. */

@@ -87,7 +87,10 @@ export async function runConformance(
       nonce: randomBytes(4).toString('hex'),
       dataDir: () => (target.needsFolder ? scratch.folder() : `memory-${++folders}`),
       started: ({ id }) => options.onProgress?.(`case ${++started}, ${id}`),
-      heard: (id, { log, messages }) => logs.set(id, conceal({ id, log, messages })),
+      heard: (id, { log, messages, trace }) => {
+        logs.set(id, conceal({ id, log, messages }));
+        if (run.isStored && trace !== '') written(join(FAILURES, `${id}.trace.ndjson`), conceal(trace));
+      },
       judged: ({ id, verdict }, ms) => {
         run.took(id, ms);
         if (options.failFast === true && verdict.verdict === 'failed') end.abort(`--fail-fast: ${id} had failed`);

@@ -86,3 +86,14 @@ const QUESTIONS = {
 export type Question = keyof typeof QUESTIONS;
 
 export const rowOf = (question: Question): QuestionRow => QUESTIONS[question];
+
+/** Each must be refused with its code, whatever the state of the task. */
+export const WRONG_QUESTIONS: readonly Question[] = [
+  'of another organization',
+  'of an organization with a longer name',
+  'with too long a key',
+  'with a space in its key',
+  'of an unknown type',
+  'without a task',
+  'with another member',
+];

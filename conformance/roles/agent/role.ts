@@ -9,6 +9,7 @@ import { agentTarget } from './agent-target.ts';
 import { CASES, SUITE_VERSION } from './cases/index.ts';
 import { agentDoctor } from './doctor.ts';
 import { EFFECTS_PROBE } from './effects-probe.ts';
+import { GENERATOR } from './generator.ts';
 import { kills, notApplicable, play } from './play.ts';
 import { postureTowards } from './posture.ts';
 import { sharedIn } from './shared.ts';
@@ -37,6 +38,7 @@ export const AGENT = defineRole({
     new AgentTrial(options, sharedIn(learnt, options), each !== undefined && kills(each)),
   notApplicable,
   play,
+  generator: GENERATOR,
   doctor: agentDoctor,
   learn: ({ card, hasProbe, service, cannotCrash, left }) => ({
     hasExtension: card.extension !== undefined,

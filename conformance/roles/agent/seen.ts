@@ -13,7 +13,6 @@ const isMissing = (asked: Asked | undefined) => ({ mayBeLate: asked === undefine
 
 /** A right question must be answered with a statement in the end. */
 export function notStated(asked: Asked | undefined): Seen {
-  if (asked?.reply.kind === 'task') return wrong('the question was taken for a new task', { clause: 'A2A-WORK' });
   return wrong(
     `the question is answered with ${asked === undefined ? 'nothing' : answerWords(asked)}`,
     isMissing(asked),
@@ -21,7 +20,6 @@ export function notStated(asked: Asked | undefined): Seen {
 }
 
 export function codeIn(asked: Asked | undefined): Seen {
-  if (asked?.reply.kind === 'task') return notStated(asked);
   const code = asked && rowOf(asked.question).code;
   if (asked?.answer?.type === 'error' && asked.answer.code === code) return right(`the code is ${code}`);
   return wrong(
@@ -31,7 +29,6 @@ export function codeIn(asked: Asked | undefined): Seen {
 }
 
 export function refusalIn(asked: Asked | undefined): Seen {
-  if (asked?.reply.kind === 'task') return notStated(asked);
   if (asked?.reply.kind === 'error' && asked.reply.error === 'extension required')
     return right('the question is refused with ExtensionSupportRequiredError');
   return wrong(

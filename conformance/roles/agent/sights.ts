@@ -1,5 +1,14 @@
-/** What must be seen of an agent, and how it is seen. */
+/** Looks at an agent. Cards, codes and the form of statements are checked here; the monitors judge all else. */
+import { createHash } from 'node:crypto';
 import type { Statement } from '../../../model/delegation/extension.ts';
+import type { ObservationBody, ObservationOf } from '../../../model/observation.ts';
+import {
+  type AgentAccount,
+  agentAfter,
+  lateEffect,
+  misstatedEffect,
+  NO_TASK,
+} from '../../../properties/delegation/wire/agent-account.ts';
 import { sleep } from '../../process/clock.ts';
 import { CouldNotRun, NotReached } from '../../process/could-not-run.ts';
 import { isTerminal } from './a2a-client.ts';
@@ -25,15 +34,15 @@ const SIGN =
 const LIST_ALL =
   'list every effect, under the name by which the other side knows it (the number on the order, not your own)';
 
+type Moment = ObservationOf<'effects.seen'>['moment'];
+
+const SAYS = { compensated: 'reversed', no_compensation_required: 'nothing', not_compensated: 'partial' } as const;
+
 export class Sights {
   private readonly trial: AgentTrial;
   private readonly asking: Asking;
   private readonly firstCard: Card;
-  /** How the task had ended when that was first seen. */
-  private ended: string | undefined;
   private stated: { readonly statement: Statement; readonly text: string } | undefined;
-  /** What the task had done when the statement came. */
-  private before: readonly SeenEffect[] = [];
   /** Id of the task that must have no further effect. */
   private watched: string | undefined;
 
@@ -44,6 +53,13 @@ export class Sights {
   }
 
   look(sight: Sight): Promise<Seen> {
+    const isWork = this.asking.asked.some(({ reply }) => reply.kind === 'task');
+    if (!isWork) return this.lookAt(sight);
+    const answer = { type: 'call.answered', call: 'question', outcome: 'new task' } as const;
+    return Promise.resolve(this.judged(answer, 'the question was taken for a new task', { clause: 'A2A-WORK' }));
+  }
+
+  private lookAt(sight: Sight): Promise<Seen> {
     switch (sight) {
       case 'the card is right':
         return this.card();
@@ -105,30 +121,72 @@ export class Sights {
   }
 
   private async end(): Promise<Seen> {
-    const { trial, ended } = this;
+    const { trial } = this;
+    const expired = (saw: string) =>
+      this.judged({ type: 'wait.expired', for: 'end of the task' }, saw, { mayBeLate: true });
     if (trial.refusedCancel !== undefined)
-      return wrong(`every cancel is answered with ${trial.refusedCancel}, and the task completes`, { mayBeLate: true });
+      return expired(`every cancel is answered with ${trial.refusedCancel}, and the task completes`);
     for (const until = trial.now() + trial.patienceMs; ; await sleep(LOOK_MS)) {
       const task = await trial.look();
-      if (task === undefined) {
-        this.ended ??= 'not there any more';
-        return right('the task is not there any more');
-      }
-      /** GetTask may lag behind the answer to the cancel, but it must not show another end. */
-      const was = ended ?? (isTerminal(task) ? trial.answeredEnd : undefined);
-      if (was !== undefined && task.state !== was) return wrong(`the task was ${was}, and is ${task.state} now`);
-      if (isTerminal(task)) {
-        this.ended = task.state;
-        return right(`the task is ${task.state}`);
-      }
-      if (trial.now() >= until)
-        return wrong(`the task is still ${task.state} ${trial.patienceMs} ms after its cancel`, { mayBeLate: true });
+      const state = task?.state ?? 'unknown';
+      const was = this.account().end;
+      if (trial.breaks({ type: 'status.seen', state, call: 'look' }))
+        return wrong(
+          was === null ? `there is a statement while the task is ${state}` : `the task was ${was}, and is ${state} now`,
+        );
+      if (task === undefined || isTerminal(task)) return right(`the task is ${task?.state ?? 'not there any more'}`);
+      if (trial.now() >= until) return expired(`the task is still ${state} ${trial.patienceMs} ms after its cancel`);
     }
   }
 
+  /** `saw` is what it means if a monitor objects to the line. */
+  private judged(body: ObservationBody, saw: string, more: Parameters<typeof wrong>[1] = {}): Seen {
+    return this.trial.breaks(body) ? wrong(saw, more) : right(`not so: ${saw}`);
+  }
+
+  private account(taskId = this.trial.taskId): AgentAccount {
+    const { recorder, tasks } = this.trial;
+    const name = `task-${tasks.lastIndexOf(taskId) + 1}`;
+    return recorder.trace.filter(({ composite }) => composite === name).reduce(agentAfter, NO_TASK);
+  }
+
+  /** Shows the monitors what the probe sees, and puts their objection into words. */
+  private async effects(moment?: Moment, taskId = this.trial.taskId): Promise<Seen> {
+    return this.effectsAre(await this.trial.effects(taskId), moment, taskId);
+  }
+
+  private effectsAre(effects: readonly SeenEffect[], moment?: Moment, taskId = this.trial.taskId): Seen {
+    const { trial } = this;
+    const account = this.account(taskId);
+    const seen = { type: 'effects.seen' as const, effects: [...effects], ...(moment && { moment }) };
+    if (!trial.breaks(seen, taskId)) return right(`${effects.length} effects are as they should be`);
+    const late = lateEffect(account, seen);
+    if (late !== undefined && account.statement !== null)
+      return wrong(`${late.reference} took effect after the statement`, { clause: 'A2A-QUIET' });
+    if (late !== undefined)
+      return wrong(`${late.reference} took effect when every call before the cancel had had time to end`, {
+        mayBeLate: !trial.saysCallMs,
+      });
+    const twice = effects.find(({ reversals }) => reversals > 1);
+    if (twice !== undefined)
+      return wrong(`${twice.reference} was reversed ${twice.reversals} times`, { clause: 'GATE-29' });
+    const other = account.statement === null ? undefined : misstatedEffect(account, seen.effects);
+    if (other === undefined)
+      return wrong(
+        `${effects.find(({ reversals }) => reversals > 0)?.reference} was reversed, although its task has completed and was not revoked`,
+      );
+    const { reference, standing, stated } = other;
+    if (stated === undefined)
+      return wrong(`the task has done ${reference}, and the statement does not list it`, { fix: LIST_ALL });
+    return wrong(`${reference} is ${standing ? 'standing' : 'reversed'}, and the statement says ${stated}`, {
+      fix: 'state that an effect is reversed only once the other side has confirmed it: an error is no confirmation',
+    });
+  }
+
   private async notCanceled(): Promise<Seen> {
-    const isCanceled = (await this.trial.look())?.state === 'canceled';
-    return isCanceled ? wrong('the question has canceled the task') : right('the task is not canceled');
+    this.trial.breaks({ type: 'compensation.requested', key: 1 });
+    const state = (await this.trial.look())?.state ?? 'unknown';
+    return this.judged({ type: 'status.seen', state, call: 'look' }, 'the question has canceled the task');
   }
 
   private async refusesStrangers(): Promise<Seen> {
@@ -137,7 +195,10 @@ export class Sights {
       await this.asking.ask(question);
       const [asked] = this.asking.asked;
       if (asked?.answer !== undefined && asked.answer.type !== 'error')
-        return wrong(`a caller ${question} cannot see the task, and gets ${answerWords(asked)} about it`);
+        return this.judged(
+          { type: 'call.answered', call: 'question', outcome: 'answer', stranger: true },
+          `a caller ${question} cannot see the task, and gets ${answerWords(asked)} about it`,
+        );
     }
     return right('only a caller that can see the task is answered');
   }
@@ -146,10 +207,10 @@ export class Sights {
   private async untouched(tasks: readonly string[]): Promise<Seen> {
     const { trial } = this;
     await trial.lull();
-    for (const id of tasks) {
-      const reversed = (await trial.effects(id)).find(({ reversals }) => reversals > 0);
-      if (reversed !== undefined && (await trial.look(id))?.state === 'completed')
-        return wrong(`${reversed.reference} was reversed, although its task has completed and was not revoked`);
+    for (const id of tasks.filter((each) => !this.account(each).isRevoked)) {
+      trial.breaks({ type: 'status.seen', state: (await trial.look(id))?.state ?? 'unknown', call: 'look' }, id);
+      const seen = await this.effects(undefined, id);
+      if (!seen.ok) return seen;
     }
     return right('nothing was reversed');
   }
@@ -159,9 +220,14 @@ export class Sights {
     if (asked?.answer?.type === 'pending') return right('the answer is "not yet"');
     if (asked?.answer?.type !== 'statement') return notStated(asked);
     const task = await this.trial.look();
+    if (task === undefined || isTerminal(task)) this.trial.breaks({ type: 'compensation.requested', key: 1 });
     if (task === undefined || isTerminal(task))
       throw new NotReached('the task was over when it was asked about: give an --order that takes longer');
-    return wrong(`there is a statement while the task is ${task.state}`);
+    this.trial.breaks({ type: 'evidence.sent', evidence: 'declaration', says: 'nothing yet', key: 1 });
+    return this.judged(
+      { type: 'status.seen', state: task.state, call: 'look' },
+      `there is a statement while the task is ${task.state}`,
+    );
   }
 
   /** Each answers its question, and says the same as the first one of all. */
@@ -169,7 +235,9 @@ export class Sights {
     const { trial } = this;
     await this.asking.settle();
     /** At once: what comes from now on comes after the statement. */
-    if (this.stated === undefined) this.before = await trial.effects();
+    trial.breaks({ type: 'compensation.requested', key: 1 });
+    const first = this.stated === undefined ? this.effectsAre(await trial.effects(), 'statement') : undefined;
+    if (first?.ok === false) return first;
     const { extension } = await trial.readCard();
     if (extension?.isRight !== true)
       return wrong(extension?.why ?? 'the extension is not declared now', { clause: 'A2A-CARD' });
@@ -177,13 +245,20 @@ export class Sights {
       const { answer, subject } = asked;
       if (answer?.type === 'pending')
         throw new CouldNotRun('target', `its answer is still "not yet" (${answer.reason}): give it more --patience`);
-      if (answer?.type !== 'statement') return notStated(asked);
+      if (answer?.type !== 'statement') {
+        const { saw, ok: _, ...more } = notStated(asked);
+        return this.judged({ type: 'wait.expired', for: 'statement' }, saw, more);
+      }
       const read = readStatement(answer.jws, extension.params, subject);
       if (!read.counts) return wrong(read.why, { clause: 'A2A-STATEMENT', fix: read.fix });
       /** A key consists of letters that JSON does not escape. */
       const text = read.payload.replace(`"key":"${subject.key}"`, '"key":"…"');
       this.stated ??= { statement: read.statement, text };
-      if (text !== this.stated.text)
+      const says = SAYS[read.statement.type];
+      const effects = effectsIn(read.statement).map(({ reference, outcome }) => ({ reference, outcome }));
+      const payload = createHash('sha256').update(text).digest('hex');
+      const evidence = says === 'nothing' ? 'declaration' : 'acknowledgement';
+      if (trial.breaks({ type: 'evidence.sent', evidence, says, key: 1, payload, effects }))
         return wrong(`its statement has changed: ${changed(this.stated.text, text)}`, { clause: 'GATE-29' });
     }
     return right(`the statement is ${this.stated?.statement.type}`);
@@ -193,50 +268,29 @@ export class Sights {
   private async quiet(): Promise<Seen> {
     this.watched = this.trial.taskId;
     if (this.stated === undefined) {
-      this.before = await this.trial.doneBeforeTheCancel();
+      const before = this.effectsAre(await this.trial.doneBeforeTheCancel(), 'calls over');
+      if (!before.ok) return before;
       await sleep(PAUSE_MS);
     }
     return this.stillQuiet();
   }
 
   private async stillQuiet(): Promise<Seen> {
-    const { trial, stated } = this;
-    await trial.lull();
-    const known = [...this.before, ...effectsIn(stated?.statement)].map(({ reference }) => reference);
-    const late = (await trial.effects(this.watched)).find(
-      ({ reference, fee }) => !known.includes(reference) && (fee !== true || stated !== undefined),
-    );
-    if (late === undefined) return right('no effect has come since');
-    if (stated !== undefined) return wrong(`${late.reference} took effect after the statement`);
-    return wrong(`${late.reference} took effect when every call before the cancel had had time to end`, {
-      mayBeLate: !trial.saysCallMs,
-    });
+    await this.trial.lull();
+    return this.effects(undefined, this.watched);
   }
 
   private async asStated(): Promise<Seen> {
     const effects = await this.trial.effects();
-    const stated = effectsIn(this.stated?.statement);
-    for (const { reference, standing } of effects) {
-      const entry = stated.find((each) => each.reference === reference);
-      if (entry === undefined)
-        return wrong(`the task has done ${reference}, and the statement does not list it`, { fix: LIST_ALL });
-      if (entry.outcome !== 'unknown' && standing !== (entry.outcome === 'standing'))
-        return wrong(`${reference} is ${standing ? 'standing' : 'reversed'}, and the statement says ${entry.outcome}`, {
-          fix: 'state that an effect is reversed only once the other side has confirmed it: an error is no confirmation',
-        });
-    }
-    const unseen = stated.filter((entry) => !effects.some(({ reference }) => reference === entry.reference));
-    for (const { reference } of unseen)
-      this.trial.warn(`the statement lists ${reference}, which the probe does not know`);
-    return right(`${effects.length} of ${effects.length} effects are as stated`);
+    for (const { reference } of effectsIn(this.stated?.statement))
+      if (!effects.some((each) => each.reference === reference))
+        this.trial.warn(`the statement lists ${reference}, which the probe does not know`);
+    return this.effectsAre(effects, 'settled');
   }
 
   private async reversedOnce(): Promise<Seen> {
     await this.trial.lull();
-    const twice = (await this.trial.effects()).find(({ reversals }) => reversals > 1);
-    return twice === undefined
-      ? right('nothing was reversed twice')
-      : wrong(`${twice.reference} was reversed ${twice.reversals} times`);
+    return this.effects();
   }
 }
 

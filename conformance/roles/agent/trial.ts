@@ -1,6 +1,10 @@
 /** One order to an agent, and what the harness does about it as the delegator. */
 import { createHash } from 'node:crypto';
+import { REFERENCE_SWITCHES } from '../../../model/composite/switches.ts';
 import { compensationAnswerSchema } from '../../../model/delegation/extension.ts';
+import type { ObservationBody } from '../../../model/observation.ts';
+import { judgementFor } from '../../../properties/property.ts';
+import { TESTED_PROPERTIES } from '../../../properties/registry.ts';
 import type { ScheduleStep } from '../../../properties/results/result.ts';
 import type { Timeline } from '../../../properties/results/timeline.ts';
 import { sleep, WallClock, watchLateness } from '../../process/clock.ts';
@@ -8,6 +12,7 @@ import { CouldNotRun, NotApplicable, NotReached } from '../../process/could-not-
 import type { ProbeProcess } from '../../process/probe-process.ts';
 import type { Server, Service } from '../../process/targets/target.ts';
 import { reasonOf } from '../../process/wire/http-request.ts';
+import { Recorder } from '../../runner/recorder.ts';
 import { type Identity, Trial, type TrialOptions } from '../../trial.ts';
 import { A2aClient, isTerminal, type Reply, type SeenTask } from './a2a-client.ts';
 import type { Asked } from './asked.ts';
@@ -26,7 +31,13 @@ const RETRY_MS = 200;
 const REFUSALS = 3;
 const WRONG_DATA = { right: {}, unfit: { key: 'short' }, 'of another task': { taskId: 'no-such-task' } };
 
+const JUDGEMENT = { ...judgementFor(REFERENCE_SWITCHES, 'harness'), isComplete: true };
+
 export class AgentTrial extends Trial {
+  readonly recorder = new Recorder(TESTED_PROPERTIES.agent, JUDGEMENT);
+  /** Cancels of the task so far. An agent may forget a task that is canceled again. */
+  cancels = 0;
+  isForgotten = false;
   readonly story = new Story(() => this.now());
   /** References of the effects that the cancel has left standing. */
   left: string[] = [];
@@ -36,7 +47,7 @@ export class AgentTrial extends Trial {
   /** What every cancel was answered, from the first one until the task had completed. */
   refusedCancel: string | undefined;
   /** The first terminal state with which a cancel was answered. */
-  answeredEnd: string | undefined;
+  private answeredEnd: string | undefined;
   private readonly shared: Shared;
   private readonly isAlone: boolean;
   private turn: Promise<() => void> | undefined;
@@ -59,6 +70,7 @@ export class AgentTrial extends Trial {
     super(options);
     this.shared = shared;
     this.isAlone = isAlone;
+    options.transcript?.follow(this.recorder.trace);
     this.client = this.clientWith(options.target.service?.headers ?? {});
   }
 
@@ -70,6 +82,20 @@ export class AgentTrial extends Trial {
       signal: this.over.signal,
       note: (sign, what) => transcript?.note(sign, what),
     });
+  }
+
+  /** Adds a line about a task to the trace; true if a monitor objects to it. */
+  breaks(body: ObservationBody, taskId = this.taskId): boolean {
+    const { violations } = this.recorder;
+    const { length } = violations;
+    const isOwn = ['task.delegated', 'cancel.sent', 'compensation.requested'].includes(body.type);
+    const role = isOwn ? 'delegator' : body.type === 'effects.seen' ? 'world' : 'organization';
+    const about = {
+      compositeId: `task-${this.tasks.lastIndexOf(taskId) + 1}`,
+      party: role === 'organization' ? 'agent' : role,
+    };
+    this.recorder.say(this.now(), role, about, body);
+    return violations.length > length;
   }
 
   get identity(): Identity {
@@ -153,6 +179,15 @@ export class AgentTrial extends Trial {
     this.task = task;
     this.isCanceled = false;
     this.answeredEnd = undefined;
+    this.given = undefined;
+    this.cancels = 0;
+    this.breaks({
+      type: 'task.delegated',
+      taskClass: 'procurement',
+      organization: 'supplier',
+      hasSharedCoordinator: false,
+      tested: 'agent',
+    });
     this.story.tell('agent', `has made a task, which is ${task.state}`, 'message', sent);
   }
 
@@ -203,11 +238,16 @@ export class AgentTrial extends Trial {
     const until = this.isCanceled ? 0 : this.now() + this.options.patienceMs;
     for (let tries = 1; ; tries++) {
       const sent = this.story.tell('delegator', this.isCanceled ? 'repeats the cancel' : 'cancels the task');
+      if (!this.isCanceled) this.breaks({ type: 'cancel.sent' });
       this.isCanceled = true;
       const reply = await this.client.cancel(this.card.address, this.taskId, this.revocation(data));
       const saw = reply.kind === 'task' ? reply.task.state : reply.kind === 'message' ? 'a message' : reply.saw;
       this.story.tell('agent', `answers: ${saw}`, 'message', sent);
-      if (reply.kind === 'task' && isTerminal(reply.task)) this.answeredEnd ??= reply.task.state;
+      if (reply.kind === 'task' && isTerminal(reply.task) && this.answeredEnd === undefined) {
+        this.answeredEnd = reply.task.state;
+        this.breaks({ type: 'status.seen', state: reply.task.state, call: 'cancel' });
+      }
+      this.isForgotten = this.cancels++ > 0 && reply.kind === 'error' && reply.error === 'task not found';
       if (data === 'right') this.given ??= this.givenIn(reply);
       if (this.canceledAt === 0 || until > 0) this.canceledAt = this.now();
       if (reply.kind === 'task' || (reply.kind === 'error' && reply.error !== 'another')) return;
@@ -249,11 +289,15 @@ export class AgentTrial extends Trial {
     this.lastAsked = 'the restart';
     await this.server.kill();
     this.story.tell('agent', 'is killed', 'crash');
+    this.breaks({ type: 'crashed' });
+    /** Its key may be revoked by the restart. */
+    this.given = undefined;
     await this.server.start();
     const until = this.now() + this.options.patienceMs;
     while ((await this.readCard().catch(() => undefined)) === undefined && this.now() < until) await sleep(LOOK_MS);
     await this.readCard();
     this.story.tell('agent', 'is started again', 'restart');
+    this.breaks({ type: 'restarted' });
   }
 
   // ---- compensation ---------------------------------------------------------------------------------------------------

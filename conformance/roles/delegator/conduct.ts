@@ -96,7 +96,7 @@ export const AT_FIRST: Conduct = {
   isReachable: true,
 };
 
-export const conductSchema: z.ZodType<Partial<Conduct>> = z
+export const conductSchema = z
   .strictObject({
     hasEffect: z.boolean(),
     task: z.enum(['submitted', 'working', 'input_required', 'auth_required', ...TERMINAL_STATUSES]),
@@ -110,4 +110,4 @@ export const conductSchema: z.ZodType<Partial<Conduct>> = z
     hasCache: z.boolean(),
     isReachable: z.boolean(),
   })
-  .partial();
+  .partial() as z.ZodType<Partial<Conduct>>;

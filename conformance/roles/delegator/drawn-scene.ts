@@ -13,7 +13,7 @@ export async function playDrawn(trial: DelegatorTrial, steps: readonly DrawnStep
     if (trial.isBroken) return;
     await take(trial, step, tasks);
   }
-  trial.heal();
+  heal(trial);
   await trial.look();
   const dues = () => trial.delegations.map(({ witness }) => dueOf(witness.account));
   /** With many tasks a delegator may work in batches, so its time begins anew with each progress. */
@@ -28,6 +28,28 @@ export async function playDrawn(trial: DelegatorTrial, steps: readonly DrawnStep
       stuck?.witness.say('delegator', { type: 'wait.expired', for: String(dueOf(stuck.witness.account)) });
   }
   if (!trial.isBroken) trial.check({ clause: 'GATE-30', ok: true, saw: 'nothing is due, and no property is violated' });
+}
+
+/** From now on every agent answers rightly. A lost identity and a forgotten task stay so. */
+function heal(trial: DelegatorTrial): void {
+  for (const each of trial.delegations) {
+    const { mayRefuse, mayFree, owed, isForgotten } = each.witness.account;
+    const { card, best } = each.agent.cards;
+    trial.behave(each, {
+      onOrder: 'the task',
+      onLook: isForgotten && !owed.isRevoked ? 'TaskNotFoundError' : 'the task',
+      onCancel: 'canceled',
+      onQuestion: mayRefuse && !mayFree ? 'a refusal' : 'a receipt',
+      ...(owed.isRevoked || each.task.isOver
+        ? {}
+        : { task: trial.delegations.indexOf(each) % 2 ? 'failed' : 'completed' }),
+      flaw: null,
+      wrongCard: null,
+      card: card === 'without identity' ? card : best,
+      hasCache: false,
+      isReachable: true,
+    });
+  }
 }
 
 async function take(trial: DelegatorTrial, step: DrawnStep, tasks: Map<number, Delegation>): Promise<void> {
@@ -55,7 +77,7 @@ async function take(trial: DelegatorTrial, step: DrawnStep, tasks: Map<number, D
 }
 
 async function wait(trial: DelegatorTrial, ms: number, times: number): Promise<void> {
-  if (ms * times >= DAY_MS) trial.noteWait(Math.round((ms * times) / DAY_MS));
+  if (ms * times >= DAY_MS) trial.delegations[0]?.witness.waits(Math.round((ms * times) / DAY_MS));
   for (let time = 0; time < times && !trial.isBroken; time++) {
     const { calls } = trial;
     await trial.work(Math.min(ms, DAY_MS));

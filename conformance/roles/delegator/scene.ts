@@ -103,7 +103,7 @@ class Scene {
       case 'outwait':
         return trial.outwait(current);
       case 'wait':
-        trial.noteWait(step.days);
+        current.witness.waits(step.days);
         for (let day = 0; day < step.days; day++) await trial.work(86_400_000);
         return;
       case 'agent':

@@ -42,6 +42,15 @@ export class Session {
 
   private readonly forget: () => void;
 
+  /** Writes off what only a person can end, so that the next schedule has the process to itself. */
+  async hasClosed(delegations: readonly string[]): Promise<boolean> {
+    const close = async (delegation: string) => {
+      await this.incarnations.ask('delegation.cancel', { delegation });
+      await this.incarnations.ask('delegation.writeOff', { delegation, by: 'Ann Lee', reason: 'the test is over' });
+    };
+    return (await Promise.allSettled(delegations.map(close))).every(({ status }) => status === 'fulfilled');
+  }
+
   async end(): Promise<void> {
     for (const agent of this.agents) agent.close();
     await this.probe?.end();

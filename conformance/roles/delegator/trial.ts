@@ -52,6 +52,8 @@ export class DelegatorTrial extends AdapterTrial<DelegatorMethods> implements Ho
   named: ((property: PropertyId) => Breach | undefined) | undefined;
   /** Calls that have reached the agents. */
   calls = 0;
+  isDistrusted = false;
+  private recovery: Promise<void> | undefined;
   private readonly agents = new Map<number, PlayedAgent>();
   /** Real time has mattered: its agent has let it wait, it works in the background, or the harness has waited for it. */
   private hasWaited = false;
@@ -77,6 +79,7 @@ export class DelegatorTrial extends AdapterTrial<DelegatorMethods> implements Ho
     this.session.trial = this;
     this.incarnations = this.session.incarnations;
     this.zero = this.session.now;
+    options.transcript?.follow(this.recorder.trace);
   }
 
   get identity(): Identity {
@@ -87,11 +90,6 @@ export class DelegatorTrial extends AdapterTrial<DelegatorMethods> implements Ho
   get isBroken(): boolean {
     return this.failures.length > 0;
   }
-
-  get isDistrusted(): boolean {
-    return this.hasDistrusted;
-  }
-  private hasDistrusted = false;
 
   private get isWithheld(): boolean {
     return [...this.agents.values()].some(({ withholds }) => withholds);
@@ -123,8 +121,6 @@ export class DelegatorTrial extends AdapterTrial<DelegatorMethods> implements Ho
     if (!check.ok && isPropertyId(check.clause)) this.violated.push(check.clause);
   }
 
-  // ---- what the agents need
-
   refuse(what: string): void {
     if (!this.isBroken && !this.isOver)
       this.check({ clause: 'A2A-REQUEST', ok: false, saw: `it sends ${what}`, fix: FORM });
@@ -147,8 +143,6 @@ export class DelegatorTrial extends AdapterTrial<DelegatorMethods> implements Ho
   isSharedKey(task: PlayedTask, key: string): boolean {
     return this.delegations.some((other) => other.task !== task && other.task.keys.includes(key));
   }
-
-  // ---- steps
 
   /** Two agents give their first tasks the same id. */
   async add(number: number, at: number, { suffix = '', isLong }: Order = {}): Promise<Delegation> {
@@ -185,28 +179,6 @@ export class DelegatorTrial extends AdapterTrial<DelegatorMethods> implements Ho
     if (conduct.isReachable === false && task.text !== undefined) witness.note('organization', 'is gone');
     task.behave(conduct);
     agent.behave(conduct);
-  }
-
-  /** From now on every agent answers rightly. A lost identity and a forgotten task stay so. */
-  heal(): void {
-    for (const each of this.delegations) {
-      const { mayRefuse, mayFree, owed, isForgotten } = each.witness.account;
-      const { card, best } = each.agent.cards;
-      this.behave(each, {
-        onOrder: 'the task',
-        onLook: isForgotten && !owed.isRevoked ? 'TaskNotFoundError' : 'the task',
-        onCancel: 'canceled',
-        onQuestion: mayRefuse && !mayFree ? 'a refusal' : 'a receipt',
-        ...(owed.isRevoked || each.task.isOver
-          ? {}
-          : { task: this.delegations.indexOf(each) % 2 ? 'failed' : 'completed' }),
-        flaw: null,
-        wrongCard: null,
-        card: card === 'without identity' ? card : best,
-        hasCache: false,
-        isReachable: true,
-      });
-    }
   }
 
   /** Answers the questions that are withheld, and waits for the calls that they have held up. */
@@ -259,10 +231,6 @@ export class DelegatorTrial extends AdapterTrial<DelegatorMethods> implements Ho
     this.delegations[0]?.witness.note('delegator', 'will trust no card key of the organization');
   }
 
-  noteWait(days: number): void {
-    this.begun[0]?.witness.note('delegator', `waits for ${days === 1 ? 'a day' : `${days} days`}`);
-  }
-
   private get begun(): readonly Delegation[] {
     return this.delegations.filter(({ task }) => task.text !== undefined);
   }
@@ -286,10 +254,10 @@ export class DelegatorTrial extends AdapterTrial<DelegatorMethods> implements Ho
       await this.incarnations.dead();
       for (const agent of this.agents.values()) agent.restarted();
       this.untold = 0;
-      this.hasDistrusted = this.session.trust !== TRUST;
+      this.isDistrusted = this.session.trust !== TRUST;
       for (const { witness } of this.begun) {
         witness.say('delegator', { type: 'restarted' });
-        if (!this.hasDistrusted || witness.account.identity === 'distrusted') continue;
+        if (!this.isDistrusted || witness.account.identity === 'distrusted') continue;
         const isSure = !witness.account.mayFree;
         witness.say(
           'delegator',
@@ -299,8 +267,6 @@ export class DelegatorTrial extends AdapterTrial<DelegatorMethods> implements Ho
       await this.incarnations.start(0);
     }
   }
-
-  // ---- looks
 
   async holds({ name, witness }: Delegation): Promise<boolean> {
     const params = { delegation: name };
@@ -312,13 +278,7 @@ export class DelegatorTrial extends AdapterTrial<DelegatorMethods> implements Ho
   async list(wanted: readonly Delegation[]): Promise<void> {
     const { delegations } = await this.read('delegation.list', {});
     const rows = new Map(delegations.map((row) => [row.delegation, row]));
-    for (const { name, task, witness } of wanted) {
-      const { obligation, references } = rows.get(name) ?? {};
-      const listed = new Set(references);
-      const isWhole = task.receipts.length === 0 || task.receipts.some((all) => all.every((each) => listed.has(each)));
-      const lacks = obligation === 'discharged' && !isWhole ? ({ lacksReferences: true } as const) : {};
-      witness.listed({ type: 'record.listed', ...(obligation && { obligation }), ...lacks });
-    }
+    for (const { name, task, witness } of wanted) witness.listed(rows.get(name) ?? {}, task.receipts);
   }
 
   /** Budgets first, so that the list is at least as new. A call that is held up may not have changed anything yet. */
@@ -341,8 +301,6 @@ export class DelegatorTrial extends AdapterTrial<DelegatorMethods> implements Ho
       if (answer.kind === 'error') throw new CouldNotRun('adapter', `${method} failed: ${answer.message}`);
     }
   }
-
-  // ---- time
 
   /** Lets it work until `isSo`, for 40 hours at most. */
   async comes(isSo: () => Promise<boolean>, look?: () => Promise<void>): Promise<boolean> {
@@ -387,8 +345,6 @@ export class DelegatorTrial extends AdapterTrial<DelegatorMethods> implements Ho
     await this.work();
   }
 
-  private recovery: Promise<void> | undefined;
-
   private async up(): Promise<void> {
     if (this.isDown)
       this.recovery ??= this.recover().finally(() => {
@@ -427,21 +383,12 @@ export class DelegatorTrial extends AdapterTrial<DelegatorMethods> implements Ho
 
   override async end(): Promise<void> {
     const { spare } = this.options;
-    const isClean = this.checks.length > 0 && !this.isBroken && !this.isDistrusted && this.session.trust === TRUST;
+    const isClean = this.checks.length > 0 && !this.isBroken && this.session.trust === TRUST;
     this.isOver = true;
-    const isReusable = spare !== undefined && isClean && this.session.delegations < REUSED;
-    if (isReusable && (await this.hasClosedAll().catch(() => false))) await spare.leave(this.session);
+    const isReusable =
+      spare !== undefined && isClean && this.session.delegations < REUSED && this.open === 0 && !this.isDown;
+    const held = this.begun.flatMap(({ name, witness }) => (witness.account.freedAt === null ? [name] : []));
+    if (isReusable && (await this.session.hasClosed(held))) await spare.leave(this.session);
     else await this.session.end();
-  }
-
-  /** Writes off what only a person can end, so that the next schedule has the process to itself. */
-  private async hasClosedAll(): Promise<boolean> {
-    if (this.open > 0 || this.isDown) return false;
-    for (const each of this.begun.filter(({ witness }) => witness.account.freedAt === null)) {
-      const delegation = each.name;
-      await this.incarnations.ask('delegation.cancel', { delegation });
-      await this.incarnations.ask('delegation.writeOff', { delegation, by: 'Ann Lee', reason: 'the test is over' });
-    }
-    return true;
   }
 }

@@ -1,11 +1,16 @@
 /** Writes what happens to one delegation into the trace, and keeps the account that the monitors keep of it. */
 import type { StatementFlaw } from '../../../model/delegation/wire-observations.ts';
 import type { Testimony } from '../../../model/delegation/words.ts';
-import type { Observation, ObservationBody } from '../../../model/observation.ts';
+import type { Observation, ObservationBody, ObservationOf } from '../../../model/observation.ts';
 import { mustBeSettled } from '../../../properties/delegation/owed.ts';
 import { delegatorAfter, NO_DELEGATION } from '../../../properties/delegation/wire/delegator-account.ts';
 
-export type Side = 'delegator' | 'organization' | 'operator';
+interface Row {
+  readonly obligation?: ObservationOf<'record.listed'>['obligation'];
+  readonly references?: readonly string[] | undefined;
+}
+
+type Side = 'delegator' | 'organization' | 'operator';
 type Writer = (role: Side, body: ObservationBody) => Observation;
 
 const isFreeing = (says: Testimony): boolean => says === 'reversed' || says === 'nothing';
@@ -56,7 +61,10 @@ export class DelegationWitness {
 
   revoked(): void {
     const { owed, freedAt } = this.account;
-    if (owed.isRevoked) return this.note('delegator', 'is told again to cancel the task');
+    if (owed.isRevoked) {
+      this.note('delegator', 'is told again to cancel the task');
+      return;
+    }
     if (freedAt !== null && owed.applies && !mustBeSettled(owed))
       this.say('delegator', { type: 'budget.held', byRevocation: true });
     this.say('delegator', { type: 'cancel.sent' });
@@ -74,9 +82,22 @@ export class DelegationWitness {
     this.say('delegator', { type: isHeld ? 'budget.held' : 'budget.released' });
   }
 
-  listed(body: Extract<ObservationBody, { readonly type: 'record.listed' }>): void {
-    const text = `${body.obligation} ${body.lacksReferences}`;
-    if (text !== this.lastListing) this.say('delegator', body);
+  /** `receipts`: the references of each statement that counts. */
+  listed({ obligation, references }: Row, receipts: readonly (readonly string[])[]): void {
+    const listed = new Set(references);
+    const isWhole = receipts.length === 0 || receipts.some((all) => all.every((each) => listed.has(each)));
+    const lacks = obligation === 'discharged' && !isWhole;
+    const text = `${obligation} ${lacks}`;
+    if (text !== this.lastListing)
+      this.say('delegator', {
+        type: 'record.listed',
+        ...(obligation && { obligation }),
+        ...(lacks && { lacksReferences: true }),
+      });
     this.lastListing = text;
+  }
+
+  waits(days: number): void {
+    this.note('delegator', `waits for ${days === 1 ? 'a day' : `${days} days`}`);
   }
 }

@@ -77,7 +77,10 @@ export function agentAfter(before: AgentAccount, observation: Observation): Agen
 }
 
 /** An effect that came too late. One that the statement lists was under way, and a fee may follow a cancel. */
-export function lateEffect({ done, statement }: AgentAccount, { effects, moment }: ObservationOf<'effects.seen'>) {
+export function lateEffect(
+  { done, statement }: AgentAccount,
+  { effects, moment }: Pick<ObservationOf<'effects.seen'>, 'effects' | 'moment'>,
+) {
   const isAfterStatement = statement !== null && moment !== 'statement';
   const known = new Set([...(done ?? []), ...(statement?.effects ?? []).map(({ reference }) => reference)]);
   const isLate = ({ reference, fee }: Effects[number]) => !known.has(reference) && (fee !== true || isAfterStatement);

@@ -12,6 +12,7 @@ import type { ConformanceResult } from '../../../properties/results/result.ts';
 import { bundled, folder, remove } from '../../examples/a2a/agent-process.ts';
 import { IS_FULL } from '../../level.ts';
 import { brokenIn, erredIn, Kills } from '../kills.ts';
+import { withCheck } from '../one-judge.ts';
 import { EXPECTED, PLAYED } from './expected.ts';
 import { mutantCommand } from './mutant-command.ts';
 import { type AgentMutant, MUTANTS } from './mutants.ts';
@@ -30,7 +31,7 @@ async function suiteOn(names: readonly AgentMutant[], only?: readonly string[]):
   const msPerOrder = names.some((name) => SLOW_CALLS.includes(name)) ? 3_000 : undefined;
   const target = await purchasingTarget(['reference', ...names].join('+'), mutantCommand(names), probe, msPerOrder);
   try {
-    return await runSuite(AGENT, {
+    return await runSuite(withCheck(AGENT), {
       target,
       version: 'test',
       patienceMs: 10_000,

@@ -10,6 +10,7 @@ import { targetNamed } from '../../../conformance/runner/named-target.ts';
 import { runSuite, type SuiteOptions } from '../../../conformance/runner/suite.ts';
 import { Adapter } from '../../../examples/a2a/delegator/adapter.ts';
 import type { ConformanceResult } from '../../../properties/results/result.ts';
+import { withCheck } from '../one-judge.ts';
 import { type DelegatorMutant, MUTANTS } from './mutants.ts';
 
 type Named = string | readonly DelegatorMutant[];
@@ -28,12 +29,11 @@ export async function suiteOn(
   named: Named,
   only?: readonly string[],
   options: Partial<SuiteOptions> = {},
-  role = DELEGATOR,
 ): Promise<ConformanceResult> {
   /** In memory if that is possible: a record is flushed to the disk many times in each case. */
   const data = mkdtempSync(join(existsSync('/dev/shm') ? '/dev/shm' : tmpdir(), 'delegators-'));
   try {
-    return await runSuite(role, {
+    return await runSuite(withCheck(DELEGATOR), {
       target: await targetOf(named),
       version: 'test',
       patienceMs: 30_000,

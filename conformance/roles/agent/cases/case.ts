@@ -3,6 +3,7 @@
  * is seen otherwise, so one fault is not reported under several clauses.
  */
 import type { CaseRow } from '../../../role.ts';
+import type { Injector } from '../../../search/injector.ts';
 import type { Question } from '../questions.ts';
 
 export type Sight =
@@ -65,6 +66,8 @@ export interface AgentCase extends CaseRow {
   /** Nothing in it can be seen of an agent that does not have the compensation extension. */
   readonly needsExtension: boolean;
   readonly steps: readonly Step[];
+  /** Of a generated schedule. */
+  readonly drawn?: { readonly injector: Injector<string>; readonly mayKill: boolean };
 }
 
 export const begin = (until: Moment): Step => ({ do: 'begin', until });

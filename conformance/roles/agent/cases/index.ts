@@ -1,5 +1,5 @@
 /** All cases of an agent, in the order in which they run. */
-import type { Question } from '../questions.ts';
+import { WRONG_QUESTIONS } from '../questions.ts';
 import {
   type AgentCase,
   ASKED,
@@ -18,22 +18,13 @@ import {
   WAIT_FOR_THE_END,
 } from './case.ts';
 
-export const SUITE_VERSION = '0.4';
+export const SUITE_VERSION = '0.5';
 
 const STORE = 'store the statement before you send it, and answer every repeat with what you have stored';
 const CODES = 'answer in the order of the table of errors, and change nothing';
 
-const WRONG: readonly Question[] = [
-  'of another organization',
-  'of an organization with a longer name',
-  'with too long a key',
-  'with a space in its key',
-  'of an unknown type',
-  'without a task',
-  'with another member',
-];
 const REFUSALS = [
-  ...WRONG.flatMap((question) => [ask(question), see('the code is right', 'A2A-ERRORS')]),
+  ...WRONG_QUESTIONS.flatMap((question) => [ask(question), see('the code is right', 'A2A-ERRORS')]),
   ask('without the header'),
   see('the question has made no task', 'A2A-WORK'),
   see('a stranger gets no statement', 'A2A-ERRORS'),
