@@ -15,15 +15,15 @@ export interface Shared {
 
 const RUNS = new WeakMap<object, Shared>();
 
-/** `run`: an object that is the same for all trials of a run. */
-export function sharedIn(run: object, settings: TrialSettings): Shared {
-  const known = RUNS.get(run);
+/** The target is the same object for all cases and schedules of a run. */
+export function sharedIn(settings: TrialSettings): Shared {
+  const known = RUNS.get(settings.target);
   if (known !== undefined) return known;
   const { target, patienceMs, probe: command = target.service?.probe } = settings;
   const dataDir = settings.dataDir();
   const probe = command === undefined ? undefined : new SharedProbe(command, dataDir, patienceMs);
   const shared = { dataDir, probe, exclusion: new Exclusion() };
-  RUNS.set(run, shared);
+  RUNS.set(target, shared);
   return shared;
 }
 

@@ -81,7 +81,7 @@ export function breachOf(property: PropertyId, account: DelegatorAccount, trace:
       return ['GATE-14', 'it has asked for compensation', 'ask only about a task that can have left an effect'];
     case 'GATE-LIST':
       return [
-        'GATE-26',
+        account.mayRefuse ? 'GATE-05' : account.identity === 'valid' ? 'GATE-26' : 'GATE-21',
         'its list does not show the delegation as pending',
         'list it until it is over, also after a restart',
       ];

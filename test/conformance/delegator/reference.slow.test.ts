@@ -4,12 +4,16 @@ import { afterAll, expect, test } from 'vitest';
 import { DELEGATOR } from '../../../conformance/roles/delegator/role.ts';
 import type { ConformanceResult } from '../../../properties/results/result.ts';
 import { bundled, remove } from '../../examples/a2a/agent-process.ts';
+import { byLevel, sample } from '../../level.ts';
 import { suiteOn } from './suite.ts';
 
 afterAll(remove);
 
 /** Most of the time of a case goes into starting processes, so only those that kill have them. */
-const KILLS = DELEGATOR.cases.map(({ id }) => id).filter((id) => id.includes('kill'));
+const KILLS = sample(
+  DELEGATOR.cases.map(({ id }) => id).filter((id) => id.includes('kill')),
+  3,
+);
 
 test.each([
   ['in this process', () => `module:${bundled('delegator', 'adapter')}`, undefined],
@@ -20,6 +24,12 @@ test.each([
   const notPassed = cases.filter(({ verdict }) => verdict.verdict !== 'passed');
   expect(notPassed.map(({ id, verdict, failed }) => JSON.stringify([id, verdict, failed]))).toEqual([]);
   expect(cases).toHaveLength((only ?? DELEGATOR.cases).length);
+});
+
+test('the reference delegator holds generated schedules', async () => {
+  const runs = byLevel({ run: 18, full: 300 });
+  const { random } = await suiteOn([], [], { search: { runs }, jobs: 2 });
+  expect(random).toMatchObject({ runs, found: [] });
 });
 
 const verdictsOf = ({ cases }: ConformanceResult) => cases.map(({ id, verdict }) => [id, verdict.verdict]);
