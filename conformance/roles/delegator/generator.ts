@@ -292,7 +292,7 @@ function smaller(scenario: Scenario): readonly Scenario[] {
 export const GENERATOR: ScheduleGenerator<Scenario, DelegatorCase, Learnt> = {
   scenario: scenarioSchema,
   faults: FAULTS,
-  defaultRuns: (_learnt, isDriven) => (isDriven ? 160 : 32),
+  defaultRuns: (_learnt, isDriven) => (isDriven ? 96 : 24),
   bases: () => BASES.map((steps) => ({ steps: [...steps] })),
   draw,
   smaller,

@@ -129,6 +129,10 @@ export class PlayedAgent extends OutlivingServer {
       }
       await new Promise<void>((resume) => this.resumers.push(resume));
       this.withheld.delete(socket);
+      /** For a case that waits for the next call, the one that is answered now is that call. */
+      if (socket.destroyed) break;
+      if (call === 'question') task.questions++;
+      if (call === 'cancel') task.cancels++;
     }
     return null;
   }
