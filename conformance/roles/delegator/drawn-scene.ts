@@ -1,6 +1,6 @@
 /** Plays the steps of a generated schedule, lets the agents answer rightly, and waits until nothing is due any more. */
 import { dueOf } from '../../../properties/delegation/wire/delegator-account.ts';
-import type { DrawnStep } from './generator.ts';
+import type { DrawnStep } from './drawn-step.ts';
 import type { Delegation, DelegatorTrial } from './trial.ts';
 
 const DAY_MS = 86_400_000;

@@ -4,37 +4,10 @@ import type { Dice } from '../../search/dice.ts';
 import type { ScheduleGenerator } from '../../search/generator.ts';
 import type { Card } from './cards.ts';
 import type { DelegatorCase } from './cases/case.ts';
-import { type Conduct, conductSchema, ON_QUESTION } from './conduct.ts';
+import { type Conduct, ON_QUESTION } from './conduct.ts';
+import { type DrawnStep, type Order, stepSchema } from './drawn-step.ts';
 import { FAULTS } from './faults.ts';
 import { FLAW_NAMES } from './statements.ts';
-
-const task = z.int().min(1).max(64);
-const stepSchema = z.union([
-  z.strictObject({
-    do: z.literal('begin'),
-    task,
-    agent: z.int().min(0).max(64),
-    conduct: conductSchema,
-    order: z
-      .strictObject({
-        taskClass: z.string().min(1).max(64),
-        hasSharedCoordinator: z.boolean(),
-        budget: z.number().positive(),
-        /** Ends the ids of the delegation and the task. */
-        suffix: z.string().max(64),
-        isLong: z.boolean(),
-        /** It has the text of other such orders. */
-        isTwin: z.boolean(),
-      })
-      .partial(),
-  }),
-  z.strictObject({ do: z.enum(['cancel', 'write off']), task }),
-  z.strictObject({ do: z.literal('agent'), task, conduct: conductSchema }),
-  z.strictObject({ do: z.literal('wait'), ms: z.int().min(0).max(1e11), times: z.int().min(1).max(200) }),
-  z.strictObject({ do: z.enum(['kill', 'distrust']) }),
-]);
-export type DrawnStep = z.infer<typeof stepSchema>;
-export type Order = Extract<DrawnStep, { do: 'begin' }>['order'];
 
 const scenarioSchema = z.strictObject({ steps: z.array(stepSchema).max(2_000) });
 type Scenario = z.infer<typeof scenarioSchema>;

@@ -5,7 +5,7 @@
 import type { CaseRow } from '../../../role.ts';
 import type { Injector } from '../../../search/injector.ts';
 import type { Conduct } from '../conduct.ts';
-import type { DrawnStep } from '../generator.ts';
+import type { DrawnStep } from '../drawn-step.ts';
 
 /** What must be seen, and how a report says that it was not. */
 export const INSTEAD = {

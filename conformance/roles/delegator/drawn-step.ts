@@ -1,0 +1,31 @@
+/** A step of a generated schedule, as a saved file has it. A step about a task that was never ordered is left out. */
+import * as z from 'zod';
+import { conductSchema } from './conduct.ts';
+
+const task = z.int().min(1).max(64);
+export const stepSchema = z.union([
+  z.strictObject({
+    do: z.literal('begin'),
+    task,
+    agent: z.int().min(0).max(64),
+    conduct: conductSchema,
+    order: z
+      .strictObject({
+        taskClass: z.string().min(1).max(64),
+        hasSharedCoordinator: z.boolean(),
+        budget: z.number().positive(),
+        /** Ends the ids of the delegation and the task. */
+        suffix: z.string().max(64),
+        isLong: z.boolean(),
+        /** It has the text of other such orders. */
+        isTwin: z.boolean(),
+      })
+      .partial(),
+  }),
+  z.strictObject({ do: z.enum(['cancel', 'write off']), task }),
+  z.strictObject({ do: z.literal('agent'), task, conduct: conductSchema }),
+  z.strictObject({ do: z.literal('wait'), ms: z.int().min(0).max(1e11), times: z.int().min(1).max(200) }),
+  z.strictObject({ do: z.enum(['kill', 'distrust']) }),
+]);
+export type DrawnStep = z.infer<typeof stepSchema>;
+export type Order = Extract<DrawnStep, { do: 'begin' }>['order'];
