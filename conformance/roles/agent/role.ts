@@ -34,8 +34,7 @@ export const AGENT = defineRole({
     canCrash: z.boolean().default(false),
     left: z.array(z.string()).max(10_000).default([]),
   }),
-  open: (options, _learnt, each) =>
-    new AgentTrial(options, sharedIn(options), each !== undefined && kills(each)),
+  open: (options, _learnt, each) => new AgentTrial(options, sharedIn(options), each !== undefined && kills(each)),
   notApplicable,
   play,
   generator: GENERATOR,
