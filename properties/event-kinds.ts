@@ -55,6 +55,7 @@ const KINDS: Readonly<Partial<Record<ObservationType, TimelineEvent['kind']>>> =
   'identity.revoked': 'fault',
   'task.forgotten': 'fault',
   'journal.lost': 'fault',
+  'key.forgotten': 'fault',
   'target.changed': 'fault',
 };
 

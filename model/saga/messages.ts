@@ -1,7 +1,7 @@
 /** The messages between the orchestrator and the provider of a step. The network may lose, repeat and reorder them. */
 import { send as sendMessage } from '../machine/setup.ts';
 import type { Message } from '../outputs.ts';
-import { CLOSURES, type Closure } from './observations.ts';
+import { CLOSURES, type Closure, type OpenOutcome } from './observations.ts';
 
 /** Keys of a step. `forward again`: a wrong orchestrator makes a new key for a repeated call. */
 export const SAGA_KEYS = ['forward', 'forward again', 'inverse'] as const;
@@ -30,8 +30,11 @@ export type SagaMessage =
   | { readonly type: 'REVERSE'; readonly key: SagaKey; readonly isConditional: boolean }
   | { readonly type: 'STATUS' }
   /** `completed`: a remote task has ended, which proves no effect. */
-  | { readonly type: 'ANSWER'; readonly outcome: 'ok' | 'failed' | 'completed' | 'in part' }
-  | { readonly type: 'INVERSE'; readonly outcome: 'ok' | 'failed' }
+  | {
+      readonly type: 'ANSWER';
+      readonly outcome: 'ok' | 'failed' | 'completed' | 'in part' | OpenOutcome | 'stored error';
+    }
+  | { readonly type: 'INVERSE'; readonly outcome: 'ok' | 'failed' | 'error' | 'throttled' }
   | { readonly type: 'STATE'; readonly is: StepStatus; readonly lacks: Lack }
   /** The other side reports an inverse as done, unasked. */
   | { readonly type: 'PROVED' };

@@ -47,7 +47,7 @@ const REGISTERED: readonly Registered[] = [
   { id: 'M-98', change: { manualDecision: 'changes the entry of the step' }, caughtBy: ['SAGA-MANUAL', 'JRN'] },
 ];
 
-/** What the registry has no row for: separate duties, and the three closures of AMB-X02. */
+/** What the registry has no row for: separate duties, the three closures of AMB-X02, and faults of providers. */
 const OWN: readonly SagaMutation[] = [
   {
     id: 'SD-01',
@@ -95,6 +95,49 @@ const OWN: readonly SagaMutation[] = [
     clauses: ['SAGA-66', 'SAGA-67'],
     change: { acknowledgment: 'counts as the reversal' },
     example: 'procurement',
+    caughtBy: ['SAGA-LEAK'],
+  },
+  {
+    id: 'PR-01',
+    title: 'an answer of 500, 502 or 504 counts as a refusal',
+    clauses: ['SAGA-48', 'SAGA-52'],
+    change: { onServerError: 'failed' },
+    caughtBy: ['SAGA-LEAK', 'SAGA-UNKNOWN'],
+  },
+  {
+    id: 'PR-02',
+    title: 'an error that is stored under the key counts as a refusal',
+    clauses: ['SAGA-48', 'SAGA-52'],
+    change: { onStoredError: 'failed' },
+    caughtBy: ['SAGA-LEAK', 'SAGA-UNKNOWN'],
+  },
+  {
+    id: 'PR-03',
+    title: 'a busy key counts as a refusal',
+    clauses: ['SAGA-48', 'SAGA-52'],
+    change: { onBusyKey: 'failed' },
+    caughtBy: ['SAGA-LEAK', 'SAGA-UNKNOWN'],
+  },
+  {
+    id: 'PR-04',
+    title: 'an answer of 429 counts as a refusal of all calls under the key',
+    clauses: ['SAGA-48', 'SAGA-55'],
+    change: { onThrottling: 'failed' },
+    caughtBy: ['SAGA-LEAK'],
+  },
+  {
+    id: 'PR-05',
+    title: 'a call is repeated after the provider has forgotten its key',
+    clauses: ['SAGA-51', 'SAGA-54'],
+    change: { afterKeyExpiry: 'repeat' },
+    example: 'access-revocation',
+    caughtBy: ['SAGA-KEY', 'SAGA-DOUBLE'],
+  },
+  {
+    id: 'PR-06',
+    title: 'an inverse that bounces after it was confirmed is ignored',
+    clauses: ['SAGA-66', 'SAGA-68'],
+    change: { onBounce: 'ignore it' },
     caughtBy: ['SAGA-LEAK'],
   },
 ];

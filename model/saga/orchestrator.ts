@@ -8,7 +8,7 @@ import type { LegOrder } from '../outputs.ts';
 import type { SagaEnd } from './observations.ts';
 import type { SagaPlan } from './plan.ts';
 import type { SagaRules } from './rules.ts';
-import type { StepOrder } from './step-journal.ts';
+import type { StepOrder } from './step-events.ts';
 
 export type PlanEvent =
   /** The steps that this one builds on are done. */
@@ -40,6 +40,7 @@ export type PlanEvent =
 export const order = (name: StepOrder) => tell(name as LegOrder);
 
 const closes = (state: SagaEnd) => observe({ type: 'saga.closed', state });
+const reopens = { on: { STUCK: { target: 'handed_over' } } } as const;
 const stepIn = (event: PlanEvent): string => ('step' in event ? event.step : '');
 
 export function orchestratorMachine(rules: SagaRules, plan: SagaPlan): RoleMachine {
@@ -113,8 +114,10 @@ export function orchestratorMachine(rules: SagaRules, plan: SagaPlan): RoleMachi
         },
       },
       success: { tags: ['closed'], entry: [closes('success')] },
-      compensated: { tags: ['closed'], entry: [closes('compensated')] },
-      partially_resolved: { tags: ['closed'], entry: [closes('partially_resolved')] },
+      compensated: { tags: ['closed'], entry: [closes('compensated')], ...reopens },
+      partially_resolved: { tags: ['closed'], entry: [closes('partially_resolved')], ...reopens },
+      /** An inverse has bounced after the end. */
+      handed_over: { tags: ['closed'], entry: [observe({ type: 'saga.escalated' })] },
     },
   });
   const steps = plan.steps.map(({ step }) => step);

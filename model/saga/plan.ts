@@ -13,6 +13,8 @@ export interface PlannedStep {
   readonly hasInverse: boolean;
   /** The same key never has a second effect, so a call may be repeated. */
   readonly remembersKeys: boolean;
+  /** The provider forgets a key after some time. */
+  readonly forgetsKeys?: true | undefined;
   /** What "not found" means (SAGA-48, AMB-S02). */
   readonly notFound: 'final' | 'provisional' | 'none';
   /** A remote agent carries the step out, and reports the end of its task, which proves no effect (SAGA-46). */
@@ -62,6 +64,7 @@ export function sagaPlanOf(document: WorkflowDocument): Parsed<SagaPlan> {
       after: builtOn(each),
       hasInverse: each.compensation !== undefined,
       remembersKeys: each.provider.remembers_keys ?? false,
+      ...(each.provider.forgets_keys_after_ms !== undefined && { forgetsKeys: true as const }),
       notFound: each.provider.status ?? 'none',
       isRemoteTask: each.provider.agent !== undefined,
       closures: closuresOf(each),

@@ -16,14 +16,28 @@ export const CALL_FATES = [
   'lands in part',
 ] as const;
 export const INVERSE_FATES = ['lands', 'lands later', 'is refused'] as const;
+/** What else becomes of a call at a provider that has faults. An error is 500, 502 or 504. */
+export const FAULTY_CALL_FATES = [
+  'fails after the effect',
+  'lands slowly',
+  'stores an error before the effect',
+  'stores an error after the effect',
+] as const;
+export const FAULTY_INVERSE_FATE = 'fails after the effect';
+/** Answers to a request that has changed nothing. */
+export const REJECTIONS = ['error', 'throttled'] as const;
+
+const ALL_CALL_FATES = [...CALL_FATES, ...FAULTY_CALL_FATES] as const;
+const ALL_INVERSE_FATES = [...INVERSE_FATES, FAULTY_INVERSE_FATE] as const;
 
 export type ProviderEvent =
-  | { readonly type: 'CALL'; readonly key: SagaKey; readonly fate: (typeof CALL_FATES)[number] }
+  | { readonly type: 'CALL'; readonly key: SagaKey; readonly fate: (typeof ALL_CALL_FATES)[number] }
+  | { readonly type: 'CALL_REJECTED' | 'REVERSE_REJECTED'; readonly outcome: (typeof REJECTIONS)[number] }
   | {
       readonly type: 'REVERSE';
       readonly key: SagaKey;
       readonly isConditional: boolean;
-      readonly fate: (typeof INVERSE_FATES)[number];
+      readonly fate: (typeof ALL_INVERSE_FATES)[number];
       /** What others have to show of it. */
       readonly lacks: Lack;
     }
@@ -34,14 +48,16 @@ export type ProviderEvent =
   | {
       readonly type: /** An inverse that was only accepted takes effect. */
         | 'REVERSAL.lands'
+        /** A slow call takes effect. */
+        | 'FINISHES'
         /** The target leaves the state in which the inverse applies: a charge is settled, a parcel is on its way. */
         | 'MOVES_ON';
     };
 
 const PROVIDER_ALPHABET: readonly ProviderEvent[] = [
-  ...SAGA_KEYS.flatMap((key) => CALL_FATES.map((fate): ProviderEvent => ({ type: 'CALL', key, fate }))),
+  ...SAGA_KEYS.flatMap((key) => ALL_CALL_FATES.map((fate): ProviderEvent => ({ type: 'CALL', key, fate }))),
   ...SAGA_KEYS.flatMap((key) =>
-    INVERSE_FATES.flatMap((fate) =>
+    ALL_INVERSE_FATES.flatMap((fate) =>
       [true, false].flatMap((isConditional) =>
         LACKS.map((each): ProviderEvent => ({ type: 'REVERSE', key, isConditional, fate, lacks: each })),
       ),
@@ -52,11 +68,15 @@ const PROVIDER_ALPHABET: readonly ProviderEvent[] = [
   { type: 'STATUS', isFinal: false },
   { type: 'REVERSAL.lands' },
   { type: 'MOVES_ON' },
+  { type: 'FINISHES' },
+  ...(['CALL_REJECTED', 'REVERSE_REJECTED'] as const).flatMap((type) =>
+    REJECTIONS.map((outcome): ProviderEvent => ({ type, outcome })),
+  ),
 ];
 
 interface Memory {
   /** That of the first call; a repeated one gets it again. */
-  readonly answer: 'ok' | 'completed' | 'in part';
+  readonly answer: 'ok' | 'completed' | 'in part' | 'stored error';
   /** What others have still to show of the inverse. */
   readonly lacks: Lack;
 }
@@ -99,6 +119,11 @@ export function providerMachine(rules: SagaRules): RoleMachine {
         answer: ({ event }) =>
           isFated('ends a task')({ event }) ? 'completed' : isFated('lands in part')({ event }) ? 'in part' : 'ok',
       }),
+      'store an error': assign({ answer: 'stored error' }),
+      reject: enqueueActions(({ event, enqueue }) => {
+        if (event.type === 'CALL_REJECTED') enqueue(send({ type: 'ANSWER', outcome: event.outcome }));
+        if (event.type === 'REVERSE_REJECTED') enqueue(send({ type: 'INVERSE', outcome: event.outcome }));
+      }),
       commit: enqueueActions(({ context, enqueue }) => {
         enqueue(observe({ type: 'step.committed', ...(context.answer === 'in part' && { isPart: true }) }));
       }),
@@ -128,6 +153,10 @@ export function providerMachine(rules: SagaRules): RoleMachine {
     guards: {
       'it lands': isFated('lands', 'ends a task', 'lands in part'),
       'it lands later': isFated('lands later'),
+      'it lands slowly': isFated('lands slowly'),
+      'it fails after the effect': isFated('fails after the effect'),
+      'an error is stored before the effect': isFated('stores an error before the effect'),
+      'an error is stored after the effect': isFated('stores an error after the effect'),
       'it has no effect': isFated('ends a task without effect'),
       'not found is final': ({ event }: Heard) => event.type === 'STATUS' && event.isFinal,
       'the key is new': ({ event }: Heard) => event.type === 'CALL' && event.key === 'forward again',
@@ -141,18 +170,50 @@ export function providerMachine(rules: SagaRules): RoleMachine {
     id: 'provider',
     context: { answer: 'ok', lacks: 'nothing' },
     initial: 'idle',
-    on: { PROVES: { guard: 'somebody waits for it', actions: ['prove it'] } },
+    on: {
+      PROVES: { guard: 'somebody waits for it', actions: ['prove it'] },
+      CALL_REJECTED: { actions: ['reject'] },
+      REVERSE_REJECTED: { actions: ['reject'] },
+    },
     states: {
       idle: {
         on: {
           CALL: [
             { guard: 'it lands', target: 'committed', actions: [...commits] },
             { guard: 'it has no effect', target: 'without_effect', actions: [ends] },
+            { guard: 'it lands slowly', target: 'running' },
+            {
+              guard: 'it fails after the effect',
+              target: 'committed',
+              actions: ['commit', send({ type: 'ANSWER', outcome: 'error' })],
+            },
+            {
+              guard: 'an error is stored after the effect',
+              target: 'committed',
+              actions: ['store an error', 'commit', 'answer the call'],
+            },
+            {
+              guard: 'an error is stored before the effect',
+              target: 'error_stored',
+              actions: ['store an error', 'answer the call'],
+            },
             { target: 'refused', actions: [send({ type: 'ANSWER', outcome: 'failed' })] },
           ],
           REVERSE: reversesNothing,
           STATUS: [{ guard: 'not found is final', target: 'refused', ...says('absent') }, isUnclear],
         },
+      },
+      /** The key is busy. No status is final while the call runs. */
+      running: {
+        on: {
+          FINISHES: { target: 'committed', actions: ['commit', 'answer the call'] },
+          CALL: { actions: [send({ type: 'ANSWER', outcome: 'busy' })] },
+          REVERSE: reversesNothing,
+          STATUS: isUnclear,
+        },
+      },
+      error_stored: {
+        on: { CALL: { actions: ['answer the call'] }, REVERSE: reversesNothing, STATUS: says('absent') },
       },
       committed: {
         on: {
@@ -163,6 +224,15 @@ export function providerMachine(rules: SagaRules): RoleMachine {
           REVERSE: [
             { guard: 'the key is that of the call', actions: [accepts] },
             { guard: 'it lands', target: 'reversed', actions: [...reverses] },
+            {
+              guard: 'it fails after the effect',
+              target: 'reversed',
+              actions: [
+                observe({ type: 'inverse.committed' }),
+                'note what is lacking',
+                send({ type: 'INVERSE', outcome: 'error' }),
+              ],
+            },
             { guard: 'it lands later', target: 'reversing', actions: ['note what is lacking', accepts] },
             { actions: [send({ type: 'INVERSE', outcome: 'failed' })] },
           ],

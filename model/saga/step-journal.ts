@@ -8,58 +8,10 @@
 import { assign, enqueueActions, setup } from 'xstate';
 import { OUTPUT_ACTIONS, observe, type RoleMachine } from '../machine/setup.ts';
 import type { ObservationBody } from '../observation.ts';
-import {
-  FIRST_VERSION,
-  LACKS,
-  lacks,
-  NEXT_VERSION,
-  type SagaKey,
-  type SagaMessage,
-  STEP_STATUSES,
-  send,
-} from './messages.ts';
+import { FIRST_VERSION, lacks, NEXT_VERSION, type SagaKey, send } from './messages.ts';
+import { OPEN_OUTCOMES } from './observations.ts';
 import type { SagaRules } from './rules.ts';
-
-/** Orders of the plan to one step, by its name, and orders to all steps. */
-export type StepOrder = `${'CALL' | 'REVERSE' | 'LEAVE'}.${string}` | 'RESTART' | 'ACCEPT' | 'TRY_AGAIN';
-
-export type StepEvent =
-  | { readonly type: StepOrder }
-  | Extract<SagaMessage, { readonly type: 'ANSWER' | 'INVERSE' | 'STATE' | 'PROVED' }>
-  | {
-      readonly type: /** The call that the journal holds is made. */
-        | 'GO'
-        /** No answer has come in time. */
-        | 'NO_ANSWER'
-        /** The provider is asked for the status. */
-        | 'ASK'
-        /** The call is made again. */
-        | 'REPEAT'
-        /** The circuit breaker of the provider opens. */
-        | 'BREAKER'
-        /** The journal is migrated to a new version. */
-        | 'MIGRATE'
-        /** A new version of the workflow is released. */
-        | 'RELEASE'
-        /** Asking has not helped for long. */
-        | 'GIVE_UP';
-    };
-
-const alphabetFor = (steps: readonly string[]): readonly StepEvent[] => [
-  ...steps.flatMap((step): readonly StepEvent[] => [
-    { type: `CALL.${step}` },
-    { type: `REVERSE.${step}` },
-    { type: `LEAVE.${step}` },
-  ]),
-  ...(['RESTART', 'ACCEPT', 'TRY_AGAIN'] as const).map((type): StepEvent => ({ type })),
-  ...(['ok', 'failed', 'completed', 'in part'] as const).map((outcome): StepEvent => ({ type: 'ANSWER', outcome })),
-  ...(['ok', 'failed'] as const).map((outcome): StepEvent => ({ type: 'INVERSE', outcome })),
-  ...STEP_STATUSES.flatMap((is) => LACKS.map((each): StepEvent => ({ type: 'STATE', is, lacks: each }))),
-  { type: 'PROVED' },
-  ...(['GO', 'NO_ANSWER', 'ASK', 'REPEAT', 'BREAKER', 'MIGRATE', 'RELEASE', 'GIVE_UP'] as const).map(
-    (type): StepEvent => ({ type }),
-  ),
-];
+import { alphabetFor, type StepEvent } from './step-events.ts';
 
 interface Heard {
   readonly event: StepEvent;
@@ -78,6 +30,27 @@ const hasOutcome =
   ({ event }: Heard): boolean =>
     'outcome' in event && event.outcome === outcome;
 
+/** The rule that says what each answer counts as that settles nothing. */
+const RULE_OF_ANSWER: Readonly<Record<string, keyof SagaRules>> = {
+  error: 'onServerError',
+  'stored error': 'onStoredError',
+  busy: 'onBusyKey',
+  throttled: 'onThrottling',
+};
+const ruleOf = ({ event }: Heard): keyof SagaRules | undefined =>
+  'outcome' in event ? RULE_OF_ANSWER[event.outcome] : undefined;
+
+const expires = {
+  guard: 'the key is remembered',
+  actions: ['note the expiry', observe({ type: 'key.forgotten', key: 'forward' })],
+} as const;
+
+interface Memory {
+  readonly hasKey: boolean;
+  readonly isReleased: boolean;
+  readonly isExpired: boolean;
+}
+
 /** The answer may be late, and come when the inverse is about to be called again. */
 const hearsInverse = {
   on: {
@@ -92,6 +65,7 @@ const hearsInverse = {
         target: '#step.inverse.answered',
         actions: [observe({ type: 'inverse.answered', outcome: 'ok' })],
       },
+      { guard: 'it settles nothing', target: '#step.inverse.intended', actions: ['show the answer'] },
       { target: '#step.stuck', actions: [observe({ type: 'inverse.answered', outcome: 'failed' })] },
     ],
   },
@@ -114,12 +88,20 @@ export function stepJournalMachine(rules: SagaRules, steps: readonly string[]): 
   const inverse: SagaKey = rules.keyOfInverse === 'that of the step' ? 'forward' : 'inverse';
   const isAfter = rules.journalOrder === 'after';
   const isConditional = rules.stateOfTarget === 'is a condition of the inverse';
+  const mayRepeat = ({ isExpired }: Memory): boolean => !isExpired || rules.afterKeyExpiry === 'repeat';
   const machine = setup({
-    types: { context: {} as { readonly hasKey: boolean; readonly isReleased: boolean }, events: {} as StepEvent },
+    types: { context: {} as Memory, events: {} as StepEvent },
     actions: {
       ...OUTPUT_ACTIONS,
       'journal the intention': enqueueActions(({ enqueue }) => {
         if (!isAfter) enqueue(writes('intent'));
+      }),
+      'note the expiry': assign({ isExpired: true }),
+      'show the answer': enqueueActions(({ event, enqueue }) => {
+        if (event.type !== 'ANSWER' && event.type !== 'INVERSE') return;
+        const type = event.type === 'ANSWER' ? 'step.answered' : 'inverse.answered';
+        const outcome = OPEN_OUTCOMES.find((each) => each === event.outcome);
+        enqueue(observe(outcome === undefined ? { type, outcome: 'error', stored: true } : { type, outcome }));
       }),
       'lose the keys': assign({ hasKey: false }),
       'take the new rules': assign({ isReleased: true }),
@@ -140,7 +122,8 @@ export function stepJournalMachine(rules: SagaRules, steps: readonly string[]): 
       'call again': enqueueActions(({ context, enqueue }) => {
         const key = context.hasKey ? repeated : 'forward again';
         enqueue(observe({ type: 'step.called', key }));
-        enqueue(send({ type: 'CALL', key }));
+        /** To the provider, a key that it has forgotten is a new one. */
+        enqueue(send({ type: 'CALL', key: context.isExpired ? 'forward again' : key }));
       }),
       /** SAGA-25: an entry is never changed. */
       'journal the outcome': enqueueActions(({ event, enqueue }) => {
@@ -150,6 +133,16 @@ export function stepJournalMachine(rules: SagaRules, steps: readonly string[]): 
     },
     guards: {
       ok: hasOutcome('ok'),
+      'it settles nothing': (heard: Heard) => ruleOf(heard) !== undefined,
+      'it settles nothing, and counts as a refusal': (heard: Heard) => {
+        const rule = ruleOf(heard);
+        return rule !== undefined && rules[rule] === 'failed';
+      },
+      'the error is stored': hasOutcome('stored error'),
+      'the key is remembered': ({ context }) => !context.isExpired,
+      'a repeat is safe': ({ context }) => mayRepeat(context),
+      'it bounces later': ({ event }: Heard) => 'bouncesLater' in event,
+      'a bounce is ignored': () => rules.onBounce === 'ignore it',
       'a remote task has ended': hasOutcome('completed'),
       'the end of a task counts as its effect': (heard: Heard) =>
         hasOutcome('completed')(heard) && rules.remoteCompletion === 'counts as the effect',
@@ -175,14 +168,14 @@ export function stepJournalMachine(rules: SagaRules, steps: readonly string[]): 
       'the transcript has no trace of it': () => rules.restartsFrom === 'the transcript',
       'an answer counts as a reversal': (heard: Heard) =>
         hasOutcome('ok')(heard) && rules.reversedOn === 'the answer to the inverse',
-      'a repeat needs no status': () => rules.sameKeyRetry === 'true',
+      'a repeat needs no status': ({ context }) => rules.sameKeyRetry === 'true' && mayRepeat(context),
       'an open breaker counts as a failure': () => rules.onOpenBreaker === 'failed',
       'a migration drops keys': () => rules.migration === 'drops keys',
       'running sagas take new rules': () => rules.rulesOfInverse === 'of the newest version',
     },
   }).createMachine({
     id: 'step',
-    context: { hasKey: true, isReleased: false },
+    context: { hasKey: true, isReleased: false, isExpired: false },
     initial: 'planned',
     on: {
       MIGRATE: { guard: 'a migration drops keys', actions: ['lose the keys'] },
@@ -233,8 +226,16 @@ export function stepJournalMachine(rules: SagaRules, steps: readonly string[]): 
               actions: [answered('ok'), writes('unknown')],
             },
             { guard: 'only a part has an effect', target: 'in_part', actions: [answered('in part')] },
+            {
+              guard: 'it settles nothing, and counts as a refusal',
+              target: 'failed',
+              actions: ['show the answer', writes('failed')],
+            },
+            { guard: 'the error is stored', target: 'unknown.ended', actions: ['show the answer', writes('unknown')] },
+            { guard: 'it settles nothing', target: 'unknown', actions: ['show the answer', writes('unknown')] },
             { target: 'failed', actions: [answered('failed'), writes('failed')] },
           ],
+          EXPIRE: expires,
           /** The journal has an intention without a result, so the call may have had an effect (SAGA-26). */
           RESTART: [
             { guard: 'the journal has no trace of it', target: 'planned' },
@@ -264,8 +265,10 @@ export function stepJournalMachine(rules: SagaRules, steps: readonly string[]): 
             { guard: 'the end of a task counts as its effect', target: 'done', actions: [answered('ok')] },
             { guard: 'a remote task has ended', target: '.ended' },
             { guard: 'only a part has an effect', target: 'in_part', actions: [answered('in part')] },
+            { guard: 'it settles nothing' },
             { target: 'failed', actions: [answered('failed'), 'journal the outcome'] },
           ],
+          EXPIRE: expires,
           BREAKER: { guard: 'an open breaker counts as a failure', target: 'failed', actions: [writes('failed')] },
           GIVE_UP: { target: 'never_resolved' },
         },
@@ -273,8 +276,8 @@ export function stepJournalMachine(rules: SagaRules, steps: readonly string[]): 
           unasked: {
             on: { REPEAT: { guard: 'a repeat needs no status', target: '#step.called', actions: ['call again'] } },
           },
-          unclear: { on: { REPEAT: { target: '#step.called', actions: ['call again'] } } },
-          /** SAGA-46: the remote task is over, and only the status shows its effect. To call again would tell nothing new. */
+          unclear: { on: { REPEAT: { guard: 'a repeat is safe', target: '#step.called', actions: ['call again'] } } },
+          /** SAGA-46: the remote task is over or an error is stored, and only the status shows its effect. To call again would tell nothing new. */
           ended: { on: { STATE: { guard: 'it is still unclear', actions: [resolved('unknown')] } } },
         },
       },
@@ -338,7 +341,19 @@ export function stepJournalMachine(rules: SagaRules, steps: readonly string[]): 
           },
         },
       },
-      reversed: { tags: ['settled'], entry: [writes('compensated')] },
+      reversed: {
+        tags: ['settled'],
+        entry: [writes('compensated')],
+        initial: 'confirmed',
+        states: {
+          confirmed: { always: { guard: 'it bounces later', target: 'bouncing' } },
+          bouncing: {
+            exit: [observe({ type: 'inverse.answered', outcome: 'failed', bounced: true })],
+            on: { BOUNCE: [{ guard: 'a bounce is ignored', target: 'confirmed' }, { target: '#step.bounced' }] },
+          },
+        },
+      },
+      bounced: { tags: ['waits for the owner'], ...accepts },
       stuck: {
         tags: ['waits for the owner'],
         on: { ...accepts.on, TRY_AGAIN: { target: 'inverse.intended', actions: ['journal the decision'] } },

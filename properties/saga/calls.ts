@@ -1,17 +1,25 @@
 /** SAGA-UNKNOWN, SAGA-KEY, SAGA-ORDER: which calls the orchestrator may make, and when. */
-import { childOf } from '../../model/observation.ts';
+import { childOf, type Observation } from '../../model/observation.ts';
+import { outcomeOf } from '../../model/saga/observations.ts';
 import { anyStep, type Facts, isLeft, type StepFacts, sagaProperty, stepOf, stepsThat } from './facts.ts';
+import { isUntimely } from './repeats.ts';
+
+const leavesUnknown = (observation: Observation): boolean =>
+  observation.type === 'step.answered' && ['error', 'busy'].includes(outcomeOf(observation));
 
 export const SAGA_UNKNOWN = sagaProperty({
   id: 'SAGA-UNKNOWN',
-  rule: 'After a timeout a step is unknown until it is resolved: it is neither booked as failed, nor inverted, nor left behind.',
+  rule: 'After a timeout, a server error or a busy key a step is unknown until it is resolved: it is neither booked as failed, nor inverted, nor left behind.',
   clauses: ['SAGA-09', 'SAGA-48', 'SAGA-50', 'SAGA-51', 'SAGA-52', 'SAGA-55', 'AMB-S01'],
-  exercisedWhen: 'a step times out',
+  exercisedWhen: 'a step times out, or is answered with a server error or as busy',
   witnesses: ['step.timed.out'],
+  isWitness: leavesUnknown,
   judge(before, observation) {
     switch (observation.type) {
       case 'step.timed.out':
         return { exercised: true };
+      case 'step.answered':
+        return { exercised: leavesUnknown(observation) };
       case 'journal.appended':
         return { violated: observation.entry === 'failed' && stepOf(before, observation).isUnknown };
       case 'inverse.called':
@@ -47,20 +55,34 @@ function collides(facts: Facts, step: StepFacts): boolean {
 
 export const SAGA_KEY = sagaProperty({
   id: 'SAGA-KEY',
-  rule: 'A step and its inverse each have a key of their own at their service, and keep it for every call until it is known to have no effect.',
+  rule: 'A step and its inverse each have a key of their own at their service, and keep it for every call until it is known to have no effect. No call is repeated before its Retry-After, nor unchecked after the service has forgotten the key.',
   clauses: ['SAGA-15', 'SAGA-31', 'SAGA-33', 'SAGA-49', 'SAGA-54', 'SAGA-78'],
   exercisedWhen: 'a step is called again, or an inverse is called',
-  witnesses: ['step.called', 'inverse.called'],
+  witnesses: ['step.called', 'inverse.called', 'key.forgotten'],
+  isWitness: (earlier) => 'retryAfterMs' in earlier,
   judge(before, observation, after) {
-    const { key, inverseKey, isCalled } = stepOf(before, observation);
+    const { key, inverseKey, isCalled, keyTimes, inverseKeyTimes, possibleEffect, inverseCalls } = stepOf(
+      before,
+      observation,
+    );
     const isShared = () => collides(after, stepOf(after, observation));
     switch (observation.type) {
       case 'step.called':
-        return { exercised: isCalled, violated: (key !== null && key !== observation.key) || isShared() };
+        return {
+          exercised: isCalled,
+          violated:
+            (key !== null && key !== observation.key) ||
+            isUntimely(keyTimes, observation.at, possibleEffect !== 'none') ||
+            isShared(),
+        };
       case 'inverse.called':
         return {
           exercised: true,
-          violated: observation.key === key || (inverseKey !== null && inverseKey !== observation.key) || isShared(),
+          violated:
+            observation.key === key ||
+            (inverseKey !== null && inverseKey !== observation.key) ||
+            isUntimely(inverseKeyTimes, observation.at, inverseCalls.unrefused > 0) ||
+            isShared(),
         };
       case 'step.committed':
         return { violated: isShared() };

@@ -37,6 +37,9 @@ export const SAGA_LEAK = sagaProperty({
   },
   doubt(facts) {
     if (facts.closed === null || facts.isEscalated) return undefined;
+    const unclear = stepsThat(facts, (step) => step.mayHaveBounced && !facts.isAccepted && !step.isAccepted);
+    if (unclear.length > 0)
+      return `"bounced" (true or false) in the last "inverse.answered" of ${unclear.join(', ')}: it may answer an earlier call`;
     const steps = stepsThat(facts, (step) => step.isBounced && !facts.isAccepted && !step.isAccepted);
     return steps.length === 0 ? undefined : `"inverse.committed" of ${steps.join(', ')}, whose inverse has bounced`;
   },
@@ -44,7 +47,7 @@ export const SAGA_LEAK = sagaProperty({
 
 export const SAGA_SUCCESS = sagaProperty({
   id: 'SAGA-SUCCESS',
-  rule: 'A saga is closed as success only when each of its steps has an effect that stands, but for conditional steps that were never begun.',
+  rule: 'A saga is closed as success only when each of its steps has an effect that stands, but for steps that were never begun and have "conditional": true in "saga.started".',
   clauses: ['SAGA-06', 'SAGA-46', 'SAGA-67', 'SAGA-82'],
   exercisedWhen: 'a saga is closed as success',
   witnesses: ['step.answered', 'inverse.committed'],

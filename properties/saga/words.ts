@@ -1,7 +1,7 @@
 /** The steps of a saga in a printed schedule: which observations count, in words, and as arrows. */
-import type { Observation, ObservationType } from '../../model/observation.ts';
+import type { Observation, ObservationOf, ObservationType } from '../../model/observation.ts';
 import { childOf } from '../../model/observation.ts';
-import { isBounce } from '../../model/saga/observations.ts';
+import { isBounce, outcomeOf } from '../../model/saga/observations.ts';
 
 /** One party's reaction to one stimulus begins with one of these, or consists of it. An answer includes its entry. */
 const OPENINGS: ReadonlySet<ObservationType> = new Set([
@@ -9,6 +9,7 @@ const OPENINGS: ReadonlySet<ObservationType> = new Set([
   'step.committed',
   'step.answered',
   'step.timed.out',
+  'key.forgotten',
   'step.resolved',
   'inverse.called',
   'inverse.committed',
@@ -28,6 +29,16 @@ export const calledBy = (observation: Observation): string | null | undefined =>
     ? (childOf(observation) ?? null)
     : undefined;
 
+function answerWords(answer: ObservationOf<'step.answered' | 'inverse.answered'>): string {
+  const { httpStatus, stored, retryAfterMs } = answer;
+  return [
+    outcomeOf(answer),
+    ...(httpStatus === undefined ? [] : [`HTTP ${httpStatus}`]),
+    ...(stored === true ? ['stored under the key'] : []),
+    ...(retryAfterMs === undefined ? [] : [`retry after ${retryAfterMs} ms`]),
+  ].join(', ');
+}
+
 /** One observation of a saga in words; undefined for other observations. */
 export function sagaWords(observation: Observation): string | undefined {
   const step = childOf(observation) ?? 'a step';
@@ -43,9 +54,9 @@ export function sagaWords(observation: Observation): string | undefined {
     case 'step.called':
       return `calls ${step} under key ${observation.key}`;
     case 'step.answered':
-      return `${answers} ${step}: ${observation.outcome}`;
+      return `${answers} ${step}: ${answerWords(observation)}`;
     case 'key.forgotten':
-      return `FORGETS the key ${observation.key} of ${step}`;
+      return `reaches the time at which the key ${observation.key} is FORGOTTEN`;
     case 'step.timed.out':
       return `hears nothing of ${step} in time`;
     case 'step.committed':
@@ -60,7 +71,7 @@ export function sagaWords(observation: Observation): string | undefined {
     }
     case 'inverse.answered':
       if (isBounce(observation)) return `learns that the inverse of ${step} has BOUNCED`;
-      return `${answers} the inverse of ${step}: ${observation.outcome}`;
+      return `${answers} the inverse of ${step}: ${answerWords(observation)}`;
     case 'inverse.committed':
       return `REVERSES ${step}`;
     case 'inverse.proved':

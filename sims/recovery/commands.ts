@@ -1,6 +1,7 @@
 /** What may be done next about a saga, and what may not, each with the reason. The rules are those of `properties/saga`. */
 import type { RecoveryCommand } from '../../properties/results/recovery.ts';
 import { isTurningBack } from './needs.ts';
+import { againstRepeat } from './repeats.ts';
 import type { SagaRecord } from './saga-record.ts';
 import { hasActed, hasFailedInverse, isLeft, type StepOutcome } from './step-effect.ts';
 import type { StepRules, WorkflowRules } from './workflow-rules.ts';
@@ -109,6 +110,8 @@ function call(each: StepOutcome, context: Context): readonly RecoveryCommand[] {
   if (context.saga.closed !== null && !isUnknown) return [];
   const rules = rulesOf(context, each);
   const again = { command: 'call', step: record.step, ...keyOf(record.calls) } as const;
+  const against = againstRepeat(record.calls, record, context.workflow, context.now);
+  if (against !== undefined) return [{ ...again, ...no(against) }];
   if (isUnknown)
     return [
       {
@@ -122,11 +125,17 @@ function call(each: StepOutcome, context: Context): readonly RecoveryCommand[] {
   if (context.steps.some(({ record: { inverses } }) => inverses.length > 0)) return [];
   if (rules?.attempts !== undefined && times >= rules.attempts)
     return [{ ...again, ...no(`Its ${rules.attempts} attempts are used up.`) }];
+  if (record.calls.at(-1)?.isSpent === true) {
+    const fresh = { command: 'call', step: record.step } as const;
+    return record.checks.at(-1)?.status === 'absent'
+      ? [{ ...fresh, ...yes('It has had no effect. Use a new key: an error is stored under the old one.') }]
+      : [{ ...again, ...no('An error is stored under the key. Ask first; if it is absent, use a new key.') }];
+  }
   return [{ ...again, ...yes('It has had no effect. Use the same key.') }];
 }
 
 const usableInverses = ({ record: { inverses, bouncedKeys = [] } }: StepOutcome): StepOutcome['record']['inverses'] =>
-  inverses.filter(({ key }) => !bouncedKeys.includes(key));
+  inverses.filter(({ key, isSpent }) => !bouncedKeys.includes(key) && isSpent !== true);
 
 function reverse(each: StepOutcome, context: Context): readonly RecoveryCommand[] {
   const { saga, steps } = context;
@@ -147,6 +156,14 @@ function mayReverse(each: StepOutcome, context: Context): Ruled {
     return no(`${stuck.record.step} could not be undone. Decide about that first.`);
   if (isTooLate(each, context)) return no('It is too late for that. Its owner decides.');
   if (effect === 'reversal unconfirmed') return no('Its service has answered that it is undone. Ask whether it is.');
+  const against = againstRepeat(record.inverses, record, workflow, context.now);
+  if (against !== undefined) return no(against);
+  if (record.inverses.at(-1)?.isSpent === true) {
+    const check = record.checks.at(-1);
+    return check?.status === 'committed' && check.at >= (record.inverses.at(-1)?.lastAt ?? 0)
+      ? yes('Under a new key: an error is stored under the old one.')
+      : no('An error is stored under the key. Ask first; if the effect stands, use a new key.');
+  }
   if (record.inverses.length > 0 && usableInverses(each).length === 0)
     return yes('Under a new key: the one that has bounced is used up.');
   if (!isInverseUnknown)

@@ -1,7 +1,8 @@
 /** Why a person is needed for a saga, the most important reason first. */
 import { NEEDS, type RecoveryDeadline, type RecoveryNeed } from '../../properties/results/recovery.ts';
+import type { Call } from './calls.ts';
 import { isOpen, type Proof } from './proof.ts';
-import type { Call, SagaRecord, StepRecord } from './saga-record.ts';
+import type { SagaRecord, StepRecord } from './saga-record.ts';
 import type { StepOutcome } from './step-effect.ts';
 
 export interface Situation {
@@ -141,15 +142,22 @@ const when = (isSo: boolean, need: RecoveryNeed): readonly RecoveryNeed[] => (is
 const since = (call: Call | undefined): Pick<RecoveryNeed, 'since'> =>
   call === undefined ? {} : { since: call.lastAt };
 
+const INCONCLUSIVE = {
+  error: 'its service answered with an error, which may have come after the effect',
+  busy: 'its service answered that an earlier call is still running',
+  throttled: 'its service answered 429, which says nothing about the earlier call',
+} as const;
+
 function unanswered(call: Call | undefined): string {
   if (call === undefined || call.times === 0) return 'it was about to be called when the journal stops';
+  if (call.lastAnswer !== undefined) return INCONCLUSIVE[call.lastAnswer];
   return call.times === 1 ? 'the call has no answer' : `${call.times} calls have no answer`;
 }
 
-const twice = ({ step, effects }: StepRecord): string =>
+const twice = ({ step, effects, calls }: StepRecord): string =>
   effects > 1
     ? `${step} took effect ${effects} times.`
-    : `${step} was called under more than one key, and may have taken effect twice.`;
+    : `${step} was called ${calls.length > 1 ? 'under more than one key' : 'again after its key was forgotten'}, and may have taken effect twice.`;
 
 const undoneTooOften = ({ step, inverses }: StepRecord): string =>
   inverses.length > 1

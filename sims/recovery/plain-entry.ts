@@ -30,6 +30,16 @@ export function traceLinesOf(value: JsonObject): readonly JsonObject[] {
     case 'contained':
     case 'discharged':
       return [{ ...about, type: 'inverse.proved', closure: entry, ...(step !== undefined && { child: step }) }];
+    case 'bounced':
+      return [
+        {
+          ...about,
+          type: 'inverse.answered',
+          outcome: 'failed',
+          bounced: true,
+          ...(step !== undefined && { child: step }),
+        },
+      ];
     default:
       return [
         {

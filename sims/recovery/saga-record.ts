@@ -1,24 +1,9 @@
 /** Adds up the entries of one saga: what was called under which key, what was heard of it, and what a person has decided. */
 import type { SagaObservation } from '../../model/saga/journal-details.ts';
-import { type Closure, isBounce, type SagaEnd } from '../../model/saga/observations.ts';
+import { type Closure, isBounce, outcomeOf, type SagaEnd } from '../../model/saga/observations.ts';
 import type { WorkflowDocument } from '../../model/saga/workflow-document.ts';
+import { answered, type Call, called, heard, isOpen, timedOut } from './calls.ts';
 import type { Entry } from './entry.ts';
-
-/** What is known of the call under one key. */
-export interface Call {
-  /** Null: the intention is in the journal, and no call. */
-  readonly key: string | null;
-  readonly firstAt: number;
-  readonly lastAt: number;
-  readonly times: number;
-  /** `timed out`: the orchestrator has given up waiting. An effect that an oracle saw does not tell it the outcome. */
-  readonly is: 'unanswered' | 'timed out' | 'done' | 'not done';
-  /** It was answered with a failure, and has not worked since. */
-  readonly hasFailed?: boolean;
-  /** How many of its `times` were answered with a failure. */
-  readonly refusals?: number;
-  readonly reason?: string;
-}
 
 export interface Check {
   readonly at: number;
@@ -39,6 +24,10 @@ export interface StepRecord {
   readonly isConditional?: boolean;
   /** The keys of inverses that were confirmed and then taken back. */
   readonly bouncedKeys?: readonly (string | null)[];
+  /** Calls of the inverse that have had no answer. */
+  readonly unansweredInverses: number;
+  /** For how long its provider remembers a key. */
+  readonly keyLifetimeMs?: number;
   readonly amount?: string;
   readonly owner?: string;
   readonly calls: readonly Call[];
@@ -86,6 +75,7 @@ const NO_STEP: Omit<StepRecord, 'step'> = {
   after: [],
   calls: [],
   inverses: [],
+  unansweredInverses: 0,
   checks: [],
   committedAt: null,
   effects: 0,
@@ -113,13 +103,25 @@ export function sagaRecord(saga: string, entries: readonly Entry[], knownAt = 0)
     entriesLost: 0,
     isQuiet: false,
   };
-  return entries.reduce(recordAfter, nothing);
+  return entries.reduce((before, entry) => recordAfter(before, withBounce(before, entry)), nothing);
+}
+
+/** A failure of a confirmed inverse is a bounce if every call has had its answer, as `properties/saga` reads it. */
+function withBounce({ steps, closed, reconciled }: SagaRecord, entry: Entry): Entry {
+  const { observation } = entry;
+  if (observation.type !== 'inverse.answered' || observation.bounced !== undefined) return entry;
+  const step = steps.get(observation.child ?? observation.party);
+  const last = step?.inverses.at(-1);
+  if (outcomeOf(observation) !== 'failed' || step?.unansweredInverses !== 0 || last?.is !== 'done') return entry;
+  const isConfirmed = step.reversed > 0 || closed !== null || reconciled?.holds === true;
+  return isConfirmed ? { ...entry, observation: { ...observation, bounced: true } } : entry;
 }
 
 function recordAfter(before: SagaRecord, entry: Entry): SagaRecord {
   const { observation, details } = entry;
   const { at, type } = observation;
-  const isAfterEnd = before.closed !== null && type !== 'saga.ended' && type !== 'saga.closed';
+  const isAfterEnd =
+    before.closed !== null && type !== 'saga.ended' && type !== 'saga.closed' && type !== 'key.forgotten';
   /** An inverse that bounces has to be made again, also after the end. */
   const isLate = isAfterEnd && !isBounce(observation) && ![...before.steps.values()].some((step) => step.bouncedKeys);
   const record = {
@@ -132,7 +134,7 @@ function recordAfter(before: SagaRecord, entry: Entry): SagaRecord {
   switch (type) {
     case 'saga.started': {
       const listed = observation.steps.map(
-        ({ step, after = [], closures = [], conditional }): readonly [string, StepRecord] => [
+        ({ step, after = [], closures = [], conditional, forgetsKeysAfterMs }): readonly [string, StepRecord] => [
           step,
           {
             ...NO_STEP,
@@ -141,6 +143,7 @@ function recordAfter(before: SagaRecord, entry: Entry): SagaRecord {
             after,
             closures,
             ...(conditional && { isConditional: true }),
+            ...(forgetsKeysAfterMs && { keyLifetimeMs: forgetsKeysAfterMs }),
             ...entry.stepDetails[step],
           },
         ],
@@ -206,7 +209,8 @@ function stepAfter(step: StepRecord, entry: Entry): StepRecord {
         ...(details.deadline !== undefined && { deadline: details.deadline }),
       };
     case 'step.answered':
-      if (observation.outcome === 'failed') return { ...known, calls: answered(step.calls, 'not done', entry) };
+      if (observation.outcome !== 'ok' && observation.outcome !== 'in part')
+        return { ...known, calls: heard(step.calls, observation, entry) };
       return {
         ...known,
         ...identified(step, entry),
@@ -214,6 +218,10 @@ function stepAfter(step: StepRecord, entry: Entry): StepRecord {
         committedAt: at,
         isPart: observation.outcome === 'in part',
       };
+    case 'key.forgotten': {
+      const forget = (call: Call): Call => (call.key === observation.key ? { ...call, isForgotten: true } : call);
+      return { ...known, calls: step.calls.map(forget), inverses: step.inverses.map(forget) };
+    }
     case 'step.timed.out':
       return { ...known, calls: timedOut(step.calls, at) };
     case 'step.resolved':
@@ -230,11 +238,16 @@ function stepAfter(step: StepRecord, entry: Entry): StepRecord {
       return {
         ...known,
         inverses: called(step.inverses, observation.key, at),
+        unansweredInverses: step.unansweredInverses + 1,
         ...(details.deadline !== undefined && { inverseDeadline: details.deadline }),
       };
     case 'inverse.answered':
       if (isBounce(observation)) return bounced(known, entry);
-      return { ...known, inverses: answered(step.inverses, observation.outcome === 'ok' ? 'done' : 'not done', entry) };
+      return {
+        ...known,
+        inverses: heard(step.inverses, observation, entry),
+        unansweredInverses: Math.max(0, step.unansweredInverses - 1),
+      };
     case 'inverse.committed':
       return { ...known, reversed: step.reversed + (observation.percent ?? 100) };
     case 'inverse.proved':
@@ -249,6 +262,7 @@ function stepAfter(step: StepRecord, entry: Entry): StepRecord {
 const bounced = (step: StepRecord, { details: { reason = 'it bounced' } }: Entry): StepRecord => ({
   ...step,
   inverses: step.inverses.map((call) => ({ ...call, is: 'not done', reason })),
+  unansweredInverses: 0,
   bouncedKeys: step.inverses.map(({ key }) => key),
   reversed: 0,
   isReversalShown: false,
@@ -288,7 +302,16 @@ function resolved(step: StepRecord, entry: Entry): StepRecord {
   const isInverted = step.inverses.length > 0;
   if (observation.status === 'committed') {
     const calls = isInverted || isKnownDone(step) ? step.calls : answered(step.calls, 'done', entry);
-    return { ...step, calls, committedAt: observation.at, isReversalShown: false, ...identified(step, entry) };
+    /** An inverse that holds a stored error is over, so the status shows that it has not acted. */
+    const inverses = step.inverses.map((call): Call => (call.isSpent === true ? { ...call, is: 'not done' } : call));
+    return {
+      ...step,
+      calls,
+      inverses,
+      committedAt: observation.at,
+      isReversalShown: false,
+      ...identified(step, entry),
+    };
   }
   if (isInverted && isKnownDone(step))
     return { ...step, inverses: step.inverses.map((call) => ({ ...call, is: 'done' })), isReversalShown: true };
@@ -297,41 +320,6 @@ function resolved(step: StepRecord, entry: Entry): StepRecord {
 
 export const isKnownDone = ({ calls, effects }: StepRecord): boolean =>
   effects > 0 || calls.some(({ is }) => is === 'done');
-
-const isOpen = ({ is }: Call): boolean => is === 'unanswered' || is === 'timed out';
-
-/** Whether the outcome of a call is unknown to the orchestrator. What is known to have happened needs no answer. */
-export const isUnresolved = (calls: readonly Call[], isSeen: boolean): boolean =>
-  calls.some(({ is }) => is === 'timed out' || (is === 'unanswered' && !isSeen));
-
-function timedOut(calls: readonly Call[], at: number): readonly Call[] {
-  const index = calls.findLastIndex(({ is }) => is === 'unanswered');
-  const call = calls[index];
-  if (call !== undefined) return calls.with(index, { ...call, is: 'timed out' });
-  return calls.length === 0 ? [{ key: null, firstAt: at, lastAt: at, times: 1, is: 'timed out' }] : calls;
-}
-
-function called(calls: readonly Call[], key: string | null, at: number, times = 1): readonly Call[] {
-  /** An intention without a key is that of the call that follows it. */
-  const known = calls.findIndex((call) => call.key === key || (call.key === null && call.times === 0));
-  const call = calls[known];
-  if (call === undefined) return [...calls, { key, firstAt: at, lastAt: at, times, is: 'unanswered' }];
-  /** The same key has one effect, so a call that is done stays done. */
-  const is = call.is === 'done' ? 'done' : 'unanswered';
-  return calls.with(known, { ...call, key, lastAt: at, times: call.times + times, is });
-}
-
-/** The answer is to the call under its key, or else to the last one that has none. */
-function answered(calls: readonly Call[], is: Call['is'], { observation: { at }, details }: Entry): readonly Call[] {
-  const { key, reason } = details;
-  const index = calls.findLastIndex((call) => (key === undefined ? isOpen(call) : call.key === key));
-  const call = calls[index] ?? (calls.length === 0 ? undefined : calls.at(-1));
-  const refusals = (call?.refusals ?? 0) + (is === 'not done' ? 1 : 0);
-  const answer = { is, hasFailed: is === 'not done', refusals, ...(reason && { reason }) };
-  if (call === undefined) return [{ key: key ?? null, firstAt: at, lastAt: at, times: 0, ...answer }];
-  if (index === -1) return call.is === 'done' ? calls : calls.with(-1, { ...call, ...answer });
-  return calls.with(index, { ...call, ...answer });
-}
 
 const identified = (step: StepRecord, { details }: Entry): Pick<StepRecord, 'remoteId'> => {
   const remoteId = details.remoteId ?? step.remoteId;

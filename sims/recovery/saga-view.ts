@@ -1,10 +1,11 @@
 /** What an operator sees of one saga. */
 import type { RecoverySaga, RecoveryStep } from '../../properties/results/recovery.ts';
+import type { Call } from './calls.ts';
 import { commandsOf } from './commands.ts';
 import { deadlinesOf } from './deadlines.ts';
 import { needsOf } from './needs.ts';
 import { proofOf } from './proof.ts';
-import type { Call, SagaRecord } from './saga-record.ts';
+import type { SagaRecord } from './saga-record.ts';
 import { isLeft, outcomesOf, type StepOutcome } from './step-effect.ts';
 import { NO_WORKFLOW, type WorkflowRules } from './workflow-rules.ts';
 

@@ -1,7 +1,9 @@
 /** What the journal proves of the effect of one step. */
 import type { Closure } from '../../model/saga/observations.ts';
 import type { Effect } from '../../properties/results/recovery.ts';
-import { isKnownDone, isUnresolved, type SagaRecord, type StepRecord } from './saga-record.ts';
+import { isUnresolved } from './calls.ts';
+import { isRepeatedTooLate } from './repeats.ts';
+import { isKnownDone, type SagaRecord, type StepRecord } from './saga-record.ts';
 import type { WorkflowRules } from './workflow-rules.ts';
 
 /** A step of a saga with what has come of it. */
@@ -37,8 +39,11 @@ function outcomeOf(saga: SagaRecord, step: StepRecord, isWorldShown: boolean, wo
   const effect = effectOf(saga, step, isUnknown, isInverseUnknown, isWorldShown);
   const isStuck =
     !isInverseUnknown && inverses.at(-1)?.is === 'not done' && (effect === 'stands' || effect === 'partly reversed');
-  const mayBeDouble = done > 1 || (effects === 0 && done + open > 1);
-  const mayBeUndoneTooOften = isWorldShown ? reversed > 100 * effects : isUndoneTooOften(step);
+  const mayBeDouble =
+    done > 1 || (effects === 0 && done + open > 1) || (!isWorldShown && isRepeatedTooLate(calls, step, workflow));
+  const mayBeUndoneTooOften = isWorldShown
+    ? reversed > 100 * effects
+    : isUndoneTooOften(step) || isRepeatedTooLate(inverses, step, workflow);
   const closures = step.closures.length > 0 ? step.closures : (workflow.steps.get(step.step)?.closures ?? []);
   const isUndone = effect === 'reversed' || effect === 'reversal unconfirmed';
   const isAccepted = (step.acceptance ?? saga.acceptance) !== undefined;

@@ -11,6 +11,8 @@ export interface StepRules {
   readonly hasInverse: boolean;
   /** A repeated call under the same key has no second effect. */
   readonly remembersKeys: boolean;
+  /** For how long, from the first call under it. */
+  readonly keyLifetimeMs?: number;
   readonly canBeAsked: boolean;
   readonly attempts?: number;
   /** How long the call is valid, and how long after the effect its inverse is of use. */
@@ -57,6 +59,7 @@ function stepRulesOf(step: WorkflowStep): StepRules {
     provider: provider.name,
     ...known({
       owner: compensation?.owner ?? forward.owner,
+      keyLifetimeMs: provider.forgets_keys_after_ms,
       attempts: retries?.attempts,
       validMs: forward.deadline_ms,
       reversibleMs: compensation?.deadline_ms,

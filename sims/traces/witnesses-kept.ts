@@ -50,6 +50,7 @@ export const KEPT_TYPES: readonly ObservationType[] = [
   'inverse.answered',
   'inverse.committed',
   'residual.accepted',
+  'key.forgotten',
   'target.changed',
   'saga.closed',
 ];

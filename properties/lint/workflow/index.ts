@@ -16,6 +16,8 @@ import { inverseContract } from './inverse-contract.ts';
 import { inverseDefined } from './inverse-defined.ts';
 import { inverseKeys } from './inverse-keys.ts';
 import { irreversibleLast } from './irreversible-last.ts';
+import { keyLifetime, keyRecovery } from './key-lifetime.ts';
+import { keyOfSaga, keyStable } from './key-recipe.ts';
 import { partiesTold } from './parties-told.ts';
 import { providerKnown } from './provider-known.ts';
 import { remoteAgent } from './remote-agent.ts';
@@ -53,6 +55,10 @@ export const WORKFLOW_RULES: readonly WorkflowRule[] = [
   riskyProvider,
   remoteAgent,
   retryBudget,
+  keyLifetime,
+  keyRecovery,
+  keyStable,
+  keyOfSaga,
   coordination,
   failedInverse,
   emergencyAuthority,

@@ -9,7 +9,15 @@ import { sagaMachinesOf } from '../../../model/saga/machines.ts';
 import { lackOf, type SagaMessage } from '../../../model/saga/messages.ts';
 import type { PlanEvent } from '../../../model/saga/orchestrator.ts';
 import type { PlannedStep, SagaPlan } from '../../../model/saga/plan.ts';
-import { CALL_FATES, INVERSE_FATES, type ProviderEvent } from '../../../model/saga/provider.ts';
+import {
+  CALL_FATES,
+  FAULTY_CALL_FATES,
+  FAULTY_INVERSE_FATE,
+  INVERSE_FATES,
+  type ProviderEvent,
+  REJECTIONS,
+} from '../../../model/saga/provider.ts';
+import type { StepEvent } from '../../../model/saga/step-events.ts';
 import type { Assembly, Count, Fact } from '../../explorer/assembly.ts';
 import { monitorObserver } from '../../explorer/monitor-observer.ts';
 import type { Observer } from '../../explorer/observer.ts';
@@ -47,8 +55,11 @@ export function sagaAssembly(
       return order.includes('.') ? [step] : all;
     },
     kindOf: (message) => JSON.stringify(message),
-    heardByChild: (message, kind) => heardByProvider(message, planned(kind)),
-    heardByLeg: (message) => [message],
+    heardByChild: (message, kind) => [
+      ...heardByProvider(message, planned(kind)),
+      ...(bounds.errors > 0 ? faultsOf(message, planned(kind)) : []),
+    ],
+    heardByLeg: (message) => [message, ...(bounds.bounces > 0 ? bouncesOf(message) : [])],
     logAccess: 'atomic',
     asked: () => [],
     unknown: () => 'READ.unknown',
@@ -110,6 +121,20 @@ const WAITS = 'waits for the owner';
 const factName = (event: PlanEvent): string => ('step' in event ? `${event.type} ${event.step}` : event.type);
 const optional = (tag: string, over: readonly Group[]): readonly Count[] =>
   over.length === 0 ? [] : [count([tag], over)];
+
+/** What else a provider that has faults may do with a request. */
+function faultsOf(message: Message, step: PlannedStep | undefined): readonly ProviderEvent[] {
+  const said = message as unknown as SagaMessage;
+  if (said.type !== 'CALL' && said.type !== 'REVERSE') return [];
+  const rejections = REJECTIONS.map((outcome): ProviderEvent => ({ type: `${said.type}_REJECTED`, outcome }));
+  if (said.type === 'CALL') return [...rejections, ...FAULTY_CALL_FATES.map((fate) => ({ ...said, fate }))];
+  return [...rejections, { ...said, fate: FAULTY_INVERSE_FATE, lacks: lackOf(step?.closures ?? []) }];
+}
+
+function bouncesOf(message: Message): readonly StepEvent[] {
+  const said = message as unknown as SagaMessage;
+  return said.type === 'STATE' && said.is === 'reversed' ? [{ ...said, bouncesLater: true }] : [];
+}
 
 /** What becomes of a call is the world's choice; the first is what usually happens. */
 function heardByProvider(message: Message, step: PlannedStep | undefined): readonly ProviderEvent[] {

@@ -13,6 +13,12 @@ export interface SagaBounds {
   readonly releases: number;
   /** Targets that leave the state in which their inverse applies. */
   readonly changes: number;
+  /** Keys that are forgotten, by providers of which the workflow says so. */
+  readonly expiries: number;
+  /** Above 0, any call may meet 500, 502, 504, 429, a busy key or a stored error. */
+  readonly errors: number;
+  /** Above 0, any inverse may bounce after it was confirmed. */
+  readonly bounces: number;
 }
 
 export const SAGA_BOUNDS: SagaBounds = {
@@ -22,6 +28,9 @@ export const SAGA_BOUNDS: SagaBounds = {
   migrations: 1,
   releases: 1,
   changes: 1,
+  expiries: 1,
+  errors: 0,
+  bounces: 0,
 };
 
 export const NO_MISHAPS: SagaBounds = {
@@ -31,12 +40,15 @@ export const NO_MISHAPS: SagaBounds = {
   migrations: 0,
   releases: 0,
   changes: 0,
+  expiries: 0,
+  errors: 0,
+  bounces: 0,
 };
 
 export const SAGA_MISHAPS = Object.keys(SAGA_BOUNDS) as readonly (keyof SagaBounds)[];
 const MOST = 9;
 
-/** `usual`: each once; `none`; or a list such as `restarts=2,changes`, and then nothing else. */
+/** `usual`: each once, but no errors and bounces; `none`; or a list such as `restarts=2,changes`, and then nothing else. */
 export function sagaBoundsFrom(text: string): Parsed<SagaBounds> {
   if (text === 'usual') return parsed(SAGA_BOUNDS);
   if (text === 'none') return parsed(NO_MISHAPS);

@@ -5,7 +5,7 @@ import type { PlanEvent } from '../../../model/saga/orchestrator.ts';
 import type { OwnerEvent } from '../../../model/saga/owner.ts';
 import type { PlannedStep, SagaPlan } from '../../../model/saga/plan.ts';
 import type { ProviderEvent } from '../../../model/saga/provider.ts';
-import type { StepEvent } from '../../../model/saga/step-journal.ts';
+import type { StepEvent } from '../../../model/saga/step-events.ts';
 import type { Spontaneous } from '../../explorer/assembly.ts';
 import type { SagaBounds } from './bounds.ts';
 
@@ -21,14 +21,16 @@ export const SAGA_TIMES: Readonly<Record<string, number>> = {
   'the orchestrator repeats the call': 250,
   'the orchestrator gives up asking': 4_000,
   'the accepted reversal takes effect': 400,
+  'the slow call takes effect': 900,
+  'the confirmed inverse bounces': 100,
   'receipts cover the whole composite': 250,
   'the other organization acknowledges the compensation': 250,
   'the owner has it tried again': 1_000,
   'the owner accepts what remains': 3_000,
 };
 
-/** The budgets of the faults that a correct orchestrator ignores in every state. */
-export const IGNORABLE: readonly (keyof SagaBounds)[] = ['breakers', 'migrations', 'releases'];
+/** The budgets of the faults that a correct orchestrator may ignore in every state. */
+export const IGNORABLE: readonly (keyof SagaBounds)[] = ['breakers', 'migrations', 'releases', 'expiries'];
 
 export function spontaneousIn({ steps }: SagaPlan): readonly Spontaneous[] {
   const plan = (name: string, event: PlanEvent, budget?: keyof SagaBounds): Spontaneous => ({
@@ -52,6 +54,7 @@ export function spontaneousIn({ steps }: SagaPlan): readonly Spontaneous[] {
   const closedAs = (closure: Closure) => ({
     of: steps.filter(({ closures }) => closures.includes(closure)).map(group),
   });
+  const forgetful = steps.filter(({ remembersKeys, forgetsKeys }) => remembersKeys && forgetsKeys).map(group);
   return [
     plan('the saga begins', { type: 'START' }),
     plan('the saga is taken back', { type: 'CANCEL' }, 'cancellations'),
@@ -80,5 +83,10 @@ export function spontaneousIn({ steps }: SagaPlan): readonly Spontaneous[] {
     provider('the target leaves the state in which it can be reversed', { type: 'MOVES_ON' }, { budget: 'changes' }),
     owner('the owner has it tried again', { type: 'TRY_AGAIN' }),
     owner('the owner accepts what remains', { type: 'ACCEPT' }),
+    provider('the slow call takes effect', { type: 'FINISHES' }),
+    journal('the confirmed inverse bounces', { type: 'BOUNCE' }),
+    ...(forgetful.length === 0
+      ? []
+      : [journal('the provider forgets the key', { type: 'EXPIRE' }, { budget: 'expiries', of: forgetful })]),
   ];
 }

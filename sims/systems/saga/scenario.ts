@@ -1,6 +1,11 @@
 /** The scenarios of sagas. */
+import * as z from 'zod';
 import { type Parsed, parsed, refused } from '../../../model/input.ts';
-import type { TimedFaults, TimedScenario } from '../../timed/scenario.ts';
+import { type TimedFaults, type TimedScenario, timedScenarioSchema } from '../../timed/scenario.ts';
+
+/** `providerFaults` adds errors and bounces to the fates. A saved tape counts on the fates of its own scenario. */
+export const sagaScenarioSchema = timedScenarioSchema.extend({ providerFaults: z.literal(true).optional() });
+export type SagaScenario = z.infer<typeof sagaScenarioSchema>;
 
 const NONE: TimedFaults = { delay: 0, loss: 0, duplication: 0, mishap: 0, fate: 0 };
 
@@ -12,7 +17,7 @@ const scenario = (name: string, about: string, faults: Partial<TimedFaults>): Ti
   maximumEvents: 3_000,
 });
 
-export const SAGA_SCENARIOS: readonly TimedScenario[] = [
+export const SAGA_SCENARIOS: readonly SagaScenario[] = [
   scenario('refusals', 'providers refuse calls and inverses, or carry them out late; nothing else goes wrong', {
     fate: 16,
   }),
@@ -28,6 +33,20 @@ export const SAGA_SCENARIOS: readonly TimedScenario[] = [
     mishap: 10,
     fate: 8,
   }),
+  {
+    ...scenario(
+      'providers',
+      'providers answer 500, 502, 504 and 429, keys are busy or hold an error, inverses bounce',
+      {
+        delay: 20,
+        loss: 12,
+        duplication: 6,
+        mishap: 16,
+        fate: 28,
+      },
+    ),
+    providerFaults: true,
+  },
 ];
 
 /** `main`: all of them; `none`: nothing goes wrong; or one by its name. */

@@ -12,12 +12,13 @@ import { SAGA_PROPERTIES } from '../../../properties/registry.ts';
 import type { SystemKind } from '../../run/kind.ts';
 import type { Recorder } from '../../run/recorder.ts';
 import { type CampaignFault, faultUse, type System } from '../../system.ts';
-import { MESSAGE_FAULTS, type TimedScenario, timedScenarioSchema } from '../../timed/scenario.ts';
+import { MESSAGE_FAULTS, type TimedScenario } from '../../timed/scenario.ts';
 import { type Timed, TimedSimulator, tablesOf } from '../../timed/simulator.ts';
 import { sagaAssembly } from './assembly.ts';
 import { SAGA_BOUNDS } from './bounds.ts';
 import { CompiledSaga } from './compiled-saga.ts';
 import { IGNORABLE, SAGA_TIMES, spontaneousIn } from './happenings.ts';
+import { type SagaScenario, sagaScenarioSchema } from './scenario.ts';
 
 const FAILURE_FILE = { format: 'composite-finality/saga-failure', version: 1 } as const;
 
@@ -34,6 +35,7 @@ const planSchema: z.ZodType<SagaPlan> = z.strictObject({
         after: z.array(name).max(16),
         hasInverse: z.boolean(),
         remembersKeys: z.boolean(),
+        forgetsKeys: z.literal(true).optional(),
         notFound: z.enum(['final', 'provisional', 'none']),
         isRemoteTask: z.boolean(),
         closures: z.array(z.enum(CLOSURES)).max(2),
@@ -60,6 +62,12 @@ const without = ({ steps, invariants, ...rest }: SagaPlan, { step }: PlannedStep
   invariants: invariants.filter((each) => ![...each.stands, ...each.without].includes(step)),
 });
 
+interface Made extends Pick<Timed, 'assembly' | 'tables'> {
+  readonly compiled: CompiledSaga;
+  /** The same machines, with errors and bounces among the fates. */
+  readonly faulty: Timed['assembly'];
+}
+
 export class SagaSystem implements System<SagaPlan, TimedScenario> {
   readonly draft: SagaDraft;
   readonly name: string;
@@ -69,7 +77,7 @@ export class SagaSystem implements System<SagaPlan, TimedScenario> {
   readonly properties = SAGA_PROPERTIES;
   readonly judgement = judgementFor(REFERENCE_SWITCHES);
   /** The machines depend on the workflow. */
-  private readonly made = new Map<string, Pick<Timed, 'assembly' | 'tables'> & { readonly compiled: CompiledSaga }>();
+  private readonly made = new Map<string, Made>();
 
   constructor(draft: SagaDraft) {
     this.draft = draft;
@@ -94,8 +102,9 @@ export class SagaSystem implements System<SagaPlan, TimedScenario> {
     return !ABOUT_INVERSES.includes(id) || steps.some(({ hasInverse }) => hasInverse);
   }
 
-  simulation(plan: SagaPlan, scenario: TimedScenario): TimedSimulator {
-    const { compiled, assembly, tables } = this.compiled(plan);
+  simulation(plan: SagaPlan, scenario: SagaScenario): TimedSimulator {
+    const { compiled, tables, faulty, assembly: plain } = this.compiled(plan);
+    const assembly = scenario.providerFaults ? faulty : plain;
     const { judge, letters } = compiled;
     const names = { head: 'orchestrator', children: plan.steps.map(({ step }) => step), operator: 'owner' };
     const end = compiled.ended();
@@ -152,13 +161,14 @@ export class SagaSystem implements System<SagaPlan, TimedScenario> {
     return [];
   }
 
-  private compiled(plan: SagaPlan) {
+  private compiled(plan: SagaPlan): Made {
     const key = JSON.stringify(plan);
     const known = this.made.get(key);
     if (known !== undefined) return known;
     const compiled = new CompiledSaga(plan, SAGA_PROPERTIES);
     const assembly = sagaAssembly(this.draft, compiled, SAGA_BOUNDS);
-    const made = { compiled, assembly, tables: tablesOf(assembly) };
+    const { heardByChild, heardByLeg } = sagaAssembly(this.draft, compiled, { ...SAGA_BOUNDS, errors: 1, bounces: 1 });
+    const made = { compiled, assembly, faulty: { ...assembly, heardByChild, heardByLeg }, tables: tablesOf(assembly) };
     this.made.set(key, made);
     return made;
   }
@@ -168,7 +178,7 @@ export const SAGA: SystemKind<SagaPlan, TimedScenario> = {
   name: 'saga',
   failureFile: FAILURE_FILE,
   act: planSchema,
-  scenario: timedScenarioSchema,
+  scenario: sagaScenarioSchema,
   propertyIds: SAGA_PROPERTY_NAMES,
   named(draft: string): Parsed<System<SagaPlan, TimedScenario>> {
     const read = parseSagaDraft(draft);

@@ -28,6 +28,8 @@ const ORDER = 'order-payment-shipment.workflow.json';
 const ACCESS = 'access-revocation.workflow.json';
 const PROCUREMENT = 'procurement.workflow.json';
 
+const DAY = 86_400_000;
+
 const OTHER_STEP = {
   step: 'survey',
   class: 'read-only',
@@ -76,6 +78,31 @@ const FAULTS: readonly (readonly [rule: string, pointer: string, clause: string,
     ],
     ['remote-agent', '/steps/1/provider', 'SAGA-47', PROCUREMENT, ['steps.1.provider.retained']],
     ['retry-budget', '/steps/0', 'SAGA-53', ORDER, ['steps.0.retries']],
+    ['key-lifetime', '/steps/1/retries', 'SAGA-54', ACCESS, ['steps.1.retries.backoff_ms', DAY / 2]],
+    ['key-recovery', '/steps/1/forward', 'SAGA-54', ACCESS, ['steps.1.forward.deadline_ms', DAY + 1]],
+    [
+      'key-recovery',
+      '/steps/1/compensation',
+      'SAGA-54',
+      ACCESS,
+      ['steps.1.provider.status', 'none'],
+      ['steps.1.provider.one_at_a_time', true],
+    ],
+    ['key-recovery', '/steps/1/provider', 'SAGA-54', ORDER, ['steps.1.retries.backoff_ms', 7 * DAY]],
+    [
+      'key-stable',
+      '/steps/1/compensation/idempotency_key',
+      'SAGA-33',
+      ORDER,
+      ['steps.1.compensation.idempotency_key', 'refund/{a random id for each try}'],
+    ],
+    [
+      'key-of-saga',
+      '/steps/1/forward/idempotency_key',
+      'SAGA-33',
+      ORDER,
+      ['steps.1.forward.idempotency_key', 'charge/{customer}/{sum}'],
+    ],
     ['coordination', '/coordination', 'SAGA-44', ORDER, ['coordination', 'events']],
     ['coordination', '/coordination', 'SAGA-45', ORDER, ['coordination', 'events'], ['risk_tier', 'ordinary']],
     ['failed-inverse', '', 'SAGA-43', ORDER, ['after_failed_inverse']],
@@ -103,6 +130,31 @@ describe('the lint of workflows', () => {
       'dependency-graph /steps/0/after',
       'dependency-graph /steps/1/after',
     ]);
+  });
+
+  test('retries that end just before the key is forgotten have no findings', () => {
+    expect(lintWorkflow(edited(ACCESS, ['steps.1.retries.backoff_ms', DAY / 2 - 1]))).toEqual([]);
+  });
+
+  test.each([
+    ['charge/{saga}/{attempt}', ['key-stable']],
+    ['charge/{sagaId}/{retryCount}', ['key-stable']],
+    ['charge-<uuid>', ['key-stable']],
+    ['charge/{saga}/{timestamp}', ['key-stable']],
+    ['a new UUID for each call', ['key-stable']],
+    ['charge', ['key-of-saga']],
+    ['{workflow}/charge', ['key-of-saga']],
+    ['charge/{order_total}', ['key-of-saga']],
+    ['a hash of the body', ['key-of-saga']],
+    ['retry-charge/{saga_uuid}', []],
+    ['charge/{workflowId}', []],
+    ['charge/{order_id}', []],
+    ['the id of the saga and the step, the same for every retry', []],
+    ['a random UUID that is stored with the intention', []],
+  ])('the key %j gets %j', (key, rules) => {
+    expect(lintWorkflow(edited(ORDER, ['steps.1.forward.idempotency_key', key])).map(({ rule }) => rule)).toEqual(
+      rules,
+    );
   });
 
   test('each rule has a fault that shows it', () => {

@@ -7,8 +7,9 @@ import { CLOSURE_CASES } from './closures.ts';
 import { SAGA_FIELD_CASES } from './field-cases.ts';
 import { BOUNCED, KEY_AND_END_CASES } from './keys-and-ends.ts';
 import { SAGA_MUTATIONS } from './mutations.ts';
+import { PROVIDER_CASES } from './providers.ts';
 import { RECOVERY_CASES } from './recovery.ts';
-import { answers, calls, closes, quiet, startsOne } from './words.ts';
+import { answers, answersInverse, calls, callsInverse, closes, quiet, startsOne } from './words.ts';
 
 function judged(lines: Lines, complete?: true) {
   const check = new TraceCheck();
@@ -22,7 +23,14 @@ function judged(lines: Lines, complete?: true) {
 const violated = (lines: Lines) =>
   judged(lines).properties.flatMap(({ property, verdict }) => (verdict === 'violated' ? [property] : []));
 
-const CASES = [...SAGA_MUTATIONS, ...RECOVERY_CASES, ...CLOSURE_CASES, ...SAGA_FIELD_CASES, ...KEY_AND_END_CASES];
+const CASES = [
+  ...SAGA_MUTATIONS,
+  ...RECOVERY_CASES,
+  ...CLOSURE_CASES,
+  ...SAGA_FIELD_CASES,
+  ...KEY_AND_END_CASES,
+  ...PROVIDER_CASES,
+];
 
 describe.each(CASES)('$id: $what', ({ breaks, lines, twins }) => {
   test('breaks exactly what its clauses say', () => {
@@ -52,6 +60,22 @@ describe('what a trace does not show is not judged', () => {
   test('one key for two steps whose services are not known', () => {
     const lines = [...startsOne, ...['pay', 'ship'].flatMap((step) => [...calls(step, 'k'), ...answers(step, 'ok')])];
     expect(verdictOf('SAGA-KEY', [...lines, ...closes('success')])).toBe('not judged');
+  });
+
+  test('a failure after the end that may answer an earlier call of the inverse', () => {
+    const lines = (last: Lines) => [
+      ...BOUNCED.slice(0, -5),
+      ...callsInverse('pay'),
+      ...BOUNCED.slice(-5, -1),
+      ...last,
+      ...quiet,
+    ];
+    const leak = judged(lines(answersInverse('pay', 'failed'))).properties.find(
+      ({ property }) => property === 'SAGA-LEAK',
+    );
+    expect(leak).toMatchObject({ verdict: 'not judged', lacks: [expect.stringContaining('"bounced"')] });
+    const stated: Lines = [['K', { type: 'inverse.answered', outcome: 'failed', bounced: false }, 'pay']];
+    expect(verdictOf('SAGA-LEAK', lines(stated))).toBe('held');
   });
 
   test('a refund that has bounced, in a trace that stops there', () =>

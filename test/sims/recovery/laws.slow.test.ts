@@ -18,6 +18,7 @@ import {
   REFUSED,
 } from '../../properties/saga/keys-and-ends.ts';
 import { SAGA_MUTATIONS } from '../../properties/saga/mutations.ts';
+import { PROVIDER_CASES } from '../../properties/saga/providers.ts';
 import {
   answers,
   calls,
@@ -31,9 +32,13 @@ import {
   startsOne,
 } from '../../properties/saga/words.ts';
 
-const SAGAS = [...SAGA_MUTATIONS, ...CLOSURE_CASES, ...SAGA_FIELD_CASES, ...KEY_AND_END_CASES].flatMap(
-  ({ lines, twins }) => [lines, ...twins],
-);
+const SAGAS = [
+  ...SAGA_MUTATIONS,
+  ...CLOSURE_CASES,
+  ...SAGA_FIELD_CASES,
+  ...KEY_AND_END_CASES,
+  ...PROVIDER_CASES,
+].flatMap(({ lines, twins }) => [lines, ...twins]);
 /** Each saga as it stood after each of its lines. Many begin alike. */
 const MOMENTS = new Map(
   SAGAS.flatMap((lines) => lines.map((_, index) => lines.slice(0, index + 1))).map((lines) => [inShort(lines), lines]),
@@ -138,6 +143,7 @@ test('no permitted command breaks a rule, and commands that are refused would', 
   expect([...avoided].sort()).toEqual([
     'SAGA-CONTAINED',
     'SAGA-DISCHARGED',
+    'SAGA-KEY',
     'SAGA-LEAK',
     'SAGA-ORDER',
     'SAGA-PROOF',

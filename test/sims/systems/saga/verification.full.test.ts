@@ -15,6 +15,12 @@ const NEEDED: Readonly<Record<string, Partial<SagaBounds>>> = {
   'M-94': { migrations: 1 },
   'M-95': { releases: 1 },
   'M-96': { changes: 1 },
+  'PR-01': { errors: 1 },
+  'PR-02': { errors: 1 },
+  'PR-03': { errors: 1 },
+  'PR-04': { errors: 1 },
+  'PR-05': { expiries: 1 },
+  'PR-06': { bounces: 1 },
 };
 
 /** Every schedule of the first two steps of an example. */
@@ -40,6 +46,14 @@ describe('every schedule of a saga', () => {
       const { bounded, properties } = verified('saga-reference', example, true);
       expect(bounded).toBeNull();
       expect(properties.filter(({ required, verdict }) => required && verdict !== 'held')).toEqual([]);
+    },
+  );
+
+  it.each(['order-payment-shipment', 'access-revocation', 'procurement'] as const)(
+    'keeps every property of the reference at providers that have faults: %s',
+    (example) => {
+      const result = verified('saga-reference', example, false, { ...NO_MISHAPS, errors: 1, bounces: 1, expiries: 1 });
+      expect([result.bounded, fallenIn(result)]).toEqual([null, []]);
     },
   );
 

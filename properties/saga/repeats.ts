@@ -1,0 +1,35 @@
+/** When a call may be repeated under its key: not after the provider has forgotten the key, and not before Retry-After. */
+
+export interface KeyTimes {
+  /** When the provider forgets the key, if the trace says for how long it remembers keys. */
+  readonly expiresAt: number | null;
+  /** A line says that the provider has forgotten the key. */
+  readonly isForgotten: boolean;
+  /** The end of the latest Retry-After. */
+  readonly notBefore: number | null;
+}
+
+export const NEW_KEY: KeyTimes = { expiresAt: null, isForgotten: false, notBefore: null };
+
+export const isExpired = ({ expiresAt, isForgotten }: KeyTimes, at: number): boolean =>
+  isForgotten || (expiresAt !== null && at > expiresAt);
+
+/** `mayHaveActed`: an earlier call under the key was not refused. */
+export const isUntimely = (times: KeyTimes, at: number, mayHaveActed: boolean): boolean =>
+  (mayHaveActed && isExpired(times, at)) || (times.notBefore !== null && at < times.notBefore);
+
+/** The provider remembers a key from the first call under it that it does not refuse. */
+export const timesAfterCall = (
+  times: KeyTimes,
+  at: number,
+  lifetime: number | null,
+  mayHaveActed: boolean,
+): KeyTimes =>
+  mayHaveActed && times.expiresAt !== null && !isExpired(times, at)
+    ? times
+    : { ...NEW_KEY, expiresAt: lifetime === null ? null : at + lifetime };
+
+export const timesAfterAnswer = (
+  times: KeyTimes,
+  { at, retryAfterMs }: { readonly at: number; readonly retryAfterMs?: number | undefined },
+): KeyTimes => (retryAfterMs === undefined ? times : { ...times, notBefore: at + retryAfterMs });

@@ -1,0 +1,36 @@
+/** What a provider's memory of keys means for a repeat: it may have forgotten the key, stored an error, or asked to wait. */
+import { type Call, isOpen } from './calls.ts';
+import type { StepRecord } from './saga-record.ts';
+import type { WorkflowRules } from './workflow-rules.ts';
+
+/** After this time a call under the key acts again. */
+function expiryOf(call: Call, step: StepRecord, workflow: WorkflowRules): number {
+  const lifetime = step.keyLifetimeMs ?? workflow.steps.get(step.step)?.keyLifetimeMs ?? Number.POSITIVE_INFINITY;
+  return call.isForgotten === true ? Number.NEGATIVE_INFINITY : call.firstAt + lifetime;
+}
+
+/** Whether a call that may have acted was made again after its key was forgotten, with no status query in between. */
+export function isRepeatedTooLate(calls: readonly Call[], step: StepRecord, workflow: WorkflowRules): boolean {
+  return calls.some((call) => {
+    const { repeat } = call;
+    if (repeat === undefined) return false;
+    const isLate = call.isForgotten === true ? repeat.isForgotten : repeat.at > expiryOf(call, step, workflow);
+    return isLate && !step.checks.some(({ at }) => at >= repeat.previousAt && at <= repeat.at);
+  });
+}
+
+/** Why the open calls may not be repeated under their keys any more; undefined if nothing speaks against it. */
+export function againstRepeat(
+  calls: readonly Call[],
+  step: StepRecord,
+  workflow: WorkflowRules,
+  now: number,
+): string | undefined {
+  const open = calls.filter(isOpen);
+  if (open.some((call) => now >= expiryOf(call, step, workflow)))
+    return 'Its service has forgotten the key, so a repeat would act again. Ask first.';
+  if (open.some(({ isSpent }) => isSpent === true))
+    return 'Its service has stored an error under the key, and will only repeat that. Ask first.';
+  const waitMs = (calls.at(-1)?.notBefore ?? now) - now;
+  return waitMs > 0 ? `Its service has asked to wait for another ${Math.ceil(waitMs / 1000)} s.` : undefined;
+}
