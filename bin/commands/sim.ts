@@ -39,7 +39,7 @@ export function simCommand(): Command {
 A document that claims ef-composite-mitigation is simulated under profile=mitigation_cdl, or under mitigation_nocdl if it
 names no log that can decide, unless --draft names a profile.
 A delegated task takes the drafts gate-reference and gate-published, and its own scenarios: finality list task-scenarios.
-A workflow takes saga-reference and saga-published, and the scenarios refusals, restarts and bad-network.
+A workflow takes saga-reference and saga-published, and the scenarios refusals, restarts, bad-network and providers.
 Names for --faults: finality list scenarios, finality list faults. Mutations for --draft: finality list mutations.
 
 Exit codes: 0 every required property held; 1 a property is violated, or the lint refuses the document; 2 inconclusive: a

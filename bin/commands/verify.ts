@@ -50,7 +50,8 @@ gives their number, because they do not see every schedule. If the draft violate
 Whether an act always closes (T2) is judged in small composites of one or two children, each with one kind of mishap.
 --liveness judges it within the bounds of the search instead. If it was not judged, the last line says so.
 
-A workflow has other names: ${SAGA_MISHAPS.join(', ')}. Its messages may be late, repeated or lost in any case.
+A workflow has other names: ${SAGA_MISHAPS.join(', ')}.
+Its errors and bounces are searched only if they are named. Its messages may be late, repeated or lost in any case.
 
 Exit codes: 0 complete, and every required property held; 1 a property is violated, or the lint refuses the document;
 2 not complete, or a required property was not exercised; 64 usage; 65 bad input; 70 internal error; 130 interrupted: what

@@ -41,6 +41,10 @@ const short = (steps: readonly StepOutcome[]): readonly string[] =>
   steps.flatMap(({ effect, record }) => {
     if (record.isConditional === true && effect === 'none' && record.calls.length === 0) return [];
     if (effect === 'unknown') return [`It is unknown whether ${record.step} has taken effect: no line shows it.`];
+    if (effect === 'none' && record.calls.length === 0)
+      return [
+        `No effect of ${record.step} is shown. If it may be left out, give it "conditional": true in "saga.started".`,
+      ];
     if (effect !== 'stands') return [`No effect of ${record.step} is shown.`];
     return record.isPart ? [`Only a part of ${record.step} has taken effect.`] : [];
   });

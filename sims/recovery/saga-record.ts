@@ -301,7 +301,9 @@ function resolved(step: StepRecord, entry: Entry): StepRecord {
   if (observation.type !== 'step.resolved' || observation.status === 'unknown') return step;
   const isInverted = step.inverses.length > 0;
   if (observation.status === 'committed') {
-    const calls = isInverted || isKnownDone(step) ? step.calls : answered(step.calls, 'done', entry);
+    /** An effect that only an oracle saw has not answered the call. */
+    const calls =
+      isInverted || step.calls.some(({ is }) => is === 'done') ? step.calls : answered(step.calls, 'done', entry);
     /** An inverse that holds a stored error is over, so the status shows that it has not acted. */
     const inverses = step.inverses.map((call): Call => (call.isSpent === true ? { ...call, is: 'not done' } : call));
     return {
