@@ -14,7 +14,7 @@ import {
 import { seen } from './journal-words.ts';
 
 const viewOf = (lines: Lines, now: number) =>
-  seen([new TextDecoder().decode(traceBytes(lines))], { now, patienceMs: 0 }).sagas[0];
+  seen([new TextDecoder().decode(traceBytes(lines))], { at: now, patienceMs: 0 }).sagas[0];
 const commandOf = (command: string, lines: Lines, now = 1_000) =>
   viewOf(lines, now)?.commands.find((each) => each.command === command);
 
