@@ -38,6 +38,10 @@ describe('every folder of the code', () => {
 });
 
 describe('every page', () => {
+  it('is free of unresolved conflicts', () => {
+    expect(pages.filter((page) => /^(<{7}|>{7}) /m.test(read(page)))).toEqual([]);
+  });
+
   it.each(pages)('%s links only to what exists', (page) => {
     const links = [...read(page).matchAll(/\]\((?!https?:)([^)#]+)/g)].map((match) => match[1] ?? '');
     for (const link of links) expect(existsSync(join(root, dirname(page), link)), link).toBe(true);

@@ -21,6 +21,7 @@ const RUNS: readonly (readonly [command: string, code: number, says: RegExp])[] 
   ['test saga builtin:reference --case reply-lost', 0, /held/],
   ['test delegator builtin:reference --case canceled', 0, /held/],
   ['test agent builtin:reference --case card', 0, /held/],
+  ['test coordinator builtin:reference --case composite-closes', 0, /held/],
   ['test effects nowhere.effects.json', 65, /no such file/],
   ['learn', 64, /command/i],
   ['schema trace', 0, /"\$schema"/],
