@@ -57,6 +57,10 @@ install_programs() {
       iproute2 default-jdk-headless >/dev/null
     break
   done
+  # The tests start Python thousands of times, and the shim of a version manager takes five times as long.
+  if [ -x /usr/bin/python3 ]; then
+    mkdir "$work/bin" && ln -s /usr/bin/python3 "$work/bin/" && PATH="$work/bin:$PATH"
+  fi
   command -v temporal >/dev/null && return
   command -v micromamba >/dev/null || { echo 'install the command temporal, or micromamba to get it from conda-forge' >&2; return 1; }
   micromamba create --quiet --yes --prefix "$work/temporal" --override-channels --channel conda-forge temporalio-cli=1.7.0

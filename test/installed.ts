@@ -6,6 +6,18 @@ import { fileURLToPath } from 'node:url';
 
 const cache = fileURLToPath(new URL('../node_modules/.cache/installed', import.meta.url));
 
+/** Extra certificates double the time that Node needs to start. Tests stay on loopback, so only npm gets them. */
+export function keepCertificatesForNpm(): void {
+  const { env } = process;
+  if (env.NODE_EXTRA_CA_CERTS !== undefined) env.CERTIFICATES_FOR_NPM = env.NODE_EXTRA_CA_CERTS;
+  delete env.NODE_EXTRA_CA_CERTS;
+}
+
+export function npm(words: readonly string[], cwd: string): void {
+  const env = { NODE_EXTRA_CA_CERTS: process.env.CERTIFICATES_FOR_NPM, ...process.env };
+  execFileSync('npm', [...words, '--no-audit', '--no-fund'], { cwd, env, stdio: ['ignore', 'ignore', 'inherit'] });
+}
+
 /** The folder that has them. Its name must change with `packages` and `more`, which goes into its package.json. */
 export function installed(name: string, packages: readonly string[], more: object = {}): string {
   const folder = join(cache, name);
@@ -13,8 +25,7 @@ export function installed(name: string, packages: readonly string[], more: objec
   if (existsSync(join(folder, 'package-lock.json'))) return folder;
   mkdirSync(folder, { recursive: true });
   writeFileSync(join(folder, 'package.json'), JSON.stringify({ private: true, type: 'module', ...more }));
-  const options = ['--ignore-scripts', '--no-audit', '--no-fund', '--prefer-offline'];
-  execFileSync('npm', ['install', ...options, ...packages], { cwd: folder, stdio: ['ignore', 'ignore', 'inherit'] });
+  npm(['install', '--ignore-scripts', '--prefer-offline', ...packages], folder);
   return folder;
 }
 

@@ -3,6 +3,9 @@
  * seed and path that repeat it.
  */
 import fc from 'fast-check';
+import { keepCertificatesForNpm } from './installed.ts';
 
 const chosen = process.env.FAST_CHECK_SEED;
 if (chosen !== 'random') fc.configureGlobal({ seed: Number(chosen ?? 20_261_201) });
+
+keepCertificatesForNpm();

@@ -1,8 +1,8 @@
 /** The package of third-party programs in `examples/effects`, installed from its lock file when a test first needs it. */
-import { execFileSync } from 'node:child_process';
 import { copyFileSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { npm } from '../../installed.ts';
 
 export const EXAMPLES = fileURLToPath(new URL('../../../examples/effects', import.meta.url));
 
@@ -12,6 +12,6 @@ export function installExamples(): void {
     join(EXAMPLES, 'node_modules', '.installed-from.json'),
   ];
   if (existsSync(installed) && readFileSync(installed).equals(readFileSync(lock))) return;
-  execFileSync('npm', ['ci', '--no-audit', '--no-fund'], { cwd: EXAMPLES, stdio: 'pipe' });
+  npm(['ci'], EXAMPLES);
   copyFileSync(lock, installed);
 }
