@@ -65,13 +65,13 @@ export async function sinkDoctor(trial: Trial, note: NoteStep): Promise<void> {
       ? 'call world.reserve before you answer PREPARED, or declare reservesAt sink'
       : `it must be there within the settle time, as ${trial.sight} sees it, or declare reservesAt sink`,
   );
-  trial.decide(child, 'COMMIT');
-  const committed = await trial.commit(child);
+  const answer = verdictOf(await scene.committed(child));
+  const postsLater = answer !== 'EFFECTUATED' && (await trial.status(child)).state === 'EFFECTUATED';
   note(
     'sink.commit',
-    verdictOf(committed) === 'EFFECTUATED',
-    `it answers ${verdictOf(committed)}`,
-    'read the log when you are told to commit; it holds COMMIT: post, and answer EFFECTUATED',
+    answer === 'EFFECTUATED' || postsLater,
+    `it answers ${answer}${postsLater ? ', and posts later' : ''}`,
+    'read the log when you are told to commit; it holds COMMIT: post, and answer EFFECTUATED, or POSTING until then',
   );
   const [effect] = scene.effects(child);
   note(
