@@ -122,17 +122,24 @@ type Contents = readonly (readonly [name: string, digest: string])[];
 const digestOfContents = (contents: Contents): string =>
   actDigest(contents.toSorted(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0)));
 
-/** All files below a folder by their names in it, each with its digest. `above`: folders on the way, so that a link back to one ends there. */
-function contentsOf(folder: string, above: readonly string[] = []): Contents {
+/**
+ * All files below a folder by their names in it, each with its digest. `seen` has the digest of each folder that was
+ * walked, and null for those on the way: a link back ends there, and a second way to a folder is one entry.
+ */
+function contentsOf(folder: string, seen = new Map<string, string | null>()): Contents {
   const real = realpathSync(folder);
-  if (above.includes(real)) return [];
+  const known = seen.get(real);
+  if (known !== undefined) return known === null ? [] : [['', known]];
+  seen.set(real, null);
   const names = namesIn(folder).filter((name) => !WRITTEN.test(name));
-  return names.toSorted().flatMap((name) => {
+  const contents = names.toSorted().flatMap((name): Contents => {
     const path = join(folder, name);
-    if (isFolder(path)) return contentsOf(path, [...above, real]).map(([each, digest]) => [join(name, each), digest]);
+    if (isFolder(path)) return contentsOf(path, seen).map(([each, digest]) => [join(name, each), digest]);
     /** A link to nothing is as good as no file. */
     return !existsSync(path) || isOurs(path) ? [] : [[name, digestOf(path) ?? '']];
   });
+  seen.set(real, digestOfContents(contents));
+  return contents;
 }
 
 function isOurs(path: string): boolean {

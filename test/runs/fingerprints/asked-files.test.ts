@@ -79,3 +79,14 @@ test('files are looked for around the .finality that holds the record, and then 
   write(join('part', 'sink.py'), 'new');
   expect(since(kept, record)).toEqual({ changed: ['sink.py'], absent: [] });
 });
+
+test('a ladder of folders that each link twice to the next is walked once, and a change at its foot is seen', () => {
+  for (let rung = 0; rung <= 20; rung++) mkdirSync(join(folder, `rung-${rung}`));
+  for (let rung = 0; rung < 20; rung++)
+    for (const link of ['a', 'b']) symlinkSync(`../rung-${rung + 1}`, join(folder, `rung-${rung}`, link));
+  write(join('rung-20', 'sink.py'), '1');
+  const record = recordOf(relative('', join(folder, 'rung-0')));
+  expect(since('a.ndjson', record).changed).toEqual([]);
+  write(join('rung-20', 'sink.py'), '2');
+  expect(since('a.ndjson', record).changed).toContainEqual(expect.stringMatching(/a\/sink\.py$/));
+});
