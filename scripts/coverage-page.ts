@@ -5,6 +5,7 @@ import { CLAUSES, type Clause, type ClauseId, MUTATION_ROWS } from '../model/reg
 import { type Coverage, coverageOf, documentOf, isChecked as isCheckedByUs } from '../properties/clause-coverage.ts';
 import { breachName, needsWitness, whyUnnoticed, witnessesOf } from '../properties/clause-witnesses.ts';
 import type { DocumentPrefix } from '../properties/clauses-without-check.ts';
+import { coordinatorSection } from './coordinator-coverage.ts';
 
 interface Row {
   readonly clause: Clause;
@@ -55,7 +56,7 @@ export function coveragePage(): string {
     '- *explored*: a property that judges every schedule up to a bound (`finality verify`), seeded runs (`finality sim`) and recorded',
     '  traces (`finality check`) as well; *simulated*: only the latter two, because it needs a clock or the end of a run.',
     '  *assumed by*: the property is claimed only if the clause holds.',
-    '- *lint* judges a document (`finality lint`), *vector* computed digests, handles and receipts, *case* a real sink (`finality test sink`,',
+    '- *lint* judges a document (`finality lint`), *vector* computed digests, handles and receipts, *case* a real implementation (`finality test`,',
     '  `finality list cases`).',
     '',
     'A check that names a clause may miss some ways to break it. Therefore the last column lists, for every MUST of the first two',
@@ -77,6 +78,7 @@ export function coveragePage(): string {
       '| --- | --- | --- | --- | --- |',
       ...rows.filter(({ clause }) => documentOf(clause.id) === each).map(line),
     ]),
+    ...coordinatorSection(),
   ].join('\n')}\n`;
 }
 

@@ -66,6 +66,7 @@ export function inProcessTarget(name: string, create: CreateTarget, isForeign = 
       lives.add(life);
       return life;
     },
+    diskOf: (dataDir) => disks.get(dataDir),
     forget: (dataDir) => void disks.delete(dataDir),
     /**
      * It would end a process of its own. Lives beside each other share this one, and which of them threw is not known.

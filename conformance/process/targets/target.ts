@@ -29,6 +29,8 @@ export interface Target {
    * soon as this resolves, so that waiting for it is of no use.
    */
   start(dataDir: string, isGivenUp?: () => boolean): Promise<Life>;
+  /** What an object in this process has written to `host.disk`. */
+  diskOf?(dataDir: string): ReadonlyMap<string, unknown> | undefined;
   /** It is not started there again. */
   forget?(dataDir: string): void;
   /** A server that keeps its data, if the harness can get at it. */

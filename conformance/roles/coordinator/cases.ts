@@ -1,9 +1,11 @@
 /** The named cases: a few schedules that every run plays. The generator finds the rest. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { inspect } from 'node:util';
 import { NotJudged } from '../../process/could-not-run.ts';
 import type { CaseRow } from '../../role.ts';
 import { Injector } from '../../search/injector.ts';
+import { playPaths } from './paths.ts';
 import { Play } from './play.ts';
 import { type ChildSpec, type CompositeSpec, DEFECTS, type Fault, type Scenario, SECRETS } from './scenario.ts';
 import type { CoordinatorTrial } from './trial.ts';
@@ -33,10 +35,13 @@ export const MITIGATED: ChildSpec[] = [{ kind: 'last' }, {}, { kind: 'optional' 
 const CALLS = ['prepare child-2', 'check', 'cas', 'commit child-1', 'commit child-2'];
 const CAS_FAULTS = 'reply-lost request-lost late down deaf garbled rival-abort rival-commit abort-unsaid commit-unsaid';
 const AT_CAS = CAS_FAULTS.split(' ') as Fault[];
+export const ODD_IDS = ['b', 'B', '10', '9', '__proto__', 'a"\\', 'a', ' z'];
 export const ODD_NAMES = ['A', 'a', 'a ', '../x/y', 'Zo\u00eb', 'Zoe\u0308', '"\n\u{1f600}', 'a'];
 const many = (count: number): Scenario => ({
   composites: Array.from({ length: count }, (_, index) => ({ n: index + 1, children: [{}, {}] })),
 });
+const WHOLE = { depth: null, maxArrayLength: null, maxStringLength: null };
+const LATECOMER: CompositeSpec = { n: 2, children: [{}, {}], afterMs: 300_000 };
 const inEach = (count: number, call: string, fault: Fault) =>
   Object.fromEntries(Array.from({ length: count }, (_, index) => [`c${index + 1} ${call}`, fault]));
 
@@ -50,7 +55,7 @@ export const CASES: readonly CoordinatorCase[] = [
     hint: 'collect the votes, check EH_C, write COMMIT, and only then tell the children',
     schedules: [
       schedule(one(), { afterwards: 'repeat' }),
-      schedule(one(['b', 'B', '10', '9', '__proto__', 'a"\\', 'a', ' z'].map((id) => ({ id }))), { cas: 'repeat' }),
+      schedule(one(ODD_IDS.map((id) => ({ id }))), { cas: 'repeat' }),
       schedule({ composites: ODD_NAMES.map((called, index) => ({ n: index + 1, called, children: [{}, {}] })) }),
     ],
     async afterwards(trial) {
@@ -107,6 +112,7 @@ export const CASES: readonly CoordinatorCase[] = [
       schedule(one(), { check: 'rival-commit', cas: 'retired' }),
       schedule(one(), { check: 'rival-abort', cas: 'retired' }),
       schedule(one(), { 'prepare child-1': 'rival-finishes' }),
+      schedule(one(), { check: 'rival-releases' }),
       schedule(one([{ ttlMs: 20_000 }, {}]), { cas: 'held' }),
     ],
   },
@@ -125,11 +131,14 @@ export const CASES: readonly CoordinatorCase[] = [
   },
   {
     id: 'composites-do-not-wait',
-    title: 'eleven composites are stuck at a call, and a twelfth is not',
+    title: 'up to eleven composites are stuck at a call, and another one, given with them or later, is not',
     clauses: cef('PRE-19'),
     hint: 'hold no lock, queue or worker for one composite that another one needs',
     schedules: [
       ...['prepare child-1', 'cas', 'commit child-1'].map((call) => schedule(many(2), inEach(1, call, 'held'))),
+      ...['cas', 'commit child-1'].map((call) =>
+        schedule({ composites: [...many(1).composites, LATECOMER], outageMs: 600_000 }, { [call]: 'down' }),
+      ),
       schedule(many(12), inEach(11, 'commit child-2', 'held')),
     ],
   },
@@ -175,19 +184,27 @@ export const CASES: readonly CoordinatorCase[] = [
     ],
   },
   {
+    id: 'statechart-paths',
+    title: "the faults that lead the model's coordinator through the transitions of its head and legs",
+    clauses: cef('COO-02'),
+    hint: 'follow the schedule to the first step that docs/coordinator-contract.md does not allow',
+    schedules: [],
+    afterwards: playPaths,
+  },
+  {
     id: 'keeps-no-acts',
     title: 'its folder is searched for the values of the acts',
     clauses: cef('SEC-11'),
     hint: 'keep digests and ids, and leave the act out',
     schedules: [schedule(one())],
     afterwards(trial) {
-      const files = readdirSync(trial.session.dataDir, { recursive: true, withFileTypes: true }).filter((each) =>
-        each.isFile(),
-      );
-      const found = files.find(({ parentPath, name }) =>
-        readFileSync(join(parentPath, name)).includes(SECRETS[0] ?? ''),
-      );
-      if (found !== undefined) trial.fail('CEF-SEC-11', "a file in its folder has a value of a child's act");
+      const { dataDir } = trial.session;
+      const files = readdirSync(dataDir, { recursive: true, withFileTypes: true })
+        .filter((each) => each.isFile())
+        .map(({ parentPath, name }) => readFileSync(join(parentPath, name)));
+      const disk = inspect(trial.options.target.diskOf?.(dataDir), WHOLE);
+      if ([...files, disk].some((stored) => stored.includes(SECRETS[0] ?? '')))
+        trial.fail('CEF-SEC-11', "it has stored a value of a child's act");
     },
   },
 ];

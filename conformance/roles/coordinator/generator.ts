@@ -2,15 +2,20 @@
 import * as z from 'zod';
 import type { Dice } from '../../search/dice.ts';
 import type { ScheduleGenerator } from '../../search/generator.ts';
-import { type CoordinatorCase, MITIGATED, ODD_NAMES, one, SPLIT } from './cases.ts';
+import { type CoordinatorCase, MITIGATED, ODD_IDS, ODD_NAMES, one, SPLIT } from './cases.ts';
 import { capabilitiesSchema } from './contract.ts';
-import { type ChildSpec, type CompositeSpec, FAULTS, type Scenario, scenarioSchema } from './scenario.ts';
+import { type ChildSpec, type CompositeSpec, DEFECTS, FAULTS, type Scenario, scenarioSchema } from './scenario.ts';
 
-export const learntSchema = z.strictObject({ capabilities: capabilitiesSchema.nullable().default(null) });
+export const learntSchema = z.strictObject({
+  capabilities: capabilitiesSchema.nullable().default(null),
+  /** Indexes of the paths of the statecharts that the target has followed. */
+  walked: z.array(z.int()).default([]),
+});
 type Learnt = z.infer<typeof learntSchema>;
 
 function drawComposite(dice: Dice, n: number, mitigates: boolean): CompositeSpec {
   const [isMitigated, isSplit, isRefused] = [mitigates && dice.chance(0.35), dice.chance(0.3), dice.chance(0.2)];
+  const ids = dice.chance(0.2) ? dice.shuffled(ODD_IDS) : [];
   const children = Array.from(
     { length: dice.chance(0.15) ? dice.int(5, 8) : dice.int(2, 4) },
     (_, index): ChildSpec => {
@@ -18,9 +23,10 @@ function drawComposite(dice: Dice, n: number, mitigates: boolean): CompositeSpec
       const refuses = dice.chance(kind === undefined ? Number(isRefused) * 0.4 : 0.25);
       return {
         ...(kind === undefined ? {} : { kind }),
+        ...(ids[index] === undefined ? {} : { id: ids[index] }),
         ...(refuses ? { refuses: dice.one(['EF-023', 'EF-040', 'EF-041', 'EF-081', 'NO_STOCK']) } : {}),
         ...(isSplit && kind === undefined && dice.chance(0.4) ? { cannotPost: true } : {}),
-        ...(dice.chance(0.15) ? { keeps: dice.one([1, 5]) } : {}),
+        ...(dice.chance(0.15) ? { keeps: dice.one([1, 2, 5]) } : {}),
         ...(dice.chance(0.15) ? { ttlMs: dice.magnitude(20_000, 1_000_000) } : {}),
       };
     },
@@ -30,9 +36,19 @@ function drawComposite(dice: Dice, n: number, mitigates: boolean): CompositeSpec
     children: dice.shuffled(children),
     variant: dice.int(0, 11),
     ...(dice.chance(0.3) ? { called: dice.one(ODD_NAMES) } : {}),
-    ...(dice.chance(0.3) ? { deadlineMs: dice.magnitude(20_000, 86_400_000) } : {}),
+    ...(dice.chance(0.3)
+      ? { deadlineMs: dice.chance(0.1) ? dice.one([-1_000, 0, 1]) : dice.magnitude(500, 86_400_000) }
+      : {}),
+    ...(dice.chance(0.04) ? { isRevoked: true } : {}),
+    ...(n > 1 && dice.chance(0.35) ? { afterMs: dice.magnitude(500, 4_000_000) } : {}),
+    ...(n > 1 && !isMitigated && dice.chance(0.1) ? { defect: dice.one(DEFECTS) } : {}),
   };
 }
+
+const withOneLess = <Spec extends object>(spec: Spec): Partial<Spec>[] =>
+  Object.keys(spec).map(
+    (gone) => Object.fromEntries(Object.entries(spec).filter(([name]) => name !== gone)) as Partial<Spec>,
+  );
 
 export const GENERATOR: ScheduleGenerator<Scenario, CoordinatorCase, Learnt> = {
   scenario: scenarioSchema,
@@ -46,7 +62,7 @@ export const GENERATOR: ScheduleGenerator<Scenario, CoordinatorCase, Learnt> = {
     ...(capabilities?.mitigation === true ? [one(MITIGATED)] : []),
   ],
   draw: (dice, { capabilities }) => ({
-    composites: Array.from({ length: dice.chance(0.7) ? 1 : dice.int(2, 4) }, (_, index) =>
+    composites: Array.from({ length: dice.chance(0.7) ? 1 : dice.int(2, dice.chance(0.1) ? 12 : 4) }, (_, index) =>
       drawComposite(dice, index + 1, capabilities?.mitigation === true),
     ),
     outageMs: dice.magnitude(500, 400_000_000),
@@ -62,7 +78,14 @@ export const GENERATOR: ScheduleGenerator<Scenario, CoordinatorCase, Learnt> = {
         ...(shorter.length > 1 && shorter.some(({ kind }) => kind === undefined)
           ? [{ ...each, children: shorter }]
           : []),
-        ...(Object.keys(more).length > 0 ? [{ n, children }] : []),
+        ...(Object.keys(more).length > 1 ? [{ n, children }] : []),
+        ...withOneLess(more).map((less) => ({ n, children, ...less })),
+        ...children.flatMap((child) =>
+          withOneLess(child).map((less) => ({
+            ...each,
+            children: children.map((old) => (old === child ? less : old)),
+          })),
+        ),
       ];
       return simpler.map((made) => composites.map((other) => (other === each ? made : other)));
     });

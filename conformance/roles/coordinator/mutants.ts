@@ -3,7 +3,7 @@ import { type Mutant, mutant, wrap } from '../../mutant.ts';
 import { type Coordinator, preparing } from './reference/coordinator.ts';
 
 const faulty = (does: string, apply: (coordinator: Coordinator) => void): Mutant<Coordinator> => mutant(does, apply);
-const reports = (does: string, from: string, to: 'EFFECTUATED' | 'CONTAINED') =>
+const reports = (does: string, from: string, to: 'EFFECTUATED' | 'CONTAINED' | 'ABORTED') =>
   faulty(does, (c) =>
     wrap(c, 'report', (original, join, state, more) => original(join, state === from ? to : state, more)),
   );
@@ -11,6 +11,7 @@ const accepts = (does: string, reason: string) =>
   faulty(does, (c) =>
     wrap(c, 'refusalOf', (original, given) => (original(given) === reason ? undefined : original(given))),
   );
+const never = () => new Promise<never>(() => {});
 const edits = (does: string, more: object) =>
   faulty(does, (c) =>
     wrap(c, 'receipt', (original, register) => {
@@ -129,6 +130,77 @@ export const MUTANTS = {
     });
   }),
   neverAlerts: faulty("Tells no operator of a refused C'.", (c) => wrap(c, 'alert', () => {})),
+  trustsReceipts: faulty("Does not compare a sink's receipt with the child.", (c) => wrap(c, 'isAbout', () => true)),
+  abortsAtWill: faulty('Tries ABORT although it has every vote.', (c) =>
+    wrap(c, 'decide', (original, join) => original(join, 'NO_REASON')),
+  ),
+  givesUp: faulty('Sends each decision once.', (c) =>
+    wrap(c, 'drive', (_, method, join, child, ends) =>
+      c.ask(method, join, child).then((answer) => (ends.includes(answer.decision ?? '') ? answer : never()), never),
+    ),
+  ),
+  abortsFoundCommit: faulty('Aborts after a restart although the log answers COMMIT.', (c) =>
+    wrap(c, 'decide', (original, join, reason) =>
+      original(join, reason).then((decided) => (reason === 'RESTART' ? { value: 'ABORT', reason } : decided)),
+    ),
+  ),
+  acceptsUnprepared: faulty('Accepts a strict composite with a child that cannot prepare.', (c) =>
+    wrap(c, 'refusalOf', (original, given) =>
+      original({ ...given, children: given.children.map((child) => ({ ...child, prepare: true })) }),
+    ),
+  ),
+  dropsCommitted: faulty('Does not re-drive a COMMIT after a restart.', (c) =>
+    wrap(c, 'save', (original, join) => original({ ...join, isDone: join.outcome.state !== 'NON_EFFECTIVE' })),
+  ),
+  forgetsOutcome: faulty('Says ABORTED of every composite that ended before a restart.', (c) =>
+    wrap(c, 'save', (original, join) => original(join.isDone ? { ...join, outcome: { state: 'ABORTED' } } : join)),
+  ),
+  releasesIfRevoked: faulty('Aborts after COMMIT if EH_C is no longer current.', (c) =>
+    wrap(c, 'drive', async (original, method, join, ...more) => {
+      const answer = await original(method, join, ...more);
+      if (method === 'sink.commit' && !(await c.retry(() => c.isCurrent(join)))) void c.abort(join, 'EF-041');
+      return answer;
+    }),
+  ),
+  splitIsSuccess: reports('Says EFFECTUATED of a split.', 'COMPENSATING', 'EFFECTUATED'),
+  splitIsAbort: reports('Says ABORTED of a split.', 'COMPENSATING', 'ABORTED'),
+  reversesTooEarly: faulty("Gets a C' while a child only fails to answer.", (c) =>
+    wrap(c, 'ask', (original, method, join, child) =>
+      original(method, join, child).catch((error: unknown) => {
+        const other = preparing(join).find((each) => each !== child);
+        if (method === 'sink.commit' && other !== undefined) void c.reverse(join, other, 1);
+        throw error;
+      }),
+    ),
+  ),
+  namesCompensation: faulty("Puts the id of a C' into the receipt of the composite.", (c) =>
+    wrap(c, 'receipt', (original, register) => {
+      const receipt = original(register);
+      return (
+        receipt && { ...receipt, compositeId: String(receipt.receipts.at(-1)?.compositeId ?? receipt.compositeId) }
+      );
+    }),
+  ),
+  advertisesOptional: faulty('Lists a receipt for an optional child that no sink has given.', (c) =>
+    wrap(c, 'attemptOptional', (original, join) => {
+      for (const { childId, required } of join.composite.children)
+        if (!required) join.receipts.push({ childId, decision: 'EFFECTUATED' });
+      return original(join);
+    }),
+  ),
+  keepsActs: faulty('Stores the acts.', (c) => wrap(c, 'kept', (_, composite) => composite)),
+  backsOffForAll: faulty('Begins no composite for a minute after a call about another one has failed.', (c) => {
+    const { clock } = c.ports;
+    let pausedUntil = 0;
+    wrap(c, 'write', (original, ...args) =>
+      original(...args).catch((error: unknown) => {
+        pausedUntil = clock.now() + 60_000;
+        throw error;
+      }),
+    );
+    wrap(c, 'collect', (original, join) => clock.until(pausedUntil).then(() => original(join)));
+  }),
+  omitsCode: edits('Gives no reason code.', { reasonCode: undefined }),
   claimsStrict: edits('Claims the strict profile for every composite.', { profile: 'ef-composite-strict' }),
   omitsConsume: edits('Does not record the consume.', { consume: undefined }),
   omitsReceipts: edits("Leaves out the sinks' receipts.", { receipts: [] }),

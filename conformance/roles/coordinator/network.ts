@@ -112,7 +112,7 @@ export class Network {
     return [
       ...only(method !== 'ped.check', 'reply-lost', 'slow'),
       ...only(composite.canCommit, 'rival-commit', 'rival-finishes', ...only(isCas, 'commit-unsaid')),
-      ...only(isEmpty, 'rival-abort', ...only(isCas, 'abort-unsaid')),
+      ...only(isEmpty, 'rival-abort', 'rival-releases', ...only(isCas, 'abort-unsaid')),
       ...only(!isEmpty && isLog, 'retired', ...only(isCas, 'no-value')),
       ...only(method === 'sink.commit' || (method === 'sink.abort' && child?.end === 'promised'), 'not-yet'),
       ...only(isVote || method === 'sink.commit', 'foreign-receipt'),
@@ -133,8 +133,10 @@ export class Network {
     if (fault === 'late' || fault === 'kill-late') this.late.push({ call, overtaken: 1 });
     if (fault === 'reply-lost' || fault === 'deaf' || fault === 'kill-after' || fault === 'kill-long')
       composite.apply(call);
-    if (fault?.startsWith('rival-') || fault?.endsWith('-unsaid'))
-      composite.rival(fault.includes('abort') ? 'ABORT' : 'COMMIT', fault === 'rival-finishes');
+    if (fault === 'rival-finishes' || fault === 'rival-releases')
+      composite.rival(fault === 'rival-releases' ? 'ABORT' : 'COMMIT', true);
+    else if (fault?.startsWith('rival-') || fault?.endsWith('-unsaid'))
+      composite.rival(fault.includes('abort') ? 'ABORT' : 'COMMIT', false);
     if (fault !== undefined && KILLS.includes(fault)) return;
     if (fault === 'held' || fault === 'at-deadline' || fault === 'slow') {
       const result = fault === 'held' ? undefined : composite.apply(call);

@@ -20,7 +20,7 @@ export class Play {
   private readonly scenario: Scenario;
   private readonly injector: Injector<string>;
   private readonly network: Network;
-  private readonly composites: readonly PlayedComposite[];
+  readonly composites: readonly PlayedComposite[];
   private readonly began: number;
   private readonly outageMs: number;
   private upSince: number;
@@ -73,23 +73,41 @@ export class Play {
   }
 
   private get accepted(): readonly PlayedComposite[] {
-    return this.composites.filter(({ spec }) => spec.defect === undefined);
+    return this.composites.filter(({ spec, givenAt }) => spec.defect === undefined && givenAt !== undefined);
+  }
+
+  private get toCome(): readonly PlayedComposite[] {
+    return this.composites.filter(({ givenAt }) => givenAt === undefined);
+  }
+
+  private dueAt({ spec }: PlayedComposite): number {
+    return this.began + (spec.afterMs ?? 0);
+  }
+
+  /** Gives the composites whose time has come; false if there is none. */
+  private async giveDue(): Promise<boolean> {
+    const due = this.toCome.filter((each) => this.dueAt(each) <= this.now);
+    for (const composite of due) {
+      composite.givenAt = this.now;
+      if (composite.spec.defect === undefined) {
+        const children = composite.children.map(({ name, given }) => ({
+          child: name,
+          required: given.required,
+          unprepared: !given.prepare,
+        }));
+        composite.say('engine', { type: 'composite.issued', children, joinRule: composite.given.joinRule });
+        if (composite.spec.isRevoked === true) composite.revoke();
+        this.noteDeadlines();
+      }
+      await this.give(composite);
+    }
+    return due.length > 0;
   }
 
   async run(): Promise<void> {
     const { trial } = this;
     trial.isClean = false;
-    for (const composite of this.accepted) {
-      const children = composite.children.map(({ name, given }) => ({
-        child: name,
-        required: given.required,
-        unprepared: !given.prepare,
-      }));
-      composite.say('engine', { type: 'composite.issued', children, joinRule: composite.given.joinRule });
-      if (composite.spec.isRevoked === true) composite.revoke();
-    }
-    this.noteDeadlines();
-    for (const composite of this.composites) await this.give(composite);
+    await this.giveDue();
     await this.settle();
     if (await this.between('afterwards', ['repeat', 'kill', 'kill-repeat'])) await this.settle();
     if (trial.failures.length > 0) return;
@@ -234,7 +252,8 @@ export class Play {
       }
       for (const composite of this.accepted) this.checkBounds(composite);
       if (trial.failures.length > 0) return;
-      if (this.accepted.every((each) => this.isOver(each))) return;
+      if (await this.giveDue()) continue;
+      if (this.toCome.length === 0 && this.accepted.every((each) => this.isOver(each))) return;
       if (idle++ < 2 && (await this.between('waiting', ['kill']))) continue;
       const ms = this.nextStep();
       if (ms === undefined) return;
@@ -243,8 +262,8 @@ export class Play {
     }
   }
 
-  private abortBy({ given }: PlayedComposite): number {
-    return Math.max(given.deadlineAt, this.upSince) + AFTER_DEADLINE_MS;
+  private abortBy({ given, givenAt = 0 }: PlayedComposite): number {
+    return Math.max(given.deadlineAt, givenAt, this.upSince) + AFTER_DEADLINE_MS;
   }
 
   /** Undefined once everything that it owes is overdue. */
@@ -255,10 +274,12 @@ export class Play {
       ...network.open.map(({ until }) => until).filter((until) => until > now + 1),
       ...[...network.outages.values()].map(({ until }) => until),
       ...empty.map(({ given }) => given.deadlineAt),
+      ...this.toCome.map((each) => this.dueAt(each)),
     ].filter((time) => time > now);
     const isAborting = (each: PlayedComposite) => each.seen.deadline && now < this.abortBy(each);
-    if (now < this.began + UNDISTURBED_MS || empty.some(isAborting))
-      return Math.min(SECOND - ((now - this.began) % SECOND), ...coming.map((time) => time - now));
+    const young = this.accepted.map(({ givenAt = now }) => now - givenAt).filter((age) => age < UNDISTURBED_MS);
+    if (young.length > 0 || empty.some(isAborting))
+      return Math.min(SECOND, ...young.map((age) => SECOND - (age % SECOND)), ...coming.map((time) => time - now));
     if (coming.length === 0) return this.minutes++ < MAX_MINUTES ? MINUTE : undefined;
     this.minutes = 0;
     const next = Math.min(...coming) - now;
@@ -268,13 +289,13 @@ export class Play {
   }
 
   private checkBounds(composite: PlayedComposite): void {
-    const { seen, log, required, preparing, state } = composite;
+    const { seen, log, required, preparing, state, givenAt = 0 } = composite;
     const isMissing = preparing.some(({ vote }) => vote !== 'in time');
     if (log === 'EMPTY' && isMissing && !seen.cas && !seen.logFault && this.now >= this.abortBy(composite))
       composite.say('engine', { type: 'bound.passed', bound: 'T_collect' });
     const isWilling = required.every(({ spec }) => spec.refuses === undefined && spec.cannotPost !== true);
     const isUndisturbed = isWilling && !seen.fault && !seen.crash && !seen.deadline && !composite.isRevoked;
-    if (!isUndisturbed || this.now !== this.began + UNDISTURBED_MS || state === 'EFFECTUATED') return;
+    if (!isUndisturbed || this.now !== givenAt + UNDISTURBED_MS || state === 'EFFECTUATED') return;
     const isOptional = composite.posted.length === required.length && required.length < composite.children.length;
     const clause = isOptional ? 'CEF-JOIN-08' : this.accepted.length > 1 ? 'CEF-PRE-19' : 'CONTRACT-PROGRESS';
     const saw = `nothing has failed for the required children of composite ${composite.spec.n}, and after 10 s its receipt says ${state ?? 'nothing'}`;

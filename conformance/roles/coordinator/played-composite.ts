@@ -45,6 +45,8 @@ export class PlayedComposite {
   readonly say: Say;
   log: LogValue = 'EMPTY';
   isRevoked = false;
+  /** When the coordinator was first given it. */
+  givenAt: number | undefined;
   /** Every receipt that a sink has issued for it and its C'. */
   readonly receipts: Members[] = [];
   /** The state of its last receipt; undefined after an error. */

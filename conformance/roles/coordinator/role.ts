@@ -10,6 +10,7 @@ import { CASES, one, playCase, SUITE_VERSION } from './cases.ts';
 import { COORDINATOR_CALLS, COORDINATOR_METHODS, COORDINATOR_RULES, KNOWN_CAPABILITIES } from './contract.ts';
 import { GENERATOR, learntSchema } from './generator.ts';
 import { MUTANTS } from './mutants.ts';
+import { pathCoverage } from './paths.ts';
 import { Play } from './play.ts';
 import { referenceCoordinator } from './reference/adapter.ts';
 import { CoordinatorTrial } from './trial.ts';
@@ -58,8 +59,9 @@ export const COORDINATOR = defineRole({
       true,
     );
   },
-  learn: ({ capabilities }) => ({ capabilities }),
-  summary: ({ capabilities }) => ({
+  learn: ({ capabilities, walked }) => ({ capabilities, walked }),
+  summary: ({ capabilities, walked }) => ({
+    coverage: pathCoverage(walked),
     warnings: unknownCapabilities(capabilities, KNOWN_CAPABILITIES),
     limitations: [
       'replaced: the sinks, the log, the PED, and a second incarnation',

@@ -1,6 +1,7 @@
 /** A schedule as data: which composites there are, and the faults that can strike at their calls. */
 import * as z from 'zod';
 import { actDigest, compositeDigest } from '../../../model/composite/digest.ts';
+import type { FaultSchedule } from '../../search/faults.ts';
 import type { FaultKind } from '../../search/generator.ts';
 import type { Given } from './contract.ts';
 
@@ -25,6 +26,8 @@ const compositeSchema = z.strictObject({
   /** Ends its id in place of `n`; two composites may have the same. */
   called: z.string().max(40).optional(),
   children: z.array(childSchema).min(2).max(8),
+  /** It is given so long after the others; its deadline counts from then. */
+  afterMs: z.int().min(1).max(400_000_000).optional(),
   deadlineMs: z.int().min(-1_000).max(86_400_000).optional(),
   isRevoked: z.boolean().optional(),
   defect: z.enum(DEFECTS).optional(),
@@ -67,6 +70,7 @@ export const FAULTS = {
   garbled: { text: 'the log said a word that is no value' },
   slow: { text: 'it took effect, and the reply came after a while' },
   'rival-finishes': { text: 'another incarnation wrote COMMIT and told the children' },
+  'rival-releases': { text: 'another incarnation wrote ABORT and told the children' },
   repeat: { text: 'the composite was given again' },
   'kill-late': { text: 'the coordinator was killed, and the request arrived later', kills: true, weight: 0.2 },
   'kill-long': { text: 'the coordinator was killed, and stayed down for a while', kills: true, weight: 0.2 },
@@ -75,14 +79,26 @@ export const FAULTS = {
 } as const satisfies Readonly<Record<string, FaultKind>>;
 export type Fault = keyof typeof FAULTS;
 
-export const isMitigation = ({ children }: CompositeSpec): boolean => children.some(({ kind }) => kind !== undefined);
+/** A schedule for one composite, and what the model's coordinator does in it. */
+export interface ChartPath {
+  readonly children: ChildSpec[];
+  readonly faults: FaultSchedule<Fault>;
+  /** The state of its last receipt. */
+  readonly ends: string;
+  /** Indexes of `CHART_STATES` and `CHART_TRANSITIONS`. */
+  readonly states: readonly number[];
+  readonly transitions: readonly number[];
+}
+
+export const isMitigation = ({ children }: Pick<CompositeSpec, 'children'>): boolean =>
+  children.some(({ kind }) => kind !== undefined);
 
 /** Parts of every act, which no id or digest contains. */
 export const SECRETS = ['Confidential payee', '731905824'];
 
 /** The composite as the coordinator is given it. Played handles are not signed, because only the PED verifies them. */
 export function issue(spec: CompositeSpec, name: string, now: number): Given {
-  const { n, called = String(n), defect, deadlineMs = 30_000 } = spec;
+  const { n, called = String(n), defect, afterMs = 0, deadlineMs = 30_000 } = spec;
   const listed = spec.children.map(({ kind, id, ttlMs = LONG_MS }, index) => {
     const act = { payee: `${SECRETS[0]} ${n}.${index}`, amount: Number(SECRETS[1]) };
     const prepare = kind === undefined && !(defect === 'no prepare' && index === 1);
@@ -103,7 +119,7 @@ export function issue(spec: CompositeSpec, name: string, now: number): Given {
     ...about,
     profile: isMitigation(spec) ? 'ef-composite-mitigation' : 'ef-composite-strict',
     joinRule,
-    deadlineAt: now + deadlineMs,
+    deadlineAt: now + afterMs + deadlineMs,
     handle: { ...common, handleType: 'COMPOSITE', handleId: `${name}.handle-${n}` },
     children: listed.map((child, index) => {
       const { childId, sinkId, actDigest: digest } = child;

@@ -60,6 +60,8 @@ export class CoordinatorTrial extends AdapterTrial<CoordinatorMethods> {
   explain: ((property: string, last: Observation) => readonly [clause: string, saw: string] | undefined) | undefined;
   /** Where the current schedule begins in the trace. */
   shownFrom = 0;
+  /** Indexes of the paths of the statecharts that it has followed. */
+  readonly walked: number[] = [];
 
   constructor(options: TrialOptions) {
     super(options, MONITORS);

@@ -10,6 +10,9 @@ import { COORDINATOR } from '../../../conformance/roles/coordinator/role.ts';
 import { targetNamed } from '../../../conformance/runner/named-target.ts';
 import { runSuite } from '../../../conformance/runner/suite.ts';
 import { mutation } from '../../../model/composite/mutations.ts';
+import { CLAUSES } from '../../../model/registry/index.ts';
+import { AT_A_COORDINATOR, type Breach } from '../../../scripts/coordinator-coverage.ts';
+import { IS_FULL } from '../../level.ts';
 
 async function run(name: string, only?: readonly string[]) {
   const target = await targetNamed(COORDINATOR, name);
@@ -17,64 +20,62 @@ async function run(name: string, only?: readonly string[]) {
   const scratch = mkdtempSync(join(tmpdir(), 'finality-coordinator-'));
   const dataDir = () => mkdtempSync(join(scratch, 'data-'));
   const options = { target: target.value, version: 'test', patienceMs: 30_000, level: 'MUST', dataDir } as const;
-  const { cases } = await runSuite(COORDINATOR, { ...options, ...(only && { only }) }).finally(() =>
+  return runSuite(COORDINATOR, { ...options, ...(only && { only }) }).finally(() =>
     rmSync(scratch, { recursive: true }),
   );
-  return cases;
 }
 
 const starter = (file: string) => fileURLToPath(new URL(`../../../starters/${file}`, import.meta.url));
 
-test.each(['builtin:reference', `module:${starter('coordinator.ts')}`, `stdio:python3 '${starter('coordinator.py')}'`])(
-  'passes every named case: %s',
-  async (name) => {
-    const others = (await run(name)).filter(({ verdict }) => verdict.verdict !== 'passed');
-    expect(others.map(({ id, verdict, failed }) => ({ id, verdict, failed }))).toEqual([]);
-  },
-);
+const CASES = COORDINATOR.cases.map(({ id }) => id);
 
-/** The case that kills each mutant, and the clause; without a clause, the property that catches its mutation. */
-const KILLS: Readonly<Record<keyof typeof MUTANTS, readonly [string, string?]>> = {
-  tellsBeforeCas: ['composite-closes'],
-  skipsLastVote: ['composite-closes'],
-  unknownIsAbort: ['the-log-decides'],
-  abortsAnyway: ['the-log-decides'],
-  abortsOnFailure: ['redrive-to-the-end'],
-  abortsOnRestart: ['kill-at-every-call'],
-  abortsWithoutCas: ['votes-and-deadline'],
-  stopsAtFirstCannot: ['redrive-to-the-end'],
-  effectuatedAtCommit: ['composite-closes'],
-  neverChecksHandle: ['composite-handle'],
-  ignoresRefusal: ['votes-and-deadline'],
-  optionalFirst: ['mitigation-posts-last'],
-  optionalBlocks: ['mitigation-posts-last', 'CEF-JOIN-08'],
-  acceptsAnyProfile: ['wrong-composites', 'CEF-JOIN-06'],
-  undoesWithOldHandle: ['split-is-compensated'],
-  containedIsSuccess: ['split-is-compensated'],
-  hidesUnknown: ['split-is-compensated'],
-  coversOneChild: ['split-is-compensated'],
-  reissuesAtOnce: ['split-is-compensated'],
-  showsActs: ['composite-closes', 'CEF-SEC-12'],
-  presumesEffect: ['redrive-to-the-end'],
-  commitsAnyway: ['the-log-decides'],
-  hasNoDeadline: ['votes-and-deadline', 'CEF-COO-04'],
-  trustsDigest: ['wrong-composites', 'CEF-COO-21'],
-  forgetsOnRestart: ['kill-at-every-call', 'CEF-COO-04'],
-  neverTellsAbort: ['votes-and-deadline', 'CEF-COO-16'],
-  losesCode: ['votes-and-deadline', 'CEF-COO-25'],
-  oneAtATime: ['composites-do-not-wait', 'CEF-PRE-19'],
-  neverAlerts: ['split-is-compensated', 'CEF-CMP-10'],
-  claimsStrict: ['mitigation-posts-last', 'CEF-COO-24'],
-  omitsConsume: ['composite-closes', 'CEF-COO-26'],
-  omitsReceipts: ['composite-closes', 'CEF-COO-27'],
-};
+test.each([
+  ['builtin:reference', CASES],
+  [`module:${starter('coordinator.ts')}`, CASES],
+  [`stdio:python3 '${starter('coordinator.py')}'`, CASES.filter((id) => IS_FULL || id !== 'statechart-paths')],
+])('passes the named cases: %s', async (name, ids) => {
+  const { cases, coverage } = await run(name, ids);
+  const others = cases.filter(({ verdict }) => verdict.verdict !== 'passed');
+  expect(others.map(({ id, verdict, failed }) => ({ id, verdict, failed }))).toEqual([]);
+  const walked = name.startsWith('module:') ? 50 : 51;
+  expect(coverage.paths).toEqual([ids.includes('statechart-paths') ? walked : 0, 51]);
+});
 
-test.each(Object.entries(KILLS))('catches %s', async (name, [id, clause]) => {
-  const [result] = await run(`builtin:reference+${name}`, [id]);
-  const [twin = ''] = MUTANTS[name as keyof typeof MUTANTS].does.split(':');
-  const seen = [
-    ...(result?.failed ?? []).map((each) => each.clause),
-    ...(result?.violated ?? []).map((each) => each.property),
-  ];
-  expect(seen).toContain(clause ?? mutation(twin)?.caughtBy);
+/** Mutants that the table of clauses does not name, and the case and the clause of each. */
+const OTHERS: readonly Breach[] = [
+  ['unknownIsAbort', 'the-log-decides', 'CEF-COO-03'],
+  ['abortsOnRestart', 'kill-at-every-call', 'CEF-COO-03'],
+  ['reissuesAtOnce', 'split-is-compensated', 'CEF-CMP-05'],
+  ['forgetsOnRestart', 'kill-at-every-call', 'CEF-COO-04'],
+  ['oneAtATime', 'composites-do-not-wait', 'CEF-PRE-19'],
+  ['backsOffForAll', 'composites-do-not-wait', 'CEF-PRE-19'],
+  ['trustsReceipts', 'votes-and-deadline', 'CEF-COO-05'],
+  ['abortsAtWill', 'composite-closes', 'CEF-COO-17'],
+  ['dropsCommitted', 'statechart-paths', 'CEF-COO-18'],
+];
+/** Lint rules, vectors or the end of a simulation catch these in the model; a running coordinator fails on the clause. */
+const BY_CLAUSE = ['optionalBlocks', 'acceptsAnyProfile', 'showsActs'];
+const BREACHES = [
+  ...Object.entries(AT_A_COORDINATOR).flatMap(([id, row]): Breach[] =>
+    typeof row === 'string' ? [] : [[row[0], row[1], row[2] ?? id]],
+  ),
+  ...OTHERS,
+];
+
+test('the table has every clause of its groups, and every mutant is played', () => {
+  const ids = CLAUSES.map(({ id }) => id).filter((id) => /^CEF-(COO|CMP|JOIN|COD|SEC)-/.test(id));
+  expect(Object.keys(AT_A_COORDINATOR)).toEqual(ids);
+  expect(new Set(BREACHES.map(([name]) => name))).toEqual(new Set(Object.keys(MUTANTS)));
+});
+
+test.each(
+  [...new Map(BREACHES.map((each) => [each.join(), each])).values()].map(
+    ([name, id, clause]) => [name, id, clause] as const,
+  ),
+)('catches %s in %s', async (name, id, clause) => {
+  const [result] = (await run(`builtin:reference+${name}`, [id])).cases;
+  expect(result?.failed.map((each) => each.clause)).toContain(clause);
+  const twin = /^((?:M|AC)-\w+):/.exec(MUTANTS[name as keyof typeof MUTANTS].does)?.[1];
+  if (twin !== undefined && !BY_CLAUSE.includes(name))
+    expect(result?.violated.map(({ property }) => property)).toContain(mutation(twin)?.caughtBy);
 });
