@@ -1,5 +1,5 @@
 /** Shorter schedules that still fail. */
-import type { FaultSchedule } from './faults.ts';
+import type { FaultSchedule, Injection } from './faults.ts';
 import type { Schedule } from './saved.ts';
 
 /** Leaves out single steps and runs of them until nothing more can be left out. */
@@ -40,15 +40,25 @@ export async function shrunkSchedule(
   };
   const simpler = ({ scenario, steps }: Schedule) => smaller(scenario).map((each) => ({ scenario: each, steps }));
   const fewer = ({ scenario, steps }: Schedule) => withFewerFaults(steps).map((each) => ({ scenario, steps: each }));
+  /** A step that goes may take a call with it, so that the try at which a fault struck has a lower number. */
+  const simplerAndEarlier = ({ scenario, steps }: Schedule) =>
+    steps.flatMap((step, index) =>
+      step.at.endsWith('#1') ? [] : simpler({ scenario, steps: steps.with(index, oneTryEarlier(step)) }),
+    );
   let best = schedule;
   for (let before: Schedule | undefined; before !== best; ) {
     before = best;
-    for (const candidatesOf of [fewer, simpler])
+    for (const candidatesOf of [fewer, simpler, simplerAndEarlier])
       for (let next: Schedule | undefined = best; next !== undefined; next = await firstFailing(candidatesOf(best)))
         best = next;
   }
   return best;
 }
+
+const oneTryEarlier = ({ at, fault }: Injection<string>): Injection<string> => ({
+  at: at.replace(/\d+$/, (count) => `${Number(count) - 1}`),
+  fault,
+});
 
 /** Without all faults, without a half, without one. A fault that goes may take a retry with it, and so renumber the later tries. */
 function withFewerFaults(steps: FaultSchedule<string>): readonly FaultSchedule<string>[] {
@@ -56,10 +66,7 @@ function withFewerFaults(steps: FaultSchedule<string>): readonly FaultSchedule<s
   const halves = half < 2 ? [] : [steps.slice(half), steps.slice(0, half)];
   const withoutOne = steps.flatMap(({ at: gone }, index) => {
     const call = gone.slice(0, gone.lastIndexOf('#') + 1);
-    const earlier = steps.slice(index + 1).map(({ at, fault }) => ({
-      at: at.startsWith(call) ? `${call}${Number(at.slice(call.length)) - 1}` : at,
-      fault,
-    }));
+    const earlier = steps.slice(index + 1).map((step) => (step.at.startsWith(call) ? oneTryEarlier(step) : step));
     return [steps.toSpliced(index, 1), [...steps.slice(0, index), ...earlier]];
   });
   return steps.length === 0 ? [] : [[], ...halves, ...withoutOne];
