@@ -87,7 +87,7 @@ function headerLines({
 }
 
 const walkedText = ({ paths, states, transitions }: PathsWalked): string =>
-  `${paths.join(' of ')} paths of the child machine walked: ${states.join(' of ')} states, ${transitions.join(' of ')} transitions`;
+  `${paths.join(' of ')} paths of the statecharts walked: ${states.join(' of ')} states, ${transitions.join(' of ')} transitions`;
 
 function profileText(role: string, profile: NonNullable<ConformanceResult['profile']>): string {
   if (role === 'log')
