@@ -143,7 +143,7 @@ four_equal_ones_at_the_same_time() { before; for i in 1 2 3 4; do tests & done; 
 # --- policies
 edit() { node -e 'const f=require("fs"),p=JSON.parse(f.readFileSync("p.json","utf8"));(new Function("p","e",process.argv[1]))(p,p.evidence[0]);f.writeFileSync("p.json",JSON.stringify(p,null,2))' "$1"; }
 policy_of_an_older_suite() { before; edit 'e.atLeast.suite="0.5"'; tests; wants 0 yes gates; }
-policy_of_a_newer_suite() { before; edit 'e.atLeast.suite="0.10"'; tests; wants 1 '0\.10' gates; }
+policy_of_a_newer_suite() { before; edit 'e.atLeast.suite="0.100"'; tests; wants 1 '0\.100' gates; }
 policy_names_a_case_that_is_gone() { before; edit 'e.checks.push("renamed-since")'; tests; wants '1|2' renamed-since gates; }
 policy_with_a_slip() { before; edit 'e.cheks=e.checks;delete e.checks'; tests; wants 65 cheks gates; }
 policy_without_evidence() { before; edit 'p.evidence=[]'; tests; wants '1|2|64|65' evidence gates; }
