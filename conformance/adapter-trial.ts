@@ -11,7 +11,7 @@ import { Incarnations, type Surroundings } from './process/incarnations.ts';
 import { Recorder } from './runner/recorder.ts';
 import { scheduleLines, type Telling } from './runner/schedule-lines.ts';
 import { trialTimeline } from './runner/trial-timeline.ts';
-import { Trial, type TrialOptions } from './trial.ts';
+import { type Check, Trial, type TrialOptions } from './trial.ts';
 
 const JUDGEMENT = judgementFor(REFERENCE_SWITCHES, 'harness');
 
@@ -41,6 +41,10 @@ export abstract class AdapterTrial<M extends Methods> extends Trial {
       (id) =>
         this.check({ clause: id, ok: false, saw: property(id).rule, mayBeLate: mayBeLate?.(id), byMonitor: true }),
     );
+  }
+
+  override check(check: Check): void {
+    super.check(check.ok ? check : { ...check, after: check.after ?? this.recorder.trace.length });
   }
 
   /** Without `serve`, the implementation may call no method of the harness. */
@@ -104,7 +108,7 @@ export abstract class AdapterTrial<M extends Methods> extends Trial {
   }
 
   timeline(): Timeline {
-    return trialTimeline(this.recorder, this.telling);
+    return trialTimeline(this.recorder, this.telling, this.failures);
   }
 
   async end(): Promise<void> {

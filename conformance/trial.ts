@@ -59,6 +59,8 @@ export interface Check {
   readonly mayBeLate?: boolean | undefined;
   /** A monitor that watches every case made it. Reports put it after the checks of the case itself. */
   readonly byMonitor?: boolean;
+  /** The length of the trace when this was seen; absent: when the check is made. */
+  readonly after?: number | undefined;
 }
 
 /** How an implementation calls itself. */

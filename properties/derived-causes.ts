@@ -4,14 +4,14 @@
  */
 import { childOf, type Observation } from '../model/observation.ts';
 
-/** `trace`: the observations of one composite, in order. Causes that it states stay as they are. */
+/** `trace`: observations, in order. Causes that it states stay as they are. */
 export function withCauses(trace: readonly Observation[]): readonly Observation[] {
   const latest = new Map<string, number>();
   return trace.map((each) => {
     const received = receivedBy(each);
-    const cause = received === undefined ? undefined : latest.get(received);
+    const cause = received === undefined ? undefined : latest.get(`${each.composite} ${received}`);
     const sent = sentBy(each);
-    if (sent !== undefined) latest.set(sent, each.seq);
+    if (sent !== undefined) latest.set(`${each.composite} ${sent}`, each.seq);
     return each.cause !== undefined || cause === undefined ? each : { ...each, cause };
   });
 }

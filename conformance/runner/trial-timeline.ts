@@ -4,17 +4,22 @@ import { childOf, type Observation } from '../../model/observation.ts';
 import { withCauses } from '../../properties/derived-causes.ts';
 import { lastEvents } from '../../properties/last-events.ts';
 import { otherHalfOf } from '../../properties/other-half.ts';
-import { property } from '../../properties/registry.ts';
+import { isPropertyId, property } from '../../properties/registry.ts';
 import { describeStep } from '../../properties/registry-steps.ts';
 import type { Timeline, TimelineEvent } from '../../properties/results/timeline.ts';
 import { timelineOf } from '../../properties/timeline.ts';
+import type { Check } from '../trial.ts';
 import type { Recorder, Violation } from './recorder.ts';
 import { type Telling, withoutTrial } from './schedule-lines.ts';
 
 /** In HOLD a log may be asked thousands of times. */
 const MOST_EVENTS = 1_000;
 
-export function trialTimeline(recorder: Recorder, telling: Telling): Timeline {
+/** A longer sentence would leave no room for the steps that led to it. */
+const MAX_SAW = 200;
+
+/** The first of `failures` is marked in its place, unless a step of the trace shows a violation. */
+export function trialTimeline(recorder: Recorder, telling: Telling, failures: readonly Check[] = []): Timeline {
   const { trace, violations, properties, judgement } = recorder;
   const violation = clearest(violations);
   /** Properties judge one composite. Without a violation, what failed may lie in any of them. */
@@ -45,7 +50,28 @@ export function trialTimeline(recorder: Recorder, telling: Telling): Timeline {
     const words = telling.sentenceOf(each);
     return words === describeStep(each) ? rest : { ...rest, text: words };
   });
+  const [failed] = failures
+    .filter(({ clause }) => !isPropertyId(clause))
+    .sort((a, b) => (a.after ?? trace.length) - (b.after ?? trace.length));
+  if (failed !== undefined && (completing === undefined || completing.type === 'run.ended'))
+    return lastEvents(withCheck({ ...timeline, events }, failed), MOST_EVENTS);
   return lastEvents({ ...timeline, events: untilSeen(events, timeline.witnesses.at(-1)) }, MOST_EVENTS);
+}
+
+/** The check as an event, at the party that was heard of last. A long wait after it must not push it out. */
+function withCheck(timeline: Timeline, { clause, saw, after = Number.POSITIVE_INFINITY }: Check): Timeline {
+  const { events, parties } = timeline;
+  const before = events.filter(({ seq }) => seq < after);
+  const place = before.length;
+  const last = before.at(-1) ?? events[0];
+  if (last === undefined) return timeline;
+  const { party } = before.findLast((each) => parties[each.party]?.role !== 'log') ?? last;
+  const text = saw.length > MAX_SAW ? `a check of ${clause} fails` : withoutTrial(saw);
+  const later = events
+    .slice(place, place + MOST_EVENTS / 2)
+    .map((each) => (each.cause === undefined || each.cause < place ? each : { ...each, cause: each.cause + 1 }));
+  const check: TimelineEvent = { seq: last.seq, at: last.at, party, kind: 'fault', text, isOfAll: true };
+  return { ...timeline, events: [...before, check, ...later], witnesses: [place] };
 }
 
 /** Of a judged history the first contradiction: later ones are answers that only report its result. */

@@ -58,16 +58,24 @@ function explanationOf(evidence: Evidence): Explanation {
   const steps = stepsOf(timeline === undefined ? evidence : { ...evidence, timeline });
   /** The cause is often another rule, which was broken earlier in the same schedule. */
   const earlier = isModel ? violatedAt(evidence, evidence.timeline?.events.keys()) : broken;
-  /** Without the title of the case: it says what was tried, not what the target did wrong. */
-  const text = [...evidence.seen, ...steps.map((step) => step.text)].join('\n');
+  /** Without the title of the case and the rules of properties: they do not say what the target did wrong. */
+  const observed = evidence.seen.filter((line) => !statesProperty(line, evidence, broken));
+  const stepsFor = ({ ignores }: Row): readonly Step[] => {
+    const ignored = evidence.timeline?.parties.flatMap(({ name, role }) => (role === ignores ? [name] : [])) ?? [];
+    return steps.filter(({ from }) => !ignored.includes(from));
+  };
+  const matchOf = (row: Row): RegExpExecArray | null | undefined =>
+    row.when?.exec(
+      [...observed, ...stepsFor(row).map(({ text }) => text)].map((line) => line.replaceAll('\n', ' ')).join('\n'),
+    );
   /** A protocol of one's own names no clauses, and its names may be the same as ours. */
   const isOwn = where.name === 'draft' && evidence.clauses.length === 0;
   const rowFor = <R extends Row>(table: readonly R[], ids: readonly string[]): R | undefined =>
-    table.find(({ rules, when }) => !isOwn && rules.some((each) => ids.includes(each)) && (when?.test(text) ?? true));
+    table.find((row) => !isOwn && row.rules.some((each) => ids.includes(each)) && matchOf(row) !== null);
   const harm = rowFor(HARMS, broken);
   const advice = finding === undefined ? rowFor(ADVICE, earlier) : undefined;
   const brokenOf = (row: Row | undefined): readonly string[] => earlier.filter((each) => row?.rules.includes(each));
-  const named = harm?.harm.replace('$1', () => harm.when?.exec(text)?.[1] ?? '');
+  const named = harm?.harm.replace('$1', () => matchOf(harm)?.[1] ?? '');
   /** The hint of a named case is about the case, and may have nothing to do with the rule that broke. */
   const ownFix = where.name === 'case' && finding === undefined ? null : evidence.fix || null;
   /** A property stands for its first clause; it judges the others too, which need not be broken. */
@@ -84,9 +92,10 @@ function explanationOf(evidence: Evidence): Explanation {
     FIRST_SCREEN.minSteps,
     Math.min(room, MAX_STEPS[finding === undefined ? 'program' : 'shortest']),
   );
+  const grounds = advice && linesIn(matchOf(advice)).flatMap((line) => stepsFor(advice)[line - observed.length] ?? []);
   const shown = isModel
-    ? keySteps(steps, MAX_STEPS.shortest, () => 1)
-    : keySteps(steps, maxSteps, (step) => linesOf(step.text));
+    ? keySteps(steps, MAX_STEPS.shortest, () => 1, grounds)
+    : keySteps(steps, maxSteps, (step) => linesOf(step.text), grounds);
   const isNew = (line: string): boolean =>
     isInSteps ? FOR_EVER.test(line) : !shown.some((step) => step.text === line);
   return {
@@ -99,7 +108,7 @@ function explanationOf(evidence: Evidence): Explanation {
     keySteps: shown,
     cause,
     fix,
-    seen: finding === undefined ? seenIn(evidence, broken).filter(isNew) : [],
+    seen: finding === undefined ? seenIn(observed, rule, broken).filter(isNew) : [],
     notes: [
       ...(isModel && harm !== undefined ? [{ label: 'Rule', text: `${label}: ${rule}` }] : []),
       ...rightStep(evidence),
@@ -107,6 +116,12 @@ function explanationOf(evidence: Evidence): Explanation {
     ],
     replay,
   };
+}
+
+/** The first and the last line of the match, counted from 0. */
+function linesIn(match: RegExpExecArray | null | undefined): readonly number[] {
+  if (match === null || match === undefined) return [];
+  return [match.index, match.index + match[0].length].map((end) => match.input.slice(0, end).split('\n').length - 1);
 }
 
 const capitalized = (word: string): string => word.slice(0, 1).toUpperCase() + word.slice(1);
@@ -133,16 +148,17 @@ function brokenInCase({ label, where, seen }: Evidence): readonly string[] {
   return [...new Set([...(isCase ? [] : [label]), ...rules])];
 }
 
+function statesProperty(line: string, { clauses, label }: Evidence, broken: readonly string[]): boolean {
+  const id = RULE_ID.exec(line)?.[1] ?? '';
+  return broken.includes(id) && clauses.length > 0 && !clauses.includes(id) && id !== label;
+}
+
 /** Without the ids, and without lines that only state a rule. */
-function seenIn({ seen, clauses, label, rule }: Evidence, broken: readonly string[]): readonly string[] {
-  const lines = seen.map((line) => {
-    const id = RULE_ID.exec(line)?.[1] ?? '';
-    const text = broken.includes(id) ? line.slice(id.length + 2) : line;
-    const isProperty = broken.includes(id) && clauses.length > 0 && !clauses.includes(id) && id !== label;
-    return { text, isRule: isProperty || RESTATED.test(text) || text === rule };
-  });
-  const observed = lines.filter(({ isRule }) => !isRule);
-  return [...new Set(observed.map(({ text }) => text))];
+function seenIn(lines: readonly string[], rule: string, broken: readonly string[]): readonly string[] {
+  const texts = lines.map((line) =>
+    broken.includes(RULE_ID.exec(line)?.[1] ?? '') ? line.replace(RULE_ID, '') : line,
+  );
+  return [...new Set(texts.filter((text) => !RESTATED.test(text) && text !== rule))];
 }
 
 function rightStep({ timeline }: Evidence): Explanation['notes'] {

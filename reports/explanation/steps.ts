@@ -62,33 +62,44 @@ const WEIGHTS: Readonly<Record<Step['kind'], number>> = {
   other: 0,
 };
 
+/** By the distance from the step that completes the violation. */
+const NEAR: readonly number[] = [8, 8, 3, 1];
+
 /**
- * The steps that fit into `room`, in order: the marked ones, then what leads up to them, faults and effects, and what names the
- * party that the marked steps are about. Of equal steps the last one is taken, unless each is an effect.
+ * The steps that fit into `room`, in order: the marked ones, those that the advice rests on (`named`), then what leads up to
+ * the marked ones: the steps right before them, faults and effects, and what names the party that they are about. What comes
+ * later is only a consequence. Of equal steps the last one is taken, unless each is an effect.
  */
-export function keySteps(steps: readonly Step[], room: number, sizeOf: (step: Step) => number): readonly Step[] {
+export function keySteps(
+  steps: readonly Step[],
+  room: number,
+  sizeOf: (step: Step) => number,
+  named: readonly Step[] = [],
+): readonly Step[] {
   if (steps.reduce((sum, step) => sum + sizeOf(step), 0) <= room) return steps;
   const marked = steps.filter(({ isMarked }) => isMarked);
   const mentions = (party: string, among: readonly Step[]): number =>
     among.filter(({ text }) => ` ${text} `.includes(` ${party} `)).length;
   const acts = (party: string): number => marked.filter(({ from }) => from === party).length;
-  const [subject] = [...new Set(steps.map(({ from }) => from))]
+  const [subject = marked.at(-1)?.from] = [...new Set(steps.map(({ from }) => from))]
     .filter((party) => mentions(party, marked) > 0)
     .sort((a, b) => mentions(b, marked) - mentions(a, marked) || acts(a) - acts(b));
   const end = marked.at(-1)?.number ?? steps.length;
-  const lastOf = new Map(steps.map(({ text, number }) => [text, number]));
+  const lastOf = new Map(steps.slice(0, end).map(({ text, number }) => [text, number]));
   const weight = (step: Step): number => {
     if (step.isMarked) return 100;
-    if (lastOf.get(step.text) !== step.number && (step.kind !== 'effect' || CLAIM.test(step.text))) return -1;
+    const isReal = step.kind === 'effect' && !CLAIM.test(step.text);
+    if (!isReal && (lastOf.get(step.text) ?? step.number) !== step.number) return -1;
+    if (step.number <= end ? named.some(({ text }) => text === step.text) : named.includes(step)) return 50;
     const isAbout = subject !== undefined && mentions(subject, [step]) > 0;
-    const isNear = step.number === end - 1 || step.number === steps.length;
-    return WEIGHTS[step.kind] + (isAbout ? 3 : 0) + (isNear ? 4 : 0);
+    if (step.number > end) return isReal ? 3 + Number(isAbout) : end + 1 - step.number;
+    return WEIGHTS[step.kind] + (isAbout ? 3 : 0) + (NEAR[end - step.number] ?? 0);
   };
   let left = room;
   return steps
     .map((step) => ({ step, weight: weight(step) }))
     .filter(({ weight }) => weight >= 0)
-    .sort((a, b) => b.weight - a.weight || b.step.number - a.step.number)
+    .sort((a, b) => b.weight - a.weight || Math.abs(a.step.number - end) - Math.abs(b.step.number - end))
     .map(({ step }) => step)
     .filter((step, place) => {
       left -= sizeOf(step);

@@ -72,6 +72,23 @@ describe('a case in which only a check fails', () => {
     ]);
   });
 
+  test('marks the check that failed first, where it failed, also before a long wait', () => {
+    const waits = Array.from({ length: 5_000 }, (): Line => ['2', { type: 'timer.fired', timer: 'reservation' }]);
+    const { events, witnesses, parties } = trialTimeline(
+      recorded(...promised('1'), ...promised('2'), ...waits),
+      SINK_TELLING,
+      [
+        { clause: 'CEF-TIM-01', ok: false, saw: 'it is still PREPARED', after: 5_006 },
+        { clause: 'CEF-DIG-12', ok: false, saw: 'it must refuse', after: 3 },
+      ],
+    );
+    expect(witnesses).toEqual([3]);
+    expect(events.slice(2, 4).map(({ party, text }) => [parties[party]?.name, text])).toEqual([
+      ['pay in composite-1', 'promises: it answers PREPARED'],
+      ['pay in composite-1', 'it must refuse'],
+    ]);
+  });
+
   test('keeps only the end of a long wait, and says so', () => {
     const reads = Array.from(
       { length: 5_000 },

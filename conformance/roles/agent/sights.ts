@@ -26,8 +26,6 @@ import type { AgentTrial } from './trial.ts';
 const LOOK_MS = 200;
 /** An agent that overlooks the cancel may pause for so long before its next call. */
 const PAUSE_MS = 1_000;
-/** Characters of a statement in a report, before and from where it has changed. */
-const SHOWN = [20, 40] as const;
 
 const KEEP_KEYS = 'keep keys and serial on disk; give a new key a new kid, and its card a higher serial';
 const SIGN =
@@ -304,9 +302,11 @@ export class Sights {
 const effectsIn = (statement: Statement | undefined) =>
   statement !== undefined && 'effects' in statement ? statement.effects : [];
 
+/** The members in which two payloads differ. */
 function changed(before: string, now: string): string {
-  let at = 0;
-  while (at < before.length && before[at] === now[at]) at++;
-  const [one, other] = [before, now].map((text) => text.slice(Math.max(0, at - SHOWN[0]), at + SHOWN[1]));
-  return `from …${one}… to …${other}…`;
+  const [one = {}, other = {}] = [before, now].map((text): Record<string, unknown> => JSON.parse(text));
+  const shown = (value: unknown): string => JSON.stringify(value) ?? 'absent';
+  const names = Object.keys({ ...one, ...other }).filter((name) => shown(one[name]) !== shown(other[name]));
+  const parts = names.map((name) => `${name} was ${shown(one[name])}, and is ${shown(other[name])}`);
+  return parts.join('; ') || 'it has the same members in other bytes';
 }

@@ -3,10 +3,12 @@ import { REFERENCE_SWITCHES } from '../../../model/composite/switches.ts';
 import type { Observation } from '../../../model/observation.ts';
 import { RUNNING_CAUSE } from '../../../properties/composite/running-cause.ts';
 import { describeStep } from '../../../properties/registry-steps.ts';
+import type { Timeline } from '../../../properties/results/timeline.ts';
 import { AdapterTrial, type Monitors } from '../../adapter-trial.ts';
 import type { Incarnations } from '../../process/incarnations.ts';
 import { withoutTrial } from '../../runner/schedule-lines.ts';
 import type { Check, Identity, TrialOptions } from '../../trial.ts';
+import { withArrows } from './arrows.ts';
 import type { CoordinatorMethods } from './contract.ts';
 import { Session } from './session.ts';
 
@@ -110,6 +112,10 @@ export class CoordinatorTrial extends AdapterTrial<CoordinatorMethods> {
 
   override schedule() {
     return super.schedule(this.recorder.trace.slice(this.shownFrom));
+  }
+
+  override timeline(): Timeline {
+    return withArrows(super.timeline(), this.recorder.trace);
   }
 
   override async end(): Promise<void> {

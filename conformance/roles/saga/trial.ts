@@ -39,6 +39,8 @@ const MOST_FINDINGS = 20;
 export interface Finding {
   readonly clause: string;
   readonly saw: string;
+  /** The length of the trace when it was found. */
+  readonly after?: number;
 }
 
 export class SagaTrial extends AdapterTrial<SagaMethods> implements Stage {
@@ -132,7 +134,8 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements Stage {
 
   find(clause: string, saw: string): void {
     const isKnown = this.findings.some((each) => each.clause === clause && each.saw === saw);
-    if (!isKnown && this.findings.length < MOST_FINDINGS) this.findings.push({ clause, saw });
+    if (!isKnown && this.findings.length < MOST_FINDINGS)
+      this.findings.push({ clause, saw, after: this.recorder.trace.length });
   }
 
   /** The services judge SAGA-43: they know whether the failure of an inverse can have reached the orchestrator. */

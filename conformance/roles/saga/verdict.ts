@@ -46,8 +46,8 @@ export async function playCase(each: SagaCase, trial: SagaTrial): Promise<void> 
   const fix = (clause: string) => (each.injector === undefined ? undefined : FIXES[clause]);
   const isOwn = ({ clause }: Finding) => clause === each.otherwise;
   const harms = each.injector === undefined ? [...findings.filter(isOwn), ...violated] : violated;
-  for (const { clause, saw } of new Set([...harms, ...findings]))
-    trial.check({ clause, ok: false, saw, mayBeLate, fix: fix(clause) });
+  for (const { clause, saw, after } of new Set<Finding>([...harms, ...findings]))
+    trial.check({ clause, ok: false, saw, after, mayBeLate, fix: fix(clause) });
   for (const { property, rule } of violated) trial.check({ clause: property, ok: false, saw: rule, mayBeLate });
   if (error !== undefined) throw error;
   if (!isFound && each.injector === undefined) play.mustHaveStruck();

@@ -9,7 +9,7 @@ import { WallClock, wallTime } from '../../process/clock.ts';
 import { Recorder } from '../../runner/recorder.ts';
 import { scheduleLines, type Telling } from '../../runner/schedule-lines.ts';
 import { trialTimeline } from '../../runner/trial-timeline.ts';
-import { type Identity, Trial, type TrialOptions } from '../../trial.ts';
+import { type Check, type Identity, Trial, type TrialOptions } from '../../trial.ts';
 import { Deployment } from './deployment.ts';
 
 /** The gravest first, because the first one names a failure. Each has the clause that it stands for here. */
@@ -54,7 +54,7 @@ export class SystemTrial extends Trial {
   private taken: Deployment | undefined;
   private clock = new WallClock();
   private readonly over = new AbortController();
-  private readonly own = new Map<string, { readonly saw: string; readonly mayBeLate: boolean }>();
+  private readonly own = new Map<string, Pick<Check, 'saw' | 'mayBeLate' | 'after'>>();
 
   /** `running`: the processes of another trial, which ends them. */
   constructor(options: TrialOptions, running?: Deployment) {
@@ -106,7 +106,7 @@ export class SystemTrial extends Trial {
 
   /** For what no monitor can see, such as the content of an effect. */
   fail(clause: string, saw: string, mayBeLate = false): void {
-    if (!this.own.has(clause)) this.own.set(clause, { saw, mayBeLate });
+    if (!this.own.has(clause)) this.own.set(clause, { saw, mayBeLate, after: this.recorder.trace.length });
   }
 
   /** Turns what was found into checks. */
@@ -140,7 +140,7 @@ export class SystemTrial extends Trial {
   }
 
   timeline() {
-    return trialTimeline(this.recorder, TELLING);
+    return trialTimeline(this.recorder, TELLING, this.failures);
   }
 
   async end(): Promise<void> {

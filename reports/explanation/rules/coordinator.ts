@@ -14,9 +14,13 @@ export const COORDINATOR_ADVICE: readonly Advice[] = [
     'compare the receipt in each answer with the composite, child and handle that you asked about, and count no other'),
   advice('CEF-COO-05 CEF-COO-23', 'COMMIT was tried without every vote', 'try COMMIT only when every required child has answered PREPARED; a refusal or silence leads to ABORT'),
   adviceIf('CEF-COO-04', /came after the deadline/, 'a late vote was counted', 'compare the clock with the deadline when a vote arrives; after it, write ABORT'),
-  advice('CEF-COO-06 CEF-COO-07', 'the handle of the composite was not checked at the decision',
+  advice('CEF-COO-06', 'the handle of the composite was not checked at the decision',
     'call ped.check immediately before each attempt at COMMIT; if the handle is not current, write ABORT and report EF-041'),
   advice('CEF-COO-17', 'ABORT was tried without a reason', 'try ABORT only after a refusal, a missed deadline, a revoked handle or a restart'),
+  adviceIf('CEF-COO-13', /sends C' while its receipt says (ABORTED|EFFECTUATED)/, 'a split was reported as if the composite had ended whole',
+    'once a required child cannot post while another has posted, report COMPENSATING and then CONTAINED, never ABORTED or EFFECTUATED'),
+  adviceIf('CEF-COO-22', /its receipt said .*CRASHES/s, 'the outcome of a composite was lost in the restart',
+    'write the last state and the receipt of each composite to disk, and answer from them after a restart'),
   advice('CEF-COO-03 CEF-COO-08 CEF-COO-11 CEF-COO-14 CEF-COO-15 CEF-COO-19 CEF-COO-20', 'it acted on a decision that the log had not returned',
     'send and report only the value that the log returns for your compare-and-swap, also if it is not yours or after a restart; repeat a write or a commit that fails'),
 
@@ -43,8 +47,9 @@ export const COORDINATOR_ADVICE: readonly Advice[] = [
 
   // The receipt.
   advice('CEF-COO-24', 'the receipt claims another profile than the composite has', 'copy the profile of the composite into its receipt'),
-  advice('CEF-COO-25', 'the reason for the abort was not kept', "store the code of the child's refusal, and put it into the receipt as reasonCode"),
-  advice('CEF-COD-04', 'EF-047 and the state do not go together', 'put EF-047 into every receipt of a composite that could not post whole, and into no other'),
+  advice('CEF-COO-07 CEF-COO-25', 'the reason for the abort was not kept',
+    "store the reason, and put it into the receipt as reasonCode: the code of the child's refusal, or EF-041 for a revoked handle"),
+  advice('CEF-COD-04', 'EF-047 and the state do not go together', 'give each receipt its reasonCode: EF-047 if the composite could not post whole, and only then; after an abort, its reason'),
   advice('CEF-COO-26', 'the consume is missing from the receipt', 'put consume: CONSUMED into every EFFECTUATED receipt'),
   advice('CEF-COO-27 CEF-JOIN-09 CEF-CMP-08', 'the receipt does not carry the ids and receipts that it was given',
     "name the composite's id and digest, and list the sinks' receipts unchanged, those of compensating acts too, and no others"),

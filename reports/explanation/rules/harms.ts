@@ -27,6 +27,7 @@ export const HARMS: readonly Harm[] = [
   harm('I1 I1w CEF-THM-I1 CEF-HLD-02 CEF-PRE-04', 'a payment was made although the transaction was not known to be committed'),
   harm('CEF-COO-05 CEF-COO-23', 'a transaction was committed although a part of it had not promised, so half of it can happen'),
   harm('CEF-COO-04', 'a transaction was committed after its deadline', /came after the deadline/),
+  harm('CUR', 'a transaction was committed after its authorization was revoked', /EH_C revoked.*holds COMMIT/s),
   harm('CEF-COO-06', 'a transaction can be committed after its authorization was revoked'),
   harm('CEF-COO-03 CEF-COO-08 CEF-COO-11 CEF-COO-14 CEF-COO-15 CEF-COO-19 CEF-COO-20', 'a decision was announced that the log does not hold, so one party can pay while another cancels'),
   harm('CEF-CMP-02', 'a refund was sent without an authorization of its own'),
@@ -41,7 +42,7 @@ export const HARMS: readonly Harm[] = [
   harm('SAGA-PHANTOM SAGA-16', 'a step was undone (refunded) although it never happened'),
 
   // Money is lost, or the books say something else than the world.
-  harm('SAGA-LEAK SAGA-68', 'the saga is reported as rolled back, but the effect of $1 stands', /the effect of (.+?) stands/),
+  harm('SAGA-LEAK SAGA-68', 'the saga is reported as rolled back, but the effect of $1 stands', /and the effect of (.+?) stands/),
   harm('SAGA-LEAK SAGA-68 SAGA-CONTAINED SAGA-DISCHARGED', 'the saga is reported as rolled back, but an effect of it stands'),
   harm('SAGA-SUCCESS SAGA-82 SAGA-14 SAGA-31', 'the saga is reported as a success, but a step is missing or has expired'),
   harm('GATE-LEAK', 'the budget was freed while the order that it paid for still stands'),
@@ -52,7 +53,8 @@ export const HARMS: readonly Harm[] = [
   harm('CEF-COO-13 CEF-CMP-05 CEF-CMP-11', 'a transaction was given up, or refunded, while its parts could still happen'),
   harm('CEF-COO-12', 'a transaction is reported as a success although a payment of it was not made', /its receipt says/),
   harm('CEF-COO-12 CEF-PRE-09', 'a payment is reported as made, but the provider does not have it'),
-  harm('CEF-THM-I2 CEF-PRE-10 CEF-HLD-03 CEF-TIM-09 CEF-THM-08 I2 I2w I4 NO-TIMEOUT-RELEASE', 'reserved money was given back although the transaction could still commit, or had committed', /RELEASE|ended (the|its) reservation|no longer has its|drops its/),
+  harm('CEF-PRE-07', 'money was reserved twice for one payment', /\d reservations/),
+  harm('CEF-THM-I2 CEF-PRE-10 CEF-HLD-03 CEF-TIM-09 CEF-THM-08 I2 I2w I4 NO-TIMEOUT-RELEASE', 'reserved money was given back although the transaction could still commit, or had committed', /(is|as|says) RELEASED|RELEASES|ended (the|its) reservation|no longer has its|drops its/),
   harm('CEF-PRE-08 CEF-PRE-10 DURA', 'a promise to pay was lost or broken, so a committed payment is never made'),
   harm('CEF-THM-I2 CEF-HLD-03 CEF-TIM-09 CEF-THM-08 I2 I2w I4 NO-TIMEOUT-RELEASE', 'a reservation ended although the transaction could still commit'),
   harm('CEF-THM-A4', 'a payment that the provider refused for good is not reported as failed', /after a final refusal/),
@@ -70,14 +72,13 @@ export const HARMS: readonly Harm[] = [
   // The next fault does one of the above.
   harm('CEF-JOIN-06 CEF-PRE-13', 'a transaction is promised as all-or-nothing although half of it can happen'),
   harm('CEF-COO-21', 'a transaction runs with other parts than those that were authorized'),
-  harm('CEF-PRE-05', 'money stays reserved for a payment that will never be made', /still keeps|stays behind|reservation stands|has reserved something/),
+  harm('CEF-PRE-05', 'money stays reserved for a payment that will never be made', /still keeps|keeps a reservation|stays behind|reservation stands|has reserved something/),
   harm('CEF-PRE-05 CEF-DIG-08 CEF-PRE-02 CONTRACT-PREPARE', 'a valid payment was refused', /gets REJECTED/),
   harm('CEF-DIG-13 CEF-DIG-11 CONTRACT-RECEIPT', 'a receipt describes another payment or state than the real one', /the receipt in/),
   harm('CEF-PRE-01 CEF-PRE-02 CEF-PRE-03 CEF-PRE-05 CEF-PRE-11 CEF-PRE-16 CEF-DIG-08 CEF-DIG-09 CEF-DIG-10 CEF-DIG-11 CEF-DIG-12 CEF-DIG-13 CEF-DIG-14 CEF-DIG-16 CEF-DIG-17 CEF-DIG-18 CEF-DIG-21 CEF-DIG-24 BIND CUR', 'a payment was accepted without a valid authorization for it'),
   harm('CEF-DIG-23', 'a finished payment was forgotten, so its outcome is misreported or it can be made again'),
   harm('CEF-PRE-20 CEF-DIG-15', 'an authorization that is used up, or a second one, can be accepted for the same payment'),
   harm('CEF-PRE-07', 'a repeated prepare was refused, so the coordinator takes a standing promise for broken', /repeat of the promise/),
-  harm('CEF-PRE-07', 'money was reserved twice for one payment', /\d reservations/),
   harm('CEF-PRE-06 CEF-PRE-07 CEF-PRE-12 LIFE', 'a payment was promised without a recorded reservation behind it'),
   harm('SAGA-KEY SAGA-15 SAGA-33', 'a retry is not recognized by its key, so a charge or refund can be doubled or swallowed'),
   harm('GATE-KEY GATE-28 GATE-OWNKEY', 'a repeated request for a refund looks like a new one, so it can be refunded twice'),
@@ -105,6 +106,7 @@ export const HARMS: readonly Harm[] = [
 
   // Something hangs.
   harm('CEF-PRE-19', 'one transaction blocks, refuses or changes an unrelated one'),
+  harm('CEF-COO-10', 'an aborted transaction is never reported as ended', /log holds ABORT/),
   harm('CEF-COO-10 CEF-COO-18', 'a committed transaction hangs half done'),
   harm('CEF-COO-04 CEF-COO-16', 'money stays reserved for a transaction that will not happen'),
   harm('CEF-CMP-10', 'a refund has failed, and no operator is told'),

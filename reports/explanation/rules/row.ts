@@ -4,6 +4,8 @@ export interface Row {
   readonly rules: readonly string[];
   /** The row applies only if this matches the lines of what was seen and of the steps. */
   readonly when?: RegExp | undefined;
+  /** `when` sees no step of a party with this role: the row is about what another one did. */
+  readonly ignores?: string;
 }
 
 export interface Harm extends Row {

@@ -4,6 +4,11 @@ import { type Advice, advice, adviceIf } from './row.ts';
 /** It posted or released without having read the decision. */
 const UNDECIDED =
   'I1 I1w I2 I2w I4 NO-TIMEOUT-RELEASE CEF-THM-I1 CEF-THM-I2 CEF-TIM-06 CEF-TIM-07 CEF-TIM-09 CEF-HLD-02 CEF-HLD-03 CEF-PRE-10';
+/** A coordinator reads and writes the log with the same words as a sink. */
+const undecidedIf = (when: RegExp, cause: string, fix: string): Advice => ({
+  ...adviceIf(UNDECIDED, when, cause, fix),
+  ignores: 'coordinator',
+});
 const LATE = 'CEF-THM-I3 I3';
 const ACT = 'CEF-PRE-01 CEF-PRE-02 CEF-DIG-08 CEF-DIG-09 CEF-DIG-11';
 
@@ -62,19 +67,19 @@ export const SINK_ADVICE: readonly Advice[] = [
     'keep promises, effects and used handles for good: no limit by number or age'),
   adviceIf('CEF-PRE-10', /owed for the first attempt/, 'a release that was still owed hit a new reservation of the same name',
     'give each reservation a name of its own, or strike out the owed release when you reserve again'),
-  adviceIf(UNDECIDED, /sees the handle of .* revoked|revocation ended/, 'a revocation ended a promise',
+  undecidedIf(/sees the handle of .* revoked|revocation ended/, 'a revocation ended a promise',
     'check revocation in the first prepare only: after PREPARED, also in HOLD, only the log ends a promise'),
-  adviceIf(UNDECIDED, /no value|said to be empty|log holds EMPTY|unknown outcome|does not learn/, 'an unclear answer of the log was taken for a decision',
+  undecidedIf(/no value|said to be empty|log holds EMPTY|unknown outcome|does not learn/, 'an unclear answer of the log was taken for a decision',
     'act only on a clear COMMIT or ABORT: after a lost reply, an unknown word, or a refusal without a decision, enter HOLD and read the log again'),
-  adviceIf(UNDECIDED, /is too late to write: the log holds/, 'its write lost, and it did not act on the value that the log returned',
+  undecidedIf(/is too late to write: the log holds/, 'its write lost, and it did not act on the value that the log returned',
     'after a refused compare-and-swap act on the returned value: post on COMMIT, release on ABORT'),
-  adviceIf(UNDECIDED, /reads COMMIT\n(.* is told ABORT\n)?.* no longer has its reservation/, 'it released after it had read COMMIT',
+  undecidedIf(/reads COMMIT\n(.* is told ABORT\n)?.* no longer has its reservation/, 'it released after it had read COMMIT',
     'once you have read COMMIT the post is owed: no abort message, webhook or timer ends it'),
   adviceIf('CEF-TIM-01', /did not ask the log/, 'the timer decided without the log',
     'when the timer fires, read the log; if it is empty, write ABORT by compare-and-swap, and act on what the log then holds'),
-  adviceIf(UNDECIDED, /is told (ABORT|COMMIT)\n(.* gets no answer that counts\n)?.* (no longer has its reservation|POSTS)/, 'a message was believed without the log',
+  undecidedIf(/is told (ABORT|COMMIT)\n(.* gets no answer that counts\n)?.* (no longer has its reservation|POSTS)/, 'a message was believed without the log',
     'a message is only a reason to read the log for that one child: post on COMMIT there, release on ABORT, and stay in HOLD if it does not answer'),
-  adviceIf(UNDECIDED, /gets no answer that counts/, 'it acted although the log gave no usable answer',
+  undecidedIf(/gets no answer that counts/, 'it acted although the log gave no usable answer',
     'on silence, an unknown value, or another registerId than that of your first read (keep it on disk), stay in HOLD however long it takes, and read again'),
   advice('I1 I1w CEF-THM-I1 CEF-HLD-02', 'it posted without having read COMMIT', 'post only after you have read COMMIT in the log yourself'),
 
@@ -101,7 +106,7 @@ export const SINK_ADVICE: readonly Advice[] = [
   adviceIf('CEF-PRE-05', /says that nothing happened/, 'a call without an answer was taken for one without an effect',
     'a reservation whose reserve or release got no answer may stand: answer an indefinite error, and release it until the provider confirms'),
   adviceIf('CEF-PRE-05', /has reserved something although/, 'it reserved before it had verified', 'verify the handle and the act first, and reserve only if both hold'),
-  adviceIf('CEF-PRE-05', /still keeps|stays behind/, 'the reservation of a failed prepare was not released',
+  adviceIf('CEF-PRE-05', /still keeps|keeps a reservation|stays behind/, 'the reservation of a failed prepare was not released',
     'record a reservation on disk before you ask for it; if the prepare fails or is overtaken, release it, and retry until the provider confirms, also after a restart'),
   adviceIf('CEF-PRE-05', /gets REJECTED/, 'a handle was used up by something that decides nothing',
     'use up a handle only on a decision in the log or a final refusal of the provider: not on a message, a failed verification or "not now"'),
@@ -116,9 +121,13 @@ export const SINK_ADVICE: readonly Advice[] = [
   adviceIf('CEF-PRE-11', /after the restart/, 'the revocation was only in memory', 'write a revocation to disk before you answer it'),
   adviceIf('CEF-PRE-11', /revoked/, 'revocation was not checked when the promise was made',
     'check revocation in prepare, and again after reserving, right before you record the promise; refuse with EF-041'),
+  adviceIf('CUR', /EH_C revoked/, "COMMIT was written although the composite's handle had been revoked",
+    'check that handle immediately before the compare-and-swap, or in one operation with it; if it is not current, write ABORT'),
   advice('CEF-PRE-11 CUR', 'a handle that was no longer valid was accepted', 'refuse a handle at prepare if now >= expiresAt, without leeway, or if it is revoked'),
-  advice('CEF-PRE-01 CEF-PRE-03 CEF-PRE-05 CEF-PRE-16 CEF-DIG-11 BIND', 'the handle was not compared with the whole act as it was staged',
+  advice('CEF-PRE-01 CEF-PRE-03 CEF-PRE-05 CEF-PRE-16 CEF-DIG-11', 'the handle was not compared with the whole act as it was staged',
     'store the act of each child unchanged, digest all its members, and compare that with handle.actDigest; refuse if it differs or nothing is staged'),
+  advice('BIND', 'a handle was accepted for something else than it was issued for',
+    'bind a handle to act digest, sink, child, composite id and composite digest, and compare each of them at prepare'),
   advice('CEF-PRE-06', 'it promised what it could not record', 'while the consume store is down refuse every prepare with EF-081, and reserve nothing'),
   advice('CEF-PRE-12', 'a sink that cannot reserve answered PREPARED', 'answer prepare with the error NO_PREPARE or with REJECTED, and do nothing'),
 
@@ -129,14 +138,14 @@ export const SINK_ADVICE: readonly Advice[] = [
     'after COMMIT retry the post without a limit of attempts or time: only a final refusal ends it'),
   adviceIf('CEF-PRE-09', /with the log empty and no effect/, 'it reported an effect that it had never posted',
     'say EFFECTUATED only after COMMIT and once the provider confirms the effect: a webhook is only a reason to look the key up'),
-  adviceIf('CEF-COO-12 CEF-PRE-09', /on the word of an event/, 'a webhook was taken for the effect',
-    'a webhook is only a reason to look the key up: say EFFECTUATED only once that look-up finds the effect'),
+  adviceIf('CEF-COO-12 CEF-PRE-09', /on the word of an event/, 'after a webhook it reported an effect that the provider had not confirmed',
+    'say POSTING in every answer and status until the provider confirms the effect: a webhook is only a reason to look the key up'),
   adviceIf('CEF-COO-12', /ends as EFFECTUATED with 0/, 'a post or look-up without a clear answer was taken for the effect',
     'stay POSTING and retry until the provider confirms this very key: silence, an error or another payment confirms nothing'),
   advice('CEF-COO-12 CEF-PRE-09', 'an effect was reported before the provider had confirmed it',
     'in every answer, status, receipt and list report an effect only once the provider has confirmed it; until then say POSTING or PREPARED'),
   advice('CEF-PRE-19', 'composites share a lock, a worker or a state',
-    'keep locks, state, retries and HOLD per child, and hold no shared lock, queue or worker while you wait for the log or the provider'),
+    'keep locks, state, retries and HOLD per composite and child, and hold no shared lock, queue or worker while you wait for an answer'),
   adviceIf('CEF-HLD-06', /reads (COMMIT|ABORT)\n.* enters HOLD/, 'it read a decision, and did not act on it',
     'act on every decision that you read, also on the retiredValue of a retired register'),
   advice('CEF-TIM-04 CEF-TIM-05 CEF-HLD-04', 'it did not write ABORT when its timer found the log empty',
@@ -149,8 +158,10 @@ export const SINK_ADVICE: readonly Advice[] = [
   adviceIf('CEF-TIM-02', /repeated commit gets/, 'a repeat got an old answer', 'answer a repeated commit from the present state, not from a cache of answers'),
   advice('CEF-TIM-02 CEF-PRE-14', 'a post that is owed was not carried out', 'on commit, post, and retry by yourself until it is confirmed; at every start resume all unfinished posts'),
   advice('CEF-TIM-06 CEF-TIM-07 CEF-HLD-01', 'it did not follow the answer of the log', 'post on COMMIT, release on ABORT, and enter HOLD if the log gives neither'),
-  advice('CEF-HLD-05 CEF-HLD-07 HOLD', 'HOLD was entered without all that belongs to it',
+  advice('CEF-HLD-05 CEF-HLD-07', 'HOLD was entered without all that belongs to it',
     'each time a child enters HOLD, send an alert that names it, report EF-048, and keep reading the log'),
+  advice('HOLD', 'HOLD was entered although the log answered, or without all that belongs to it',
+    'enter HOLD only if the log gives no answer (on EMPTY write ABORT); then alert, report EF-048, and keep reading the log'),
   advice('CEF-PRE-07 LIFE', 'a handle did not go through reserve, promise and end exactly once',
     'reserve once per handle before PREPARED, answer repeats from the record, and release what you reserved'),
 

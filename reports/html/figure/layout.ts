@@ -92,8 +92,10 @@ export function layoutOf(
     const other = reply?.to ?? (origin?.party === event.with ? undefined : event.with);
     const lane = other === event.party ? undefined : laneOf.get(other ?? -1);
     if (lane === undefined) continue;
+    const isSent = event.kind === 'message' && event.cause === undefined;
+    const isCall = isSent || timeline.parties[other ?? -1]?.role === 'provider';
     if (reply !== undefined) exchanges.set(row, { lane, kind: reply.isLost ? 'lost' : 'reply' });
-    else exchanges.set(row, { lane, kind: timeline.parties[other ?? -1]?.role === 'provider' ? 'call' : 'answer' });
+    else exchanges.set(row, { lane, kind: isCall ? 'call' : 'answer' });
   }
   const bars = accessesOf(timeline).flatMap(({ party, from, to }): readonly Bar[] => {
     const [lane, end] = [laneOf.get(party), rowOf.get(to)];

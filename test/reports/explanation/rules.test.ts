@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { ROLES } from '../../../conformance/roles/index.ts';
 import { CLAUSES } from '../../../model/registry/index.ts';
 import { ALL_PROPERTIES } from '../../../properties/registry.ts';
+import type { Timeline } from '../../../properties/results/timeline.ts';
 import type { Check, Evidence } from '../../../reports/check.ts';
 import { causesOf, explain } from '../../../reports/explanation/index.ts';
 import { ADVICE, HARMS, type Row } from '../../../reports/explanation/rules/index.ts';
@@ -69,6 +70,24 @@ describe('harm, cause and fix', () => {
   test('never fall back on the hint of the case', () => {
     const [evidence] = failed('a-case', ['NEW-RULE: it paid twice']).shows;
     expect(explain(evidence)).toMatchObject({ harm: 'it paid twice', cause: null, fix: null });
+  });
+
+  test("do not take the coordinator's steps for those of a sink", () => {
+    const [evidence] = failed('a-case', ['CEF-THM-I1: it posted']).shows;
+    const texts = ['does not learn whether the log took its write', 'is too late to write: the log holds ABORT'];
+    const timeline: Timeline = {
+      clock: 'steps',
+      parties: [
+        { name: 'hub', role: 'coordinator' },
+        { name: 'pay', role: 'child' },
+      ],
+      properties: [],
+      events: texts.map((text, index) => ({ seq: index, at: index, party: index, kind: 'log', text })),
+      omitted: 0,
+      witnesses: [1],
+      charts: [],
+    };
+    expect(explain({ ...evidence, timeline }).cause).toMatch(/^its write lost/);
   });
 
   test('name the worst harm, and the rule that leads to it', () => {

@@ -134,7 +134,7 @@ function whyMissing({ events }: Context): Advice {
   if (last.heard === 'refused')
     return {
       cause: `it was refused (${last.reply}), and the program went on`,
-      fix: 'check every answer; after a refusal undo the earlier steps and report failure',
+      fix: 'check every answer; record a refusal as one, so that a restart finds it, then undo the earlier steps and report failure',
     };
   return {
     cause: 'a call got no clear answer, and was taken for a success',
