@@ -27,6 +27,14 @@ const CAUGHT_SINCE: Readonly<Record<string, Caught>> = {
   },
 };
 
+/** Where the usual advice for the broken rule would not repair the fault. */
+const CAUSES: Readonly<Record<string, string>> = {
+  'conflict-is-failure': 'the refusal of a repeat',
+  'last-answer-decides': 'the refusal of a repeat',
+  'declined-capture-closes': 'its commit was refused',
+  'void-toggles': 'a repeat of a finished request',
+};
+
 const faults = Object.entries(firstRun).flatMap(([program, variants]) =>
   Object.entries(variants)
     .filter(([variant]) => variant !== 'right')
@@ -42,6 +50,7 @@ test.each(sample(faults, 11))('$program with $variant breaks $broke', async ({ p
   const [faulty, right] = [await played(variant), await played('right')];
   expect(failedIn(faulty.result)).toContain(broke);
   expect(faulty.text.split('\n').slice(0, 10).join('\n')).toMatch(/^FAIL {2}\S.*^ {2}Cause {3}\S.*^ {2}Fix {5}\S/ms);
+  expect(faulty.text).toContain(`  Cause   ${CAUSES[variant] ?? ''}`);
   if (variant === 'requeued-as-new')
     expect(faulty.text.match(/^>.* TAKES EFFECT/gm)?.map((line) => line.includes('north'))).toEqual([true, true]);
   expect(failedIn(right.result)).toEqual([]);

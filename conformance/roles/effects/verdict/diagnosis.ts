@@ -83,6 +83,16 @@ const writing = (events: readonly Event[]): readonly CallEvent[] =>
 function whyLeft({ events }: Context): Advice {
   const calls = writing(events);
   const last = calls.at(-1);
+  if (last?.heard === 'refused' && isFirst(last.verb) && calls.some(({ heard }) => heard === 'unknown'))
+    return {
+      cause: 'the refusal of a repeat was taken for proof that the earlier try has no effect',
+      fix: 'after a try without a clear answer, a refusal or a conflict proves nothing: look the effect up, and report "unknown" while that try may still arrive',
+    };
+  if (last?.heard === 'refused' && last.verb === 'commit' && calls.every(({ heard }) => heard !== 'unknown'))
+    return {
+      cause: 'its commit was refused, and the hold was not given back',
+      fix: 'a refused commit leaves the hold: send the abort, and record it as aborted only once that is confirmed',
+    };
   if (events.some((event) => event.type === 'late' && event.changes.some(({ to }) => to !== 'gone')))
     return {
       cause: 'a request without a reply was taken as not done, and arrived later',
@@ -138,6 +148,6 @@ function whyMissing({ events }: Context): Advice {
     };
   return {
     cause: 'a call got no clear answer, and was taken for a success',
-    fix: 'count a step as done only when its answer, or a read, says so',
+    fix: 'count each step as done only when its own answer, or a read, says so; a repeat or a restart takes up all others',
   };
 }

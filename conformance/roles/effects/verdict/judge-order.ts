@@ -148,11 +148,12 @@ function inList(run: OrderRun, claim: Claim, said: string): readonly Harm[] {
     (event) => event.type === 'note' && event.kind === 'crash' && event.party === PROGRAM,
   );
   const isOverlap = fault === 'overlap' || fault === 'overlap-other' || fault === 'race';
-  const advice = wasKilled ? VOLATILE : isOverlap ? LOST : fault === 'repeat-late' ? TWICE[fault] : UNTRUE;
+  const isRepeat = fault === 'repeat' || fault === 'repeat-late';
+  const advice = wasKilled ? VOLATILE : isOverlap ? LOST : isRepeat ? TWICE[fault] : UNTRUE;
   /** An undo that a kill or another request has wiped out is a lost write too. */
   const isLost =
     harm.rule === 'SAGA-SUCCESS' ||
-    (advice !== UNTRUE && (run.heard.undo ?? run.heard.abort) === 'ok' && fault !== 'repeat-late');
+    ((wasKilled || isOverlap) && (run.heard.undo ?? run.heard.abort) === 'ok' && fault !== 'repeat-late');
   return [{ ...harm, ...advice, rule: isLost ? 'EFFECT-ACK' : harm.rule }];
 }
 
