@@ -40,7 +40,9 @@ function named(name: string): Draft | undefined {
 /** Transitions out of states that both drafts have. A state that only one draft has is reached through one of these. */
 export function changedTransitions(draft: Draft, from: Draft): readonly ChangedTransition[] {
   return MACHINES.flatMap((machine) => {
-    const [now, before] = [draft, from].map((each) => transitionsOf(new MachineTable(machineOf(each, machine))));
+    const sources = [draft, from].map((each) => machineOf(each, machine));
+    if (sources[0] === sources[1]) return [];
+    const [now, before] = sources.map((source) => transitionsOf(new MachineTable(source)));
     if (now === undefined || before === undefined) return [];
     return [...now].flatMap(([state, events]) => {
       const known = before.get(state);

@@ -2,7 +2,7 @@
 
 import type { Decision, Verification } from '../names.ts';
 import type { ChildEvent } from './child-events.ts';
-import type { Rules } from './rules.ts';
+import type { ChildRules } from './rules.ts';
 
 export interface ChildContext {
   /** The TTL is over. Volatile. */
@@ -41,19 +41,19 @@ interface Situation {
 
 /** A wrong presentation that the rules let through counts as verified (M-01, M-05, M-06, M-11). */
 const failed =
-  (rules: Rules, code: Verification) =>
+  (rules: ChildRules, code: Verification) =>
   ({ event }: Pick<Situation, 'event'>): boolean =>
     event.type === 'PREPARE' &&
     event.verification === code &&
     (event.presented === 'bound' || rules.accepts !== event.presented);
 
 const obeyed =
-  (rules: Rules, value: Decision) =>
+  (rules: ChildRules, value: Decision) =>
   ({ event }: Pick<Situation, 'event'>): boolean =>
     event.type === 'DECISION' && event.value === value && rules.decisionTrust === 'relay';
 
 const certified =
-  (rules: Rules, value: Decision) =>
+  (rules: ChildRules, value: Decision) =>
   ({ event }: Pick<Situation, 'event'>): boolean =>
     event.type === 'DECISION' && event.value === value && event.evidence && rules.decisionTrust === 'certificate';
 
@@ -75,7 +75,7 @@ const wasAttempt =
     (attempt === 1 ? context.first : context.second) === outcome;
 
 const reversesAgain =
-  (rules: Rules, attempt: 1 | 2) =>
+  (rules: ChildRules, attempt: 1 | 2) =>
   (situation: Situation): boolean =>
     situation.event.type === 'COMPENSATE' &&
     situation.event.retry === true &&
@@ -84,7 +84,7 @@ const reversesAgain =
 
 /** CEF-LOG-08: without a log to ask, the child has only the coordinator's message. */
 const burnsUnproven =
-  (rules: Rules, value: Decision) =>
+  (rules: ChildRules, value: Decision) =>
   ({ event }: Pick<Situation, 'event'>): boolean =>
     event.type === 'DECISION' &&
     event.value === value &&
@@ -92,7 +92,7 @@ const burnsUnproven =
     rules.profile === 'mitigation_nocdl';
 
 /** The guards of the child machine; each is named after the condition that it checks. */
-export const childGuards = (rules: Rules) => ({
+export const childGuards = (rules: ChildRules) => ({
   'failed EF-081': failed(rules, 'EF-081'),
   'failed EF-040': failed(rules, 'EF-040'),
   'failed EF-023': failed(rules, 'EF-023'),

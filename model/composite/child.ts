@@ -25,13 +25,13 @@ import {
 import { CHILD_ALPHABET, type ChildEvent } from './child-events.ts';
 import { type ChildContext, childGuards, NOTHING } from './child-guards.ts';
 import { BURNED_UNPROVEN, OBEYED, ON_DECIDED, onCasAnswer, onEmptyRead, POST, RELEASE } from './child-log-answers.ts';
-import type { Rules } from './rules.ts';
+import type { ChildRules } from './rules.ts';
 
 const FAILURES = ['EF-081', 'EF-040', 'EF-023', 'EF-041'] as const satisfies readonly Verification[];
 
 const ATTEMPTS = [1, 2] as const;
 
-export function childMachine(rules: Rules): RoleMachine {
+export function childMachine(rules: ChildRules): RoleMachine {
   const write: Decision = rules.onEmptyRead === 'cas_commit' ? 'COMMIT' : 'ABORT';
   const withProvider = rules.providerAutovoid === 'at_time' ? [start('provider')] : [];
   const resumeTimers = [resume('reservation'), ...(rules.providerAutovoid === 'at_time' ? [resume('provider')] : [])];

@@ -11,7 +11,7 @@ import { call, disarm, OUTPUT_ACTIONS, observe, type RoleMachine, start, tell } 
 import { REJECTION_CODES } from '../names.ts';
 import { ROGUE_RECEIPTS } from '../outputs.ts';
 import { type AbortReason, HEAD_ALPHABET, type HeadEvent } from './coordinator-head-events.ts';
-import type { Rules } from './rules.ts';
+import type { CoordinatorRules } from './rules.ts';
 
 interface HeadContext {
   readonly reason: AbortReason | null;
@@ -56,7 +56,7 @@ const OTHER_OUTCOMES = {
 /** CEF-LOG-08: without a log, a child may turn out to have posted by hand. That is a split like any other. */
 const ENDING = { on: { 'FOLD.ended_apart': '#head.SPLIT', 'FOLD.all_ended': 'receipt' } } as const;
 
-export function headMachine(rules: Rules): RoleMachine {
+export function headMachine(rules: CoordinatorRules): RoleMachine {
   const aborted = rules.onAbort === 'declare_aborted' ? 'DECLARING' : 'ABORTING';
   const strict = rules.profile === 'strict';
   const unproven = rules.profile === 'mitigation_nocdl';
@@ -64,7 +64,7 @@ export function headMachine(rules: Rules): RoleMachine {
   /** CEF-COO-06: a check of EH_C is observable only if it is separate from the CAS. */
   const checked = (current: boolean) =>
     rules.compositeHandleCheck === 'before_cas' ? [observe({ type: 'handle.checked', current })] : [];
-  const attemptOptional = (when: Rules['optionalWhen']) =>
+  const attemptOptional = (when: CoordinatorRules['optionalWhen']) =>
     rules.optionalWhen === when ? [tell('DRIVE.OPTIONAL')] : [];
   const contained = observe({
     type: 'receipt',

@@ -6,7 +6,7 @@ import { setup } from 'xstate';
 import { OUTPUT_ACTIONS, observe, type RoleMachine, send } from '../machine/setup.ts';
 import { CHILD_STATES, type ChildState, type Decision, REJECTION_CODES, type RejectionCode } from '../names.ts';
 import type { LegOrder } from '../outputs.ts';
-import type { Rules } from './rules.ts';
+import type { CoordinatorRules } from './rules.ts';
 
 export type LegEvent =
   | { readonly type: LegOrder }
@@ -75,7 +75,7 @@ const REFUSED = REJECTION_CODES.map((code) => ({
   actions: [observe({ type: 'vote.received', vote: 'REJECTED', code })],
 }));
 
-export function legMachine(rules: Rules): RoleMachine {
+export function legMachine(rules: CoordinatorRules): RoleMachine {
   const rogue = rules.coordinator === 'rogue';
   const machine = setup({
     types: { events: {} as LegEvent, tags: '' as LegTag },

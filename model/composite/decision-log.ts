@@ -9,7 +9,7 @@
 import { setup } from 'xstate';
 import { answer, later, OUTPUT_ACTIONS, observe, type RoleMachine } from '../machine/setup.ts';
 import type { Decision, LogValue } from '../names.ts';
-import type { Rules } from './rules.ts';
+import type { LogRules } from './rules.ts';
 
 const EVENTS = [
   'READ',
@@ -40,7 +40,7 @@ type Register = 'primary' | 'replica';
 
 const DECISIONS = ['COMMIT', 'ABORT'] as const;
 
-export function decisionLogMachine(rules: Rules): RoleMachine {
+export function decisionLogMachine(rules: LogRules): RoleMachine {
   const twoRegisters = rules.log === 'two_registers';
   const values: readonly LogValue[] = ['EMPTY', ...DECISIONS];
   /** A state is the value of the primary and, if a wrong log has a second register, the value of that one. */
@@ -91,7 +91,7 @@ function nameOf(primary: LogValue, replica: LogValue): string {
 }
 
 /** How one node answers READ and CAS. */
-function accesses(rules: Rules, primary: LogValue, replica: LogValue, node: Register) {
+function accesses(rules: LogRules, primary: LogValue, replica: LogValue, node: Register) {
   const second = node === 'replica' && rules.log === 'two_registers';
   const value = second ? replica : primary;
   const suffix = node === 'replica' ? '.replica' : '';
@@ -108,7 +108,7 @@ function accesses(rules: Rules, primary: LogValue, replica: LogValue, node: Regi
   };
 }
 
-function cas(rules: Rules, primary: LogValue, replica: LogValue, wanted: Decision, register: Register) {
+function cas(rules: LogRules, primary: LogValue, replica: LogValue, wanted: Decision, register: Register) {
   const value = register === 'replica' ? replica : primary;
   if (value !== 'EMPTY') return { actions: [answer(`CAS.refused.${value}`)] };
   /** M-44: the log has read EMPTY and will write later, whatever the register holds by then. */
@@ -122,7 +122,7 @@ function cas(rules: Rules, primary: LogValue, replica: LogValue, wanted: Decisio
 }
 
 /** COMMIT with a revoked EH_C, without every vote, or from a participant: written only if the rules allow it. */
-function commitInOtherWays(rules: Rules, primary: LogValue, replica: LogValue) {
+function commitInOtherWays(rules: LogRules, primary: LogValue, replica: LogValue) {
   const refused = (reply: 'CAS.refused_handle' | 'CAS.refused_no_value') =>
     primary === 'EMPTY' ? { actions: [answer(reply)] } : { actions: [answer(`CAS.refused.${primary}`)] };
   const allowed = cas(rules, primary, replica, 'COMMIT', 'primary');

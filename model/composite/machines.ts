@@ -9,18 +9,36 @@ import { headMachine } from './coordinator-head.ts';
 import { legMachine } from './coordinator-leg.ts';
 import { decisionLogMachine } from './decision-log.ts';
 import { operatorMachine } from './operator.ts';
-import type { Rules } from './rules.ts';
+import { READ_BY, type RuleName, type Rules } from './rules.ts';
 
 /** A coordinator has one head, and one leg per child. */
 export const MACHINES = ['head', 'leg', 'child', 'log', 'operator'] as const;
 export type MachineKind = (typeof MACHINES)[number];
 
+/** Machines that are kept for each kind. */
+const MAX_KEPT = 16;
+
+/** Drafts that agree on what a machine reads get the same machine, and so share the reactions that were computed. */
+function shared<Name extends RuleName>(
+  names: readonly Name[],
+  build: (rules: Pick<Rules, NoInfer<Name>>) => RoleMachine,
+): (rules: Rules) => RoleMachine {
+  const kept = new Map<string, RoleMachine>();
+  return (rules) => {
+    const key = names.map((name) => rules[name]).join();
+    const machine = kept.get(key) ?? build({ ...rules });
+    if (kept.size >= MAX_KEPT) kept.clear();
+    kept.set(key, machine);
+    return machine;
+  };
+}
+
 export const BUILT: Readonly<Record<MachineKind, (rules: Rules) => RoleMachine>> = {
-  head: headMachine,
-  leg: legMachine,
-  child: childMachine,
-  log: decisionLogMachine,
-  operator: operatorMachine,
+  head: shared(READ_BY.coordinator, headMachine),
+  leg: shared(READ_BY.coordinator, legMachine),
+  child: shared(READ_BY.child, childMachine),
+  log: shared(READ_BY.log, decisionLogMachine),
+  operator: shared(READ_BY.log, operatorMachine),
 };
 
 export type OwnMachines = { readonly [Kind in MachineKind]?: ClosedMachine };

@@ -7,7 +7,7 @@
 import { setup } from 'xstate';
 import { call, OUTPUT_ACTIONS, observe, type RoleMachine, send } from '../machine/setup.ts';
 import { LOG_REPLIES, type LogReply } from '../outputs.ts';
-import type { Rules } from './rules.ts';
+import type { LogRules } from './rules.ts';
 
 export type OperatorEvent =
   /** An operator is asked to resolve the composite; `commit` only if every required child has promised. */
@@ -19,7 +19,7 @@ const ALPHABET: readonly OperatorEvent[] = [
   ...LOG_REPLIES.map((type): OperatorEvent => ({ type })),
 ];
 
-export function operatorMachine(rules: Rules): RoleMachine {
+export function operatorMachine(rules: LogRules): RoleMachine {
   const machine = setup({
     types: { events: {} as OperatorEvent },
     actions: OUTPUT_ACTIONS,

@@ -15,6 +15,20 @@ export type RuleName = keyof Rules;
 
 export const RULE_NAMES = Object.keys(RULES) as readonly RuleName[];
 
+const namesIn = <Name extends RuleName>(table: Readonly<Record<Name, Rule>>): readonly Name[] =>
+  Object.keys(table) as Name[];
+
+/** The rules that the machines of a party may read. The operator counts as a part of the log. */
+export const READ_BY = {
+  child: [...namesIn(CHILD_RULES), 'profile'],
+  coordinator: namesIn(COORDINATOR_RULES),
+  log: [...namesIn(LOG_RULES), 'profile'],
+} as const;
+
+export type ChildRules = Pick<Rules, (typeof READ_BY.child)[number]>;
+export type CoordinatorRules = Pick<Rules, (typeof READ_BY.coordinator)[number]>;
+export type LogRules = Pick<Rules, (typeof READ_BY.log)[number]>;
+
 export function isRuleName(name: string): name is RuleName {
   return Object.hasOwn(RULES, name);
 }

@@ -1,25 +1,16 @@
 /**
- * A machine compiled to a table. States and events are small integers; XState's pure `transition()` computes each row
- * on first use. XState thus defines the behaviour, but costs time only once per row.
+ * A machine compiled to a table. States and events are small integers; `chart-states.ts` gives each row on first use.
+ * XState thus defines the behaviour, but costs time only once per row.
  *
- * The key of a state is the canonical JSON of [value, context, status]. A row is *ignored* if the snapshot cannot take
- * the event. A row that takes the event but changes nothing and has no output is not ignored.
+ * A row is *ignored* if the state cannot take the event. A row that takes the event but changes nothing and has no output
+ * is not ignored.
  */
-import type { AnyMachineSnapshot, EventObject } from 'xstate';
-import { initialTransition, transition } from 'xstate';
 import type { Output } from '../outputs.ts';
-import { OUTPUT_TYPES } from '../outputs.ts';
+import { type ChartState, type ChartStates, MachineRefused, statesOf } from './chart-states.ts';
 import { type ClosedMachine, isClosed, type RoleSource } from './closed-machine.ts';
-import { eventKey, type RoleMachine } from './setup.ts';
-import { snapshotViolations, subsetViolations } from './subset.ts';
+import { type EventObject, eventKey } from './setup.ts';
 
-/**
- * The machine uses more than the subset, or has more states than the limit. This is an error in the draft, not in the
- * harness.
- */
-export class MachineRefused extends Error {
-  override readonly name = 'MachineRefused';
-}
+export { MachineRefused };
 
 export interface TableLimits {
   readonly states: number;
@@ -39,11 +30,11 @@ export class MachineTable {
   private came = new Uint8Array(0);
   readonly tags: ReadonlySet<string>[] = [];
   readonly keys: string[] = [];
-  private readonly snapshots: AnyMachineSnapshot[] = [];
-  private readonly stateByKey = new Map<string, number>();
+  private readonly states: ChartState[] = [];
+  private readonly numbers = new Map<ChartState, number>();
   private readonly eventByKey = new Map<string, number>();
   /** Absent if the table was made from computed rows. */
-  private readonly machine: RoleMachine['machine'] | undefined;
+  private readonly chart: ChartStates | undefined;
   private readonly limits: TableLimits;
 
   constructor(source: RoleSource, limits: TableLimits = { states: 4096 }) {
@@ -57,19 +48,10 @@ export class MachineTable {
       this.take(source);
       return;
     }
-    const violations = subsetViolations(source.machine);
-    if (violations.length > 0) {
-      const lines = violations.map(
-        ({ state, reason }) => `${source.role}${state === '' ? '' : `.${state}`}: ${reason}`,
-      );
-      throw new MachineRefused(lines.join('\n'));
-    }
-    this.machine = source.machine;
+    this.chart = statesOf(source);
     this.next = new Int32Array(64 * this.events.length).fill(-1);
     this.ignored = new Uint8Array(64 * this.events.length);
-    const [initial, actions] = initialTransition(this.machine);
-    if (actions.length > 0) throw new MachineRefused(`${this.role}: the initial state has outputs before any event`);
-    this.intern(initial as AnyMachineSnapshot);
+    this.intern(this.chart.initial);
   }
 
   readonly initial = 0;
@@ -177,50 +159,19 @@ export class MachineTable {
   }
 
   private fill(state: number, event: number, row: number): void {
-    const snapshot = this.snapshots[state];
-    const eventObject = this.events[event];
-    if (snapshot === undefined || eventObject === undefined)
+    const [from, eventObject] = [this.states[state], this.events[event]];
+    if (this.chart === undefined || from === undefined || eventObject === undefined)
       throw new RangeError(`no state ${state} or event ${event}`);
-    const reaction = this.react(snapshot, eventObject, state);
-    if (reaction === undefined) {
-      this.next[row] = state;
-      this.ignored[row] = 1;
-      this.outputs[row] = NO_OUTPUT;
-      return;
-    }
-    const [after, actions] = reaction;
-    const outputs = actions.map((action): Output => {
-      if (!(OUTPUT_TYPES as readonly string[]).includes(action.type)) {
-        throw new MachineRefused(`${this.role}: ${this.keys[state]} on ${eventKey(eventObject)} runs "${action.type}"`);
-      }
-      return { type: action.type, ...(action.params as object) } as unknown as Output;
-    });
-    const target = this.intern(after as AnyMachineSnapshot, { state, event: eventObject });
-    this.outputs[row] = outputs.length === 0 ? NO_OUTPUT : outputs;
+    const reaction = this.chart.reaction(from, event);
+    const target = reaction === null ? state : this.intern(reaction.target, { state, event: eventObject });
+    this.ignored[row] = Number(reaction === null);
+    this.outputs[row] = reaction === null || reaction.outputs.length === 0 ? NO_OUTPUT : reaction.outputs;
     this.next[row] = target;
   }
 
-  /**
-   * XState's reaction to an event, or undefined if the event is ignored. If a guard or action throws, the draft is at
-   * fault.
-   */
-  private react(snapshot: AnyMachineSnapshot, event: EventObject, state: number) {
-    if (this.machine === undefined) throw new RangeError(`${this.role}: a closed table has no row to fill`);
-    try {
-      return snapshot.can(event) ? transition(this.machine, snapshot, event) : undefined;
-    } catch (error) {
-      const reason = error instanceof Error ? error.message : String(error);
-      throw new MachineRefused(`${this.role}: ${this.keys[state]} on ${eventKey(event)}: ${reason}`);
-    }
-  }
-
   /** `by`: the state and event that led here. The error for too many states names them. */
-  private intern(snapshot: AnyMachineSnapshot, by?: { readonly state: number; readonly event: EventObject }): number {
-    const key = stateKey(snapshot);
-    /** Checked before the look-up, because a NaN or a Set would have the key of another state. */
-    const bad = snapshotViolations(snapshot as never);
-    if (bad.length > 0) throw new MachineRefused(`${this.role}: ${key}: ${bad.join('; ')}`);
-    const known = this.stateByKey.get(key);
+  private intern(state: ChartState, by?: { readonly state: number; readonly event: EventObject }): number {
+    const known = this.numbers.get(state);
     if (known !== undefined) return known;
     const index = this.keys.length;
     if (index >= this.limits.states) {
@@ -229,10 +180,10 @@ export class MachineTable {
         `${this.role}: more than ${this.limits.states} states; its context does not close${grows}`,
       );
     }
-    this.stateByKey.set(key, index);
-    this.keys.push(key);
-    this.snapshots.push(snapshot);
-    this.tags.push(new Set(snapshot.tags as Iterable<string>));
+    this.numbers.set(state, index);
+    this.states.push(state);
+    this.keys.push(state.key);
+    this.tags.push(state.tags);
     const needed = (index + 1) * this.events.length;
     if (needed > this.next.length) {
       const grown = new Int32Array(needed * 2).fill(-1);
@@ -244,16 +195,4 @@ export class MachineTable {
     }
     return index;
   }
-}
-
-/** Canonical JSON of [value, context, status], with members in code-unit order. */
-export function stateKey(snapshot: Pick<AnyMachineSnapshot, 'value' | 'context' | 'status'>): string {
-  return JSON.stringify(sorted([snapshot.value, snapshot.context, snapshot.status]));
-}
-
-function sorted(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(sorted);
-  if (typeof value !== 'object' || value === null) return value;
-  const entries = Object.entries(value).sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0));
-  return Object.fromEntries(entries.map(([name, item]) => [name, sorted(item)]));
 }

@@ -7,8 +7,9 @@ import type { AnyMachineSnapshot, EventObject } from 'xstate';
 import { PATH_EVENTS, type PathEvent, stepsOf } from '../../../conformance/roles/sink/cases/path-steps.ts';
 import { childMachine } from '../../../model/composite/child.ts';
 import { parseDraft } from '../../../model/composite/draft.ts';
+import { stateKey } from '../../../model/machine/chart-states.ts';
 import { eventKey } from '../../../model/machine/setup.ts';
-import { MachineTable, stateKey } from '../../../model/machine/table.ts';
+import { MachineTable } from '../../../model/machine/table.ts';
 
 export interface WalkedPath {
   readonly events: readonly PathEvent[];

@@ -4,8 +4,9 @@ import { describe, expect, test } from 'vitest';
 import type { AnyMachineSnapshot, AnyStateMachine, EventObject } from 'xstate';
 import { childMachine } from '../../../model/composite/child.ts';
 import { MUTATIONS } from '../../../model/composite/mutations.ts';
+import { stateKey } from '../../../model/machine/chart-states.ts';
 import { eventKey } from '../../../model/machine/setup.ts';
-import { MachineTable, stateKey } from '../../../model/machine/table.ts';
+import { MachineTable } from '../../../model/machine/table.ts';
 import { fullTest } from '../../level.ts';
 import { inWords, rulesOfDraft, stateName } from '../walk.ts';
 

@@ -7,8 +7,9 @@ import { legMachine } from '../../../model/composite/coordinator-leg.ts';
 import { decisionLogMachine } from '../../../model/composite/decision-log.ts';
 import { REFERENCE } from '../../../model/composite/draft.ts';
 import { MUTATIONS } from '../../../model/composite/mutations.ts';
+import { stateKey } from '../../../model/machine/chart-states.ts';
 import { eventKey, OUTPUT_ACTIONS, observe, type RoleMachine } from '../../../model/machine/setup.ts';
-import { MachineRefused, MachineTable, stateKey } from '../../../model/machine/table.ts';
+import { MachineRefused, MachineTable } from '../../../model/machine/table.ts';
 import { rulesOfDraft } from '../walk.ts';
 
 const REFERENCES: readonly (readonly [string, RoleMachine, number])[] = [

@@ -1,0 +1,31 @@
+import { fc, test as law } from '@fast-check/vitest';
+import { expect, test } from 'vitest';
+import { childMachine } from '../../../model/composite/child.ts';
+import { REFERENCE } from '../../../model/composite/draft.ts';
+import { BUILT, MACHINES } from '../../../model/composite/machines.ts';
+import { MachineTable } from '../../../model/machine/table.ts';
+
+const { rules } = REFERENCE;
+
+test('drafts share the machines that none of their differences is about', () => {
+  const shared = (changed: Partial<typeof rules>) =>
+    MACHINES.filter((kind) => BUILT[kind](rules) === BUILT[kind]({ ...rules, ...changed }));
+  expect(shared({})).toEqual(MACHINES);
+  expect(shared({ onEmptyRead: 'cas_commit' })).toEqual(['head', 'leg', 'log', 'operator']);
+  expect(shared({ coordinator: 'rogue' })).toEqual(['child', 'log', 'operator']);
+  expect(shared({ profile: 'mitigation_nocdl' })).toEqual([]);
+});
+
+law.prop([fc.array(fc.nat(), { maxLength: 40 })], { numRuns: 10 })(
+  'a table does not show what other tables of its machine have computed',
+  (events) => {
+    const [shared, alone] = [BUILT.child(rules), childMachine(rules)].map((machine) => {
+      const table = new MachineTable(machine);
+      let state: number = table.initial;
+      for (const event of events) state = table.next[table.heard(state, event % table.events.length)] as number;
+      const { keys, tags, next, ignored, outputs } = table;
+      return { keys, tags, next, ignored, outputs };
+    });
+    expect(shared).toEqual(alone);
+  },
+);
