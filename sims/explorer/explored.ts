@@ -22,9 +22,17 @@ export interface SearchOptions {
    * states than a correct one.
    */
   readonly ample?: { readonly states: number; readonly violated: readonly string[] };
+  /**
+   * Breadth first, a level with this many states is expanded whole by whole, which is faster. A complete search has the
+   * same result, but for its choice among equally short paths. One that stops early has seen other states.
+   */
+  readonly groupedFrom?: number | undefined;
   /** Called once for every state with the number of its whole, then those of its tuples. */
   readonly visit?: (state: Int32Array) => void;
 }
+
+/** For `groupedFrom`: a smaller level gains nothing. */
+export const LARGE_LEVEL = 1 << 15;
 
 /** Searches every state without reductions. */
 export const BOUNDLESS: SearchOptions = {

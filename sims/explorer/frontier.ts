@@ -14,6 +14,9 @@ export class Frontier {
   private size = 0;
   private taken = 0;
   private levelEnd = 0;
+  /** The states of the current level from `levelStart` on, if they are not taken in the order of their numbers. */
+  private grouped: Int32Array | undefined;
+  private levelStart = 0;
   private stack = new Int32Array(0);
   private top = 0;
   /** Per state: registry steps of the shortest known path, or steps of the path taken. */
@@ -85,13 +88,26 @@ export class Frontier {
       case 'breadth first':
         if (this.taken === this.size) return false;
         if (this.taken > 0) this.depth++;
+        this.levelStart = this.levelEnd;
         this.levelEnd = this.size;
+        this.grouped = undefined;
         return true;
       case 'depth first':
         return this.top > 0;
       case 'registry steps':
         return this.nextBucket();
     }
+  }
+
+  /** Breadth first, before a level: its states are taken group by group. Groups are numbered below `groups`. */
+  group(groups: number, groupOf: (state: number) => number): void {
+    const { levelStart, levelEnd } = this;
+    const starts = new Int32Array(groups + 1);
+    for (let state = levelStart; state < levelEnd; state++) (starts[groupOf(state) + 1] as number)++;
+    for (let group = 1; group < groups; group++) (starts[group] as number) += starts[group - 1] as number;
+    const grouped = new Int32Array(levelEnd - levelStart);
+    for (let state = levelStart; state < levelEnd; state++) grouped[(starts[groupOf(state)] as number)++] = state;
+    this.grouped = grouped;
   }
 
   /** Every state that is not expanded yet is at least this far away, in registry steps. */
@@ -102,7 +118,8 @@ export class Frontier {
   private choose(): number {
     switch (this.order) {
       case 'breadth first':
-        return this.taken === this.levelEnd ? -1 : this.taken;
+        if (this.taken === this.levelEnd) return -1;
+        return this.grouped === undefined ? this.taken : (this.grouped[this.taken - this.levelStart] as number);
       case 'depth first':
         return this.top === 0 ? -1 : (this.stack[--this.top] as number);
       case 'registry steps':

@@ -14,6 +14,8 @@ export interface Widths {
 export class Layout {
   readonly widths: Widths;
   readonly words: number;
+  /** Numbers in a state. */
+  readonly fields: number;
   private readonly word: Int32Array;
   private readonly shift: Int32Array;
   private readonly mask: Int32Array;
@@ -21,6 +23,7 @@ export class Layout {
   constructor(children: number, widths: Widths) {
     this.widths = widths;
     const fields = [widths.whole, ...Array.from({ length: children }, () => widths.child)];
+    this.fields = fields.length;
     this.word = new Int32Array(fields.length);
     this.shift = new Int32Array(fields.length);
     this.mask = Int32Array.from(fields, (bits) => (bits === WORD ? -1 : 2 ** bits - 1));
@@ -50,6 +53,11 @@ export class Layout {
   change(code: Int32Array, field: number, from: number, to: number): void {
     const at = this.word[field] as number;
     code[at] = (code[at] as number) ^ ((from ^ to) << (this.shift[field] as number));
+  }
+
+  wholeIn(from: Int32Array, offset: number): number {
+    const bits = (from[offset + (this.word[0] as number)] as number) >>> (this.shift[0] as number);
+    return bits & (this.mask[0] as number);
   }
 
   decode(from: Int32Array, offset: number, state: Int32Array): void {

@@ -9,6 +9,7 @@ import type { Ended, Explored, Found, Progress, SearchOptions } from './explored
 import { Frontier } from './frontier.ts';
 import { Judged, NOTHING_YET, type Sum } from './judged.ts';
 import { Layout, type Widths, widthsFor } from './layout.ts';
+import { repacked } from './repacked.ts';
 import { EFFECT, holds, NOT_ADDRESSED, ORDERS, type Rows, STRIDE, TUPLE, WHEN, WHOLE } from './rows.ts';
 import { COMPLETE, END, ENTRIES, IDLE, NO_TUPLE, SearchRows } from './search-rows.ts';
 import { copy, isSame, place, sortTuples } from './sorted-tuples.ts';
@@ -72,6 +73,7 @@ class Search {
   /** The first state in which each forbidden set of facts holds. */
   private readonly bad = new Map<string, number>();
   private readonly judged: Judged;
+  private readonly ids: readonly string[];
 
   constructor(rows: Rows, options: SearchOptions) {
     this.rows = rows;
@@ -80,6 +82,7 @@ class Search {
     this.frontier = new Frontier(options.order);
     this.byLength = options.order === 'registry steps';
     this.judged = new Judged(rows, this.byLength);
+    this.ids = rows.assembly.observer?.properties ?? [];
     this.looks = options.never.length > 0 || options.visit !== undefined;
     const fields = rows.assembly.children + 1;
     this.current = new Int32Array(fields);
@@ -112,6 +115,7 @@ class Search {
         this.flush();
         if (!frontier.goesOn()) ended = 'complete';
         else if (this.hasFoundAll()) ended = 'found';
+        else this.groupLevel();
       } else {
         this.expand(number);
         expanded++;
@@ -127,17 +131,22 @@ class Search {
     return this.result(ended);
   }
 
+  /** States with one whole use the same rows and lead to the same states, so both stay in the processor's cache. */
+  private groupLevel(): void {
+    const { layout, store, frontier, options } = this;
+    if (options.order !== 'breadth first' || frontier.waiting < (options.groupedFrom ?? Infinity)) return;
+    frontier.group(this.rows.wholeCount, (state) => layout.wholeIn(store.data, state * layout.words));
+  }
+
   private hasFoundAll(): boolean {
     const { until } = this.options;
-    const properties = this.rows.assembly.observer?.properties ?? [];
-    return until?.every((id) => this.judged.isFound(properties.indexOf(id), this.frontier.nearest)) ?? false;
+    return until?.every((id) => this.judged.isFound(this.ids.indexOf(id), this.frontier.nearest)) ?? false;
   }
 
   private hasSeenAmple(): boolean {
     const { ample } = this.options;
     if (ample === undefined || this.store.size <= ample.states) return false;
-    const properties = this.rows.assembly.observer?.properties ?? [];
-    return ample.violated.some((id) => this.judged.breaches.has(properties.indexOf(id)));
+    return ample.violated.some((id) => this.judged.breaches.has(this.ids.indexOf(id)));
   }
 
   private progress(): Progress {
@@ -150,7 +159,6 @@ class Search {
   }
 
   private result(ended: Ended): Explored {
-    const properties = this.rows.assembly.observer?.properties ?? [];
     return {
       ended,
       states: this.store.size,
@@ -161,11 +169,11 @@ class Search {
       violated: [
         ...[...this.bad].map(([id, state]): Found => ({ id, kind: 'state', chain: this.chainTo(state) })),
         ...[...this.judged.breaches].map(
-          ([bit, { from }]): Found => ({ id: properties[bit] ?? '', kind: 'breach', chain: this.chainTo(from) }),
+          ([bit, { from }]): Found => ({ id: this.ids[bit] ?? '', kind: 'breach', chain: this.chainTo(from) }),
         ),
       ],
-      exercised: properties.filter((_, bit) => hasProperty(this.judged.exercised, bit)),
-      unjudged: properties.filter((_, bit) => hasProperty(this.judged.unjudged, bit)),
+      exercised: this.ids.filter((_, bit) => hasProperty(this.judged.exercised, bit)),
+      unjudged: this.ids.filter((_, bit) => hasProperty(this.judged.unjudged, bit)),
       took: this.judged.took,
     };
   }
@@ -197,6 +205,8 @@ class Search {
     const whole = this.current[0] as number;
     const start = kept.find(whole, tuple);
     const { data } = kept;
+    /** Under symmetry, the complete steps of a child lead to the same states as those of an equal child. */
+    const isTwin = this.options.symmetry && child > 1 && this.current[child - 1] === tuple;
     let edges = data[start + IDLE] as number;
     for (let entry = start + ENTRIES, end = data[start + END] as number; entry < end; entry += STRIDE) {
       const when = data[entry + WHEN] as number;
@@ -217,7 +227,7 @@ class Search {
       if (judged.known[effect] !== 1) judged.hear(effect);
       if (nextWhole === whole && nextTuple === tuple) continue;
       this.changing++;
-      this.addNear(child, nextWhole, nextTuple, effect);
+      if (!isTwin) this.addNear(child, nextWhole, nextTuple, effect);
     }
     this.edges += edges;
     if (kept.isNew) kept.dropIdle(start, whole, tuple, judged.known);
@@ -377,19 +387,11 @@ class Search {
   /** Packs every state again, under its old number, with room for more wholes and tuples. */
   private widen(): void {
     this.flush();
-    const { rows, layout: narrow, store: full } = this;
-    const layout = this.layoutFor(widthsFor(rows.wholeCount * 2, rows.tupleCount * 2));
-    const store = new StateStore(layout.words, this.byLength, Math.max(1024, full.size));
-    const state = new Int32Array(this.current.length);
+    const layout = this.layoutFor(widthsFor(this.rows.wholeCount * 2, this.rows.tupleCount * 2));
+    this.store = repacked(this.store, this.layout, layout, this.byLength);
+    this.layout = layout;
     this.code = new Int32Array(layout.words);
     this.batch = new Int32Array(layout.words * BATCH);
-    for (let number = 0; number < full.size; number++) {
-      narrow.decode(full.data, number * narrow.words, state);
-      layout.encode(state, this.code);
-      store.insertAll(this.code, 1, this.batchNumbers);
-    }
-    this.layout = layout;
-    this.store = store;
     this.currentCode = new Int32Array(layout.words);
     layout.encode(this.current, this.currentCode);
     this.noteRoom();

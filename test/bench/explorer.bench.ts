@@ -7,7 +7,7 @@
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
-import { BOUNDLESS } from '../../sims/explorer/explored.ts';
+import { BOUNDLESS, LARGE_LEVEL } from '../../sims/explorer/explored.ts';
 import { Rows } from '../../sims/explorer/rows.ts';
 import { explore } from '../../sims/explorer/search.ts';
 import { m1 } from '../sims/explorer/models/m1.ts';
@@ -41,7 +41,8 @@ function rowOf(name: string): Row {
 
 function measure({ children, symmetry, deadMessages }: Row): Measured {
   const [started, used] = [performance.now(), process.cpuUsage()];
-  const { states, bytes } = explore(new Rows(m1(children), { deadMessages }), { ...BOUNDLESS, symmetry });
+  const options = { ...BOUNDLESS, symmetry, groupedFrom: LARGE_LEVEL };
+  const { states, bytes } = explore(new Rows(m1(children), { deadMessages }), options);
   const { user, system } = process.cpuUsage(used);
   const seconds = (performance.now() - started) / 1e3;
   return { states, seconds, processorSeconds: (user + system) / 1e6, bytesPerState: bytes / states };

@@ -1,5 +1,6 @@
+import { fc, test as law } from '@fast-check/vitest';
 import { expect, test } from 'vitest';
-import { REFERENCE } from '../../../model/composite/draft.ts';
+import { parseDraft, REFERENCE } from '../../../model/composite/draft.ts';
 import { PROPERTIES } from '../../../properties/registry.ts';
 import { BOUNDLESS } from '../../../sims/explorer/explored.ts';
 import { Rows } from '../../../sims/explorer/rows.ts';
@@ -18,4 +19,23 @@ function visited(packed: boolean): readonly string[] {
 
 test('a search that widens its layout visits the same states as one that does not pack them', () => {
   expect(visited(true)).toEqual(visited(false));
+});
+
+const settings = fc.record({
+  name: fc.constantFrom('reference', 'reference+M-20'),
+  symmetry: fc.boolean(),
+  packed: fc.boolean(),
+  groupedFrom: fc.nat(40),
+});
+
+law.prop([settings], { numRuns: 6 })('a complete search has the same result if it groups its levels', (drawn) => {
+  const { name, groupedFrom, ...options } = drawn;
+  const draft = parseDraft(name);
+  if (!draft.ok) throw new RangeError(`no draft ${name}`);
+  const rows = new Rows(compositeAssembly(draft.value, plainAct(2), CALM, PROPERTIES), { deadMessages: true });
+  const [plain, grouped] = [undefined, groupedFrom].map((from) => {
+    const { violated, bytes: _, ...counts } = explore(rows, { ...BOUNDLESS, ...options, groupedFrom: from });
+    return { ...counts, paths: Object.fromEntries(violated.map(({ id, chain }) => [id, chain.length])) };
+  });
+  expect(grouped).toEqual(plain);
 });

@@ -13,7 +13,7 @@ import type { ClosureScope } from '../../../explorer/closure.ts';
 import { closureWords, openEnds } from '../../../explorer/closure.ts';
 import { type Way, wayOf } from '../../../explorer/counterexample.ts';
 import { coverageOf } from '../../../explorer/coverage.ts';
-import type { Explored, Progress, SearchOptions } from '../../../explorer/explored.ts';
+import { type Explored, LARGE_LEVEL, type Progress, type SearchOptions } from '../../../explorer/explored.ts';
 import { type Reductions, Rows } from '../../../explorer/rows.ts';
 import { exploring } from '../../../explorer/search.ts';
 import { boundedBecause, counting, failureOf, type Verified } from '../../../explorer/verified.ts';
@@ -60,7 +60,9 @@ export function* verifying(
   const mostStates = estimate === undefined ? options.mostStates : 0;
   const claimed = BY_STEP.filter((each) => isRequired(each, draft)).map(({ id }) => id);
   const ample = { states: AMPLE_STATES, violated: claimed };
-  const all = yield* exploring(rows, { ...options, mostStates, never: [], ample });
+  /** A draft that has passed the seeded runs is likely to be searched to the end. */
+  const groupedFrom = inRuns.runs > 0 && inRuns.violated.size === 0 ? LARGE_LEVEL : undefined;
+  const all = yield* exploring(rows, { ...options, mostStates, never: [], ample, groupedFrom });
   const violated = all.violated.filter(({ id }) => !isLeftOut(property(id as PropertyId), draft));
   const explored: Explored = { ...all, violated };
   const ways = yield* shortestWays(draft, act, bounds, options, rows, explored);
