@@ -16,6 +16,7 @@ import {
   UNJUDGED,
   VIOLATED,
 } from './compiled-monitor.ts';
+import { CHILD_PLACE, EFFECT, HEARD, LETTER, WHOLE_PLACE } from './heard-words.ts';
 import { isInScope } from './property.ts';
 import { NO_PROPERTIES, type PropertySet, propertySet } from './property-set.ts';
 
@@ -124,7 +125,10 @@ export class JointMonitor {
   readonly monitors: readonly CompiledMonitor[];
   private wholes: Tuples;
   private children: Tuples;
-  private readonly effects: Effect[] = [NO_EFFECT];
+  /** By their numbers. */
+  readonly effects: Effect[] = [NO_EFFECT];
+  /** Per effect: 1 if it violates something, else 0. */
+  readonly violating: number[] = [0];
   private readonly effectByKey = new Map<string, number>([['', 0]]);
   private table = new Int32Array(SLOT << 10);
   private readonly recent = new Int32Array(RECENT);
@@ -135,7 +139,7 @@ export class JointMonitor {
   /** Set by `step`: the tuples after the transition, and the number of its effect, which is 0 if there is none. */
   whole = 0;
   child = 0;
-  effectNumber = 0;
+  private effectNumber = 0;
 
   constructor(monitors: readonly CompiledMonitor[]) {
     this.monitors = monitors;
@@ -175,6 +179,30 @@ export class JointMonitor {
     this.effectNumber = rest >>> CHILD_BITS;
   }
 
+  /**
+   * Steps over the first `count` observations of a run, and writes the number of each one's effect into it. `tuples` has
+   * room for the tuples of all wholes and children; its place 0 stands for no child.
+   */
+  hearAll(heard: Int32Array, count: number, tuples: Int32Array, letters: readonly Letter[]): void {
+    const { recent } = this;
+    for (let from = 0; from < HEARD * count; from += HEARD) {
+      const letter = heard[from + LETTER] as number;
+      const wholePlace = heard[from + WHOLE_PLACE] as number;
+      const childPlace = heard[from + CHILD_PLACE] as number;
+      const whole = tuples[wholePlace] as number;
+      const child = tuples[childPlace] as number;
+      const second = (letter << CHILD_BITS) | child;
+      const at = hashOf(whole + 1, second) & (RECENT - SLOT);
+      if (recent[at] !== whole + 1 || recent[at + 1] !== second)
+        this.recall(at, whole, child, letter, letters[letter] as Letter);
+      const rest = recent[at + 3] as number;
+      tuples[wholePlace] = recent[at + 2] as number;
+      tuples[childPlace] = rest & (CHILDREN - 1);
+      tuples[0] = 0;
+      heard[from + EFFECT] = rest >>> CHILD_BITS;
+    }
+  }
+
   /** Of the last step. */
   get effect(): Effect {
     return this.effects[this.effectNumber] as Effect;
@@ -192,6 +220,7 @@ export class JointMonitor {
     const wholeTuple = this.wholes.load(whole);
     const childTuple = this.children.load(child);
     const observers = this.observersOf(letter, source);
+    let [isWholeMoved, isChildMoved] = [false, false];
     /** Two characters for each monitor with a flag: its index, and the flags. */
     let flagged = '';
     for (let k = 0; k < observers.length; k += 3) {
@@ -201,12 +230,17 @@ export class JointMonitor {
       const before = hasState ? (childTuple[index] as number) : 0;
       const monitor = this.monitors[index] as CompiledMonitor;
       const row = monitor.step(wholeTuple[index] as number, before, observers[k + 1] as number, source);
-      wholeTuple[index] = (row & VIOLATED) === 0 ? nextWhole(row) : FROZEN;
-      if (hasState && source.about !== 'composite') childTuple[index] = nextChild(row);
+      const after = (row & VIOLATED) === 0 ? nextWhole(row) : FROZEN;
+      isWholeMoved ||= after !== wholeTuple[index];
+      wholeTuple[index] = after;
+      if (hasState && source.about !== 'composite' && nextChild(row) !== before) {
+        isChildMoved = true;
+        childTuple[index] = nextChild(row);
+      }
       const flags = row & (EXERCISED | UNJUDGED | VIOLATED);
       if (flags !== 0) flagged += String.fromCharCode(index, flags);
     }
-    const childAfter = this.children.index();
+    const childAfter = isChildMoved ? this.children.index() : child;
     if (childAfter >= CHILDREN) throw new RangeError('more child tuples than a key has room for');
     if (++this.count * 2 * SLOT > this.table.length) this.grow();
     const { table } = this;
@@ -214,7 +248,7 @@ export class JointMonitor {
     const at = slotIn(table, whole + 1, second);
     table[at] = whole + 1;
     table[at + 1] = second;
-    table[at + 2] = this.wholes.index();
+    table[at + 2] = isWholeMoved ? this.wholes.index() : whole;
     table[at + 3] = ((this.effectByKey.get(flagged) ?? this.addEffect(flagged)) << CHILD_BITS) | childAfter;
     return at;
   }
@@ -245,6 +279,7 @@ export class JointMonitor {
       violated: propertySet(violated),
     };
     this.effects.push({ exercised, unjudged, violated, sets });
+    this.violating.push(Number(violated.length > 0));
     this.effectByKey.set(flagged, index);
     return index;
   }

@@ -5,6 +5,7 @@
 
 import type { Draft } from '../model/composite/draft.ts';
 import type { Observation } from '../model/observation.ts';
+import type { Effect } from '../properties/joint-monitor.ts';
 import type { PartyNames } from '../properties/party-names.ts';
 import type { Judgement, Property } from '../properties/property.ts';
 import type { PropertySet } from '../properties/property-set.ts';
@@ -25,17 +26,52 @@ export interface RunOutcome {
 
 /** Counters over many runs; the caller owns and resets them. */
 export class Counters {
-  readonly exercised: Float64Array;
-  readonly unjudged: Float64Array;
   /** How often each letter was observed. */
   letters = new Float64Array(512);
   restartsOnCommit = 0;
   /** How often each fault struck, by its place in `System.faults`. */
   readonly struck: number[] = [];
+  private readonly sums: Readonly<Record<'exercised' | 'unjudged', Float64Array>>;
+  /** The effects of a joint monitor, and how often each has come up since it was last added to `sums`. */
+  private effects: readonly Effect[] = [];
+  private times = new Float64Array(0);
+  private hasTimes = false;
 
   constructor(properties: number) {
-    this.exercised = new Float64Array(properties);
-    this.unjudged = new Float64Array(properties);
+    this.sums = { exercised: new Float64Array(properties), unjudged: new Float64Array(properties) };
+  }
+
+  /** Per property. Ask again after further runs. */
+  get exercised(): Float64Array {
+    if (this.hasTimes) this.addTimes();
+    return this.sums.exercised;
+  }
+
+  get unjudged(): Float64Array {
+    if (this.hasTimes) this.addTimes();
+    return this.sums.unjudged;
+  }
+
+  /** Where a run counts these effects by their numbers, which is cheaper than counting each property of each. */
+  forEffects(effects: readonly Effect[]): Float64Array {
+    if (effects !== this.effects || effects.length > this.times.length) {
+      this.addTimes();
+      this.effects = effects;
+      this.times = new Float64Array(effects.length * 2);
+    }
+    this.hasTimes = true;
+    return this.times;
+  }
+
+  private addTimes(): void {
+    const { sums, times } = this;
+    for (const [number, { exercised, unjudged }] of this.effects.entries()) {
+      const count = times[number] ?? 0;
+      for (const property of exercised) (sums.exercised[property] as number) += count;
+      for (const property of unjudged) (sums.unjudged[property] as number) += count;
+    }
+    times.fill(0);
+    this.hasTimes = false;
   }
 
   /** `letters`, with room for so many. */

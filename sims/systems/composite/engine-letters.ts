@@ -22,6 +22,15 @@ export const SIDES = 4;
 export type Side = 0 | 1 | 2 | 3;
 const ROLES: readonly Role[] = ['coordinator', 'child', 'coordinator', 'operator'];
 
+const known = new WeakMap<CompiledDraft, EngineLetters>();
+
+/** The simulations of a draft share them. */
+export function engineLettersOf(compiled: CompiledDraft): EngineLetters {
+  const letters = known.get(compiled) ?? new EngineLetters(compiled);
+  known.set(compiled, letters);
+  return letters;
+}
+
 export class EngineLetters {
   readonly crashed: Int32Array;
   readonly restarted: Int32Array;

@@ -27,7 +27,7 @@ import {
   PREPARE_RETRY,
   READ,
 } from '../compiled-draft.ts';
-import { EngineLetters, SECOND, type Side } from '../engine-letters.ts';
+import { type EngineLetters, engineLettersOf, SECOND, type Side } from '../engine-letters.ts';
 import { ANSWER, ARM, CALL, DISARM, END, LATER, OBSERVE, OPERATIONS, SEND_LEG, TELL } from '../machine-program.ts';
 import type { Poke } from '../mishaps.ts';
 import { FAULT_CLASSES, type Scenario } from '../scenario.ts';
@@ -270,7 +270,7 @@ export class Simulator implements Engine, Simulation {
 
     this.timing = timingOf(act, scenario);
     this.wiring = new Wiring(compiled, act, this.preparing, this.required);
-    this.letters = new EngineLetters(compiled);
+    this.letters = engineLettersOf(compiled);
     const joinRule = optionalLast ? 'ALL_THEN_OPTIONAL' : act.joinRule;
     const children = act.children.map(({ child }, index) => ({
       child,
