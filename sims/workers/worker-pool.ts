@@ -3,30 +3,31 @@
  * A worker that dies fails the job that it had: a campaign is never reported as done with a part missing.
  */
 import { fileURLToPath } from 'node:url';
-import { Piscina } from 'piscina';
 import { MachineRefused } from '../../model/machine/table.ts';
 import type { BlockResult } from '../run/campaign.ts';
 import type { System } from '../system.ts';
+import { Dispatcher } from './dispatcher.ts';
 import { inThisThread, type Job, JobDoer, type JobResults, type JobRunner } from './jobs.ts';
 import type { Done } from './worker.ts';
 
 export function workerPool(workers: number): JobRunner {
-  if (workers <= 1) return inThisThread();
+  return workers <= 1 ? inThisThread() : new Dispatcher(Array.from({ length: workers }, inAnotherThread));
+}
+
+function inAnotherThread(): JobRunner {
   const file = import.meta.url.endsWith('.ts') ? './worker-from-sources.mjs' : './worker.js';
-  const pool = new Piscina({
-    filename: fileURLToPath(new URL(file, import.meta.url)),
-    minThreads: workers,
-    maxThreads: workers,
-    /** A worker keeps its campaigns compiled, so it is worth keeping. */
-    idleTimeout: Number.POSITIVE_INFINITY,
-  });
+  const filename = fileURLToPath(new URL(file, import.meta.url));
+  /** Loaded here, because most commands start no thread. A worker keeps its campaigns compiled, so it is worth keeping. */
+  const started = import('piscina').then(
+    ({ Piscina }) => new Piscina({ filename, minThreads: 1, maxThreads: 1, idleTimeout: Number.POSITIVE_INFINITY }),
+  );
   return {
     async do<J extends Job>(job: J): Promise<JobResults[J['kind']]> {
-      const done: Done = await pool.run(job);
+      const done: Done = await (await started).run(job);
       if ('error' in done) throw revived(done.error);
       return done.result as JobResults[J['kind']];
     },
-    close: () => pool.destroy(),
+    close: async () => (await started).destroy(),
   };
 }
 

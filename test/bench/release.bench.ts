@@ -30,6 +30,7 @@ const runs = Number(values.runs);
 const work = mkdtempSync(join(tmpdir(), 'finality-bench-'));
 const JOURNAL = join(work, 'closed.trace.ndjson');
 const JOURNAL_LINES = 200_000;
+const NPM = process.env.npm_execpath ?? '';
 const STRICT = resolve('examples/invoice-strict.composite.json');
 const WORKFLOW = resolve('examples/workflows/order-payment-shipment.workflow.json');
 
@@ -41,10 +42,7 @@ const built =
 const ROWS: Readonly<Record<string, { readonly args: (side: Side) => readonly string[]; readonly exit: number }>> = {
   sim: { args: built('sim', STRICT, '--runs', '100000'), exit: 0 },
   mutant: { args: built('sim', STRICT, '--draft', 'reference+M-20'), exit: 1 },
-  start: {
-    args: ({ root }) => [join(root, 'node_modules/tsx/dist/cli.mjs'), join(root, 'bin/finality.ts'), 'main'],
-    exit: 0,
-  },
+  start: { args: ({ root }) => [NPM, '--prefix', root, 'start'], exit: 0 },
   verify: { args: built('verify'), exit: 0 },
   verify4: { args: built('verify', '--children', '4'), exit: 0 },
   check: { args: built('check', JOURNAL), exit: 0 },
@@ -95,6 +93,7 @@ const median = (all: readonly number[]): number => all.toSorted((a, b) => a - b)
 
 try {
   if (!Number.isInteger(runs) || runs < 1) throw new Error(`--runs ${values.runs}: give a whole number from 1`);
+  if (NPM === '') throw new Error('start this with npm run bench:release');
   const rows = (values.rows?.split(',') ?? Object.keys(ROWS)).map((name) => {
     const row = ROWS[name];
     if (row === undefined) throw new Error(`there is no row "${name}"; there is: ${Object.keys(ROWS).join(', ')}`);

@@ -1,0 +1,71 @@
+/** Deals jobs out to threads so that few of them have to fill the tables of each draft. */
+import type { Job, JobResults, JobRunner } from './jobs.ts';
+
+interface Thread {
+  readonly runner: JobRunner;
+  /** The drafts that it has been given. */
+  readonly drafts: Set<string>;
+  isBusy: boolean;
+}
+
+interface Waiting {
+  readonly job: Job;
+  /** The draft whose tables a thread keeps after the job. */
+  readonly draft: string | undefined;
+  readonly resolve: (result: JobResults[Job['kind']]) => void;
+  readonly reject: (error: unknown) => void;
+}
+
+const draftOf = (job: Job): string | undefined => {
+  if (job.kind !== 'block' && job.kind !== 'shrink') return undefined;
+  return typeof job.draft === 'string' ? job.draft : job.draft.name;
+};
+
+/**
+ * A free thread takes the oldest job of a draft that it knows, else of one that no thread knows, else any. So no thread is
+ * idle while a job waits. Each runner is given one job at a time.
+ */
+export class Dispatcher implements JobRunner {
+  private readonly threads: readonly Thread[];
+  private readonly waiting: Waiting[] = [];
+  private readonly given = new Set<string>();
+  private isClosed = false;
+
+  constructor(runners: readonly JobRunner[]) {
+    this.threads = runners.map((runner) => ({ runner, drafts: new Set(), isBusy: false }));
+  }
+
+  do<J extends Job>(job: J): Promise<JobResults[J['kind']]>;
+  do(job: Job): Promise<JobResults[Job['kind']]> {
+    if (this.isClosed) return Promise.reject(new Error('the pool is closed'));
+    return new Promise((resolve, reject) => {
+      const draft = draftOf(job);
+      this.waiting.push({ job, draft, resolve, reject });
+      const free = this.threads.filter(({ isBusy }) => !isBusy);
+      const thread = free.find(({ drafts }) => draft !== undefined && drafts.has(draft)) ?? free[0];
+      if (thread !== undefined) void this.work(thread);
+    });
+  }
+
+  async close(): Promise<void> {
+    this.isClosed = true;
+    for (const { reject } of this.waiting.splice(0)) reject(new Error('the pool is closed'));
+    await Promise.all(this.threads.map(({ runner }) => runner.close()));
+  }
+
+  private async work(thread: Thread): Promise<void> {
+    thread.isBusy = true;
+    for (let next = this.takeFor(thread); next !== undefined; next = this.takeFor(thread))
+      await thread.runner.do(next.job).then(next.resolve, next.reject);
+    thread.isBusy = false;
+  }
+
+  private takeFor({ drafts }: Thread): Waiting | undefined {
+    const { waiting, given } = this;
+    const own = waiting.findIndex(({ draft }) => draft === undefined || drafts.has(draft));
+    const place = own >= 0 ? own : waiting.findIndex(({ draft }) => draft !== undefined && !given.has(draft));
+    const [next] = waiting.splice(Math.max(0, place), 1);
+    if (next?.draft !== undefined) for (const known of [drafts, given]) known.add(next.draft);
+    return next;
+  }
+}
