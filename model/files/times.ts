@@ -16,7 +16,7 @@ const IN_MS: Readonly<Record<TimeUnit, (time: number) => number>> = {
 };
 
 const isDate = (ms: number): boolean => ms >= FIRST_DATE && ms < LAST_DATE;
-const unitOf = (time: number): TimeUnit | undefined =>
+export const unitOf = (time: number): TimeUnit | undefined =>
   isDate(time) ? undefined : TIME_UNITS.find((unit) => isDate(IN_MS[unit](time)));
 
 /** A date in any unit, in ms. */

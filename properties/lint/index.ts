@@ -34,12 +34,15 @@ import { strictCompositeHandle } from './strict-composite-handle.ts';
 import { strictJoinRule } from './strict-join-rule.ts';
 import { strictLog } from './strict-log.ts';
 import { strictNoPrepare } from './strict-no-prepare.ts';
+import { mixedTimeUnits, timeUnit } from './time-units.ts';
 import { uncoveredFields } from './uncovered-fields.ts';
 import { uniqueChildIds } from './unique-child-ids.ts';
 import { unpreparedLast } from './unprepared-last.ts';
 
 /** First the rules that the claim rests on, then the bindings, then what is only unwise. */
 export const LINT_RULES: readonly LintRule[] = [
+  mixedTimeUnits,
+  timeUnit,
   strictNoPrepare,
   strictJoinRule,
   strictCompositeHandle,

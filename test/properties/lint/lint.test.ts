@@ -229,6 +229,27 @@ describe('times and generations', () => {
     expect(brief(GOOD, { expires_at: ISSUED_AT })).toEqual(['MUST document-expiry /expires_at']);
   });
 
+  test.each([
+    ['seconds', 1e-3],
+    ['microseconds', 1e3],
+  ])('a time in %s beside times in ms is a fault, and the unit is named', (unit, factor) => {
+    expect(findings(GOOD, { issued_at: Math.round(ISSUED_AT * factor) })[0]).toMatchObject({
+      level: 'MUST',
+      rule: 'mixed-time-units',
+      pointer: '/issued_at',
+      message: expect.stringContaining(`like ${unit} since`),
+    });
+  });
+
+  test('if all times are in seconds, that is a warning', () => {
+    const inSeconds = JSON.parse(JSON.stringify(documentJson(GOOD)), (key, value) =>
+      /^(issued_at|expires_at|expiresAt)$/.test(key) ? Math.round(value / 1e3) : value,
+    );
+    expect(brief(GOOD, inSeconds).filter((each) => each.includes('time-unit'))).toEqual([
+      'SHOULD time-unit /issued_at',
+    ]);
+  });
+
   test('CEF-DIG-05: generations belong to children', () => {
     expect(brief(GOOD, { generations: { 'pa/y': 1 } })).toEqual(['MUST known-generations /generations/pa~1y']);
   });
