@@ -75,15 +75,15 @@ export const isBlamed = ({ verdict }: CaseResult): boolean =>
 export const brokenIn = ({ failed }: CaseResult): readonly string[] =>
   [...new Set(failed.map(({ clause }) => clause))].sort();
 
-export async function casesOn(
+/** The target and the options that it needs. An agent has its effects in the folder `world`. */
+export async function variantOf(
   { role, folder }: Batch,
   variant: string,
-  options: Pick<SuiteOptions, 'only' | 'signal' | 'judged'>,
-): Promise<readonly CaseResult[]> {
-  const scratch = mkdtempSync(join(tmpdir(), 'finality-programs-'));
+  world: string,
+): Promise<Pick<SuiteOptions, 'target' | 'probe'>> {
   const command = (program: string, ...words: readonly (string | number)[]) =>
     [process.execPath, QUICK_START, join(folder, `${program}.mjs`), ...words].map((word) => `'${word}'`).join(' ');
-  const [port, world] = [await freePort(), join(scratch, 'world')];
+  const port = await freePort();
   const target = await (role === AGENT
     ? targetNamed(role, `http://127.0.0.1:${port}`, {
         start: command('agent', variant, port, world),
@@ -92,20 +92,29 @@ export async function casesOn(
       })
     : targetNamed(role, `stdio:${command(role === SAGA ? 'orchestrator' : 'delegator', variant)}`));
   if (!target.ok) throw new Error(target.problems[0]?.reason);
+  return { target: target.value, ...(role === AGENT ? { probe: command('probe', world) } : {}) };
+}
+
+export async function casesOn(
+  batch: Batch,
+  variant: string,
+  options: Pick<SuiteOptions, 'only' | 'signal' | 'judged'>,
+): Promise<readonly CaseResult[]> {
+  const scratch = mkdtempSync(join(tmpdir(), 'finality-programs-'));
+  const opened = await variantOf(batch, variant, join(scratch, 'world'));
   try {
-    const { cases } = await runSuite(role, {
-      target: target.value,
+    const { cases } = await runSuite(batch.role, {
+      ...opened,
       version: 'test',
       patienceMs: 30_000,
       jobs: 4,
       level: 'MUST',
       dataDir: () => mkdtempSync(join(scratch, 'data-')),
-      ...(role === AGENT ? { probe: command('probe', world) } : {}),
       ...options,
     });
     return cases;
   } finally {
-    await target.value.end?.();
+    await opened.target.end?.();
     rmSync(scratch, { recursive: true, force: true });
   }
 }

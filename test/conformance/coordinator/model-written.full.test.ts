@@ -7,9 +7,7 @@ const MISSED = {
 };
 
 for (const [batch, reason] of Object.entries(MISSED))
-  describePrograms({
-    role: 'coordinator',
-    main: new URL(`model-written/${batch}/main.py`, import.meta.url),
+  describePrograms(`coordinator/${batch}`, {
     missed: { 'optional-not-resumed': reason },
     forRight: (seed) => ({ searchOnly: true, runs: 30, seed }),
   });

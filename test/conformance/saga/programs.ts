@@ -7,8 +7,6 @@ import { QUICK_START } from '../../quick-start.ts';
 export interface Program {
   /** `first/plain` */
   readonly name: string;
-  readonly batch: string;
-  readonly variant: string;
   readonly isRight: boolean;
   readonly target: string;
 }
@@ -16,8 +14,7 @@ export interface Program {
 export const pathOf = (...parts: readonly string[]): string =>
   join(fileURLToPath(new URL('model-written', import.meta.url)), ...parts);
 
-export const readJson = <Value>(...parts: readonly string[]): Value =>
-  JSON.parse(readFileSync(pathOf(...parts), 'utf8'));
+const readJson = <Value>(...parts: readonly string[]): Value => JSON.parse(readFileSync(pathOf(...parts), 'utf8'));
 
 /** The first batch hands a saga with a deadline of a month to a person at once, also where its label says right. */
 export const WITH_LONG_TIMERS = `--import '${fileURLToPath(new URL('long-timers.mjs', import.meta.url))}'`;
@@ -28,8 +25,6 @@ const IN_JAVASCRIPT = ['first', 'second', 'third'].flatMap((batch) => {
   return [...labels.right, ...labels.faulty].map(
     (label): Program => ({
       name: `${batch}/${label.variant}`,
-      batch,
-      variant: label.variant,
       isRight: labels.right.includes(label),
       target: `stdio:'${process.execPath}' ${QUICK_START} ${WITH_LONG_TIMERS} '${pathOf(batch, 'orchestrator.mjs')}' ${label.variant}`,
     }),
@@ -41,8 +36,6 @@ export const IN_PYTHON = ['fourth', 'fifth'].flatMap((batch) =>
   readJson<readonly { name: string; right: boolean }[]>(batch, 'programs.json').map(
     ({ name, right }): Program => ({
       name: `${batch}/${name}`,
-      batch,
-      variant: name,
       isRight: right,
       target: `stdio:python3 '${pathOf(batch, 'main.py')}' ${name}`,
     }),
@@ -50,12 +43,3 @@ export const IN_PYTHON = ['fourth', 'fifth'].flatMap((batch) =>
 );
 
 export const PROGRAMS: readonly Program[] = [...IN_JAVASCRIPT, ...IN_PYTHON];
-
-/** By faulty program: the number of the first schedule that fails in a default search; null if none does. */
-export const FOUND_BY_SEARCH = 'found-by-search.json';
-
-/** The named case that caught a faulty program in its first run. Of one in Python that has none, a schedule is saved. */
-export const caseThatCaught = ({ batch, variant }: Program): string | undefined =>
-  Object.keys(readJson<Record<string, object>>(batch, 'first-run.json')[variant] ?? {}).find((id) => id !== 'search');
-
-export const scheduleFileOf = ({ batch, variant }: Program): string => pathOf(batch, `${variant}.schedule.json`);
