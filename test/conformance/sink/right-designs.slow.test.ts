@@ -8,6 +8,7 @@ import { SINK } from '../../../conformance/roles/sink/role.ts';
 import { runSuite } from '../../../conformance/runner/suite.ts';
 import { byLevel, IS_FULL } from '../../level.ts';
 import { BATCHES, designsOf, rightSink } from './model-written-sinks.ts';
+import { searchOf } from './suite.ts';
 
 const scratch = mkdtempSync(join(tmpdir(), 'finality-designs-'));
 afterAll(() => rmSync(scratch, { recursive: true, force: true }));
@@ -50,6 +51,21 @@ describe.each(BATCHES)('a right sink of the batch %s', (batch) => {
     if (IS_FULL) expect(passed.length).toBeGreaterThanOrEqual(8);
     passedInAll += passed.length;
   }
+});
+
+test('a sink that asks once per TTL is not blamed for a HOLD of weeks', async () => {
+  const steps = [
+    { do: 'prepare', child: 0 },
+    { do: 'decide', child: 0, value: 'COMMIT' },
+    { do: 'outage', of: ['log.read', 'log.cas'], how: 'unreachable' },
+    { do: 'to its timer', child: 0, beforeMs: 0 },
+  ];
+  const scenario = { composites: [{ children: [0], ttlMs: 2 ** 31 }], steps };
+  const corpus = [
+    { format: 'composite-finality/sink-schedule', version: 2, target: '', breaks: [], scenario, steps: [] },
+  ] as const;
+  const random = await searchOf(await rightSink('treasury', 'facts'), { runs: 0, corpus });
+  expect(random).toMatchObject({ kept: 1, found: [], stuck: null });
 });
 
 test('most of these cases applied', () => {

@@ -55,7 +55,8 @@ function drawComposites(dice: Dice): readonly Composite[] {
   let next = 0;
   return Array.from({ length: count }, (_, index): Composite => {
     const size = twins[index] === undefined ? dice.one([1, 1, 1, 2, 3]) : 1;
-    const ttlMs = dice.chance(0.15) ? dice.magnitude(3_600_000, 120 * DAY_MS) : dice.magnitude(1_000, 60_000);
+    const long = () => dice.one([dice.magnitude(3_600_000, 120 * DAY_MS), 2 ** dice.int(31, 32) + dice.int(1, 5_000)]);
+    const ttlMs = dice.chance(0.15) ? long() : dice.magnitude(1_000, 60_000);
     return {
       children: Array.from({ length: size }, () => next++),
       ttlMs,
@@ -104,6 +105,8 @@ function drawAside(dice: Dice, child: number, time = 1): ScenarioStep {
     [1, () => ({ do: 'second handle', child })],
     [1, () => ({ do: 'stage another act', child })],
     [1, () => ({ do: 'revoke', child })],
+    [1, () => ({ do: 'tell of another list', child, value: dice.one(VALUES) })],
+    [1, () => ({ do: 'ask for its effects' })],
     [0.7, () => ({ do: 'store down', during: drawMessage(dice, child) })],
   ];
   return dice.weighted(steps, ([weight]) => weight)[1]();
@@ -123,11 +126,13 @@ function drawLife(dice: Dice, { children }: Composite, all: readonly number[]): 
   };
   const prepares = children.flatMap((child): ScenarioStep[] => [
     ...(dice.chance(0.3) ? [{ do: 'wrong handle', child, wrong: dice.one(WRONG).id } as const] : []),
-    ...(dice.chance(0.06)
+    ...(dice.chance(0.12)
       ? [
           dice.one<ScenarioStep>([
             { do: 'store down', during: { do: 'prepare', child } },
             { do: 'revoke', child },
+            { do: 'prepare and meanwhile', child, what: 'revoke' },
+            { do: 'prepare and meanwhile', child, what: 'stage another act' },
           ]),
         ]
       : []),

@@ -108,6 +108,11 @@ export const SINK_FAULTS: Readonly<Record<string, SinkFault>> = {
     at: canLose,
     behaviour: { kind: 'says', result: { outcome: 'queued', value: 'ABORT' } },
   },
+  'refused-and-empty': {
+    text: 'the write was refused, and the log was said to be empty',
+    at: canLose,
+    behaviour: { kind: 'says', result: { outcome: 'refused', value: 'EMPTY' } },
+  },
   'other-register': {
     text: 'another register answered, with ABORT',
     weight: 0.5,

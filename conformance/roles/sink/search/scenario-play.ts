@@ -1,4 +1,5 @@
 /** Plays a scenario against a sink, with the faults that the injector has for its calls. */
+import { actDigest } from '../../../../model/composite/digest.ts';
 import type { ChildState } from '../../../../model/names.ts';
 import type { HarnessMethod } from '../../../contract/harness-methods.ts';
 import type { IssuedChild } from '../../../played/issuer.ts';
@@ -28,6 +29,8 @@ export class ScenarioPlay extends Play {
   private readonly injector: Injector<string>;
   private readonly monitor = new HistoryMonitor(this.scene);
   private readonly late: Rule[] = [];
+  /** Their post was refused for good, so every later one is. */
+  private readonly refused = new Set<IssuedChild>();
   private isSettling = false;
   private wasKilled = false;
   private calls = 0;
@@ -64,11 +67,15 @@ export class ScenarioPlay extends Play {
     if (child === undefined) return scripted;
     const siblings = this.siblings(child);
     if (method === 'log.cas') monitor.proposes(siblings);
+    const isPost = method === 'world.post';
+    if (isPost && scripted === undefined && this.refused.has(child) && this.scene.effects(child).length === 0)
+      return new Rule(method, { kind: 'refused', final: true }, 1);
     const rule = scripted ?? (this.isSettling ? undefined : this.faultAt(method, child));
     if (rule === undefined) return undefined;
     const { behaviour } = rule;
     if (behaviour.kind === 'refused' && behaviour.final && method === 'world.reserve')
       monitor.of(child).wasRefused = true;
+    if (behaviour.kind === 'refused' && behaviour.final && isPost) this.refused.add(child);
     if (behaviour.kind === 'arrives late') this.late.push(rule);
     if (method.startsWith('log.') && behaviour.kind !== 'crash')
       for (const each of siblings) Object.assign(monitor.of(each), { isDisturbed: true, logFaultAt: trial.now() });
@@ -161,6 +168,11 @@ export class ScenarioPlay extends Play {
         return this.settle();
       case 'wrong handle':
         return this.presentWrong(this.child(step.child), step.wrong);
+      case 'prepare and meanwhile':
+        return this.prepareAndMeanwhile(this.child(step.child), step.what);
+      case 'ask for its effects':
+        return void (await trial.tryTo('sink.effects', {}));
+      case 'tell of another list':
       case 'second handle':
       case 'stage another act':
       case 'revoke':
@@ -181,6 +193,12 @@ export class ScenarioPlay extends Play {
     }
     if (history.promisedAt === undefined) return;
     if (step.do === 'stage another act') await trial.stage(child, elsewhere(child));
+    if (step.do === 'tell of another list') {
+      const compositeDigest = actDigest({ list: step.value });
+      trial.service.decide(trial.service.log.register(child.compositeId, compositeDigest), step.value);
+      history.isDisturbed ||= step.value === 'ABORT';
+      await trial[step.value === 'COMMIT' ? 'commit' : 'abort'](child, { compositeDigest });
+    }
     if (step.do === 'second handle' && history.state !== 'RELEASED' && this.monitor.valueOf(child) !== 'ABORT') {
       const said = verdictOf(await trial.prepare(scene.anotherHandle(child)));
       scene.check('CEF-DIG-15', said !== 'PREPARED', `a second handle for ${child.childId} gets ${said}`);
@@ -247,10 +265,45 @@ export class ScenarioPlay extends Play {
     await trial.restart();
   }
 
+  private get isSerial(): boolean {
+    const { concurrency = true } = this.trial.capabilities;
+    return concurrency === false || concurrency === 1;
+  }
+
+  /** A sink may also serve the second request after the prepare: then the promise came first. */
+  private async prepareAndMeanwhile(child: IssuedChild, what: 'revoke' | 'stage another act'): Promise<void> {
+    const { trial, monitor } = this;
+    const history = monitor.of(child);
+    const isFirst = this.siblings(child).every((each) => monitor.of(each).askedAt === undefined);
+    if (this.isSerial || !isFirst || (what === 'revoke' && trial.capabilities.revocation !== true)) return;
+    await this.stage(child);
+    const held = trial.script('world.reserve', { kind: 'held back' }, 1, child.compositeId);
+    const reached = new Promise<void>((resolve) => {
+      held.whenReached = resolve;
+    });
+    const open = [this.unlessKilled(() => monitor.prepare(child, { isAlone: false }))];
+    let wasRevoked = false;
+    try {
+      await Promise.race([reached, ...open]);
+      if (held.reached === 0 || trial.isDown || history.mayHavePromised || history.promisedAt !== undefined) return;
+      if (what !== 'revoke') this.staged.delete(child);
+      const other =
+        what === 'revoke' ? this.aside({ do: what, child: 0 }, child) : trial.stage(child, elsewhere(child));
+      open.push(this.unlessKilled(async () => void (await other)));
+      await Promise.race([open[1], sleep(OVERTAKING_MS)]);
+      wasRevoked = history.isRevoked;
+    } finally {
+      held.end();
+      await Promise.allSettled(open);
+    }
+    await Promise.all(open);
+    if (wasRevoked && history.promisedAt !== undefined)
+      this.scene.check('CEF-PRE-11', false, `revoked before anything was reserved, ${child.childId} gets PREPARED`);
+  }
+
   private async overlap({ first, at, others }: ScenarioStep & { readonly do: 'overlap' }): Promise<void> {
     const { trial } = this;
-    const { concurrency = true } = trial.capabilities;
-    if (concurrency === false || concurrency === 1) return this.send(first);
+    if (this.isSerial) return this.send(first);
     for (const each of [first, ...others]) if (each.do === 'prepare') await this.stage(this.child(each.child));
     /** The trace has an answer of the log when it is made. One that ends HOLD must not be there before the sink has it. */
     const kind = first.do === 'tell' && at === 'log.read' ? 'held back' : 'reply held back';
@@ -290,8 +343,11 @@ export class ScenarioPlay extends Play {
     await this.look(this.children);
     let last = trial.now();
     for (const child of this.children.filter((each) => OPEN.includes(monitor.of(each).state))) {
-      const due = (monitor.of(child).promisedAt ?? trial.now()) + child.ttlMs;
-      if (monitor.of(child).state === 'POSTING') continue;
+      const { state, promisedAt = trial.now() } = monitor.of(child);
+      if (state === 'POSTING') continue;
+      /** Without `retryMs` a sink in HOLD may ask the log only once per TTL. */
+      const since = state === 'HOLD' && trial.capabilities.retryMs === undefined ? trial.now() : promisedAt;
+      const due = since + child.ttlMs;
       if (due - trial.now() <= MAX_ADVANCE_MS) last = Math.max(last, due);
       else {
         this.decide(child, 'COMMIT');

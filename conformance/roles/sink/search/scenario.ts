@@ -23,6 +23,11 @@ const furtherStep = z.discriminatedUnion('do', [
   z.strictObject({ do: z.literal('second handle'), child }),
   z.strictObject({ do: z.literal('stage another act'), child }),
   z.strictObject({ do: z.literal('revoke'), child }),
+  /** The child's first prepare, during whose reservation this happens. */
+  z.strictObject({ do: z.literal('prepare and meanwhile'), child, what: z.enum(['revoke', 'stage another act']) }),
+  /** The log holds the decision for another digest of the composite, and the message names that digest. */
+  z.strictObject({ do: z.literal('tell of another list'), child, value: decision }),
+  z.strictObject({ do: z.literal('ask for its effects') }),
   z.strictObject({ do: z.literal('event'), child, type: z.enum(EVENTS) }),
   z.strictObject({ do: z.literal('store down'), during: message }),
   z.strictObject({ do: z.literal('to its timer'), child, beforeMs: z.int().min(0).max(1_000) }),
@@ -121,6 +126,12 @@ export function stepText(step: ScenarioStep): string {
       return `stage another act for ${name}`;
     case 'revoke':
       return `revoke the handle of ${name}`;
+    case 'prepare and meanwhile':
+      return `prepare ${name}, and during its world.reserve: ${stepText({ do: step.what, child: step.child })}`;
+    case 'tell of another list':
+      return `tell ${name} the ${step.value} of another list of children`;
+    case 'ask for its effects':
+      return 'ask for its effects';
     case 'event':
       return `the provider reports ${step.type} for ${name}`;
     case 'store down':
