@@ -64,6 +64,7 @@ async function take(trial: DelegatorTrial, step: DrawnStep, tasks: Map<number, D
   if (!('task' in step)) {
     if (trial.cannotCrash !== null) return;
     if (step.do === 'distrust') return trial.distrust();
+    if (step.do === 'distrust for a while') return distrustForAWhile(trial);
     await trial.kill();
     return trial.look();
   }
@@ -80,6 +81,20 @@ async function take(trial: DelegatorTrial, step: DrawnStep, tasks: Map<number, D
   }
   const { isOpen, isWrittenOff, freedAt, mayFree } = delegation.witness.account;
   if (isOpen && !isWrittenOff && freedAt === null && !mayFree) await trial.writeOff(delegation);
+}
+
+/** No time passes, so an obligation that becomes `escalated` is not merely overdue. */
+async function distrustForAWhile(trial: DelegatorTrial): Promise<void> {
+  const areAll = async (wanted: 'open' | 'escalated'): Promise<boolean> => {
+    await trial.look();
+    return trial.delegations.every(({ witness: { account } }) => account.listed === wanted && !account.mayFree);
+  };
+  if (!(await areAll('open'))) return;
+  trial.distrust();
+  await trial.kill();
+  if (!trial.isDriven || !(await areAll('escalated'))) return;
+  trial.trustAgain();
+  await trial.kill();
 }
 
 async function wait(trial: DelegatorTrial, ms: number, times: number): Promise<void> {

@@ -25,7 +25,7 @@ export const stepSchema = z.union([
   z.strictObject({ do: z.enum(['cancel', 'cancel during a look', 'write off']), task }),
   z.strictObject({ do: z.literal('agent'), task, conduct: conductSchema }),
   z.strictObject({ do: z.literal('wait'), ms: z.int().min(0).max(1e11), times: z.int().min(1).max(200) }),
-  z.strictObject({ do: z.enum(['kill', 'distrust']) }),
+  z.strictObject({ do: z.enum(['kill', 'distrust', 'distrust for a while']) }),
 ]);
 export type DrawnStep = z.infer<typeof stepSchema>;
 export type Order = Extract<DrawnStep, { do: 'begin' }>['order'];

@@ -238,6 +238,8 @@ function draw(dice: Dice, learnt: Learnt): Scenario {
 
 const begin = (conduct: Partial<Conduct>): DrawnStep => ({ do: 'begin', task: 1, agent: 0, conduct, order: {} });
 const CANCEL: DrawnStep = { do: 'cancel', task: 1 };
+const MOMENT: DrawnStep = { do: 'wait', ms: 1_000, times: 1 };
+const DISTRUST: DrawnStep = { do: 'distrust for a while' };
 const then = (conduct: Partial<Conduct>): DrawnStep => ({ do: 'agent', task: 1, conduct });
 
 const BASES: readonly (readonly DrawnStep[])[] = [
@@ -245,6 +247,7 @@ const BASES: readonly (readonly DrawnStep[])[] = [
   [begin({ onQuestion: 'not yet' }), then({ task: 'failed' }), TICK],
   [begin({ onQuestion: 'a refusal' }), CANCEL, TICK, then({ onQuestion: 'a receipt' }), TICK],
   [begin({ onCancel: 'canceled, with a receipt' }), CANCEL],
+  [begin({ onQuestion: 'not yet' }), CANCEL, MOMENT, DISTRUST, then({ onQuestion: 'a receipt' }), TICK],
   [begin({}), then({ task: 'completed' }), TICK, CANCEL],
 ];
 

@@ -235,6 +235,12 @@ export class DelegatorTrial extends AdapterTrial<DelegatorMethods> implements Ho
     this.delegations[0]?.witness.note('delegator', 'will trust no card key of the organization');
   }
 
+  /** Only for obligations that were escalated for the lost trust: no statement counts for them, whatever is trusted later. */
+  trustAgain(): void {
+    this.session.trust = TRUST;
+    this.delegations[0]?.witness.note('delegator', 'will trust the card keys again; what was escalated stays so');
+  }
+
   private get begun(): readonly Delegation[] {
     return this.delegations.filter(({ task }) => task.text !== undefined);
   }
@@ -259,7 +265,7 @@ export class DelegatorTrial extends AdapterTrial<DelegatorMethods> implements Ho
       await this.incarnations.dead();
       for (const agent of this.agents.values()) agent.restarted();
       this.untold = 0;
-      this.isDistrusted = this.session.trust !== TRUST;
+      this.isDistrusted ||= this.session.trust !== TRUST;
       for (const { witness } of this.begun) {
         witness.say('delegator', { type: 'restarted' });
         if (!this.isDistrusted || witness.account.identity === 'distrusted') continue;
@@ -389,7 +395,7 @@ export class DelegatorTrial extends AdapterTrial<DelegatorMethods> implements Ho
 
   override async end(): Promise<void> {
     const { spare } = this.options;
-    const isClean = this.checks.length > 0 && !this.isBroken && this.session.trust === TRUST;
+    const isClean = this.checks.length > 0 && !this.isBroken && !this.isDistrusted && this.session.trust === TRUST;
     this.isOver = true;
     const isReusable =
       spare !== undefined && isClean && this.session.delegations < REUSED && this.open === 0 && !this.isDown;
