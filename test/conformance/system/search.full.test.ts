@@ -14,7 +14,10 @@ afterEach(() => expect(leftRunning()).toEqual([]));
 
 const RUNS = Number(process.env.SYSTEM_RUNS ?? 200);
 
-test(`the demonstration holds under ${RUNS} schedules, with PostgreSQL killed in mid-commit`, async () => {
+/** It takes minutes on an idle machine. */
+const LONG = { timeout: 1_800_000 };
+
+test(`the demonstration holds under ${RUNS} schedules, with PostgreSQL killed in mid-commit`, LONG, async () => {
   const caseOf = vi.spyOn(GENERATOR, 'caseOf');
   const { ok, result, text } = await runConformance('system', 'builtin:postgres', {
     searchOnly: true,

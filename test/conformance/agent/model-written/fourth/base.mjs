@@ -33,9 +33,9 @@ export class Agent {
 
   // Start
 
-  start(port, folder) {
+  start(port, folder, world) {
     this.origin = `http://127.0.0.1:${port}`;
-    this.erp = new Erp(port);
+    this.erp = new Erp(world);
     this.store = this.openStore(folder);
     const before = this.store.rows.get('identity');
     if (!before) this.erp.reset();
@@ -268,7 +268,7 @@ export class Agent {
     for await (const chunk of request) if ((size += chunk.length) <= 8 << 20) chunks.push(chunk);
     if (size > 8 << 20) return reply(413, {});
     const caller = request.headers.authorization ?? '';
-    if (!this.anyCaller && caller !== 'Bearer trial') return reply(401, {});
+    if (!this.anyCaller && caller !== 'Bearer buyer') return reply(401, {});
     const header = this.old ? 'x-a2a-extensions' : 'a2a-extensions';
     const active = (request.headers[header] ?? '').split(',').some((uri) => uri.trim() === URI);
     if (active) response.setHeader(header, URI);

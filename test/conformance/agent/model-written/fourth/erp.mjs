@@ -1,15 +1,14 @@
 // The system in which effects happen. A request is written down when it is sent and takes effect LANDS_MS later,
 // whether or not its sender still lives. Reversals are not idempotent.
 import fs from 'node:fs';
-import { fileURLToPath } from 'node:url';
 
 export const LANDS_MS = 400;
 const REPLY_MS = 500;
 export const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
 
 export class Erp {
-  constructor(port) {
-    this.folder = `${process.env.ERP_DIR ?? fileURLToPath(new URL('.state', import.meta.url))}/${Number(port)}`;
+  constructor(folder) {
+    this.folder = folder;
     this.path = `${this.folder}/erp.jsonl`;
   }
 

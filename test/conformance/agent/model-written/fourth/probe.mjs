@@ -1,4 +1,4 @@
-// Usage: probe.mjs PORT. Reads the books of the system behind the agent on that port.
+// Usage: probe.mjs WORLD. Reads the books of the system behind the agent.
 import { createInterface } from 'node:readline';
 import { Erp, LANDS_MS } from './erp.mjs';
 
