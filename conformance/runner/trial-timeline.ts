@@ -52,14 +52,21 @@ export function trialTimeline(recorder: Recorder, telling: Telling, failures: re
   });
   const [failed] = failures
     .filter(({ clause }) => !isPropertyId(clause))
-    .sort((a, b) => (a.after ?? trace.length) - (b.after ?? trace.length));
+    .map(({ clause, saw, byMonitor, after = trace.length }) => {
+      /** A monitor judges an answer before it is recorded. */
+      return { clause, saw, after: after + Number(byMonitor === true && trace[after]?.type === 'child.receipt') };
+    })
+    .sort((a, b) => a.after - b.after);
   if (failed !== undefined && (completing === undefined || completing.type === 'run.ended'))
     return lastEvents(withCheck({ ...timeline, events }, failed), MOST_EVENTS);
   return lastEvents({ ...timeline, events: untilSeen(events, timeline.witnesses.at(-1)) }, MOST_EVENTS);
 }
 
 /** The check as an event, at the party that was heard of last. A long wait after it must not push it out. */
-function withCheck(timeline: Timeline, { clause, saw, after = Number.POSITIVE_INFINITY }: Check): Timeline {
+function withCheck(
+  timeline: Timeline,
+  { clause, saw, after }: Pick<Check, 'clause' | 'saw'> & { readonly after: number },
+): Timeline {
   const { events, parties } = timeline;
   const before = events.filter(({ seq }) => seq < after);
   const place = before.length;

@@ -62,6 +62,9 @@ const WEIGHTS: Readonly<Record<Step['kind'], number>> = {
   other: 0,
 };
 
+/** Among several composites, a child is named with its own. */
+const compositeOf = (step: Step | undefined): string | undefined => step?.from.split(' in ')[1];
+
 /** By the distance from the step that completes the violation. */
 const NEAR: readonly number[] = [8, 8, 3, 1];
 
@@ -86,11 +89,15 @@ export function keySteps(
     .sort((a, b) => mentions(b, marked) - mentions(a, marked) || acts(a) - acts(b));
   const end = marked.at(-1)?.number ?? steps.length;
   const lastOf = new Map(steps.slice(0, end).map(({ text, number }) => [text, number]));
+  const composite = compositeOf(marked.at(-1));
+  const isElsewhere = (step: Step): boolean =>
+    composite !== undefined && (compositeOf(step) ?? composite) !== composite;
   const weight = (step: Step): number => {
     if (step.isMarked) return 100;
     const isReal = step.kind === 'effect' && !CLAIM.test(step.text);
     if (!isReal && (lastOf.get(step.text) ?? step.number) !== step.number) return -1;
     if (step.number <= end ? named.some(({ text }) => text === step.text) : named.includes(step)) return 50;
+    if (isElsewhere(step)) return 0;
     const isAbout = subject !== undefined && mentions(subject, [step]) > 0;
     if (step.number > end) return isReal ? 3 + Number(isAbout) : end + 1 - step.number;
     return WEIGHTS[step.kind] + (isAbout ? 3 : 0) + (NEAR[end - step.number] ?? 0);

@@ -32,6 +32,7 @@ const CAUSES: Readonly<Record<string, string>> = {
   'conflict-is-failure': 'the refusal of a repeat',
   'last-answer-decides': 'the refusal of a repeat',
   'declined-capture-closes': 'its commit was refused',
+  'recovery-gives-up': 'a call that had taken effect got no clear answer',
   'void-toggles': 'a repeat of a finished request',
 };
 

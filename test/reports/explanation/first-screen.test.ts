@@ -20,6 +20,12 @@ const SCREENS: readonly (readonly [RoleName, mutant: string, id: string, shows: 
   ],
   ['saga', 'undoesTooLate', 'inverse-too-late', /> \d+ the inverse of payment is called 500 ms after/],
   ['saga', 'trustsForgottenKeys', 'key-forgotten', /Fix repeat a call only under a key that the service still knows/],
+  [
+    'sink',
+    'forgetsItsReleases',
+    'shutdown-keeps-what-is-over',
+    /child-2-1 in composite-2 RELEASES[^>]*> \d+ its answer to sink\.status/,
+  ],
   ['log', 'amnesia', 'crash-keeps-decisions', /log CRASHES/],
   [
     'coordinator',

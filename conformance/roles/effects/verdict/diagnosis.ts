@@ -112,7 +112,10 @@ function whyLeft({ events }: Context): Advice {
   if (
     last !== undefined &&
     last.heard !== 'ok' &&
-    calls.some(({ verb, heard, changes }) => verb === last.verb && heard !== 'ok' && changes.length > 0)
+    calls.some(
+      ({ verb, heard, life, changes }) =>
+        verb === last.verb && (heard !== 'ok' || life < last.life) && changes.length > 0,
+    )
   )
     return {
       cause: 'a call that had taken effect got no clear answer, and was taken for a failure',
