@@ -61,7 +61,7 @@ export const CAUGHT_BY = table<Catch>('caught-by.json');
 
 /** The command of the script `stem` or `main` of a batch. */
 function commandOf(batch: string, stem: string, ...words: readonly (string | number)[]): string {
-  const script = [`${stem}.py`, `${stem}.mjs`, 'main.py'].map((file) => pathOf(batch, file)).find(existsSync) ?? '';
+  const script = ['main.py', `${stem}.py`, `${stem}.mjs`].map((file) => pathOf(batch, file)).find(existsSync) ?? '';
   const runner = script.endsWith('.py') ? ['python3'] : [process.execPath, QUICK_START];
   return [...runner, script, ...words].map((word) => `'${word}'`).join(' ');
 }

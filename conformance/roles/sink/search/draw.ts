@@ -188,6 +188,8 @@ export function drawScenario(dice: Dice): Scenario {
     if (dice.chance(0.4)) steps.push({ do: 'outage ends' });
   }
   for (let count = dice.int(0, 3); count > 0; count--) aside();
+  if (!isMany && dice.chance(0.2))
+    steps.push(dice.one<ScenarioStep>([{ do: 'post without the log' }, { do: 'post beside', child: dice.one(all) }]));
   if (dice.chance(0.3)) return { composites, steps };
   steps.push({ do: 'settle' }, ...Array.from({ length: dice.one([0, 1, 1, 2]) }, () => drawStop(dice)));
   for (const child of dice.shuffled(all).slice(0, 4))

@@ -164,6 +164,10 @@ export class ScenarioPlay extends Play {
         return this.heal();
       case 'overlap':
         return this.overlap(step);
+      case 'post without the log':
+        return this.postsDespite();
+      case 'post beside':
+        return this.postsDespite(this.child(step.child));
       case 'settle':
         return this.settle();
       case 'wrong handle':
@@ -332,6 +336,30 @@ export class ScenarioPlay extends Play {
 
   private heal(): void {
     for (const rule of [...this.rules.splice(0), ...this.away]) rule.end();
+  }
+
+  /** A post that is owed waits neither for the log nor, if `stuck` is given, for the posts of another composite. */
+  private async postsDespite(stuck?: IssuedChild): Promise<void> {
+    const { trial, monitor } = this;
+    this.isSettling = true;
+    this.heal();
+    if (stuck === undefined) await this.take({ do: 'log away' });
+    else this.rules.push(trial.script('world.post', { kind: 'refused', final: false }, Infinity, stuck.compositeId));
+    const others = this.children.filter(({ compositeId }) => compositeId !== stuck?.compositeId);
+    const posting = async (among: readonly IssuedChild[]): Promise<readonly IssuedChild[]> => {
+      await this.lives();
+      await this.look(among);
+      return among.filter((child) => monitor.of(child).state === 'POSTING');
+    };
+    const owing = await posting(others);
+    if (owing.length > 0) await trial.until(async () => (await posting(owing)).length === 0);
+    const [clause, why] = stuck
+      ? (['CEF-PRE-19', 'another post is refused'] as const)
+      : (['CEF-HLD-01', 'the log is away'] as const);
+    for (const { childId } of await posting(owing))
+      this.scene.check(clause, false, `the provider answers, ${why}, and an hour later ${childId} is still POSTING`);
+    this.heal();
+    this.isSettling = false;
   }
 
   /** The sink has to come to every end by itself. Only a promise whose timer is far away is decided and told. */

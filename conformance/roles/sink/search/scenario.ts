@@ -45,6 +45,9 @@ const furtherStep = z.discriminatedUnion('do', [
     at: z.enum(METHODS),
     others: z.array(z.union([message, z.strictObject({ do: z.literal('decide'), child, value: decision })])).max(8),
   }),
+  /** All faults stop until the posts that are owed are done; but the log stays away, or the posts of one composite are refused. */
+  z.strictObject({ do: z.literal('post without the log') }),
+  z.strictObject({ do: z.literal('post beside'), child }),
   /** All faults stop until everything that is owed is done. It also follows the last step. */
   z.strictObject({ do: z.literal('settle') }),
 ]);
@@ -146,6 +149,10 @@ export function stepText(step: ScenarioStep): string {
       return 'the outage ends';
     case 'overlap':
       return `${stepText(step.first)}, and during its ${step.at}: ${step.others.map(stepText).join(', ')}`;
+    case 'post without the log':
+      return 'only the log stays away, and time passes';
+    case 'post beside':
+      return `only the posts of ${name} are refused, and time passes`;
     case 'settle':
       return 'all faults end, and time passes';
     default:
