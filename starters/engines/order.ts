@@ -65,7 +65,7 @@ export async function placeOrder(engine: Engine, { saga, url, workflow }: Saga):
     for (let tries = 0; tries < step.retries.attempts; tries++) {
       if (tries > 0) await engine.sleep(step.retries.backoff_ms);
       const latest = Math.min(end, (since ?? end) + lifetimeOf(step));
-      const answer = await attempt(step.step, `${step.step}-${saga}`, latest, step.provider.remembers_keys);
+      const answer = await attempt(step, latest);
       if (answer.is === 'done') return { is: 'standing', step, id: answer.id, since: since ?? answer.at };
       if (answer.is === 'refused') return { is: 'gone', step };
       if (answer.is === 'too late') break;
@@ -97,9 +97,7 @@ export async function placeOrder(engine: Engine, { saga, url, workflow }: Saga):
     let latest = Math.min(end, effect.since + (step.compensation.deadline_ms ?? Number.POSITIVE_INFINITY));
     for (let tries = 0; tries < step.retries.attempts; tries++) {
       if (tries > 0) await engine.sleep(step.retries.backoff_ms);
-      const answer = await attempt(`${step.step}/inverse`, `undo-${step.step}-${saga}`, latest, true, {
-        id: effect.id,
-      });
+      const answer = await attempt(step, latest, effect.id);
       if (answer.is === 'refused' || answer.is === 'too late') return false;
       latest = Math.min(latest, answer.at + lifetimeOf(step));
       /** Accepted is not done. */
@@ -108,11 +106,18 @@ export async function placeOrder(engine: Engine, { saga, url, workflow }: Saga):
     return (await ask(step, ['reversed'], PATIENCE_MS)).is === 'reversed';
   }
 
-  /** One call. If it may have been sent before a crash and may not be repeated, the answer is `unknown`. */
-  async function attempt(path: string, key: string, latest: number, isRepeatable: boolean, body = {}) {
-    const { at, ...ticket } = await engine.note(!isRepeatable);
+  /**
+   * One call of a step, or of its inverse if the `id` of its effect is given. If it may have been sent before a crash and
+   * may not be repeated, the answer is `unknown`.
+   */
+  async function attempt(step: Step, latest: number, id?: string) {
+    const call =
+      id === undefined
+        ? { url: `${url}/${step.step}`, key: `${step.step}-${saga}` }
+        : { url: `${url}/${step.step}/inverse`, key: `undo-${step.step}-${saga}`, body: { id } };
+    const { at, ...ticket } = await engine.note(id === undefined && !step.provider.remembers_keys);
     if (at > latest) return { is: 'too late' } as const;
-    const answer = await engine.send({ url: `${url}/${path}`, key, body, ...ticket });
+    const answer = await engine.send({ ...call, notAfter: Math.min(latest, at + lifetimeOf(step)), ...ticket });
     if (answer.is === 'not now' && answer.waitMs) await engine.sleep(Math.min(answer.waitMs, end + 1 - at));
     return { ...answer, at };
   }

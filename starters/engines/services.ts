@@ -7,6 +7,8 @@ export interface Call {
   readonly url: string;
   readonly key: string;
   readonly body?: object;
+  /** The engine may run this step again long after it was due: then the deadline is over, or the key forgotten. */
+  readonly notAfter: number;
   /** From `note`, for a call that must not be sent twice. */
   readonly ticket?: string;
 }
@@ -30,9 +32,9 @@ const retryAfter = ({ headers }: Response) => ({ waitMs: Number(headers.get('ret
 /** Tickets that this process has given out and not used. They are in memory on purpose: a crash must lose them. */
 const unused = new Set<string>();
 
-export async function send({ url, key, body = {}, ticket }: Call): Promise<Sent> {
+export async function send({ url, key, body = {}, notAfter, ticket }: Call): Promise<Sent> {
   /** The call may have been sent before a crash. */
-  if (ticket !== undefined && !unused.delete(ticket)) return { is: 'unknown' };
+  if ((ticket !== undefined && !unused.delete(ticket)) || Date.now() > notAfter) return { is: 'unknown' };
   try {
     const response = await post(url, key, body);
     if (response.status === 503 || response.status === 429) return { is: 'not now', ...retryAfter(response) };

@@ -62,6 +62,7 @@ function outputOf(text: string): string {
 /** Bundling the workflow for Temporal takes twice as long as both other tests. */
 test.each(['dbos', 'restate', ...fullRows(['temporal'] as const)] as const)(
   '%s: killed after the payment it pays twice, unless the provider remembers keys or the saga is written right',
+  { timeout: byLevel({ run: 600_000, full: 1_800_000 }) },
   (engine) =>
     withServer(engine, () => {
       const [atFirst = '', failed, right = ''] = outputOf(commandsFor(engine)).split(/^violated: (\d+) failed.*$/m);
