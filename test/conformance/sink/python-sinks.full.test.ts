@@ -1,7 +1,17 @@
 /** Sinks behind stdio that a model wrote from the contract's page. */
 import { describePrograms } from '../describe-programs.ts';
 
-describePrograms('sink/python', {
-  /** The search needs a virtual clock. */
-  forRight: (seed) => (seed === 'real-clock' ? { cases: ['timer-log-empty'] } : { searchOnly: true, runs: 30, seed }),
-});
+/** The search needs a virtual clock, and a sink that can prepare. */
+const UNSEARCHED: Readonly<Record<string, string>> = {
+  'real-clock': 'timer-log-empty',
+  'wall-clock': 'timer-log-empty',
+  'no-prepare': 'claims-are-honoured',
+};
+
+for (const batch of ['sink/python', 'sink/python-second'])
+  describePrograms(batch, {
+    forRight(seed) {
+      const only = UNSEARCHED[seed];
+      return only === undefined ? { searchOnly: true, runs: 30, seed } : { cases: [only] };
+    },
+  });

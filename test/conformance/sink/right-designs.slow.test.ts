@@ -53,18 +53,32 @@ describe.each(BATCHES)('a right sink of the batch %s', (batch) => {
   }
 });
 
-test('a sink that asks once per TTL is not blamed for a HOLD of weeks', async () => {
-  const steps = [
-    { do: 'prepare', child: 0 },
-    { do: 'decide', child: 0, value: 'COMMIT' },
-    { do: 'outage', of: ['log.read', 'log.cas'], how: 'unreachable' },
-    { do: 'to its timer', child: 0, beforeMs: 0 },
-  ];
-  const scenario = { composites: [{ children: [0], ttlMs: 2 ** 31 }], steps };
-  const corpus = [
-    { format: 'composite-finality/sink-schedule', version: 2, target: '', breaks: [], scenario, steps: [] },
-  ] as const;
-  const random = await searchOf(await rightSink('treasury', 'facts'), { runs: 0, corpus });
+const prepare = (child: number) => ({ do: 'prepare', child });
+const TIMER = { do: 'to its timer', child: 0, beforeMs: 0 };
+
+test.each([
+  {
+    name: 'a HOLD of weeks, at a sink that asks once per TTL',
+    design: ['treasury', 'facts'],
+    composite: { children: [0], ttlMs: 2 ** 31 },
+    steps: [prepare(0), { do: 'decide', child: 0, value: 'COMMIT' }, { do: 'log away' }, TIMER],
+    faults: [],
+  },
+  {
+    name: 'a promise on an older answer, while a sibling in HOLD is told',
+    design: ['bookings', 'half-hourly-batch'],
+    composite: { children: [0, 1] },
+    steps: [
+      prepare(0),
+      TIMER,
+      { do: 'overlap', first: prepare(1), at: 'log.read', others: [{ do: 'tell', child: 0, value: 'COMMIT' }] },
+    ],
+    faults: [{ at: 'child 1 log.read#2', fault: 'reply-lost' }],
+  },
+] as const)('no sink is blamed for $name', async ({ design: [batch, name], composite, steps, faults }) => {
+  const about = { format: 'composite-finality/sink-schedule', version: 2, target: name, breaks: [] } as const;
+  const corpus = [{ ...about, scenario: { composites: [composite], steps }, steps: faults }];
+  const random = await searchOf(await rightSink(batch, name), { runs: 0, corpus });
   expect(random).toMatchObject({ kept: 1, found: [], stuck: null });
 });
 

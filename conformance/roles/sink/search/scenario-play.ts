@@ -322,7 +322,9 @@ export class ScenarioPlay extends Play {
       for (const other of others) {
         if (trial.isDown) break;
         /** The properties take a decision that one child has read for known to all, also to one that waits for an older answer. */
-        const mayDecide = other.do === 'decide' || (other.do === 'tell' && other.value === 'ABORT');
+        const to = this.child(other.child);
+        const isDue = (this.monitor.of(to).promisedAt ?? Infinity) + to.ttlMs <= trial.now();
+        const mayDecide = other.do === 'decide' || (other.do === 'tell' && other.value === 'ABORT') || isDue;
         if (first.do === 'prepare' && at === 'log.read' && mayDecide) continue;
         open.push(other.do === 'decide' ? this.take(other) : send(other));
         await Promise.race([open.at(-1), sleep(OVERTAKING_MS)]);
