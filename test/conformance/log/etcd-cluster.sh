@@ -7,13 +7,14 @@ name=$2
 folder=$3
 hub=$name-hub
 
+# Without --pre-vote, a node that comes back forces an election, and writes fail meanwhile.
 start() {
   cluster=n0=http://10.99.7.1:2380,n1=http://10.99.7.2:2380,n2=http://10.99.7.3:2380
   near=http://10.98.$((70 + $1)).2:2379
   peer=http://10.99.7.$(($1 + 1)):2380
   ip netns exec "$name-$1" etcd --name "n$1" --data-dir "$folder/$1" --initial-cluster "$cluster" \
     --listen-client-urls "$near" --advertise-client-urls "$near" --listen-peer-urls "$peer" \
-    --initial-advertise-peer-urls "$peer" --heartbeat-interval 200 --election-timeout 2000 >"$folder/$1.log" 2>&1 &
+    --initial-advertise-peer-urls "$peer" --heartbeat-interval 200 --election-timeout 2000 --pre-vote >"$folder/$1.log" 2>&1 &
 }
 
 case $1 in
