@@ -3,5 +3,8 @@ import { describePrograms } from '../describe-programs.ts';
 
 const forRight = () => ({ cases: ['card', 'asked-at-once', 'killed-at-work', 'killed-in-the-reversal'] });
 
-describePrograms('agent/fourth', { forRight });
+describePrograms('agent/fourth', {
+  missed: { 'owner-not-stored': 'strangers can then see the task too, and only those who cannot must be refused' },
+  forRight,
+});
 describePrograms('agent/fifth', { forRight });
