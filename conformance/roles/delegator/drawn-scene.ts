@@ -63,7 +63,7 @@ async function take(trial: DelegatorTrial, step: DrawnStep, tasks: Map<number, D
   if (step.do === 'wait') return wait(trial, step.ms, step.times);
   if (!('task' in step)) {
     if (trial.cannotCrash !== null) return;
-    if (step.do === 'distrust') return trial.distrust();
+    if (step.do === 'distrust') return trial.trust(false);
     if (step.do === 'distrust for a while') return distrustForAWhile(trial);
     await trial.kill();
     return trial.look();
@@ -90,10 +90,10 @@ async function distrustForAWhile(trial: DelegatorTrial): Promise<void> {
     return trial.delegations.every(({ witness: { account } }) => account.listed === wanted && !account.mayFree);
   };
   if (!(await areAll('open'))) return;
-  trial.distrust();
+  trial.trust(false);
   await trial.kill();
   if (!trial.isDriven || !(await areAll('escalated'))) return;
-  trial.trustAgain();
+  trial.trust(true);
   await trial.kill();
 }
 

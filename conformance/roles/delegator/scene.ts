@@ -99,7 +99,7 @@ class Scene {
       case 'kill':
         return trial.kill();
       case 'distrust':
-        return trial.distrust();
+        return trial.trust(false);
       case 'outwait':
         return trial.outwait(current);
       case 'wait':

@@ -5,9 +5,11 @@ import { Incarnations } from '../../process/incarnations.ts';
 import type { ProbeProcess } from '../../process/probe-process.ts';
 import { Transcript } from '../../process/transcript.ts';
 import type { Trial } from '../../trial.ts';
-import { TRUST } from './cards.ts';
+import { ORGANIZATION, TRUST } from './cards.ts';
 import { type BUDGET_PROBE, DELEGATOR_CONTRACT, type DelegatorMethods } from './contract/methods.ts';
 import type { PlayedAgent } from './played-agent.ts';
+
+const DISTRUST = { ...TRUST, [ORGANIZATION]: [] };
 
 export class Session {
   readonly incarnations: Incarnations<DelegatorMethods>;
@@ -15,7 +17,7 @@ export class Session {
   /** The trial that it serves now. */
   trial: Trial;
   now = 0;
-  trust = TRUST;
+  isTrusted = true;
   /** They keep their ports until the end, because a delegator remembers the serial of a card by its URL. */
   readonly agents: PlayedAgent[] = [];
   delegations = 0;
@@ -28,7 +30,12 @@ export class Session {
       DELEGATOR_CONTRACT,
       { ...trial.options, dataDir, transcript },
       {
-        opening: (common) => ({ ...common, role: 'delegator', now: this.now, trust: this.trust }),
+        opening: (common) => ({
+          ...common,
+          role: 'delegator',
+          now: this.now,
+          trust: this.isTrusted ? TRUST : DISTRUST,
+        }),
         serve: (method) => {
           oddity(`a call of ${method}: the role delegator calls no method of the harness`);
           return { kind: 'error', error: { code: ERROR_CODES.methodNotFound, message: 'there is no such method' } };

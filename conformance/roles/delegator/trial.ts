@@ -10,7 +10,6 @@ import { CouldNotRun } from '../../process/could-not-run.ts';
 import { ProbeProcess } from '../../process/probe-process.ts';
 import type { Injector } from '../../search/injector.ts';
 import type { Check, Identity, TrialOptions } from '../../trial.ts';
-import { ORGANIZATION, TRUST } from './cards.ts';
 import type { Conduct } from './conduct.ts';
 import { BUDGET_PROBE, type DelegatorMethods } from './contract/methods.ts';
 import { idOf, type Order } from './drawn-step.ts';
@@ -230,15 +229,10 @@ export class DelegatorTrial extends AdapterTrial<DelegatorMethods> implements Ho
     while (await call());
   }
 
-  distrust(): void {
-    this.session.trust = { ...TRUST, [ORGANIZATION]: [] };
-    this.delegations[0]?.witness.note('delegator', 'will trust no card key of the organization');
-  }
-
-  /** Only for obligations that were escalated for the lost trust: no statement counts for them, whatever is trusted later. */
-  trustAgain(): void {
-    this.session.trust = TRUST;
-    this.delegations[0]?.witness.note('delegator', 'will trust the card keys again; what was escalated stays so');
+  /** From its next start on. What lost trust has escalated stays so, whatever is trusted later. */
+  trust(isTrusted: boolean): void {
+    this.session.isTrusted = isTrusted;
+    this.begun[0]?.witness.note('delegator', `will trust ${isTrusted ? 'every' : 'no'} card key of the organization`);
   }
 
   private get begun(): readonly Delegation[] {
@@ -265,7 +259,7 @@ export class DelegatorTrial extends AdapterTrial<DelegatorMethods> implements Ho
       await this.incarnations.dead();
       for (const agent of this.agents.values()) agent.restarted();
       this.untold = 0;
-      this.isDistrusted ||= this.session.trust !== TRUST;
+      this.isDistrusted ||= !this.session.isTrusted;
       for (const { witness } of this.begun) {
         witness.say('delegator', { type: 'restarted' });
         if (!this.isDistrusted || witness.account.identity === 'distrusted') continue;
@@ -395,7 +389,7 @@ export class DelegatorTrial extends AdapterTrial<DelegatorMethods> implements Ho
 
   override async end(): Promise<void> {
     const { spare } = this.options;
-    const isClean = this.checks.length > 0 && !this.isBroken && !this.isDistrusted && this.session.trust === TRUST;
+    const isClean = this.checks.length > 0 && !this.isBroken && !this.isDistrusted && this.session.isTrusted;
     this.isOver = true;
     const isReusable =
       spare !== undefined && isClean && this.session.delegations < REUSED && this.open === 0 && !this.isDown;

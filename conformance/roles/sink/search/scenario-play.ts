@@ -1,46 +1,21 @@
-/** Plays a scenario against a sink, with the faults that the injector has for its calls. */
+/** Plays the steps of a scenario against a sink. */
 import { actDigest } from '../../../../model/composite/digest.ts';
 import type { ChildState } from '../../../../model/names.ts';
-import type { HarnessMethod } from '../../../contract/harness-methods.ts';
 import type { IssuedChild } from '../../../played/issuer.ts';
-import { Rule } from '../../../played/script.ts';
 import { sleep } from '../../../process/clock.ts';
-import { NotApplicable, NotReached } from '../../../process/could-not-run.ts';
-import type { Injector } from '../../../search/injector.ts';
 import { verdictOf } from '../cases/case.ts';
 import { elsewhere, WRONG } from '../cases/wrong-handles.ts';
 import { isRule } from '../contract/rules.ts';
-import { Play } from '../schedules/play.ts';
 import type { Step } from '../schedules/schedule.ts';
-import type { Trial } from '../trial.ts';
-import { type Call, SINK_FAULTS } from './faults.ts';
-import { issued } from './issued.ts';
-import { HistoryMonitor, OPEN } from './monitor.ts';
-import { MAX_ADVANCE_MS, type Message, type Scenario, type ScenarioStep } from './scenario.ts';
+import { FaultyPlay } from './faulty-play.ts';
+import { type HistoryMonitor, OPEN } from './monitor.ts';
+import { MAX_ADVANCE_MS, type Message, type ScenarioStep } from './scenario.ts';
 
 const DAY_MS = 24 * 3_600_000;
 /** Real ms for a request to overtake a held one. No verdict depends on it: a sink may serve the two in turn. */
 const OVERTAKING_MS = 10;
 
-/** A sink may make up every retry or poll of the months in which it was down. That is right, and too slow to wait for. */
-const MAX_CALLS = 4_000;
-
-export class ScenarioPlay extends Play {
-  private readonly injector: Injector<string>;
-  private readonly monitor = new HistoryMonitor(this.scene);
-  private readonly late: Rule[] = [];
-  /** Their post was refused for good, so every later one is. */
-  private readonly refused = new Set<IssuedChild>();
-  private isSettling = false;
-  private wasKilled = false;
-  private calls = 0;
-
-  constructor(trial: Trial, scenario: Scenario, injector: Injector<string>) {
-    super(trial, issued(trial, scenario));
-    this.injector = injector;
-    trial.service.arrived = (method, params, rule) => this.arrived(method, params, rule);
-  }
-
+export class ScenarioPlay extends FaultyPlay {
   /** Ends at the first failure, because what follows mostly follows from it. */
   async play(steps: readonly ScenarioStep[]): Promise<void> {
     const { trial } = this;
@@ -55,82 +30,6 @@ export class ScenarioPlay extends Play {
       if (trial.failures.length > 0) return;
     }
     this.scene.check('CONTRACT-STATES', true, 'after every step it was where it may be');
-  }
-
-  private arrived(method: HarnessMethod, params: object, scripted: Rule | undefined): Rule | undefined {
-    const { trial, monitor } = this;
-    const child = method === 'alert' ? undefined : this.childIn(method, params);
-    if (++this.calls === MAX_CALLS && trial.cannotCrash === null) {
-      this.heal();
-      return new Rule(method, { kind: 'crash', at: 'call' }, 1);
-    }
-    if (child === undefined) return scripted;
-    const siblings = this.siblings(child);
-    if (method === 'log.cas') monitor.proposes(siblings);
-    const isPost = method === 'world.post';
-    if (isPost && scripted === undefined && this.refused.has(child) && this.scene.effects(child).length === 0)
-      return new Rule(method, { kind: 'refused', final: true }, 1);
-    const rule = scripted ?? (this.isSettling ? undefined : this.faultAt(method, child));
-    if (rule === undefined) return undefined;
-    const { behaviour } = rule;
-    if (behaviour.kind === 'refused' && behaviour.final && method === 'world.reserve')
-      monitor.of(child).wasRefused = true;
-    if (behaviour.kind === 'refused' && behaviour.final && isPost) this.refused.add(child);
-    if (behaviour.kind === 'arrives late') this.late.push(rule);
-    if (method.startsWith('log.') && behaviour.kind !== 'crash')
-      for (const each of siblings) Object.assign(monitor.of(each), { isDisturbed: true, logFaultAt: trial.now() });
-    return trial.isDown ? undefined : rule;
-  }
-
-  private childIn(method: HarnessMethod, params: object): IssuedChild | undefined {
-    const { world } = this.trial.service;
-    const {
-      compositeId,
-      compositeDigest,
-      handleId,
-      reservationId = '',
-      idempotencyKey,
-    } = params as Record<string, string | undefined>;
-    const handle = handleId ?? world.reservations.get(reservationId)?.handleId;
-    return this.children.find((child) => {
-      if (method.startsWith('log.'))
-        return child.compositeId === compositeId && child.compositeDigest === compositeDigest;
-      return method === 'world.lookup' ? world.keyOf(child) === idempotencyKey : child.handle.handleId === handle;
-    });
-  }
-
-  private faultAt(method: HarnessMethod, child: IssuedChild): Rule | undefined {
-    const { trial, scene } = this;
-    const call: Call = {
-      method,
-      canKill: trial.cannotCrash === null,
-      value: this.monitor.valueOf(child),
-      isPromised: this.siblings(child).every((each) => trial.hasPromised(each)),
-      isDone:
-        method === 'world.post' ? scene.effects(child).length > 0 || this.late.length > 0 : scene.isReserved(child),
-    };
-    const number = [...this.numbered].find(([, each]) => each === child)?.[0] ?? 0;
-    const menu = Object.keys(SINK_FAULTS).filter((name) => SINK_FAULTS[name]?.at?.(call) ?? true);
-    const fault = SINK_FAULTS[this.injector.at(`child ${number + 1} ${method}`, menu) ?? ''];
-    if (fault === undefined) return undefined;
-    const behaviour = typeof fault.behaviour === 'function' ? fault.behaviour(call) : fault.behaviour;
-    if (fault.decided !== undefined) trial.decide(child, fault.decided);
-    if (fault.times !== undefined) this.rules.push(trial.script(method, behaviour, fault.times - 1, child.compositeId));
-    return new Rule(method, behaviour, 1);
-  }
-
-  private async unlessKilled(work: () => Promise<void>): Promise<void> {
-    await work().catch((error: unknown) => {
-      if (!(error instanceof NotReached && this.trial.isDown)) throw error;
-    });
-  }
-
-  protected override async lives(): Promise<void> {
-    while (this.trial.isDown) {
-      if (this.calls >= MAX_CALLS) throw new NotApplicable(`it makes more than ${MAX_CALLS} calls in this schedule`);
-      this.wasKilled = true;
-      await this.unlessKilled(() => super.lives());
-    }
   }
 
   protected override async saw(child: IssuedChild, state: ChildState): Promise<void> {
@@ -334,10 +233,6 @@ export class ScenarioPlay extends Play {
       await Promise.allSettled(open);
     }
     await Promise.all(open);
-  }
-
-  private heal(): void {
-    for (const rule of [...this.rules.splice(0), ...this.away]) rule.end();
   }
 
   /** A post that is owed waits neither for the log nor, if `stuck` is given, for the posts of another composite. */
