@@ -9,6 +9,8 @@ import { ORGANIZATION, TRUST } from './cards.ts';
 import { type BUDGET_PROBE, DELEGATOR_CONTRACT, type DelegatorMethods } from './contract/methods.ts';
 import type { PlayedAgent } from './played-agent.ts';
 
+/** A process is used again until it has had so many delegations: its list grows with each. */
+const REUSED = 100;
 const DISTRUST = { ...TRUST, [ORGANIZATION]: [] };
 
 export class Session {
@@ -48,6 +50,10 @@ export class Session {
   }
 
   private readonly forget: () => void;
+
+  get isWorn(): boolean {
+    return this.delegations >= REUSED;
+  }
 
   /** Writes off what only a person can end, so that the next schedule has the process to itself. */
   async hasClosed(delegations: readonly string[]): Promise<boolean> {

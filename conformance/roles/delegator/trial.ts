@@ -10,6 +10,7 @@ import { CouldNotRun } from '../../process/could-not-run.ts';
 import { ProbeProcess } from '../../process/probe-process.ts';
 import type { Injector } from '../../search/injector.ts';
 import type { Check, Identity, TrialOptions } from '../../trial.ts';
+import { ORGANIZATION } from './cards.ts';
 import type { Conduct } from './conduct.ts';
 import { BUDGET_PROBE, type DelegatorMethods } from './contract/methods.ts';
 import { idOf, type Order } from './drawn-step.ts';
@@ -27,8 +28,6 @@ const LOOK_AGAIN_MS = 25;
 const OWN_CLOCK_MS = 250;
 /** So often it may work before something must have happened. The last `LINGERS` times it also gets real time. */
 const [UNTIL, LINGERS] = [40, 10];
-/** A process is used again until it has had so many delegations: its list grows with each. */
-const REUSED = 100;
 /** A restart costs as much as a hundred calls, so no call of a schedule is offered a kill after so many. */
 const MAX_KILLS = 3;
 /** These rest on the delegator having had enough time. */
@@ -391,8 +390,7 @@ export class DelegatorTrial extends AdapterTrial<DelegatorMethods> implements Ho
     const { spare } = this.options;
     const isClean = this.checks.length > 0 && !this.isBroken && !this.isDistrusted && this.session.isTrusted;
     this.isOver = true;
-    const isReusable =
-      spare !== undefined && isClean && this.session.delegations < REUSED && this.open === 0 && !this.isDown;
+    const isReusable = spare !== undefined && isClean && !this.session.isWorn && this.open === 0 && !this.isDown;
     const held = this.begun.flatMap(({ name, witness }) => (witness.account.freedAt === null ? [name] : []));
     if (isReusable && (await this.session.hasClosed(held))) await spare.leave(this.session);
     else await this.session.end();
