@@ -115,10 +115,12 @@ export async function placeOrder(engine: Engine, { saga, url, workflow }: Saga):
       id === undefined
         ? { url: `${url}/${step.step}`, key: `${step.step}-${saga}` }
         : { url: `${url}/${step.step}/inverse`, key: `undo-${step.step}-${saga}`, body: { id } };
-    const { at, ...ticket } = await engine.note(id === undefined && !step.provider.remembers_keys);
+    const { at, ...ticket } = await engine.note(true);
     if (at > latest) return { is: 'too late' } as const;
-    const answer = await engine.send({ ...call, notAfter: Math.min(latest, at + lifetimeOf(step)), ...ticket });
-    if (answer.is === 'not now' && answer.waitMs) await engine.sleep(Math.min(answer.waitMs, end + 1 - at));
+    const notAfter = Math.min(latest, at + lifetimeOf(step));
+    const isRepeatable = id !== undefined || step.provider.remembers_keys;
+    const answer = await engine.send({ ...call, ...ticket, notAfter, isRepeatable });
+    if ('waitMs' in answer && answer.waitMs) await engine.sleep(Math.min(answer.waitMs, end + 1 - at));
     return { ...answer, at };
   }
 

@@ -9,8 +9,10 @@ export interface Call {
   readonly body?: object;
   /** The engine may run this step again long after it was due: then the deadline is over, or the key forgotten. */
   readonly notAfter: number;
-  /** From `note`, for a call that must not be sent twice. */
+  /** From `note`: it tells the first run of this step from a run after a crash. */
   readonly ticket?: string;
+  /** The service remembers the key. */
+  readonly isRepeatable: boolean;
 }
 
 export type Sent =
@@ -19,7 +21,7 @@ export type Sent =
   | { readonly is: 'refused' }
   | { readonly is: 'not now'; readonly waitMs?: number }
   /** No reply, a 500, 502 or 504, or a key in use: it may have happened. */
-  | { readonly is: 'unknown' };
+  | { readonly is: 'unknown'; readonly waitMs?: number };
 
 export type State =
   | { readonly is: 'committed'; readonly id: string }
@@ -32,12 +34,14 @@ const retryAfter = ({ headers }: Response) => ({ waitMs: Number(headers.get('ret
 /** Tickets that this process has given out and not used. They are in memory on purpose: a crash must lose them. */
 const unused = new Set<string>();
 
-export async function send({ url, key, body = {}, notAfter, ticket }: Call): Promise<Sent> {
-  /** The call may have been sent before a crash. */
-  if ((ticket !== undefined && !unused.delete(ticket)) || Date.now() > notAfter) return { is: 'unknown' };
+export async function send({ url, key, body = {}, notAfter, ticket, isRepeatable }: Call): Promise<Sent> {
+  /** The call may have been sent before a crash. Then "not now" says nothing about that first time. */
+  const mayBeSent = ticket !== undefined && !unused.delete(ticket);
+  if ((mayBeSent && !isRepeatable) || Date.now() > notAfter) return { is: 'unknown' };
   try {
     const response = await post(url, key, body);
-    if (response.status === 503 || response.status === 429) return { is: 'not now', ...retryAfter(response) };
+    if (response.status === 503 || response.status === 429)
+      return { is: mayBeSent ? 'unknown' : 'not now', ...retryAfter(response) };
     const { id = '', code } = (await response.json()) as { readonly id?: string; readonly code?: string };
     if (response.status === 409 && code !== 'key_in_use') return { is: 'refused' };
     return response.ok ? { is: 'done', id } : { is: 'unknown' };
