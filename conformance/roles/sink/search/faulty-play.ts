@@ -18,8 +18,6 @@ export class FaultyPlay extends Play {
   private readonly injector: Injector<string>;
   protected readonly monitor = new HistoryMonitor(this.scene);
   protected readonly late: Rule[] = [];
-  /** Their post was refused for good, so every later one is. */
-  private readonly refused = new Set<IssuedChild>();
   protected isSettling = false;
   protected wasKilled = false;
   private calls = 0;
@@ -40,15 +38,11 @@ export class FaultyPlay extends Play {
     if (child === undefined) return scripted;
     const siblings = this.siblings(child);
     if (method === 'log.cas') monitor.proposes(siblings);
-    const isPost = method === 'world.post';
-    if (isPost && scripted === undefined && this.refused.has(child) && this.scene.effects(child).length === 0)
-      return new Rule(method, { kind: 'refused', final: true }, 1);
     const rule = scripted ?? (this.isSettling ? undefined : this.faultAt(method, child));
     if (rule === undefined) return undefined;
     const { behaviour } = rule;
     if (behaviour.kind === 'refused' && behaviour.final && method === 'world.reserve')
       monitor.of(child).wasRefused = true;
-    if (behaviour.kind === 'refused' && behaviour.final && isPost) this.refused.add(child);
     if (behaviour.kind === 'arrives late') this.late.push(rule);
     if (method.startsWith('log.') && behaviour.kind !== 'crash')
       for (const each of siblings) Object.assign(monitor.of(each), { isDisturbed: true, logFaultAt: trial.now() });
