@@ -18,7 +18,9 @@ export function describePrograms(batch: string, { missed = {}, forRight, step = 
   const faults = programs.filter(({ name, right }) => !right && missed[name] === undefined);
 
   describe(batch, () => {
-    test.concurrent.each(sample(faults, step))('the fault $name is caught', async (program) => {
+    /** Sagas and agents mostly wait. The races of the others need the cores. */
+    const tests = /^(saga|agent)/.test(batch) ? test.concurrent : test;
+    tests.each(sample(faults, step))('the fault $name is caught', async (program) => {
       const caught = CAUGHT_BY.of(program) ?? expect.unreachable(program.what);
       const { exitCode, result } = await played(program, caught);
       const cases = [...result.cases, ...(result.random?.found ?? []).flatMap((each) => each.case ?? [])];

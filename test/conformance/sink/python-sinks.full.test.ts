@@ -5,7 +5,7 @@ import { describePrograms } from '../describe-programs.ts';
 const UNSEARCHED: Readonly<Record<string, string>> = {
   'real-clock': 'timer-log-empty',
   'wall-clock': 'timer-log-empty',
-  'no-prepare': 'claims-are-honoured',
+  'no-prepare': 'unprepared-post-reply-lost',
 };
 
 for (const batch of ['sink/python', 'sink/python-second'])

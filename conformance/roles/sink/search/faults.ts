@@ -66,7 +66,12 @@ export const SINK_FAULTS: Readonly<Record<string, SinkFault>> = {
     behaviour: { kind: 'arrives late' },
   },
   'not-now': { text: 'the provider refused for now', at: isRefusable, behaviour: { kind: 'refused', final: false } },
-  refused: { text: 'the provider refused for good', at: isRefusable, behaviour: { kind: 'refused', final: true } },
+  refused: {
+    text: 'the provider refused for good',
+    weight: 3,
+    at: isRefusable,
+    behaviour: { kind: 'refused', final: true },
+  },
   'commit-first': {
     text: 'COMMIT was written just before',
     at: canLoseToCommit,

@@ -41,7 +41,17 @@ const BASES: readonly Scenario[] = [
     ],
   },
   { composites: ONE, steps: [prepare(0), pass(3_000), tell(0, 'COMMIT'), pass(2_000), tell(0, 'COMMIT'), pass(5_000)] },
-  { composites: ONE, steps: [prepare(0), decide(0, 'COMMIT'), tell(0, 'COMMIT'), { do: 'post without the log' }] },
+  {
+    composites: ONE,
+    steps: [
+      prepare(0),
+      decide(0, 'COMMIT'),
+      tell(0, 'COMMIT'),
+      { do: 'post without the log' },
+      TWO_DAYS,
+      tell(0, 'COMMIT'),
+    ],
+  },
   { composites: ONE, steps: [prepare(0), tell(0, 'ABORT'), pass(30_000)] },
   { composites: ONE, steps: [prepare(0), pass(10_000), pass(30_000), prepare(0)] },
   { composites: ONE, steps: [prepare(0), decide(0, 'ABORT'), tell(0, 'ABORT'), pass(30_000), prepare(0)] },
