@@ -61,6 +61,8 @@ export class Services {
   /** The step whose failed inverse the orchestrator has certainly heard of. */
   private stuck: StepLedger | undefined;
   private stuckAt = 0;
+  /** Each ends the wait of a slow reply. It must be lost at the kill: later it would undo what a restart has found out. */
+  private readonly atKill: (() => void)[] = [];
 
   constructor(options: ServicesOptions) {
     this.options = options;
@@ -74,6 +76,7 @@ export class Services {
     const isKept = stage.now() > stuckAt + (stage.isDriven ? 0 : KEPT_AFTER_MS * stage.slower);
     if (stuck?.undo.isDenied !== true || !isKept) this.stuck = undefined;
     this.ledger.killed();
+    for (const end of this.atKill.splice(0)) end();
   }
 
   reopen(): void {
@@ -225,7 +228,8 @@ export class Services {
     const { stage, ledger } = this;
     const calls = of[verb];
     const at = stage.now();
-    if (fault.reply === 'slow') await this.quiet(2 * this.options.holdMs);
+    if (fault.reply === 'slow')
+      await Promise.race([this.quiet(2 * this.options.holdMs), new Promise<void>((end) => this.atKill.push(end))]);
     if (fault.reply === 'kill') stage.kill();
     const served = stage.life === life ? this.replyOf(fault, reply, calls.count) : null;
     const outcome = served === null || served.isCut === true ? 'error' : outcomeOf(served);
