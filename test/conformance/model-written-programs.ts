@@ -45,7 +45,7 @@ export const BATCHES: readonly Batch[] = [DELEGATOR, AGENT, SAGA].flatMap((role)
   });
 });
 
-const MOMENT = 'the cancel or the kill has to come within a fraction of a second, which a busy machine may miss';
+export const MOMENT = 'the cancel or the kill has to come within a fraction of a second, which a busy machine may miss';
 
 /** Faults that the suite may miss in several runs in a row, with the reason. */
 export const UNCERTAIN: Readonly<Record<string, string>> = {

@@ -81,7 +81,8 @@ describe('finality test sink', () => {
     expect(replayed.status).toBe(1);
     const again = finality(target, '--schedule', join('.finality', 'failures', file));
     expect(again.code).toBe(1);
-    expect(again.out).toMatch(/CEF-THM-I1|\bI1\b/);
+    const [clause] = JSON.parse(readFileSync(join(cwd, '.finality', 'failures', file), 'utf8')).breaks;
+    expect(again.out).toMatch(new RegExp(`^Broken +.*${clause}`, 'm'));
     expect(finality('builtin:reference', '--schedule', join('.finality', 'failures', file)).code).toBe(0);
     const broken = join(cwd, 'broken.json');
     writeFileSync(
