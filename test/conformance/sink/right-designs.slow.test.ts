@@ -65,6 +65,13 @@ test.each([
     faults: [],
   },
   {
+    name: 'the same at one that reads the log only by the clock',
+    design: ['logistics', 'clerk'],
+    composite: { children: [0], ttlMs: 2 ** 26 },
+    steps: [prepare(0), { do: 'log away' }, TIMER],
+    faults: [],
+  },
+  {
     name: 'a promise on an older answer, while a sibling in HOLD is told',
     design: ['bookings', 'half-hourly-batch'],
     composite: { children: [0, 1] },

@@ -74,7 +74,7 @@ export class ScenarioPlay extends FaultyPlay {
       case 'prepare and meanwhile':
         return this.prepareAndMeanwhile(this.child(step.child), step.what);
       case 'ask for its effects':
-        return void (await trial.tryTo('sink.effects', {}));
+        return this.askForReports();
       case 'tell of another list':
       case 'second handle':
       case 'stage another act':
@@ -134,6 +134,24 @@ export class ScenarioPlay extends FaultyPlay {
     }
     if (message.value === 'ABORT') monitor.of(child).isDisturbed = true;
     monitor.receipt(await (message.value === 'COMMIT' ? trial.commit(child) : trial.abort(child)));
+  }
+
+  /** The monitor of answers judges the effects. A promise that is open after the list was made must be in it. */
+  private async askForReports(): Promise<void> {
+    const { trial, scene, monitor } = this;
+    await trial.tryTo('sink.effects', {});
+    const answer = trial.isDown ? undefined : await trial.tryTo('sink.reservations', {});
+    if (answer?.kind !== 'answered') return;
+    const isListed = ({ compositeId, childId }: IssuedChild): boolean =>
+      answer.result.reservations.some((each) => each.compositeId === compositeId && each.childId === childId);
+    const absent = this.children.filter((child) => monitor.of(child).promisedAt !== undefined && !isListed(child));
+    await this.look(absent);
+    for (const child of absent) {
+      const { state } = monitor.of(child);
+      const stands = OPEN.includes(state) && scene.isReserved(child) && scene.effects(child).length === 0;
+      if (stands && !this.wasKilled && !trial.hasExpired(child))
+        scene.check('CONTRACT-REPORTS', false, `sink.reservations leaves out ${child.childId}, which is ${state}`);
+    }
   }
 
   /** Rows that need more than a stage and a prepare are left to their named cases. */
@@ -270,9 +288,7 @@ export class ScenarioPlay extends FaultyPlay {
     for (const child of this.children.filter((each) => OPEN.includes(monitor.of(each).state))) {
       const { state, promisedAt = trial.now() } = monitor.of(child);
       if (state === 'POSTING') continue;
-      /** Without `retryMs` a sink in HOLD may ask the log only once per TTL. */
-      const since = state === 'HOLD' && trial.capabilities.retryMs === undefined ? trial.now() : promisedAt;
-      const due = since + child.ttlMs;
+      const due = promisedAt + child.ttlMs;
       if (due - trial.now() <= MAX_ADVANCE_MS) last = Math.max(last, due);
       else {
         this.decide(child, 'COMMIT');
@@ -286,6 +302,12 @@ export class ScenarioPlay extends FaultyPlay {
       return this.children.every((child) => !OPEN.includes(monitor.of(child).state)) && this.isDone();
     };
     if (!(await isDone())) await trial.until(isDone);
+    /** Without `retryMs` a sink in HOLD may ask the log only once per TTL. */
+    const held = this.children.filter((child) => monitor.of(child).state === 'HOLD');
+    if (held.length > 0 && trial.capabilities.retryMs === undefined) {
+      await trial.advance(Math.max(...held.map(({ ttlMs }) => ttlMs)));
+      if (!(await isDone())) await trial.until(isDone);
+    }
     await trial.tryTo('sink.effects', {});
     await this.look(this.children);
     for (const child of this.children) await this.ended(child);

@@ -134,7 +134,7 @@ export function stepText(step: ScenarioStep): string {
     case 'tell of another list':
       return `tell ${name} the ${step.value} of another list of children`;
     case 'ask for its effects':
-      return 'ask for its effects';
+      return 'ask for its effects and reservations';
     case 'event':
       return `the provider reports ${step.type} for ${name}`;
     case 'store down':
