@@ -23,7 +23,8 @@ const TWINS: readonly ((dice: Dice) => readonly [Names, Names])[] = [
   () => [named('order', 'pay'), named('order ', ' pay')],
   () => [named('order', 'pay'), named('order ', 'pay')],
   () => [named('caf\u00e9', 'pay'), named('cafe\u0301', 'pay')],
-  () => [named('1', 'pay'), named('12', 'pay')],
+  /** Not digits alone: a composite without a name is called by its number. */
+  () => [named('n1', 'pay'), named('n12', 'pay')],
   () => [named('order', 'pay'), named('order', 'ship')],
   (dice) => {
     const between = dice.one(['', '-', '.', ':', '_', '/', '|', ' ']);
