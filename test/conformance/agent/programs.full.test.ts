@@ -8,6 +8,7 @@ describePrograms('agent/fourth', {
   missed: {
     'owner-not-stored': 'strangers can then see the task too, and only those who cannot must be refused',
     'declares-during-first-call': MOMENT,
+    'records-after-the-call': MOMENT,
   },
   forRight,
 });
