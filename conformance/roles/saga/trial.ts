@@ -79,11 +79,15 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements Stage {
     host.server.serve = (label, call) => {
       const saga = this.sagas.find((each) => each.label === label);
       if (saga === undefined) return undefined;
+      /** A saga that is given up may poll for months, and must not hide that the others are silent. */
+      const note = () => {
+        if (!saga.isGivenUp) this.lastCall = this.now();
+      };
       this.openCalls.add(call);
-      this.lastCall = this.now();
+      note();
       return saga.serve(call).finally(() => {
         this.openCalls.delete(call);
-        this.lastCall = this.now();
+        note();
         this.heard(saga);
       });
     };
