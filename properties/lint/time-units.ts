@@ -1,3 +1,4 @@
+/** Rules about times of a composite that are in seconds, microseconds or nanoseconds instead of milliseconds. */
 import type { CompositeDocument } from '../../model/composite/composite-document.ts';
 import { unitOf } from '../../model/files/times.ts';
 import { childPointer, type LintRule } from './finding.ts';
