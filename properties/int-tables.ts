@@ -47,6 +47,20 @@ export class IntMap {
   }
 }
 
+/** Values by three 32-bit integers, each made once. */
+export class Memo<Value> {
+  private readonly places = new IntMap();
+  private readonly values: Value[] = [];
+
+  of(a: number, b: number, c: number, make: () => Value): Value {
+    const known = this.places.get(a, b, c);
+    if (known !== ABSENT) return this.values[known] as Value;
+    const value = make();
+    this.places.set(a, b, c, this.values.push(value) - 1);
+    return value;
+  }
+}
+
 /** Numbers for lists of 32-bit integers, in the order in which they are met. A list is given by `add`, then `number`. */
 export class IntLists {
   /** Each list as its number and its items. The list that is being given follows the last one. */

@@ -4,9 +4,9 @@
  */
 
 import { MachineRefused } from '../../model/machine/table.ts';
+import { Memo } from '../../properties/int-tables.ts';
 import { NO_PROPERTIES, type PropertySet } from '../../properties/property-set.ts';
 import type { At } from './at.ts';
-import { remembered } from './parties.ts';
 import { holds, type Rows } from './rows.ts';
 
 /** One letter, and the place of the child that it is about, or null. */
@@ -56,9 +56,9 @@ export const successorsOf = (rows: Rows, state: Int32Array): readonly Successor[
 /** Caches its results, which helps if the steps of many states are needed. */
 export class Successors {
   private readonly rows: Rows;
-  private readonly steps = new Map<string, readonly Part[]>();
-  private readonly orders = new Map<string, Part>();
-  private readonly folds = new Map<string, readonly Part[]>();
+  private readonly steps = new Memo<readonly Part[]>();
+  private readonly orders = new Memo<Part>();
+  private readonly folds = new Memo<readonly Part[]>();
 
   constructor(rows: Rows) {
     this.rows = rows;
@@ -67,12 +67,13 @@ export class Successors {
   of(state: Int32Array): readonly Successor[] {
     const facts = this.rows.factsPerComposite(state);
     const found: Successor[] = [];
+    const start: Partial = { state, said: [], violated: NO_PROPERTIES };
     for (let place = 0; place < state.length; place++) {
       const child = place === 0 ? null : place - 1;
-      for (const part of this.stepsAt(state, place)) {
+      for (const part of this.stepsAt(state[0] as number, state[Math.max(1, place)] as number, place)) {
         if (part.when !== 0 && !holds(part.when, facts)) continue;
         const { name, fault } = part;
-        const begun = applied({ state, said: [], violated: NO_PROPERTIES }, place, part);
+        const begun = applied(start, place, part);
         for (const { state: next, said, violated } of this.goOn(begun, part.program, 0))
           found.push({ name, child, said, next, fault, violated });
       }
@@ -81,10 +82,10 @@ export class Successors {
   }
 
   /** `place` 0: the steps that are not about a child. */
-  private stepsAt(state: Int32Array, place: number): readonly Part[] {
+  private stepsAt(whole: number, tuple: number, place: number): readonly Part[] {
     const { stimuli, reactions } = this.rows;
-    const [whole, tuple] = [state[0] as number, state[Math.max(1, place)] as number];
-    return remembered(this.steps, place === 0 ? `${whole}` : `${whole} ${tuple} ${place}`, () => {
+    return this.steps.of(whole, place === 0 ? 0 : tuple, place, () => {
+      if (place > 1) return this.stepsAt(whole, tuple, 1).map((part) => movedTo(place, part));
       const before = reactions.start(this.rows.wholeOf(whole), this.rows.tupleOf(tuple));
       const steps = place === 0 ? stimuli.ofWhole(before) : stimuli.ofChild(before);
       return steps.flatMap(({ name, results, fault }) =>
@@ -114,10 +115,11 @@ export class Successors {
 
   private carriedOut(item: number, state: Int32Array, place: number): Part {
     const [whole, tuple] = [state[0] as number, state[place] as number];
-    return remembered(this.orders, `${item} ${whole} ${tuple} ${place}`, () => {
+    const part = this.orders.of(item, whole, tuple, () => {
       const before = this.rows.reactions.start(this.rows.wholeOf(whole), this.rows.tupleOf(tuple));
-      return this.partOf(this.rows.reactions.carriesOut(before, item), place, '', false);
+      return this.partOf(this.rows.reactions.carriesOut(before, item), 1, '', false);
     });
+    return place > 1 ? movedTo(place, part) : part;
   }
 
   /** The reaction of the first head that is not at rest. */
@@ -127,7 +129,7 @@ export class Successors {
     for (let head = 0; head < rows.assembly.heads; head++) {
       const event = rows.foldOf(whole, rows.factsOf(state, head), head);
       if (event === undefined) continue;
-      return remembered(this.folds, `${head} ${event} ${whole}`, () => {
+      return this.folds.of(head, event, whole, () => {
         const before = rows.reactions.start(rows.wholeOf(whole), rows.tupleOf(tuple));
         return rows.reactions.folds(before, head, event).map((at) => this.partOf(at, 0, '', false));
       });
@@ -149,6 +151,17 @@ export class Successors {
   }
 }
 
+/** The same part, about the child at another place. */
+function movedTo(place: number, part: Part): Part {
+  if (part.said.length === 0) return part;
+  const said = part.said.map(({ letter, child, composite }) => ({
+    letter,
+    child: child === null ? null : place - 1,
+    composite,
+  }));
+  return { ...part, said };
+}
+
 /** Applies a part of a step to the state. `place` 0: it is not about a child. */
 function applied({ state, said, violated }: Partial, place: number, part: Part): Partial {
   const next = state.slice();
@@ -156,7 +169,7 @@ function applied({ state, said, violated }: Partial, place: number, part: Part):
   if (place > 0) next[place] = part.tuple;
   return {
     state: next,
-    said: part.said.length === 0 ? said : [...said, ...part.said],
+    said: said.length === 0 ? part.said : part.said.length === 0 ? said : [...said, ...part.said],
     violated: violated | part.violated,
   };
 }
