@@ -61,8 +61,8 @@ function release(): Side {
   return { root, command: join(root, 'dist/bin/finality.js') };
 }
 
-/** Copies of one saga that the release has simulated, so that both sides can read them. */
-function journalOf({ command }: Side, hasEnds: boolean): readonly string[] {
+/** Copies of one saga that the release has simulated, so that both sides can read them. `from`: the number in the first name. */
+function journalOf({ command }: Side, hasEnds: boolean, from = 0): readonly string[] {
   const trace = execFileSync(process.execPath, [command, 'sim', WORKFLOW, '--trace', '0'], { cwd: work });
   const [header = '', ...rest] = trace.toString().trim().split('\n');
   const saga = rest
@@ -72,7 +72,7 @@ function journalOf({ command }: Side, hasEnds: boolean): readonly string[] {
     saga.map((line) => {
       const first = copy * saga.length;
       const cause = line.cause === undefined ? undefined : first + line.cause;
-      return JSON.stringify({ ...line, seq: first + line.seq, composite: `order-${copy}`, cause });
+      return JSON.stringify({ ...line, seq: first + line.seq, composite: `order-${from + copy}`, cause });
     }),
   );
   return [header, ...lines.flat()];
@@ -115,7 +115,9 @@ try {
     });
     process.stdout.write(`${name}: ${figures.join(', ')}; ${runs} runs, load ${loadavg()[0]?.toFixed(1)}\n`);
     if (name !== 'check' && name !== 'saga') continue;
-    const [ended, closed] = [true, false].map((hasEnds) => keptBytes(name, journalOf(theirs, hasEnds)).toFixed(0));
+    /** Names of one length: V8 shares strings of up to ten characters, so longer names later on would count as growth. */
+    const journals = [true, false].map((hasEnds) => journalOf(theirs, hasEnds, 100_000));
+    const [ended, closed] = journals.map((lines) => keptBytes(name, lines).toFixed(0));
     process.stdout.write(`${name}: bytes kept for each closed saga: ${ended} with "saga.ended", ${closed} without\n`);
   }
 } finally {
