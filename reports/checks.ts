@@ -30,7 +30,16 @@ export function conclusionOf(checks: readonly Check[]): Conclusion {
   return required.length > 0 && required.every(({ verdict }) => verdict === 'held') ? 'held' : 'inconclusive';
 }
 
+/** The exit code, the record and the text each ask for the checks of a result, and a trace has thousands. */
+const checksByResult = new WeakMap<Report['result'], readonly Check[]>();
+
 export function checksOf(report: Report): readonly Check[] {
+  const checks = checksByResult.get(report.result) ?? newChecksOf(report);
+  checksByResult.set(report.result, checks);
+  return checks;
+}
+
+function newChecksOf(report: Report): readonly Check[] {
   switch (report.kind) {
     case 'main': {
       const { lint, campaign, mutants } = report.result;

@@ -9,18 +9,35 @@ type Members = Readonly<Record<string, unknown>>;
  */
 export function inOrder(schema: z.core.$ZodType, value: unknown): unknown {
   if (value === null || value === undefined) return value;
-  if (schema instanceof z.ZodNullable || schema instanceof z.ZodOptional) return inOrder(schema.unwrap(), value);
-  if (schema instanceof z.ZodArray) return (value as readonly unknown[]).map((each) => inOrder(schema.element, each));
+  let order = orders.get(schema);
+  if (order === undefined) {
+    order = orderOf(schema);
+    orders.set(schema, order);
+  }
+  return order(value);
+}
+
+type Order = (value: unknown) => unknown;
+
+const orders = new WeakMap<z.core.$ZodType, Order>();
+
+function orderOf(schema: z.core.$ZodType): Order {
+  if (schema instanceof z.ZodNullable || schema instanceof z.ZodOptional) return orderOf(schema.unwrap());
+  if (schema instanceof z.ZodArray)
+    return (value) => (value as readonly unknown[]).map((each) => inOrder(schema.element, each));
   if (schema instanceof z.ZodObject) {
-    const members = value as Members;
-    return Object.fromEntries(
-      Object.entries(schema.shape).map(([name, member]) => [name, inOrder(member as z.core.$ZodType, members[name])]),
-    );
+    const shape = Object.entries<z.core.$ZodType>(schema.shape);
+    return (value) => {
+      const ordered: Record<string, unknown> = {};
+      for (const [name, member] of shape) ordered[name] = inOrder(member, (value as Members)[name]);
+      return ordered;
+    };
   }
-  if (schema instanceof z.ZodUnion) {
-    const option = schema.options.find((each) => z.safeParse(each, value).success);
-    return option === undefined ? value : inOrder(option, value);
-  }
+  if (schema instanceof z.ZodUnion)
+    return (value) => {
+      const option = schema.options.find((each) => z.safeParse(each, value).success);
+      return option === undefined ? value : inOrder(option, value);
+    };
   /** Pairs too: `compare` prints what two drafts come to as it found it, and its output keeps its bytes. */
-  return value;
+  return (value) => value;
 }

@@ -18,7 +18,8 @@ const badnessOf = ({ required, verdict }: Check): number =>
 
 /** The verdict on a clause sums up cases, so a clause counts only if no other check failed, or stayed unjudged, like it. */
 export function countedChecks(checks: readonly Check[]): readonly Check[] {
-  const shown = new Set([0, ...checks.filter(({ suite }) => suite !== 'clauses').map(badnessOf)]);
+  const shown = new Set([0]);
+  for (const check of checks) if (check.suite !== 'clauses') shown.add(badnessOf(check));
   return checks.filter((check) => check.suite !== 'clauses' || !shown.has(badnessOf(check)));
 }
 

@@ -61,7 +61,7 @@ function lastLine(checks: readonly Check[], paint: Paint, beside: string | undef
 
 /** Those of `some` that count and are not green, one entry for each reason. Failures come first. */
 function openLines(some: readonly Check[], all: readonly Check[], paint: Paint, isVerbose: boolean): readonly string[] {
-  const counts = new Set(countedChecks(all));
+  const counts = new Set(countedChecks(all).filter(({ required, verdict }) => required && verdict !== 'held'));
   const groups = (['failed', 'error', 'not judged'] as const).flatMap((outcome) => {
     const names = new Map<string, string[]>();
     for (const check of some)

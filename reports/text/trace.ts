@@ -21,11 +21,15 @@ export function traceText(result: TraceResult, paint: Paint, isVerbose = false):
     ['Trace', `${file}: ${counted(lines, 'line')}, ${name}${ignored}`],
     ...unclaimedFacts([...composites.flatMap(({ properties }) => properties), ...others.verdicts]),
   ];
-  const details = [
+  const details = () => [
     paint.bold(only === undefined ? 'Properties, and how many composites got which verdict' : 'Properties'),
     ...indented(only === undefined ? countTable(result, paint) : propertyTable(only.properties, paint)),
   ];
-  return framed({ checks: checksOf({ kind: 'trace', result }), facts, details }, paint, isVerbose);
+  return framed(
+    { checks: checksOf({ kind: 'trace', result }), facts, details: isVerbose ? details() : [] },
+    paint,
+    isVerbose,
+  );
 }
 
 function countTable({ composites, others }: TraceResult, paint: Paint): readonly string[] {

@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, lstatSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import {
+  INTERRUPTED_LINE,
   isSameJob,
   jobText,
   type Named,
@@ -12,6 +13,7 @@ import {
   type RunRecord,
   type RunUnit,
 } from '../../reports/index.ts';
+import { readBytes } from '../files.ts';
 import { neverBegan } from '../fingerprints/absent-program.ts';
 import { InputError, usageError } from '../input-error.ts';
 import { notice } from '../notices.ts';
@@ -133,6 +135,9 @@ function readEnd(path: string) {
 }
 
 function wasInterrupted(path: string): boolean {
+  /** Searching costs a fraction of reading, and few records have that line. */
+  const bytes = readBytes(path, Number.MAX_SAFE_INTEGER);
+  if (!bytes.ok || !Buffer.from(bytes.value).includes(INTERRUPTED_LINE)) return false;
   const reader = new RunReader();
   return readRun(path, reader).ok && reader.isInterrupted;
 }

@@ -55,5 +55,17 @@ function isAlike(a: Members, b: Members): boolean {
   return surplus === 0;
 }
 
-const isEqual = (a: unknown, b: unknown): boolean =>
-  a === b || (typeof a === 'object' && JSON.stringify(a) === JSON.stringify(b));
+/** Of JSON values. */
+function isEqual(a: unknown, b: unknown): boolean {
+  if (a === b) return true;
+  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
+  if (Array.isArray(a))
+    return Array.isArray(b) && a.length === b.length && a.every((item, index) => isEqual(item, b[index]));
+  let surplus = 0;
+  for (const name in a) {
+    if (!isEqual((a as Members)[name], (b as Members)[name])) return false;
+    surplus++;
+  }
+  for (const _ in b) surplus--;
+  return surplus === 0 && !Array.isArray(b);
+}
