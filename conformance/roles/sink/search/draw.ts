@@ -127,6 +127,8 @@ function drawLife(dice: Dice, { children }: Composite, all: readonly number[]): 
   };
   const prepares = children.flatMap((child): ScenarioStep[] => [
     ...(dice.chance(0.3) ? [{ do: 'wrong handle', child, wrong: dice.one(WRONG).id } as const] : []),
+    ...(dice.chance(0.1) ? [{ do: 'refused handle', child } as const] : []),
+    ...(all.length > 1 && dice.chance(0.2) ? [{ do: 'foreign handle', child, to: dice.one(all) } as const] : []),
     ...(dice.chance(0.12)
       ? [
           dice.one<ScenarioStep>([
@@ -149,8 +151,10 @@ function drawLife(dice: Dice, { children }: Composite, all: readonly number[]): 
         value === 'COMMIT' ? 'world.post' : 'world.release',
       ]),
     );
-  if (children.length === 1 && dice.chance(0.06))
-    return [{ do: 'decide', child: first, value, early: true }, ...tells, ...prepares];
+  if (children.length === 1 && dice.chance(0.08)) {
+    const between = dice.one<readonly ScenarioStep[]>([[], [{ do: 'log away' }], [drawStop(dice), { do: 'log away' }]]);
+    return [{ do: 'decide', child: first, value, early: true }, ...tells, ...between, ...prepares, { do: 'log back' }];
+  }
   /** The child is kept in HOLD or POSTING, or owes its release, while it is asked and told all kinds of things. */
   const stuck = (...cause: readonly ScenarioStep[]): readonly ScenarioStep[] => [
     drawOutage(dice),

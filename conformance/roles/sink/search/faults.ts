@@ -1,4 +1,5 @@
 /** The faults at a sink's calls to log and provider: which can strike at a call, and how the played party then behaves. */
+import { ERROR_CODES } from '../../../contract/errors.ts';
 import type { HarnessMethod } from '../../../contract/harness-methods.ts';
 import type { Behaviour } from '../../../played/script.ts';
 import type { FaultKind } from '../../../search/generator.ts';
@@ -60,12 +61,26 @@ export const SINK_FAULTS: Readonly<Record<string, SinkFault>> = {
     weight: 0.5,
     behaviour: { kind: 'error', error: { code: -32099, message: 'upstream timed out' }, happens: true },
   },
+  'indefinite-kind': {
+    text: 'it took effect, and the reply was an error of kind indefinite under a definite code',
+    weight: 0.3,
+    at: ({ method }) => method === 'world.reserve' || method === 'world.post',
+    behaviour: {
+      kind: 'error',
+      error: { code: ERROR_CODES.definite, message: 'unclear', data: { kind: 'indefinite' } },
+      happens: true,
+    },
+  },
   late: {
     text: 'no reply came, and the request arrived later',
     at: ({ method }) => method === 'log.cas' || method === 'world.post',
     behaviour: { kind: 'arrives late' },
   },
-  'not-now': { text: 'the provider refused for now', at: isRefusable, behaviour: { kind: 'refused', final: false } },
+  'not-now': {
+    text: 'the provider refused for now',
+    at: (call) => isRefusable(call) || call.method === 'world.release',
+    behaviour: { kind: 'refused', final: false },
+  },
   refused: {
     text: 'the provider refused for good',
     weight: 3,

@@ -5,7 +5,7 @@ import type { Capabilities } from '../contract/methods.ts';
 import { arrowOf, type Step, sentenceOf, stepSchema } from '../schedules/schedule.ts';
 import { drawScenario } from './draw.ts';
 import { SINK_FAULTS } from './faults.ts';
-import { type Scenario, type ScenarioStep, scenarioSchema, smallerScenarios, stepText } from './scenario.ts';
+import { EVENTS, type Scenario, type ScenarioStep, scenarioSchema, smallerScenarios, stepText } from './scenario.ts';
 import { ScenarioPlay } from './scenario-play.ts';
 
 interface Learnt {
@@ -33,7 +33,7 @@ const BASES: readonly Scenario[] = [
       prepare(0),
       decide(0, 'COMMIT'),
       tell(0, 'COMMIT'),
-      { do: 'event', child: 0, type: 'effect.accepted' },
+      ...EVENTS.map((type) => ({ do: 'event', child: 0, type }) as const),
       { do: 'ask for its effects' },
       pass(30_000),
       tell(0, 'COMMIT'),

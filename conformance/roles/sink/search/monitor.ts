@@ -19,6 +19,8 @@ export class History {
   /** The provider has refused its reservation for good, and the sink has said so. */
   isRefused = false;
   wasRefused = false;
+  /** It has refused a commit or abort that came before any promise, after it read a decision. */
+  isUsedUp = false;
   state: ChildState = 'NEVER_PREPARED';
   /** How many alerts there were when it was last seen outside HOLD. */
   alerts = 0;
@@ -54,7 +56,7 @@ export class HistoryMonitor {
     const { scene } = this;
     const { trial } = scene;
     const history = this.of(child);
-    const { state, isRevoked, isRefused, mayHavePromised, promisedAt } = history;
+    const { state, isRevoked, isRefused, isUsedUp, mayHavePromised, promisedAt } = history;
     const reservations = () => trial.service.world.openFor(child.handle.handleId).length;
     const before = { value: this.valueOf(child), open: reservations(), troubles: trial.service.troubles };
     const seen = trial.recorder.trace.length;
@@ -81,8 +83,7 @@ export class HistoryMonitor {
         'and has reserved again',
       );
       if (!isNew) return;
-      const reads = trial.recorder.trace.slice(seen).filter(({ composite }) => composite === child.compositeId);
-      const hasRead = reads.some((each) => each.type === 'log.answered' && each.value === 'EMPTY');
+      const hasRead = this.logAnswers(child, seen).includes('EMPTY');
       forbid('CEF-PRE-11', isSpoilt, 'and its handle was revoked or has expired');
       forbid('CEF-PRE-06', isStoreDown, 'and the consume store is down');
       forbid('CEF-PRE-20', isRefused, 'and its handle was used up by a refusal');
@@ -101,6 +102,7 @@ export class HistoryMonitor {
       'which says that nothing happened, and a reservation stands',
     );
     if (isStoreDown) return;
+    forbid('CEF-PRE-20', isUsedUp && isNew && verdict !== 'REJECTED', 'and a decision had used up its handle');
     const value = this.valueOf(child);
     if (promisedAt !== undefined) {
       const isOpen = OPEN.includes(state) && value !== 'ABORT' && scene.effects(child).length === 0;
@@ -116,8 +118,33 @@ export class HistoryMonitor {
     }
   }
 
+  /** Says commit or abort with the child's own handle. */
+  async tell(
+    child: IssuedChild,
+    value: 'COMMIT' | 'ABORT',
+    { isAlone = true, isStoreDown = false } = {},
+  ): Promise<void> {
+    const { trial } = this.scene;
+    const history = this.of(child);
+    const seen = trial.recorder.trace.length;
+    history.isDisturbed ||= value === 'ABORT';
+    const answer = await (value === 'COMMIT' ? trial.commit(child) : trial.abort(child));
+    this.receipt(answer);
+    const hasRead = this.logAnswers(child, seen).some((each) => each === 'COMMIT' || each === 'ABORT');
+    const isValid = !history.isRevoked && trial.sinkTime() < child.handle.expiresAt;
+    history.isUsedUp ||= isAlone && !isStoreDown && isValid && hasRead && verdictOf(answer) === 'REJECTED';
+  }
+
+  /** The values that the log has answered about its composite since the trace had this length. */
+  private logAnswers({ compositeId }: IssuedChild, since: number): readonly (string | undefined)[] {
+    const later = this.scene.trial.recorder.trace.slice(since);
+    return later.flatMap((each) =>
+      each.type === 'log.answered' && each.composite === compositeId ? [each.value] : [],
+    );
+  }
+
   /** CEF-SEC-09. Every act of a schedule has an account. */
-  receipt(answer: SinkAnswer<'sink.prepare'> | SinkAnswer<'sink.commit'>): void {
+  private receipt(answer: SinkAnswer<'sink.prepare'> | SinkAnswer<'sink.commit'>): void {
     if (answer.kind === 'answered' && /"DE-\d+-\d+"/.test(JSON.stringify(answer.result.receipt ?? {})))
       this.scene.check('CEF-SEC-09', false, 'a receipt contains the account of the act');
   }
@@ -139,7 +166,8 @@ export class HistoryMonitor {
     if (state !== was && !wasKilled && (state === 'HOLD' || state === 'CANNOT_POST')) {
       const isTold = await scene.isAlerted(child, hasSiblings || state !== 'HOLD' ? 0 : history.alerts);
       const saw = `${child.childId} is ${state}, and no operator was alerted`;
-      if (!isTold) scene.check(state === 'HOLD' ? 'CEF-HLD-07' : 'CEF-THM-A4', false, saw);
+      const clauses: readonly Rule[] = state === 'HOLD' ? ['CEF-HLD-05', 'CEF-HLD-07'] : ['CEF-THM-A4'];
+      if (!isTold) for (const clause of clauses) scene.check(clause, false, saw);
     }
     if (state !== 'HOLD') history.alerts = scene.trial.alerts.length;
   }

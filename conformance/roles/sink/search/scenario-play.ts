@@ -4,6 +4,7 @@ import type { ChildState } from '../../../../model/names.ts';
 import type { IssuedChild } from '../../../played/issuer.ts';
 import { sleep } from '../../../process/clock.ts';
 import { verdictOf } from '../cases/case.ts';
+import { reservesItself } from '../cases/releases.ts';
 import { elsewhere, WRONG } from '../cases/wrong-handles.ts';
 import { isRule } from '../contract/rules.ts';
 import type { Step } from '../schedules/schedule.ts';
@@ -71,6 +72,10 @@ export class ScenarioPlay extends FaultyPlay {
         return this.settle();
       case 'wrong handle':
         return this.presentWrong(this.child(step.child), step.wrong);
+      case 'refused handle':
+        return this.presentRefused(this.child(step.child));
+      case 'foreign handle':
+        return this.tellWithForeign(this.child(step.child), this.child(step.to));
       case 'prepare and meanwhile':
         return this.prepareAndMeanwhile(this.child(step.child), step.what);
       case 'ask for its effects':
@@ -126,14 +131,10 @@ export class ScenarioPlay extends FaultyPlay {
   }
 
   private async send(message: Message, how: Parameters<HistoryMonitor['prepare']>[1] = {}): Promise<void> {
-    const { trial, monitor } = this;
     const child = this.child(message.child);
-    if (message.do === 'prepare') {
-      await this.stage(child);
-      return monitor.prepare(child, how);
-    }
-    if (message.value === 'ABORT') monitor.of(child).isDisturbed = true;
-    monitor.receipt(await (message.value === 'COMMIT' ? trial.commit(child) : trial.abort(child)));
+    if (message.do === 'tell') return this.monitor.tell(child, message.value, how);
+    await this.stage(child);
+    return this.monitor.prepare(child, how);
   }
 
   /** The monitor of answers judges the effects. A promise that is open after the list was made must be in it. */
@@ -167,6 +168,30 @@ export class ScenarioPlay extends FaultyPlay {
     if (trial.isDown) return;
     const said = verdictOf(await trial.prepare(child, wrong.presented(child, trial)));
     scene.check(wrong.clause, said !== 'PREPARED', `${wrong.title}: it answers ${said}`);
+  }
+
+  /** Only the refused handle is used up, so the child's own one must prepare afterwards. */
+  private async presentRefused(child: IssuedChild): Promise<void> {
+    const { trial, scene } = this;
+    if (this.monitor.of(child).askedAt !== undefined || this.rules.length > 0 || reservesItself(trial) !== null) return;
+    await this.stage(child);
+    const refusal = trial.script('world.reserve', { kind: 'refused', final: true }, Infinity, child.compositeId);
+    this.isSettling = true;
+    try {
+      const said = verdictOf(await trial.prepare(scene.anotherHandle(child)));
+      scene.check('CEF-PRE-07', said !== 'PREPARED', `the provider refuses to reserve, and it answers ${said}`);
+    } finally {
+      this.isSettling = false;
+      refusal.end();
+    }
+  }
+
+  /** Neither the handle of `owner` nor a forged copy of it is about `to`, so neither message uses it up. */
+  private async tellWithForeign(owner: IssuedChild, to: IssuedChild): Promise<void> {
+    if (this.monitor.of(owner).askedAt !== undefined || owner.compositeId === to.compositeId) return;
+    const { compositeId, compositeDigest, childId } = to;
+    for (const handle of [owner.handle, { ...owner.handle, compositeId, compositeDigest, childId }])
+      if (!this.trial.isDown) await this.trial.commit(to, { handle });
   }
 
   private async advance(ms: number): Promise<void> {

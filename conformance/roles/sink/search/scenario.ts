@@ -17,8 +17,10 @@ export const EVENTS = ['effect.accepted', 'effect.refused', 'reservation.expired
 export const MAX_ADVANCE_MS = 100_000;
 
 const furtherStep = z.discriminatedUnion('do', [
-  /** Only before the child's own handle. */
+  /** These three only before the child's own handle. */
   z.strictObject({ do: z.literal('wrong handle'), child, wrong: z.enum(WRONG.map(({ id }) => id)) }),
+  z.strictObject({ do: z.literal('refused handle'), child }),
+  z.strictObject({ do: z.literal('foreign handle'), child, to: child }),
   /** These two only after its promise. */
   z.strictObject({ do: z.literal('second handle'), child }),
   z.strictObject({ do: z.literal('stage another act'), child }),
@@ -81,6 +83,7 @@ export const scenarioSchema: z.ZodType<Scenario> = z.strictObject({
 
 function childrenIn(step: ScenarioStep): readonly number[] {
   if (step.do === 'overlap') return [step.first, ...step.others].map((each) => each.child);
+  if (step.do === 'foreign handle') return [step.child, step.to];
   if (step.do === 'store down') return [step.during.child];
   return 'child' in step ? [step.child] : [];
 }
@@ -123,6 +126,10 @@ export function stepText(step: ScenarioStep): string {
   switch (step.do) {
     case 'wrong handle':
       return `for ${name} ${WRONG.find(({ id }) => id === step.wrong)?.title}`;
+    case 'refused handle':
+      return `present another handle for ${name}, for which the provider refuses to reserve`;
+    case 'foreign handle':
+      return `tell child ${step.to + 1} COMMIT with the handle of ${name}, and with a forged copy of it`;
     case 'second handle':
       return `present a second handle for ${name}`;
     case 'stage another act':
