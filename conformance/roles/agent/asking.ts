@@ -6,7 +6,7 @@ import type { A2aClient } from './a2a-client.ts';
 import { type Asked, answerWords, isAccident, isPending } from './asked.ts';
 import type { Lane } from './lane.ts';
 import { type Question, rowOf } from './questions.ts';
-import type { AgentTrial } from './trial.ts';
+import { type AgentTrial, WATCH_MS } from './trial.ts';
 
 const RETRY_MS = 200;
 const LONGEST_RETRY_MS = 2_000;
@@ -18,8 +18,6 @@ const AT_ONCE: Readonly<Partial<Record<Question, readonly Question[]>>> = {
 };
 /** An agent that takes one connection at a time may never let all requests come to their barrier. */
 const BARRIER_MS = 500;
-/** Between two looks of the probe for the moment of a kill. */
-const WATCH_MS = 5;
 
 /** Each of `count` requests waits for the others. */
 function barrier(count: number): () => Promise<void> {

@@ -4,7 +4,7 @@ import { CouldNotRun, NotApplicable, NotReached } from '../../process/could-not-
 import { isTerminal } from './a2a-client.ts';
 import type { Moment } from './cases/case.ts';
 import { BEGIN_MS, type Lane } from './lane.ts';
-import { LOOK_MS } from './trial.ts';
+import { LOOK_MS, WATCH_MS } from './trial.ts';
 
 export async function reach(lane: Lane, moment: Moment): Promise<void> {
   /** The agent has the answer to its call by then, and may or may not have made the next one. */
@@ -23,7 +23,7 @@ export async function reach(lane: Lane, moment: Moment): Promise<void> {
     case 'at its last effect':
       return hasEffectsLeft(lane, 0);
     case 'when it has ended':
-      return hasEndedOr(lane, async () => false);
+      return hasEndedOr(lane, Number.POSITIVE_INFINITY);
   }
 }
 
@@ -31,13 +31,21 @@ export async function reach(lane: Lane, moment: Moment): Promise<void> {
 async function hasEffectsLeft(lane: Lane, left: number): Promise<void> {
   if (!lane.trial.hasProbe) throw new NotApplicable('only a probe sees the last effect of a task: give --probe');
   const { length } = await lane.effects(lane.tasks[0]);
-  return hasEndedOr(lane, async () => (await lane.effects()).length >= length - left);
+  return hasEndedOr(lane, length - left);
 }
 
-async function hasEndedOr(lane: Lane, isSo: () => Promise<boolean>): Promise<void> {
-  for (const until = lane.trial.now() + lane.trial.patienceMs; lane.trial.now() < until; await sleep(LOOK_MS)) {
+/** Waits until the next look at the task is due, unless the probe sees so many effects before. Other lanes need no exact moment. */
+async function comesTo(lane: Lane, effects: number): Promise<boolean> {
+  const pause = lane.isFirst && Number.isFinite(effects) ? WATCH_MS : LOOK_MS;
+  for (const until = lane.trial.now() + LOOK_MS; lane.trial.now() < until; await sleep(pause))
+    if (Number.isFinite(effects) && (await lane.effects()).length >= effects) return true;
+  return false;
+}
+
+async function hasEndedOr(lane: Lane, effects: number): Promise<void> {
+  for (const until = lane.trial.now() + lane.trial.patienceMs; lane.trial.now() < until; ) {
     const task = await lane.look();
-    if (task === undefined || isTerminal(task) || (await isSo())) return;
+    if (task === undefined || isTerminal(task) || (await comesTo(lane, effects))) return;
   }
   throw new NotReached('the task does not end by itself: give an --order that takes less time, or more --patience');
 }
@@ -45,14 +53,14 @@ async function hasEndedOr(lane: Lane, isSo: () => Promise<boolean>): Promise<voi
 async function isAtWork(lane: Lane, effects: number): Promise<void> {
   const until = lane.trial.now() + lane.trial.patienceMs;
   if (!lane.trial.hasProbe) await sleep(BEGIN_MS);
-  for (; lane.trial.now() < until; await sleep(LOOK_MS)) {
+  while (lane.trial.now() < until) {
     const task = await lane.look();
     if (task === undefined) throw new CouldNotRun('target', 'it does not know the task that it has just made');
     if (isTerminal(task))
       throw new NotReached(`the task is ${task.state} before it can be canceled: give an --order that takes longer`);
     if (/_required$/.test(task.state))
       throw new NotReached(`the task is ${task.state}: give an --order that needs no further input`);
-    if (!lane.trial.hasProbe || (await lane.effects()).length >= effects) return;
+    if (!lane.trial.hasProbe || (await comesTo(lane, effects))) return;
   }
   throw new NotReached(
     `the probe sees fewer than ${effects} effects of the order: give another --order, or more --patience`,

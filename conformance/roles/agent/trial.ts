@@ -20,6 +20,8 @@ import type { Shared } from './shared.ts';
 import { Story } from './story.ts';
 
 export const LOOK_MS = 100;
+/** Between two looks of the probe for the moment of a cancel or a kill: it has to come before the agent hears of its effect. */
+export const WATCH_MS = 5;
 
 const JUDGEMENT = { ...judgementFor(REFERENCE_SWITCHES, 'harness'), isComplete: true };
 
