@@ -192,8 +192,9 @@ export class Incarnations<M extends Methods> {
     this.isDown = true;
     for (const server of this.servers) server.isBeingKilled();
     const killed = this.life?.kill() ?? this.birth?.then((life) => life.kill()).catch(() => {});
-    this.killing = Promise.resolve(killed).then(() => {
+    this.killing = Promise.resolve(killed).then(async () => {
       for (const server of this.servers) server.isDead();
+      for (const server of this.servers) await server.drained();
     });
     this.peer?.close(why);
   }

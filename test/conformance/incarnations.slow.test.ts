@@ -6,6 +6,8 @@ import { join } from 'node:path';
 import { afterAll, afterEach, beforeEach, expect, test } from 'vitest';
 import { Incarnations } from '../../conformance/process/incarnations.ts';
 import { httpTarget } from '../../conformance/process/targets/http.ts';
+import { inProcessTarget } from '../../conformance/process/targets/in-process.ts';
+import type { Target } from '../../conformance/process/targets/target.ts';
 import { type Answered, OutlivingServer } from '../../conformance/process/wire/outliving-server.ts';
 import { SAGA_CONTRACT, type SagaMethods } from '../../conformance/roles/saga/contract/methods.ts';
 import { freePort } from '../free-port.ts';
@@ -49,14 +51,17 @@ beforeEach(async () => {
   await service.open();
   const port = await freePort();
   const start = `exec ${process.execPath} ${file} ${service.url} ${port}`;
-  lives = new Incarnations(
+  lives = livesOf(httpTarget(`http://127.0.0.1:${port}`, { start, kill: 'true' }));
+});
+afterEach(async () => {
+  await lives.end();
+  service.close();
+});
+
+function livesOf(target: Target): Incarnations<SagaMethods> {
+  return new Incarnations(
     SAGA_CONTRACT,
-    {
-      target: httpTarget(`http://127.0.0.1:${port}`, { start, kill: 'true' }),
-      dataDir,
-      patienceMs: 10_000,
-      version: '0',
-    },
+    { target, dataDir, patienceMs: 10_000, version: '0' },
     {
       opening: (common) => ({ ...common, role: 'saga' }),
       serve: () => ({ kind: 'silence' }),
@@ -65,11 +70,7 @@ beforeEach(async () => {
       server: service,
     },
   );
-});
-afterEach(async () => {
-  await lives.end();
-  service.close();
-});
+}
 
 test('gets an answer at its first start, and after it was killed', async () => {
   expect(await lives.start(0)).toMatchObject({ orchestrator: { name: 'n' } });
@@ -85,4 +86,17 @@ test('can be killed at such a call, and is started again', async () => {
   expect(await lives.start(0)).toBeUndefined();
   expect(await lives.start(0)).toMatchObject({ orchestrator: { name: 'n' } });
   expect(service.calls).toBe(2);
+});
+
+test('has no effect with calls that were under way when it was killed, also if it is started again at once', async () => {
+  const introduction = { protocolVersion: '1', orchestrator: { name: 'n', version: '1' }, capabilities: {} };
+  lives = livesOf(inProcessTarget('n', () => ({ handle: async () => introduction })));
+  await lives.start(0);
+  await (await fetch(service.url)).text();
+  const underWay = Array.from({ length: 3 }, () => fetch(service.url, { method: 'POST', body: '{}' }));
+  const ended = Promise.allSettled(underWay);
+  lives.pullPlug();
+  await lives.start(0);
+  expect((await ended).map(({ status }) => status)).toEqual(['rejected', 'rejected', 'rejected']);
+  expect(service.calls).toBe(1);
 });

@@ -5,20 +5,27 @@
  */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo, Socket } from 'node:net';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { MAXIMUM_LINE } from './lines.ts';
 
 /** `null`: no answer comes, and the connection breaks. */
 export type Answered = ((response: ServerResponse) => void) | null;
+
+/** Turns of the event loop: a call on a new connection takes a few to arrive. What is left behind may never be quiet. */
+const [QUIET_TURNS, MAX_TURNS] = [8, 200];
 
 export abstract class OutlivingServer {
   private readonly server: Server;
   /** On which a call waits for its answer. */
   private readonly waiting = new Set<Socket>();
   private state: 'answers' | 'is silent' | 'breaks connections' = 'answers';
+  /** Connections and calls so far. */
+  private arrivals = 0;
   protected base = '';
 
   constructor() {
     this.server = createServer((request, response) => void this.called(request, response));
+    this.server.on('connection', () => this.arrivals++);
     /** To close an idle connection could cut off a call that has just been sent: a fault that no trace would show. */
     this.server.keepAliveTimeout = 0;
   }
@@ -51,6 +58,18 @@ export abstract class OutlivingServer {
     this.waiting.clear();
   }
 
+  /**
+   * Once the calls that it had sent before it died have arrived, and were dropped. After its next start they would take
+   * effect behind what that start does: a reservation behind its release.
+   */
+  async drained(): Promise<void> {
+    for (let turn = 0, quiet = 0; this.arrivals > 0 && quiet < QUIET_TURNS && turn < MAX_TURNS; turn++) {
+      const { arrivals } = this;
+      await nextTurn();
+      quiet = this.arrivals === arrivals ? quiet + 1 : 0;
+    }
+  }
+
   close(): void {
     this.server.closeAllConnections();
     this.server.close();
@@ -58,6 +77,7 @@ export abstract class OutlivingServer {
 
   private async called(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const { socket } = request;
+    this.arrivals++;
     this.waiting.add(socket);
     response.once('close', () => this.waiting.delete(socket));
     const body = await textOf(request);
