@@ -223,7 +223,7 @@ export class Trial extends AdapterTrial<SinkMethods> {
       ttlMs: instead.ttlMs ?? child.ttlMs,
     };
     const known = this.broughtAbout.asKnownTo(this.incarnations.introduction.sinkId, this.sinkTime());
-    this.witness.presented.add(child);
+    this.witness.presents(child);
     this.witness.handles.set(String(Object(params.handle).handleId), child);
     this.recorder.say(this.now(), 'coordinator', child, { type: 'prepare.sent' });
     this.witness.sayOf(child, { type: 'prepare.received', truth: truthOf(child, params, known) });

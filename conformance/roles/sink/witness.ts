@@ -53,6 +53,14 @@ export class TrialWitness implements Witness {
     return this.senses.now();
   }
 
+  /** The properties follow one handle of a child at a time, so earlier ones that came to nothing are not spoken of any more. */
+  presents(child: IssuedChild): void {
+    const isEarlier = (each: IssuedChild) =>
+      each !== child && each.compositeId === child.compositeId && each.childId === child.childId;
+    for (const each of this.presented) if (isEarlier(each) && !this.promises.has(each)) this.presented.delete(each);
+    this.presented.add(child);
+  }
+
   // ---- what the sink answers ----------------------------------------------------------------------------------------
 
   /** Presented again as before; a repeat of a promise renews nothing. */

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { inProcessTarget } from '../../../conformance/process/targets/in-process.ts';
+import { referenceSink } from '../../../conformance/roles/sink/builtin.ts';
 import { SINK } from '../../../conformance/roles/sink/role.ts';
 import { runSuite } from '../../../conformance/runner/suite.ts';
 import { byLevel, IS_FULL } from '../../level.ts';
@@ -82,10 +83,28 @@ test.each([
     ],
     faults: [{ at: 'child 1 log.read#2', fault: 'reply-lost' }],
   },
+  {
+    name: 'a HOLD that begins at its start, just before its timer',
+    design: ['reference', 'asksNowAndThen'],
+    composite: { children: [0], ttlMs: 2 ** 33 },
+    steps: [prepare(0), { do: 'log away' }, TIMER],
+    faults: [],
+  },
+  {
+    name: 'two prepares at once, after another handle was refused',
+    design: ['bookings', 'bank-with-expiry'],
+    composite: { children: [0] },
+    steps: [
+      { do: 'refused handle', child: 0 },
+      { do: 'overlap', first: prepare(0), at: 'log.read', others: [prepare(0)] },
+    ],
+    faults: [],
+  },
 ] as const)('no sink is blamed for $name', async ({ design: [batch, name], composite, steps, faults }) => {
   const about = { format: 'composite-finality/sink-schedule', version: 2, target: name, breaks: [] } as const;
   const corpus = [{ ...about, scenario: { composites: [composite], steps }, steps: faults }];
-  const random = await searchOf(await rightSink(batch, name), { runs: 0, corpus });
+  const sink = batch === 'reference' ? referenceSink(name) : await rightSink(batch, name);
+  const random = await searchOf(sink, { runs: 0, corpus });
   expect(random).toMatchObject({ kept: 1, found: [], stuck: null });
 });
 

@@ -28,7 +28,7 @@ const lookingUpFirst = (times: number) => (sink: Sink) =>
 function waitForTheDeadline({ decisions, journal, clock }: Sink, retryAt: (entry: Entry) => number | null): void {
   wrap(decisions, 'proposeAbort', async (proposeAbort, entry) => {
     if (clock.now() >= entry.deadline) return proposeAbort(entry);
-    journal.put({ ...entry, state: 'PREPARED', retryAt: retryAt(entry) });
+    journal.put({ ...entry, state: 'PREPARED', retryAt: retryAt(entry), alerted: false });
   });
 }
 

@@ -113,7 +113,11 @@ export class ScenarioPlay extends FaultyPlay {
     }
     if (step.do === 'to its timer') {
       const ms = history.promisedAt + child.ttlMs - step.beforeMs - trial.now();
-      if (ms > MAX_ADVANCE_MS) await this.stop('kill', ms - 1);
+      if (ms > MAX_ADVANCE_MS) {
+        await this.stop('kill', ms - 1);
+        /** It may have asked the log at its start, and be in HOLD before its timer. */
+        if (!trial.isDown) await this.look(this.children);
+      }
       if (ms > 0 && !trial.isDown) await this.advance(ms > MAX_ADVANCE_MS ? 1 : ms);
     }
     if (step.do === 'event' && trial.capabilities.webhooks) {

@@ -637,8 +637,8 @@ export function build({ flaw = null, ...opt } = {}) {
         if (rec.state === 'PREPARED') {
           if (bad('ttl-restarts-after-crash')) rec = change(rec, { deadline: clock() + rec.ttl });
           arm(`t:${id}`, rec.deadline, () => decide(id));
-          if (opt.pollMs) arm(`q:${id}`, clock(), () => poll(id));
         }
+        if (opt.pollMs && OPEN.has(rec.state)) arm(`q:${id}`, clock(), () => poll(id));
         if (rec.state === 'HOLD' && !bad('hold-not-resumed-after-crash')) arm(`t:${id}`, clock(), () => decide(id));
         if (rec.state === 'POSTING' && !bad('posting-not-resumed-after-crash')) arm(`p:${id}`, clock(), () => post(id));
       }

@@ -127,7 +127,7 @@ export async function createSink(host) {
     do {
       for (const [id, row] of [...table]) if (row.due <= clock) go(id);
       await Promise.all(busy.values());
-    } while (busy.size || [...table.values()].some((row) => row.due <= clock));
+    } while (!closed && (busy.size || [...table.values()].some((row) => row.due <= clock)));
   }
 
   // ---- the front desk
