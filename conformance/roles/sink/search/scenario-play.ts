@@ -2,6 +2,7 @@
 import { actDigest } from '../../../../model/composite/digest.ts';
 import type { ChildState } from '../../../../model/names.ts';
 import type { IssuedChild } from '../../../played/issuer.ts';
+import type { Rule } from '../../../played/script.ts';
 import { sleep } from '../../../process/clock.ts';
 import { verdictOf } from '../cases/case.ts';
 import { reservesItself } from '../cases/releases.ts';
@@ -15,6 +16,8 @@ import { MAX_ADVANCE_MS, type Message, type ScenarioStep } from './scenario.ts';
 const DAY_MS = 24 * 3_600_000;
 /** Real ms for a request to overtake a held one. No verdict depends on it: a sink may serve the two in turn. */
 const OVERTAKING_MS = 10;
+
+type Request = () => Promise<void>;
 
 export class ScenarioPlay extends FaultyPlay {
   /** Ends at the first failure, because what follows mostly follows from it. */
@@ -228,25 +231,16 @@ export class ScenarioPlay extends FaultyPlay {
     if (this.isSerial || !isFirst || (what === 'revoke' && trial.capabilities.revocation !== true)) return;
     await this.stage(child);
     const held = trial.script('world.reserve', { kind: 'held back' }, 1, child.compositeId);
-    const reached = new Promise<void>((resolve) => {
-      held.whenReached = resolve;
-    });
-    const open = [this.unlessKilled(() => monitor.prepare(child, { isAlone: false }))];
     let wasRevoked = false;
-    try {
-      await Promise.race([reached, ...open]);
+    const first = () => monitor.prepare(child, { isAlone: false });
+    await this.whileHeld(held, first, async (overtake) => {
       if (held.reached === 0 || trial.isDown || history.mayHavePromised || history.promisedAt !== undefined) return;
       if (what !== 'revoke') this.staged.delete(child);
-      const other =
-        what === 'revoke' ? this.aside({ do: what, child: 0 }, child) : trial.stage(child, elsewhere(child));
-      open.push(this.unlessKilled(async () => void (await other)));
-      await Promise.race([open[1], sleep(OVERTAKING_MS)]);
+      await overtake(() =>
+        what === 'revoke' ? this.aside({ do: what, child: 0 }, child) : trial.stage(child, elsewhere(child)),
+      );
       wasRevoked = history.isRevoked;
-    } finally {
-      held.end();
-      await Promise.allSettled(open);
-    }
-    await Promise.all(open);
+    });
     if (wasRevoked && history.promisedAt !== undefined)
       this.scene.check('CEF-PRE-11', false, `revoked before anything was reserved, ${child.childId} gets PREPARED`);
   }
@@ -258,13 +252,8 @@ export class ScenarioPlay extends FaultyPlay {
     /** The trace has an answer of the log when it is made. One that ends HOLD must not be there before the sink has it. */
     const kind = first.do === 'tell' && at === 'log.read' ? 'held back' : 'reply held back';
     const held = trial.script(at, { kind }, 1, this.child(first.child).compositeId);
-    const reached = new Promise<void>((resolve) => {
-      held.whenReached = resolve;
-    });
-    const send = (message: Message) => this.unlessKilled(() => this.send(message, { isAlone: false }));
-    const open = [send(first)];
-    try {
-      await Promise.race([reached, ...open]);
+    const send = (message: Message) => () => this.send(message, { isAlone: false });
+    await this.whileHeld(held, send(first), async (overtake) => {
       for (const other of others) {
         if (trial.isDown) break;
         /** The properties take a decision that one child has read for known to all, also to one that waits for an older answer. */
@@ -272,9 +261,27 @@ export class ScenarioPlay extends FaultyPlay {
         const isDue = (this.monitor.of(to).promisedAt ?? Infinity) + to.ttlMs <= trial.now();
         const mayDecide = other.do === 'decide' || (other.do === 'tell' && other.value === 'ABORT') || isDue;
         if (first.do === 'prepare' && at === 'log.read' && mayDecide) continue;
-        open.push(other.do === 'decide' ? this.take(other) : send(other));
-        await Promise.race([open.at(-1), sleep(OVERTAKING_MS)]);
+        await overtake(other.do === 'decide' ? () => this.take(other) : send(other));
       }
+    });
+  }
+
+  /** Runs `meanwhile` once `first` has come to the call that is held, or has ended. Ends when all requests have. */
+  private async whileHeld(
+    held: Rule,
+    first: Request,
+    meanwhile: (overtake: (request: Request) => Promise<unknown>) => Promise<void>,
+  ): Promise<void> {
+    const reached = new Promise<void>((resolve) => {
+      held.whenReached = resolve;
+    });
+    const open = [this.unlessKilled(first)];
+    try {
+      await Promise.race([reached, ...open]);
+      await meanwhile((request) => {
+        open.push(this.unlessKilled(request));
+        return Promise.race([open.at(-1), sleep(OVERTAKING_MS)]);
+      });
     } finally {
       held.end();
       await Promise.allSettled(open);
