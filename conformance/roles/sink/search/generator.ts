@@ -22,6 +22,8 @@ const tell = (child: number, value: 'COMMIT' | 'ABORT'): ScenarioStep => ({ do: 
 const decide = (child: number, value: 'COMMIT' | 'ABORT'): ScenarioStep => ({ do: 'decide', child, value });
 const pass = (ms: number): ScenarioStep => ({ do: 'advance', ms });
 const TWO_DAYS: ScenarioStep = { do: 'stop', how: 'kill', forMs: 2 * 24 * 3_600_000 };
+const [AWAY, BACK] = [{ do: 'log away' }, { do: 'log back' }] as const;
+const POSTS_UNANSWERED: ScenarioStep = { do: 'outage', of: ['world.post', 'world.lookup'], how: 'reply lost' };
 const ONE = [{ children: [0] }];
 
 /** Each way to an end, with time for retries, and with messages that come again afterwards. */
@@ -55,6 +57,14 @@ const BASES: readonly Scenario[] = [
   { composites: ONE, steps: [prepare(0), tell(0, 'ABORT'), pass(30_000)] },
   { composites: ONE, steps: [prepare(0), pass(10_000), pass(30_000), prepare(0)] },
   { composites: ONE, steps: [prepare(0), decide(0, 'ABORT'), tell(0, 'ABORT'), pass(30_000), prepare(0)] },
+  {
+    composites: ONE,
+    steps: [prepare(0), AWAY, tell(0, 'COMMIT'), BACK, tell(0, 'COMMIT'), AWAY, tell(0, 'COMMIT'), BACK, pass(30_000)],
+  },
+  {
+    composites: ONE,
+    steps: [prepare(0), decide(0, 'COMMIT'), POSTS_UNANSWERED, tell(0, 'COMMIT'), TWO_DAYS, prepare(0)],
+  },
   {
     composites: [{ children: [0, 1] }],
     steps: [prepare(0), prepare(1), decide(0, 'COMMIT'), tell(0, 'COMMIT'), TWO_DAYS, pass(30_000)],

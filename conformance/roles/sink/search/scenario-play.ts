@@ -111,8 +111,13 @@ export class ScenarioPlay extends FaultyPlay {
       await trial[step.value === 'COMMIT' ? 'commit' : 'abort'](child, { compositeDigest });
     }
     if (step.do === 'second handle' && history.state !== 'RELEASED' && this.monitor.valueOf(child) !== 'ABORT') {
-      const said = verdictOf(await trial.prepare(scene.anotherHandle(child)));
+      const second = scene.anotherHandle(child);
+      const said = verdictOf(await trial.prepare(second));
       scene.check('CEF-DIG-15', said !== 'PREPARED', `a second handle for ${child.childId} gets ${said}`);
+      if (trial.isDown) return;
+      const told = verdictOf(await trial.commit(child, { handle: second.handle }));
+      const isTaken = [...OPEN, 'EFFECTUATED'].includes(told);
+      scene.check('CEF-DIG-15', !isTaken, `a commit with a second handle for ${child.childId} gets ${told}`);
     }
     if (step.do === 'to its timer') {
       const ms = history.promisedAt + child.ttlMs - step.beforeMs - trial.now();
