@@ -49,7 +49,14 @@ const LATER = {
 } as const satisfies Readonly<Record<string, readonly Step[]>>;
 const LATER_NAMES = Object.keys(LATER) as (keyof typeof LATER)[];
 
-const MOMENTS = ['before any effect', 'at once', 'in a pause', 'after two effects', 'when it has ended'] as const;
+const MOMENTS = [
+  'before any effect',
+  'at once',
+  'in a pause',
+  'after two effects',
+  'in a call',
+  'when it has ended',
+] as const;
 const KILLS = [
   'never',
   'at calls',
@@ -198,7 +205,7 @@ function draw(dice: Dice, { canCrash, hasProbe }: Learnt): Scenario {
   const isSoon = isBrief || (kills !== 'never' && life.moment === 'when it has ended');
   return {
     ...life,
-    ...(isSoon && { moment: 'after two effects' }),
+    ...(isSoon && { moment: isBrief ? 'after two effects' : 'in a call' }),
     ...(isBrief && { isWatched: false }),
     kills,
     others,

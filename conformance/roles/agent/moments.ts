@@ -18,6 +18,8 @@ export async function reach(lane: Lane, moment: Moment): Promise<void> {
       return isAtWork(lane, 1).then(pause);
     case 'after two effects':
       return isAtWork(lane, 2);
+    case 'in a call':
+      return isInItsThirdCall(lane);
     case 'before its last effect':
       return hasEffectsLeft(lane, 1).then(pause);
     case 'at its last effect':
@@ -25,6 +27,16 @@ export async function reach(lane: Lane, moment: Moment): Promise<void> {
     case 'when it has ended':
       return hasEndedOr(lane, Number.POSITIVE_INFINITY);
   }
+}
+
+/** No probe sees a call before its effect. If the agent keeps the pace of its first two effects, the third is about to come. */
+async function isInItsThirdCall(lane: Lane): Promise<void> {
+  const { trial } = lane;
+  await isAtWork(lane, 1);
+  const first = trial.now();
+  await isAtWork(lane, 2);
+  const pace = trial.now() - first;
+  await sleep(pace - Math.min(pace, trial.longestCallMs) / 3);
 }
 
 /** It may end before: a cancel that races with the end is what such a case is about. */

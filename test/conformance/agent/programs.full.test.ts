@@ -8,11 +8,10 @@ describePrograms('agent/fourth', {
   missed: {
     'owner-not-stored': 'strangers can then see the task too, and only those who cannot must be refused',
     'declares-during-first-call': MOMENT,
-    'records-after-the-call': MOMENT,
   },
   forRight,
 });
 describePrograms('agent/fifth', {
-  missed: { 'completion-overwrites-cancel': MOMENT, 'open-call-overlooked': MOMENT },
+  missed: { 'completion-overwrites-cancel': MOMENT },
   forRight,
 });

@@ -43,6 +43,7 @@ export type Moment =
   | 'at once'
   | 'in a pause'
   | 'after two effects'
+  | 'in a call'
   | NearTheEnd
   | 'when it has ended';
 
