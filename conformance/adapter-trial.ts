@@ -38,8 +38,15 @@ export abstract class AdapterTrial<M extends Methods> extends Trial {
     this.recorder = new Recorder(
       properties.map((each) => (typeof each === 'string' ? property(each) : each)),
       { ...JUDGEMENT, ...judgement },
-      (id) =>
-        this.check({ clause: id, ok: false, saw: property(id).rule, mayBeLate: mayBeLate?.(id), byMonitor: true }),
+      ({ property: id, reason }) =>
+        this.check({
+          clause: id,
+          ok: false,
+          saw: property(id).rule,
+          reason,
+          mayBeLate: mayBeLate?.(id),
+          byMonitor: true,
+        }),
     );
   }
 

@@ -1,5 +1,6 @@
 /** The base of every trial: one case, played once against one implementation, and the checks that it made. */
 import type { WorkflowDocument } from '../model/saga/workflow-document.ts';
+import type { Reason } from '../properties/results/reasons/index.ts';
 import type { ConformanceResult, ScheduleStep } from '../properties/results/result.ts';
 import type { Timeline } from '../properties/results/timeline.ts';
 import type { KnownComposites } from './played/issuer.ts';
@@ -53,6 +54,8 @@ export interface Check {
   readonly clause: string;
   readonly ok: boolean;
   readonly saw: string;
+  /** Why it failed, if more is known than the rule. Advice is keyed on it. */
+  readonly reason?: Reason | undefined;
   /** What to change, if that is more certain than the hint of the case. */
   readonly fix?: string | undefined;
   /** More time could make it hold. A case is played again only if this is true of all its failed checks. */
@@ -111,6 +114,11 @@ export abstract class Trial {
 
   get failures(): readonly Check[] {
     return this.made.filter(({ ok }) => !ok);
+  }
+
+  /** Why a check failed. It is asked when the trial is over, so a role can add what it reads from the whole trace. */
+  reasonsFor({ reason }: Check): readonly Reason[] {
+    return reason === undefined ? [] : [reason];
   }
 
   /** Whether the harness drives the implementation's clock. */

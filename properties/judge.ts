@@ -12,6 +12,7 @@ import {
   type PropertyId,
   type Standing,
 } from './property.ts';
+import type { Reason } from './results/reasons/index.ts';
 import type { PropertyTally } from './results/verdict.ts';
 
 type ListedChild = ObservationOf<'composite.issued'>['children'][number];
@@ -33,6 +34,7 @@ interface Cell {
   lacks: readonly string[];
   /** The observation that completed the first violation. */
   first: Observation | undefined;
+  reason: Reason | undefined;
 }
 
 /**
@@ -128,9 +130,15 @@ export class CompositeJudge {
       if (step.violated !== true) continue;
       cell.violations++;
       cell.first = observation;
+      cell.reason = step.reason;
       broken.push(property.id);
     }
     return broken;
+  }
+
+  /** Why the property was violated, if its monitor has said so. */
+  reasonOf(property: PropertyId): Reason | undefined {
+    return this.cells[this.properties.findIndex(({ id }) => id === property)]?.reason;
   }
 
   /** Until the composite has been issued, every child counts as required. */
@@ -172,4 +180,5 @@ const newCell = ({ whole }: Monitor<unknown, unknown>): Cell => ({
   unjudged: 0,
   lacks: [],
   first: undefined,
+  reason: undefined,
 });

@@ -11,6 +11,7 @@ import type { Switches } from '../model/composite/switches.ts';
 import type { DelegationPropertyName } from '../model/delegation/property-names.ts';
 import type { Observation, ObservationType } from '../model/observation.ts';
 import type { SagaPropertyName } from '../model/saga/property-names.ts';
+import type { Reason } from './results/reasons/index.ts';
 
 /**
  * The properties of a composite. `DELEGATION_PROPERTY_NAMES` has those of a delegated task, `SAGA_PROPERTY_NAMES` those
@@ -107,6 +108,8 @@ export interface Step<Whole, Child> {
   /** The situation came up in which a wrong implementation would have been noticed. */
   readonly exercised?: boolean | undefined;
   readonly violated?: boolean | undefined;
+  /** If `violated`: why, if more is known than the rule. */
+  readonly reason?: Reason | undefined;
   /** The observations allow both verdicts (a moment known only as an interval, or a run that was cut short). */
   readonly unjudged?: boolean | undefined;
   /** If `unjudged`: the line or field that would have allowed a verdict. */

@@ -1,6 +1,7 @@
 /** One check, as every format reports it, with the evidence if it fails. Records of runs are read and written by this schema. */
 import * as z from 'zod';
 import type { Plain } from '../properties/results/plain.ts';
+import { reasonsSchema } from '../properties/results/reasons/index.ts';
 import { propertyResultSchema, type ScheduleStep } from '../properties/results/result.ts';
 import { timelineSchema } from '../properties/results/timeline.ts';
 
@@ -30,6 +31,7 @@ const evidenceSchema = z.strictObject({
   clauses: z.array(text).max(1_000),
   where: z.strictObject({ name: text, value: text }).describe('The draft or the case: a one-word label and its value.'),
   seen: z.array(text).max(10_000),
+  reasons: reasonsSchema,
   schedule: z
     .array(z.strictObject({ text, from: text, to: text.nullable() }) as unknown as z.ZodType<ScheduleStep>)
     .max(100_000),

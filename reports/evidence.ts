@@ -83,6 +83,7 @@ export function evidenceOfReplay(result: ReplayResult): Evidence {
 export function evidenceOfCase(each: CaseResult, tested: Tested, clause: string | null, rule: string): Evidence {
   const { id, failed, violated, schedule, hint, warning, timeline, messages, finding } = each;
   const broken = failed.filter((one) => clause === null || one.clause === clause);
+  const reasons = each.reasons?.filter((one) => clause === null || one.rule === clause) ?? [];
   return {
     id: finding?.id ?? null,
     label: clause ?? id,
@@ -94,6 +95,7 @@ export function evidenceOfCase(each: CaseResult, tested: Tested, clause: string 
       ...(clause === null ? violated.map((one) => `${one.property}: ${one.rule}`) : []),
       ...(warning === undefined ? [] : [warning]),
     ],
+    ...(reasons.length === 0 ? {} : { reasons }),
     schedule,
     fix: hint,
     file: null,
@@ -128,6 +130,7 @@ export function evidenceOfFound(found: FoundScheduleResult, tested: Tested): Evi
     clauses: [],
     where: { name: 'run', value: `${run === null ? 'of a file' : grouped(run)}${once}` },
     seen,
+    ...(found.case?.reasons === undefined ? {} : { reasons: found.case.reasons }),
     schedule,
     fix,
     file: null,

@@ -1,6 +1,7 @@
 /** The result of a case, and what it showed of the implementation, as JSON. `--resume` and `finality runs merge` read it. */
 import * as z from 'zod';
 import { PROPERTY_IDS } from '../../properties/property.ts';
+import { reasonsSchema } from '../../properties/results/reasons/index.ts';
 import type { CaseResult } from '../../properties/results/result.ts';
 import { timelineSchema } from '../../properties/results/timeline.ts';
 import { type CheckVerdict, FAULTS } from '../../properties/results/verdict.ts';
@@ -33,6 +34,7 @@ const resultSchema: z.ZodType<CaseResult> = z.strictObject({
     .max(100_000),
   hint: text,
   /** Records of earlier releases do not have these. */
+  reasons: reasonsSchema,
   warning: text.optional(),
   timeline: timelineSchema.optional(),
   messages: text.optional(),

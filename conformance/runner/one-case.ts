@@ -2,6 +2,7 @@
  * One case against one implementation, in a data folder of its own: its result, and whose fault it is if there is none.
  */
 import { isPropertyId } from '../../properties/registry.ts';
+import type { RuleReason } from '../../properties/results/reasons/index.ts';
 import type { CaseResult } from '../../properties/results/result.ts';
 import type { CheckVerdict } from '../../properties/results/verdict.ts';
 import { SLOWER, TOO_LATE_MS, watchLateness } from '../process/clock.ts';
@@ -168,6 +169,21 @@ function verdictAfter(error: unknown, trial: Trial, answers: boolean): CheckVerd
   return { verdict: 'could not run', fault: 'harness', why: error instanceof Error ? error.message : String(error) };
 }
 
+/** Of each rule and code, the first. */
+function reasonsIn(trial: Trial): readonly RuleReason[] {
+  const reasons = new Map<string, RuleReason>();
+  for (const check of trial.failures)
+    for (const { code, facts, events } of trial.reasonsFor(check)) {
+      const key = `${check.clause} ${code}`;
+      const shown = Object.entries(facts).map(([name, fact]) => [
+        name,
+        typeof fact === 'string' ? withoutTrial(fact) : fact,
+      ]);
+      if (!reasons.has(key)) reasons.set(key, { rule: check.clause, code, facts: Object.fromEntries(shown), events });
+    }
+  return [...reasons.values()];
+}
+
 function resultOf(
   { id, title, hint }: CaseRow,
   trial: Trial,
@@ -183,6 +199,7 @@ function resultOf(
   );
   const counts = verdict.verdict === 'passed' || verdict.verdict === 'failed';
   const warning = verdict.verdict === 'passed' ? trial.caseWarning : undefined;
+  const reasons = reasonsIn(trial);
   return {
     id,
     title,
@@ -190,6 +207,7 @@ function resultOf(
     failed: failed.map(({ clause, saw }) => ({ clause, saw: withoutTrial(saw) })),
     kept: counts ? [...new Set(checks.filter(({ ok }) => ok).map(({ clause }) => clause))] : [],
     violated: [...violated].map(([property, rule]) => ({ property, rule })),
+    ...(reasons.length === 0 ? {} : { reasons }),
     schedule: verdict.verdict === 'failed' ? trial.schedule() : [],
     hint: failed.find(({ fix }) => fix !== undefined)?.fix ?? hint,
     ...(verdict.verdict === 'failed' ? { timeline: trial.timeline(), messages: messages() } : {}),

@@ -3,6 +3,7 @@ import type { Role } from '../../model/names.ts';
 import type { Observation, ObservationBody } from '../../model/observation.ts';
 import { CompositeJudge } from '../../properties/judge.ts';
 import type { Judgement, Property, PropertyId } from '../../properties/property.ts';
+import type { Reason } from '../../properties/results/reasons/index.ts';
 
 export interface Violation {
   readonly property: PropertyId;
@@ -11,6 +12,7 @@ export interface Violation {
   readonly seq: number;
   /** The earlier observation that it contradicts, if a whole history was judged and no monitor knows that. */
   readonly otherSeq?: number;
+  readonly reason?: Reason | undefined;
 }
 
 export interface About {
@@ -27,9 +29,9 @@ export class Recorder {
   readonly properties: readonly Property[];
   readonly judgement: Judgement;
   private readonly judges = new Map<string, CompositeJudge>();
-  private readonly report: ((violated: PropertyId) => void) | undefined;
+  private readonly report: ((violation: Violation) => void) | undefined;
 
-  constructor(properties: readonly Property[], judgement: Judgement, report?: (violated: PropertyId) => void) {
+  constructor(properties: readonly Property[], judgement: Judgement, report?: (violation: Violation) => void) {
     this.report = report;
     this.properties = properties;
     this.judgement = judgement;
@@ -49,14 +51,17 @@ export class Recorder {
             : { seq, at, composite, role, party: childId, child: childId, handle: handleId, ...body }
     ) as Observation;
     this.trace.push(observation);
-    for (const property of this.judgeOf(compositeId).observe(observation))
-      this.violated({ property, composite: compositeId, seq });
+    const judge = this.judgeOf(compositeId);
+    for (const property of judge.observe(observation)) {
+      const reason = judge.reasonOf(property);
+      this.violated({ property, composite: compositeId, seq, ...(reason && { reason }) });
+    }
   }
 
   /** Also for a property that is judged on a whole history, and not by a monitor. */
   violated(violation: Violation): void {
     this.violations.push(violation);
-    this.report?.(violation.property);
+    this.report?.(violation);
   }
 
   private judgeOf(composite: string): CompositeJudge {

@@ -2,6 +2,7 @@
 import * as z from 'zod';
 import { scheduleStepSchema } from './failure.ts';
 import { type Plain, propertyIdSchema } from './plain.ts';
+import { reasonsSchema } from './reasons/index.ts';
 import { timelineSchema } from './timeline.ts';
 import { checkVerdictSchema, faultSchema } from './verdict.ts';
 
@@ -19,6 +20,7 @@ export const caseResultSchema = z.object({
   violated: z
     .array(z.object({ property: propertyIdSchema, rule: z.string() }))
     .describe('Properties that the observations of the case violate, each with its rule.'),
+  reasons: reasonsSchema,
   schedule: z.array(scheduleStepSchema).describe('The events of the case, one line per registry step.'),
   hint: z.string().describe('The usual fix.'),
   warning: z

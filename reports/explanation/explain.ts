@@ -1,4 +1,5 @@
 /** The evidence of one failure as an explanation: harm, steps, cause, fix, and the command that replays it. */
+import type { RuleReason } from '../../properties/results/reasons/index.ts';
 import type { Evidence } from '../check.ts';
 import { withProvider } from '../html/page/provider.ts';
 import { wrapped } from '../text/layout.ts';
@@ -18,7 +19,7 @@ export interface Explanation {
   readonly steps: readonly Step[];
   /** The few of `steps` that a first screen shows. */
   readonly keySteps: readonly Step[];
-  /** Null if no table knows the rule, as for a protocol of one's own. */
+  /** Null if it is not known. One that is inferred says that it is likely. */
   readonly cause: string | null;
   readonly fix: string | null;
   /** What was observed, with its values. */
@@ -35,6 +36,7 @@ const FIRST_SCREEN = { lines: 10, width: 110, minSteps: 3 };
 const linesOf = (text: string | null): number => (text === null ? 0 : wrapped(text, FIRST_SCREEN.width).length);
 /** How the evidence of a liveness property says what repeats without end. */
 const FOR_EVER = /^then, for ever: /;
+const FACT = /\{(\w+)\}/g;
 const RULE_ID = /^([A-Za-z][\w.-]*): /;
 /** Such a line says no more than the id of its rule. */
 const RESTATED = /(against|breaks) this rule: /;
@@ -71,11 +73,24 @@ function explanationOf(evidence: Evidence): Explanation {
   /** A protocol of one's own names no clauses, and its names may be the same as ours. */
   const isOwn = where.name === 'draft' && evidence.clauses.length === 0;
   const rowFor = <R extends Row>(table: readonly R[], ids: readonly string[]): R | undefined =>
-    table.find((row) => !isOwn && row.rules.some((each) => ids.includes(each)) && matchOf(row) !== null);
+    table.find(
+      (row) =>
+        !isOwn &&
+        row.rules.some((each) => ids.includes(each)) &&
+        (row.code === undefined || reasonFor(row, evidence) !== undefined) &&
+        matchOf(row) !== null,
+    );
+  const filled = (text: string | null | undefined, row: Row | undefined): string | null =>
+    text?.replace(FACT, (_, name: string) => String(reasonFor(row, evidence)?.facts[name] ?? '?')) ?? null;
   const harm = rowFor(HARMS, broken);
   const advice = finding === undefined ? rowFor(ADVICE, earlier) : undefined;
   const brokenOf = (row: Row | undefined): readonly string[] => earlier.filter((each) => row?.rules.includes(each));
-  const named = harm?.harm.replace('$1', () => matchOf(harm)?.[1] ?? '');
+  const named =
+    harm &&
+    filled(
+      harm.harm.replace('$1', () => matchOf(harm)?.[1] ?? ''),
+      harm,
+    );
   /** The hint of a named case is about the case, and may have nothing to do with the rule that broke. */
   const ownFix = where.name === 'case' && finding === undefined ? null : evidence.fix || null;
   /** A property stands for its first clause; it judges the others too, which need not be broken. */
@@ -85,14 +100,19 @@ function explanationOf(evidence: Evidence): Explanation {
   const rules = [
     ...new Set(finding !== undefined ? [label] : [...brokenOf(harm), ...brokenOf(advice), ...broken, ...clauses]),
   ];
-  const cause = finding?.cause ?? advice?.cause ?? null;
-  const fix = advice?.fix ?? ownFix;
+  const why = filled(advice?.cause, advice);
+  const cause = finding?.cause ?? (why === null || advice?.isCertain === true ? why : `likely: ${why}`);
+  const fix = advice === undefined ? ownFix : filled(advice.fix, advice);
   const room = FIRST_SCREEN.lines - linesOf(`${headline} (${rules.join(', ')})`) - linesOf(cause) - linesOf(fix);
   const maxSteps = Math.max(
     FIRST_SCREEN.minSteps,
     Math.min(room, MAX_STEPS[finding === undefined ? 'program' : 'shortest']),
   );
-  const grounds = advice && linesIn(matchOf(advice)).flatMap((line) => stepsFor(advice)[line - observed.length] ?? []);
+  const needed = [advice, harm].flatMap((row) => reasonFor(row, evidence)?.events ?? []);
+  const grounds = [
+    ...steps.filter(({ events }) => events.some((seq) => needed.includes(seq))),
+    ...(advice ? linesIn(matchOf(advice)).flatMap((line) => stepsFor(advice)[line - observed.length] ?? []) : []),
+  ];
   const shown = isModel
     ? keySteps(steps, MAX_STEPS.shortest, () => 1, grounds)
     : keySteps(steps, maxSteps, (step) => linesOf(step.text), grounds);
@@ -103,7 +123,7 @@ function explanationOf(evidence: Evidence): Explanation {
     rank: harm === undefined ? HARMS.length : HARMS.indexOf(harm),
     rules,
     roots: brokenOf(advice),
-    isSpecific: advice?.when !== undefined,
+    isSpecific: advice?.when !== undefined || advice?.code !== undefined,
     steps,
     keySteps: shown,
     cause,
@@ -117,6 +137,9 @@ function explanationOf(evidence: Evidence): Explanation {
     replay,
   };
 }
+
+const reasonFor = (row: Row | undefined, { reasons }: Evidence): RuleReason | undefined =>
+  reasons?.find(({ rule, code }) => code === row?.code && row.rules.includes(rule));
 
 /** The first and the last line of the match, counted from 0. */
 function linesIn(match: RegExpExecArray | null | undefined): readonly number[] {

@@ -12,6 +12,8 @@ export interface Step {
   readonly kind: TimelineEvent['kind'];
   /** It shows the violation, alone or together with the other marked steps. */
   readonly isMarked: boolean;
+  /** `seq` of its events. */
+  readonly events: readonly number[];
 }
 
 /** The number of the step that each main event belongs to, by the index of the event. */
@@ -29,20 +31,27 @@ export function stepNumbers(timeline: Timeline): ReadonlyMap<number, number> {
 export function stepsOf({ timeline, schedule }: Evidence): readonly Step[] {
   if (timeline === undefined || timeline.events.length === 0)
     return schedule.map(({ text, from, to, isWrong }, index) => {
-      return { number: index + 1, text, from, to, kind: 'other', isMarked: isWrong === true };
+      return { number: index + 1, text, from, to, kind: 'other', isMarked: isWrong === true, events: [] };
     });
   const nameOf = (party: number | undefined): string | null => timeline.parties[party ?? -1]?.name ?? null;
   const steps: Step[] = [];
   for (const [index, number] of stepNumbers(timeline)) {
-    const { party, text, kind, isOfAll, with: other } = timeline.events[index] as TimelineEvent;
+    const { seq, party, text, kind, isOfAll, with: other } = timeline.events[index] as TimelineEvent;
     const from = nameOf(party) ?? '';
     const isMarked = timeline.witnesses.includes(index);
     const call = steps[number - 1];
     const whole = isOfAll === true || text.startsWith(`${from} `) ? text : `${from} ${text}`;
     steps[number - 1] =
       call === undefined
-        ? { number, text: whole, from, to: nameOf(other), kind, isMarked }
-        : { ...call, text: text === '' ? call.text : `${call.text}: ${text}`, to: from, kind, isMarked };
+        ? { number, text: whole, from, to: nameOf(other), kind, isMarked, events: [seq] }
+        : {
+            ...call,
+            text: text === '' ? call.text : `${call.text}: ${text}`,
+            to: from,
+            kind,
+            isMarked,
+            events: [...call.events, seq],
+          };
   }
   return steps;
 }

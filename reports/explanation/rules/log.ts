@@ -1,5 +1,5 @@
 /** Causes and fixes for decision logs. */
-import { type Advice, advice, adviceIf } from './row.ts';
+import { type Advice, advice, adviceFor, adviceIf } from './row.ts';
 
 const REGISTER = 'CEF-THM-A1 CEF-THM-A2 CEF-THM-A3 CEF-LOG-02 A1 A2 A3';
 
@@ -22,7 +22,7 @@ export const LOG_ADVICE: readonly Advice[] = [
   advice('CEF-LOG-01 LIN', 'a read did not see a write that had been answered',
     'read from the leader or a quorum, never from a replica or a cache'),
   advice('CEF-LOG-03', 'a write was refused without the stored value', 'return the stored decision with every refusal'),
-  adviceIf('CONTRACT-ANSWERS', /got an error while nothing was wrong/, 'an ordinary outcome, such as a lost race, is answered as an error',
+  adviceFor('CONTRACT-ANSWERS', 'log/error-without-fault', 'an ordinary outcome, such as a lost race, is answered as an error',
     'catch the conflict of a late write, and answer "refused" with the stored decision'),
   advice('CEF-LOG-15', 'the writer is not kept', 'store the writer beside the decision, and return it with every read'),
 ];

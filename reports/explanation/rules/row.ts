@@ -1,7 +1,12 @@
-/** The rows of the tables. `rules` are ids with spaces between them; a row applies if one of them is broken. */
+/**
+ * The rows of the tables. `rules` are ids with spaces between them. A row applies if one of them is broken, and, if it has a
+ * code, broken for that reason. `{name}` in its texts stands for a fact of the reason.
+ */
+import type { ReasonCode } from '../../../properties/results/reasons/index.ts';
 
 export interface Row {
   readonly rules: readonly string[];
+  readonly code?: ReasonCode;
   /** The row applies only if this matches the lines of what was seen and of the steps. */
   readonly when?: RegExp | undefined;
   /** `when` sees no step of a party with this role: the row is about what another one did. */
@@ -14,8 +19,11 @@ export interface Harm extends Row {
 }
 
 export interface Advice extends Row {
-  readonly cause: string;
-  readonly fix: string;
+  /** Null if what is known does not tell. */
+  readonly cause: string | null;
+  readonly fix: string | null;
+  /** The cause was seen. Any other is inferred, and is shown as likely. */
+  readonly isCertain?: true;
 }
 
 export const harm = (rules: string, text: string, when?: RegExp): Harm => ({
@@ -24,7 +32,21 @@ export const harm = (rules: string, text: string, when?: RegExp): Harm => ({
   when,
 });
 
-export const advice = (rules: string, cause: string, fix: string): Advice => ({ rules: rules.split(' '), cause, fix });
+export const harmFor = (rules: string, code: ReasonCode, text: string): Harm => ({ ...harm(rules, text), code });
+
+/** By the rule alone, so it must be true of every program that breaks it. */
+export const advice = (rules: string, cause: string | null, fix: string | null): Advice => ({
+  rules: rules.split(' '),
+  cause,
+  fix,
+});
+
+export const adviceFor = (rules: string, code: ReasonCode, cause: string, fix: string): Advice => ({
+  ...advice(rules, cause, fix),
+  code,
+});
+
+export const certain = (row: Advice): Advice => ({ ...row, isCertain: true });
 
 export const adviceIf = (rules: string, when: RegExp, cause: string, fix: string): Advice => ({
   ...advice(rules, cause, fix),

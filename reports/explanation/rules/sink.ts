@@ -1,5 +1,5 @@
 /** Causes and fixes for sinks, as programs and as machines of a draft. */
-import { type Advice, advice, adviceIf } from './row.ts';
+import { type Advice, advice, adviceIf, certain } from './row.ts';
 
 /** It posted or released without having read the decision. */
 const UNDECIDED =
@@ -71,8 +71,8 @@ export const SINK_ADVICE: readonly Advice[] = [
     'check revocation in the first prepare only: after PREPARED, also in HOLD, only the log ends a promise'),
   undecidedIf(/no value|said to be empty|log holds EMPTY|unknown outcome|does not learn/, 'an unclear answer of the log was taken for a decision',
     'act only on a clear COMMIT or ABORT: after a lost reply, an unknown word, or a refusal without a decision, enter HOLD and read the log again'),
-  undecidedIf(/is too late to write: the log holds/, 'its write lost, and it did not act on the value that the log returned',
-    'after a refused compare-and-swap act on the returned value: post on COMMIT, release on ABORT'),
+  certain(undecidedIf(/is too late to write: the log holds/, 'its write lost, and it did not act on the value that the log returned',
+    'after a refused compare-and-swap act on the returned value: post on COMMIT, release on ABORT')),
   undecidedIf(/reads COMMIT\n(.* is told ABORT\n)?.* no longer has its reservation/, 'it released after it had read COMMIT',
     'once you have read COMMIT the post is owed: no abort message, webhook or timer ends it'),
   adviceIf('CEF-TIM-01', /did not ask the log/, 'the timer decided without the log',

@@ -9,7 +9,7 @@
       <failure message="one part took effect, and the others can no longer follow: violated in 17 places, first at seq 118: first at 410 ms: book drops its reservation; then at 905 ms: pay POSTS" type="violated">violated in 17 places, first at seq 118: first at 410 ms: book drops its reservation; then at 905 ms: pay POSTS
 
 FAIL  one part took effect, and the others can no longer follow  (NoSplit, CEF-CMP-14)
-  Cause   the children did not follow one decision
+  Cause   likely: the children did not follow one decision
   Fix     let every child keep its reservation until it has read the decision in one linearizable log, and then follow
           it
   Seen    first at 410 ms: book drops its reservation
@@ -23,7 +23,7 @@ FAIL  one part took effect, and the others can no longer follow  (NoSplit, CEF-C
       <skipped message="violated, but not required: violated in 2 places, first at seq 40: then at 1 ms: pay POSTS" type="violated">violated, but not required: violated in 2 places, first at seq 40: then at 1 ms: pay POSTS
 
 FAIL  a payment was made although the transaction was not known to be committed  (I1, CEF-THM-I1)
-  Cause   it posted without having read COMMIT
+  Cause   likely: it posted without having read COMMIT
   Fix     post only after you have read COMMIT in the log yourself
   Seen    then at 1 ms: pay POSTS
   Rule    I1: Read COMMIT first.

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { ROLES } from '../../../conformance/roles/index.ts';
 import { CLAUSES } from '../../../model/registry/index.ts';
 import { ALL_PROPERTIES } from '../../../properties/registry.ts';
+import { REASONS } from '../../../properties/results/reasons/index.ts';
 import type { Timeline } from '../../../properties/results/timeline.ts';
 import type { Check, Evidence } from '../../../reports/check.ts';
 import { causesOf, explain } from '../../../reports/explanation/index.ts';
@@ -22,13 +23,31 @@ describe.each([
   ['advice', ADVICE],
 ] as const)('the table of %s', (_, table: readonly Row[]) => {
   test.each(RULES)('has a row without a condition for every rule of %s (see CONTRIBUTING.md)', (_name, ids) => {
-    const covered = new Set(table.flatMap(({ rules, when }) => (when === undefined ? rules : [])));
+    const covered = new Set(
+      table.flatMap(({ rules, when, code }) => (when === undefined && code === undefined ? rules : [])),
+    );
     expect([...new Set<string>(ids)].filter((id) => !covered.has(id))).toEqual([]);
   });
 
   test('names only rules that exist', () => {
     const known = new Set<string>([...RULES.flatMap(([, ids]) => ids), ...CLAUSES.map(({ id }) => id)]);
     expect(table.flatMap(({ rules }) => rules).filter((id) => !known.has(id))).toEqual([]);
+  });
+});
+
+describe('reason codes', () => {
+  const rows = [...HARMS, ...ADVICE];
+
+  test('each have a row', () => {
+    expect(Object.keys(REASONS).filter((code) => !rows.some((row) => row.code === code))).toEqual([]);
+  });
+
+  test('have every fact that a row names', () => {
+    for (const row of rows) {
+      const texts = 'harm' in row ? row.harm : `${row.cause} ${row.fix}`;
+      const named = [...texts.matchAll(/\{(\w+)\}/g)].map(([, name]) => name);
+      expect(row.code === undefined ? [] : REASONS[row.code], texts).toEqual(expect.arrayContaining(named));
+    }
   });
 });
 
@@ -63,7 +82,8 @@ describe('harm, cause and fix', () => {
     for (const id of new Set<string>(RULES.flatMap(([, ids]) => ids))) {
       const explanation = explain(failed('a-case', [`${id}: something`], steps).shows[0]);
       const first = explanationLines(explanation, PLAIN).slice(0, 10).join(' ').replace(/ +/g, ' ');
-      for (const text of [explanation.harm, explanation.cause, explanation.fix]) expect(first, id).toContain(text);
+      for (const text of [explanation.harm, explanation.cause, explanation.fix])
+        expect(first, id).toContain(text ?? '');
     }
   });
 
@@ -87,14 +107,14 @@ describe('harm, cause and fix', () => {
       witnesses: [1],
       charts: [],
     };
-    expect(explain({ ...evidence, timeline }).cause).toMatch(/^its write lost/);
+    expect(explain({ ...evidence, timeline }).cause).toMatch(/its write lost/);
   });
 
   test('name the worst harm, and the rule that leads to it', () => {
     const [evidence] = failed('a-case', ['SAGA-15: payment takes effect once more', 'SAGA-DOUBLE: a rule']).shows;
     expect(explain(evidence)).toMatchObject({
       harm: 'payment took effect twice',
-      cause: 'the retry used a new idempotency key',
+      cause: 'likely: the retry used a new idempotency key',
     });
   });
 });

@@ -1,5 +1,6 @@
 /** A directed case of a decision log: what is done, and what its history must show. */
 
+import { type Reason, reason } from '../../../../properties/results/reasons/index.ts';
 import type { Register, Writer } from '../../../contract/decision-log.ts';
 import type { CaseRow } from '../../../role.ts';
 import { breachWords } from '../breach-words.ts';
@@ -55,8 +56,8 @@ export class LogScene {
   }
 
   /** No check may be late: an answer is recorded after it arrived, and a question before it is sent. */
-  check(clause: LogRule, ok: boolean, saw: string): void {
-    this.trial.check({ clause, ok, saw });
+  check(clause: LogRule, ok: boolean, saw: string, why?: Reason): void {
+    this.trial.check({ clause, ok, saw, reason: why });
   }
 
   /** Each tries to write the decision that it may write. */
@@ -116,7 +117,12 @@ export class LogScene {
     );
     const [error] = errors;
     if (error !== undefined)
-      this.check('CONTRACT-ANSWERS', false, `${errors.length} calls got an error while nothing was wrong: ${error}`);
+      this.check(
+        'CONTRACT-ANSWERS',
+        false,
+        `${errors.length} calls got an error while nothing was wrong: ${error}`,
+        reason('log/error-without-fault', {}),
+      );
     return breaches;
   }
 }

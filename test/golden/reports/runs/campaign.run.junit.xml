@@ -31,7 +31,7 @@ FAIL  one part took effect, and the others can no longer follow  (NoSplit, CEF-J
   11  coordinator declares COMMITTED
   12  coordinator sends COMMIT to pay
   13  pay POSTS
-  Cause   the children did not follow one decision
+  Cause   likely: the children did not follow one decision
   Fix     let every child keep its reservation until it has read the decision in one linearizable log, and then follow
           it
   Seen    first at 410 ms: book drops its reservation
@@ -86,7 +86,7 @@ FAIL  one part took effect, and the others can no longer follow  (NoSplit, CEF-J
   11  coordinator declares COMMITTED
   12  coordinator sends COMMIT to pay
   13  pay POSTS
-  Cause   the children did not follow one decision
+  Cause   likely: the children did not follow one decision
   Fix     let every child keep its reservation until it has read the decision in one linearizable log, and then follow
           it
   Seen    first at 410 ms: book drops its reservation

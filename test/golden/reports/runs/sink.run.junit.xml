@@ -27,7 +27,7 @@ FAIL  money stays reserved, and the transaction does not end in time  (CEF-TIM-0
   3  log is away
   4  timer fires: reads nothing
   5  drops its reservation
-  Cause   it did not follow the answer of the log
+  Cause   likely: it did not follow the answer of the log
   Fix     post on COMMIT, release on ABORT, and enter HOLD if the log gives neither
   Seen    the reservation was gone after 900 ms, without an ABORT in the log
   Case    timer-log-away: The timer fires while the log is away.
