@@ -10,12 +10,12 @@ import { judgeReplay } from '../../sims/run/failure.ts';
 import { runTape } from '../../sims/run/run.ts';
 import { readAnyFailure, systemNamed } from '../../sims/systems/index.ts';
 import { type Folder, folder } from '../bin/folder.ts';
-import { byLevel } from '../level.ts';
+import { byLevel, sample } from '../level.ts';
 import { ASSETS } from '../reports/html/assets.ts';
 import { RELEASES, type Release, storedFiles, unpack } from './stored.ts';
 import { keysOfValue } from './surface.ts';
 
-const folders = { '930e9c1': folder(), '9d641e7': folder() } satisfies Record<Release, Folder>;
+const folders = { '930e9c1': folder(), '9d641e7': folder(), '17cb4506': folder() } satisfies Record<Release, Folder>;
 for (const release of RELEASES) unpack(release, folders[release].path);
 afterAll(() => {
   for (const release of RELEASES) folders[release].remove();
@@ -34,26 +34,27 @@ const records = (...names: readonly string[]): readonly string[] =>
 const verdicts = ({ checks }: RunRecord): readonly string[] =>
   checks.filter(({ required }) => required).map(({ name, verdict }) => `${name} ${verdict}`);
 
+const filesOf = (release: Release, pattern: RegExp) => [...storedFiles(release)].filter(([name]) => pattern.test(name));
+
 /** The command in a folder, and the files that it finds there. */
 function inFolderOf(release: Release) {
   const { path, finality, written } = folders[release];
+  const json = (name: string) => JSON.parse(readFileSync(join(path, name), 'utf8'));
   return {
     path,
     written,
     run: (line: string, ...more: readonly string[]) => finality([...line.split(' '), ...more]),
-    json: (name: string) => JSON.parse(readFileSync(join(path, name), 'utf8')),
+    json,
+    keysGone: (name: string, out: string) =>
+      keysOfValue(json(name)).filter((key) => !keysOfValue(JSON.parse(out)).includes(key)),
     record: (name: string): RunRecord => runFrom(join(path, name)).record,
   };
 }
 
-describe.each(RELEASES)('the files of %s', (release) => {
-  const { path, run, json, record } = inFolderOf(release);
-  const files = [...storedFiles(release)];
-  const named = (pattern: RegExp) => files.filter(([name]) => pattern.test(name));
-  const keysGone = (name: string, out: string) =>
-    keysOfValue(json(name)).filter((key) => !keysOfValue(JSON.parse(out)).includes(key));
+describe.each(RELEASES)('the records of %s', (release) => {
+  const { path } = inFolderOf(release);
 
-  test.each(named(/\.events\.ndjson$/))('%s has all its facts and checks, in every format', (name, text) => {
+  test.each(filesOf(release, /\.events\.ndjson$/))('%s has all its facts and checks, in every format', (name, text) => {
     const lines = text
       .trimEnd()
       .split('\n')
@@ -70,6 +71,11 @@ describe.each(RELEASES)('the files of %s', (release) => {
       if (format !== 'annotations') expect(report, format).not.toBe('');
     }
   });
+});
+
+describe.each(['930e9c1', '9d641e7'] as const)('the files of %s', (release) => {
+  const { path, run, json, record, keysGone } = inFolderOf(release);
+  const named = (pattern: RegExp) => filesOf(release, pattern);
 
   test.each(named(/^failures\/(?!sink|AGREEMENT|PROMISE).*\.json$/))('%s still fails in the same way', (_, text) => {
     const read = readAnyFailure(JSON.parse(text));
@@ -198,4 +204,54 @@ describe('the files of 9d641e7', () => {
       expect(run('runs merge --workers 1', ...records(`${kind}-shard-1`, `${kind}-shard-2`))).toMatchObject({ code });
     },
   );
+});
+
+describe('the files of 17cb4506', () => {
+  const { run, record, keysGone } = inFolderOf('17cb4506');
+  const CHARGE = 'test effects documents/charge.effects.yaml';
+  const GATE = 'gate --policy policy.json --baseline baseline.json --today 2027-01-01';
+
+  test('an effects file fails as it did, and policy and baseline accept that', () => {
+    const { code, out } = run(`${CHARGE} --depth 1 --events now --json`);
+    expect([code, keysGone('json/effects-broken.json', out)]).toEqual([1, []]);
+    expect(run(GATE, 'now')).toMatchObject({ code: 0 });
+  });
+
+  test.each(
+    sample(
+      [
+        ['learned.effects.json --fail-fast', 1],
+        ['service.effects.json', 0],
+      ] as const,
+      2,
+    ),
+  )('documents/%s is played', (words, code) => {
+    expect(run(`test effects documents/${words} --depth 1`)).toMatchObject({ code });
+  });
+
+  test('a system file is played', () => {
+    const { code, out } = run('test system documents/node.system.json --case act-closes --json');
+    expect([code, keysGone('json/system-held.json', out)]).toEqual([0, []]);
+  });
+
+  test('the failure of an effects file still fails', () => {
+    const { code, out } = run(`${CHARGE} --schedule failures/SAGA-DOUBLE-f284846857.json`);
+    expect([code, out]).toEqual([1, expect.stringContaining('SAGA-DOUBLE')]);
+  });
+
+  test.each(filesOf('17cb4506', /^failures\/[a-z]/))('%s still fails', (name, text) => {
+    const { code, out } = run('replay --json', name);
+    expect([code, out]).toEqual([1, expect.stringContaining(JSON.parse(text).breaks[0])]);
+  });
+
+  test('the shards of an effects run add up to what that release judged', () => {
+    const { code } = run('runs merge --events whole', ...records('effects-shard-1', 'effects-shard-2'));
+    expect([code, record('whole').header.release]).toEqual([0, '0.2.0']);
+  });
+
+  test('the gate reads the record: it says yes, or asks for a run of this release', () => {
+    const { code, out } = run(GATE, ...records('effects-broken'));
+    if (VERSION === '0.2.0') expect(code).toBe(0);
+    else expect([code, out]).toEqual([2, expect.stringContaining('is of finality 0.2.0')]);
+  });
 });

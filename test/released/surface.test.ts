@@ -7,7 +7,13 @@ import { roleNamed } from '../../conformance/roles/index.ts';
 import { RELEASES } from './stored.ts';
 import { actionNames, exportedNames, flagsOf, keysOfResults, namesPrinted, type Surface } from './surface.ts';
 
-const ENTRY_POINTS: Readonly<Record<string, string>> = { '.': 'index.ts', './a2a': 'model/delegation/extension.ts' };
+const ENTRY_POINTS: Readonly<Record<string, string>> = {
+  '.': 'index.ts',
+  './a2a': 'model/delegation/extension.ts',
+  './coordinator': 'conformance/roles/coordinator/reference/coordinator.ts',
+  './log': 'conformance/roles/log/stores/open-log.ts',
+  './fast-check': 'runs/fast-check/index.ts',
+};
 
 const inRepository = (path: string): URL => new URL(`../../${path}`, import.meta.url);
 const gone = (then: readonly string[], now: readonly string[] = []): readonly string[] => {
