@@ -12,10 +12,11 @@ import { referenceSink } from '../../conformance/roles/sink/builtin.ts';
 import { runSuite, type SuiteOptions } from '../../conformance/runner/suite.ts';
 import { pooled } from '../../conformance/search/pooled.ts';
 import { roleFrom, withTarget } from '../../runs/library/target.ts';
+import { isLeftOut } from '../conformance/left-out.ts';
 import { BATCHES, variantOf } from '../conformance/model-written-programs.ts';
 import { PROGRAMS, targetOf } from '../conformance/programs.ts';
 import { EXPECTED } from '../conformance/sink/expected.ts';
-import { ALLOWED, faultsOf, faultySink, BATCHES as SINKS } from '../conformance/sink/model-written-sinks.ts';
+import { faultsOf, faultySink, BATCHES as SINKS } from '../conformance/sink/model-written-sinks.ts';
 
 interface Fault {
   readonly batch: string;
@@ -58,7 +59,7 @@ const FAULTS: readonly Fault[] = [
   ...EXPECTED.map(({ mutant }) => inProcess('mutants', mutant, async () => referenceSink(mutant))),
   ...SINKS.flatMap((batch) =>
     faultsOf(batch)
-      .filter(({ name }) => ALLOWED[`${batch}/${name}`] === undefined)
+      .filter(({ name }) => !isLeftOut(`sink/${batch}`, name))
       .map(({ name }) => inProcess(batch, name, () => faultySink(batch, name))),
   ),
   ...BATCHES.flatMap((batch) =>

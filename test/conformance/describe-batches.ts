@@ -4,7 +4,8 @@
  */
 import { describe, expect, test } from 'vitest';
 import { byLevel, sample } from '../level.ts';
-import { BATCHES, brokenIn, casesOn, isBlamed, resultsOf, UNCERTAIN } from './model-written-programs.ts';
+import { isLeftOut } from './left-out.ts';
+import { BATCHES, brokenIn, casesOn, isBlamed, resultsOf } from './model-written-programs.ts';
 
 /** On every change, every `step`-th fault and case is played. */
 export function describeBatches(name: string, step: number): void {
@@ -12,7 +13,7 @@ export function describeBatches(name: string, step: number): void {
 
   describe.each(batches)('$name', (batch) => {
     const [first, caughtBy] = [resultsOf(batch, 'first-run.json'), resultsOf(batch, 'caught-by.json')];
-    const faults = batch.faulty.filter(({ variant }) => UNCERTAIN[`${batch.name}/${variant}`] === undefined);
+    const faults = batch.faulty.filter(({ variant }) => !isLeftOut(batch.name, variant));
 
     test.concurrent.each(sample(faults, step))('the fault $variant is caught', async ({ variant, what }) => {
       const caught = caughtBy[variant] ?? {};

@@ -2,20 +2,19 @@
 import { describe, expect, test } from 'vitest';
 import type { ConformanceOptions } from '../../runs/library/conformance-plan.ts';
 import { sample } from '../level.ts';
+import { isLeftOut } from './left-out.ts';
 import { CAUGHT_BY, PROGRAMS, played } from './programs.ts';
 
 interface Tried {
-  /** Faults that are not caught, or not every time, with the reason. */
-  readonly missed?: Readonly<Record<string, string>>;
   /** What a right design is tried with; absent: another file tries them. */
   readonly forRight?: (name: string) => ConformanceOptions;
   /** On every change, every `step`-th fault is played. */
   readonly step?: number;
 }
 
-export function describePrograms(batch: string, { missed = {}, forRight, step = 1 }: Tried): void {
+export function describePrograms(batch: string, { forRight, step = 1 }: Tried): void {
   const programs = PROGRAMS.filter((each) => each.batch === batch);
-  const faults = programs.filter(({ name, right }) => !right && missed[name] === undefined);
+  const faults = programs.filter(({ name, right }) => !right && !isLeftOut(batch, name));
 
   describe(batch, () => {
     /** Sagas and agents mostly wait. The races of the others need the cores. */

@@ -1,10 +1,13 @@
-/** The tables of faulty delegators, agents and orchestrators. `npm run pages:faults` writes the page. */
+/** What the tests leave out, and the tables of faulty delegators, agents and orchestrators. `npm run pages:faults` writes the page. */
 import { expect, test } from 'vitest';
 import { EXPECTED as AGENT_MUTANTS } from './agent/expected.ts';
 import { EXPECTED as DELEGATOR_MUTANTS } from './delegator/expected.ts';
 import type { Expected } from './kills.ts';
-import { BATCHES, resultsOf, UNCERTAIN } from './model-written-programs.ts';
+import { LEFT_OUT, SEARCH_ALONE } from './left-out.ts';
+import { BATCHES, resultsOf } from './model-written-programs.ts';
+import { PROGRAMS } from './programs.ts';
 import { EXPECTED as SAGA_MUTANTS } from './saga/expected.ts';
+import { faultsOf, BATCHES as SINK_BATCHES } from './sink/model-written-sinks.ts';
 
 const table = (heads: readonly string[], rows: readonly (readonly (string | number)[])[]): string =>
   [heads, heads.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
@@ -14,14 +17,26 @@ test.each(BATCHES)('$name has a recorded result for each of its programs', (batc
     expect(Object.keys(resultsOf(batch, file)), file).toHaveLength(batch.faulty.length + batch.right.length);
 });
 
-/** The faults of `UNCERTAIN`, one item for each reason. */
-const uncertain = (): string =>
-  [...new Set(Object.values(UNCERTAIN))]
-    .map((why) => {
-      const faults = Object.keys(UNCERTAIN).filter((fault) => UNCERTAIN[fault] === why);
-      return `- ${faults.join(', ')}: ${why}.`;
-    })
-    .join('\n');
+test('the list of what is left out names only faults that exist', () => {
+  const searched = Object.entries({ delegator: DELEGATOR_MUTANTS, agent: AGENT_MUTANTS, saga: SAGA_MUTANTS });
+  const known = [
+    ...BATCHES.flatMap(({ name, faulty }) => faulty.map(({ variant }) => `${name}/${variant}`)),
+    ...PROGRAMS.filter(({ right }) => !right).map(({ batch, name }) => `${batch}/${name}`),
+    ...SINK_BATCHES.flatMap((batch) => faultsOf(batch).map(({ name }) => `sink/${batch}/${name}`)),
+    ...searched.flatMap(([role, rows]) => rows.map(({ mutant }) => `${role}/${SEARCH_ALONE}/${mutant}`)),
+  ];
+  expect(Object.keys(LEFT_OUT).filter((fault) => !known.includes(fault))).toEqual([]);
+});
+
+const ofSearch = Object.keys(LEFT_OUT).filter((fault) => fault.includes(`/${SEARCH_ALONE}/`));
+const ofPrograms = Object.keys(LEFT_OUT).filter((fault) => !ofSearch.includes(fault));
+
+/** One item for each reason. */
+const withReasons = (faults: readonly string[]): string =>
+  [...new Set(faults.map((fault) => LEFT_OUT[fault]))]
+    .map((why) => `- ${faults.filter((fault) => LEFT_OUT[fault] === why).join(', ')}: ${why}.`)
+    .join('\n')
+    .replaceAll(`/${SEARCH_ALONE}/`, ' ');
 
 const mutants = (rows: readonly Expected[]): string =>
   table(
@@ -30,14 +45,20 @@ const mutants = (rows: readonly Expected[]): string =>
   );
 
 test('docs/generated/faults.md has the recorded results', async () => {
-  await expect(`# Faulty delegators, agents and orchestrators
+  await expect(`# Known faults, and which of them the tests leave out
 
 ## Model-written programs that may pass
 
-[figures.md](../figures.md) has the blind trials. The tests catch every fault in \`test/conformance/*/model-written/\` of these
-three roles again, except:
+[figures.md](../figures.md) has the blind trials. The tests catch every fault in \`test/conformance/*/model-written/\` again,
+except these ${ofPrograms.length}:
 
-${uncertain()}
+${withReasons(ofPrograms)}
+
+## Mutants that the search alone may miss
+
+Named cases catch every mutant below. Generated schedules alone must catch them too, except these ${ofSearch.length}:
+
+${withReasons(ofSearch)}
 
 ## Mutants of the references
 

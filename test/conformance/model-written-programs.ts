@@ -45,25 +45,6 @@ export const BATCHES: readonly Batch[] = [DELEGATOR, AGENT, SAGA].flatMap((role)
   });
 });
 
-export const MOMENT = 'the cancel or the kill has to come within a fraction of a second, which a busy machine may miss';
-
-/** Faults that the suite may miss in several runs in a row, with the reason. */
-export const UNCERTAIN: Readonly<Record<string, string>> = {
-  'agent/first/receipt-when-queued':
-    'never caught: the receipt is less than `callMs` early, and a probe may be that late',
-  'agent/first/one-more-call': MOMENT,
-  'agent/first/canceled-means-quiet': MOMENT,
-  'agent/first/claimed-means-done': MOMENT,
-  'agent/first/refund-again-after-crash': MOMENT,
-  'agent/second/reversals-marked-first': MOMENT,
-  'agent/second/reversal-replayed': MOMENT,
-  'agent/third/crash-loses-open-call': MOMENT,
-  'agent/second/no-lock':
-    'its questions wait for an open reversal, so a second one needs a timer of the program to fire within 5 ms',
-  'delegator/third/harmless-freed-at-cancel':
-    'never caught: the gate does not apply to such tasks (GATE-02), and the contract allows it since this batch',
-};
-
 export function resultsOf({ folder }: Batch, file: ResultsFile): Results {
   const path = join(folder, file);
   return existsSync(path) ? (JSON.parse(readFileSync(path, 'utf8')) as Results) : {};

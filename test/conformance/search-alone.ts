@@ -1,36 +1,34 @@
-/** The default search without the named cases, on each mutant of the delegator or the agent. Nothing is shrunk. */
+/** The default search without the named cases must catch each mutant that `left-out.ts` does not name. Nothing is shrunk. */
 import { describe, expect, test } from 'vitest';
 import type { SuiteOptions } from '../../conformance/runner/suite.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
+import { isLeftOut, SEARCH_ALONE } from './left-out.ts';
 
 type Options = Pick<SuiteOptions, 'search' | 'searching' | 'signal'>;
 
 export function testSearchAlone<Name extends string>(
+  role: string,
   rows: readonly { readonly mutant: Name }[],
   run: (mutant: Name, options: Options) => Promise<ConformanceResult>,
 ): void {
-  describe('generated schedules alone', () => {
-    const caught = new Set<Name>();
+  const demanded = rows.filter(({ mutant }) => !isLeftOut(`${role}/${SEARCH_ALONE}`, mutant));
 
-    test.concurrent.each(rows)('are played on $mutant', async ({ mutant }) => {
+  describe('generated schedules alone', () => {
+    test.concurrent.each(demanded)('catch $mutant', async ({ mutant }) => {
       const stop = new AbortController();
       const searching = (_played: number, _of: number | null, failures: number) => {
         if (failures > 0) stop.abort('the mutant is caught');
       };
-      /** The first batch of the default search comes alone: beside the others it would end only with them. */
-      for (const search of [{ runs: 6 }, {}]) {
+      const labelsOf = async (search: NonNullable<Options['search']>): Promise<readonly string[]> => {
         const { random } = await run(mutant, { search, searching, signal: stop.signal });
-        const labels = random?.found.map(({ label }) => label) ?? [];
-        /** That is how `withCheck` reports that `finality check` judges the trace otherwise. */
-        expect(labels).not.toContain('CONTRACT-CLOCK');
-        if (labels.length > 0) return void caught.add(mutant);
-      }
-    });
-
-    test('catch nine of ten mutants', async ({ annotate }) => {
-      const missed = rows.map(({ mutant }) => mutant).filter((mutant) => !caught.has(mutant));
-      await annotate(`missed: ${missed.join(', ') || 'none'}`);
-      expect(missed.length, missed.join(', ')).toBeLessThanOrEqual(rows.length / 10);
+        return random?.found.map(({ label }) => label) ?? [];
+      };
+      /** The first batch of the default search comes alone: beside the others it would end only with them. */
+      const early = await labelsOf({ runs: 6 });
+      const labels = early.length > 0 ? early : await labelsOf({});
+      expect(labels, 'the search missed it').not.toEqual([]);
+      /** That is how `withCheck` reports that `finality check` judges the trace otherwise. */
+      expect(labels).not.toContain('CONTRACT-CLOCK');
     });
   });
 }

@@ -85,7 +85,7 @@ if (IS_FULL) {
 
   test('kills.json names a case that kills each of them', () => kills.check());
 
-  testSearchAlone(EXPECTED, (mutant, options) => suiteOn([mutant], [], options));
+  testSearchAlone('agent', EXPECTED, (mutant, options) => suiteOn([mutant], [], options));
 } else {
   const sample = EXPECTED.filter((row) => row === EXPECTED.find(({ breaks }) => breaks[0] === row.breaks[0]));
   test.concurrent.each(sample)('$mutant breaks $breaks', (row) =>

@@ -8,11 +8,7 @@ import { testSearchAlone } from '../search-alone.ts';
 import { EXPECTED } from './expected.ts';
 import { suiteOn } from './suite.ts';
 
-/**
- * Only named cases catch two. `overlooksTheReceiptInTheCancel` asks again, and in a schedule that is answered in the end.
- * `takesUnknownTasksForUndone` needs one rare answer, which the default seed does not bring about.
- */
-testSearchAlone(EXPECTED, (mutant, options) => suiteOn([mutant], [], { ...options, jobs: 1 }));
+testSearchAlone('delegator', EXPECTED, (mutant, options) => suiteOn([mutant], [], { ...options, jobs: 1 }));
 
 if (process.env.CASES === 'all') {
   const kills = new Kills('delegator');

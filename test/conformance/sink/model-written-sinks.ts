@@ -52,10 +52,3 @@ export function names({ clauses }: LabelledFault, { failed, violated }: CaseResu
 
 /** By batch and fault: the case that catches it. Written by `npm run pages:sinks`. */
 export const caughtBy = (): Readonly<Record<string, Readonly<Record<string, string>>>> => read('caught-by.json');
-
-/** Faults that no sink can be blamed for, with the reason. */
-export const ALLOWED: Readonly<Record<string, string>> = {
-  'till/status-of-newest-handle': 'sink.status may be about a later handle that was refused',
-  'till/one-alarm-per-advance': 'a clock may jump to the end of clock.advance',
-  'payments/clock-fires-each-timer-once': 'a clock may jump to the end of clock.advance',
-};

@@ -4,13 +4,14 @@ import { inProcessTarget } from '../../../conformance/process/targets/in-process
 import { SINK } from '../../../conformance/roles/sink/role.ts';
 import { runSuite } from '../../../conformance/runner/suite.ts';
 import { sample } from '../../level.ts';
-import { ALLOWED, BATCHES, caughtBy, faultsOf, faultySink, names } from './model-written-sinks.ts';
+import { isLeftOut } from '../left-out.ts';
+import { BATCHES, caughtBy, faultsOf, faultySink, names } from './model-written-sinks.ts';
 
 const caught = caughtBy();
 const known = new Map();
 
 describe.each(BATCHES)('a sink of the batch %s', (batch) => {
-  const faults = faultsOf(batch).filter(({ name }) => ALLOWED[`${batch}/${name}`] === undefined);
+  const faults = faultsOf(batch).filter(({ name }) => !isLeftOut(`sink/${batch}`, name));
 
   test.each(sample(faults, 4).map((fault) => [fault.name, fault] as const))('%s', async (name, fault) => {
     const id = caught[batch]?.[name];

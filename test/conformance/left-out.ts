@@ -1,0 +1,47 @@
+/**
+ * Every known fault that a test leaves out, with the reason. No test has a list of its own, and
+ * docs/generated/faults.md shows this one (`npm run pages:faults`).
+ *
+ * `ROLE/BATCH/FAULT` is a program in `ROLE/model-written/BATCH`, which no test plays.
+ * `ROLE/search-alone/MUTANT` is a mutant that the named cases catch, and that generated schedules alone need not catch.
+ */
+
+export const SEARCH_ALONE = 'search-alone';
+
+const MOMENT = 'the cancel or the kill has to come within a fraction of a second, which a busy machine may miss';
+const CLOCK_JUMPS = 'the contract allows it: a clock may jump to the end of `clock.advance`';
+
+export const LEFT_OUT: Readonly<Record<string, string>> = {
+  'sink/till/status-of-newest-handle':
+    'the contract allows it: `sink.status` may be about a later handle that was refused',
+  'sink/till/one-alarm-per-advance': CLOCK_JUMPS,
+  'sink/payments/clock-fires-each-timer-once': CLOCK_JUMPS,
+
+  'coordinator/first/optional-not-resumed':
+    'it needs a kill between a write and the call that follows it without a pause',
+  'coordinator/second/optional-not-resumed': 'no default schedule shows it',
+
+  'delegator/third/harmless-freed-at-cancel': 'the contract allows it: the gate does not apply to such tasks (GATE-02)',
+  'delegator/fifth/outbox-message-id': 'an unanswered question that is sent again as it is counts as the same attempt',
+  'delegator/search-alone/overlooksTheReceiptInTheCancel': 'it asks again, and a schedule answers that in the end',
+  'delegator/search-alone/takesUnknownTasksForUndone':
+    'it needs one rare answer, which the default seed does not bring about',
+
+  'agent/first/receipt-when-queued':
+    'never caught: the receipt is less than `callMs` early, and a probe may be that late',
+  'agent/first/one-more-call': MOMENT,
+  'agent/first/canceled-means-quiet': MOMENT,
+  'agent/first/claimed-means-done': MOMENT,
+  'agent/first/refund-again-after-crash': MOMENT,
+  'agent/second/reversals-marked-first': MOMENT,
+  'agent/second/reversal-replayed': MOMENT,
+  'agent/second/no-lock':
+    'its questions wait for an open reversal, so a second one needs a timer of the program to fire within 5 ms',
+  'agent/third/crash-loses-open-call': MOMENT,
+  'agent/fourth/owner-not-stored': 'strangers can then see the task too, and only those who cannot must be refused',
+  'agent/fourth/declares-during-first-call': MOMENT,
+  'agent/fifth/completion-overwrites-cancel': MOMENT,
+};
+
+/** `batch` is `ROLE/BATCH`. */
+export const isLeftOut = (batch: string, fault: string): boolean => Object.hasOwn(LEFT_OUT, `${batch}/${fault}`);
