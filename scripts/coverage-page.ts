@@ -2,7 +2,7 @@
 
 import { ROLES } from '../conformance/roles/index.ts';
 import { CLAUSES, type Clause, type ClauseId, MUTATION_ROWS } from '../model/registry/index.ts';
-import { type Coverage, coverageOf, documentOf, isChecked as isCheckedByUs } from '../properties/clause-coverage.ts';
+import { type Coverage, coverageOf, documentOf } from '../properties/clause-coverage.ts';
 import { breachName, needsWitness, whyUnnoticed, witnessesOf } from '../properties/clause-witnesses.ts';
 import type { DocumentPrefix } from '../properties/clauses-without-check.ts';
 import { coordinatorSection } from './coordinator-coverage.ts';
@@ -29,7 +29,15 @@ const DOCUMENTS: Readonly<Record<DocumentPrefix, string>> = {
 /** Properties that a search of every schedule cannot judge, because they need a clock or the end of a run. */
 const ONLY_SIMULATED: readonly string[] = ['TB', 'CLOSE', 'ANSWER'];
 
-const isChecked = ({ coverage, cases }: Row): boolean => isCheckedByUs(coverage) || cases.length > 0;
+/** Only a run checks a clause. The lint reads what a document declares, and an assumption is taken on trust. */
+function standingOf({ coverage, cases }: Row): 'checked' | 'linted' | 'assumed' | 'unchecked' {
+  if (coverage.properties.length + coverage.vectors.length + cases.length > 0) return 'checked';
+  if (coverage.lint.length > 0) return 'linted';
+  return coverage.assumedBy.length > 0 ? 'assumed' : 'unchecked';
+}
+
+const count = (rows: readonly Row[], standing: ReturnType<typeof standingOf>): number =>
+  rows.filter((row) => standingOf(row) === standing).length;
 
 export function coveragePage(): string {
   const rows = CLAUSES.map(
@@ -46,10 +54,11 @@ export function coveragePage(): string {
   return `${[
     '# What checks each clause',
     '',
-    `${rows.filter(isChecked).length} of all ${rows.length} clauses are checked:`,
+    `A run checks ${count(rows, 'checked')} of all ${rows.length} clauses. Another ${count(rows, 'linted')} are only linted: the lint reads what a document declares,`,
+    'and nothing checks that a system does so. The last three columns count what a run checks.',
     '',
-    '| document | clauses | checked | MUST and MUST NOT | SHOULD | definitions, theorems, assumptions, permissions |',
-    '| --- | --- | --- | --- | --- | --- |',
+    '| document | clauses | checked | only linted | MUST and MUST NOT | SHOULD | definitions, theorems, assumptions, permissions |',
+    '| --- | --- | --- | --- | --- | --- | --- |',
     ...documents.map((each) => summary(each, rows)),
     '',
     '- *explored*: a property that judges every schedule up to a bound (`finality verify`), seeded runs (`finality sim`) and recorded',
@@ -72,7 +81,7 @@ export function coveragePage(): string {
       '',
       `## ${each}: ${DOCUMENTS[each]}`,
       '',
-      '| clause | level | role | checked by | noticed when it is not kept |',
+      '| clause | level | role | checked or linted by | noticed when it is not kept |',
       '| --- | --- | --- | --- | --- |',
       ...rows.filter(({ clause }) => documentOf(clause.id) === each).map(line),
     ]),
@@ -96,9 +105,9 @@ function summary(document: DocumentPrefix, rows: readonly Row[]): string {
   const own = rows.filter(({ clause }) => documentOf(clause.id) === document);
   const counted = (level: RegExp) => {
     const of = own.filter(({ clause }) => level.test(clause.level));
-    return of.length === 0 ? 'none' : `${of.filter(isChecked).length} of ${of.length}`;
+    return of.length === 0 ? 'none' : `${count(of, 'checked')} of ${of.length}`;
   };
-  const cells = [`${DOCUMENTS[document]} (${document})`, own.length, own.filter(isChecked).length];
+  const cells = [`${DOCUMENTS[document]} (${document})`, own.length, count(own, 'checked'), count(own, 'linted')];
   return `| ${[...cells, counted(/^MUST/), counted(/^SHOULD/), counted(/^(DEF|THM|MAY)/)].join(' | ')} |`;
 }
 
@@ -115,10 +124,12 @@ function line(row: Row): string {
       properties.filter((each) => ONLY_SIMULATED.includes(each)),
     ),
     ...named('assumed by', assumedBy),
-    ...named('lint', lint),
+    ...named(standingOf(row) === 'linted' ? 'only linted:' : 'lint', lint),
     ...named('vector', vectors),
     ...(cases.length < 3 ? named('case', cases) : [`${cases.length} cases`]),
-    ...(withoutCheck === undefined || isChecked(row) ? [] : [`*${withoutCheck.kind}*: ${withoutCheck.why}`]),
+    ...(withoutCheck === undefined || standingOf(row) !== 'unchecked'
+      ? []
+      : [`*${withoutCheck.kind}*: ${withoutCheck.why}`]),
   ];
   return `| ${[clause.id, clause.level, clause.role, checks.join('; '), noticed].join(' | ')} |`;
 }
