@@ -6,21 +6,10 @@ import { changedTransitions, idleText } from '../../model/composite/changed-tran
 import type { Draft } from '../../model/composite/draft.ts';
 import { MACHINES, machineOf } from '../../model/composite/machines.ts';
 import { MachineTable } from '../../model/machine/table.ts';
-import type { Observation } from '../../model/observation.ts';
-import { withCauses } from '../../properties/derived-causes.ts';
 import { judgementFor, type PropertyId } from '../../properties/property.ts';
 import { PROPERTIES, property } from '../../properties/registry.ts';
-import { arrowOf, registrySteps } from '../../properties/registry-steps.ts';
-import type {
-  ComparedProperty,
-  ComparedVerdict,
-  ComparisonResult,
-  TellingSchedule,
-} from '../../properties/results/result.ts';
-import { violationTimeline } from '../../properties/timeline.ts';
-import { partingOf } from '../explorer/parting.ts';
+import type { ComparisonResult, TellingSchedule } from '../../properties/results/result.ts';
 import { Rows } from '../explorer/rows.ts';
-import { sentence } from '../explorer/verified.ts';
 import { childAt } from '../systems/composite/act.ts';
 import { compositeAssembly } from '../systems/composite/explored/assembly.ts';
 import { CALM, type CompositeBounds } from '../systems/composite/explored/bounds.ts';
@@ -31,6 +20,7 @@ import { isRequired } from '../systems/composite/required.ts';
 import { sent } from '../systems/composite/system.ts';
 import type { JobRunner } from '../workers/jobs.ts';
 import { type ComparedRuns, compareRuns } from './compared-runs.ts';
+import { changeOf, type Pair, schedulesOf, tellingSchedule, verdictOf } from './compared-scenes.ts';
 
 interface Setup {
   readonly name: string;
@@ -38,8 +28,6 @@ interface Setup {
   readonly judgedBy: 'steps' | 'Theorem 2';
   readonly bounds: CompositeBounds;
 }
-
-type Pair<T> = readonly [T, T];
 
 export interface ComparisonOptions {
   readonly children: number;
@@ -120,8 +108,8 @@ function compared(
     [...setups.keys()].filter((index) => (setups[index]?.judgedBy === 'Theorem 2') === (id === 'T2'));
   const scenesOf = (id: PropertyId, side: 0 | 1) => indexes(id).flatMap((index) => scenes[index]?.[side] ?? []);
   const verdicts = judged.map(({ id }) => {
-    const first = verdictOf(id, drafts[0], scenesOf(id, 0));
-    const second = verdictOf(id, drafts[1], scenesOf(id, 1));
+    const first = verdictOf(id, isRequired(property(id), drafts[0]), scenesOf(id, 0));
+    const second = verdictOf(id, isRequired(property(id), drafts[1]), scenesOf(id, 1));
     return { property: id, verdicts: [first, second] as const, change: changeOf(first, second) };
   });
   return {
@@ -132,105 +120,23 @@ function compared(
       return { name, states: [first.states, second.states], upTo: [first.upTo, second.upTo] };
     }),
     properties: [...verdicts, ...runs.properties],
-    schedules: [...schedulesOf(drafts, setups, scenes, verdicts), ...runs.schedules],
+    schedules: [
+      ...schedulesOf(scenes, verdicts, (fallen, falls, index) =>
+        telling(fallen, falls, drafts, setups[index] as Setup),
+      ),
+      ...runs.schedules,
+    ],
   };
 }
 
-/** For each difference the shortest schedule that shows it. */
-function schedulesOf(
-  drafts: Pair<Draft>,
-  setups: readonly Setup[],
-  scenes: readonly Pair<Scene>[],
-  verdicts: readonly ComparedProperty[],
-): readonly TellingSchedule[] {
-  return verdicts
-    .filter(({ change }) => change !== 'same')
-    .flatMap(({ property: id, change }) => {
-      const falls = change === 'broken' || change === 'sooner' ? 1 : 0;
-      const found = shortest(
-        id,
-        scenes.map((pair) => pair[falls]),
-      );
-      const setup = found === undefined ? undefined : setups[found.index];
-      return found === undefined || setup === undefined ? [] : [telling(found.fallen, falls, drafts, setup)];
-    });
-}
-
-function verdictOf(id: PropertyId, draft: Draft, scenes: readonly Scene[]): ComparedVerdict {
-  const claimed = isRequired(property(id), draft);
-  const found = shortest(id, scenes);
-  if (found !== undefined)
-    return { verdict: 'violated', claimed, steps: found.fallen.way.length, upTo: null, runs: null };
-  const isExercised = scenes.some(({ exercised }) => exercised.includes(id));
-  if (!isExercised) return { verdict: 'not exercised', claimed, steps: null, upTo: null, runs: null };
-  const seen = scenes.flatMap(({ upTo }) => upTo ?? []);
-  if (seen.length === 0) return { verdict: 'held', claimed, steps: null, upTo: null, runs: null };
-  return { verdict: 'not judged', claimed, steps: null, upTo: Math.min(...seen), runs: null };
-}
-
-function shortest(
-  id: string,
-  scenes: readonly Scene[],
-): { readonly index: number; readonly fallen: Fallen } | undefined {
-  return scenes
-    .flatMap(({ fallen }, index) =>
-      fallen.filter((each) => each.property === id).map((each) => ({ index, fallen: each })),
-    )
-    .toSorted((a, b) => a.fallen.way.length - b.fallen.way.length || a.index - b.index)[0];
-}
-
-function changeOf(first: ComparedVerdict, second: ComparedVerdict): ComparedProperty['change'] {
-  if (first.steps === second.steps) return 'same';
-  if (first.steps === null) return 'broken';
-  if (second.steps === null) return 'repaired';
-  return second.steps < first.steps ? 'sooner' : 'later';
-}
-
-function telling({ property: id, way }: Fallen, falls: 0 | 1, drafts: Pair<Draft>, setup: Setup): TellingSchedule {
-  const { rule, clauses } = property(id);
+function telling(fallen: Fallen, falls: 0 | 1, drafts: Pair<Draft>, setup: Setup): TellingSchedule {
   const act = plainAct(setup.children);
-  const nameOf = (place: number) => childAt(act, place);
-  const other = new Rows(
-    compositeAssembly(drafts[falls === 0 ? 1 : 0], act, setup.bounds, PROPERTIES.filter(isJudgedByStep)),
-  );
-  const parting = partingOf(other, way, nameOf);
-  const cut = way.trace.slice(0, way.at + 1);
-  const counted = registrySteps(cut);
-  /** Observations of the steps that both drafts take, including those before the first step. */
-  const before = way.steps
-    .slice(parting?.common ?? way.steps.length)
-    .reduce((sum, { said }) => sum - said.length, way.trace.length);
-  const common = counted.filter((index) => index < before).length;
-  const instead = parting === null ? [] : [...way.trace.slice(0, before), ...parting.instead];
-  return {
-    property: id,
-    rule,
-    clauses,
-    falls,
+  return tellingSchedule(fallen, falls, {
     setting: setup.name,
-    schedule: counted.flatMap((index) => {
-      const observation = cut[index];
-      return observation === undefined ? [] : [{ text: sentence(observation), ...arrowOf(observation) }];
-    }),
-    parting:
-      parting === null
-        ? null
-        : {
-            common,
-            instead: inWords(instead, before),
-          },
-    timeline: violationTimeline(withCauses(cut), {
-      property: property(id),
-      properties: PROPERTIES,
-      judgement: judgementFor(drafts[falls].switches),
-      clock: 'steps',
-    }),
-  };
-}
-
-/** The registry steps from a position on, or the last observation if there are none. */
-function inWords(trace: readonly Observation[], from: number): readonly string[] {
-  const steps = registrySteps(trace).flatMap((index) => (index < from ? [] : (trace[index] ?? [])));
-  const last = trace.length > from ? trace.slice(-1) : [];
-  return (steps.length > 0 ? steps : last).map(sentence);
+    other: new Rows(
+      compositeAssembly(drafts[falls === 0 ? 1 : 0], act, setup.bounds, PROPERTIES.filter(isJudgedByStep)),
+    ),
+    nameOf: (place) => childAt(act, place),
+    judged: { properties: PROPERTIES, judgement: judgementFor(drafts[falls].switches) },
+  });
 }

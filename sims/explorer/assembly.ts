@@ -98,8 +98,13 @@ export interface Assembly {
   readonly endsWhateverIsPending?: boolean;
   /** The kind of each child; absent if all are alike. */
   readonly kinds?: readonly Kind[];
-  /** The parties' timers. An armed timer may fire at any moment. */
+  /**
+   * The parties' timers. An armed timer may fire at any moment. A leg may have timers if there is one head, and if
+   * they are not named like those of its child.
+   */
   readonly timers: readonly Timer[];
+  /** The types of the messages that a draft adds. They may arrive, whatever their names mean in a composite. */
+  readonly addedMessages?: readonly string[];
   readonly head: RoleSource;
   readonly leg: RoleSource;
   readonly child: RoleSource;

@@ -44,6 +44,7 @@ export class DeadMessages {
     const never = new Set(['STOP', 'REVOKED', 'IMPATIENT', 'UNDO', 'EFFECT.changed', 'OPERATOR']);
     for (const { at, event } of assembly.spontaneous)
       if (at === 'child' && event !== undefined) never.delete(event.type);
+    for (const type of assembly.addedMessages ?? []) never.delete(type);
     if (assembly.operator !== undefined) never.delete('OPERATOR');
     this.child = new Futures(
       child,

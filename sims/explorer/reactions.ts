@@ -189,6 +189,8 @@ export class Reactions {
         at = withTuple(at, { toChild: at.tuple.toChild | this.toChild.bitOf(output.message) });
       }
       at = this.said(at, 'leg', head, output);
+      const timers = this.timersAfter(at.tuple.timers, output);
+      if (timers !== at.tuple.timers) at = withTuple(at, { timers });
     }
     return at;
   }

@@ -105,6 +105,12 @@ export class Stimuli {
       }
       if (tuple.pending !== 0) steps.push(...this.access(before, 1, tuple.pending, 'child'));
     }
+    for (const { bit, index, name, event } of this.firing(tuple.timers, reactions.leg)) {
+      const fired = reactions.say(reactions.accesses.withTimers(before, 1, tuple.timers & ~bit), true, (observer) =>
+        observer.fired(1, index),
+      );
+      steps.push({ name: `${name} fires at leg`, results: [reactions.legReacts(fired, 0, event)] });
+    }
     for (const message of reactions.toLeg.messagesOf(tuple.toLeg)) {
       const deliveries = remembered(this.legDeliveries, message, () =>
         assembly
