@@ -1,0 +1,139 @@
+/** Editing a copy of a machine's chart, with types that fit an author's edits: states by their names, lists that are always there. */
+import {
+  type ActionFunction,
+  type AnyEventObject,
+  type AnyStateMachine,
+  createMachine,
+  type MachineContext,
+  type ParameterizedObject,
+} from 'xstate';
+import { nearestText } from '../nearest-name.ts';
+import { MachineRefused } from './chart-states.ts';
+
+type Inline = ActionFunction<
+  MachineContext,
+  AnyEventObject,
+  AnyEventObject,
+  undefined,
+  never,
+  never,
+  never,
+  never,
+  never
+>;
+
+/** A name from the machine's `setup`, one of `outputs`, or XState's `assign`, `raise` or `enqueueActions`. */
+export type ChartAction = string | ParameterizedObject | Inline;
+export type ChartGuard =
+  | string
+  | ParameterizedObject
+  | ((given: { readonly context: MachineContext; readonly event: AnyEventObject }) => boolean);
+
+export interface Branch {
+  guard?: ChartGuard;
+  target?: string;
+  actions?: ChartAction | readonly ChartAction[];
+  reenter?: boolean;
+}
+
+/** A target, a branch, or branches of which the first whose guard holds is taken. A list may hold lists, such as the branches that were there before. */
+export type Handler = string | Branch | undefined | readonly Handler[];
+
+/** A state that an author adds. */
+export interface NewState {
+  type?: 'parallel' | 'final';
+  initial?: string;
+  tags?: string[];
+  entry?: ChartAction[];
+  exit?: ChartAction[];
+  on?: Record<string, Handler>;
+  always?: Handler;
+  onDone?: Handler;
+  states?: Record<string, NewState>;
+}
+
+/** The names of a chart's states, each with those of the states inside it. */
+export interface StateNames {
+  readonly [name: string]: StateNames;
+}
+
+/** A state that the chart has. */
+export interface DrawnState<Inside extends StateNames = Record<never, never>> extends NewState {
+  tags: string[];
+  entry: ChartAction[];
+  exit: ChartAction[];
+  on: Record<string, Handler>;
+  states: DrawnStates<Inside>;
+}
+
+export type DrawnStates<Names extends StateNames> = { [Name in keyof Names]: DrawnState<Names[Name]> } & Record<
+  string,
+  NewState
+>;
+
+/** `chart` is the root: its `on` applies in every state. */
+export type Redrawing<Names extends StateNames> = (
+  states: DrawnStates<Names>,
+  chart: DrawnState<Names> & { context: MachineContext },
+) => void;
+
+const isRecord = (value: unknown): value is Record<string, unknown> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+export const listOf = <T>(value: T | readonly T[] | undefined): T[] =>
+  value === undefined ? [] : Array.isArray(value) ? [...value] : [value as T];
+
+/** A copy in which no two places share an object, so that an edit changes one place only. Functions are kept. */
+export function copyOf<T>(value: T): T {
+  if (Array.isArray(value)) return value.map(copyOf) as T;
+  if (!isRecord(value)) return value;
+  return Object.fromEntries(Object.entries(value).map(([name, item]) => [name, copyOf(item)])) as T;
+}
+
+/** Every state of a chart with its path, the root first. */
+export function* statesIn(
+  state: NewState,
+  path: readonly string[] = [],
+): Generator<readonly [NewState, readonly string[]]> {
+  yield [state, path];
+  for (const [name, inner] of Object.entries(state.states ?? {}))
+    if (isRecord(inner)) yield* statesIn(inner, [...path, name]);
+}
+
+/** The branches of a handler as one list of objects. */
+export const branchesIn = (handler: Handler): Branch[] =>
+  Array.isArray(handler)
+    ? handler.flatMap(branchesIn)
+    : listOf(handler as string | Branch | undefined).map((each) =>
+        typeof each === 'string' ? { target: each } : each,
+      );
+
+/** The branches of a state's handler, to be edited in place; each has a list of actions. */
+export function branchesOf(state: NewState, event: string): (Branch & { actions: ChartAction[] })[] {
+  const { on = {} } = state;
+  if (on[event] === undefined)
+    throw new MachineRefused(`the state has no handler for "${event}": ${nearestText(event, Object.keys(on))}`);
+  const branches = branchesIn(on[event]).map((each) => ({ ...each, actions: listOf(each.actions) }));
+  on[event] = branches;
+  return branches;
+}
+
+/** The machine with an edited copy of its chart. Guards and actions keep their names. */
+export function redraw<Names extends StateNames = StateNames>(
+  machine: AnyStateMachine,
+  change: Redrawing<Names>,
+): AnyStateMachine {
+  const chart = copyOf(machine.config) as Parameters<Redrawing<Names>>[1];
+  chart.context ??= {};
+  for (const [state] of [...statesIn(chart)]) {
+    const { tags, entry, exit, on = {}, states = {} } = state;
+    Object.assign(state, { tags: listOf(tags), entry: listOf(entry), exit: listOf(exit), on, states });
+  }
+  change(chart.states, chart);
+  for (const [state] of statesIn(chart)) {
+    for (const [event, handler] of Object.entries(state.on ?? {}))
+      if (Array.isArray(handler) && state.on !== undefined) state.on[event] = branchesIn(handler);
+    if (Array.isArray(state.always)) state.always = branchesIn(state.always);
+  }
+  return createMachine(chart as never).provide(machine.implementations as never);
+}
