@@ -1,0 +1,146 @@
+/**
+ * A system of any shape as the open engine takes it: parties that react to events, a network, what happens by itself,
+ * and conditions. `defineSystem`, `defineProtocol` and drafts are all translated to this.
+ */
+import { MachineRefused } from '../machine/table.ts';
+import type { Role } from '../names.ts';
+import type { ObservationBody } from '../observation.ts';
+
+/** Plain data. A message from a machine has the id of its sender in `from`. */
+export interface PartyEvent {
+  readonly type: string;
+  readonly [field: string]: unknown;
+}
+
+/** An observation for the monitors and the trace. `child`: the place in `Judging.children` of the one it is about. */
+export interface Said {
+  readonly role: Role;
+  readonly party?: string;
+  readonly child?: number;
+  readonly body: ObservationBody;
+}
+
+export type PartyOutput =
+  /** `isCall`: the receiver reacts within this step, before the next output; a party that is down misses it. */
+  | { readonly type: 'send'; readonly to: string; readonly event: PartyEvent; readonly isCall?: true }
+  /** A timer that runs already starts again. With `resumes` it keeps the deadline of its first start in the run. */
+  | {
+      readonly type: 'arm';
+      readonly timer: string;
+      readonly ms: number;
+      readonly event: PartyEvent;
+      readonly resumes?: true;
+    }
+  | { readonly type: 'disarm'; readonly timer: string }
+  | ({ readonly type: 'observe' } & Said);
+
+export interface Reaction<State> {
+  readonly state: State;
+  readonly outputs: readonly PartyOutput[];
+}
+
+/** What conditions and schedules see of a state. */
+export interface StateView {
+  /** `PREPARED.HOLD` */
+  readonly name: string;
+  readonly value: unknown;
+  readonly context: Readonly<Record<string, unknown>>;
+  hasTag(tag: string): boolean;
+  matches(state: unknown): boolean;
+}
+
+/** Pure functions. The engine calls each once for a state and an event, and keeps the answer. */
+export interface Behaviour<State = unknown> {
+  start(): Reaction<State>;
+  /** Undefined if the state does not take the event. */
+  react(state: State, event: PartyEvent): Reaction<State> | undefined;
+  /** What is left after a crash, which also ends all timers. Absent: the state stays. */
+  crash?(state: State): Reaction<State>;
+  restart?(state: State): Reaction<State>;
+  /** Equal states, and only those, have equal keys. */
+  key(state: State): string;
+  view(state: State): StateView;
+  /** The state with ids of parties replaced, for symmetry. Absent if states contain none. */
+  renamed?(state: State, names: ReadonlyMap<string, string>): State;
+}
+
+export interface Party {
+  /** `acceptor 2`, or the name of the role if it has one party. */
+  readonly id: string;
+  readonly role: string;
+  readonly behaviour: Behaviour;
+  /** The party tells of itself by `observe`. Absent: the engine writes a line for each of its steps. */
+  readonly speaks?: true;
+  /** The party on whose machine it runs, so that no partition parts them. */
+  readonly host?: string;
+}
+
+export interface PartyView extends StateView {
+  readonly id: string;
+  /** False from a crash to the restart. */
+  readonly isUp: boolean;
+}
+
+/** The parties by role. */
+export type World = Readonly<Record<string, readonly PartyView[]>>;
+export type Condition = (world: World) => boolean;
+
+/** Something that may happen to a party at any moment at which it is up and takes the event. */
+export interface Happening {
+  readonly name: string;
+  readonly party: string;
+  /** `crash`: the party goes down and restarts later. `stop`: it stays down. */
+  readonly what: PartyEvent | 'crash' | 'stop';
+  /** Its place in `Model.faults`. A fault never has to happen; anything else does, if it stays possible. */
+  readonly fault?: number;
+  readonly when?: Condition;
+  /** In a simulated run: the ms that an event waits once it is possible. */
+  readonly after?: number;
+}
+
+export interface Fault {
+  readonly name: string;
+  /** How often it may strike in one run, at all parties together. Absent: any number of times. */
+  readonly times?: number;
+}
+
+export interface Network {
+  readonly order: 'none' | 'fifo';
+  readonly loses: boolean;
+  readonly repeats: boolean;
+  /** A timer fires only when no message can arrive and nothing is about to happen by itself. */
+  readonly timely: boolean;
+  /** A search lets a sender wait at so many equal messages in flight, or so many on a FIFO link. */
+  readonly capacity: number;
+  /** How often the parties may be split into two sides. */
+  readonly partitions: number;
+}
+
+export type Claim = { readonly id: string; readonly rule: string } & (
+  | { readonly kind: 'always' | 'sometimes'; readonly holds: Condition }
+  | { readonly kind: 'leadsTo'; readonly from: Condition; readonly holds: Condition }
+);
+
+/** Parties that can change places together: a child and its leg. `child`: as in `Said`. */
+export interface Member {
+  readonly parties: readonly string[];
+  readonly child?: number;
+}
+
+export interface Model {
+  readonly name: string;
+  readonly parties: readonly Party[];
+  readonly happenings: readonly Happening[];
+  readonly faults: readonly Fault[];
+  readonly network: Network;
+  /** States outside it are not explored, and a simulated run ends there. */
+  readonly within?: Condition;
+  readonly claims: readonly Claim[];
+  /** Lists of members that are interchangeable. The engine tests that they are. */
+  readonly symmetric: readonly (readonly Member[])[];
+  /** Timers that a campaign must see fire. */
+  readonly countedTimers?: readonly string[];
+}
+
+/** The author's mistake, found while the system runs. The message names role, state and event, and what to do. */
+export class SystemRefused extends MachineRefused {}
