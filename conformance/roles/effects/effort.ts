@@ -1,0 +1,13 @@
+/** What an effects file says about how hard its runs try, for the gate. */
+import { boundLimits, type Effort } from '../../../properties/results/effort.ts';
+import type { Spec } from './file/spec.ts';
+
+export function effortOf({ limits, without = [], effects, allOrNone = [], serve, mcp }: Spec): Effort {
+  const ofEffects = effects.flatMap(({ name, without: own = [] }) => own.map((fault) => `${name}: ${fault}`));
+  const isRunning = (serve ?? mcp)?.url !== undefined;
+  return {
+    ...boundLimits(limits, { harder: ['outageTries', 'outageMs', 'slowMs', 'settleMs'], laxer: ['runMs', 'calls'] }),
+    with: allOrNone.map((name) => `${name} in allOrNone`),
+    without: [...new Set([...without, ...ofEffects, ...(isRunning ? ['kills of a server that is given by its URL'] : [])])],
+  };
+}
