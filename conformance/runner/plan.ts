@@ -3,6 +3,7 @@
  * machines.
  */
 import * as z from 'zod';
+import { effortSchema } from '../../properties/results/effort.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
 import type { Journal } from '../../sims/run/journal.ts';
 import type { Role } from '../role.ts';
@@ -31,6 +32,7 @@ export const planSchemaOf = ({ name, generator }: Role) =>
     corpus: z.array(generator === undefined ? z.never() : savedSchema({ name, generator })).max(10_000),
     depth: z.int().min(1).optional(),
     isDefault: z.boolean().optional(),
+    effort: effortSchema.optional(),
   });
 export type TestPlan = z.infer<ReturnType<typeof planSchemaOf>>;
 

@@ -109,10 +109,13 @@ export class Tally {
     const runs = byFaults.reduce((sum, count) => sum + count, 0);
     const why = this.failures.length > 0 || isPart ? null : this.whyInconclusive(runs);
     const stuck = this.stuck ?? (why === null ? null : ({ fault: 'limit', why } as const));
+    const isCut = stuck === null && !isPart && !this.isOver;
+    const unplayed = isCut ? (this.extent.runs ?? 0) - this.played : 0;
     return {
       runs,
       /** A search that has found enough, or has used its time, did all that was asked. */
       requested: stuck === null ? runs : (this.extent.runs ?? runs),
+      ...(unplayed > 0 ? { planned: runs + unplayed } : {}),
       found: found.map((each) => ({ ...each, schedules: this.failing.get(each.label) ?? 1 })),
       stuck,
       byFaults,

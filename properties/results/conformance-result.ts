@@ -97,6 +97,10 @@ export const randomResultSchema = z.object({
   kept: z.int().describe('Number of schedules from a corpus, which are replayed before the random ones.'),
   runs: z.int(),
   requested: z.int(),
+  planned: z
+    .int()
+    .optional()
+    .describe('Only if the time budget ended the search: how many runs there would have been.'),
   found: z.array(foundScheduleResultSchema),
   stuck: z
     .object({ fault: faultSchema, why: z.string() })

@@ -1,6 +1,5 @@
 /** How hard a run tries. A plan has what only its target's file knows, and a policy has the least that it accepts. */
 import * as z from 'zod';
-import type { Plain } from './plain.ts';
 
 const name = z.string().min(1).max(4_096);
 const amounts = z.record(name, z.number());
@@ -12,7 +11,7 @@ export const effortSchema = z.strictObject({
   with: names.optional().describe('what must be switched on, such as a probe'),
   without: names.optional().describe('the only faults that may be left out, as FAULT or as EFFECT: FAULT'),
 });
-export type Effort = Plain<typeof effortSchema>;
+export type Effort = z.infer<typeof effortSchema>;
 
 /** The limits of a file as an effort. A limit that is in neither list may not change in either direction. */
 export function boundLimits<Limits extends Readonly<Record<string, number>>>(

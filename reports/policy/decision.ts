@@ -3,12 +3,14 @@
  * evidence means no, and so does an excuse that is no longer needed: otherwise a gate could stay green because a check
  * has stopped running.
  */
+import { misspeltName, nearestText } from '../../model/nearest-name.ts';
 import { counted } from '../characters.ts';
 import type { Check } from '../check.ts';
 import { conclusionOf } from '../checks.ts';
 import { checksOfRun, type Job, type NamedRecord, questionOf, type RunRecord } from '../run/index.ts';
 import { type Accepted, type Baseline, isExpired, isOf } from './baseline.ts';
-import { type Evidence, isLess, isMeant, isOfTheSame, type Policy } from './policy.ts';
+import { effortOf, leftOpen, weaknesses } from './effort.ts';
+import { type Evidence, factsOf, isLess, isMeant, isOfTheSame, type Policy } from './policy.ts';
 import type { Decision, Reason } from './reason.ts';
 import { isCommand, refusedCommands } from './refused-commands.ts';
 import { type GivenRun, type Standing, standingOf } from './standing.ts';
@@ -32,9 +34,11 @@ export function decided(
     const there = distinct(found);
     /** If enough runs are as large as required, additional smaller runs only have to hold. */
     const isEnough = distinct(found.filter((run) => shortfalls(each, run).length === 0)) >= each.runs;
-    const judged = found.flatMap((run) =>
-      ofRun(isEnough ? { ...each, atLeast: {}, checks: [] } : each, run, baseline, today),
-    );
+    const judged = found.flatMap((run) => {
+      const isSpare = isEnough && shortfalls(each, run).length > 0;
+      const reasons = ofRun(isSpare ? { ...nothingAsked(run), name: each.name } : each, run, baseline, today);
+      return reasons.map((reason) => (reason.answer === 'yes' && !isSpare ? withOpen(reason, each, run) : reason));
+    });
     if (there >= each.runs) return judged;
     const facts = Object.entries(each.facts).map(([name, value]) => `${name} ${value}`);
     const runsThere = there === 0 ? 'no run' : `${there} of ${each.runs} runs`;
@@ -46,7 +50,7 @@ export function decided(
         (run) =>
           `${run.path} is about another ${otherFilesOf(each, run).join(', ')} than the one here: run it here, or name its folder in the policy`,
       );
-    const why = [...old, ...elsewhere].join('; ') || `${runsThere} ${asked}`;
+    const why = [...old, ...elsewhere].join('; ') || `${runsThere} ${asked}${unknownFacts(each, runs)}`;
     return [...judged, { about: each.name, run: null, answer: 'missing', why } as const];
   });
   /** Runs that the policy does not ask for are judged too, because they were given to the gate. */
@@ -70,8 +74,23 @@ export function decided(
   return { answer: answers.has('no') ? 'no' : answers.has('missing') ? 'missing' : 'yes', reasons };
 }
 
+/** A policy without an effort, or with only a part of one, accepts weaker runs than this one. */
+function withOpen(reason: Reason, { effort = {} }: Evidence, { record }: NamedRecord): Reason {
+  const open = leftOpen(effort, effortOf(record));
+  if (open.length === 0) return reason;
+  return { ...reason, why: `${reason.why}; the policy leaves open: ${open.join(', ')} (--write-policy records that)` };
+}
+
 const otherFilesOf = ({ facts }: Evidence, { otherFiles }: GivenRun): readonly string[] =>
   (facts.folder === undefined ? otherFiles?.here : otherFiles?.inFolder) ?? [];
+
+/** Facts that the policy asks for and that no run of that kind has, which would never be met. */
+function unknownFacts({ kind, facts }: Evidence, runs: readonly NamedRecord[]): string {
+  const known = runs.flatMap(({ record }) => (record.header.kind === kind ? factsOf(record) : []));
+  const names = known.map(({ name }) => name);
+  const unknown = known.length === 0 ? [] : Object.keys(facts).filter((name) => !names.includes(name));
+  return unknown.map((name) => `; no run has a fact "${name}" (${nearestText(name, names)})`).join('');
+}
 
 /** The same command in another folder may test another program. */
 const isEvidence = (evidence: Evidence, run: GivenRun): boolean =>
@@ -162,20 +181,39 @@ const nothingAsked = ({ record: { header } }: NamedRecord): Evidence => ({
   checks: [],
 });
 
-/** Facts and checks that are missing, older or smaller than required. */
-function shortfalls({ name: about, atLeast, checks }: Evidence, { path, record }: NamedRecord): readonly Reason[] {
+/** Facts, efforts and checks that are missing, older or smaller than required. */
+function shortfalls(evidence: Evidence, { path, record }: NamedRecord): readonly Reason[] {
+  const { name: about, atLeast, effort = {}, checks } = evidence;
   /** A shard contains only the violations found so far; another reason says that it is a shard. */
   if (record.end?.conclusion === 'part') return [];
   const reason = (answer: Reason['answer'], why: string): Reason => ({ about, run: path, answer, why });
+  const facts = record.about.map(({ name }) => name);
   const older = Object.entries(atLeast).flatMap(([name, least]) => {
     const value = record.about.find((fact) => fact.name === name)?.value;
-    if (value === undefined) return [reason('missing', `it does not say its ${name}`)];
+    /** An exploration names only the faults that it allows. */
+    if (value === undefined && name.startsWith(BOUND))
+      return [reason('no', `it is weaker: it allows no ${name.slice(BOUND.length)}, and the policy asks for ${least}`)];
+    if (value === undefined) return [reason('missing', `it does not say its ${name} (${nearestText(name, facts)})`)];
     return isLess(value, least) ? [reason('no', `${name} is ${value}, and must be at least ${least}`)] : [];
   });
   const required = new Set(record.checks.filter((check) => check.required).map(({ name }) => name));
   const gone = checks.filter((name) => !required.has(name));
-  if (gone.length === 0) return older;
-  return [...older, reason('no', `${counted(gone.length, 'check')} no longer required: ${gone.join(', ')}`)];
+  const weaker = weaknesses(effort, effortOf(record)).map((why) => reason('no', `it is weaker: ${why}`));
+  if (gone.length === 0) return [...older, ...weaker];
+  const unasked = [...required].filter((name) => !checks.includes(name));
+  const names = gone.map((name) => `${name}${perhaps(name, unasked)}`);
+  return [
+    ...older,
+    ...weaker,
+    reason('no', `${counted(gone.length, 'check')} no longer required: ${names.join(', ')}`),
+  ];
+}
+
+const BOUND = 'at most: ';
+
+function perhaps(name: string, known: readonly string[]): string {
+  const meant = misspeltName(name, known);
+  return meant === undefined ? '' : ` (the nearest known name is "${meant}")`;
 }
 
 function ofRun(evidence: Evidence, run: GivenRun, baseline: Baseline, today: string): readonly Reason[] {
@@ -254,11 +292,18 @@ function stale({ accepted }: Baseline, runs: readonly NamedRecord[], today: stri
     ];
     const [first] = there;
     if (first === undefined) {
-      if (related !== undefined) return reason(related.path, `${each.check} is accepted, and no such check is there`);
+      if (related !== undefined) {
+        const names = checks.flatMap(({ check }) => (isOf(each, { ...check, name: each.check }) ? [check.name] : []));
+        const why = `${each.check} is accepted, and no such check is there (${nearestText(each.check, names)})`;
+        return reason(related.path, why);
+      }
       /** The subject is in no run, or is misspelt. No other check would report this entry. */
-      return isExpired(each, today)
-        ? reason(null, `${each.check} of ${each.subject} was accepted only until ${each.expires} (${each.owner})`)
-        : [];
+      if (isExpired(each, today))
+        return reason(null, `${each.check} of ${each.subject} was accepted only until ${each.expires} (${each.owner})`);
+      const place = `${each.suite} of ${each.subject}`;
+      const places = new Set(checks.map(({ check }) => `${check.suite} of ${check.subject}`));
+      const why = `${each.check} excuses nothing: no run has ${place} (${nearestText(place, places)})`;
+      return places.size === 0 ? [] : [{ about: 'baseline', run: null, answer: 'yes', why }];
     }
     return there.some(({ check }) => check.verdict !== 'held')
       ? []

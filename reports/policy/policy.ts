@@ -3,7 +3,9 @@
  * good enough.
  */
 import * as z from 'zod';
+import { effortSchema } from '../../properties/results/effort.ts';
 import { KINDS, type Named, questionOf, type RunRecord } from '../run/index.ts';
+import { commonEffort, effortOf } from './effort.ts';
 import { noneTwice } from './none-twice.ts';
 
 const byName = ([a]: readonly [string, unknown], [b]: readonly [string, unknown]): number =>
@@ -24,6 +26,7 @@ const evidenceSchema = z.strictObject({
   runs: z.int().min(1).max(1_000).default(1).describe('how many different runs must be there; 1 by default'),
   /** The minimum of a fact: a number, or a version (0.10 is newer than 0.9). */
   atLeast: z.record(text, value).default({}).describe('facts that must be at least so much, or so new'),
+  effort: effortSchema.optional().describe('how hard the run must try; what is not named here is left open'),
   /** These checks must exist and be required; more are allowed. */
   checks: z.array(text).max(10_000).default([]).describe('checks that must be there and required; others may be'),
 });
@@ -91,7 +94,7 @@ const fits = ({ name, value }: Named, asked: string): boolean =>
   String(value) === asked || (name === 'scenarios' && asked.includes(', ') && String(value).startsWith(`${asked}, `));
 
 /** A run that never ended has no facts yet; the plan of a test names the target. A test that names no role is one of a sink. */
-function factsOf({ header, about }: RunRecord): readonly Named[] {
+export function factsOf({ header, about }: RunRecord): readonly Named[] {
   const place = { name: 'folder', value: folderOf(header) };
   if (header.kind !== 'conformance') return [...about, place];
   const planned = Object.entries(header.plan ?? {}).flatMap(([name, value]) =>
@@ -139,7 +142,8 @@ function both(a: Evidence, b: Evidence): Evidence {
     return other === undefined ? [] : [[name, isLess(other, value) ? other : value]];
   });
   const checks = a.checks.filter((name) => b.checks.includes(name));
-  return { ...a, runs: a.runs + b.runs, atLeast: Object.fromEntries(atLeast), checks };
+  const effort = commonEffort(a.effort ?? {}, b.effort ?? {});
+  return { ...a, runs: a.runs + b.runs, atLeast: Object.fromEntries(atLeast), effort, checks };
 }
 
 function evidenceOf(run: RunRecord): Evidence {
@@ -163,6 +167,7 @@ function evidenceOf(run: RunRecord): Evidence {
     runs: 1,
     facts: those(facts),
     atLeast: those(atLeast),
+    effort: effortOf(run),
     checks: run.checks.filter(({ required }) => required).map(({ name }) => name),
   };
 }
@@ -171,9 +176,13 @@ const asText = ({ value }: Named): string => String(value);
 
 const VERSION = /^\d+(\.\d+)*$/;
 
-/** Compares versions part by part; a number is a version with one part. Anything else is only as good as itself. */
+/**
+ * Compares versions part by part; a number is a version with one part. `no` is the least bound on a fault,
+ * and `all` the greatest. Anything else is only as good as itself.
+ */
 export function isLess(value: string | number, least: string | number): boolean {
   const [is, must] = [String(value), String(least)];
+  if (must === 'no' || is === 'all') return false;
   if (!VERSION.test(is) || !VERSION.test(must)) return is !== must;
   const [a, b] = [is, must].map((each) => each.split('.').map(Number)) as [number[], number[]];
   const place = Array.from({ length: Math.max(a.length, b.length) }, (_, index) => index);

@@ -4,6 +4,16 @@ import type { Named } from './record.ts';
 
 const named = (name: string, value: string | number): Named => ({ name, value });
 
+export const RANDOM_FACT = 'random schedules';
+export const DEPTH_FACT = 'schedules of depth';
+/** Ends the name of a second fact, which a run has only if it played fewer schedules than it had planned. */
+export const PLANNED = ', planned';
+
+const playedOf = (name: string, played: number, planned = played): readonly Named[] => [
+  named(name, played),
+  ...(planned > played ? [named(`${name}${PLANNED}`, planned)] : []),
+];
+
 export function aboutOf(report: Report): readonly Named[] {
   switch (report.kind) {
     case 'main':
@@ -69,10 +79,10 @@ export function aboutOf(report: Report): readonly Named[] {
         named('level', level),
         named('cases', cases.length),
         named('cases judged', judged),
-        ...(random === null ? [] : [named('seed', random.seed), named('random schedules', random.runs)]),
+        ...(random === null ? [] : [named('seed', random.seed), ...playedOf(RANDOM_FACT, random.runs, random.planned)]),
         ...(report.result.search?.levels ?? [])
           .slice(1)
-          .map(({ faults, ran }) => named(`schedules of depth ${faults}`, ran)),
+          .flatMap(({ faults, ran, planned }) => playedOf(`${DEPTH_FACT} ${faults}`, ran, planned)),
         ...unseen.map((each) => named('not seen', each)),
       ];
     }

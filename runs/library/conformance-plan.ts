@@ -2,6 +2,7 @@
 import type { Role } from '../../conformance/role.ts';
 import type { TestPlan } from '../../conformance/runner/plan.ts';
 import { SEARCH_DEFAULTS } from '../../conformance/runner/search-record.ts';
+import type { Effort } from '../../properties/results/effort.ts';
 import type { ConformanceLevel } from '../../properties/results/result.ts';
 import type { RunHeader } from '../../reports/index.ts';
 import { asked, digestOfAll, filesOfOptions } from '../fingerprints/asked-files.ts';
@@ -14,7 +15,7 @@ import { headerOf } from '../store/open-run.ts';
 import { refuseIdle } from './given.ts';
 import type { RunOptions } from './outcome.ts';
 import type { Naming } from './target.ts';
-import type { TargetOptions } from './target-options.ts';
+import { meansIn, type TargetOptions } from './target-options.ts';
 
 export interface ConformanceOptions extends TargetOptions, RunOptions {
   /** Ids of the cases to run; absent: all. */
@@ -61,7 +62,7 @@ export function planned(
   role: Role,
   { name, shown, conceal }: Naming,
   options: ConformanceOptions,
-): { readonly plan: TestPlan; readonly header: () => RunHeader } {
+): { readonly plan: TestPlan; readonly header: (effort?: Effort) => RunHeader } {
   const { cases, sources = [], cardKey, probe } = options;
   if (options.workflow !== undefined && role.name !== 'saga')
     throw usageError(`--workflow: the role ${role.name} has no use for it; leave it out`);
@@ -97,7 +98,11 @@ export function planned(
   const recorded = { ...plan, probe: probe === undefined ? null : conceal.command(probe) };
   return {
     plan,
-    header: () => headerOf('conformance', [...files, ...filesOfOptions(options)], recorded, shard, build),
+    header(ofTarget) {
+      const means = [...meansIn(options), ...(ofTarget?.with ?? [])];
+      const effort = ofTarget === undefined && means.length === 0 ? {} : { effort: { ...ofTarget, with: means } };
+      return headerOf('conformance', [...files, ...filesOfOptions(options)], { ...recorded, ...effort }, shard, build);
+    },
   };
 }
 

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { searchIn } from '../../conformance/runner/plan.ts';
 import { runSuite, type SuiteOptions } from '../../conformance/runner/suite.ts';
 import { type NamedSchedule, savedSchedules } from '../../conformance/search/saved.ts';
+import type { Effort } from '../../properties/results/effort.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
 import { conformanceText, type Paint } from '../../reports/index.ts';
 import { FAILURES } from '../files.ts';
@@ -49,9 +50,9 @@ export async function runConformance(
   const { budgetMs, seconds, ...limits } = limitsOf(options);
   const { plan, header } = planned(role, naming, options);
   let opened: OpenRun | undefined;
-  const open = (): OpenRun => {
+  const open = (effort?: Effort): OpenRun => {
     if (opened !== undefined) return opened;
-    const made = header();
+    const made = header(effort);
     /** Cases that another build passed must not count for this one. */
     const resume = options.resume === true && made.build === 'files';
     if (options.resume === true && !resume)
@@ -64,7 +65,7 @@ export async function runConformance(
   const workflow = options.workflow === undefined ? undefined : workflowDocumentFrom(options.workflow);
   /** If loading a module fails, it is the run that failed, so its record begins first. */
   return withTarget(role, input, { ...options, beforeLoading: open }, async (target, scratch, conceal) => {
-    const run = open();
+    const run = open(target.effort);
     options.onStart?.();
     const { end, release } = ending(options.signal, seconds);
     const logs = new Map<string, CaseLog>();

@@ -24,6 +24,10 @@ export type TargetOptions = { readonly [name in (typeof VALUED)[number]]?: strin
 /** The texts that may hold a password. */
 export const commandsIn = (options: TargetOptions): readonly string[] => VALUED.flatMap((name) => options[name] ?? []);
 
+/** The flags that let the harness bring about more faults. */
+export const meansIn = (options: TargetOptions): readonly string[] =>
+  VALUED.filter((name) => /Cmd$|^standby$/.test(name) && options[name] !== undefined).map(flagOf);
+
 /** As a shell reads them; undefined if there are none. Secrets are hidden first, so that the quotes stay whole. */
 export function targetOptionsIn(options: TargetOptions, conceal = (text: string): string => text): string | undefined {
   const words = VALUED.flatMap((name) => {

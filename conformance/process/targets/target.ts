@@ -1,5 +1,7 @@
 /** An implementation under test: how it is started, talked to, and killed. */
+
 import type { KeyObject } from 'node:crypto';
+import type { Effort } from '../../../properties/results/effort.ts';
 import type { Wire, WireEars } from '../wire/wire.ts';
 
 /** One life of it, from a start to its end or its death. */
@@ -18,6 +20,8 @@ export interface Target {
   readonly name: string;
   /** Commands that its file names. Secrets in them are hidden like those in its name. */
   readonly commands?: readonly string[];
+  /** What its file says about how hard a run tries. */
+  readonly effort?: Effort;
   /** Why it cannot be killed and started again; null if it can. */
   readonly cannotCrash: string | null;
   /** Whether it is told URLs of log and world, beside the wire that it is talked to by. */

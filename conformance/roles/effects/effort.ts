@@ -8,6 +8,8 @@ export function effortOf({ limits, without = [], effects, allOrNone = [], serve,
   return {
     ...boundLimits(limits, { harder: ['outageTries', 'outageMs', 'slowMs', 'settleMs'], laxer: ['runMs', 'calls'] }),
     with: allOrNone.map((name) => `${name} in allOrNone`),
-    without: [...new Set([...without, ...ofEffects, ...(isRunning ? ['kills of a server that is given by its URL'] : [])])],
+    without: [
+      ...new Set([...without, ...ofEffects, ...(isRunning ? ['kills of a server that is given by its URL'] : [])]),
+    ],
   };
 }

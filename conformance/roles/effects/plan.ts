@@ -1,5 +1,6 @@
 /** What is asked of a program, as JSON that is stored with the run; and the file that keeps one failure. */
 import * as z from 'zod';
+import { effortSchema } from '../../../properties/results/effort.ts';
 import { injectionSchema } from '../../search/faults.ts';
 
 export const ROLE = 'effects';
@@ -30,6 +31,7 @@ export const effectsPlanSchema = z.strictObject({
   /** Whether a program that serves can hold each of its effects; null for one that calls. */
   canPrepare: z.boolean().nullable(),
   limitations: z.array(text).max(100),
+  effort: effortSchema.optional(),
   isContained: z.boolean(),
   depth: z.int().min(1).max(3),
   isPruned: z.boolean(),

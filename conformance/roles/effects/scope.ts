@@ -1,4 +1,5 @@
 /** What an effects file lets the harness judge, and what it does not. */
+import { effortOf } from './effort.ts';
 import { type Effect, routeOf, type Spec } from './file/spec.ts';
 import type { EffectsPlan } from './plan.ts';
 import { labelOf, type Rule } from './verdict/rules.ts';
@@ -6,7 +7,7 @@ import { labelOf, type Rule } from './verdict/rules.ts';
 export function scopeOf(
   spec: Spec,
   isContained: boolean,
-): Pick<EffectsPlan, 'subject' | 'cases' | 'canPrepare' | 'limitations'> {
+): Pick<EffectsPlan, 'subject' | 'cases' | 'canPrepare' | 'limitations' | 'effort'> {
   const isCaller = spec.run !== undefined;
   const served = spec.effects.filter(({ at }) => at === undefined);
   const whole: readonly Rule[] = [
@@ -22,6 +23,7 @@ export function scopeOf(
     ],
     canPrepare: isCaller ? null : served.every((effect) => routeOf(effect, 'abort') !== undefined),
     limitations: limitationsOf(spec, isContained),
+    effort: effortOf(spec),
   };
 }
 

@@ -1,6 +1,7 @@
 /** A system as the target of a run: a file, or a demonstration by its name. */
 import { dirname, resolve } from 'node:path';
 import { LIMITS, parsed } from '../../../model/input.ts';
+import { boundLimits, type Effort } from '../../../properties/results/effort.ts';
 import { packaged } from '../../process/package-files.ts';
 import { CannotStart, type Target } from '../../process/targets/target.ts';
 import type { TargetFile } from '../../role.ts';
@@ -22,6 +23,7 @@ export function systemFile(name: string): TargetFile | undefined {
   const targetOf = (file: SystemFile): Target & { readonly system: System } => ({
     name,
     commands: commandsOf(file).map(([, text]) => text),
+    effort: effortOf(file),
     system: {
       file: demonstration !== undefined && name.includes('+') ? planted(file) : file,
       folder: resolve(dirname(path)),
@@ -38,6 +40,15 @@ export function systemFile(name: string): TargetFile | undefined {
     return file.ok ? parsed(targetOf(file.value)) : file;
   };
   return { path, kind: { name: 'system file', kind: /^system$/, read, maxBytes: LIMITS.yamlBytes, namesLines: true } };
+}
+
+/** The time that a process has to start changes no verdict. */
+function effortOf({ limits: { startMs: _, ...limits }, sinks, stores }: SystemFile): Effort {
+  const kills = Object.entries(stores).flatMap(([name, { calls }]) =>
+    calls.map((call) => `kills of ${name} at ${call}`),
+  );
+  const parties = Object.keys(sinks).map((name) => `the sink ${name}`);
+  return { ...boundLimits(limits, { harder: [], laxer: ['closeMs'] }), with: [...parties, ...kills] };
 }
 
 function planted(file: SystemFile): SystemFile {
