@@ -9,6 +9,7 @@ export type { Check } from './check.ts';
 export { checksOf } from './checks.ts';
 export { quoted } from './evidence.ts';
 export { formatted, RUN_FORMATS, type RunFormat } from './formats/index.ts';
+export { formattedTogether } from './formats/several.ts';
 export * from './html/index.ts';
 export { resultJson, resultJsonSchema } from './json.ts';
 export { type Paint, PLAIN } from './paint.ts';

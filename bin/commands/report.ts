@@ -1,13 +1,16 @@
-/** `finality report RUN`: a run that was kept, in the format that a reader wants, without doing anything again. */
+/** `finality report RUN…`: runs that were kept, in the format that a reader wants, without doing anything again. */
+import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { Command, Option } from 'commander';
-import { formatted, PLAIN, RUN_FORMATS, type RunFormat } from '../../reports/index.ts';
+import { formatted, formattedTogether, isMerged, PLAIN, RUN_FORMATS, type RunFormat } from '../../reports/index.ts';
 import { clausesOf, clauseText, meaningOf } from '../../runs/clause-text.ts';
 import { writeWhole } from '../../runs/files.ts';
-import { InputError, usageError } from '../../runs/input-error.ts';
+import { inputsOf } from '../../runs/fingerprints/asked-files.ts';
+import { isFolder } from '../../runs/fingerprints/target-files.ts';
+import { orThrow, usageError } from '../../runs/input-error.ts';
 import { pageAssets } from '../../runs/page-assets.ts';
-import { refuseForeign } from '../../runs/store/results.ts';
-import { runFrom } from '../../runs/store/run-file.ts';
+import { type KeptRun, runsFrom } from '../../runs/store/run-file.ts';
+import { envelopePath } from '../../runs/store/run-folders.ts';
 import { inRepository } from '../output/ci.ts';
 import { paint, print } from '../output/terminal.ts';
 
@@ -22,15 +25,19 @@ const NAMES_FILES = /^(annotations|sarif)$/;
 
 export function reportCommand(): Command {
   return new Command('report')
-    .argument('[run]', 'path of an events file, a name under .finality/runs, or latest', 'latest')
+    .argument(
+      '[runs...]',
+      'records of runs: files, folders of them, names under .finality/runs, or latest (the default)',
+    )
     .addOption(new Option('--format <format>', 'what to make of it').choices(RUN_FORMATS).default('text'))
-    .option('--output <file>', 'write it there instead of printing it; replaces only a report of this format')
+    .option('--output <file>', 'write it there instead of printing it; replaces any file but an input')
     .option('--verbose', 'for text: print every step, cause and fact')
     .addHelpText(
       'after',
       `
 Whatever was required and did not hold is red in every format, and so is what could not run, was not exercised or never ended.
 The exit code says only whether the report was written; the run's own verdict is its command's exit code.
+Several records, or a folder, give one report of all of them; as json that is an array.
 
   text                   what does not hold, and what shows it
   html                   a page to look at: what fails, step by step, in one file that needs no network
@@ -42,33 +49,61 @@ The exit code says only whether the report was written; the run's own verdict is
   annotations            commands of GitHub Actions, at most ten
   implementation-status  the section of an Internet-Draft that RFC 7942 describes
 
-Exit codes: 0 written; 64 usage; 65 the run cannot be read, or the file cannot be written or is of another kind.
+Exit codes: 0 written; 64 usage; 65 the run cannot be read, or the file cannot be written.
 
 Examples:
   finality report
   finality report latest --format html --output report.html
-  finality report latest --format junit --output finality.xml
+  finality report .finality/runs --format junit --output finality.xml
   finality report latest --format markdown >> "$GITHUB_STEP_SUMMARY"
   finality report latest --format annotations
   finality report nightly.events.ndjson --format sarif --output finality.sarif`,
     )
-    .action((name: string, { format, output, verbose: isVerbose = false }: ReportOptions) => {
-      const { path, record, envelope } = runFrom(name);
-      if (output !== undefined && (output === '' || resolve(output) === resolve(path)))
-        throw usageError('--output needs a file, and it may not be the run itself');
-      if (output !== undefined) refuseForeign({ [format]: output });
-      const means = {
-        paint: output === undefined ? paint() : PLAIN,
-        isVerbose,
-        clauseText,
-        clausesOf,
-        meaningOf,
-        pageAssets,
-      };
-      const text = formatted(format, NAMES_FILES.test(format) ? inRepository(record) : record, envelope, means);
-      if (output === undefined) return print(text);
-      const written = writeWhole(output, text.endsWith('\n') ? text : `${text}\n`);
-      if (written.ok) return;
-      throw new InputError(output, written.problems);
-    });
+    .action((names: readonly string[], options: ReportOptions) =>
+      report(names.length === 0 ? ['latest'] : names, options),
+    );
+}
+
+function report(names: readonly string[], { format, output, verbose: isVerbose = false }: ReportOptions): void {
+  const given = [...new Map(runsFrom(names).map((run) => [resolve(run.path), run])).values()];
+  if (output !== undefined) refuseInputAsOutput(output, given);
+  /** A shard alone is not judged, so it would be an error beside the whole that it was merged into. */
+  const runs = given
+    .filter((run) => !isMerged(run, given))
+    .map(({ record, envelope }) => ({ record: NAMES_FILES.test(format) ? inRepository(record) : record, envelope }));
+  const means = {
+    paint: output === undefined ? paint() : PLAIN,
+    isVerbose,
+    clauseText,
+    clausesOf,
+    meaningOf,
+    pageAssets,
+  };
+  const [only] = names.length > 1 || names.some(isFolder) ? [] : runs;
+  const text =
+    only === undefined ? formattedTogether(format, runs, means) : formatted(format, only.record, only.envelope, means);
+  if (output === undefined) print(text);
+  else orThrow(output, writeWhole(output, text.endsWith('\n') ? text : `${text}\n`));
+}
+
+function refuseInputAsOutput(output: string, runs: readonly KeptRun[]): void {
+  if (output === '') throw usageError('--output needs a file');
+  const target = identityOf(output);
+  const isOutput = (input: string): boolean => target !== undefined && identityOf(input) === target;
+  for (const { path, record } of runs) {
+    if ([path, envelopePath(path)].some(isOutput))
+      throw usageError(`--output ${output} is the record of a run that is reported: name another file`);
+    if (inputsOf(path, record).some(isOutput))
+      throw usageError(`--output ${output} is an input of the run ${path}: name another file`);
+  }
+}
+
+/** The same for all names of one file, links included; undefined if there is no such file. */
+function identityOf(path: string): string | undefined {
+  try {
+    const stat = statSync(path, { bigint: true });
+    return stat.isFile() ? `${stat.dev} ${stat.ino}` : undefined;
+  } catch {
+    return undefined;
+  }
 }

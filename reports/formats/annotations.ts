@@ -15,10 +15,20 @@ const LONGEST_TITLE = 200;
 const LONGEST_LINE = 1_000;
 
 /** Ends with a line break. */
-export function annotations(run: RunRecord): string {
+export function annotations(...runs: readonly RunRecord[]): string {
+  const conclusion = [conclusionText(runs.flatMap(judgedChecks))];
+  if (runs.every((run) => openChecks(judgedChecks(run)).length === 0))
+    return command('notice', null, 'composite-finality', conclusion);
+  const all = runs.flatMap(errorsOf);
+  const more = all.length - SHOWN;
+  const last = more > 0 ? [command('error', null, counted(more, 'more check'), conclusion)] : [];
+  return [...all.slice(0, SHOWN), ...last].join('');
+}
+
+function errorsOf(run: RunRecord): readonly string[] {
   const checks = judgedChecks(run);
   const open = openChecks(checks);
-  if (open.length === 0) return command('notice', null, 'composite-finality', [conclusionText(checks)]);
+  if (open.length === 0) return [];
   const { artifact } = run.header;
   const causes = causesOf(checks).map((cause) => {
     const { check, evidence } = cause.example;
@@ -28,10 +38,7 @@ export function annotations(run: RunRecord): string {
   const others = open
     .filter((check) => !isExplained(check))
     .map(({ verdict, name, why }) => command('error', artifact, `${verdict}: ${name}`, [why]));
-  const all = [...causes, ...others];
-  const more = all.length - SHOWN;
-  const last = more > 0 ? [command('error', null, counted(more, 'more check'), [conclusionText(checks)])] : [];
-  return [...all.slice(0, SHOWN), ...last].join('');
+  return [...causes, ...others];
 }
 
 function command(kind: 'error' | 'notice', file: string | null, title: string, lines: readonly string[]): string {

@@ -6,7 +6,7 @@
 import type { Check } from '../check.ts';
 import { countedChecks, inCauseOrder, summedClauses } from '../explanation/index.ts';
 import { PLAIN } from '../paint.ts';
-import type { RunEnvelope, RunRecord } from '../run/record.ts';
+import { type RunEnvelope, type RunRecord, subjectOf, type TimedRun } from '../run/record.ts';
 import { evidenceLines } from '../text/failure.ts';
 import { judgedChecks } from './judged-checks.ts';
 import { durationOf } from './junit.ts';
@@ -15,13 +15,20 @@ const SPECIFICATION = '0.0.0';
 
 type Status = 'passed' | 'failed' | 'skipped';
 
+export const ctrf = (record: RunRecord, envelope: RunEnvelope | null): string => ctrfOfRuns([{ record, envelope }]);
+
 /** Ends with a line break. The format requires times; without an envelope they are 0. */
-export function ctrf(run: RunRecord, envelope: RunEnvelope | null): string {
-  const { kind, release, artifact } = run.header;
-  const judged = judgedChecks(run);
-  const checks = inCauseOrder(countedChecks(judged));
-  const clauses = summedClauses(judged).map(({ name, required, verdict }) => ({ name, required, verdict }));
-  const number = (status: Status): number => checks.filter((check) => statusOf(check) === status).length;
+export function ctrfOfRuns(runs: readonly TimedRun[]): string {
+  const release = runs[0]?.record.header.release;
+  const tests = runs.flatMap(({ record, envelope }) =>
+    inCauseOrder(countedChecks(judgedChecks(record))).map((check) => {
+      const subject = runs.length === 1 ? check.subject : subjectOf(record);
+      return test({ ...check, subject }, record.header.artifact, durationOf(check, envelope) ?? 0);
+    }),
+  );
+  const number = (status: Status): number => tests.filter((each) => each.status === status).length;
+  const envelopes = runs.flatMap(({ envelope }) => envelope ?? []);
+  const extras = runs.map(({ record }) => extraOf(record));
   const report = {
     reportFormat: 'CTRF',
     specVersion: SPECIFICATION,
@@ -29,25 +36,30 @@ export function ctrf(run: RunRecord, envelope: RunEnvelope | null): string {
     results: {
       tool: { name: 'composite-finality', version: release },
       summary: {
-        tests: checks.length,
+        tests: tests.length,
         passed: number('passed'),
         failed: number('failed'),
         skipped: number('skipped'),
         pending: 0,
         other: 0,
-        start: envelope?.startedAt ?? 0,
-        stop: envelope?.endedAt ?? 0,
+        start: envelopes.length === 0 ? 0 : Math.min(...envelopes.map(({ startedAt }) => startedAt)),
+        stop: Math.max(0, ...envelopes.map(({ endedAt }) => endedAt)),
       },
-      tests: checks.map((check) => test(check, artifact, durationOf(check, envelope) ?? 0)),
-      extra: {
-        kind,
-        about: run.about.map(({ name, value }) => ({ name, value })),
-        end: run.end,
-        ...(clauses.length === 0 ? {} : { clauses }),
-      },
+      tests,
+      extra: extras.length === 1 ? extras[0] : { runs: extras },
     },
   };
   return `${JSON.stringify(report, null, 2)}\n`;
+}
+
+function extraOf(run: RunRecord): object {
+  const clauses = summedClauses(judgedChecks(run)).map(({ name, required, verdict }) => ({ name, required, verdict }));
+  return {
+    kind: run.header.kind,
+    about: run.about.map(({ name, value }) => ({ name, value })),
+    end: run.end,
+    ...(clauses.length === 0 ? {} : { clauses }),
+  };
 }
 
 function statusOf({ required, verdict }: Check): Status {
@@ -55,7 +67,7 @@ function statusOf({ required, verdict }: Check): Status {
   return required ? 'failed' : 'skipped';
 }
 
-function test(check: Check, artifact: string | null, duration: number): object {
+function test(check: Check, artifact: string | null, duration: number) {
   const { suite, subject, name, required, verdict, why, shows } = check;
   const trace = shows.map((evidence) => evidenceLines(evidence, PLAIN).join('\n')).join('\n\n');
   return {

@@ -27,7 +27,7 @@ export const RUN_FORMATS = [
 export type RunFormat = (typeof RUN_FORMATS)[number];
 
 /** What a format needs besides the run: colours, the draft, and style and script of a page. */
-interface Means {
+export interface Means {
   readonly paint: Paint;
   /** For text: every step and fact. */
   readonly isVerbose?: boolean;

@@ -8,7 +8,7 @@ import { xmlCharacters } from '../characters.ts';
 import { type Check, SUITES } from '../check.ts';
 import { countedChecks, explain, inCauseOrder, isExplained, summedClauses } from '../explanation/index.ts';
 import { PLAIN } from '../paint.ts';
-import type { Named, RunEnvelope, RunRecord } from '../run/record.ts';
+import { type Named, type RunEnvelope, type RunRecord, subjectOf, type TimedRun } from '../run/record.ts';
 import { explanationLines } from '../text/failure.ts';
 import { judgedChecks } from './judged-checks.ts';
 
@@ -18,27 +18,34 @@ interface Case {
   readonly xml: string;
 }
 
-export function junit(run: RunRecord, envelope: RunEnvelope | null = null): string {
-  const judged = judgedChecks(run);
-  const checks = inCauseOrder(countedChecks(judged));
+export const junit = (record: RunRecord, envelope: RunEnvelope | null = null): string =>
+  junitOfRuns([{ record, envelope }]);
+
+/** Among several runs, suites and classes are named after their run. */
+export function junitOfRuns(runs: readonly TimedRun[]): string {
   const names = new Set<string>();
-  const suites = SUITES.map((suite) => ({
-    suite,
-    cases: checks
-      .filter((check) => check.suite === suite)
-      .map((check) => testcase(check, names, durationOf(check, envelope))),
-  })).filter(({ cases }) => cases.length > 0);
-  const all = suites.flatMap(({ cases }) => cases);
+  const suites = runs.flatMap((run) => suitesOf(run, runs.length === 1 ? undefined : subjectOf(run.record), names));
+  const kinds = [...new Set(runs.map(({ record }) => record.header.kind))].join(', ');
+  const root = `<testsuites name="composite-finality ${kinds}"${counted(suites.flatMap(({ cases }) => cases))}>`;
+  return `<?xml version="1.0" encoding="UTF-8"?>\n${root}\n${suites.map(({ xml }) => xml).join('')}</testsuites>\n`;
+}
+
+function suitesOf({ record, envelope }: TimedRun, label: string | undefined, names: Set<string>) {
+  const judged = judgedChecks(record);
+  const checks = inCauseOrder(countedChecks(judged));
   const facts = properties([
-    ...run.about,
+    ...record.about,
     ...summedClauses(judged).map(({ name, verdict }) => ({ name: `clause ${name}`, value: verdict })),
   ]);
-  const inside = suites.map(({ suite, cases }) => {
-    const counts = `${counted(cases)} skipped="${numberOf(cases, 'skipped')}"`;
-    return `  <testsuite name="${suite}"${counts}>\n${facts}${cases.map(({ xml }) => xml).join('')}  </testsuite>\n`;
+  return SUITES.flatMap((suite) => {
+    const cases = checks
+      .filter((check) => check.suite === suite)
+      .map((check) => testcase({ ...check, subject: label ?? check.subject }, names, durationOf(check, envelope)));
+    if (cases.length === 0) return [];
+    const name = attribute(label === undefined ? suite : `${suite} of ${label}`);
+    const open = `  <testsuite name="${name}"${counted(cases)} skipped="${numberOf(cases, 'skipped')}">`;
+    return [{ cases, xml: `${open}\n${facts}${cases.map(({ xml }) => xml).join('')}  </testsuite>\n` }];
   });
-  const root = `<testsuites name="composite-finality ${run.header.kind}"${counted(all)}>`;
-  return `<?xml version="1.0" encoding="UTF-8"?>\n${root}\n${inside.join('')}</testsuites>\n`;
 }
 
 function statusOf({ required, verdict }: Check): Status {

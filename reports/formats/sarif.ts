@@ -30,8 +30,17 @@ interface Finding {
 /** Looks up the text of a clause in the draft. */
 export type ClauseText = (id: string) => string | undefined;
 
+export const sarif = (run: RunRecord, clauseText: ClauseText): string => sarifOfRuns([run], clauseText);
+
 /** Ends with a line break. */
-export function sarif(run: RunRecord, clauseText: ClauseText): string {
+export function sarifOfRuns(records: readonly RunRecord[], clauseText: ClauseText): string {
+  const ids = new Set<string>();
+  const runs = records.map((record) => sarifRun(record, clauseText, ids));
+  return `${JSON.stringify({ $schema: SCHEMA, version: '2.1.0', runs }, null, 2)}\n`;
+}
+
+/** `ids`: those of the earlier runs in the file. GitHub refuses a file in which two runs have the same. */
+function sarifRun(run: RunRecord, clauseText: ClauseText, ids: Set<string>): object {
   const { kind, release, artifact } = run.header;
   const checks = judgedChecks(run);
   const all = findingsOf(checks);
@@ -54,23 +63,16 @@ export function sarif(run: RunRecord, clauseText: ClauseText): string {
     locations: [locationOf(finding, uri)],
     partialFingerprints: { primaryLocationLineHash: identify(finding) },
   }));
-  const log = {
-    $schema: SCHEMA,
-    version: '2.1.0',
-    runs: [
-      {
-        tool: { driver },
-        /**
-         * Identifies the upload among runs of other kinds and files; without an id, each upload would replace the last
-         * one.
-         */
-        automationDetails: { id: `composite-finality/${kind}/${uri}/` },
-        invocations: [invocationOf(run, checks, all.length - findings.length)],
-        results,
-      },
-    ],
+  /** Identifies the upload among runs of other kinds and files; without an id, each upload would replace the last one. */
+  const usual = `composite-finality/${kind}/${uri}/`;
+  const id = ids.has(usual) ? `${usual}${ids.size + 1}/` : usual;
+  ids.add(id);
+  return {
+    tool: { driver },
+    automationDetails: { id },
+    invocations: [invocationOf(run, checks, all.length - findings.length)],
+    results,
   };
-  return `${JSON.stringify(log, null, 2)}\n`;
 }
 
 /** Errors first. A case is left out if each clause that it breaks has its own finding of the same weight. */

@@ -106,7 +106,7 @@ const isDoneSince = ({ record: { header, end } }: GivenRun, runs: readonly Given
   runs.some(({ record }) => record.end !== null && questionOf(record.header) === questionOf(header));
 
 /** Whether a shard was merged into a complete run that is given too; that run has all of its violations. */
-function isMerged({ record }: GivenRun, runs: readonly GivenRun[]): boolean {
+export function isMerged({ record }: NamedRecord, runs: readonly NamedRecord[]): boolean {
   if (record.end?.conclusion !== 'part') return false;
   const violations = (run: RunRecord) => run.checks.filter(({ verdict }) => verdict === 'violated');
   const keyOf = ({ suite, subject, name }: Check) => JSON.stringify([suite, subject, name]);

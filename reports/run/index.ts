@@ -18,6 +18,7 @@ export {
   type RunRecord,
   type RunUnit,
   type Shard,
+  type TimedRun,
 } from './record.ts';
 export { recordOf } from './record-of.ts';
 export { Chain } from './seal.ts';

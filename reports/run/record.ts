@@ -90,6 +90,18 @@ export interface RunEnvelope {
   readonly durations?: Readonly<Record<string, number>> | undefined;
 }
 
+export interface TimedRun {
+  readonly record: RunRecord;
+  /** Null where the record came without one. */
+  readonly envelope: RunEnvelope | null;
+}
+
+/** What tells a run from the others in a report of several. */
+export function subjectOf({ header, about }: RunRecord): string {
+  const named = about.find(({ name }) => name === 'target' || name === 'subject')?.value ?? header.artifact;
+  return [header.kind, header.folder, named].filter(Boolean).join(' ');
+}
+
 /** The checks of a run. A run that never ended gets one more check, which is required and was not judged. */
 export function checksOfRun({ checks, end }: RunRecord): readonly Check[] {
   if (end !== null && end.conclusion !== 'part') return checks;

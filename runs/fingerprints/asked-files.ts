@@ -47,14 +47,23 @@ export function digestOfAll(files: readonly AskedFile[]): string | null {
   return files.length === 0 ? null : actDigest(files.map(({ digest }) => digest));
 }
 
-/** What became of a run's files, and of the release that judged them. They lie where it ran: around the `.finality` that holds its record, in its folder of the repository, or else here. */
-export function since(record: string, { header }: RunRecord): Since {
+/** A run's files lie where it ran: around the `.finality` that holds its record, in its folder of the repository, or else here. */
+function placesOf(record: string, header: RunRecord['header']): readonly string[] {
   const folder = dirname(resolve(record));
-  const places = [
+  return [
     ...(folder.endsWith(join(sep, RUNS)) ? [dirname(dirname(folder))] : []),
     ...(header.folder === undefined ? [] : [join(repositoryRoot() ?? '', header.folder)]),
     '',
   ];
+}
+
+/** Every path at which a file that the run has used may lie. */
+export const inputsOf = (record: string, { header }: RunRecord): readonly string[] =>
+  placesOf(record, header).flatMap((place) => header.files.map(({ path }) => resolve(place, path)));
+
+/** What became of a run's files, and of the release that judged them. */
+export function since(record: string, { header }: RunRecord): Since {
+  const places = placesOf(record, header);
   const now = header.files.map(({ path, digest }) => {
     const found = places.map((place) => resolve(place, path)).find(existsSync);
     return { path, digest, found, isChanged: found !== undefined && digestOf(found) !== digest };

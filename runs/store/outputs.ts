@@ -1,18 +1,11 @@
 /** An output replaces only an earlier output of its kind: `--events journal.ndjson` must not cost the journal. */
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
 
-/** By option or format: what its file is, and how such a file begins. A run that was killed may have left half a line. */
+/** By option: what its file is, and how such a file begins. A run that was killed may have left half a line. */
 const KINDS = {
   events: { name: 'record of a run', start: /^\{\s*("format":\s*"composite-finality\/events"|[\w":/-]*$)/ },
   html: { name: 'HTML page', start: /^<(!doctype html|html)/i },
   junit: { name: 'JUnit report', start: /^(<\?xml[^>]*>\s*)?<testsuite/ },
-  text: { name: 'text report', start: /^(FAIL {2,}\S|ERROR {7}\S|NOT JUDGED {2}\S|Run:? [\s\S]*composite-finality )/ },
-  json: { name: 'JSON report', start: /^\{\s*"format":\s*"composite-finality\/report"/ },
-  ctrf: { name: 'CTRF report', start: /^\{\s*"reportFormat":\s*"CTRF"/ },
-  sarif: { name: 'SARIF report', start: /^\{\s*"\$schema":\s*"[^"]*sarif/ },
-  markdown: { name: 'Markdown report', start: /^### composite-finality / },
-  annotations: { name: 'list of annotations', start: /^::(error|notice) / },
-  'implementation-status': { name: 'implementation status', start: /^Implementation Status\s+RFC Editor/ },
   writePolicy: { name: 'policy', start: /composite-finality\/policy/ },
 } as const;
 

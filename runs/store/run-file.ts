@@ -8,7 +8,7 @@ import { utf8Of } from '../../model/files/encoding.ts';
 import { JsonLines } from '../../model/files/json-lines.ts';
 import { type InputProblem, LIMITS, type Parsed, refused } from '../../model/input.ts';
 import { parseJson } from '../../model/json/strict-json.ts';
-import { type ReadRun, type RunEnvelope, RunReader, type RunRecord, readEnvelope } from '../../reports/index.ts';
+import { type ReadRun, type RunEnvelope, RunReader, readEnvelope, type TimedRun } from '../../reports/index.ts';
 import { LineSplitter } from '../../sims/traces/line-splitter.ts';
 import { readBytes, STDIN, systemReason } from '../files.ts';
 import { isFolder } from '../fingerprints/target-files.ts';
@@ -18,11 +18,8 @@ import { EVENTS, envelopePath, RUNS, runsKept } from './run-folders.ts';
 /** Also one that `--events` named, and no trace. */
 const RECORD = /(?<!\.trace)\.ndjson(?:\.gz)?$/;
 
-export interface KeptRun {
+export interface KeptRun extends TimedRun {
   readonly path: string;
-  readonly record: RunRecord;
-  /** Null where it came without one. */
-  readonly envelope: RunEnvelope | null;
 }
 
 /** By path, by its name under `.finality/runs`, or `latest`: the one that was written last. */

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { RUN_FORMATS } from '../../../reports/formats/index.ts';
+import { junit } from '../../../reports/formats/junit.ts';
 import { runLines } from '../../../reports/run/lines.ts';
 import type { RunRecord } from '../../../reports/run/record.ts';
 import { COMMAND } from '../../command.ts';
@@ -53,6 +54,18 @@ describe('finality report', () => {
     expect([code, out]).toEqual([0, '']);
     expect(readJunit(readFileSync(join(cwd, 'ci', 'sink.xml'), 'utf8'))).toMatchObject({ violated: 1, unjudged: 1 });
   });
+
+  it.each([[['job']], [['job/a.ndjson', 'job/b.ndjson', 'job/a.ndjson']]])(
+    'has all runs of %j in one file',
+    (names) => {
+      mkdirSync(join(cwd, 'job'), { recursive: true });
+      for (const [name, run] of Object.entries({ a: SAMPLES.sink, b: SAMPLES.held }))
+        writeFileSync(join(cwd, 'job', `${name}.ndjson`), `${runLines(run as RunRecord).join('\n')}\n`);
+      const { code, out } = report(...names, '--format', 'junit');
+      const passed = 1 + readJunit(junit(SAMPLES.held as RunRecord)).passed;
+      expect([code, readJunit(out)]).toMatchObject([0, { violated: 1, unjudged: 1, passed }]);
+    },
+  );
 
   it('knows the text of clauses for code scanning', () => {
     const { out } = report('sink', '--format', 'sarif');

@@ -1,9 +1,7 @@
-/** No command replaces a file of the user with one of its own. */
+/** No command replaces its input, and none that judges replaces a file of the user with one of its own. */
 import { readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
-import type { RunFormat } from '../../../reports/index.ts';
 import { foreignOutput } from '../../../runs/store/outputs.ts';
 import { example, folder } from '../../bin/folder.ts';
 
@@ -22,7 +20,6 @@ test('outputs replace those of an earlier run, and nothing else', () => {
     ['lint', example('strict'), '--events', mine],
     ['test', 'sink', 'builtin:reference', '--html', 'link.html'],
     ['saga', '--html', mine, JOURNAL],
-    ['report', 'run.ndjson', '--output', mine],
     ['gate', '--write-policy', mine, 'run.ndjson'],
   ])
     expect(finality(args)).toMatchObject({ code: 65, err: expect.stringContaining('is left as it is') });
@@ -40,24 +37,15 @@ test.each([
   expect(foreignOutput({ [option]: written('there', text) }) === undefined).toBe(isAllowed);
 });
 
-const REPORTS: Readonly<Record<Exclude<RunFormat, 'html'>, string>> = {
-  text: 'sink.run.txt',
-  json: 'sink.run.json',
-  junit: 'sink.run.junit.xml',
-  ctrf: 'sink.ctrf.json',
-  sarif: 'sink.sarif',
-  markdown: 'sink.summary.md',
-  annotations: 'sink.annotations.txt',
-  'implementation-status': 'sink.status.txt',
-};
-
-test.each(Object.entries(REPORTS))(
-  'a report as %s replaces an earlier one, and none of another format',
-  (format, own) => {
-    const allowed = Object.values(REPORTS).filter((name) => {
-      const path = fileURLToPath(new URL(`../../golden/reports/runs/${name}`, import.meta.url));
-      return foreignOutput({ [format]: path }) === undefined;
-    });
-    expect(allowed).toEqual([own]);
-  },
-);
+test('`report --output` replaces any file but an input, by whatever name', () => {
+  const text = readFileSync(example('strict'), 'utf8');
+  const document = written('act.json', text);
+  symlinkSync(document, join(path, 'link.json'));
+  finality(['lint', 'act.json', '--events', 'act.events.ndjson']);
+  const report = (output: string) => finality(['report', 'act.events.ndjson', '--format', 'junit', '--output', output]);
+  for (const input of ['act.json', 'link.json', 'act.events.ndjson', 'act.envelope.json'])
+    expect(report(input), input).toMatchObject({ code: 64, err: expect.stringContaining('name another file') });
+  expect(readFileSync(document, 'utf8')).toBe(text);
+  const other = written('notes.txt', 'not a report');
+  expect([report(other).code, readFileSync(other, 'utf8')]).toEqual([0, expect.stringContaining('<testsuites')]);
+});

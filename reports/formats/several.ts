@@ -1,0 +1,54 @@
+/** One report of several runs, such as all runs of a job. It is red if one of them is. */
+import { counted } from '../characters.ts';
+import { conclusionOf } from '../checks.ts';
+import { PLAIN } from '../paint.ts';
+import { type RunRecord, subjectOf, type TimedRun } from '../run/record.ts';
+import { annotations } from './annotations.ts';
+import { ctrfOfRuns } from './ctrf.ts';
+import { formatted, type Means, type RunFormat } from './index.ts';
+import { judgedChecks } from './judged-checks.ts';
+import { junitOfRuns } from './junit.ts';
+import { sarifOfRuns } from './sarif.ts';
+
+export function formattedTogether(format: RunFormat, runs: readonly TimedRun[], means: Means): string {
+  const records = runs.map(({ record }) => record);
+  const each = () => runs.map(({ record, envelope }) => formatted(format, record, envelope, means).trimEnd());
+  switch (format) {
+    case 'junit':
+      return junitOfRuns(runs);
+    case 'ctrf':
+      return ctrfOfRuns(runs);
+    case 'sarif':
+      return sarifOfRuns(records, means.clauseText);
+    case 'annotations':
+      return annotations(...records);
+    case 'html':
+      return formatted(format, pooled(records), null, { ...means, paint: PLAIN });
+    case 'json':
+      return `[\n${each().join(',\n')}\n]\n`;
+    case 'text':
+      return [...each(), means.paint.bold(summary(records))].join('\n\n');
+    case 'markdown':
+      return `${[`## composite-finality ${summary(records)}`, ...each()].join('\n\n')}\n`;
+    case 'implementation-status':
+      return `${each().join('\n\n')}\n`;
+  }
+}
+
+function summary(records: readonly RunRecord[]): string {
+  const held = records.filter((record) => conclusionOf(judgedChecks(record)) === 'held').length;
+  return `${conclusionOf(records.flatMap(judgedChecks))}: ${held} of ${counted(records.length, 'run')} held`;
+}
+
+/** The runs as one, for a page. Each fact says which run it is of. */
+function pooled(records: readonly RunRecord[]): RunRecord {
+  const [first] = records;
+  if (first === undefined) throw new RangeError('a report needs a run');
+  if (records.length === 1) return first;
+  const checks = records.flatMap(judgedChecks);
+  const about = records.flatMap((record) =>
+    record.about.map(({ name, value }) => ({ name: `${subjectOf(record)}: ${name}`, value })),
+  );
+  const header = { ...first.header, artifact: counted(records.length, 'run') };
+  return { header, units: [], about, checks, end: { conclusion: conclusionOf(checks), exitCode: 0 } };
+}
