@@ -7,7 +7,7 @@ const HIDDEN = '***';
 
 /** `PWD` is the working directory, and `pass` a verdict: only with something before them are they passwords. */
 const NAME =
-  '(?:[\\w.-]*(?:token|secret|passw(?:or)?d|passphrase|api[_-]?key|access[_-]?key|private[_-]?key|credentials?)|\\w+_(?:pwd|pass))';
+  '(?:[\\w.-]*(?:token|secret|passw(?:or)?d|passphrase|(?:api|access|private|secret|signing|encryption|hmac|master|auth)[_-]?key|credentials?)|\\w+_(?:pwd|pass))';
 const VALUE = `(?:"[^"\\n]*"|'[^'\\n]*'|[^\\s"'&,;)}\\]]+)`;
 /** The arguments of one command of a shell line. */
 const ARGUMENTS = '[^\\n|;&]{0,500}?\\s';
@@ -31,9 +31,21 @@ const PATTERNS: readonly RegExp[] = [
   new RegExp(`(\\b(?:curl|etcdctl)\\b${ARGUMENTS}(?:-u|--user)[\\s=]*["']?[^\\s:]*:)[^\\s"']+`, 'g'),
   /** Tokens that are recognized by their shape: GitHub, GitLab, Slack, AWS, JSON Web Tokens. */
   /()\b(?:gh[pousr]_\w{20,}|github_pat_\w{20,}|glpat-[\w-]{16,}|xox[abprs]-[\w-]{10,}|AKIA[A-Z\d]{16}|eyJ[\w-]{8,}\.[\w-]+\.[\w-]+)/g,
+  /** Stripe, Shopify, Square, SendGrid, OpenAI and Anthropic, Google, npm, Hugging Face. */
+  /()\b(?:[sr]k_(?:live|test)_\w{4,}|whsec_[\w+/=]{6,}|shp(?:at|ss|ca)_\w{16,}|sq0(?:atp|csp)-[\w-]{16,}|SG\.[\w-]{16,}\.[\w-]{16,}|sk-(?=[\w-]*\d)[\w-]{20,}|AIza[\w-]{30,}|(?:npm|hf)_[A-Za-z\d]{30,})/g,
+  /(hooks\.slack\.com\/services\/|discord(?:app)?\.com\/api\/webhooks\/)[\w/-]+/g,
   /(-----BEGIN [A-Z ]*PRIVATE KEY-----)[\s\S]*?(?=-----END|$)/g,
 ];
 const SECRET_NAME = new RegExp(`^${NAME}$`, 'i');
+/** A word anywhere in the name of a variable: `SECRET_KEY_BASE`, `STRIPE_KEY_2`. */
+const SECRET_WORD =
+  /(?:^|_)(?:\w*(?:secret|token|passw(?:or)?d|apikey)s?|keys?|pass|pw|auth|credentials?|creds|salt|pepper|hmac|signature|cookie|pat|pin)\d*(?:_|$)/;
+/** With such an end, the variable says where a secret is or how it is used: `TOKEN_URL`, `KEY_HEADER`. */
+const ABOUT_A_SECRET = /_(?:ur[il]|endpoint|host|file|path|dir|sock|header|field|name|type|mode|ttl|ms|seconds)$/;
+/** A long run of letters and digits, as keys in hexadecimal or base64 have, or a UUID. */
+const RANDOM = /^(?![./~])(?=.*\d)(?=.*[A-Za-z])(?:\S*[A-Za-z\d+=]{20}\S*|[\dA-Fa-f]{8}-[\dA-Fa-f-]{27})$/;
+/** A variable that is set before a command. */
+const ASSIGNMENT = /(?<=^|[\s:])([A-Z_][A-Z\d_]*)=(?:"([^"]*)"|'([^']*)'|([^\s"';&|$]+))/g;
 /** A header in a command, as curl takes it. */
 const HEADER_OPTION = /(?<=\s(?:-H|--header)[\s=]*(["']))[\w-]+:.*?(?=\1)/g;
 
@@ -46,6 +58,8 @@ const OWN_WORDS = new Set(
     ' ',
   ),
 );
+
+export type Variable = readonly [name: string, value: string | undefined];
 
 export interface Conceal {
   /** Every text in a value, such as a result. */
@@ -62,18 +76,29 @@ export const withoutValue = (header: string): string =>
 
 /**
  * Hides what looks like a secret, and every value that `given` (targets and commands), `headers` or the environment say
- * is one, wherever and however encoded it appears.
+ * is one, wherever and however encoded it appears. `declared`: the variables that a file hands to its program. Their
+ * values also count if they only look random.
  */
 export function concealing(
   given: string | readonly string[],
   environment: Readonly<Record<string, string | undefined>>,
   headers: readonly string[] = [],
+  declared: readonly Variable[] = [],
 ): Conceal {
-  const texts = [given].flat();
+  const texts = [given, declared.map(([, value = '']) => value)].flat();
+  const assigned = texts.flatMap((text) =>
+    [...text.matchAll(ASSIGNMENT)].map(([, name = '', ...values]): Variable => [name, values.join('')]),
+  );
+  const ofVariables = [
+    ...[...Object.entries(environment), ...assigned, ...declared].flatMap(secretsOfVariable),
+    ...declared.flatMap(([, value = '']) =>
+      (RANDOM.test(value) && !value.includes('://') ? [value] : secretsIn(value)).flatMap(formsOf),
+    ),
+  ];
   const lines = [...headers, ...texts.flatMap((text) => text.match(HEADER_OPTION) ?? [])];
   const logins = texts.flatMap(loginsIn);
   const found = [...texts.flatMap(secretsIn), ...logins.flatMap(secretsOfLogin), ...lines.flatMap(secretsOfHeader)];
-  const secrets = [...new Set([...found, ...secretsOf(environment)].flatMap((each) => [each, decoded(each)]))]
+  const secrets = [...new Set([...found, ...ofVariables].flatMap((each) => [each, decoded(each)]))]
     .filter((each) => each.trim() !== '' && each !== HIDDEN)
     .sort((a, b) => b.length - a.length);
   const [all, long] = [secrets, secrets.filter(({ length }) => length >= SHORT)].map((each) => each.map(patternOf));
@@ -154,12 +179,25 @@ const secretsIn = (text: string): readonly string[] =>
     [...text.matchAll(pattern)].map(([whole, kept = '']) => whole.slice(kept.length).replace(/^["']|["':]$/g, '')),
   );
 
-/** A short value of the environment, such as `1`, is more likely a switch than a secret, unless it is a password. */
-const secretsOf = (environment: Readonly<Record<string, string | undefined>>): readonly string[] =>
-  Object.entries(environment).flatMap(([name, value = '']) => {
-    if (SECRET_NAME.test(name)) return value.length >= (/pass|pwd/i.test(name) ? 3 : SHORT) ? [value] : [];
-    return value.includes('://') ? loginsIn(value).flatMap(secretsOfLogin) : [];
-  });
+function secretsOfVariable([name, value = '']: Variable): readonly string[] {
+  const logins = value.includes('://') ? loginsIn(value).flatMap(secretsOfLogin) : [];
+  return isSecret(name, value) ? [...formsOf(value), ...logins] : logins;
+}
+
+function isSecret(name: string, value: string): boolean {
+  /** A short value, such as `1`, is more likely a switch than a secret, unless it is a password. */
+  if (SECRET_NAME.test(name)) return value.length >= (/pass|pwd/i.test(name) ? 3 : SHORT);
+  const words = name.replace(/(?<=[a-z])(?=[A-Z])|[.-]/g, '_').toLowerCase();
+  /** Such a name may also be that of a setting, whose value is a plain word, a number or a path. */
+  const isSetting = value.length < SHORT || /^(?:[a-z]{1,11}|\d{1,7}|[.~]?\/[\w./-]*\.\w+)$/.test(value);
+  return SECRET_WORD.test(words) && !ABOUT_A_SECRET.test(words) && !isSetting;
+}
+
+/** The value; each long line or item of it; and its base64, also as the user of Basic authentication. */
+function formsOf(value: string): readonly string[] {
+  const parts = value.split(/[\s,"]+|\\n/).filter((part) => part.length >= 16 && !part.includes('://'));
+  return [value, ...parts, ...(value.length < SHORT ? [] : [btoaOf(value), btoaOf(`${value}:`)])];
+}
 
 function patternOf(secret: string): RegExp {
   const body = (text: string): string => [...text].map(spellingsOf).join('');

@@ -24,6 +24,7 @@ import { ending, finishTest, limitsOf } from './conformance.ts';
 import type { ConformanceOptions } from './conformance-plan.ts';
 import { pathOf } from './given.ts';
 import { type Outcome, openRun, type RunOptions } from './outcome.ts';
+import { concealed } from './target.ts';
 
 type Shared =
   | 'jobs'
@@ -109,6 +110,8 @@ export async function testEffects(file: string | URL, options: EffectsOptions = 
       ...finishTest(run, { result: conceal({ ...again, ...found.result }), schedules }, options, interrupted),
       schedules,
     };
+  } catch (error) {
+    throw concealed(error, conceal);
   } finally {
     release();
     run.close();
@@ -145,13 +148,15 @@ const commandsOf = ({ run, serve, mcp, worker, setup, recover, effects }: Effect
 
 function concealingOf(spec: EffectsSpec): ReturnType<typeof concealing> {
   const server = spec.serve ?? spec.mcp;
-  const variables = { ...spec.env, ...server?.env };
-  const passed = (spec.passEnv ?? []).map((name) => process.env[name] ?? '');
-  const headers = Object.entries(server?.headers ?? {}).filter(([name]) => /auth|key|token|secret|cookie/i.test(name));
+  const passed = (spec.passEnv ?? []).map((name) => [name, process.env[name]] as const);
+  const headers = Object.entries(server?.headers ?? {}).filter(([name]) =>
+    /auth|key|token|secret|cookie|signature/i.test(name),
+  );
   return concealing(
-    [...commandsOf(spec), ...Object.values(variables), ...passed],
-    { ...process.env, ...variables },
+    commandsOf(spec),
+    process.env,
     headers.map((header) => header.join(': ')),
+    [...Object.entries(spec.env ?? {}), ...Object.entries(server?.env ?? {}), ...passed],
   );
 }
 

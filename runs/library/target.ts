@@ -104,7 +104,7 @@ export async function withTarget<T>(
 }
 
 /** A copy, because the stack, the cause and other members of an error may quote a secret too. */
-function concealed(error: unknown, conceal: Conceal): Error {
+export function concealed(error: unknown, conceal: Conceal): Error {
   if (error instanceof InputError) {
     const problems = error.problems.map((each) => ({ ...each, reason: conceal.quoted(each.reason) }));
     return new InputError(conceal.quoted(error.source), problems, error.exitCode);

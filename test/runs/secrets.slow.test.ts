@@ -9,6 +9,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { InputError, runConformance } from '../../index.ts';
 import { folder } from '../bin/folder.ts';
 import { COMMAND } from '../command.ts';
+import { HEAD, only } from '../conformance/effects/tested.ts';
 
 const HEADERS = [
   'Cookie: a=b; session=SECRET/1',
@@ -42,9 +43,12 @@ beforeAll(async () => {
 afterAll(() => void agent.close());
 
 /** What the command prints, with the annotations and the summary of GitHub, and every file that it leaves. */
-async function outputsOf(args: readonly string[]): Promise<{ readonly code: unknown; readonly all: string }> {
+async function outputsOf(
+  args: readonly string[],
+  variables: NodeJS.ProcessEnv = {},
+): Promise<{ readonly code: unknown; readonly all: string }> {
   const { path, remove } = folder();
-  const env = { ...process.env, FINALITY_CI: 'github', GITHUB_STEP_SUMMARY: join(path, 'summary.md') };
+  const env = { ...process.env, ...variables, FINALITY_CI: 'github', GITHUB_STEP_SUMMARY: join(path, 'summary.md') };
   try {
     const [code, ...printed] = await new Promise<readonly unknown[]>((resolve) =>
       execFile(process.execPath, [...COMMAND, ...args], { cwd: path, env }, (error, out, err) =>
@@ -117,4 +121,38 @@ test('nor in an outcome or an error of the library', async () => {
   const error = await runConformance('log', 'redsi://app:SECRET@127.0.0.1').catch((thrown: unknown) => thrown);
   expect(error).toBeInstanceOf(InputError);
   expect(leaksIn(inspect([outcome, error], { depth: null, maxArrayLength: null, maxStringLength: null }))).toEqual([]);
+});
+
+test('no value of `env` or `passEnv` is in any output of a program that sends them to its provider and prints them', async () => {
+  const { written, remove } = folder();
+  const program = `const { BANK_URL, STRIPE_KEY, PLAIN, SIGNING, OWN } = process.env;
+const all = [STRIPE_KEY, PLAIN, SIGNING, OWN].join('~');
+console.error(all);
+const headers = { 'content-type': 'application/json', 'Idempotency-Key': all + Math.random() };
+const body = JSON.stringify({ order: all, [PLAIN]: SIGNING });
+const charge = () => fetch(BANK_URL + '/charges?' + all, { method: 'POST', headers, body });
+await charge().catch(() => ((headers['Idempotency-Key'] += 1), charge()));
+console.log(all);`;
+  written('leaky.mjs', program);
+  const file = written(
+    'leaky.effects.json',
+    JSON.stringify({
+      ...HEAD,
+      ...only('reply-lost'),
+      run: 'node leaky.mjs',
+      env: { OWN: 'sk_test_SECRET4' },
+      passEnv: ['STRIPE_KEY', 'PLAIN', 'SIGNING'],
+      services: { bank: { env: 'BANK_URL', key: 'header:Idempotency-Key' } },
+      effects: { charge: { at: 'bank', same: 'order', do: 'POST /charges' } },
+    }),
+  );
+  const variables = { STRIPE_KEY: 'SECRET1', PLAIN: 'sk_live_SECRET2', SIGNING: 'SECRET3a0b1c2d3e4f5a6b7c8d' };
+  const reports = ['--events', 'run.ndjson', '--html', 'run.html', '--junit', 'run.xml', '--verbose'];
+  const { code, all } = await outputsOf(
+    ['test', 'effects', file, '--depth', '1', '--yes-sandbox', ...reports],
+    variables,
+  ).finally(remove);
+  expect([code, leaksIn(all)]).toEqual([1, []]);
+  expect(all).toMatch(/SAGA-DOUBLE-\w+\.json/);
+  expect(all).toContain('***');
 });

@@ -123,3 +123,39 @@ test('a secret that is one of our own words changes no verdict', () => {
   const result = { id: 'cancel', verdict: { verdict: 'failed' }, saw: 'cancel failed' };
   expect(concealing('', {}, ['A: failed', 'B: cancel'])(result)).toEqual({ ...result, saw: '*** ***' });
 });
+
+test.each([
+  ['STRIPE_SECRET_KEY', 'madeup'],
+  ['SECRET_KEY_BASE', 'made-up-1'],
+  ['STRIPE_KEY_2', 'MadeUp'],
+  ['webhookSecretLive', 'correcthorsebattery'],
+  ['ADYEN_HMAC', 'made/up+1='],
+  ['PLAIN', 'sk_live_MADEUP44'],
+  ['PLAIN', 'whsec_MADEUP44'],
+  ['PLAIN', '0123456789abcdef0123456789abcdef'],
+  ['PLAIN', 'AQE0made/Up0made+Up0madeUp0madeUp0=='],
+  ['PLAIN', '00000000-aaaa-4bbb-8ccc-000000000000'],
+])('hides the value of the declared variable %s=%s', (name, value) => {
+  const conceal = concealing([], {}, [], [[name, value]]);
+  const texts = [value, encodeURIComponent(value), base64(`${value}:`).replaceAll('=', '')];
+  expect(texts.map((text) => conceal(`refused ${text}, sorry`))).toEqual(Array(3).fill('refused ***, sorry'));
+});
+
+test('hides each line of a secret, and a secret that is set before a command', () => {
+  const conceal = concealing('stdio:BANK_KEY=made-up-1 DB=mysql8 ./sink', {
+    SIGNING_KEYS: 'first-made-up-key\nsecond-made-up-key',
+  });
+  expect(conceal('second-made-up-key, made-up-1, mysql8')).toBe('***, ***, mysql8');
+});
+
+test.each([
+  ['TOKEN_URL', 'http://127.0.0.1:8080/token'],
+  ['KEY_HEADER', 'Idempotency-Key'],
+  ['KEY', 'random'],
+  ['KEYBOARD', 'German-1'],
+  ['TLS_KEY', './tls/server.pem'],
+  ['VARIANT', 'refund-again-after-the-2nd-crash'],
+  ['DATA', '/srv/0123456789abcdef0123456789abcdef'],
+])('shows the setting %s=%s', (name, value) => {
+  expect(concealing([], {}, [], [[name, value]])(`with ${value}`)).toBe(`with ${value}`);
+});
