@@ -9,7 +9,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { InputError, runConformance } from '../../index.ts';
 import { folder } from '../bin/folder.ts';
 import { COMMAND } from '../command.ts';
-import { HEAD, only } from '../conformance/effects/tested.ts';
+import { HEAD } from '../conformance/effects/tested.ts';
 
 const HEADERS = [
   'Cookie: a=b; session=SECRET/1',
@@ -123,27 +123,23 @@ test('nor in an outcome or an error of the library', async () => {
   expect(leaksIn(inspect([outcome, error], { depth: null, maxArrayLength: null, maxStringLength: null }))).toEqual([]);
 });
 
-test('no value of `env` or `passEnv` is in any output of a program that sends them to its provider and prints them', async () => {
+test('no value of `env` or `passEnv` is in any output of a service that quotes them', async () => {
   const { written, remove } = folder();
-  const program = `const { BANK_URL, STRIPE_KEY, PLAIN, SIGNING, OWN } = process.env;
-const all = [STRIPE_KEY, PLAIN, SIGNING, OWN].join('~');
+  const program = `import { createServer } from 'node:http';
+const { PORT, STRIPE_KEY, PLAIN, SIGNING, OWN } = process.env;
+const all = [STRIPE_KEY, PLAIN, SIGNING, OWN].join(' ');
 console.error(all);
-const headers = { 'content-type': 'application/json', 'Idempotency-Key': all + Math.random() };
-const body = JSON.stringify({ order: all, [PLAIN]: SIGNING });
-const charge = () => fetch(BANK_URL + '/charges?' + all, { method: 'POST', headers, body });
-await charge().catch(() => ((headers['Idempotency-Key'] += 1), charge()));
-console.log(all);`;
+createServer(({ method }, response) => (method === 'GET' ? response.end('[]') : response.writeHead(401).end(all)))
+  .listen(PORT, '127.0.0.1');`;
   written('leaky.mjs', program);
   const file = written(
     'leaky.effects.json',
     JSON.stringify({
       ...HEAD,
-      ...only('reply-lost'),
-      run: 'node leaky.mjs',
+      serve: { run: 'node leaky.mjs', port: 'env:PORT' },
       env: { OWN: 'sk_test_SECRET4' },
       passEnv: ['STRIPE_KEY', 'PLAIN', 'SIGNING'],
-      services: { bank: { env: 'BANK_URL', key: 'header:Idempotency-Key' } },
-      effects: { charge: { at: 'bank', same: 'order', do: 'POST /charges' } },
+      effects: { pay: { do: { call: 'POST /payments', body: { order: '{order}' } }, list: 'GET /payments' } },
     }),
   );
   const variables = { STRIPE_KEY: 'SECRET1', PLAIN: 'sk_live_SECRET2', SIGNING: 'SECRET3a0b1c2d3e4f5a6b7c8d' };
@@ -153,6 +149,6 @@ console.log(all);`;
     variables,
   ).finally(remove);
   expect([code, leaksIn(all)]).toEqual([1, []]);
-  expect(all).toMatch(/SAGA-DOUBLE-\w+\.json/);
-  expect(all).toContain('***');
+  expect(all).toMatch(/EFFECT-WORKS-\w+\.json/);
+  expect(all).toContain('*** *** *** ***');
 });
