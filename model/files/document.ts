@@ -11,8 +11,12 @@ import { utf8Of } from './encoding.ts';
 import { declaredKind, type Expected, otherFormatProblem } from './other-formats.ts';
 import { parseYaml } from './yaml.ts';
 
+/** The line of a member, by its JSON pointer. One that is missing has the line of the value that should contain it. */
+export type LineOf = (pointer: string) => number | undefined;
+
 export interface DocumentKind<T> extends Expected {
-  readonly read: (value: JsonValue) => Parsed<T>;
+  /** It gets `lineOf` only if the kind `namesLines`. */
+  readonly read: (value: JsonValue, lineOf?: LineOf) => Parsed<T>;
   /** LIMITS.documentBytes by default. */
   readonly maxBytes?: number;
   /** Problems in JSON name their line too, as those in YAML always do. Only for small files. */
@@ -67,19 +71,26 @@ function isJson(bytes: Uint8Array): boolean {
 function fromJson<T>(bytes: Uint8Array, maxBytes: number, { read, namesLines }: DocumentKind<T>): Parsed<T> {
   const json = parseJson(bytes, { bytes: maxBytes, syntax: 'with comments' });
   if (!json.ok) return json;
-  const document = read(isJsonObject(json.value) ? withoutSchemaMember(json.value) : json.value);
-  if (document.ok || namesLines !== true) return document;
-  /** Without its comments JSON is YAML. */
+  const value = isJsonObject(json.value) ? withoutSchemaMember(json.value) : json.value;
+  if (namesLines !== true) return read(value);
+  let lineOf: LineOf | undefined;
+  const lazily: LineOf = (pointer) => {
+    lineOf ??= linesOfJson(bytes);
+    return lineOf(pointer);
+  };
+  return withLines(read(value, lazily), lazily);
+}
+
+/** Without its comments JSON is YAML. */
+function linesOfJson(bytes: Uint8Array): LineOf {
   const blanked = (part: string) => (part.startsWith('"') ? part : part.replace(/[^\n]/g, ' '));
   const yaml = parseYaml(
     new TextDecoder().decode(bytes).replace(/"(?:\\.|[^"\\])*"|\/\/.*|\/\*[\s\S]*?\*\/|\t/g, blanked),
   );
-  return yaml.ok
-    ? { ok: false, problems: document.problems.map((each) => withLine(each, yaml.value.lines)) }
-    : document;
+  return (pointer) => (yaml.ok ? lineIn(yaml.value.lines, pointer) : undefined);
 }
 
-function fromYaml<T>(bytes: Uint8Array, { read, name }: DocumentKind<T>): Parsed<T> {
+function fromYaml<T>(bytes: Uint8Array, { read, name, namesLines }: DocumentKind<T>): Parsed<T> {
   if (bytes.length > LIMITS.yamlBytes)
     return refused(
       '',
@@ -96,15 +107,24 @@ function fromYaml<T>(bytes: Uint8Array, { read, name }: DocumentKind<T>): Parsed
       `The text is neither a JSON object nor a YAML mapping: this is no ${name}.`,
       'docs/formats.md lists the formats.',
     );
-  const document = read(withoutSchemaMember(value));
-  return document.ok ? document : { ok: false, problems: document.problems.map((each) => withLine(each, lines)) };
+  const lineOf: LineOf = (pointer) => lineIn(lines, pointer);
+  const inner = withoutSchemaMember(value);
+  return withLines(namesLines === true ? read(inner, lineOf) : read(inner), lineOf);
 }
 
-/** A member that is missing has the line of the value that should contain it. */
-function withLine(problem: InputProblem, lines: ReadonlyMap<string, number>): InputProblem {
-  let { pointer } = problem;
-  while (pointer.includes('/') && !lines.has(pointer)) pointer = pointer.slice(0, pointer.lastIndexOf('/'));
-  return { ...problem, reason: `line ${lines.get(pointer) ?? 1}: ${problem.reason}` };
+function lineIn(lines: ReadonlyMap<string, number>, pointer: string): number {
+  let known = pointer;
+  while (known.includes('/') && !lines.has(known)) known = known.slice(0, known.lastIndexOf('/'));
+  return lines.get(known) ?? 1;
+}
+
+function withLines<T>(document: Parsed<T>, lineOf: LineOf): Parsed<T> {
+  if (document.ok) return document;
+  const withLine = (problem: InputProblem): InputProblem => {
+    const line = lineOf(problem.pointer);
+    return line === undefined ? problem : { ...problem, reason: `line ${line}: ${problem.reason}` };
+  };
+  return { ok: false, problems: document.problems.map(withLine) };
 }
 
 /** `$schema` is for editors, and is no part of the document. */
