@@ -15,18 +15,20 @@ export type LegEvent =
   | { readonly type: 'REPORT'; readonly state: ChildState }
   | { readonly type: 'COMPENSATION'; readonly attempt: 1 | 2; readonly outcome: 'EFFECTUATED' | 'REJECTED' };
 
-export type LegTag =
-  | 'untried'
-  | 'asked'
-  | 'voted'
-  | 'effectuated'
-  | 'ended'
-  | 'ended effectuated'
-  | 'cannot'
-  | 'compensated'
-  | 'compensation_failed'
-  | 'optional_effectuated'
-  | `refused ${RejectionCode}`;
+export const LEG_TAGS = [
+  'untried',
+  'asked',
+  'voted',
+  'effectuated',
+  'ended',
+  'ended effectuated',
+  'cannot',
+  'compensated',
+  'compensation_failed',
+  'optional_effectuated',
+  ...REJECTION_CODES.map((code) => `refused ${code}` as const),
+] as const;
+export type LegTag = (typeof LEG_TAGS)[number];
 
 const ALPHABET: readonly LegEvent[] = [
   { type: 'ASK' },

@@ -23,7 +23,7 @@ export interface Fold {
    */
   readonly over?: 'preparing';
   /** Tags to look for on the counted legs. */
-  readonly tags: readonly LegTag[];
+  readonly tags: readonly string[];
   readonly quantifier: Quantifier;
   /**
    * For each of these tags, at least one counted leg must carry it. This keeps a fold from holding over an empty set.
@@ -59,6 +59,14 @@ const ALL_REQUIRED: JoinRule = { kind: 'ALL_REQUIRED' };
 
 export function foldsOf(rules: Rules, joinRule: JoinRule = ALL_REQUIRED): readonly Fold[] {
   return rules.profile === 'strict' ? foldsOfStrict(rules) : foldsOfMitigation(rules, joinRule);
+}
+
+/** The folds of a draft: those of its file come first. */
+export function foldsIn(
+  { rules, written }: { readonly rules: Rules; readonly written?: { readonly folds?: readonly Fold[] } },
+  joinRule: JoinRule,
+): readonly Fold[] {
+  return [...(written?.folds ?? []), ...foldsOf(rules, joinRule)];
 }
 
 function foldsOfStrict(rules: Rules): readonly Fold[] {
@@ -148,7 +156,7 @@ export interface TaggedLegs {
 /** Whether a fold holds over these tags. Their order does not matter. */
 export function foldHolds(fold: Fold, { preparing, unprepared = [], optional = [] }: TaggedLegs): boolean {
   const legs = fold.over === 'preparing' ? preparing : [...preparing, ...unprepared];
-  const carries = (tags: ReadonlySet<string>, wanted: readonly LegTag[]) => wanted.some((tag) => tags.has(tag));
+  const carries = (tags: ReadonlySet<string>, wanted: readonly string[]) => wanted.some((tag) => tags.has(tag));
   const { needs = [], least, optionalTags } = fold;
   if (needs.some((tag) => !legs.some((tags) => tags.has(tag)))) return false;
   if (least !== undefined && legs.filter((tags) => tags.has(least.tag)).length < Math.min(least.count, legs.length))

@@ -4,17 +4,38 @@
  * `provide()` or replace them.
  */
 import type { AnyStateMachine } from 'xstate';
+import * as z from 'zod';
 import { withoutVersion } from '../format-version.ts';
 import { type InputProblem, type Parsed, parsed, pointerOf, refused } from '../input.ts';
+import type { Redrawing, StateNames } from '../machine/redraw.ts';
 import type { RoleMachine } from '../machine/setup.ts';
+import { nearestText } from '../nearest-name.ts';
 import { CLAIM_NAMES, type ClaimName, isClaimName } from './claims.ts';
-import { type Draft, parseDraft } from './draft.ts';
-import { MACHINES, type MachineKind, type OwnMachines } from './machines.ts';
+import type { Fold } from './coordinator.ts';
+import { type Draft, type Duration, parseDraft, type Written } from './draft.ts';
+import { CHARTS, type ChartName, type MachineKind, type OwnMachines } from './machines.ts';
 import { isRuleName, RULE_NAMES, type Rules, switchFor, valuesOfRule } from './rules.ts';
+import type { STATE_NAMES } from './state-names.ts';
 import { isSwitchName, SWITCH_NAMES, type Switches } from './switches.ts';
 
+/** A role's machine as the rules give it. `redraw` returns it with an edited copy of its chart. */
+export interface GivenMachine<Names extends StateNames = StateNames> extends RoleMachine {
+  readonly redraw: (change: Redrawing<Names>) => AnyStateMachine;
+}
+
 /** Makes the machine of a role from the machine that the rules give. */
-export type MachineChange = (given: RoleMachine, rules: Rules) => AnyStateMachine | RoleMachine;
+export type MachineChange<Names extends StateNames = Record<never, never>> = (
+  given: GivenMachine<Names>,
+  rules: Rules,
+) => AnyStateMachine | RoleMachine;
+
+type StatesOf<Name extends ChartName> = (typeof STATE_NAMES)[Name extends MachineKind ? Name : 'child'];
+
+/** A condition on the legs of the children that must prepare: so many of them carry one of the tags. */
+export interface FoldDefinition {
+  readonly legs: 'all' | 'some' | number;
+  readonly tags: readonly string[];
+}
 
 export interface DraftDefinition {
   /** Of the format of draft files; absent means 1. */
@@ -26,13 +47,18 @@ export interface DraftDefinition {
   /** What the draft is judged by, instead of the claims of its profile. */
   readonly claims?: readonly ClaimName[];
   readonly rules?: Partial<Rules>;
-  readonly machines?: { readonly [Kind in MachineKind]?: MachineChange };
+  /** `firstChild` and `lastChild` are given the machine that the other children have. */
+  readonly machines?: { readonly [Name in ChartName]?: MachineChange<StatesOf<Name>> };
+  /** How long the timers are that the machines add; half a TTL if absent. Only runs with a clock depend on it. */
+  readonly timers?: Readonly<Record<string, Duration>>;
+  /** While one of these holds, the head gets the event `FOLD.` and its name. */
+  readonly folds?: Readonly<Record<string, FoldDefinition>>;
 }
 
 /** Returns its argument; it exists to type-check a draft file. */
 export const defineDraft = (definition: DraftDefinition): DraftDefinition => definition;
 
-const MEMBERS = ['extends', 'switches', 'claims', 'rules', 'machines'] as const;
+const MEMBERS = ['extends', 'switches', 'claims', 'rules', 'machines', 'timers', 'folds'] as const;
 const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
@@ -55,7 +81,9 @@ export function readDefinition(file: unknown, onlySwitches = false): Parsed<Draf
     .map((name) => ({
       pointer: pointerOf([name]),
       reason: onlySwitches ? 'a draft in JSON has switches and claims only' : 'a draft has no such member',
-      remedy: onlySwitches ? 'write a TypeScript file: `finality draft init my-draft.ts`' : `use ${members.join(', ')}`,
+      remedy: onlySwitches
+        ? 'write a TypeScript file: `finality draft init my-draft.ts`'
+        : `${nearestText(name, members)}; a draft has ${members.join(', ')}`,
     }));
   if (typeof value.extends !== 'string')
     problems.push({
@@ -67,7 +95,8 @@ export function readDefinition(file: unknown, onlySwitches = false): Parsed<Draf
     ...claimProblems(value.claims),
     ...named(value.switches, 'switches', SWITCH_NAMES, isSwitchName, () => undefined),
     ...named(value.rules, 'rules', RULE_NAMES, isRuleName, valuesOfRule),
-    ...named(value.machines, 'machines', MACHINES, isMachineKind, () => undefined),
+    ...named(value.machines, 'machines', CHARTS, isChartName, () => undefined),
+    ...shapeProblems(value),
   );
   for (const [name, reading] of Object.entries(isObject(value.rules) ? value.rules : {})) {
     const read = isRuleName(name) ? switchFor(name, String(reading)) : undefined;
@@ -79,7 +108,7 @@ export function readDefinition(file: unknown, onlySwitches = false): Parsed<Draf
       });
   }
   for (const [name, change] of Object.entries(isObject(value.machines) ? value.machines : {}))
-    if (isMachineKind(name) && typeof change !== 'function')
+    if (isChartName(name) && typeof change !== 'function')
       problems.push({
         pointer: pointerOf(['machines', name]),
         reason: `there is no machine for the role "${name}"`,
@@ -95,11 +124,60 @@ function claimProblems(claims: unknown): readonly InputProblem[] {
   return claims.flatMap((claim: unknown, index): readonly InputProblem[] =>
     isClaimName(claim)
       ? []
-      : [{ pointer: pointerOf(['claims', index]), reason: `${JSON.stringify(claim)} is no claim`, remedy }],
+      : [
+          {
+            pointer: pointerOf(['claims', index]),
+            reason: `${JSON.stringify(claim)} is no claim`,
+            remedy: `${nearestText(String(claim), CLAIM_NAMES)}; ${remedy}`,
+          },
+        ],
   );
 }
 
-const isMachineKind = (name: string): name is MachineKind => (MACHINES as readonly string[]).includes(name);
+const isChartName = (name: string): name is ChartName => (CHARTS as readonly string[]).includes(name);
+
+const MOST_FOLDS = 8;
+const SHAPES = [
+  {
+    member: 'timers',
+    each: z.union([z.int().min(1).max(1e9), z.strictObject({ ttls: z.number().positive().max(100) })]),
+    remedy: 'write a number of milliseconds, or { ttls: 2 } for twice the TTL',
+  },
+  {
+    member: 'folds',
+    each: z.strictObject({
+      legs: z.union([z.enum(['all', 'some']), z.int().min(1)]),
+      tags: z.array(z.string()).min(1),
+    }),
+    remedy: `write { legs: 'all', tags: ['acknowledged'] }, with 'all', 'some' or a least number; at most ${MOST_FOLDS} folds`,
+  },
+] as const;
+
+function shapeProblems(definition: Readonly<Record<string, unknown>>): readonly InputProblem[] {
+  return SHAPES.flatMap(({ member, each, remedy }) => {
+    const { [member]: part = {} } = definition;
+    if (!isObject(part)) return [{ pointer: pointerOf([member]), reason: 'this is no object', remedy }];
+    return Object.entries(part).flatMap(([name, value], index) =>
+      each.safeParse(value).success && (member !== 'folds' || index < MOST_FOLDS)
+        ? []
+        : [{ pointer: pointerOf([member, name]), reason: `${JSON.stringify(value)} is not possible here`, remedy }],
+    );
+  });
+}
+
+export function foldsOfDefinition({ folds = {} }: Pick<DraftDefinition, 'folds'>): readonly Fold[] {
+  return Object.entries(folds).map(([name, { legs, tags }]) => ({
+    event: { type: `FOLD.${name}` },
+    over: 'preparing',
+    tags,
+    quantifier:
+      legs === 'all'
+        ? { kind: 'all', except: 0 }
+        : legs === 'some'
+          ? { kind: 'some' }
+          : { kind: 'at_least', count: legs },
+  }));
+}
 
 /** Problems with unknown members of a part, and with values that a member cannot have. */
 function named<N extends string>(
@@ -115,7 +193,7 @@ function named<N extends string>(
   return Object.entries(part).flatMap(([name, value]): readonly InputProblem[] => {
     const pointer = pointerOf([of, name]);
     if (!isKnown(name))
-      return [{ pointer, reason: `"${name}" is none of the ${of}`, remedy: `use one of ${nearest(name, names)}` }];
+      return [{ pointer, reason: `"${name}" is none of the ${of}`, remedy: nearestText(name, names) }];
     const values = valuesOf(name);
     if (values === undefined || values.includes(String(value))) return [];
     return [
@@ -124,21 +202,19 @@ function named<N extends string>(
   });
 }
 
-/** The names that begin like this one, if they are few; otherwise all names. */
-function nearest(name: string, names: readonly string[]): string {
-  const alike = names.filter((each) => each.slice(0, 4).toLowerCase() === name.slice(0, 4).toLowerCase());
-  return (alike.length > 0 ? alike : names).join(', ');
-}
+/** What the machines of a file add to a draft. */
+export type Added = Pick<Written, 'timers' | 'folds' | 'starts'>;
 
 /**
  * The draft that a definition describes. If it only sets switches, it gets the usual name for those switches; otherwise
  * its name is `file`. `more` holds what follows the file name, as in `./my-draft.ts+profile=mitigation_cdl`.
  */
 export function draftOf(
-  { extends: base, switches = {}, rules = {}, claims }: DraftDefinition,
+  { extends: base, switches = {}, rules = {}, claims }: Omit<DraftDefinition, 'machines'>,
   machines: OwnMachines,
   file: string,
   more: readonly string[] = [],
+  added: Added = {},
 ): Parsed<Draft> {
   const said = Object.entries(switches).map(([name, value]) => `${name}=${value}`);
   const draft = parseDraft([base, ...said, ...more].join('+'));
@@ -155,6 +231,7 @@ export function draftOf(
       machines,
       /** Without duplicates and in a fixed order, so that drafts with the same claims are equal. */
       ...(claims === undefined ? {} : { claims: CLAIM_NAMES.filter((name) => claims.includes(name)) }),
+      ...added,
     },
   });
 }

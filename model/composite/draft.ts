@@ -7,9 +7,11 @@
 import type { Parsed } from '../input.ts';
 import { parsed, refused } from '../input.ts';
 import { type LeftOut, OMIT } from '../machine/omissions.ts';
+import { TIMERS, type Timer } from '../names.ts';
 import { expectedVerdict } from '../registry/index.ts';
 import type { ClaimName } from './claims.ts';
-import { leftOutOf, type MachineKind, type OwnMachines } from './machines.ts';
+import type { Fold } from './coordinator.ts';
+import { type ChildStarts, leftOutOf, type MachineKind, type OwnMachines } from './machines.ts';
 import type { Mutation } from './mutation.ts';
 import { MUTATIONS, mutation } from './mutations.ts';
 import { type Rules, rulesOf } from './rules.ts';
@@ -39,7 +41,10 @@ export interface Draft {
   readonly written?: Written;
 }
 
-interface Written {
+/** In milliseconds, or in TTLs of the child that has the timer; for a coordinator, of the shortest. */
+export type Duration = number | { readonly ttls: number };
+
+export interface Written {
   /** Name of the draft that the file starts from, with its readings. Properties need it to judge traces. */
   readonly from: string;
   /** Rules and machines that the file changes. */
@@ -47,7 +52,17 @@ interface Written {
   readonly machines: OwnMachines;
   /** What the file claims for the draft. Absent: what the profile promises. */
   readonly claims?: readonly ClaimName[];
+  /** The timers that the file adds. */
+  readonly timers?: Readonly<Record<string, Duration>>;
+  readonly folds?: readonly Fold[];
+  readonly starts?: ChildStarts;
 }
+
+/** The timers of a draft; an engine knows each by its place here. */
+export const timersOf = ({ written }: Pick<Draft, 'written'>): readonly Timer[] => [
+  ...TIMERS,
+  ...(Object.keys(written?.timers ?? {}) as Timer[]),
+];
 
 const BASES = { reference: REFERENCE_SWITCHES, published: PUBLISHED_SWITCHES } as const;
 

@@ -1,6 +1,7 @@
 /** The machines of a draft: built from its rules, with one piece left out, or as its file defines them. */
 
 import type { Parsed } from '../input.ts';
+import { MachineRefused } from '../machine/chart-states.ts';
 import type { ClosedMachine, RoleSource } from '../machine/closed-machine.ts';
 import { type LeftOut, readLeftOut, without } from '../machine/omissions.ts';
 import type { RoleMachine } from '../machine/setup.ts';
@@ -14,6 +15,27 @@ import { READ_BY, type RuleName, type Rules } from './rules.ts';
 /** A coordinator has one head, and one leg per child. */
 export const MACHINES = ['head', 'leg', 'child', 'log', 'operator'] as const;
 export type MachineKind = (typeof MACHINES)[number];
+
+/** What a draft file can change: a machine for all that have it, or that of the first or last child that must prepare. */
+export const CHARTS = [...MACHINES, 'firstChild', 'lastChild'] as const;
+export type ChartName = (typeof CHARTS)[number];
+
+export const kindOfChart = (name: ChartName): MachineKind =>
+  name === 'firstChild' || name === 'lastChild' ? 'child' : name;
+
+/** The states of the children's table at which those begin that have a machine of their own. */
+export interface ChildStarts {
+  readonly firstChild?: number;
+  readonly lastChild?: number;
+}
+
+/** The state at which a child begins. `preparing`: how many of the first children are required and can prepare. */
+export function startOfChild({ written }: WithMachines, place: number, preparing: number): number {
+  const { firstChild, lastChild } = written?.starts ?? {};
+  if (preparing === 1 && firstChild !== undefined && lastChild !== undefined)
+    throw new MachineRefused('the draft has a firstChild and a lastChild, but only one child prepares');
+  return (place === 0 ? firstChild : undefined) ?? (place === preparing - 1 ? lastChild : undefined) ?? 0;
+}
 
 /** Machines that are kept for each kind. */
 const MAX_KEPT = 16;
@@ -46,7 +68,7 @@ export type OwnMachines = { readonly [Kind in MachineKind]?: ClosedMachine };
 interface WithMachines {
   readonly rules: Rules;
   readonly omission?: LeftOut<MachineKind>;
-  readonly written?: { readonly machines: OwnMachines };
+  readonly written?: { readonly machines: OwnMachines; readonly starts?: ChildStarts };
 }
 
 export function machineOf({ rules, omission, written }: WithMachines, kind: MachineKind): RoleSource {

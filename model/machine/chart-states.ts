@@ -28,6 +28,8 @@ export interface ChartState {
 export interface Reaction {
   readonly target: ChartState;
   readonly outputs: readonly Output[];
+  /** XState's transitions that were taken, those of raised events included. */
+  readonly taken: readonly object[];
 }
 
 type Action = Parameters<AnyActorScope['actionExecutor']>[0];
@@ -46,6 +48,7 @@ export class ChartStates {
   private readonly byKey = new Map<string, ChartState>();
   /** Of the current transition. */
   private actions: Action[] = [];
+  private taken: object[] = [];
   /** One for all transitions, because making it costs more than a transition. Its actor is never started. */
   private readonly scope: AnyActorScope;
 
@@ -60,7 +63,11 @@ export class ChartStates {
     const [initial, actions] = initialTransition(machine);
     if (actions.length > 0) throw new MachineRefused(`${role}: the initial state has outputs before any event`);
     this.initial = this.stateOf(initial as AnyMachineSnapshot);
-    const self = createActor(machine);
+    const self = createActor(machine, {
+      inspect: (seen) => {
+        if (seen.type === '@xstate.microstep') this.taken.push(...seen._transitions);
+      },
+    });
     const nothing = (): void => {};
     this.scope = {
       self,
@@ -92,13 +99,14 @@ export class ChartStates {
         throw new MachineRefused(`${role}: ${key} on ${eventKey(event)} runs "${type}"`);
       return { type, ...(params as object) } as unknown as Output;
     });
-    return { target: this.stateOf(after), outputs };
+    return { target: this.stateOf(after), outputs, taken: this.taken };
   }
 
   /** Undefined if the event is ignored. If a guard or action throws, the draft is at fault. */
   private after(snapshot: AnyMachineSnapshot, key: string, event: EventObject): AnyMachineSnapshot | undefined {
     const { role, machine } = this.source;
     this.actions = [];
+    this.taken = [];
     try {
       return snapshot.can(event) ? machine.transition(snapshot, event, this.scope) : undefined;
     } catch (error) {

@@ -122,8 +122,9 @@ export function branchesOf(state: NewState, event: string): (Branch & { actions:
 export function redraw<Names extends StateNames = StateNames>(
   machine: AnyStateMachine,
   change: Redrawing<Names>,
+  copy = copyOf,
 ): AnyStateMachine {
-  const chart = copyOf(machine.config) as Parameters<Redrawing<Names>>[1];
+  const chart = copy(machine.config) as Parameters<Redrawing<Names>>[1];
   chart.context ??= {};
   for (const [state] of [...statesIn(chart)]) {
     const { tags, entry, exit, on = {}, states = {} } = state;

@@ -38,6 +38,8 @@ export interface RoleMachine {
   readonly alphabet: readonly EventObject[];
 }
 
+const textOf = (value: unknown): string => (typeof value === 'object' ? JSON.stringify(value) : String(value));
+
 /** The key of an event: its type, then its parameters in alphabetical order. */
 export function eventKey(event: EventObject): string {
   const { type } = event;
@@ -45,5 +47,5 @@ export function eventKey(event: EventObject): string {
   const names = Object.keys(event)
     .filter((name) => name !== 'type')
     .sort();
-  return names.length === 0 ? type : `${type}{${names.map((name) => `${name}:${String(parameters[name])}`).join(',')}}`;
+  return names.length === 0 ? type : `${type}{${names.map((name) => `${name}:${textOf(parameters[name])}`).join(',')}}`;
 }

@@ -18,6 +18,8 @@ export interface Kind {
   readonly composite?: 0 | 1;
   /** The sink of the child, if that matters. */
   readonly sink?: number;
+  /** The state of the children's table at which this one begins; absent: the first. */
+  readonly start?: number;
 }
 
 /** Between `from` and `to` children of the given groups carry one of the tags, on themselves or on their legs. */

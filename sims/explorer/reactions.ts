@@ -306,7 +306,9 @@ export class Reactions {
 
   private timersAfter(timers: number, output: Output): number {
     if (output.type !== 'arm' && output.type !== 'disarm') return timers;
-    const bit = 1 << this.assembly.timers.indexOf(output.timer);
+    const number = this.assembly.timers.indexOf(output.timer);
+    if (number < 0) throw new MachineRefused(`there is no timer "${output.timer}"`);
+    const bit = 1 << number;
     return output.type === 'arm' ? timers | bit : timers & ~bit;
   }
 

@@ -117,7 +117,6 @@ export class Rows {
     const legs = Array.from({ length: assembly.heads }, () => 0);
     const idle = {
       legs,
-      child: 0,
       toChild: 0,
       toLeg: 0,
       timers: 0,
@@ -126,7 +125,9 @@ export class Rows {
       revoked: false,
       memory: 0,
     };
-    this.initialTuples = this.reactions.kindsOf.map((kind) => this.tuples.number({ kind, ...idle }));
+    this.initialTuples = this.reactions.kindsOf.map((kind) =>
+      this.tuples.number({ kind, child: this.reactions.kinds[kind]?.start ?? 0, ...idle }),
+    );
   }
 
   get wholeCount(): number {

@@ -21,9 +21,9 @@ export interface Verdicts {
   readonly open: readonly PropertyId[];
 }
 
-/** `name`: of a file below this folder, without its ending. */
-export function draftOf(name: string): Draft {
-  const draft = draftFromFile(fileURLToPath(new URL(`${name}.ts`, import.meta.url)), DRAFT_READER);
+/** `name`: of a file, from this folder and without its ending. */
+export function draftOf(name: string, ending = 'ts'): Draft {
+  const draft = draftFromFile(fileURLToPath(new URL(`${name}.${ending}`, import.meta.url)), DRAFT_READER);
   if (!draft.ok) throw new Error(JSON.stringify(draft.problems));
   return draft.value;
 }

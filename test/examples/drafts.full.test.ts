@@ -14,6 +14,7 @@ import type { Act } from '../../sims/systems/composite/act.ts';
 import { CALM, type CompositeBounds } from '../../sims/systems/composite/explored/bounds.ts';
 import { verifying } from '../../sims/systems/composite/explored/verification.ts';
 import { DRAFT_READER } from '../command.ts';
+import { CHANGES } from '../drafts/changes.ts';
 import { actOf } from '../sims/explorer/acts.ts';
 
 interface Design {
@@ -89,7 +90,7 @@ describe('a protocol design breaks the claims that it cannot keep, and no other'
 
   test('each file of the folder is one of them', () => {
     const names = readdirSync(FOLDER).filter((name) => name.endsWith('.ts'));
-    expect(names.toSorted()).toEqual(DESIGNS.map(({ file }) => `${file}.ts`).toSorted());
+    expect(names.toSorted()).toEqual([...DESIGNS, ...CHANGES].map(({ file }) => `${file}.ts`).toSorted());
   });
 
   test('the page for authors has every claim with its sentence, and shows the first design as it is', () => {

@@ -16,7 +16,7 @@ import type { Incomplete } from '../../../model/protocol/pieces.ts';
 import type { SentProtocol } from '../../../sims/systems/protocol/system.ts';
 import { isDocumentName, readBytes } from '../../files.ts';
 import { notice } from '../../notices.ts';
-import { closedDefinition, type DraftAnswer, type DraftText } from './closing.ts';
+import { closedDefinition, type DraftAnswer, type DraftText, problemOf } from './closing.ts';
 
 const NAME = /^(?<path>-|.+?\.(?:jsonc?|ya?ml|gz|[cm]?[jt]s))(?:@(?<revision>[^+]+))?(?<more>(?:\+[^+]+)*)$/i;
 const MOST_MEMORY = 1024;
@@ -80,7 +80,7 @@ function saidHere(definition: object, path: string, more: readonly string[]): Pa
     return withoutProblems(closedDefinition(definition, { path, more, say: () => {} }));
   } catch (error) {
     if (!(error instanceof MachineRefused)) throw error;
-    return refused('', error.message, 'a machine must close to a finite table: see docs/authors.md');
+    return { ok: false, problems: [problemOf(error)] };
   }
 }
 
@@ -91,8 +91,9 @@ function draftIn(answer: Parsed<Said>, { path, file, more }: Omit<Named, 'bytes'
   if (!answer.ok) return answer;
   if ('protocol' in answer.value)
     return refused('', 'it exports a protocol of its own, not a draft', `give it as the FILE: finality sim ${path}`);
-  const { definition, machines } = answer.value;
-  return draftOf(definition, machines, file, more);
+  const { definition, machines, added, notes } = answer.value;
+  for (const note of notes) notice(`warning: ${file}: ${note}`);
+  return draftOf(definition, machines, file, more, added);
 }
 
 /** A protocol of one's own: `./my-protocol.ts`, or with a piece left out `./my-protocol.ts+omit=participant.working.PREPARE`. */

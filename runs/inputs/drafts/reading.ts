@@ -8,7 +8,7 @@ import * as finality from '../../../index.ts';
 import { xstate } from '../../../model/composite/draft-imports.ts';
 import type { InputProblem } from '../../../model/input.ts';
 import { MachineRefused } from '../../../model/machine/table.ts';
-import { closedDefinition, type DraftAnswer, type DraftText } from './closing.ts';
+import { closedDefinition, type DraftAnswer, type DraftText, problemOf } from './closing.ts';
 
 const ANSWER = 3;
 
@@ -68,12 +68,7 @@ async function answer(): Promise<DraftAnswer> {
 
 /** An error with the place in the file where it came from, as far as it says one. */
 function thrown(error: unknown): InputProblem {
-  if (error instanceof MachineRefused)
-    return {
-      pointer: '',
-      reason: error.message,
-      remedy: 'a machine must close to a finite table: see docs/authors.md',
-    };
+  if (error instanceof MachineRefused) return problemOf(error, text);
   const message = error instanceof Error ? error.message : String(error);
   const stack = error instanceof Error ? (error.stack ?? '') : '';
   const at = stack.indexOf(path) < 0 ? undefined : /^:(\d+):/.exec(stack.slice(stack.indexOf(path) + path.length));

@@ -22,7 +22,7 @@ export const ENGINE = `
 short head[HEADS]; int head_timers[HEADS]; short head_pending[HEADS];
 byte log[REGISTERS]; bit revoked[COMPOSITES]; short memory[COMPOSITES];
 short operator; bit log_down; byte used[BUDGETS]; byte stray[STRAYS];
-short leg[N * HEADS]; short child[N]; int to_child[N]; int to_leg[N]; int timers[N]; short pending[N];
+short leg[N * HEADS]; short child[N]/* STARTS */; int to_child[N]; int to_leg[N]; int timers[N]; short pending[N];
 bit down[N]; bit handle_revoked[N]; short seen[N];
 /* facts that steps depend on; they follow from the rest */
 bit holding[HOLDING] = FIRST_HOLDING;

@@ -81,7 +81,7 @@ export function tablesOf(assembly: Assembly): Tables {
   let [legHears, childHears]: readonly (readonly EventObject[])[] = [orders, toChildAnyway];
   for (;;) {
     const leg = small(tables.leg, legHears ?? []);
-    const child = small(tables.child, childHears ?? []);
+    const child = small(tables.child, childHears ?? [], startsOf(kinds));
     const toChild = messagesOf(assembly, leg);
     const toLeg = messagesOf(assembly, child);
     const nextLeg = distinct([...orders, ...toLeg.flatMap(assembly.heardByLeg)]);
@@ -117,11 +117,20 @@ const distinct = (events: readonly EventObject[]): EventObject[] => [
   ...new Map(events.map((event) => [eventKey(event), event])).values(),
 ];
 
+/** The states at which children begin; they are the first of the child's small machine. */
+const startsOf = (kinds: readonly Kind[]): number[] => [...new Set(kinds.map(({ start = 0 }) => start))];
+
+/** The initial value of the children's states, if they differ. */
+export function startsText({ kinds }: Tables): string {
+  const starts = startsOf(kinds);
+  return starts.length === 1 ? '' : ` = { ${kinds.map(({ start = 0 }) => starts.indexOf(start)).join(', ')} }`;
+}
+
 /** The part of a machine that these events can reach. */
-function small(table: MachineTable, hears: readonly EventObject[]): SmallMachine {
+function small(table: MachineTable, hears: readonly EventObject[], starts = [table.initial]): SmallMachine {
   const events = distinct(hears);
   const numbers = events.map((event) => table.event(event));
-  const reached = [table.initial];
+  const reached = [...starts];
   const next: (number | undefined)[] = [];
   const outputs: (readonly Output[])[] = [];
   for (const state of reached) {

@@ -11,7 +11,7 @@ import { ENGINE } from './promela-engine.ts';
 import { monitorOf } from './promela-monitor.ts';
 import { Speech } from './promela-speech.ts';
 import { askedWhen, type Exported, type Stray, stimuliText } from './promela-stimuli.ts';
-import { askedBy, type SmallMachine, secondHalf, type Tables, tablesOf } from './promela-tables.ts';
+import { askedBy, type SmallMachine, secondHalf, startsText, type Tables, tablesOf } from './promela-tables.ts';
 
 /** Spin's parser cannot read longer lists. */
 const LONGEST = 9_500;
@@ -35,6 +35,7 @@ export function promela(assembly: Assembly, title: string): string {
   };
   /** Collects all observations first, because the monitor's table depends on them. */
   const engine = ENGINE.replace('/* STIMULI */', stimuliText(exported).join('\n'))
+    .replace('/* STARTS */', startsText(tables))
     .replace('/* ASKED */', askedText(exported).join('\n'))
     .replace('/* CONDITIONS */', conditionsText(exported).join('\n'));
   const machines = (['head', 'leg', 'child', 'operator'] as const).flatMap((kind) => machineText(kind, exported));

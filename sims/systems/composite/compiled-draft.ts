@@ -3,19 +3,21 @@
  * letters, and the monitors as tables.
  */
 import type { EventObject } from 'xstate';
-import type { Draft } from '../../../model/composite/draft.ts';
+import { type Draft, timersOf } from '../../../model/composite/draft.ts';
+import { heardByChild, legEvent } from '../../../model/composite/heard-events.ts';
 import { type MachineKind, machineOf } from '../../../model/composite/machines.ts';
-import { MachineTable } from '../../../model/machine/table.ts';
+import { ROLE_OF } from '../../../model/composite/own-outputs.ts';
+import { MachineRefused, MachineTable } from '../../../model/machine/table.ts';
 import {
   PRESENTATIONS,
   type Presentation,
   type Role,
-  TIMERS,
+  type Timer,
   VERIFICATIONS,
   type Verification,
 } from '../../../model/names.ts';
 import type { ObservationBody } from '../../../model/observation.ts';
-import { LOG_REPLIES, type LogAccess, type LogReply, type Message, type Output } from '../../../model/outputs.ts';
+import { LOG_REPLIES, type LogAccess, type LogReply, type Output } from '../../../model/outputs.ts';
 import { CompiledMonitor, type Letter } from '../../../properties/compiled-monitor.ts';
 import { JointMonitor } from '../../../properties/joint-monitor.ts';
 import { judgementFor, type Property } from '../../../properties/property.ts';
@@ -56,6 +58,7 @@ const accessIndex = (access: LogAccess): number =>
 
 export class CompiledDraft {
   readonly draft: Draft;
+  readonly timers: readonly Timer[];
   readonly head: MachineTable;
   readonly leg: MachineTable;
   readonly child: MachineTable;
@@ -82,6 +85,7 @@ export class CompiledDraft {
 
   constructor(draft: Draft, properties: readonly Property[]) {
     this.draft = draft;
+    this.timers = timersOf(draft);
     this.head = new MachineTable(machineOf(draft, 'head'));
     this.leg = new MachineTable(machineOf(draft, 'leg'));
     this.child = new MachineTable(machineOf(draft, 'child'));
@@ -163,9 +167,9 @@ export class CompiledDraft {
       case 'call':
         return [CALL, accessIndex(output.access), 0];
       case 'arm':
-        return [ARM, TIMERS.indexOf(output.timer), output.mode === 'resume' ? 1 : 0];
+        return [ARM, this.timer(output.timer), output.mode === 'resume' ? 1 : 0];
       case 'disarm':
-        return [DISARM, TIMERS.indexOf(output.timer), 0];
+        return [DISARM, this.timer(output.timer), 0];
       case 'tell':
         return [TELL, this.leg.event({ type: output.order }), 0];
       case 'answer':
@@ -177,6 +181,12 @@ export class CompiledDraft {
         return [OBSERVE, this.letter(ROLE_OF[kind], output.observation, about), 0];
       }
     }
+  }
+
+  private timer(name: Timer): number {
+    const number = this.timers.indexOf(name);
+    if (number < 0) throw new MachineRefused(`the draft has no timer "${name}"`);
+    return number;
   }
 
   prepareEvent(verification: Verification, act: 'accepted' | 'refused' | 'at_once', presented: Presentation): number {
@@ -211,44 +221,6 @@ export class CompiledDraft {
       } as EventObject),
       presented: Object.fromEntries(presented) as Readonly<Record<Presentation, number>>,
     };
-  }
-}
-
-/** The role in the observations of each machine. */
-export const ROLE_OF: Readonly<Record<MachineKind, Role>> = {
-  head: 'coordinator',
-  leg: 'coordinator',
-  child: 'child',
-  log: 'log',
-  operator: 'operator',
-};
-
-/** The child's event for a message. Whether the child accepts the act is decided at delivery. */
-export function heardByChild(message: Message): EventObject {
-  return message.type === 'ATTEMPT' || message.type === 'COMPENSATE'
-    ? ({ ...message, act: 'accepted' } as unknown as EventObject)
-    : message;
-}
-
-/** The leg's event for a child's message. */
-export function legEvent(message: Message): EventObject {
-  switch (message.type) {
-    case 'VOTE':
-      return message.vote === 'PREPARED'
-        ? { type: 'VOTE.PREPARED' }
-        : ({ type: 'VOTE.REJECTED', code: message.code } as EventObject);
-    case 'COMPENSATION':
-      return { type: 'COMPENSATION', attempt: message.attempt, outcome: message.outcome } as EventObject;
-    case 'PREPARE_FAILED':
-      return { type: 'PREPARE_FAILED' };
-    case 'REPORT':
-      return { type: 'REPORT', state: message.state } as EventObject;
-    case 'PREPARE':
-    case 'DECISION':
-    case 'ATTEMPT':
-    case 'COMPENSATE':
-    case 'OPERATOR':
-      throw new TypeError(`a child never sends ${message.type}`);
   }
 }
 

@@ -2,14 +2,7 @@
  * Observations that the engine itself makes (log, timers, crashes, faults), numbered before the runs, so that the hot
  * loop uses only integers. For an observation of a party, the index is the party's side.
  */
-import {
-  BOUNDS,
-  PRESENTATIONS,
-  type Presentation,
-  type Role,
-  TIMERS,
-  type Verification,
-} from '../../../model/names.ts';
+import { BOUNDS, PRESENTATIONS, type Presentation, type Role, type Verification } from '../../../model/names.ts';
 import type { ObservationBody, ObservationOf } from '../../../model/observation.ts';
 import { LOG_REPLIES } from '../../../model/outputs.ts';
 import { ACCESSES, answerBody, type CompiledDraft, invokedBody, READ } from './compiled-draft.ts';
@@ -80,7 +73,7 @@ export class EngineLetters {
     this.bounds = Int32Array.from(BOUNDS, (bound) =>
       compiled.letter('engine', { type: 'bound.passed', bound }, bound !== 'T_close' && bound !== 'T_collect'),
     );
-    this.fired = Int32Array.from(TIMERS.flatMap((timer) => [...sides({ type: 'timer.fired', timer })]));
+    this.fired = Int32Array.from(compiled.timers.flatMap((timer) => [...sides({ type: 'timer.fired', timer })]));
     this.invoked = Int32Array.from(ACCESSES.flatMap((access) => [...sides(invokedBody(access))]));
     this.answered = Int32Array.from(
       ACCESSES.flatMap((access) =>

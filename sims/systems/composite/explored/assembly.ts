@@ -2,23 +2,17 @@
  * The parties of a draft as an assembly: one or two composites, coordinators, children, the log, and the faults that
  * may happen.
  */
-import { boundsOf, type Fold, foldsOf } from '../../../../model/composite/coordinator.ts';
-import type { Draft } from '../../../../model/composite/draft.ts';
+import { boundsOf, type Fold, foldsIn } from '../../../../model/composite/coordinator.ts';
+import { type Draft, timersOf } from '../../../../model/composite/draft.ts';
+import { heardByChild, legEvent } from '../../../../model/composite/heard-events.ts';
 import { leastOf, parseJoinRule } from '../../../../model/composite/join-rule.ts';
-import { machineOf } from '../../../../model/composite/machines.ts';
+import { machineOf, startOfChild } from '../../../../model/composite/machines.ts';
 import { type EventObject, eventKey } from '../../../../model/machine/setup.ts';
-import {
-  PRESENTATIONS,
-  type Presentation,
-  TIMERS,
-  type Verification,
-  WRONG_PRESENTATIONS,
-} from '../../../../model/names.ts';
+import { PRESENTATIONS, type Presentation, type Verification, WRONG_PRESENTATIONS } from '../../../../model/names.ts';
 import { addresseesOf, type Group, type Message, ROGUE_RECEIPTS } from '../../../../model/outputs.ts';
 import type { Property } from '../../../../properties/property.ts';
 import type { Asked, Assembly, Count, Fact, Kind, Outcome, Spontaneous } from '../../../explorer/assembly.ts';
 import { type Act, groupOf } from '../act.ts';
-import { heardByChild, legEvent } from '../compiled-draft.ts';
 import { SECOND } from '../engine-letters.ts';
 import type { CompositeBounds } from './bounds.ts';
 import { compositeObserver } from './observer.ts';
@@ -37,13 +31,13 @@ export function compositeAssembly(
 ): Assembly {
   const { rules } = draft;
   const joinRule = parseJoinRule(act.joinRule) ?? { kind: 'ALL_REQUIRED' };
-  const folds = foldsOf(rules, joinRule);
+  const folds = foldsIn(draft, joinRule);
   const kinds = kindsOf(draft, act, bounds);
   const children = act.children.map(groupOf);
   if (bounds.secondCoordinator && bounds.composites === 2)
     throw new RangeError('two composites have one coordinator each');
   const unheard = rules.profile === 'mitigation_nocdl';
-  const volatile = rules.repeats === 'taken_for_new';
+  const volatile = rules.repeats === 'taken_for_new' || tellsRetriesApart(draft);
   return {
     children: kinds.length,
     heads: bounds.secondCoordinator || bounds.composites === 2 ? 2 : 1,
@@ -53,7 +47,7 @@ export function compositeAssembly(
     kinds,
     called: { second: SECOND },
     ...(properties.length === 0 ? {} : { observer: compositeObserver(draft, act, properties) }),
-    timers: TIMERS,
+    timers: timersOf(draft),
     head: machineOf(draft, 'head'),
     leg: machineOf(draft, 'leg'),
     child: machineOf(draft, 'child'),
@@ -116,18 +110,36 @@ export function compositeAssembly(
   };
 }
 
+/** Whether a child of a draft's file reacts to some retry otherwise than to the message itself. */
+function tellsRetriesApart({ written }: Draft): boolean {
+  const { alphabet = [], rows = [] } = written?.machines.child ?? {};
+  const keys = alphabet.map(eventKey);
+  const reactions = new Map(rows.map(([row, ...reaction]) => [row, JSON.stringify(reaction)]));
+  const states = written?.machines.child?.states ?? [];
+  return alphabet.some((event, number) => {
+    const { retry, ...rest } = event as EventObject & { readonly retry?: true };
+    const first = keys.indexOf(eventKey(rest));
+    const differs = (state: number) =>
+      reactions.get(state * keys.length + number) !== reactions.get(state * keys.length + first);
+    return retry === true && first >= 0 && states.some((_, state) => differs(state));
+  });
+}
+
 /**
  * Two composites are two lists of children under one id at the same sinks: the more they share, the more can go wrong.
  */
-function kindsOf({ rules }: Draft, { children }: Act, { composites }: CompositeBounds): readonly Kind[] {
-  const mistakes = composites === 2 && rules.decisionFor === 'whatever_is_pending';
-  const first = children.map(
-    (child, sink): Kind => ({
+function kindsOf(draft: Draft, { children }: Act, { composites }: CompositeBounds): readonly Kind[] {
+  const mistakes = composites === 2 && draft.rules.decisionFor === 'whatever_is_pending';
+  const preparing = children.filter((child) => groupOf(child) === 'preparing').length;
+  const first = children.map((child, sink): Kind => {
+    const start = startOfChild(draft, sink, preparing);
+    return {
       group: groupOf(child),
       verification: child.verification,
       ...(mistakes ? { sink } : {}),
-    }),
-  );
+      ...(start === 0 ? {} : { start }),
+    };
+  });
   return composites === 1 ? first : [...first, ...first.map((kind): Kind => ({ ...kind, composite: 1 }))];
 }
 

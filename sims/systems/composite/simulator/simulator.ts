@@ -9,6 +9,7 @@
  * legs are numbered like children, with those of the second coordinator after the others.
  */
 
+import { startOfChild } from '../../../../model/composite/machines.ts';
 import { MachineRefused } from '../../../../model/machine/table.ts';
 import { BOUNDS, TIMERS, type Timer } from '../../../../model/names.ts';
 import { LOG_REPLIES } from '../../../../model/outputs.ts';
@@ -59,7 +60,6 @@ const T_HOLD = BOUNDS.indexOf('T_hold');
 const T_CLOSE = BOUNDS.indexOf('T_close');
 const T_COLLECT = BOUNDS.indexOf('T_collect');
 
-const T = TIMERS.length;
 const timer = (name: Timer): number => TIMERS.indexOf(name);
 const RESERVATION = timer('reservation');
 const DEADLINE = timer('deadline');
@@ -126,6 +126,10 @@ export class Simulator implements Engine, Simulation {
   private readonly observed: Observed;
 
   readonly n: number;
+  /** Number of timers per instance. */
+  private readonly timers: number;
+  /** The first state of each child; empty if all begin at 0. */
+  private readonly firstStates: readonly number[];
   readonly required: number;
   /** Number of required children that can prepare; they come first. */
   readonly preparing: number;
@@ -197,6 +201,8 @@ export class Simulator implements Engine, Simulation {
     const n = act.children.length;
     const C = scenario.composites;
     const parties = n + 3;
+    const T = compiled.timers.length;
+    this.timers = T;
     this.n = n;
     this.composites = C;
     this.coordinators = scenario.coordinators;
@@ -230,6 +236,8 @@ export class Simulator implements Engine, Simulation {
     this.unprepared = Uint8Array.from(isUnprepared, Number);
     this.preparing = this.required - isUnprepared.filter((each) => each).length;
     this.plain = [...isRequired, false].findIndex((required, index) => !required || isUnprepared[index]);
+    const starts = Array.from({ length: C * n }, (_, index) => startOfChild(compiled.draft, index % n, this.preparing));
+    this.firstStates = starts.some((state) => state !== 0) ? starts : [];
     this.counters = new Counters(compiled.monitors.length);
     /** No instance or party needs more than this many bytes. */
     const buffer = new ArrayBuffer((instances + parties) * (128 + 16 * T + BOUNDS.length) + 256);
@@ -268,7 +276,7 @@ export class Simulator implements Engine, Simulation {
     this.violatedAt = this.observed.violatedAt;
     this.memory = new Uint8Array(buffer, 0, used);
 
-    this.timing = timingOf(act, scenario);
+    this.timing = timingOf(act, scenario, compiled.draft.written?.timers);
     this.wiring = new Wiring(compiled, act, this.preparing, this.required);
     this.letters = engineLettersOf(compiled);
     const joinRule = optionalLast ? 'ALL_THEN_OPTIONAL' : act.joinRule;
@@ -338,6 +346,7 @@ export class Simulator implements Engine, Simulation {
     this.events = 0;
     this.lastProgress = 0;
     this.memory.fill(0);
+    if (this.firstStates.length > 0) this.children.set(this.firstStates);
     this.goneParty = -1;
     this.slowClock = false;
     this.inWindow = this.timing.heal > 0;
@@ -398,12 +407,12 @@ export class Simulator implements Engine, Simulation {
       case TIMER: {
         if (this.generation[a] !== b || this.armed[a] === 0) return;
         this.armed[a] = 0;
-        const instance = (a / T) | 0;
-        const which = a - instance * T;
+        const instance = (a / this.timers) | 0;
+        const which = a - instance * this.timers;
         const party = this.partyOf(instance);
         const side = this.sideOf(party);
         this.events++;
-        this.narrator?.stimulus(this.now, `timer ${TIMERS[which]} of ${this.instanceName(instance)}`);
+        this.narrator?.stimulus(this.now, `timer ${this.compiled.timers[which]} of ${this.instanceName(instance)}`);
         this.emit(this.letters.timerFired(side, which), this.compositeOf(instance), this.childOf(party));
         this.stepInstance(instance, (side === 1 ? this.wiring.childTimer : this.wiring.headTimer)[which] as number);
         this.maybeCrash(party);
@@ -588,7 +597,7 @@ export class Simulator implements Engine, Simulation {
           this.arm(instance, a, operations[i + 2] as number);
           break;
         case DISARM:
-          this.armed[instance * T + a] = 0;
+          this.armed[instance * this.timers + a] = 0;
           break;
       }
     }
@@ -647,7 +656,7 @@ export class Simulator implements Engine, Simulation {
           this.arm(instance, a, operations[i + 2] as number);
           break;
         case DISARM:
-          this.armed[instance * T + a] = 0;
+          this.armed[instance * this.timers + a] = 0;
           break;
       }
     }
@@ -785,9 +794,9 @@ export class Simulator implements Engine, Simulation {
   }
 
   private arm(instance: number, which: number, resume: number): void {
-    const slot = instance * T + which;
+    const slot = instance * this.timers + which;
     const party = this.partyOf(instance);
-    let duration = this.timing.durations[party * T + which] as number;
+    let duration = this.timing.durations[party * this.timers + which] as number;
     if (duration === Number.POSITIVE_INFINITY) return;
     if (this.inWindow && resume === 0) {
       const skew = this.pick(this.menus.clock, this.site.clock + party);
@@ -1022,7 +1031,7 @@ export class Simulator implements Engine, Simulation {
       const instance = this.instanceOf(party, c);
       this.calls[instance] = (this.calls[instance] as number) + 1;
       this.pending[instance] = 0;
-      for (let which = 0; which < T; which++) this.armed[instance * T + which] = 0;
+      for (let which = 0; which < this.timers; which++) this.armed[instance * this.timers + which] = 0;
       if (side === 1) this.stepChild(instance - this.composites, this.wiring.childCrash);
       else this.stepHead(side === 0 ? c : this.composites + c, this.wiring.headCrash);
     }
@@ -1086,7 +1095,7 @@ export class Simulator implements Engine, Simulation {
     const instance = this.composites + c * this.n + child;
     if ((meaning & FIRST_PROMISE) !== 0 && this.optional[child] === 0) {
       this.promised[c] = 1;
-      const ttl = timing.durations[(child + 1) * T + RESERVATION] as number;
+      const ttl = timing.durations[(child + 1) * this.timers + RESERVATION] as number;
       this.watch(T_ABORT, instance, this.now + ttl + timing.delta + timing.retry);
     }
     if ((meaning & HELD) !== 0) this.watch(T_HOLD, instance, this.now + timing.delta + timing.retry);

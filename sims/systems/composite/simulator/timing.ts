@@ -1,4 +1,5 @@
 /** The durations of a run in ms, from the act's TTLs and the scenario's thousandths of the smallest TTL. */
+import type { Duration } from '../../../../model/composite/draft.ts';
 import { TIMERS, type Timer } from '../../../../model/names.ts';
 import type { Act } from '../act.ts';
 import type { Scenario } from '../scenario.ts';
@@ -20,13 +21,14 @@ export interface Timing {
   readonly retry: number;
   readonly longest: number;
   /**
-   * `durations[party * TIMERS.length + timer]`. Party 0 is the coordinator; the last two are the second coordinator and
+   * `durations[party * timers + timer]`. Party 0 is the coordinator; the last two are the second coordinator and
    * the operator.
    */
   readonly durations: Float64Array;
 }
 
-export function timingOf(act: Act, scenario: Scenario): Timing {
+/** `added`: the timers of the draft's file, which come after the others. */
+export function timingOf(act: Act, scenario: Scenario, added: Readonly<Record<string, Duration>> = {}): Timing {
   const ttls = act.children.map((child) => child.ttlMs);
   const shortest = Math.min(...ttls);
   const longest = Math.max(...ttls);
@@ -50,6 +52,10 @@ export function timingOf(act: Act, scenario: Scenario): Timing {
      */
     provider: expiry ?? (isSaid ? Number.POSITIVE_INFINITY : Math.round(reservation * 1.2)),
   });
+  const addedFor = (ttl: number): readonly number[] =>
+    Object.values(added).map((each) => (typeof each === 'number' ? each : Math.max(1, Math.round(each.ttls * ttl))));
+  /** One added timer may start the next. */
+  const allAdded = addedFor(longest).reduce((sum, each) => sum + each, 0);
   return {
     base: part(1),
     delta: 6 * part(1) + part(20),
@@ -58,14 +64,14 @@ export function timingOf(act: Act, scenario: Scenario): Timing {
     delays: Float64Array.from(scenario.delays, part),
     outages: Float64Array.from(scenario.outages, part),
     heal: part(scenario.faultWindow),
-    quietWindow: 2 * (Math.max(longest, deadline, ...scenario.delays.map(part)) + retry),
+    quietWindow: 2 * (Math.max(longest, deadline, ...scenario.delays.map(part)) + retry) + allAdded,
     durations: Float64Array.from(
       [
         durationsOf(shortest),
         ...act.children.map(({ ttlMs, providerExpiryMs }) => durationsOf(ttlMs, providerExpiryMs)),
         durationsOf(shortest),
         durationsOf(shortest),
-      ].flatMap((durations) => TIMERS.map((timer) => durations[timer])),
+      ].flatMap((durations) => [...TIMERS.map((timer) => durations[timer]), ...addedFor(durations.reservation)]),
     ),
   };
 }

@@ -3,10 +3,10 @@
  * which a run asks for choices.
  */
 import type { EventObject } from 'xstate';
-import { boundsOf, foldsOf } from '../../../../model/composite/coordinator.ts';
+import { boundsOf, foldsIn } from '../../../../model/composite/coordinator.ts';
 import { leastOf, parseJoinRule } from '../../../../model/composite/join-rule.ts';
-import type { MachineTable } from '../../../../model/machine/table.ts';
-import { TIMERS, WRONG_PRESENTATIONS } from '../../../../model/names.ts';
+import { MachineRefused, type MachineTable } from '../../../../model/machine/table.ts';
+import { WRONG_PRESENTATIONS } from '../../../../model/names.ts';
 import { addresseesOf, type Group, LOG_REPLIES, ROGUE_RECEIPTS } from '../../../../model/outputs.ts';
 import type { Act } from '../act.ts';
 import type { CompiledDraft } from '../compiled-draft.ts';
@@ -160,8 +160,8 @@ export class Wiring {
     this.childImpatient = event(child, 'IMPATIENT');
     this.childUndo = event(child, 'UNDO');
     this.childEffectChanged = event(child, 'EFFECT.changed');
-    this.headTimer = Int32Array.from(TIMERS, (name) => eventOrNone(head, `TIMER.${name}`));
-    this.childTimer = Int32Array.from(TIMERS, (name) => eventOrNone(child, `TIMER.${name}`));
+    this.headTimer = Int32Array.from(compiled.timers, (name) => eventOrNone(head, `TIMER.${name}`));
+    this.childTimer = Int32Array.from(compiled.timers, (name) => eventOrNone(child, `TIMER.${name}`));
     this.headReply = Int32Array.from(LOG_REPLIES, (reply) => eventOrNone(head, reply));
     this.childReply = Int32Array.from(LOG_REPLIES, (reply) => eventOrNone(child, reply));
     this.operatorReply = Int32Array.from(LOG_REPLIES, (reply) => eventOrNone(operator, reply));
@@ -194,7 +194,7 @@ export class Wiring {
     this.logWriteAbort = event(log, 'WRITE.ABORT');
     this.logCrash = event(log, 'CRASH');
     this.logCollect = event(log, 'COLLECT');
-    const folds = foldsOf(compiled.draft.rules, joinRule);
+    const folds = foldsIn(compiled.draft, joinRule);
     const over = ({ over: group }: (typeof folds)[number]) => (group === 'preparing' ? preparing : required);
     const maskOf = (tags: readonly string[]) => tags.reduce((mask, tag) => mask | this.bit(tag), 0);
     this.foldEvent = Int32Array.from(folds, (fold) => head.event(fold.event));
@@ -297,6 +297,7 @@ export class Wiring {
   private bit(tag: string): number {
     const known = this.bits.get(tag);
     if (known !== undefined) return known;
+    if (this.bits.size === 32) throw new MachineRefused('the folds count more than 32 tags');
     const bit = 1 << this.bits.size;
     this.bits.set(tag, bit);
     return bit;

@@ -1,0 +1,169 @@
+/** Checks what a machine of a draft file puts out and which tags it carries: each name must be one that is played. */
+import { NameRefused } from '../machine/chart-names.ts';
+import { listOf, type NewState, statesIn } from '../machine/redraw.ts';
+import type { RoleMachine } from '../machine/setup.ts';
+import { CHILD_STATES, REJECTION_CODES, type Role } from '../names.ts';
+import { misspeltName, nearestText } from '../nearest-name.ts';
+import { observationSchema } from '../observation.ts';
+import { envelope } from '../observation-envelope.ts';
+import { LOG_REPLIES, type Output } from '../outputs.ts';
+import { LEG_TAGS } from './coordinator-leg.ts';
+import type { MachineKind } from './machines.ts';
+
+/** The role in the observations of each machine. */
+export const ROLE_OF: Readonly<Record<MachineKind, Role>> = {
+  head: 'coordinator',
+  leg: 'coordinator',
+  child: 'child',
+  log: 'log',
+  operator: 'operator',
+};
+
+const OUTPUTS_OF: Readonly<Record<MachineKind, readonly Output['type'][]>> = {
+  head: ['tell', 'call', 'arm', 'disarm', 'observe'],
+  leg: ['send', 'observe'],
+  child: ['send', 'call', 'arm', 'disarm', 'observe'],
+  log: ['answer', 'later', 'observe'],
+  operator: ['send', 'call', 'observe'],
+};
+
+const INSTEAD: Readonly<Record<MachineKind, string>> = {
+  head: 'a head tells its legs, and they send',
+  leg: 'let the head start the timer or ask the log, and tell its legs',
+  child: 'a child sends to its leg, and calls the log',
+  log: 'a log only answers',
+  operator: 'an operator calls the log, or sends to a child',
+};
+
+const DECISIONS = ['COMMIT', 'ABORT'];
+
+function oneOf(what: string, value: unknown, known: readonly string[]): void {
+  const name = String(value);
+  if (!known.includes(name)) throw new NameRefused(name, `"${name}" is no ${what}`, nearestText(name, known));
+}
+
+function refuseMembers(what: string, value: object, known: readonly string[]): void {
+  for (const name of Object.keys(value)) oneOf(`member of ${what}`, name, known);
+}
+
+function isName(what: string, name: unknown): void {
+  if (typeof name !== 'string' || !/^[\w.-]{1,56}$/.test(name))
+    throw new NameRefused(
+      String(name),
+      `${JSON.stringify(name)} cannot name ${what}`,
+      'use letters, digits, _ . and -',
+    );
+}
+
+/** Throws if the engines would not play the output as it is meant. `event` is what the machine reacts to. Returns notes. */
+export function checkOutput(kind: MachineKind, event: string, output: Output): readonly string[] {
+  if (!OUTPUTS_OF[kind].includes(output.type)) {
+    const word = output.type === 'arm' ? 'start' : output.type;
+    throw new NameRefused(word, `the output "${word}" is not for a ${kind}`, INSTEAD[kind]);
+  }
+  switch (output.type) {
+    case 'send':
+      isName('a message', output.message?.type);
+      if (output.message.type === 'VOTE') isName('a vote', output.message.vote);
+      if (kind !== 'child' && output.message.type === 'PREPARE')
+        refuseMembers('PREPARE (send more in a message of your own)', output.message, ['type', 'retry']);
+      return [];
+    case 'call': {
+      const { access } = output;
+      oneOf('operation of the log', access?.operation, ['read', 'cas']);
+      refuseMembers(
+        'this access',
+        access,
+        access.operation === 'read' ? ['operation'] : ['operation', 'value', 'guarded'],
+      );
+      if (access.operation === 'cas') oneOf('value of the log', access.value, DECISIONS);
+      return [];
+    }
+    case 'arm':
+      oneOf('way to start a timer', output.mode, ['start', 'resume']);
+      isName('a timer', output.timer);
+      return [];
+    case 'disarm':
+      isName('a timer', output.timer);
+      return [];
+    case 'tell':
+      isName('an order', output.order);
+      return [];
+    case 'answer': {
+      const fitting = LOG_REPLIES.filter((reply) => reply.startsWith('READ') === event.startsWith('READ'));
+      oneOf(`answer to ${event}`, output.reply, fitting);
+      return [];
+    }
+    case 'later':
+      oneOf('value of the log', output.write, DECISIONS);
+      return [];
+    case 'observe':
+      return checkObservation(ROLE_OF[kind], output.observation);
+  }
+}
+
+const SHAPES = new Map(observationSchema.options.map(({ shape }) => [shape.type.value as string, shape]));
+const CODES = [...REJECTION_CODES, 'EF-047', 'EF-048', 'DEADLINE', 'RESTART', 'CHILD_TIMER_ABORT'];
+
+/** Members that may hold any text, with the values that the properties read. */
+const OPEN_MEMBERS: Readonly<Record<string, Readonly<Record<string, readonly string[]>>>> = {
+  alert: { code: ['EF-048', 'HOLD_LIMIT', 'COMPENSATION_FAILED'] },
+  rejected: { code: REJECTION_CODES },
+  'vote.received': { code: REJECTION_CODES },
+  receipt: { code: CODES },
+  'child.receipt': { state: CHILD_STATES, code: CODES },
+  'operator.act': { value: ['CAS ABORT', 'CAS COMMIT', 'post', 'release', 'post, unproven', 'release, unproven'] },
+};
+
+export function checkObservation(role: Role, observation: Readonly<Record<string, unknown>>): readonly string[] {
+  const type = String(observation?.type);
+  oneOf('observation', type, [...SHAPES.keys()]);
+  const members = Object.keys(SHAPES.get(type) ?? {}).filter((name) => !(name in envelope));
+  refuseMembers(`the observation "${type}"`, observation, members);
+  const seen = observationSchema.safeParse({ seq: 0, at: 0, composite: 'C', party: role, role, ...observation });
+  for (const issue of seen.error?.issues ?? []) {
+    const member = String(issue.path[0]);
+    const value = observation[member];
+    if (issue.code === 'invalid_value' && value !== undefined)
+      oneOf(`${member} of the observation "${type}"`, value, issue.values.map(String));
+    throw new NameRefused(type, `no observation is ${JSON.stringify(observation)}`, `${member}: ${issue.message}`);
+  }
+  return Object.entries(OPEN_MEMBERS[type] ?? {}).flatMap(([member, known]) => {
+    const value = observation[member];
+    if (typeof value !== 'string' || known.includes(value)) return [];
+    /** Registry codes differ by one digit, so a new one is no slip of the pen. */
+    if (!/^EF-\d{3}$/.test(value) && misspeltName(value, known) !== undefined)
+      oneOf(`${member} of the observation "${type}"`, value, known);
+    return [`the ${member} "${value}" of "${type}" is played, but no property knows it; ${nearestText(value, known)}`];
+  });
+}
+
+/** The tags that the engines read. */
+const TAGS_OF: Readonly<Record<MachineKind, readonly string[]>> = {
+  head: [],
+  leg: LEG_TAGS,
+  child: ['promised', 'in_hold'],
+  log: ['committed'],
+  operator: [],
+};
+
+export const tagsOf = ({ machine }: RoleMachine): readonly string[] => [
+  ...new Set([...statesIn(machine.config as NewState)].flatMap(([{ tags }]) => listOf(tags))),
+];
+
+/** `read`: tags that the draft's own folds and properties read. The head knows a leg by its tags alone, so none may be idle. */
+export function checkTags(kind: MachineKind, role: RoleMachine, isRead: (tag: string) => boolean): readonly string[] {
+  const known = TAGS_OF[kind];
+  return tagsOf(role).flatMap((tag) => {
+    if (known.includes(tag)) return [];
+    const other = kind === 'child' ? 'leg' : kind === 'leg' ? 'child' : undefined;
+    if (other !== undefined && TAGS_OF[other].includes(tag))
+      throw new NameRefused(tag, `the tag "${tag}" is for a ${other}`, nearestText(tag, known));
+    if (isRead(tag)) return [];
+    if (kind === 'leg' || misspeltName(tag, known) !== undefined) {
+      const remedy = `${nearestText(tag, known)}${kind === 'leg' ? '; if it is new, count it under `folds`' : ''}`;
+      throw new NameRefused(tag, `nothing reads the tag "${tag}"`, remedy);
+    }
+    return [`nothing reads the tag "${tag}"; ${nearestText(tag, known)}`];
+  });
+}

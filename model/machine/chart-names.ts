@@ -1,0 +1,129 @@
+/**
+ * The names in a chart that an author wrote. XState passes over a member that it does not know, and over a guard or action
+ * that is provided but never used, so a slip of the pen would change the machine without a word.
+ */
+import { type AnyStateMachine, createMachine } from 'xstate';
+import { nearestText } from '../nearest-name.ts';
+import { OUTPUT_TYPES } from '../outputs.ts';
+import { MachineRefused } from './chart-states.ts';
+import { type Branch, copyOf, listOf, type NewState, statesIn } from './redraw.ts';
+
+/** A name that nothing would play. `name` leads to the line of the file. */
+export class NameRefused extends MachineRefused {
+  readonly unknown: string;
+  readonly remedy: string;
+
+  constructor(unknown: string, reason: string, remedy: string) {
+    super(reason);
+    this.unknown = unknown;
+    this.remedy = remedy;
+  }
+}
+
+const STATE_MEMBERS = [
+  ...['id', 'type', 'initial', 'states', 'on', 'always', 'onDone', 'entry', 'exit', 'tags', 'after', 'invoke'],
+  ...[
+    'context',
+    'types',
+    'schemas',
+    'version',
+    'options',
+    'output',
+    'meta',
+    'description',
+    'history',
+    'target',
+    'order',
+  ],
+];
+const BRANCH_MEMBERS = ['guard', 'target', 'actions', 'reenter', 'meta', 'description'];
+
+type Part = 'guards' | 'actions';
+type Use = (part: Part, used: unknown, place: string) => unknown;
+
+/** Replaces each guard and action of a chart by what `use` makes of it. */
+function visit(chart: NewState, use: Use): void {
+  for (const [state, path] of statesIn(chart)) {
+    const place = path.length === 0 ? 'the root' : path.join('.');
+    refuseMembers(state, STATE_MEMBERS, place);
+    const actions = (list: unknown) => listOf(list).map((each) => use('actions', each, place));
+    for (const when of ['entry', 'exit'] as const)
+      if (state[when] !== undefined) Object.assign(state, { [when]: actions(state[when]) });
+    const handlers = [...Object.values(state.on ?? {}), state.always, state.onDone, state.initial];
+    for (const branch of handlers.flat(1) as readonly (Branch | string | undefined)[]) {
+      if (typeof branch !== 'object' || branch === null) continue;
+      refuseMembers(branch, BRANCH_MEMBERS, `a transition of ${place}`);
+      if (branch.actions !== undefined) Object.assign(branch, { actions: actions(branch.actions) });
+      if (branch.guard !== undefined) Object.assign(branch, { guard: use('guards', branch.guard, place) });
+    }
+  }
+}
+
+function refuseMembers(value: object, known: readonly string[], place: string): void {
+  const unknown = Object.keys(value).find((name) => !known.includes(name));
+  if (unknown !== undefined)
+    throw new NameRefused(
+      unknown,
+      `${place} has a member "${unknown}" that XState does not read`,
+      nearestText(unknown, known),
+    );
+}
+
+/** The names that a guard or an action uses: its own, or those inside `and`, `or` and `not`. */
+function namesIn(used: unknown): readonly string[] {
+  if (typeof used === 'string') return [used];
+  if (typeof used === 'function') return listOf((used as { readonly guards?: unknown }).guards).flatMap(namesIn);
+  return [String((used as { readonly type?: unknown } | null | undefined)?.type)];
+}
+
+/**
+ * The machine with a name for each inline guard and action. Throws if it uses a name that it lacks, or if it is derived
+ * from `given` and provides a name that it does not use.
+ */
+export function checkedChart(machine: AnyStateMachine, given: AnyStateMachine): AnyStateMachine {
+  const chart = copyOf(machine.config) as NewState;
+  const provided: Readonly<Record<Part, Record<string, unknown>>> = {
+    guards: { ...machine.implementations.guards },
+    actions: { ...machine.implementations.actions },
+  };
+  const used = new Set(Object.values(provided.guards).flatMap(namesIn));
+  let inline = 0;
+  visit(chart, (part, each, place) => {
+    const known = [...Object.keys(provided[part]), ...(part === 'actions' ? OUTPUT_TYPES : [])];
+    for (const name of namesIn(each)) {
+      used.add(name);
+      if (known.includes(name)) continue;
+      const reason = `${place} uses the ${part.slice(0, -1)} "${name}", which the machine does not have`;
+      throw new NameRefused(name, reason, nearestText(name, known));
+    }
+    if (typeof each !== 'function') return each;
+    const name = `inline ${++inline} in ${place}`;
+    provided[part][name] = each;
+    used.add(name);
+    return name;
+  });
+  refuseUnused(provided, used, given);
+  return inline === 0 ? machine : createMachine(chart as never).provide(provided as never);
+}
+
+function refuseUnused(
+  provided: Readonly<Record<Part, Readonly<Record<string, unknown>>>>,
+  used: ReadonlySet<string>,
+  given: AnyStateMachine,
+): void {
+  const isDerived = Object.keys(given.implementations.guards).every((name) => name in provided.guards);
+  if (!isDerived) return;
+  /** What `enqueueActions` uses can be seen only in its text. */
+  const enqueued = Object.values(provided.actions)
+    .map((action) => String((action as { readonly collect?: unknown } | undefined)?.collect ?? ''))
+    .join();
+  for (const part of ['guards', 'actions'] as const) {
+    const known = Object.keys(given.implementations[part]);
+    const name = Object.keys(provided[part]).find(
+      (each) => !known.includes(each) && !used.has(each) && !enqueued.includes(each),
+    );
+    if (name === undefined) continue;
+    const reason = `provide() names ${part.slice(0, -1)} "${name}", which the chart does not have`;
+    throw new NameRefused(name, reason, nearestText(name, known));
+  }
+}

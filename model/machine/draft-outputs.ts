@@ -1,0 +1,16 @@
+/** The outputs as draft files see them: those of `setup.ts`, which also take messages, orders and timers with new names. */
+import type { Timer } from '../names.ts';
+import type { LegOrder, Message } from '../outputs.ts';
+import * as known from './setup.ts';
+
+export { answer, call, type EventObject, eventKey, later, OUTPUT_ACTIONS, observe, type RoleMachine } from './setup.ts';
+
+/** Any text, for which an editor still offers the known names. */
+type Or<Known extends string> = Known | (string & Record<never, never>);
+
+export const send = (message: Message | { readonly type: string; readonly [member: string]: unknown }) =>
+  known.send(message as Message);
+export const start = (timer: Or<Timer>) => known.start(timer as Timer);
+export const resume = (timer: Or<Timer>) => known.resume(timer as Timer);
+export const disarm = (timer: Or<Timer>) => known.disarm(timer as Timer);
+export const tell = (order: Or<LegOrder>) => known.tell(order as LegOrder);

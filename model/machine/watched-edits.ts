@@ -1,0 +1,83 @@
+/**
+ * Edits of a chart that miss: JavaScript deletes a member that is not there without a word, and its error for a state that
+ * is not there does not name the state. So the author's function is run once more, on copies that record what it asks for.
+ */
+import type { AnyStateMachine } from 'xstate';
+import { nearestText } from '../nearest-name.ts';
+import { NameRefused } from './chart-names.ts';
+import { copyOf, type NewState, statesIn } from './redraw.ts';
+
+/** `copy` takes the place of `structuredClone` and of the copy that `redraw` makes. */
+export type Edit = (copy: <T>(value: T) => T) => unknown;
+
+interface Miss {
+  readonly name: string;
+  /** The names that were there instead. */
+  readonly known: readonly string[];
+}
+
+class Watch {
+  lastRead: Miss | undefined;
+  readonly missed: Miss[] = [];
+  readonly deleted = new Set<string>();
+
+  over<T>(value: T): T {
+    if (typeof value !== 'object' || value === null) return value;
+    return new Proxy(value, {
+      get: (target, name) => {
+        const found: unknown = Reflect.get(target, name);
+        if (typeof name === 'string')
+          this.lastRead = found === undefined ? { name, known: Object.keys(target) } : undefined;
+        return this.over(found);
+      },
+      deleteProperty: (target, name) => {
+        if (name in target) this.deleted.add(String(name));
+        else this.missed.push({ name: String(name), known: Object.keys(target) });
+        return Reflect.deleteProperty(target, name);
+      },
+    });
+  }
+}
+
+/** Draft files copy a chart with the global `structuredClone`, which is therefore replaced while `edit` runs. */
+function watched(edit: Edit): Watch {
+  const watch = new Watch();
+  const copy = <T>(value: T): T => watch.over(copyOf(value));
+  const { structuredClone } = globalThis;
+  globalThis.structuredClone = copy;
+  try {
+    edit(copy);
+    watch.lastRead = undefined;
+  } catch {
+    /** The run on real copies reports what is thrown. */
+  } finally {
+    globalThis.structuredClone = structuredClone;
+  }
+  return watch;
+}
+
+/** For an edit that has thrown: the same error with the nearest name, if a name was its cause. */
+export function explained(error: unknown, edit: Edit, given: AnyStateMachine): unknown {
+  if (!(error instanceof Error)) return error;
+  const target = /Child state (?:node )?'#?([^']+)' does not exist/.exec(error.message)?.[1];
+  if (target !== undefined) {
+    const states = [...statesIn(given.config as NewState)].flatMap(([, path]) => path.slice(-1));
+    const remedy = `${nearestText(target, states)}; a state that is no sibling is named from the root, as "#${given.id}.STATE"`;
+    return new NameRefused(target, error.message.replaceAll('\n', ' '), remedy);
+  }
+  const miss = error instanceof TypeError && /undefined/.test(error.message) ? watched(edit).lastRead : undefined;
+  if (miss === undefined) return error;
+  return new NameRefused(miss.name, `the chart has no "${miss.name}" there`, nearestText(miss.name, miss.known));
+}
+
+/** Throws if the edit deletes a name that the chart lacks. Returns notes about names that it deletes where they are not. */
+export function missedDeletions(edit: Edit, given: AnyStateMachine, events: readonly string[]): readonly string[] {
+  const { missed, deleted } = watched(edit);
+  const inChart = [...statesIn(given.config as NewState)].flatMap(([state, path]) => [...Object.keys(state), ...path]);
+  const idle = new Map(missed.filter(({ name }) => !deleted.has(name)).map((miss) => [miss.name, miss]));
+  return [...idle.values()].map(({ name, known }) => {
+    if (!inChart.includes(name) && !events.includes(name))
+      throw new NameRefused(name, `"${name}" is deleted, but the chart has no such name`, nearestText(name, known));
+    return `"${name}" is deleted where the chart does not have it; ${nearestText(name, known)}`;
+  });
+}

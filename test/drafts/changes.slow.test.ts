@@ -1,0 +1,80 @@
+/** Changes that an author of the draft would make: new timers, messages and votes are played by every engine. */
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { describe, expect, test } from 'vitest';
+import type { ComparisonResult } from '../../properties/results/result.ts';
+import { COMMAND } from '../command.ts';
+import { fullTest } from '../level.ts';
+import { spinOnExport } from '../sims/explorer/models/spin.ts';
+import { CHANGES } from './changes.ts';
+import { draftOf, simulated, verified } from './verdicts.ts';
+
+const pathOf = (name: string) => fileURLToPath(new URL(name, import.meta.url));
+
+function finality(...args: readonly string[]) {
+  const cwd = mkdtempSync(join(tmpdir(), 'finality-change-'));
+  try {
+    return spawnSync(process.execPath, [...COMMAND, ...args], { cwd, encoding: 'utf8', maxBuffer: 2 ** 26 });
+  } finally {
+    rmSync(cwd, { recursive: true, force: true });
+  }
+}
+
+describe.each(CHANGES)('$file', ({ file, falls, only, mostLines }) => {
+  const judge = (violated: readonly string[]) =>
+    expect(violated).toEqual(only === true ? falls : expect.arrayContaining([...falls]));
+
+  test(`violates ${falls.join(', ') || 'nothing'} in seeded runs, and is short`, () => {
+    judge(simulated(draftOf(`../../examples/drafts/${file}`), 2_000).violated);
+    const lines = readFileSync(pathOf(`../../examples/drafts/${file}.ts`), 'utf8')
+      .trimEnd()
+      .split('\n');
+    expect(lines.length).toBeLessThanOrEqual(mostLines);
+  });
+
+  fullTest('gets the same verdicts from a search', () => {
+    const { violated, open } = verified(draftOf(`../../examples/drafts/${file}`));
+    judge(violated);
+    if (only === true) expect(open).toEqual([]);
+  });
+});
+
+describe('a timer with a new name', () => {
+  const [releases, alerts] = ['5-hold-escalation', '5b-escalation-alerts-only'].map((name) =>
+    pathOf(`changes/${name}.mjs`),
+  ) as [string, string];
+
+  test('on which a child releases is shown by compare', () => {
+    const { status, stdout } = finality('compare', 'reference', releases, '--most-states', '2000', '--json');
+    expect(status).toBe(1);
+    const { properties, schedules } = JSON.parse(stdout) as ComparisonResult;
+    const broken = properties.filter(({ change }) => change === 'broken').map(({ property }) => property);
+    expect(broken).toEqual(expect.arrayContaining(['I4', 'NO-TIMEOUT-RELEASE']));
+    const shown = schedules.find(({ property }) => property === 'NO-TIMEOUT-RELEASE');
+    expect(shown?.schedule.at(-1)?.text).toBe('child 1 releases its reservation');
+  });
+
+  fullTest('that only alerts passes compare', () => {
+    expect(finality('compare', 'reference', alerts).status).toBe(0);
+  });
+
+  test('that only alerts violates nothing in seeded runs', () => {
+    expect(simulated(draftOf('changes/5b-escalation-alerts-only', 'mjs'), 2_000).violated).toEqual([]);
+  });
+
+  fullTest('gets the same verdicts from Spin', () => {
+    const exported = (file: string) => finality('export', 'promela', '--draft', file, '--allow', 'log-outage').stdout;
+    expect([releases, alerts].map((file) => spinOnExport(exported(file)).violated)).toEqual([true, false]);
+  });
+});
+
+test('a new message needs no list of events: a lease is safe, and outlasts its bound', () => {
+  expect(simulated(draftOf('changes/3-lease-extend', 'mjs'), 2_000).violated).toEqual(['TB']);
+});
+
+test('a new vote is played: a child that reserves and then takes no further part never posts', () => {
+  expect(simulated(draftOf('changes/2-read-only-vote', 'mjs'), 500).violated).toContain('RCPT');
+});

@@ -1,0 +1,19 @@
+/** The examples that change the reference's machines, each with the properties that must fall; none: it is right. */
+import type { PropertyId } from '../../properties/property.ts';
+
+export interface Change {
+  readonly file: string;
+  readonly falls: readonly PropertyId[];
+  /** Nothing else falls. */
+  readonly only?: true;
+  readonly mostLines: number;
+}
+
+export const CHANGES: readonly Change[] = [
+  { file: 'cas-first', falls: [], only: true, mostLines: 40 },
+  { file: 'cas-first-deaf', falls: ['T1', 'I2'], mostLines: 40 },
+  { file: 'lease', falls: ['TB'], only: true, mostLines: 40 },
+  { file: 'lease-that-lapses', falls: ['T1', 'NO-TIMEOUT-RELEASE'], mostLines: 40 },
+  { file: 'hold-escalation', falls: [], only: true, mostLines: 40 },
+  { file: 'hold-escalation-releases', falls: ['T1', 'I4', 'NO-TIMEOUT-RELEASE'], mostLines: 40 },
+];
