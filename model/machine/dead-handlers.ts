@@ -14,6 +14,7 @@ interface Handled {
   /** As the chart names the event: it may end in a wildcard. */
   readonly event: string;
   readonly transition: object;
+  readonly guard: unknown;
   /** Equal for the same branch in two charts. */
   readonly key: string;
   /** Without target and actions, it only keeps an outer handler from being taken. */
@@ -26,7 +27,7 @@ function handlersOf(node: AnyStateNode): readonly Handled[] {
     transitions.map((transition) => {
       const { guard, target = [], actions } = transition;
       const key = JSON.stringify([place, event, guard, target.map(({ path }) => path), actions]);
-      return { place, event, transition, key, isInert: target.length + actions.length === 0 };
+      return { place, event, transition, guard, key, isInert: target.length + actions.length === 0 };
     }),
   );
   return [
@@ -114,6 +115,10 @@ export function deadHandlers(
     const reason = `${place} handles "${event}", which never comes to this machine`;
     throw new NameRefused(event, reason, `${nearestText(event, types)}; if it is new, ${how}`);
   }
-  const dead = added.filter(({ transition, isInert }) => !isInert && !taken.has(transition));
+  /** A guard of the given machine may be off under the rules of this draft. */
+  const isRuledOut = ({ place, event, guard }: Handled) =>
+    String(guard) in given.implementations.guards &&
+    added.some((each) => each.place === place && each.event === event && taken.has(each.transition));
+  const dead = added.filter((each) => !each.isInert && !taken.has(each.transition) && !isRuledOut(each));
   return [...new Set(dead.map(({ place, event }) => `nothing can trigger a handler of "${event}" in ${place}`))];
 }

@@ -15,7 +15,6 @@ import { askedBy, type SmallMachine, secondHalf, startsText, type Tables, tables
 
 /** Spin's parser cannot read longer lists. */
 const LONGEST = 9_500;
-
 /** How an output is encoded in the arrays: 1 + one of these + 8 * its number. */
 const OPERATIONS = { send: 0, call: 1, arm: 2, disarm: 3, tell: 4, say: 5 } as const;
 
