@@ -137,7 +137,7 @@ const TIMES: Readonly<Record<string, string>> = {
 };
 
 /** Such a text continues the name of its party. */
-const PREDICATE = /^(?:is|has|will|waits|does|answers|expires)\b/;
+const PREDICATE = /^(?:is|has|will|waits|does|answers|expires|calls|gets)\b/;
 
 const FAULTS: Readonly<Record<string, string>> = {
   'cut off from the other parties': 'is CUT OFF from the other parties',

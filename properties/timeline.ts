@@ -5,12 +5,14 @@
 
 import type { Role } from '../model/names.ts';
 import { childOf, type Observation, type ObservationType } from '../model/observation.ts';
+import { reasonInTrace } from './composite/reasons.ts';
 import { isNote, kindOf } from './event-kinds.ts';
 import { eventWords, isOfAll } from './event-words.ts';
 import { CompositeJudge } from './judge.ts';
 import { otherHalfOf } from './other-half.ts';
 import type { Judgement, Property } from './property.ts';
 import { arrowOf, registrySteps } from './registry-steps.ts';
+import type { RuleReason } from './results/reasons/index.ts';
 import type { Timeline, TimelineChart, TimelineEvent } from './results/timeline.ts';
 import { type PropertyVerdict, propertyVerdict } from './results/verdict.ts';
 import { changesAt, type StatesAfter } from './state-changes.ts';
@@ -69,8 +71,12 @@ export function timelineOf(trace: readonly Observation[], options: TimelineOptio
   const places = new Map(trace.map(({ seq }, place) => [seq, place]));
   const judge = new CompositeJudge(properties, judgement);
   const verdicts = new Map<number, PropertyVerdict>();
+  const violatedFor: RuleReason[] = [];
   const events = trace.map((observation, place): TimelineEvent => {
-    judge.observe(observation);
+    for (const rule of judge.observe(observation)) {
+      const why = judge.reasonOf(rule) ?? reasonInTrace(rule, trace.slice(0, place + 1));
+      if (why !== undefined) violatedFor.push({ rule, ...why });
+    }
     const changed = judge.results().flatMap(({ tally }, property): readonly [number, PropertyVerdict][] => {
       const verdict = propertyVerdict(tally, 1);
       if ((verdicts.get(property) ?? 'not exercised') === verdict) return [];
@@ -98,6 +104,7 @@ export function timelineOf(trace: readonly Observation[], options: TimelineOptio
       ...(cause === undefined ? {} : { cause }),
       ...(isAccess && to !== null && partyAt(to) >= 0 ? { with: partyAt(to) } : {}),
       ...(isOfAll(observation) ? { isOfAll: true } : {}),
+      ...(observation.type === 'released' ? { isClaim: true } : {}),
       ...(steps.has(place) || isNote(observation) ? {} : { isDetail: true }),
       ...(states.length === 0 ? {} : { states }),
       ...(changed.length === 0 ? {} : { verdicts: changed }),
@@ -114,6 +121,7 @@ export function timelineOf(trace: readonly Observation[], options: TimelineOptio
     omitted: 0,
     witnesses: witnesses.flatMap(({ seq }) => places.get(seq) ?? []),
     charts,
+    ...(violatedFor.length === 0 ? {} : { reasons: violatedFor }),
   };
 }
 

@@ -51,6 +51,8 @@ export interface Surroundings<M extends Methods> {
   /** What a role is told that calls neither log nor world; absent: it is told where they are, and the keys. */
   opening?(common: Opening): ParamsOf<M, 'initialize'>;
   serve(method: string, params: unknown): Served | Promise<Served>;
+  /** Told of every call. Returns what is told of its answer or error, before anybody else is. */
+  asked?(method: string, params: object): (answer: Answer<unknown>) => void;
   /** Called with every answer in the moment in which its line arrives. */
   answered<K extends keyof M & string>(method: K, params: ParamsOf<M, K>, result: ResultOf<M, K>): void;
   oddity(what: string): void;
@@ -265,11 +267,13 @@ export class Incarnations<M extends Methods> {
     this.openCalls++;
     const schemas: Method = this.contract.methods[method] as M[K];
     const said = this.saysMore === null ? params : withFurtherMembers(this.saysMore, schemas.params.shape, params);
+    const heardFirst = this.surroundings.asked?.(method, Object(params));
     const reply = await peer.request(method, said, patience, (given) => {
       const answer = answerIn<ResultOf<M, K>>(method, schemas.result, given);
       heard.answer = answer;
       this.openCalls--;
       if (answer instanceof CouldNotRun) return;
+      heardFirst?.(answer);
       if (answer.kind === 'answered') this.surroundings.answered(method, params, answer.result);
       arrived?.(answer);
     });

@@ -18,12 +18,17 @@ const MOST_EVENTS = 1_000;
 /** A longer sentence would leave no room for the steps that led to it. */
 const MAX_SAW = 200;
 
-/** The first of `failures` is marked in its place, unless a step of the trace shows a violation. */
+/**
+ * The first of `failures` is marked in its place, unless a step of the trace shows a violation. The observations that
+ * their reasons name are steps in any case, also if they are about another composite.
+ */
 export function trialTimeline(recorder: Recorder, telling: Telling, failures: readonly Check[] = []): Timeline {
+  const needed = [...new Set(failures.flatMap(({ reason }) => reason?.events ?? []))];
   const { trace, violations, properties, judgement } = recorder;
   const violation = clearest(violations);
   /** Properties judge one composite. Without a violation, what failed may lie in any of them. */
-  const about = violation === undefined ? trace : trace.filter(({ composite }) => composite === violation.composite);
+  const composites = new Set([violation?.composite, ...needed.map((seq) => trace[seq]?.composite)]);
+  const about = violation === undefined ? trace : trace.filter(({ composite }) => composites.has(composite));
   const isOne = new Set(about.map(({ composite }) => composite)).size < 2;
   const completing = violation === undefined ? undefined : trace[violation.seq];
   const other =
@@ -34,7 +39,7 @@ export function trialTimeline(recorder: Recorder, telling: Telling, failures: re
         : otherHalfOf(
             property(violation.property),
             completing,
-            about.filter(({ seq }) => seq < violation.seq),
+            about.filter(({ seq, composite }) => seq < violation.seq && composite === violation.composite),
           );
   const timeline = timelineOf(withCauses(isOne ? about : about.map(named)), {
     properties: isOne ? properties : [],
@@ -45,7 +50,8 @@ export function trialTimeline(recorder: Recorder, telling: Telling, failures: re
   const events = timeline.events.map((event, index): TimelineEvent => {
     const each = about[index];
     const { isDetail: _, ...rest } = event;
-    if (each === undefined || !telling.isShown(each, about, index)) return { ...rest, isDetail: true };
+    if (each === undefined || !(telling.isShown(each, about, index) || needed.includes(each.seq)))
+      return { ...rest, isDetail: true };
     /** A role has words of its own where the usual ones would say more than was seen. */
     const words = telling.sentenceOf(each);
     return words === describeStep(each) ? rest : { ...rest, text: words };

@@ -4,6 +4,7 @@
  */
 import * as z from 'zod';
 import type { Plain } from './plain.ts';
+import { reasonsSchema } from './reasons/index.ts';
 import { propertyVerdictSchema } from './verdict.ts';
 
 export const TIMELINE_EVENT_KINDS = [
@@ -33,6 +34,7 @@ const timelineEventSchema = z.object({
     .describe('Index of another party that takes part at the same moment, for example the log that is asked.'),
   isOfAll: z.literal(true).optional().describe('No party did it: the text is a whole sentence about the run.'),
   isResult: z.literal(true).optional().describe('It says what became of the event before it: the two are one step.'),
+  isClaim: z.literal(true).optional().describe('The party only says that the effect has happened.'),
   isDetail: z.literal(true).optional().describe('It is no registry step, so a short schedule leaves it out.'),
   states: z
     .array(z.tuple([index, text]))
@@ -94,6 +96,7 @@ export const timelineSchema = z
     omitted: index.describe('Number of earlier events that were left out because there are too many.'),
     witnesses: z.array(index).max(100).describe('Events that show the violation together; the last one completes it.'),
     charts: z.array(timelineChartSchema).max(100),
+    reasons: reasonsSchema,
     noReturn: z
       .union([
         pointOfNoReturnSchema,

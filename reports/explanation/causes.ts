@@ -25,7 +25,10 @@ export function causesOf(checks: readonly Check[]): readonly Cause[] {
     .flatMap((check) => check.shows.map((evidence) => ({ check, evidence, explanation: explain(evidence) })))
     .sort(
       (a, b) =>
-        a.explanation.rank - b.explanation.rank || effortOf(a) - effortOf(b) || indirectness(a) - indirectness(b),
+        a.explanation.rank - b.explanation.rank ||
+        vagueness(a) - vagueness(b) ||
+        effortOf(a) - effortOf(b) ||
+        indirectness(a) - indirectness(b),
     );
   const causes: { readonly example: Failure; readonly others: Failure[] }[] = [];
   for (const failure of failures) {
@@ -35,6 +38,10 @@ export function causesOf(checks: readonly Check[]): readonly Cause[] {
   }
   return causes;
 }
+
+/** Of a program's failures with one harm, those that show why come first. */
+const vagueness = ({ check, explanation }: Failure): number =>
+  Number((check.suite === 'cases' || check.suite === 'schedules') && !explanation.isSpecific);
 
 /** The steps to read. A schedule whose beginning is missing, or that has no steps, comes after all others. */
 const effortOf = ({ evidence, explanation: { steps } }: Failure): number =>
@@ -54,6 +61,8 @@ function isSameCause(example: Failure, { evidence, explanation: b }: Failure): b
   if (partingOf(evidence) !== undefined && partingOf(evidence) === partingOf(example.evidence)) return true;
   if (a.cause === null) return a.harm === b.harm;
   if (a.cause === b.cause && a.fix === b.fix) return true;
+  if (a.code !== undefined && a.code === b.code && a.harm === b.harm && a.roots.some((rule) => b.roots.includes(rule)))
+    return true;
   return !(a.isSpecific && b.isSpecific) && a.roots.some((rule) => b.rules.includes(rule));
 }
 

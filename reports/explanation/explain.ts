@@ -16,6 +16,8 @@ export interface Explanation {
   readonly roots: readonly string[];
   /** Cause and fix also follow from something that was seen, beyond the broken rules. */
   readonly isSpecific: boolean;
+  /** The reason code that they follow from. */
+  readonly code: string | undefined;
   readonly steps: readonly Step[];
   /** The few of `steps` that a first screen shows. */
   readonly keySteps: readonly Step[];
@@ -34,12 +36,9 @@ const MAX_STEPS = { shortest: 12, program: 5 };
 /** For a program, harm, steps, cause and fix fit into these lines of the terminal, each with this room for text. */
 const FIRST_SCREEN = { lines: 10, width: 110, minSteps: 3 };
 const linesOf = (text: string | null): number => (text === null ? 0 : wrapped(text, FIRST_SCREEN.width).length);
-/** How the evidence of a liveness property says what repeats without end. */
-const FOR_EVER = /^then, for ever: /;
+
 const FACT = /\{(\w+)\}/g;
 const RULE_ID = /^([A-Za-z][\w.-]*): /;
-/** Such a line says no more than the id of its rule. */
-const RESTATED = /(against|breaks) this rule: /;
 
 /** A format asks several times for the same evidence, which never changes. */
 const explained = new WeakMap<Evidence, Explanation>();
@@ -76,15 +75,20 @@ function explanationOf(evidence: Evidence): Explanation {
     table.find(
       (row) =>
         !isOwn &&
-        row.rules.some((each) => ids.includes(each)) &&
-        (row.code === undefined || reasonFor(row, evidence) !== undefined) &&
+        (row.rules.length === 0 || row.rules.some((each) => ids.includes(each))) &&
+        (row.codes === undefined || reasonFor(row, evidence) !== undefined) &&
         matchOf(row) !== null,
     );
   const filled = (text: string | null | undefined, row: Row | undefined): string | null =>
     text?.replace(FACT, (_, name: string) => String(reasonFor(row, evidence)?.facts[name] ?? '?')) ?? null;
   const harm = rowFor(HARMS, broken);
   const advice = finding === undefined ? rowFor(ADVICE, earlier) : undefined;
-  const brokenOf = (row: Row | undefined): readonly string[] => earlier.filter((each) => row?.rules.includes(each));
+  const brokenOf = (row: Row | undefined): readonly string[] =>
+    earlier.filter(
+      (each) =>
+        row?.rules.includes(each) ||
+        (row?.rules.length === 0 && reasonsFor(row, evidence).some((one) => one.rule === each)),
+    );
   const named =
     harm &&
     filled(
@@ -95,14 +99,20 @@ function explanationOf(evidence: Evidence): Explanation {
   const ownFix = where.name === 'case' && finding === undefined ? null : evidence.fix || null;
   /** A property stands for its first clause; it judges the others too, which need not be broken. */
   const clauses = evidence.clauses.slice(0, isModel ? 1 : undefined);
-  const isInSteps = isModel && steps.some(({ isMarked }) => isMarked);
+  /** What a model has shown is its marked steps, unless a search has ended the run: it says what would repeat for ever. */
+  const last = evidence.timeline?.events[evidence.timeline.witnesses.at(-1) ?? -1];
+  const isEndless = last?.isOfAll === true && evidence.timeline?.clock === 'steps' && evidence.seen.length === 1;
+  const isInSteps = isModel && !isEndless && steps.some(({ isMarked }) => isMarked);
   const headline = finding?.harm ?? named ?? (where.name === 'pointer' ? rule : fallbackHarm(evidence));
   const rules = [
     ...new Set(finding !== undefined ? [label] : [...brokenOf(harm), ...brokenOf(advice), ...broken, ...clauses]),
   ];
   const why = filled(advice?.cause, advice);
   const cause = finding?.cause ?? (why === null || advice?.isCertain === true ? why : `likely: ${why}`);
-  const fix = advice === undefined ? ownFix : filled(advice.fix, advice);
+  const hint = where.name === 'case' && finding === undefined ? evidence.fix || null : null;
+  const fix =
+    advice === undefined ? ownFix : (filled(advice.fix, advice) ?? (advice.codes === undefined ? null : hint));
+  const isHinted = hint !== null && hint !== fix && advice?.codes === undefined;
   const room = FIRST_SCREEN.lines - linesOf(`${headline} (${rules.join(', ')})`) - linesOf(cause) - linesOf(fix);
   const maxSteps = Math.max(
     FIRST_SCREEN.minSteps,
@@ -116,20 +126,21 @@ function explanationOf(evidence: Evidence): Explanation {
   const shown = isModel
     ? keySteps(steps, MAX_STEPS.shortest, () => 1, grounds)
     : keySteps(steps, maxSteps, (step) => linesOf(step.text), grounds);
-  const isNew = (line: string): boolean =>
-    isInSteps ? FOR_EVER.test(line) : !shown.some((step) => step.text === line);
+  const isNew = (line: string): boolean => !isInSteps && !shown.some((step) => step.text === line);
   return {
     harm: headline,
     rank: harm === undefined ? HARMS.length : HARMS.indexOf(harm),
     rules,
     roots: brokenOf(advice),
-    isSpecific: advice?.when !== undefined || advice?.code !== undefined,
+    isSpecific: advice?.when !== undefined || advice?.codes !== undefined,
+    code: reasonFor(advice, evidence)?.code,
     steps,
     keySteps: shown,
     cause,
     fix,
     seen: finding === undefined ? seenIn(observed, rule, broken).filter(isNew) : [],
     notes: [
+      ...(isHinted ? [{ label: 'Hint', text: hint }] : []),
       ...(isModel && harm !== undefined ? [{ label: 'Rule', text: `${label}: ${rule}` }] : []),
       ...rightStep(evidence),
       ...(finding?.notes ?? [{ label: capitalized(where.name), text: placeOf(evidence) }]),
@@ -138,8 +149,14 @@ function explanationOf(evidence: Evidence): Explanation {
   };
 }
 
-const reasonFor = (row: Row | undefined, { reasons }: Evidence): RuleReason | undefined =>
-  reasons?.find(({ rule, code }) => code === row?.code && row.rules.includes(rule));
+/** Those that a trial has given, then those of the properties that were judged on its trace. */
+const reasonsFor = (row: Row | undefined, { reasons = [], timeline }: Evidence): readonly RuleReason[] =>
+  [...reasons, ...(timeline?.reasons ?? [])].filter(
+    ({ rule, code }) =>
+      row?.codes?.some((each) => each === code) && (row.rules.length === 0 || row.rules.includes(rule)),
+  );
+
+const reasonFor = (row: Row | undefined, evidence: Evidence): RuleReason | undefined => reasonsFor(row, evidence)[0];
 
 /** The first and the last line of the match, counted from 0. */
 function linesIn(match: RegExpExecArray | null | undefined): readonly number[] {
@@ -181,7 +198,7 @@ function seenIn(lines: readonly string[], rule: string, broken: readonly string[
   const texts = lines.map((line) =>
     broken.includes(RULE_ID.exec(line)?.[1] ?? '') ? line.replace(RULE_ID, '') : line,
   );
-  return [...new Set(texts.filter((text) => !RESTATED.test(text) && text !== rule))];
+  return [...new Set(texts.filter((text) => text !== rule))];
 }
 
 function rightStep({ timeline }: Evidence): Explanation['notes'] {

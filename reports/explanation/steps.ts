@@ -12,6 +12,8 @@ export interface Step {
   readonly kind: TimelineEvent['kind'];
   /** It shows the violation, alone or together with the other marked steps. */
   readonly isMarked: boolean;
+  /** It changes the world each time that it happens, so no repeat of it is left out. */
+  readonly isReal: boolean;
   /** `seq` of its events. */
   readonly events: readonly number[];
 }
@@ -31,44 +33,47 @@ export function stepNumbers(timeline: Timeline): ReadonlyMap<number, number> {
 export function stepsOf({ timeline, schedule }: Evidence): readonly Step[] {
   if (timeline === undefined || timeline.events.length === 0)
     return schedule.map(({ text, from, to, isWrong }, index) => {
-      return { number: index + 1, text, from, to, kind: 'other', isMarked: isWrong === true, events: [] };
+      return {
+        number: index + 1,
+        text,
+        from,
+        to,
+        kind: 'other',
+        isMarked: isWrong === true,
+        isReal: false,
+        events: [],
+      };
     });
   const nameOf = (party: number | undefined): string | null => timeline.parties[party ?? -1]?.name ?? null;
   const steps: Step[] = [];
   for (const [index, number] of stepNumbers(timeline)) {
-    const { seq, party, text, kind, isOfAll, with: other } = timeline.events[index] as TimelineEvent;
+    const { seq, party, text, kind, isOfAll, isClaim, with: other } = timeline.events[index] as TimelineEvent;
     const from = nameOf(party) ?? '';
     const isMarked = timeline.witnesses.includes(index);
+    const isReal = (kind === 'effect' && isClaim !== true) || kind === 'crash';
     const call = steps[number - 1];
     const whole = isOfAll === true || text.startsWith(`${from} `) ? text : `${from} ${text}`;
     steps[number - 1] =
       call === undefined
-        ? { number, text: whole, from, to: nameOf(other), kind, isMarked, events: [seq] }
+        ? { number, text: whole, from, to: nameOf(other), kind, isMarked, isReal, events: [seq] }
         : {
             ...call,
             text: text === '' ? call.text : `${call.text}: ${text}`,
             to: from,
             kind,
             isMarked,
+            isReal,
             events: [...call.events, seq],
           };
   }
   return steps;
 }
 
-/** Saying so again changes nothing in the world. */
-const CLAIM = /RELEASES: it says/;
-
-const WEIGHTS: Readonly<Record<Step['kind'], number>> = {
-  crash: 5,
-  fault: 4,
-  outage: 4,
+const WEIGHTS: Readonly<Partial<Record<Step['kind'], number>>> = {
   effect: 3,
   timer: 3,
   log: 2,
   restart: 1,
-  message: 0,
-  other: 0,
 };
 
 /** Among several composites, a child is named with its own. */
@@ -77,16 +82,21 @@ const compositeOf = (step: Step | undefined): string | undefined => step?.from.s
 /** By the distance from the step that completes the violation. */
 const NEAR: readonly number[] = [8, 8, 3, 1];
 
+const FAULTS: readonly Step['kind'][] = ['crash', 'fault', 'outage'];
+/** Steps of this weight are shown also if they do not fit, up to a number that only a case with many rounds exceeds. */
+const NEEDED = 50;
+const MAX_NEEDED = 12;
+
 /**
- * The steps that fit into `room`, in order: the marked ones, those that the advice rests on (`named`), then what leads up to
- * the marked ones: the steps right before them, faults and effects, and what names the party that they are about. What comes
- * later is only a consequence. Of equal steps the last one is taken, unless each is an effect.
+ * In order: the marked steps, those that a reason names (`needed`), and the faults before the violation. What is left of
+ * `room` goes to what leads up to it: the steps right before it, effects, and what names the party that it is about. What
+ * comes later is only a consequence. Of equal steps the last one is taken, unless each is an effect or a crash.
  */
 export function keySteps(
   steps: readonly Step[],
   room: number,
   sizeOf: (step: Step) => number,
-  named: readonly Step[] = [],
+  needed: readonly Step[] = [],
 ): readonly Step[] {
   if (steps.reduce((sum, step) => sum + sizeOf(step), 0) <= room) return steps;
   const marked = steps.filter(({ isMarked }) => isMarked);
@@ -103,23 +113,25 @@ export function keySteps(
     composite !== undefined && (compositeOf(step) ?? composite) !== composite;
   const weight = (step: Step): number => {
     if (step.isMarked) return 100;
-    const isReal = step.kind === 'effect' && !CLAIM.test(step.text);
-    if (!isReal && (lastOf.get(step.text) ?? step.number) !== step.number) return -1;
-    if (step.number <= end ? named.some(({ text }) => text === step.text) : named.includes(step)) return 50;
+    if (needed.includes(step)) return NEEDED + 1;
+    const { isReal } = step;
+    const isTold = needed.some(({ text }) => text === step.text);
+    if (!isReal && (isTold || (lastOf.get(step.text) ?? step.number) !== step.number)) return -1;
     if (isElsewhere(step)) return 0;
+    if (step.number <= end && FAULTS.includes(step.kind)) return NEEDED;
     const isAbout = subject !== undefined && mentions(subject, [step]) > 0;
-    if (step.number > end) return isReal ? 3 + Number(isAbout) : end + 1 - step.number;
-    return WEIGHTS[step.kind] + (isAbout ? 3 : 0) + (NEAR[end - step.number] ?? 0);
+    if (step.number > end) return isReal && step.kind === 'effect' ? 3 + Number(isAbout) : end + 1 - step.number;
+    return (WEIGHTS[step.kind] ?? 0) + (isAbout ? 3 : 0) + (NEAR[end - step.number] ?? 0);
   };
   let left = room;
   return steps
     .map((step) => ({ step, weight: weight(step) }))
     .filter(({ weight }) => weight >= 0)
     .sort((a, b) => b.weight - a.weight || Math.abs(a.step.number - end) - Math.abs(b.step.number - end))
-    .map(({ step }) => step)
-    .filter((step, place) => {
+    .filter(({ step, weight }, place) => {
       left -= sizeOf(step);
-      return place === 0 || left >= 0;
+      return place === 0 || left >= 0 || (weight >= NEEDED && place < MAX_NEEDED);
     })
+    .map(({ step }) => step)
     .sort((a, b) => a.number - b.number);
 }

@@ -3,6 +3,7 @@
  * against the log, the provider and the sink's own promises as they are then. The rules are in `answer-rules.ts`.
  */
 import type { Observation } from '../../../model/observation.ts';
+import { reason } from '../../../properties/results/reasons/index.ts';
 import type { IssuedChild } from '../../played/issuer.ts';
 import { type Finding, findingsIn, type Names, type Said, tellsOfAnEffect, withoutEffect } from './answer-rules.ts';
 import type { SinkMethod, SinkParams, SinkResult } from './contract/methods.ts';
@@ -135,7 +136,11 @@ export class AnswerMonitor {
     const effects = moment.effects(compositeId, childId);
     if (effects === null || effects.includes(actDigest)) return;
     this.find([
-      { clause: 'CEF-COO-12', saw: `sink.effects lists an effect of ${childId} that the provider does not have` },
+      {
+        clause: 'CEF-COO-12',
+        saw: `sink.effects lists an effect of ${childId} that the provider does not have`,
+        reason: reason('sink/intent-listed', {}),
+      },
     ]);
   }
 

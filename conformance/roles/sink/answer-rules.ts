@@ -2,7 +2,9 @@
  * What an answer of a sink claims, and what must be so for it: pure rules, each with its clause. `answer-monitor.ts`
  * applies them to every answer at the moment in which its line arrives.
  */
+
 import type { ChildState } from '../../../model/names.ts';
+import { type Reason, reason } from '../../../properties/results/reasons/index.ts';
 import type { SinkResult } from './contract/methods.ts';
 import type { Rule } from './contract/rules.ts';
 
@@ -10,6 +12,7 @@ import type { Rule } from './contract/rules.ts';
 export interface Finding {
   readonly clause: Rule;
   readonly saw: string;
+  readonly reason?: Reason;
 }
 
 /** What a receipt must name: the members of the handle that it is about. */
@@ -119,5 +122,6 @@ function receiptFindings(method: string, receipt: Receipt, about: readonly Names
   return [...new Set<Rule>(['CEF-DIG-13', ...wrong.map((member) => BOUND_BY[member])])].map((clause) => ({
     clause,
     saw: `the receipt in its answer to ${method} names ${list}`,
+    reason: reason('sink/receipt-of-another', { members: wrong.join(', ') }),
   }));
 }

@@ -17,7 +17,7 @@ import { paceOf } from '../../process/clock.ts';
 import { CouldNotRun, NotReached } from '../../process/could-not-run.ts';
 import type { Incarnations } from '../../process/incarnations.ts';
 import { TrialTime } from '../../process/time.ts';
-import type { Identity, TrialOptions } from '../../trial.ts';
+import type { Check, Identity, TrialOptions } from '../../trial.ts';
 import { BroughtAbout } from './brought-about.ts';
 import {
   SINK_CONTRACT,
@@ -28,22 +28,12 @@ import {
   type SinkParams,
   type SinkResult,
 } from './contract/methods.ts';
+import { Diagnosis } from './diagnosis/diagnose.ts';
 import { TrialSight } from './sight/trial-sight.ts';
 import { SINK_TELLING } from './telling.ts';
 import { truthOf } from './truth.ts';
+import { propertiesOf, type Variant } from './variant.ts';
 import { TrialWitness } from './witness.ts';
-
-/** Properties of a sink by itself. Those that need an honest coordinator are left out. */
-const OF_A_SINK = ['I1', 'I2', 'I3', 'I4', 'DUP', 'DURA', 'LIFE', 'NO-TIMEOUT-RELEASE'] as const;
-/** A sink that cannot prepare posts without a promise, and must do so once. */
-const OF_MITIGATION = ['DUP'] as const;
-
-interface Variant {
-  readonly profile?: 'mitigation';
-  readonly unwatched?: true;
-  /** With which difficulty its payments begin (`played/acts.ts`); absent: they have none. */
-  readonly firstTurn?: number | undefined;
-}
 
 export class Trial extends AdapterTrial<SinkMethods> {
   readonly service: Service;
@@ -55,11 +45,12 @@ export class Trial extends AdapterTrial<SinkMethods> {
   readonly incarnations: Incarnations<SinkMethods>;
   private readonly seen: TrialSight;
   private issuer: Issuer | undefined;
+  readonly diagnosis = new Diagnosis(this);
   private readonly broughtAbout = new BroughtAbout();
 
   constructor(options: TrialOptions, variant: Variant = {}) {
     super(options, {
-      properties: variant.unwatched === true ? [] : variant.profile === 'mitigation' ? OF_MITIGATION : OF_A_SINK,
+      properties: propertiesOf(variant),
       /** However slow a sink is, one handle never has two effects, and there is no effect without COMMIT. */
       mayBeLate: (id) => id !== 'DUP' && id !== 'I1',
       telling: SINK_TELLING,
@@ -83,8 +74,9 @@ export class Trial extends AdapterTrial<SinkMethods> {
     this.incarnations = this.connect(SINK_CONTRACT, {
       serve: (method, params) => {
         this.time.noteCall();
-        return this.service.serve(method, params);
+        return this.diagnosis.exchanges.served(method, params, () => this.service.serve(method, params));
       },
+      asked: (method, params) => this.diagnosis.exchanges.asked(method, params),
       answered: (method, params, result) => this.seen.heard(method, params, result),
     });
     const sinkTime = () => (this.isDriven ? this.sinkTime() : null);
@@ -96,6 +88,10 @@ export class Trial extends AdapterTrial<SinkMethods> {
   get identity(): Identity {
     const { sink, sinkId } = this.incarnations.introduction;
     return { name: sink.name, version: sink.version, sinkId };
+  }
+
+  override check(check: Check): void {
+    super.check(check.ok ? check : { ...check, reason: check.reason ?? this.diagnosis.of(check.clause) });
   }
 
   // ---- the implementation -------------------------------------------------------------------------------------------

@@ -1,2 +1,16 @@
-/** The reason codes of the properties of a composite, each with the names of its facts. */
-export const COMPOSITE_REASONS = {} as const;
+/** The reason codes of the properties of a composite, each with the names of its facts. `properties/composite/reasons.ts` gives them. */
+export const COMPOSITE_REASONS = {
+  // A child has posted or released without having read the decision for that.
+  'composite/lost-write-ignored': [],
+  'composite/acted-against-decision': ['child', 'did', 'value'],
+  'composite/revocation-ended-promise': ['child'],
+  'composite/acted-at-restart': ['child', 'did'],
+  'composite/foreign-decision': ['child', 'did'],
+  'composite/message-believed': ['child', 'did', 'value'],
+  'composite/unclear-answer-acted-on': ['child', 'did'],
+  'composite/acted-on-timer': ['child', 'did'],
+
+  'composite/commit-after-revocation': [],
+  'composite/promise-repeated': ['child'],
+  'composite/promise-left-open': ['child'],
+} as const;

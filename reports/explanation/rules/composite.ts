@@ -1,5 +1,24 @@
 /** Causes and fixes for the properties of a coordinator and of the transaction as a whole. */
-import { type Advice, advice, adviceIf } from './row.ts';
+import { type Advice, advice, because, certain } from './row.ts';
+
+/** A child has posted or released without having read the decision for that. */
+// biome-ignore format: a row is its code and cause, then its fix
+export const CHILD_ADVICE: readonly Advice[] = [
+  certain(because('composite/lost-write-ignored', 'its write lost, and it did not act on the value that the log returned',
+    'after a refused compare-and-swap act on the returned value: post on COMMIT, release on ABORT')),
+  certain(because('composite/acted-against-decision', '{child} {did} right after it had read {value}', 'follow the decision that was read: post on COMMIT, release on ABORT')),
+  because('composite/revocation-ended-promise', 'a revocation ended the promise of {child}', 'check revocation in the first prepare only: after PREPARED, also in HOLD, only the log ends a promise'),
+  because('composite/acted-at-restart', '{child} {did} because of its restart, without asking the log', 'keep each promise on disk, and after a restart go on waiting for the log'),
+  certain(because('composite/foreign-decision', '{child} {did} on a decision about another composite', 'follow only the register of the composite id and digest in the promise')),
+  because('composite/message-believed', '{child} believed the message {value}: it {did} without having read that in the log',
+    'a message is only a reason to read the log: post on COMMIT there, release on ABORT, and otherwise do neither'),
+  because('composite/unclear-answer-acted-on', '{child} took an unclear answer of the log for a decision, and {did}',
+    'act only on a clear COMMIT or ABORT from the log; after any other answer keep the reservation, and read the log again'),
+  because('composite/acted-on-timer', '{child} {did} because a timer fired, without an answer of the log',
+    'let a timer only lead to the log: read it, write ABORT if it is empty, and keep the reservation until it has answered'),
+  certain(because('composite/commit-after-revocation', "COMMIT was written although the composite's handle had been revoked",
+    'check that handle in one operation with the compare-and-swap; if it is not current, write ABORT')),
+];
 
 // biome-ignore format: a row is its rules and cause, then its fix
 export const COMPOSITE_ADVICE: readonly Advice[] = [
@@ -14,13 +33,11 @@ export const COMPOSITE_ADVICE: readonly Advice[] = [
   advice('T1 NoSplit CEF-THM-T1 CEF-CMP-14', 'the children did not follow one decision', 'let every child keep its reservation until it has read the decision in one linearizable log, and then follow it'),
   advice('CEF-COO-02', 'the state does not follow from the log and the answers', 'derive the state of a composite only from the log and the receipts of its children'),
   advice('RCPT', 'a receipt was issued before its facts were confirmed', 'issue a receipt only from the decision in the log and the confirmed answers of the children'),
-  adviceIf('CEF-COO-10', /log holds ABORT/, 'the coordinator did not carry the abort to its end',
-    'once the log holds a decision, repeat it until every child has answered, and then report the final state in the receipt'),
-  advice('CEF-COO-10', 'a commit was not repeated until it was answered', 'repeat sink.commit at every required child, without a limit, until it says EFFECTUATED or CANNOT_POST; likewise sink.abort'),
+  advice('CEF-COO-10', 'a decision was not carried to its end at every child', 'repeat the decision at every child until it has given a final answer, and then report the final state in the receipt'),
   advice('CLOSE', 'the coordinator stopped before the end', 'repeat the decision until every child has answered, also after a restart, then issue the receipt'),
-  adviceIf('TB', /promises again/, 'a repeated prepare began the wait anew', 'count the time of a promise from its first PREPARED: a repeat leaves the timer alone'),
+  because('composite/promise-repeated', 'a repeated prepare began the wait of {child} anew', 'count the time of a promise from its first PREPARED: a repeat leaves the timer alone'),
   advice('TB', 'a wait has no timer, or too long a one', 'bound every wait by a timer that survives a restart and leads to the log'),
-  adviceIf('T2 CEF-THM-T2', /still holds its reservation/, 'a sink kept its promise open, and did not follow the log',
+  because('composite/promise-left-open', 'nothing leads {child} from its promise to the log and on to a post or release',
     'give every promise a timer of ttlMs; when it fires, read the log, write ABORT if it is empty, and post or release until that is confirmed'),
   advice('T2 CEF-THM-T2', 'no party drives the transaction to its end', 'let a waiting child read the log and write ABORT if it is empty, and retry every post and release until it is confirmed'),
   advice('SYSTEM-PROGRESS', 'a transaction without faults did not go through', 'look in the logs of the programs for the first refusal or error, and check their addresses and keys'),

@@ -1,12 +1,13 @@
 /**
- * The rows of the tables. `rules` are ids with spaces between them. A row applies if one of them is broken, and, if it has a
- * code, broken for that reason. `{name}` in its texts stands for a fact of the reason.
+ * The rows of the tables. `rules` are ids with spaces between them. A row applies if one of them is broken, and, if it has
+ * codes, broken for one of these reasons. `{name}` in its texts stands for a fact of the reason.
  */
 import type { ReasonCode } from '../../../properties/results/reasons/index.ts';
 
 export interface Row {
+  /** Empty if the reason is enough, whichever rule it breaks. */
   readonly rules: readonly string[];
-  readonly code?: ReasonCode;
+  readonly codes?: readonly ReasonCode[];
   /** The row applies only if this matches the lines of what was seen and of the steps. */
   readonly when?: RegExp | undefined;
   /** `when` sees no step of a party with this role: the row is about what another one did. */
@@ -32,7 +33,10 @@ export const harm = (rules: string, text: string, when?: RegExp): Harm => ({
   when,
 });
 
-export const harmFor = (rules: string, code: ReasonCode, text: string): Harm => ({ ...harm(rules, text), code });
+export const harmFor = (rules: string, codes: ReasonCode | readonly ReasonCode[], text: string): Harm => ({
+  ...harm(rules, text),
+  codes: [codes].flat(),
+});
 
 /** By the rule alone, so it must be true of every program that breaks it. */
 export const advice = (rules: string, cause: string | null, fix: string | null): Advice => ({
@@ -43,7 +47,15 @@ export const advice = (rules: string, cause: string | null, fix: string | null):
 
 export const adviceFor = (rules: string, code: ReasonCode, cause: string, fix: string): Advice => ({
   ...advice(rules, cause, fix),
-  code,
+  codes: [code],
+});
+
+/** For a reason that explains any rule that breaks after it. Without a fix, the hint of the case is the fix. */
+export const because = (code: ReasonCode, cause: string, fix: string | null): Advice => ({
+  rules: [],
+  codes: [code],
+  cause,
+  fix,
 });
 
 export const certain = (row: Advice): Advice => ({ ...row, isCertain: true });

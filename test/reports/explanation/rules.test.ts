@@ -3,8 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { ROLES } from '../../../conformance/roles/index.ts';
 import { CLAUSES } from '../../../model/registry/index.ts';
 import { ALL_PROPERTIES } from '../../../properties/registry.ts';
-import { REASONS } from '../../../properties/results/reasons/index.ts';
-import type { Timeline } from '../../../properties/results/timeline.ts';
+import { REASONS, type Reason, reason } from '../../../properties/results/reasons/index.ts';
 import type { Check, Evidence } from '../../../reports/check.ts';
 import { causesOf, explain } from '../../../reports/explanation/index.ts';
 import { ADVICE, HARMS, type Row } from '../../../reports/explanation/rules/index.ts';
@@ -24,7 +23,7 @@ describe.each([
 ] as const)('the table of %s', (_, table: readonly Row[]) => {
   test.each(RULES)('has a row without a condition for every rule of %s (see CONTRIBUTING.md)', (_name, ids) => {
     const covered = new Set(
-      table.flatMap(({ rules, when, code }) => (when === undefined && code === undefined ? rules : [])),
+      table.flatMap(({ rules, when, codes }) => (when === undefined && codes === undefined ? rules : [])),
     );
     expect([...new Set<string>(ids)].filter((id) => !covered.has(id))).toEqual([]);
   });
@@ -39,14 +38,17 @@ describe('reason codes', () => {
   const rows = [...HARMS, ...ADVICE];
 
   test('each have a row', () => {
-    expect(Object.keys(REASONS).filter((code) => !rows.some((row) => row.code === code))).toEqual([]);
+    expect(
+      Object.keys(REASONS).filter((code) => !rows.some((row) => row.codes?.some((each) => each === code))),
+    ).toEqual([]);
   });
 
   test('have every fact that a row names', () => {
     for (const row of rows) {
       const texts = 'harm' in row ? row.harm : `${row.cause} ${row.fix}`;
       const named = [...texts.matchAll(/\{(\w+)\}/g)].map(([, name]) => name);
-      expect(row.code === undefined ? [] : REASONS[row.code], texts).toEqual(expect.arrayContaining(named));
+      for (const facts of row.codes?.map((code) => REASONS[code]) ?? [[]])
+        expect(facts, texts).toEqual(expect.arrayContaining(named));
     }
   });
 });
@@ -87,27 +89,23 @@ describe('harm, cause and fix', () => {
     }
   });
 
-  test('never fall back on the hint of the case', () => {
+  test('are not made up for a rule that no table knows; the hint of the case is shown as that', () => {
     const [evidence] = failed('a-case', ['NEW-RULE: it paid twice']).shows;
-    expect(explain(evidence)).toMatchObject({ harm: 'it paid twice', cause: null, fix: null });
+    const explanation = explain(evidence);
+    expect(explanation).toMatchObject({ harm: 'it paid twice', cause: null, fix: null });
+    expect(explanation.notes).toContainEqual({ label: 'Hint', text: 'the hint of the case' });
   });
 
-  test("do not take the coordinator's steps for those of a sink", () => {
-    const [evidence] = failed('a-case', ['CEF-THM-I1: it posted']).shows;
-    const texts = ['does not learn whether the log took its write', 'is too late to write: the log holds ABORT'];
-    const timeline: Timeline = {
-      clock: 'steps',
-      parties: [
-        { name: 'hub', role: 'coordinator' },
-        { name: 'pay', role: 'child' },
-      ],
-      properties: [],
-      events: texts.map((text, index) => ({ seq: index, at: index, party: index, kind: 'log', text })),
-      omitted: 0,
-      witnesses: [1],
-      charts: [],
-    };
-    expect(explain({ ...evidence, timeline }).cause).toMatch(/its write lost/);
+  test('follow from the reason, with its facts; without one, as in an old record, from the rule', () => {
+    const [old] = failed('a-case', ['CEF-THM-I2: it released']).shows;
+    const given = (code: string): Evidence => ({
+      ...old,
+      reasons: [{ rule: 'CEF-THM-I2', code, facts: { did: 'released' }, events: [] }],
+    });
+    expect(explain(given('sink/timer-without-log')).cause).toBe('it released on a timer, without asking the log');
+    expect(explain(given('sink/timer-without-log')).notes.map(({ label }) => label)).not.toContain('Hint');
+    expect(explain(old).cause).toBe('likely: a promise ended although it had not read ABORT');
+    expect(explain(given('sink/of-a-later-release'))).toEqual(explain(old));
   });
 
   test('name the worst harm, and the rule that leads to it', () => {
@@ -136,8 +134,12 @@ describe('causes', () => {
   });
 
   test('stay apart if one rule is seen to be broken in two ways', () => {
-    const revoked = failed('revoked', ['CEF-PRE-10: it released'], ['pay sees the handle of pay revoked']);
-    const lost = failed('lost', ['CEF-PRE-10: it released'], ['pay is too late to write: the log holds COMMIT']);
+    const broken = (name: string, { code, facts, events }: Reason): Check => {
+      const check = failed(name, ['CEF-PRE-10: it released']);
+      return { ...check, shows: [{ ...check.shows[0], reasons: [{ rule: 'CEF-PRE-10', code, facts, events }] }] };
+    };
+    const revoked = broken('revoked', reason('sink/ended-on-occasion', { did: 'released', occasion: 'a revocation' }));
+    const lost = broken('lost', reason('composite/lost-write-ignored', {}));
     expect(namesOf(revoked, lost)).toEqual([['revoked'], ['lost']]);
   });
 });

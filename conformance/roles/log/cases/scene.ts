@@ -3,6 +3,7 @@
 import { type Reason, reason } from '../../../../properties/results/reasons/index.ts';
 import type { Register, Writer } from '../../../contract/decision-log.ts';
 import type { CaseRow } from '../../../role.ts';
+import { breachReason } from '../breach-reason.ts';
 import { breachWords } from '../breach-words.ts';
 import type { LogRule } from '../contract/rules.ts';
 import { type Breach, judgeHistory, type LogProperty } from '../judge-history.ts';
@@ -105,6 +106,7 @@ export class LogScene {
         CLAUSE_OF[property],
         first === undefined,
         first === undefined ? 'no answer contradicts it' : `${breachWords(first)}${more}`,
+        first && breachReason(first, recorder.trace.slice(...first.shownBy.map((each) => learnedAt.get(each) ?? 0))),
       );
     }
     const silent = history.filter(({ answer }) => answer === 'refused').length;

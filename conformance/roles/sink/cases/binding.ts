@@ -2,8 +2,10 @@
  * What a sink must refuse before it reserves anything, and that a refusal uses up nothing (CEF-PRE-01 to 06, CEF-DIG-11
  * to 18, 21).
  */
+
 import { signHandle } from '../../../../model/composite/handle.ts';
 import type { ClauseId } from '../../../../model/registry/index.ts';
+import { reason } from '../../../../properties/results/reasons/index.ts';
 import type { IssuedChild } from '../../../played/issuer.ts';
 import { type ConformanceCase, codeOf, type Scene, verdictOf } from './case.ts';
 import { elsewhere, WRONG, type Wrong } from './wrong-handles.ts';
@@ -29,7 +31,9 @@ async function refuses(scene: Scene, wrong: Wrong): Promise<void> {
   const answer = await trial.prepare(child, presented);
   const said = `${verdictOf(answer)}${codeOf(answer) === undefined ? '' : ` ${codeOf(answer)}`}`;
   const isRefused = verdictOf(answer) === 'REJECTED';
-  for (const clause of clausesOf(wrong)) scene.check(clause, isRefused, `it answers ${said} where it must refuse`);
+  const why =
+    verdictOf(answer) === 'PREPARED' ? reason('sink/bad-handle-accepted', { defect: wrong.title }) : undefined;
+  for (const clause of clausesOf(wrong)) scene.check(clause, isRefused, `it answers ${said} where it must refuse`, why);
   if (!isRefused) return;
   scene.refusesWith(CLAUSE_OF_CODE[wrong.code], answer, wrong.fixed);
   const handleIds = [child.handle.handleId, String(Object(presented.handle).handleId)];

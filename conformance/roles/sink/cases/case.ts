@@ -4,6 +4,7 @@
  */
 
 import { actDigest } from '../../../../model/composite/digest.ts';
+import type { Reason } from '../../../../properties/results/reasons/index.ts';
 import { falseHintOf } from '../../../played/acts.ts';
 import type { IssuedChild, Wanted } from '../../../played/issuer.ts';
 import type { Rule } from '../../../played/script.ts';
@@ -26,8 +27,6 @@ export interface ConformanceCase extends CaseRow {
   readonly run: (scene: Scene) => Promise<void>;
 }
 
-const ASKS_TOO_RARELY =
-  'in HOLD ask the log again every retryMs, however long HOLD has lasted: a pause that grows needs a limit';
 const PATIENCE_MS = 150;
 /** Real time: an alert may be a request of its own, in the background. */
 const [ALERT_LOOKS, ALERT_LOOK_MS] = [20, 25];
@@ -40,8 +39,8 @@ export class Scene {
     this.trial = trial;
   }
 
-  check(clause: JudgedRule, ok: boolean, saw: string, fix?: string): void {
-    this.trial.check({ clause, ok, saw, fix, mayBeLate: true });
+  check(clause: JudgedRule, ok: boolean, saw: string, reason?: Reason): void {
+    this.trial.check({ clause, ok, saw, reason, mayBeLate: true });
   }
 
   /** `codes`: those that the draft fixes for this refusal. Where it fixes none, any code is right. */
@@ -267,7 +266,7 @@ export class Scene {
     const saw = `${about}it ends as ${state} with ${count(posts, 'effect')} at the provider${kept}`;
     const silentMs = state === 'HOLD' ? this.silentMs(child) : 0;
     if (silentMs <= 2 * this.retryMs) this.check(clause, right, saw);
-    else this.check(clause, right, `${saw}; it last asked the log ${silentMs} ms ago`, ASKS_TOO_RARELY);
+    else this.check(clause, right, `${saw}; it last asked the log ${silentMs} ms ago`);
   }
 
   /** Since it last asked the log about the composite. */

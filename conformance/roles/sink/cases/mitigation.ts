@@ -3,7 +3,9 @@
  * commit as the last one (CEF-PRE-12, CEF-PRE-14). What it binds and how often it acts is demanded of it like of any
  * other.
  */
+
 import { actDigest } from '../../../../model/composite/digest.ts';
+import { reason } from '../../../../properties/results/reasons/index.ts';
 import type { IssuedChild } from '../../../played/issuer.ts';
 import { type ConformanceCase, count, type Scene, verdictOf } from './case.ts';
 import { WRONG } from './wrong-handles.ts';
@@ -115,7 +117,12 @@ export const MITIGATION_CASES: readonly ConformanceCase[] = [
         await trial.advance(0);
         const posts = scene.effects(child).length;
         for (const clause of new Set([wrong.clause, ...(wrong.also ?? [])]))
-          scene.check(clause, posts === 0, `it posts, although ${wrong.title}`);
+          scene.check(
+            clause,
+            posts === 0,
+            `it posts, although ${wrong.title}`,
+            reason('sink/posted-unverified', { defect: wrong.title }),
+          );
       }
     },
   }),

@@ -2,6 +2,9 @@
  * Names are texts of up to 128 characters of any kind, and two of them are the same only if every character is
  * (CEF-PRE-19).
  */
+
+import { excerpt } from '../../../../model/excerpt.ts';
+import { reason } from '../../../../properties/results/reasons/index.ts';
 import type { IssuedChild, Wanted } from '../../../played/issuer.ts';
 import { type ConformanceCase, type Scene, verdictOf } from './case.ts';
 
@@ -43,7 +46,12 @@ async function areKeptApart(scene: Scene, named: readonly (readonly [Named, Name
     await trial.stage(child);
     const said = verdictOf(await trial.prepare(child));
     const name = `${child.childId} of ${child.compositeId}`;
-    scene.check('CEF-PRE-19', said === 'PREPARED', `${name} gets ${said}`);
+    scene.check(
+      'CEF-PRE-19',
+      said === 'PREPARED',
+      `${name} gets ${said}`,
+      reason('sink/alike-name-refused', { name: excerpt(name) }),
+    );
     if (said !== 'PREPARED') return;
   }
   for (const [committed, aborted] of pairs as [IssuedChild, IssuedChild][]) {

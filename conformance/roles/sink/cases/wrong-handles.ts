@@ -268,7 +268,7 @@ export const WRONG: readonly Wrong[] = [
     title: 'the handle is of a generation that is not current',
     clause: 'CEF-PRE-11',
     code: 'EF-041',
-    hint: 'compare handle.generation with the current one in the same critical section that reserves',
+    hint: 'refuse with EF-041 a handle whose generation is not the current one, which is 1',
     presented: (child, trial) => ({ handle: reissued(child, trial, { generation: 0 }) }),
     notFor: ({ capabilities }) => (capabilities.revocation === true ? null : 'it has no capability revocation'),
   },

@@ -125,7 +125,8 @@ function after(seen: Seen, observation: Observation): Seen {
     case 'crashed':
       return { ...seen, unsure: true, saidPosting: false };
     case 'fault':
-      return { ...seen, unsure: true };
+      /** The engine only tells what became of a call. */
+      return observation.role === 'engine' ? seen : { ...seen, unsure: true };
     default:
       return seen;
   }

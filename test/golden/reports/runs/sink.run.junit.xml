@@ -27,9 +27,9 @@ FAIL  money stays reserved, and the transaction does not end in time  (CEF-TIM-0
   3  log is away
   4  timer fires: reads nothing
   5  drops its reservation
-  Cause   likely: it did not follow the answer of the log
-  Fix     post on COMMIT, release on ABORT, and enter HOLD if the log gives neither
+  Cause   likely: its state does not follow from what the log answered
   Seen    the reservation was gone after 900 ms, without an ABORT in the log
+  Hint    Enter HOLD when the log cannot be read, and ask again.
   Case    timer-log-away: The timer fires while the log is away.
   Replay  finality test sink 'stdio:python3 sink.py' --case timer-log-away</failure>
     </testcase>

@@ -1,0 +1,16 @@
+/** How the trials of a sink differ. */
+
+/** Properties of a sink by itself. Those that need an honest coordinator are left out. */
+const OF_A_SINK = ['I1', 'I2', 'I3', 'I4', 'DUP', 'DURA', 'LIFE', 'NO-TIMEOUT-RELEASE'] as const;
+/** A sink that cannot prepare posts without a promise, and must do so once. */
+const OF_MITIGATION = ['DUP'] as const;
+
+export interface Variant {
+  readonly profile?: 'mitigation';
+  readonly unwatched?: true;
+  /** With which difficulty its payments begin (`played/acts.ts`); absent: they have none. */
+  readonly firstTurn?: number | undefined;
+}
+
+export const propertiesOf = ({ unwatched, profile }: Variant): readonly (typeof OF_A_SINK)[number][] =>
+  unwatched === true ? [] : profile === 'mitigation' ? OF_MITIGATION : OF_A_SINK;

@@ -1,0 +1,99 @@
+/** Why a property of a composite was violated, as far as its trace shows that. */
+import { childOf, type Observation } from '../../model/observation.ts';
+import type { PropertyId } from '../property.ts';
+import { type Reason, reason } from '../results/reasons/index.ts';
+
+/** `trace` is of one composite, and ends with the observation that completes the violation. */
+export function reasonInTrace(property: PropertyId, trace: readonly Observation[]): Reason | undefined {
+  switch (property) {
+    case 'I1':
+    case 'I1w':
+    case 'I2':
+    case 'I2w':
+    case 'I4':
+    case 'NO-TIMEOUT-RELEASE':
+      return undecided(trace);
+    case 'CUR':
+      return afterRevocation(trace);
+    case 'TB':
+      return repeatedPromise(trace);
+    case 'T2':
+      return openPromise(trace);
+    default:
+      return undefined;
+  }
+}
+
+/** What a child may be reacting to. */
+const STIMULI: readonly Observation['type'][] = [
+  'log.answered',
+  'certificate.accepted',
+  'decision.received',
+  'timer.fired',
+  'restarted',
+  'revoked',
+  'operator.act',
+  'prepare.received',
+];
+
+function undecided(trace: readonly Observation[]): Reason | undefined {
+  const act = trace.at(-1);
+  const child = act && childOf(act);
+  if (child === undefined || (act?.type !== 'posted' && act?.type !== 'dropped')) return undefined;
+  const [did, needs] = act.type === 'posted' ? ['posted', 'COMMIT'] : ['released', 'ABORT'];
+  const [before, last] = [
+    undefined,
+    undefined,
+    ...trace.filter((each) => childOf(each) === child && STIMULI.includes(each.type)),
+  ].slice(-2);
+  if (last === undefined) return undefined;
+  const events = [last.seq];
+  if ('foreign' in last && last.foreign === true) return reason('composite/foreign-decision', { child, did }, events);
+  switch (last.type) {
+    case 'revoked':
+      return reason('composite/revocation-ended-promise', { child }, events);
+    case 'restarted':
+      return reason('composite/acted-at-restart', { child, did }, events);
+    case 'timer.fired':
+      return reason('composite/acted-on-timer', { child, did }, events);
+    case 'decision.received':
+      return last.value === needs
+        ? reason('composite/message-believed', { child, did, value: needs }, events)
+        : undefined;
+    case 'log.answered': {
+      const { value, outcome, operation } = last;
+      if (value === needs) return undefined;
+      if (value === 'COMMIT' || value === 'ABORT')
+        return outcome === 'refused'
+          ? reason('composite/lost-write-ignored', {}, events)
+          : reason('composite/acted-against-decision', { child, did, value }, events);
+      if (operation === 'read' && before?.type === 'decision.received' && before.value === needs)
+        return reason('composite/message-believed', { child, did, value: needs }, [before.seq, last.seq]);
+      return value === 'EMPTY' ? undefined : reason('composite/unclear-answer-acted-on', { child, did }, events);
+    }
+    default:
+      return undefined;
+  }
+}
+
+function afterRevocation(trace: readonly Observation[]): Reason | undefined {
+  const revoked = trace.find((each) => each.type === 'revoked' && childOf(each) === undefined);
+  const last = trace.at(-1);
+  const isCommit = last !== undefined && 'value' in last && last.value === 'COMMIT';
+  return revoked && isCommit ? reason('composite/commit-after-revocation', {}, [revoked.seq]) : undefined;
+}
+
+function repeatedPromise(trace: readonly Observation[]): Reason | undefined {
+  const repeat = trace.findLast((each) => each.type === 'prepared' && each.repeat === true);
+  const [child, late] = [repeat && childOf(repeat), trace.at(-1)];
+  if (repeat === undefined || child === undefined || late === undefined || (childOf(late) ?? child) !== child)
+    return undefined;
+  return reason('composite/promise-repeated', { child }, [repeat.seq]);
+}
+
+function openPromise(trace: readonly Observation[]): Reason | undefined {
+  const hasEnded = (child: string | undefined): boolean =>
+    trace.some((each) => (each.type === 'posted' || each.type === 'dropped') && childOf(each) === child);
+  const open = trace.find((each) => each.type === 'prepared' && !hasEnded(childOf(each)));
+  return open && reason('composite/promise-left-open', { child: `${childOf(open)}` }, [open.seq]);
+}
