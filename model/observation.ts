@@ -22,7 +22,14 @@ export const TRACE_VERSION = 1;
 /**
  * Through the log, or directly at a sink; `unproven` if there is no decision log and the operator says so (CEF-OPS-03).
  */
-const OPERATOR_ACTS = ['CAS ABORT', 'CAS COMMIT', 'post', 'release', 'post, unproven', 'release, unproven'] as const;
+export const OPERATOR_ACTS = [
+  'CAS ABORT',
+  'CAS COMMIT',
+  'post',
+  'release',
+  'post, unproven',
+  'release, unproven',
+] as const;
 
 const decision = z.enum(['COMMIT', 'ABORT']);
 /** RETIRED: the log has deleted the decision of a closed composite and says so. It does not mean EMPTY (AMB-23). */

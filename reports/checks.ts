@@ -186,7 +186,7 @@ function lacking({ lacks }: TraceProperty): string {
   return lacks.length === 0 ? '' : `; a verdict needs ${lacks.join('; and ')}`;
 }
 
-function traceChecks({ file, composites, others }: TraceResult): readonly Check[] {
+function traceChecks({ file, composites, others, unknownNames = [] }: TraceResult): readonly Check[] {
   const checks = composites.flatMap(({ composite, properties, violations }) =>
     properties.map((result): Check => {
       const found = violations.find(({ property }) => property === result.property);
@@ -207,7 +207,11 @@ function traceChecks({ file, composites, others }: TraceResult): readonly Check[
     const why = `${verdict} in each of them`;
     return { suite: 'trace', subject: file, name: `${name}, ${verdict}`, required, verdict, why, shows: [] };
   });
-  return orNothing('trace', file, 'no required property was judged', [...checks, ...counts]);
+  const names = unknownNames.map(({ kind, name, line, says, mayChangeVerdict: required }): Check => {
+    const why = `line ${line}: ${says}`;
+    return { suite: 'trace', subject: file, name: `${kind} ${name}`, required, verdict: 'not judged', why, shows: [] };
+  });
+  return [...orNothing('trace', file, 'no required property was judged', [...checks, ...counts]), ...names];
 }
 
 /**

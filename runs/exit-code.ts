@@ -1,5 +1,6 @@
 /** The exit code, computed from verdicts in this one place. Zero means that something required was judged, and all of it held. */
 
+import type { Recovery } from '../properties/results/recovery.ts';
 import type { ConformanceResult } from '../properties/results/result.ts';
 import type { Fault, PropertyVerdict } from '../properties/results/verdict.ts';
 import { checksOf, type Decision, type Difference, type Report } from '../reports/index.ts';
@@ -10,6 +11,12 @@ export { EXIT, type ExitCode, notWritten } from './exit.ts';
 /** Yes; no by the policy; nothing to decide on. */
 export function exitCodeOfDecision({ answer }: Decision): ExitCode {
   return { yes: EXIT.held, no: EXIT.violated, missing: EXIT.inconclusive }[answer];
+}
+
+export function exitCodeOfRecovery({ sagas, journal }: Recovery): ExitCode {
+  if (sagas.some(({ state }) => state === 'needs a person')) return EXIT.violated;
+  const isInDoubt = journal.timeUnit !== undefined || journal.unknownNames?.some((each) => each.mayChangeVerdict);
+  return journal.unread > 0 || journal.missing > 0 || isInDoubt === true ? EXIT.inconclusive : EXIT.held;
 }
 
 export function exitCodeOfDifference(differences: readonly Difference[]): ExitCode {

@@ -31,7 +31,8 @@ property that was not exercised counts only if --require names it. With --trust 
 not count.
 
 Exit codes: 0 everything that counts held; 1 violated; 2 inconclusive: nothing was exercised, something could not be
-judged (the report says which line would allow it), or a property named by --require was not exercised; 64 usage; 65 bad input.
+judged (the report says which line would allow it), a name is unknown, or a property named by --require was not exercised;
+64 usage; 65 bad input.
 
 Examples:
   finality sim examples/invoice-strict.composite.json --draft reference+M-17 --trace 1 > run.trace.ndjson

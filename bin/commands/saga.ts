@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import { Command } from 'commander';
 import type { Recovery } from '../../properties/results/recovery.ts';
 import { recoveryJson, recoveryPage, recoveryText } from '../../reports/index.ts';
-import { EXIT, type ExitCode, notWritten } from '../../runs/exit.ts';
+import { exitCodeOfRecovery, notWritten } from '../../runs/exit-code.ts';
 import { writeWhole } from '../../runs/files.ts';
 import { InputError, problemsText, usageError } from '../../runs/input-error.ts';
 import { durationFrom } from '../../runs/inputs/documents.ts';
@@ -43,8 +43,8 @@ owns it, and what may be done next. A saga is settled only if the journal proves
 
 A damaged journal is read as far as possible. A saga with a damaged or missing entry is not called settled.
 
-Exit codes: 0 no saga needs a person; 1 at least one does; 2 none is known to, but the journal is not whole or its times
-are not in ms; 64 usage; 65 no journal could be read.
+Exit codes: 0 no saga needs a person; 1 at least one does; 2 none is known to, but the journal is not whole, has an unknown
+name that matters, or its times are not in ms; 64 usage; 65 no journal could be read.
 
 Examples:
   finality saga examples/journals/crashed-refund.trace.ndjson --at 2026-12-21T03:00:00Z
@@ -64,7 +64,7 @@ Examples:
       });
       refuseEmpty(recovery, files, options.saga);
       print(options.json === true ? recoveryJson(recovery) : recoveryText(recovery, paint()));
-      process.exitCode = exitCodeOf(recovery);
+      process.exitCode = exitCodeOfRecovery(recovery);
       if (options.html !== undefined) writePage(options.html, recovery, files);
     });
 }
@@ -77,11 +77,6 @@ function writePage(file: string, recovery: Recovery, files: readonly string[]): 
   if (written.ok) return;
   note(problemsText(file, written.problems));
   process.exitCode = notWritten(Number(process.exitCode));
-}
-
-function exitCodeOf({ sagas, journal }: Recovery): ExitCode {
-  if (sagas.some(({ state }) => state === 'needs a person')) return EXIT.violated;
-  return journal.unread > 0 || journal.missing > 0 || journal.timeUnit !== undefined ? EXIT.inconclusive : EXIT.held;
 }
 
 function refuseEmpty({ entries, sagas, journal }: Recovery, files: readonly string[], saga: string | undefined): void {

@@ -2,6 +2,7 @@
 import * as z from 'zod';
 import { CLOSURES, SAGA_ENDS } from '../../model/saga/observations.ts';
 import type { Plain } from './plain.ts';
+import { unknownNameSchema } from './unknown-name.ts';
 
 const name = z.string();
 const moment = z.int();
@@ -177,6 +178,10 @@ export const recoverySchema = z.object({
         .optional()
         .describe('The unit that times were taken to be in, if not milliseconds.'),
       problems: z.array(z.object({ file: z.string(), line: z.int(), saga: name.nullable(), reason: z.string() })),
+      unknownNames: z
+        .array(unknownNameSchema.extend({ file: z.string() }))
+        .optional()
+        .describe('Absent if there are none.'),
     })
     .describe('How much of the journal could be read.'),
   counts: countsSchema,

@@ -3,6 +3,7 @@ import * as z from 'zod';
 import { propertyResultSchema } from './campaign-result.ts';
 import { type Plain, propertyIdSchema } from './plain.ts';
 import { timelineSchema } from './timeline.ts';
+import { unknownNameSchema } from './unknown-name.ts';
 import { propertyVerdictSchema } from './verdict.ts';
 
 export const traceViolationSchema = z.object({
@@ -30,6 +31,7 @@ export const traceResultSchema = z.object({
   file: z.string(),
   lines: z.int(),
   ignoredFields: z.int(),
+  unknownNames: z.array(unknownNameSchema).optional().describe('Absent if there are none.'),
   composites: z.array(
     z.object({
       composite: z.string(),

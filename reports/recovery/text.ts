@@ -33,6 +33,7 @@ export function recoveryText(recovery: Recovery, paint: Paint): string {
       ? []
       : ['', ...countRows(recovery).map(([label, text]) => `${label.padEnd(12)}  ${oneLine(text)}`)]),
     ...problemLines(recovery, paint),
+    ...unknownNameLines(recovery, paint),
   ].join('\n');
 }
 
@@ -138,6 +139,20 @@ function listLines(urgent: readonly RecoverySaga[], clock: Clock, paint: Paint):
       : []),
     '',
     '  --saga NAME shows what one of them did, and what may be done next.',
+  ];
+}
+
+function unknownNameLines({ journal: { unknownNames = [] } }: Recovery, paint: Paint): readonly string[] {
+  if (unknownNames.length === 0) return [];
+  const graveFirst = unknownNames.toSorted((a, b) => Number(b.mayChangeVerdict) - Number(a.mayChangeVerdict));
+  const more = unknownNames.length - MOST_PROBLEMS;
+  return [
+    '',
+    paint.yellow(
+      graveFirst[0]?.mayChangeVerdict ? 'Unknown names may hide what a saga needs.' : 'Warning: unknown names.',
+    ),
+    ...graveFirst.slice(0, MOST_PROBLEMS).map(({ file, line, says }) => oneLine(`  ${file}, line ${line}: ${says}`)),
+    ...(more > 0 ? [`  and ${grouped(more)} more: --json has them`] : []),
   ];
 }
 

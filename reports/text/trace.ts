@@ -12,13 +12,16 @@ import { indented } from './layout.ts';
 const VERDICTS: readonly PropertyVerdict[] = ['held', 'violated', 'not exercised', 'not judged'];
 
 export function traceText(result: TraceResult, paint: Paint, isVerbose = false): string {
-  const { file, lines, ignoredFields, composites, others } = result;
+  const { file, lines, ignoredFields, composites, others, unknownNames = [] } = result;
   const all = composites.length + others.composites;
   const ignored = ignoredFields === 0 ? '' : `, ${counted(ignoredFields, 'unknown field')} ignored`;
   const only = all === 1 ? composites[0] : undefined;
   const name = only === undefined ? counted(all, 'composite') : `composite ${only.composite}`;
   const facts: readonly Fact[] = [
     ['Trace', `${file}: ${counted(lines, 'line')}, ${name}${ignored}`],
+    ...unknownNames.flatMap(({ line, says, mayChangeVerdict }): readonly Fact[] =>
+      mayChangeVerdict ? [] : [['Warning', `line ${line}: ${says}`]],
+    ),
     ...unclaimedFacts([...composites.flatMap(({ properties }) => properties), ...others.verdicts]),
   ];
   const details = () => [

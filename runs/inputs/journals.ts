@@ -27,7 +27,7 @@ const SAGAS_BETWEEN_CHECKS = 64;
 export async function recoveryOfFiles(question: RecoveryQuestion): Promise<Recovery> {
   const names = question.files.map(shownName).join(', ');
   const heap = new HeapGuard(JOURNAL_SHARE);
-  const journal = new Journal();
+  const journal = new Journal(question.workflows);
   for (const path of question.files) {
     const name = shownName(path);
     journal.begin(name);

@@ -3,6 +3,7 @@
 import { excerpt } from '../../model/excerpt.ts';
 import type { JsonObject, JsonValue } from '../../model/json/canonical-json.ts';
 import { validatorOf } from '../../model/json/compiled-schema.ts';
+import { nearestText } from '../../model/nearest-name.ts';
 import { observationSchema } from '../../model/observation.ts';
 import {
   amountSchema,
@@ -59,7 +60,13 @@ export function lineFrom(value: JsonObject, part: number): Line {
   if (kind === undefined) {
     if (typeof type === 'string' && OTHERS.has(type) && Number.isSafeInteger(value.seq))
       return { kind: 'other', seq: Number(value.seq) };
-    return { kind: 'unread', reason: type === undefined ? 'it has no "type"' : `its type ${shown(type)} is unknown` };
+    return {
+      kind: 'unread',
+      reason:
+        type === undefined
+          ? 'it has no "type"'
+          : `its type ${shown(type)} is unknown; ${nearestText(String(type), KIND_BY_TYPE.keys())}`,
+    };
   }
   const { schema, accepts, members } = kind;
   if (!accepts(value)) {
@@ -80,8 +87,14 @@ export function lineFrom(value: JsonObject, part: number): Line {
   if (observation.type !== 'saga.started')
     return { kind: 'entry', entry: { part, observation, details, stepDetails: NONE }, misread };
   const stepDetails = stepDetailsIn(observation.steps);
-  const document = value.document === undefined ? undefined : workflowSchema.safeParse(value.document).data;
-  return { kind: 'entry', entry: { part, observation, details, stepDetails, ...(document && { document }) }, misread };
+  const read = value.document === undefined ? undefined : workflowSchema.safeParse(value.document);
+  const document = read?.data;
+  const entry = { part, observation, details, stepDetails, ...(document && { document }) };
+  return {
+    kind: 'entry',
+    entry,
+    misread: read?.success === false && value.document !== null ? [...misread, 'document'] : misread,
+  };
 }
 
 /** Other members need memory, and say nothing here. */

@@ -10,9 +10,12 @@ import type { JsonObject, JsonValue } from '../../model/json/canonical-json.ts';
 import { TRACE_FORMAT, TRACE_VERSION } from '../../model/observation.ts';
 import type { Recovery } from '../../properties/results/recovery.ts';
 import { LinePacker } from '../traces/packed-lines.ts';
+import { UnknownNames } from '../traces/unknown-names.ts';
 import { type Entry, lineFrom } from './entry.ts';
+import { checkEntry, checkFields, checkPlainFields } from './journal-names.ts';
 import { isPlainEntry, JOURNAL, traceLinesOf } from './plain-entry.ts';
 import { Sequence } from './sequence.ts';
+import type { WorkflowRules } from './workflow-rules.ts';
 
 type Problem = Recovery['journal']['problems'][number];
 
@@ -72,8 +75,18 @@ export class Journal {
   private unread = 0;
   private ignored = 0;
   private repeated = 0;
+  private readonly workflows: readonly WorkflowRules[];
+  private unknown = new UnknownNames();
+  private readonly unknownByFile = new Map<string, UnknownNames>();
+
+  /** `workflows`: those that its sagas may name. */
+  constructor(workflows: readonly WorkflowRules[] = []) {
+    this.workflows = workflows;
+  }
 
   begin(file: string): void {
+    this.unknown = this.unknownByFile.get(file) ?? new UnknownNames();
+    this.unknownByFile.set(file, this.unknown);
     this.file = file;
     this.line = 0;
     this.part = undefined;
@@ -102,7 +115,11 @@ export class Journal {
   reading(): Pick<Recovery, 'entries' | 'journal'> {
     const { entries, ignored, repeated, unread, problems, timeUnit } = this;
     const missing = this.parts.reduce((sum, { sequence }) => sum + sequence.missing(), 0);
-    return { entries, journal: { ignored, repeated, missing, unread, problems, ...(timeUnit && { timeUnit }) } };
+    const unknownNames = [...this.unknownByFile].flatMap(([file, names]) =>
+      names.all().map((each) => ({ file, ...each })),
+    );
+    const rare = { ...(timeUnit && { timeUnit }), ...(unknownNames.length > 0 && { unknownNames }) };
+    return { entries, journal: { ignored, repeated, missing, unread, problems, ...rare } };
   }
 
   *all(): Generator<SagaEntries> {
@@ -117,6 +134,7 @@ export class Journal {
 
   private read(line: JsonLine): void {
     this.line = line.line;
+    this.unknown.line = line.line;
     const unread = line.ok ? this.taken(line.value) : damageOf(line);
     if (unread !== null) this.cannotRead(unread);
   }
@@ -157,6 +175,7 @@ export class Journal {
   }
 
   private plain(value: JsonObject): Unread | null {
+    checkPlainFields(value, this.unknown.note);
     for (const line of traceLinesOf(value)) {
       const unread = this.observation({ ...line, seq: this.part?.sequence.due ?? 0 });
       if (unread !== null) return unread;
@@ -172,6 +191,7 @@ export class Journal {
     const line = lineFrom(value, this.parts.length - 1);
     if (line.kind === 'unread') return { reason: line.reason, saga, seq: value.seq };
     this.ofFile.taken += 1;
+    checkFields(value, this.unknown.note);
     if (line.kind === 'entry') this.add(line.entry, line.misread, part);
     else {
       this.ignored += 1;
@@ -195,6 +215,7 @@ export class Journal {
       this.note(`another line has the number ${seq} too`, composite);
     }
     if (misread.length > 0) this.note(`the value of ${misread.join(', ')} cannot be right, and is left out`, composite);
+    checkEntry(entry, known, this.workflows, this.unknown.note);
     this.entries += 1;
     this.lastAt = Math.max(this.lastAt, at);
     known.push(entry);

@@ -13,8 +13,10 @@ import { property } from '../../properties/registry.ts';
 import { describeStep } from '../../properties/registry-steps.ts';
 import type { TraceProperty, TraceResult, TraceViolation } from '../../properties/results/trace-result.ts';
 import { propertyVerdict } from '../../properties/results/verdict.ts';
+import { LineNames } from './line-names.ts';
 import type { SagaHistory } from './saga-histories.ts';
 import type { TraceTimelines } from './trace-timelines.ts';
+import type { UnknownNames } from './unknown-names.ts';
 import { WitnessesKept } from './witnesses-kept.ts';
 
 export interface Demands {
@@ -23,6 +25,8 @@ export interface Demands {
   readonly rogueCoordinator: boolean;
   /** Always required, whatever the trace shows and assumes. */
   readonly named: readonly PropertyId[];
+  /** Is told of the names that no property knows. */
+  readonly unknown: UnknownNames;
 }
 
 type CompositeResult = TraceResult['composites'][number];
@@ -34,6 +38,7 @@ export class CompositeCheck {
   private readonly demands: Demands;
   private readonly properties: readonly Property[];
   private readonly timelines: TraceTimelines;
+  readonly names: LineNames;
   private lines = 0;
   /** Not made as long as the lines follow a known history. */
   private judge: CompositeJudge | undefined;
@@ -61,6 +66,7 @@ export class CompositeCheck {
     this.demands = demands;
     this.properties = properties;
     this.timelines = timelines;
+    this.names = new LineNames(demands.unknown);
     this.known = known;
     this.kept = known === undefined ? new WitnessesKept() : [];
   }
@@ -72,6 +78,7 @@ export class CompositeCheck {
       const reason = `Composite ${JSON.stringify(this.composite)} has more than ${LIMITS.children} children.`;
       return refused('/composite', reason, 'Name children alike on all lines; a larger composite is not supported.');
     }
+    this.names.observe(observation);
     this.noteAssumptions(observation, child);
     this.lines++;
     const from = this.lines < MAX_HISTORY ? this.known : undefined;

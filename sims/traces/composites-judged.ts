@@ -5,6 +5,7 @@
  */
 
 import { LIMITS, type Parsed, refused } from '../../model/input.ts';
+import type { JsonObject } from '../../model/json/canonical-json.ts';
 import type { Observation, ObservationType } from '../../model/observation.ts';
 import type { TraceResult } from '../../properties/results/trace-result.ts';
 import type { CompositeCheck } from './composite-check.ts';
@@ -54,7 +55,13 @@ export class CompositesJudged {
     this.mostOpen = mostOpen;
   }
 
-  observe(observation: Observation): Parsed<null> {
+  /** Whether an earlier line is about this composite, as long as it is not over. */
+  has(name: string): boolean {
+    return this.open.has(name);
+  }
+
+  /** `line`: the observation with its unknown fields, if it has any. */
+  observe(observation: Observation, line?: JsonObject): Parsed<null> {
     const { composite: name, type } = observation;
     const known = this.open.get(name);
     if (known === undefined) {
@@ -65,6 +72,7 @@ export class CompositesJudged {
     if (open !== known) this.open.set(name, open);
     const { check } = open;
     const observed = check.observe(observation);
+    if (line !== undefined) check.names.checkAboutAll(observation, line);
     if (ENDS.includes(type)) this.ended.add(name);
     if (type === 'saga.closed') this.closed.add(name);
     else if (this.closed.size > 0) this.closed.delete(name);

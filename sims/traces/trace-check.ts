@@ -18,6 +18,7 @@ import { CompositesJudged } from './composites-judged.ts';
 import { SagaHistory } from './saga-histories.ts';
 import { TraceReader } from './trace-reader.ts';
 import { TraceTimelines } from './trace-timelines.ts';
+import { Unopened } from './unopened.ts';
 
 export interface TraceCheckOptions {
   /** What children act on. If absent, the draft in the trace's header decides, else `reread`. */
@@ -42,6 +43,7 @@ export class TraceCheck {
   private readonly timelines = new TraceTimelines();
   private readonly histories = new SagaHistory();
   private readonly reader: TraceReader;
+  private readonly unopened: Unopened;
   private judgement: Judgement = judgementFor(REFERENCE.switches, 'recorder');
 
   constructor(options: TraceCheckOptions = {}) {
@@ -49,11 +51,13 @@ export class TraceCheck {
     this.composites = new CompositesJudged((first) => this.checkOf(first), options.mostOpen);
     this.reader = new TraceReader({
       header: ({ draft, complete }) => this.settle(draft, complete === true),
-      observation: (observation) => {
+      observation: (observation, line) => {
         this.timelines.add(observation);
-        return this.composites.observe(observation);
+        this.unopened.observe(observation, !this.composites.has(observation.composite));
+        return this.composites.observe(observation, line);
       },
     });
+    this.unopened = new Unopened(this.reader.unknown);
   }
 
   write(chunk: Uint8Array): Parsed<null> {
@@ -69,7 +73,10 @@ export class TraceCheck {
   end(file: string): Parsed<TraceResult> {
     const size = this.reader.end();
     if (!size.ok) return size;
-    return parsed({ file, ...size.value, ...this.composites.results() });
+    this.unopened.end();
+    const unknownNames = this.reader.unknown.all();
+    const unknown = unknownNames.length === 0 ? {} : { unknownNames };
+    return parsed({ file, ...size.value, ...unknown, ...this.composites.results() });
   }
 
   private settle(name: string | undefined, isComplete: boolean): Parsed<null> {
@@ -102,7 +109,7 @@ export class TraceCheck {
     const side = first.type === 'task.delegated' ? first.tested : undefined;
     const { rogueCoordinator = false, named = [] } = this.options;
     const properties = side === undefined ? (OF_ANOTHER_KIND[type] ?? PROPERTIES) : TESTED_PROPERTIES[side];
-    const demands = { judgement: this.judgement, rogueCoordinator, named };
+    const demands = { judgement: this.judgement, rogueCoordinator, named, unknown: this.reader.unknown };
     return new CompositeCheck(
       name,
       demands,

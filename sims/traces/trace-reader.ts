@@ -12,6 +12,7 @@ import { type InputProblem, type Parsed, parsed, refused } from '../../model/inp
 import type { JsonObject, JsonValue } from '../../model/json/canonical-json.ts';
 import { validatorOf } from '../../model/json/compiled-schema.ts';
 import { problemsOf } from '../../model/json/schema-problems.ts';
+import { nearestText } from '../../model/nearest-name.ts';
 import {
   type Observation,
   type ObservationType,
@@ -22,6 +23,7 @@ import {
   traceHeaderSchema,
 } from '../../model/observation.ts';
 import { knownFields } from './known-fields.ts';
+import { UnknownNames } from './unknown-names.ts';
 
 export interface TraceSize {
   /** Number of observations, without the header. */
@@ -32,7 +34,8 @@ export interface TraceSize {
 /** The consumer may refuse an observation too. The problem's pointer is then relative to the line. */
 export interface TraceTaker {
   header(header: TraceHeader): Parsed<null>;
-  observation(observation: Observation): Parsed<null>;
+  /** `line`: the observation with its unknown fields, if it has any. */
+  observation(observation: Observation, line?: JsonObject): Parsed<null>;
 }
 
 const SCHEMA_BY_TYPE = new Map(
@@ -48,6 +51,7 @@ const HEADER = JSON.stringify({ format: TRACE_FORMAT, version: TRACE_VERSION });
 export class TraceReader {
   private readonly taker: TraceTaker;
   readonly clock = new LineClock();
+  readonly unknown = new UnknownNames();
   private readonly lines = new JsonLines();
   private problems: readonly InputProblem[] = [];
   private hasHeader = false;
@@ -74,6 +78,7 @@ export class TraceReader {
     if (this.problems.length > 0) return { ok: false, problems: this.problems };
     for (const each of lines) {
       if (!each.ok) return this.refuse(each.line, [each.problem]);
+      this.unknown.line = each.line;
       const read = this.hasHeader ? this.readObservation(each.value) : this.readHeader(each.value);
       if (!read.ok) return this.refuse(each.line, read.problems);
     }
@@ -99,7 +104,7 @@ export class TraceReader {
     }
     const header = traceHeaderSchema.safeParse(value);
     if (!header.success) return { ok: false, problems: problemsOf(header.error.issues, value) };
-    const known = knownFields(traceHeaderSchema, withoutSchemaMember(value));
+    const known = knownFields(traceHeaderSchema, withoutSchemaMember(value), this.unknown.note);
     this.hasHeader = true;
     this.ignored += known.ignored;
     return this.taker.header(known.value);
@@ -112,13 +117,16 @@ export class TraceReader {
     const { type } = value;
     const kind = typeof type === 'string' ? SCHEMA_BY_TYPE.get(type) : undefined;
     if (kind === undefined) {
-      const found = type === undefined ? 'The field "type" is missing' : `Unknown observation type ${shown(type)}`;
+      const found =
+        type === undefined
+          ? 'The field "type" is missing'
+          : `Unknown observation type ${shown(type)}; ${nearestText(String(type), OBSERVATION_TYPES)}`;
       return refused('/type', `${found}.`, `Known types: ${OBSERVATION_TYPES.join(', ')}.`);
     }
     const { schema, accepts } = kind;
     const error = accepts(value) ? undefined : schema.safeParse(value).error;
     if (error !== undefined) return { ok: false, problems: problemsOf(error.issues, value) };
-    const known = knownFields<Observation>(schema, value);
+    const known = knownFields<Observation>(schema, value, this.unknown.note);
     const { seq, cause } = known.value;
     if (seq !== this.next) return outOfOrder(seq, this.next);
     if (cause !== undefined && cause >= seq) {
@@ -127,7 +135,7 @@ export class TraceReader {
     }
     this.next += 1;
     this.ignored += known.ignored;
-    return this.taker.observation(known.value);
+    return this.taker.observation(known.value, known.ignored === 0 ? undefined : value);
   }
 }
 

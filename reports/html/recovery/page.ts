@@ -32,7 +32,7 @@ export function recoveryPage(recovery: Recovery, assets: PageAssets): string {
   const body = html`<header class="masthead ${tone}">
 <p class="run"><b>composite-finality</b> sagas, as of ${nowText(recovery)}</p>
 <h1><span class="mark" aria-hidden="true">${{ violated: '✗', held: '✓', inconclusive: '?' }[tone]}</span> ${title}</h1>
-${journalNotes(recovery)}
+${journalNotes(recovery)}${unknownNames(recovery)}
 </header>
 <main>
 ${sagas.slice(0, MOST_CARDS).map((saga, index) => card(saga, recovery, index === 0))}
@@ -50,6 +50,12 @@ ${
   )}</dl></section>
 </main>`;
   return htmlDocument({ title, body, timelines: [], meaningOf: () => undefined }, assets);
+}
+
+function unknownNames({ journal: { unknownNames: names } }: Recovery): Part {
+  if (names === undefined) return undefined;
+  const items = names.map(({ file, line, says }) => html`<li>${name(file)}, line ${line}: ${says}</li>`);
+  return html`<details><summary>The journal has ${counted(names.length, 'unknown name')}</summary><ul>${items}</ul></details>`;
 }
 
 function journalNotes({ journal }: Recovery): Part {

@@ -34,7 +34,7 @@ export const ENDED: readonly string[] = [
 ];
 
 export function seen(texts: readonly string[], question: Partial<RecoveryQuestion> = {}): Recovery {
-  const journal = new Journal();
+  const journal = new Journal(question.workflows);
   for (const [index, text] of texts.entries()) {
     journal.begin(`journal-${index + 1}`);
     journal.write(new TextEncoder().encode(text));

@@ -9,6 +9,7 @@ import { CompositeCheck } from '../../../sims/traces/composite-check.ts';
 import { LinePacker } from '../../../sims/traces/packed-lines.ts';
 import { SagaHistory } from '../../../sims/traces/saga-histories.ts';
 import { TraceTimelines } from '../../../sims/traces/trace-timelines.ts';
+import { UnknownNames } from '../../../sims/traces/unknown-names.ts';
 import { traceOf } from '../../properties/field-words.ts';
 import { CLOSURE_CASES } from '../../properties/saga/closures.ts';
 import { SAGA_FIELD_CASES } from '../../properties/saga/field-cases.ts';
@@ -34,7 +35,12 @@ const variation = fc.record({
 test.prop([fc.array(variation, { minLength: 3, maxLength: 3 }), fc.constantFrom('recorder', 'model')], { numRuns: 4 })(
   'a saga that follows a known history gets the result of the monitors',
   (variations, witness) => {
-    const demands = { judgement: judgementFor(REFERENCE.switches, witness), rogueCoordinator: false, named: [] };
+    const demands = {
+      judgement: judgementFor(REFERENCE.switches, witness),
+      rogueCoordinator: false,
+      named: [],
+      unknown: new UnknownNames(),
+    };
     const resultOf = (lines: readonly Observation[], known?: SagaHistory) => {
       const timelines = new TraceTimelines();
       timelines.of = () => [];
