@@ -29,8 +29,8 @@ export interface Fold {
    * For each of these tags, at least one counted leg must carry it. This keeps a fold from holding over an empty set.
    */
   readonly needs?: readonly LegTag[];
-  /** At least `count` counted legs must carry this tag; the number comes from the join rule. */
-  readonly least?: { readonly tag: LegTag; readonly count: number };
+  /** At least `count` counted legs must carry one of these tags; the number comes from the join rule. */
+  readonly least?: { readonly tags: readonly string[]; readonly count: number };
   /** The leg of every optional child must carry one of these. */
   readonly optionalTags?: readonly LegTag[];
 }
@@ -66,7 +66,20 @@ export function foldsIn(
   { rules, written }: { readonly rules: Rules; readonly written?: { readonly folds?: readonly Fold[] } },
   joinRule: JoinRule,
 ): readonly Fold[] {
-  return [...(written?.folds ?? []), ...foldsOf(rules, joinRule)];
+  const folds = [...(written?.folds ?? []), ...foldsOf(rules, joinRule)];
+  return written === undefined ? folds : folds.map(withReadOnly);
+}
+
+/** The tag of a child that has voted and has nothing to post, and of its leg. */
+export const READ_ONLY = 'read_only';
+
+/** No fold waits for a child that takes no further part. */
+function withReadOnly({ tags, least, ...fold }: Fold): Fold {
+  return {
+    ...fold,
+    tags: fold.quantifier.kind === 'all' ? [...tags, READ_ONLY] : tags,
+    ...(least !== undefined && { least: { ...least, tags: [...least.tags, READ_ONLY] } }),
+  };
 }
 
 function foldsOfStrict(rules: Rules): readonly Fold[] {
@@ -105,7 +118,7 @@ function foldsOfMitigation(rules: Rules, joinRule: JoinRule): readonly Fold[] {
   const over = 'preparing';
   const settled: readonly LegTag[] = ['effectuated', 'cannot'];
   const answered: readonly LegTag[] = ['voted', ...refusedTags];
-  const least = { tag: 'effectuated', count } as const;
+  const least = { tags: ['effectuated'], count } as const;
   const wrong = rules.commitRequires !== 'every_vote' || rules.onRejectedVote !== 'abort';
   const ready: Fold = { event: { type: 'FOLD.ready_to_commit' }, tags: answered, quantifier: EVERY, needs: ['voted'] };
   return [
@@ -159,7 +172,10 @@ export function foldHolds(fold: Fold, { preparing, unprepared = [], optional = [
   const carries = (tags: ReadonlySet<string>, wanted: readonly string[]) => wanted.some((tag) => tags.has(tag));
   const { needs = [], least, optionalTags } = fold;
   if (needs.some((tag) => !legs.some((tags) => tags.has(tag)))) return false;
-  if (least !== undefined && legs.filter((tags) => tags.has(least.tag)).length < Math.min(least.count, legs.length))
+  if (
+    least !== undefined &&
+    legs.filter((tags) => carries(tags, least.tags)).length < Math.min(least.count, legs.length)
+  )
     return false;
   if (optionalTags !== undefined && !optional.every((tags) => carries(tags, optionalTags))) return false;
   const { from, to } = boundsOf(fold.quantifier, legs.length);

@@ -225,6 +225,10 @@ class Closing {
       rows.flatMap(([, , outputs]) => outputs),
       given,
     );
+    for (const vote of unobservedVotes(rows.map(([, , outputs]) => outputs)))
+      this.notes.add(
+        `machine "${name}": the properties read only observations, and the vote "${vote}" comes without one; observe "prepared" or "rejected" with it, or { type: 'prepared', readOnly: true } if the child has nothing to post`,
+      );
     const holding = [...folds, ...foldsOf(rules)].map(({ event }) => event.type);
     const mayCome = ({ type }: EventObject): boolean =>
       type.startsWith('ROGUE.')
@@ -260,6 +264,12 @@ function refuseMisspelt(event: EventObject, alike: readonly EventObject[], uncha
     nearestText(key, alike.map(eventKey)),
   );
 }
+
+const unobservedVotes = (reactions: readonly (readonly Output[])[]): readonly string[] =>
+  reactions
+    .filter((outputs) => !outputs.some(({ type }) => type === 'observe'))
+    .flat()
+    .flatMap((output) => (output.type === 'send' && output.message.type === 'VOTE' ? [output.message.vote] : []));
 
 /** Only a timer that was started can be stopped, or resumed with its old deadline. */
 function refuseUnstarted(outputs: readonly Output[], given: RoleMachine): void {

@@ -7,6 +7,7 @@ import { misspeltName, nearestText } from '../nearest-name.ts';
 import { observationSchema } from '../observation.ts';
 import { envelope } from '../observation-envelope.ts';
 import { LOG_REPLIES, type Output } from '../outputs.ts';
+import { READ_ONLY } from './coordinator.ts';
 import { LEG_TAGS } from './coordinator-leg.ts';
 import type { MachineKind } from './machines.ts';
 
@@ -111,7 +112,7 @@ const OPEN_MEMBERS: Readonly<Record<string, Readonly<Record<string, readonly str
   rejected: { code: REJECTION_CODES },
   'vote.received': { code: REJECTION_CODES },
   receipt: { code: CODES },
-  'child.receipt': { state: CHILD_STATES, code: CODES },
+  'child.receipt': { state: [...CHILD_STATES, 'READ_ONLY'], code: CODES },
   'operator.act': { value: ['CAS ABORT', 'CAS COMMIT', 'post', 'release', 'post, unproven', 'release, unproven'] },
 };
 
@@ -141,8 +142,8 @@ export function checkObservation(role: Role, observation: Readonly<Record<string
 /** The tags that the engines read. */
 const TAGS_OF: Readonly<Record<MachineKind, readonly string[]>> = {
   head: [],
-  leg: LEG_TAGS,
-  child: ['promised', 'in_hold'],
+  leg: [...LEG_TAGS, READ_ONLY],
+  child: ['promised', 'in_hold', READ_ONLY],
   log: ['committed'],
   operator: [],
 };

@@ -70,9 +70,9 @@ function compensated({ compensation: before, answered }: Child, observation: Obs
   return observation.outcome === 'EFFECTUATED' ? 'reversed' : 'failed';
 }
 
-function decided(before: Child['decision'], { type }: Observation): Child['decision'] {
-  if (type === 'decision.sent') return 'told';
-  return type === 'prepared' && before === 'not owed' ? 'owed' : before;
+function decided(before: Child['decision'], observation: Observation): Child['decision'] {
+  if (observation.type === 'decision.sent') return 'told';
+  return observation.type === 'prepared' && observation.readOnly !== true && before === 'not owed' ? 'owed' : before;
 }
 
 function after(whole: Whole, child: Child, observation: Observation, standing: Standing, witness: Witness) {

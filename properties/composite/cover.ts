@@ -40,6 +40,7 @@ export const COVER = defineProperty<Whole, Child>({
   exercisedWhen: 'a CONTAINED receipt is issued',
   observes: [
     'composite.issued',
+    'prepared',
     'posted',
     'dropped',
     'cannot.post',
@@ -88,6 +89,8 @@ export const COVER = defineProperty<Whole, Child>({
         return { whole: { ...whole, aborted: observation.value === 'ABORT' }, child };
       /** The handle is still usable, so the child may yet prepare and post. */
       if (observation.type === 'rejected' && observation.handleUsable) return { whole, child };
+      /** A child that votes read-only never posts. */
+      if (observation.type === 'prepared' && observation.readOnly !== true) return { whole, child };
       const after = next(child, observation);
       const tried = standing === 'unprepared' && child.end === 'fresh' ? 1 : 0;
       const isShown = witness === 'recorder' && observation.type === 'posted';

@@ -24,7 +24,7 @@ export const EXTRA = defineProperty<Whole, { readonly posted: boolean }>({
   kind: 'safety',
   scope: 'listed',
   exercisedWhen: 'a child posts while COMMIT is recorded, or an optional child posts',
-  observes: [...KNOWN_LOG_TYPES, 'posted'],
+  observes: [...KNOWN_LOG_TYPES, 'prepared', 'posted'],
   monitor: ({ readings, witness }) => ({
     whole: { required: null, posted: 0, first: 0, promised: 0, recorded: false, commit: 'none' },
     child: { posted: false },
@@ -42,6 +42,14 @@ export const EXTRA = defineProperty<Whole, { readonly posted: boolean }>({
           if (observation.register !== undefined) return { whole, child };
           if (observation.value !== 'COMMIT') return { whole: { ...whole, commit: 'none' }, child };
           return { whole: { ...whole, commit: observation.foreign === true ? 'foreign' : 'own' }, child };
+        }
+        /** A child that has nothing to post keeps no other one waiting. */
+        case 'prepared': {
+          if (observation.readOnly !== true || standing !== 'required' || child.posted) return { whole: before, child };
+          return {
+            whole: { ...whole, posted: whole.posted + 1, promised: whole.promised + 1 },
+            child: { posted: true },
+          };
         }
         case 'posted': {
           const ofR = standing === 'required' || standing === 'unprepared';

@@ -62,8 +62,10 @@ export const LIFE = defineProperty<{ readonly reserves: boolean }, Child>({
         case 'prepared': {
           if (observation.repeat === true) return { whole, child };
           const wrong = child.phase !== 'fresh' && child.phase !== 'posted unprepared';
-          const unreserved = child.shown && isFresh && !child.reserved && whole.reserves;
-          const late = isFresh && child.late;
+          /** A read-only vote promises nothing, so it needs no reservation and cannot be late. */
+          const isPromise = isFresh && observation.readOnly !== true;
+          const unreserved = child.shown && isPromise && !child.reserved && whole.reserves;
+          const late = isPromise && child.late;
           return {
             whole,
             child: become(child, isFresh ? 'promised' : 'posted'),

@@ -17,6 +17,8 @@ interface Whole {
   readonly issued: boolean;
   /** The trace shows every effect, so an effect that is not shown did not happen. */
   readonly complete: boolean;
+  /** Every required child has voted read-only, so COMMIT is the whole effect. */
+  readonly isReadOnly?: true;
   /** Promises without any sign that there is something to post; these children may have voted read-only. */
   readonly idle: number;
   /**
@@ -114,6 +116,7 @@ function truthIn(receipt: CompositeState, seen: Whole, judgement: Judgement): Tr
       cannotPost: givenUp(seen.tally),
       log,
     } as const;
+    if (seen.isReadOnly === true && log === 'COMMIT' && receipt === facts.outcome) return 'yes';
     const compensation = compensationOf(seen, judgement);
     return matches(receipt, derivedState({ ...facts, compensation, stalledState, effectDef }), seen);
   });
@@ -186,6 +189,7 @@ function after(
       complete: whole.complete || showsEffects,
       idle: witness === 'recorder' ? whole.idle + idle(to) - idle(child) : 0,
       pending: whole.pending,
+      ...((whole.isReadOnly === true || (facts.end === 'read only' && tally.required === 0)) && { isReadOnly: true }),
     },
     child: to,
   };

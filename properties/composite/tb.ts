@@ -84,6 +84,12 @@ export const TB = defineProperty<Whole, Child>({
           return { whole, child: { ...child, waiting: true } };
         case 'prepared': {
           const first = child.stage === 'fresh' ? 1 : 0;
+          /** A child that has nothing to post is done with its vote. */
+          if (observation.readOnly === true && first === 1)
+            return {
+              whole: { ...whole, unable: whole.unable + 1 },
+              child: { ...child, waiting: false, stage: 'unable' },
+            };
           return {
             whole: { ...whole, promised: whole.promised + first },
             child: { ...child, waiting: false, stage: first === 1 ? 'promised' : child.stage },

@@ -12,6 +12,8 @@ export interface Change {
 export const CHANGES: readonly Change[] = [
   { file: 'cas-first', falls: [], only: true, mostLines: 40 },
   { file: 'cas-first-deaf', falls: ['T1', 'I2'], mostLines: 40 },
+  { file: 'read-only-vote', falls: [], only: true, mostLines: 40 },
+  { file: 'read-only-vote-commits', falls: ['T2'], mostLines: 40 },
   { file: 'lease', falls: ['TB'], only: true, mostLines: 40 },
   { file: 'lease-that-lapses', falls: ['T1', 'NO-TIMEOUT-RELEASE'], mostLines: 40 },
   { file: 'hold-escalation', falls: [], only: true, mostLines: 40 },

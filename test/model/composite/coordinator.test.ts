@@ -103,7 +103,7 @@ describe('the folds', () => {
         ...tags,
         ...needs,
         ...optionalTags,
-        ...(least === undefined ? [] : [least.tag]),
+        ...(least?.tags ?? []),
       ]),
     );
     const carried = closed(legMachine(rulesOfDraft(NO_LOG))).tags.flatMap((tags) => [...tags]);

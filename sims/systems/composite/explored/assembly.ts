@@ -2,7 +2,7 @@
  * The parties of a draft as an assembly: one or two composites, coordinators, children, the log, and the faults that
  * may happen.
  */
-import { boundsOf, type Fold, foldsIn } from '../../../../model/composite/coordinator.ts';
+import { boundsOf, type Fold, foldsIn, READ_ONLY } from '../../../../model/composite/coordinator.ts';
 import { type Draft, timersOf } from '../../../../model/composite/draft.ts';
 import { heardByChild, legEvent } from '../../../../model/composite/heard-events.ts';
 import { leastOf, parseJoinRule } from '../../../../model/composite/join-rule.ts';
@@ -59,7 +59,7 @@ export function compositeAssembly(
         name: ENOUGH,
         counts: [
           {
-            tags: ['promised'],
+            tags: draft.written === undefined ? ['promised'] : ['promised', READ_ONLY],
             from: leastOf(joinRule, children.filter((group) => group === 'preparing').length),
             to: children.length,
             over: ['preparing'],
@@ -169,7 +169,7 @@ function factOf(fold: Fold, children: readonly Group[]): Fact {
   const counts: Count[] = [{ tags: fold.tags, ...boundsOf(fold.quantifier, all), over }];
   for (const tag of fold.needs ?? []) counts.push({ tags: [tag], from: 1, to: all, over });
   if (fold.least !== undefined)
-    counts.push({ tags: [fold.least.tag], from: Math.min(fold.least.count, all), to: all, over });
+    counts.push({ tags: fold.least.tags, from: Math.min(fold.least.count, all), to: all, over });
   if (fold.optionalTags !== undefined)
     counts.push({ tags: fold.optionalTags, from: optional, to: optional, over: ['optional'] });
   return { name: eventKey(fold.event), counts };

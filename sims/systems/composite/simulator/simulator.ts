@@ -1080,7 +1080,7 @@ export class Simulator implements Engine, Simulation {
       const repeat = body.type === 'prepared' && body.repeat === true;
       if (PROGRESS.has(body.type) && !repeat) meaning |= MADE_PROGRESS;
       if (body.type === 'timer.fired' && body.timer === TIMERS[RESERVATION]) meaning |= MADE_PROGRESS;
-      if (body.type === 'prepared') meaning |= FIRST_PROMISE;
+      if (body.type === 'prepared' && body.readOnly !== true) meaning |= FIRST_PROMISE;
       if (body.type === 'held') meaning |= HELD;
       if (body.type === 'log.effective' && body.value === 'COMMIT') meaning |= COMMIT_RECORDED;
     }

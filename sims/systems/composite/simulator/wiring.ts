@@ -3,7 +3,7 @@
  * which a run asks for choices.
  */
 import type { EventObject } from 'xstate';
-import { boundsOf, foldsIn } from '../../../../model/composite/coordinator.ts';
+import { boundsOf, foldsIn, READ_ONLY } from '../../../../model/composite/coordinator.ts';
 import { leastOf, parseJoinRule } from '../../../../model/composite/join-rule.ts';
 import { MachineRefused, type MachineTable } from '../../../../model/machine/table.ts';
 import { WRONG_PRESENTATIONS } from '../../../../model/names.ts';
@@ -205,7 +205,7 @@ export class Wiring {
     this.foldFrom = Int32Array.from(folds, (fold) => boundsOf(fold.quantifier, over(fold)).from);
     this.foldTo = Int32Array.from(folds, (fold) => boundsOf(fold.quantifier, over(fold)).to);
     this.foldLeast = Int32Array.from(folds, (fold) => Math.min(fold.least?.count ?? 0, over(fold)));
-    this.foldLeastMask = Int32Array.from(folds, ({ least }) => (least === undefined ? 0 : maskOf([least.tag])));
+    this.foldLeastMask = Int32Array.from(folds, ({ least }) => (least === undefined ? 0 : maskOf(least.tags)));
     this.firstTold = leg.events.map(({ type }) => addresseesOf(type)[0]);
     this.lastTold = leg.events.map(({ type }) => addresseesOf(type).at(-1));
   }
@@ -237,7 +237,8 @@ export class Wiring {
     const known = this.flags[state];
     if (known !== undefined) return known;
     const tags = this.compiled.child.tags[state];
-    const flags = (tags?.has('promised') === true ? PROMISED : 0) | (tags?.has('in_hold') === true ? IN_HOLD : 0);
+    const hasVoted = tags?.has('promised') === true || tags?.has(READ_ONLY) === true;
+    const flags = (hasVoted ? PROMISED : 0) | (tags?.has('in_hold') === true ? IN_HOLD : 0);
     this.flags[state] = flags;
     return flags;
   }

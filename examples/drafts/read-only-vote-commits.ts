@@ -1,0 +1,15 @@
+/** The read-only vote, with a coordinator that commits on it at once, as if there were no other child to wait for. */
+import { defineDraft } from 'composite-finality';
+import readOnly from './read-only-vote.ts';
+
+export default defineDraft({
+  extends: 'reference',
+  folds: { nothing_to_post: { legs: 'some', tags: ['read_only'] } },
+  machines: {
+    ...readOnly.machines,
+    head: ({ redraw }) =>
+      redraw(({ COLLECTING }) => {
+        COLLECTING.on['FOLD.nothing_to_post'] = 'CHECKING';
+      }),
+  },
+});
