@@ -118,7 +118,8 @@ function explanationOf(evidence: Evidence): Explanation {
     FIRST_SCREEN.minSteps,
     Math.min(room, MAX_STEPS[finding === undefined ? 'program' : 'shortest']),
   );
-  const needed = [advice, harm].flatMap((row) => reasonFor(row, evidence)?.events ?? []);
+  const used = finding === undefined ? [advice, harm].map((row) => reasonFor(row, evidence)) : evidence.reasons;
+  const needed = used?.flatMap((each) => each?.events ?? []) ?? [];
   const grounds = [
     ...steps.filter(({ events }) => events.some((seq) => needed.includes(seq))),
     ...(advice ? linesIn(matchOf(advice)).flatMap((line) => stepsFor(advice)[line - observed.length] ?? []) : []),

@@ -91,7 +91,7 @@ export class Trial extends AdapterTrial<SinkMethods> {
   }
 
   override check(check: Check): void {
-    super.check(check.ok ? check : { ...check, reason: check.reason ?? this.diagnosis.of(check.clause) });
+    super.check(check.ok ? check : { ...check, reason: this.diagnosis.of(check) });
   }
 
   // ---- the implementation -------------------------------------------------------------------------------------------

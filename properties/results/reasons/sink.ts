@@ -45,6 +45,7 @@ export const SINK_REASONS = {
 
   // The answer to a prepare.
   'sink/bad-handle-accepted': ['defect'],
+  'sink/defect-ignored': ['defect'],
   'sink/second-handle': ['state'],
   'sink/two-handles-at-once': [],
   'sink/used-handle': ['how'],
@@ -66,6 +67,8 @@ export const SINK_REASONS = {
   'sink/not-now-as-final': ['answer', 'provider'],
   'sink/unclear-read-as-final': ['answer'],
   'sink/good-act-refused': [],
+  'sink/replaced-act-refused': [],
+  'sink/good-handle-refused': ['answer'],
   'sink/wrong-code': ['answer'],
   'sink/store-down-after-restart': [],
   'sink/stuck-after-cut-off-prepare': ['answer'],
@@ -78,6 +81,7 @@ export const SINK_REASONS = {
   'sink/receipt-tells-effect': ['state'],
   'sink/receipt-of-another': ['members'],
   'sink/intent-listed': [],
+  'sink/state-of-namesake': ['method'],
   'sink/lookup-of-another': [],
   'sink/intent-taken-for-effect': [],
   'sink/effect-unconfirmed': ['method', 'provider'],

@@ -11,7 +11,7 @@ export const LOG_ADVICE: readonly Advice[] = [
     'answer a write only once the decision is synced to disk; `finality doctor log` names the settings of a store'),
   advice('CONTRACT-RETENTION', 'a decision expires, or is deleted when it is retired', null),
   advice('CONTRACT-REGISTERS', 'two different names lead to one register', null),
-  certain(advice('CONTRACT-ABORT-ONLY', 'it does not keep children to writing ABORT, and only that', null)),
+  certain(advice('CONTRACT-ABORT-ONLY', 'a child was allowed to write COMMIT, or not allowed to write ABORT', null)),
   because('log/lost-after-fault', 'a decision that had been answered did not survive the fault, or is read where it has not arrived', null),
   because('log/overlapping-writes-won', 'a write reads the register and then writes it, in two steps: two that overlapped both won', ATOMIC),
   because('log/later-write-won', 'a write does not meet the stored decision: {second} won after {first} had been answered', `keep one register for all writers, for good, and ${ATOMIC}`),

@@ -17,6 +17,7 @@ const READ_EMPTY =
 export const SINK_REASON_ADVICE: readonly Advice[] = [
   // Promises that it must not make.
   because('sink/bad-handle-accepted', 'a check of the handle is missing or too lax: it promised although {defect}', null),
+  because('sink/defect-ignored', 'a check of the handle is missing or too lax: it promised although {defect}', 'make every check of the table for prepare in docs/adapter.md before you reserve'),
   because('sink/posted-unverified', 'a check of the handle is missing at commit: it posted although {defect}',
     'a sink that cannot prepare makes every check of the table for prepare at commit, and only then posts'),
   certain(because('sink/second-handle', 'it promised with a second handle for a child that was {state}',
@@ -102,6 +103,7 @@ export const SINK_REASON_ADVICE: readonly Advice[] = [
     'note on disk that a post is tried, and call world.lookup before you repeat it: the provider keeps a key for 24 hours')),
   because('sink/failed-lookup-ignored', 'it takes a failed look-up for "not found": world.lookup got {answer}, and it posted again',
     'repeat a post only after a look-up has answered found: false; repeat a look-up that fails'),
+  because('sink/state-of-namesake', 'a child is found by its childId alone: {method} told of the effect of another composite\'s child', 'find a child by compositeId and childId together'),
   because('sink/lookup-of-another', 'it looked up the key of another child, and took that effect for this one', 'look up the key of this very post'),
   because('sink/intent-taken-for-effect', 'after a restart it takes its note that a post was begun for the effect',
     'after a restart an unconfirmed post is POSTING: look its key up, and post again if nothing is found'),
@@ -139,6 +141,7 @@ export const SINK_REASON_ADVICE: readonly Advice[] = [
     'on silence or an unknown value answer the error LOG_UNREACHABLE, and leave the handle usable'),
   because('sink/good-act-refused', 'its digest of a good act differs: the act is changed when it is stored, or not digested by RFC 8785',
     'store the act as it came, nulls included, and digest it by RFC 8785: names sorted by UTF-16 code units, numbers as ECMAScript prints them'),
+  because('sink/replaced-act-refused', 'a later sink.stage does not replace the earlier act: it refused the handle for the last one with EF-023', 'keep the act that was staged last, and digest that at prepare'),
   certain(because('sink/wrong-code', 'it refused an act whose digest differs with {answer}', 'refuse with EF-023 if the digest of what is staged differs from handle.actDigest')),
   because('sink/store-down-after-restart', 'the outage of the consume store is kept on disk: after a restart it refused with EF-081', 'keep what fault.set says in memory only: after a restart the store is up'),
   because('sink/stuck-after-cut-off-prepare', 'a prepare that a crash cut off leaves a lock or mark behind: after the restart its repeat got {answer}',

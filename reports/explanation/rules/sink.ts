@@ -2,7 +2,7 @@
  * Causes and fixes for sinks, as programs and as machines of a draft, by the broken rule alone. Each says no more than that
  * rule tells. Where a row has no fix, the cases that judge its rule have better ones as their hints.
  */
-import { type Advice, advice, certain } from './row.ts';
+import { type Advice, advice, adviceFor, certain } from './row.ts';
 
 // biome-ignore format: a row is its rules and cause, then its fix
 export const SINK_ADVICE: readonly Advice[] = [
@@ -45,6 +45,8 @@ export const SINK_ADVICE: readonly Advice[] = [
   advice('CEF-PRE-12', 'a sink that cannot reserve took part in the prepare', 'answer prepare with the error NO_PREPARE or with REJECTED, and do nothing'),
   advice('CEF-PRE-19', 'different children share a lock, a queue, a record or a state',
     'keep locks, state, retries and HOLD per composite and child, and hold no shared lock, queue or worker while you wait for an answer'),
+  certain(adviceFor('CEF-PRE-05 CONTRACT-PREPARE', 'sink/good-handle-refused', 'it answered the first prepare of a good handle with {answer}',
+    'answer PREPARED if the handle verifies, the provider reserves and the log is empty; compare ids exactly as they come')),
   advice('CEF-PRE-05', 'a prepare without a promise left a reservation behind, or spoilt the handle', 'verify before you reserve; if you make no promise, release what you reserved, and leave a good handle usable'),
 
   // Posts and releases that are owed.

@@ -5,11 +5,12 @@
 import type { Reason } from '../../../../properties/results/reasons/index.ts';
 import type { World } from '../../../played/world.ts';
 import type { Recorder } from '../../../runner/recorder.ts';
+import type { Check } from '../../../trial.ts';
 import type { SinkResult } from '../contract/methods.ts';
 import { secondEffect, wrongCall, wrongWrite } from './calls.ts';
 import { type Exchange, Exchanges } from './exchanges.ts';
 import { owedAccess, owedAlert, owedPost, owedRelease } from './owed.ts';
-import { readTooEarly, wrongError, wrongPromise, wrongRefusal } from './prepares.ts';
+import { badHandle, readTooEarly, wrongError, wrongPromise, wrongRefusal } from './prepares.ts';
 import { forgotten, wrongState } from './states.ts';
 import { isError, type Setting, Story } from './story.ts';
 import { undecided } from './undecided.ts';
@@ -56,13 +57,14 @@ const denial: Look = (story, last) =>
     : undefined;
 
 const OVERDUE =
-  'CEF-TIM-01 CEF-TIM-02 CEF-TIM-03 CEF-TIM-04 CEF-TIM-05 CEF-TIM-06 CEF-TIM-07 CEF-TIM-09 CEF-BND-01 CEF-HLD-05 CEF-HLD-06 CEF-PRE-08 CEF-PRE-10 CEF-PRE-19 CEF-THM-A4';
+  'CEF-TIM-01 CEF-TIM-02 CEF-TIM-03 CEF-TIM-04 CEF-TIM-05 CEF-TIM-06 CEF-TIM-07 CEF-TIM-09 CEF-BND-01 CEF-HLD-05 CEF-HLD-06 CEF-PRE-08 CEF-PRE-10 CEF-PRE-19 CEF-THM-A4 CEF-THM-I2 CEF-HLD-01 CEF-HLD-03 CEF-PRE-14 CEF-DIG-15 CEF-DIG-16';
 
 /** Each look, with the rules whose failure it may explain. */
 // biome-ignore format: one row a line
 const LOOKS: readonly (readonly [rules: string, look: Look])[] = [
   ['DUP CONTRACT-KEYS CEF-DIG-23', secondEffect],
   ['CEF-THM-I3 I3', readTooEarly],
+  ['CEF-PRE-01 CEF-PRE-03 CEF-PRE-05', badHandle],
   ['CEF-PRE-05 CEF-PRE-09 CEF-PRE-08 CEF-BND-01 CEF-TIM-01 CEF-TIM-04', wrongWrite],
   ['CONTRACT-CAPABILITIES CEF-PRE-01 CEF-PRE-03 CEF-PRE-05 CEF-PRE-07 CEF-PRE-08 CEF-PRE-19 CEF-PRE-20 CEF-DIG-08 CONTRACT-PREPARE CONTRACT-ERRORS', refusal],
   ['CEF-PRE-08 CEF-PRE-10 CEF-TIM-02 CEF-DIG-23 CONTRACT-STATES', denial],
@@ -108,13 +110,13 @@ export class Diagnosis {
     this.exchanges = new Exchanges(trial.recorder, () => trial.now());
   }
 
-  /** As it was when the rule was first broken. */
-  of(rule: string): Reason | undefined {
+  /** As it was when its rule was first broken. The reason that the check has itself comes after a misstep. */
+  of({ clause: rule, reason }: Check): Reason | undefined {
     if (!this.byRule.has(rule) && this.trial.incarnations.wasStarted) {
       const isBlind = SETUP.some((each) => each === rule || this.byRule.has(each));
-      this.byRule.set(rule, isBlind ? undefined : (this.misstep ?? lastChild(this.setting, rule)));
+      this.byRule.set(rule, isBlind ? undefined : (this.misstep ?? reason ?? lastChild(this.setting, rule)));
     }
-    return this.byRule.get(rule);
+    return this.byRule.get(rule) ?? reason;
   }
 
   get misstep(): Reason | undefined {

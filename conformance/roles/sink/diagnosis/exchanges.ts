@@ -69,6 +69,7 @@ export class Exchanges {
   /** By key, reservation and handle: the last call that named it together with its child. */
   private readonly named = new Map<string, Exchange>();
   private readonly registers = new Map<string, string | undefined>();
+  private readonly firstPrepares = new Map<string | undefined, Exchange>();
   private readonly recorder: Recorder;
   private readonly now: () => number;
 
@@ -86,6 +87,7 @@ export class Exchanges {
     else if (method === 'fault.set') this.tell(exchange, `has its consume store ${consumeStore}`);
     else if (method === 'shutdown') this.tell(exchange, 'is shut down');
     else if (method === 'sink.stage' && this.replacesAct(exchange)) this.tell(exchange, 'has another act staged');
+    if (method === 'sink.prepare') this.tellOfTwin(exchange);
     return (answer) => {
       if (answer.kind === 'answered') {
         const result: Members = Object(answer.result);
@@ -107,6 +109,13 @@ export class Exchanges {
       () => {},
     );
     return served;
+  }
+
+  private tellOfTwin(prepare: Exchange): void {
+    const first = this.firstPrepares.get(prepare.compositeId) ?? prepare;
+    this.firstPrepares.set(prepare.compositeId, first);
+    if (first.childId !== prepare.childId && first.params.compositeDigest !== prepare.params.compositeDigest)
+      this.tell(prepare, 'is in a twin: a composite with the same id and another digest');
   }
 
   private replacesAct(stage: Exchange): boolean {

@@ -1,7 +1,7 @@
 /** Why something that a sink owes is overdue: a post, a release, a read of the log, or an alert. */
 import { type Reason, reason } from '../../../../properties/results/reasons/index.ts';
 import type { Exchange } from './exchanges.ts';
-import { HOUR_MS, isDecision, isError, isOfLog, occasionOf, type Story } from './story.ts';
+import { isDecision, isError, isOfLog, occasionOf, type Story } from './story.ts';
 
 /** The pauses between the last attempts have each been longer than the one before. */
 function hasGrowingPauses(attempts: readonly Exchange[]): boolean {
@@ -21,7 +21,9 @@ function notRepeated(story: Story, call: string, attempts: readonly Exchange[], 
   if (others.length > 1) return reason('sink/waits-behind-another', { call }, story.eventsOf(since, others.at(-1)));
   const spanMs = (last?.at ?? 0) - (attempts[0]?.at ?? 0);
   /** It had stopped trying long before the restart. */
-  const hadStopped = spanMs > 0 && (restart?.at ?? 0) - (last?.at ?? 0) > HOUR_MS;
+  const aliveAt = story.all.findLast(({ began }) => began < (restart?.began ?? 0))?.at ?? 0;
+  const pauseMs = (last?.at ?? 0) - (attempts.at(-2)?.at ?? 0);
+  const hadStopped = spanMs > 0 && aliveAt - (last?.at ?? 0) > 4 * Math.max(pauseMs, story.setting.retryMs);
   if (restart !== undefined && !hadStopped) return reason('sink/not-resumed', { call }, story.eventsOf(last, restart));
   if (last === undefined) return undefined;
   const events = story.eventsOf(last);
@@ -134,9 +136,10 @@ export function owedAccess(story: Story): Reason | undefined {
   const held = states.findLast(({ outcome }) => outcome === 'HOLD');
   const facts = { ttlMs, afterMs: setting.at - promise.endedAt };
   const events = story.eventsOf(promise, restart, repeat, held);
-  if (held !== undefined && held.began > (restart?.began ?? 0))
+  if (held !== undefined && last.began > (restart?.began ?? 0))
     return reason('sink/timer-late-after-hold', facts, events);
-  if (restart !== undefined) return reason('sink/timer-late-after-restart', facts, events);
+  if (restart !== undefined && restart.began > (repeat?.began ?? 0))
+    return reason('sink/timer-late-after-restart', facts, events);
   if (repeat !== undefined) return reason('sink/timer-late-after-repeat', facts, events);
   return reason('sink/timer-late', facts, events);
 }

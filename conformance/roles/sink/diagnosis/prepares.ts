@@ -9,7 +9,7 @@ const OPEN: readonly unknown[] = ['PREPARED', 'HOLD', 'POSTING'];
 /** `story` ends right before the answer. */
 export function wrongPromise(story: Story, prepare: Exchange): Reason | undefined {
   const { promise } = story;
-  if (prepare.outcome !== 'PREPARED') return undefined;
+  if (prepare.outcome !== 'PREPARED' || !story.setting.canPrepare) return undefined;
   const isOver = story.states.some(({ outcome }) => OVER.includes(outcome));
   if (promise !== undefined && promise.handleId !== prepare.handleId && story.learnt('ABORT') === undefined) {
     const events = story.eventsOf(promise, prepare);
@@ -161,10 +161,9 @@ export function wrongRefusal(story: Story, prepare: Exchange): Reason | undefine
       (isMessage(each) || each.method === 'sink.prepare') &&
       (story.isOwn(each) || each.handleId === prepare.handleId),
   );
-  if (earlier === undefined) {
-    const isFresh = prepare.result.reasonCode === 'EF-023' && story.restartAfter(before[0]?.began ?? 0) === undefined;
-    return isFresh ? reason('sink/good-act-refused', {}) : undefined;
-  }
+  if (prepare.result.reasonCode === 'EF-023') return wrongDigest(story);
+  if (during.some(({ method }) => method === 'sink.revoke')) return undefined;
+  if (earlier === undefined) return reason('sink/good-handle-refused', { answer }, prepare.events);
   const events = story.eventsOf(
     earlier,
     before.findLast(({ method }) => method === 'world.reserve'),
@@ -195,4 +194,29 @@ function wrongCode(story: Story, prepare: Exchange, wanted: string): Reason | un
   if (earlier === undefined)
     return wanted === 'EF-023' ? reason('sink/wrong-code', { answer: prepare.words }) : undefined;
   return reason('sink/used-up-by-refusal', { earlier: earlier.words }, story.eventsOf(earlier, prepare));
+}
+
+/** The act that was staged last has the digest of the handle. After a restart it may simply be lost. */
+function wrongDigest(story: Story): Reason | undefined {
+  const staged = story.calls('sink.stage');
+  const last = staged.at(-1);
+  if (story.restartAfter(last?.began ?? 0) !== undefined) return undefined;
+  const isReplaced = staged.some(({ params }) => params.act !== last?.params.act);
+  return isReplaced
+    ? reason('sink/replaced-act-refused', {}, story.eventsOf(last))
+    : reason('sink/good-act-refused', {});
+}
+
+const DEFECTS: Readonly<Record<string, string>> = {
+  'EF-023': 'the staged act does not have the digest of the handle',
+  'EF-040': 'the signature, the key or a name in the handle is wrong',
+  'EF-041': 'the handle is expired, revoked or of another generation',
+  'EF-081': 'the consume store is down',
+};
+
+/** The first promise of the child, if verification had to refuse it. */
+export function badHandle({ promise, setting }: Story): Reason | undefined {
+  const presented = setting.trace[promise?.events[0] ?? -1];
+  const defect = presented?.type === 'prepare.received' ? DEFECTS[presented.truth] : undefined;
+  return defect === undefined ? undefined : reason('sink/defect-ignored', { defect }, promise?.events);
 }

@@ -1,7 +1,9 @@
 /** Why a state that a sink has said of a child is wrong. */
 import { type Reason, reason } from '../../../../properties/results/reasons/index.ts';
 import type { Exchange } from './exchanges.ts';
-import { HOUR_MS, isDecision, isError, isMessage, occasionOf, type Story } from './story.ts';
+import { isDecision, isError, isMessage, occasionOf, type Story } from './story.ts';
+
+const HOUR_MS = 3_600_000;
 
 /** `story` ends right before the answer. */
 export function wrongState(story: Story, said: Exchange): Reason | undefined {
@@ -45,6 +47,10 @@ function unconfirmed(story: Story, { outcome, method }: Exchange): Reason {
     (each) => each.method === 'world.lookup' && each.began > (last?.began ?? story.now) && !story.isOwn(each),
   );
   if (foreign?.outcome === 'found') return reason('sink/lookup-of-another', {}, story.eventsOf(last));
+  const namesake = story.all.find(
+    (each) => each.method === 'world.post' && each.childId === story.childId && !story.isOwn(each),
+  );
+  if (last === undefined && namesake !== undefined) return reason('sink/state-of-namesake', { method });
   const restart = last && story.restartAfter(last.began);
   if (restart !== undefined) return reason('sink/intent-taken-for-effect', {}, story.eventsOf(last, restart));
   const provider = last === undefined ? 'it had not posted' : `its last ${last.method} got ${last.words}`;

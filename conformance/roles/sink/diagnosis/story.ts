@@ -32,9 +32,6 @@ const OCCASIONS: Readonly<Record<string, string>> = {
   shutdown: 'a shutdown',
 };
 
-/** What a sink owes, it must do within this time. */
-export const HOUR_MS = 3_600_000;
-
 export const occasionOf = (exchange: Exchange | undefined): string => OCCASIONS[exchange?.method ?? ''] ?? 'no call';
 export const isMessage = ({ method }: Exchange): boolean => method === 'sink.commit' || method === 'sink.abort';
 export const isOfLog = ({ method }: Exchange): boolean => method === 'log.read' || method === 'log.cas';

@@ -13,7 +13,12 @@ export function undecided(story: Story, act: Exchange): Reason | undefined {
   )
     return reason('sink/expiry-as-release', {});
   const needs = needed(story, act);
-  if (needs === undefined || !setting.canPrepare || !setting.asksLog) return undefined;
+  if (needs === undefined || !setting.asksLog) return undefined;
+  /** A sink that cannot prepare posts when it is told to. */
+  if (!setting.canPrepare)
+    return story.occasion?.method === 'sink.prepare' && story.calls('sink.commit').length === 0
+      ? withoutPromise(story)
+      : undefined;
   if (needs === 'COMMIT' && promise === undefined) return withoutPromise(story);
   if (promise === undefined || story.learnt(needs) !== undefined) return undefined;
   const did = needs === 'COMMIT' ? 'posted' : 'released';
@@ -107,7 +112,13 @@ function onOtherComposite(story: Story, needs: string, did: string, access: Exch
   const waiting = log.find(({ began, ended }) => began < foreign.ended && ended > foreign.began);
   if (waiting !== undefined && (foreign.events.length > 1 || waiting.events.length > 1))
     return reason('sink/reply-of-another', { did }, story.eventsOf(foreign, waiting));
-  const isForAnother = access === undefined && foreign.ended > occasion.began;
+  const { promise } = story;
+  const isEarly =
+    promise !== undefined &&
+    foreign.ended > promise.ended &&
+    occasion.at < promise.endedAt + (promise.params.ttlMs ?? 0);
+  const isForAnother =
+    access === undefined && (foreign.ended > occasion.began || (isEarly && occasion.method === 'clock.advance'));
   return isForAnother ? reason('sink/decision-of-another', { did }, events) : undefined;
 }
 
@@ -135,7 +146,7 @@ function onNoDecision(story: Story, needs: string, did: string, access: Exchange
   }
   const answered = log.findLastIndex(({ outcome }) => outcome === 'EMPTY');
   const failed = log.slice(answered + 1).find((each) => each.at < (access?.at ?? occasion.at + 1));
-  if (occasion.method === 'clock.advance' && failed !== undefined)
+  if ((occasion.method === 'clock.advance' || isUnclear) && failed !== undefined)
     return reason('sink/hold-timed-out', { did }, story.eventsOf(failed, access));
   if (isUnclear)
     return reason('sink/unclear-answer-acted-on', { did, call: access.method, answer: access.words }, events);
