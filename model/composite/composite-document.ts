@@ -155,7 +155,7 @@ function compositeOf(value: JsonValue): Parsed<CompositeDocument> {
 
 /** Refuses unknown fields, missing fields and wrong types, each with its pointer. */
 export function readCompositeDocument(bytes: Uint8Array): Parsed<CompositeDocument> {
-  return readDocument(bytes, { name: 'composite document', kind: /^composite$/, read: compositeOf });
+  return readDocument(bytes, { name: 'composite document', kind: /^composite$/, read: compositeOf, namesLines: true });
 }
 
 /** The schema accepts only texts that parse. */

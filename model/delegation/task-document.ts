@@ -60,5 +60,5 @@ const taskSchema = z
 export type TaskDocument = z.infer<typeof taskSchema>;
 
 export function readTaskDocument(bytes: Uint8Array): Parsed<TaskDocument> {
-  return readDocument(bytes, { name: 'delegated task', kind: /^task$/, read: bySchema(taskSchema) });
+  return readDocument(bytes, { name: 'delegated task', kind: /^task$/, read: bySchema(taskSchema), namesLines: true });
 }

@@ -19,7 +19,7 @@ export interface DocumentKind<T> extends Expected {
   readonly read: (value: JsonValue, lineOf?: LineOf) => Parsed<T>;
   /** LIMITS.documentBytes by default. */
   readonly maxBytes?: number;
-  /** Problems in JSON name their line too, as those in YAML always do. Only for small files. */
+  /** Problems in JSON name their line too, as those in YAML always do. In a file that is too large for YAML they do not. */
   readonly namesLines?: boolean;
 }
 
@@ -28,7 +28,9 @@ export const bySchema =
   <T>(schema: z.ZodType<T>) =>
   (value: JsonValue): Parsed<T> => {
     const result = schema.safeParse(value);
-    return result.success ? parsed(result.data) : { ok: false, problems: problemsOf(result.error.issues, value) };
+    return result.success
+      ? parsed(result.data)
+      : { ok: false, problems: problemsOf(result.error.issues, value, schema) };
   };
 
 /** Never throws. If the file is of another kind or another system, the one problem says so. */
@@ -83,6 +85,7 @@ function fromJson<T>(bytes: Uint8Array, maxBytes: number, { read, namesLines }: 
 
 /** Without its comments JSON is YAML. */
 function linesOfJson(bytes: Uint8Array): LineOf {
+  if (bytes.length > LIMITS.yamlBytes) return () => undefined;
   const blanked = (part: string) => (part.startsWith('"') ? part : part.replace(/[^\n]/g, ' '));
   const yaml = parseYaml(
     new TextDecoder().decode(bytes).replace(/"(?:\\.|[^"\\])*"|\/\/.*|\/\*[\s\S]*?\*\/|\t/g, blanked),

@@ -4,22 +4,30 @@
  */
 import type * as z from 'zod';
 import { type InputProblem, pointerOf } from '../input.ts';
+import { nearestName } from '../nearest-name.ts';
+import { keysAt } from './known-keys.ts';
 
 type Issue = z.core.$ZodIssue;
 
-/** One problem per issue, in the order of the schema. The pointer for an unknown field is that of the field itself. */
-export function problemsOf(issues: readonly Issue[], input: unknown): readonly InputProblem[] {
+/**
+ * One problem per issue, in the order of the schema. The pointer for an unknown field is that of the field itself, and
+ * with the `schema` its remedy has the nearest known name.
+ */
+export function problemsOf(issues: readonly Issue[], input: unknown, schema?: z.ZodType): readonly InputProblem[] {
   return issues.flatMap((issue) => {
-    if (issue.code === 'unrecognized_keys') return issue.keys.map((key) => unknownField([...issue.path, key], key));
+    if (issue.code === 'unrecognized_keys')
+      return issue.keys.map((key) => unknownField([...issue.path, key], key, keysAt(schema, issue.path)));
     return [{ pointer: pointerOf(issue.path), reason: `${reasonOf(issue, input)}.`, remedy: remedyOf(issue) }];
   });
 }
 
-function unknownField(path: readonly PropertyKey[], key: string): InputProblem {
+function unknownField(path: readonly PropertyKey[], key: string, known: readonly string[]): InputProblem {
+  const nearest = nearestName(key, known);
+  const hint = nearest === undefined ? '' : ` The nearest known name is "${nearest}".`;
   return {
     pointer: pointerOf(path),
     reason: `Unknown field "${key}".`,
-    remedy: 'Correct the spelling or remove the field; this format has no extensions.',
+    remedy: `Correct the spelling or remove the field; this format has no extensions.${hint}`,
   };
 }
 

@@ -128,5 +128,10 @@ export type WorkflowDocument = z.infer<typeof workflowSchema>;
 export type WorkflowStep = WorkflowDocument['steps'][number];
 
 export function readWorkflowDocument(bytes: Uint8Array): Parsed<WorkflowDocument> {
-  return readDocument(bytes, { name: 'workflow document', kind: /^workflow$/, read: bySchema(workflowSchema) });
+  return readDocument(bytes, {
+    name: 'workflow document',
+    kind: /^workflow$/,
+    read: bySchema(workflowSchema),
+    namesLines: true,
+  });
 }

@@ -8,6 +8,7 @@ import type { Act } from '../../sims/systems/composite/act.ts';
 import { actOfDocument, profileOf } from '../../sims/systems/composite/act-of-document.ts';
 import { EXIT } from '../exit.ts';
 import { InputError } from '../input-error.ts';
+import { notice } from '../notices.ts';
 import { documentFrom, draftUnder } from './documents.ts';
 import { STRICT_EXAMPLE } from './examples.ts';
 
@@ -58,7 +59,12 @@ export function compositeFrom(file: string, asked: Draft, options: ReadingOption
 /** The example that every mutation is tried on. What the lint says of it is judged by `finality main`. */
 export const strictExample = (): CompositeFile => compositeFrom(STRICT_EXAMPLE, REFERENCE, { despiteLint: true });
 
+/** Rules that find a name which the document does not define. Going on despite them leaves that name out. */
+const ABOUT_NAMES = ['known-generations', 'dependency-graph', 'invariants-stated'];
+
 export function holdToLint(result: LintResult, draft: Pick<Draft, 'name'>, options: ReadingOptions): void {
   if (options.despiteLint !== true && result.findings.some(({ level }) => level === 'MUST'))
     throw new LintError(result, draft.name);
+  for (const { rule, pointer, message } of result.findings)
+    if (ABOUT_NAMES.includes(rule)) notice(`warning: ${result.file} at ${pointer}: ${message}`);
 }

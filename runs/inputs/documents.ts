@@ -33,7 +33,12 @@ export const documentFrom = (path: string, value?: object): CompositeDocument =>
 /** A file of ours as its schema says it; `absent` where one that is not there is as good as that. */
 export function jsonFrom<T>(path: string, schema: z.ZodType<T>, absent?: T): T {
   if (absent !== undefined && !existsSync(path)) return absent;
-  return fileFrom(path, { name: 'policy or baseline', kind: /^(policy|baseline)$/, read: bySchema(schema) });
+  return fileFrom(path, {
+    name: 'policy or baseline',
+    kind: /^(policy|baseline)$/,
+    read: bySchema(schema),
+    namesLines: true,
+  });
 }
 
 /** A generated schedule that `finality test` kept. */

@@ -6,7 +6,7 @@ import { childOf, type ObservationOf } from '../../model/observation.ts';
 import { JOURNAL_DETAILS } from '../../model/saga/journal-details.ts';
 import { SAGA_OBSERVATIONS } from '../../model/saga/observations.ts';
 import { unknownFields } from '../traces/known-fields.ts';
-import { namedSteps, needsChild, withoutChild } from '../traces/line-names.ts';
+import { namedSteps, needsChild, unlistedStep, withoutChild } from '../traces/line-names.ts';
 import type { Note } from '../traces/unknown-names.ts';
 import type { Entry } from './entry.ts';
 import type { WorkflowRules } from './workflow-rules.ts';
@@ -40,24 +40,27 @@ export function checkEntry(
 ): void {
   const { observation } = entry;
   if (observation.type === 'saga.started') {
-    for (const name of [...namedSteps(observation), ...earlier.flatMap((each) => stepOf(each) ?? [])])
-      checkStep(name, observation, note);
+    const known = observation.steps.map(({ step }) => step);
+    for (const name of namedSteps(observation).filter((each) => !known.includes(each)))
+      note(unlistedStep(name, known, observation.type, false));
+    for (const each of earlier) checkStep(each, earlier, observation, note);
     if (entry.document === undefined) checkWorkflow(entry, observation, workflows, note);
     return;
   }
-  const step = stepOf(entry);
   const start = earlier.find((each) => each.observation.type === 'saga.started')?.observation;
-  if (step === undefined && needsChild(observation.type)) note(withoutChild(observation.type, 'step'));
-  if (step !== undefined && start?.type === 'saga.started') checkStep(step, start, note);
+  if (stepOf(entry) === undefined && needsChild(observation.type)) note(withoutChild(observation.type, 'step'));
+  if (start?.type === 'saga.started') checkStep(entry, earlier, start, note);
 }
 
 const stepOf = ({ observation }: Entry): string | undefined =>
   needsChild(observation.type) ? childOf(observation) : observation.child;
 
-function checkStep(name: string, { steps }: ObservationOf<'saga.started'>, note: Note): void {
-  if (steps.some(({ step }) => step === name)) return;
-  const why = 'is not listed at the start of its saga';
-  note({ kind: 'step', name, known: steps.map(({ step }) => step), mayChangeVerdict: true, why });
+function checkStep(entry: Entry, others: readonly Entry[], { steps }: ObservationOf<'saga.started'>, note: Note): void {
+  const name = stepOf(entry);
+  if (name === undefined || steps.some(({ step }) => step === name)) return;
+  const wasCalled = others.some((each) => each.observation.type === 'step.called' && stepOf(each) === name);
+  const known = steps.map(({ step }) => step);
+  note(unlistedStep(name, known, entry.observation.type, wasCalled));
 }
 
 /** A journal may have sagas of workflows that were not given, so only a slip of the pen is more than a warning. */

@@ -52,6 +52,23 @@ export const namedSteps = ({ steps, invariants = [] }: ObservationOf<'saga.start
   ...invariants.flatMap(({ stands, without }) => [...stands, ...without]),
 ];
 
+/**
+ * A step that only reads need not be listed. It shows itself by a call with its answer, and by having no effect.
+ * `wasCalled`: an earlier line of its saga calls a step of this name.
+ */
+export function unlistedStep(
+  name: string,
+  known: readonly string[],
+  type: ObservationType,
+  wasCalled: boolean,
+): Stranger {
+  const mayRead =
+    /^(journal\.appended|step\.(called|answered|timed\.out))$/.test(type) && !known.some((each) => isSlip(name, each));
+  const isRead = mayRead && wasCalled && type === 'step.answered';
+  const why = 'is not listed at the start of its saga';
+  return { kind: 'step', name, known, why, mayChangeVerdict: !isRead, isInDoubt: mayRead && !isRead };
+}
+
 const CODES = [...REJECTION_CODES, 'DEADLINE', 'EF-047', 'EF-048'];
 const ACTS = [...OPERATOR_ACTS, 'alert'];
 /** Further parties of one composite are not compared with each other. */
@@ -65,6 +82,7 @@ export class LineNames {
   private listed: readonly string[] | undefined;
   /** One bit for each listed child that has neither posted nor dropped its promise. */
   private unended = 0n;
+  private unlistedCalls: readonly string[] = [];
   /** The parties that no list names, with the line of each. */
   private parties: (Pick<Observation, 'party' | 'role'> & { readonly line: number })[] = [];
 
@@ -90,14 +108,15 @@ export class LineNames {
     if (observation.type === 'composite.issued') this.list(observation.children.map(({ child }) => child));
     if (observation.type === 'saga.started') {
       this.list(observation.steps.map(({ step }) => step));
-      for (const name of namedSteps(observation)) this.checkListed(name);
+      for (const name of namedSteps(observation)) this.checkStep(name, type);
     }
     checkWords(observation, note);
     /** In a saga, a provider has the role `child` too, and it may crash. */
     const child = family === 'composite' || needsChild(type) ? childOf(observation) : observation.child;
     if (child === undefined) {
-      if (needsChild(type)) note(withoutChild(type, this.member));
+      if (needsChild(type)) note(withoutChild(type, family === 'saga' ? 'step' : 'child'));
     } else if (this.listed === undefined) this.checkParty(child, 'child');
+    else if (family === 'saga') this.checkStep(child, type);
     else this.checkListed(child, this.unknown.line, type !== 'rejected' || this.unended > 0);
     if (type === 'posted' || type === 'dropped') this.noteEnd(child);
     if (role !== 'child') this.checkParty(party, role);
@@ -118,10 +137,6 @@ export class LineNames {
         this.note({ kind: 'field', name, known: ['child'], mayChangeVerdict: true });
   }
 
-  private get member(): string {
-    return this.family === 'saga' ? 'step' : 'child';
-  }
-
   /** A later list adds to the first. Children that were named before any list must be in it. */
   private list(names: readonly string[]): void {
     this.listed = this.listed === undefined ? names : [...new Set([...this.listed, ...names])].slice(0, 1_024);
@@ -131,10 +146,17 @@ export class LineNames {
   }
 
   private checkListed(name: string, line = this.unknown.line, mayChangeVerdict = true): void {
-    const { listed: known = [], member: kind, family } = this;
+    const { listed: known = [] } = this;
     if (known.includes(name)) return;
-    const why = `is not listed in ${family === 'saga' ? 'saga.started' : 'composite.issued'}`;
-    this.note({ kind, name, known, mayChangeVerdict, why, line });
+    const why = 'is not listed in composite.issued';
+    this.note({ kind: 'child', name, known, mayChangeVerdict, why, line });
+  }
+
+  private checkStep(name: string, type: ObservationType): void {
+    const { listed = [], unlistedCalls } = this;
+    if (listed.includes(name)) return;
+    this.note(unlistedStep(name, listed, type, unlistedCalls.includes(name)));
+    if (type === 'step.called' && !unlistedCalls.includes(name)) this.unlistedCalls = [...unlistedCalls, name];
   }
 
   /** Such a party is defined by its first line, so a new name is a new party unless it is a slip of the pen. */

@@ -11,7 +11,7 @@ export interface Stranger extends Pick<UnknownName, 'kind' | 'name' | 'mayChange
   readonly known: Iterable<string>;
   /** What is wrong with it, if it is more than that it is unknown. */
   readonly why?: string;
-  /** It is harmless after all if it is so on any other line: a recorder writes its own fields on lines of many types. */
+  /** It is harmless after all if another line shows that, as for a field that a recorder writes on lines of many types. */
   readonly isInDoubt?: boolean;
   /** If it is not the line that is being read. */
   readonly line?: number;
@@ -30,7 +30,7 @@ export class UnknownNames {
     const kept = mayChangeVerdict ? this.grave : this.harmless;
     const key = `${kind} ${name}`;
     if (isInDoubt === true && this.harmless.has(key)) return;
-    if (!mayChangeVerdict && this.inDoubt.delete(key)) this.grave.delete(key);
+    if (isInDoubt !== true && this.inDoubt.delete(key) && !mayChangeVerdict) this.grave.delete(key);
     if (kept.size >= MOST_KEPT || kept.has(key)) return;
     if (isInDoubt === true) this.inDoubt.add(key);
     const nearest = nearestName(name, known) ?? null;

@@ -1,3 +1,4 @@
+import { nearestText } from '../../../model/nearest-name.ts';
 import { ancestorsOf, perStep, stepPointer, type WorkflowRule } from './rule.ts';
 
 /** SAGA-41, SAGA-80: compensations are ordered by what builds on what, so that must be a graph without cycles. */
@@ -12,7 +13,7 @@ export const dependencyGraph: WorkflowRule = {
       if (unknown !== undefined)
         return {
           pointer: stepPointer(index, 'after'),
-          message: `"${step}" builds on "${unknown}", which is no step of the workflow.`,
+          message: `"${step}" builds on "${unknown}", which is no step of the workflow; ${nearestText(unknown, names)}.`,
           remedy: `Use one of ${names.filter((name) => name !== step).join(', ')}.`,
         };
       if (!ancestorsOf(workflow, step).has(step)) return undefined;

@@ -1,4 +1,5 @@
 import { pointerOf } from '../../../model/input.ts';
+import { nearestText } from '../../../model/nearest-name.ts';
 import type { WorkflowRule } from './rule.ts';
 
 /** SAGA-06: what must be true of the business whenever a saga has ended, in terms of the effects of its steps. */
@@ -15,14 +16,15 @@ export const invariantsStated: WorkflowRule = {
           remedy: 'Add one, such as: no charge stands without an order.',
         },
       ];
+    const names = steps.map(({ step }) => step);
     return invariants.flatMap(({ never }, index) =>
       (['stands', 'without'] as const).flatMap((side) =>
         never[side]
-          .filter((name) => !steps.some(({ step }) => step === name))
+          .filter((name) => !names.includes(name))
           .map((name) => ({
             pointer: pointerOf(['invariants', index, 'never', side]),
-            message: `The invariant is about "${name}", which is no step of the workflow.`,
-            remedy: `Use one of ${steps.map(({ step }) => step).join(', ')}.`,
+            message: `The invariant is about "${name}", which is no step of the workflow; ${nearestText(name, names)}.`,
+            remedy: `Use one of ${names.join(', ')}.`,
           })),
       ),
     );

@@ -78,6 +78,19 @@ test.each([
   expect(result.unknownNames).toMatchObject([{ kind: 'step', name: 'Pay', nearest: 'pay', line }]);
 });
 
+test('an unlisted step that only reads gets a warning, and one with an effect is no pass', async () => {
+  const read = [
+    STARTED,
+    manager('step.called', { child: 'quote', key: 'k' }),
+    manager('step.answered', { child: 'quote', outcome: 'ok' }),
+  ];
+  const graveIn = async (all: readonly object[]) =>
+    (await checked(all)).result.unknownNames?.map((each) => each.mayChangeVerdict);
+  expect(await graveIn(read)).toEqual([false]);
+  expect(await graveIn([...read, child('step.committed', 'quote')])).toContain(true);
+  expect(await graveIn([...read.slice(0, 2), child('step.committed', 'quote'), ...read.slice(2)])).toContain(true);
+});
+
 test('a misspelt member of the header is no pass, however many harmless names come first', async () => {
   const harmless = Object.fromEntries(Array.from({ length: 150 }, (_, index) => [`x${index}`, 1]));
   const { exitCode, result } = await checked(
