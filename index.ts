@@ -9,18 +9,15 @@ export {
   type TargetObject,
   type TargetObject as InProcessSink,
 } from './conformance/process/targets/in-process.ts';
+export * from './model/authoring.ts';
 export type { ClaimName } from './model/composite/claims.ts';
 export type { CompositeDocument } from './model/composite/composite-document.ts';
 export { readCompositeDocument } from './model/composite/composite-document.ts';
 export { actDigest, compositeDigest } from './model/composite/digest.ts';
 export { type Draft, parseDraft, REFERENCE } from './model/composite/draft.ts';
-export { type DraftDefinition, defineDraft, type MachineChange } from './model/composite/draft-definition.ts';
 export type { InputProblem, Parsed } from './model/input.ts';
-export * as outputs from './model/machine/draft-outputs.ts';
-export { branchesOf } from './model/machine/redraw.ts';
 export { type Observation, observationSchema, traceJsonSchema } from './model/observation.ts';
 export type { Output } from './model/outputs.ts';
-export * from './model/protocol/definition.ts';
 export { lint } from './properties/lint/index.ts';
 export type { Monitor, PropertyId } from './properties/property.ts';
 export { PROPERTIES } from './properties/registry.ts';

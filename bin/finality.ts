@@ -66,7 +66,7 @@ function exitCodeOf(error: unknown): number {
   if (error instanceof CommanderError) return error.exitCode === 0 ? EXIT.held : EXIT.usage;
   /** `MachineRefused`, by its name: its module loads the whole model. */
   if (error instanceof Error && error.name === 'MachineRefused') {
-    note(`the draft's machines cannot be used: ${error.message}`);
+    note(`the machines cannot be used: ${error.message}`);
     return EXIT.badInput;
   }
   const message = error instanceof Error ? error.message : String(error);

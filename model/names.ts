@@ -20,6 +20,7 @@ export const ROLES = [
   'engine',
   'delegator',
   'organization',
+  'party',
 ] as const;
 export type Role = (typeof ROLES)[number];
 

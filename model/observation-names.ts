@@ -94,6 +94,7 @@ export const OWN_OBSERVATIONS: Readonly<Partial<Record<ObservationType, string>>
   fault: 'tells readers of the trace which faults the engine injected',
   'protocol.begun': 'belongs to a custom protocol, which the registry does not know',
   'protocol.ended': 'belongs to a custom protocol, which the registry does not know',
+  stepped: 'belongs to a custom system, which the registry does not know',
   moved: 'belongs to a custom protocol, which the registry does not know',
   'run.ended': 'liveness is judged at the end of a run, and only the engine knows whether everything was quiet',
 };

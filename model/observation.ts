@@ -310,6 +310,14 @@ export const observationSchema = z.discriminatedUnion('type', [
       tags: z.array(id).max(64),
     },
   ),
+  kind('stepped', "A step of a party in a system of one's own, or a line about its whole run.", {
+    step: z.enum(['start', 'message', 'timer', 'event', 'fault', 'crash', 'restart', 'violation']),
+    text: z.string().max(4096),
+    state: z.string().max(4096).optional(),
+    from: id.optional(),
+    violates: id.optional(),
+    isDetail: z.literal(true).optional(),
+  }),
   ...WIRE_OBSERVATIONS,
   ...SAGA_OBSERVATIONS,
 ]);

@@ -1,6 +1,6 @@
 /** What an observation is in a diagram: each kind has a sign of its own. */
 import type { Observation, ObservationType } from '../model/observation.ts';
-import type { TimelineEvent } from './results/timeline.ts';
+import { TIMELINE_EVENT_KINDS, type TimelineEvent } from './results/timeline.ts';
 
 const KINDS: Readonly<Partial<Record<ObservationType, TimelineEvent['kind']>>> = {
   'prepare.sent': 'message',
@@ -69,6 +69,7 @@ export function kindOf(
   observation: Observation,
   { isReaction, next }: { readonly isReaction: boolean; readonly next: Observation | undefined },
 ): TimelineEvent['kind'] {
+  if (observation.type === 'stepped') return TIMELINE_EVENT_KINDS.find((kind) => kind === observation.step) ?? 'other';
   if (isNote(observation) || isSaidOnly(observation, next)) return 'other';
   return KINDS[observation.type] ?? (isReaction ? 'message' : 'other');
 }

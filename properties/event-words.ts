@@ -7,7 +7,8 @@ import { evidenceOf } from './evidence.ts';
 import { describeStep } from './registry-steps.ts';
 
 /** No party does these, so their words name none. */
-export const isOfAll = ({ type }: Observation): boolean => ENDS.has(type);
+export const isOfAll = ({ type, role }: Observation): boolean =>
+  ENDS.has(type) || (type === 'stepped' && role === 'engine');
 const ENDS: ReadonlySet<ObservationType> = new Set(['run.ended', 'task.ended', 'protocol.ended']);
 
 export function eventWords(observation: Observation): string {

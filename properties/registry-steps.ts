@@ -80,6 +80,9 @@ export function registrySteps(trace: readonly Observation[]): readonly number[] 
         handling = undefined;
         break;
       }
+      case 'stepped':
+        if (observation.isDetail !== true && observation.role !== 'engine') steps.push(index);
+        break;
       case 'moved':
       case 'vote.received':
       case 'receipt':
@@ -198,6 +201,8 @@ export function describeStep(observation: Observation): string {
       return `sees the bound ${observation.bound} pass${child === undefined ? '' : ` for ${child}`}`;
     case 'moved':
       return `${child === undefined || observation.role === 'child' ? '' : `notes of ${child}: `}${observation.event}, now ${observation.state}`;
+    case 'stepped':
+      return observation.text;
     case 'protocol.ended':
       return 'sees nothing more happen';
     case 'fault':
@@ -230,6 +235,8 @@ export function arrowOf(observation: Observation): { readonly from: string; read
     case 'decision.received':
     case 'prepare.received':
       return { from: 'coordinator', to: party };
+    case 'stepped':
+      return observation.from === undefined ? { from: party, to: null } : { from: observation.from, to: party };
     case 'decision.sent':
     case 'compensation.issued':
     case 'operator.act':

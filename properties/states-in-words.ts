@@ -55,6 +55,8 @@ export function changesInWords(trace: readonly Observation[], log: string): read
         return [[party, observation.status]];
       case 'obligation':
         return [[party, `obligation ${observation.state}`]];
+      case 'stepped':
+        return [[party, observation.state]];
       case 'moved':
         /** What a coordinator remembers of a participant is not its own state. */
         return observation.role === 'child' || observation.child === undefined ? [[party, observation.state]] : [];

@@ -133,10 +133,19 @@ interface Parties {
 }
 
 /** From the one that asks to those that are asked; the log stands between them. */
-const IN_ORDER: readonly Role[] = ['coordinator', 'delegator', 'log', 'child', 'organization', 'operator', 'world'];
+const IN_ORDER: readonly Role[] = [
+  'coordinator',
+  'delegator',
+  'log',
+  'party',
+  'child',
+  'organization',
+  'operator',
+  'world',
+];
 
 function partiesOf(trace: readonly Observation[]): Parties {
-  const begins = trace.find(({ role }) => role === 'coordinator' || role === 'delegator');
+  const begins = trace.find(({ role }) => role === 'coordinator' || role === 'delegator' || role === 'party');
   const { party: principal, role } = begins ?? { party: 'coordinator', role: 'coordinator' };
   const log = trace.find((each) => each.role === 'log')?.party ?? 'log';
   /** An engine's own lines are about the child that they name, or about the party that begins. */

@@ -131,7 +131,9 @@ export interface AnyScenario {
 }
 
 /** A draft as a thread can be sent it: its name, or all of it if a file says more than that. */
-export type SentDraft = string | (Pick<Draft, 'name' | 'written'> & { readonly protocol?: object });
+export type SentDraft =
+  | string
+  | (Pick<Draft, 'name' | 'written'> & { readonly protocol?: object; readonly digest?: string });
 
 /**
  * `Act`: what takes part: a composite act, a delegated task, a protocol with so many participants. The constructor of a system is cheap;

@@ -9,7 +9,8 @@ import { isDraftFile } from '../../runs/inputs/drafts/draft-file.ts';
 import { STRICT_EXAMPLE } from '../../runs/inputs/examples.ts';
 import { boundsFrom, exploredAct } from '../../runs/inputs/exploration.ts';
 import { failureJson, isFailure } from '../../runs/inputs/failure-input.ts';
-import { isProtocolFile, isTask, protocolFrom, systemFrom } from '../../runs/inputs/subject.ts';
+import { ownSystemFrom } from '../../runs/inputs/own-system.ts';
+import { isProtocolFile, isTask, systemFrom } from '../../runs/inputs/subject.ts';
 import { refuseIdle } from '../../runs/library/given.ts';
 import { pageAssets } from '../../runs/page-assets.ts';
 import type { Explorable } from '../../sims/explorer/explorable.ts';
@@ -18,6 +19,7 @@ import type { System } from '../../sims/system.ts';
 import { compositeExplorable } from '../../sims/systems/composite/explored/explorable.ts';
 import { systemNamed } from '../../sims/systems/index.ts';
 import { protocolExplorable } from '../../sims/systems/protocol/explorable.ts';
+import { ProtocolSystem } from '../../sims/systems/protocol/system.ts';
 import { ALLOWANCE_HELP } from '../options/exploration-options.ts';
 import { typed } from '../options/shared-options.ts';
 import { onInterrupt } from '../output/interrupt.ts';
@@ -114,7 +116,8 @@ function failureFrom(file: string, named: Parameters<typeof openedFailure>[1], c
 function explorableFrom(file: string, options: ExploreOptions, command: Command): Explorable {
   if (isProtocolFile(file)) {
     refuseIdle(typed(command), "a protocol of one's own", (option) => !FOR_PROTOCOLS.includes(option));
-    const system = protocolFrom(file);
+    const system = ownSystemFrom(file);
+    if (!(system instanceof ProtocolSystem)) throw usageError(`${file} is a system, not a protocol`);
     const { participants } = system.sent.protocol;
     const { children } = options;
     return protocolExplorable(

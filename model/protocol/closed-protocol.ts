@@ -10,9 +10,10 @@ import { type Omission, omissionsOf, readLeftOut, without } from '../machine/omi
 import { MachineTable } from '../machine/table.ts';
 import type { ObservationBody } from '../observation.ts';
 import type { Output } from '../outputs.ts';
-import type { Chart, ChartState, Happening, Part, ProtocolDefinition, ProtocolProperty } from './definition.ts';
+import type { Happening, Part, ProtocolDefinition, ProtocolProperty } from './definition.ts';
 import { PARTS } from './definition.ts';
 import { definitionSchema } from './definition-schema.ts';
+import { eventsOf, slipIn } from './names.ts';
 
 export interface ClosedProtocol {
   readonly name: string;
@@ -46,7 +47,7 @@ export function closedProtocol(value: unknown, omit?: string): Parsed<ClosedProt
     return { ok: false, problems };
   }
   const definition = value as ProtocolDefinition;
-  const slip = unheardIn(definition) ?? untaggedIn(definition);
+  const slip = slipIn(definition);
   if (slip !== undefined) return { ok: false, problems: [slip] };
   const machines = Object.fromEntries(
     PARTS.map((part) => [part, createMachine(definition[part] as never) as AnyStateMachine]),
@@ -97,105 +98,4 @@ function nameOf(key: string): string {
   const [value, context] = JSON.parse(key) as readonly [unknown, object];
   const name = typeof value === 'string' ? value : JSON.stringify(value);
   return Object.keys(context).length === 0 ? name : `${name} ${JSON.stringify(context)}`;
-}
-
-const statesOf = (state: ChartState): readonly ChartState[] => [
-  state,
-  ...Object.values(state.states ?? {}).flatMap(statesOf),
-];
-
-/** Every event that some state of a chart hears. */
-const eventsOf = (chart: Chart): ReadonlySet<string> =>
-  new Set(statesOf(chart).flatMap(({ on = {} }) => Object.keys(on)));
-
-const listOf = <Each>(value: Each | readonly Each[] | undefined): readonly Each[] =>
-  value === undefined ? [] : Array.isArray(value) ? value : [value as Each];
-
-/** What the outputs of a chart ask for, by their type. */
-function saidBy(chart: Chart, type: string): readonly string[] {
-  const actions = statesOf(chart).flatMap(({ entry, exit, on = {} }) => [
-    ...listOf(entry),
-    ...listOf(exit),
-    ...Object.values(on).flatMap((branches) =>
-      listOf(branches).flatMap((each) => (typeof each === 'string' ? [] : listOf(each.actions))),
-    ),
-  ]);
-  return actions
-    .filter((action) => action.type === type)
-    .map(({ params }) => {
-      const [said] = Object.values(params);
-      return typeof said === 'string' ? said : (said as { readonly type: string }).type;
-    });
-}
-
-const tagsOf = (chart: Chart): readonly string[] => statesOf(chart).flatMap(({ tags }) => listOf(tags));
-
-/** A condition on a tag that no state has never holds, so a property with it would hold whatever happens. */
-function untaggedIn({ coordinator, memory, participant, ...rest }: ProtocolDefinition): InputProblem | undefined {
-  const known = { coordinator: tagsOf(coordinator), participants: [...tagsOf(memory), ...tagsOf(participant)] };
-  const conditions = [
-    ...[...rest.events, ...(rest.mishaps ?? [])].flatMap(({ name, when }) =>
-      listOf(when).map((each) => ({ by: name, when: each })),
-    ),
-    ...rest.properties.flatMap((each) =>
-      ('never' in each ? each.never : each.finally).map((when) => ({ by: each.id, when })),
-    ),
-  ];
-  for (const { by, when } of conditions) {
-    if (when.of !== 'coordinator' && tagsOf(memory).includes(when.tag) && tagsOf(participant).includes(when.tag))
-      return {
-        pointer: '/memory',
-        reason: `the tag "${when.tag}" is on states of a participant and of its memory, so ${by} cannot tell them apart`,
-        remedy: 'give one of them another name',
-      };
-    const tags = known[when.of === 'coordinator' ? 'coordinator' : 'participants'];
-    if (tags.includes(when.tag)) continue;
-    const whose = when.of === 'coordinator' ? 'the coordinator' : 'a participant, or of what is remembered of one,';
-    return {
-      pointer: '',
-      reason: `${by} looks for the tag "${when.tag}", which no state of ${whose} has`,
-      remedy: `add it to a state's \`tags\`, or use one of ${[...new Set(tags)].join(', ')}`,
-    };
-  }
-  return undefined;
-}
-
-/** A word that one chart says and no other hears is a slip of the pen, and would silently do nothing. */
-function unheardIn(definition: ProtocolDefinition): InputProblem | undefined {
-  const { coordinator, memory, participant, events, mishaps = [], timers = {} } = definition;
-  const heard = Object.fromEntries(PARTS.map((part) => [part, eventsOf(definition[part])])) as Record<
-    Part,
-    ReadonlySet<string>
-  >;
-  const words: readonly (readonly [by: string, word: string, to: Part])[] = [
-    ...saidBy(coordinator, 'tell').map((word) => ['coordinator', word, 'memory'] as const),
-    ...saidBy(memory, 'send').map((word) => ['memory', word, 'participant'] as const),
-    ...saidBy(participant, 'send').map((word) => ['participant', word, 'memory'] as const),
-    ...(['coordinator', 'participant'] as const).flatMap((part) =>
-      saidBy(definition[part], 'arm').map((timer) => [part, `TIMER.${timer}`, part] as const),
-    ),
-    ...[...events, ...mishaps].map(({ name, event, to }) => [name, event, to] as const),
-  ];
-  const unheard = words.find(([, word, to]) => !heard[to].has(word));
-  if (unheard !== undefined) {
-    const [by, word, to] = unheard;
-    const known = [...heard[to]].join(', ');
-    return {
-      pointer: `/${to}`,
-      reason: `"${word}" (${by}) is heard in no state`,
-      remedy: `add it to a state's \`on\`, or use one of ${known}`,
-    };
-  }
-  if (saidBy(memory, 'arm').length > 0)
-    return {
-      pointer: '/memory',
-      reason: 'it starts a timer, and what is remembered of a participant has no clock',
-      remedy:
-        "let it happen by itself: { name: 'it asks again', to: 'memory', event: 'AGAIN', after: 500 } in `events`",
-    };
-  const timer = [coordinator, participant]
-    .flatMap((chart) => saidBy(chart, 'arm'))
-    .find((name) => timers[name] === undefined);
-  if (timer === undefined) return undefined;
-  return { pointer: '/timers', reason: `the timer "${timer}" has no length`, remedy: `add ${timer}: 1000 (in ms)` };
 }

@@ -2,7 +2,7 @@
  * A system of any shape as the open engine takes it: parties that react to events, a network, what happens by itself,
  * and conditions. `defineSystem`, `defineProtocol` and drafts are all translated to this.
  */
-import { MachineRefused } from '../machine/table.ts';
+import { MachineRefused, type MachineTable } from '../machine/table.ts';
 import type { Role } from '../names.ts';
 import type { ObservationBody } from '../observation.ts';
 
@@ -62,6 +62,10 @@ export interface Behaviour<State = unknown> {
   view(state: State): StateView;
   /** The state with ids of parties replaced, for symmetry. Absent if states contain none. */
   renamed?(state: State, names: ReadonlyMap<string, string>): State;
+  /** If the states are the numbers of this table, pages draw its chart. */
+  readonly table?: MachineTable;
+  /** Its states and transitions by name, each with whether a reaction so far has come to it. */
+  coverage?(): Readonly<Record<'states' | 'transitions', ReadonlyMap<string, boolean>>>;
 }
 
 export interface Party {

@@ -3,6 +3,7 @@ import { type Parsed, parsed, refused } from '../../model/input.ts';
 import { problemsOf } from '../../model/json/schema-problems.ts';
 import type { Explorable } from '../../sims/explorer/explorable.ts';
 import { type SavedWalk, savedWalkSchema, WALK_FORMAT } from '../../sims/explorer/saved-walk.ts';
+import { OpenSystem } from '../../sims/open/system.ts';
 import type { SystemKind } from '../../sims/run/kind.ts';
 import type { System } from '../../sims/system.ts';
 import { misfitOf } from '../../sims/systems/composite/act.ts';
@@ -18,11 +19,10 @@ import { ProtocolSystem } from '../../sims/systems/protocol/system.ts';
 /** Finds a draft by its name, or the one that was asked for in its place. */
 export type Named = (recorded: string, kind: SystemKind['name']) => Parsed<System>;
 
-export interface ReadWalk {
-  readonly saved: SavedWalk;
-  readonly system: System;
-  readonly explorable: Explorable;
-}
+export type ReadWalk = { readonly saved: SavedWalk; readonly system: System } & (
+  | { readonly explorable: Explorable }
+  | { readonly open: OpenSystem }
+);
 
 export const isWalk = (value: unknown): boolean =>
   typeof value === 'object' && value !== null && 'format' in value && value.format === WALK_FORMAT.format;
@@ -31,7 +31,8 @@ export function readWalk(value: unknown, named: Named): Parsed<ReadWalk> {
   const read = savedWalkSchema.safeParse(value);
   if (!read.success) return { ok: false, problems: problemsOf(read.error.issues, value) };
   const saved = read.data;
-  const system = named(saved.draft, 'participants' in saved.setting ? 'protocol' : 'composite');
+  const isOpen = saved.setting.engine === 'open';
+  const system = named(saved.draft, isOpen ? 'system' : 'participants' in saved.setting ? 'protocol' : 'composite');
   if (!system.ok) return system;
   if (!system.value.properties.some(({ id }) => id === saved.property))
     return refused(
@@ -39,6 +40,10 @@ export function readWalk(value: unknown, named: Named): Parsed<ReadWalk> {
       `${system.value.name} has no property ${saved.property}`,
       'name the draft of this file',
     );
+  if (isOpen)
+    return system.value instanceof OpenSystem
+      ? parsed({ saved, system: system.value as System, open: system.value })
+      : refused('/draft', `${system.value.name} is no system of one's own`, 'name the system of this file');
   const explorable = explorableOf(system.value, saved.setting);
   return explorable.ok ? parsed({ saved, system: system.value, explorable: explorable.value }) : explorable;
 }

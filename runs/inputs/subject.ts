@@ -11,25 +11,26 @@ import { isSagaDraftName, parseSagaDraft } from '../../model/saga/draft.ts';
 import type { WorkflowExample } from '../../model/saga/mutations.ts';
 import { type SagaPlan, sagaPlanOf } from '../../model/saga/plan.ts';
 import { lintWorkflow } from '../../properties/lint/workflow/index.ts';
+import { openScenariosNamed } from '../../sims/open/scenario.ts';
 import type { SystemKind } from '../../sims/run/kind.ts';
 import type { AnyScenario, System } from '../../sims/system.ts';
 import { CompositeSystem } from '../../sims/systems/composite/system.ts';
 import { type Delegation, delegationOf } from '../../sims/systems/delegation/delegation.ts';
 import { delegationScenariosNamed } from '../../sims/systems/delegation/scenario.ts';
 import { DelegationSystem } from '../../sims/systems/delegation/system.ts';
-import { protocolScenariosNamed } from '../../sims/systems/protocol/scenario.ts';
 import { ProtocolSystem } from '../../sims/systems/protocol/system.ts';
 import { type SagaBounds, sagaBoundsFrom } from '../../sims/systems/saga/bounds.ts';
 import { sagaScenariosNamed } from '../../sims/systems/saga/scenario.ts';
 import { SagaSystem } from '../../sims/systems/saga/system.ts';
 import { EXIT } from '../exit.ts';
 import { isDocumentName } from '../files.ts';
-import { orThrow } from '../input-error.ts';
+import { orThrow, usageError } from '../input-error.ts';
 import { compositeFrom, holdToLint, type ReadingOptions } from './composite-file.ts';
 import { kindOf } from './document-file.ts';
 import { draftFrom, draftUnder, readFrom, scenariosFrom } from './documents.ts';
-import { isDraftFile, protocolFromFile, protocolFromValue } from './drafts/draft-file.ts';
+import { codeFromFile, isDraftFile } from './drafts/draft-file.ts';
 import { workflowExample } from './examples.ts';
+import { ownSystemFrom } from './own-system.ts';
 import { isWorkflow, workflowDocumentFrom } from './workflow-file.ts';
 
 /** An act, the system that runs it, and the scenarios in which it does. */
@@ -57,7 +58,7 @@ export function subjectFrom(file: string, options: SubjectOptions): Subject {
   return isTask(file, options.draft) ? taskFrom(file, options) : actFrom(file, options);
 }
 
-/** Code as the FILE is a protocol of one's own. */
+/** Code as the FILE is a system or a protocol of one's own. */
 export const isProtocolFile = (file: string): boolean => isDraftFile(file) && !isDocumentName(file);
 
 /** A protocol of one's own, and the same without each of its pieces in turn. */
@@ -65,24 +66,18 @@ export function piecesFrom(file: string): {
   readonly whole: ProtocolSystem;
   readonly incomplete: readonly Incomplete[];
 } {
-  const { protocol, incomplete = [] } = orThrow(file, protocolFromFile(`${file}+${OMIT}${EACH_PIECE}`));
+  const code = orThrow(file, codeFromFile(`${file}+${OMIT}${EACH_PIECE}`));
+  if (!('protocol' in code)) throw usageError(`${file} is a system, not a protocol`);
+  const { protocol, incomplete = [] } = code;
   return { whole: new ProtocolSystem({ name: file, protocol }), incomplete };
 }
 
-export const protocolFrom = (file: string, definition?: object): ProtocolSystem =>
-  new ProtocolSystem(
-    orThrow(file, definition === undefined ? protocolFromFile(file) : protocolFromValue(file, definition)),
-  );
-
 function protocolSubject(file: string, { faults, inline }: SubjectOptions): Subject {
-  const system = protocolFrom(file, inline?.document);
-  const scenarios = orThrow('', protocolScenariosNamed(faults), EXIT.usage);
-  return {
-    kind: 'protocol',
-    system: system as unknown as System,
-    act: { participants: system.sent.protocol.participants },
-    scenarios,
-  };
+  const own = ownSystemFrom(file, inline?.document);
+  const system = own as unknown as System;
+  const scenarios = orThrow('', openScenariosNamed(faults), EXIT.usage);
+  if (!(own instanceof ProtocolSystem)) return { kind: 'system', system, act: {}, scenarios };
+  return { kind: 'protocol', system, act: { participants: own.sent.protocol.participants }, scenarios };
 }
 
 function actFrom(file: string, options: SubjectOptions): Subject {
@@ -130,7 +125,7 @@ export const delegationFrom = (file: string, value?: object): Delegation =>
 
 /** By the name of a draft, or by a file that says it; `recorded`: what was run under another one. */
 export function systemFrom(name: string, recorded?: SystemKind['name'], definition?: object): System {
-  if (recorded === 'protocol') return protocolFrom(name, definition) as unknown as System;
+  if (recorded === 'protocol' || recorded === 'system') return ownSystemFrom(name, definition) as unknown as System;
   if (isDelegationDraftName(name)) return new DelegationSystem(delegationDraftFrom(name)) as System;
   if (isSagaDraftName(name)) return new SagaSystem(sagaDraftFrom(name)) as System;
   return new CompositeSystem(draftFrom(name, definition)) as System;

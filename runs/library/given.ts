@@ -1,18 +1,20 @@
 /** Documents, drafts and protocols that are given as values get a file name, by which the readers know their kind. */
 import { fileURLToPath } from 'node:url';
 import type { DraftDefinition } from '../../model/composite/draft-definition.ts';
+import { isSystem } from '../../model/system/system-model.ts';
 import { filesOfOptions } from '../fingerprints/asked-files.ts';
 import { usageError } from '../input-error.ts';
 import type { Inline } from '../inputs/composite-file.ts';
 import { isProtocol } from '../inputs/drafts/closing.ts';
 
-/** A path or file URL, the content of a document, or what `defineProtocol` returns. */
+/** A path or file URL, the content of a document, or what `defineSystem` or `defineProtocol` returns. */
 export type Input = string | URL | object;
 
 /** A name as after `--draft`, the path or URL of a draft file, or what `defineDraft` returns. */
 export type DraftInput = string | URL | DraftDefinition;
 
 const INLINE_PROTOCOL = 'inline-protocol.ts';
+const INLINE_SYSTEM = 'inline-system.ts';
 const INLINE_DRAFT = 'inline-draft.ts';
 
 export const isPath = (input: unknown): input is string | URL => typeof input === 'string' || input instanceof URL;
@@ -22,6 +24,7 @@ export const pathOf = (path: string | URL): string => (typeof path === 'string' 
 /** The name of a draft or protocol, and its definition if it was given as a value. */
 export function draftGiven(draft: Input): { readonly name: string; readonly definition?: object } {
   if (isPath(draft)) return { name: pathOf(draft) };
+  if (isSystem(draft)) return { name: INLINE_SYSTEM, definition: draft };
   return { name: isProtocol(draft) ? INLINE_PROTOCOL : INLINE_DRAFT, definition: draft };
 }
 
@@ -42,7 +45,8 @@ export function given(
   if (isPath(input)) return { file: pathOf(input), draft, inline: { definition }, files: [pathOf(input), ...others] };
   const kind = /^composite-finality\/(task|workflow)$/.exec(String(Object(input).format))?.[1] ?? 'composite';
   /** A composite has a `coordinator` too. */
-  const file = isProtocol(input) && !('format' in input) ? INLINE_PROTOCOL : `inline.${kind}.json`;
+  const isOwn = (isProtocol(input) || isSystem(input)) && !('format' in input);
+  const file = isOwn ? draftGiven(input).name : `inline.${kind}.json`;
   return { file, draft, inline: { document: input, definition }, files: others };
 }
 

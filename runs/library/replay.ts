@@ -4,6 +4,7 @@ import type { Observation } from '../../model/observation.ts';
 import type { ReplayResult } from '../../properties/results/result.ts';
 import { PLAIN, recordedText, replayText } from '../../reports/index.ts';
 import { replayedWalk } from '../../sims/explorer/replayed-walk.ts';
+import { replayedOpenWalk } from '../../sims/open/replayed-walk.ts';
 import { failureMembers, judgeReplay, replayResult } from '../../sims/run/failure.ts';
 import { runTape } from '../../sims/run/run.ts';
 import { traceLines } from '../../sims/run/trace-lines.ts';
@@ -73,9 +74,10 @@ function playedAgain(value: unknown, draft: ReturnType<typeof draftGiven> | unde
       const system = named(recorded, kind);
       return system.ok ? parsed(chosen(system.value)) : system;
     });
-    return read.ok
-      ? parsed({ ...replayedWalk(read.value.explorable, read.value.saved), system: read.value.system })
-      : read;
+    if (!read.ok) return read;
+    const { value: walk } = read;
+    const played = 'open' in walk ? replayedOpenWalk(walk.open, walk.saved) : replayedWalk(walk.explorable, walk.saved);
+    return parsed({ ...played, system: walk.system });
   }
   const read = readAnyFailure(value, named);
   if (!read.ok) return read;

@@ -4,28 +4,31 @@ import { verificationText } from '../../reports/index.ts';
 import type { ClosureScope } from '../../sims/explorer/closure.ts';
 import type { Progress } from '../../sims/explorer/explored.ts';
 import type { FoundTrace, Verified } from '../../sims/explorer/verified.ts';
+import { OpenSystem } from '../../sims/open/system.ts';
+import { verifyingOpen } from '../../sims/open/verification.ts';
 import { verifying } from '../../sims/systems/composite/explored/verification.ts';
 import { DELEGATION_BOUNDS } from '../../sims/systems/delegation/bounds.ts';
 import { verifyingDelegation } from '../../sims/systems/delegation/verification.ts';
+import type { ProtocolSystem } from '../../sims/systems/protocol/system.ts';
 import { verifyingProtocol } from '../../sims/systems/protocol/verification.ts';
 import { verifyingSaga } from '../../sims/systems/saga/verification.ts';
 import { usageError } from '../input-error.ts';
 import { type Count, choiceFrom, draftFrom, integerFrom } from '../inputs/documents.ts';
 import { boundsFrom, EARLIER, exploredAct, refuseBesideTwoComposites } from '../inputs/exploration.ts';
+import { ownSystemFrom } from '../inputs/own-system.ts';
 import {
   delegationDraftFrom,
   delegationFrom,
   isProtocolFile,
   isSaga,
   isTask,
-  protocolFrom,
   sagaBoundsOf,
   sagaDraftFrom,
   sagaFrom,
 } from '../inputs/subject.ts';
 import { notice } from '../notices.ts';
 import { headerOf } from '../store/open-run.ts';
-import { refuseOverwriting, saveTraces } from '../store/results.ts';
+import { refuseOverwriting, saveFailures, saveTraces } from '../store/results.ts';
 import { type DraftInput, type Given, given, type Input, refuseIdle } from './given.ts';
 import { finish, type Outcome, openRun, type RunOptions } from './outcome.ts';
 import { inSlices } from './work.ts';
@@ -57,6 +60,8 @@ export interface VerifyOptions extends RunOptions {
 export interface Verification extends Outcome<VerificationResult> {
   /** The shortest schedule of each violation: `check` takes its lines. */
   readonly traces: readonly FoundTrace[];
+  /** Of a system of one's own: the same as the content of failure files, which `replay` takes. */
+  readonly failures: readonly { readonly id: string; readonly property: string }[];
 }
 
 export const VERIFY_DEFAULTS = {
@@ -114,10 +119,16 @@ export async function verify(input: Input, options: VerifyOptions = {}): Promise
   notice(`${result.states} states in ${seconds.toFixed(1)} s`);
   if (withoutEffect !== undefined && search === compositeSearch) notice(`note: ${withoutEffect}`);
   /** `check` cannot judge the traces of a protocol, because its properties are in its own file. */
-  const traces = search === protocolSearch ? [] : value.traces;
+  const traces = isProtocolFile(asked.file) ? [] : value.traces;
+  const { walks: failures = [] } = value;
   if (run.isStored) saveTraces(traces);
+  if (run.isStored) saveFailures(failures.map((failure) => ({ failure })));
   const report = { kind: 'verification', result, interrupted } as const;
-  return { ...finish(run, report, (paint, isVerbose) => verificationText(result, paint, isVerbose), options), traces };
+  return {
+    ...finish(run, report, (paint, isVerbose) => verificationText(result, paint, isVerbose), options),
+    traces,
+    failures,
+  };
 }
 
 function progressText({ phase, states, waiting, depth, bytes }: Progress, seconds: number): string {
@@ -126,12 +137,18 @@ function progressText({ phase, states, waiting, depth, bytes }: Progress, second
   return `${states} states, ${rate} a second, ${waiting} waiting, depth ${depth}, ${Math.floor(bytes / 2 ** 20)} MiB`;
 }
 
-function searchFor({ file, draft }: Given, options: VerifyOptions): (settings: Settings, limits: Limits) => Search {
+function searchFor(
+  { file, draft, inline }: Given,
+  options: VerifyOptions,
+): (settings: Settings, limits: Limits) => Search {
   const takes = (what: string, ...own: readonly string[]): void =>
     refuseIdle(options, what, (option) => SPECIAL.includes(option) && !own.includes(option));
   if (isProtocolFile(file)) {
-    takes("a protocol of one's own", 'children', 'symmetry', 'deadMessages');
-    return protocolSearch;
+    const own = ownSystemFrom(file, inline.document);
+    if (own instanceof OpenSystem) takes("a system of one's own", 'symmetry', 'liveness', 'closure');
+    else takes("a protocol of one's own", 'children', 'symmetry', 'deadMessages');
+    return (settings, limits) =>
+      own instanceof OpenSystem ? openSearch(own, settings, limits) : protocolSearch(own, settings, limits);
   }
   if (isTask(file, draft)) {
     takes('a delegated task', 'draft', 'liveness', 'closure');
@@ -176,8 +193,16 @@ function sagaSearch(options: Settings, limits: Limits): Search {
   return { plan: { draft: draft.name, plan, bounds, settings }, slices: verifyingSaga(draft, plan, bounds, settings) };
 }
 
-function protocolSearch({ file, inline, children, symmetry, deadMessages }: Settings, limits: Limits): Search {
-  const system = protocolFrom(file, inline.document);
+function openSearch(system: OpenSystem, { symmetry, closure }: Settings, limits: Limits): Search {
+  const settings = { symmetry, liveness: closure, ...limits };
+  return { plan: { draft: system.name, settings }, slices: verifyingOpen(system, settings) };
+}
+
+function protocolSearch(
+  system: ProtocolSystem,
+  { children, symmetry, deadMessages }: Settings,
+  limits: Limits,
+): Search {
   const participants =
     children === undefined ? system.sent.protocol.participants : integerFrom('--children', children, 1, 8);
   const settings = { participants, symmetry, deadMessages, ...limits };

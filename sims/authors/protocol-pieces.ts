@@ -6,7 +6,7 @@ import { PARTS } from '../../model/protocol/definition.ts';
 import type { Incomplete } from '../../model/protocol/pieces.ts';
 import type { MatrixRow, MutationMatrixResult } from '../../properties/results/matrix-result.ts';
 import type { VerificationResult } from '../../properties/results/result.ts';
-import type { Verified } from '../explorer/verified.ts';
+import { finished } from '../open/verification.ts';
 import { ProtocolSystem } from '../systems/protocol/system.ts';
 import { type ProtocolVerificationOptions, verifyingProtocol } from '../systems/protocol/verification.ts';
 
@@ -17,7 +17,7 @@ export function* judgingPieces(
   options: ProtocolVerificationOptions,
 ): Generator<number, MutationMatrixResult, boolean | undefined> {
   const { protocol } = whole.sent;
-  const before = finished(whole, options).result;
+  const before = finished(verifyingProtocol(whole, options)).result;
   const rows: MatrixRow[] = [];
   for (const { piece, protocol: without } of incomplete) {
     if ((yield rows.length) === true) break;
@@ -56,7 +56,9 @@ function rowOf(
     const why = 'the chart does the same without it';
     return { ...about, states: 0, bounded: null, outcome: 'equivalent', why, falls: [] };
   }
-  const { result } = finished(new ProtocolSystem({ name: `${name}+omit=${piece}`, protocol: without }), options);
+  const { result } = finished(
+    verifyingProtocol(new ProtocolSystem({ name: `${name}+omit=${piece}`, protocol: without }), options),
+  );
   const { states, bounded } = result;
   const falls = result.failures
     .filter(({ property }) => !before.failures.some((each) => each.property === property))
@@ -87,9 +89,4 @@ function doingsOf({ alphabet, states, rows }: ClosedMachine): string {
     return [JSON.stringify([keyOf(from), eventKey(event), keyOf(next), outputs])];
   });
   return doings.sort().join('\n');
-}
-
-function finished(system: ProtocolSystem, options: ProtocolVerificationOptions): Verified {
-  const slices = verifyingProtocol(system, options);
-  for (let slice = slices.next(); ; slice = slices.next()) if (slice.done === true) return slice.value;
 }

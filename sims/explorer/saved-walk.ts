@@ -29,7 +29,7 @@ export const savedWalkSchema = z.strictObject({
   property: z.string().max(64),
   steps: z.int().min(0).describe('Registry steps up to the violation.'),
   setting: z.record(z.string(), z.unknown()).describe('What was explored, and what could go wrong.'),
-  schedule: z.array(takenStepSchema).min(1).max(LONGEST_WALK),
+  schedule: z.array(takenStepSchema).max(LONGEST_WALK),
 });
 export type SavedWalk = z.infer<typeof savedWalkSchema>;
 

@@ -10,6 +10,7 @@ import type { FailureSummary, VerificationResult } from '../../properties/result
 import { traceLines } from '../run/trace-lines.ts';
 import type { Way } from './counterexample.ts';
 import type { Explored, Progress, SearchOptions } from './explored.ts';
+import type { SavedWalk } from './saved-walk.ts';
 import { type Judged, wayTimeline } from './way-timeline.ts';
 
 /** A schedule that violates a property, as the lines of a trace. */
@@ -21,13 +22,15 @@ export interface FoundTrace {
 export interface Verified {
   readonly result: VerificationResult;
   readonly traces: readonly FoundTrace[];
+  /** The same schedules as files for `replay`, where a trace alone cannot be judged. */
+  readonly walks?: readonly SavedWalk[];
   readonly interrupted: boolean;
   /** For the author of a change that never came up: a description of it. */
   readonly withoutEffect?: string | undefined;
 }
 
 export function boundedBecause(
-  { ended, states }: Explored,
+  { ended, states }: Pick<Explored, 'ended' | 'states'>,
   { mostStates, mostBytes }: Pick<SearchOptions, 'mostStates' | 'mostBytes'>,
 ): string | null {
   switch (ended) {
@@ -102,6 +105,7 @@ export function failureOf(
 
 /** A step of a schedule in words. */
 export function sentence(observation: Observation): string {
+  if (observation.type === 'stepped' && observation.role === 'engine') return observation.text;
   const by = observation.party === 'engine' ? (childOf(observation) ?? 'the coordinator') : observation.party;
   return `${by} ${describeStep(observation)}`;
 }

@@ -95,7 +95,9 @@ export function failureOf<Act, Scenario extends AnyScenario>(
 }
 
 const named = (observation: Observation, composites: number): string =>
-  `${observation.party}${composites > 1 ? ` in ${observation.composite}` : ''} ${describeStep(observation)}`;
+  observation.type === 'stepped' && observation.role === 'engine'
+    ? observation.text
+    : `${observation.party}${composites > 1 ? ` in ${observation.composite}` : ''} ${describeStep(observation)}`;
 
 /** The two witnesses of a violation and one line per registry step up to it: what a person reads. */
 function wordsFor(

@@ -15,12 +15,13 @@ export function runTimeline<Act, Scenario extends AnyScenario>(
 ): Timeline {
   const cut = cutAt(run, violation);
   const shown = cut.filter(({ composite }) => composite === cut.at(-1)?.composite);
+  const standings = standingsUpTo(violation.at, system, run);
   const timeline = violationTimeline(shown, {
     property: system.properties.find(({ id }) => id === violation.property),
     properties: system.properties,
     judgement: system.judgement,
     clock: 'ms',
-    machines: machinesOf(standingsUpTo(violation.at, system, run)),
+    ...(standings.some(({ parties }) => parties.length > 0) && { machines: machinesOf(standings) }),
     reasons: new Map(run.steps.map(({ from, stimulus }) => [from, stimulus])),
   });
   const noReturn = system.noReturn?.(run, shown);

@@ -86,7 +86,9 @@ const FAULTS: ReadonlySet<string> = new Set(['crashed', 'log.down', 'fault']);
 export function lengthOf(cut: readonly Observation[], children: number): Length {
   return {
     steps: registrySteps(cut).length,
-    faults: cut.filter((observation) => FAULTS.has(observation.type)).length,
+    faults: cut.filter(
+      ({ type, step }) => FAULTS.has(type) || (type === 'stepped' && (step === 'fault' || step === 'crash')),
+    ).length,
     children,
   };
 }

@@ -3,7 +3,9 @@ import type { Draft } from '../../model/composite/draft.ts';
 import { isDelegationDraftName } from '../../model/delegation/draft.ts';
 import { type Parsed, refused } from '../../model/input.ts';
 import { isSagaDraftName } from '../../model/saga/draft.ts';
+import { OPEN } from '../open/system.ts';
 import { kindOfFailure, type ReadFailure, readFailure } from '../run/failure-file.ts';
+import { systemInThread } from '../run/in-thread.ts';
 import type { SystemKind } from '../run/kind.ts';
 import { type ReadPlan, readPlan } from '../run/plan.ts';
 import type { SentDraft, System } from '../system.ts';
@@ -12,10 +14,12 @@ import { DELEGATION } from './delegation/system.ts';
 import { PROTOCOL, ProtocolSystem, type SentProtocol } from './protocol/system.ts';
 import { SAGA } from './saga/system.ts';
 
-const KINDS = [COMPOSITE, DELEGATION, PROTOCOL, SAGA] as unknown as readonly SystemKind[];
+const KINDS = [COMPOSITE, DELEGATION, PROTOCOL, SAGA, OPEN] as unknown as readonly SystemKind[];
 
 /** The system of a draft as a thread was sent it. */
 export function systemOf(draft: SentDraft): System {
+  const kept = systemInThread(draft);
+  if (kept !== undefined) return kept;
   if (typeof draft !== 'string')
     return ('protocol' in draft
       ? new ProtocolSystem(draft as SentProtocol)

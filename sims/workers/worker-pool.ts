@@ -5,13 +5,18 @@
 import { fileURLToPath } from 'node:url';
 import { MachineRefused } from '../../model/machine/table.ts';
 import type { BlockResult } from '../run/campaign.ts';
+import { systemInThread } from '../run/in-thread.ts';
 import type { System } from '../system.ts';
 import { Dispatcher } from './dispatcher.ts';
 import { inThisThread, type Job, JobDoer, type JobResults, type JobRunner } from './jobs.ts';
 import type { Done } from './worker.ts';
 
 export function workerPool(workers: number): JobRunner {
-  return workers <= 1 ? inThisThread() : new Dispatcher(Array.from({ length: workers }, inAnotherThread));
+  const here = inThisThread();
+  if (workers <= 1) return here;
+  const threads = new Dispatcher(Array.from({ length: workers }, inAnotherThread));
+  const isKept = (job: Job): boolean => 'draft' in job && systemInThread(job.draft) !== undefined;
+  return { do: (job) => (isKept(job) ? here : threads).do(job), close: () => threads.close() };
 }
 
 function inAnotherThread(): JobRunner {
@@ -53,7 +58,7 @@ export function onDemandPool(workers: number, system: System, runs: number, min 
       const isSlow = process.cpuUsage(started).user >= min.processorSeconds * 1e6;
       const isNearItsEnd = job.kind === 'block' && done * 2 > runs;
       const isLarge = (events >= min.events || isSlow) && !isNearItsEnd;
-      if (isLarge && workers > 1) pool ??= workerPool(workers);
+      if (isLarge && workers > 1 && systemInThread(system.sent) === undefined) pool ??= workerPool(workers);
       if (pool !== undefined) return pool.do(job);
       const result = doer.do(job);
       if (job.kind !== 'block') return result;

@@ -30,6 +30,7 @@ export function openedFailure(value: unknown, named: Named): Parsed<OpenedFailur
   if (isWalk(value)) {
     const read = readWalk(value, named);
     if (!read.ok) return read;
+    if ('open' in read.value) return refused('/setting', 'it is a failure of a system', 'replay it instead');
     const { saved, explorable } = read.value;
     const { steps, parted } = walkAgain(explorable, saved.schedule);
     const other =

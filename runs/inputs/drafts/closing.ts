@@ -14,11 +14,14 @@ import { closeCharts } from '../../../model/composite/own-machines.ts';
 import type { InputProblem } from '../../../model/input.ts';
 import { NameRefused } from '../../../model/machine/chart-names.ts';
 import { OMIT } from '../../../model/machine/omissions.ts';
-import type { MachineRefused } from '../../../model/machine/table.ts';
+import { MachineRefused } from '../../../model/machine/table.ts';
 import { TIMERS } from '../../../model/names.ts';
 import { nearestText } from '../../../model/nearest-name.ts';
 import { type ClosedProtocol, closedProtocol } from '../../../model/protocol/closed-protocol.ts';
+import type { ProtocolDefinition } from '../../../model/protocol/definition.ts';
+import { type DeadHandler, deadHandlersIn } from '../../../model/protocol/names.ts';
 import { EACH_PIECE, type Incomplete, withoutEachPiece } from '../../../model/protocol/pieces.ts';
+import { isSystem } from '../../../model/system/system-model.ts';
 
 export interface DraftText {
   readonly path: string;
@@ -29,7 +32,11 @@ export interface DraftText {
 
 /** What is data in a definition, and its machines as tables; a protocol of one's own; or what is wrong. */
 export type DraftAnswer =
-  | { readonly protocol: ClosedProtocol; readonly incomplete?: readonly Incomplete[] }
+  | {
+      readonly protocol: ClosedProtocol;
+      readonly dead: readonly DeadHandler[];
+      readonly incomplete?: readonly Incomplete[];
+    }
   | {
       readonly definition: Omit<DraftDefinition, 'machines'>;
       readonly machines: OwnMachines;
@@ -37,6 +44,8 @@ export type DraftAnswer =
       /** What is named but has no effect. */
       readonly notes: readonly string[];
     }
+  /** It has functions that the open engine needs, so the caller must run the file itself. */
+  | { readonly isOpen: true }
   | { readonly problems: readonly InputProblem[] };
 
 interface Context extends Omit<DraftText, 'text'> {
@@ -47,6 +56,7 @@ interface Context extends Omit<DraftText, 'text'> {
 /** Throws what the definition's own code throws, and `MachineRefused`. */
 export function closedDefinition(value: unknown, context: Context): DraftAnswer {
   const { path, more, say } = context;
+  if (isSystem(value)) return { isOpen: true };
   if (isProtocol(value)) return protocolOf(value, context);
   const read = readDefinition(value);
   if (!read.ok) return read;
@@ -94,7 +104,8 @@ function protocolOf(definition: unknown, { more, say }: Context): DraftAnswer {
   const closed = closedProtocol(definition, isEachAsked ? undefined : omitted);
   if (!closed.ok) return closed;
   const protocol = closed.value;
-  return isEachAsked ? { protocol, incomplete: withoutEachPiece(definition, protocol) } : { protocol };
+  const dead = deadHandlersIn(definition as ProtocolDefinition);
+  return { protocol, dead, ...(isEachAsked && { incomplete: withoutEachPiece(definition, protocol) }) };
 }
 
 /** `text`: that of the file, in which the line of an unknown name is looked for. */
@@ -108,4 +119,18 @@ export function problemOf(error: MachineRefused, text = ''): InputProblem {
   const name = new RegExp(`(?<!\\w)${error.unknown.replace(/[^\w\s]/g, '\\$&')}(?!\\w)`);
   const line = text.split('\n').findIndex((each) => !/^\s*(\/\/|\/?\*|import )/.test(each) && name.test(each));
   return { pointer: line < 0 ? '' : `line ${line + 1}`, reason: error.message, remedy: error.remedy };
+}
+
+/** An error with the place in the file where it came from, as far as it says one. */
+export function thrownBy(error: unknown, path: string, text: string): InputProblem {
+  if (error instanceof MachineRefused) return problemOf(error, text);
+  const message = error instanceof Error ? error.message : String(error);
+  const stack = error instanceof Error ? (error.stack ?? '') : '';
+  const at = stack.indexOf(path) < 0 ? undefined : /^:(\d+):/.exec(stack.slice(stack.indexOf(path) + path.length));
+  const pointer = at === undefined || at === null ? '' : `line ${at[1]}`;
+  return {
+    pointer,
+    reason: `the file throws: ${message.split('\n').slice(0, 2).join(' ')}`,
+    remedy: 'correct it; nothing was judged',
+  };
 }

@@ -17,6 +17,7 @@ import type { SentProtocol } from '../../../sims/systems/protocol/system.ts';
 import { isDocumentName, readBytes } from '../../files.ts';
 import { notice } from '../../notices.ts';
 import { closedDefinition, type DraftAnswer, type DraftText, problemOf } from './closing.ts';
+import { definitionIn, type Loaded } from './in-process.ts';
 
 const NAME = /^(?<path>-|.+?\.(?:jsonc?|ya?ml|gz|[cm]?[jt]s))(?:@(?<revision>[^+]+))?(?<more>(?:\+[^+]+)*)$/i;
 const MOST_MEMORY = 1024;
@@ -91,27 +92,42 @@ function draftIn(answer: Parsed<Said>, { path, file, more }: Omit<Named, 'bytes'
   if (!answer.ok) return answer;
   if ('protocol' in answer.value)
     return refused('', 'it exports a protocol of its own, not a draft', `give it as the FILE: finality sim ${path}`);
+  if ('isOpen' in answer.value)
+    return refused('', 'it exports a system of its own, not a draft', `give it as the FILE: finality sim ${path}`);
   const { definition, machines, added, notes } = answer.value;
   for (const note of notes) notice(`warning: ${file}: ${note}`);
   return draftOf(definition, machines, file, more, added);
 }
 
-/** A protocol of one's own: `./my-protocol.ts`, or with a piece left out `./my-protocol.ts+omit=participant.working.PREPARE`. */
-export function protocolFromFile(
-  name: string,
-): Parsed<SentProtocol & { readonly incomplete?: readonly Incomplete[] | undefined }> {
+type Code =
+  | (SentProtocol & { readonly incomplete?: readonly Incomplete[] | undefined })
+  | (Loaded & Pick<Named, 'file' | 'more'>);
+
+/** A system or protocol of one's own: `./mine.ts`, or with a piece left out `./mine.ts+omit=participant.working.PREPARE`. */
+export function codeFromFile(name: string): Parsed<Code> {
   const { path, file, more, bytes } = fileNamed(name);
   if (!bytes.ok) return bytes;
   const strange = more.find((each) => !each.startsWith(OMIT));
   if (strange !== undefined)
     return refused(`+${strange}`, 'a protocol has no switches and no mutations', `leave it out, or use +${OMIT}…`);
-  return protocolIn(said({ path, more, bytes: bytes.value }, readerProgram()), { path, file, more });
+  const text = textOf(bytes.value, LIMITS.draftBytes);
+  if (!text.ok) return text;
+  const here = (): Parsed<Code> => {
+    const loaded = definitionIn(path, text.value);
+    return loaded.ok ? parsed({ ...loaded.value, file, more }) : loaded;
+  };
+  /** That saves a process, which would only say that the file must be run here. */
+  if (/^export default defineSystem\b/m.test(text.value)) return here();
+  const answer = said({ path, more, bytes: bytes.value }, readerProgram());
+  return answer.ok && 'isOpen' in answer.value ? here() : protocolIn(answer, { path, file, more });
 }
 
 function protocolIn(answer: Parsed<Said>, { path, file, more }: Omit<Named, 'bytes'>): Parsed<SentProtocol> {
   if (!answer.ok) return answer;
-  if ('protocol' in answer.value) return parsed({ name: [file, ...more].join('+'), ...answer.value });
-  return refused('', 'it exports a draft, not a protocol of its own', `name it as a draft: --draft ${path}`);
+  if (!('protocol' in answer.value))
+    return refused('', 'it exports a draft, not a protocol of its own', `name it as a draft: --draft ${path}`);
+  for (const { text } of answer.value.dead) notice(`warning: ${file}: ${text}`);
+  return parsed({ name: [file, ...more].join('+'), ...answer.value });
 }
 
 type Said = Exclude<DraftAnswer, { readonly problems: unknown }>;

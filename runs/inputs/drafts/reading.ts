@@ -6,9 +6,7 @@ import { readFileSync, writeSync } from 'node:fs';
 import { createJiti } from 'jiti';
 import * as finality from '../../../index.ts';
 import { xstate } from '../../../model/composite/draft-imports.ts';
-import type { InputProblem } from '../../../model/input.ts';
-import { MachineRefused } from '../../../model/machine/table.ts';
-import { closedDefinition, type DraftAnswer, type DraftText, problemOf } from './closing.ts';
+import { closedDefinition, type DraftAnswer, type DraftText, thrownBy } from './closing.ts';
 
 const ANSWER = 3;
 
@@ -22,7 +20,8 @@ const NOTHING: DraftAnswer = {
     {
       pointer: '',
       reason: 'it has no default export',
-      remedy: 'write `export default defineProtocol({ … })`, or `export default defineDraft({ … })`',
+      remedy:
+        'write `export default defineSystem({ … })`, `export default defineProtocol({ … })`, or `export default defineDraft({ … })`',
     },
   ],
 };
@@ -62,22 +61,8 @@ async function answer(): Promise<DraftAnswer> {
     if (exported.default instanceof Promise) return ASYNCHRONOUS;
     return closedDefinition(exported.default, { path, more, say });
   } catch (error) {
-    return { problems: [thrown(error)] };
+    return { problems: [thrownBy(error, path, text)] };
   }
-}
-
-/** An error with the place in the file where it came from, as far as it says one. */
-function thrown(error: unknown): InputProblem {
-  if (error instanceof MachineRefused) return problemOf(error, text);
-  const message = error instanceof Error ? error.message : String(error);
-  const stack = error instanceof Error ? (error.stack ?? '') : '';
-  const at = stack.indexOf(path) < 0 ? undefined : /^:(\d+):/.exec(stack.slice(stack.indexOf(path) + path.length));
-  const pointer = at === undefined || at === null ? '' : `line ${at[1]}`;
-  return {
-    pointer,
-    reason: `the file throws: ${message.split('\n').slice(0, 2).join(' ')}`,
-    remedy: 'correct it; nothing was judged',
-  };
 }
 
 /** The file must give the same draft every time, or results could not be reproduced. */

@@ -1,4 +1,4 @@
-/** A protocol of one's own, compiled for an engine: its charts as tables, the alphabet of observations, the monitors as one. */
+/** A protocol of one's own, compiled for the explorer: the alphabet of observations, the monitors as one. */
 
 import { REFERENCE_SWITCHES } from '../../../model/composite/switches.ts';
 import type { Role } from '../../../model/names.ts';
@@ -13,12 +13,9 @@ export class CompiledProtocol {
   readonly protocol: ClosedProtocol;
   readonly judge: JointMonitor;
   readonly letters = new Letters();
-  /** The places of the `finally` properties, which a run that is cut short leaves unjudged. */
-  readonly aboutTheEnd: readonly number[];
 
   constructor(protocol: ClosedProtocol, properties: readonly Property[]) {
     this.protocol = protocol;
-    this.aboutTheEnd = properties.flatMap(({ kind }, index) => (kind === 'liveness' ? [index] : []));
     /** An invariant asks nothing of a draft. */
     const judgement = judgementFor(REFERENCE_SWITCHES);
     this.judge = new JointMonitor(properties.map((property) => new CompiledMonitor(property, judgement)));

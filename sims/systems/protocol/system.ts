@@ -5,16 +5,19 @@ import { REFERENCE_SWITCHES } from '../../../model/composite/switches.ts';
 import { type Parsed, refused } from '../../../model/input.ts';
 import type { Observation } from '../../../model/observation.ts';
 import type { ClosedProtocol } from '../../../model/protocol/closed-protocol.ts';
+import type { DeadHandler } from '../../../model/protocol/names.ts';
 import type { PartyNames } from '../../../properties/party-names.ts';
 import { judgementFor, type Property } from '../../../properties/property.ts';
 import { protocolProperty } from '../../../properties/protocol/property.ts';
+import type { CompiledModel } from '../../open/compiled.ts';
+import { campaignFaults } from '../../open/faults.ts';
+import { type OpenScenario, openScenarioSchema } from '../../open/scenario.ts';
+import { OpenSimulator } from '../../open/simulator.ts';
 import type { SystemKind } from '../../run/kind.ts';
 import type { Recorder } from '../../run/recorder.ts';
 import type { CampaignFault, System } from '../../system.ts';
-import { CompiledProtocol, participantName } from './compiled-protocol.ts';
-import { protocolFaults } from './faults.ts';
-import { type ProtocolScenario, protocolScenarioSchema } from './scenario.ts';
-import { ProtocolSimulator } from './simulator.ts';
+import { participantName } from './compiled-protocol.ts';
+import { compiledModelOf } from './model.ts';
 
 export interface Group {
   readonly participants: number;
@@ -24,11 +27,12 @@ export interface Group {
 export interface SentProtocol {
   readonly name: string;
   readonly protocol: ClosedProtocol;
+  readonly dead?: readonly DeadHandler[];
 }
 
 const FAILURE_FILE = { format: 'composite-finality/protocol-failure', version: 1 } as const;
 
-export class ProtocolSystem implements System<Group, ProtocolScenario> {
+export class ProtocolSystem implements System<Group, OpenScenario> {
   readonly name: string;
   readonly sent: SentProtocol;
   readonly replayedUnder: string;
@@ -37,7 +41,9 @@ export class ProtocolSystem implements System<Group, ProtocolScenario> {
   readonly names: PartyNames | undefined;
   readonly properties: readonly Property[];
   readonly judgement = judgementFor(REFERENCE_SWITCHES);
-  private readonly compiled: CompiledProtocol;
+  /** Handlers with unknown names. Each may be meant for an event that would violate something, so nothing passes. */
+  readonly doubts: readonly DeadHandler[];
+  private readonly models = new Map<number, CompiledModel>();
 
   constructor(sent: SentProtocol) {
     const { charts, properties, names } = sent.protocol;
@@ -48,14 +54,22 @@ export class ProtocolSystem implements System<Group, ProtocolScenario> {
       participant: tagsOf('participant'),
     };
     this.name = sent.name;
-    this.sent = sent;
+    this.sent = { name: sent.name, protocol: sent.protocol };
+    this.doubts = (sent.dead ?? []).filter(({ isKnown }) => !isKnown);
     this.names = names && {
       coordinator: names.coordinator ?? 'coordinator',
       ...Object.fromEntries((names.participants ?? []).map((name, place) => [participantName(place), name])),
     };
     this.replayedUnder = sent.name;
     this.properties = properties.map((each) => protocolProperty(each, initial));
-    this.compiled = new CompiledProtocol(sent.protocol, this.properties);
+  }
+
+  compiled({ participants }: Group): CompiledModel {
+    const model =
+      this.models.get(participants) ??
+      compiledModelOf(this.sent.protocol, participants, this.properties, this.judgement);
+    this.models.set(participants, model);
+    return model;
   }
 
   isRequired(): boolean {
@@ -70,16 +84,12 @@ export class ProtocolSystem implements System<Group, ProtocolScenario> {
     return true;
   }
 
-  simulation({ participants }: Group, scenario: ProtocolScenario): ProtocolSimulator {
-    return new ProtocolSimulator(this.compiled, participants, scenario);
+  simulation(group: Group, scenario: OpenScenario): OpenSimulator {
+    return new OpenSimulator(this.compiled(group), scenario);
   }
 
-  trace(recorder: Recorder, _group: Group, end = recorder.letters.length): readonly Observation[] {
-    return recorder.letters.slice(0, end).map((letter, seq) => {
-      const cause = recorder.causes[seq] as number;
-      const [at, participant] = [recorder.times[seq] as number, recorder.children[seq] as number];
-      return this.compiled.observation(letter, seq, at, participant, cause < 0 ? undefined : cause);
-    });
+  trace(recorder: Recorder, group: Group, end?: number): readonly Observation[] {
+    return this.compiled(group).narration.trace(recorder, end);
   }
 
   /** With another number of participants `every` would say something else, so there is nothing simpler. */
@@ -99,8 +109,11 @@ export class ProtocolSystem implements System<Group, ProtocolScenario> {
     return `${this.sent.protocol.name}, ${participants} participants`;
   }
 
-  faults(_group: Group, scenarios: readonly ProtocolScenario[]): readonly CampaignFault[] {
-    return protocolFaults(this.sent.protocol, scenarios);
+  faults(group: Group, scenarios: readonly OpenScenario[]): readonly CampaignFault[] {
+    const owed = this.doubts.map(
+      ({ event, part }): CampaignFault => ({ name: `${event} at the ${part}`, use: 'required' }),
+    );
+    return [...campaignFaults(this.compiled(group).model, scenarios), ...owed];
   }
 
   witnesses(): readonly [] {
@@ -108,13 +121,13 @@ export class ProtocolSystem implements System<Group, ProtocolScenario> {
   }
 }
 
-export const PROTOCOL: SystemKind<Group, ProtocolScenario> = {
+export const PROTOCOL: SystemKind<Group, OpenScenario> = {
   name: 'protocol',
   failureFile: FAILURE_FILE,
   act: z.strictObject({ participants: z.int().min(1).max(8) }),
-  scenario: protocolScenarioSchema,
+  scenario: openScenarioSchema,
   propertyIds: null,
-  named: (name: string): Parsed<System<Group, ProtocolScenario>> =>
+  named: (name: string): Parsed<System<Group, OpenScenario>> =>
     refused('/draft', `${name} is a protocol, which only its file says`, `name it: --draft ${name}`),
   misfit: () => undefined,
 };

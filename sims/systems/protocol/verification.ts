@@ -84,12 +84,14 @@ export function* verifyingProtocol(
       changingEdges: explored.changingEdges,
       depth: explored.depth,
       bytes: explored.bytes,
-      properties: system.properties.map((each) => {
-        const closure = ends.find(({ property }) => property === each)?.closure;
-        if (closure === undefined) return judged(each, explored, violated.includes(each.id));
-        const excuse = closure.verdict === 'not judged' ? 'the graph of all ways has too many states' : null;
-        return { property: each.id, required: true, excuse, verdict: closure.verdict };
-      }),
+      properties: system.properties
+        .map((each) => {
+          const closure = ends.find(({ property }) => property === each)?.closure;
+          if (closure === undefined) return judged(each, explored, violated.includes(each.id));
+          const excuse = closure.verdict === 'not judged' ? 'the graph of all ways has too many states' : null;
+          return { property: each.id, required: true, excuse, verdict: closure.verdict };
+        })
+        .map((each) => doubted(each, system)),
       closure: closureWords(ends[0]?.closure, 'with each mishap once'),
       coverage: coverageOf(rows.reactions, explored.took).filter(({ transitions }) => transitions > 0),
       /** A trace alone does not say what the properties of its protocol are, so the exploration itself is what repeats it. */
@@ -114,6 +116,12 @@ function* endsOf(
     ends.push({ property, closure });
   }
   return ends;
+}
+
+function doubted(judged: ExploredProperty, { doubts: [doubt] }: ProtocolSystem): ExploredProperty {
+  return doubt === undefined || judged.verdict !== 'held'
+    ? judged
+    : { ...judged, verdict: 'not judged', excuse: doubt.text };
 }
 
 /** Mishaps are not counted: each may happen whenever the charts take it. */

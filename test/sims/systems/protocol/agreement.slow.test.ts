@@ -1,8 +1,8 @@
 /** `sim` against `verify`, on protocols that are generated. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { OPEN_SCENARIOS } from '../../../../sims/open/scenario.ts';
 import { Campaign } from '../../../../sims/run/campaign.ts';
-import { PROTOCOL_SCENARIOS } from '../../../../sims/systems/protocol/scenario.ts';
 import { verifyingProtocol } from '../../../../sims/systems/protocol/verification.ts';
 import { byLevel } from '../../../level.ts';
 import { finished } from '../delegation/fixture.ts';
@@ -22,7 +22,7 @@ test('sim violates the properties that verify violates, and no other', () => {
     const { result } = finished(verifyingProtocol(system, { ...OPTIONS, participants }));
     expect(result.bounded).toBeNull();
     const expected = result.properties.filter(({ verdict }) => verdict === 'violated').map(({ property }) => property);
-    const campaign = new Campaign(system, { act: { participants }, scenarios: PROTOCOL_SCENARIOS, seed: '1' });
+    const campaign = new Campaign(system, { act: { participants }, scenarios: OPEN_SCENARIOS, seed: '1' });
     const found = new Set<string>();
     for (let from = 0; from < MAX_RUNS && (from === 0 || found.size < expected.length); from += BLOCK)
       for (const { property } of campaign.block(from, BLOCK, false).failing) found.add(property);

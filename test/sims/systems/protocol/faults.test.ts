@@ -12,13 +12,13 @@ import {
 } from '../../../../model/protocol/definition.ts';
 import { checksOf } from '../../../../reports/index.ts';
 import { exitCode } from '../../../../runs/exit-code.ts';
+import { OPEN_SCENARIOS } from '../../../../sims/open/scenario.ts';
 import { Campaign, scenarioOf } from '../../../../sims/run/campaign.ts';
 import { judgeReplay, recordedSteps } from '../../../../sims/run/failure.ts';
 import { runTape } from '../../../../sims/run/run.ts';
 import { searchCampaign } from '../../../../sims/run/search.ts';
 import type { System } from '../../../../sims/system.ts';
 import { readAnyFailure } from '../../../../sims/systems/index.ts';
-import { PROTOCOL_SCENARIOS } from '../../../../sims/systems/protocol/scenario.ts';
 import { inThisThread } from '../../../../sims/workers/jobs.ts';
 import { HASTY, systemOf } from './fixture.ts';
 
@@ -45,13 +45,13 @@ const protocolWith = (states: States, more: Partial<ProtocolDefinition> = {}): P
   ...more,
 });
 const CRASHES = { mishaps: [{ name: 'it crashes', to: 'participant', event: 'CRASH' }] } as const;
-const PLAN = { act: { participants: 1 }, scenarios: PROTOCOL_SCENARIOS, seed: '1' };
+const PLAN = { act: { participants: 1 }, scenarios: OPEN_SCENARIOS, seed: '1' };
 
 /** The violating runs of a campaign, which are not shrunk. */
 const failingOf = (definition: ProtocolDefinition) =>
   new Campaign(systemOf(definition), PLAN).block(0, 900, false).failing;
 
-async function simulated(definition: ProtocolDefinition, scenarios = PROTOCOL_SCENARIOS, runs = 300) {
+async function simulated(definition: ProtocolDefinition, scenarios = OPEN_SCENARIOS, runs = 300) {
   const { result } = await searchCampaign(inThisThread(), systemOf(definition), { ...PLAN, scenarios }, runs, 1);
   const report = { kind: 'campaign', result } as const;
   const open = checksOf(report).filter(({ verdict }) => verdict !== 'held');
@@ -99,7 +99,7 @@ describe('a campaign is inconclusive', () => {
       ['duplication', false, true],
       ['it crashes', true, false],
     ]);
-    expect(await simulated(definition, PROTOCOL_SCENARIOS.slice(0, 1))).toEqual({ code: 0, open: [], faults: [] });
+    expect(await simulated(definition, OPEN_SCENARIOS.slice(0, 1))).toEqual({ code: 0, open: [], faults: [] });
   });
 
   test('if a timer never fires, or no message is there to be lost', async () => {
@@ -116,7 +116,7 @@ describe('a campaign is inconclusive', () => {
       looping: { on: { BEGIN: { actions: send('ask') } } },
     };
     const properties = [{ id: 'END', rule: 'every participant is done', finally: [every('done')] }];
-    const { code, open } = await simulated(protocolWith(states, { ...CRASHES, properties }), PROTOCOL_SCENARIOS, 60);
+    const { code, open } = await simulated(protocolWith(states, { ...CRASHES, properties }), OPEN_SCENARIOS, 60);
     expect([code, open]).toEqual([2, ['END of late, 1 participants: not judged']]);
   });
 });

@@ -1,15 +1,17 @@
 /** A protocol of one's own over every schedule, and the same in time. */
 import { describe, expect, it } from 'vitest';
+import type { Parsed } from '../../../../model/input.ts';
 import { parsed } from '../../../../model/input.ts';
 import { atLeast, every, type ProtocolDefinition, send, some } from '../../../../model/protocol/definition.ts';
-import { protocolFromFile } from '../../../../runs/inputs/drafts/draft-file.ts';
+import { codeFromFile } from '../../../../runs/inputs/drafts/draft-file.ts';
+import { OPEN_SCENARIOS } from '../../../../sims/open/scenario.ts';
 import { Campaign } from '../../../../sims/run/campaign.ts';
 import { judgeReplay } from '../../../../sims/run/failure.ts';
 import { runTape } from '../../../../sims/run/run.ts';
 import { huntProperties } from '../../../../sims/run/search.ts';
 import type { System } from '../../../../sims/system.ts';
 import { readAnyFailure } from '../../../../sims/systems/index.ts';
-import { PROTOCOL_SCENARIOS } from '../../../../sims/systems/protocol/scenario.ts';
+import type { SentProtocol } from '../../../../sims/systems/protocol/system.ts';
 import { ProtocolSystem } from '../../../../sims/systems/protocol/system.ts';
 import { verifyingProtocol } from '../../../../sims/systems/protocol/verification.ts';
 import { inThisThread } from '../../../../sims/workers/jobs.ts';
@@ -25,7 +27,7 @@ const verdictsOf = (system: ProtocolSystem, participants: number, reductions = f
 };
 
 describe('examples/protocols/two-phase-commit.ts', () => {
-  const read = protocolFromFile('examples/protocols/two-phase-commit.ts');
+  const read = codeFromFile('examples/protocols/two-phase-commit.ts') as Parsed<SentProtocol>;
   if (!read.ok) throw new Error(JSON.stringify(read.problems));
   const system = new ProtocolSystem(read.value);
 
@@ -107,7 +109,7 @@ describe('every schedule', () => {
   it('misses the repeat of a message where messages get lost, and so do seeded runs', () => {
     const lossy: ProtocolDefinition = { ...TWO_PHASE_COMMIT, losesMessages: true };
     expect(verdictsOf(systemOf(lossy), 2).verdicts).toMatchObject({ AGREEMENT: 'held', END: 'violated' });
-    const plan = { act: { participants: 2 }, scenarios: PROTOCOL_SCENARIOS, seed: 'lossy' };
+    const plan = { act: { participants: 2 }, scenarios: OPEN_SCENARIOS, seed: 'lossy' };
     const { violations } = new Campaign(systemOf(lossy), plan).block(0, 600, false);
     expect(violations.map((count) => count > 0)).toEqual([false, false, true]);
   });
@@ -124,7 +126,7 @@ describe('every schedule', () => {
 });
 
 describe('seeded runs', () => {
-  const plan = { act: { participants: 3 }, scenarios: PROTOCOL_SCENARIOS, seed: 'protocols' };
+  const plan = { act: { participants: 3 }, scenarios: OPEN_SCENARIOS, seed: 'protocols' };
   const fallen = (definition: ProtocolDefinition) => new Campaign(systemOf(definition), plan).block(0, 600, false);
 
   it('of a right protocol violate nothing, and exercise every property', () => {

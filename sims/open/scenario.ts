@@ -1,10 +1,10 @@
-/** What may go wrong around a protocol of one's own. Weights are in 64ths of the choices at a site; durations are in ms. */
+/** What may go wrong in a simulated run of the open engine. Weights are in 64ths of the choices at a site; durations are in ms. */
 import * as z from 'zod';
-import { type Parsed, parsed, refused } from '../../../model/input.ts';
+import { type Parsed, parsed, refused } from '../../model/input.ts';
 
 const weight = z.int().min(0).max(48);
 
-export const protocolScenarioSchema = z.strictObject({
+export const openScenarioSchema = z.strictObject({
   name: z.string().min(1).max(64),
   faults: z.strictObject({
     /** A message takes one of `delays`; this is also what reorders messages. */
@@ -22,11 +22,11 @@ export const protocolScenarioSchema = z.strictObject({
   delays: z.array(z.int().min(1).max(100_000)).min(1).max(16),
   maximumEvents: z.int().min(10).max(1_000_000),
 });
-export type ProtocolScenario = z.infer<typeof protocolScenarioSchema>;
-export type ProtocolFaults = ProtocolScenario['faults'];
+export type OpenScenario = z.infer<typeof openScenarioSchema>;
+export type OpenFaults = OpenScenario['faults'];
 
-const NONE: ProtocolFaults = { delay: 0, loss: 0, duplication: 0, mishap: 0 };
-const scenario = (name: string, faults: Partial<ProtocolFaults>): ProtocolScenario => ({
+const NONE: OpenFaults = { delay: 0, loss: 0, duplication: 0, mishap: 0 };
+const scenario = (name: string, faults: Partial<OpenFaults>): OpenScenario => ({
   name,
   faults: { ...NONE, ...faults },
   whereEnabled: true,
@@ -34,18 +34,18 @@ const scenario = (name: string, faults: Partial<ProtocolFaults>): ProtocolScenar
   maximumEvents: 2_000,
 });
 
-export const PROTOCOL_SCENARIOS: readonly ProtocolScenario[] = [
+export const OPEN_SCENARIOS: readonly OpenScenario[] = [
   scenario('calm', {}),
   scenario('mishaps', { delay: 16, mishap: 32 }),
   scenario('bad-network', { delay: 24, loss: 8, duplication: 16, mishap: 16 }),
 ];
 
 /** `main`: all of them; `none`: nothing goes wrong; or one by its name. */
-export function protocolScenariosNamed(name: string): Parsed<readonly ProtocolScenario[]> {
-  if (name === 'main') return parsed(PROTOCOL_SCENARIOS);
-  const found = PROTOCOL_SCENARIOS.find((each) => each.name === (name === 'none' ? 'calm' : name));
-  const names = ['main', 'none', ...PROTOCOL_SCENARIOS.map((each) => each.name)].join(', ');
+export function openScenariosNamed(name: string): Parsed<readonly OpenScenario[]> {
+  if (name === 'main') return parsed(OPEN_SCENARIOS);
+  const found = OPEN_SCENARIOS.find((each) => each.name === (name === 'none' ? 'calm' : name));
+  const names = ['main', 'none', ...OPEN_SCENARIOS.map((each) => each.name)].join(', ');
   return found === undefined
-    ? refused('--faults', `no scenario "${name}" for a protocol of one's own`, `use one of ${names}`)
+    ? refused('--faults', `no scenario "${name}" for a protocol or system of one's own`, `use one of ${names}`)
     : parsed([found]);
 }

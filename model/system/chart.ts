@@ -1,0 +1,154 @@
+/** What an XState machine says without being run: its states, and what it hears, sends and names. */
+import type { AnyStateMachine, AnyStateNode, AnyTransitionDefinition } from 'xstate';
+import { misspeltName, nearestText } from '../nearest-name.ts';
+import type { Sends } from './messages.ts';
+
+/** The event that a party gets when it restarts after a crash. */
+export const RESTART = 'RESTART';
+
+export const nodesOf = (node: AnyStateNode): readonly AnyStateNode[] => [
+  node,
+  ...Object.values(node.states).flatMap(nodesOf),
+];
+
+export const transitionsOf = (node: AnyStateNode): readonly AnyTransitionDefinition[] => [
+  ...[...node.transitions.values()].flat(),
+  ...(node.always ?? []),
+];
+
+export const pathOf = ({ path }: AnyStateNode): string => path.join('.') || 'every state';
+
+/** `ACCEPT`, `after 500`, `always` or `done` */
+export function triggerOf({ eventType, ...rest }: AnyTransitionDefinition): string {
+  if ('delay' in rest) return `after ${rest.delay}`;
+  return eventType === '' ? 'always' : eventType.startsWith('xstate.done') ? 'done' : eventType;
+}
+
+/** `waiting on ACCEPT`, and `waiting on ACCEPT #2` for its second branch. */
+export function namedTransitions(
+  node: AnyStateNode,
+): readonly { readonly name: string; readonly transition: AnyTransitionDefinition }[] {
+  return transitionsOf(node).map((transition, index, all) => {
+    const earlier = all.slice(0, index).filter(({ eventType }) => eventType === transition.eventType).length;
+    return {
+      name: `${pathOf(node)} on ${triggerOf(transition)}${earlier === 0 ? '' : ` #${earlier + 1}`}`,
+      transition,
+    };
+  });
+}
+
+/** The members of XState's built-in actions and guards that are read here. */
+interface BuiltIn {
+  readonly type?: string;
+  readonly sends?: Sends;
+  readonly event?: unknown;
+  readonly id?: string;
+  readonly delay?: unknown;
+  readonly sendId?: unknown;
+  readonly collect?: unknown;
+  readonly guards?: readonly unknown[];
+}
+
+const nameOf = (reference: unknown): string | undefined =>
+  typeof reference === 'string' ? reference : typeof reference === 'object' ? Object(reference).type : undefined;
+
+/** An action as it is written or named in `setup()`. */
+export const actionOf = (machine: AnyStateMachine, reference: unknown): BuiltIn | undefined =>
+  (nameOf(reference) === undefined
+    ? reference
+    : machine.implementations.actions[nameOf(reference) as string]) as BuiltIn;
+
+const guardNames = (guard: unknown): readonly string[] =>
+  typeof guard === 'function' ? ((guard as BuiltIn).guards ?? []).flatMap(guardNames) : [nameOf(guard) ?? []].flat();
+
+const OF_ACTORS: Readonly<Record<string, string>> = {
+  'xstate.sendTo': 'sendTo()',
+  'xstate.spawnChild': 'spawnChild()',
+  'xstate.stopChild': 'stopChild()',
+};
+
+export class Chart {
+  readonly machine: AnyStateMachine;
+  readonly nodes: readonly AnyStateNode[];
+  readonly tags: ReadonlySet<string>;
+  /** Each handler by its event, which may be a wildcard, with a state that has it. XState's own events are left out. */
+  readonly handlers = new Map<string, AnyStateNode>();
+  readonly sends: readonly Sends[];
+  readonly raises: readonly string[];
+  /** The source of the actions that decide at run time what they do. */
+  readonly computed: readonly string[];
+  private readonly actions: readonly BuiltIn[];
+
+  constructor(machine: AnyStateMachine) {
+    this.machine = machine;
+    this.nodes = nodesOf(machine.root);
+    this.tags = new Set(this.nodes.flatMap(({ tags }) => tags));
+    for (const node of this.nodes)
+      for (const event of node.transitions.keys()) if (!event.startsWith('xstate.')) this.handlers.set(event, node);
+    const used = this.nodes.flatMap(actionsIn).flatMap((each) => actionOf(machine, each) ?? []);
+    const isComputed = used.some(({ collect }) => collect !== undefined);
+    /** `enqueueActions` may enqueue any named action. */
+    this.actions = isComputed ? [...used, ...(Object.values(machine.implementations.actions) as BuiltIn[])] : used;
+    this.sends = this.actions.flatMap(({ sends }) => sends ?? []);
+    const raised = this.actions.filter(({ type }) => type === 'xstate.raise').map(({ event }) => event);
+    this.raises = raised.flatMap((event) => nameOf(event) ?? []);
+    this.computed = [...this.actions.map(({ collect }) => collect), ...raised].flatMap((each) =>
+      typeof each === 'function' ? [String(each)] : [],
+    );
+  }
+
+  hears(type: string): boolean {
+    return this.handlers.has(type) || [...this.handlers.keys()].some((handler) => isHandledBy(handler, type));
+  }
+
+  /** Why the machine cannot be run: XState passes over most of these in silence. */
+  defect(): string | undefined {
+    const { actions, guards, delays } = this.machine.implementations;
+    const lacks = (what: string, name: string, known: object, node: AnyStateNode): string[] =>
+      Object.hasOwn(known, name)
+        ? []
+        : [
+            `${pathOf(node)} names the ${what} "${name}", which setup() lacks: ${nearestText(name, Object.keys(known))}`,
+          ];
+    const timers = this.actions.flatMap(({ id }) => id ?? []);
+    const [first] = this.nodes.flatMap((node) => [
+      ...(node.invoke.length > 0 ? [`${pathOf(node)} invokes an actor: make that a role, and send it messages`] : []),
+      ...Object.keys(node.config).flatMap((member) => {
+        const meant = MEMBERS.includes(member) ? undefined : misspeltName(member, MEMBERS);
+        return meant === undefined ? [] : [`${pathOf(node)} has "${member}", which XState ignores: write "${meant}"`];
+      }),
+      ...transitionsOf(node).flatMap((transition) => [
+        ...Object.keys(transition)
+          .filter((member) => !OF_TRANSITIONS.includes(member))
+          .map((member) => `a transition of ${pathOf(node)} has "${member}": ${nearestText(member, OF_TRANSITIONS)}`),
+        ...guardNames(transition.guard).flatMap((name) => lacks('guard', name, guards, node)),
+      ]),
+      ...actionsIn(node).flatMap((reference) => {
+        const { type = '', delay, sendId } = actionOf(this.machine, reference) ?? {};
+        const isStray = typeof sendId === 'string' && !timers.includes(sendId) && this.computed.length === 0;
+        return [
+          ...[nameOf(reference) ?? []].flat().flatMap((name) => lacks('action', name, actions, node)),
+          ...(typeof delay === 'string' ? lacks('delay', delay, delays, node) : []),
+          ...(isStray ? [`${pathOf(node)} cancels the timer "${sendId}": ${nearestText(sendId, timers)}`] : []),
+          ...(type in OF_ACTORS ? [`${pathOf(node)} uses ${OF_ACTORS[type]}: use send() of messages()`] : []),
+        ];
+      }),
+    ]);
+    return first;
+  }
+}
+
+// biome-ignore format: lists of names
+const MEMBERS = ['id', 'initial', 'type', 'history', 'states', 'on', 'entry', 'exit', 'onDone', 'after', 'always', 'meta', 'output', 'tags', 'description', 'target', 'context', 'types', 'version', 'schemas', 'options'];
+// biome-ignore format: lists of names
+const OF_TRANSITIONS = ['target', 'guard', 'actions', 'reenter', 'description', 'meta', 'source', 'event', 'eventType', 'delay', 'toJSON'];
+
+const actionsIn = (node: AnyStateNode): readonly unknown[] => [
+  ...node.entry,
+  ...node.exit,
+  ...(node.type === 'compound' ? node.initial.actions : []),
+  ...transitionsOf(node).flatMap(({ actions }) => actions),
+];
+
+export const isHandledBy = (handler: string, type: string): boolean =>
+  handler === type || handler === '*' || (handler.endsWith('.*') && `${type}.`.startsWith(handler.slice(0, -1)));

@@ -1,0 +1,108 @@
+/** A system of one's own: any roles, each an XState machine; a network; faults; and properties as functions. */
+import type { AnyStateMachine, ContextFrom, EventFromLogic, InputFrom, SnapshotFrom } from 'xstate';
+
+/** A party as a property sees it. */
+export type PartyState<Machine extends AnyStateMachine> = Pick<
+  SnapshotFrom<Machine>,
+  'context' | 'value' | 'hasTag' | 'matches'
+> & {
+  /** `acceptor 2`, or the name of a role without a `count`. */
+  readonly id: string;
+  /** False from a crash to the restart. */
+  readonly isUp: boolean;
+};
+
+type Machines = Readonly<Record<string, AnyStateMachine>>;
+
+/** The parties of each role. */
+export type SystemState<Roles extends Machines> = {
+  readonly [Role in keyof Roles]: readonly PartyState<Roles[Role]>[];
+};
+
+/** An event, or an event that waits for a condition on all parties, as a failure detector does. */
+type Happens<Event, State> = Event | { readonly event: Event; readonly when: (state: State) => boolean };
+
+export interface RoleDefinition<Machine extends AnyStateMachine = AnyStateMachine, State = never> {
+  readonly machine: Machine;
+  /** Its parties are `role 1`, `role 2`, and so on. Absent: one party, with the name of the role. */
+  readonly count?: number;
+  /** The input of a party's machine. `index` counts from 0. */
+  readonly input?: (index: number, id: string) => InputFrom<Machine>;
+  /** Its parties are interchangeable, so a search need not try each order of them. The engine tests that they are. */
+  readonly symmetric?: boolean;
+  /** What survives a crash: these fields of the context, `$state` for the state, or `true` for all. Absent: nothing. */
+  readonly durable?: true | readonly ((keyof ContextFrom<Machine> & string) | '$state')[];
+  /** Events that happen by themselves. One that stays possible does happen. */
+  readonly spontaneous?: readonly Happens<EventFromLogic<Machine>, State>[];
+  /** Events that may happen, and never have to. */
+  readonly faults?: readonly Happens<EventFromLogic<Machine>, State>[];
+}
+
+/** It can be called like its condition, which is also what lets TypeScript infer the state inside `defineSystem`. */
+export type SystemProperty<State = never> = {
+  (state: State): boolean;
+  readonly kind: 'always' | 'sometimes' | 'leadsTo';
+  readonly from?: (state: State) => boolean;
+  readonly rule?: string;
+};
+
+export interface SystemDefinition<Roles extends Machines = Machines> {
+  /** Absent: that of the file. */
+  readonly name?: string;
+  readonly roles: { readonly [Role in keyof Roles]: RoleDefinition<Roles[Role], NoInfer<SystemState<Roles>>> };
+  /** Absent: every message arrives once, in any order. */
+  readonly network?: {
+    /** `fifo`: messages from one party to another keep their order. */
+    readonly order?: 'none' | 'fifo';
+    readonly loses?: boolean;
+    readonly repeats?: boolean;
+    /** Timers are never early: one fires only when no message can arrive and nothing is about to happen by itself. */
+    readonly timely?: boolean;
+    /** In `verify` a sender waits at so many equal messages in flight (default 2), or so many on a FIFO link (4). */
+    readonly capacity?: number;
+  };
+  /** How often each may strike in one run. A party restarts after a `crash`, and stays down after a `stop`. */
+  readonly faults?: {
+    readonly crash?: { readonly [Role in keyof NoInfer<Roles>]?: number };
+    readonly stop?: { readonly [Role in keyof NoInfer<Roles>]?: number };
+    readonly partition?: number;
+  };
+  /** Bounds the system: states outside it are left out. */
+  readonly within?: (state: NoInfer<SystemState<Roles>>) => boolean;
+  readonly properties: Readonly<Record<string, SystemProperty<NoInfer<SystemState<Roles>>>>>;
+}
+
+/** Keeps a definition checked where it is written. */
+export const defineSystem = <Roles extends Machines>(definition: SystemDefinition<Roles>): SystemDefinition<Roles> =>
+  definition;
+
+type Holds<State> = (state: State) => boolean;
+
+function property<State>(
+  holds: Holds<State>,
+  said: Pick<SystemProperty<State>, 'kind' | 'from'>,
+  rule: string | undefined,
+): SystemProperty<State> {
+  if (typeof holds !== 'function') throw new TypeError(`${said.kind}() takes a function first, and then its rule`);
+  return Object.assign((state: State) => holds(state), said, rule === undefined ? {} : { rule });
+}
+
+/** It holds in every state. `rule` says so in a sentence, for reports. */
+export function always<State>(holds: Holds<State>, rule?: string): SystemProperty<State> {
+  return property(holds, { kind: 'always' }, rule);
+}
+
+/** It holds in some state of some schedule. This shows that the other properties do not hold for lack of action. */
+export function sometimes<State>(holds: Holds<State>, rule?: string): SystemProperty<State> {
+  return property(holds, { kind: 'sometimes' }, rule);
+}
+
+/** Whenever `from` holds, `to` holds then or later, once faults have ended. */
+export function leadsTo<State>(from: Holds<State>, to: Holds<State>, rule?: string): SystemProperty<State> {
+  return property(to, { kind: 'leadsTo', from }, rule);
+}
+
+/** From every state it comes to hold, once faults have ended. */
+export function eventually<State>(holds: Holds<State>, rule?: string): SystemProperty<State> {
+  return leadsTo(() => true, holds, rule);
+}

@@ -1,0 +1,95 @@
+/**
+ * The actions by which a machine sends messages. They are XState's `emit`, so the machine also runs under `createActor`,
+ * where it emits `{ type: 'send', to, event }`.
+ */
+import { type ActionFunction, type EventObject, emit, type MachineContext, type ParameterizedObject } from 'xstate';
+import type { PartyEvent } from './model.ts';
+
+/** A role, which means all its parties but the sender, or the id of one party. */
+type Address<Role extends string> = Role | `${Role} ${number}`;
+type RoleOf<To extends string> = To extends `${infer Role} ${number}` ? Role : To;
+type Addressees = string | Iterable<string> | null | undefined;
+
+interface Arguments<Context, Event> {
+  readonly context: Context;
+  readonly event: Event;
+}
+
+/** The engine adds `from`. */
+type Data<Event> = Event extends unknown ? Omit<Event, 'type' | 'from'> : never;
+type Named<Event, Type> = Event extends { readonly type: infer Own } ? (Type extends Own ? Event : never) : never;
+type DataArgument<Message, Given> =
+  Record<never, never> extends Data<Message>
+    ? [data?: Data<Message> | ((given: Given) => Data<Message>)]
+    : [data: Data<Message> | ((given: Given) => Data<Message>)];
+
+type Params = ParameterizedObject['params'] | undefined;
+// biome-ignore format: XState's nine parameters
+type Action<Context extends MachineContext, Taken extends EventObject, Event extends EventObject, P extends Params> =
+  ActionFunction<Context, Taken, Event, P, never, never, never, never, never>;
+
+/** `Events`: for each role, the union of the events that it takes. */
+export interface Messages<Events extends Record<keyof Events, EventObject>> {
+  /** `to` may be a function, which returns an address, several, or none. */
+  send<
+    Type extends Events[RoleOf<To> & keyof Events]['type'],
+    Context extends MachineContext,
+    Taken extends EventObject,
+    Event extends EventObject,
+    P extends Params,
+    To extends Address<keyof Events & string> = keyof Events & string,
+  >(
+    to: To | ((given: Arguments<Context, Taken>) => Addressees),
+    type: Type,
+    ...data: DataArgument<Named<Events[RoleOf<To> & keyof Events], Type>, Arguments<Context, Taken>>
+  ): Action<Context, Taken, Event, P>;
+  /** To the sender of the message that is being taken. */
+  reply<
+    Type extends Events[keyof Events]['type'],
+    Context extends MachineContext,
+    Taken extends EventObject,
+    Event extends EventObject,
+    P extends Params,
+  >(
+    type: Type,
+    ...data: DataArgument<Named<Events[keyof Events], Type>, Arguments<Context, Taken>>
+  ): Action<Context, Taken, Event, P>;
+}
+
+/** What a sending action emits. */
+export interface Sending {
+  readonly type: 'send';
+  readonly to: readonly string[];
+  readonly event: PartyEvent;
+}
+
+/** What is known of a sending action without running it. `to` is undefined if it is computed. */
+export interface Sends {
+  readonly message: string;
+  readonly to: string | undefined;
+}
+
+type Given = Arguments<unknown, PartyEvent>;
+
+function send(to: string | ((given: Given) => Addressees), message: string, data?: object): object {
+  if (typeof message !== 'string')
+    throw new TypeError("a message is given by its type and its data: send('role', 'TYPE', data), reply('TYPE', data)");
+  const action = emit((given: Given): Sending => {
+    const addressees = (typeof to === 'function' ? to(given) : to) ?? [];
+    const event = { ...(typeof data === 'function' ? data(given) : data), type: message };
+    return { type: 'send', to: typeof addressees === 'string' ? [addressees] : [...addressees], event };
+  });
+  const sends: Sends = { message, to: typeof to === 'string' ? to : undefined };
+  return Object.assign(action, { sends });
+}
+
+function senderOf({ event }: Given): string {
+  if (typeof event.from === 'string') return event.from;
+  throw new TypeError(`reply() needs a message to answer, and ${event.type} has no sender: use send()`);
+}
+
+/** `send` and `reply`, typed so that a wrong role, message or field fails in the editor. */
+export function messages<Events extends Record<keyof Events, EventObject>>(): Messages<Events> {
+  const reply = (message: string, data?: object): object => send(senderOf, message, data);
+  return { send, reply } as unknown as Messages<Events>;
+}

@@ -1,0 +1,173 @@
+/** The parties of roles that are XState machines, and what happens to them by itself. Every name in them is checked. */
+import { misspeltName, nearestText } from '../nearest-name.ts';
+import { Chart, isHandledBy, pathOf, RESTART } from './chart.ts';
+import { eventText, sealed } from './data.ts';
+import type { RoleDefinition, SystemDefinition } from './definition.ts';
+import { MachineBehaviour } from './machine-behaviour.ts';
+import {
+  type Condition,
+  type Fault,
+  type Happening,
+  type Member,
+  type Party,
+  type PartyEvent,
+  SystemRefused,
+} from './model.ts';
+
+export interface Cast {
+  readonly parties: readonly Party[];
+  readonly happenings: readonly Happening[];
+  /** Those of `Surroundings.faults`, then those of the roles. */
+  readonly faults: readonly Fault[];
+  readonly symmetric: readonly (readonly Member[])[];
+}
+
+export interface Surroundings {
+  readonly crashes?: SystemDefinition['faults'];
+  /** Roles that are made elsewhere, with the ids of their parties. They may send anything. */
+  readonly others?: Readonly<Record<string, readonly string[]>>;
+  /** Faults that are numbered already. */
+  readonly faults?: readonly Fault[];
+  /** A mutant lacks a piece on purpose, so its handlers and messages need not fit together. */
+  readonly isMutant?: boolean;
+}
+
+type Roles = Readonly<Record<string, RoleDefinition>>;
+
+export const idsOf = (role: string, { count }: Pick<RoleDefinition, 'count'>): readonly string[] =>
+  count === undefined ? [role] : Array.from({ length: count }, (_, index) => `${role} ${index + 1}`);
+
+/** Throws `SystemRefused`. */
+export function castOf(roles: Roles, surroundings: Surroundings = {}): Cast {
+  const { crashes = {}, others = {}, isMutant = false } = surroundings;
+  const charts = new Map(Object.entries(roles).map(([role, { machine }]) => [role, new Chart(machine)]));
+  const book = new AddressBook(roles, others, isMutant ? new Map() : charts);
+  const faults = [...(surroundings.faults ?? [])];
+  const parties: Party[] = [];
+  const happenings: Happening[] = [];
+  for (const kind of ['crash', 'stop'] as const)
+    for (const role of Object.keys(crashes[kind] ?? {}))
+      if (!charts.has(role))
+        throw new SystemRefused(`faults.${kind} names "${role}": ${nearestText(role, charts.keys())}`);
+  for (const [role, definition] of Object.entries(roles)) {
+    const chart = charts.get(role) as Chart;
+    const defect = chart.defect() ?? (isMutant ? undefined : strayName(role, definition, charts, book));
+    if (defect !== undefined) throw new SystemRefused(`${role}: ${defect}`);
+    const fault = (name: string, times?: number): number => faults.push({ name, ...(times && { times }) }) - 1;
+    const own: readonly Omit<Happening, 'party'>[] = [
+      ...(definition.spontaneous ?? []).map(happeningOf),
+      ...(definition.faults ?? [])
+        .map(happeningOf)
+        .map((each) => ({ ...each, fault: fault(`${each.name} at ${role}`) })),
+      ...(['crash', 'stop'] as const).flatMap((what) => {
+        const times = crashes[what]?.[role] ?? 0;
+        return times === 0 ? [] : [{ name: what, what, fault: fault(`${what} of ${role}`, times) }];
+      }),
+    ];
+    for (const [index, id] of idsOf(role, definition).entries()) {
+      parties.push({ id, role, behaviour: behaviourOf(id, index, definition, chart, book) });
+      happenings.push(...own.map((each) => ({ ...each, party: id })));
+    }
+  }
+  const symmetric = Object.entries(roles)
+    .filter(([, { symmetric, count = 1 }]) => symmetric === true && count > 1)
+    .map(([role, definition]) => idsOf(role, definition).map((id) => ({ parties: [id] })));
+  return { parties, happenings, faults, symmetric };
+}
+
+function behaviourOf(
+  id: string,
+  index: number,
+  role: RoleDefinition,
+  chart: Chart,
+  book: AddressBook,
+): MachineBehaviour {
+  const { input, durable = [] } = role;
+  const addressees = (address: string, message: string): readonly string[] => book.addressees(address, message, id);
+  const behaviour = new MachineBehaviour({ id, chart, input: input?.(index, id), durable, addressees });
+  const fields = [...Object.keys(behaviour.view(behaviour.start().state).context), '$state'];
+  const unknown = durable === true ? undefined : durable.find((field) => !fields.includes(field));
+  if (unknown === undefined) return behaviour;
+  throw new SystemRefused(
+    `${id}: durable names "${unknown}", which its first context lacks: ${nearestText(unknown, fields)}`,
+  );
+}
+
+function happeningOf(given: object): Pick<Happening, 'name' | 'when'> & { readonly what: PartyEvent } {
+  const { event, when } = ('type' in given ? { event: given } : given) as { event: PartyEvent; when?: Condition };
+  return { name: eventText(event), what: sealed(event), ...(when && { when }) };
+}
+
+class AddressBook {
+  readonly isOpen: boolean;
+  private readonly ids: ReadonlyMap<string, readonly string[]>;
+  private readonly charts: ReadonlyMap<string, Chart>;
+
+  constructor(roles: Roles, others: NonNullable<Surroundings['others']>, charts: ReadonlyMap<string, Chart>) {
+    const own = Object.entries(roles).map(([role, definition]) => [role, idsOf(role, definition)] as const);
+    this.ids = new Map([...Object.entries(others), ...own]);
+    this.charts = charts;
+    this.isOpen = Object.keys(others).length > 0;
+  }
+
+  roleOf(address: string): string | undefined {
+    return this.ids.has(address) ? address : [...this.ids].find(([, ids]) => ids.includes(address))?.[0];
+  }
+
+  /** Why this message can never have an effect there. */
+  misfit(address: string, message: string): string | undefined {
+    const role = this.roleOf(address);
+    if (role === undefined)
+      return `${message} is sent to "${address}": ${nearestText(String(address), [...this.ids].flat(2))}`;
+    const chart = this.charts.get(role);
+    if (chart === undefined || chart.hears(message)) return undefined;
+    return `"${message}" is sent to ${role}, where no state has a handler for it: ${nearestText(message, chart.handlers.keys())}`;
+  }
+
+  addressees(address: string, message: string, sender: string): readonly string[] {
+    const misfit = this.misfit(address, message);
+    if (misfit !== undefined) throw new TypeError(misfit);
+    return this.ids.get(address)?.filter((id) => id !== sender || id === address) ?? [address];
+  }
+}
+
+/** A message or event that is not heard, or a handler that nothing can trigger. */
+function strayName(
+  role: string,
+  { spontaneous = [], faults = [] }: RoleDefinition,
+  charts: ReadonlyMap<string, Chart>,
+  book: AddressBook,
+): string | undefined {
+  const chart = charts.get(role) as Chart;
+  const all = [...charts.values()];
+  for (const { to, message } of chart.sends) {
+    const misfit = to === undefined ? undefined : book.misfit(to, message);
+    if (misfit !== undefined) return misfit;
+    if (to === undefined && !book.isOpen && !all.some((each) => each.hears(message))) {
+      const heard = all.flatMap(({ handlers }) => [...handlers.keys()]);
+      return `it sends "${message}", for which no role has a handler: ${nearestText(message, heard)}`;
+    }
+  }
+  const own = [...[...spontaneous, ...faults].map((each) => happeningOf(each).what.type), ...chart.raises];
+  const unheard = own.find((type) => !chart.hears(type));
+  if (unheard !== undefined)
+    return `no state has a handler for "${unheard}": ${nearestText(unheard, chart.handlers.keys())}`;
+  const sent = all.flatMap(({ sends }) => sends).filter(({ to }) => to === undefined || book.roleOf(to) === role);
+  const coming = [...own, ...sent.map(({ message }) => message), RESTART];
+  const computed = all.flatMap((each) => each.computed);
+  for (const [handler, node] of chart.handlers) {
+    if (coming.some((type) => isHandledBy(handler, type)) || computed.some((text) => text.includes(handler))) continue;
+    /** What is sent from elsewhere, or by computed actions, is not known here; a slip of the pen shows all the same. */
+    const isOpen = book.isOpen || computed.length > 0;
+    if (
+      isOpen &&
+      misspeltName(
+        handler,
+        [...coming, ...chart.handlers.keys()].filter((each) => each !== handler),
+      ) === undefined
+    )
+      continue;
+    return `nothing sends "${handler}", for which ${pathOf(node)} has a handler, and it is not in spontaneous or faults: ${nearestText(handler, coming)}`;
+  }
+  return undefined;
+}

@@ -1,0 +1,122 @@
+/** Reads what `defineSystem` returns, and makes the model of it. */
+import * as z from 'zod';
+import { type InputProblem, type Parsed, parsed, pointerOf, refused } from '../input.ts';
+import { nearestText } from '../nearest-name.ts';
+import type { SystemDefinition, SystemProperty } from './definition.ts';
+import { type Claim, type Condition, type Model, SystemRefused } from './model.ts';
+import { castOf } from './roles.ts';
+
+const MAX_PARTIES = 32;
+
+/** Like `z.strictObject`, but an unknown member is told its nearest neighbour. */
+const members = <Shape extends z.ZodRawShape>(shape: Shape) =>
+  z.strictObject(shape, {
+    error: (issue) =>
+      issue.code === 'unrecognized_keys'
+        ? `"${issue.keys[0]}" is no member here: ${nearestText(issue.keys[0] ?? '', Object.keys(shape))}`
+        : undefined,
+  });
+
+const callable = z.custom((value) => typeof value === 'function', 'this must be a function');
+const event = z.looseObject({ type: z.string().min(1) });
+const happenings = z.array(
+  z.union([event, members({ event, when: callable })], "this must be { type: 'NAME' } or { event, when }"),
+);
+const times = z.int().min(0).max(100);
+
+export const rolesSchema = z.record(
+  z.string().regex(/^[A-Za-z][\w-]{0,31}$/, 'a name has up to 32 letters, digits, "_" and "-"'),
+  members({
+    machine: z.custom((value) => 'root' in Object(value), 'this must be what createMachine() returns'),
+    count: z.int().min(1).max(MAX_PARTIES).optional(),
+    input: callable.optional(),
+    symmetric: z.boolean().optional(),
+    durable: z.union([z.literal(true), z.array(z.string())], 'this must be true, or a list of fields').optional(),
+    spontaneous: happenings.optional(),
+    faults: happenings.optional(),
+  }),
+);
+
+export const claimsSchema = z.record(
+  z.string().regex(/^[A-Za-z][A-Za-z0-9-]{0,47}$/, 'a name has up to 48 letters, digits and "-"'),
+  z.custom(
+    (value) => typeof value === 'function' && 'kind' in value,
+    'this must be what always(), leadsTo(), eventually() or sometimes() returns',
+  ),
+);
+
+const definitionSchema = members({
+  name: z.string().min(1).max(128).optional(),
+  roles: rolesSchema,
+  network: members({
+    order: z.enum(['none', 'fifo']).optional(),
+    loses: z.boolean().optional(),
+    repeats: z.boolean().optional(),
+    timely: z.boolean().optional(),
+    capacity: z.int().min(1).max(64).optional(),
+  }).optional(),
+  faults: members({
+    crash: z.record(z.string(), times).optional(),
+    stop: z.record(z.string(), times).optional(),
+    partition: times.optional(),
+  }).optional(),
+  within: callable.optional(),
+  properties: claimsSchema.refine((all) => Object.keys(all).length > 0, 'a system needs a property'),
+});
+
+/** A draft may have roles too, but it extends another draft. */
+export const isSystem = (value: unknown): boolean =>
+  typeof value === 'object' && value !== null && 'roles' in value && !('extends' in value);
+
+const REMEDY = 'see docs/own-systems.md';
+
+export function readSystem(value: unknown): Parsed<SystemDefinition> {
+  const read = definitionSchema.safeParse(value);
+  if (read.success) return parsed(value as SystemDefinition);
+  const problems = read.error.issues.map(
+    (issue): InputProblem => ({
+      pointer: pointerOf(issue.path),
+      reason: (issue.code === 'invalid_key' ? issue.issues[0]?.message : undefined) ?? issue.message,
+      remedy: REMEDY,
+    }),
+  );
+  return { ok: false, problems };
+}
+
+/** `name`: used if the definition has none. */
+export function systemModel(definition: SystemDefinition, name: string, isMutant = false): Parsed<Model> {
+  const { roles, network = {}, faults = {}, within, properties } = definition;
+  const { order = 'none', loses = false, repeats = false, timely = false } = network;
+  const capacity = network.capacity ?? (order === 'fifo' ? 4 : 2);
+  try {
+    const cast = castOf(roles, { crashes: faults, isMutant });
+    const { length } = cast.parties;
+    if (length === 0 || length > MAX_PARTIES)
+      return refused('/roles', `there are ${length} parties`, `give from 1 to ${MAX_PARTIES}`);
+    if (length === 1 && (faults.partition ?? 0) > 0)
+      return refused('/faults/partition', 'one party cannot be partitioned', 'leave it out');
+    return parsed({
+      name: definition.name ?? name,
+      ...cast,
+      network: { order, loses, repeats, timely, capacity, partitions: faults.partition ?? 0 },
+      ...(within && { within: within as unknown as Condition }),
+      claims: claimsOf(properties),
+    });
+  } catch (error) {
+    if (error instanceof SystemRefused) return refused('', error.message, REMEDY);
+    throw error;
+  }
+}
+
+const RULES = {
+  always: 'it holds in every state',
+  sometimes: 'it holds in some state of some schedule',
+  leadsTo: 'it comes to hold, once faults have ended',
+} as const;
+
+export function claimsOf(properties: Readonly<Record<string, SystemProperty>>): readonly Claim[] {
+  return Object.entries(properties).map(([id, property]) => {
+    const { kind, from, rule = `${id}: ${RULES[kind]}` } = property;
+    return { id, rule, kind, holds: property, ...(from && { from }) } as unknown as Claim;
+  });
+}

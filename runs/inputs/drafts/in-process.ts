@@ -1,0 +1,50 @@
+/** Runs a file in this process. That is needed if its machines and properties cannot be closed to tables beforehand. */
+import { createRequire } from 'node:module';
+import { resolve } from 'node:path';
+import type { createJiti, TransformOptions } from 'jiti';
+import * as authoring from '../../../model/authoring.ts';
+import { actDigest } from '../../../model/composite/digest.ts';
+import { xstate } from '../../../model/composite/draft-imports.ts';
+import { type Parsed, parsed } from '../../../model/input.ts';
+import { thrownBy } from './closing.ts';
+
+export interface Loaded {
+  readonly definition: unknown;
+  /** Of the file and the files that it imports. */
+  readonly digest: string;
+}
+
+export function definitionIn(file: string, text: string): Parsed<Loaded> {
+  const path = resolve(file);
+  /** Loaded here, because most commands read no such file. */
+  const create = createRequire(import.meta.url)('jiti').createJiti as typeof createJiti;
+  const options = { fsCache: false, moduleCache: false, virtualModules: { 'composite-finality': authoring, xstate } };
+  const plain = create(path, options);
+  const sources = new Set([text]);
+  const transform = (file: TransformOptions): { code: string } => {
+    sources.add(file.source);
+    return { code: plain.transform(file) };
+  };
+  try {
+    const exported = create(path, { ...options, transform }).evalModule(text, { filename: path, async: false });
+    return parsed({ definition: Object(exported).default, digest: actDigest([...sources]) });
+  } catch (error) {
+    return { ok: false, problems: [thrownBy(error, path, text)] };
+  }
+}
+
+/** For a definition that the caller made in this process. */
+export const loadedValue = (definition: object): Loaded => ({
+  definition,
+  digest: actDigest(
+    JSON.stringify(definition, function written(this: Record<string, unknown>, key, value) {
+      const { config, implementations } = Object(this[key]);
+      if (config !== undefined && implementations !== undefined) return { config, implementations };
+      return typeof value === 'function'
+        ? [String(value), { ...value }]
+        : typeof value === 'bigint'
+          ? `${value}`
+          : value;
+    }),
+  ),
+});

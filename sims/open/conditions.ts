@@ -1,0 +1,130 @@
+/** The conditions of a model, each computed once for the states of the roles that it reads. */
+import { nearestText } from '../../model/nearest-name.ts';
+import { type Condition, type PartyView, SystemRefused, type World } from '../../model/system/model.ts';
+import { IntLists } from '../../properties/int-tables.ts';
+import type { Tables } from './tables.ts';
+
+/** When a condition has kept so many answers, it forgets them. */
+const MAX_ANSWERS = 1 << 21;
+
+/** Per party: twice its state, plus 1 if it is down. */
+export type Standings = Int32Array;
+
+export class CachedCondition {
+  /** For messages: `the property agree`. */
+  readonly name: string;
+  /** The parties of the roles that it has read so far. */
+  read: readonly number[] = [];
+  private readonly tables: Tables;
+  private readonly condition: Condition;
+  private readonly world: World;
+  /** Told of each answer that is computed. */
+  private readonly onAnswer: ((condition: CachedCondition, standings: Standings, answer: boolean) => void) | undefined;
+  private lists = new IntLists();
+  private answers: boolean[] = [];
+  private standings: Standings = new Int32Array(0);
+
+  constructor(tables: Tables, name: string, condition: Condition, onAnswer?: CachedCondition['onAnswer']) {
+    this.tables = tables;
+    this.name = name;
+    this.condition = condition;
+    this.onAnswer = onAnswer;
+    const roles = new Map<string, number[]>();
+    for (const [party, { role }] of tables.parties.entries()) roles.set(role, [...(roles.get(role) ?? []), party]);
+    this.world = new Proxy(Object.fromEntries([...roles.keys()].map((role) => [role, []])), {
+      get: (_, role) => {
+        if (typeof role === 'symbol') return undefined;
+        const parties = roles.get(role);
+        if (parties === undefined)
+          throw new TypeError(`there is no role "${role}": ${nearestText(role, roles.keys())}`);
+        return this.viewsOf(parties);
+      },
+    });
+  }
+
+  holds(standings: Standings): boolean {
+    const known = this.answers[this.numberOf(standings)];
+    if (known !== undefined) return known;
+    const { read } = this;
+    const answer = this.compute(standings);
+    this.onAnswer?.(this, standings, answer);
+    if (read !== this.read || this.answers.length >= MAX_ANSWERS) [this.lists, this.answers] = [new IntLists(), []];
+    this.answers[this.numberOf(standings)] = answer;
+    return answer;
+  }
+
+  compute(standings: Standings): boolean {
+    this.standings = standings;
+    let problem: string;
+    try {
+      const answer: unknown = this.condition(this.world);
+      if (typeof answer === 'boolean') return answer;
+      problem = `returns ${String(answer)}, and not true or false`;
+    } catch (error) {
+      problem = `throws: ${error instanceof Error ? error.message : String(error)}`;
+    }
+    throw new SystemRefused(`${this.name} ${problem}\n  where ${this.stateText(standings)}`);
+  }
+
+  /** The states of the parties that it reads here, whatever it has read elsewhere. */
+  stateText(standings: Standings): string {
+    const { tables } = this;
+    const parties = this.read.length > 0 ? this.read : [...tables.parties.keys()];
+    const textOf = (party: number): string => {
+      const standing = standings[party] as number;
+      return `${tables.idOf(party)} is ${(standing & 1) === 1 ? 'down, ' : ''}${tables.stateText(party, standing >> 1)}`;
+    };
+    return parties.map(textOf).join('; ');
+  }
+
+  /** The same condition, which has read nothing yet. */
+  fresh(): CachedCondition {
+    return new CachedCondition(this.tables, this.name, this.condition);
+  }
+
+  private numberOf(standings: Standings): number {
+    const { read, lists } = this;
+    for (let index = 0; index < read.length; index++) lists.add(standings[read[index] as number] as number);
+    return lists.number();
+  }
+
+  private viewsOf(parties: readonly number[]): readonly PartyView[] {
+    if (!this.read.includes(parties[0] as number)) this.read = [...this.read, ...parties].sort((a, b) => a - b);
+    return parties.map((party) => this.tables.view(party, this.standings[party] as number));
+  }
+}
+
+export interface CachedClaim {
+  readonly id: string;
+  readonly kind: 'always' | 'sometimes' | 'leadsTo';
+  /** Its place among the properties of the system, where the monitors come first. */
+  readonly place: number;
+  readonly holds: CachedCondition;
+  readonly from: CachedCondition | undefined;
+}
+
+/** All conditions of a model. */
+export class Conditions {
+  readonly within: CachedCondition | undefined;
+  readonly claims: readonly CachedClaim[];
+  /** By the place of the happening. */
+  readonly when: readonly (CachedCondition | undefined)[];
+
+  constructor(tables: Tables, monitors: number, onAnswer?: ConstructorParameters<typeof CachedCondition>[3]) {
+    const { within, claims, happenings } = tables.model;
+    const known = new Map<Condition, CachedCondition>();
+    const cached = (name: string, condition: Condition): CachedCondition => {
+      if (!known.has(condition)) known.set(condition, new CachedCondition(tables, name, condition, onAnswer));
+      return known.get(condition) as CachedCondition;
+    };
+    this.within = within && cached('`within`', within);
+    this.when = happenings.map(({ name, when }) => when && cached(`the condition of ${name}`, when));
+    this.claims = claims.map((claim, index) => ({
+      id: claim.id,
+      kind: claim.kind,
+      place: monitors + index,
+      holds: cached(`the property ${claim.id}`, claim.holds),
+      from: claim.kind === 'leadsTo' ? cached(`the property ${claim.id}`, claim.from) : undefined,
+    }));
+  }
+}

@@ -1,0 +1,87 @@
+/** What a search has found, as schedules: for a reader, and as files that can be replayed. */
+import type { Property } from '../../properties/property.ts';
+import { hasProperty } from '../../properties/property-set.ts';
+import { registrySteps } from '../../properties/registry-steps.ts';
+import type { FailureSummary } from '../../properties/results/result.ts';
+import type { Timeline } from '../../properties/results/timeline.ts';
+import { violationTimeline } from '../../properties/timeline.ts';
+import { type SavedWalk, WALK_FORMAT } from '../explorer/saved-walk.ts';
+import { type FoundTrace, failureOf } from '../explorer/verified.ts';
+import type { Lasso, Obligation } from './liveness.ts';
+import type { Breach, Search } from './search.ts';
+import type { Space } from './space.ts';
+import type { OpenSystem } from './system.ts';
+import type { Walk } from './walk.ts';
+
+export interface Counterexample {
+  readonly summary: FailureSummary;
+  readonly trace: FoundTrace;
+  readonly saved: SavedWalk;
+}
+
+/** Of the liveness property at this place. For a monitor, every state owes an end that it would accept. */
+export function obligationOf(space: Space, place: number): Obligation {
+  const claim = space.conditions.claims.find((each) => each.place === place);
+  if (claim !== undefined)
+    return {
+      arises: (state) => claim.from?.holds(space.standingsOf(state)) === true,
+      isMet: (state) => claim.holds.holds(space.standingsOf(state)),
+    };
+  return { arises: () => true, isMet: (state) => !hasProperty(space.ending(state)?.sets.violated ?? 0n, place) };
+}
+
+export function walkToBreach(walk: Walk, search: Search, { state, step }: Breach): Walk {
+  const real = walk.follow(search, search.chain(state));
+  if (step !== undefined) walk.take(real(step));
+  return walk;
+}
+
+export function walkAlongLasso(walk: Walk, search: Search, { stem, cycle }: Lasso, place: number): Walk {
+  const claim = search.space.conditions.claims.find((each) => each.place === place);
+  walk.follow(search, stem);
+  if (cycle.length > 0) walk.note('The following steps repeat FOR EVER');
+  for (const step of cycle) walk.take(step);
+  if (claim === undefined) walk.end();
+  else
+    walk.breach(
+      claim,
+      `${cycle.length > 0 ? 'This never ends' : 'Nothing more happens'}, and ${claim.id} is still owed`,
+    );
+  return walk;
+}
+
+/** Up to the violation of `property`, or whole. */
+export function timelineOfWalk({ properties, judgement }: OpenSystem, walk: Walk, property?: Property): Timeline {
+  const at = walk.violations.find((each) => each.property === property?.id)?.at ?? walk.trace.length - 1;
+  const cut = walk.trace.slice(0, at + 1);
+  const timeline = violationTimeline(cut, { properties, judgement, clock: 'steps', property });
+  const events = timeline.events.map((event, index) => ({ ...event, at: cut[index]?.at ?? 0 }));
+  return { ...timeline, events, ...(property === undefined && { witnesses: [] }) };
+}
+
+/** `walk` violates the property. */
+export function counterexampleOf(system: OpenSystem, walk: Walk, property: Property): Counterexample {
+  const at = walk.violations.find((each) => each.property === property.id)?.at;
+  if (at === undefined) throw new RangeError(`the schedule that was found does not violate ${property.id}`);
+  const length = registrySteps(walk.trace.slice(0, at + 1)).length;
+  const found = failureOf(system, {}, property, { steps: [], trace: walk.trace, at, length }, []);
+  const { id } = found.summary;
+  const steps = walk.steps.filter(({ from }) => from <= at).length;
+  return {
+    trace: found.trace,
+    summary: {
+      ...found.summary,
+      replay: `finality replay ${id} --draft ${system.name}`,
+      timeline: timelineOfWalk(system, walk, property),
+    },
+    saved: {
+      ...WALK_FORMAT,
+      id,
+      draft: system.name,
+      property: property.id,
+      steps: length,
+      setting: { engine: 'open', isExact: walk.space.isExact },
+      schedule: walk.taken().slice(0, steps),
+    },
+  };
+}

@@ -1,0 +1,150 @@
+/** The lines of a trace: what parties say themselves, and what the engine says of the others. A line is a place in `Tables.said`. */
+import type { Observation, ObservationOf } from '../../model/observation.ts';
+import { dataText, eventText } from '../../model/system/data.ts';
+import type { Said } from '../../model/system/model.ts';
+import { Memo } from '../../properties/int-tables.ts';
+import type { Recorder } from '../run/recorder.ts';
+import type { CachedClaim, Standings } from './conditions.ts';
+import type { Judging } from './judging.ts';
+import { CALL, CRASH, RESTART, type Row, SEND, START, type Tables } from './tables.ts';
+
+type Stepped = ObservationOf<'stepped'>;
+
+/** Why a party takes an event: the number of a timer, or one of these. */
+export const [BY_MESSAGE, BY_ITSELF, BY_FAULT, FOR_GOOD] = [-1, -2, -3, -4];
+
+/** No line: the party speaks for itself. */
+export const SILENCE = -1;
+const MAX_TEXT = 2_000;
+
+export class Narration {
+  private readonly tables: Tables;
+  private readonly children: Judging['children'];
+  private readonly lines = new Memo<number>();
+
+  constructor(tables: Tables, children: Judging['children']) {
+    this.tables = tables;
+    this.children = children;
+  }
+
+  step(row: Row, by: number): number {
+    if (this.tables.parties[row.party]?.speaks === true) return SILENCE;
+    return this.lines.of(row.number, by, 0, () => this.stepLine(row, by));
+  }
+
+  networkFault(message: number, fault: 'lost' | 'repeated'): number {
+    return this.lines.of(message, fault === 'lost' ? 0 : 1, 1, () => {
+      const { tables } = this;
+      const { from, to, event } = tables.messages.at(message);
+      const name = eventText(tables.events.at(event));
+      if (tables.parties[to]?.speaks === true)
+        return tables.saying({ role: 'engine', body: { type: 'fault', fault: `${name} ${fault}` } });
+      const what = fault === 'lost' ? `LOSES ${name} on its way` : `has ${name} REPEATED by the network`;
+      return this.line(from, { step: 'fault', text: `${what} to ${tables.idOf(to)}` });
+    });
+  }
+
+  /** `apart`: one bit for each party that is cut off from the first; 0 when the partition heals. */
+  partition(apart: number): number {
+    return this.lines.of(apart, 0, 2, () => {
+      const text = apart === 0 ? 'The partition heals' : `The network is PARTITIONED: ${sidesText(this.tables, apart)}`;
+      return this.line(-1, { step: apart === 0 ? 'restart' : 'fault', text });
+    });
+  }
+
+  /** `lead`: how it comes to be violated, if that is not just by this state. */
+  violation({ id, holds }: CachedClaim, standings: Standings, lead = `${id} is violated`): number {
+    const fresh = holds.fresh();
+    fresh.compute(standings);
+    return this.line(-1, { step: 'violation', text: `${lead}: ${fresh.stateText(standings)}`, violates: id });
+  }
+
+  note(text: string): number {
+    return this.line(-1, { step: 'fault', text });
+  }
+
+  /** The recorded lines before `end`. */
+  trace({ letters, times, causes }: Recorder, end = letters.length): readonly Observation[] {
+    return letters
+      .slice(0, end)
+      .map((line, seq) => this.observation(line, seq, times[seq] as number, causes[seq] as number));
+  }
+
+  observation(line: number, seq: number, at: number, cause: number): Observation {
+    const { role, party, child: place, body } = this.tables.said.at(line);
+    const child = place === undefined ? undefined : this.children[place]?.name;
+    return {
+      seq,
+      at,
+      composite: this.tables.model.name,
+      role,
+      party: party ?? (role === 'child' ? child : role),
+      ...(child === undefined ? {} : { child }),
+      ...(cause < 0 ? {} : { cause }),
+      ...body,
+    } as Observation;
+  }
+
+  private stepLine(row: Row, by: number): number {
+    const { tables } = this;
+    const event = tables.events.at(row.event);
+    const [before, after] = [tables.view(row.party, row.state << 1), tables.view(row.party, row.next << 1)];
+    const changes = Object.keys(after.context).flatMap((field) => {
+      const now = dataText(after.context[field]);
+      return field in before.context && now === dataText(before.context[field]) ? [] : [`${field} = ${now}`];
+    });
+    const follows = [
+      [...(after.name === before.name ? [] : [`now ${after.name}`]), ...changes].join(', '),
+      ...this.sendsOf(row),
+    ].filter((each) => each !== '');
+    const [step, lead] = this.leadOf(row, by);
+    const isDown = row.event === CRASH;
+    return this.line(row.party, {
+      step,
+      text: follows.length === 0 ? lead : `${lead}: ${follows.join('; ')}`,
+      state: isDown ? 'down' : tables.stateText(row.party, row.next).slice(0, MAX_TEXT),
+      ...(by === BY_MESSAGE && typeof event.from === 'string' && { from: event.from }),
+      ...(row.event === START && follows.length === 0 && { isDetail: true }),
+    });
+  }
+
+  private leadOf({ event: number, isIgnored }: Row, by: number): readonly [Stepped['step'], string] {
+    if (number === START) return ['start', 'starts'];
+    if (number === CRASH) return ['crash', by === FOR_GOOD ? 'CRASHES for good' : 'CRASHES'];
+    if (number === RESTART) return ['restart', 'restarts'];
+    if (by >= 0) return ['timer', `times out (${this.tables.timers.at(by).name})`];
+    const event = this.tables.events.at(number);
+    if (by !== BY_MESSAGE) return [by === BY_FAULT ? 'fault' : 'event', `takes ${eventText(event)}`];
+    const from = typeof event.from === 'string' ? ` from ${event.from}` : '';
+    return ['message', `${isIgnored ? 'ignores' : 'receives'} ${eventText(event)}${from}`];
+  }
+
+  private sendsOf({ ops }: Row): readonly string[] {
+    const { tables } = this;
+    const receivers = new Map<number, string[]>();
+    for (const { kind, what } of ops) {
+      if (kind !== SEND && kind !== CALL) continue;
+      const { to, event } = tables.messages.at(what);
+      receivers.set(event, [...(receivers.get(event) ?? []), tables.idOf(to)]);
+    }
+    return [...receivers].map(([event, ids]) => `sends ${eventText(tables.events.at(event))} to ${ids.join(', ')}`);
+  }
+
+  /** `party`: -1 for a line about the whole run. */
+  private line(party: number, { text, ...rest }: Pick<Stepped, 'step' | 'text'> & Partial<Stepped>): number {
+    const cut = text.length > MAX_TEXT ? `${text.slice(0, MAX_TEXT - 1)}…` : text;
+    const body = { type: 'stepped', ...rest, text: cut } as Said['body'];
+    return this.tables.saying(
+      party < 0 ? { role: 'engine', body } : { role: 'party', party: this.tables.idOf(party), body },
+    );
+  }
+}
+
+/** `a, b | c` */
+export function sidesText({ parties }: Tables, apart: number): string {
+  const side = (bit: number): string =>
+    parties
+      .flatMap(({ id, host }, party) => (host === undefined && (((apart >>> party) ^ apart) & 1) === bit ? id : []))
+      .join(', ');
+  return `${side(0)} | ${side(1)}`;
+}

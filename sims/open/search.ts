@@ -1,0 +1,195 @@
+/** Breadth-first search of a space, so the first way to a violation is a shortest one. */
+import { indexesIn, NO_PROPERTIES, type PropertySet } from '../../properties/property-set.ts';
+import type { Ended, Progress } from '../explorer/explored.ts';
+import { grown } from '../explorer/state-store.ts';
+import type { Step } from './moves.ts';
+import { CHANGED, CUT, type Space } from './space.ts';
+import { Visited } from './visited.ts';
+
+export interface Limits {
+  readonly mostStates: number;
+  readonly mostBytes: number;
+}
+
+export interface SearchOptions extends Limits {
+  /** Keeps every step, for liveness. */
+  readonly keepsEdges?: boolean;
+  /** Begins here, and lets no fault happen any more. */
+  readonly calmFrom?: Int32Array;
+  /** Begins here. */
+  readonly from?: Int32Array;
+  /** Once one of these properties is violated, the search ends at this many states, since a wrong system may have no end. */
+  readonly ample?: { readonly states: number; readonly among: PropertySet };
+}
+
+/** A violation in a state, or by a step from it. */
+export interface Breach {
+  readonly state: number;
+  readonly step?: Step;
+}
+
+/** Successors that are inserted together, so that their reads of memory overlap. */
+const BATCH = 512;
+/** Batches between two reports of progress. */
+const SLICE = 256;
+/** What a node and its moves take, roughly. */
+const NODE_BYTES = 600;
+
+export class Search {
+  readonly space: Space;
+  readonly visited: Visited;
+  /** By the place of the property. For `sometimes`, the first state in which it holds. */
+  readonly found = new Map<number, Breach>();
+  ended: Ended = 'complete';
+  edges = 0;
+  changingEdges = 0;
+  /** Steps that were left out by `within` or for lack of room. */
+  cuts = 0;
+  depth = 0;
+  /** The states before this one have been expanded. */
+  expanded = 0;
+  /** With `keepsEdges`: the edges of state `n` are those from `firstEdge[n]` to `firstEdge[n + 1]`. A target of -1 is cut. */
+  firstEdge: Int32Array = new Int32Array(1024);
+  targets: Int32Array = new Int32Array(1024);
+  labels: Int32Array = new Int32Array(1024);
+
+  private readonly options: SearchOptions;
+  private parents: Int32Array = new Int32Array(1024);
+  /** Of a batch. Per successor: the state that it follows. Per changed one: its place among all, and its number. */
+  private sources: Int32Array = new Int32Array(BATCH * 2);
+  private places: Int32Array = new Int32Array(BATCH * 2);
+  private numbers: Int32Array = new Int32Array(BATCH * 2);
+  private violated = NO_PROPERTIES;
+
+  constructor(space: Space, options: SearchOptions) {
+    this.space = space;
+    this.options = options;
+    this.visited = new Visited(space.width, options.keepsEdges === true);
+  }
+
+  get bytes(): number {
+    const lists = [this.parents, this.firstEdge, this.targets, this.labels];
+    return lists.reduce((sum, { byteLength }) => sum + byteLength, this.visited.bytes);
+  }
+
+  /** The states from the first one to this one. */
+  chain(state: number): readonly number[] {
+    const chain = [state];
+    for (let at = state; at > 0; ) {
+      at = this.parents[at] as number;
+      chain.push(at);
+    }
+    return chain.reverse();
+  }
+
+  /** In slices; sending `true` back interrupts it. */
+  *run(): Generator<Progress, this, boolean | undefined> {
+    const { space, visited, options } = this;
+    const begun = space.start();
+    const first = (options.calmFrom ?? options.from ?? begun.state).slice();
+    for (const place of indexesIn(begun.violated)) this.note(place, { state: 0 });
+    space.symmetry?.sort(first, 0);
+    visited.insertAll(first, Int32Array.of(0), 1, this.numbers);
+    this.look(first, 0, 0);
+    const state = new Int32Array(space.width);
+    for (let [batch, levelEnd] = [1, 1]; this.expanded < visited.size; batch++) {
+      if (this.expanded === levelEnd) [levelEnd, this.depth] = [visited.size, this.depth + 1];
+      this.expandBatch(state, levelEnd);
+      const { size } = visited;
+      const { ample } = options;
+      if (size > options.mostStates) this.ended = 'states';
+      else if (ample !== undefined && size > ample.states && (this.violated & ample.among) !== NO_PROPERTIES)
+        this.ended = 'ample';
+      else if (batch % SLICE === 0) {
+        const nodes = space.nodes.all.reduce((sum, { length }) => sum + length, 0);
+        const { depth, bytes } = this;
+        if (bytes * 2 + nodes * NODE_BYTES > options.mostBytes) this.ended = 'memory';
+        else if ((yield { states: size, waiting: size - this.expanded, depth, bytes }) === true)
+          this.ended = 'interrupted';
+      }
+      if (this.ended !== 'complete') break;
+    }
+    return this;
+  }
+
+  private expandBatch(state: Int32Array, levelEnd: number): void {
+    const { space, visited } = this;
+    const { width, symmetry, results, steps } = space;
+    const isCalm = this.options.calmFrom !== undefined;
+    const firstState = this.expanded;
+    space.count = 0;
+    while (space.count < BATCH && this.expanded < levelEnd) {
+      const before = space.count;
+      space.expand(visited.state(this.expanded, state));
+      if (space.count > this.sources.length) {
+        this.sources = grown(this.sources, space.count);
+        [this.places, this.numbers] = [new Int32Array(this.sources.length), new Int32Array(this.sources.length)];
+      }
+      for (let each = before; each < space.count; each++) this.sources[each] = this.expanded;
+      this.expanded++;
+    }
+    const { count, states } = space;
+    const { sources, places, numbers } = this;
+    let changed = 0;
+    for (let each = 0; each < count; each++) {
+      if (isCalm && (steps[each] as Step).isFault) results[each] = CUT;
+      if (results[each] === CUT) this.cuts++;
+      if (results[each] !== CHANGED) continue;
+      symmetry?.sort(states, each * width);
+      places[changed++] = each;
+    }
+    symmetry?.testRows();
+    let next = visited.size;
+    visited.insertAll(states, places, changed, numbers);
+    if (visited.size > this.parents.length) this.parents = grown(this.parents, visited.size);
+    for (let each = 0; each < changed; each++) {
+      if (numbers[each] !== next) continue;
+      this.parents[next] = sources[places[each] as number] as number;
+      this.look(states, (places[each] as number) * width, next++);
+    }
+    for (let each = 0; each < count && space.violated.length > 0; each++) {
+      const violated = space.violated[each] as PropertySet;
+      if (violated === NO_PROPERTIES || results[each] === CUT) continue;
+      for (const place of indexesIn(violated))
+        this.note(place, { state: sources[each] as number, step: steps[each] as Step });
+    }
+    if (this.options.keepsEdges === true) this.keepEdges(firstState);
+    this.edges += count;
+    this.changingEdges += changed;
+  }
+
+  private keepEdges(firstState: number): void {
+    const { count, results, steps } = this.space;
+    const { edges, sources, expanded } = this;
+    if (edges + count > this.targets.length)
+      [this.targets, this.labels] = [grown(this.targets, edges + count), grown(this.labels, edges + count)];
+    if (expanded >= this.firstEdge.length) this.firstEdge = grown(this.firstEdge, expanded + 1);
+    let [each, changed] = [0, 0];
+    for (let state = firstState; state < expanded; state++) {
+      for (; each < count && sources[each] === state; each++) {
+        const result = results[each];
+        this.targets[edges + each] =
+          result === CHANGED ? (this.numbers[changed++] as number) : result === CUT ? -1 : state;
+        this.labels[edges + each] = (steps[each] as Step).number;
+      }
+      this.firstEdge[state + 1] = edges + each;
+    }
+  }
+
+  private look(states: Int32Array, at: number, state: number): void {
+    const { claims } = this.space.conditions;
+    if (claims.length === 0) return;
+    const standings = this.space.standingsOf(states, at);
+    for (const { kind, place, holds } of claims) {
+      if (kind === 'leadsTo' || this.found.has(place) || holds.holds(standings) === (kind === 'always')) continue;
+      if (kind === 'always') this.note(place, { state });
+      else this.found.set(place, { state });
+    }
+  }
+
+  private note(place: number, breach: Breach): void {
+    if (this.found.has(place)) return;
+    this.found.set(place, breach);
+    this.violated |= 1n << BigInt(place);
+  }
+}

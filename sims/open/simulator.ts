@@ -1,0 +1,378 @@
+/** The open engine in time. A run is a function of the model, the scenario and the choices, and of nothing else. */
+import { eventText } from '../../model/system/data.ts';
+import type { Happening } from '../../model/system/model.ts';
+import type { Choices } from '../run/choices.ts';
+import type { Recorder } from '../run/recorder.ts';
+import type { Standing } from '../run/standing.ts';
+import { Counters, type RunOutcome, type Simulation } from '../system.ts';
+import type { CompiledModel } from './compiled.ts';
+import type { CachedCondition } from './conditions.ts';
+import { FaultCountdowns, NETWORK_FAULTS } from './faults.ts';
+import { BY_FAULT, BY_ITSELF, BY_MESSAGE, FOR_GOOD, SILENCE } from './narration.ts';
+import { LATENCY, RunClock } from './run-clock.ts';
+import { RunJudge } from './run-judge.ts';
+import type { OpenScenario } from './scenario.ts';
+import { ARM, CALL, CRASH, DISARM, RESTART, SEND, START, type Tables } from './tables.ts';
+
+/** How soon something happens by itself if the model does not say, in ms. */
+const SOON = 20;
+/** Without `whereEnabled`: eighths of the time within which a fault comes. */
+const SPREAD = 15;
+
+/** The kinds of entries in the queue. */
+const [MESSAGE, EVENT, TIMER, FAULT, COMES_BACK, HEALS] = [0, 1, 2, 3, 4, 5];
+
+interface Possible extends Pick<Happening, 'name' | 'what'> {
+  readonly party: number;
+  readonly event: number;
+  readonly when: CachedCondition | undefined;
+  readonly after: number;
+  readonly fault: number;
+}
+
+export class OpenSimulator implements Simulation {
+  /** Two for each party: its own, and that of the messages to it. Then the network's, if it has partitions. */
+  readonly sites: readonly string[];
+  readonly violatedAt: ArrayLike<number>;
+  recorder: Recorder | undefined;
+  narrator: Pick<Recorder, 'stimulus'> | undefined;
+  counters: Counters;
+  /** Per party: twice its state, plus 1 if it is down. */
+  readonly standings: Int32Array;
+
+  private readonly compiled: CompiledModel;
+  private readonly tables: Tables;
+  private readonly scenario: OpenScenario;
+  private readonly clock: RunClock;
+  private readonly judge: RunJudge;
+  private readonly events: readonly Possible[];
+  private readonly faults: readonly Possible[];
+  private readonly countdowns: FaultCountdowns;
+  private readonly partitions: readonly number[];
+  /** Per event: the time at which it is due, or -1 unless it is on its way. */
+  private readonly eventsDue: Float64Array;
+  /** Per fault of the model, and last for partitions: how often it has struck. */
+  private readonly struck: Int32Array;
+  /** Per slot of a timer: which of its starts counts, 0 while it is off; and when it is due, -1 before its first start. */
+  private readonly armed: number[] = [];
+  private readonly timersDue: number[] = [];
+  /** With FIFO order, the messages on each link and their causes. An entry of the queue then stands for the oldest. */
+  private readonly links = new Map<number, number[]>();
+  /** Messages that wait for a restart or the end of a partition, and their causes. */
+  private held: number[] = [];
+  /** One bit for each party that is cut off from the first. */
+  private apart = 0;
+  /** Messages and events in the queue. */
+  private underway = 0;
+  private starts = 0;
+  private cause = -1;
+  private isOutside = false;
+
+  constructor(compiled: CompiledModel, scenario: OpenScenario) {
+    const { model, tables, conditions } = compiled;
+    this.compiled = compiled;
+    this.tables = tables;
+    this.scenario = scenario;
+    this.clock = new RunClock(scenario);
+    this.judge = new RunJudge(compiled);
+    this.violatedAt = this.judge.violatedAt;
+    this.counters = new Counters(compiled.properties.length);
+    this.partitions = model.network.partitions > 0 ? compiled.partitions() : [];
+    const network = this.partitions.length > 0 ? ['the network'] : [];
+    this.sites = [...model.parties.flatMap(({ id }) => [id, `to ${id}`]), ...network];
+    this.standings = new Int32Array(model.parties.length);
+    const possible = model.happenings
+      .map(({ name, party, what, after = SOON, fault = -1 }, index): Possible => {
+        const event = typeof what === 'string' ? CRASH : tables.event(what);
+        return { name, what, party: tables.party(party), event, when: conditions.when[index], after, fault };
+      })
+      .sort((a, b) => a.party - b.party);
+    this.events = possible.filter(({ fault }) => fault < 0);
+    this.faults = possible.filter(({ fault }) => fault >= 0);
+    this.eventsDue = new Float64Array(this.events.length);
+    this.struck = new Int32Array(model.faults.length + 1);
+    const sites = [...this.faults.map(({ party }) => party * 2), ...network.map(() => this.sites.length - 1)];
+    this.countdowns = new FaultCountdowns(sites, scenario.faults.mishap);
+  }
+
+  run(choices: Choices): RunOutcome {
+    const { clock, judge } = this;
+    const { queue } = clock;
+    this.begin(choices);
+    let isCut = false;
+    for (let slot = clock.pop(); slot >= 0 && !this.isOutside; slot = clock.pop()) {
+      isCut = clock.taken >= this.scenario.maximumEvents || !(clock.isInFaultWindow || judge.isWaiting);
+      if (isCut) break;
+      const before = clock.taken;
+      this.cause = queue.cause[slot] as number;
+      this.dispatch(queue.kind[slot] as number, queue.a[slot] as number, queue.b[slot] as number);
+      if (clock.taken > before) this.lookAndStrike();
+      this.expect();
+    }
+    this.narrator?.stimulus(clock.now, 'end of run');
+    const how = this.isOutside ? 'outside' : isCut ? 'cut' : 'quiet';
+    judge.end(how, this.standings, clock.now, this.cause);
+    return { violated: judge.violated, events: clock.taken, quiet: how === 'quiet', hash: judge.hash };
+  }
+
+  standing(): readonly Standing[] {
+    return this.tables.parties.flatMap(({ id, behaviour }, party) => {
+      const state = this.tables.states[party]?.at((this.standings[party] as number) >> 1) as number;
+      return behaviour.table === undefined ? [] : [{ party: id, table: behaviour.table, state }];
+    });
+  }
+
+  private begin(choices: Choices): void {
+    const { clock, tables } = this;
+    clock.reset(choices, this.counters);
+    this.judge.reset(this.recorder, this.counters);
+    for (const list of [this.standings, this.struck, this.armed]) list.fill(0);
+    for (const list of [this.eventsDue, this.timersDue]) list.fill(-1);
+    if (this.links.size > 0) this.links.clear();
+    this.held.length = 0;
+    this.apart = this.underway = this.starts = 0;
+    this.cause = -1;
+    this.isOutside = false;
+    this.narrator?.stimulus(0, 'the protocol begins');
+    for (const said of this.compiled.judging.prologue) this.say(tables.saying(said));
+    if (this.scenario.whereEnabled) this.countdowns.reset(choices);
+    /** Without `whereEnabled`, each fault comes at some time or not at all, whether or not it is possible then. */ else
+      for (const [index, { party }] of this.faults.entries())
+        if (clock.strikes(party * 2, 'mishap')) this.push(1 + choices.pick(party * 2, 8) * SPREAD, FAULT, index);
+    const begun = this.cause;
+    for (let party = 0; party < this.standings.length; party++) {
+      this.cause = begun;
+      this.step(party, START, BY_ITSELF);
+    }
+    this.cause = begun;
+    clock.taken = 0;
+    this.lookAndStrike();
+    this.expect();
+  }
+
+  /** Judges the state. Then every possible fault may strike, which is a step too. */
+  private lookAndStrike(): void {
+    const { countdowns, faults, clock } = this;
+    this.isOutside = this.compiled.conditions.within?.holds(this.standings) === false;
+    if (this.isOutside) return;
+    this.judge.look(this.standings, clock.now);
+    if (!this.scenario.whereEnabled || !clock.isInFaultWindow) return;
+    for (let slot = 0; slot < faults.length; slot++) {
+      const fault = faults[slot] as Possible;
+      if (!countdowns.isPlanned(slot) || !this.canHappen(fault) || !countdowns.strikes(slot)) continue;
+      this.cause = this.isNarrated(fault.party) ? -1 : this.judge.seen - 1;
+      this.happen(fault);
+      this.lookAndStrike();
+      return;
+    }
+    const hasRoom = (this.struck.at(-1) as number) < this.tables.model.network.partitions && this.apart === 0;
+    if (hasRoom && countdowns.isPlanned(faults.length) && countdowns.strikes(faults.length)) this.split();
+  }
+
+  /** Starts what would happen by itself now. */
+  private expect(): void {
+    const { clock, events, eventsDue } = this;
+    for (let index = 0; index < events.length && !this.isOutside; index++) {
+      const event = events[index] as Possible;
+      if (eventsDue[index] !== -1 || !this.canHappen(event)) continue;
+      const { after, party } = event;
+      eventsDue[index] = clock.now + after;
+      this.push((after > SOON && clock.overtakes(party * 2, after) ? 0 : after) + clock.late(party * 2), EVENT, index);
+    }
+  }
+
+  private canHappen({ party, event, when, fault }: Possible): boolean {
+    const standing = this.standings[party] as number;
+    if ((standing & 1) === 1) return false;
+    if (fault >= 0 && this.struck[fault] === this.tables.model.faults[fault]?.times) return false;
+    return (
+      (when === undefined || when.holds(this.standings)) && !this.tables.row(party, standing >> 1, event).isIgnored
+    );
+  }
+
+  private push(after: number, kind: number, a: number, b = 0, cause = this.judge.seen - 1): void {
+    if (kind <= EVENT) this.underway++;
+    this.clock.push(after, kind, a, b, cause);
+  }
+
+  private dispatch(kind: number, a: number, b: number): void {
+    if (kind <= EVENT) this.underway--;
+    if (kind === MESSAGE) this.arrive(a);
+    else if (kind === TIMER) this.fire(a, b);
+    else if (kind === HEALS) this.heal();
+    else if (kind === COMES_BACK) this.restart(a);
+    else {
+      const possible = (kind === EVENT ? this.events : this.faults)[a] as Possible;
+      const due = kind === EVENT ? (this.eventsDue[a] as number) : 0;
+      if (kind === EVENT) this.eventsDue[a] = -1;
+      if (!this.canHappen(possible)) return;
+      if (this.isNarrated(possible.party)) this.cause = -1;
+      this.clock.waitUntil(due);
+      this.happen(possible);
+    }
+  }
+
+  // ---- parties ---------------------------------------------------------------------------------------------------------
+
+  private happen({ name, what, party, event, fault }: Possible): void {
+    if (fault >= 0) this.strike(fault, NETWORK_FAULTS.length + fault);
+    this.narrator?.stimulus(this.clock.now, `${name}: ${this.tables.idOf(party)}`);
+    this.step(party, event, what === 'stop' ? FOR_GOOD : fault < 0 ? BY_ITSELF : BY_FAULT);
+    if (event !== CRASH) return;
+    (this.standings[party] as number) |= 1;
+    for (const timer of this.tables.timers.all) if (timer.party === party) this.setTimer(timer.slot, 0);
+    if (what === 'crash') this.push(this.clock.outage(party * 2), COMES_BACK, party);
+  }
+
+  private restart(party: number): void {
+    (this.standings[party] as number) &= ~1;
+    this.narrator?.stimulus(this.clock.now, `restart: ${this.tables.idOf(party)}`);
+    this.step(party, RESTART, BY_ITSELF);
+    this.release();
+  }
+
+  private step(party: number, event: number, by: number): void {
+    const { tables, standings } = this;
+    const row = tables.row(party, (standings[party] as number) >> 1, event);
+    this.say(this.compiled.narration.step(row, by));
+    if (row.isIgnored) return;
+    this.clock.taken++;
+    standings[party] = row.next << 1;
+    for (const { kind, what } of row.ops) {
+      if (kind === SEND) this.send(what);
+      else if (kind === ARM) this.arm(what);
+      else if (kind === DISARM) this.setTimer(tables.timers.at(what).slot, 0);
+      else if (kind !== CALL) this.say(what);
+      else {
+        const call = tables.messages.at(what);
+        if (((standings[call.to] as number) & 1) === 0) this.step(call.to, call.event, BY_MESSAGE);
+      }
+    }
+  }
+
+  private setTimer(slot: number, start: number): void {
+    while (this.armed.length <= slot) this.timersDue[this.armed.push(0) - 1] = -1;
+    this.armed[slot] = start;
+  }
+
+  private arm(timer: number): void {
+    const { clock, timersDue } = this;
+    const { party, slot, ms, resumes } = this.tables.timers.at(timer);
+    this.setTimer(slot, ++this.starts);
+    if (!resumes || timersDue[slot] === -1) timersDue[slot] = clock.now + ms;
+    const wait = Math.max(0, (timersDue[slot] as number) - clock.now);
+    const cause = this.isNarrated(party) ? this.cause : this.judge.seen - 1;
+    this.push(clock.overtakes(party * 2, wait) ? clock.late(party * 2) : wait, TIMER, timer, this.starts, cause);
+  }
+
+  private fire(timer: number, start: number): void {
+    const { tables, clock } = this;
+    const { party, slot, name, event } = tables.timers.at(timer);
+    const { network, faults, countedTimers } = tables.model;
+    if (this.armed[slot] !== start) return;
+    if (network.timely && this.underway > 0) {
+      this.push(LATENCY, TIMER, timer, start, this.cause);
+      return;
+    }
+    this.armed[slot] = 0;
+    const counted = countedTimers?.indexOf(name) ?? -1;
+    if (counted >= 0 && !tables.row(party, (this.standings[party] as number) >> 1, event).isIgnored)
+      this.counters.strike(NETWORK_FAULTS.length + faults.length + counted);
+    clock.waitUntil(this.timersDue[slot] as number);
+    this.narrator?.stimulus(clock.now, `timer ${name} fires at ${tables.idOf(party)}`);
+    this.step(party, event, timer);
+  }
+
+  // ---- the network -----------------------------------------------------------------------------------------------------
+
+  private send(message: number): void {
+    const { clock } = this;
+    const { loses, repeats } = this.tables.model.network;
+    const { from, to } = this.tables.messages.at(message);
+    const site = to * 2 + 1;
+    const sent = this.isNarrated(from) ? this.cause : undefined;
+    if (loses && clock.strikes(site, 'loss')) this.say(this.compiled.narration.networkFault(message, 'lost'));
+    else {
+      this.post(message, LATENCY + clock.late(site), sent);
+      const { whereEnabled } = this.scenario;
+      for (let copy = 2; repeats && (copy === 2 || whereEnabled) && clock.strikes(site, 'duplication'); copy++) {
+        this.say(this.compiled.narration.networkFault(message, 'repeated'));
+        this.post(message, LATENCY * copy + clock.late(site), sent);
+      }
+    }
+    this.cause = sent ?? this.cause;
+  }
+
+  private post(message: number, after: number, cause = this.judge.seen - 1): void {
+    this.linkOf(message)?.push(message, cause);
+    this.push(after, MESSAGE, message, 0, cause);
+  }
+
+  private linkOf(message: number): number[] | undefined {
+    if (this.tables.model.network.order !== 'fifo') return undefined;
+    const { from, to } = this.tables.messages.at(message);
+    const link = from * this.standings.length + to;
+    if (!this.links.has(link)) this.links.set(link, []);
+    return this.links.get(link);
+  }
+
+  private arrive(entry: number): void {
+    const { tables, clock } = this;
+    const { from, to } = tables.messages.at(entry);
+    const isBlocked = ((((this.apart >>> from) ^ (this.apart >>> to)) | (this.standings[to] as number)) & 1) === 1;
+    if (isBlocked && !(tables.model.network.loses && clock.choices.pick(to * 2 + 1, 2) === 1)) {
+      this.held.push(entry, this.cause);
+      return;
+    }
+    const link = this.linkOf(entry);
+    const message = link?.shift() ?? entry;
+    this.cause = link?.shift() ?? this.cause;
+    const { event } = tables.messages.at(message);
+    this.narrator?.stimulus(clock.now, `${eventText(tables.events.at(event))} reaches ${tables.idOf(to)}`);
+    if (isBlocked) this.say(this.compiled.narration.networkFault(message, 'lost'));
+    else this.step(to, event, BY_MESSAGE);
+  }
+
+  private split(): void {
+    const { clock, partitions } = this;
+    const { faults, countedTimers = [] } = this.tables.model;
+    const site = this.sites.length - 1;
+    this.apart = partitions[clock.choices.pick(site, partitions.length)] as number;
+    this.strike(faults.length, NETWORK_FAULTS.length + faults.length + countedTimers.length);
+    this.tellPartition();
+    this.push(clock.outage(site), HEALS, 0);
+  }
+
+  private heal(): void {
+    this.apart = 0;
+    this.tellPartition();
+    this.release();
+  }
+
+  private tellPartition(): void {
+    this.narrator?.stimulus(this.clock.now, this.apart === 0 ? 'the partition heals' : 'a partition begins');
+    this.cause = -1;
+    this.say(this.compiled.narration.partition(this.apart));
+  }
+
+  private release(): void {
+    const { held } = this;
+    this.held = [];
+    for (let at = 0; at < held.length; at += 2) this.push(LATENCY, MESSAGE, held[at] as number, 0, held[at + 1]);
+  }
+
+  private strike(budget: number, counter: number): void {
+    (this.struck[budget] as number)++;
+    this.counters.strike(counter);
+  }
+
+  private isNarrated(party: number): boolean {
+    return this.tables.parties[party]?.speaks !== true;
+  }
+
+  private say(line: number): void {
+    if (line === SILENCE) return;
+    this.judge.hear(line, this.clock.now, this.cause);
+    this.cause = this.judge.seen - 1;
+  }
+}

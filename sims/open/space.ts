@@ -1,0 +1,248 @@
+/**
+ * The state space of a model, without time. A state is a vector: a node for each party, how often each limited fault has
+ * struck, the partitions, and the memory of the monitors.
+ */
+import type { Effect } from '../../properties/joint-monitor.ts';
+import { NO_PROPERTIES, type PropertySet } from '../../properties/property-set.ts';
+import { grown } from '../explorer/state-store.ts';
+import type { CompiledModel } from './compiled.ts';
+import { Conditions, type Standings } from './conditions.ts';
+import { Monitors } from './monitors.ts';
+import { type Move, Moves, type Outcome, type Step } from './moves.ts';
+import { BY_ITSELF, BY_MESSAGE, SILENCE } from './narration.ts';
+import { Nodes, UP } from './nodes.ts';
+import { Symmetry } from './symmetry.ts';
+import { CALL, type Op, SAY, SEND, START, type Tables } from './tables.ts';
+
+export interface SpaceOptions {
+  /**
+   * Every loss, repeat and partition is a step. Liveness and timely timers need that. Without them the same states of the
+   * parties are reached by delay alone.
+   */
+  readonly isExact: boolean;
+  readonly symmetry: boolean;
+}
+
+/** What a step leads to. `CUT`: it is possible, but leaves `within` or exceeds the capacity of the network. */
+export const [CHANGED, SAME, CUT] = [0, 1, 2];
+
+/** Told of everything in one step. */
+export interface Witness {
+  line(line: number, effect: Effect | undefined): void;
+  sent(message: number): void;
+}
+
+export class Space {
+  readonly compiled: CompiledModel;
+  readonly isExact: boolean;
+  readonly width: number;
+  readonly nodes: Nodes;
+  readonly moves: Moves;
+  readonly conditions: Conditions;
+  readonly symmetry: Symmetry | undefined;
+  /** The successors that `expand` has added since `count` was set to 0, and for each its step and what it led to. */
+  count = 0;
+  states: Int32Array;
+  readonly steps: Step[] = [];
+  readonly results: number[] = [];
+  readonly violated: PropertySet[] = [];
+  /** Of the monitors, over all steps so far. */
+  exercised = NO_PROPERTIES;
+  unjudged = NO_PROPERTIES;
+  /** Steps that waited for room in the network. */
+  full = 0;
+  witness: Witness | undefined;
+
+  private readonly tables: Tables;
+  private readonly monitors: Monitors;
+  private readonly parties: number;
+  /** Per fault: the place of its count in a state, or -1. */
+  private readonly budgets: readonly number[];
+  /** The place of twice the partitions so far, plus 1 while one lasts; or -1. */
+  private readonly splits: number;
+  private readonly memory: number;
+  private readonly partitions: readonly number[];
+  private readonly isBounded: boolean;
+  private readonly effects = new Set<Effect>();
+  private readonly now: Standings;
+  private readonly next: Standings;
+  /** Of the step that is being taken. */
+  private source: Int32Array;
+  private isWaiting = false;
+  private broken = NO_PROPERTIES;
+
+  constructor(compiled: CompiledModel, { isExact: isAsked, symmetry }: SpaceOptions) {
+    const { tables, model, judging } = compiled;
+    const { order, loses, repeats, timely, partitions } = model.network;
+    const isExact = isAsked || timely;
+    const isSet = order === 'none' && repeats && (loses || !isExact);
+    this.compiled = compiled;
+    this.tables = tables;
+    this.isExact = isExact;
+    this.isBounded = !isSet;
+    this.parties = model.parties.length;
+    this.nodes = new Nodes(tables, isSet);
+    this.monitors = new Monitors(tables, judging);
+    let width = this.parties;
+    this.budgets = model.faults.map(({ times }) => (times === undefined ? -1 : width++));
+    this.splits = isExact && partitions > 0 ? width++ : -1;
+    this.memory = width;
+    this.width = width + this.monitors.width;
+    const isSymmetric = symmetry && model.symmetric.length > 0;
+    const mirror = isSymmetric ? new Symmetry(tables, this.nodes, this.monitors.width > 0 ? width + 1 : -1) : undefined;
+    this.symmetry = mirror;
+    const splits = this.splits < 0 ? [] : compiled.partitions();
+    /** A renaming may put the first party on the other side, so then both orders of the sides are needed. */
+    const isMoved = isSymmetric && model.symmetric.flat().some((each) => each.parties.includes(tables.idOf(0)));
+    this.partitions = isMoved ? [...splits, ...splits.map((apart) => apart ^ (-1 >>> (32 - this.parties)))] : splits;
+    this.conditions = new Conditions(tables, judging.properties.length, mirror?.testCondition.bind(mirror));
+    this.moves = new Moves(tables, this.nodes, this.conditions, isExact);
+    this.states = new Int32Array(this.width * 64);
+    this.source = new Int32Array(this.width);
+    this.now = new Int32Array(this.parties);
+    this.next = new Int32Array(this.parties);
+  }
+
+  /** The first state, and what the monitors find violated in it. */
+  start(): { readonly state: Int32Array; readonly violated: PropertySet } {
+    this.count = 0;
+    const at = this.open(new Int32Array(this.width));
+    for (const said of this.compiled.judging.prologue) this.say(at, this.tables.saying(said));
+    for (let party = 0; party < this.parties; party++)
+      this.apply(at, party, this.moves.call(party, this.states[at + party] as number, START), BY_ITSELF);
+    return { state: this.states.slice(at, at + this.width), violated: this.broken };
+  }
+
+  /** Valid until the next call. */
+  standingsOf(states: Int32Array, at = 0, into = this.next): Standings {
+    const { standings } = this.nodes;
+    for (let party = 0; party < into.length; party++)
+      into[party] = (standings[party] as number[])[states[at + party] as number] as number;
+    return into;
+  }
+
+  /** What the monitors would make of a run that ends here. */
+  ending(state: Int32Array): Effect | undefined {
+    const { ending } = this.compiled.judging;
+    return ending && this.monitors.step(state.slice(), this.memory, this.tables.saying(ending));
+  }
+
+  /** Adds the successors of a state; with `only`, that of this step. */
+  expand(state: Int32Array, only?: Step): void {
+    const { timely, partitions } = this.tables.model.network;
+    this.standingsOf(state, 0, this.now);
+    const isUrgent = this.expandParties(state, only, timely ? 'others' : 'all');
+    if (timely && !isUrgent) this.expandParties(state, only, 'timers');
+    if (this.splits < 0) return;
+    const splits = state[this.splits] as number;
+    for (const apart of (splits & 1) === 1 ? [0] : splits >> 1 < partitions ? this.partitions : []) {
+      const step = this.moves.step('partition', apart, -1);
+      if (only !== undefined && step !== only) continue;
+      const at = this.open(state);
+      for (let party = 0; party < this.parties; party++)
+        this.states[at + party] = this.nodes.changed(party, state[party] as number, { side: (apart >>> party) & 1 });
+      this.states[at + this.splits] = splits + 1;
+      this.witness?.line(this.compiled.narration.partition(apart), undefined);
+      this.close(at, step);
+    }
+  }
+
+  /** Returns whether a message can arrive or an event is about to happen. */
+  private expandParties(state: Int32Array, only: Step | undefined, which: 'all' | 'others' | 'timers'): boolean {
+    const { nodes, budgets } = this;
+    const isSplit = this.splits >= 0 && ((state[this.splits] as number) & 1) === 1;
+    let isUrgent = false;
+    for (let party = 0; party < this.parties; party++) {
+      const node = state[party] as number;
+      const moves = this.moves.of(party, node);
+      for (let index = 0; index < moves.length; index++) {
+        const move = moves[index] as Move;
+        const { step, from, fault, when } = move;
+        if (which !== 'all' && (step.kind === 'timer') !== (which === 'timers')) continue;
+        if (isSplit && from >= 0 && nodes.at(from, state[from] as number).side !== nodes.at(party, node).side) continue;
+        const budget = fault < 0 ? -1 : (budgets[fault] as number);
+        if (budget >= 0 && state[budget] === this.tables.model.faults[fault]?.times) continue;
+        if (when !== undefined && !when.holds(this.now)) continue;
+        if (move.outcome === undefined) move.outcome = move.compute();
+        if (move.outcome === null) continue;
+        isUrgent ||= !step.isFault && step.kind !== 'restart';
+        if (only !== undefined && step !== only) continue;
+        const at = this.open(state);
+        if (budget >= 0) (this.states[at + budget] as number)++;
+        if (step.kind === 'repeat' || step.kind === 'lose')
+          this.witness?.line(
+            this.compiled.narration.networkFault(step.what, step.kind === 'lose' ? 'lost' : 'repeated'),
+            undefined,
+          );
+        this.apply(at, party, move.outcome, move.by);
+        this.close(at, step);
+      }
+    }
+    return isUrgent;
+  }
+
+  /** Begins a successor as a copy of the state, and returns its place. */
+  private open(state: Int32Array): number {
+    const { width } = this;
+    const at = this.count * width;
+    if (at + width > this.states.length) this.states = grown(this.states, at + width);
+    const { states } = this;
+    for (let slot = 0; slot < width; slot++) states[at + slot] = state[slot] as number;
+    this.source = state;
+    this.isWaiting = false;
+    this.broken = NO_PROPERTIES;
+    return at;
+  }
+
+  private close(at: number, step: Step): void {
+    const { states, source, width, count } = this;
+    let same = 0;
+    while (same < width && states[at + same] === source[same]) same++;
+    if (this.isWaiting) this.full++;
+    const { within } = this.conditions;
+    const isCut = this.isWaiting || (same < width && within?.holds(this.standingsOf(states, at)) === false);
+    this.steps[count] = step;
+    this.results[count] = isCut ? CUT : same === width ? SAME : CHANGED;
+    if (this.monitors.width > 0) this.violated[count] = isCut ? NO_PROPERTIES : this.broken;
+    this.count = count + 1;
+  }
+
+  private apply(at: number, party: number, { row, node, ops }: Outcome, by: number): void {
+    const { states, nodes } = this;
+    states[at + party] = node;
+    if (this.witness !== undefined && row !== undefined) this.say(at, this.compiled.narration.step(row, by));
+    for (let index = 0; index < ops.length; index++) {
+      const op = ops[index] as Op;
+      if (op.kind === SAY) this.say(at, op.what);
+      else if (op.kind === SEND || op.kind === CALL) {
+        const { to, event } = this.tables.messages.at(op.what);
+        const before = states[at + to] as number;
+        if (op.kind === SEND) states[at + to] = this.send(to, before, op.what);
+        else if (nodes.at(to, before).status === UP) this.apply(at, to, this.moves.call(to, before, event), BY_MESSAGE);
+      } else states[at + party] = nodes.withTimer(states[at + party] as number, op);
+    }
+  }
+
+  /** The capacity counts what was in flight before the step, so that one step may send any number of messages. */
+  private send(to: number, node: number, message: number): number {
+    const { nodes } = this;
+    this.witness?.sent(message);
+    if (!this.isBounded || !nodes.isFull(this.source[to] as number, message) || !nodes.isFull(node, message))
+      return nodes.withMessage(node, message);
+    const { order, loses } = this.tables.model.network;
+    if (order === 'fifo' || !loses) this.isWaiting = true;
+    return node;
+  }
+
+  private say(at: number, line: number): void {
+    if (line === SILENCE) return;
+    const effect = this.monitors.step(this.states, at + this.memory, line);
+    this.witness?.line(line, effect);
+    if (effect === undefined) return;
+    if (effect.violated.length > 0) this.broken |= effect.sets.violated;
+    if (effect.exercised.length + effect.unjudged.length === 0 || this.effects.has(effect)) return;
+    this.effects.add(effect);
+    this.exercised |= effect.sets.exercised;
+    this.unjudged |= effect.sets.unjudged;
+  }
+}

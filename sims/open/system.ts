@@ -1,0 +1,123 @@
+/** A model as a system that campaigns can run. It has functions, so it stays in the thread that has read its file. */
+import * as z from 'zod';
+import { REFERENCE_SWITCHES } from '../../model/composite/switches.ts';
+import { type Parsed, refused } from '../../model/input.ts';
+import type { Observation } from '../../model/observation.ts';
+import type { Model } from '../../model/system/model.ts';
+import { type Judgement, judgementFor, type Property } from '../../properties/property.ts';
+import { keepInThread } from '../run/in-thread.ts';
+import type { SystemKind } from '../run/kind.ts';
+import type { Recorder } from '../run/recorder.ts';
+import type { CampaignFault, System } from '../system.ts';
+import { CompiledModel } from './compiled.ts';
+import { campaignFaults } from './faults.ts';
+import type { Judging } from './judging.ts';
+import { type OpenScenario, openScenarioSchema } from './scenario.ts';
+import { OpenSimulator } from './simulator.ts';
+
+const FAILURE_FILE = { format: 'composite-finality/open-failure', version: 1 } as const;
+
+const NO_MONITORS: Judging = {
+  properties: [],
+  judgement: judgementFor(REFERENCE_SWITCHES),
+  children: [],
+  prologue: [],
+  ending: undefined,
+};
+
+export interface OpenSource {
+  /** Of its file, as a command takes it. */
+  readonly name: string;
+  /** Of what the file says, so that a record notices a change. */
+  readonly digest: string;
+  readonly model: Model;
+  readonly judging?: Judging;
+}
+
+export class OpenSystem implements System<object, OpenScenario> {
+  readonly name: string;
+  readonly sent: { readonly name: string; readonly digest: string };
+  readonly replayedUnder: string;
+  readonly failureFile = FAILURE_FILE;
+  readonly ownsStimuli = true;
+  readonly compiled: CompiledModel;
+  readonly properties: readonly Property[];
+  readonly judgement: Judgement;
+
+  constructor({ name, digest, model, judging = NO_MONITORS }: OpenSource) {
+    this.name = name;
+    this.sent = { name, digest };
+    this.replayedUnder = name;
+    this.compiled = new CompiledModel(model, judging);
+    this.properties = this.compiled.properties;
+    this.judgement = judging.judgement;
+    keepInThread(this);
+  }
+
+  /** Why a violation of a monitor's property does not count. */
+  excuse(property: Property): string | undefined {
+    const { judging } = this.compiled;
+    return judging.properties.includes(property) ? judging.excuse?.(property) : undefined;
+  }
+
+  unjudged(property: Property, by: 'search' | 'simulation'): string | undefined {
+    const { judging } = this.compiled;
+    return judging.properties.includes(property) ? judging.unjudged?.(property, by) : undefined;
+  }
+
+  isRequired(property: Property): boolean {
+    return this.excuse(property) === undefined;
+  }
+
+  isLeftOut(property: Property): boolean {
+    return this.unjudged(property, 'simulation') !== undefined;
+  }
+
+  canComeUp(): boolean {
+    return true;
+  }
+
+  simulation(_act: object, scenario: OpenScenario): OpenSimulator {
+    return new OpenSimulator(this.compiled, scenario);
+  }
+
+  trace(recorder: Recorder, _act: object, end?: number): readonly Observation[] {
+    return this.compiled.narration.trace(recorder, end);
+  }
+
+  /** Properties may name parties, so there is no simpler system. */
+  simpler(): readonly [] {
+    return [];
+  }
+
+  size(): readonly [number] {
+    return [this.compiled.model.parties.length];
+  }
+
+  sideBySide(): number {
+    return 1;
+  }
+
+  nameOf(): string {
+    return this.compiled.model.name;
+  }
+
+  faults(_act: object, scenarios: readonly OpenScenario[]): readonly CampaignFault[] {
+    return campaignFaults(this.compiled.model, scenarios);
+  }
+
+  witnesses(): readonly [] {
+    return [];
+  }
+}
+
+export const OPEN: SystemKind<object, OpenScenario> = {
+  name: 'system',
+  failureFile: FAILURE_FILE,
+  act: z.strictObject({}),
+  scenario: openScenarioSchema,
+  propertyIds: null,
+  named: (name: string): Parsed<System<object, OpenScenario>> =>
+    refused('/draft', `${name} is a system, which only its file says`, `name it: --draft ${name}`),
+  misfit: () => undefined,
+};

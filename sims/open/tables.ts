@@ -1,0 +1,195 @@
+/**
+ * A model as integers. States, events, messages and timers are numbered as they are met, and each reaction is computed
+ * once, as a row. The simulator and the search share these tables.
+ */
+import { dataText, eventText } from '../../model/system/data.ts';
+import {
+  type Model,
+  type Party,
+  type PartyEvent,
+  type PartyOutput,
+  type PartyView,
+  type Reaction,
+  type Said,
+  SystemRefused,
+} from '../../model/system/model.ts';
+import { ABSENT, IntMap } from '../../properties/int-tables.ts';
+
+/** The first three events are the engine's. */
+export const [START, CRASH, RESTART] = [0, 1, 2];
+
+export const [SEND, CALL, ARM, DISARM, SAY] = [0, 1, 2, 3, 4];
+
+/** An output. `what` is a message for SEND and CALL, a timer for ARM and DISARM, and a place in `said` for SAY. */
+export interface Op {
+  readonly kind: number;
+  readonly what: number;
+}
+
+export interface Row {
+  readonly number: number;
+  readonly party: number;
+  readonly state: number;
+  readonly event: number;
+  readonly next: number;
+  readonly isIgnored: boolean;
+  readonly ops: readonly Op[];
+}
+
+export interface Message {
+  readonly from: number;
+  readonly to: number;
+  readonly event: number;
+}
+
+/** A timer as it is started. All that have one name at one party share a `slot`, and one of them runs at most. */
+export interface Timer {
+  readonly party: number;
+  readonly name: string;
+  readonly slot: number;
+  readonly ms: number;
+  readonly event: number;
+  readonly resumes: boolean;
+}
+
+/** Of the states of one party, and of all events. More are taken for data that grows without end. */
+const MAX_VALUES = 50_000;
+
+export class Numbered<Value> {
+  readonly all: Value[] = [];
+  private readonly numbers = new Map<string, number>();
+
+  number(key: string, make: () => Value): number {
+    let number = this.numbers.get(key);
+    if (number === undefined) {
+      number = this.all.push(make()) - 1;
+      this.numbers.set(key, number);
+    }
+    return number;
+  }
+
+  at(number: number): Value {
+    return this.all[number] as Value;
+  }
+}
+
+export class Tables {
+  readonly model: Model;
+  readonly parties: readonly Party[];
+  readonly events = new Numbered<PartyEvent>();
+  readonly messages = new Numbered<Message>();
+  readonly timers = new Numbered<Timer>();
+  readonly slots = new Numbered<string>();
+  readonly said = new Numbered<Said>();
+  readonly states: readonly Numbered<unknown>[];
+  /** In the order in which they were computed. */
+  readonly rows: Row[] = [];
+  private readonly places = new IntMap();
+  private readonly views: readonly (PartyView | undefined)[][];
+  private readonly ids: ReadonlyMap<string, number>;
+
+  constructor(model: Model) {
+    this.model = model;
+    this.parties = model.parties;
+    this.ids = new Map(model.parties.map(({ id }, party) => [id, party]));
+    this.states = model.parties.map(() => new Numbered());
+    this.views = model.parties.map(() => []);
+    for (const type of ['its start', 'a crash', 'a restart']) this.events.number(type, () => ({ type }));
+    /** So each party begins in its state 0. */
+    for (const party of model.parties.keys()) this.row(party, 0, START);
+  }
+
+  party(id: string): number {
+    const party = this.ids.get(id);
+    if (party === undefined) throw new SystemRefused(`there is no party "${id}"`);
+    return party;
+  }
+
+  idOf(party: number): string {
+    return (this.parties[party] as Party).id;
+  }
+
+  event(event: PartyEvent): number {
+    return this.events.number(dataText(event), () => event);
+  }
+
+  message(from: number, to: number, event: number): number {
+    return this.messages.number(`${from} ${to} ${event}`, () => ({ from, to, event }));
+  }
+
+  timer({ party, name, ms, event, resumes }: Omit<Timer, 'slot'>): number {
+    const slot = this.slots.number(`${party} ${name}`, () => name);
+    return this.timers.number(`${slot} ${ms} ${event} ${resumes}`, () => ({ party, name, slot, ms, event, resumes }));
+  }
+
+  state(party: number, state: unknown): number {
+    const key = (this.parties[party] as Party).behaviour.key(state);
+    return (this.states[party] as Numbered<unknown>).number(key, () => state);
+  }
+
+  row(party: number, state: number, event: number): Row {
+    const place = this.places.get(party, state, event);
+    return place === ABSENT ? this.fill(party, state, event) : (this.rows[place] as Row);
+  }
+
+  /** `standing`: twice the state, plus 1 if the party is down. */
+  view(party: number, standing: number): PartyView {
+    const views = this.views[party] as (PartyView | undefined)[];
+    const { id, behaviour } = this.parties[party] as Party;
+    views[standing] ??= { ...behaviour.view(this.states[party]?.at(standing >> 1)), id, isUp: (standing & 1) === 0 };
+    return views[standing];
+  }
+
+  /** `waiting {votes: 2}` */
+  stateText(party: number, state: number): string {
+    const { name, context } = this.view(party, state << 1);
+    return Object.keys(context).length === 0 ? name : `${name} ${dataText(context)}`;
+  }
+
+  private fill(party: number, state: number, event: number): Row {
+    const reaction = this.reaction(party, state, event);
+    const next = reaction === undefined ? state : this.state(party, reaction.state);
+    const ops = (reaction?.outputs ?? []).map((output) => this.opOf(party, output));
+    if (next >= MAX_VALUES || this.events.all.length >= MAX_VALUES) {
+      const what = next >= MAX_VALUES ? 'states' : 'different messages';
+      throw new SystemRefused(
+        `${this.idOf(party)} in ${this.stateText(party, state)}, on ${eventText(this.events.at(event))}: there are more than ${MAX_VALUES} ${what}, and they still grow; bound them with a guard, or with \`within\``,
+      );
+    }
+    const row = { number: this.rows.length, party, state, event, next, isIgnored: reaction === undefined, ops };
+    this.places.set(party, state, event, this.rows.push(row) - 1);
+    return row;
+  }
+
+  private reaction(party: number, number: number, event: number): Reaction<unknown> | undefined {
+    const { behaviour } = this.parties[party] as Party;
+    if (event === START) return behaviour.start();
+    const state = this.states[party]?.at(number);
+    if (event > RESTART) return behaviour.react(state, this.events.at(event));
+    return behaviour[event === CRASH ? 'crash' : 'restart']?.(state) ?? { state, outputs: [] };
+  }
+
+  private opOf(party: number, output: PartyOutput): Op {
+    switch (output.type) {
+      case 'send':
+        return {
+          kind: output.isCall === true ? CALL : SEND,
+          what: this.message(party, this.party(output.to), this.event(output.event)),
+        };
+      case 'arm': {
+        const { timer: name, ms, event, resumes = false } = output;
+        return { kind: ARM, what: this.timer({ party, name, ms, event: this.event(event), resumes }) };
+      }
+      case 'disarm':
+        return { kind: DISARM, what: this.timer({ party, name: output.timer, ms: 0, event: START, resumes: false }) };
+      case 'observe': {
+        const { type: _, ...said } = output;
+        return { kind: SAY, what: this.saying(said) };
+      }
+    }
+  }
+
+  saying(said: Said): number {
+    return this.said.number(JSON.stringify(said), () => said);
+  }
+}
