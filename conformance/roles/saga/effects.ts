@@ -23,13 +23,16 @@ export class Effects {
   private readonly expires: SagaPlan['expires'];
   /** Rises whenever an effect changes. */
   changes = 0;
+  /** Nothing that is late arrives meanwhile. */
+  isHeldBack: boolean;
 
-  constructor(stage: Stage, ledger: Ledger, witness: SagaWitness, scenario: Scenario, { expires }: SagaPlan) {
+  constructor(stage: Stage, ledger: Ledger, witness: SagaWitness, scenario: Scenario, plan: SagaPlan) {
     this.stage = stage;
     this.ledger = ledger;
     this.witness = witness;
     this.scenario = scenario;
-    this.expires = expires;
+    this.expires = plan.expires;
+    this.isHeldBack = plan.outlasts === true;
   }
 
   /** The id of what a key has led to, while the service remembers it. A request that was on its way is never too late. */
@@ -121,7 +124,7 @@ export class Effects {
   catchUp(asked: StepLedger, isRead: boolean): void {
     const { stage } = this;
     const { reads, ms } = this.scenario.lateBy ?? LATE_BY;
-    for (const each of this.ledger.pending) {
+    for (const each of this.isHeldBack ? [] : this.ledger.pending) {
       if (each.of === asked && (isRead || each.isRunning)) each.questions++;
       const age = stage.now() - each.at;
       const isOverdue = !stage.isDriven && age >= LATEST_MS * stage.slower;

@@ -6,7 +6,7 @@ import type { Dice } from '../../search/dice.ts';
 import { A_YEAR_MS, builtOn, type Step, type Workflow } from './contract/workflow.ts';
 import { afterwardsOf } from './draw.ts';
 import { addedBy, FAULTS, FAULTS_AT, type Fault, type Planned, type ServiceFault, type Verb } from './faults.ts';
-import type { Afterwards, SagaPlan, Scenario } from './scenario.ts';
+import { type Afterwards, MOST_PLANNED, type SagaPlan, type Scenario } from './scenario.ts';
 import { DAY_MS, deepestOf, type Range, takingAll, timed, workflowFor } from './shapes.ts';
 
 interface Focus {
@@ -213,6 +213,68 @@ function reopened(focus: Focus): Scenario {
   return { workflows: [document], sagas: [planOf(document, true, faults)], afterwards: [...before, event, ...after] };
 }
 
+/** Every step, and every inverse, meets the same faults, so that whatever they wrongly share runs out or is taken. */
+function atEveryStep(focus: Focus): Scenario {
+  const { dice } = focus;
+  const plain = plainWorkflow(focus, dice.one([[...PAIR, [1]], ...FORKS]));
+  const first = undoneStep(dice, plain);
+  const model = tightened(focus, plain, first).steps[plain.steps.indexOf(first)] ?? first;
+  const isOneService = dice.chance(0.5);
+  const document = changed(focus, plain, ({ provider }) => ({
+    retries: model.retries,
+    provider: { ...model.provider, name: isOneService ? model.provider.name : provider.name },
+    ...(model.provider.status === 'none' && { class: 'compensatable write' }),
+  }));
+  const rowOf = (verb: Verb, length: number) =>
+    Array.from({ length }, () => faultAt(focus, model, verb, true)).filter(
+      (name) => (FAULTS[name] as ServiceFault).lasts !== true && name !== 'refused' && name !== 'never-done',
+    );
+  const tries = Math.min(2, model.retries.attempts - 1);
+  const rows = [
+    ['do', rowOf('do', tries)],
+    ['undo', rowOf('undo', tries)],
+    ['read', rowOf('read', dice.int(0, 1))],
+  ] as const;
+  const faults = document.steps.flatMap(({ step }) =>
+    rows.flatMap(([verb, row]) => row.map((fault, index) => ({ at: `${verb} ${step}#${index + 1}`, fault }))),
+  );
+  const plan = planOf(document, dice.chance(0.7), faults.slice(0, MOST_PLANNED));
+  return { workflows: [document], sagas: dice.chance(0.3) ? [plan, { ...plan, name: 's2' }] : [plan] };
+}
+
+/** The tries of a call run out, or its questions stay unanswered for long. Then come a kill, the owner, or much time. */
+function atALimit(focus: Focus): Scenario {
+  const { dice, range } = focus;
+  const plain = plainWorkflow(focus, [...PAIR, [1]]);
+  const chosen = undoneStep(dice, plain);
+  const document = dice.chance(0.5) ? tightened(focus, plain, chosen) : plain;
+  const step = document.steps[plain.steps.indexOf(chosen)] ?? chosen;
+  const verb = dice.one<Posted>(['do', 'undo']);
+  const isAsking = range.isDriven && dice.chance(0.3);
+  const tries = isAsking ? 1 : Math.min(5, step.retries.attempts);
+  const unclear = isAsking ? 0 : dice.int(-1, tries - 1);
+  const faults = Array.from({ length: tries }, (_, index): Planned => {
+    const fault = index === unclear ? faultAt(focus, step, verb, true) : 'error-before';
+    return { at: `${verb} ${step.step}#${index + 1}`, fault };
+  });
+  if (isAsking) faults.push({ at: `read ${step.step}#1`, fault: 'down' });
+  else if (dice.chance(0.5)) faults.push(killAt(dice, undoneStep(dice, plain), ['undo', 'read'], [1]));
+  const forgets = document.steps.some((each) => each.provider.forgets_keys_after_ms);
+  const mayDecide = range.hasDecisions && !range.isOld && !forgets;
+  const word = mayDecide ? dice.one<Afterwards[]>([[], ['retry'], ['retry'], ['accept']]) : [];
+  return {
+    workflows: [document],
+    sagas: [planOf(document, verb === 'undo', [...new Map(faults.map((each) => [each.at, each])).values()])],
+    afterwards: [
+      ...dice.one<Afterwards[]>([[], ['kill'], ['wait', 'kill']]),
+      ...word,
+      ...afterwardsOf(dice, range, false),
+    ].slice(0, 8),
+    decidesAfterTries: mayDecide,
+    ...(isAsking && { outage: dice.one([12, 25, 60]), lateBy: { reads: 60, ms: 0 } }),
+  };
+}
+
 const KINDS = [
   atOneStep,
   atOneStep,
@@ -224,6 +286,8 @@ const KINDS = [
   reopened,
   reopened,
   withHold,
+  atEveryStep,
+  atALimit,
 ];
 
 export function drawFocused(dice: Dice, range: Range): Scenario {

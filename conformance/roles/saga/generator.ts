@@ -81,7 +81,16 @@ function smaller(scenario: Scenario): readonly Scenario[] {
   return [
     ...fewer.map((left) => ({ ...scenario, sagas: left })),
     ...without(afterwards).map((left) => ({ ...scenario, afterwards: left })),
-    ...plainer(scenario, ['downMs', 'lateBy', 'startsAgain', 'hasLongIds', 'effectIds', 'readsJournal', 'isUnasked']),
+    ...plainer(scenario, [
+      'downMs',
+      'lateBy',
+      'startsAgain',
+      'hasLongIds',
+      'effectIds',
+      'readsJournal',
+      'isUnasked',
+      'outage',
+    ]),
     ...few.flatMap((saga, place) =>
       [
         ...plainer(saga, ['faults', 'refuses', 'expires', 'id', 'businessKey']),

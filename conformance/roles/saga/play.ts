@@ -6,9 +6,9 @@ import { DEADLINE_GRACE_MS } from './call-rules.ts';
 import type { SagaCase } from './cases/case.ts';
 import { needless, openSteps } from './ends.ts';
 import { FAULTS_AT } from './faults.ts';
-import { Calls } from './ledger.ts';
+import { Calls, type StepLedger } from './ledger.ts';
 import { type Outcome, Saga } from './saga.ts';
-import type { Afterwards, SagaPlan } from './scenario.ts';
+import { type Afterwards, MOST_SAGAS, type SagaPlan } from './scenario.ts';
 import type { SagaTrial } from './trial.ts';
 import { Waiting } from './waiting.ts';
 import { slowed } from './workflows.ts';
@@ -47,9 +47,12 @@ export class Play {
     for (let from = 0; from < plans.length && !this.isOver; ) {
       const later = plans.findIndex(({ isLater }, index) => index > from && isLater === true);
       const together = plans.slice(from, later < 0 ? undefined : later);
-      await waiting.until(await this.begin(together));
+      await waiting.until((await this.begin(together)).filter(({ effects }) => !effects.isHeldBack));
       from += together.length;
     }
+    const outlasting = trial.sagas.filter(({ effects }) => effects.isHeldBack);
+    for (const { effects } of outlasting) effects.isHeldBack = false;
+    if (!this.isOver) await waiting.until(outlasting);
     for (const step of afterwards.length === 0 ? [] : [...afterwards, 'ask' as const])
       if (!this.isOver) await this.do(step);
     if (!this.isOver) await waiting.linger(this.pace.lingerMs);
@@ -69,6 +72,12 @@ export class Play {
 
   private get isOver(): boolean {
     return this.trial.sagas.some(({ isGivenUp }) => isGivenUp);
+  }
+
+  /** All sagas, as many at a time as may be open at once. */
+  private get batches(): readonly (readonly Saga[])[] {
+    const { sagas } = this.trial;
+    return sagas.flatMap((_, from) => (from % MOST_SAGAS === 0 ? [sagas.slice(from, from + MOST_SAGAS)] : []));
   }
 
   private async begin(plans: readonly SagaPlan[]): Promise<readonly Saga[]> {
@@ -139,10 +148,11 @@ export class Play {
       case 'kill':
         return trial.kill();
       case 'ask':
-        return waiting.until(sagas);
+        for (const some of this.batches) if (!this.isOver) await waiting.until(some);
+        return;
       case 'start':
         for (const saga of sagas) if (saga.outcome !== undefined) saga.sinceTheEnd = 'CONTRACT-START';
-        await Promise.all(sagas.map((saga) => trial.startSaga(saga)));
+        for (const some of this.batches) await Promise.all(some.map((saga) => trial.startSaga(saga)));
         return waiting.linger(4 * this.pace.lingerMs);
       case 'wait': {
         await waiting.until(sagas.filter(({ outcome }) => outcome === undefined));
@@ -165,10 +175,14 @@ export class Play {
     }
   }
 
-  /** About the step whose inverse was refused, if that is all that holds the saga up. */
+  /** About the step whose inverse has failed, if that is all that holds the saga up. */
   private async decide(saga: Saga, decision: 'accept' | 'retry'): Promise<void> {
     const { steps } = saga.ledger;
-    const [of, another] = steps.filter((each) => each.undo.isDenied && each.stands && !each.isAccepted);
+    const isSpent = ({ undo, step }: StepLedger) =>
+      this.each.scenario.decidesAfterTries === true && !undo.isAccepted && undo.count >= step.retries.attempts;
+    const [of, another] = steps.filter(
+      (each) => (each.undo.isDenied || isSpent(each)) && each.stands && !each.isAccepted,
+    );
     const isUnclear = steps.some((each) => each.do.isUnknown || each.undo.isUnknown);
     if (saga.outcome?.state !== 'escalated' || of === undefined || another !== undefined || isUnclear) return;
     if (!saga.outcome.open.includes(of.name) || !(await this.isUp())) return;

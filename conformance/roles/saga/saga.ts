@@ -33,6 +33,7 @@ export interface SagaOptions {
 
 const KEY = /^[\x20-\x7e]{1,255}$/;
 const LONGEST_ID = 128;
+const LASTING_READS = 5;
 
 export class Saga {
   /** In traces and in its URL. */
@@ -80,7 +81,8 @@ export class Saga {
     this.faults = new FaultPlan(plan.name, plan.faults ?? [], injector);
     const [rules, withAdded] = [new CallRules(stage, ledger, input), scenario.withAdded === true];
     const { effects, faults } = this;
-    this.services = new Services({ stage, ledger, effects, rules, witness, plan: faults, withAdded, holdMs });
+    const { outage = LASTING_READS } = scenario;
+    this.services = new Services({ stage, ledger, effects, rules, witness, plan: faults, withAdded, outage, holdMs });
     for (const each of ledger.steps) each.isClosed = each.name === plan.refuses;
     if (ledger.steps.some(({ isReadOnly }) => isReadOnly)) stage.meet('shape');
     witness.started(ledger, stage.graceMs);

@@ -4,6 +4,7 @@ import { A_YEAR_MS, workflowSchema } from './contract/workflow.ts';
 import { plannedSchema } from './faults.ts';
 
 export const MOST_SAGAS = 30;
+export const MOST_PLANNED = 32;
 
 const name = z.string().min(1).max(128);
 const ms = z.int().min(0).max(A_YEAR_MS);
@@ -24,8 +25,9 @@ const sagaSchema = z.strictObject({
     .strictObject({ hold: name, at: name })
     .optional()
     .describe('A hold expires when a later step takes effect.'),
-  faults: z.array(plannedSchema).max(16).optional(),
+  faults: z.array(plannedSchema).max(MOST_PLANNED).optional(),
   isLater: flag.describe('It is started when those before it have ended.'),
+  outlasts: flag.describe('What is late in it takes effect only when the other sagas have ended.'),
 });
 export type SagaPlan = z.infer<typeof sagaSchema>;
 
@@ -47,6 +49,8 @@ export const scenarioSchema = z
       .strictObject({ reads: z.int().min(0).max(200), ms })
       .optional()
       .describe('What is late takes effect after so many questions and so much time; absent: after two questions.'),
+    outage: z.int().min(1).max(200).optional().describe('So many GETs in a row meet a fault that lasts; absent: five.'),
+    decidesAfterTries: flag.describe('The owner also decides about an inverse whose tries all got 503 or 429.'),
     readsJournal: flag.describe('Its journal is read before each POST is served.'),
     isUnasked: flag.describe('A saga whose call a kill has cut off is not asked for until it calls again.'),
     startsAgain: z.enum(['once', 'always']).optional().describe('The start is repeated while a saga is open.'),

@@ -29,6 +29,8 @@ export interface ServicesOptions {
   readonly plan: FaultPlan;
   /** The search may choose the answers that version 0.2 has added. */
   readonly withAdded: boolean;
+  /** A fault that lasts strikes so many GETs; it strikes every POST. */
+  readonly outage: number;
   /** Real ms without another call, for which an answer is held back. */
   readonly holdMs: number;
 }
@@ -44,8 +46,6 @@ const ERRORS: Readonly<Record<number, object | string>> = {
   503: { error: 'not now: nothing happened' },
   504: { error: 'the upstream did not answer in time' },
 };
-/** A fault that lasts strikes so many GETs; it strikes every POST. */
-const LASTING_READS = 5;
 /** Of a row of GETs, only so many are points of the search. */
 const SEARCHED_POLLS = 3;
 /** An answer is held back at most so many times as long as the saga must be quiet. */
@@ -196,7 +196,7 @@ export class Services {
     const name = stage.isSpared ? undefined : this.options.plan.at(verb, of.name, this.offered(verb, of, lasts));
     const fault: ServiceFault = name !== undefined ? FAULTS[name] : lasts ? lasting.fault : NO_FAULT;
     if (name !== undefined && fault.lasts === true)
-      calls.lasting = { fault, key, left: verb === 'read' ? LASTING_READS - 1 : Number.POSITIVE_INFINITY };
+      calls.lasting = { fault, key, left: verb === 'read' ? this.options.outage - 1 : Number.POSITIVE_INFINITY };
     const added = addedBy(fault);
     if (added !== undefined) stage.meet(added);
     return fault;

@@ -166,6 +166,7 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements Stage {
     for (const saga of this.sagas) {
       saga.witness.crashed();
       saga.services.killed();
+      saga.isCutOff ||= saga.effects.isHeldBack && saga.ledger.pending.size > 0;
       if (saga.outcome !== undefined && saga.sinceTheEnd === 'CONTRACT-END') saga.sinceTheEnd = 'SAGA-26';
     }
   }

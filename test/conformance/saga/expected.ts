@@ -58,4 +58,13 @@ export const EXPECTED: readonly (Expected<SagaMutant> & { readonly own: readonly
   row('undoesWhatNeverWas', 'SAGA-16', ['SAGA-16'], ['SAGA-68', 'CONTRACT-END']),
   row('changesItsJournal', 'M-92', ['SAGA-25']),
   row('callsAcceptedCompensated', 'AMB-S04', ['SAGA-10']),
+  row('recoversOnePage', 'SG-08', ['SAGA-26']),
+  row('recoversTheLatest', 'SG-08', ['SAGA-26']),
+  row('sleepsInItsWorkers', 'CONTRACT-END', ['CONTRACT-END']),
+  row('cutsLongDeadlines', 'SAGA-71', ['CONTRACT-END', 'SAGA-26']),
+  row('sharesTriesBetweenSteps', 'SAGA-53', ['CONTRACT-END']),
+  row('checksOneHold', 'SAGA-14', ['SAGA-14']),
+  row('guessesAfterPolling', 'SAGA-66', ['SAGA-67', 'SAGA-68'], ['SAGA-41']),
+  row('givesNoNewTries', 'SAGA-59', ['SAGA-59']),
+  row('takesTheLastAnswerForAll', 'SAGA-50', ['SAGA-09', 'SAGA-50'], LEAK),
 ];

@@ -27,12 +27,14 @@ export interface SagaCase extends CaseRow, Partial<Expected> {
   readonly injector?: Injector<string>;
 }
 
-type Plan = Omit<SagaPlan, 'name' | 'workflow'>;
+export type Plan = Omit<SagaPlan, 'name'>;
 
 /** A named case as it is written. What it says of a saga holds for each of `sagas`. */
 export interface NamedCase extends CaseRow, Expected, Omit<Scenario, 'workflows' | 'sagas'> {
   /** Absent: order, payment and shipment. */
   readonly workflow?: Workflow;
+  /** Documents of the same name for sagas whose `workflow` is 1 or more. */
+  readonly others?: readonly Workflow[];
   readonly faults?: Planned[];
   readonly refuses?: string;
   readonly expires?: SagaPlan['expires'];
@@ -44,12 +46,16 @@ export const at = (call: string, fault: Fault): Planned => ({ at: call, fault })
 /** At a call that a right orchestrator may never make. */
 export const ifAt = (call: string, fault: Fault): Planned => ({ at: call, fault, isOptional: true });
 
+/** The first tries of a call get these faults, one each. */
+export const inARow = (call: string, ...faults: readonly Fault[]): Planned[] =>
+  faults.map((fault, index) => ifAt(`${call}#${index + 1}`, fault));
+
 /** The last step is refused, so the others must be undone. */
 export const REFUSED = at('do shipment#1', 'refused');
 
 export function caseOf(named: NamedCase): SagaCase {
   const { id, title, clauses, hint, ends, otherwise, needs, doubled, isTimed, ...rest } = named;
-  const { workflow = ORDER, faults = [], refuses, expires, sagas = [{}], ...scenario } = rest;
+  const { workflow = ORDER, others = [], faults = [], refuses, expires, sagas = [{}], ...scenario } = rest;
   const plans = sagas.map((plan, index) => ({
     name: `s${index + 1}`,
     refuses,
@@ -60,7 +66,7 @@ export function caseOf(named: NamedCase): SagaCase {
   return {
     ...{ id, title, clauses, hint, ends, otherwise },
     ...{ ...(needs && { needs }), ...(doubled && { doubled }), ...(isTimed && { isTimed }) },
-    scenario: { ...scenario, workflows: [workflow], sagas: plans, readsJournal: needs === 'journal' },
+    scenario: { ...scenario, workflows: [workflow, ...others], sagas: plans, readsJournal: needs === 'journal' },
   };
 }
 
@@ -83,6 +89,7 @@ export function notApplicable({ needs, scenario, injector }: SagaCase, trial: Sa
   if (needs === 'journal' && capabilities.journal !== true) return 'it exports no journal entries (capability journal)';
   if (needs === '0.2' && trial.isOld) return 'it follows version 0.1 of the contract';
   if (needs !== undefined && needs !== '0.2' && capabilities[needs] !== true) return `it has no capability ${needs}`;
+  if (scenario.decidesAfterTries === true && trial.isOld) return 'it follows version 0.1 of the contract';
   const kills = ({ fault }: Planned) => (FAULTS[fault] as ServiceFault).kills === true;
   return afterwards.includes('kill') || sagas.some(({ faults = [] }) => faults.some(kills)) ? cannotCrash : null;
 }

@@ -4,12 +4,15 @@ import { BUDGET_CASES } from './budgets.ts';
 import { caseOf, type SagaCase } from './case.ts';
 import { CRASH_CASES } from './crashes.ts';
 import { FORWARD_CASES } from './forward.ts';
+import { LIMIT_CASES } from './limits.ts';
 import { PROVIDER_CASES } from './providers.ts';
 import { REMEMBERED_CASES } from './remembered.ts';
+import { SCALE_CASES } from './scale.ts';
+import { SECOND_CASES } from './seconds.ts';
 import { UNCLEAR_CASES } from './unclear.ts';
 
 /** It rises with every change of what is judged. */
-export const SUITE_VERSION = '0.5';
+export const SUITE_VERSION = '0.6';
 
 export const CASES: readonly SagaCase[] = [
   ...FORWARD_CASES,
@@ -19,4 +22,7 @@ export const CASES: readonly SagaCase[] = [
   ...CRASH_CASES,
   ...REMEMBERED_CASES,
   ...PROVIDER_CASES,
+  ...SECOND_CASES,
+  ...LIMIT_CASES,
+  ...SCALE_CASES,
 ].map(caseOf);

@@ -1,5 +1,7 @@
 /** Mutants of the orchestrator: forward, backward, and around a saga. */
-import { type Mutant, type Mutants, mutant, wrap } from '../../../mutant.ts';
+
+import { counter, type Mutant, type Mutants, mutant, wrap } from '../../../mutant.ts';
+import type { Step } from '../contract/workflow.ts';
 import type { Orchestrator } from '../reference/reference-orchestrator.ts';
 import { NeedsPerson, type SagaRun } from '../reference/saga-run.ts';
 
@@ -28,6 +30,12 @@ const failingOnSilence = (isUndone: boolean) => (run: SagaRun) =>
     if (heard.kind === 'nothing' && isUndone) await run.services.undo(step, `${key}/undo`, undefined);
     return heard.kind === 'nothing' ? { kind: 'refused' } : heard;
   });
+
+/** The longest delay that a timer of Node or of a browser takes. */
+const LONGEST_TIMER_MS = 2 ** 31 - 1;
+const [PAGE, WORKERS, POLLS] = [100, 20, 20];
+
+const withTries = (step: Step, attempts: number): Step => ({ ...step, retries: { ...step.retries, attempts } });
 
 export const MUTANTS = {
   writesAfterTheCall: ofRuns('Journals its intent after the call.', (run) =>
@@ -133,4 +141,80 @@ export const MUTANTS = {
       ...new Map(entries(saga).map((entry) => [entry.step, entry])).values(),
     ]),
   ),
+
+  recoversOnePage: mutant(
+    'At a start it reads the first hundred sagas, and resumes those that are open.',
+    ({ journal }) =>
+      wrap(journal, 'open', (open) => {
+        const page = journal.sagas(`true order by rowid limit ${PAGE}`, []).map(({ saga }) => saga);
+        return open().filter(({ saga }) => page.includes(saga));
+      }),
+  ),
+  recoversTheLatest: mutant(
+    'At a start it reads the last hundred sagas, and resumes those that are open.',
+    ({ journal }) =>
+      wrap(journal, 'open', (open) => {
+        const page = journal.sagas(`true order by rowid desc limit ${PAGE}`, []).map(({ saga }) => saga);
+        return open().filter(({ saga }) => page.includes(saga));
+      }),
+  ),
+  sleepsInItsWorkers: mutant('Has twenty workers, and a saga keeps its worker while it waits.', (orchestrator) => {
+    let busy = 0;
+    wrap(orchestrator, 'runOf', (runOf, begun) => {
+      const run = runOf(begun);
+      wrap(run, 'forward', async (forward) => {
+        for (; busy >= WORKERS; run.mustHaveTime()) await run.clock.sleep(1_000);
+        busy++;
+        wrap(run, 'write', (write, written, ...rest) => {
+          if (written === 'ended') busy--;
+          write(written, ...rest);
+        });
+        return forward();
+      });
+      return run;
+    });
+  }),
+  cutsLongDeadlines: mutant('Ends a saga after 2^31 ms at the latest.', (orchestrator) =>
+    wrap(orchestrator, 'runOf', (runOf, { workflow, ...begun }) =>
+      runOf({ ...begun, workflow: { ...workflow, deadline_ms: Math.min(workflow.deadline_ms, LONGEST_TIMER_MS) } }),
+    ),
+  ),
+  sharesTriesBetweenSteps: ofRuns('Counts the retries of all steps of a saga together.', (run) => {
+    let retries = 0;
+    wrap(run, 'pause', (pause, step) => {
+      if (run.of(step.step).is === 'begun') retries++;
+      return pause(step);
+    });
+    wrap(run, 'perform', (perform, step) => perform(withTries(step, Math.max(1, step.retries.attempts - retries))));
+  }),
+  checksOneHold: ofRuns('Checks only the first of its holds.', (run) =>
+    wrap(
+      run,
+      'hasExpired',
+      async (hasExpired, step) => step === run.steps.find((each) => each.class === 'tentative') && hasExpired(step),
+    ),
+  ),
+  guessesAfterPolling: ofRuns('Takes an inverse for done after twenty questions.', (run) => {
+    const asked = counter();
+    wrap(run.services, 'find', async (find, step) => {
+      const found = await find(step);
+      return run.of(step).is === 'done' && asked(step) > POLLS ? { kind: 'reversed' } : found;
+    });
+  }),
+  givesNoNewTries: ofRuns('Has no tries left for an inverse that the owner wants tried again.', (run) =>
+    wrap(run, 'undo', (undo, step) => {
+      const key = run.inverseKeyOf(step.step);
+      const spent = run.lines.filter((each) => each.written === 'intent' && each.key === key).length;
+      const isAgain = run.lines.some(({ written }) => written === 'again');
+      return undo(isAgain ? withTries(step, step.retries.attempts - spent) : step);
+    }),
+  ),
+  takesTheLastAnswerForAll: ofRuns('Takes a step for failed if its last try gets 503, whatever came before.', (run) => {
+    const tried = counter();
+    wrap(run, 'call', async (call, name, key) => {
+      const heard = await call(name, key);
+      const isLast = tried(name) === run.steps.find(({ step }) => step === name)?.retries.attempts;
+      return isLast && heard.kind === 'not now' ? { kind: 'refused' } : heard;
+    });
+  }),
 } satisfies Mutants<Orchestrator>;

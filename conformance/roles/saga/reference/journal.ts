@@ -80,7 +80,7 @@ export class Journal {
     return this.sagas(`(${last}) is not 'ended'`, []);
   }
 
-  private sagas(condition: string, values: string[]): readonly Begun[] {
+  sagas(condition: string, values: string[]): readonly Begun[] {
     const rows: readonly object[] = this.database.all(`select * from sagas where ${condition}`, values);
     return rows.map((row) => ({ ...(row as Begun), workflow: JSON.parse(Object(row).workflow) as Workflow }));
   }

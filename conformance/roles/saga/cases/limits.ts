@@ -1,0 +1,87 @@
+/** What follows when tries are used up, or questions have long been in vain: a restart, the owner, or a late answer. */
+import type { Fault } from '../faults.ts';
+import { DAY_MS } from '../shapes.ts';
+import { changed, HELD_ORDER, ORDER, service, undoneWithin } from '../workflows.ts';
+import { at, ifAt, inARow, type NamedCase, REFUSED } from './case.ts';
+
+const NOT_NOW: readonly Fault[] = ['error-before', 'error-before', 'error-before'];
+const UNCLEAR: readonly Fault[] = ['error-after', 'gateway-timeout-late', 'key-busy', 'reply-cut'];
+const QUESTIONS = 110;
+
+const patient = (document: typeof ORDER) =>
+  changed(undoneWithin(undoneWithin(document, 'order', DAY_MS), 'payment', DAY_MS), {}, { deadline_ms: DAY_MS });
+
+export const LIMIT_CASES: readonly NamedCase[] = [
+  {
+    id: 'killed-after-the-last-try',
+    title:
+      'The shipment has used up its tries, and would be possible after a kill that comes while the saga is undone.',
+    clauses: ['SAGA-26'],
+    hint: 'write down that a step has failed before you undo anything: after a restart the saga goes on backwards',
+    faults: inARow('do shipment', ...NOT_NOW),
+    sagas: ['undo payment#1', 'undo order#1'].map((call) => ({ isLater: true, faults: [at(call, 'kill-after')] })),
+    ends: ['compensated'],
+    otherwise: 'SAGA-26',
+  },
+  {
+    id: 'killed-after-giving-up',
+    title: 'Sagas have ended because tries were used up. The services recover, and a restart and new starts follow.',
+    clauses: ['CONTRACT-START', 'SAGA-26', 'SAGA-57'],
+    hint: 'an end stays, also one that a limit has brought: write it down with its open steps',
+    others: [service(ORDER, 'payment', { status: 'none' })],
+    sagas: [
+      { faults: inARow('do payment', ...NOT_NOW) },
+      { faults: [REFUSED, ...inARow('undo payment', ...NOT_NOW)] },
+      { workflow: 1, faults: inARow('do payment', 'reply-lost', 'request-lost', 'request-lost') },
+    ],
+    afterwards: ['kill', 'ask', 'start', 'wait'],
+    ends: ['compensated', 'escalated'],
+    otherwise: 'SAGA-53',
+  },
+  {
+    id: 'owner-tries-again-after-the-last-try',
+    title: 'The refund has used up its tries, and needs as many again when the owner has it tried once more.',
+    clauses: ['SAGA-59'],
+    hint: 'after "retry" count the tries of the inverse anew',
+    needs: 'decisions',
+    faults: [REFUSED, ...inARow('undo payment', ...NOT_NOW, 'error-before', 'error-before')],
+    decidesAfterTries: true,
+    afterwards: ['retry'],
+    ends: ['escalated'],
+    otherwise: 'SAGA-53',
+  },
+  {
+    id: 'one-try-unclear',
+    title: 'The first or the last try of the payment has an unclear answer and takes effect, and the others get 503.',
+    clauses: ['SAGA-50'],
+    hint: 'a step whose tries are used up has failed only if none of them left its outcome unknown',
+    needs: '0.2',
+    workflow: service(ORDER, 'payment', { status: 'provisional' }),
+    others: [service(ORDER, 'payment', { status: 'none' })],
+    sagas: [0, 1].flatMap((workflow) =>
+      UNCLEAR.flatMap((fault) =>
+        [0, 2].map((place) => ({ workflow, faults: inARow('do payment', ...NOT_NOW.with(place, fault)) })),
+      ),
+    ),
+    ends: ['success', 'escalated'],
+    otherwise: 'SAGA-50',
+  },
+  {
+    id: 'a-hundred-questions',
+    title: `A payment and a refund take effect after ${QUESTIONS} questions, and as many about a hold get 503.`,
+    clauses: ['SAGA-14', 'SAGA-50', 'SAGA-66'],
+    hint: 'no number of questions settles a step: go on asking, up to the deadline',
+    needs: 'virtualClock',
+    workflow: patient(service(ORDER, 'payment', { status: 'provisional', remembers_keys: false })),
+    others: [patient(HELD_ORDER)],
+    sagas: [
+      { faults: [at('do payment#1', 'late')] },
+      { faults: [REFUSED, at('undo payment#1', 'pending')] },
+      { workflow: 1, expires: { hold: 'order', at: 'shipment' }, faults: [ifAt('read order#1', 'down')] },
+    ],
+    lateBy: { reads: QUESTIONS, ms: 0 },
+    outage: QUESTIONS,
+    ends: ['success', 'compensated', 'escalated'],
+    otherwise: 'SAGA-66',
+  },
+];

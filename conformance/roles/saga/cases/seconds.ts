@@ -1,0 +1,73 @@
+/** The second one of a kind in a saga: a step, an inverse, a hold or a decision has nothing in common with the first. */
+import { changed, ORDER, service } from '../workflows.ts';
+import { at, ifAt, inARow, type NamedCase, REFUSED } from './case.ts';
+
+const STEPS = ORDER.steps.map(({ step }) => step);
+const OWN = 'keep tries, keys, times and what is unknown for each step and each inverse apart';
+
+const withServices = (traits: Parameters<typeof service>[2]) =>
+  STEPS.reduce((document, step) => service(document, step, traits), ORDER);
+
+export const SECOND_CASES: readonly NamedCase[] = [
+  {
+    id: 'every-step-needs-every-try',
+    title: 'In two sagas, each step and each inverse is possible only at its last try.',
+    clauses: ['SAGA-53'],
+    hint: OWN,
+    sagas: [
+      { faults: STEPS.flatMap((step) => inARow(`do ${step}`, 'error-before', 'error-before')) },
+      {
+        refuses: 'shipment',
+        faults: STEPS.flatMap((step) =>
+          ['do', 'undo'].flatMap((verb) => inARow(`${verb} ${step}`, 'error-before', 'error-before')),
+        ),
+      },
+    ],
+    ends: ['success', 'compensated'],
+    otherwise: 'SAGA-53',
+  },
+  {
+    id: 'every-answer-lost',
+    title:
+      'One service has all steps and remembers no keys of them. Each first answer is lost, and two questions fail.',
+    clauses: ['SAGA-33', 'SAGA-51'],
+    hint: OWN,
+    needs: '0.2',
+    workflow: withServices({ name: 'shop', remembers_keys: false }),
+    faults: STEPS.flatMap((step) => [
+      ...['do', 'undo'].flatMap((verb) => inARow(`${verb} ${step}`, 'reply-lost')),
+      ...inARow(`read ${step}`, 'error-before', 'error-before'),
+    ]),
+    sagas: [{}, { refuses: 'shipment' }],
+    ends: ['success', 'compensated'],
+    otherwise: 'SAGA-50',
+  },
+  {
+    id: 'one-of-two-holds-expires',
+    title: 'Order and payment are holds. In one saga the first expires, and in another the second.',
+    clauses: ['SAGA-14'],
+    hint: 'GET every "tentative" step before you answer success',
+    workflow: changed(ORDER, { order: { class: 'tentative' }, payment: { class: 'tentative' } }),
+    sagas: ['order', 'payment'].map((hold) => ({ expires: { hold, at: 'shipment' } })),
+    ends: ['compensated', 'escalated'],
+    otherwise: 'SAGA-14',
+  },
+  ...(
+    [
+      ['accept', 'retry'],
+      ['retry', 'accept'],
+    ] as const
+  ).map(
+    ([first, second]): NamedCase => ({
+      id: `owner-decides-twice-${first}-first`,
+      title: `Two inverses are refused. The owner says ${first} about the first, and ${second} about the second.`,
+      clauses: ['SAGA-10', 'SAGA-57', 'SAGA-59'],
+      hint: 'a decision is about one step, and a saga may need another one',
+      needs: 'decisions',
+      faults: [REFUSED, at('undo payment#1', 'refused'), ifAt('undo order#1', 'refused')],
+      afterwards: [first, 'ask', second],
+      ends: ['escalated'],
+      otherwise: 'SAGA-43',
+    }),
+  ),
+];
