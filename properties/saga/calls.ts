@@ -1,8 +1,9 @@
 /** SAGA-UNKNOWN, SAGA-KEY, SAGA-ORDER: which calls the orchestrator may make, and when. */
 import { childOf, type Observation } from '../../model/observation.ts';
 import { outcomeOf } from '../../model/saga/observations.ts';
-import { anyStep, type Facts, isLeft, type StepFacts, sagaProperty, stepOf, stepsThat } from './facts.ts';
-import { isUntimely } from './repeats.ts';
+import { type Reason, reason } from '../results/reasons/index.ts';
+import { anyStep, type Facts, isLeft, type Judged, type StepFacts, sagaProperty, stepOf, stepsThat } from './facts.ts';
+import { isExpired, type KeyTimes } from './repeats.ts';
 
 const leavesUnknown = (observation: Observation): boolean =>
   observation.type === 'step.answered' && ['error', 'busy'].includes(outcomeOf(observation));
@@ -53,6 +54,27 @@ function collides(facts: Facts, step: StepFacts): boolean {
   return sharesKey(facts, step, ({ provider }) => provider !== null && (isReplayed || provider === step.provider));
 }
 
+const judged = (exercised: boolean, why: Reason | undefined): Judged => ({
+  exercised,
+  violated: why !== undefined,
+  reason: why,
+});
+
+/** What is wrong with a call after earlier ones under `key`. `mayHaveActed`: one of those was not refused. */
+function repeated(
+  call: string,
+  line: { readonly at: number; readonly key: string },
+  key: string | null,
+  times: KeyTimes,
+  mayHaveActed: boolean,
+): Reason | undefined {
+  if (key !== null && key !== line.key) return reason('saga/new-key', { call });
+  if (mayHaveActed && isExpired(times, line.at)) return reason('saga/repeat-after-forgetting', { call });
+  return times.notBefore !== null && line.at < times.notBefore
+    ? reason('saga/before-retry-after', { call })
+    : undefined;
+}
+
 export const SAGA_KEY = sagaProperty({
   id: 'SAGA-KEY',
   rule: 'A step and its inverse each have a key of their own at their service, and keep it for every call until it is known to have no effect. No call is repeated before its Retry-After, nor unchecked after the service has forgotten the key.',
@@ -65,29 +87,25 @@ export const SAGA_KEY = sagaProperty({
       before,
       observation,
     );
-    const isShared = () => collides(after, stepOf(after, observation));
+    const step = childOf(observation) ?? '';
+    const shared = () =>
+      collides(after, stepOf(after, observation)) ? reason('saga/key-of-another-step', { step }) : undefined;
     switch (observation.type) {
       case 'step.called':
-        return {
-          exercised: isCalled,
-          violated:
-            (key !== null && key !== observation.key) ||
-            isUntimely(keyTimes, observation.at, possibleEffect !== 'none') ||
-            isShared(),
-        };
+        return judged(isCalled, repeated(step, observation, key, keyTimes, possibleEffect !== 'none') ?? shared());
       case 'inverse.called':
-        return {
-          exercised: true,
-          violated:
-            observation.key === key ||
-            (inverseKey !== null && inverseKey !== observation.key) ||
-            isUntimely(inverseKeyTimes, observation.at, inverseCalls.unrefused > 0) ||
-            isShared(),
-        };
+        if (observation.key === key) return judged(true, reason('saga/key-of-its-step', { step }));
+        return judged(
+          true,
+          repeated(`the inverse of ${step}`, observation, inverseKey, inverseKeyTimes, inverseCalls.unrefused > 0) ??
+            shared(),
+        );
       case 'step.committed':
-        return { violated: isShared() };
-      case 'saga.closed':
-        return { violated: anyStep(after, (step) => collides(after, step)) };
+        return judged(false, shared());
+      case 'saga.closed': {
+        const [sharing] = stepsThat(after, (each) => collides(after, each));
+        return judged(false, sharing === undefined ? undefined : reason('saga/key-of-another-step', { step: sharing }));
+      }
       default:
         return {};
     }
@@ -108,11 +126,16 @@ export const SAGA_ORDER = sagaProperty({
   judge(before, observation) {
     if (observation.type !== 'inverse.called') return {};
     const inverted = childOf(observation);
-    const isBuiltOn = anyStep(
+    if (before.isEscalated) return { exercised: true };
+    const [stuck] = stepsThat(before, (step, name) => !before.isAccepted && step.isStuck && name !== inverted);
+    if (stuck !== undefined) return judged(true, reason('saga/inverse-failed', { step: stuck }));
+    const [step] = stepsThat(
       before,
-      (step) => inverted !== undefined && step.after.includes(inverted) && isLeft(before, step),
+      (each) => inverted !== undefined && each.after.includes(inverted) && isLeft(before, each),
     );
-    const isStuck = !before.isAccepted && anyStep(before, (step, name) => step.isStuck && name !== inverted);
-    return { exercised: true, violated: !before.isEscalated && (isBuiltOn || isStuck) };
+    return judged(
+      true,
+      step === undefined ? undefined : reason('saga/undone-out-of-order', { step, base: inverted ?? '' }),
+    );
   },
 });

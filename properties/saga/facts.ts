@@ -6,6 +6,7 @@ import type { Observation, ObservationType } from '../../model/observation.ts';
 import { childOf } from '../../model/observation.ts';
 import { isBounce, type SagaEnd } from '../../model/saga/observations.ts';
 import { defineProperty, type Property } from '../property.ts';
+import type { Reason } from '../results/reasons/index.ts';
 import { NO_STEP, recordedStepAfter, type StepFacts, stepAfter, stepWith } from './step-facts.ts';
 
 export type { StepFacts };
@@ -219,6 +220,7 @@ function sharedFactsAfter(before: Facts, observation: Observation): Facts {
 export interface Judged {
   readonly exercised?: boolean;
   readonly violated?: boolean;
+  readonly reason?: Reason | undefined;
   readonly unjudged?: boolean;
   readonly lacks?: string;
 }
@@ -231,8 +233,8 @@ export function isLeftAfter(effect: Observation, later: readonly Observation[]):
 }
 
 /** The names of the steps for which `holds` is true. */
-export const stepsThat = ({ steps }: Facts, holds: (step: StepFacts) => boolean): readonly string[] =>
-  Object.entries(steps).flatMap(([name, step]) => (holds(step) ? [name] : []));
+export const stepsThat = ({ steps }: Facts, holds: (step: StepFacts, name: string) => boolean): readonly string[] =>
+  Object.entries(steps).flatMap(([name, step]) => (holds(step, name) ? [name] : []));
 
 /**
  * Whether a step may have had an effect that the trace does not show, because it shows no effects and nothing
@@ -273,8 +275,8 @@ export function sagaProperty(
       ...(doubt && { doubt }),
       step(before, child, observation) {
         const whole = sharedFactsAfter(before, observation);
-        const { exercised, violated, unjudged, lacks } = judge(before, observation, whole);
-        return { whole, child, exercised, violated, unjudged, lacks };
+        const { exercised, violated, reason, unjudged, lacks } = judge(before, observation, whole);
+        return { whole, child, exercised, violated, reason, unjudged, lacks };
       },
     }),
     counterpart: (_violating, earlier) => witnesses.includes(earlier.type) || isWitness?.(earlier) === true,

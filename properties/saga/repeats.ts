@@ -16,10 +16,6 @@ export const NEW_KEY: KeyTimes = { expiresAt: null, isForgotten: false, notBefor
 export const isExpired = ({ expiresAt, isForgotten }: KeyTimes, at: number): boolean =>
   isForgotten || (expiresAt !== null && at > expiresAt);
 
-/** `mayHaveActed`: an earlier call under the key was not refused. */
-export const isUntimely = (times: KeyTimes, at: number, mayHaveActed: boolean): boolean =>
-  (mayHaveActed && isExpired(times, at)) || (times.notBefore !== null && at < times.notBefore);
-
 /** The provider remembers a key from the first call under it that it does not refuse. */
 export const timesAfterCall = (
   times: KeyTimes,

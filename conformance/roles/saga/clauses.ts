@@ -79,27 +79,3 @@ export const clauseBroken = (property: string, trace: readonly Observation[], se
     trace.slice(0, seq).filter(({ composite }) => composite === completing.composite),
   );
 };
-
-const FIND_OUT = 'after no answer, a 5xx other than 503, a key in use or a restart, GET the step before you decide';
-const CONFIRM = 'keep every step that may have an effect on disk, undo it, and GET it until it says reversed';
-
-/** The usual fix for a clause that a generated schedule has found broken. */
-export const FIXES: Readonly<Record<string, string>> = {
-  'SAGA-09': FIND_OUT,
-  'SAGA-50': FIND_OUT,
-  'SAGA-52': FIND_OUT,
-  'SAGA-51': 'repeat a POST only while its service remembers the key; otherwise GET the step, or ask a person',
-  'SAGA-15': 'make the key of a step from the whole id of the saga and the name of the step, and use no other',
-  'SAGA-31': 'make the key of a step from the whole id of the saga and the name of the step, and use no other',
-  'SAGA-33': 'give an inverse one key of its own, and repeat it only while its service remembers that key',
-  'SAGA-34': 'keep the id of each effect on disk, as the text that it is, and send it with every try of the inverse',
-  'SAGA-35': 'look at "compensation.deadline_ms" before every try, counted from the first POST of the step',
-  'SAGA-41': 'undo a step only when all that build on it, also through others, are settled and read as reversed',
-  'SAGA-53': 'count the tries of each step and of each inverse apart, and keep to "backoff_ms" and Retry-After',
-  'SAGA-26': 'keep all that recovery needs on disk, read all of it back, and go on with every open saga',
-  'SAGA-57': 'name every step in "open" whose effect stands, or whose state you have not read',
-  'SAGA-67': CONFIRM,
-  'SAGA-68': CONFIRM,
-  'SAGA-71': 'keep the deadline on disk, and let no pause last beyond it',
-  'CONTRACT-START': 'keep the id and the end of every saga; a start under a known id changes nothing',
-};

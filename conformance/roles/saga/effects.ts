@@ -2,7 +2,7 @@
 import { Calls, type Ledger, type Pending, type StepLedger } from './ledger.ts';
 import type { SagaPlan, Scenario } from './scenario.ts';
 import type { Stage } from './stage.ts';
-import type { SagaWitness } from './witness.ts';
+import { NOTES, type SagaWitness } from './witness.ts';
 
 export const LATE_BY = { reads: 2, ms: 0 } as const;
 /** In real time what is late arrives after so long, however seldom the orchestrator asks. */
@@ -63,7 +63,7 @@ export class Effects {
     const hold = this.expires?.at === of.name ? this.ledger.of(this.expires.hold) : undefined;
     if (hold?.stands === true) {
       hold.hasExpired = true;
-      this.witness.note(hold.name, 'expires');
+      this.witness.note(hold.name, NOTES.expires);
       this.reverse(hold);
     }
     return id;

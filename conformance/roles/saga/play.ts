@@ -1,5 +1,6 @@
 /** Plays a case: starts the sagas of its scenario, waits for their ends, does what comes afterwards, and judges each end. */
 import { createHash } from 'node:crypto';
+import { reason } from '../../../properties/results/reasons/index.ts';
 import { sleep } from '../../process/clock.ts';
 import { NotReached } from '../../process/could-not-run.ts';
 import { DEADLINE_GRACE_MS } from './call-rules.ts';
@@ -7,6 +8,8 @@ import type { SagaCase } from './cases/case.ts';
 import { needless, openSteps } from './ends.ts';
 import { FAULTS_AT } from './faults.ts';
 import { Calls, type StepLedger } from './ledger.ts';
+import { changedEndReason, lateReason, needlessReason } from './reasons/ends.ts';
+import { closingReason } from './reasons/violations.ts';
 import { type Outcome, Saga } from './saga.ts';
 import { type Afterwards, MOST_SAGAS, type SagaPlan } from './scenario.ts';
 import type { SagaTrial } from './trial.ts';
@@ -124,7 +127,11 @@ export class Play {
       saga.witness.journal(entries.filter((each) => effective.includes(each.step)));
       const intents = entries.filter((each) => each.entry === 'intent' && each.step === step);
       if (intents.length > 0 && intents.every((each) => each.key !== undefined && each.key !== key))
-        trial.find('SAGA-22', `${step} is called under a key that no intention in the journal has`);
+        trial.find(
+          'SAGA-22',
+          `${step} is called under a key that no intention in the journal has`,
+          reason('saga/intent-under-another-key', { step }),
+        );
     };
     let last = Promise.resolve();
     saga.look = (step, key) => {
@@ -167,7 +174,11 @@ export class Play {
         /** A request that is kept open says no end either. */
         const answer = await Promise.race([asked, sleep(DEADLINE_GRACE_MS)]);
         if (answer?.kind === 'answered' && answer.result.state !== 'running')
-          trial.find('CONTRACT-END', `a saga that was never started is said to be ${answer.result.state}`);
+          trial.find(
+            'CONTRACT-END',
+            `a saga that was never started is said to be ${answer.result.state}`,
+            reason('saga/stranger-has-an-end', {}),
+          );
         return;
       }
       default:
@@ -189,6 +200,7 @@ export class Play {
     of.undo = new Calls();
     of.isAccepted = decision === 'accept';
     if (of.isAccepted) saga.witness.accepted(of.name);
+    else saga.witness.retried(of.name);
     const params = { saga: saga.id, step: of.name, decision, by: 'operations' };
     await this.reopen(saga, decision === 'accept' ? 'SAGA-10' : 'SAGA-59', 'saga.decide', params);
   }
@@ -239,33 +251,50 @@ export class Play {
     if (before?.state !== state) saga.witness.ended(state, ledger);
     this.lookAtOpen(saga, outcome, before !== undefined);
     if (before !== undefined) {
-      if (before.state !== state) trial.find(saga.sinceTheEnd, `it had ended as ${before.state}, and now as ${state}`);
+      if (before.state !== state)
+        trial.find(saga.sinceTheEnd, `it had ended as ${before.state}, and now as ${state}`, changedEndReason(saga));
       return;
     }
     const { ends, otherwise, isTimed } = this.each;
     const reopened = this.reopened.get(saga);
     const why = needless(state, { ledger, now: at, isOld: trial.isOld, begunAt });
+    /** An end that the case forbids, and for which the contract has a reason, leaves something behind. */
+    const because = why === undefined ? closingReason(saga.history, ledger.steps) : needlessReason(saga, trial.sagas);
     if (reopened === undefined && ends !== undefined && otherwise !== undefined && !ends.includes(state))
-      trial.find(otherwise, `it ends as ${state}, and not as ${ends.join(' or ')}`);
+      trial.find(
+        otherwise,
+        `it ends as ${state}, and not as ${ends.join(' or ')}`,
+        state === 'escalated' && why === undefined ? needlessReason(saga, trial.sagas) : because,
+      );
     else if (reopened === 'SAGA-10' && state === 'compensated')
-      trial.find(reopened, 'it ends as compensated, and not as partially_resolved');
+      trial.find(
+        reopened,
+        'it ends as compensated, and not as partially_resolved',
+        reason('saga/acceptance-called-compensated', {}),
+      );
     else if (why !== undefined)
       trial.find(
         reopened ?? (ledger.isIdleSinceKill ? 'SAGA-26' : 'CONTRACT-END'),
         `it ends as ${state}, although ${why}`,
+        because,
       );
     const late = at - saga.deadline;
     if (isTimed === true && late > DEADLINE_GRACE_MS * trial.slower)
-      trial.find('SAGA-71', `it ends ${late} ms after its deadline`);
+      trial.find('SAGA-71', `it ends ${late} ms after its deadline`, lateReason(saga.history));
   }
 
   /** `isLater`: after the end only what stands counts, since what was late may have arrived. */
   private lookAtOpen({ ledger }: Saga, { state, open }: Outcome, isLater: boolean): void {
     if (state !== 'escalated') return;
-    for (const { name, stands } of openSteps(ledger)) {
+    for (const { name, stands, do: forward, undo } of openSteps(ledger)) {
+      const code = undo.isAccepted
+        ? 'saga/open-lacks-unconfirmed'
+        : forward.isUnknown
+          ? 'saga/open-lacks-unknown'
+          : undefined;
       const what = stands ? `the effect of ${name} stands` : `it cannot know the state of ${name}`;
       if (!open.includes(name) && (stands || !isLater))
-        this.trial.find('SAGA-57', `${what}, and "open" does not name it`);
+        this.trial.find('SAGA-57', `${what}, and "open" does not name it`, code && reason(code, { step: name }));
     }
   }
 }

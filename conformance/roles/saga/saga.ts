@@ -7,6 +7,8 @@ import type { Workflow } from './contract/workflow.ts';
 import { Effects } from './effects.ts';
 import { FaultPlan } from './faults.ts';
 import { Ledger } from './ledger.ts';
+import { changedEndReason } from './reasons/ends.ts';
+import { History } from './reasons/history.ts';
 import type { SagaPlan, Scenario } from './scenario.ts';
 import { type Served, Services } from './services.ts';
 import type { ServiceCall } from './services-server.ts';
@@ -47,6 +49,7 @@ export class Saga {
   readonly effects: Effects;
   readonly services: Services;
   readonly witness: SagaWitness;
+  readonly history: History;
   readonly faults: FaultPlan;
   private readonly stage: Stage;
   /** When the orchestrator first confirmed the start, or a decision: its deadline counts from here at the latest. */
@@ -77,9 +80,10 @@ export class Saga {
     const witness = new SagaWitness(this.label, recorder, () => stage.now());
     this.ledger = ledger;
     this.witness = witness;
+    this.history = new History(witness.lines);
     this.effects = new Effects(stage, ledger, witness, scenario, plan);
     this.faults = new FaultPlan(plan.name, plan.faults ?? [], injector);
-    const [rules, withAdded] = [new CallRules(stage, ledger, input), scenario.withAdded === true];
+    const [rules, withAdded] = [new CallRules(stage, ledger, input, this.history), scenario.withAdded === true];
     const { effects, faults } = this;
     const { outage = LASTING_READS } = scenario;
     this.services = new Services({ stage, ledger, effects, rules, witness, plan: faults, withAdded, outage, holdMs });
@@ -125,7 +129,11 @@ export class Saga {
     if (typeof key !== 'string' || !KEY.test(key))
       return refuse('an Idempotency-Key is 1 to 255 printable ASCII characters');
     if (outcome !== undefined && !stage.isOld && stage.now() >= outcome.at + stage.graceMs)
-      stage.find(this.sinceTheEnd, `${path.join('/')} is POSTed after the saga has ended as ${outcome.state}`);
+      stage.find(
+        this.sinceTheEnd,
+        `${path.join('/')} is POSTed after the saga has ended as ${outcome.state}`,
+        changedEndReason(this),
+      );
     await this.look?.(name, key);
     if (stage.life !== life) return null;
     this.posts++;

@@ -4,8 +4,10 @@ import type { Body, CallRules } from './call-rules.ts';
 import type { Effects } from './effects.ts';
 import { addedBy, FAULTS, FAULTS_AT, type Fault, type FaultPlan, type ServiceFault } from './faults.ts';
 import type { CallVerb, Ledger, StepLedger } from './ledger.ts';
+import { History } from './reasons/history.ts';
+import { leftReason } from './reasons/violations.ts';
 import type { Stage } from './stage.ts';
-import type { SagaWitness } from './witness.ts';
+import { NOTES, type SagaWitness } from './witness.ts';
 
 export interface Reply {
   readonly status: number;
@@ -112,7 +114,11 @@ export class Services {
     const { stage, stuck, ledger } = this;
     rules.undo(of, key, body);
     if (stuck !== undefined && stuck !== of && of.undo.count === 0 && ledger.workflow.after_failed_inverse === 'stop')
-      stage.find('SAGA-43', `the inverse of ${of.name} begins after that of ${stuck.name} has failed`);
+      stage.find(
+        'SAGA-43',
+        `the inverse of ${of.name} begins after that of ${stuck.name} has failed`,
+        leftReason(new History(witness.lines), stuck),
+      );
     const fault = this.arrived('undo', of, key);
     of.inverseKeys.add(key);
     witness.undoCalled(of, key);
@@ -135,7 +141,10 @@ export class Services {
     const { life } = stage;
     const isClear = fails && (await this.letOthersBegin(of));
     const served = await this.deliver('undo', of, fault, reply, life);
-    if (served === null) return null;
+    if (served === null) {
+      witness.note(of.name, NOTES.silent);
+      return null;
+    }
     if (isClear && this.stuck?.undo.isDenied !== true) [this.stuck, this.stuckAt] = [of, stage.now()];
     witness.answered(of, 'inverse.answered', fails ? 'failed' : outcomeOf(served), served.status);
     return served;
@@ -157,12 +166,12 @@ export class Services {
     const isTrue = served?.status === reply.status && served.isCut !== true;
     if (!isTrue || !(reply.status === 200 || (reply.status === 404 && isFinal))) {
       of.unclearReads++;
-      if (!isTrue) witness.note(of.name, 'is asked for its state, and does not say it');
+      if (!isTrue) witness.note(of.name, NOTES.unreadable);
       else if (reply.status === 404 && of.do.isUnknown) witness.read(of, 'unknown');
       return served;
     }
     if (stands || reply.status === 404 || of.do.isUnknown) witness.read(of, stands ? 'committed' : 'absent');
-    else witness.note(of.name, 'is read: reversed');
+    else witness.note(of.name, NOTES.reversed);
     of.isUnread = false;
     of.do.isUnknown = false;
     if (!stands) of.undo.isUnknown = false;

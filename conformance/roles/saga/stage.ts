@@ -1,4 +1,5 @@
 /** What the services of a saga need of the trial around them. */
+import type { Reason } from '../../../properties/results/reasons/index.ts';
 import type { Added } from './faults.ts';
 
 export interface Stage {
@@ -23,6 +24,6 @@ export interface Stage {
   /** Kills it in a pause that lasts so long. */
   killInPause(ms: number): void;
   /** The orchestrator has broken a rule that no property looks at. */
-  find(clause: string, saw: string): void;
+  find(clause: string, saw: string, reason?: Reason): void;
   meet(added: Added): void;
 }

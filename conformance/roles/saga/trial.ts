@@ -3,6 +3,7 @@
 import type { ClauseId } from '../../../model/registry/index.ts';
 import { SAGA_PROPERTY_NAMES } from '../../../model/saga/property-names.ts';
 import { isPropertyId } from '../../../properties/registry.ts';
+import type { Reason } from '../../../properties/results/reasons/index.ts';
 import { AdapterTrial } from '../../adapter-trial.ts';
 import type { ResultOf } from '../../contract/contract.ts';
 import { preciseTime, sleep } from '../../process/clock.ts';
@@ -15,6 +16,8 @@ import type { SagaMethods } from './contract/methods.ts';
 import { runnable, type Workflow } from './contract/workflow.ts';
 import type { Added } from './faults.ts';
 import { Host } from './host.ts';
+import { stoppedReason } from './reasons/ends.ts';
+import { violationReason } from './reasons/violations.ts';
 import type { Saga } from './saga.ts';
 import type { Stage } from './stage.ts';
 import { SAGA_TELLING } from './telling.ts';
@@ -41,6 +44,7 @@ export interface Finding {
   readonly saw: string;
   /** The length of the trace when it was found. */
   readonly after?: number;
+  readonly reason?: Reason | undefined;
 }
 
 export class SagaTrial extends AdapterTrial<SagaMethods> implements Stage {
@@ -136,10 +140,10 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements Stage {
     if (check.byMonitor !== true || !isPropertyId(check.clause)) super.check(check);
   }
 
-  find(clause: string, saw: string): void {
+  find(clause: string, saw: string, reason?: Reason): void {
     const isKnown = this.findings.some((each) => each.clause === clause && each.saw === saw);
     if (!isKnown && this.findings.length < MOST_FINDINGS)
-      this.findings.push({ clause, saw, after: this.recorder.trace.length });
+      this.findings.push({ clause, saw, reason, after: this.recorder.trace.length });
   }
 
   /** The services judge SAGA-43: they know whether the failure of an inverse can have reached the orchestrator. */
@@ -148,6 +152,20 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements Stage {
     for (const each of violations.slice(this.judged.length))
       this.judged.push({ ...each, broken: clauseBroken(each.property, trace, each.seq) });
     return this.judged.filter(({ broken }) => broken !== 'SAGA-43');
+  }
+
+  /** What comes after the first breach may only follow from it, so every failed check has the reason of that one. */
+  override reasonsFor(check: Check): readonly Reason[] {
+    const [finding] = this.findings;
+    const [violation] = this.violations;
+    const saga = this.sagas.find(({ label }) => label === violation?.composite);
+    const ofViolation =
+      violation &&
+      saga &&
+      (violation.property === 'SAGA-CLOSE' ? stoppedReason(saga, this.sagas) : violationReason(violation, saga));
+    const isFoundFirst = (finding?.after ?? Number.POSITIVE_INFINITY) <= (violation?.seq ?? Number.POSITIVE_INFINITY);
+    const first = isFoundFirst ? (finding?.reason ?? ofViolation) : (ofViolation ?? finding?.reason);
+    return [...super.reasonsFor(check), ...(first === undefined ? [] : [first])];
   }
 
   get hasFailed(): boolean {
@@ -198,6 +216,7 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements Stage {
     if (this.isDown) return;
     const { id, workflow, label, plan } = saga;
     const { businessKey = `object-${plan.name}`, input = {} } = plan;
+    if (saga.keptAt !== undefined) saga.witness.startedAgain();
     const url = this.host.server.urlOf(label);
     const answer = await this.incarnations.ask('saga.start', { saga: id, workflow, url, businessKey, input });
     if (answer.kind === 'answered') saga.keptAt ??= this.now();

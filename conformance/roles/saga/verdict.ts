@@ -1,15 +1,17 @@
 /** Turns what a play has found into checks. For a target of 0.1, what follows from an answer of 0.2 is a warning. */
+
+import type { Reason } from '../../../properties/results/reasons/index.ts';
 import { CouldNotRun } from '../../process/could-not-run.ts';
 import type { SagaCase } from './cases/case.ts';
-import { FIXES } from './clauses.ts';
 import { ADDED } from './faults.ts';
 import { Play } from './play.ts';
-import { seenAt } from './seen.ts';
+import { harmAt, seenAt } from './seen.ts';
 import type { Finding, SagaTrial } from './trial.ts';
 
 interface Violated extends Finding {
   readonly property: string;
   readonly rule: string;
+  readonly harm: Reason | undefined;
 }
 
 /** The harm behind a violated property, the worst first. */
@@ -43,12 +45,12 @@ export async function playCase(each: SagaCase, trial: SagaTrial): Promise<void> 
   }
   /** An effect is an effect however slow the orchestrator is, unless it follows from a failure that may be late. */
   const mayBeLate = findings.length > 0 || violated.some((one) => isOfTime(trial, one));
-  const fix = (clause: string) => (each.injector === undefined ? undefined : FIXES[clause]);
   const isOwn = ({ clause }: Finding) => clause === each.otherwise;
   const harms = each.injector === undefined ? [...findings.filter(isOwn), ...violated] : violated;
   for (const { clause, saw, after } of new Set<Finding>([...harms, ...findings]))
-    trial.check({ clause, ok: false, saw, after, mayBeLate, fix: fix(clause) });
-  for (const { property, rule } of violated) trial.check({ clause: property, ok: false, saw: rule, mayBeLate });
+    trial.check({ clause, ok: false, saw, after, mayBeLate });
+  for (const { property, rule, harm } of violated)
+    trial.check({ clause: property, ok: false, saw: rule, reason: harm, mayBeLate });
   if (error !== undefined) throw error;
   if (!isFound && each.injector === undefined) play.mustHaveStruck();
   for (const clause of each.clauses)
@@ -68,7 +70,15 @@ function violatedIn({ recorder, sagas, met, violations }: SagaTrial, { doubled }
     const afterTheEnd = isRestarted && !met.has('forgotten') ? saga.sinceTheEnd : undefined;
     const rule = properties.find(({ id }) => id === property)?.rule ?? property;
     const clause = (isAgain ? (doubled ?? afterTheEnd) : undefined) ?? broken;
-    return [{ property, rule, clause, saw: seenAt(completing, rule, saga.ledger.standing) }];
+    return [
+      {
+        property,
+        rule,
+        clause,
+        harm: harmAt(completing, saga.ledger.standing),
+        saw: seenAt(completing, rule, saga.ledger.standing),
+      },
+    ];
   });
   return all.filter(
     (one, index) => all.findIndex(({ clause, saw }) => clause === one.clause && saw === one.saw) === index,

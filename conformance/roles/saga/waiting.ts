@@ -1,9 +1,12 @@
 /** Waits for the ends of sagas, over as many kills as there are: in real time, or by moving the virtual clock. */
+
+import { reason } from '../../../properties/results/reasons/index.ts';
 import { preciseTime, sleep } from '../../process/clock.ts';
 import { CouldNotRun, Unanswered } from '../../process/could-not-run.ts';
 import { DEADLINE_GRACE_MS } from './call-rules.ts';
 import { LATE_BY, LATEST_MS } from './effects.ts';
 import { LONGEST_PAUSE_MS } from './ends.ts';
+import { changedEndReason, lateReason, stoppedReason } from './reasons/ends.ts';
 import type { Outcome, Saga } from './saga.ts';
 import type { Scenario } from './scenario.ts';
 import type { SagaTrial } from './trial.ts';
@@ -141,7 +144,11 @@ export class Waiting {
       if (answer.kind === 'error') {
         const clause = saga.outcome === undefined ? 'SAGA-26' : saga.sinceTheEnd;
         if (saga.ledger.kills > 0 || saga.outcome !== undefined)
-          trial.find(clause, `it has lost the saga, and answers saga.result with an error: ${answer.message}`);
+          trial.find(
+            clause,
+            `it has lost the saga, and answers saga.result with an error: ${answer.message}`,
+            reason('saga/lost', { sagas: trial.sagas.length }),
+          );
         throw new CouldNotRun('adapter', `saga.result failed: ${answer.message}`);
       }
       const { state, open = [] } = answer.result;
@@ -165,7 +172,11 @@ export class Waiting {
 
   private leave(saga: Saga): void {
     if (saga.ledger.calls > (this.awaited.get(saga)?.callsUnasked ?? Number.POSITIVE_INFINITY))
-      this.trial.find('SAGA-26', 'after a restart it calls nothing until it is asked for the saga');
+      this.trial.find(
+        'SAGA-26',
+        'after a restart it calls nothing until it is asked for the saga',
+        stoppedReason(saga, this.trial.sagas, true),
+      );
     this.awaited.delete(saga);
   }
 
@@ -181,11 +192,15 @@ export class Waiting {
       this.idleRounds = 0;
     }
     if (this.isLate(saga)) {
-      trial.find('SAGA-71', 'it goes on after its deadline, and hands nothing to a person');
+      trial.find(
+        'SAGA-71',
+        'it goes on after its deadline, and hands nothing to a person',
+        stoppedReason(saga, trial.sagas) ?? lateReason(saga.history),
+      );
       this.giveUp(saga, false);
     } else if (this.isSilent) {
       if (saga.outcome !== undefined)
-        trial.find(saga.sinceTheEnd, `it had ended as ${saga.outcome.state}, and runs again`);
+        trial.find(saga.sinceTheEnd, `it had ended as ${saga.outcome.state}, and runs again`, changedEndReason(saga));
       this.giveUp(saga, true);
     } else if (!trial.isDriven && isImpatient && saga.deadline - trial.now() > NEAR_MS * trial.slower) {
       const [idleMs, polls] = [trial.now() - each.progress.at, ledger.calls - each.progress.calls];

@@ -1,6 +1,6 @@
 /** What the services see of one saga, as observations. What the orchestrator says of itself comes only from its answers. */
 import type { Role } from '../../../model/names.ts';
-import type { ObservationBody } from '../../../model/observation.ts';
+import type { Observation, ObservationBody } from '../../../model/observation.ts';
 import type { OpenOutcome, SagaEnd } from '../../../model/saga/observations.ts';
 import type { Recorder } from '../../runner/recorder.ts';
 import type { Entry } from './contract/methods.ts';
@@ -11,7 +11,19 @@ type Outcome = 'ok' | 'failed' | OpenOutcome;
 /** What is read in a schedule. */
 const PARTIES: Readonly<Partial<Record<Role, string>>> = { coordinator: 'orchestrator', operator: 'owner' };
 
+/** What no property knows, and a schedule must show. */
+export const NOTES = {
+  expires: 'expires',
+  unreadable: 'is asked for its state, and does not say it',
+  reversed: 'is read: reversed',
+  silent: 'does not answer its inverse',
+  retry: 'has the inverse tried again',
+  started: 'is told again to start the saga',
+} as const;
+
 export class SagaWitness {
+  /** The trace of this saga alone. */
+  readonly lines: Observation[] = [];
   readonly saga: string;
   private readonly recorder: Recorder;
   private readonly now: () => number;
@@ -27,6 +39,7 @@ export class SagaWitness {
   private say(role: Role, step: string | undefined, body: ObservationBody): void {
     const about = { compositeId: this.saga, party: PARTIES[role] ?? role };
     this.recorder.say(this.now(), role, step === undefined ? about : { ...about, childId: step }, body);
+    this.lines.push(...this.recorder.trace.slice(-1));
   }
 
   /** `graceMs`: so much longer than its document says a service remembers keys. */
@@ -120,6 +133,14 @@ export class SagaWitness {
     if (!steps.some(({ isUnread }) => isUnread))
       this.say('coordinator', undefined, { type: 'saga.reconciled', holds: standing.length === 0 });
     this.say('coordinator', undefined, { type: 'saga.closed', state });
+  }
+
+  retried(step: string): void {
+    this.say('operator', step, { type: 'fault', fault: NOTES.retry });
+  }
+
+  startedAgain(): void {
+    this.say('coordinator', undefined, { type: 'fault', fault: NOTES.started });
   }
 
   accepted(step: string): void {
