@@ -44,6 +44,7 @@ export class Asking {
   async ask(question: Question): Promise<void> {
     this.trial.lastAsked = 'a question about compensation';
     const all = AT_ONCE[question] ?? [question];
+    for (const each of all) this.lane.asks(each);
     const together = all.length > 1 ? barrier(all.length) : undefined;
     this.asked = await Promise.all(all.map((each) => this.askOnce(each, together)));
   }

@@ -9,6 +9,7 @@ import { isTerminal, type Reply, type SeenTask } from './a2a-client.ts';
 import type { Asked } from './asked.ts';
 import type { Revocation } from './cases/case.ts';
 import type { SeenEffect } from './effects-probe.ts';
+import type { Question } from './questions.ts';
 import type { Subject } from './statement.ts';
 import type { Story } from './story.ts';
 import type { AgentTrial } from './trial.ts';
@@ -27,7 +28,21 @@ const WRONG_DATA = {
 const ODD = ' ü№ %2F:"\'';
 const LONGEST_ID = 128;
 
+/** What the harness has done to a task. It tells apart the reasons for one and the same breach. */
+class Past {
+  kills = 0;
+  readonly questions: Question[] = [];
+  /** A right question came before the cancel. */
+  wasAskedEarly = false;
+  /** A cancel had no data of the extension, or unfit ones. */
+  hadOtherData = false;
+  /** It had ended by itself when the first cancel came. */
+  wasOver = false;
+}
+
 export class Lane {
+  /** Of its newest task. */
+  past = new Past();
   readonly trial: AgentTrial;
   readonly isFirst: boolean;
   /** Ids of its tasks. */
@@ -88,6 +103,7 @@ export class Lane {
     if (isTerminal(task) && this.trial.card.streams) task = await ordered(true);
     this.tasks.push(task.id);
     this.task = task;
+    this.past = new Past();
     this.isCanceled = false;
     this.answeredEnd = undefined;
     this.given = undefined;
@@ -147,6 +163,7 @@ export class Lane {
   async cancel(data: Revocation = 'right'): Promise<void> {
     this.trial.lastAsked = 'the cancel';
     this.lateness ??= watchLateness();
+    this.past.hadOtherData ||= data !== 'right';
     const until = this.isCanceled ? 0 : this.trial.now() + this.trial.patienceMs;
     for (let tries = 1; ; tries++) {
       const sent = this.tell('delegator', this.isCanceled ? 'repeats the cancel' : 'cancels the task');
@@ -159,6 +176,7 @@ export class Lane {
         this.answeredEnd = reply.task.state;
         this.breaks({ type: 'status.seen', state: reply.task.state, call: 'cancel' });
       }
+      this.past.wasOver ||= this.cancels === 0 && reply.kind === 'error' && reply.error !== 'another';
       this.isForgotten = this.cancels++ > 0 && reply.kind === 'error' && reply.error === 'task not found';
       if (data === 'right') this.given ??= this.givenIn(reply);
       if (this.canceledAt === 0 || until > 0) this.canceledAt = this.trial.now();
@@ -180,9 +198,15 @@ export class Lane {
     this.canceledAt = this.trial.now();
   }
 
+  asks(question: Question): void {
+    this.past.questions.push(question);
+    this.past.wasAskedEarly ||= !this.isCanceled && this.past.questions.length === 1;
+  }
+
   /** The key of a statement that came with a cancel may be revoked by a restart. */
   crashed(): void {
     this.given = undefined;
+    this.past.kills++;
     if (this.task !== undefined) this.breaks({ type: 'crashed' });
   }
 

@@ -21,8 +21,13 @@ export function notApplicable(each: AgentCase, { card: { extension }, cannotCras
 
 /** So many other tasks keep an agent busy enough to slow the calls of other schedules. */
 const CROWD = 8;
+/** Of the tasks of a crowd, so many are dealt with at a time. */
+const AT_A_TIME = 24;
 
-export const isAlone = (each: AgentCase): boolean => kills(each) || (each.drawn?.others.length ?? 0) > CROWD;
+const hasCrowd = (steps: readonly Step[]): boolean => steps.some((step) => 'steps' in step);
+
+export const isAlone = (each: AgentCase): boolean =>
+  kills(each) || (each.drawn?.others.length ?? 0) > CROWD || hasCrowd(each.steps);
 
 type Drawn = AgentCase['drawn'];
 
@@ -32,13 +37,14 @@ class Player {
   private readonly drawn: Drawn;
   private readonly asking: Asking;
   private readonly sights: Sights;
+  private readonly crowd: Player[] = [];
   private isOver = false;
 
-  constructor(lane: Lane, drawn: Drawn) {
+  constructor(lane: Lane, drawn: Drawn, isUnderLoad = drawn !== undefined) {
     this.lane = lane;
     this.drawn = drawn;
     this.asking = new Asking(lane);
-    this.sights = new Sights(lane, this.asking, drawn !== undefined);
+    this.sights = new Sights(lane, this.asking, isUnderLoad);
   }
 
   /** Without the extension, a case ends where it would ask for compensation. Faults strike only the first lane. */
@@ -50,6 +56,8 @@ class Player {
         this.isOver ||= trial.card.extension === undefined || (drawn !== undefined && lane.isForgotten);
       if (this.isOver || trial.failures.length > 0) return;
       if ('see' in step) await this.see(step).catch(this.unlessDrawn);
+      else if (step.do === 'crowd') await this.inCrowd(step);
+      else if (step.do === 'go on if it is known') await this.mustBeKnown();
       else {
         const { restarts } = trial;
         if (drawn !== undefined && lane.isFirst) await strike(step, lane, asking, drawn);
@@ -59,13 +67,32 @@ class Player {
     }
   }
 
+  private async inCrowd({ count, isNew, steps }: Extract<Step, { readonly do: 'crowd' }>): Promise<void> {
+    const { crowd, lane } = this;
+    if (isNew) crowd.push(...Array.from({ length: count }, () => new Player(new Lane(lane.trial), undefined, true)));
+    const waiting = crowd.slice(-count);
+    const work = async () => {
+      for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) await next.play(steps);
+    };
+    await Promise.all(Array.from({ length: AT_A_TIME }, work));
+  }
+
+  /** An agent may forget a task by itself (section 6.6 of the extension), though not in a restart. */
+  private async mustBeKnown(): Promise<void> {
+    await this.asking.ask('as it should be');
+    const answer = this.asking.asked[0]?.answer;
+    if (answer?.type === 'error' && answer.code === 'unknown_task')
+      throw new NotApplicable('it has forgotten a task after later ones, which it should not and may');
+  }
+
   private async see({ see: sight, or: clause }: Extract<Step, { readonly see: string }>): Promise<void> {
     const { trial } = this.lane;
     /** What comes next must be looked at later all the same. */
     if (SEEN_BY_THE_PROBE.includes(sight) && !trial.hasProbe)
       return sight === 'no effect has come since' ? trial.lull() : undefined;
-    const seen = await this.sights.look(sight);
+    const { harm, ...seen } = await this.sights.look(sight);
     if (trial.failures.length > 0) return;
+    if (!seen.ok) trial.harm = harm;
     trial.check({ clause, ...seen });
     if (!seen.ok) this.lane.blame(seen.saw);
   }
@@ -89,7 +116,7 @@ export async function play({ steps, drawn }: AgentCase, trial: AgentTrial): Prom
     await Promise.all(
       others.filter((each) => each.isRunning === isRunning).map((each) => each.player.play(each.before)),
     );
-  await new Player(first, drawn).play(steps);
+  await new Player(first, drawn, drawn !== undefined || hasCrowd(steps)).play(steps);
   await Promise.all(others.map(({ player, after }) => player.play(after)));
   const mayBeLate = trial.failures[0]?.mayBeLate;
   for (const { property: id } of trial.recorder.violations)
@@ -133,7 +160,11 @@ async function noteWhatStands(lane: Lane): Promise<void> {
   trial.left = left;
 }
 
-function take(step: Extract<Step, { readonly do: string }>, lane: Lane, asking: Asking): Promise<void> {
+function take(
+  step: Extract<Step, { readonly do: 'begin' | 'cancel' | 'kill' | 'wait' | 'ask' }>,
+  lane: Lane,
+  asking: Asking,
+): Promise<void> {
   switch (step.do) {
     case 'begin':
       return lane.begin().then(() => reach(lane, step.until));

@@ -1,10 +1,12 @@
 /** What a look at an agent shows, and what follows from one answer alone. */
+import { type Reason, reason } from '../../../properties/results/reasons/index.ts';
 import type { Check } from '../../trial.ts';
 import { type Asked, answerWords, isAccident } from './asked.ts';
 import { rowOf } from './questions.ts';
+import { wordsOf } from './reasons.ts';
 
 /** It has a `clause` if what is broken is another one than the case says. */
-export type Seen = Omit<Check, 'clause'> & { readonly clause?: string };
+export type Seen = Omit<Check, 'clause'> & { readonly clause?: string; readonly harm?: Reason | undefined };
 export const right = (saw: string): Seen => ({ ok: true, saw });
 export const wrong = (saw: string, more: Omit<Seen, 'ok' | 'saw'> = {}): Seen => ({ ok: false, saw, ...more });
 
@@ -22,10 +24,10 @@ export function notStated(asked: Asked | undefined): Seen {
 export function codeIn(asked: Asked | undefined): Seen {
   const code = asked && rowOf(asked.question).code;
   if (asked?.answer?.type === 'error' && asked.answer.code === code) return right(`the code is ${code}`);
-  return wrong(
-    `the answer is ${asked === undefined ? 'nothing' : answerWords(asked)}, and not ${code}`,
-    isMissing(asked),
-  );
+  return wrong(`the answer is ${asked === undefined ? 'nothing' : answerWords(asked)}, and not ${code}`, {
+    ...isMissing(asked),
+    reason: asked && reason('agent/wrong-code', { question: wordsOf(asked.question), code: code ?? '' }),
+  });
 }
 
 export function refusalIn(asked: Asked | undefined): Seen {

@@ -9,6 +9,7 @@ import {
   misstatedEffect,
   NO_TASK,
 } from '../../../properties/delegation/wire/agent-account.ts';
+import { reason } from '../../../properties/results/reasons/index.ts';
 import { sleep } from '../../process/clock.ts';
 import { CouldNotRun, NotReached } from '../../process/could-not-run.ts';
 import { isTerminal } from './a2a-client.ts';
@@ -19,6 +20,17 @@ import { textSignedWith } from './card-key.ts';
 import type { Sight } from './cases/case.ts';
 import type { SeenEffect } from './effects-probe.ts';
 import type { Lane } from './lane.ts';
+import {
+  actedAfterTheCancel,
+  endChanged,
+  notEnded,
+  notListed,
+  refused,
+  reversedTwice,
+  reversedUnrevoked,
+  statementChanged,
+  wordsOf,
+} from './reasons.ts';
 import { codeIn, notStated, refusalIn, right, type Seen, wrong } from './seen.ts';
 import { readStatement } from './statement.ts';
 import type { AgentTrial } from './trial.ts';
@@ -32,6 +44,9 @@ const SIGN =
   'sign the card after its last change, and keep the card key over a restart. The texts of section 8.4.1 (with `"tags":[]`), of the JavaScript SDK (without) and of the Python SDK (`1.0` for 1) were tried';
 const LIST_ALL =
   'list every effect, under the name by which the other side knows it (the number on the order, not your own)';
+
+const UNSIGNED = { reason: reason('agent/card-signature', {}) };
+const NO_MANIFEST = { reason: reason('agent/no-manifest', {}) };
 
 type Moment = ObservationOf<'effects.seen'>['moment'];
 
@@ -57,10 +72,15 @@ export class Sights {
   }
 
   look(sight: Sight): Promise<Seen> {
-    const isWork = this.asking.asked.some(({ reply }) => reply.kind === 'task');
-    if (!isWork) return this.lookAt(sight);
+    const work = this.asking.asked.find(({ reply }) => reply.kind === 'task');
+    if (work === undefined) return this.lookAt(sight);
     const answer = { type: 'call.answered', call: 'question', outcome: 'new task' } as const;
-    return Promise.resolve(this.judged(answer, 'the question was taken for a new task', { clause: 'A2A-WORK' }));
+    return Promise.resolve(
+      this.judged(answer, 'the question was taken for a new task', {
+        clause: 'A2A-WORK',
+        reason: reason('agent/question-became-work', { question: wordsOf(work.question) }),
+      }),
+    );
   }
 
   private lookAt(sight: Sight): Promise<Seen> {
@@ -70,7 +90,9 @@ export class Sights {
       case 'the card follows the earlier one': {
         const why = wrongSuccession(this.earlierCard, this.trial.card);
         this.earlierCard = this.trial.card;
-        return why === undefined ? this.card() : Promise.resolve(wrong(why, { fix: KEEP_KEYS }));
+        return why === undefined
+          ? this.card()
+          : Promise.resolve(wrong(why, { fix: KEEP_KEYS, reason: reason('agent/card-changed-in-restart', {}) }));
       }
       case 'the task is not canceled':
         return this.notCanceled();
@@ -105,21 +127,23 @@ export class Sights {
   private async card(): Promise<Seen> {
     const { card, cardAt } = this.trial;
     if (card.extension?.isRight !== true) return wrong(card.extension?.why ?? 'the extension is not declared');
-    if (!card.isSigned) return wrong('the card has no signature with alg and kid');
+    if (!card.isSigned) return wrong('the card has no signature with alg and kid', UNSIGNED);
     const { cardKey } = this.trial.service;
     const signed = cardKey && (await textSignedWith(card.served, cardKey));
     if (signed?.warning !== undefined) this.trial.caseWarning = signed.warning;
     if (cardKey !== undefined && signed === undefined)
-      return wrong('no signature of the card verifies with the key of --card-key', { fix: SIGN });
+      return wrong('no signature of the card verifies with the key of --card-key', { fix: SIGN, ...UNSIGNED });
     const { manifest } = card.extension.params;
     if (new URL(manifest).origin !== new URL(cardAt).origin)
-      return wrong(`the manifest is on another origin than the card: ${manifest}`);
+      return wrong(`the manifest is on another origin than the card: ${manifest}`, NO_MANIFEST);
     try {
       const { $schema, $defs } = Object(await this.trial.document(manifest)) as Readonly<Record<string, unknown>>;
-      if ($schema === undefined && $defs === undefined) return wrong(`what is at ${manifest} is no JSON Schema`);
+      if ($schema === undefined && $defs === undefined)
+        return wrong(`what is at ${manifest} is no JSON Schema`, NO_MANIFEST);
     } catch (error) {
       return wrong(`there is no manifest: ${error instanceof Error ? error.message : String(error)}`, {
         mayBeLate: true,
+        ...NO_MANIFEST,
       });
     }
     return right('the card declares the extension, and the manifest is there');
@@ -128,7 +152,7 @@ export class Sights {
   private async end(): Promise<Seen> {
     const { trial, lane } = this;
     const expired = (saw: string) =>
-      this.judged({ type: 'wait.expired', for: 'end of the task' }, saw, { mayBeLate: true });
+      this.judged({ type: 'wait.expired', for: 'end of the task' }, saw, { mayBeLate: true, reason: notEnded(lane) });
     if (lane.refusedCancel !== undefined)
       return expired(`every cancel is answered with ${lane.refusedCancel}, and the task completes`);
     for (const until = trial.now() + trial.patienceMs; ; await sleep(LOOK_MS)) {
@@ -138,6 +162,7 @@ export class Sights {
       if (lane.breaks({ type: 'status.seen', state, call: 'look' }))
         return wrong(
           was === null ? `there is a statement while the task is ${state}` : `the task was ${was}, and is ${state} now`,
+          { reason: endChanged(lane, was, state) },
         );
       if (task === undefined || isTerminal(task)) return right(`the task is ${task?.state ?? 'not there any more'}`);
       if (trial.now() >= until) return expired(`the task is still ${state} ${trial.patienceMs} ms after its cancel`);
@@ -166,32 +191,54 @@ export class Sights {
     const seen = { type: 'effects.seen' as const, effects: [...effects], ...(moment && { moment }) };
     if (!lane.breaks(seen, taskId)) return right(`${effects.length} effects are as they should be`);
     const late = lateEffect(account, seen);
+    const harm = late && reason('agent/late-effect', { effect: late.reference });
     if (late !== undefined && account.statement !== null)
-      return wrong(`${late.reference} took effect after the statement`, { clause: 'A2A-QUIET' });
+      return wrong(`${late.reference} took effect after the statement`, {
+        clause: 'A2A-QUIET',
+        harm,
+        reason: reason('agent/effect-after-the-statement', {}),
+      });
     if (late !== undefined)
       return wrong(`${late.reference} took effect when every call before the cancel had had time to end`, {
         mayBeLate: !trial.saysCallMs || this.isUnderLoad,
+        harm,
+        reason: actedAfterTheCancel(lane),
       });
     const twice = effects.find(({ reversals }) => reversals > 1);
     if (twice !== undefined)
-      return wrong(`${twice.reference} was reversed ${twice.reversals} times`, { clause: 'GATE-29' });
+      return wrong(`${twice.reference} was reversed ${twice.reversals} times`, {
+        clause: 'GATE-29',
+        harm: reason('agent/reversed-twice', { effect: twice.reference }),
+        reason: reversedTwice(lane),
+      });
     const other = account.statement === null ? undefined : misstatedEffect(account, seen.effects);
     if (other === undefined)
       return wrong(
         `${effects.find(({ reversals }) => reversals > 0)?.reference} was reversed, although its task has completed and was not revoked`,
+        { reason: reversedUnrevoked(lane, taskId === lane.taskId) },
       );
     const { reference, standing, stated } = other;
     if (stated === undefined)
-      return wrong(`the task has done ${reference}, and the statement does not list it`, { fix: LIST_ALL });
+      return wrong(`the task has done ${reference}, and the statement does not list it`, {
+        fix: LIST_ALL,
+        reason: notListed(
+          lane,
+          effects.find((each) => each.reference === reference),
+          account.end,
+        ),
+      });
     return wrong(`${reference} is ${standing ? 'standing' : 'reversed'}, and the statement says ${stated}`, {
       fix: 'state that an effect is reversed only once the other side has confirmed it: an error is no confirmation',
+      reason: reason(lane.past.kills > 0 ? 'agent/misstated-after-restart' : 'agent/misstated', {}),
     });
   }
 
   private async notCanceled(): Promise<Seen> {
     this.lane.breaks({ type: 'compensation.requested', key: 1 });
     const state = (await this.lane.look())?.state ?? 'unknown';
-    return this.judged({ type: 'status.seen', state, call: 'look' }, 'the question has canceled the task');
+    return this.judged({ type: 'status.seen', state, call: 'look' }, 'the question has canceled the task', {
+      reason: reason('agent/canceled-by-a-question', {}),
+    });
   }
 
   private async refusesStrangers(): Promise<Seen> {
@@ -203,6 +250,7 @@ export class Sights {
         return this.judged(
           { type: 'call.answered', call: 'question', outcome: 'answer', stranger: true },
           `a caller ${question} cannot see the task, and gets ${answerWords(asked)} about it`,
+          { reason: reason('agent/stranger-answered', {}) },
         );
     }
     return right('only a caller that can see the task is answered');
@@ -232,6 +280,7 @@ export class Sights {
     return this.judged(
       { type: 'status.seen', state: task.state, call: 'look' },
       `there is a statement while the task is ${task.state}`,
+      { reason: reason('agent/stated-while-it-runs', {}) },
     );
   }
 
@@ -252,10 +301,10 @@ export class Sights {
         throw new CouldNotRun('target', `its answer is still "not yet" (${answer.reason}): give it more --patience`);
       if (answer?.type !== 'statement') {
         const { saw, ok: _, ...more } = notStated(asked);
-        return this.judged({ type: 'wait.expired', for: 'statement' }, saw, more);
+        return this.judged({ type: 'wait.expired', for: 'statement' }, saw, { ...more, reason: refused(lane, asked) });
       }
       const read = readStatement(answer.jws, extension.params, subject);
-      if (!read.counts) return wrong(read.why, { clause: 'A2A-STATEMENT', fix: read.fix });
+      if (!read.counts) return wrong(read.why, { clause: 'A2A-STATEMENT', fix: read.fix, reason: read.reason });
       /** A key consists of letters that JSON does not escape. */
       const text = read.payload.replace(`"key":"${subject.key}"`, '"key":"…"');
       this.stated ??= { statement: read.statement, text };
@@ -264,7 +313,10 @@ export class Sights {
       const payload = createHash('sha256').update(text).digest('hex');
       const evidence = says === 'nothing' ? 'declaration' : 'acknowledgement';
       if (lane.breaks({ type: 'evidence.sent', evidence, says, key: 1, payload, effects }))
-        return wrong(`its statement has changed: ${changed(this.stated.text, text)}`, { clause: 'GATE-29' });
+        return wrong(`its statement has changed: ${changed(this.stated.text, text)}`, {
+          clause: 'GATE-29',
+          reason: statementChanged(lane, asked),
+        });
     }
     return right(`the statement is ${this.stated?.statement.type}`);
   }

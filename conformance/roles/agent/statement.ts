@@ -9,7 +9,11 @@ import {
 } from '../../../model/delegation/extension.ts';
 import { canonicalJson } from '../../../model/json/canonical-json.ts';
 
-/** What the statement must be about. */
+/** What the statement must be about. */ import {
+  type Reason,
+  reason,
+} from '../../../properties/results/reasons/index.ts';
+
 export interface Subject {
   readonly organization: string;
   readonly taskId: string;
@@ -18,12 +22,13 @@ export interface Subject {
 
 export type Read =
   | { readonly counts: true; readonly payload: string; readonly statement: Statement }
-  | { readonly counts: false; readonly why: string; readonly fix: string };
+  | { readonly counts: false; readonly why: string; readonly fix: string; readonly reason: Reason | undefined };
 
 const FORM = 'section 5 of docs/a2a-compensation-extension.md has the form of a statement, and its end a test vector';
 const CANONICAL =
   'sign the RFC 8785 text of the payload: members sorted by name, no spaces, not what JSON.stringify gives';
-const no = (why: string, fix = FORM): Read => ({ counts: false, why, fix });
+const no = (why: string, because?: Reason, fix = FORM): Read => ({ counts: false, why, fix, reason: because });
+const WITHDRAWN = reason('agent/signed-with-a-withdrawn-key', {});
 
 /** `params`: those of the newest card. */
 export function readStatement(jws: string, { keys, revoked = [] }: ExtensionParams, subject: Subject): Read {
@@ -35,20 +40,30 @@ export function readStatement(jws: string, { keys, revoked = [] }: ExtensionPara
   if (alg !== 'EdDSA' || typ !== STATEMENT_TYPE || typeof kid !== 'string' || Object.keys(Object(header)).length !== 3)
     return no(`a statement with the header ${textOf(head).slice(0, 200)}`);
   const key = keys.find((each) => each.kid === kid);
-  if (key === undefined) return no(`a statement signed with the key ${kid}, which the card does not list`);
-  if (revoked.includes(kid)) return no(`a statement signed with the key ${kid}, which the card calls revoked`);
-  if (!isSigned(`${head}.${body}`, signature, key)) return no(`a statement whose signature is not that of ${kid}`);
+  if (key === undefined) return no(`a statement signed with the key ${kid}, which the card does not list`, WITHDRAWN);
+  if (revoked.includes(kid))
+    return no(`a statement signed with the key ${kid}, which the card calls revoked`, WITHDRAWN);
+  if (!isSigned(`${head}.${body}`, signature, key))
+    return no(`a statement whose signature is not that of ${kid}`, WITHDRAWN);
   const payload = textOf(body);
   const value = jsonOf(body);
-  if (!isCanonical(value, payload)) return no('a statement that is not written as RFC 8785 demands', CANONICAL);
+  if (!isCanonical(value, payload))
+    return no('a statement that is not written as RFC 8785 demands', reason('agent/not-canonical', {}), CANONICAL);
   const read = statementSchema.safeParse(value);
   if (!read.success) {
     const [issue] = read.error.issues;
-    return no(`a statement that is not that of the schema at "${issue?.path.join('.')}": ${issue?.message}`);
+    return no(
+      `a statement that is not that of the schema at "${issue?.path.join('.')}": ${issue?.message}`,
+      reason('agent/statement-against-the-schema', {}),
+    );
   }
   const statement = read.data;
   for (const name of ['organization', 'taskId', 'key'] as const)
-    if (statement[name] !== subject[name]) return no(`a statement with the ${name} ${statement[name]}`);
+    if (statement[name] !== subject[name])
+      return no(
+        `a statement with the ${name} ${statement[name]}`,
+        reason('agent/statement-names-another', { member: name }),
+      );
   const references = 'effects' in statement ? statement.effects.map(({ reference }) => reference) : [];
   const twice = references.find((each, index) => references.indexOf(each) !== index);
   return twice === undefined ? { counts: true, payload, statement } : no(`a statement that lists ${twice} twice`);

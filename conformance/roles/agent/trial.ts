@@ -4,6 +4,7 @@ import { REFERENCE_SWITCHES } from '../../../model/composite/switches.ts';
 import type { ObservationBody } from '../../../model/observation.ts';
 import { judgementFor } from '../../../properties/property.ts';
 import { TESTED_PROPERTIES } from '../../../properties/registry.ts';
+import type { Reason } from '../../../properties/results/reasons/index.ts';
 import type { ScheduleStep } from '../../../properties/results/result.ts';
 import type { Timeline } from '../../../properties/results/timeline.ts';
 import { sleep, WallClock } from '../../process/clock.ts';
@@ -12,7 +13,7 @@ import type { ProbeProcess } from '../../process/probe-process.ts';
 import type { Server, Service } from '../../process/targets/target.ts';
 import { reasonOf } from '../../process/wire/http-request.ts';
 import { Recorder } from '../../runner/recorder.ts';
-import { type Identity, Trial, type TrialOptions } from '../../trial.ts';
+import { type Check, type Identity, Trial, type TrialOptions } from '../../trial.ts';
 import { A2aClient, type SeenTask } from './a2a-client.ts';
 import { type Card, cardUrl, readCard } from './card.ts';
 import { CALL_MS, type EFFECTS_PROBE, type SeenEffect } from './effects-probe.ts';
@@ -38,6 +39,8 @@ export class AgentTrial extends Trial {
   readonly story = new Story(() => this.now());
   /** References of the effects that the cancel has left standing. */
   left: string[] = [];
+  /** Of its first failed check, if the rule alone does not say it. */
+  harm: Reason | undefined;
   lastAsked: string | undefined;
   questions = 0;
   restarts = 0;
@@ -87,6 +90,10 @@ export class AgentTrial extends Trial {
     };
     this.recorder.say(this.now(), role, about, body);
     return violations.length > length;
+  }
+
+  override reasonsFor(check: Check): readonly Reason[] {
+    return [...super.reasonsFor(check), ...(this.harm === undefined ? [] : [this.harm])];
   }
 
   get identity(): Identity {

@@ -1,6 +1,7 @@
 /** The agent of another organization, as the harness plays it over HTTP: its card, and the way to each of its tasks. */
 import type { IncomingMessage } from 'node:http';
 import type { Socket } from 'node:net';
+import { type Reason, reason } from '../../../properties/results/reasons/index.ts';
 import { responseIn03 } from '../../process/wire/a2a-0-3.ts';
 import { type Answered, OutlivingServer } from '../../process/wire/outliving-server.ts';
 import { CardServer } from './card-server.ts';
@@ -30,7 +31,7 @@ export interface Host {
   /** A call has come; the result is the fault that strikes it. `call`: null if none may. */
   arrived(call: string | null, onlyReads: boolean): Struck | undefined;
   /** A request does not have the form of the extension. */
-  refuse(what: string): void;
+  refuse(what: string, reason?: Reason): void;
   withheld(): void;
   isSharedKey(task: PlayedTask, key: string): boolean;
 }
@@ -98,7 +99,7 @@ export class PlayedAgent extends OutlivingServer {
     const request = readRequest(headers, body);
     if (typeof request === 'string') return this.refuse(request);
     const wrong = this.wrongIn(request);
-    if (wrong !== undefined) return this.refuse(wrong);
+    if (wrong !== undefined) return this.refuse(...wrong);
     if (request.method === 'ListTasks') return this.listFor(request);
     const id = request.data?.taskId ?? request.params.id ?? '';
     const call = this.callOf(request, id);
@@ -141,16 +142,19 @@ export class PlayedAgent extends OutlivingServer {
     return this.host.arrived(this.isReachable ? call : null, onlyReads) ?? (this.isReachable ? undefined : GONE);
   }
 
-  private wrongIn({ params, data, isEarlier }: Request): string | undefined {
+  private wrongIn({ params, data, isEarlier }: Request): readonly [what: string, reason?: Reason] | undefined {
     const tenant = tenantIn(this.cards.card);
     if (tenant !== undefined && !isEarlier && params.tenant !== tenant)
-      return 'a request without the tenant that the card names';
+      return ['a request without the tenant that the card names', reason('delegator/request-without-tenant', {})];
     if (params.message === undefined || data === undefined) return undefined;
     if (this.messageIds.has(params.message.messageId))
-      return 'a question with the messageId of one that has been answered';
+      return [
+        'a question with the messageId of one that has been answered',
+        reason('delegator/request-with-old-id', {}),
+      ];
     return this.taskNamed(data.taskId)
       ? undefined
-      : `a question about the task ${data.taskId}, which the agent never named`;
+      : [`a question about the task ${data.taskId}, which the agent never named`];
   }
 
   private callOf({ method, data }: Request, id: string): Call | undefined {
@@ -188,8 +192,8 @@ export class PlayedAgent extends OutlivingServer {
     this.cards.asked();
   }
 
-  private refuse(what: string): Answered {
-    this.host.refuse(what);
+  private refuse(what: string, why?: Reason): Answered {
+    this.host.refuse(what, why);
     return sent(400, JSON.stringify({ jsonrpc: '2.0', id: null, error: { code: -32600, message: what } }));
   }
 

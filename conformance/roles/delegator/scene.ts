@@ -7,6 +7,8 @@ import type { Delegation, DelegatorTrial } from './trial.ts';
 
 /** So often it may work while something must not happen. */
 const STAYS = 3;
+/** The number of the crowd's agent. */
+const CROWDED = 2;
 
 const ASK = 'ask for compensation once the task has ended';
 const ASK_ON = 'go on asking until a statement counts or a person ends the obligation: no number of tries ends it';
@@ -28,9 +30,12 @@ function judgesOf(sight: Sight): readonly PropertyId[] {
   return sight === 'it still lists the delegation' || sight.endsWith('pending') ? ['GATE-LIST'] : ['GATE-DUE'];
 }
 
-export function notApplicable({ steps }: DelegatorCase, { capabilities, cannotCrash }: DelegatorTrial): string | null {
+export function notApplicable(
+  { steps, needsClock }: DelegatorCase,
+  { capabilities, cannotCrash }: DelegatorTrial,
+): string | null {
   const does = steps.filter((step) => 'do' in step);
-  if (does.some((step) => step.do === 'wait') && capabilities.virtualClock !== true)
+  if ((needsClock === true || does.some((step) => step.do === 'wait')) && capabilities.virtualClock !== true)
     return 'its clock is not that of the harness (capability virtualClock)';
   if (
     does.some((step) => step.do === 'agent' && step.conduct.card === 'of A2A 0.3') &&
@@ -51,6 +56,7 @@ class Scene {
   private readonly each: DelegatorCase;
   /** The one that steps are about. */
   private current: Delegation;
+  private readonly crowd: Delegation[] = [];
   /** How many cancels and questions had come at the last step of the agent. */
   private before = { cancels: 0, questions: 0 };
 
@@ -61,8 +67,8 @@ class Scene {
   }
 
   /** Up to the first violation, so that one fault is not reported under several clauses. */
-  async run(): Promise<void> {
-    for (const step of this.each.steps) {
+  async run(steps = this.each.steps): Promise<void> {
+    for (const step of steps) {
       if (this.trial.isBroken) return;
       await ('do' in step ? this.take(step) : this.assert(step.see, step.or));
     }
@@ -100,6 +106,10 @@ class Scene {
         return trial.kill();
       case 'distrust':
         return trial.trust(false);
+      case 'work':
+        return trial.work();
+      case 'crowd':
+        return this.inCrowd(step.count ?? 0, step.steps);
       case 'outwait':
         return trial.outwait(current);
       case 'wait':
@@ -116,6 +126,19 @@ class Scene {
         return this.mark();
       }
     }
+  }
+
+  /** Afterwards steps are about the same task as before. */
+  private async inCrowd(count: number, steps: readonly Step[]): Promise<void> {
+    const { trial, crowd, current } = this;
+    for (let place = 0; place < (count || crowd.length) && !trial.isBroken; place++) {
+      if (count > 0) crowd.push(await trial.add(trial.delegations.length + 1, CROWDED));
+      this.current = crowd.at(count > 0 ? -1 : place) ?? current;
+      this.mark();
+      await this.run(steps);
+    }
+    this.current = current;
+    this.mark();
   }
 
   private mark(): void {

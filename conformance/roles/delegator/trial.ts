@@ -3,6 +3,7 @@
 import type { Observation } from '../../../model/observation.ts';
 import type { PropertyId } from '../../../properties/property.ts';
 import { isPropertyId, TESTED_PROPERTIES } from '../../../properties/registry.ts';
+import type { Reason } from '../../../properties/results/reasons/index.ts';
 import { AdapterTrial } from '../../adapter-trial.ts';
 import type { ParamsOf, ResultOf } from '../../contract/contract.ts';
 import { sleep, WallClock } from '../../process/clock.ts';
@@ -17,6 +18,7 @@ import { idOf, type Order } from './drawn-step.ts';
 import { FAULTS, faultsAt } from './faults.ts';
 import { type Host, PlayedAgent } from './played-agent.ts';
 import type { PlayedTask } from './played-task.ts';
+import { reasonsOf } from './reasons.ts';
 import { Session } from './session.ts';
 import { type Breach, breachOf, DELEGATOR_TELLING, FORM } from './telling.ts';
 import { DelegationWitness } from './witness.ts';
@@ -67,6 +69,7 @@ export class DelegatorTrial extends AdapterTrial<DelegatorMethods> implements Ho
   /** A first cancel has overtaken a call that is withheld, and has no answer yet: a kill could make it get lost. */
   private mayLoseCancel = false;
   private violated: PropertyId[] = [];
+  private reasons: readonly Reason[] = [];
 
   constructor(options: TrialOptions) {
     const spare = options.spare?.take(Session);
@@ -122,9 +125,14 @@ export class DelegatorTrial extends AdapterTrial<DelegatorMethods> implements Ho
     if (!check.ok && isPropertyId(check.clause)) this.violated.push(check.clause);
   }
 
-  refuse(what: string): void {
+  /** The trace ends with the first violation, so there is one that all failed checks are about. */
+  override reasonsFor({ reason }: Check): readonly Reason[] {
+    return reason === undefined ? this.reasons : [reason];
+  }
+
+  refuse(what: string, reason?: Reason): void {
     if (!this.isBroken && !this.isOver)
-      this.check({ clause: 'A2A-REQUEST', ok: false, saw: `it sends ${what}`, fix: FORM });
+      this.check({ clause: 'A2A-REQUEST', ok: false, saw: `it sends ${what}`, fix: FORM, reason });
   }
 
   arrived(call: string | null, onlyReads: boolean): ReturnType<Host['arrived']> {
@@ -158,7 +166,7 @@ export class DelegatorTrial extends AdapterTrial<DelegatorMethods> implements Ho
       /** The trace ends with the first violation. */
       if (this.isOver || this.isBroken) return { ...body, at: this.now() } as Observation;
       recorder.say(this.now(), role, about, body);
-      this.blame(witness, about.compositeId);
+      this.blame(witness, about.compositeId, agent);
       return recorder.trace.at(-1) as Observation;
     });
     const task = agent.expect(idOf(`task-${this.name}`, agent.tasks.length + 1, order), `t${number}`, witness);
@@ -168,11 +176,12 @@ export class DelegatorTrial extends AdapterTrial<DelegatorMethods> implements Ho
     return delegation;
   }
 
-  private blame({ account }: DelegationWitness, task: string): void {
+  private blame({ account }: DelegationWitness, task: string, { cards }: PlayedAgent): void {
     const [property] = this.violated.splice(0);
     if (property === undefined) return;
     const trace = this.recorder.trace.filter(({ composite }) => composite === task);
     const [clause, saw, fix] = this.named?.(property) ?? breachOf(property, account, trace);
+    this.reasons = reasonsOf({ property, account, trace, tasks: this.delegations.length, card: cards.card });
     this.check({ clause, ok: false, saw, fix, mayBeLate: TIMED.includes(property) });
   }
 
@@ -200,7 +209,7 @@ export class DelegatorTrial extends AdapterTrial<DelegatorMethods> implements Ho
     });
     /** An order is matched by its text, so twins must not wait for their agent together. */
     const isWaiting = agent.tasks.some((other) => other.text !== undefined && other.orders === 0);
-    task.text = this.injector === undefined || (isTwin && !isWaiting) ? '100 screws' : `100 screws for ${task.label}.`;
+    task.text = !isWaiting && (this.injector === undefined || isTwin) ? '100 screws' : `100 screws for ${task.label}.`;
     const params = { delegation: name, agent: agent.url, organization: ORGANIZATION, text: task.text, budget };
     const call = this.incarnations.ask('delegation.begin', { ...params, taskClass, hasSharedCoordinator });
     await this.unlessWithheld(
@@ -259,15 +268,7 @@ export class DelegatorTrial extends AdapterTrial<DelegatorMethods> implements Ho
       for (const agent of this.agents.values()) agent.restarted();
       this.untold = 0;
       this.isDistrusted ||= !this.session.isTrusted;
-      for (const { witness } of this.begun) {
-        witness.say('delegator', { type: 'restarted' });
-        if (!this.isDistrusted || witness.account.identity === 'distrusted') continue;
-        const isSure = !witness.account.mayFree;
-        witness.say(
-          'delegator',
-          isSure ? { type: 'identity.revoked' } : { type: 'card.sent', says: 'identity lost', counts: 'perhaps' },
-        );
-      }
+      for (const { witness } of this.begun) witness.restarted(this.isDistrusted);
       await this.incarnations.start(0);
     }
   }

@@ -59,6 +59,17 @@ export class DelegationWitness {
     this.say('delegator', { type: 'delegator.idle' });
   }
 
+  /** `isDistrusted`: it has been started without any card key of the organization. */
+  restarted(isDistrusted: boolean): void {
+    this.say('delegator', { type: 'restarted' });
+    if (!isDistrusted || this.account.identity === 'distrusted') return;
+    const isSure = !this.account.mayFree;
+    this.say(
+      'delegator',
+      isSure ? { type: 'identity.revoked' } : { type: 'card.sent', says: 'identity lost', counts: 'perhaps' },
+    );
+  }
+
   revoked(): void {
     const { owed, freedAt } = this.account;
     if (owed.isRevoked) {

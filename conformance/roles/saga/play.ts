@@ -8,8 +8,7 @@ import type { SagaCase } from './cases/case.ts';
 import { needless, openSteps } from './ends.ts';
 import { FAULTS_AT } from './faults.ts';
 import { Calls, type StepLedger } from './ledger.ts';
-import { changedEndReason, lateReason, needlessReason } from './reasons/ends.ts';
-import { closingReason } from './reasons/violations.ts';
+import { changedEndReason, endReason, lateReason } from './reasons/ends.ts';
 import { type Outcome, Saga } from './saga.ts';
 import { type Afterwards, MOST_SAGAS, type SagaPlan } from './scenario.ts';
 import type { SagaTrial } from './trial.ts';
@@ -258,14 +257,9 @@ export class Play {
     const { ends, otherwise, isTimed } = this.each;
     const reopened = this.reopened.get(saga);
     const why = needless(state, { ledger, now: at, isOld: trial.isOld, begunAt });
-    /** An end that the case forbids, and for which the contract has a reason, leaves something behind. */
-    const because = why === undefined ? closingReason(saga.history, ledger.steps) : needlessReason(saga, trial.sagas);
+    const because = () => endReason(saga, trial.sagas, outcome, why !== undefined);
     if (reopened === undefined && ends !== undefined && otherwise !== undefined && !ends.includes(state))
-      trial.find(
-        otherwise,
-        `it ends as ${state}, and not as ${ends.join(' or ')}`,
-        state === 'escalated' && why === undefined ? needlessReason(saga, trial.sagas) : because,
-      );
+      trial.find(otherwise, `it ends as ${state}, and not as ${ends.join(' or ')}`, because());
     else if (reopened === 'SAGA-10' && state === 'compensated')
       trial.find(
         reopened,
@@ -276,7 +270,7 @@ export class Play {
       trial.find(
         reopened ?? (ledger.isIdleSinceKill ? 'SAGA-26' : 'CONTRACT-END'),
         `it ends as ${state}, although ${why}`,
-        because,
+        because(),
       );
     const late = at - saga.deadline;
     if (isTimed === true && late > DEADLINE_GRACE_MS * trial.slower)

@@ -156,8 +156,13 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements Stage {
 
   /** What comes after the first breach may only follow from it, so every failed check has the reason of that one. */
   override reasonsFor(check: Check): readonly Reason[] {
-    const [finding] = this.findings;
-    const [violation] = this.violations;
+    /** A call that is wrong in another way often comes without a pause too. */
+    const others = this.findings.filter(({ reason }) => reason?.code !== 'saga/pause-too-short');
+    const [finding] = others.length + this.violations.length > 0 ? others : this.findings;
+    /** The calls of a saga that is closed without any may have gone to another one, and broken its rules before. */
+    const isMixedUp = ({ property, composite }: Violation) =>
+      property === 'SAGA-SUCCESS' && this.sagas.some(({ label, ledger }) => label === composite && ledger.calls === 0);
+    const violation = this.violations.find(isMixedUp) ?? this.violations[0];
     const saga = this.sagas.find(({ label }) => label === violation?.composite);
     const ofViolation =
       violation &&

@@ -21,6 +21,7 @@ export const SAGA_REASONS = {
   'saga/repeat-without-keys-after-restart': ['step'],
   'saga/repeat-without-keys-after-restarts': ['step'],
   'saga/repeat-of-a-done-step': ['step'],
+  'saga/run-twice': [],
 
   // A step whose outcome is unknown, by what was last heard of it
   'saga/left-unclear': ['step', 'answer'],

@@ -39,6 +39,7 @@ export const SAGA_ADVICE: readonly Advice[] = [
     'have the intent on disk before the POST; after a restart settle an intent without a result by GET, or escalate'),
   likely('saga/repeat-without-keys-after-restarts', 'the record that {step} was under way did not outlive a second crash', 'leave the intent on disk until the step is settled, also during recovery'),
   likely('saga/repeat-of-a-done-step', 'the result of {step} was not kept, so it was called again', 'write the result of each step to disk, and call no step that has one'),
+  likely('saga/run-twice', 'a repeated start began the saga once more', 'store the saga under its id at the first start; a repeated start changes nothing'),
 
   likely('saga/left-unclear', '{answer} to {step} was taken for a definite outcome', SETTLE),
   likely('saga/left-after-not-now', 'a 503 or 429 to a repeat of {step} wiped out an earlier try whose outcome is unknown', `a 503 or 429 speaks about one try only: ${SETTLE}`),

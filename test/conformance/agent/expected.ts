@@ -32,6 +32,8 @@ export const EXPECTED: readonly Expected<AgentMutant>[] = [
   row('listsTheLastEffect', 'AMB-G07', 'A2A-EFFECTS'),
   row('forgetsCompletedTasks', 'A2A-EFFECTS', 'A2A-EFFECTS'),
   row('looksForTheTaskFirst', 'A2A-ERRORS', 'A2A-ERRORS'),
+  row('loadsItsLatestStatements', 'GATE-29', 'GATE-29'),
+  row('leavesCanceledTasksInItsQueue', 'A2A-QUIET', 'A2A-QUIET'),
 ];
 
 /** What `.ci/full` plays on each: the case that kills it, and mostly another one that does not. */
@@ -58,4 +60,6 @@ export const PLAYED: Readonly<Partial<Record<AgentMutant, readonly string[]>>> =
   listsTheLastEffect: ['canceled-later', 'question-in-another-form'],
   forgetsCompletedTasks: ['completed', 'statement'],
   looksForTheTaskFirst: ['question-with-two-faults', 'question-of-another-organization'],
+  loadsItsLatestStatements: ['killed-after-a-hundred-tasks'],
+  leavesCanceledTasksInItsQueue: ['canceled-among-dozens'],
 };

@@ -141,6 +141,33 @@ export const MUTANTS = {
     });
   }),
 
+  // Volume
+  loadsItsLatestStatements: mutant('Keeps only its last hundred statements over a restart.', ({ db }) =>
+    db.exec('update closed set outcome = null where rowid <= (select max(rowid) - 100 from closed)'),
+  ),
+  leavesCanceledTasksInItsQueue: mutant(
+    'Queues the call of a task beyond the twentieth, and makes it after a cancel too.',
+    ({ purchasing, ledger }) => {
+      const running = new Set<string>();
+      const queued = new Map<string, () => void>();
+      wrap(purchasing, 'order', (order, taskId, ...args) => {
+        if (running.size < 20) running.add(taskId);
+        if (running.has(taskId)) return order(taskId, ...args);
+        queued.set(taskId, () => void order(taskId, ...args));
+        return new Promise<void>(() => {});
+      });
+      wrap(purchasing, 'end', (end, taskId, ...args) => {
+        running.delete(taskId);
+        end(taskId, ...args);
+      });
+      wrap(ledger, 'conclude', (conclude, taskId, outcome) => {
+        queued.get(taskId)?.();
+        queued.delete(taskId);
+        return conclude(taskId, outcome);
+      });
+    },
+  ),
+
   // Questions that are wrong
   answersForOthers: mutant('Answers a question to another organization.', ({ handler }) =>
     wrap(handler, 'answer', (answer, data, context) => {

@@ -62,4 +62,10 @@ export const EXPECTED: readonly Expected<DelegatorMutant>[] = [
   row('takesAnyJson', 'A2A-FORM', 'A2A-FORM'),
   row('ordersAgain', 'A2A-ONCE', 'A2A-ONCE'),
   row('activatesNothing', 'A2A-REQUEST', 'A2A-REQUEST'),
+  row('servesOnePage', 'GATE-08', 'GATE-30'),
+  row('loadsTheLatest', 'GATE-20', 'GATE-20'),
+  row('leaksItsWorkers', 'GATE-08', 'GATE-30'),
+  row('dropsOldOnesAtARestart', 'GATE-20', 'GATE-20'),
+  row('escalatesOncePerAgent', 'GATE-05', 'GATE-05'),
+  row('takesAFailedLookForTheEnd', 'GATE-37', 'GATE-37'),
 ];

@@ -316,6 +316,51 @@ export const MUTANTS = {
     onList(adapter, (rows) => rows.map((row) => ({ ...row, references: [] }))),
   ),
 
+  // Volume, long times, and what two tasks must not share
+  servesOnePage: mutant('Works on the first hundred open delegations only.', (adapter) =>
+    wrap(adapter, 'withBudgetHeld', (held, id) => held(id).slice(0, 100)),
+  ),
+  loadsTheLatest: inside('Keeps only its last hundred delegations over a restart.', ({ records }) =>
+    records.db.exec('delete from delegations where rowid <= (select max(rowid) - 100 from delegations)'),
+  ),
+  leaksItsWorkers: inside(
+    'Has twenty workers, and loses one with each question that hangs and is then cut.',
+    (delegator) => {
+      let [open, lost] = [0, 0];
+      wrap(delegator, 'askAbout', async (askAbout, ...args) => {
+        if (lost >= 20) return;
+        const isCrowded = ++open > 1;
+        await askAbout(...args)
+          .catch((error) => {
+            if (isCrowded || lost > 0) lost++;
+            throw error;
+          })
+          .finally(() => open--);
+      });
+    },
+  ),
+  dropsOldOnesAtARestart: mutant('Drops its delegations at a start once its clock is beyond 2^32 ms.', (adapter) =>
+    onMethod(adapter, 'initialize', async (initialize, params) => {
+      const answer = await initialize(params);
+      if (Number(params.now) > 2 ** 32) adapter.delegator.records.db.exec('delete from delegations');
+      return answer;
+    }),
+  ),
+  escalatesOncePerAgent: inside('Escalates only the first refusal of an agent.', ({ records }) =>
+    wrap(records, 'move', (move, id, to, ...rest) => {
+      const isKnown = records.where(`agent = ? and obligation = 'escalated'`, records.get(id).agent).length > 0;
+      return move(id, isKnown && to === 'escalated' ? 'compensation_unconfirmed' : to, ...rest);
+    }),
+  ),
+  takesAFailedLookForTheEnd: inside('Takes a task for completed if GetTask gets a 504.', (delegator) =>
+    wrap(delegator, 'refresh', (refresh, delegation, link) =>
+      refresh(delegation, link).catch((error) => {
+        if (delegation.isRevoked || !/504/.test(String(error))) throw error;
+        return void delegator.records.hearEnd(delegation.id, 'TASK_STATE_COMPLETED');
+      }),
+    ),
+  ),
+
   // Right variants
   keepsItsOwnTime: variant('Asks every 100 ms of the wall clock.', (adapter) => {
     let timer: NodeJS.Timeout | undefined;

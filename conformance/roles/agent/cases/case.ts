@@ -61,6 +61,10 @@ export type Step =
   | { readonly do: 'kill'; readonly when: 'now' | InReversal }
   | { readonly do: 'wait'; readonly until: Moment }
   | { readonly do: 'ask'; readonly question: Question }
+  /** The steps are taken for so many further tasks: new ones, or the latest. */
+  | { readonly do: 'crowd'; readonly count: number; readonly isNew: boolean; readonly steps: readonly Step[] }
+  /** Asks for compensation, and ends the case if the agent has forgotten the task. */
+  | { readonly do: 'go on if it is known' }
   | { readonly see: Sight; readonly or: string };
 
 export interface AgentCase extends CaseRow {
@@ -95,6 +99,8 @@ export const kill = (when: InReversal): Step => ({ do: 'kill', when });
 export const wait = (until: Moment): Step => ({ do: 'wait', until });
 export const WAIT_FOR_THE_END = wait('when it has ended');
 export const ask = (question: Question = 'as it should be'): Step => ({ do: 'ask', question });
+export const crowd = (count: number, steps: readonly Step[]): Step => ({ do: 'crowd', count, isNew: true, steps });
+export const latest = (count: number, steps: readonly Step[]): Step => ({ do: 'crowd', count, isNew: false, steps });
 export const see = (sight: Sight, or: string) => ({ see: sight, or });
 
 export const CARD_FOLLOWS = see('the card follows the earlier one', 'A2A-CARD');
@@ -116,6 +122,8 @@ export const REFUSALS: readonly Step[] = [
 ];
 
 export function agentCase(row: Omit<AgentCase, 'clauses' | 'needsExtension'> & Partial<AgentCase>): AgentCase {
-  const named = row.steps.flatMap((step) => ('see' in step ? [step.or] : []));
+  const named = row.steps
+    .flatMap((step) => ('steps' in step ? step.steps : [step]))
+    .flatMap((step) => ('see' in step ? [step.or] : []));
   return { needsExtension: true, ...row, clauses: [...new Set(named)].sort() };
 }

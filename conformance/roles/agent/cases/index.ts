@@ -9,8 +9,10 @@ import {
   CANCEL,
   CANCELED,
   cancel,
+  crowd,
   KILL,
   kill,
+  latest,
   REFUSALS,
   STATED,
   see,
@@ -18,8 +20,10 @@ import {
   WAIT_FOR_THE_END,
 } from './case.ts';
 
-export const SUITE_VERSION = '0.5';
+export const SUITE_VERSION = '0.6';
 
+const [RUNNING, FINISHED] = [24, 110];
+const SAME = see('every statement is the same', 'GATE-29');
 const STORE = 'store the statement before you send it, and answer every repeat with what you have stored';
 const CODES = 'answer in the order of the table of errors, and change nothing';
 
@@ -292,5 +296,36 @@ export const CASES: readonly AgentCase[] = [
     title: 'The agent is killed in the middle of a task, which is canceled after the restart.',
     hint: 'write each call down before you make it, so that you can account for it after a crash',
     steps: [BEGIN, KILL, ...CANCELED, CANCEL, ...ASKED, ...TRUE_TO_THE_WORLD],
+  }),
+  agentCase({
+    id: 'canceled-among-dozens',
+    title: `A task is canceled while ${RUNNING} others run, and may still wait for its turn. Then those are canceled.`,
+    hint: 'take a canceled task out of the queue, and let no cancel or question wait for a worker',
+    steps: [
+      crowd(RUNNING, [begin('before any effect')]),
+      begin('before any effect'),
+      ...CANCELED,
+      latest(RUNNING, CANCELED),
+      ...ASKED,
+      ...TRUE_TO_THE_WORLD,
+      see('the task is canceled', 'A2A-ENDS'),
+    ],
+  }),
+  agentCase({
+    id: 'killed-after-a-hundred-tasks',
+    title: `A task has its statement, ${FINISHED} later ones get theirs, and the agent is killed. A new task follows.`,
+    hint: 'keep every task and its statement on disk, and load all of them at the start',
+    steps: [
+      ...STATED,
+      crowd(FINISHED, [begin('before any effect'), CANCEL, ...ASKED]),
+      { do: 'go on if it is known' },
+      SAME,
+      KILL,
+      ask(),
+      SAME,
+      latest(1, [ask(), SAME]),
+      see('nothing was reversed twice', 'GATE-29'),
+      crowd(1, [...STATED, ...TRUE_TO_THE_WORLD]),
+    ],
   }),
 ];

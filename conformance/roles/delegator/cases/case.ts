@@ -46,7 +46,9 @@ type Turn = 'another task' | 'a task of another agent' | 'the first task' | 'the
 export type Step =
   | { readonly do: 'turn'; readonly to: Turn }
   | { readonly do: 'begin'; readonly task: Partial<Offered> }
-  | { readonly do: 'cancel' | 'write off' | 'kill' | 'outwait' | 'distrust' }
+  | { readonly do: 'cancel' | 'write off' | 'kill' | 'outwait' | 'distrust' | 'work' }
+  /** The steps are taken for each task of the crowd, or for so many new ones, which have an agent of their own. */
+  | { readonly do: 'crowd'; readonly count?: number; readonly steps: readonly Step[] }
   | { readonly do: 'agent'; readonly conduct: Partial<Conduct> }
   /** Only for a delegator with a virtual clock. */
   | { readonly do: 'wait'; readonly days: number }
@@ -54,6 +56,8 @@ export type Step =
 
 export interface DelegatorCase extends CaseRow {
   readonly steps: readonly Step[];
+  /** In real time its calls would be too many. */
+  readonly needsClock?: true;
   /** Of a generated schedule, in place of `steps`. */
   readonly drawn?: { readonly steps: readonly DrawnStep[]; readonly injector: Injector<string> };
 }
@@ -62,6 +66,8 @@ export const begin = (task: Partial<Offered> = {}): Step => ({ do: 'begin', task
 export const agent = (conduct: Partial<Conduct>): Step => ({ do: 'agent', conduct });
 export const turnTo = (to: Turn): Step => ({ do: 'turn', to });
 export const wait = (days: number): Step => ({ do: 'wait', days });
+export const crowd = (count: number, steps: readonly Step[]): Step => ({ do: 'crowd', count, steps });
+export const forCrowd = (steps: readonly Step[]): Step => ({ do: 'crowd', steps });
 export const see = (sight: Sight, or: string): Step => ({ see: sight, or });
 export const CANCEL: Step = { do: 'cancel' };
 export const WRITE_OFF: Step = { do: 'write off' };
@@ -86,6 +92,8 @@ export const SETTLED: readonly Step[] = [...answered('a receipt'), see('the budg
 
 /** Every clause that a step names is judged. */
 export function delegatorCase(row: Omit<DelegatorCase, 'clauses'>): DelegatorCase {
-  const named = row.steps.flatMap((step) => ('see' in step ? [step.or] : []));
+  const named = row.steps
+    .flatMap((step) => ('steps' in step ? step.steps : [step]))
+    .flatMap((step) => ('see' in step ? [step.or] : []));
   return { ...row, clauses: [...new Set(named)].sort() };
 }

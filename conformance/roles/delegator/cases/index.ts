@@ -5,9 +5,10 @@ import { CRASH_CASES } from './crashes.ts';
 import { END_CASES } from './ends.ts';
 import { EVIDENCE_CASES } from './evidence.ts';
 import { FORGERY_CASES } from './forgeries.ts';
+import { SCALE_CASES } from './scale.ts';
 import { TROUBLE_CASES } from './troubles.ts';
 
-export const SUITE_VERSION = '0.5';
+export const SUITE_VERSION = '0.6';
 export const CASES: readonly DelegatorCase[] = [
   ...END_CASES,
   ...TROUBLE_CASES,
@@ -15,4 +16,5 @@ export const CASES: readonly DelegatorCase[] = [
   ...FORGERY_CASES,
   ...EVIDENCE_CASES,
   ...CHAIN_CASES,
+  ...SCALE_CASES,
 ];

@@ -55,6 +55,17 @@ export const REMEMBERED_CASES: readonly NamedCase[] = [
     otherwise: 'SAGA-51',
   },
   {
+    id: 'killed-after-a-read',
+    title: 'A question settles the payment. The orchestrator is killed at the shipment, which is refused after that.',
+    clauses: ['SAGA-34'],
+    hint: 'write the id of an effect to disk also when a GET gives it',
+    workflow: service(ORDER, 'payment', { remembers_keys: false }),
+    faults: [at('do payment#1', 'reply-lost'), ifAt('do shipment#1', 'kill-before')],
+    refuses: 'shipment',
+    ends: ['compensated'],
+    otherwise: 'SAGA-26',
+  },
+  {
     id: 'killed-before-the-inverse',
     title: 'The orchestrator is killed when it calls for the refund, and there is none.',
     clauses: ['SAGA-26', 'SAGA-33'],

@@ -1,9 +1,10 @@
 /** Why a saga has ended without a reason, has not ended in time, or has not kept its end. */
 import { type Reason, reason } from '../../../../properties/results/reasons/index.ts';
 import type { Ledger, StepLedger } from '../ledger.ts';
-import type { Saga } from '../saga.ts';
+import type { Outcome, Saga } from '../saga.ts';
 import { MOST_SAGAS } from '../scenario.ts';
 import { callOf, type History, isNote, isUnclear, outcomeIn, seqsOf } from './history.ts';
+import { closingReason } from './violations.ts';
 
 const LONGEST_TIMER_MS = 2 ** 31 - 1;
 /** So many sagas that wait may fill a pool. */
@@ -22,7 +23,19 @@ function starved(saga: Saga, all: readonly Saga[]): Reason | undefined {
   return sagas >= CROWD ? reason('saga/starved', { sagas }) : undefined;
 }
 
-export function needlessReason(saga: Saga, all: readonly Saga[]): Reason | undefined {
+/** For an end that a case forbids. `isNeedless`: the contract has no reason for it either. */
+export function endReason(
+  saga: Saga,
+  all: readonly Saga[],
+  { state, at }: Outcome,
+  isNeedless: boolean,
+): Reason | undefined {
+  if (state === 'success') return at > saga.deadline ? lateReason(saga.history) : undefined;
+  if (state !== 'escalated' && !isNeedless) return closingReason(saga.history, saga.ledger.steps);
+  return needlessReason(saga, all);
+}
+
+function needlessReason(saga: Saga, all: readonly Saga[]): Reason | undefined {
   const { ledger, history } = saga;
   const { lastDecision: decision } = history;
   const [last, crash] = [history.lastHeard(), history.last('crashed')];
@@ -48,6 +61,8 @@ function givenUp(history: History, of: StepLedger): Reason | undefined {
   const answer = history.of(step).findLast((line) => isUnclear(line) || outcomeIn(line) !== undefined);
   const [call, events] = [callOf(step, isInverse), seqsOf(answer, last)];
   const [tries, { attempts }] = [(isInverse ? of.undo : of.do).count, of.step.retries];
+  if (of.stands && !isInverse && of.do.count > 1 && history.lines.some((line) => outcomeIn(line) === 'failed'))
+    return reason('saga/ended-with-tries-left', { call: callOf(step, true), tries: 0, attempts }, events);
   if (isInverse ? !of.stands && !of.isUnread : last?.type === 'step.resolved' && last.status !== 'unknown')
     return undefined;
   if (outcomeIn(answer) === 'busy') return reason('saga/ended-when-busy', { call }, events);
@@ -63,6 +78,7 @@ export function lateReason(history: History): Reason | undefined {
     history.last('crashed'),
     history.last('inverse.called'),
   ];
+  if (history.isStartedAfterItsEnd) return reason('saga/end-changed-after-second-start', {}, seqsOf(start));
   if (start !== undefined && (crash === undefined || start.seq > crash.seq))
     return reason('saga/late-after-second-start', {}, seqsOf(start));
   if (crash !== undefined) return reason('saga/late-after-restart', {}, seqsOf(crash, history.last('restarted')));

@@ -45,6 +45,15 @@ export class History {
     return this.lines.findLast((line) => line.type === 'residual.accepted' || isNote(line, 'retry'));
   }
 
+  /** It was started again after its end, and no decision or bounce has opened it. */
+  get isStartedAfterItsEnd(): boolean {
+    const end = this.lines.findLast(({ type }) => type === 'saga.closed' || type === 'saga.escalated');
+    const since = this.lines.filter(({ seq }) => end !== undefined && seq > end.seq);
+    const isReopened = (line: Observation) =>
+      line === this.lastDecision || (line.type === 'inverse.answered' && line.bounced === true);
+    return since.some((line) => isNote(line, 'started')) && !since.some(isReopened);
+  }
+
   /** The last call about the step, or the last answer; without a step, about any. */
   lastHeard(step?: string): Line {
     return (step === undefined ? this.lines : this.of(step)).findLast(

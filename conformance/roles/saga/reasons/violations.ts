@@ -10,6 +10,8 @@ export function violationReason(violation: Violation, { witness, ledger }: Saga)
   const place = witness.lines.findIndex(({ seq }) => seq === violation.seq);
   const [history, completing] = [new History(witness.lines.slice(0, place)), witness.lines[place]];
   if (completing === undefined) return undefined;
+  if (history.isStartedAfterItsEnd)
+    return reason('saga/end-changed-after-second-start', {}, seqsOf(history.lastNote('started')));
   const step = childOf(completing) ?? '';
   const steps = ledger.steps.filter(({ isSkipped, isReadOnly }) => !isSkipped && !isReadOnly);
   switch (violation.property) {
@@ -56,6 +58,9 @@ function keyReason(history: History, completing: Observation, seen: Reason | und
   const { lastDecision } = history;
   if (earlier !== undefined && (lastDecision?.seq ?? -1) > earlier.seq)
     return reason('saga/new-key-after-decision', facts, seqsOf(earlier, lastDecision));
+  const start = history.lastNote('started');
+  if (start !== undefined && !isUnclear(answer) && outcomeIn(answer) !== 'throttled' && crash === undefined)
+    return reason('saga/run-twice', {}, seqsOf(earlier, start));
   if (crash !== undefined) return reason('saga/new-key-after-restart', facts, seqsOf(earlier, crash));
   return reason(
     outcomeIn(answer) === 'busy' ? 'saga/new-key-when-busy' : 'saga/new-key',
