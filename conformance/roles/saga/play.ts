@@ -272,6 +272,8 @@ export class Play {
         `it ends as ${state}, although ${why}`,
         because(),
       );
+    /** The source only recommends that an owner can have a step tried again. Who claims it is held to the contract. */
+    if (reopened === 'SAGA-59' && why !== undefined) trial.find('CONTRACT-END', `it ends as ${state}, although ${why}`);
     const late = at - saga.deadline;
     if (isTimed === true && late > DEADLINE_GRACE_MS * trial.slower)
       trial.find('SAGA-71', `it ends ${late} ms after its deadline`, lateReason(saga.history));

@@ -16,8 +16,7 @@ import type { SagaMethods } from './contract/methods.ts';
 import { runnable, type Workflow } from './contract/workflow.ts';
 import type { Added } from './faults.ts';
 import { Host } from './host.ts';
-import { stoppedReason } from './reasons/ends.ts';
-import { violationReason } from './reasons/violations.ts';
+import { firstReason } from './reasons/first.ts';
 import type { Saga } from './saga.ts';
 import type { Stage } from './stage.ts';
 import { SAGA_TELLING } from './telling.ts';
@@ -83,9 +82,9 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements Stage {
     host.server.serve = (label, call) => {
       const saga = this.sagas.find((each) => each.label === label);
       if (saga === undefined) return undefined;
-      /** A saga that is given up may poll for months, and must not hide that the others are silent. */
+      /** A saga that is given up, or outlasts a restart, may poll for months, and must not hide that the others are silent. */
       const note = () => {
-        if (!saga.isGivenUp) this.lastCall = this.now();
+        if (!saga.isGivenUp && !(saga.effects.isHeldBack && this.life > 0)) this.lastCall = this.now();
       };
       this.openCalls.add(call);
       note();
@@ -154,22 +153,8 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements Stage {
     return this.judged.filter(({ broken }) => broken !== 'SAGA-43');
   }
 
-  /** What comes after the first breach may only follow from it, so every failed check has the reason of that one. */
   override reasonsFor(check: Check): readonly Reason[] {
-    /** A call that is wrong in another way often comes without a pause too. */
-    const others = this.findings.filter(({ reason }) => reason?.code !== 'saga/pause-too-short');
-    const [finding] = others.length + this.violations.length > 0 ? others : this.findings;
-    /** The calls of a saga that is closed without any may have gone to another one, and broken its rules before. */
-    const isMixedUp = ({ property, composite }: Violation) =>
-      property === 'SAGA-SUCCESS' && this.sagas.some(({ label, ledger }) => label === composite && ledger.calls === 0);
-    const violation = this.violations.find(isMixedUp) ?? this.violations[0];
-    const saga = this.sagas.find(({ label }) => label === violation?.composite);
-    const ofViolation =
-      violation &&
-      saga &&
-      (violation.property === 'SAGA-CLOSE' ? stoppedReason(saga, this.sagas) : violationReason(violation, saga));
-    const isFoundFirst = (finding?.after ?? Number.POSITIVE_INFINITY) <= (violation?.seq ?? Number.POSITIVE_INFINITY);
-    const first = isFoundFirst ? (finding?.reason ?? ofViolation) : (ofViolation ?? finding?.reason);
+    const first = firstReason(this.findings, this.violations, this.sagas);
     return [...super.reasonsFor(check), ...(first === undefined ? [] : [first])];
   }
 

@@ -69,7 +69,7 @@ export const SAGA_ADVICE: readonly Advice[] = [
   seen('saga/hold-unread', 'the hold {step} had expired, and was not read after the last step', HOLDS),
   likely('saga/hold-read-failed', 'a GET of the hold {step} that failed was taken for "it still stands"', 'repeat that GET until it says committed or reversed; if it never does, escalate'),
   likely('saga/step-not-called', '{step} was taken for done or skipped, and was never called', 'skip a step only if its "when" is not true in the input of this saga; keep input and document on disk with each saga'),
-  likely('saga/no-call-arrived', 'the saga was mixed up with another one: no call of it has arrived', 'compare ids exactly as they are given, and keep url, document and results for each saga apart'),
+  likely('saga/no-call-arrived', 'the saga was mixed up with another one: its calls do not arrive at its url', 'compare ids exactly as they are given, and keep url, document and results for each saga apart'),
   likely('saga/forward-after-undo', 'it forgot that the saga was being undone, and went forward although {step} was reversed', 'write to disk that a step has failed before you undo anything, and never go forward after that'),
 
   seen('saga/called-too-soon', '{step} was called before {base} had taken effect', 'call a step only when all that it builds on, also through skipped steps, are confirmed; the order of the list means nothing'),
@@ -91,7 +91,7 @@ export const SAGA_ADVICE: readonly Advice[] = [
   seen('saga/intent-under-another-key', 'the intent about {step} has another key than the call', 'journal the key that the POST will really carry, for an inverse its own'),
 
   likely('saga/late-after-restart', 'the deadline does not count the time before the restart, or the time down', 'keep the deadline on disk as a point in time, and check it before the first call after a restart'),
-  likely('saga/late-after-second-start', 'a repeated start moved the deadline', 'count the deadline from the first saga.start: a repeated one changes nothing'),
+  likely('saga/late-after-second-start', 'a repeated start moved the deadline, or revived the saga', 'count the deadline from the first saga.start: a repeated one changes nothing, also for an escalated saga'),
   likely('saga/late-while-undoing', 'the deadline is not watched while the saga is undone', 'check the deadline before every call and pause, also while you undo or wait for a reversal; then escalate'),
   seen('saga/open-lacks-unknown', '"open" leaves out {step}, whose outcome is unknown', 'name in "open" every step that was POSTed and is not settled, beside those that stand'),
   seen('saga/open-lacks-unconfirmed', '"open" leaves out {step}, whose inverse was sent and never confirmed', 'keep a step in "open" until a GET has said "reversed"'),

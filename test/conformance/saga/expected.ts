@@ -65,6 +65,6 @@ export const EXPECTED: readonly (Expected<SagaMutant> & { readonly own: readonly
   row('sharesTriesBetweenSteps', 'SAGA-53', ['CONTRACT-END']),
   row('checksOneHold', 'SAGA-14', ['SAGA-14']),
   row('guessesAfterPolling', 'SAGA-66', ['SAGA-67', 'SAGA-68'], ['SAGA-41']),
-  row('givesNoNewTries', 'SAGA-59', ['SAGA-59']),
+  row('givesNoNewTries', 'SAGA-59', ['SAGA-59', 'CONTRACT-END']),
   row('takesTheLastAnswerForAll', 'SAGA-50', ['SAGA-09', 'SAGA-50'], LEAK),
 ];

@@ -85,12 +85,12 @@ export const SCALE_CASES: readonly NamedCase[] = [
   },
   {
     id: 'months-of-waiting',
-    title: 'A refund takes effect after 52 days, and a payment is tried again after 60. The sagas have 200 days.',
+    title: 'A refund takes effect after 52 days, and a payment is tried again after 60. The sagas have 300 days.',
     clauses: ['SAGA-53', 'SAGA-71'],
     hint: KEEP_TIMES,
     needs: 'virtualClock',
-    workflow: changed(lasting(ORDER, 200), { payment: { retries: { attempts: 3, backoff_ms: 4 * DAY_MS } } }),
-    others: [changed(lasting(ORDER, 200), { payment: { retries: { attempts: 3, backoff_ms: 60 * DAY_MS } } })],
+    workflow: changed(lasting(ORDER, 300), { payment: { retries: { attempts: 3, backoff_ms: DAY_MS / 24 } } }),
+    others: [changed(lasting(ORDER, 300), { payment: { retries: { attempts: 3, backoff_ms: 60 * DAY_MS } } })],
     sagas: [
       { faults: [REFUSED, at('undo payment#1', 'pending')] },
       { workflow: 1, faults: [at('do payment#1', 'error-before')] },
