@@ -1,8 +1,11 @@
 /** SAGA-LEAK, SAGA-SUCCESS, SAGA-INVARIANT, SAGA-DOUBLE, SAGA-PHANTOM: compare a saga with the real effects that an oracle saw. */
+import { childOf } from '../../model/observation.ts';
+import { reason } from '../results/reasons/index.ts';
 import {
   anyStep,
   isLeft,
   isLeftAfter,
+  type Judged,
   mayHaveCommitted,
   type StepFacts,
   sagaProperty,
@@ -25,7 +28,11 @@ export const SAGA_LEAK = sagaProperty({
       observation.type === 'saga.closed' ||
       (observation.type === 'saga.ended' && observation.quiet && !after.isEscalated);
     const violated = anyStep(after, (step) => isLeft(after, step) && (isDue || !step.isBounced));
-    if (violated || observation.type !== 'saga.closed') return { violated };
+    if (violated) {
+      const steps = stepsThat(after, (step) => isLeft(after, step)).join(' and ');
+      return { violated, reason: reason('saga/effect-stands', { steps }) };
+    }
+    if (observation.type !== 'saga.closed') return {};
     /** Steps that an answer reports as done and whose inverse was not requested, in a trace that shows no effects. */
     const claimed = stepsThat(
       after,
@@ -89,6 +96,8 @@ export const SAGA_INVARIANT = sagaProperty({
   },
 });
 
+const twice = (call: string): Judged => ({ violated: true, reason: reason('saga/second-effect', { call }) });
+
 export const SAGA_DOUBLE = sagaProperty({
   id: 'SAGA-DOUBLE',
   rule: 'A step has at most one effect, however often it is called, and that is reversed at most once.',
@@ -104,9 +113,9 @@ export const SAGA_DOUBLE = sagaProperty({
       case 'inverse.called':
         return { exercised: earlier.reversed > 0 };
       case 'step.committed':
-        return { violated: effects > 1 };
+        return effects > 1 ? twice(childOf(observation) ?? 'a step') : {};
       case 'inverse.committed':
-        return { violated: reversed > 100 };
+        return reversed > 100 ? twice(`the inverse of ${childOf(observation) ?? 'a step'}`) : {};
       default:
         return {};
     }

@@ -40,6 +40,7 @@ export function reasonsOf(breached: Breached): readonly Reason[] {
 function harmOf({ property, account }: Breached): Reason | undefined {
   const due = property === 'GATE-DUE' ? dueOf(account) : null;
   if (due === 'end' && account.owed.isRevoked) return reason('delegator/not-canceled', {});
+  if (due === 'question') return reason('delegator/not-asked', {});
   if (due === 'escalation') return reason('delegator/not-escalated', {});
   return due === 'release' ? reason('delegator/still-held', {}) : undefined;
 }

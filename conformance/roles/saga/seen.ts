@@ -1,15 +1,5 @@
 /** What was seen when a property of sagas was violated, in the words of the case. */
 import { childOf, type Observation } from '../../../model/observation.ts';
-import { type Reason, reason } from '../../../properties/results/reasons/index.ts';
-import { callOf } from './reasons/history.ts';
-
-/** The facts that a report names in its first line. */
-export function harmAt(completing: Observation, standing: readonly string[]): Reason | undefined {
-  if (completing.type === 'saga.closed')
-    return standing.length === 0 ? undefined : reason('saga/effect-stands', { steps: standing.join(' and ') });
-  const call = callOf(childOf(completing) ?? '', completing.type === 'inverse.committed');
-  return completing.type.endsWith('.committed') ? reason('saga/second-effect', { call }) : undefined;
-}
 
 /** `standing`: steps whose effect stands in the end. */
 export function seenAt(completing: Observation, rule: string, standing: readonly string[]): string {

@@ -5,12 +5,13 @@ import { CouldNotRun } from '../../process/could-not-run.ts';
 import type { SagaCase } from './cases/case.ts';
 import { ADDED } from './faults.ts';
 import { Play } from './play.ts';
-import { harmAt, seenAt } from './seen.ts';
+import { seenAt } from './seen.ts';
 import type { Finding, SagaTrial } from './trial.ts';
 
 interface Violated extends Finding {
   readonly property: string;
   readonly rule: string;
+  /** The facts of the harm. For keys and order the monitor names a cause, of which `reasons/` knows more. */
   readonly harm: Reason | undefined;
 }
 
@@ -60,7 +61,7 @@ export async function playCase(each: SagaCase, trial: SagaTrial): Promise<void> 
 
 function violatedIn({ recorder, sagas, met, violations }: SagaTrial, { doubled }: SagaCase): readonly Violated[] {
   const { trace, properties } = recorder;
-  const all = violations.flatMap(({ property, composite, seq, broken }): readonly Violated[] => {
+  const all = violations.flatMap(({ property, composite, seq, broken, reason }): readonly Violated[] => {
     const completing = trace[seq];
     const saga = sagas.find(({ label }) => label === composite);
     if (completing === undefined || saga === undefined) return [];
@@ -75,7 +76,7 @@ function violatedIn({ recorder, sagas, met, violations }: SagaTrial, { doubled }
         property,
         rule,
         clause,
-        harm: harmAt(completing, saga.ledger.standing),
+        harm: property === 'SAGA-KEY' || property === 'SAGA-ORDER' ? undefined : reason,
         saw: seenAt(completing, rule, saga.ledger.standing),
       },
     ];

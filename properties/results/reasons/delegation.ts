@@ -7,6 +7,7 @@ export const DELEGATION_REASONS = {
   'delegator/still-held': [],
   'delegator/not-canceled': [],
   'delegator/not-escalated': [],
+  'delegator/not-asked': [],
 
   // The budget is free, by what came last
   'delegator/freed-on-a-flawed-statement': ['statement', 'call'],

@@ -1,12 +1,9 @@
 /** Causes and fixes for both sides of a delegated task. */
-import { DELEGATION_PROPERTY_NAMES, WIRE_PROPERTY_NAMES } from '../../../model/delegation/property-names.ts';
 import type { ReasonCode } from '../../../properties/results/reasons/index.ts';
 import { type Advice, advice, adviceFor, certain } from './row.ts';
 
 /** Which clause a fault breaks depends on the case, so a reason counts under each. A case ends at its first breach. */
 const RULES = [
-  ...DELEGATION_PROPERTY_NAMES,
-  ...Object.values(WIRE_PROPERTY_NAMES).flat(),
   'GATE-02 GATE-05 GATE-06 GATE-07 GATE-08 GATE-14 GATE-17 GATE-19 GATE-20 GATE-21 GATE-22 GATE-24 GATE-25 GATE-26 GATE-27',
   'GATE-28 GATE-29 GATE-30 GATE-31 GATE-32 GATE-35 GATE-36 GATE-37 A2A-BINDING A2A-CARD A2A-EFFECTS A2A-ENDS A2A-ERRORS',
   'A2A-FIRST A2A-FORM A2A-KEYS A2A-ONCE A2A-QUIET A2A-REQUEST A2A-SIGNATURE A2A-STATEMENT A2A-WORK',

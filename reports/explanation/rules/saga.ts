@@ -1,11 +1,10 @@
 /** Causes and fixes for orchestrators of sagas. */
-import { SAGA_PROPERTY_NAMES } from '../../../model/saga/property-names.ts';
 import type { ReasonCode } from '../../../properties/results/reasons/index.ts';
 import { type Advice, advice, adviceFor, certain } from './row.ts';
 
 /** Which clause a fault breaks first depends on the case, so a reason counts under each. A run gives that of the first breach. */
 const RULES = [
-  ...SAGA_PROPERTY_NAMES,
+  'SAGA-LEAK SAGA-SUCCESS SAGA-DOUBLE SAGA-PHANTOM SAGA-UNKNOWN SAGA-KEY SAGA-ORDER SAGA-PROOF SAGA-CLOSE JRN',
   ...[6, 9, 10, 14, 15, 16, 17, 22, 25, 26, 31, 33, 34, 35, 41, 43, 50, 51, 52, 53, 56, 57, 59, 66, 67, 68, 71, 82].map(
     (number) => `SAGA-${String(number).padStart(2, '0')}`,
   ),
@@ -118,7 +117,8 @@ export const SAGA_ADVICE: readonly Advice[] = [
   advice('CONTRACT-START', null, 'accept every start; one under a known id is the same saga, and changes nothing'),
   advice('CONTRACT-ORDER', null, 'call a step only when all that it builds on have taken effect, and its condition holds'),
   advice('CONTRACT-SERVICES', null, 'use the paths, methods and keys of "The services" in docs/orchestrator-contract.md'),
-  advice('SAGA-15 SAGA-31 SAGA-33 SAGA-KEY', null, 'give each step and each inverse of each saga one key of its own, and repeat a call only while its service remembers that key'),
+  advice('SAGA-15', 'a step has no key of its own that stays the same', 'derive the key from saga and step alone, and use it for every try, also after a restart'),
+  advice('SAGA-31 SAGA-33 SAGA-KEY', null, 'give each step and each inverse of each saga one key of its own, and repeat a call only while its service remembers that key'),
   advice('SAGA-51 SAGA-DOUBLE', 'a call was repeated, and the service did not recognize it', 'repeat a call only under a key that the service still knows; otherwise read its status, or hand the saga to a person'),
   advice('SAGA-16 SAGA-PHANTOM', 'an undo was sent for an effect that this saga does not have', 'undo only steps that are confirmed to have taken effect'),
   advice('SAGA-17', 'a step without an inverse was counted as undone', 'if a step without "compensation" stands, undo nothing that it builds on, and escalate'),

@@ -1,9 +1,8 @@
 /** Why a saga has ended without a reason, has not ended in time, or has not kept its end. */
 import { type Reason, reason } from '../../../../properties/results/reasons/index.ts';
 import type { Ledger, StepLedger } from '../ledger.ts';
-import type { Outcome, Saga } from '../saga.ts';
 import { MOST_SAGAS } from '../scenario.ts';
-import { callOf, type History, isNote, isUnclear, outcomeIn, seqsOf } from './history.ts';
+import { callOf, type Followed, type History, isNote, isUnclear, outcomeIn, seqsOf } from './history.ts';
 import { closingReason } from './violations.ts';
 
 const LONGEST_TIMER_MS = 2 ** 31 - 1;
@@ -18,16 +17,16 @@ function hasFarLimit({ workflow, steps }: Ledger): boolean {
   return [workflow.deadline_ms, ...limits].some((ms = 0) => ms > LONGEST_TIMER_MS);
 }
 
-function starved(saga: Saga, all: readonly Saga[]): Reason | undefined {
+function starved(saga: Followed, all: readonly Followed[]): Reason | undefined {
   const sagas = all.filter((each) => each !== saga && each.effects.isHeldBack).length;
   return sagas >= CROWD ? reason('saga/starved', { sagas }) : undefined;
 }
 
 /** For an end that a case forbids. `isNeedless`: the contract has no reason for it either. */
 export function endReason(
-  saga: Saga,
-  all: readonly Saga[],
-  { state, at }: Outcome,
+  saga: Followed,
+  all: readonly Followed[],
+  { state, at }: { readonly state: string; readonly at: number },
   isNeedless: boolean,
 ): Reason | undefined {
   if (state === 'success') return at > saga.deadline ? lateReason(saga.history) : undefined;
@@ -35,7 +34,7 @@ export function endReason(
   return needlessReason(saga, all);
 }
 
-function needlessReason(saga: Saga, all: readonly Saga[]): Reason | undefined {
+function needlessReason(saga: Followed, all: readonly Followed[]): Reason | undefined {
   const { ledger, history } = saga;
   const { lastDecision: decision } = history;
   const [last, crash] = [history.lastHeard(), history.last('crashed')];
@@ -86,19 +85,19 @@ export function lateReason(history: History): Reason | undefined {
 }
 
 /** It makes no call any more, or only once it was asked for. */
-export function stoppedReason(saga: Saga, all: readonly Saga[], isResumed = false): Reason | undefined {
+export function stoppedReason(saga: Followed, all: readonly Followed[], isResumed = false): Reason | undefined {
   const { history } = saga;
   if (!isResumed && !isIdle(history))
     return starved(saga, all) ?? (history.lastHeard() === undefined ? reason('saga/no-call-arrived', {}) : undefined);
   const events = seqsOf(history.last('crashed'));
-  const hasGoneOn = (each: Saga) => each !== saga && each.ledger.kills > 0 && !each.ledger.isIdleSinceKill;
+  const hasGoneOn = (each: Followed) => each !== saga && each.ledger.kills > 0 && !each.ledger.isIdleSinceKill;
   if (all.length > MOST_SAGAS || (!isResumed && all.some(hasGoneOn)))
     return reason('saga/not-resumed-among-others', { sagas: all.length }, events);
   return reason(isResumed ? 'saga/resumed-when-asked' : 'saga/not-resumed', {}, events);
 }
 
 /** It had ended, and now makes a call or says another state. */
-export function changedEndReason({ sinceTheEnd, history }: Saga): Reason | undefined {
+export function changedEndReason({ sinceTheEnd, history }: Followed): Reason | undefined {
   const events = seqsOf(history.lastNote('started'), history.last('crashed'));
   if (sinceTheEnd === 'CONTRACT-START') return reason('saga/end-changed-after-second-start', {}, events);
   return sinceTheEnd === 'SAGA-26' ? reason('saga/end-changed-after-restart', {}, events) : undefined;

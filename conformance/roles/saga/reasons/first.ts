@@ -1,8 +1,8 @@
 /** What comes after the first breach may only follow from it, so a failed case has the reason of that one. */
 import { type Reason, reason } from '../../../../properties/results/reasons/index.ts';
 import type { Violation } from '../../../runner/recorder.ts';
-import type { Saga } from '../saga.ts';
 import { stoppedReason } from './ends.ts';
+import type { Followed } from './history.ts';
 import { violationReason } from './violations.ts';
 
 interface Found {
@@ -13,7 +13,7 @@ interface Found {
 export function firstReason(
   findings: readonly Found[],
   violations: readonly Violation[],
-  sagas: readonly Saga[],
+  sagas: readonly Followed[],
 ): Reason | undefined {
   const reasonOf = (violation: Violation | undefined): Reason | undefined => {
     const saga = sagas.find(({ label }) => label === violation?.composite);

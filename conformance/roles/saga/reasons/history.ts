@@ -1,6 +1,17 @@
 /** Questions to the trace of one saga, up to the moment at which a rule is broken. */
 import { childOf, type Observation } from '../../../../model/observation.ts';
+import type { Ledger } from '../ledger.ts';
 import { NOTES } from '../witness.ts';
+
+/** What a reason is read from. */
+export interface Followed {
+  readonly label: string;
+  readonly ledger: Ledger;
+  readonly history: History;
+  readonly deadline: number;
+  readonly sinceTheEnd: string;
+  readonly effects: { readonly isHeldBack: boolean };
+}
 
 export type Line = Observation | undefined;
 

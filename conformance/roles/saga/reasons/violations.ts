@@ -3,12 +3,11 @@ import { childOf, type Observation } from '../../../../model/observation.ts';
 import { type Reason, reason } from '../../../../properties/results/reasons/index.ts';
 import type { Violation } from '../../../runner/recorder.ts';
 import type { StepLedger } from '../ledger.ts';
-import type { Saga } from '../saga.ts';
-import { callOf, History, isNote, isUnclear, outcomeIn, seqsOf } from './history.ts';
+import { callOf, type Followed, History, isNote, isUnclear, outcomeIn, seqsOf } from './history.ts';
 
-export function violationReason(violation: Violation, { witness, ledger }: Saga): Reason | undefined {
-  const place = witness.lines.findIndex(({ seq }) => seq === violation.seq);
-  const [history, completing] = [new History(witness.lines.slice(0, place)), witness.lines[place]];
+export function violationReason(violation: Violation, { history: whole, ledger }: Followed): Reason | undefined {
+  const place = whole.lines.findIndex(({ seq }) => seq === violation.seq);
+  const [history, completing] = [new History(whole.lines.slice(0, place)), whole.lines[place]];
   if (completing === undefined) return undefined;
   if (history.isStartedAfterItsEnd)
     return reason('saga/end-changed-after-second-start', {}, seqsOf(history.lastNote('started')));
