@@ -4,6 +4,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import { byLevel, sample } from '../level.ts';
+import { expectAdvised } from './advised.ts';
 import { isLeftOut } from './left-out.ts';
 import { BATCHES, brokenIn, casesOn, isBlamed, resultsOf } from './model-written-programs.ts';
 
@@ -23,6 +24,7 @@ export function describeBatches(name: string, step: number): void {
         cases.flatMap(brokenIn).filter((clause) => clauses.includes(clause)),
         what,
       ).not.toEqual([]);
+      expectAdvised(`${batch.name}/${variant}`, cases);
     });
 
     /** In `.ci/full` the designs of each batch meet every case. On every change, those of all batches do together. */

@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { ConformanceOptions } from '../../runs/library/conformance-plan.ts';
 import { sample } from '../level.ts';
+import { expectAdvised } from './advised.ts';
 import { isLeftOut } from './left-out.ts';
 import { CAUGHT_BY, PROGRAMS, played } from './programs.ts';
 
@@ -25,6 +26,7 @@ export function describePrograms(batch: string, { forRight, step = 1 }: Tried): 
       const cases = [...result.cases, ...(result.random?.found ?? []).flatMap((each) => each.case ?? [])];
       const broken = cases.flatMap(({ failed }) => failed.map(({ clause }) => clause));
       expect([exitCode, broken], program.what).toEqual([1, expect.arrayContaining([caught.clause])]);
+      expectAdvised(`${batch}/${program.name}`, cases);
     });
 
     if (forRight === undefined) return;

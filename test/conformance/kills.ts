@@ -6,6 +6,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect } from 'vitest';
 import type { CaseResult } from '../../properties/results/result.ts';
+import { expectAdvised } from './advised.ts';
 
 export interface Expected<Name extends string = string> {
   readonly mutant: Name;
@@ -32,9 +33,11 @@ export class Kills {
   readonly recorded: Readonly<Record<string, string>>;
   private readonly found: Record<string, string> = {};
   private readonly file: string;
+  private readonly role: string;
   private readonly withProperties: boolean;
 
   constructor(role: string) {
+    this.role = role;
     this.withProperties = role === 'sink';
     this.file = fileURLToPath(new URL(`${role}/kills.json`, import.meta.url));
     this.recorded = JSON.parse(readFileSync(this.file, 'utf8'));
@@ -59,6 +62,7 @@ export class Kills {
       broken.filter((label) => allowed !== 'any' && !allowed.includes(label)),
       'clauses that are not expected',
     ).toEqual([]);
+    expectAdvised(`${this.role}/mutants/${mutant}`, cases);
   }
 
   /** The recorded case stays while it kills; otherwise the first one that breaks most of what is expected replaces it. */

@@ -106,8 +106,11 @@ function unlisted({ trace, tasks }: Breached): Reason | undefined {
 function freed({ property, account, trace }: Breached): Reason | undefined {
   const [answers, crash, end] = [trace.filter(isAnswer), lastOf(trace, 'crashed'), lastOf(trace, 'task.status')];
   const [statement, last] = [answers.findLast(({ says }) => says !== undefined), answers.at(-1)];
-  if (property === 'GATE-FIRST') {
-    const escalated = trace.find((line) => line.type === 'record.listed' && line.obligation === 'escalated');
+  const escalated = trace.find((line) => line.type === 'record.listed' && line.obligation === 'escalated');
+  if (
+    property === 'GATE-FIRST' ||
+    (account.identity !== 'valid' && escalated !== undefined && isAfter(statement, escalated))
+  ) {
     return reason(
       isAfter(crash, escalated)
         ? 'delegator/freed-on-a-later-statement-after-restart'
@@ -117,13 +120,16 @@ function freed({ property, account, trace }: Breached): Reason | undefined {
     );
   }
   if (account.identity !== 'valid') return undefined;
-  if (statement !== undefined && lastOf(trace, 'evidence.received') !== undefined) return believed(trace, statement);
+  if (statement !== undefined && (lastOf(trace, 'evidence.received') !== undefined || statement.flaw !== undefined))
+    return believed(trace, statement);
   if (statement !== undefined && account.mayRefuse)
     return reason('delegator/freed-on-a-refusal', { statement: statement.detail ?? '' }, seqsOf(statement));
   const waited = trace.findLast((line) => line.type === 'fault' && (trace.at(-1)?.at ?? 0) - line.at >= DAY_MS);
   if (isAfter(crash, last) && isAfter(crash, waited)) return reason('delegator/freed-after-restart', {}, seqsOf(crash));
   const told = answers.findLast(({ call, outcome }) => call === 'question' || outcome !== 'answer');
   if (waited !== undefined && told?.outcome !== 'none') return reason('delegator/freed-by-time', {}, seqsOf(waited));
+  if (end?.status === 'completed')
+    return reason('delegator/freed-though-revoked', {}, seqsOf(lastOf(trace, 'cancel.sent'), end));
   /** An agent answers a question with an internal error until a case says otherwise, so that tells nothing. */
   if (told !== undefined && (told.call !== 'question' || told.detail !== AT_FIRST.onQuestion))
     return reason('delegator/freed-on-an-answer', { answer: told.detail ?? '', call: CALLS[told.call] }, seqsOf(told));
@@ -133,9 +139,7 @@ function freed({ property, account, trace }: Breached): Reason | undefined {
       { state: last?.detail?.split(' ').at(-1) ?? 'running' },
       seqsOf(last),
     );
-  return end.status === 'completed'
-    ? reason('delegator/freed-though-revoked', {}, seqsOf(lastOf(trace, 'cancel.sent'), end))
-    : reason('delegator/freed-at-the-end', { state: end.status }, seqsOf(end));
+  return reason('delegator/freed-at-the-end', { state: end.status }, seqsOf(end));
 }
 
 const CALLS: Readonly<Record<Answer['call'], string>> = {
@@ -177,6 +181,7 @@ function undone(breached: Breached): Reason | undefined {
   const statement = trace.filter(isAnswer).findLast(({ says }) => says !== undefined);
   if (due === 'cancel of a new task') return reason('delegator/new-task-not-canceled', {});
   if (due === 'listing') {
+    if (account.listed === 'open' || account.listed === 'escalated') return heldAgain(trace);
     if (account.listed !== 'incomplete') return unlisted(breached);
     return isAfter(crash, statement)
       ? reason('delegator/references-missing-after-restart', {}, seqsOf(crash))
@@ -220,13 +225,22 @@ function silent({ trace, tasks, card, account }: Breached): Reason | undefined {
   if (isAfter(crash, last) && !isLongAgo) return reason('delegator/silent-after-restart', {}, seqsOf(crash));
   if (last?.detail === 'an answer that stalls') return reason('delegator/silent-after-a-stall', {}, seqsOf(last));
   if (afterFalseCard(trace) !== undefined) return afterFalseCard(trace);
-  if (last === undefined) {
-    if (card !== AT_FIRST.card) return reason('delegator/silent-on-a-right-card', { card });
-    return tasks > 1 ? reason('delegator/silent-beside-another', {}) : undefined;
-  }
-  if (last.flaw !== undefined)
+  const isNewCard =
+    card !== AT_FIRST.card &&
+    (last === undefined ||
+      isAfter(
+        trace.find((line) => line.type === 'card.sent' && line.detail === card),
+        last,
+      ));
+  if (isNewCard) return reason('delegator/silent-on-a-right-card', { card });
+  if (last === undefined) return tasks > 1 ? reason('delegator/silent-beside-another', {}) : undefined;
+  if (last.flaw !== undefined && call === 'question')
     return reason('delegator/silent-after-a-flawed-statement', { statement: last.detail ?? '' }, seqsOf(last));
-  const facts = { call: CALLS[call], tries: answers.length, answer: last.detail ?? '' };
+  const facts = {
+    call: CALLS[call],
+    tries: answers.length,
+    answer: last.says === undefined ? (last.detail ?? '') : 'the task, which still runs',
+  };
   return reason(
     answers.length >= MANY_TRIES ? 'delegator/silent-after-many-tries' : 'delegator/silent-after-an-answer',
     facts,

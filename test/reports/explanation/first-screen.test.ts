@@ -19,7 +19,7 @@ const SCREENS: readonly (readonly [RoleName, mutant: string, id: string, shows: 
     /the effect of payment stands .* payment answers with 500/,
   ],
   ['saga', 'undoesTooLate', 'inverse-too-late', /> \d+ the inverse of payment is called 500 ms after/],
-  ['saga', 'trustsForgottenKeys', 'key-forgotten', /Fix repeat a call only under a key that the service still knows/],
+  ['saga', 'trustsForgottenKeys', 'key-forgotten', /Fix keep the time of the first POST under each key on disk/],
   [
     'sink',
     'forgetsItsReleases',

@@ -110,9 +110,10 @@ describe('harm, cause and fix', () => {
 
   test('name the worst harm, and the rule that leads to it', () => {
     const [evidence] = failed('a-case', ['SAGA-15: payment takes effect once more', 'SAGA-DOUBLE: a rule']).shows;
-    expect(explain(evidence)).toMatchObject({
+    const reasons = [{ rule: 'SAGA-DOUBLE', code: 'saga/second-effect', facts: { call: 'payment' }, events: [] }];
+    expect(explain({ ...evidence, reasons })).toMatchObject({
       harm: 'payment took effect twice',
-      cause: 'likely: the retry used a new idempotency key',
+      cause: 'likely: a step has no key of its own that stays the same',
     });
   });
 });
