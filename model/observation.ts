@@ -1,7 +1,6 @@
 /**
  * The observation vocabulary: what an auditor could see. Every engine writes it and every property reads it. The trace
- * format is a header line, then one JSON object per line; `traceJsonSchema()` publishes it. `observation-names.ts` maps
- * the names of the registry (`casLin`, `prepRsp` …) to these.
+ * format is a header line, then one JSON object per line; `traceJsonSchema()` publishes it.
  */
 import * as z from 'zod';
 import { joinRuleSchema } from './composite/join-rule.ts';

@@ -6,7 +6,6 @@ import { commandsPage } from './commands-page.ts';
 import { coveragePage } from './coverage-page.ts';
 import { explorationPage } from './exploration-page.ts';
 import { publishedSchemas } from './published-schemas.ts';
-import { taskFailuresPage } from './task-failures-page.ts';
 import { traceLinesPage } from './trace-lines-page.ts';
 
 const docs = (name: string) => new URL(`../docs/${name}`, import.meta.url);
@@ -14,6 +13,5 @@ for (const [name, schema] of Object.entries(publishedSchemas()))
   writeFileSync(docs(name), `${JSON.stringify(schema, null, 2)}\n`);
 writeFileSync(docs('generated/commands.md'), commandsPage());
 writeFileSync(docs('generated/coverage.md'), coveragePage());
-writeFileSync(docs('generated/task-failures.md'), taskFailuresPage());
 writeFileSync(docs('generated/trace-lines.md'), traceLinesPage());
 writeFileSync(docs('generated/exploration.md'), explorationPage());

@@ -8,7 +8,7 @@ import { attended } from '../output/attended.ts';
 import { paint, print } from '../output/terminal.ts';
 
 interface Options extends DoctorOptions {
-  readonly patience: Count;
+  readonly callTimeout: Count;
   readonly header?: readonly string[];
   readonly json?: boolean;
 }
@@ -19,7 +19,7 @@ export function doctorCommand(): Command {
     .argument('[role]', `what the target is: ${ROLE_NAMES} (default: sink)`)
     .argument('[target]', 'stdio:"COMMAND", module:FILE, or builtin:reference')
     .option(
-      '--patience <ms>',
+      '--call-timeout <ms>',
       'how long to wait for an answer, in real time; ten times its callTimeoutMs if that is longer',
       DOCTOR_CALL_TIMEOUT,
     )
@@ -43,7 +43,7 @@ Examples:
     )
     .action(async (first: string | undefined, second: string | undefined, options: Options) => {
       const { role, rest } = roleIn([first, second], ['target']);
-      const asked = { ...options, headers: options.header ?? [], callTimeout: options.patience, paint: paint() };
+      const asked = { ...options, headers: options.header ?? [], paint: paint() };
       const { result, text, exitCode } = await attended((control) =>
         doctor(role.name as RoleName, rest[0] ?? '', { ...asked, ...control }),
       );

@@ -114,7 +114,6 @@ export function explain(text: string): Explanation | undefined {
       `breaks: ${mutated.breaksText}`,
       `caught by: ${mutated.caughtBy}`,
       `shortest schedule: ${mutated.schedule}`,
-      `evidence: ${mutated.evidence}`,
       runWith(id),
     ];
     return { id, lines, data: mutated };
@@ -123,7 +122,7 @@ export function explain(text: string): Explanation | undefined {
   if (benign === undefined) return undefined;
   return {
     id,
-    lines: [`${id}: ${benign.schedule}`, `correct because: ${benign.why}`, `evidence: ${benign.evidence}`],
+    lines: [`${id}: ${benign.schedule}`, `correct because: ${benign.why}`],
     data: benign,
   };
 }
@@ -157,9 +156,6 @@ function clauseExplanation(row: Clause): Explanation {
   );
   const lines = [
     `${id} (${row.level}, ${row.role}): ${row.statement}`,
-    `source lines: ${row.lines || 'none given'}`,
-    `how it can be checked: ${row.check}`,
-    `observable events needed: ${row.events}`,
     ...labelled(
       'noticed when it is not kept',
       witnesses.map(({ breach, by }) => `${breachName(breach)}: ${by.join(', ')} (${runBreach(breach)})`),

@@ -13,14 +13,14 @@ import { paint } from '../output/terminal.ts';
 
 export async function mutateProtocol(
   file: string,
-  options: Output & RunPlace & { readonly mostStates: string },
+  options: Output & RunPlace & { readonly maxStates: string },
 ): Promise<number> {
   if (!isProtocolFile(file))
     throw usageError(
       `${file}: mutate takes a protocol of one's own as its FILE (.ts or .js); a draft is named by --draft`,
     );
   refuseOverwriting(file, options);
-  const mostStates = integerFrom('--most-states', options.mostStates, 1, 500_000_000);
+  const mostStates = integerFrom('--max-states', options.maxStates, 1, 500_000_000);
   const { whole, incomplete } = piecesFrom(file);
   const { participants } = whole.sent.protocol;
   const settings = {

@@ -29,7 +29,7 @@ interface MutateOptions extends SimulationOptions {
   readonly draft: string;
   readonly omit?: boolean;
   readonly simulate?: boolean;
-  readonly mostStates: string;
+  readonly maxStates: string;
 }
 
 const isOfSimulation = (option: string): boolean => ['runs', 'enough', 'seed', 'save', 'resume'].includes(option);
@@ -47,10 +47,10 @@ export function mutateCommand(): Command {
       new Option('--simulate', 'search with seeded runs, for what the registry expects of the reference').conflicts([
         'draft',
         'omit',
-        'mostStates',
+        'maxStates',
       ]),
     )
-    .option('--most-states <n>', 'explore at most this many states of each mutation', '1000000');
+    .option('--max-states <n>', 'explore at most this many states of each mutation', '1000000');
   const simulation: readonly Option[] = [
     new Option('--runs <n>', 'a mutation survives if this many runs show nothing').default('60000'),
     new Option('--enough <n>', 'shrink this many failing runs of each property and keep the shortest').default('4'),
@@ -101,7 +101,7 @@ Examples:
     });
 }
 
-const FOR_PROTOCOLS = ['mostStates', 'json', 'junit', 'html', 'events'];
+const FOR_PROTOCOLS = ['maxStates', 'json', 'junit', 'html', 'events'];
 
 /** Between them they come to every transition of the gate: approvals, delegates, the atomic call, a shared coordinator. */
 const GATE_EXAMPLES = ['purchase', 'transfers', 'hotel', 'report-upload'] as const;
@@ -134,7 +134,7 @@ async function omit(options: MutateOptions): Promise<number> {
 
 async function mutate(options: MutateOptions): Promise<number> {
   const ids = idsFrom(options.only, MATRIX_IDS);
-  const mostStates = integerFrom('--most-states', options.mostStates, 1, 500_000_000);
+  const mostStates = integerFrom('--max-states', options.maxStates, 1, 500_000_000);
   const workers = workersFrom(options);
   refuseOverwriting(undefined, options);
   const draft = draftFrom(options.draft);

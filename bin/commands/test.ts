@@ -19,7 +19,7 @@ import { EFFECTS_HELP, ROLES_HELP } from './test-help.ts';
 interface TestOptions extends ConformanceOptions, Reporting {
   readonly case?: readonly string[];
   readonly header?: readonly string[];
-  readonly patience: Count;
+  readonly callTimeout: Count;
 }
 
 export function testCommand(): Command {
@@ -47,7 +47,7 @@ export function testCommand(): Command {
     .option('--timeout <s>', 'end after so many seconds; cases that are not done by then count as not judged')
     .option('--jobs <n>', 'cases that run at the same time, if the target can be started several times', DEFAULTS.jobs)
     .option(
-      '--patience <ms>',
+      '--call-timeout <ms>',
       'how long to wait for an answer, in real time; ten times its callTimeoutMs if that is longer',
       DEFAULTS.callTimeout,
     )
@@ -102,8 +102,8 @@ export function testCommand(): Command {
       if (first === 'effects') return testAsItIs(second, command);
       refuseIdle(typed(command), 'this role', (name) => ONLY_FOR_EFFECTS.includes(name));
       const { role, rest } = roleIn([first, second], ['target']);
-      const { case: cases, header: headers = [], patience: callTimeout } = options;
-      const asked = { ...options, ...(cases && { cases }), headers, callTimeout };
+      const { case: cases, header: headers = [] } = options;
+      const asked = { ...options, ...(cases && { cases }), headers };
       const { logs } = await runAndShow(options, (own) =>
         runConformance(role.name as RoleName, rest[0] ?? '', { ...asked, ...own }),
       );

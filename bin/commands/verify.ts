@@ -1,6 +1,5 @@
 /** `finality verify [FILE]`: every schedule of a composite act up to a bound, judged by every property. */
 import { Command, Option } from 'commander';
-import type { Count } from '../../runs/inputs/documents.ts';
 import { STRICT_EXAMPLE } from '../../runs/inputs/examples.ts';
 import { VERIFY_DEFAULTS as DEFAULTS, ORDERS, type VerifyOptions, verify } from '../../runs/library/verify.ts';
 import { SAGA_MISHAPS } from '../../sims/systems/saga/bounds.ts';
@@ -24,7 +23,7 @@ export function verifyCommand(): Command {
         .choices(Object.keys(ORDERS))
         .default(DEFAULTS.order),
     )
-    .option('--most-states <n>', 'stop after this many states', DEFAULTS.maxStates)
+    .option('--max-states <n>', 'stop after this many states', DEFAULTS.maxStates)
     .option('--memory <MiB>', 'stop before the search needs more memory', DEFAULTS.memory)
     .option('--no-symmetry', 'do not treat equal children as one')
     .option('--no-dead-messages', 'keep messages that no party can receive any more')
@@ -67,8 +66,8 @@ Examples:
   finality verify examples/a2a/purchase.task.json --draft gate-reference+M-78     # calls that are open at compensation
   finality verify examples/workflows/order-payment-shipment.workflow.json --allow restarts,changes`,
     )
-    .action(async (file: string | undefined, { mostStates }: { readonly mostStates: Count }) => {
-      const options = { ...typed<VerifyOptions & Reporting>(command), maxStates: mostStates };
+    .action(async (file: string | undefined) => {
+      const options = typed<VerifyOptions & Reporting>(command);
       await runAndShow(options, (own) => verify(file ?? STRICT_EXAMPLE, { ...options, ...own }));
     });
 }

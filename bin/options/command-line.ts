@@ -1,5 +1,5 @@
 /**
- * The words of a command line. A command that has another name today is still known by its old one, which is replaced here before anything
+ * The words of a command line. A command or option that has another name today is still known by its old one, which is replaced here before anything
  * else reads the words: both names lead to the same code.
  */
 interface Renamed {
@@ -8,9 +8,16 @@ interface Renamed {
   readonly options?: Readonly<Record<string, string>>;
 }
 
+const STATES = { '--most-states': '--max-states' };
+const TIMEOUT = { '--patience': '--call-timeout' };
+
 const RENAMED: Readonly<Record<string, Renamed>> = {
   merge: { now: ['runs', 'merge'] },
-  mutants: { now: ['mutate', '--simulate'] },
+  mutants: { now: ['mutate', '--simulate'], options: STATES },
+  mutate: { now: ['mutate'], options: STATES },
+  verify: { now: ['verify'], options: STATES },
+  test: { now: ['test'], options: TIMEOUT },
+  doctor: { now: ['doctor'], options: TIMEOUT },
   trace: { now: ['sim', '--trace', '0'], options: { '--run': '--trace' } },
 };
 
@@ -41,5 +48,5 @@ const helpOf = (command: readonly string[]): readonly string[] => (command.lengt
 /** `--run 7` and `--run=7`. */
 function inNewWords(word: string, { options = {} }: Renamed): string {
   const [option = '', ...value] = word.split('=');
-  return [options[option] ?? option, ...value].join('=');
+  return [Object.hasOwn(options, option) ? options[option] : option, ...value].join('=');
 }

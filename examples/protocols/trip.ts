@@ -59,7 +59,7 @@ export default defineProtocol({
     { name: 'the agency gives up', to: 'coordinator', event: 'CANCEL', after: 500 },
   ],
 
-  mishaps: [{ name: 'a supplier is sold out', to: 'participant', event: 'REFUSE' }],
+  faults: [{ name: 'a supplier is sold out', to: 'participant', event: 'REFUSE' }],
 
   properties: [
     { id: 'END', rule: 'in the end no supplier waits for the agency', finally: [every('done')] },

@@ -46,7 +46,8 @@ export function closedProtocol(value: unknown, omit?: string): Parsed<ClosedProt
     );
     return { ok: false, problems };
   }
-  const definition = value as ProtocolDefinition;
+  const { faults = [], ...written } = value as ProtocolDefinition;
+  const definition = { ...written, mishaps: [...faults, ...(written.mishaps ?? [])] };
   const slip = slipIn(definition);
   if (slip !== undefined) return { ok: false, problems: [slip] };
   const machines = Object.fromEntries(
@@ -61,7 +62,7 @@ export function closedProtocol(value: unknown, omit?: string): Parsed<ClosedProt
       closed(part, definition, machines[part], left?.value.chart === part ? left.value.omission : undefined),
     ]),
   ) as Record<Part, ClosedMachine>;
-  const { name, participants, events, mishaps = [], losesMessages = false, timers = {}, properties } = definition;
+  const { name, participants, events, mishaps, losesMessages = false, timers = {}, properties } = definition;
   const named = definition.names && { names: definition.names };
   return parsed({ name, participants, ...named, charts, events, mishaps, losesMessages, timers, properties, pieces });
 }

@@ -35,6 +35,7 @@ export const definitionSchema = z.strictObject({
   memory: chart,
   participant: chart,
   events: z.array(happening).min(1).max(64),
+  faults: z.array(happening).max(64).optional(),
   mishaps: z.array(happening).max(64).optional(),
   losesMessages: z.literal(true).optional(),
   timers: z.record(name, z.int().min(1).max(1_000_000)).optional(),

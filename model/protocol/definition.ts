@@ -83,6 +83,8 @@ export interface ProtocolDefinition {
   /** What happens if nothing goes wrong. */
   readonly events: readonly Happening[];
   /** What may happen beside it. `verify` lets all of them happen; a simulated run has some of them. */
+  readonly faults?: readonly Happening[];
+  /** Another name for `faults`. */
   readonly mishaps?: readonly Happening[];
   /** Messages may get lost, so that only a repeat brings them through. Absent: each one arrives in the end. */
   readonly losesMessages?: true;

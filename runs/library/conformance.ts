@@ -118,7 +118,7 @@ export async function runConformance(
 
 export function limitsOf({ callTimeout, jobs, timeout, timeBudget }: ConformanceOptions) {
   return {
-    patienceMs: integerFrom('--patience', callTimeout ?? CONFORMANCE_DEFAULTS.callTimeout, 100, 600_000),
+    patienceMs: integerFrom('--call-timeout', callTimeout ?? CONFORMANCE_DEFAULTS.callTimeout, 100, 600_000),
     jobs: integerFrom('--jobs', jobs ?? CONFORMANCE_DEFAULTS.jobs, 1, 64),
     seconds: timeout === undefined ? undefined : integerFrom('--timeout', timeout, 1, 1_000_000),
     budgetMs: timeBudget === undefined ? undefined : durationFrom('--time-budget', String(timeBudget)),

@@ -24,7 +24,7 @@ export async function doctor(
 ): Promise<Pick<Outcome<CheckupResult>, 'ok' | 'exitCode' | 'result' | 'text'>> {
   const role = roleFrom(roleName);
   const { probe, signal } = options;
-  const patienceMs = integerFrom('--patience', options.callTimeout ?? DOCTOR_CALL_TIMEOUT, 100, 600_000);
+  const patienceMs = integerFrom('--call-timeout', options.callTimeout ?? DOCTOR_CALL_TIMEOUT, 100, 600_000);
   return withTarget(role, input, options, async (target, scratch, conceal) => {
     options.onStart?.();
     const more = { ...(probe !== undefined && { probe }), ...(signal !== undefined && { signal }) };

@@ -110,7 +110,7 @@ export async function verify(input: Input, options: VerifyOptions = {}): Promise
   const chosen = Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined));
   const settings: Settings = { ...VERIFY_DEFAULTS, ...chosen, ...asked };
   const { plan, slices } = search(settings, {
-    mostStates: integerFrom('--most-states', settings.maxStates, 1, 500_000_000),
+    mostStates: integerFrom('--max-states', settings.maxStates, 1, 500_000_000),
     mostBytes: integerFrom('--memory', settings.memory, 1, 1_000_000) * 2 ** 20,
   });
   const run = openRun(headerOf('verification', asked.files, plan), options);

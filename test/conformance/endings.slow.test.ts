@@ -121,7 +121,7 @@ describe('a run against a server that', () => {
     '%s ends in time and says: %s',
     async (_, why, index) => {
       const { ended } = start(
-        ...[`${url}/${index}`, '--yes-sandbox', '--case', 'commit-posts-once', '--patience', '5000', '--json'],
+        ...[`${url}/${index}`, '--yes-sandbox', '--case', 'commit-posts-once', '--call-timeout', '5000', '--json'],
       );
       const end = await ended;
       expect(end.code, end.stderr).toBe(3);

@@ -36,7 +36,7 @@ function tested(target: string) {
   const started = Date.now();
   const { status, stdout, stderr } = spawnSync(
     process.execPath,
-    [...COMMAND, 'test', 'sink', target, '--case', 'good-handle-is-prepared', '--patience', '1500', '--json'],
+    [...COMMAND, 'test', 'sink', target, '--case', 'good-handle-is-prepared', '--call-timeout', '1500', '--json'],
     { cwd, encoding: 'utf8', timeout: 60_000, maxBuffer: 2 ** 28, env: { ...process.env, [MARK]: 'yes' } },
   );
   const result = JSON.parse(stdout === '' ? 'null' : stdout) as ConformanceResult | null;

@@ -2,11 +2,11 @@
 import { readFileSync } from 'node:fs';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { describe, expect, test } from 'vitest';
-import { DELEGATION_OBSERVATION_NAMES, OWN_GATE_OBSERVATIONS } from '../../model/delegation/observation-names.ts';
 import { childOf, observationSchema, traceHeaderSchema, traceJsonSchema } from '../../model/observation.ts';
-import { OBSERVATION_NAMES, type ObservedAs, OWN_OBSERVATIONS } from '../../model/observation-names.ts';
-import { OWN_SAGA_OBSERVATIONS, SAGA_OBSERVATION_NAMES } from '../../model/saga/observation-names.ts';
 import { allPrepared, traceOf } from '../properties/field-words.ts';
+import { DELEGATION_OBSERVATION_NAMES, OWN_GATE_OBSERVATIONS } from './delegation/observation-names.ts';
+import { OBSERVATION_NAMES, type ObservedAs, OWN_OBSERVATIONS } from './observation-names.ts';
+import { OWN_SAGA_OBSERVATIONS, SAGA_OBSERVATION_NAMES } from './saga/observation-names.ts';
 
 /** Section 1 of the clause registry, events of the composite draft, in its order. */
 const EVENTS_OF_THE_REGISTRY =

@@ -59,7 +59,9 @@ async function hasEndedOr(lane: Lane, effects: number): Promise<void> {
     const task = await lane.look();
     if (task === undefined || isTerminal(task) || (await comesTo(lane, effects))) return;
   }
-  throw new NotReached('the task does not end by itself: give an --order that takes less time, or more --patience');
+  throw new NotReached(
+    'the task does not end by itself: give an --order that takes less time, or a longer --call-timeout',
+  );
 }
 
 async function isAtWork(lane: Lane, effects: number): Promise<void> {
@@ -75,6 +77,6 @@ async function isAtWork(lane: Lane, effects: number): Promise<void> {
     if (!lane.trial.hasProbe || (await comesTo(lane, effects))) return;
   }
   throw new NotReached(
-    `the probe sees fewer than ${effects} effects of the order: give another --order, or more --patience`,
+    `the probe sees fewer than ${effects} effects of the order: give another --order, or a longer --call-timeout`,
   );
 }

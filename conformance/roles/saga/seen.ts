@@ -21,7 +21,7 @@ export function seenAt(completing: Observation, rule: string, standing: readonly
         ? `it ends as ${completing.state}, against this rule: ${lowered(rule)}`
         : `it ends as ${completing.state}, and the effect of ${standing.join(' and ')} stands`;
     case 'saga.ended':
-      return 'it makes no call any more, and the saga is neither closed nor with a person; if it is only slow, raise --patience';
+      return 'it makes no call any more, and the saga is neither closed nor with a person; if it is only slow, raise --call-timeout';
     default:
       return rule;
   }

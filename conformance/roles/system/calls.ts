@@ -40,6 +40,9 @@ export async function request({ port }: Member, method: string, params: object, 
     const quoted = JSON.stringify(excerpt(text));
     return answerIn(text) ?? failure(ERROR_CODES.indefinite, `HTTP ${status} with ${quoted}, ${NO_ANSWER}`);
   } catch (error) {
-    return failure(ERROR_CODES.noReply, signal.aborted ? `no answer in ${timeoutMs} ms (--patience)` : reasonOf(error));
+    return failure(
+      ERROR_CODES.noReply,
+      signal.aborted ? `no answer in ${timeoutMs} ms (--call-timeout)` : reasonOf(error),
+    );
   }
 }

@@ -2,12 +2,12 @@
 import { describe, expect, it } from 'vitest';
 import type { PropertyId } from '../../../properties/property.ts';
 import { PROPERTIES, property } from '../../../properties/registry.ts';
-import { FIELD_CASES, type FieldCase } from '../../../sims/authors/field-cases.ts';
 import { type BlockResult, Campaign } from '../../../sims/run/campaign.ts';
 import { isRequired } from '../../../sims/systems/composite/required.ts';
 import { scenario } from '../../../sims/systems/composite/scenario.ts';
 import { draftNamed, strictAct } from '../act-fixture.ts';
 import { composite } from '../fixture.ts';
+import { FIELD_CASES, type FieldCase } from './field-cases.ts';
 
 const RUNS = 6_000;
 

@@ -5,11 +5,11 @@ import { DELEGATION_MUTATIONS, type Example } from '../../../../model/delegation
 import type { PropertyId } from '../../../../properties/property.ts';
 import { DELEGATION_PROPERTIES } from '../../../../properties/registry.ts';
 import { describeStep } from '../../../../properties/registry-steps.ts';
-import { DELEGATION_FIELD_CASES } from '../../../../sims/authors/delegation-field-cases.ts';
 import { type Run, runTape } from '../../../../sims/run/run.ts';
 import { shrink } from '../../../../sims/run/shrink.ts';
 import { CompiledDelegation } from '../../../../sims/systems/delegation/compiled-delegation.ts';
 import { DelegationSystem } from '../../../../sims/systems/delegation/system.ts';
+import { DELEGATION_FIELD_CASES } from '../../authors/delegation-field-cases.ts';
 import { delegationDraft, delegationFor, READ_ONLY, ran, type Seen } from './fixture.ts';
 
 const RUNS = 9_000;

@@ -6,7 +6,6 @@ import { ACCEPTED_DIFFERENCES, EXPECTED_VERDICTS, EXPLORED_DIFFERENCES } from '.
 import { PROPERTIES } from '../../../../../properties/registry.ts';
 import type { RecordedTable } from '../../../../../scripts/mutations-page.ts';
 import { BOUNDLESS } from '../../../../../sims/explorer/explored.ts';
-import { follow } from '../../../../../sims/explorer/registry-schedule.ts';
 import { Rows } from '../../../../../sims/explorer/rows.ts';
 import { explore } from '../../../../../sims/explorer/search.ts';
 import { compositeAssembly } from '../../../../../sims/systems/composite/explored/assembly.ts';
@@ -23,6 +22,7 @@ import {
 } from '../../../../../sims/systems/composite/explored/mutants.ts';
 import { isJudgedByStep } from '../../../../../sims/systems/composite/explored/observer.ts';
 import { sample } from '../../../../level.ts';
+import { follow } from '../../../explorer/registry-schedule.ts';
 
 const BY_STEP = PROPERTIES.filter(isJudgedByStep);
 const isAccepted = (id: string, by: string) => ACCEPTED_DIFFERENCES.some((each) => each.id === id && each.by === by);

@@ -1,8 +1,8 @@
 /** Checks whether our machines can follow a schedule of the registry, step by step. */
-import type { Observation } from '../../model/observation.ts';
-import type { RegistryStep } from '../../model/registry/index.ts';
-import type { Rows } from './rows.ts';
-import { type Successor, successorsOf } from './successors.ts';
+import type { Observation } from '../../../model/observation.ts';
+import type { RegistryStep } from '../../../model/registry/index.ts';
+import type { Rows } from '../../../sims/explorer/rows.ts';
+import { type Successor, successorsOf } from '../../../sims/explorer/successors.ts';
 
 /**
  * `refusedAt`: the first step (from 1) that is impossible on every path. Null if all steps are possible; `states` are

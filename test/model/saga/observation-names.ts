@@ -1,5 +1,5 @@
 /** Maps the event names of the clause registry (section 1, the saga journal) to our observations. */
-import type { ObservationType } from '../observation.ts';
+import type { ObservationType } from '../../../model/observation.ts';
 import type { ObservedAs, Spoken } from '../observation-names.ts';
 
 const as = (...observations: readonly Spoken[]): ObservedAs => ({ observations });

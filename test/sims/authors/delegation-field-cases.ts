@@ -4,7 +4,7 @@
  * `sims/authors/field-cases.ts`. `AG-1n` and later ones were found after the model was finished, and their verdicts
  * follow from the clauses alone.
  */
-import type { Example } from '../../model/delegation/mutations.ts';
+import type { Example } from '../../../model/delegation/mutations.ts';
 import type { FieldCase } from './field-cases.ts';
 
 export interface DelegationFieldCase extends Omit<FieldCase, 'scenario'> {

@@ -4,7 +4,7 @@
  * scenario. The verdicts come from the table of field failures. For correct behaviours that a naive checker would flag,
  * no property may fail.
  */
-import type { PropertyId } from '../../properties/property.ts';
+import type { PropertyId } from '../../../properties/property.ts';
 
 export interface FieldCase {
   readonly id: string;
