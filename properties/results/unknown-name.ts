@@ -1,6 +1,8 @@
-/** A name in a trace or journal that nothing defines. */
+/** A name in a user's file that nothing defines, and how a report says which one may have been meant. */
 import * as z from 'zod';
 import type { Plain } from './plain.ts';
+
+export { misspeltName, nearestText } from '../../model/nearest-name.ts';
 
 export const unknownNameSchema = z.object({
   kind: z.string().describe('What it names: a child, a step, a field, and so on.'),

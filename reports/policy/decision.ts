@@ -3,7 +3,7 @@
  * evidence means no, and so does an excuse that is no longer needed: otherwise a gate could stay green because a check
  * has stopped running.
  */
-import { misspeltName, nearestText } from '../../model/nearest-name.ts';
+import { misspeltName, nearestText } from '../../properties/results/unknown-name.ts';
 import { counted } from '../characters.ts';
 import type { Check } from '../check.ts';
 import { conclusionOf } from '../checks.ts';

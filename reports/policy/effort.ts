@@ -1,7 +1,7 @@
 /** How hard a run has tried, read from its plan and its facts, and in what that falls short of a policy. */
 import * as z from 'zod';
-import { nearestText } from '../../model/nearest-name.ts';
 import { type Effort, effortSchema } from '../../properties/results/effort.ts';
+import { nearestText } from '../../properties/results/unknown-name.ts';
 import { DEPTH_FACT, PLANNED, RANDOM_FACT } from '../run/about.ts';
 import type { RunRecord } from '../run/index.ts';
 
