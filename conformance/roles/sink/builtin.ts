@@ -7,6 +7,7 @@ import { ANSWERS } from './mutants/answers.ts';
 import { CONCURRENCY } from './mutants/concurrency.ts';
 import { DECISIONS } from './mutants/decisions.ts';
 import { EFFECTS } from './mutants/effects.ts';
+import { LIMITS } from './mutants/limits.ts';
 import { MAIL_MUTANTS } from './mutants/mail.ts';
 import { MESSAGES } from './mutants/messages.ts';
 import { PREPARE } from './mutants/prepare.ts';
@@ -30,6 +31,7 @@ const MUTANTS = {
   ...ACTS,
   ...CONCURRENCY,
   ...ANSWERS,
+  ...LIMITS,
 };
 
 export type SinkMutant = keyof typeof MUTANTS;

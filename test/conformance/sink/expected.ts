@@ -192,6 +192,15 @@ export const EXPECTED: readonly Expected<SinkMutant>[] = [
   row('startsWithAClockOfItsOwn', 'the contract', 'CONTRACT-CLOCK'),
   row('keepsTwoHundredPromises', 'CEF-PRE-10', 'CEF-PRE-10'),
   row('keepsTwoHundredUsedHandles', 'CEF-DIG-23', 'CEF-DIG-23', 'CEF-PRE-20'),
+  row('armsTheFirstPage', 'CEF-PRE-08', 'CEF-TIM-02'),
+  row('armsAPageOfPromises', 'CEF-PRE-08', 'CEF-TIM-03'),
+  row('hasTwentyConnections', 'CEF-PRE-19', 'CEF-PRE-19'),
+  row('dropsOldReleases', 'CEF-TIM-03', 'CEF-TIM-03'),
+  row('parksAfterManyTries', 'CEF-TIM-02', 'CEF-TIM-02'),
+  row('alertsOnceThatItCannotPost', 'CEF-THM-A4', 'CEF-THM-A4'),
+  row('sharesItsAlertWithHold', 'CEF-THM-A4', 'CEF-THM-A4'),
+  row('callsAnOpenPostDefinite', 'CONTRACT-ERRORS', 'CONTRACT-ERRORS'),
+  row('believesItsLastTry', 'CONTRACT-ERRORS', 'CONTRACT-ERRORS', 'CEF-PRE-05'),
 ];
 
 /** Sinks that cannot prepare, each with a fault of its own. The suite ran on them before these sets were written down. */

@@ -19,6 +19,7 @@ import { IN_TROUBLE_CASES } from './in-trouble.ts';
 import { KEPT_CASES } from './kept.ts';
 import { LATE_ANSWER_CASES } from './late-answers.ts';
 import { LATE_PREPARE_CASES } from './late-prepares.ts';
+import { LIMIT_CASES } from './limits.ts';
 import { LONG_TIME_CASES } from './long-times.ts';
 import { MANY_COMPOSITES_CASES } from './many-composites.ts';
 import { MEMBER_CASES } from './members.ts';
@@ -39,7 +40,7 @@ import { TIMER_CASES } from './timer.ts';
 import { UNATTENDED_CASES } from './unattended.ts';
 import { WIRE_CASES } from './wire.ts';
 
-export const SUITE_VERSION = '0.10';
+export const SUITE_VERSION = '0.11';
 
 export const CASES: readonly ConformanceCase[] = [
   ...DIGEST_CASES,
@@ -68,6 +69,7 @@ export const CASES: readonly ConformanceCase[] = [
   ...ODD_ORDER_CASES,
   ...LONG_TIME_CASES,
   ...MANY_COMPOSITES_CASES,
+  ...LIMIT_CASES,
   ...CRASH_CASES,
   ...KEPT_CASES,
   ...BLIND_CRASH_CASES,
