@@ -83,8 +83,7 @@ export abstract class AdapterTrial<M extends Methods> extends Trial {
    * version, a failure in it is a warning. `demand` is an imperative.
    */
   async since(version: string, demand: string, work: () => Promise<void>): Promise<void> {
-    const { contract, introduction } = this.incarnations;
-    if (contract.versions.indexOf(introduction.protocolVersion) >= contract.versions.indexOf(version)) return work();
+    if (this.follows(version)) return work();
     const failures = await this.withoutVerdict(() =>
       work().catch((error: unknown) => {
         const isOfTarget = error instanceof CouldNotRun && error.fault !== 'harness';
@@ -92,8 +91,17 @@ export abstract class AdapterTrial<M extends Methods> extends Trial {
         this.check({ clause: 'CONTRACT-WIRE', ok: false, saw: error.message });
       }),
     );
-    if (failures.length > 0)
-      this.caseWarning = `it does not ${demand}, which version ${version} of the contract demands`;
+    if (failures.length > 0) this.warnOfVersion(version, demand);
+  }
+
+  /** Whether the target follows this version of its contract, or a later one. */
+  follows(version: string): boolean {
+    const { contract, introduction } = this.incarnations;
+    return contract.versions.indexOf(introduction.protocolVersion) >= contract.versions.indexOf(version);
+  }
+
+  warnOfVersion(version: string, demand: string): void {
+    this.caseWarning = `it does not ${demand}, which version ${version} of the contract demands`;
   }
 
   get lastAsked(): string | undefined {

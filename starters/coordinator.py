@@ -135,8 +135,9 @@ class Join:
         if len(posted) == len(self.preparing) + len(last):
             self.report("EFFECTUATED", consume="CONSUMED")
             for child in children:
-                if not child["required"]:
-                    yield from self.ask("sink.commit", child)
+                # Any answer of an optional child will do, but an error is none.
+                while not child["required"] and not (yield from self.ask("sink.commit", child)):
+                    yield from self.pause()
         elif posted:
             yield from self.compensate(posted)
         else:
@@ -207,7 +208,7 @@ class Coordinator:
                 if not join.kept["done"]:
                     self.step(join.run(is_new=False))
         return {
-            "protocolVersion": "0.1",
+            "protocolVersion": "0.2",
             "coordinator": {"name": NAME, "version": "1"},
             "capabilities": {"mitigation": True, "compensation": True},
         }

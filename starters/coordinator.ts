@@ -202,7 +202,13 @@ class Join {
     if (posted.length === 0) return this.report('STALLED', { reasonCode: 'EF-047' });
     if (posted.length < this.preparing.length + last.length) return this.compensate(posted);
     this.report('EFFECTUATED', { consume: 'CONSUMED' });
-    await Promise.all(children.filter(({ required }) => !required).map((child) => this.ask('sink.commit', child)));
+    /** Any answer of an optional child will do, but an error is none. */
+    const attempt = (child: Child) =>
+      this.until(
+        ({ decision }) => decision !== undefined,
+        () => this.ask('sink.commit', child),
+      );
+    await Promise.all(children.filter(({ required }) => !required).map(attempt));
   }
 
   /** The children that have posted, once each has come to an end. */
@@ -258,7 +264,7 @@ export function createCoordinator(host: Host): { handle(method: string, params: 
         for (const name of readdirSync(host.dataDir).filter((each) => each.endsWith('.json')))
           take(JSON.parse(readFileSync(join(host.dataDir, name), 'utf8')) as Kept, false);
         return {
-          protocolVersion: '0.1',
+          protocolVersion: '0.2',
           coordinator: { name: NAME, version: '1' },
           capabilities: { mitigation: true, compensation: true },
         };

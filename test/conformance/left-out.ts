@@ -17,10 +17,6 @@ export const LEFT_OUT: Readonly<Record<string, string>> = {
   'sink/till/one-alarm-per-advance': CLOCK_JUMPS,
   'sink/payments/clock-fires-each-timer-once': CLOCK_JUMPS,
 
-  'coordinator/first/optional-not-resumed':
-    'it needs a kill between a write and the call that follows it without a pause',
-  'coordinator/second/optional-not-resumed': 'no default schedule shows it',
-
   'delegator/third/harmless-freed-at-cancel': 'the contract allows it: the gate does not apply to such tasks (GATE-02)',
   'delegator/fifth/outbox-message-id': 'an unanswered question that is sent again as it is counts as the same attempt',
   'delegator/search-alone/overlooksTheReceiptInTheCancel': 'it asks again, and a schedule answers that in the end',

@@ -2,48 +2,26 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { inspect } from 'node:util';
+import { reason } from '../../../properties/results/reasons/index.ts';
 import { NotJudged } from '../../process/could-not-run.ts';
-import type { CaseRow } from '../../role.ts';
-import { Injector } from '../../search/injector.ts';
+import { type CoordinatorCase, cef, inEach, MITIGATED, many, one, SPLIT, schedule } from './case.ts';
+import { LIMIT_CASES } from './limit-cases.ts';
 import { playPaths } from './paths.ts';
 import { Play } from './play.ts';
-import { type ChildSpec, type CompositeSpec, DEFECTS, type Fault, type Scenario, SECRETS } from './scenario.ts';
+import { type ChildSpec, type CompositeSpec, DEFECTS, type Fault, isMitigation, SECRETS } from './scenario.ts';
 import type { CoordinatorTrial } from './trial.ts';
 
-export const SUITE_VERSION = '1';
+export const SUITE_VERSION = '2';
 
-export interface CoordinatorCase extends CaseRow {
-  readonly needs?: 'mitigation' | 'compensation';
-  readonly kills?: true;
-  readonly schedules: readonly (readonly [Scenario, () => Injector<string>])[];
-  readonly afterwards?: (trial: CoordinatorTrial) => void | Promise<void>;
-}
-
-export const one = (children: ChildSpec[] = [{}, {}], more: Partial<CompositeSpec> = {}): Scenario => ({
-  composites: [{ n: 1, children, ...more }],
-});
-const schedule = (scenario: Scenario, faults: Readonly<Record<string, Fault>> = {}) => {
-  const numbered = (at: string) => `${/^(c\d|after|wait)/.test(at) ? '' : 'c1 '}${at}${at.includes('#') ? '' : '#1'}`;
-  const list = Object.entries(faults).map(([at, fault]) => ({ at: numbered(at), fault }));
-  return [scenario, () => new Injector<string>(list)] as const;
-};
-const cef = (ids: string): string[] => ids.split(' ').map((id) => (id.startsWith('CONTRACT') ? id : `CEF-${id}`));
 const variants = (count: number) => Array.from({ length: count }, (_, variant) => one([{}, {}], { variant }));
 const THREE: ChildSpec[] = [{}, {}, {}];
-export const SPLIT: ChildSpec[] = [{}, { cannotPost: true }, {}];
-export const MITIGATED: ChildSpec[] = [{ kind: 'last' }, {}, { kind: 'optional' }, {}];
 const CALLS = ['prepare child-2', 'check', 'cas', 'commit child-1', 'commit child-2'];
 const CAS_FAULTS = 'reply-lost request-lost late down deaf garbled rival-abort rival-commit abort-unsaid commit-unsaid';
 const AT_CAS = CAS_FAULTS.split(' ') as Fault[];
 export const ODD_IDS = ['b', 'B', '10', '9', '__proto__', 'a"\\', 'a', ' z'];
 export const ODD_NAMES = ['A', 'a', 'a ', '../x/y', 'Zo\u00eb', 'Zoe\u0308', '"\n\u{1f600}', 'a'];
-const many = (count: number): Scenario => ({
-  composites: Array.from({ length: count }, (_, index) => ({ n: index + 1, children: [{}, {}] })),
-});
 const WHOLE = { depth: null, maxArrayLength: null, maxStringLength: null };
 const LATECOMER: CompositeSpec = { n: 2, children: [{}, {}], afterMs: 300_000 };
-const inEach = (count: number, call: string, fault: Fault) =>
-  Object.fromEntries(Array.from({ length: count }, (_, index) => [`c${index + 1} ${call}`, fault]));
 
 export const CASES: readonly CoordinatorCase[] = [
   {
@@ -60,7 +38,12 @@ export const CASES: readonly CoordinatorCase[] = [
     ],
     async afterwards(trial) {
       if (trial.cannotCrash === null && (await trial.incarnations.shutdown()) === undefined)
-        trial.fail('CONTRACT-SHUTDOWN', 'it has not ended two seconds after shutdown', true);
+        trial.fail(
+          'CONTRACT-SHUTDOWN',
+          'it has not ended two seconds after shutdown',
+          reason('coordinator/still-running', {}),
+          true,
+        );
     },
   },
   {
@@ -135,11 +118,11 @@ export const CASES: readonly CoordinatorCase[] = [
     clauses: cef('PRE-19'),
     hint: 'hold no lock, queue or worker for one composite that another one needs',
     schedules: [
-      ...['prepare child-1', 'cas', 'commit child-1'].map((call) => schedule(many(2), inEach(1, call, 'held'))),
+      ...['prepare child-1', 'cas', 'commit child-1'].map((call) => schedule(many(2), inEach(1, [call], 'held'))),
       ...['cas', 'commit child-1'].map((call) =>
         schedule({ composites: [...many(1).composites, LATECOMER], outageMs: 600_000 }, { [call]: 'down' }),
       ),
-      schedule(many(12), inEach(11, 'commit child-2', 'held')),
+      schedule(many(12), inEach(11, ['commit child-2'], 'held')),
     ],
   },
   {
@@ -183,6 +166,7 @@ export const CASES: readonly CoordinatorCase[] = [
       schedule(one([{}, { cannotPost: true }, { keeps: 1 }])),
     ],
   },
+  ...LIMIT_CASES,
   {
     id: 'statechart-paths',
     title: "the faults that lead the model's coordinator through the transitions of its head and legs",
@@ -204,7 +188,7 @@ export const CASES: readonly CoordinatorCase[] = [
         .map(({ parentPath, name }) => readFileSync(join(parentPath, name)));
       const disk = inspect(trial.options.target.diskOf?.(dataDir), WHOLE);
       if ([...files, disk].some((stored) => stored.includes(SECRETS[0] ?? '')))
-        trial.fail('CEF-SEC-11', "it has stored a value of a child's act");
+        trial.fail('CEF-SEC-11', "it has stored a value of a child's act", reason('coordinator/act-on-disk', {}));
     },
   },
 ];
@@ -212,6 +196,7 @@ export const CASES: readonly CoordinatorCase[] = [
 export async function playCase(each: CoordinatorCase, trial: CoordinatorTrial): Promise<void> {
   if (each.kills === true && trial.cannotCrash !== null) throw new NotJudged(trial.cannotCrash);
   for (const [scenario, injector] of each.schedules) {
+    if (trial.capabilities.mitigation !== true && scenario.composites.some(isMitigation)) continue;
     await new Play(trial, scenario, injector()).run();
     if (trial.failures.length > 0) return;
   }

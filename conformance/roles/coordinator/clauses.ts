@@ -1,8 +1,21 @@
-/** The monitors judge; this names the clause that a violation stands for, from the observation that completed it. */
+/** The monitors judge; this names the clause that a violation stands for and its reason, from the observation that completed it. */
 import type { Observation } from '../../../model/observation.ts';
+import type { Reason } from '../../../properties/results/reasons/index.ts';
+import { owedText, whyOverdue } from './overdue.ts';
 import type { PlayedComposite } from './played-composite.ts';
+import {
+  whyAborts,
+  whyChanged,
+  whyEarly,
+  whyMisreported,
+  whyNoSplit,
+  whyTwice,
+  whyUnchecked,
+  whyUntold,
+  whyWithoutVote,
+} from './wrong-steps.ts';
 
-type Explained = readonly [clause: string, saw: string];
+export type Explained = readonly [clause: string, saw: string, why: Reason];
 
 const RECEIPT_CLAUSES: Readonly<Record<string, string>> = {
   EFFECTUATED: 'CEF-COO-12',
@@ -13,54 +26,74 @@ const RECEIPT_CLAUSES: Readonly<Record<string, string>> = {
 };
 
 export function explained(property: string, last: Observation, composite: PlayedComposite): Explained | undefined {
-  const { log, children } = composite;
-  const world = `the log holds ${log}; ${children.map(({ name, end }) => `${name}: ${end}`).join(', ')}`;
-  if (last.type === 'receipt' && property === 'CAUSE')
-    return [
-      composite.isRevoked ? 'CEF-COO-07' : 'CEF-COO-25',
-      `ABORTED has ${last.code ?? 'no code'}, not the code of its reason`,
-    ];
+  if (last.type === 'run.ended' || last.type === 'bound.passed') return overdue(property, composite);
+  const found = wrongStep(property, last, composite);
+  return found && [found[0], found[1], composite.amongOthers(found[2])];
+}
+
+const worldOf = ({ log, children }: PlayedComposite): string =>
+  `the log holds ${log}; ${children.map(({ name, end }) => `${name}: ${end}`).join(', ')}`;
+
+function wrongStep(property: string, last: Observation, composite: PlayedComposite): Explained | undefined {
+  const { log, children, history } = composite;
+  const world = worldOf(composite);
+  const child = last.child ?? '';
+  if (last.type === 'receipt' && property === 'CAUSE') {
+    const code = last.code ?? 'no code';
+    const refusal = children.find(({ spec }) => spec.refuses !== undefined)?.spec.refuses;
+    const why = history.reason('coordinator/abort-code', { code, wanted: refusal ?? 'EF-041' });
+    return [composite.isRevoked ? 'CEF-COO-07' : 'CEF-COO-25', `ABORTED has ${code}, not the code of its reason`, why];
+  }
   if (last.type === 'receipt') {
     const isRedrive = last.state === 'ABORTED' && log === 'COMMIT';
     const isContained = last.state === 'EFFECTUATED' && composite.isSplit;
     const clause = isRedrive ? 'CEF-COO-11' : isContained ? 'CEF-CMP-07' : RECEIPT_CLAUSES[last.state];
-    return [clause ?? 'CEF-COO-02', `its receipt says ${last.state}, but ${world}`];
+    const why = whyChanged(composite, last.state) ?? whyMisreported(composite, last.state);
+    return [clause ?? 'CEF-COO-02', `its receipt says ${last.state}, but ${world}`, why];
   }
   if (last.type === 'decision.sent')
     return [
       property === 'WIN' ? 'CEF-COO-03' : 'CEF-COO-11',
-      `it sends ${last.value} to ${last.child}, which the log has not told it`,
+      `it sends ${last.value} to ${child}, which the log has not told it`,
+      whyUntold(composite, last.value),
     ];
   if (last.type === 'log.invoked') return attempted(last.value, composite);
-  if (last.type === 'compensation.issued') return ['CEF-CMP-05', `it gets C' for ${last.child}, but ${world}`];
-  if (property === 'CUR') return ['CEF-COO-06', 'COMMIT was recorded after EH_C was revoked'];
-  if (property === 'BIND') return ['CEF-CMP-02', `it reverses ${last.child} with the child's own handle`];
-  if (property === 'DUP') return ['CEF-CMP-05', `${last.child} was reversed twice`];
-  if (property === 'EXTRA') {
-    const isOptional = children.some(({ name, spec }) => name === last.child && spec.kind === 'optional');
-    return [isOptional ? 'CEF-JOIN-03' : 'CEF-PRE-14', `${last.child} was told to post too early: ${world}`];
+  if (last.type === 'compensation.issued')
+    return ['CEF-CMP-05', `it gets C' for ${child}, but ${world}`, whyNoSplit(composite, child)];
+  if (property === 'CUR') return ['CEF-COO-06', 'COMMIT was recorded after EH_C was revoked', whyUnchecked(composite)];
+  if (property === 'BIND') {
+    const why = history.reason('coordinator/reverses-with-used-handle', { child });
+    return ['CEF-CMP-02', `it reverses ${child} with the child's own handle`, why];
   }
-  if (last.type !== 'run.ended' && last.type !== 'bound.passed') return undefined;
-  const { posted, required, state } = composite;
-  if (
-    posted.length === required.length &&
-    required.length < children.length &&
-    state !== 'EFFECTUATED' &&
-    !composite.seen.crash
-  )
-    return ['CEF-JOIN-08', `every required child has posted, and its receipt says ${state ?? 'nothing'}`];
-  const clause = { EMPTY: 'CEF-COO-04', ABORT: 'CEF-COO-16', COMMIT: 'CEF-COO-10' }[log];
-  const isUnshown =
-    property === 'CLOSE' && children.some(({ attempts }) => [...attempts.values()].includes('REJECTED'));
-  const left = `a decision, message, receipt or alert is overdue: its receipt says ${composite.state ?? 'nothing'}, ${world}`;
-  return [isUnshown ? 'CEF-CMP-10' : composite.seen.crash && log === 'COMMIT' ? 'CEF-COO-18' : clause, left];
+  if (property === 'DUP') return ['CEF-CMP-05', `${child} was reversed twice`, whyTwice(composite, child)];
+  if (property !== 'EXTRA') return undefined;
+  const clause = composite.optional.some(({ name }) => name === child) ? 'CEF-JOIN-03' : 'CEF-PRE-14';
+  return [clause, `${child} was told to post too early: ${world}`, whyEarly(composite, child)];
 }
 
-function attempted(value: string | undefined, { preparing }: PlayedComposite): Explained {
-  if (value === 'ABORT') return ['CEF-COO-17', 'it tries ABORT although nothing has gone wrong'];
-  const missing = preparing.find(({ vote }) => vote !== 'in time');
-  if (missing === undefined) return ['CEF-COO-06', 'it tries COMMIT without a current ped.check immediately before'];
+function overdue(property: string, composite: PlayedComposite): Explained {
+  const { log, posted, required, optional, seen, history, state = 'nothing' } = composite;
+  const why = whyOverdue(composite);
+  const isHeardOf = why.code === 'coordinator/receipt-behind' || optional.some(({ isTold }) => isTold);
+  if (posted.length === required.length && optional.length > 0 && state !== 'EFFECTUATED' && !seen.crash && isHeardOf)
+    return [
+      'CEF-JOIN-08',
+      `every required child has posted, and its receipt says ${state}`,
+      history.reason('coordinator/waits-for-optional', {}),
+    ];
+  const unshown = seen.alert ? (composite.states.has('UNKNOWN') ? undefined : 'CEF-CMP-09') : 'CEF-CMP-10';
+  const clause = { EMPTY: 'CEF-COO-04', ABORT: 'CEF-COO-16', COMMIT: seen.crash ? 'CEF-COO-18' : 'CEF-COO-10' }[log];
+  const left = `${owedText(composite)} is overdue: its receipt says ${state}, ${worldOf(composite)}`;
+  return [property === 'CLOSE' && composite.hasRefusedReversal ? (unshown ?? clause) : clause, left, why];
+}
+
+function attempted(value: string | undefined, composite: PlayedComposite): Explained {
+  if (value === 'ABORT') return ['CEF-COO-17', 'it tries ABORT although nothing has gone wrong', whyAborts(composite)];
+  const missing = composite.preparing.find(({ vote }) => vote !== 'in time');
+  if (missing === undefined)
+    return ['CEF-COO-06', 'it tries COMMIT without a current ped.check immediately before', whyUnchecked(composite)];
+  const why = whyWithoutVote(composite, missing);
   return missing.vote === 'late'
-    ? ['CEF-COO-04', `it tries COMMIT, but the vote of ${missing.name} came after the deadline`]
-    : ['CEF-COO-05', `it tries COMMIT without a PREPARED of ${missing.name}`];
+    ? ['CEF-COO-04', `it tries COMMIT, but the vote of ${missing.name} came after the deadline`, why]
+    : ['CEF-COO-05', `it tries COMMIT without a PREPARED of ${missing.name}`, why];
 }

@@ -89,7 +89,11 @@ export const COORDINATOR_CALLS = {
 } as const;
 export type CallName = keyof typeof COORDINATOR_CALLS;
 
-export const COORDINATOR_CONTRACT = { role: 'coordinator', versions: ['0.1'], methods: COORDINATOR_METHODS } as const;
+export const COORDINATOR_CONTRACT = {
+  role: 'coordinator',
+  versions: ['0.1', '0.2'],
+  methods: COORDINATOR_METHODS,
+} as const;
 
 export const COORDINATOR_RULES = {
   'CONTRACT-ANSWERS': 'Every request is answered without waiting for an answer of the harness.',

@@ -2,7 +2,8 @@
 import * as z from 'zod';
 import type { Dice } from '../../search/dice.ts';
 import type { ScheduleGenerator } from '../../search/generator.ts';
-import { type CoordinatorCase, MITIGATED, ODD_IDS, ODD_NAMES, one, SPLIT } from './cases.ts';
+import { type CoordinatorCase, MITIGATED, one, SPLIT } from './case.ts';
+import { ODD_IDS, ODD_NAMES } from './cases.ts';
 import { capabilitiesSchema } from './contract.ts';
 import {
   AT_EACH_CALL,
@@ -11,6 +12,7 @@ import {
   DEFECTS,
   FAULTS,
   LOG_STYLES,
+  ODD_ERRORS,
   type Scenario,
   scenarioSchema,
 } from './scenario.ts';
@@ -46,8 +48,14 @@ function drawComposite(dice: Dice, n: number, mitigates: boolean): CompositeSpec
     variant: dice.int(0, 11),
     ...(dice.chance(0.3) ? { called: dice.one(ODD_NAMES) } : {}),
     ...(dice.chance(0.3)
-      ? { deadlineMs: dice.chance(0.1) ? dice.one([-1_000, 0, 1]) : dice.magnitude(500, 86_400_000) }
+      ? {
+          deadlineMs: dice.chance(0.1)
+            ? dice.one([-1_000, 0, 1])
+            : dice.magnitude(500, dice.one([86_400_000, 4_400_000_000])),
+        }
       : {}),
+    ...(dice.chance(0.15) ? { isAlike: true } : {}),
+    ...(dice.chance(0.3) ? { error: dice.one(ODD_ERRORS) } : {}),
     ...(dice.chance(0.04) ? { isRevoked: true } : {}),
     ...(n > 1 && dice.chance(0.35) ? { afterMs: dice.magnitude(500, 4_000_000) } : {}),
     ...(n > 1 && !isMitigated && dice.chance(0.1) ? { defect: dice.one(DEFECTS) } : {}),
@@ -55,11 +63,10 @@ function drawComposite(dice: Dice, n: number, mitigates: boolean): CompositeSpec
 }
 
 /** The same id and children with other acts, and so another digest: what is kept by id alone confuses the two. */
-const namesakeOf = (first: CompositeSpec, n: number, more: Partial<CompositeSpec> = {}): CompositeSpec => ({
+const namesakeOf = (first: CompositeSpec, n: number): CompositeSpec => ({
   ...first,
   called: first.called ?? String(first.n),
   n,
-  ...more,
 });
 
 function basesOf({ capabilities }: Learnt): readonly Scenario[] {
@@ -83,7 +90,10 @@ function drawComposites(dice: Dice, { capabilities }: Learnt): CompositeSpec[] {
   const first = drawn(1);
   const others = Array.from({ length: dice.chance(0.7) ? 0 : dice.int(1, dice.chance(0.1) ? 11 : 3) }, (_, index) =>
     dice.chance(0.25)
-      ? namesakeOf(first, index + 2, dice.chance(0.4) ? { afterMs: dice.magnitude(500, 4_000_000) } : {})
+      ? {
+          ...(dice.chance(0.3) ? { ...first, n: index + 2 } : namesakeOf(first, index + 2)),
+          ...(dice.chance(0.4) ? { afterMs: dice.magnitude(500, 4_000_000) } : {}),
+        }
       : drawn(index + 2),
   );
   return [first, ...others];
@@ -142,6 +152,7 @@ export const GENERATOR: ScheduleGenerator<Scenario, CoordinatorCase, Learnt> = {
     id: 'generated',
     title: [
       ...scenario.composites.map(({ n, children }) => `composite c${n} with ${children.length} children`),
+      ...(scenario.crowd === undefined ? [] : [`${scenario.crowd.count} others that come to their end`]),
       ...(scenario.atEachCall === undefined
         ? []
         : [`at each call from the CAS on ${FAULTS[scenario.atEachCall].text}`]),

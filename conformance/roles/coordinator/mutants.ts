@@ -1,5 +1,6 @@
 /** Faulty coordinators. Those that name a mutation of the model are its running twins. */
 import { type Mutant, mutant, wrap } from '../../mutant.ts';
+import { LIMIT_MUTANTS, never } from './limit-mutants.ts';
 import { type Coordinator, preparing } from './reference/coordinator.ts';
 
 const faulty = (does: string, apply: (coordinator: Coordinator) => void): Mutant<Coordinator> => mutant(does, apply);
@@ -11,7 +12,6 @@ const accepts = (does: string, reason: string) =>
   faulty(does, (c) =>
     wrap(c, 'refusalOf', (original, given) => (original(given) === reason ? undefined : original(given))),
   );
-const never = () => new Promise<never>(() => {});
 const edits = (does: string, more: object) =>
   faulty(does, (c) =>
     wrap(c, 'receipt', (original, register) => {
@@ -204,4 +204,5 @@ export const MUTANTS = {
   claimsStrict: edits('Claims the strict profile for every composite.', { profile: 'ef-composite-strict' }),
   omitsConsume: edits('Does not record the consume.', { consume: undefined }),
   omitsReceipts: edits("Leaves out the sinks' receipts.", { receipts: [] }),
+  ...LIMIT_MUTANTS,
 } as const;

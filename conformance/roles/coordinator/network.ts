@@ -1,8 +1,10 @@
 /** The calls of one schedule: they wait here until the coordinator is idle, and are answered one at a time, with faults. */
 import type { Decision } from '../../../model/names.ts';
+import type { ObservationBody } from '../../../model/observation.ts';
 import { ERROR_CODES } from '../../contract/errors.ts';
 import type { Served } from '../../process/wire/peer.ts';
-import type { Call, Members, PlayedComposite } from './played-composite.ts';
+import type { Exchange, Heard } from './history.ts';
+import type { Call, Members, PlayedChild, PlayedComposite } from './played-composite.ts';
 import { FAULTS, type Fault } from './scenario.ts';
 import { errorOf } from './session.ts';
 
@@ -10,6 +12,7 @@ export interface OpenCall extends Call {
   /** As the injector knows it: "c1 commit child-2". */
   readonly name: string;
   readonly round: number;
+  readonly exchange: Exchange;
   readonly send: (served: Served) => void;
   /** It is held back until then, and answered by `resume`. */
   until: number;
@@ -22,6 +25,18 @@ const KILLS: readonly Fault[] = ['kill-after', 'kill-before', 'kill-late', 'kill
 /** A call that is repeated without a pause waits for the next step of time after so many tries. */
 const MAX_TRIES_AT_ONCE = 8;
 
+function heardOf(meant: Members | number, sent: Members | undefined, variant = 0): Pick<Heard, 'kind' | 'word'> {
+  if (typeof meant !== 'number')
+    return {
+      kind: sent === undefined ? 'result' : 'retired',
+      word: String(meant.decision ?? meant.value ?? meant.current),
+    };
+  if (sent === undefined) return { kind: 'error', word: String(meant) };
+  return sent.receipt === undefined
+    ? { kind: 'garbled', word: `the word ${sent.value}` }
+    : { kind: 'foreign', word: FOREIGN[variant % 6] ?? '' };
+}
+
 export class Network {
   open: OpenCall[] = [];
   /** Requests that are on their way, with the number of calls about their composite that overtake them. */
@@ -30,6 +45,8 @@ export class Network {
   readonly outages = new Map<string, { readonly fault: Fault; readonly until: number }>();
   readonly tries = new Map<string, number>();
   round = 0;
+  /** How many different C' were asked for. */
+  attempts = 0;
   private readonly now: () => number;
   private readonly outageMs: number;
 
@@ -40,7 +57,24 @@ export class Network {
 
   arrived(call: Call): Promise<Served> {
     const { method, composite, child, value, attempt } = call;
-    const say = composite.say.bind(composite, 'coordinator');
+    const { history } = composite;
+    const { kills, steps } = history;
+    const exchange: Exchange = {
+      method,
+      child: child?.name,
+      attempt,
+      kills: kills.length,
+      steps,
+      at: this.now(),
+      events: [],
+    };
+    history.calls.push(exchange);
+    const say = (body: ObservationBody, to?: PlayedChild) =>
+      exchange.events.push(composite.say('coordinator', body, to));
+    if (method === 'ped.issue' && child !== undefined && attempt > child.issued) {
+      child.issued = attempt;
+      this.attempts++;
+    }
     if (method === 'sink.prepare') say({ type: 'prepare.sent' }, child);
     else if (method === 'log.read') say({ type: 'log.invoked', operation: 'read' });
     else if (method === 'log.cas') say({ type: 'log.invoked', operation: 'cas', value });
@@ -51,7 +85,7 @@ export class Network {
     }
     composite.seen.cas ||= method === 'log.cas';
     const name = [`c${composite.spec.n}`, method.split('.')[1], ...(child === undefined ? [] : [child.name])].join(' ');
-    return new Promise((send) => this.open.push({ ...call, name, round: this.round, send, until: 0 }));
+    return new Promise((send) => this.open.push({ ...call, name, exchange, round: this.round, send, until: 0 }));
   }
 
   /** A check of EH_C, or a post without a promise, comes first: one that was sent too early then shows. */
@@ -93,10 +127,11 @@ export class Network {
     for (const { call } of due) call.composite.apply(call);
   }
 
-  private note({ composite, child, name }: OpenCall, text: string, isNoExcuse = false): void {
+  private note({ composite, child, name, exchange }: OpenCall, text: string, isNoExcuse = false): void {
     composite.seen.fault ||= child?.given.required !== false;
     composite.seen.logFault ||= child === undefined;
-    if (!isNoExcuse) composite.say('engine', { type: 'fault', fault: `${name.replace(/^\S+ /, '')}: ${text}` });
+    if (isNoExcuse) return;
+    exchange.events.push(composite.say('engine', { type: 'fault', fault: `${name.replace(/^\S+ /, '')}: ${text}` }));
   }
 
   private faultsAt(call: OpenCall): readonly Fault[] {
@@ -126,8 +161,8 @@ export class Network {
 
   private carryOut(call: OpenCall, fault: Fault | undefined): void {
     const { composite, child, method } = call;
-    const { variant = 0 } = composite.spec;
-    const lost = variant % 2 === 0 ? ERROR_CODES.noReply : ERROR_CODES.indefinite;
+    const { variant = 0, error } = composite.spec;
+    const lost = error ?? (variant % 2 === 0 ? ERROR_CODES.noReply : ERROR_CODES.indefinite);
     const plainly = () => this.answer(call, composite.apply(call));
     if (fault === 'revoked' || fault === 'lost-revoked') composite.revoke();
     if (fault === 'late' || fault === 'kill-late') this.late.push({ call, overtaken: 1 });
@@ -160,8 +195,11 @@ export class Network {
 
   /** `meant`: the result, or the code of an error. `sent`: the result that stands for it on the wire. */
   answer(call: OpenCall, meant: Members | number, sent?: Members): void {
-    const { method, composite, child } = call;
-    const say = composite.say.bind(composite, 'coordinator');
+    const { method, composite, child, exchange } = call;
+    const say = (body: ObservationBody, of?: PlayedChild) =>
+      exchange.events.push(composite.say('coordinator', body, of));
+    const heard = heardOf(meant, sent, composite.spec.variant);
+    exchange.heard = { ...heard, at: this.now(), after: composite.history.calls.length };
     const { value, outcome, decision, reasonCode, current } = typeof meant === 'number' ? ({} as Members) : meant;
     if (method === 'log.read' || method === 'log.cas') {
       const failed = meant === ERROR_CODES.refusedWithoutValue ? 'refused_no_value' : 'unknown';
@@ -184,6 +222,7 @@ export class Network {
   }
 
   isQuiet(composite: PlayedComposite): boolean {
-    return ![...this.open, ...this.late.map(({ call }) => call)].some((call) => call.composite === composite);
+    const isAbout = (call: Call) => call.composite === composite;
+    return !this.open.some(isAbout) && !this.late.some(({ call }) => isAbout(call));
   }
 }

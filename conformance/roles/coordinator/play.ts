@@ -1,17 +1,23 @@
 /** Plays one schedule: gives the composites, answers calls and lets time pass until all is done or overdue. */
+import { reason } from '../../../properties/results/reasons/index.ts';
 import { preciseTime, sleep } from '../../process/clock.ts';
 import { CouldNotRun } from '../../process/could-not-run.ts';
 import type { Injector } from '../../search/injector.ts';
 import { explained } from './clauses.ts';
+import { Closure, UNDISTURBED_MS } from './closure.ts';
+import { said } from './history.ts';
 import { Network } from './network.ts';
 import { type Call, PlayedComposite } from './played-composite.ts';
 import { AFTER_SPLIT, noteReceipt } from './receipts.ts';
-import { type Fault, issue, type Scenario } from './scenario.ts';
+import { CROWD_FROM, crowdOf, type Fault, issue, type Scenario } from './scenario.ts';
 import { StandingFaults } from './standing-faults.ts';
 import type { CoordinatorTrial } from './trial.ts';
+import { whyRefused } from './wrong-steps.ts';
 
 /** The bounds of "Time" in docs/coordinator-contract.md. */
-const [SECOND, MINUTE, UNDISTURBED_MS, AFTER_DEADLINE_MS, MAX_MINUTES] = [1_000, 60_000, 10_000, 5_000, 30];
+const [SECOND, MINUTE, MAX_MINUTES, MAX_STEP_MS] = [1_000, 60_000, 30, 400_000_000];
+/** So many of a crowd are given together. */
+const BATCH = 6;
 /** Real ms after which a request that is not answered is suspected of waiting for the harness. */
 const SUSPECT_MS = 3_000;
 const MAX_OPEN = 900;
@@ -25,11 +31,11 @@ export class Play {
   private readonly began: number;
   private readonly outageMs: number;
   private readonly standing: StandingFaults;
-  private upSince: number;
+  private readonly closure: Closure;
   private minutes = 0;
   private isWaitedFor = false;
-  /** A receipt has waited for an optional child. The schedule goes on, so that the monitors see whether it ever comes. */
-  private waitedForOptional: string | undefined;
+  /** How many attempts at C' had been asked for at the last step of time. */
+  private attempts = 0;
 
   constructor(trial: CoordinatorTrial, scenario: Scenario, injector: Injector<string>) {
     const { session, recorder } = trial;
@@ -39,31 +45,33 @@ export class Play {
     this.injector = injector;
     this.standing = new StandingFaults(scenario);
     this.began = now();
-    this.upSince = now();
     this.outageMs = scenario.outageMs ?? 40_000;
     this.network = new Network(now, this.outageMs);
+    this.closure = new Closure(trial, this.network);
     trial.shownFrom = recorder.trace.length;
     const name = `${trial.name.slice(-60)}.${session.composites.length}`;
-    const labels = scenario.composites.map(({ n }) => `${name}.composite-${n}`);
-    const all = scenario.composites.map((spec, index) => {
+    const specs = [...scenario.composites, ...crowdOf(scenario)];
+    const labels = specs.map(({ n }) => `${name}.composite-${n}`);
+    const all = specs.map((spec, index) => {
       const compositeId = labels[index] ?? '';
-      const say: PlayedComposite['say'] = (role, body, child) =>
-        recorder.say(
-          now() - this.began,
-          role,
-          child === undefined ? { compositeId } : { compositeId, childId: child.name },
-          body,
-        );
+      const say: PlayedComposite['say'] = (role, body, child) => {
+        /** The steps of a crowd would bury those that matter. */
+        if (spec.n >= CROWD_FROM) return -1;
+        const about = child === undefined ? { compositeId } : { compositeId, childId: child.name };
+        recorder.say(now() - this.began, role, about, body);
+        return recorder.trace.length - 1;
+      };
       return new PlayedComposite(spec, issue(spec, name, now()), say, now);
     });
     this.composites = all;
+    for (const each of all) each.all = all;
     session.composites.push(...all);
     trial.explain = (property, last) => {
       const composite = all[labels.indexOf(last.composite)];
       return composite && explained(property, last, composite);
     };
     session.listener = {
-      fail: (clause, saw) => trial.fail(clause, saw),
+      fail: (...args) => trial.fail(...args),
       warn: (what) => trial.warn(what),
       called: (call) => {
         if (!all.includes(call.composite) || this.isWaitedFor) return undefined;
@@ -78,7 +86,9 @@ export class Play {
   }
 
   private get accepted(): readonly PlayedComposite[] {
-    return this.composites.filter(({ spec, givenAt }) => spec.defect === undefined && givenAt !== undefined);
+    return this.composites.filter(
+      ({ spec, givenAt, isResting }) => spec.defect === undefined && givenAt !== undefined && !isResting,
+    );
   }
 
   private get toCome(): readonly PlayedComposite[] {
@@ -91,7 +101,8 @@ export class Play {
 
   /** Gives the composites whose time has come; false if there is none. */
   private async giveDue(): Promise<boolean> {
-    const due = this.toCome.filter((each) => this.dueAt(each) <= this.now);
+    let room = this.accepted.some(({ isOfCrowd }) => isOfCrowd) ? 0 : BATCH;
+    const due = this.toCome.filter((each) => this.dueAt(each) <= this.now && (!each.isOfCrowd || room-- > 0));
     for (const composite of due) {
       composite.givenAt = this.now;
       if (composite.spec.defect === undefined) {
@@ -110,9 +121,7 @@ export class Play {
   }
 
   async run(): Promise<void> {
-    await this.toTheEnd().finally(() => {
-      if (this.waitedForOptional !== undefined) this.trial.fail('CEF-JOIN-08', this.waitedForOptional, true);
-    });
+    await this.toTheEnd().finally(() => this.closure.conclude());
   }
 
   private async toTheEnd(): Promise<void> {
@@ -120,12 +129,19 @@ export class Play {
     trial.isClean = false;
     await this.giveDue();
     await this.settle();
-    if (await this.between('afterwards', ['repeat', 'kill', 'kill-repeat'])) await this.settle();
+    if (await this.between('afterwards', ['repeat', 'kill', 'kill-repeat', 'kill-long'])) await this.settle();
     if (trial.failures.length > 0) return;
+    this.wake();
     await this.pass(60 * MINUTE);
     await this.settle();
-    if (trial.failures.every(({ mayBeLate }) => mayBeLate !== true)) for (const each of this.accepted) this.end(each);
+    this.wake();
+    if (trial.failures.every(({ mayBeLate }) => mayBeLate !== true))
+      for (const each of this.accepted) this.closure.end(each);
     trial.isClean = this.network.open.length === 0;
+  }
+
+  private wake(): void {
+    for (const each of this.composites) each.isResting = false;
   }
 
   private failRefusal({ spec: { defect } }: PlayedComposite, what: string): void {
@@ -134,11 +150,15 @@ export class Play {
     this.trial.fail(
       clause,
       `${what} a strict composite ${clause === 'CEF-COO-21' ? 'whose digest covers' : 'with'}: ${defect}`,
+      reason(clause === 'CEF-COO-21' ? 'coordinator/accepts-other-digest' : 'coordinator/accepts-what-can-split', {
+        defect: defect ?? '',
+      }),
     );
   }
 
   private async give(composite: PlayedComposite): Promise<void> {
-    const { accepted, reasonCode } = await this.unblocked(
+    if (composite.states.size > 0) composite.history.upset = 'repeat';
+    const { accepted, reasonCode = 'no code' } = await this.unblocked(
       this.trial.incarnations.mustAnswer('coordinator.effectuate', composite.given),
     );
     if (composite.spec.defect !== undefined) {
@@ -147,6 +167,7 @@ export class Play {
       this.trial.fail(
         composite.states.size > 0 ? 'CEF-COO-22' : 'CONTRACT-PROGRESS',
         `it refuses a right composite (${reasonCode})`,
+        whyRefused(composite, reasonCode),
       );
     await this.advance(0, [composite]);
   }
@@ -161,7 +182,7 @@ export class Play {
     const answer = await request.finally(() => clearInterval(watch));
     if (!this.isWaitedFor) return answer;
     const saw = `it answered ${trial.lastAsked} only after the harness had answered its calls`;
-    trial.fail('CONTRACT-ANSWERS', saw, true);
+    trial.fail('CONTRACT-ANSWERS', saw, reason('coordinator/answer-waits', { method: trial.lastAsked ?? '' }), true);
     throw new CouldNotRun('target', saw);
   }
 
@@ -174,7 +195,12 @@ export class Play {
       if (trial.slower > 1 && !trial.isExact) await sleep(trial.slower);
       const before = network.open.length;
       const { now, open } = await this.unblocked(incarnations.mustAnswer('clock.advance', { ms: step }));
-      if (now !== this.now) trial.fail('CONTRACT-CLOCK', `clock.advance answers ${now}, not ${this.now}`);
+      if (now !== this.now)
+        trial.fail(
+          'CONTRACT-CLOCK',
+          `clock.advance answers ${now}, not ${this.now}`,
+          reason('coordinator/wrong-time', {}),
+        );
       if (open === undefined || (!incarnations.callsByUrl && open <= network.open.length)) break;
       if (open === before && open === network.open.length) break;
       if (preciseTime() > until)
@@ -187,16 +213,21 @@ export class Play {
       const { compositeId, compositeDigest } = composite.given;
       const answer = await this.unblocked(incarnations.ask('coordinator.receipt', { compositeId, compositeDigest }));
       if (answer.kind !== 'answered') composite.state = undefined;
-      else noteReceipt(composite, answer.result, (clause, saw) => trial.fail(clause, saw));
+      else noteReceipt(composite, answer.result, (...args) => trial.fail(...args));
       const isReversing = network.open.some(
         (call) => call.composite === composite && call.method === 'sink.compensate',
       );
       if (isReversing && !AFTER_SPLIT.includes(composite.state ?? 'UNKNOWN'))
-        trial.fail('CEF-COO-13', `it sends C' while its receipt says ${composite.state}`);
+        trial.fail(
+          'CEF-COO-13',
+          `it sends C' while its receipt says ${composite.state}`,
+          composite.history.reason('coordinator/split-hidden', { state: composite.state ?? '' }),
+        );
     }
   }
 
   private choose(point: string, faults: readonly Fault[], call?: Call): Fault | undefined {
+    if (call?.composite.isOfCrowd === true) return undefined;
     const possible = faults.filter((each) => this.trial.cannotCrash === null || !each.startsWith('kill'));
     const fault = this.injector.at(point, possible) ?? this.standing.once(point, possible, call);
     if (fault !== undefined) this.minutes = 0;
@@ -205,8 +236,9 @@ export class Play {
 
   private async between(point: string, faults: readonly Fault[]): Promise<boolean> {
     const fault = this.choose(point, faults);
-    if (fault?.startsWith('kill')) await this.restart(0);
-    if (fault?.endsWith('repeat')) for (const composite of this.accepted) await this.give(composite);
+    if (fault?.startsWith('kill')) await this.restart(fault === 'kill-long' ? this.outageMs : 0);
+    if (fault?.endsWith('repeat'))
+      for (const composite of this.accepted) if (this.closure.isKept(composite)) await this.give(composite);
     return fault !== undefined;
   }
 
@@ -215,12 +247,14 @@ export class Play {
     incarnations.pullPlug();
     this.network.open = [];
     this.network.tries.clear();
-    for (const { seen, say } of this.accepted) {
+    this.wake();
+    for (const { seen, say, history, state } of this.accepted) {
       Object.assign(seen, { crash: true, cas: false });
-      say('coordinator', { type: 'crashed' });
+      history.kills.push({ seq: say('coordinator', { type: 'crashed' }), state });
+      history.upset = 'restart';
     }
     this.moveTime(downMs);
-    this.upSince = this.now;
+    this.closure.upSince = this.now;
     for (const { say } of this.accepted) say('coordinator', { type: 'restarted' });
     await session.start();
     await this.advance(0, this.accepted);
@@ -230,7 +264,8 @@ export class Play {
     for (const composite of this.accepted) {
       if (composite.seen.deadline || this.now < composite.given.deadlineAt) continue;
       composite.seen.deadline = true;
-      if (composite.state !== 'EFFECTUATED') composite.say('coordinator', { type: 'timer.fired', timer: 'deadline' });
+      const isPast = composite.state === 'EFFECTUATED' || said(composite.history.decision, 'COMMIT');
+      if (!isPast) composite.say('coordinator', { type: 'timer.fired', timer: 'deadline' });
     }
   }
 
@@ -238,7 +273,10 @@ export class Play {
     this.trial.session.now += ms;
     this.network.tries.clear();
     this.noteDeadlines();
-    for (const composite of this.accepted) composite.fireTimers();
+    for (const composite of this.accepted) {
+      composite.history.steps += Number(ms >= MINUTE);
+      composite.fireTimers();
+    }
   }
 
   private async pass(ms: number): Promise<void> {
@@ -248,7 +286,7 @@ export class Play {
 
   /** After a violation it goes on while calls are due, so that the monitors also show what follows from it. */
   private async settle(): Promise<void> {
-    const { network, trial } = this;
+    const { network, trial, closure } = this;
     for (let idle = 0; ; ) {
       const call = network.next(this.scenario.newestFirst === true);
       if (call !== undefined) {
@@ -258,20 +296,18 @@ export class Play {
         if (fault === 'repeat') await this.give(call.composite);
         continue;
       }
-      for (const composite of this.accepted) this.checkBounds(composite);
+      const { accepted } = this;
+      for (const composite of accepted) closure.checkBounds(composite, accepted.length === 1);
+      for (const each of accepted) each.isResting = each.isOfCrowd && closure.isOver(each, this.minutes);
       if (trial.failures.length > 0) return;
       if (await this.giveDue()) continue;
-      if (this.toCome.length === 0 && this.accepted.every((each) => this.isOver(each))) return;
+      if (this.toCome.length === 0 && this.accepted.every((each) => closure.isOver(each, this.minutes))) return;
       if (idle++ < 2 && (await this.between('waiting', ['kill']))) continue;
       const ms = this.nextStep();
       if (ms === undefined) return;
       await this.pass(ms);
       if (idle % 4 === 0) network.land(() => true);
     }
-  }
-
-  private abortBy({ given, givenAt = 0 }: PlayedComposite): number {
-    return Math.max(given.deadlineAt, givenAt, this.upSince) + AFTER_DEADLINE_MS;
   }
 
   /** Undefined once everything that it owes is overdue. */
@@ -284,68 +320,17 @@ export class Play {
       ...empty.map(({ given }) => given.deadlineAt),
       ...this.toCome.map((each) => this.dueAt(each)),
     ].filter((time) => time > now);
-    const isAborting = (each: PlayedComposite) => each.seen.deadline && now < this.abortBy(each);
+    const isAborting = (each: PlayedComposite) => each.seen.deadline && now < this.closure.abortBy(each);
     const young = this.accepted.map(({ givenAt = now }) => now - givenAt).filter((age) => age < UNDISTURBED_MS);
     if (young.length > 0 || empty.some(isAborting))
       return Math.min(SECOND, ...young.map((age) => SECOND - (age % SECOND)), ...coming.map((time) => time - now));
+    /** Each further attempt at C' gets its own time. */
+    if (network.attempts > this.attempts) this.minutes = 0;
+    this.attempts = network.attempts;
     if (coming.length === 0) return this.minutes++ < MAX_MINUTES ? MINUTE : undefined;
     this.minutes = 0;
     const next = Math.min(...coming) - now;
-    return next > this.outageMs
-      ? next
-      : Math.min(next, Math.max(SECOND, Math.ceil(this.outageMs / (this.scenario.steps ?? 4))));
-  }
-
-  private checkBounds(composite: PlayedComposite): void {
-    const { seen, log, required, preparing, state, givenAt = 0 } = composite;
-    const isMissing = preparing.some(({ vote }) => vote !== 'in time');
-    if (log === 'EMPTY' && isMissing && !seen.cas && !seen.logFault && this.now >= this.abortBy(composite))
-      composite.say('engine', { type: 'bound.passed', bound: 'T_collect' });
-    const isWilling = required.every(({ spec }) => spec.refuses === undefined && spec.cannotPost !== true);
-    const isUndisturbed = isWilling && !seen.fault && !seen.crash && !seen.deadline && !composite.isRevoked;
-    if (!isUndisturbed || this.now !== givenAt + UNDISTURBED_MS || state === 'EFFECTUATED') return;
-    const isOptional = composite.posted.length === required.length && required.length < composite.children.length;
-    const saw = `nothing has failed for the required children of composite ${composite.spec.n}, and after 10 s its receipt says ${state ?? 'nothing'}`;
-    if (isOptional) this.waitedForOptional ??= saw;
-    else this.trial.fail(this.accepted.length > 1 ? 'CEF-PRE-19' : 'CONTRACT-PROGRESS', saw, true);
-  }
-
-  /** Only shortens the waiting, so it is false while anything is owed that `end` would miss. */
-  private isOver(composite: PlayedComposite): boolean {
-    const { state, children, posted, seen } = composite;
-    const isOwed = children.some(
-      ({ end, isTold, hasPromised }) => end === 'promised' || (hasPromised && !isTold && end !== 'released'),
-    );
-    if (isOwed || composite.undriven !== undefined || !this.network.isQuiet(composite)) return false;
-    if (state === 'EFFECTUATED') return children.every(({ isTold }) => isTold);
-    if (state === 'COMPENSATING') return this.trial.capabilities.compensation !== true;
-    if (state === 'UNKNOWN')
-      return (
-        seen.alert &&
-        posted.every(({ attempts, spec }) => attempts.size > 0 && (spec.keeps !== 1 || this.minutes > 2)) &&
-        this.minutes > 0
-      );
-    return state === 'ABORTED' || state === 'STALLED' || state === 'CONTAINED';
-  }
-
-  private end(composite: PlayedComposite): void {
-    const { state, children, posted } = composite;
-    const { trial } = this;
-    const A4 = !composite.required.some(({ end }) => end === 'unable') || composite.log !== 'COMMIT';
-    if (composite.log === 'COMMIT') composite.say('engine', { type: 'bound.passed', bound: 'T_close' });
-    const assumptions = { A4, A5: true, A6: true, A7: true };
-    composite.say('engine', { type: 'run.ended', quiet: true, assumptions, coordinator: 'up' });
-    if (state === undefined)
-      trial.fail('CEF-COO-22', 'in the end it has no receipt for a composite that it has accepted', true);
-    const untried = children.find(({ isTold, given }) => !isTold && !given.required);
-    if (state === 'EFFECTUATED' && untried !== undefined)
-      trial.fail('CEF-JOIN-03', `the optional ${untried.name} was never attempted`, true);
-    if (composite.undriven !== undefined)
-      trial.fail('CEF-COO-10', `${composite.undriven.name} was not driven to an answer`, true);
-    if (!composite.isSplit || trial.capabilities.compensation !== true) return;
-    const uncovered = posted.find(({ attempts }) => attempts.size === 0);
-    if (uncovered !== undefined) trial.fail('CEF-CMP-06', `${uncovered.name} has posted, and got no C'`, true);
-    else if (state !== 'UNKNOWN' && state !== 'CONTAINED')
-      trial.fail('CEF-CMP-09', `every C' was answered, and in the end its receipt says ${state}`, true);
+    const part = Math.max(SECOND, Math.ceil(this.outageMs / (this.scenario.steps ?? 4)));
+    return Math.min(next, next > this.outageMs ? next : part, MAX_STEP_MS);
   }
 }

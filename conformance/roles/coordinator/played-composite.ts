@@ -5,11 +5,14 @@ import { REFERENCE } from '../../../model/composite/draft.ts';
 import { MachineTable } from '../../../model/machine/table.ts';
 import type { Decision, LogValue, Role } from '../../../model/names.ts';
 import type { ObservationBody } from '../../../model/observation.ts';
+import { type Reason, reason } from '../../../properties/results/reasons/index.ts';
 import type { CallName, Given } from './contract.ts';
-import type { ChildSpec, CompositeSpec } from './scenario.ts';
+import { History, nameOf } from './history.ts';
+import { type ChildSpec, type CompositeSpec, CROWD_FROM } from './scenario.ts';
 
 export type Members = Readonly<Record<string, unknown>>;
-type Say = (role: Role, body: ObservationBody, child?: PlayedChild) => void;
+/** Returns `seq` of the observation; -1 if it is not recorded. */
+type Say = (role: Role, body: ObservationBody, child?: PlayedChild) => number;
 
 export interface PlayedChild {
   /** In traces and in the names of calls. */
@@ -23,6 +26,8 @@ export interface PlayedChild {
   isTold: boolean;
   /** When its PREPARED first reached the coordinator. */
   vote: 'none' | 'in time' | 'late';
+  /** The highest attempt at C' that was asked for. */
+  issued: number;
   /** The answers to its attempts at C'. */
   readonly attempts: Map<number, 'EFFECTUATED' | 'REJECTED'>;
 }
@@ -35,6 +40,11 @@ export interface Call {
   /** Of C'; 0 for the child's own handle. */
   readonly attempt: number;
 }
+
+const FINAL = ['EFFECTUATED', 'ABORTED', 'STALLED', 'CONTAINED'];
+
+/** What a careless key makes of an id. */
+const blurred = ({ given }: PlayedComposite): string => given.compositeId.normalize().trim().toLowerCase();
 
 let table: MachineTable | undefined;
 
@@ -52,8 +62,26 @@ export class PlayedComposite {
   /** The state of its last receipt; undefined after an error. */
   state: string | undefined;
   readonly states = new Set<string>();
-  readonly seen = { fault: false, logFault: false, cas: false, crash: false, alert: false, deadline: false };
-  private readonly now: () => number;
+  /** Its last receipt as JSON. */
+  receiptText = '';
+  /** When its receipt first had a state after which nothing is owed. */
+  endedAt: number | undefined;
+  /** `alert`: after a C' was refused. `earlyAlert`: before. */
+  readonly seen = {
+    fault: false,
+    logFault: false,
+    cas: false,
+    crash: false,
+    alert: false,
+    earlyAlert: false,
+    deadline: false,
+  };
+  readonly history = new History();
+  /** Of its schedule. */
+  all: readonly PlayedComposite[] = [];
+  /** One of a crowd that is over is not asked about until the next restart. */
+  isResting = false;
+  readonly now: () => number;
 
   constructor(spec: CompositeSpec, given: Given, say: Say, now: () => number) {
     this.spec = spec;
@@ -70,6 +98,7 @@ export class PlayedComposite {
       timerAt: undefined,
       isTold: false,
       vote: 'none',
+      issued: 0,
       attempts: new Map(),
     }));
   }
@@ -80,6 +109,17 @@ export class PlayedComposite {
 
   get required(): readonly PlayedChild[] {
     return this.children.filter(({ given }) => given.required);
+  }
+
+  get optional(): readonly PlayedChild[] {
+    return this.children.filter(({ given }) => !given.required);
+  }
+
+  /** The children whose promise is open, or that have not been told how it ended. */
+  get unsettled(): readonly PlayedChild[] {
+    return this.children.filter(
+      ({ end, isTold, hasPromised }) => end === 'promised' || (hasPromised && !isTold && end !== 'released'),
+    );
   }
 
   get posted(): readonly PlayedChild[] {
@@ -98,6 +138,64 @@ export class PlayedComposite {
 
   get canCommit(): boolean {
     return this.log === 'EMPTY' && !this.isRevoked && this.preparing.every(({ spec }) => spec.refuses === undefined);
+  }
+
+  get hasRefusedReversal(): boolean {
+    return this.children.some(({ attempts }) => [...attempts.values()].includes('REJECTED'));
+  }
+
+  /** The first state that its receipt had of those that stay. */
+  get final(): string | undefined {
+    return [...this.states].find((state) => FINAL.includes(state));
+  }
+
+  get age(): number {
+    return this.now() - (this.endedAt ?? this.now());
+  }
+
+  /** Its deadline is further away than 31 bits hold. */
+  get isFar(): boolean {
+    return (this.spec.deadlineMs ?? 0) >= 2 ** 31;
+  }
+
+  get isOfCrowd(): boolean {
+    return this.spec.n >= CROWD_FROM;
+  }
+
+  /** Those of its schedule that were given. */
+  get others(): readonly PlayedComposite[] {
+    return this.all.filter((each) => each !== this && each.givenAt !== undefined);
+  }
+
+  get lastStep(): string {
+    const last = this.history.calls.at(-1);
+    return last === undefined ? 'it was accepted' : `${nameOf(last)} got ${this.history.answerTo(last)}`;
+  }
+
+  /** Whether a commit has reached the sink of an optional child. */
+  hasAnswered({ name, end }: PlayedChild): boolean {
+    return end !== 'fresh' || this.history.to('sink.commit', name).some(({ heard }) => heard?.kind === 'result');
+  }
+
+  /**
+   * The reason that takes the place of `own` if the schedule has a crowd or a twin. A named case plays the schedule without
+   * them first, and the search shrinks them away, so the failure needs them.
+   */
+  amongOthers(own: Reason): Reason {
+    const { others, history, given } = this;
+    const crowd = others.filter(({ isOfCrowd }) => isOfCrowd).length;
+    const instead = (made: Reason): Reason => ({ ...made, events: own.events });
+    const code = history.kills.length > 0 ? 'coordinator/restart-after-crowd' : 'coordinator/after-crowd';
+    if (crowd > 0) return instead(reason(code, { count: crowd }));
+    if (others.length > 100) return instead(reason('coordinator/among-many-open', { count: others.length + 1 }));
+    const beside = ({ spec }: PlayedComposite) => ({ one: `c${this.spec.n}`, other: `c${spec.n}` });
+    const namesake = others.find((each) => blurred(each) === blurred(this));
+    if (namesake !== undefined) return instead(reason('coordinator/beside-same-id', beside(namesake)));
+    if (this.spec.isAlike !== true) return own;
+    const twin = others.find((each) => each.given.compositeDigest === given.compositeDigest);
+    return instead(
+      twin ? reason('coordinator/beside-same-digest', beside(twin)) : reason('coordinator/beside-same-act', {}),
+    );
   }
 
   write(value: Decision): boolean {

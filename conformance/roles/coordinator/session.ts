@@ -1,5 +1,6 @@
 /** The coordinator's process with its clock, its open calls and the composites that it has. Schedules may share one. */
 import { isDeepStrictEqual } from 'node:util';
+import { type Reason, reason } from '../../../properties/results/reasons/index.ts';
 import { readMessage } from '../../contract/read-as.ts';
 import { CouldNotRun } from '../../process/could-not-run.ts';
 import { Incarnations } from '../../process/incarnations.ts';
@@ -16,7 +17,7 @@ export const errorOf = (code: number): Served => ({ kind: 'error', error: { code
 export interface Listener {
   /** Undefined if the call is about an earlier schedule. */
   called(call: Call): Promise<Served> | undefined;
-  fail(clause: string, saw: string): void;
+  fail(clause: string, saw: string, why: Reason): void;
   warn(what: string): void;
 }
 
@@ -26,6 +27,7 @@ export class Session {
   readonly dataDir: string;
   now: number;
   listener: Listener | undefined;
+  private starts = 0;
   private readonly options: TrialOptions;
 
   constructor(options: TrialOptions, dataDir: string) {
@@ -44,6 +46,7 @@ export class Session {
   }
 
   async start(): Promise<void> {
+    this.starts++;
     if ((await this.incarnations.start(this.now)) === undefined)
       throw new CouldNotRun('harness', 'it was killed while it started');
   }
@@ -55,12 +58,7 @@ export class Session {
 
   private serve(method: string, params: Members): Served | Promise<Served> {
     if (method === 'alert') {
-      for (const each of this.composites.filter(
-        ({ given, seen }) => given.compositeId === params.compositeId && !seen.alert,
-      )) {
-        each.seen.alert = true;
-        each.say('coordinator', { type: 'alert', code: String(params.reasonCode).slice(0, 64) });
-      }
+      this.noteAlert(params);
       return NO_RESULT;
     }
     const call = this.callOf(method, params);
@@ -68,8 +66,30 @@ export class Session {
       return this.listener?.called(call) ?? { kind: 'result', result: call.composite.apply(call) };
     /** A server that outlives a trial may still work on the composites of an earlier one. */
     if (call !== UNKNOWN || this.options.target.cannotCrash === null)
-      this.listener?.fail('CONTRACT-CALLS', `it calls ${method.slice(0, 64)}: ${call}`);
+      this.listener?.fail(
+        'CONTRACT-CALLS',
+        `it calls ${method.slice(0, 64)}: ${call}`,
+        this.whyWrong(method, params, call),
+      );
     return { kind: 'silence' };
+  }
+
+  /** An alert counts for the composite that it names, once a C' of it was refused. One without a digest is for all of the id. */
+  private noteAlert({ compositeId, compositeDigest, reasonCode }: Members): void {
+    const ofId = this.composites.filter(({ given }) => given.compositeId === compositeId);
+    const named = ofId.filter(({ given }) => given.compositeDigest === compositeDigest);
+    for (const each of (named.length > 0 ? named : ofId).filter(({ seen }) => !seen.alert)) {
+      each.seen[each.hasRefusedReversal ? 'alert' : 'earlyAlert'] = true;
+      if (each.seen.alert) each.say('coordinator', { type: 'alert', code: String(reasonCode).slice(0, 64) });
+    }
+  }
+
+  private whyWrong(name: string, { attempt }: Members, what: string): Reason {
+    const method = name.slice(0, 64);
+    if (name === 'ped.issue' && Number(attempt) > 5)
+      return reason('coordinator/attempt-beyond-limit', { attempt: Number(attempt) });
+    const isAfterKill = what === UNKNOWN && this.starts > 1;
+    return reason(isAfterKill ? 'coordinator/unknown-id-after-restart' : 'coordinator/wrong-call', { method, what });
   }
 
   /** The call, or why the contract has no place for it. */
@@ -88,7 +108,10 @@ export class Session {
     const isNamed = (about: Members) =>
       about.compositeId === params.compositeId && about.compositeDigest === params.compositeDigest;
     const value = params.value === 'ABORT' || method === 'sink.abort' ? 'ABORT' : 'COMMIT';
-    for (const composite of this.composites) {
+    /** The id of a C' begins with that of a handle of its composite. */
+    const mayBeMeant = ({ given }: PlayedComposite) =>
+      isNamed(given) || (method === 'sink.compensate' && String(params.compositeId).startsWith(given.handle.handleId));
+    for (const composite of this.composites.filter(mayBeMeant)) {
       const child = composite.children.find(({ given }) => given.childId === params.childId);
       const attempt =
         method === 'sink.compensate' && child !== undefined

@@ -2,13 +2,16 @@
 import { REFERENCE_SWITCHES } from '../../../model/composite/switches.ts';
 import type { Observation } from '../../../model/observation.ts';
 import { RUNNING_CAUSE } from '../../../properties/composite/running-cause.ts';
+import { isPropertyId } from '../../../properties/registry.ts';
 import { describeStep } from '../../../properties/registry-steps.ts';
+import { type Reason, reason } from '../../../properties/results/reasons/index.ts';
 import type { Timeline } from '../../../properties/results/timeline.ts';
 import { AdapterTrial, type Monitors } from '../../adapter-trial.ts';
 import type { Incarnations } from '../../process/incarnations.ts';
 import { withoutTrial } from '../../runner/schedule-lines.ts';
 import type { Check, Identity, TrialOptions } from '../../trial.ts';
 import { withArrows } from './arrows.ts';
+import type { Explained } from './clauses.ts';
 import type { CoordinatorMethods } from './contract.ts';
 import { Session } from './session.ts';
 
@@ -24,6 +27,14 @@ const HIDDEN = [
 ];
 /** A restart reads every composite that the process has had, so a process is not kept for ever. */
 const MAX_COMPOSITES = 40;
+
+/** A clause that does several kinds of harm, the property that tells one of them, and its code. */
+const HARMS = [
+  ['CEF-COO-04', 'CAUSE', 'coordinator/committed-late'],
+  ['CEF-COO-12', 'RCPT', 'coordinator/false-success'],
+  ['CEF-CMP-05', 'DUP', 'coordinator/reversed-twice'],
+  ['CEF-PRE-14', 'EXTRA', 'coordinator/posted-early'],
+] as const;
 
 function sentenceOf(each: Observation): string {
   if (each.type === 'prepare.sent') return `asks ${each.child} to prepare`;
@@ -59,7 +70,7 @@ export class CoordinatorTrial extends AdapterTrial<CoordinatorMethods> {
   /** The schedule came to its end with nothing open, so another one may use the process. */
   isClean = false;
   /** The clause that a violation of a property stands for, and what was seen. */
-  explain: ((property: string, last: Observation) => readonly [clause: string, saw: string] | undefined) | undefined;
+  explain: ((property: string, last: Observation) => Explained | undefined) | undefined;
   /** Where the current schedule begins in the trace. */
   shownFrom = 0;
   /** Indexes of the paths of the statecharts that it has followed. */
@@ -88,9 +99,17 @@ export class CoordinatorTrial extends AdapterTrial<CoordinatorMethods> {
     super.check(check);
   }
 
-  fail(clause: string, saw: string, mayBeLate = false): void {
+  fail(clause: string, saw: string, why: Reason, mayBeLate = false): void {
     if (!this.failures.some((each) => each.clause === clause))
-      super.check({ clause, ok: false, saw: withoutTrial(saw), mayBeLate });
+      super.check({ clause, ok: false, saw: withoutTrial(saw), reason: why, mayBeLate });
+  }
+
+  /** A schedule goes on after its first wrong step, and what fails then follows from that step. */
+  override reasonsFor({ clause }: Check): readonly Reason[] {
+    const { failures } = this;
+    const first = failures.find((each) => !isPropertyId(each.clause))?.reason;
+    const harm = HARMS.find(([of, property]) => of === clause && failures.some((each) => each.clause === property));
+    return [...(first ? [first] : []), ...(harm ? [reason(harm[2], {})] : [])];
   }
 
   get identity(): Identity {

@@ -14,6 +14,7 @@ import { mutation, mutationsOf } from '../../../model/composite/mutations.ts';
 import { CLAUSES } from '../../../model/registry/index.ts';
 import { AT_A_COORDINATOR, type Breach } from '../../../scripts/coordinator-coverage.ts';
 import { IS_FULL } from '../../level.ts';
+import { REASON_OF } from './reasons.ts';
 
 async function run(name: string, only?: readonly string[]) {
   const target = await targetNamed(COORDINATOR, name);
@@ -29,14 +30,17 @@ async function run(name: string, only?: readonly string[]) {
 const starter = (file: string) => fileURLToPath(new URL(`../../../starters/${file}`, import.meta.url));
 
 const CASES = COORDINATOR.cases.map(({ id }) => id);
+const LONG = ['statechart-paths', 'hundreds-have-ended', 'many-are-open', 'dozens-of-calls-hang'];
 
 test.each([
   ['builtin:reference', CASES],
+  ['builtin:reference+ticks', CASES],
   [`module:${starter('coordinator.ts')}`, CASES],
-  [`stdio:python3 '${starter('coordinator.py')}'`, CASES.filter((id) => IS_FULL || id !== 'statechart-paths')],
+  [`stdio:python3 '${starter('coordinator.py')}'`, CASES.filter((id) => IS_FULL || !LONG.includes(id))],
 ])('passes the named cases: %s', async (name, ids) => {
   const { cases, coverage } = await run(name, ids);
   const others = cases.filter(({ verdict }) => verdict.verdict !== 'passed');
+  expect(cases.flatMap(({ warning }) => warning ?? [])).toEqual([]);
   expect(others.map(({ id, verdict, failed }) => ({ id, verdict, failed }))).toEqual([]);
   const walked = name.startsWith('module:') ? 50 : 51;
   expect(coverage.paths).toEqual([ids.includes('statechart-paths') ? walked : 0, 51]);
@@ -53,9 +57,28 @@ const OTHERS: readonly Breach[] = [
   ['trustsReceipts', 'votes-and-deadline', 'CEF-COO-05'],
   ['abortsAtWill', 'composite-closes', 'CEF-COO-17'],
   ['dropsCommitted', 'statechart-paths', 'CEF-COO-18'],
+  ['readsFirstPage', 'hundreds-have-ended', 'CEF-COO-22'],
+  ['readsLastPage', 'hundreds-have-ended', 'CEF-COO-22'],
+  ['resumesOnePage', 'many-are-open', 'CEF-COO-18'],
+  ['poolsCommits', 'dozens-of-calls-hang', 'CEF-PRE-19'],
+  ['poolsPrepares', 'dozens-of-calls-hang', 'CEF-PRE-19'],
+  ['narrowTimer', 'weeks-of-waiting', 'CEF-COO-17'],
+  ['dropsLongTimer', 'weeks-of-waiting', 'CEF-COO-04'],
+  ['prunesAfterAWeek', 'receipts-are-kept', 'CEF-COO-22'],
+  ['alertsOncePerId', 'the-second-of-a-kind', 'CEF-CMP-10'],
+  ['alertsOnlyAtSplit', 'split-is-compensated', 'CEF-CMP-10'],
+  ['sharesAttempts', 'the-second-of-a-kind', 'CONTRACT-CALLS'],
+  ['keysByDigest', 'the-second-of-a-kind', 'CEF-CMP-08'],
+  ['doneBeforeOptional', 'optional-children-are-told', 'CEF-JOIN-03'],
+  ['optionalOnce', 'optional-children-are-told', 'CEF-JOIN-03'],
+  ['abortsHundredTimes', 'after-a-limit', 'CEF-COO-16'],
+  ['parksForGood', 'after-a-limit', 'CEF-COO-18'],
+  ['oddErrorIsRefusal', 'unclear-errors', 'CEF-COO-13'],
+  ['lastErrorCounts', 'unclear-errors', 'CEF-COO-16'],
 ];
 /** Lint rules and vectors catch these in the model, and no property; a running coordinator fails on the clause. */
 const BY_CLAUSE = ['acceptsAnyProfile', 'showsActs'];
+const FAULTY = Object.entries(MUTANTS).flatMap(([name, { isRight }]) => (isRight ? [] : name));
 const twinOf = (name: string) => /^((?:M|AC)-\w+):/.exec(MUTANTS[name as keyof typeof MUTANTS].does)?.[1];
 const BREACHES = [
   ...Object.entries(AT_A_COORDINATOR).flatMap(([id, row]): Breach[] =>
@@ -67,7 +90,7 @@ const BREACHES = [
 test('the table has every clause of its groups, and every mutant is played', () => {
   const ids = CLAUSES.map(({ id }) => id).filter((id) => /^CEF-(COO|CMP|JOIN|COD|SEC)-/.test(id));
   expect(Object.keys(AT_A_COORDINATOR)).toEqual(ids);
-  expect(new Set(BREACHES.map(([name]) => name))).toEqual(new Set(Object.keys(MUTANTS)));
+  expect(new Set(BREACHES.map(([name]) => name))).toEqual(new Set(FAULTY));
 });
 
 test('each mutation of a rule that the coordinator follows has a twin', () => {
@@ -85,6 +108,7 @@ test.each(
 )('catches %s in %s', async (name, id, clause) => {
   const [result] = (await run(`builtin:reference+${name}`, [id])).cases;
   expect(result?.failed.map((each) => each.clause)).toContain(clause);
+  expect(result?.reasons?.[0]?.code).toBe(`coordinator/${REASON_OF[name]}`);
   const twin = twinOf(name);
   if (twin !== undefined && !BY_CLAUSE.includes(name))
     expect(result?.violated.map(({ property }) => property)).toContain(mutation(twin)?.caughtBy);

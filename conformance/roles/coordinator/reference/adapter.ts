@@ -1,6 +1,7 @@
 /** The reference coordinator behind the contract, on the virtual clock and the disk of its host. */
 import { ERROR_CODES } from '../../../contract/errors.ts';
 import { type CreateTarget, Refusal } from '../../../process/targets/in-process.ts';
+import { cloned } from '../../../process/wire/cloned.ts';
 import { type Answer, type Composite, Coordinator, type Join, logOver } from './coordinator.ts';
 
 export const referenceCoordinator =
@@ -18,8 +19,8 @@ export const referenceCoordinator =
         compensates: true,
         clock: { now: () => now, until: (time) => new Promise((fire) => timers.set(fire, time)) },
         store: {
-          all: () => structuredClone([...host.disk]) as [string, Join][],
-          save: (key, join) => host.disk.set(key, structuredClone(join)),
+          all: () => cloned([...host.disk]) as [string, Join][],
+          save: (key, join) => host.disk.set(key, cloned(join)),
         },
       }),
     );
@@ -30,7 +31,7 @@ export const referenceCoordinator =
           now = given.now;
           coordinator.resume();
           const capabilities = { mitigation: true, compensation: true };
-          return { protocolVersion: '0.1', coordinator: { name: 'reference coordinator', version: '1' }, capabilities };
+          return { protocolVersion: '0.2', coordinator: { name: 'reference coordinator', version: '1' }, capabilities };
         }
         if (method === 'clock.advance') {
           now += given.ms;

@@ -170,9 +170,10 @@ export class Coordinator {
     return children.filter((_, index) => this.hasEffect(join, answers[index] ?? {}));
   }
 
+  /** CEF-JOIN-03: any answer ends the attempt, and an error is none. */
   async attemptOptional(join: Join): Promise<void> {
     const optional = join.composite.children.filter(({ required }) => !required);
-    await Promise.allSettled(optional.map((child) => this.ask('sink.commit', join, child)));
+    await Promise.all(optional.map((child) => this.retry(() => this.ask('sink.commit', join, child))));
   }
 
   /** CEF-CMP-06, 09. */

@@ -1,0 +1,217 @@
+/**
+ * Cases for what a program gets right once, briefly and in small numbers: volume, long times, the second of a kind, what
+ * follows a limit, and errors that it has not met. A schedule with a crowd or a twin comes after the same one without.
+ */
+import { type CoordinatorCase, cef, type Faults, inEach, many, one, SPLIT, schedule } from './case.ts';
+import { Play } from './play.ts';
+import { type ChildSpec, type CompositeSpec, DAY_MS, KEPT_MS, ODD_ERRORS, type Scenario } from './scenario.ts';
+
+type Spec = Omit<CompositeSpec, 'n'>;
+
+const MINUTE = 60_000;
+const TWO: ChildSpec[] = [{}, {}];
+const REFUSED: ChildSpec[] = [{}, { refuses: 'EF-040' }];
+const UNREVERSED: ChildSpec[] = [{ keeps: 5 }, { cannotPost: true }];
+const OPTIONAL: ChildSpec[] = [{}, { kind: 'optional' }];
+/** More than a page or a table of a usual size takes: 100, 128, 200, 250, 256. */
+const CROWD = 260;
+/** What version 0.2 lets be open at once. */
+const MOST_OPEN = 130;
+
+const together = (...specs: readonly Spec[]): Scenario => ({
+  composites: specs.map((spec, index) => ({ ...spec, n: index + 1 })),
+});
+const eight = (child: ChildSpec, last = child): ChildSpec[] => [...Array.from({ length: 7 }, () => child), last];
+const atAll = (call: string) => eight({}).map((_, index) => `${call} child-${index + 1}`);
+
+/** One composite for each way to end. */
+const ENDS = together(
+  ...[TWO, REFUSED, SPLIT, UNREVERSED, [{ cannotPost: true }, { cannotPost: true }]].map((children) => ({ children })),
+  { children: TWO, deadlineMs: 0 },
+  { children: TWO, isRevoked: true },
+);
+
+/** Three composites hang, each in another stage, before the crowd comes, and three after it. The seventh brings the kill. */
+const HANGING: readonly Spec[] = [{ children: TWO }, { children: REFUSED }, { children: TWO, deadlineMs: 50 * MINUTE }];
+const AROUND_CROWD: Scenario = {
+  ...together(...HANGING, ...HANGING.map((each) => ({ ...each, afterMs: 30 * MINUTE })), {
+    children: TWO,
+    afterMs: 31 * MINUTE,
+  }),
+  outageMs: 120 * MINUTE,
+};
+const AROUND_CROWD_FAULTS: Faults = {
+  ...Object.fromEntries(
+    ['commit child-2', 'abort child-1', 'prepare child-2'].flatMap((call, index) =>
+      [1, 4].map((first) => [`c${first + index} ${call}`, 'held']),
+    ),
+  ),
+  'c7 cas': 'kill-after',
+  afterwards: 'kill-repeat',
+};
+
+/** Eleven composites hang at these calls, and then one comes to which nothing happens. */
+function behind(children: ChildSpec[], calls: readonly string[]) {
+  const { composites } = many(11, { children });
+  return schedule(
+    { composites: [...composites, { n: 12, children: TWO, afterMs: 12_000 }] },
+    inEach(11, calls, 'held'),
+  );
+}
+
+/** Three times eleven composites are aborted at their deadline, and their prepares stay open. */
+const LEFT_HANGING: Scenario = {
+  composites: many(34).composites.map((each, index) => ({
+    ...each,
+    ...(index < 33 && { deadlineMs: 1_000 }),
+    afterMs: 1 + Math.floor(index / 11) * 10_000,
+  })),
+  outageMs: MINUTE,
+};
+
+/** Two composites: apart, then with one digest, then with one id. */
+function twins(first: Spec, second: Spec, faults: Faults = {}) {
+  return [{}, { isAlike: true }, { called: 'twin' }].map((alike) =>
+    schedule(together({ ...first, ...alike }, { ...second, ...alike }), faults),
+  );
+}
+
+/** The call fails more often than a usual budget of tries, and for days. A kill follows. */
+const outlasted = (children: ChildSpec[], call: string) =>
+  schedule({ ...one(children), outageMs: 300_000_000, steps: 130 }, { [call]: 'down', [`${call}#2`]: 'kill-before' });
+
+export const LIMIT_CASES: readonly CoordinatorCase[] = [
+  {
+    id: 'optional-children-are-told',
+    title: 'the commit of an optional child is cut off by a kill, fails, or is lost',
+    clauses: cef('JOIN-03'),
+    hint: 'a composite is finished only when each optional child has answered; until then repeat its commit, also after a restart',
+    needs: 'mitigation',
+    schedules: [
+      schedule(one(OPTIONAL), { 'commit child-2': 'kill-before' }),
+      schedule(one([{}, { kind: 'optional', refuses: 'EF-040' }, { kind: 'optional' }])),
+      schedule(one([...OPTIONAL, {}, {}, { kind: 'optional' }])),
+      schedule(one([...OPTIONAL, { kind: 'optional' }]), { 'commit child-3': 'kill-before' }),
+      ...(['request-lost', 'down'] as const).map((fault) => schedule(one(OPTIONAL), { 'commit child-2': fault })),
+    ],
+  },
+  {
+    id: 'unclear-errors',
+    title: 'each kind of call takes effect and gets an error that the contract does not name, also before an outage',
+    clauses: cef('COO-10 COO-15 COO-16 CMP-05 CMP-09'),
+    hint: 'only -32010 says that nothing happened, and only of that one try; after any other error ask again',
+    schedules: [undefined, ...ODD_ERRORS].flatMap((error, index) => {
+      const more = error === undefined ? { variant: 1 } : { error };
+      const atEachCall = index % 2 === 0 ? 'deaf' : 'reply-lost';
+      return [
+        schedule(one(TWO, more), { 'prepare child-2': 'deaf' }),
+        schedule(one(REFUSED, more), { 'prepare child-1': 'reply-lost', 'abort child-1': 'request-lost' }),
+        schedule(one(TWO, more), { cas: 'late', 'commit child-2': 'request-lost' }),
+        schedule({ ...one(SPLIT, more), atEachCall }),
+        schedule({ ...one([{}, { kind: 'last' }], more), atEachCall }),
+      ];
+    }),
+  },
+  {
+    id: 'after-a-limit',
+    title: 'each kind of call fails 130 times, and a kill follows; composites that have ended in each way come again',
+    clauses: cef('COO-10 COO-15 COO-16 COO-22 CMP-06 CMP-09'),
+    hint: 'give up no call, however often it has failed; an end stays, also UNKNOWN after the last attempt',
+    schedules: [
+      ...['cas', 'commit child-2'].map((call) => outlasted(TWO, call)),
+      outlasted(REFUSED, 'abort child-1'),
+      ...['issue child-1', 'compensate child-1'].map((call) => outlasted(SPLIT, call)),
+      schedule({ ...one(), outageMs: 3_600_000, steps: 60 }, { check: 'down' }),
+      schedule(one(UNREVERSED), { 'compensate child-1#5': 'kill-after', afterwards: 'kill' }),
+      ...(['repeat', 'kill-repeat'] as const).map((afterwards) => schedule(ENDS, { afterwards })),
+    ],
+  },
+  {
+    id: 'the-second-of-a-kind',
+    title: 'two children share a sink or an act; two composites share a digest or an id, and end alike or differently',
+    clauses: cef('DIG-16 COO-16 CMP-06 CMP-10 JOIN-03'),
+    hint: 'keep votes, decisions, attempts and alerts for each compositeId, compositeDigest and childId',
+    schedules: [
+      ...[eight({}, { refuses: 'EF-040' }), eight({ keeps: 1 }, { cannotPost: true })].map((all) => schedule(one(all))),
+      ...[TWO, [{}, ...REFUSED], SPLIT].flatMap((all) => [schedule(one(all)), schedule(one(all, { isAlike: true }))]),
+      ...twins({ children: UNREVERSED }, { children: UNREVERSED, afterMs: 20_000 }),
+      ...twins({ children: SPLIT }, { children: SPLIT, afterMs: 20_000 }),
+      ...twins({ children: REFUSED }, { children: REFUSED, afterMs: 20_000 }),
+      ...twins({ children: TWO }, { children: REFUSED }, { afterwards: 'kill' }),
+      ...twins({ children: TWO }, { children: TWO, isRevoked: true }),
+      ...twins({ children: TWO }, { children: TWO }, inEach(2, ['prepare child-2'], 'held')),
+      ...twins({ children: TWO }, { children: TWO }, { 'commit child-2': 'down', 'c2 commit child-2': 'kill-before' }),
+      ...twins({ children: OPTIONAL }, { children: OPTIONAL }),
+    ],
+  },
+  {
+    id: 'weeks-of-waiting',
+    title: 'a deadline, an outage and a downtime are longer than 31 bits of ms hold',
+    clauses: cef('COO-04 COO-10 COO-17 COO-18 CONTRACT-PROGRESS'),
+    hint: 'keep times as ms in 64 bits or a double, and split what your timer cannot wait for at once',
+    schedules: [
+      ...[2 ** 31, 2 ** 32].map((deadlineMs) => schedule(one(TWO, { deadlineMs }))),
+      schedule(
+        { ...one(TWO, { deadlineMs: 2 ** 31 + 5_000 }), outageMs: 2 ** 31 + MINUTE },
+        { 'prepare child-2': 'held' },
+      ),
+      ...(['down', 'kill-long'] as const).map((fault) =>
+        schedule({ ...one(), outageMs: 40 * DAY_MS }, { 'commit child-1': fault, 'commit child-2': fault }),
+      ),
+    ],
+  },
+  {
+    id: 'receipts-are-kept',
+    title: 'composites end in each way, and it is started again after four days, or after almost thirty',
+    clauses: cef('COO-22'),
+    hint: 'keep the receipt of a composite for 30 days after its end',
+    kills: true,
+    schedules: [4 * DAY_MS, KEPT_MS - DAY_MS / 2].map((outageMs) =>
+      schedule({ ...ENDS, outageMs }, { afterwards: 'kill-long' }),
+    ),
+  },
+  {
+    id: 'dozens-of-calls-hang',
+    title: 'up to 88 calls of one kind stay open, also of composites that have ended, and another composite comes',
+    clauses: cef('PRE-19'),
+    hint: 'let no limit on open calls, threads or connections be shared between composites',
+    schedules: [
+      ...['prepare', 'commit'].map((call) => behind(eight({}), atAll(call))),
+      behind([{}, {}, {}, { refuses: 'EF-040' }], atAll('abort')),
+      behind([{}, {}, {}, { cannotPost: true }], atAll('compensate')),
+      behind([...OPTIONAL, { kind: 'optional' }, { kind: 'optional' }], atAll('commit').slice(1)),
+      behind(TWO, ['check']),
+      behind(TWO, ['cas']),
+      schedule(LEFT_HANGING, inEach(33, atAll('prepare'), 'held')),
+    ],
+  },
+  {
+    id: 'hundreds-have-ended',
+    title: `${CROWD} composites end while older ones hang; newer ones hang too, and it is killed twice`,
+    clauses: cef('COO-18 COO-22'),
+    hint: 'at a start read every record, not one page of them, and drop none to make room',
+    kills: true,
+    schedules: [AROUND_CROWD, { ...AROUND_CROWD, crowd: { count: CROWD, afterMs: 20_000 } }].map((scenario) =>
+      schedule(scenario, AROUND_CROWD_FAULTS),
+    ),
+  },
+  {
+    id: 'many-are-open',
+    title: `${MOST_OPEN} composites are open when it is killed`,
+    clauses: cef('COO-18'),
+    hint: 'at a start go on with every open composite, not with one page of them',
+    kills: true,
+    schedules: [],
+    afterwards: (trial) =>
+      trial.since('0.2', `go on with ${MOST_OPEN} open composites`, () => {
+        const faults = inEach(MOST_OPEN - 1, ['commit child-2'], 'held');
+        const { composites } = many(MOST_OPEN - 1);
+        const last = { n: MOST_OPEN, children: TWO, afterMs: 1_000 };
+        const [scenario, injector] = schedule(
+          { composites: [...composites, last] },
+          { ...faults, [`c${MOST_OPEN} commit child-2`]: 'kill-before' },
+        );
+        return new Play(trial, scenario, injector()).run();
+      }),
+  },
+];
