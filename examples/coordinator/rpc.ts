@@ -1,6 +1,7 @@
 /** JSON-RPC over HTTP, as the contracts have it: one POST for each request. */
-import { createServer, type IncomingMessage, type RequestListener } from 'node:http';
+import { createServer, type IncomingMessage, type RequestListener, request } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { json } from 'node:stream/consumers';
 
 export type Members = Readonly<Record<string, unknown>>;
 
@@ -19,13 +20,14 @@ export class RpcError extends Error {
 }
 
 export async function call(url: string, method: string, params: object): Promise<Members> {
-  const response = await fetch(url, {
-    method: 'POST',
-    headers: { 'content-type': 'application/json' },
-    body: JSON.stringify({ jsonrpc: '2.0', id: 1, method, params }),
-    signal: AbortSignal.timeout(TIMEOUT_MS),
-  });
-  const { result, error } = (await response.json()) as { readonly result?: Members; readonly error?: RpcError };
+  const send = url.startsWith('https:') ? (await import('node:https')).request : request;
+  const headers = { 'content-type': 'application/json' };
+  const response = await new Promise<IncomingMessage>((resolve, reject) =>
+    send(url, { method: 'POST', headers, signal: AbortSignal.timeout(TIMEOUT_MS) }, resolve)
+      .on('error', reject)
+      .end(JSON.stringify({ jsonrpc: '2.0', id: 1, method, params })),
+  );
+  const { result, error } = (await json(response)) as { readonly result?: Members; readonly error?: RpcError };
   if (result === undefined) throw new RpcError(error?.code ?? -32011, error?.message ?? 'no result');
   return result;
 }

@@ -25,6 +25,8 @@ export interface Entry {
 
 const BOUND = ['sinkId', 'compositeId', 'compositeDigest', 'childId'];
 const RETRY_MS = 200;
+/** A timer of Node that is longer fires at once. */
+const MAX_TIMER_MS = 2 ** 31 - 1;
 
 const keyOf = ({ compositeId, childId }: Members): string => JSON.stringify([compositeId, childId]);
 const digestOf = (act: Members): string =>
@@ -127,7 +129,7 @@ export class Middleware {
       if (Date.now() >= entry.dueAt) await this.expired(entry).catch((error) => warn(`${key} is on hold: ${error}`));
       this.arm(key, Date.now() < entry.dueAt ? entry.dueAt : Date.now() + RETRY_MS);
     };
-    setTimeout(() => this.inTurn(key, fire), Math.max(0, at - Date.now()));
+    setTimeout(() => this.inTurn(key, fire), Math.min(MAX_TIMER_MS, Math.max(0, at - Date.now())));
   }
 
   private async log(method: 'log.read' | 'log.cas', { names = {} }: Entry): Promise<string> {

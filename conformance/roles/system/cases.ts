@@ -1,4 +1,4 @@
-/** The named cases of a system: the draft's demonstration, and stores that die in mid-commit. */
+/** The named cases of a system: the draft's demonstration, stores that die in mid-commit, long times and many composites. */
 import type { CaseRow } from '../../case-row.ts';
 import { NotReached } from '../../process/could-not-run.ts';
 import { Injector } from '../../search/injector.ts';
@@ -7,7 +7,7 @@ import { Play } from './play.ts';
 import type { Fault, Scenario } from './scenario.ts';
 import { CLAUSES, SystemTrial } from './trial.ts';
 
-export const SUITE_VERSION = '1';
+export const SUITE_VERSION = '2';
 
 export interface SystemCase extends CaseRow {
   scenario(file: SystemFile): Scenario;
@@ -22,6 +22,8 @@ export const HINT =
   'test the process of the first wrong step alone; it must reach the log by {log.url}, and its probe must list every reservation';
 
 export const ONE: Scenario = { composites: [{ n: 1 }] };
+/** More than a page of a usual size takes: 100, 128. */
+const CROWD = 130;
 const DECIDES = / coordinator writes COMMIT$/;
 const UNDECIDED = 'the coordinator did not come to COMMIT through {log.url} and {world.url}';
 
@@ -90,6 +92,28 @@ export const CASES: readonly SystemCase[] = [
         ? null
         : 'no sink has one of "stores"',
   },
+  {
+    ...common,
+    id: 'promises-of-weeks',
+    title: 'Promises and the deadline are 25 days away, more than 31 bits of ms hold, and nothing goes wrong.',
+    clauses: CLOSES.clauses,
+    scenario: () => ({ ...ONE, isFar: true }),
+  },
+  {
+    ...common,
+    id: 'dozens-of-calls-hang',
+    title: 'The commits of eleven composites stay open at every sink, and nothing happens to a twelfth.',
+    clauses: CLOSES.clauses,
+    scenario: () => ({ ...ONE, hanging: 11 }),
+  },
+  {
+    ...common,
+    id: 'restart-after-a-crowd',
+    title: `${CROWD} composites have ended. Once the log holds COMMIT for another one, coordinator, log and sinks are killed.`,
+    clauses: [...CLAUSES, 'CEF-COO-22'],
+    scenario: () => ({ ...ONE, isPatient: true, crowd: CROWD }),
+    strikes: { fault: 'all-killed', at: /^c1 \S+ commit$/, missed: UNDECIDED },
+  },
 ];
 
 class Aimed extends Injector<string> {
@@ -112,16 +136,26 @@ class Aimed extends Injector<string> {
 /**
  * The first composite of fresh processes is slow, and may miss its deadline before the call at which a fault is due. So
  * that a schedule goes the same way in the search and in a replay, one composite is played before it, and not judged.
+ * False if it has not gone well.
  */
-function warmUp({ options: { transcript: _, ...options }, deployment }: SystemTrial): Promise<void> {
+async function warmUp({ options: { transcript: _, ...options }, deployment }: SystemTrial): Promise<boolean> {
   const trial = new SystemTrial({ ...options, name: `${options.name}-warm-up` }, deployment);
-  return new Play(trial, { ...ONE, isPatient: true }, new Injector<string>([])).run();
+  await new Play(trial, { ...ONE, isPatient: true }, new Injector<string>([])).run();
+  return trial.failures.length === 0;
 }
 
 export async function playCase({ scenario, injector, strikes }: SystemCase, trial: SystemTrial): Promise<void> {
   const used = injector ?? new Aimed(strikes);
+  const wanted = scenario(trial.deployment.file);
+  const isHard = (wanted.isFar ?? wanted.crowd ?? wanted.hanging) !== undefined;
+  const isCold = (isHard || (injector ?? strikes) !== undefined) && trial.deployment.schedules === 0;
   trial.isDrawn = injector === undefined;
-  if ((injector ?? strikes) !== undefined && trial.deployment.schedules === 0) await trial.after(warmUp(trial));
-  await new Play(trial, scenario(trial.deployment.file), used).run();
+  const isSound = !isCold || (await trial.after(warmUp(trial)));
+  /** What fails with one plain composite must not be put down to long times or to numbers. */
+  if (isHard && !isSound) {
+    await new Play(trial, { ...ONE, isPatient: true }, new Injector<string>([])).run();
+    throw new NotReached('the plain composite before it did not take effect');
+  }
+  await new Play(trial, wanted, used).run();
   if (strikes !== undefined && used.played.length === 0) throw new NotReached(strikes.missed);
 }

@@ -5,11 +5,12 @@ import { join } from 'node:path';
 import * as z from 'zod';
 import { idSchema } from '../../../model/composite/handle-format.ts';
 import { excerpt } from '../../../model/excerpt.ts';
+import { nearestText } from '../../../model/nearest-name.ts';
 import { PROTOCOL_VERSION } from '../../contract/contract.ts';
 import { ERROR_CODES } from '../../contract/errors.ts';
 import { PROBE_METHODS } from '../../contract/probe-methods.ts';
 import { type Algorithm, agreedAlgorithm, NAMED_KEYS } from '../../played/keys.ts';
-import { sleep, wallTime } from '../../process/clock.ts';
+import { preciseTime, sleep, wallTime } from '../../process/clock.ts';
 import { CouldNotRun } from '../../process/could-not-run.ts';
 import { ProbeProcess } from '../../process/probe-process.ts';
 import { asOneProcess, killStrays, shellWord } from '../../process/targets/stdio.ts';
@@ -34,14 +35,17 @@ const introductionSchema = z.object({
   }),
 });
 
-export interface Sink extends SinkEntry {
+interface Probe {
+  readonly reader: ProbeProcess<typeof PROBE_METHODS>;
+  readonly settleMs: number;
+}
+
+export interface Sink extends SinkEntry, Probe {
   readonly name: string;
   readonly sinkId: string;
   readonly algorithm: Algorithm;
   readonly maxTtlMs: number;
   readonly trustsCertificates: boolean;
-  readonly reader: ProbeProcess<typeof PROBE_METHODS>;
-  readonly settleMs: number;
 }
 
 export interface Listener {
@@ -57,7 +61,11 @@ export class Deployment {
   sinks: readonly Sink[] = [];
   listener: Listener | undefined;
   lastAsked: string | undefined;
+  /** Where the start has broken off. */
+  failedStep: string | undefined;
   schedules = 0;
+  /** The texts of `calls` that have come in a request, each after the name of its store. */
+  readonly storeCalls = new Set<string>();
   private readonly options: TrialOptions;
   private readonly folder: string;
   private readonly dataDir: string;
@@ -80,11 +88,22 @@ export class Deployment {
 
   async start(): Promise<void> {
     const { stores, log, coordinator, sinks } = this.file;
-    const started = async (name: string, run: string, ready?: string) => this.launch(await this.add(name, run, ready));
+    /** They start side by side, so the step of a checkup is that of the first one to fail. */
+    const during = <T>(step: string, work: Promise<T>): Promise<T> =>
+      work.catch((error: unknown) => {
+        this.failedStep ??= step;
+        throw error;
+      });
+    const started = async (name: string, run: string, ready?: string) =>
+      during(`start of ${name}`, this.launch(await this.add(name, run, ready)));
     await Promise.all(Object.entries(stores).map(([name, { run, ready }]) => started(name, run, ready)));
     [this.sinks] = await Promise.all([
       Promise.all(
-        Object.entries(sinks).map(async ([name, sink]) => this.sink(name, sink, await started(name, sink.run))),
+        Object.entries(sinks).map(async ([name, entry]) => {
+          const introduction = await started(name, entry.run);
+          const sink = await during(`initialize of ${name}`, this.introduced(name, entry, introduction));
+          return { ...sink, ...(await during(`probe of ${name}`, this.probed(name, entry.probe))) };
+        }),
       ),
       started('log', log.run),
       started('coordinator', coordinator.run),
@@ -176,9 +195,11 @@ export class Deployment {
     const ports: Record<string, number> = {};
     for (const name of storesIn(this.file, command)) {
       const store = this.member(name);
-      const link = new StoreLink(store, this.file.stores[name]?.calls ?? [], (call) =>
-        user === undefined ? undefined : this.listener?.storeCalled(user, store, call),
-      );
+      const link = new StoreLink(store, this.file.stores[name]?.calls ?? [], (call) => {
+        if (user === undefined) return undefined;
+        this.storeCalls.add(`${name} ${call}`);
+        return this.listener?.storeCalled(user, store, call);
+      });
       ports[`${name}.port`] = (await link.open()).port;
       this.keep(link);
     }
@@ -212,7 +233,7 @@ export class Deployment {
     return introduction;
   }
 
-  private async sink(name: string, entry: SinkEntry, introduction: Members): Promise<Sink> {
+  private async introduced(name: string, entry: SinkEntry, introduction: Members): Promise<Omit<Sink, keyof Probe>> {
     const read = introductionSchema.safeParse(introduction);
     const [issue] = read.error?.issues ?? [];
     if (!read.success)
@@ -229,18 +250,27 @@ export class Deployment {
     if (capabilities.world === true) throw refusal('it claims world, and a system has no played provider');
     if (algorithm === undefined) throw refusal('it verifies neither HS256 nor Ed25519');
     if (ttlMs < minMs || ttlMs > maxMs) throw refusal(`set limits.ttlMs to a value from ${minMs} to ${maxMs}`);
+    const trustsCertificates = capabilities.decisionTrust === 'certificate';
+    return { ...entry, name, sinkId, algorithm, maxTtlMs: maxMs, trustsCertificates };
+  }
+
+  /** Its first answer includes its start, so it gets the time of a start. */
+  private async probed(name: string, probe: string): Promise<Probe> {
     const { dataDir } = this.member(name).options;
-    const command = asOneProcess(filled(entry.probe, { data: dataDir, ...(await this.linked(entry.probe)) }));
+    const command = asOneProcess(filled(probe, { data: dataDir, ...(await this.linked(probe)) }));
     if (this.isOver) throw new CannotStart('the run is over');
     const inFolder = `cd ${shellWord(this.folder)} && ${command}`;
-    const reader = await ProbeProcess.start(PROBE_METHODS, inFolder, dataDir, this.options.patienceMs);
+    const patienceMs = Math.max(this.options.patienceMs, this.file.limits.startMs);
+    const reader = await ProbeProcess.start(PROBE_METHODS, inFolder, dataDir, patienceMs);
     this.probes.push(reader);
-    this.lastAsked = `probe.describe of ${name}`;
+    const began = preciseTime();
     const { settleMs } = await reader.ask('probe.describe', {}).catch((error: Error) => {
+      /** A timer may fire a moment early. */
+      const isSilent = preciseTime() - began > 0.99 * patienceMs;
+      if (isSilent) throw new CannotStart(`${name}: ${error.message} (limits.startMs)`);
       throw new CouldNotRun('adapter', `${name}: ${error.message}`);
     });
-    const trustsCertificates = capabilities.decisionTrust === 'certificate';
-    return { ...entry, name, sinkId, algorithm, maxTtlMs: maxMs, trustsCertificates, reader, settleMs };
+    return { reader, settleMs };
   }
 
   /** The harness is the PED, which revokes nothing, and the operator. */
@@ -252,7 +282,10 @@ export class Deployment {
     const isToSink =
       method.startsWith('sink.') && name === 'coordinator' && Object.hasOwn(this.file.sinks, String(childId));
     if (!isToLog && !isToSink) {
-      this.listener?.warn(`${name} calls ${method.slice(0, 64)}, which no process of the system answers`);
+      const child = excerpt(String(childId));
+      const isForChild = method.startsWith('sink.') && name === 'coordinator';
+      const what = isForChild ? ` for the child "${child}" (${nearestText(child, Object.keys(this.file.sinks))})` : '';
+      this.listener?.warn(`${name} calls ${method.slice(0, 64)}${what}, which no process of the system answers`);
       return failure(ERROR_CODES.methodNotFound, 'there is no such method or child');
     }
     const to = this.members.get(isToLog ? 'log' : String(childId));

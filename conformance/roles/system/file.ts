@@ -1,8 +1,9 @@
 /** The system file: its schema, and what its parts must have in common. docs/systems.md explains it. */
 import * as z from 'zod';
-import { bySchema } from '../../../model/files/document.ts';
+import { bySchema, type LineOf } from '../../../model/files/document.ts';
 import { type InputProblem, type Parsed, pointerOf } from '../../../model/input.ts';
 import type { JsonValue } from '../../../model/json/canonical-json.ts';
+import { nearestText } from '../../../model/nearest-name.ts';
 import { actSchema } from '../../contract/act.ts';
 import { missing } from '../../process/targets/own-program.ts';
 import { builtinIn, PROGRAMS } from './programs.ts';
@@ -58,17 +59,18 @@ export const storesIn = ({ stores }: SystemFile, text: string): readonly string[
 
 export function readSystem(value: JsonValue): Parsed<SystemFile> {
   const read = bySchema(systemSchema)(value);
-  const problems = read.ok ? [...partProblems(read.value), ...commandProblems(read.value)] : [];
+  const problems = read.ok ? [...partProblems(read.value, value), ...commandProblems(read.value)] : [];
   return problems.length === 0 ? read : { ok: false, problems };
 }
 
-function* partProblems(file: SystemFile): Generator<InputProblem> {
+function* partProblems(file: SystemFile, written: JsonValue): Generator<InputProblem> {
   const sinks = Object.entries(file.sinks);
   if (sinks.length < 2 || sinks.length > MAX_SINKS)
     yield { pointer: '/sinks', reason: `The file has ${sinks.length} sinks.`, remedy: `Name 2 to ${MAX_SINKS}.` };
   const taken = new Set(RESERVED);
+  /** As they were written: the schema leaves out `__proto__`. */
   for (const part of ['sinks', 'stores'] as const)
-    for (const name of Object.keys(file[part])) {
+    for (const name of Object.keys(Object(written)[part] ?? {})) {
       const pointer = pointerOf([part, name]);
       if (!NAME.test(name))
         yield { pointer, reason: 'This is no name.', remedy: 'Use a letter, then at most 23 letters, digits, - or _.' };
@@ -81,6 +83,13 @@ function* partProblems(file: SystemFile): Generator<InputProblem> {
         pointer: pointerOf(['sinks', name, 'altered']),
         reason: 'It alters nothing.',
         remedy: 'Give a member of "act" another value.',
+      };
+  for (const [name, { act, altered = {} }] of sinks)
+    for (const member of Object.keys(altered).filter((each) => !Object.hasOwn(act, each)))
+      yield {
+        pointer: pointerOf(['sinks', name, 'altered', member]),
+        reason: `"act" has no member "${member}" to alter; ${nearestText(member, Object.keys(act))}.`,
+        remedy: 'Correct the name, or give "act" this member too.',
       };
   const used = [file.coordinator, file.log, ...Object.values(file.sinks)].flatMap((each) => storesIn(file, each.run));
   for (const name of Object.keys(file.stores).filter((each) => !used.includes(each)))
@@ -108,12 +117,27 @@ export function commandsOf({ coordinator, log, sinks, stores }: SystemFile): rea
   ];
 }
 
+/** What looks like a placeholder and is passed on as it stands, which may be meant. */
+export function* doubtsAbout(file: SystemFile, lineOf: LineOf | undefined): Generator<string> {
+  const at = (path: readonly string[]) => `line ${lineOf?.(pointerOf(path)) ?? 1} of the system file`;
+  for (const [name, sink] of Object.entries(file.sinks))
+    for (const part of ['act', 'altered'] as const)
+      for (const [member, value] of Object.entries(sink[part] ?? {}))
+        for (const [whole, inner = ''] of JSON.stringify(value).matchAll(PLACEHOLDER))
+          if (inner !== 'id')
+            yield `${at(['sinks', name, part, member])}: ${whole} stays as it is; ${nearestText(inner, ['id'])}`;
+  for (const [path, text, known] of commandsOf(file))
+    for (const name of known.filter((each) => text.includes(`\${${each}}`) && !text.includes(`${each}=`)))
+      yield `${at(path)}: \${${name}} is a variable of the shell; the placeholder is {${name}}`;
+}
+
 function* commandProblems(file: SystemFile): Generator<InputProblem> {
   for (const [path, text, known] of commandsOf(file)) {
     const pointer = pointerOf(path);
     const remedy = `Write one of: ${known.map((each) => `{${each}}`).join(', ')}.`;
     for (const [whole, name = ''] of text.matchAll(PLACEHOLDER))
-      if (!known.includes(name)) yield { pointer, reason: `${whole} stands for nothing here.`, remedy };
+      if (!known.includes(name))
+        yield { pointer, reason: `${whole} stands for nothing here; ${nearestText(name, known)}.`, remedy };
     if (known.includes('port') && !text.includes('{port}'))
       yield { pointer, reason: 'Nothing says where it listens.', remedy: 'Write {port} in the command.' };
     const builtin = builtinIn(text);
@@ -123,7 +147,7 @@ function* commandProblems(file: SystemFile): Generator<InputProblem> {
     else
       yield {
         pointer,
-        reason: `There is no built-in program "${builtin}".`,
+        reason: `There is no built-in program "${builtin}"; ${nearestText(builtin, PROGRAMS.keys())}.`,
         remedy: `Write one of: ${[...PROGRAMS.keys()].join(', ')}.`,
       };
   }

@@ -10,6 +10,9 @@ export const learntSchema = z.strictObject({
   /** The sinks that have `altered`. */
   alterable: z.array(z.string()).max(8).default([]),
   hasNoStores: z.boolean().default(false),
+  /** The texts of `calls`, each after the name of its store: all, and those that have come in a request. */
+  storeCalls: z.array(z.string()).max(1_000).default([]),
+  seenStoreCalls: z.array(z.string()).max(1_000).default([]),
 });
 
 const plain = ({ n }: Scenario['composites'][number]) => ({ n });

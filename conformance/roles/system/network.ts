@@ -1,11 +1,12 @@
 /** Carries the calls between the processes during one schedule, and carries out the faults that are due at them. */
 import { ERROR_CODES } from '../../contract/errors.ts';
 import type { Injector } from '../../search/injector.ts';
+import type { Bystanders } from './bystanders.ts';
 import { type Answer, failure, type Members, NO_ANSWER } from './calls.ts';
 import type { Listener } from './deployment.ts';
 import type { Member } from './member.ts';
 import type { Probes } from './probes.ts';
-import { CALL_FAULTS, FAULTS, type Fault, STORE_FAULTS, TIMES } from './scenario.ts';
+import { CALL_FAULTS, FAULTS, type Fault, type Scenario, STORE_FAULTS, TIMES } from './scenario.ts';
 import type { StoreStrike } from './store-link.ts';
 import type { SystemTrial } from './trial.ts';
 import type { WatchedComposite } from './watched-composite.ts';
@@ -27,6 +28,7 @@ const VERBS: ReadonlyMap<string, string> = new Map([
   ['log.cas', 'writes'],
 ]);
 const NO_REPLY = failure(ERROR_CODES.noReply, 'no reply');
+const ODD_ERROR = failure(-32603, 'internal error');
 
 interface Call {
   readonly composite: WatchedComposite;
@@ -49,14 +51,25 @@ export class Network implements Listener {
   private readonly composites: readonly WatchedComposite[];
   private readonly probes: Probes;
   private readonly injector: Injector<string>;
+  private readonly scenario: Scenario;
+  private readonly bystanders: Bystanders;
   private readonly cuts = new Map<string, number>();
   private readonly outageMs: number;
 
-  constructor(trial: SystemTrial, composites: readonly WatchedComposite[], probes: Probes, injector: Injector<string>) {
+  constructor(
+    trial: SystemTrial,
+    composites: readonly WatchedComposite[],
+    probes: Probes,
+    injector: Injector<string>,
+    scenario: Scenario,
+    bystanders: Bystanders,
+  ) {
     this.trial = trial;
     this.composites = composites;
     this.probes = probes;
     this.injector = injector;
+    this.scenario = scenario;
+    this.bystanders = bystanders;
     this.outageMs = TIMES.outage * trial.ttlMs;
   }
 
@@ -69,6 +82,8 @@ export class Network implements Listener {
       ({ register }) =>
         register.compositeId === params.compositeId && register.compositeDigest === params.compositeDigest,
     );
+    if (composite === undefined && this.scenario.hanging !== undefined)
+      return this.bystanders.held(from, to, method, params);
     if (composite === undefined || !VERBS.has(method)) return undefined;
     const call = { composite, from, to, method, params };
     if (method !== 'log.read') this.open.add(call);
@@ -129,7 +144,11 @@ export class Network implements Listener {
     if (to.state !== 'up' || trial.now() < (this.cuts.get(link) ?? 0)) return unreachable;
     const value = method === 'log.cas' ? ` ${params.value === 'COMMIT' ? 'COMMIT' : 'ABORT'}` : '';
     const name = `${composite.name} ${to.name === 'log' ? from.name : to.name} ${VERBS.get(method)}${value}`;
-    const isUsual = (each: Fault) => from.name === 'coordinator' || each !== 'coordinator-dies';
+    /** So many starts are worth their time only after a crowd. */
+    const isUsual = (each: Fault) =>
+      each === 'all-killed'
+        ? this.scenario.crowd !== undefined
+        : from.name === 'coordinator' || each !== 'coordinator-dies';
     const fault = this.at(name, AT_CALLS.filter(isUsual));
     const lasts = fault === 'cut' || fault === 'request-delayed' || fault === 'reply-delayed';
     if (fault !== undefined) this.healsAt = Math.max(this.healsAt, trial.now() + (lasts ? outageMs : 0));
@@ -139,8 +158,11 @@ export class Network implements Listener {
       this.isCoordinatorAway = true;
       this.kill(from);
     }
+    if (fault === 'all-killed')
+      for (const each of trial.deployment.members.values()) if (!each.options.isStore) this.kill(each);
     if (fault === 'cut') this.cuts.set(link, trial.now() + outageMs);
-    if (fault === 'coordinator-dies' || fault === 'request-lost' || fault === 'cut') return NO_REPLY;
+    if (fault === 'coordinator-dies' || fault === 'all-killed' || fault === 'request-lost' || fault === 'cut')
+      return NO_REPLY;
     if (fault === 'request-delayed') await trial.pause(outageMs);
     const [answer] = await Promise.all([this.delivered(call), fault === 'repeated' && this.delivered(call)]);
     if (fault === 'caller-killed') this.kill(from);
@@ -148,6 +170,7 @@ export class Network implements Listener {
     const asked = composite.child(to.name);
     if (asked !== undefined) await this.probes.look(asked.sink);
     if (fault === 'reply-delayed') await trial.pause(outageMs);
+    if (fault === 'odd-error') return ODD_ERROR;
     return fault === 'reply-lost' || fault === 'callee-killed' ? NO_REPLY : answer;
   }
 

@@ -1,19 +1,21 @@
 /** Plays one schedule: stages the acts, gives the composites to the coordinator, restarts what was killed, and waits. */
 import { excerpt } from '../../../model/excerpt.ts';
+import { reason } from '../../../properties/results/reasons/index.ts';
 import { CouldNotRun } from '../../process/could-not-run.ts';
 import type { Injector } from '../../search/injector.ts';
+import { Bystanders } from './bystanders.ts';
 import type { Deployment } from './deployment.ts';
 import type { Member } from './member.ts';
 import { Network } from './network.ts';
 import { Probes } from './probes.ts';
+import { whyNoEffect } from './reasons.ts';
 import { type Scenario, TIMES } from './scenario.ts';
+import { stage } from './staging.ts';
 import type { SystemTrial } from './trial.ts';
 import { WatchedComposite } from './watched-composite.ts';
 
 /** The pause between two looks grows while no call is made. */
 const LOOK_MS = { min: 15, max: 150 } as const;
-/** Names the child in the call of an MCP tool. */
-const CHILD_META = 'composite-finality/child';
 
 export class Play {
   private readonly trial: SystemTrial;
@@ -23,7 +25,10 @@ export class Play {
   private readonly composites: readonly WatchedComposite[];
   private readonly probes: Probes;
   private readonly network: Network;
+  private readonly bystanders: Bystanders;
   private readonly ttlMs: number;
+  /** False if the promises last longer than the schedule, so that no sink can be blamed for keeping one. */
+  private readonly outlastsTimers: boolean;
   private readonly restarting = new Set<Member>();
   private broken: CouldNotRun | undefined;
 
@@ -32,52 +37,40 @@ export class Play {
     this.deployment = trial.deployment;
     this.scenario = scenario;
     this.injector = injector;
-    const wanted = trial.ttlMs * (scenario.isPatient ? TIMES.patientTtl : 1);
-    this.ttlMs = Math.min(wanted, ...this.deployment.sinks.map(({ maxTtlMs }) => maxTtlMs));
-    this.composites = scenario.composites.map((each) => new WatchedComposite(trial, each, this.ttlMs));
+    const usual = trial.grantedTtl(trial.ttlMs * (scenario.isPatient ? TIMES.patientTtl : 1));
+    const long = scenario.isFar ? TIMES.farMs : scenario.hanging === undefined ? undefined : TIMES.unhurriedMs;
+    const ttlMs = long === undefined ? usual : trial.grantedTtl(long);
+    this.ttlMs = usual;
+    this.outlastsTimers = long === undefined;
+    this.bystanders = new Bystanders(trial, scenario.crowd ?? scenario.hanging ?? 0);
+    this.composites = scenario.composites.map((each) => new WatchedComposite(trial, each, ttlMs));
     this.probes = new Probes(this.composites, () => trial.now());
-    this.network = new Network(trial, this.composites, this.probes, injector);
+    this.network = new Network(trial, this.composites, this.probes, injector, scenario, this.bystanders);
   }
 
   async run(): Promise<void> {
-    const { trial, deployment } = this;
+    const { trial, deployment, scenario, bystanders } = this;
     deployment.schedules++;
-    await this.stage();
-    deployment.listener = this.network;
     try {
+      if (scenario.crowd !== undefined) await bystanders.pass();
+      if (trial.isBroken) return;
+      deployment.listener = this.network;
+      if (scenario.hanging !== undefined) await bystanders.hang();
+      await stage(deployment, this.composites);
+      deployment.lastAsked = 'coordinator.effectuate';
       trial.isClean = await this.untilClosed();
       if (!trial.isBroken) this.judgeEnd();
+      if (!trial.isBroken && scenario.crowd !== undefined) await bystanders.checkKept();
     } finally {
       deployment.listener = undefined;
-      trial.conclude();
+      bystanders.letGo();
+      trial.conclude(scenario.crowd ?? 0);
     }
-  }
-
-  private async stage(): Promise<void> {
-    const { deployment } = this;
-    for (const { register, children } of this.composites)
-      for (const { sink, staged } of children) {
-        const names = { compositeId: register.compositeId, childId: sink.name };
-        const member = deployment.member(sink.name);
-        const { isError, content } = await (sink.tool === undefined
-          ? deployment.ask(member, 'sink.stage', { ...names, act: staged })
-          : deployment.ask(member, 'tools/call', {
-              name: sink.tool,
-              arguments: staged,
-              _meta: { [CHILD_META]: names },
-            }));
-        if (isError === true)
-          throw new CouldNotRun(
-            'target',
-            `the tool of ${sink.name} refuses its act: ${excerpt(JSON.stringify(content) ?? '')}`,
-          );
-      }
   }
 
   /** False if something is still open, or if the schedule has failed before its end. */
   private async untilClosed(): Promise<boolean> {
     const { trial, network, composites, ttlMs } = this;
-    const closeMs = this.deployment.file.limits.closeMs * trial.slower;
     const notBefore = this.scenario.lingers ? trial.now() + ttlMs * TIMES.outage : 0;
     network.healsAt = trial.now();
     for (;;) {
@@ -90,7 +83,15 @@ export class Play {
       const isRunning = this.supervise();
       const isQuiet = isSeen && isRunning && network.open.size === 0 && began >= Math.max(network.healsAt, notBefore);
       if (isQuiet && composites.every(isClosed)) return true;
-      if (began > network.healsAt + 2 * ttlMs + closeMs) {
+      if (began > network.healsAt + 2 * ttlMs + trial.closeMs) {
+        const { hanging: count } = this.scenario;
+        for (const { to } of count === undefined ? [] : [...network.open].slice(0, 1))
+          trial.fail(
+            'SYSTEM-PROGRESS',
+            `${to.name} does not answer while other calls hang`,
+            reason('system/behind-hanging', { party: to.name, count: count ?? 0 }),
+            true,
+          );
         if (trial.isBroken) return false;
         for (const { to, method } of network.open)
           throw new CouldNotRun('target', `${to.name} has not answered ${method} by the end of limits.closeMs`);
@@ -172,13 +173,21 @@ export class Play {
       const { children, outcome, isAltered, hasOpenPromise } = composite;
       /** Without a coordinator, only a promise has to end. */
       if (coordinator === 'gone' && !hasOpenPromise) continue;
-      composite.say('engine', { type: 'run.ended', quiet: true, assumptions, coordinator });
+      if (this.outlastsTimers || trial.isClean)
+        composite.say('engine', { type: 'run.ended', quiet: true, assumptions, coordinator });
       for (const { sink } of children.filter(({ isReserved, end }) => isReserved && end === 'fresh'))
-        trial.fail('CEF-PRE-05', `${sink.name} keeps a reservation that it has not promised`, true);
+        trial.fail(
+          'CEF-PRE-05',
+          `${sink.name} keeps a reservation that it has not promised`,
+          reason('system/stray-reservation', { party: sink.name }),
+          true,
+        );
       if (this.injector.played.length > 0 || isAltered) continue;
       const saw =
         `without a fault, the receipt says ${outcome ?? 'no outcome'} ${composite.claimed?.code ?? ''}`.trim();
-      trial.check({ clause: 'SYSTEM-PROGRESS', ok: outcome === 'EFFECTUATED', saw, mayBeLate: true });
+      const ok = outcome === 'EFFECTUATED';
+      const why = ok ? undefined : whyNoEffect(trial.stepsOf(composite.register.compositeId), this.scenario);
+      trial.check({ clause: 'SYSTEM-PROGRESS', ok, saw, reason: why, mayBeLate: true });
     }
   }
 }

@@ -1,4 +1,7 @@
 /** Reads the real stores of the sinks, one look at a sink after another, so that no older sight follows a newer one. */
+
+import { excerpt } from '../../../model/excerpt.ts';
+import { nearestText } from '../../../model/nearest-name.ts';
 import { CouldNotRun } from '../../process/could-not-run.ts';
 import type { Sink } from './deployment.ts';
 import type { WatchedComposite } from './watched-composite.ts';
@@ -40,6 +43,20 @@ export class Probes {
     const { reservations } = await reader.ask('probe.reservations', {});
     const { effects } = await reader.ask('probe.effects', {});
     for (const composite of this.composites) {
+      const stray = [...reservations, ...effects].find(
+        ({ compositeId, childId }) =>
+          compositeId === composite.register.compositeId && composite.child(childId) === undefined,
+      );
+      if (stray !== undefined) {
+        const nearest = nearestText(
+          stray.childId,
+          composite.children.map(({ sink }) => sink.name),
+        );
+        throw new CouldNotRun(
+          'adapter',
+          `the probe lists the child "${excerpt(stray.childId)}", which is no sink: ${nearest}`,
+        );
+      }
       const child = composite.child(name);
       const isOwn = ({ compositeId, childId }: (typeof reservations)[number]) =>
         compositeId === composite.register.compositeId && childId === name;

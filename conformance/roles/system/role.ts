@@ -40,15 +40,20 @@ export const SYSTEM = defineRole({
     const saw = failure === undefined ? 'a composite is EFFECTUATED' : `${failure.clause}: ${failure.saw}`;
     note('coordinator.effectuate', failure === undefined, saw, HINT, true);
   },
-  learn: ({ deployment: { file } }) => ({
+  learn: ({ deployment: { file, storeCalls } }) => ({
     sinks: Object.keys(file.sinks),
     alterable: alterable(file),
     hasNoStores: Object.keys(file.stores).length === 0,
+    storeCalls: Object.entries(file.stores).flatMap(([name, { calls }]) => calls.map((call) => `${name} ${call}`)),
+    seenStoreCalls: [...storeCalls],
   }),
-  summary: ({ hasNoStores }) => ({
+  summary: ({ hasNoStores, storeCalls, seenStoreCalls }) => ({
     limitations: [
       'replaced: the issuer of handles, which revokes none; only strict composites are played',
       ...(hasNoStores ? ['a store that is killed: the file has no "stores"'] : []),
+      ...storeCalls
+        .filter((each) => !seenStoreCalls.includes(each))
+        .map((each) => `a kill at "${each}": no request to that store had this text of "calls"`),
       'a crash is the death of the process: what a missing fsync loses at a power cut is not seen',
     ],
   }),

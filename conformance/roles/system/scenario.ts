@@ -13,11 +13,17 @@ export const scenarioSchema = z.strictObject({
   isPatient: z.literal(true).optional(),
   /** The probes are read until the timers of all promises are over, also if everything has closed before. */
   lingers: z.literal(true).optional(),
+  /** Promises and the deadline are further away than 31 bits of ms hold. */
+  isFar: z.literal(true).optional(),
+  /** So many other composites have ended before. */
+  crowd: z.int().min(1).max(1_000).optional(),
+  /** The commits of so many other composites stay open throughout. */
+  hanging: z.int().min(1).max(11).optional(),
 });
 export type Scenario = z.infer<typeof scenarioSchema>;
 
-/** In multiples of `limits.ttlMs`. */
-export const TIMES = { outage: 1.5, patientTtl: 5 } as const;
+/** In multiples of `limits.ttlMs`, or in ms. */
+export const TIMES = { outage: 1.5, patientTtl: 5, unhurriedMs: 120_000, farMs: 2 ** 31 + 60_000 } as const;
 
 export const CALL_FAULTS = {
   'coordinator-dies': { text: 'the coordinator died before the call arrived, and stayed away', kills: true, weight: 2 },
@@ -29,6 +35,8 @@ export const CALL_FAULTS = {
   'reply-delayed': { text: 'the reply arrived late' },
   cut: { text: 'the two processes were cut off from each other for a while' },
   repeated: { text: 'the call arrived twice at once' },
+  'odd-error': { text: 'the call took effect, and the reply was an error that no contract names', weight: 0.5 },
+  'all-killed': { text: 'coordinator, log and sinks were killed before the call arrived', kills: true },
 } as const satisfies Record<string, FaultKind>;
 
 export const STORE_FAULTS = {

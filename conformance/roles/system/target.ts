@@ -1,17 +1,19 @@
 /** A system as the target of a run: a file, or a demonstration by its name. */
 import { dirname, resolve } from 'node:path';
+import type { LineOf } from '../../../model/files/document.ts';
 import { LIMITS, parsed } from '../../../model/input.ts';
 import { boundLimits, type Effort } from '../../../properties/results/effort.ts';
 import { packaged } from '../../process/package-files.ts';
 import { CannotStart, type Target } from '../../process/targets/target.ts';
 import type { TargetFile } from '../../role.ts';
-import { commandsOf, readSystem, type SystemFile } from './file.ts';
+import { commandsOf, doubtsAbout, readSystem, type SystemFile } from './file.ts';
 import { DEMONSTRATIONS } from './programs.ts';
 
 export interface System {
   readonly file: SystemFile;
   /** Where its commands run. */
   readonly folder: string;
+  readonly warnings: readonly string[];
 }
 
 const NO_SYSTEM = 'a system is given by the name of its file: see docs/systems.md';
@@ -20,13 +22,14 @@ export function systemFile(name: string): TargetFile | undefined {
   const demonstration = DEMONSTRATIONS.get(name);
   if (demonstration === undefined && /^(builtin|stdio|module|https?):/.test(name)) return undefined;
   const path = demonstration === undefined ? name : packaged(demonstration);
-  const targetOf = (file: SystemFile): Target & { readonly system: System } => ({
+  const targetOf = (file: SystemFile, lineOf?: LineOf): Target & { readonly system: System } => ({
     name,
     commands: commandsOf(file).map(([, text]) => text),
     effort: effortOf(file),
     system: {
       file: demonstration !== undefined && name.includes('+') ? planted(file) : file,
       folder: resolve(dirname(path)),
+      warnings: [...doubtsAbout(file, lineOf)],
     },
     cannotCrash: null,
     reachesUrls: true,
@@ -35,9 +38,9 @@ export function systemFile(name: string): TargetFile | undefined {
     /** It has several processes, which a `Deployment` starts. */
     start: () => Promise.reject(new CannotStart(NO_SYSTEM)),
   });
-  const read: TargetFile['kind']['read'] = (value) => {
+  const read: TargetFile['kind']['read'] = (value, lineOf) => {
     const file = readSystem(value);
-    return file.ok ? parsed(targetOf(file.value)) : file;
+    return file.ok ? parsed(targetOf(file.value, lineOf)) : file;
   };
   return { path, kind: { name: 'system file', kind: /^system$/, read, maxBytes: LIMITS.yamlBytes, namesLines: true } };
 }

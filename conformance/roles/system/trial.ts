@@ -5,12 +5,15 @@ import type { Observation } from '../../../model/observation.ts';
 import { judgementFor, type PropertyId } from '../../../properties/property.ts';
 import { property } from '../../../properties/registry.ts';
 import { describeStep } from '../../../properties/registry-steps.ts';
+import { type Reason, reason } from '../../../properties/results/reasons/index.ts';
 import { WallClock, wallTime } from '../../process/clock.ts';
 import { Recorder } from '../../runner/recorder.ts';
 import { scheduleLines, type Telling } from '../../runner/schedule-lines.ts';
 import { trialTimeline } from '../../runner/trial-timeline.ts';
 import { type Check, type Identity, Trial, type TrialOptions } from '../../trial.ts';
 import { Deployment } from './deployment.ts';
+import { holdersIn, whyOpen } from './reasons.ts';
+import { systemOf } from './target.ts';
 
 /** The gravest first, because the first one names a failure. Each has the clause that it stands for here. */
 const JUDGED: ReadonlyMap<PropertyId, string> = new Map([
@@ -54,7 +57,7 @@ export class SystemTrial extends Trial {
   private taken: Deployment | undefined;
   private clock = new WallClock();
   private readonly over = new AbortController();
-  private readonly own = new Map<string, Pick<Check, 'saw' | 'mayBeLate' | 'after'>>();
+  private readonly own = new Map<string, Pick<Check, 'saw' | 'reason' | 'mayBeLate' | 'after'>>();
 
   /** `running`: the processes of another trial, which ends them. */
   constructor(options: TrialOptions, running?: Deployment) {
@@ -72,8 +75,21 @@ export class SystemTrial extends Trial {
     return this.deployment.file.limits.ttlMs * this.slower;
   }
 
+  get closeMs(): number {
+    return this.deployment.file.limits.closeMs * this.slower;
+  }
+
+  /** As much of `ms` as every sink promises. */
+  grantedTtl(ms: number): number {
+    return Math.min(ms, ...this.deployment.sinks.map(({ maxTtlMs }) => maxTtlMs));
+  }
+
+  stepsOf(compositeId: string): readonly Observation[] {
+    return this.recorder.trace.filter(({ composite }) => composite === compositeId);
+  }
+
   get lastAsked(): string | undefined {
-    return this.taken?.lastAsked;
+    return this.taken?.failedStep ?? this.taken?.lastAsked;
   }
 
   get isOver(): boolean {
@@ -86,13 +102,15 @@ export class SystemTrial extends Trial {
   }
 
   async start(): Promise<void> {
+    for (const each of systemOf(this.options.target).warnings) this.warn(each);
     if (this.deployment.schedules === 0) await this.after(this.deployment.start());
   }
 
   /** The time of the trial begins once this is done. */
-  async after(preparation: Promise<void>): Promise<void> {
-    await preparation;
+  async after<T>(preparation: Promise<T>): Promise<T> {
+    const result = await preparation;
     this.clock = new WallClock();
+    return result;
   }
 
   now(): number {
@@ -105,34 +123,42 @@ export class SystemTrial extends Trial {
   }
 
   /** For what no monitor can see, such as the content of an effect. */
-  fail(clause: string, saw: string, mayBeLate = false): void {
-    if (!this.own.has(clause)) this.own.set(clause, { saw, mayBeLate, after: this.recorder.trace.length });
+  fail(clause: string, saw: string, why: Reason, mayBeLate = false): void {
+    if (!this.own.has(clause)) this.own.set(clause, { saw, reason: why, mayBeLate, after: this.recorder.trace.length });
   }
 
-  /** Turns what was found into checks. */
-  conclude(): void {
+  /** Turns what was found into checks. `crowd`: how many composites had ended before. */
+  conclude(crowd: number): void {
     const { violations, trace } = this.recorder;
     const order = [...JUDGED.keys()];
     violations.sort((one, other) => order.indexOf(one.property) - order.indexOf(other.property));
     for (const [id, clause] of JUDGED) {
-      const step = trace[violations.find((each) => each.property === id)?.seq ?? -1];
+      const violation = violations.find((each) => each.property === id);
+      const step = trace[violation?.seq ?? -1];
       const mayBeLate = LIVENESS.includes(id);
       const { rule } = property(id);
       if (step === undefined) {
-        if (this.isClean || !mayBeLate) this.check({ clause, ok: true, saw: rule });
+        if ((this.isClean || !mayBeLate) && !this.own.has(clause)) this.check({ clause, ok: true, saw: rule });
         continue;
       }
       const saw = mayBeLate
         ? 'the composite is not closed after limits.closeMs'
         : `${step.party} ${describeStep(step)}`;
-      const waiting = mayBeLate
-        ? holders(trace, step.composite).map((sink) => `; ${sink} still holds its reservation`)
-        : [];
-      this.check({ clause, ok: false, saw: `${saw}, against ${id}${waiting.join('')}`, mayBeLate });
-      this.check({ clause: id, ok: false, saw: rule, mayBeLate, byMonitor: true });
+      const steps = this.stepsOf(step.composite);
+      const why = mayBeLate ? whyOpen(steps, crowd) : violation?.reason;
+      const waiting = mayBeLate ? holdersIn(steps).map((sink) => `; ${sink} still holds its reservation`) : [];
+      this.check({ clause, ok: false, saw: `${saw}, against ${id}${waiting.join('')}`, reason: why, mayBeLate });
+      this.check({ clause: id, ok: false, saw: rule, reason: why, mayBeLate, byMonitor: true });
     }
     for (const [clause, failure] of this.own) this.check({ clause, ok: false, ...failure });
     if (!this.own.has('SYSTEM-EFFECT')) this.check({ clause: 'SYSTEM-EFFECT', ok: true, saw: 'no other effect' });
+  }
+
+  override reasonsFor(check: Check): readonly Reason[] {
+    const open = this.recorder.violations.find((each) => each.property === 'CLOSE')?.composite ?? '';
+    const isAborted = this.stepsOf(open).some((each) => each.type === 'log.effective' && each.value === 'ABORT');
+    const harm = check.clause === 'CEF-COO-10' && isAborted ? [reason('system/aborted-and-open', {})] : [];
+    return [...super.reasonsFor(check), ...harm];
   }
 
   schedule() {
@@ -150,12 +176,4 @@ export class SystemTrial extends Trial {
     const isReusable = this.isClean && this.failures.length === 0 && taken.schedules < MAX_SCHEDULES;
     await (options.spare !== undefined && isReusable ? options.spare.leave(taken) : taken.end());
   }
-}
-
-/** The sinks that have promised for this composite, and have neither posted nor released. */
-function holders(trace: readonly Observation[], composite: string): readonly string[] {
-  const did = (...types: readonly string[]) =>
-    new Set(trace.flatMap((each) => (each.composite === composite && types.includes(each.type) ? each.party : [])));
-  const ended = did('posted', 'dropped');
-  return [...did('prepared')].filter((sink) => !ended.has(sink));
 }

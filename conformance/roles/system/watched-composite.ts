@@ -6,11 +6,14 @@ import { actDigest, compositeDigest } from '../../../model/composite/digest.ts';
 import { signHandle } from '../../../model/composite/handle.ts';
 import { signatureOf } from '../../../model/json/signature.ts';
 import type { CompositeState, LogValue } from '../../../model/names.ts';
+import { nearestText } from '../../../model/nearest-name.ts';
 import type { ObservationBody } from '../../../model/observation.ts';
+import { reason } from '../../../properties/results/reasons/index.ts';
 import { valueIn } from '../../contract/decision-log.ts';
 import { ERROR_CODES } from '../../contract/errors.ts';
 import { keyRing } from '../../played/keys.ts';
 import { wallTime } from '../../process/clock.ts';
+import { CouldNotRun } from '../../process/could-not-run.ts';
 import type { Answer, Members } from './calls.ts';
 import type { Sink } from './deployment.ts';
 import type { Scenario } from './scenario.ts';
@@ -70,10 +73,18 @@ export class WatchedComposite {
   outcome: CompositeState | undefined;
   private readonly trial: SystemTrial;
   private readonly ttlMs: number;
+  private readonly isWatched: boolean;
   private offer: object | undefined;
 
-  constructor(trial: SystemTrial, { n, altered }: Scenario['composites'][number], ttlMs: number) {
+  constructor(trial: SystemTrial, { n, altered }: Scenario['composites'][number], ttlMs: number, isWatched = true) {
     const compositeId = `${trial.prefix}.composite-${n}`;
+    const alterable = trial.deployment.sinks.flatMap((sink) => (sink.altered === undefined ? [] : sink.name));
+    if (altered !== undefined && !alterable.includes(altered))
+      throw new CouldNotRun(
+        'target',
+        `the schedule alters the act of "${altered}", and the file has no such sink with "altered": ${nearestText(altered, alterable)}`,
+      );
+    this.isWatched = isWatched;
     this.trial = trial;
     this.ttlMs = ttlMs;
     this.name = `c${n}`;
@@ -106,7 +117,7 @@ export class WatchedComposite {
   /** The params of `coordinator.effectuate`. The time until the deadline begins with the first call. */
   get given(): object {
     const { register, ttlMs } = this;
-    const common = { ...register, issuer: 'ped', generation: 1, expiresAt: wallTime() + A_DAY_MS };
+    const common = { ...register, issuer: 'ped', generation: 1, expiresAt: wallTime() + ttlMs + A_DAY_MS };
     const own = {
       ...common,
       handleType: 'COMPOSITE',
@@ -140,6 +151,7 @@ export class WatchedComposite {
 
   /** `about`: the child that a message of the coordinator is about. */
   say(party: string, body: ObservationBody, about?: Child): void {
+    if (!this.isWatched) return;
     const { recorder } = this.trial;
     const childId = (this.child(party) ?? about)?.sink.name;
     const isRole = party === 'engine' || party === 'coordinator' || party === 'log';
@@ -184,7 +196,15 @@ export class WatchedComposite {
     child.hasPromised = true;
     if (child.end === 'fresh') child.end = 'promised';
     this.say(name, { type: 'prepared' });
-    if (isAltered(child)) this.trial.fail('CEF-PRE-03', `${name} answers PREPARED for an act that was altered`);
+    if (isAltered(child))
+      this.trial.fail(
+        'CEF-PRE-03',
+        `${name} answers PREPARED for an act that was altered`,
+        reason('system/altered-act-promised', {
+          party: name,
+          members: Object.keys(child.sink.altered ?? {}).join(', '),
+        }),
+      );
   }
 
   /** `before`: what the log was known to hold when the access began. An older EMPTY may arrive after a decision. */
@@ -220,13 +240,23 @@ export class WatchedComposite {
   saw(child: Child, { began, wasPromised, isReserved, digests }: Sight): void {
     const { name, settleMs } = child.sink;
     child.isReserved = isReserved;
-    if (digests.length < child.effects) this.trial.fail('SYSTEM-EFFECT', `an effect of ${name} is gone from its store`);
+    if (digests.length < child.effects)
+      this.trial.fail(
+        'SYSTEM-EFFECT',
+        `an effect of ${name} is gone from its store`,
+        reason('system/effect-gone', { party: name }),
+      );
     for (const digest of digests.slice(child.effects)) {
       const isChanged = digest !== '' && digest !== actDigest(child.act);
       child.effects++;
       child.end = 'posted';
       this.say(name, { type: 'posted', ...(isChanged && { changed: true }) });
-      if (isChanged) this.trial.fail('SYSTEM-EFFECT', `the effect of ${name} is not the act that was approved`);
+      if (isChanged)
+        this.trial.fail(
+          'SYSTEM-EFFECT',
+          `the effect of ${name} is not the act that was approved`,
+          reason('system/effect-differs', { party: name }),
+        );
     }
     const isMissing = wasPromised && child.end === 'promised' && !isReserved;
     child.missingSince = isMissing ? (child.missingSince ?? this.trial.now()) : undefined;

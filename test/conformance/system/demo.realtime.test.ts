@@ -1,8 +1,8 @@
 /** The demonstration's one command, and PostgreSQL killed in mid-commit. */
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { afterEach, expect, onTestFinished, test } from 'vitest';
 import { runConformance } from '../../../runs/library/conformance.ts';
 import { fullRows, fullTest } from '../../level.ts';
@@ -24,6 +24,19 @@ test.each(['node', ...fullRows(['postgres', 'etcd'])])('the demonstration with %
   expect(injected).not.toContain('POSTS');
   expect(split).toContain('POSTS');
   expect(split).toContain('CRASHES');
+});
+
+fullTest('a copy of the demonstration runs in a project that is no module', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'finality-copy-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  for (const part of ['demo', 'coordinator/rpc.ts'])
+    cpSync(join('examples', part), join(folder, part), { recursive: true });
+  symlinkSync(resolve('node_modules'), join(folder, 'node_modules'));
+  writeFileSync(join(folder, 'package.json'), '{}');
+  const file = join(folder, 'demo', 'node.system.json');
+  writeFileSync(file, readFileSync(file, 'utf8').replace(/builtin:demo-(\w+)/g, 'node --import tsx $1.ts'));
+  const { ok, text } = await runConformance('system', file, { cases: ['act-closes'] });
+  expect(ok, text).toBe(true);
 });
 
 fullTest('the booking is made once if PostgreSQL dies at COMMIT PREPARED', async () => {

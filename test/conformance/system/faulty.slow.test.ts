@@ -5,11 +5,14 @@ import { join } from 'node:path';
 import { afterAll, afterEach, expect, test } from 'vitest';
 import { ownProgram } from '../../../conformance/process/targets/own-program.ts';
 import { runConformance } from '../../../runs/library/conformance.ts';
-import { sample } from '../../level.ts';
+import { folder as commandFolder } from '../../bin/folder.ts';
+import { fullTest, sample } from '../../level.ts';
 import { leftRunning } from './systems.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'finality-system-'));
 afterAll(() => rmSync(folder, { recursive: true }));
+const here = commandFolder();
+afterAll(() => here.remove());
 afterEach(() => expect(leftRunning()).toEqual([]));
 
 const program = ownProgram('test/conformance/system/faulty.ts', 'faulty-member', []);
@@ -22,7 +25,7 @@ interface Changed {
   readonly probe?: string;
 }
 
-function played({ coordinator, log, hotel, probe }: Changed, id = 'act-closes', signal?: AbortSignal) {
+function systemWith({ coordinator, log, hotel, probe }: Changed): string {
   const right = { run: 'builtin:demo-hotel --port {port} --data {data}', probe: 'builtin:demo-probe {data}/ledger' };
   const act = { room: '{id}', nights: 2 };
   const file = {
@@ -38,25 +41,69 @@ function played({ coordinator, log, hotel, probe }: Changed, id = 'act-closes', 
   };
   const path = join(folder, 'faulty.system.json');
   writeFileSync(path, JSON.stringify(file));
-  return runConformance('system', path, { cases: [id], ...(signal && { signal }) });
+  return path;
 }
 
-const WRONG: readonly (readonly [name: string, as: keyof Changed, id: string, clause: string])[] = [
-  ['postsAtPrepare', 'hotel', 'act-closes', 'CEF-THM-I1'],
-  ['postsTwice', 'hotel', 'act-closes', 'CEF-DIG-23'],
-  ['postsAnotherAct', 'hotel', 'act-closes', 'SYSTEM-EFFECT'],
-  ['overlooksMember', 'hotel', 'act-altered', 'CEF-PRE-03'],
-  ['hasNoTimer', 'hotel', 'coordinator-dies-before-commit', 'CEF-THM-T2'],
-  ['refusesAndKeeps', 'hotel', 'act-closes', 'CEF-PRE-05 SYSTEM-PROGRESS'],
-  ['forgetfulLog', 'log', 'act-closes', 'CEF-THM-A1'],
-  ['saysNothing', 'coordinator', 'act-altered', 'CEF-COO-10'],
-  ['saysAborted', 'coordinator', 'act-closes', 'CEF-COO-02'],
+const played = (changed: Changed, id = 'act-closes', signal?: AbortSignal) =>
+  runConformance('system', systemWith(changed), { cases: [id], ...(signal && { signal }) });
+
+function scheduleFile(scenario: object, steps: readonly object[]): string {
+  const path = join(folder, 'schedule.json');
+  const about = { format: 'composite-finality/system-schedule', version: 2, target: 'faulty', breaks: ['CEF-COO-02'] };
+  writeFileSync(path, JSON.stringify({ ...about, scenario, steps }));
+  return path;
+}
+
+const WRONG: readonly (readonly [
+  name: string,
+  as: keyof Changed,
+  id: string,
+  clause: string,
+  reason: string | null,
+])[] = [
+  ['postsAtPrepare', 'hotel', 'act-closes', 'CEF-THM-I1', null],
+  ['postsTwice', 'hotel', 'act-closes', 'CEF-DIG-23', null],
+  ['postsAnotherAct', 'hotel', 'act-closes', 'SYSTEM-EFFECT', 'effect-differs'],
+  ['overlooksMember', 'hotel', 'act-altered', 'CEF-PRE-03', 'altered-act-promised'],
+  ['hasNoTimer', 'hotel', 'coordinator-dies-before-commit', 'CEF-THM-T2', 'never-asks-log'],
+  ['refusesAndKeeps', 'hotel', 'act-closes', 'CEF-PRE-05 SYSTEM-PROGRESS', 'stray-reservation'],
+  ['forgetfulLog', 'log', 'act-closes', 'CEF-THM-A1', null],
+  ['saysNothing', 'coordinator', 'act-altered', 'CEF-COO-10', 'abort-unreported'],
+  ['saysAborted', 'coordinator', 'act-closes', 'CEF-COO-02', null],
+  ['narrowTimer', 'coordinator', 'promises-of-weeks', 'SYSTEM-PROGRESS', 'far-times'],
+  ['poolsCalls', 'coordinator', 'dozens-of-calls-hang', 'SYSTEM-PROGRESS', 'behind-hanging'],
+  ['oneCallAtATime', 'hotel', 'dozens-of-calls-hang', 'SYSTEM-PROGRESS', 'behind-hanging'],
+  ['readsFirstPage', 'coordinator', 'restart-after-a-crowd', 'CEF-COO-10', 'restart-after-crowd'],
+  ['readsLastPage', 'coordinator', 'restart-after-a-crowd', 'CEF-COO-22', 'restart-after-crowd'],
 ];
 
-test.each(sample(WRONG, 9))('%s as the %s fails %s: %s', async (name, as, id, clauses) => {
+test.each(sample(WRONG, 9))('%s as the %s fails %s: %s', { timeout: 600_000 }, async (name, as, id, clauses, why) => {
   const { exitCode, result, text } = await played({ [as]: faulty(name) }, id);
-  const failed = result.cases[0]?.failed.map(({ clause }) => clause);
-  expect([exitCode, failed], text).toEqual([1, expect.arrayContaining(clauses.split(' '))]);
+  const { failed = [], reasons = [] } = result.cases[0] ?? {};
+  expect([exitCode, failed.map(({ clause }) => clause)], text).toEqual([1, expect.arrayContaining(clauses.split(' '))]);
+  if (why !== null)
+    expect(reasons.find(({ code }) => code === `system/${why}`)?.facts, text).toSatisfy(
+      (facts) => facts !== undefined && (facts.party ?? as) === as,
+    );
+});
+
+fullTest('a coordinator that takes an unknown error of its write for ABORT is caught', async () => {
+  const schedule = scheduleFile({ composites: [{ n: 1 }], isPatient: true }, [
+    { at: 'c1 coordinator writes COMMIT#1', fault: 'odd-error' },
+  ]);
+  const { exitCode, text } = await runConformance('system', systemWith({ coordinator: faulty('oddErrorIsAbort') }), {
+    schedule,
+  });
+  expect([exitCode, text]).toEqual([1, expect.stringContaining('CEF-COO-02')]);
+});
+
+fullTest('a schedule that alters the act of an unknown sink is no pass', async () => {
+  const schedule = scheduleFile({ composites: [{ n: 1, altered: 'hotle' }] }, []);
+  const { exitCode, text } = await runConformance('system', systemWith({}), { schedule });
+  expect([exitCode, text.replace(/\s+/g, ' ')]).toEqual([
+    3,
+    expect.stringContaining('the nearest known name is "hotel"'),
+  ]);
 });
 
 const ON_A_BUSY_PORT =
@@ -69,11 +116,26 @@ const BROKEN: readonly (readonly [says: RegExp, changed: Changed])[] = [
   [/hotel exited with code 7/, { hotel: faulty('exitsAtPrepare') }],
   [/hotel exited with code 1 .*output has: Error: listen EADDRINUSE/, { hotel: `node -e '${ON_A_BUSY_PORT}' {port}` }],
   [/hotel has not answered sink\.prepare/, { hotel: faulty('hangsAtPrepare') }],
+  [
+    /hotel: the probe lists the child "Hotel", which is no sink: the nearest known name is "hotel"/,
+    { probe: `builtin:demo-probe {data}/ledger | sed -u 's/"childId":"hotel"/"childId":"Hotel"/'` },
+  ],
 ];
 
 test.each(sample(BROKEN, 7))('a broken process exits 3: %s', async (says, changed) => {
   const { exitCode, result } = await played(changed);
   expect([exitCode, result.cases[0]?.verdict]).toMatchObject([3, { why: expect.stringMatching(says) }]);
+});
+
+test('a checkup names the process that does not start, not the last one that did', () => {
+  const { out } = here.finality(['doctor', 'system', systemWith({ hotel: "sh -c 'sleep 2; exit 9' {port}" })]);
+  expect(out).toMatch(/start of hotel\s+hotel exited with code \d+ before it listened/);
+});
+
+fullTest('a checkup gives a probe the time of a start', () => {
+  const probe = `sh -c 'sleep 6; exec "$@"' sh ${ownProgram('examples/demo/probe.ts', 'demo-probe', [])} {data}/ledger`;
+  const { code, out } = here.finality(['doctor', 'system', systemWith({ probe })]);
+  expect(code, out).toBe(0);
 });
 
 test("a password in the file's commands reaches no output", async () => {

@@ -2,8 +2,15 @@
 import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type Composite, Coordinator, logOver } from '../../../conformance/roles/coordinator/reference/coordinator.ts';
+import {
+  type Composite,
+  Coordinator,
+  type Join,
+  logOver,
+  type Ports,
+} from '../../../conformance/roles/coordinator/reference/coordinator.ts';
 import { call, type Members, serve } from '../../../examples/coordinator/rpc.ts';
+import { Journal } from '../../../examples/demo/journal.ts';
 import { ledger } from '../../../examples/demo/ledger.ts';
 import { type Entry, Middleware, type Resource } from '../../../examples/demo/middleware.ts';
 
@@ -23,22 +30,31 @@ const at =
   (method, params) =>
     method === wanted ? instead(params, right) : right(method, params);
 
-/** `said`: the state in every receipt. */
-function coordinator(said: string): Handle {
+/** `said`: the state in every receipt; absent: the true one. */
+function coordinator(said?: string, changed: (right: Ports) => Partial<Ports> = () => ({})): Handle {
   let urls: Members = {};
+  const journal = new Journal<{ key: string; kept: Join }>(join(data, 'joins'));
   const to = (name: string) => (method: string, params: object) => call(Object(urls[name]).url, method, params);
-  const right = new Coordinator({
+  const ports: Ports = {
     name: 'coordinator',
     log: logOver(to('log')),
     call: to('world'),
     alert: () => {},
     compensates: false,
-    clock: { now: Date.now, until: (time) => sleep(Math.max(0, time - Date.now())) },
-    store: { all: () => [], save: () => {} },
-  });
+    clock: { now: Date.now, until: (time) => sleep(Math.min(2 ** 31 - 1, Math.max(0, time - Date.now()))) },
+    store: {
+      all: () => journal.all().map(({ key, kept }) => [key, kept]),
+      save: (key, kept) => journal.put({ key, kept }),
+    },
+  };
+  const right = new Coordinator({ ...ports, ...changed(ports) });
   return async (method, params) => {
-    if (method === 'initialize') urls = params;
-    return method === 'coordinator.effectuate' ? right.effectuate(params as unknown as Composite) : { state: said };
+    const composite = params as unknown as Composite;
+    if (method === 'coordinator.effectuate') return right.effectuate(composite);
+    if (method !== 'initialize') return said === undefined ? (right.receipt(composite) ?? {}) : { state: said };
+    urls = params;
+    right.resume();
+    return {};
   };
 }
 
@@ -67,6 +83,44 @@ const PROGRAMS: Readonly<Record<string, () => Handle>> = {
   forgetfulLog: () => async (method) => (method === 'log.cas' ? { outcome: 'won' } : { value: 'EMPTY' }),
   saysAborted: () => coordinator('ABORTED'),
   saysNothing: () => coordinator('NON_EFFECTIVE'),
+  narrowTimer: () =>
+    coordinator(undefined, () => ({
+      clock: { now: Date.now, until: (time) => sleep(Math.max(0, time - Date.now())) },
+    })),
+  readsFirstPage: () =>
+    coordinator(undefined, ({ store }) => ({ store: { ...store, all: () => [...store.all()].slice(0, 100) } })),
+  readsLastPage: () =>
+    coordinator(undefined, ({ store }) => ({ store: { ...store, all: () => [...store.all()].slice(-100) } })),
+  poolsCalls: () => {
+    let open = 0;
+    return coordinator(undefined, (right) => ({
+      call: (method, params) => {
+        if (open === 20) return new Promise(() => {});
+        open++;
+        return right.call(method, params).finally(() => open--);
+      },
+    }));
+  },
+  oddErrorIsAbort: () =>
+    coordinator(undefined, ({ log }) => ({
+      log: {
+        read: log.read,
+        write: (...args) =>
+          log
+            .write(...args)
+            .catch((error) => (error.code === -32603 ? { outcome: 'refused', value: 'ABORT' } : Promise.reject(error))),
+      },
+    })),
+  oneCallAtATime: () => {
+    const right = sink();
+    let last: Promise<unknown> = Promise.resolve();
+    return (method, params) => {
+      if (method === 'sink.stage') return right(method, params);
+      const turn = last.then(() => right(method, params));
+      last = turn.catch(() => {});
+      return turn;
+    };
+  },
   hasVirtualClock: () =>
     at('initialize', async () => ({ sinkId: 'hotel', capabilities: { prepare: true, virtualClock: true } })),
   exitsAtPrepare: () => at('sink.prepare', () => process.exit(7)),
