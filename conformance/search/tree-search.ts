@@ -34,6 +34,10 @@ export interface TreeOptions<Run extends Played> extends TreePlan {
   play(schedule: FaultSchedule, root: Run | undefined): Promise<Run | undefined>;
   /** Reads a run back from the journal. */
   readonly runSchema: z.ZodType<Run>;
+  /** A failure that may be the machine's fault counts only if a second play fails too. Otherwise it is `withdrawn`. */
+  readonly doubt?: { applies(run: Run): boolean; withdrawn(run: Run): Run } | undefined;
+  /** Of the schedules that break one rule, those that are worth showing; at least one. */
+  readonly telling?: (label: string, failing: readonly Node<Run>[]) => readonly Node<Run>[];
   /** Played in place of the tree, after the run without faults. */
   readonly only?: readonly FaultSchedule[];
   readonly jobs?: number;
@@ -137,15 +141,24 @@ class TreeSearch<Run extends Played> {
       /** Calls that race may come in another order, so a fault that was missed gets a second chance. */
       if (node !== undefined && !isReached(node) && node.run.broken.length === 0)
         node = (await this.node(schedule, 'again')) ?? node;
+      node &&= await this.confirmed(node);
       if (node !== undefined) played?.(node, ++done, planned.length);
       return node;
     });
     return { faults, possible, planned: planned.length, nodes };
   }
 
+  private async confirmed(node: Node<Run>): Promise<Node<Run> | undefined> {
+    const { doubt } = this.options;
+    if (doubt?.applies(node.run) !== true) return node;
+    const again = await this.node(node.schedule, 1);
+    if (again === undefined) return undefined;
+    return again.run.broken.length > 0 ? again : { ...node, run: doubt.withdrawn(node.run) };
+  }
+
   private async failure(label: string, failing: readonly Node<Run>[]): Promise<TreeFailure<Run> | undefined> {
     let best: TreeFailure<Run> | undefined;
-    for (const candidate of failing.slice(0, CANDIDATES)) {
+    for (const candidate of (this.options.telling?.(label, failing) ?? failing).slice(0, CANDIDATES)) {
       const node = await this.shortest(label, candidate);
       const again: Node<Run>[] = [];
       for (let play = 1; play < PLAYS; play++) again.push(...[(await this.node(node.schedule, play)) ?? []].flat());

@@ -1,11 +1,14 @@
 /** Plays schedules against the program of an effects file: each in a stage of its own, at a site that is free. */
-import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
+import { mkdtempSync, realpathSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { misspeltName } from '../../../model/nearest-name.ts';
 import { CouldNotRun } from '../../process/could-not-run.ts';
 import { killStrays } from '../../process/targets/stdio.ts';
 import type { FaultSchedule } from '../../search/faults.ts';
+import { reportIdleNames } from './file/idle-names.ts';
 import type { Spec } from './file/spec.ts';
+import { removeFolder, startJanitor } from './sandbox/janitor.ts';
 import { Site } from './sandbox/site.ts';
 import { playCaller } from './subjects/caller.ts';
 import type { Run } from './subjects/run.ts';
@@ -26,6 +29,7 @@ const NOTHING: Judged = { harms: [], warnings: [], ending: '' };
 export class EffectsPlayer {
   private readonly options: PlayerOptions;
   private readonly folder = realpathSync(mkdtempSync(join(tmpdir(), 'finality-')));
+  private readonly dismissJanitor = startJanitor(this.folder);
   private readonly sites: Site[] = [];
   private readonly free: Site[] = [];
   private readonly stages = new Set<Stage>();
@@ -76,12 +80,27 @@ export class EffectsPlayer {
 
   private readonly removeAll = (): void => {
     killStrays(this.folder);
-    rmSync(this.folder, { recursive: true, force: true, maxRetries: 5 });
+    removeFolder(this.folder);
+    this.dismissJanitor();
   };
+}
+
+/** The names that need no call to be missed. Each effect at a service is missed until a call is for it. */
+function lookUpFile({ spec, lookups }: Stage): void {
+  reportIdleNames(spec, lookups);
+  for (const { name } of spec.effects.filter(({ at }) => at !== undefined))
+    lookups.miss(['effects', name], `no call was for ${name}`, false);
+  for (const [index, name] of (spec.passEnv ?? []).entries()) {
+    if (process.env[name] !== undefined) continue;
+    const meant = misspeltName(name, Object.keys(process.env));
+    const nearest = meant === undefined ? '' : `; the nearest is "${meant}"`;
+    lookups.miss(['passEnv', index], `${name} is not set, so the program did not get it${nearest}`, false);
+  }
 }
 
 async function judged(stage: Stage): Promise<Judged> {
   const { setup, run } = stage.spec;
+  if (stage.isFaultless) lookUpFile(stage);
   try {
     stage.scope = null;
     if (setup !== undefined) await stage.helper('setup', setup);

@@ -6,10 +6,12 @@ import { clausesOf } from '../../runner/clause-results.ts';
 import { type FaultName, scheduleText } from '../../search/faults.ts';
 import { isReached, type Node } from '../../search/tree.ts';
 import type { Level, TreeFailure, TreeResult } from '../../search/tree-search.ts';
+import { followsFrom } from './advice/reasons.ts';
+import { type Miss, missedIn } from './file/lookups.ts';
 import { type EffectsPlan, ROLE, type SavedFailure } from './plan.ts';
 import type { Run } from './subjects/run.ts';
 import { labelOf, RULES, type Rule, statementOf } from './verdict/rules.ts';
-import { markOf, scheduleOf, timelineOf } from './verdict/story.ts';
+import { markOf, scheduleOf, tellingIn, timelineOf } from './verdict/story.ts';
 
 export interface EffectsResult {
   readonly result: ConformanceResult;
@@ -34,6 +36,12 @@ const NEEDS: Readonly<Partial<Record<Rule, readonly FaultName[]>>> = {
 const ruleIn = (label: string): Rule => label.replace(/\..*/, '') as Rule;
 const notJudged = (why: string): CheckVerdict => ({ verdict: 'could not run', fault: 'limit', why });
 
+/** What follows from a failure is not reported as another one, and is no pass either. */
+const leftOut = ({ schedule, run }: Node<Run>, does: string): CheckVerdict => ({
+  verdict: 'not applicable',
+  why: `left out: the failure of ${run.broken[0]} with ${scheduleText(schedule)} ${does}`,
+});
+
 const plain = (id: string, title: string, verdict: CheckVerdict, kept: readonly string[] = []): CaseResult => ({
   id,
   title,
@@ -47,12 +55,25 @@ const plain = (id: string, title: string, verdict: CheckVerdict, kept: readonly 
 
 export function resultOf(plan: EffectsPlan, { levels, failures }: TreeResult<Run>, stop: Stop): EffectsResult {
   const nodes = levels.flatMap((level) => level.nodes);
-  const coverage = levels.map((level) => {
+  /** A replay plays too little to say that a name never occurs. */
+  const missed = missedIn(nodes.map(({ run }) => run.names)).filter(
+    ({ isDecisive }) => isDecisive || plan.only === null,
+  );
+  const misnamed = missed[0]?.isDecisive === true ? notJudged(missed[0].text) : undefined;
+  const played = levels.map((level) => coverageOf(level, levels[0]?.nodes[0], plan, stop));
+  const gap = played.slice(0, 2).find(({ verdict }) => verdict === 'could not run') ?? misnamed;
+  const coverage = levels.map((level, index) => {
     const id = plan.only === null || level.faults === 0 ? (LEVELS[level.faults] ?? '') : 'replay';
     const title = `Every planned schedule with ${level.faults} ${level.faults === 1 ? 'fault' : 'faults'} is played and judged.`;
-    return plain(id, title, coverageOf(level, levels[0]?.nodes[0], plan, stop));
+    const failed = nodes.find(({ schedule, run }) => schedule.length <= level.faults && run.broken.length > 0);
+    const verdict = played[index] ?? PASSED;
+    return plain(
+      id,
+      title,
+      verdict === PASSED && failed !== undefined ? leftOut(failed, 'ends the search there') : verdict,
+    );
   });
-  const gap = coverage.slice(0, 2).find(({ verdict }) => verdict.verdict === 'could not run')?.verdict;
+  const brokenRules = new Set(nodes.flatMap(({ run }) => run.alsoBroken.map(ruleIn)));
   const asked = plan.only?.flatMap(({ breaks }) => breaks.filter((label) => plan.cases.includes(label))) ?? plan.cases;
   const labels = [...new Set([...asked, ...failures.map(({ label }) => label)])];
   const judged = labels
@@ -60,8 +81,13 @@ export function resultOf(plan: EffectsPlan, { levels, failures }: TreeResult<Run
     .map((label) => {
       const failure = failures.find((each) => each.label === label);
       if (failure !== undefined) return failedCase(failure, plan, nodes);
-      const verdict = gap ?? exercised(label, plan, nodes);
-      return plain(label, statementOf(ruleIn(label)), verdict, verdict === PASSED ? [ruleIn(label)] : []);
+      const breaking = nodes.find(({ run }) => run.alsoBroken.includes(label));
+      const verdict =
+        breaking === undefined
+          ? (gap ?? exercised(label, plan, nodes, missed))
+          : leftOut(breaking, 'breaks this rule too');
+      const isKept = verdict === PASSED && !brokenRules.has(ruleIn(label));
+      return plain(label, statementOf(ruleIn(label)), verdict, isKept ? [ruleIn(label)] : []);
     });
   const rows = judged.map(({ id, title, hint }) => ({ id, title, hint, clauses: [ruleIn(id)] }));
   const unreached = nodes.filter(
@@ -85,7 +111,7 @@ export function resultOf(plan: EffectsPlan, { levels, failures }: TreeResult<Run
     cases: [...judged, ...coverage],
     coverage: { paths: [0, 0], states: [0, 0], transitions: [0, 0] },
     random: null,
-    oddities: warningsOf(nodes),
+    oddities: [...missed.map(({ text }) => text), ...warningsOf(nodes)],
     unseen: [...(stop?.isBudget === true ? [`the schedules that did not run: ${stop.why}`] : []), ...plan.limitations],
     search: {
       subject: plan.subject,
@@ -156,9 +182,16 @@ function coverageOf(
   );
 }
 
-function exercised(label: string, { subject, only }: EffectsPlan, nodes: readonly Node<Run>[]): CheckVerdict {
+function exercised(
+  label: string,
+  { subject, only }: EffectsPlan,
+  nodes: readonly Node<Run>[],
+  missed: readonly Miss[],
+): CheckVerdict {
   const needs = subject === 'program' || only !== null ? undefined : NEEDS[ruleIn(label)];
   const effect = label.slice(label.indexOf('.') + 1);
+  const unused = missed.find(({ id }) => id === `/effects/${effect}`);
+  if (unused !== undefined) return { verdict: 'not applicable', why: unused.text };
   const isTried = nodes.some(({ schedule }) =>
     schedule.some(({ at, fault }) => at.startsWith(`${effect}.`) && needs?.includes(fault)),
   );
@@ -175,29 +208,41 @@ function idOf({ schedule, run }: Node<Run>, { target }: EffectsPlan): string {
   return `${ruleIn(run.broken[0] ?? ROLE)}-${digest.slice(0, 10)}`;
 }
 
+const harmOf = (label: string, { run }: Node<Run>) => run.harms.find((each) => labelOf(each) === label);
+
+/** Without the schedules whose reason follows from that of another one, which is no longer. */
+export function withoutConsequences(label: string, nodes: readonly Node<Run>[]): readonly Node<Run>[] {
+  const failing = nodes.flatMap((node) => {
+    const reason = harmOf(label, node)?.reason;
+    return reason === undefined ? [] : [{ node, reason }];
+  });
+  return failing
+    .filter(({ node, reason }) =>
+      failing.every((other) => other.node.schedule.length > node.schedule.length || !followsFrom(reason, other.reason)),
+    )
+    .map(({ node }) => node);
+}
+
 function failedCase(failure: TreeFailure<Run>, plan: EffectsPlan, nodes: readonly Node<Run>[]): CaseResult {
   const { label, run, schedule, count, reproduced } = failure;
-  const {
-    harm = '',
-    cause = '',
-    fix = '',
-    effect = null,
-    order,
-  } = run.harms.find((each) => labelOf(each) === label) ?? {};
+  const { harm = '', cause = '', fix = '', effect = null, order, reason } = harmOf(label, failure) ?? {};
   const mark = effect === null ? null : markOf(effect, order);
   const rule = ruleIn(label);
-  const others = nodes
+  const others = withoutConsequences(label, nodes)
     .flatMap((node) =>
       node.run.harms
         .filter((each) => labelOf(each) === label)
         .map((each) => ({ cause: each.cause, fix: each.fix, faults: scheduleText(node.schedule) })),
     )
-    .filter((each, index, all) => each.fix !== fix && all.findIndex((other) => other.fix === each.fix) === index);
+    .filter(
+      (each, index, all) => ![fix, ''].includes(each.fix) && all.findIndex((other) => other.fix === each.fix) === index,
+    );
   return {
     ...plain(label, statementOf(rule), { verdict: 'failed' }),
     failed: [{ clause: rule, saw: `${harm}: ${cause}` }],
     schedule: scheduleOf(run.story, mark),
     hint: fix,
+    ...(reason === undefined ? {} : { reasons: [{ rule, ...reason, events: tellingIn(run.story) }] }),
     timeline: timelineOf(run.story, mark),
     finding: {
       id: idOf(failure, plan),

@@ -56,7 +56,11 @@ function limitationsOf(spec: Spec, isContained: boolean): string[] {
     [left.length > 0, `the faults that the file leaves out: ${left.join(', ')}`],
     [isRunning, 'kills: the server was running already'],
     [mocked.length > 0, `whether the real ${mocked.join(', ')} ${mocked.length === 1 ? 'is' : 'are'} like the mock`],
-    [true, 'writes that the file does not count, crashes between two calls, and fsync'],
+    [true, 'amounts, writes that the file does not count, crashes between two calls, and fsync'],
+    [
+      spec.run === undefined || spec.worker !== undefined,
+      `what the program does after a pause of more than ${spec.limits.settleMs} ms: "limits": { "settleMs": … }`,
+    ],
     [spec.recover === undefined, 'repairs by a webhook or a nightly job: the file has no "recover"'],
     [true, "the draft's strict profile, which needs a log and handles"],
   ];

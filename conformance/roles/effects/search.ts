@@ -7,7 +7,7 @@ import { searchTree, type TreeOptions } from '../../search/tree-search.ts';
 import type { Spec } from './file/spec.ts';
 import type { EffectsPlan } from './plan.ts';
 import { EffectsPlayer } from './player.ts';
-import { type EffectsResult, resultOf, type Stop } from './result.ts';
+import { type EffectsResult, resultOf, type Stop, withoutConsequences } from './result.ts';
 import { type Run, runSchema } from './subjects/run.ts';
 import { labelOf } from './verdict/rules.ts';
 
@@ -28,9 +28,29 @@ export interface SearchOptions {
   readonly found?: (text: string) => void;
 }
 
+/** A busy machine can make a run miss its time limit, so only a hang that happens again is a failure. */
+const HANGS: TreeOptions<Run>['doubt'] = {
+  applies: ({ hasHung }) => hasHung,
+  withdrawn: (run) => ({
+    ...run,
+    broken: [],
+    alsoBroken: [],
+    harms: [],
+    story: [],
+    blame: 'target',
+    unjudged: 'the program reached its time limit once, and not again: it may need a higher "limits": { "runMs": … }',
+  }),
+};
+
 const treeOf = (plan: EffectsPlan): Omit<TreeOptions<Run>, 'play'> => {
   const { only, ...rest } = plan;
-  return { ...rest, runSchema, ...(only === null ? {} : { only: only.map(({ steps }) => steps) }) };
+  return {
+    ...rest,
+    runSchema,
+    doubt: HANGS,
+    telling: withoutConsequences,
+    ...(only === null ? {} : { only: only.map(({ steps }) => steps) }),
+  };
 };
 
 export async function searchEffects(plan: EffectsPlan, options: SearchOptions): Promise<EffectsResult> {

@@ -1,26 +1,135 @@
-/** The advice for an effect that is left does not depend on whether the reply or the kill came first. */
+/** Each history of calls gets the reason that it shows. The tests with real programs cover the other reasons. */
 import { expect, test } from 'vitest';
-import { harmIn } from '../../../conformance/roles/effects/verdict/diagnosis.ts';
-import type { CallEvent, Change } from '../../../conformance/roles/effects/verdict/events.ts';
+import type { Context } from '../../../conformance/roles/effects/advice/evidence.ts';
+import { harmsIn } from '../../../conformance/roles/effects/verdict/diagnosis.ts';
+import {
+  type CallEvent,
+  changesIn,
+  type Event,
+  type State,
+} from '../../../conformance/roles/effects/verdict/events.ts';
+import type { Claim } from '../../../conformance/roles/effects/verdict/monitors.ts';
 
-const held: Change = { effect: 'auth', subject: 'order-1', id: 'auth_1', to: 'held' };
-const call = (more: Pick<CallEvent, 'life' | 'heard' | 'changes'>): CallEvent => ({
-  type: 'call',
-  from: 'program',
-  to: 'bank',
-  label: 'POST /auths',
-  effect: 'auth',
-  verb: 'prepare',
-  subject: 'order-1',
-  key: 'k',
-  fault: null,
-  isReplay: more.changes.length === 0,
-  reply: '',
-  ...more,
+type More = Partial<CallEvent>;
+
+const call = (verb: CallEvent['verb'], ...more: readonly More[]): CallEvent =>
+  Object.assign(
+    { type: 'call', from: 'program', to: 'bank', label: `POST /${verb}`, effect: 'pay', verb, subject: 'o', key: verb },
+    { life: 1, fault: null, changes: [], isReplay: false, heard: 'ok', reply: 'answered 200' },
+    ...more,
+  );
+const makes = (to: State, id = 'a'): More => ({ changes: [{ effect: 'pay', subject: 'o', id, to }] });
+const request = (verb: CallEvent['verb'], ...more: readonly More[]) =>
+  call(verb, { from: 'client', effect: 'own' }, ...more);
+const seat = (verb: CallEvent['verb'], ...more: readonly More[]) =>
+  call(verb, { effect: 'seat', label: 'POST /seats' }, ...more);
+
+const [FIRST, SECOND, HELD] = [makes('stands'), makes('stands', 'b'), makes('held')];
+const LOST: More = { fault: 'reply-lost', heard: 'unknown', reply: '' };
+const DECLINED: More = { fault: 'refused', heard: 'refused', reply: 'answered 402' };
+const away = (failure: CallEvent['failure']): More => ({ failure, heard: 'refused', reply: 'answered 4xx' });
+const RESTART: Event = { type: 'note', kind: 'restart', party: 'program', text: 'is started again' };
+const KILL: Event = { ...RESTART, kind: 'crash' };
+const LATE = call('do', LOST, { fault: 'late' });
+const ARRIVES: Event = { type: 'late', call: LATE, changes: FIRST.changes ?? [] };
+
+const NO_KEYS = { service: { name: 'bank' } };
+const served = (fault: NonNullable<Context['client']>['fault']) => ({ client: { fault, hasKey: true } });
+
+function harmOf(claim: Claim, all: readonly Event[], more: Partial<Context> = {}) {
+  const events = all.filter((event) => event.type === 'late' || (event.type === 'call' && event.effect === 'pay'));
+  const context = { events, all, order: 'o', service: { name: 'bank', key: 'header:Key' }, said: 'it failed', ...more };
+  return harmsIn({ effect: 'pay', changes: all.flatMap(changesIn), claim }, context)[0];
+}
+
+type History = readonly [code: string, claim: Claim, events: readonly Event[], more?: Partial<Context>];
+
+const HISTORIES: readonly History[] = [
+  [
+    'twice/no-fault-unclear',
+    'open',
+    [request('do', { heard: 'unknown' }), call('do', FIRST), request('do'), call('do', SECOND)],
+  ],
+  ['twice/key-dropped', 'open', [call('do', FIRST, LOST), call('do', SECOND, { key: null })]],
+  ['twice/same-key', 'open', [call('do', FIRST, LOST), call('do', SECOND)]],
+  ['twice/confirmed-no-keys', 'open', [call('do', FIRST), KILL, RESTART, call('do', SECOND, { life: 2 })], NO_KEYS],
+  ['twice/lookup-failed', 'open', [call('do', FIRST, LOST), call('list', LOST), call('do', SECOND)], NO_KEYS],
+  ['twice/lookup-unused', 'open', [call('do', FIRST, LOST), call('list'), call('do', SECOND)], NO_KEYS],
+  ['twice/hang-up', 'open', [call('do', FIRST), call('do', SECOND)], served('hang-up')],
+  ['twice/other-payload', 'open', [call('do', FIRST), call('do', SECOND)], served('other-payload')],
+  ['served/orders-mixed', 'open', [call('do', FIRST), call('do', SECOND)], served('overlap-other')],
+  [
+    'twice/new-key',
+    'gone',
+    [call('do', FIRST, LOST), call('do', SECOND, { key: '2' }), call('undo', makes('gone', 'b'))],
+  ],
+  ['key/shared-by-steps', 'gone', [call('do', FIRST), call('undo', { key: 'do' }, away('key_reused'))]],
+  ['key/shared-by-orders', 'stands', [call('do', { subject: 'other', effect: 'pay' }), call('do', { isReplay: true })]],
+  ['key/payload-changed', 'gone', [call('do', FIRST, LOST), call('do', away('key_reused'))]],
+  ['left/made-again', 'gone', [call('do', FIRST), call('undo', makes('gone'), LOST), RESTART, call('do', SECOND)]],
+  ['left/commit-unclear', 'gone', [call('prepare', HELD), call('commit', LOST)]],
+  ['left/undo-overtook', 'gone', [LATE, call('undo', away('not_found')), ARRIVES]],
+  ['left/lookup-too-early', 'gone', [LATE, call('list'), ARRIVES]],
+  ['left/undo-not-found', 'gone', [call('do', FIRST), call('undo', away('not_found'))]],
+  [
+    'left/abort-after-commit',
+    'gone',
+    [call('prepare', HELD), call('commit', FIRST, LOST), call('abort', away('wrong_state'))],
+  ],
+  ['left/undo-ineffective', 'gone', [call('prepare', HELD), call('commit', FIRST), call('abort', away('wrong_state'))]],
+  ['left/lookup-unused', 'gone', [call('do', FIRST, LOST), call('list')]],
+  ['left/open-at-kill', 'gone', [call('do', FIRST, LOST), RESTART]],
+  /** The advice does not depend on whether the reply or the kill came first. */
+  ['left/unclear', 'gone', [call('prepare', HELD), RESTART, call('prepare', LOST)]],
+  ['left/unclear', 'gone', [call('prepare', HELD, LOST), RESTART, call('prepare', LOST)]],
+  ['left/undo-not-passed-on', 'gone', [request('do'), call('do', FIRST), request('undo')], served(null)],
+  ['left/not-undone-after-restart', 'gone', [call('do', FIRST), RESTART, seat('do', DECLINED)]],
+  ['left/not-undone-after-undo', 'gone', [call('do', FIRST), seat('undo', LOST)]],
+  ['left/other-unclear', 'gone', [call('do', FIRST), seat('do', LOST)]],
+  ['left/failed-after-restart', 'gone', [call('do', FIRST), RESTART]],
+  [
+    'missing/stored-success',
+    'stands',
+    [call('do', FIRST), call('undo', makes('gone')), call('do', { isReplay: true })],
+  ],
+  ['missing/never-sent', 'stands', [seat('do')]],
+  ['missing/skipped', 'stands', [seat('do', LOST), RESTART]],
+  ['missing/skipped-after-error', 'stands', [seat('do', DECLINED)]],
+  ['missing/after-recover', 'stands', [call('do', LOST)], { isRecovered: true }],
+];
+
+test.each(HISTORIES.map((each) => [each[0], each] as const))('%s', (code, [, claim, events, more]) => {
+  const harm = harmOf(claim, events, more);
+  expect(harm?.reason.code).toBe(code);
+  expect(`${harm?.cause} ${harm?.fix}`).not.toMatch(/undefined|\{\w+\}/);
 });
 
-test.each(['ok', 'unknown'] as const)('a first try that was %s, then an unclear repeat after a restart', (heard) => {
-  const events = [call({ life: 1, heard, changes: [held] }), call({ life: 2, heard: 'unknown', changes: [] })];
-  const harm = harmIn({ effect: 'auth', changes: [held], claim: 'gone' }, { events, hasKeys: true, said: 'it failed' });
-  expect(harm?.cause).toBe('a call that had taken effect got no clear answer, and was taken for a failure');
+const OWN = { service: undefined };
+const BUSY: More = { heard: 'unknown', reply: 'answered 503' };
+
+const IN_OWN_STORE: readonly History[] = [
+  ['twice/written-again', 'open', [seat('do', FIRST), RESTART, seat('do', SECOND)]],
+  [
+    'twice/kill-during',
+    'open',
+    [request('do', FIRST, BUSY), KILL, request('do', SECOND, { life: 2 })],
+    served('kill-during'),
+  ],
+  ['twice/unclear-answer', 'open', [request('do', FIRST, BUSY), seat('do', LOST), request('do', SECOND)], served(null)],
+  ['served/not-resumed', 'stands', [request('do', BUSY), request('do')], served(null)],
+  ['served/kept-after-refusal', 'gone', [request('do', FIRST, DECLINED)], served(null)],
+  ['served/not-as-answered', 'stands', [request('do')], served(null)],
+  ['served/opposite', 'gone', [request('abort'), request('commit', FIRST)], served('opposite')],
+  ['unexplained', 'stands', []],
+];
+
+test.each(IN_OWN_STORE.map((each) => [each[0], each] as const))(
+  "%s, in the program's own store",
+  (code, [, claim, events, more]) => {
+    expect(harmOf(claim, events, { ...OWN, ...more })?.reason.code).toBe(code);
+  },
+);
+
+test('a call to a service without keys is never to be sent again blindly', () => {
+  expect(harmOf('stands', [call('do', LOST), RESTART], NO_KEYS)?.fix).toMatch(/must look it up$/);
 });

@@ -36,6 +36,11 @@ it.each([
   ['"header:Idempotency-Key"', '"Idempotency-Key"', 'line 5: This does not say where the key is.', 'header:'],
   ['"do": "POST /seats"', '"do": { "tool": "book" }', 'An MCP server has tools, not routes.', 'tool'],
   ['"unknown": [75]', '"unknown": [1]', 'line 3: 1 has two meanings.', 'one list'],
+  ['"undo"', '"undone"', 'line 12: Unknown field "undone".', 'nearest known name is "undo"'],
+  ['"at": "seats"', '"at": "seats", "without": ["reply-lots"]', 'line 11: ', 'nearest known name is "reply-lost"'],
+  ['["pay", "seat"]', '["pay", "seats"]', 'line 13: There is no effect "seats".', 'nearest known name is "seat"'],
+  ['"outcome"', '"env": { "A": "\\u0000" }, "outcome"', 'line 3: This text has a NUL', 'Remove it'],
+  ['"outcome"', '"allow": ["5432"], "outcome"', 'line 3: This is no path of a socket', 'without quotes'],
   ['["pay", "seat"]', '["pay", "hotel"]', 'line 13: There is no effect "hotel".', 'pay, seat'],
 ])('%s as %s is refused', (right, wrong, reason, remedy) => {
   const text = (shown[1] ?? '').replace(right, wrong).replace(/(\/\/ none)(.*)/, '$2 $1');

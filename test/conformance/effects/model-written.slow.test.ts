@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { sample } from '../../level.ts';
-import { failedIn, fileOf, tester } from './tested.ts';
+import { failedIn, fileOf, flat, reasonIn, tester } from './tested.ts';
 
 interface Caught {
   readonly broke?: string;
@@ -27,14 +27,55 @@ const CAUGHT_SINCE: Readonly<Record<string, Caught>> = {
   },
 };
 
-/** Where the usual advice for the broken rule would not repair the fault. */
-const CAUSES: Readonly<Record<string, string>> = {
-  'conflict-is-failure': 'the refusal of a repeat',
-  'last-answer-decides': 'the refusal of a repeat',
-  'declined-capture-closes': 'its commit was refused',
-  'recovery-gives-up': 'a call that had taken effect got no clear answer',
-  'void-toggles': 'a repeat of a finished request',
-};
+/** The reason that fits what expected.json says of each fault, and words of its cause. Model-labelled. */
+const CAUSES: readonly (readonly [code: string, words: string, variants: readonly string[]])[] = [
+  ['left/commit-refused', 'its commit was refused', ['declined-capture-closes']],
+  ['left/conflict', 'an earlier try had taken effect', ['conflict-is-failure']],
+  ['left/lookup-failed', 'an error of the lookup', ['lookup-outage-fails']],
+  ['left/not-undone', 'was refused, and no undo was sent', ['sold-out-keeps-hold']],
+  ['left/repeat-refused', 'the refusal of a repeat', ['last-answer-decides']],
+  ['left/throttled', 'a 429 for the repeat', ['any-tool-error-is-no']],
+  ['left/unclear', 'likely taken for a failure', ['reverse-unclear-credit', 'recovery-gives-up', 'timeout-is-decline']],
+  [
+    'left/undo-not-resumed',
+    'did not send it again',
+    ['closed-before-reversal', 'voided-before-acquirer', 'refund-not-resumed'],
+  ],
+  ['left/undo-unconfirmed', 'likely its error is ignored', ['best-effort-rollback', 'cancel-not-checked']],
+  [
+    'missing/not-resumed',
+    'did not send it again',
+    ['ticked-before-sending', 'intent-counts-as-sent', 'paid-means-active'],
+  ],
+  ['missing/refusal-forgotten', 'the refusal was recorded like a success', ['rejection-forgotten']],
+  ['missing/refused', 'and the program went on', ['is-error-ignored']],
+  ['missing/unclear', 'likely taken for a success', ['capture-assumed']],
+  ['missing/undone', 'went on as if it stood', ['rollback-not-recorded']],
+  ['phantom/unclear', 'the undo was sent without knowing', ['reverse-unclear-debit']],
+  ['served/changed-by-repeat', 'changed the state again', ['void-toggles']],
+  ['served/lost-in-kill', 'after a kill its write was gone', ['revoke-only-in-memory', 'saved-on-a-timer']],
+  ['served/lost-update', 'the second write replaced the first', ['calls-not-queued']],
+  ['served/payload', 'the payload is not compared', ['payload-not-compared']],
+  ['twice/lookup-too-early', 'the lookup found nothing', ['resend-when-not-found']],
+  [
+    'twice/new-key',
+    'under a new idempotency key',
+    [
+      'key-per-process',
+      'attempt-in-key',
+      'requeued-as-new',
+      'token-not-saved',
+      'call-id-as-key',
+      'fresh-acquirer-key',
+      'refund-key-random',
+    ],
+  ],
+  ['twice/no-key', 'without an idempotency key', ['reversal-without-key']],
+  ['twice/no-lookup', 'without a lookup', ['journal-after-call']],
+  ['twice/overlap', 'arrived together', ['gap-after-key-check']],
+  ['twice/repeat-late', 'came again after a later step', ['void-frees-the-key']],
+  ['twice/restart', 'only memory knew', ['keys-not-reloaded']],
+];
 
 const faults = Object.entries(firstRun).flatMap(([program, variants]) =>
   Object.entries(variants)
@@ -42,6 +83,11 @@ const faults = Object.entries(firstRun).flatMap(([program, variants]) =>
     .map(([variant, caught]) => ({ program, variant, ...(CAUGHT_SINCE[variant] ?? caught) })),
 );
 const { tested, written } = tester();
+
+test('each of the 40 faults has one cause', () => {
+  expect(CAUSES.flatMap(([, , variants]) => variants).sort()).toEqual(faults.map(({ variant }) => variant).sort());
+  expect(faults).toHaveLength(40);
+});
 
 test.each(sample(faults, 11))('$program with $variant breaks $broke', async ({ program, variant, broke, steps }) => {
   const file = fileOf('program', join(FOLDER, program));
@@ -51,7 +97,11 @@ test.each(sample(faults, 11))('$program with $variant breaks $broke', async ({ p
   const [faulty, right] = [await played(variant), await played('right')];
   expect(failedIn(faulty.result)).toContain(broke);
   expect(faulty.text.split('\n').slice(0, 10).join('\n')).toMatch(/^FAIL {2}\S.*^ {2}Cause {3}\S.*^ {2}Fix {5}\S/ms);
-  expect(faulty.text).toContain(`  Cause   ${CAUSES[variant] ?? ''}`);
+  const [code, words] = CAUSES.find(([, , variants]) => variants.includes(variant)) ?? [];
+  expect([reasonIn(faulty.result, `${broke}`), /Cause (.*?) Fix /.exec(flat(faulty.text))?.[1]]).toEqual([
+    code,
+    expect.stringContaining(`${words}`),
+  ]);
   if (variant === 'requeued-as-new')
     expect(faulty.text.match(/^>.* TAKES EFFECT/gm)?.map((line) => line.includes('north'))).toEqual([true, true]);
   expect(failedIn(right.result)).toEqual([]);

@@ -5,24 +5,11 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import type { EffectsFile } from '../../../conformance/roles/index.ts';
 import { testEffects } from '../../../runs/library/effects.ts';
-import { CAN_CONTAIN, failedIn, fileOf, HEAD, only, tester } from './tested.ts';
+import { CAN_CONTAIN, CHARGE, failedIn, fileOf, only, script, tester } from './tested.ts';
 
 const { tested, written, folder } = tester();
 afterEach(() => vi.unstubAllEnvs());
-
-const CHARGE = 'curl -sf -H "Idempotency-Key: k" -d order={order} $BANK_URL/charges';
-
-/** A shell script that does `before`, and then charges once. */
-const script = (before: string, changes: Partial<EffectsFile> = {}): EffectsFile => ({
-  ...HEAD,
-  run: `${before}\n${CHARGE} || exit 75`,
-  services: { bank: { env: 'BANK_URL', host: 'bank.test', key: 'header:Idempotency-Key' } },
-  effects: { charge: { at: 'bank', same: 'order', do: 'POST /charges' } },
-  ...only('reply-lost'),
-  ...changes,
-});
 
 /** It answers like a sandbox that deduplicates by key, and counts its requests. */
 async function ownServer(place: string | 0 = 0) {
@@ -90,7 +77,18 @@ describe('a program', () => {
   it.each([
     ['hangs', script('sleep 60', { limits: { runMs: 300 } }), 3, 'was ended after 300 ms'],
     ['floods its output', script('yes'), 3, 'printed more than 64 MiB'],
-    ['floods a service', script(`while :; do ${CHARGE}; done`, { limits: { calls: 5 } }), 1, 'more than 5 calls'],
+    [
+      'floods a service',
+      script(`while :; do ${CHARGE}; done`, { limits: { calls: 5 } }),
+      1,
+      'more than 5 calls, and was ended Fix if it needs so many, raise limits.calls',
+    ],
+    [
+      'sends JSON without end',
+      script(`(printf '%20000s' | tr ' ' [; printf '%20000s' | tr ' ' ]) | curl -s -d @- $BANK_URL/charges`),
+      3,
+      'nested more than',
+    ],
     ['is not there', script('', { run: 'no-such-program' }), 3, 'not found'],
     ['makes no call', script('exit 0'), 3, 'made no call'],
   ])('that %s is ended', async (_, file, code, why) => {
@@ -98,17 +96,34 @@ describe('a program', () => {
     expect([exitCode, text.replace(/\s+/g, ' ')]).toEqual([code, expect.stringContaining(why)]);
   });
 
-  it('that forks leaves no process and no folder behind', async () => {
-    const [pids, dirs] = [join(folder, 'pids'), join(folder, 'dirs')];
-    const forks = ['sleep 60', 'setsid sleep 60', ...(CAN_CONTAIN ? ['setsid env -i /bin/sleep 60'] : [])];
-    const { exitCode } = await tested(
-      script(`echo $HOME >> ${dirs}\n${forks.map((fork) => `${fork} & echo $! >> ${pids}`).join('\n')}`),
-    );
-    const lines = (path: string) => readFileSync(path, 'utf8').trim().split('\n');
-    expect([exitCode, lines(pids).length]).toEqual([0, 3 * forks.length]);
-    await expect.poll(() => lines(pids).filter(isAlive)).toEqual([]);
-    expect(lines(dirs).filter(existsSync)).toEqual([]);
+  it('may send 20 KB of headers', async () => {
+    const run = `${CHARGE} -H "Authorization: $(printf '%020000d' 0)" || exit 75`;
+    expect((await tested(script('', { run }))).exitCode).toBe(0);
   });
+
+  it.each([...new Set([CAN_CONTAIN, false])])('may listen on ::1 (contained: %s)', async (contain) => {
+    const { exitCode, text } = await tested(
+      { ...fileOf('shop'), env: { HOST: '::1' }, ...only('refused') },
+      { contain },
+    );
+    expect(exitCode, text).toBe(0);
+  });
+
+  it.each([...new Set([CAN_CONTAIN, false])])(
+    'that forks leaves no process and no folder behind (contained: %s)',
+    async (contain) => {
+      const [pids, dirs] = [join(folder, `pids-${contain}`), join(folder, `dirs-${contain}`)];
+      const forks = ['sleep 60', 'setsid sleep 60', 'setsid env -i /bin/sleep 60'];
+      const { exitCode } = await tested(
+        script(`echo $HOME >> ${dirs}\n${forks.map((fork) => `${fork} & echo $! >> ${pids}`).join('\n')}`),
+        { contain },
+      );
+      const lines = (path: string) => readFileSync(path, 'utf8').trim().split('\n');
+      expect([exitCode, lines(pids).length]).toEqual([0, 3 * forks.length]);
+      await expect.poll(() => lines(pids).filter(isAlive)).toEqual([]);
+      expect(lines(dirs).filter(existsSync)).toEqual([]);
+    },
+  );
 
   it('is not run without a namespace unless the user says that it is a sandbox', async () => {
     await expect(testEffects(written(script('')), { contain: false })).rejects.toThrow('--yes-sandbox');

@@ -51,3 +51,21 @@ export function tester(): Tester {
     tested: (file, options) => testEffects(written(file), { depth: 1, yesSandbox: true, ...options }),
   };
 }
+
+/** The text of a report as one line, since its lines are wrapped. */
+export const flat = (text: string): string => text.replace(/\s+/g, ' ');
+
+export const reasonIn = ({ cases }: ConformanceResult, id: string): string | undefined =>
+  cases.find((each) => each.id === id)?.reasons?.[0]?.code;
+
+export const CHARGE = 'curl -sf -H "Idempotency-Key: k" -d order={order} $BANK_URL/charges';
+
+/** A shell script that does `before`, and then charges once. */
+export const script = (before: string, changes: Partial<EffectsFile> = {}): EffectsFile => ({
+  ...HEAD,
+  run: `${before}\n${CHARGE} || exit 75`,
+  services: { bank: { env: 'BANK_URL', host: 'bank.test', key: 'header:Idempotency-Key' } },
+  effects: { charge: { at: 'bank', same: 'order', do: 'POST /charges' } },
+  ...only('reply-lost'),
+  ...changes,
+});

@@ -1,10 +1,12 @@
 /** Reads an effects file: its schema, then what the parts must have in common. */
 import type * as z from 'zod';
-import type { DocumentKind } from '../../../../model/files/document.ts';
+import type { DocumentKind, LineOf } from '../../../../model/files/document.ts';
 import { type InputProblem, LIMITS, type Parsed, parsed, pointerOf } from '../../../../model/input.ts';
 import { problemsOf } from '../../../../model/json/schema-problems.ts';
-import { effectsFileSchema } from './schema.ts';
+import { nearestName } from '../../../../model/nearest-name.ts';
+import { effectsFileSchema, effectsJsonSchema } from './schema.ts';
 import { type Effect, isFirst, routeOf, routeText, type Service, type Spec, specOf, TOOL } from './spec.ts';
+import { fieldOf, isObject, pointedAt } from './values.ts';
 
 type Problem = (isSo: boolean, path: readonly PropertyKey[], reason: string, remedy: string) => void;
 
@@ -16,10 +18,13 @@ export const EFFECTS_FILE: DocumentKind<Spec> = {
   namesLines: true,
 };
 
-export function readSpec(value: unknown): Parsed<Spec> {
+export function readSpec(value: unknown, lineOf?: LineOf): Parsed<Spec> {
   const read = effectsFileSchema.safeParse(value);
-  if (!read.success) return { ok: false, problems: problemsOf(read.error.issues.flatMap(specific), value) };
-  const spec = specOf(read.data);
+  if (!read.success) {
+    const issues = read.error.issues.flatMap(specific);
+    return { ok: false, problems: issues.flatMap((issue) => problemsWithNearest(issue, value)) };
+  }
+  const spec = { ...specOf(read.data), lineOf };
   const problems: InputProblem[] = [];
   const problem: Problem = (isSo, path, reason, remedy) => {
     if (isSo) problems.push({ pointer: pointerOf(path), reason, remedy });
@@ -28,7 +33,7 @@ export function readSpec(value: unknown): Parsed<Spec> {
   for (const service of spec.services) checkService(service, spec, problem);
   for (const effect of spec.effects) checkEffect(effect, spec, problem);
   for (const [index, name] of (spec.allOrNone ?? []).entries())
-    problem(!has(spec.effects, name), ['allOrNone', index], `There is no effect "${name}".`, oneOf(spec.effects));
+    problem(!has(spec.effects, name), ['allOrNone', index], `There is no effect "${name}".`, oneOf(spec.effects, name));
   return problems.length === 0 ? parsed(spec) : { ok: false, problems };
 }
 
@@ -48,8 +53,34 @@ function specific(issue: z.core.$ZodIssue): z.core.$ZodIssue[] {
 const has = (all: readonly { readonly name: string }[], wanted: string): boolean =>
   all.some(({ name }) => name === wanted);
 
-const oneOf = (all: readonly { readonly name: string }[]): string =>
-  all.length === 0 ? 'Add it to the file.' : `Write one of: ${all.map(({ name }) => name).join(', ')}.`;
+function oneOf(all: readonly { readonly name: string }[], written: string): string {
+  const names = all.map(({ name }) => name);
+  return names.length === 0 ? 'Add it to the file.' : `${nearest(written, names)}Write one of: ${names.join(', ')}.`;
+}
+
+const nearest = (written: string, known: readonly string[]): string =>
+  known.length < 2 ? '' : `The nearest known name is "${nearestName(written, known)}". `;
+
+/** An unknown member, or an unknown word of a list such as the faults, comes with the nearest one that is known there. */
+function problemsWithNearest(issue: z.core.$ZodIssue, file: unknown): readonly InputProblem[] {
+  return problemsOf([issue], file).map((problem, index) => {
+    const hint =
+      issue.code === 'unrecognized_keys'
+        ? nearest(issue.keys[index] ?? '', membersAt(effectsJsonSchema(), issue.path))
+        : issue.code === 'invalid_value'
+          ? nearest(String(pointedAt(file, problem.pointer)), issue.values.map(String))
+          : '';
+    return { ...problem, remedy: `${hint}${problem.remedy}` };
+  });
+}
+
+/** The members that a JSON Schema allows at a path. */
+function membersAt(schema: unknown, path: readonly PropertyKey[]): readonly string[] {
+  const [alternatives, properties] = [fieldOf(schema, 'anyOf'), fieldOf(schema, 'properties')];
+  if (Array.isArray(alternatives)) return alternatives.flatMap((each) => membersAt(each, path));
+  if (path.length === 0) return isObject(properties) ? Object.keys(properties) : [];
+  return membersAt(fieldOf(properties, String(path[0])) ?? fieldOf(schema, 'additionalProperties'), path.slice(1));
+}
 
 function checkSubject(spec: Spec, problem: Problem): void {
   const kinds = (['run', 'serve', 'mcp'] as const).filter((kind) => spec[kind] !== undefined);
@@ -136,10 +167,15 @@ function checkEffect(effect: Effect, spec: Spec, problem: Problem): void {
   const here = ['effects', name];
   const isThere = (verb: Parameters<typeof routeOf>[1]) => routeOf(effect, verb) !== undefined;
   const service = spec.services.find((each) => each.name === at);
-  problem(at !== undefined && !service, [...here, 'at'], `There is no service "${at}".`, oneOf(spec.services));
+  problem(
+    at !== undefined && !service,
+    [...here, 'at'],
+    `There is no service "${at}".`,
+    oneOf(spec.services, at ?? ''),
+  );
   const providers = spec.effects.filter((each) => each.at !== undefined);
   for (const [index, other] of through.entries())
-    problem(!has(providers, other), [...here, 'through', index], `No service has "${other}".`, oneOf(providers));
+    problem(!has(providers, other), [...here, 'through', index], `No service has "${other}".`, oneOf(providers, other));
   for (const route of routes) {
     const place = [...here, route.verb];
     const ways = [route.call, route.tool, route.run].filter((way) => way !== undefined);

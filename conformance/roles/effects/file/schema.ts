@@ -12,7 +12,12 @@ const matching = (pattern: RegExp, message: string, remedy: string) =>
     .meta({ pattern: pattern.source });
 
 const name = matching(/^[A-Za-z][\w-]{0,39}$/, 'This is no name', 'Use a letter, then letters, digits, - or _.');
-const command = z.string().min(1).max(16_384);
+/** The system ends a command, a variable and a path at a NUL. */
+const text = z.string().refine((each) => !each.includes('\0'), {
+  message: 'This text has a NUL character',
+  params: { remedy: 'Remove it: no program can be given one.' },
+});
+const command = text.min(1).max(16_384);
 const variable = matching(/^[A-Za-z_]\w*$/, 'This is no name of a variable', 'Write a name such as API_URL.');
 const pointer = matching(/^(\/.*)?$/, 'This is no JSON pointer', 'Begin it with a slash, as in "/data".');
 const call = matching(
@@ -26,8 +31,14 @@ const key = matching(
   'Write "header:Idempotency-Key", "body:FIELD" or, for a tool, "argument:NAME".',
 );
 const url = matching(/^https?:\/\/[^\s/@]+(\/\S*)?$/, 'This is no URL', 'Write http://HOST:PORT, without a password.');
-const strings = z.record(z.string(), z.string());
-const environment = z.record(variable, z.string());
+const headers = z.record(
+  matching(/^[\w!#$%&'*+.^`|~-]+$/, 'This is no name of a header', 'Write a name such as Authorization.'),
+  z.string().refine((each) => !/[^\t -~\x80-\xff]/.test(each), {
+    message: 'A header cannot carry this text',
+    params: { remedy: 'Remove line breaks, and encode what is not Latin-1.' },
+  }),
+);
+const environment = z.record(variable, text);
 const members = z.record(z.string(), z.unknown());
 const words = z.array(z.union([z.string(), z.number(), z.boolean(), z.null()]));
 const without = z.array(faultNameSchema).optional().describe('Faults that are not tried.');
@@ -100,13 +111,13 @@ const server = {
   run: command.optional(),
   port: z
     .union([
-      matching(/^env:[A-Za-z_]\w*$/, 'This is no port', 'Write "env:PORT" or a number.'),
+      matching(/^env:[A-Za-z_]\w*$/, 'This is no port', 'Write "env:PORT", or a number without quotes.'),
       z.int().min(1).max(65_535),
     ])
     .optional(),
   url: url.optional().describe('A server that is running already, in place of `run`.'),
   ready: call.optional(),
-  headers: strings.optional(),
+  headers: headers.optional(),
   env: environment.optional(),
 };
 
@@ -126,12 +137,15 @@ export const effectsFileSchema = z.strictObject({
   worker: command.optional().describe('Runs beside `run`, and is what the kills hit.'),
   setup: command.optional().describe('Runs before each schedule.'),
   recover: command.optional().describe('Runs after each schedule, without faults, before the verdict.'),
-  cwd: z.string().optional(),
+  cwd: text.optional(),
   env: environment.optional(),
   passEnv: z.array(variable).optional().describe('Variables that the program inherits.'),
   allow: z
     .array(
-      z.union([z.int().min(1).max(65_535), matching(/^\//, 'This is no socket', 'Write a port, or a whole path.')]),
+      z.union([
+        z.int().min(1).max(65_535),
+        matching(/^\//, 'This is no path of a socket', 'Write a whole path, or a port without quotes.'),
+      ]),
     )
     .optional()
     .describe('Loopback ports and Unix sockets that a contained program may reach.'),

@@ -1,4 +1,5 @@
 /** An effects file with its defaults and presets filled in: what the rest of the role works with. */
+import type { LineOf } from '../../../../model/files/document.ts';
 import type { FaultName } from '../../../search/faults.ts';
 import type { EffectsFile, WrittenEffect, WrittenList, WrittenRoute, WrittenService } from './schema.ts';
 
@@ -9,6 +10,10 @@ export type Verb = (typeof VERBS)[number];
 
 export const isFirst = (verb: Verb | null): boolean => verb === 'do' || verb === 'prepare';
 export const isInverse = (verb: Verb | null): boolean => verb === 'abort' || verb === 'undo';
+export const isRead = (verb: Verb | null): boolean => verb === 'read' || verb === 'list';
+
+/** A sign of `outcome` that was likely meant as an exit code. Three digits are likely an HTTP status that is printed. */
+export const isQuotedCode = (sign: string | number): boolean => typeof sign === 'string' && /^\d\d?$/.test(sign);
 
 /** The method of a route that is an MCP tool; its path is the tool's name. */
 export const TOOL = 'tool';
@@ -45,6 +50,8 @@ export interface Spec extends Omit<EffectsFile, 'services' | 'effects' | 'limits
   readonly services: readonly Service[];
   readonly effects: readonly Effect[];
   readonly limits: Readonly<typeof LIMITS>;
+  /** The line of a member, by its JSON pointer. Absent if the file was not read from text. */
+  readonly lineOf?: LineOf | undefined;
 }
 
 export const routeOf = ({ routes }: Effect, verb: Verb): Route | undefined => routes.find((each) => each.verb === verb);

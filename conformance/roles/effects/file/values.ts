@@ -5,6 +5,9 @@ export type Values = (name: string) => unknown;
 /** `${NAME}` belongs to the shell. */
 const PLACEHOLDER = /(?<!\$)\{([\w.-]+)\}/g;
 
+export const placeholdersIn = (text: string): readonly string[] =>
+  [...text.matchAll(PLACEHOLDER)].map(([, name = '']) => name);
+
 /** A placeholder that `values` does not know stays as it is. */
 export const filledText = (text: string, values: Values): string =>
   text.replace(PLACEHOLDER, (whole, name: string) => String(values(name) ?? whole));
@@ -52,11 +55,28 @@ export function leavesOf(value: unknown, name = ''): readonly (readonly [name: s
 export const asText = (value: unknown): string | undefined =>
   value === undefined || value === null ? undefined : isObject(value) ? JSON.stringify(value) : String(value);
 
-/** Undefined if the text is not JSON. */
-export function jsonIn(text: string): unknown {
+/** What reads JSON here recurses, so it takes no deeper value. */
+export const MAX_NESTING = 256;
+
+function isTooDeep(value: unknown): boolean {
+  let level = [value].filter(isObject);
+  for (let depth = 0; depth < MAX_NESTING && level.length > 0; depth++)
+    level = level.flatMap((each) => Object.values(each).filter(isObject));
+  return level.length > 0;
+}
+
+function parsedJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
     return undefined;
   }
+}
+
+export const isNestedTooDeeply = (text: string): boolean => text.length > MAX_NESTING && isTooDeep(parsedJson(text));
+
+/** Undefined if the text is not JSON, or is nested too deeply. */
+export function jsonIn(text: string): unknown {
+  const value = parsedJson(text);
+  return isTooDeep(value) ? undefined : value;
 }

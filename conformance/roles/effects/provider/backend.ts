@@ -1,5 +1,5 @@
 /** One service without faults: its memory of keys, before the mock or an upstream. */
-import type { Service } from '../file/spec.ts';
+import { isRead, type Service } from '../file/spec.ts';
 import { jsonIn, leavesOf } from '../file/values.ts';
 import { type Dialect, PLAIN } from './dialect.ts';
 import type { Ledger } from './ledger.ts';
@@ -27,7 +27,7 @@ export class Backend {
   }
 
   keyOf({ request, route }: Call): string | null {
-    return route.verb === 'read' || route.verb === 'list' ? null : keyOf(this.service.key, request);
+    return isRead(route.verb) ? null : keyOf(this.service.key, request);
   }
 
   /** A service declines only a request that would do something: never the repeat of one that it has carried out. */
@@ -46,8 +46,8 @@ export class Backend {
     const key = this.keyOf(call);
     const known = this.stored.get(key ?? '');
     if (known !== undefined && known.reply.raw === undefined) {
-      const isReplay = known.payload === payloadOf(call);
-      return { reply: isReplay ? known.reply : dialect.failure('key_reused', call), changes: [], isReplay };
+      if (known.payload === payloadOf(call)) return { reply: known.reply, changes: [], isReplay: true };
+      return { reply: dialect.failure('key_reused', call), changes: [], failure: 'key_reused', isReplay: false };
     }
     let carried: Carried;
     if (isDeclined) carried = { reply: dialect.failure('declined', call), changes: [] };

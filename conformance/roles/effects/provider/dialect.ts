@@ -1,9 +1,8 @@
 /** How a service speaks: what its objects and errors look like. The plain dialect is that of a service without a preset. */
 import { fieldOf, filled } from '../file/values.ts';
+import type { Failure } from '../verdict/events.ts';
 import type { Ledger, Thing } from './ledger.ts';
 import type { Call, Reply } from './request.ts';
-
-export type Failure = 'declined' | 'not_found' | 'wrong_state' | 'already_exists' | 'key_reused';
 
 export interface Dialect {
   /** Whether a commit, abort or undo succeeds again once it is done. */

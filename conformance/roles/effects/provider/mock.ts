@@ -1,6 +1,6 @@
 /** The stateful mock: what a request does to the ledger, and its true answer. Keys and faults are not its concern. */
 import { isFirst, routeOf } from '../file/spec.ts';
-import type { Change } from '../verdict/events.ts';
+import type { Change, Failure } from '../verdict/events.ts';
 import type { Dialect } from './dialect.ts';
 import { type Ledger, sameIn, sameOf, type Thing } from './ledger.ts';
 import type { Call, Reply } from './request.ts';
@@ -8,6 +8,7 @@ import type { Call, Reply } from './request.ts';
 export interface Carried {
   readonly reply: Reply;
   readonly changes: readonly Change[];
+  readonly failure?: Failure;
 }
 
 export function mocked(call: Call, ledger: Ledger, dialect: Dialect): Carried {
@@ -16,9 +17,10 @@ export function mocked(call: Call, ledger: Ledger, dialect: Dialect): Carried {
     reply: { status, json: dialect.object(call, thing) },
     changes,
   });
-  const fails = (kind: Parameters<Dialect['failure']>[0], thing?: Thing): Carried => ({
+  const fails = (kind: Failure, thing?: Thing): Carried => ({
     reply: dialect.failure(kind, call, thing),
     changes: [],
+    failure: kind,
   });
   if (verb === 'list') return { reply: { status, json: dialect.list(call, ledger) }, changes: [] };
   if (isFirst(verb)) {

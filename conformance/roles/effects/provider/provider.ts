@@ -3,9 +3,12 @@ import type { ServerResponse } from 'node:http';
 import { preciseTime } from '../../../process/clock.ts';
 import { CouldNotRun } from '../../../process/could-not-run.ts';
 import { CALL_FAULT_NAMES, CALL_FAULTS, type CallFault, type CallFaultName } from '../../../search/faults.ts';
-import { allowed, isFirst, routeText, type Spec } from '../file/spec.ts';
-import { type CallEvent, type Event, heardFrom, PROGRAM } from '../verdict/events.ts';
+import { type Lookups, nearestOf } from '../file/lookups.ts';
+import { allowed, isFirst, isRead, routeText, type Service, type Spec } from '../file/spec.ts';
+import { isNestedTooDeeply, MAX_NESTING } from '../file/values.ts';
+import { type CallEvent, callsIn, type Event, heardFrom, type Phase, PROGRAM } from '../verdict/events.ts';
 import { Backend } from './backend.ts';
+import { lookUpConditions, lookUpFields, otherKeyIn } from './fields.ts';
 import { Ledger } from './ledger.ts';
 import { toolRequest } from './mcp.ts';
 import {
@@ -27,6 +30,11 @@ export interface Host {
   /** Aborted when the run is over. */
   readonly signal: AbortSignal;
   readonly life: number;
+  readonly phase: Phase | undefined;
+  readonly isFaultless: boolean;
+  readonly lookups: Lookups;
+  /** A fault is at work for so long from now. */
+  disturbed(ms: number): void;
   faultAt(call: string, faults: readonly CallFaultName[]): CallFaultName | undefined;
   subjectOf(call: Call): string | undefined;
   kill(): Promise<void>;
@@ -78,7 +86,9 @@ export class Provider {
 
   receive(service: string, raw: RawRequest, response: ServerResponse): void {
     const backend = this.backends.get(service);
-    if (backend === undefined || ++this.calls > this.host.spec.limits.calls) {
+    /** A program that polls must not reach the limit only because the harness waits for it. */
+    if (this.host.phase !== 'background' || raw.method !== 'GET') this.calls++;
+    if (backend === undefined || this.calls > this.host.spec.limits.calls) {
       response.destroy();
       this.host.flooded();
       return;
@@ -112,21 +122,24 @@ export class Provider {
 
   private async answer(backend: Backend, raw: RawRequest, response: ServerResponse): Promise<void> {
     const { service } = backend;
+    if (isNestedTooDeeply(raw.body.toString()))
+      throw new CouldNotRun('target', `the program sent JSON that is nested more than ${MAX_NESTING} deep`);
     const request = service.mcp === true ? toolRequest(raw) : httpRequest(raw);
     if (request === undefined) return send(response, await backend.protocol(raw));
+    lookUpConditions(service, request, this.host.lookups);
     const call = callOf(service, request);
     if (call !== undefined) return this.answerCall(backend, call, response);
     const named = Object.entries(service.routes ?? {}).find(([route]) => {
       const [method = '', path = ''] = route.split(' ');
       return parametersOf({ method, path }, request) !== undefined;
     });
-    const what = `${routeText(request)} at ${service.name}`;
+    const what = `${routeText(request)} at ${service.name}, which the file does not name${nearestOf(routeText(request), routesOf(service))}`;
     const unknown = errorOf(501, `the effects file does not name ${routeText(request)}`);
     if (named === undefined && !['GET', 'HEAD', 'OPTIONS'].includes(request.method)) {
       send(response, backend.encoded(raw, unknown));
       throw new CouldNotRun(
         'adapter',
-        `the program called ${what}, which the file does not name: add it to an effect, or to the "routes" of the service`,
+        `the program called ${what}: add it to an effect, or to the "routes" of the service`,
       );
     }
     if (named === undefined && service.upstream === undefined) this.unknownReads.add(what);
@@ -138,8 +151,13 @@ export class Provider {
 
   private async answerCall(backend: Backend, call: Call, response: ServerResponse): Promise<void> {
     const { effect, route, request } = call;
-    const isRead = route.verb === 'read' || route.verb === 'list';
-    const kinds = isRead
+    const { events, isFaultless, lookups, spec } = this.host;
+    const isBatch =
+      isFaultless &&
+      spec.run !== undefined &&
+      callsIn(events).some((each) => each.effect === effect.name && isFirst(each.verb));
+    lookUpFields(backend.service, call, isBatch, lookups);
+    const kinds = isRead(route.verb)
       ? READ_FAULTS
       : CALL_FAULT_NAMES.filter((each) => each !== 'refused' || backend.canDecline(call));
     const subject =
@@ -153,12 +171,12 @@ export class Provider {
       about,
     );
     const fault = faultOf(event);
-    if (!isRead) await this.gate?.();
+    if (!isRead(route.verb)) await this.gate?.();
     if (fault.effect === 'late') this.postpone(backend, call, event);
     if (fault.effect === 'late' || fault.effect === 'never')
       return this.reply(backend, request.raw, event, errorOf(503, 'unavailable'), response);
-    const { reply, changes, isReplay } = await backend.carryOut(call, fault.effect === 'refusal');
-    Object.assign(event, { changes, isReplay });
+    const { reply, changes, isReplay, failure } = await backend.carryOut(call, fault.effect === 'refusal');
+    Object.assign(event, { changes, isReplay, failure });
     return this.reply(backend, request.raw, event, reply, response);
   }
 
@@ -174,7 +192,7 @@ export class Provider {
       key: null,
     },
   ): CallEvent {
-    const { events, life, spec } = this.host;
+    const { events, life, phase, spec } = this.host;
     const place = `${name} ${about.subject}`;
     const outage = this.outages.get(place);
     const lasts = outage !== undefined && ++outage.tries <= spec.limits.outageTries && preciseTime() < outage.until;
@@ -182,6 +200,7 @@ export class Provider {
     if (due !== undefined && (CALL_FAULTS[due] as CallFault).lasts === true)
       this.outages.set(place, { fault: due, until: preciseTime() + spec.limits.outageMs, tries: 1 });
     const fault = (lasts ? outage.fault : due) ?? null;
+    if (fault !== null) this.host.disturbed(CALL_FAULTS[fault].reply === 'slow' ? spec.limits.slowMs : 0);
     const unanswered = { changes: [], isReplay: false, heard: 'unknown', reply: '' } as const;
     const event: CallEvent = {
       type: 'call',
@@ -189,6 +208,8 @@ export class Provider {
       to: service.name,
       label: routeText(request),
       life,
+      phase,
+      otherKey: otherKeyIn(service, request),
       fault,
       ...about,
       ...unanswered,
@@ -237,6 +258,11 @@ export class Provider {
     send(response, encoded);
   }
 }
+
+const routesOf = ({ effects, routes = {} }: Service): readonly string[] => [
+  ...effects.flatMap((effect) => effect.routes.map(routeText)),
+  ...Object.keys(routes),
+];
 
 const faultOf = ({ fault }: CallEvent): CallFault => (fault === null ? NO_FAULT : CALL_FAULTS[fault as CallFaultName]);
 

@@ -1,7 +1,8 @@
 /** The preset for Stripe's payment intents and refunds: as much of their objects and errors as clients act on. */
 import { INTENTS, REFUNDS } from '../file/spec.ts';
 import { asText, fieldOf } from '../file/values.ts';
-import { answerOf, type Dialect, type Failure } from './dialect.ts';
+import type { Failure } from '../verdict/events.ts';
+import { answerOf, type Dialect } from './dialect.ts';
 import type { Thing } from './ledger.ts';
 import type { Call } from './request.ts';
 

@@ -1,5 +1,6 @@
 /** Where a program runs: on this machine's network, or in a namespace that has only a loopback of its own. */
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
+import { randomInt } from 'node:crypto';
 import { once } from 'node:events';
 import { existsSync, readdirSync, readFileSync, readlinkSync, realpathSync, writeFileSync } from 'node:fs';
 import { connect, createServer, type Server, type Socket } from 'node:net';
@@ -11,7 +12,7 @@ import { KEEPER } from './scripts.ts';
 export interface Network {
   /** Words before a command that make it run there. */
   readonly prefix: readonly string[];
-  /** Whether a process runs in the namespace; never true without one. */
+  /** Whether a process runs there. */
   has(pid: number): boolean;
   /** On 127.0.0.1; port 0 is any free one. */
   listen(port: number): Promise<Server>;
@@ -19,21 +20,34 @@ export interface Network {
   close(): Promise<void>;
 }
 
-export const OPEN_NETWORK: Network = {
-  prefix: [],
-  has: () => false,
-  async listen(port) {
-    const server = createServer().listen(port, '127.0.0.1');
-    await once(server, 'listening');
-    return server;
-  },
-  async connect(port) {
-    const socket = connect(port, 'localhost');
-    await once(socket, 'connect');
-    return socket;
-  },
-  close: () => Promise.resolve(),
-};
+/**
+ * This machine's network. Its processes are told from all others by a random and huge limit on their resident memory:
+ * Linux does not enforce it, and a daemon inherits it although it leaves its group and clears its environment. The number
+ * is also written into the folder, for the janitor.
+ */
+export function openNetwork(folder: string): Network {
+  const kibibytes = 2 ** 40 + randomInt(2 ** 40);
+  const tag = ` ${kibibytes * 1024} `;
+  writeFileSync(join(folder, 'tag'), tag.trim());
+  return {
+    prefix:
+      process.platform === 'linux' ? ['/bin/sh', '-c', `ulimit -S -m ${kibibytes} 2>/dev/null; exec "$@"`, '-'] : [],
+    has: (pid) => attempt(() => readFileSync(`/proc/${pid}/limits`, 'latin1'))?.includes(tag) === true,
+    async listen(port) {
+      const server = createServer().listen(port, '127.0.0.1');
+      await once(server, 'listening');
+      return server;
+    },
+    connect: (port) => connected(port, '127.0.0.1').catch(() => connected(port, '::1')),
+    close: () => Promise.resolve(),
+  };
+}
+
+async function connected(port: number, host: string): Promise<Socket> {
+  const socket = connect(port, host);
+  await once(socket, 'connect');
+  return socket;
+}
 
 const UNSHARE = ['--map-root-user', '--net', '--mount', '/bin/sh', '-ec'];
 const toolsEnvironment = (): NodeJS.ProcessEnv => ({ PATH: `${process.env.PATH}:/usr/sbin:/sbin:/usr/bin:/bin` });

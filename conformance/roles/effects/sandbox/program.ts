@@ -15,6 +15,8 @@ export interface Launch {
   readonly network: Network;
   /** Told once if it prints more than the harness will read. */
   flooded(): void;
+  /** Awaited if it exits by itself and leaves processes running, before those are ended. */
+  readonly linger?: (() => Promise<void>) | undefined;
 }
 
 export interface Exit {
@@ -38,8 +40,10 @@ export class Program {
   /** The ends of what it has printed. */
   readonly output = { stdout: '', stderr: '' };
 
+  private endLinger: (() => void) | undefined;
+
   /** `mark` is unique to this start: its descendants are found by it. */
-  constructor({ command, cwd, env, network, flooded }: Launch, mark: string) {
+  constructor({ command, cwd, env, network, flooded, linger }: Launch, mark: string) {
     const script = `cd ${shellWord(cwd)} || exit 126\n${asOneProcess(command)}`;
     const [program = '', ...args] = [...network.prefix, '/bin/sh', '-c', script];
     const child = spawn(program, args, { detached: true, env: { ...env, [MARK]: mark } });
@@ -60,8 +64,20 @@ export class Program {
         resolve({ code, text: code === null ? `was ended by ${signal}` : `exited with ${code}` }),
       );
     }).then(async (exit) => {
+      const isDescendant = (pid: number) =>
+        attempt(() => readFileSync(`/proc/${pid}/environ`, 'latin1'))?.includes(`${MARK}=${mark}\0`) === true;
+      if (
+        linger !== undefined &&
+        child.pid !== undefined &&
+        !this.isKilled &&
+        startedAfter(child.pid).some(isDescendant)
+      )
+        await new Promise<void>((resolve) => {
+          this.endLinger = resolve;
+          linger().then(resolve, () => resolve());
+        });
       if (child.pid !== undefined) killGroup(child.pid);
-      if (child.pid !== undefined) killDescendants(child.pid, `${MARK}=${mark}\0`);
+      if (child.pid !== undefined) killFound(child.pid, isDescendant);
       await Promise.race([closed, new Promise((resolve) => setTimeout(resolve, CLOSING_MS).unref())]);
       for (const stream of child.stdio) stream?.destroy();
       this.exit = exit;
@@ -75,41 +91,58 @@ export class Program {
       this.isKilled = true;
       killGroup(pid);
     }
+    this.endLinger?.();
     await this.exited;
+  }
+
+  /** The last line on stderr that names an error, as an uncaught exception does. */
+  get error(): string | undefined {
+    return errorIn(linesOf(this.output.stderr));
   }
 
   /** Its last words, for a report. */
   get said(): string {
     const { stdout, stderr } = this.output;
-    const lines = (text: string) =>
-      text
-        .slice(-8_192)
-        .split('\n')
-        .map((line) => line.trim())
-        .filter((line) => !/^(at |Node\.js v|Picked up JAVA_TOOL_OPTIONS|[\^~{}\]]*$)/.test(line));
-    const all = lines(stderr).length > 0 ? lines(stderr) : lines(stdout);
-    const error = all.findLast((line) => /^[\w.]*(Error|Exception)\b/.test(line));
-    return excerpt(error ?? all.slice(-3).join(' | '));
+    const all = linesOf(stderr).length > 0 ? linesOf(stderr) : linesOf(stdout);
+    return errorIn(all) ?? excerpt(all.slice(-3).join(' | '));
   }
 }
 
-/** Those that have left the group. Linux only; on other systems none is found. */
-function killDescendants(since: number, mark: string): void {
-  killFound(since, (pid) => attempt(() => readFileSync(`/proc/${pid}/environ`, 'latin1'))?.includes(mark) === true);
+const linesOf = (text: string): readonly string[] =>
+  text
+    .slice(-8_192)
+    .split('\n')
+    .map((line) => line.trim())
+    .filter((line) => !/^(at |Node\.js v|Picked up JAVA_TOOL_OPTIONS|[\^~{}\]]*$)/.test(line));
+
+function errorIn(lines: readonly string[]): string | undefined {
+  const line = lines.findLast((each) => /^[\w.]*(Error|Exception)\b/.test(each));
+  return line === undefined ? undefined : excerpt(line);
+}
+
+/** For the end of a message about a program that did nothing. Node's `fetch` reserves some 10 GiB of addresses. */
+export function memoryHint(): string {
+  const bytes = /^Max address space +(\d+)/m.exec(
+    attempt(() => readFileSync('/proc/self/limits', 'latin1')) ?? '',
+  )?.[1];
+  if (bytes === undefined) return '';
+  return `. Its addresses are limited to ${Math.round(Number(bytes) / 2 ** 20)} MiB (ulimit -v), which can make the fetch of Node fail`;
+}
+
+/** Linux only; on other systems none is found. Numbers are given out in order, until they wrap around. */
+function startedAfter(since: number): readonly number[] {
+  const latest = Number(attempt(() => readFileSync('/proc/loadavg', 'latin1'))?.split(' ')[4] ?? since);
+  if (latest >= since && latest - since < 64)
+    return Array.from({ length: latest - since }, (_, index) => since + 1 + index);
+  return (attempt(() => readdirSync('/proc')) ?? [])
+    .map(Number)
+    .filter((pid) => pid > since || (latest < since && pid <= latest));
 }
 
 /** Kills the processes that were started after `since` and are `wanted`, until none is left. */
 export function killFound(since: number, wanted: (pid: number) => boolean): void {
   for (let round = 0; round < 20; round++) {
-    const latest = Number(attempt(() => readFileSync('/proc/loadavg', 'latin1'))?.split(' ')[4] ?? since);
-    /** Numbers are given out in order, until they wrap around. */
-    const candidates =
-      latest >= since && latest - since < 64
-        ? Array.from({ length: latest - since }, (_, index) => since + 1 + index)
-        : (attempt(() => readdirSync('/proc')) ?? [])
-            .map(Number)
-            .filter((pid) => pid > since || (latest < since && pid <= latest));
-    const found = candidates.filter((pid) => pid !== process.pid && wanted(pid));
+    const found = startedAfter(since).filter((pid) => pid !== process.pid && wanted(pid));
     if (found.length === 0) return;
     for (const pid of found) attempt(() => process.kill(pid, 'SIGKILL'));
   }

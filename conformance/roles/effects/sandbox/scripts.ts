@@ -1,4 +1,4 @@
-/** Three small CommonJS programs that run outside the harness's process. They are written into the folder of a search. */
+/** Small CommonJS programs that run outside the harness's process. They are written into the folder of a search. */
 
 /** Preloaded into Node programs: a connection to any other machine goes to the harness, whatever agent makes it. */
 export const PRELOAD = String.raw`
@@ -49,7 +49,10 @@ const net = require('node:net');
 process.on('message', ({ id, listen, connect }) => {
   const fail = (error) => process.send({ id, error: error.message });
   if (connect !== undefined) {
-    const socket = net.connect(connect, 'localhost', () => process.send({ id }, socket)).on('error', fail);
+    const reach = (host, failed) => {
+      const socket = net.connect(connect, host, () => process.send({ id }, socket)).on('error', failed);
+    };
+    reach('127.0.0.1', () => reach('::1', fail));
   } else {
     const server = net.createServer().on('error', fail);
     server.listen(listen, '127.0.0.1', () => process.send({ id }, server, () => server.close()));
@@ -75,4 +78,17 @@ process.on('disconnect', () => {
   }
   process.exit(0);
 });
+`;
+
+/** Runs if the harness was killed: it ends the processes that carry the tag of a site, and removes the search's folder. */
+export const JANITOR = String.raw`
+const fs = require('node:fs');
+const folder = process.argv[1];
+const read = (path) => { try { return fs.readFileSync(path, 'latin1'); } catch { return ''; } };
+const tags = fs.readdirSync(folder).map((site) => read(folder + '/' + site + '/tag')).filter((tag) => /^\d{16}$/.test(tag));
+const isTagged = (pid) => /^\d+$/.test(pid) && tags.some((tag) => read('/proc/' + pid + '/limits').includes(' ' + tag + ' '));
+for (let round = 0; round < 3 && fs.existsSync('/proc'); round++)
+  for (const pid of fs.readdirSync('/proc').filter(isTagged)) try { process.kill(Number(pid), 'SIGKILL'); } catch {}
+require('node:child_process').spawnSync('chmod', ['-R', 'u+rwX', folder]);
+fs.rmSync(folder, { recursive: true, force: true, maxRetries: 10 });
 `;

@@ -12,7 +12,7 @@ import { breathe, sleep } from '../../../process/clock.ts';
 import type { Spec } from '../file/spec.ts';
 import type { RawRequest } from '../provider/request.ts';
 import { certificatesFor } from './certificates.ts';
-import { containedNetwork, type Network, OPEN_NETWORK } from './network.ts';
+import { containedNetwork, type Network, openNetwork } from './network.ts';
 
 /** The run that uses the site at the moment. */
 export interface Visitor {
@@ -25,6 +25,7 @@ export interface Visitor {
 
 const TLS_HANDSHAKE = 0x16;
 const MAX_BODY_BYTES = 16 * 2 ** 20;
+export const MAX_HEADER_BYTES = 2 ** 20;
 const DRAIN_MS = 200;
 
 const portOf = (server: Server): number => (server.address() as AddressInfo).port;
@@ -33,13 +34,17 @@ const nameIn = (authority: string): string => authority.replace(/:\d*$/, '').toL
 export class Site {
   readonly folder: string;
   visitor: Visitor | undefined;
-  network: Network = OPEN_NETWORK;
+  network: Network;
   frontPort = 0;
   /** A free one, for a program that serves. */
   programPort = 0;
   readonly ports = new Map<string, number>();
   private readonly spec: Spec;
-  private readonly http = createServer({ keepAliveTimeout: 0, requireHostHeader: false });
+  private readonly http = createServer({
+    keepAliveTimeout: 0,
+    requireHostHeader: false,
+    maxHeaderSize: MAX_HEADER_BYTES,
+  });
   private readonly servers: Server[] = [];
   private readonly sockets = new Set<Duplex>();
   private readonly passages = new Set<Duplex>();
@@ -49,10 +54,12 @@ export class Site {
   constructor(spec: Spec, parent: string) {
     this.spec = spec;
     this.folder = mkdtempSync(join(parent, 'site-'));
+    this.network = openNetwork(this.folder);
     this.http.on('request', (request, response) => this.receive(request, response));
     this.http.on('connect', (request: IncomingMessage, socket: Socket) => this.tunnel(request, socket));
     this.http.on('clientError', (error: NodeJS.ErrnoException, socket: Duplex) => {
-      if (error.code?.startsWith('HPE_') === true && error.code !== 'HPE_INVALID_EOF_STATE')
+      if (error.code === 'HPE_HEADER_OVERFLOW') this.visitor?.refused('the program sent more than 1 MiB of headers');
+      else if (error.code?.startsWith('HPE_') === true && error.code !== 'HPE_INVALID_EOF_STATE')
         this.visitor?.refused('the program sent something that is not HTTP/1 to a service, or to another machine');
       socket.destroy();
     });

@@ -1,8 +1,9 @@
 /** A program that calls: it is started, started again while its outcome is unknown, and then held to what it claims. */
+import { misspeltName } from '../../../../model/nearest-name.ts';
 import { CouldNotRun } from '../../../process/could-not-run.ts';
-import { allowed, routeOf } from '../file/spec.ts';
+import { allowed, isQuotedCode, routeOf } from '../file/spec.ts';
 import { jsonIn } from '../file/values.ts';
-import type { Program } from '../sandbox/program.ts';
+import { memoryHint, type Program } from '../sandbox/program.ts';
 import { type Change, callsIn } from '../verdict/events.ts';
 import { judgeCaller, type Outcome } from '../verdict/judge-caller.ts';
 import { listed } from './items.ts';
@@ -17,7 +18,35 @@ function outcomeOf({ spec: { outcome = { done: [0], failed: [1] } } }: Stage, pr
   if (program.isKilled || code === null) return 'unknown';
   const whose = (fits: (sign: string | number) => boolean) => OUTCOMES.find((each) => outcome[each]?.some(fits));
   const printed = whose((sign) => typeof sign === 'string' && program.output.stdout.includes(sign));
-  return printed ?? whose((sign) => sign === code) ?? 'unknown';
+  return (
+    printed ??
+    whose((sign) => sign === code) ??
+    whose((sign) => isQuotedCode(sign) && Number(sign) === code) ??
+    'unknown'
+  );
+}
+
+/** A text of `outcome` that is never printed claims nothing. That decides the verdict if the program prints one like it. */
+function lookUpTexts({ spec, lookups }: Stage, { output: { stdout } }: Program): void {
+  const printed = stdout
+    .slice(-4_096)
+    .split('\n')
+    .flatMap((line) => [line.trim(), ...(line.match(/[\w-]+/g) ?? [])]);
+  for (const outcome of OUTCOMES)
+    for (const [index, sign] of (spec.outcome?.[outcome] ?? []).entries()) {
+      if (typeof sign !== 'string' || isQuotedCode(sign)) continue;
+      const path = ['outcome', outcome, index];
+      const others = Object.values(spec.outcome ?? {}).flat();
+      const meant = /^\d+$/.test(sign)
+        ? undefined
+        : misspeltName(
+            sign,
+            printed.filter((each) => !others.includes(each)),
+          );
+      const text = `the program never printed "${sign}"${meant === undefined ? '' : `; the nearest is "${meant}"`}`;
+      if (stdout.includes(sign)) lookups.find(path);
+      else lookups.miss(path, text, meant !== undefined);
+    }
 }
 
 export async function playCaller(stage: Stage): Promise<Judged> {
@@ -35,6 +64,7 @@ export async function playCaller(stage: Stage): Promise<Judged> {
       if (outcomes.at(-1) !== 'unknown' || stage.problem !== undefined) break;
       if (stage.injector.struck.length > struck) restarts--;
     }
+    if (spec.worker !== undefined) await stage.quiet();
     await stage.settle();
     await stage.recover();
     probed.push(...(await probe(stage)));
@@ -45,15 +75,17 @@ export async function playCaller(stage: Stage): Promise<Judged> {
   const said = last === undefined ? '' : `${last.exit?.text}${last.said === '' ? '' : `: ${last.said}`}`;
   const outcome = outcomes.at(-1) ?? 'unknown';
   if (stage.root === undefined && callsIn(stage.events).length + probed.length === 0)
-    stage.refuse(new CouldNotRun('target', `the program made no call that reached the harness; it ${said}`));
-  const { events, isFlooded, root } = stage;
+    stage.refuse(
+      new CouldNotRun('target', `the program made no call that reached the harness; it ${said}${memoryHint()}`),
+    );
+  const { events, limit, root } = stage;
   const judged = judgeCaller({
     spec,
     events,
     probed,
     outcome,
     said,
-    isFlooded,
+    limit,
     expected: root?.orders,
     scrubbed: stage.scrubbed,
   });
@@ -66,7 +98,7 @@ async function life(stage: Stage): Promise<Program> {
   if (spec.worker === undefined) stage.nextLife();
   else stage.provider.endOutages();
   stage.watch('the program');
-  const program = stage.start(spec.run ?? '');
+  const program = stage.start(spec.run ?? '', {}, stage.values, () => withoutFaults(stage));
   program.child.stdin.end();
   if (spec.worker === undefined) stage.victim = program;
   const { code, text } = await stage.until(program.exited);
@@ -76,15 +108,28 @@ async function life(stage: Stage): Promise<Program> {
   return program;
 }
 
+/** Waits for what a program has left running. The program itself is over, so no fault can strike it. */
+async function withoutFaults(stage: Stage): Promise<void> {
+  const { scope } = stage;
+  stage.scope = null;
+  await stage.quiet().finally(() => {
+    stage.scope = scope;
+  });
+}
+
 /** A kill just before the exit leaves all that the program did, and takes away its claim. */
 async function claimed(stage: Stage, program: Program): Promise<Outcome> {
   const outcome = outcomeOf(stage, program);
   if (program.isKilled) return outcome;
+  lookUpTexts(stage, program);
   if (outcome !== 'unknown' && stage.faultAt('exit', allowed(['kill-at-exit'], stage.spec)) !== undefined) {
     stage.note('crash', `is killed just before it reports "${outcome}"`);
     return 'unknown';
   }
-  stage.note('other', `${program.exit?.text}, which means "${outcome}"`);
+  stage.note(
+    'other',
+    `${program.exit?.text}, which means "${outcome}"${program.error === undefined ? '' : `; stderr: ${program.error}`}`,
+  );
   return outcome;
 }
 
@@ -107,7 +152,7 @@ async function probe(stage: Stage): Promise<readonly Change[]> {
     const list = routeOf(effect, 'list');
     if (list?.run === undefined) continue;
     const text = await stage.helper(`list of ${effect.name}`, list.run);
-    const found = listed(effect.name, list, text, jsonIn(text), stage.values);
+    const found = listed(effect.name, list, { text, json: jsonIn(text) }, stage.values, stage.lookups);
     stage.note('other', `has ${found.text}`);
     changes.push(...found.changes);
   }

@@ -8,6 +8,7 @@ import type { EffectsFile } from '../file/schema.ts';
 import type { Route } from '../file/spec.ts';
 import { filled, filledText, jsonIn, type Values, withField } from '../file/values.ts';
 import type { Program } from '../sandbox/program.ts';
+import { MAX_HEADER_BYTES } from '../sandbox/site.ts';
 import type { Stage } from './stage.ts';
 
 export interface Answer {
@@ -79,11 +80,15 @@ export class HttpPort {
   async ready(program: Program | undefined): Promise<void> {
     const { stage, server } = this;
     const [method = '', path = ''] = server.ready?.split(' ') ?? [];
+    const place = [stage.spec.mcp === undefined ? 'serve' : 'mcp', 'ready'];
     for (;;) {
       const socket = server.ready === undefined ? await this.socket() : undefined;
       socket?.destroy();
       const reply = server.ready === undefined ? undefined : await (await this.prepare(method, path, {}))().answer;
-      if (socket !== undefined || (reply?.status ?? 500) < 400) return;
+      if (socket !== undefined) return;
+      if ((reply?.status ?? 500) < 400) return stage.lookups.find(place);
+      if (reply?.status != null)
+        stage.lookups.miss(place, `"ready" never succeeded: ${server.ready} was answered ${reply.status}`, false);
       if (program === undefined) throw new CouldNotRun('target', `${this.url.origin} does not answer`);
       if (program.exit !== undefined)
         throw new CouldNotRun('target', `the server ${program.exit.text} before it was ready: ${program.said}`);
@@ -112,8 +117,9 @@ export class HttpPort {
     return () => {
       const sent = request({
         method,
-        path: `${url.pathname.replace(/\/$/, '')}${path}` || '/',
+        path: `${url.pathname.replace(/\/$/, '')}${path.replace(/[^!-~]+/g, encodeURIComponent)}` || '/',
         headers: all,
+        maxHeaderSize: MAX_HEADER_BYTES,
         createConnection: () => socket,
       });
       const answer = new Promise<HttpReply>((resolve) => {

@@ -1,8 +1,10 @@
 /** Counts an effect from the program's own account of it: the answer to `list`. */
 import { excerpt } from '../../../../model/excerpt.ts';
+import { misspeltName } from '../../../../model/nearest-name.ts';
 import { CouldNotRun } from '../../../process/could-not-run.ts';
+import { type Lookups, nearestOf } from '../file/lookups.ts';
 import type { Route } from '../file/spec.ts';
-import { asText, filled, filledText, jsonIn, pointedAt, type Values } from '../file/values.ts';
+import { asText, filled, filledText, jsonIn, leavesOf, pointedAt, type Values } from '../file/values.ts';
 import type { Change, State } from '../verdict/events.ts';
 
 const STATES: readonly State[] = ['held', 'stands', 'gone'];
@@ -14,7 +16,13 @@ export function stateIn(list: Route, item: unknown): State | undefined {
   return STATES.find((state) => list[state]?.some((each) => each === word));
 }
 
-function itemsIn(list: Route, text: string, json: unknown, values: Values): readonly unknown[] {
+interface Answered {
+  readonly text: string;
+  readonly json: unknown;
+}
+
+/** Also those of other orders. */
+function itemsIn(list: Route, { text, json }: Answered, values: Values): readonly unknown[] {
   if (list.count !== undefined) return text.split(filledText(list.count, values)).slice(1);
   const pointer = list.each ?? '';
   const found = pointedAt(json, pointer) ?? pointedAt(jsonIn(text), pointer);
@@ -23,7 +31,11 @@ function itemsIn(list: Route, text: string, json: unknown, values: Values): read
       'adapter',
       `the answer to "list" has no JSON at "${pointer}": set "each", or "count" for text. It is: ${excerpt(text)}`,
     );
-  const items: readonly unknown[] = Array.isArray(found) ? found : found === undefined ? [] : [found];
+  return Array.isArray(found) ? found : found === undefined ? [] : [found];
+}
+
+function ofOrder(list: Route, items: readonly unknown[], values: Values): readonly unknown[] {
+  if (list.count !== undefined) return items;
   if (list.where !== undefined) {
     const conditions = Object.entries(list.where).map(([at, is]) => [at, asText(filled(is, values))] as const);
     return items.filter((item) => conditions.every(([at, is]) => asText(pointedAt(item, at)) === is));
@@ -38,8 +50,39 @@ export interface Listed {
   readonly text: string;
 }
 
-export function listed(effect: string, list: Route, text: string, json: unknown, values: Values): Listed {
-  const items = itemsIn(list, text, json, values);
+/** An item without the member that a pointer names is not counted, and neither is one with a word that is not listed. */
+function lookUpMembers(path: readonly string[], list: Route, items: readonly unknown[], lookups: Lookups): void {
+  if (items.length === 0 || list.count !== undefined) return;
+  const { state, where = {} } = list;
+  const members = leavesOf(items[0]).map(([name]) => `/${name.replaceAll('.', '/')}`);
+  const pointers = Object.keys(where).map((pointer) => [pointer, 'where', pointer]);
+  for (const [pointer = '', ...place] of state === undefined ? pointers : [...pointers, [state, 'state']])
+    if (items.some((item) => pointedAt(item, pointer) !== undefined)) lookups.find([...path, ...place]);
+    else lookups.miss([...path, ...place], `no item of "list" had "${pointer}"${nearestOf(pointer, members)}`, true);
+  if (state === undefined) return;
+  const seen = items.map((item) => pointedAt(item, state));
+  const unlisted = items.flatMap((item) =>
+    stateIn(list, item) === undefined ? (asText(pointedAt(item, state)) ?? []) : [],
+  );
+  for (const name of STATES)
+    for (const [index, word] of (list[name] ?? []).entries()) {
+      const meant = unlisted.find((each) => each === String(word)) ?? misspeltName(String(word), unlisted);
+      const lacks = `no item of "list" was ${JSON.stringify(word)}`;
+      if (seen.includes(word)) for (const found of [[name], [name, index]]) lookups.find([...path, ...found]);
+      else if (meant !== undefined)
+        lookups.miss([...path, name, index], `${lacks}; the nearest is "${meant}"`, name !== 'gone');
+      else if (unlisted.length > 0 && name !== 'gone')
+        lookups.miss([...path, name], `${lacks}, and one was "${unlisted[0]}", which counts as gone`, false);
+    }
+}
+
+export function listed(effect: string, list: Route, answer: Answered, values: Values, lookups: Lookups): Listed {
+  const all = itemsIn(list, answer, values);
+  const path = ['effects', effect, 'list'];
+  lookUpMembers(path, list, all, lookups);
+  if (list.count !== undefined && all.length > 0) lookups.find([...path, 'count']);
+  else if (list.count !== undefined) lookups.miss([...path, 'count'], `no answer to "list" had "${list.count}"`, false);
+  const items = ofOrder(list, all, values);
   const subject = String(values('order'));
   const changes = items.flatMap((item, index) => {
     const to = stateIn(list, item);

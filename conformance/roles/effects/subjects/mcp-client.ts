@@ -1,8 +1,9 @@
 /** The client of an MCP server. It writes the messages itself, because it must send several at once and give up on one. */
 import { createInterface } from 'node:readline';
 import { CouldNotRun } from '../../../process/could-not-run.ts';
-import { TOOL } from '../file/spec.ts';
-import { asText, fieldOf, jsonIn } from '../file/values.ts';
+import { nearestOf } from '../file/lookups.ts';
+import { isFirst, TOOL } from '../file/spec.ts';
+import { asText, fieldOf, isObject, jsonIn } from '../file/values.ts';
 import { MCP_VERSION, responseIn, toolResult } from '../provider/mcp.ts';
 import type { Program } from '../sandbox/program.ts';
 import { type Client, HttpPort, keyed, NO_ANSWER, type Sending, type ServerSpec } from './client.ts';
@@ -51,6 +52,28 @@ function overHttp(port: HttpPort, path: string): Transport {
   };
 }
 
+/** A server may ignore an argument that its tool does not declare. */
+function lookUpArguments({ spec, lookups }: Stage, tool: unknown): void {
+  const properties = fieldOf(tool, 'inputSchema.properties');
+  if (!isObject(properties)) return;
+  const declared = Object.keys(properties);
+  const key = /^(?:argument|body):([^.]+)/.exec(spec.key ?? '')?.[1];
+  for (const effect of spec.effects.filter(({ at }) => at === undefined))
+    for (const route of effect.routes.filter(({ path }) => path === fieldOf(tool, 'name'))) {
+      const given = Object.keys(route.with ?? {}).map((name) => [
+        name,
+        'effects',
+        effect.name,
+        route.verb,
+        'with',
+        name,
+      ]);
+      for (const [name = '', ...path] of key !== undefined && isFirst(route.verb) ? [...given, [key, 'key']] : given)
+        if (!declared.includes(name))
+          lookups.miss(path, `the tool ${route.path} declares no "${name}"${nearestOf(name, declared)}`, false);
+    }
+}
+
 export function mcpClient(stage: Stage, server: ServerSpec): Client {
   const isHttp = server.port !== undefined || server.url !== undefined || server.run?.includes('{port}') === true;
   const hints = new Map<unknown, unknown>();
@@ -69,14 +92,18 @@ export function mcpClient(stage: Stage, server: ServerSpec): Client {
     for (let cursor: unknown, page = 0; page === 0 || cursor !== undefined; page++) {
       const result = await ask('tools/list', cursor === undefined ? {} : { cursor });
       const tools = fieldOf(result, 'tools');
-      for (const tool of Array.isArray(tools) ? tools : [])
+      for (const tool of Array.isArray(tools) ? tools : []) {
         hints.set(fieldOf(tool, 'name'), fieldOf(tool, 'annotations.idempotentHint'));
+        lookUpArguments(stage, tool);
+      }
       cursor = fieldOf(result, 'nextCursor') ?? undefined;
     }
     const routes = stage.spec.effects.flatMap((effect) => (effect.at === undefined ? effect.routes : []));
     const absent = routes.find(({ method, path }) => method === TOOL && !hints.has(path));
-    if (absent !== undefined)
-      throw new CouldNotRun('adapter', `the server has no tool ${absent.path}; it has ${[...hints.keys()].join(', ')}`);
+    if (absent === undefined) return;
+    const names = [...hints.keys()].map(String);
+    const why = `the server has no tool ${absent.path}; it has ${names.join(', ')}${nearestOf(absent.path, names)}`;
+    throw new CouldNotRun('adapter', why);
   };
   return {
     async open() {

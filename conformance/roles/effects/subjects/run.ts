@@ -2,6 +2,7 @@
 import * as z from 'zod';
 import { FAULTS } from '../../../../properties/results/verdict.ts';
 import { playedSchema } from '../../../search/tree.ts';
+import { lookedUpSchema } from '../file/lookups.ts';
 import { RULES } from '../verdict/rules.ts';
 import { rowSchema } from '../verdict/story.ts';
 
@@ -14,8 +15,18 @@ export const runSchema = playedSchema.extend({
       harm: z.string(),
       cause: z.string(),
       fix: z.string(),
+      reason: z
+        .object({ code: z.string(), facts: z.record(z.string(), z.union([z.string(), z.number()])) })
+        .default({ code: 'unexplained', facts: {} }),
     }),
   ),
+  /** Labels of further rules that it broke, which are not reported as failures of their own. */
+  alsoBroken: z.array(z.string()).default([]),
+  /** Its only harm is that it reached the time limit, as a run on a busy machine may. */
+  hasHung: z.boolean().default(false),
+  /** The program called its services after it had answered. */
+  hasBackground: z.boolean().default(false),
+  names: lookedUpSchema.default({ found: [], missed: [] }),
   /** Whose fault it is if the run has no verdict. */
   blame: z.enum(FAULTS).nullable(),
   warnings: z.array(z.string()),

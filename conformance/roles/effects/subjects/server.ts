@@ -3,11 +3,14 @@
  * its undo. The faults of a schedule all strike in one of these flows; the other orders must come through unharmed.
  */
 import { CLIENT_FAULTS } from '../../../search/faults.ts';
+import { advise } from '../advice/reasons.ts';
+import { whyStuck } from '../advice/why-stuck.ts';
 import { providersOf } from '../file/read.ts';
 import { type Effect, routeOf, type WritingVerb } from '../file/spec.ts';
-import { CLIENT, type Event } from '../verdict/events.ts';
-import { judgeOrder, type OrderRun } from '../verdict/judge-order.ts';
-import type { Harm } from '../verdict/rules.ts';
+import { CLIENT, type Event, PROGRAM } from '../verdict/events.ts';
+import { judgeOrder, type OrderRun, type OrderVerdict } from '../verdict/judge-order.ts';
+import type { Harm, Rule } from '../verdict/rules.ts';
+import { withAnswerText } from '../verdict/story.ts';
 import { CLIENT_ACTS, faultsAt, type ServiceFault, type Step } from './client-faults.ts';
 import { type Order, Session } from './session.ts';
 import { Halted, type Judged, type Stage } from './stage.ts';
@@ -22,14 +25,19 @@ interface Flow {
   readonly orders: Order[];
   /** Indexes of its events. */
   readonly from: number;
-  to: number;
+  to: number | undefined;
   fault: ServiceFault | null;
   acceptedOtherPayload: boolean;
   /** A call to a provider named no order while two were open. */
   isAmbiguous: boolean;
   /** The client has repeated a request although nothing says that it may. */
   isReckless: boolean;
+  /** The program was quiet at its end. */
+  isSettled: boolean;
 }
+
+/** A write that follows its answer can still mend these. They are also the rules under which an answer is untrue. */
+const UNTRUE: readonly Rule[] = ['EFFECT-ACK', 'SAGA-LEAK', 'SAGA-SUCCESS'];
 
 export const playServer = (stage: Stage): Promise<Judged> => new ServerRun(stage).played();
 
@@ -58,20 +66,41 @@ class ServerRun {
       for (const effect of stage.spec.effects.filter(({ at }) => at === undefined))
         for (const [index, verbs] of flowsOf(effect).entries()) await this.flow(effect, verbs, index === 0);
       await stage.settle();
+      if (stage.spec.recover !== undefined) await this.session.up();
       await stage.recover();
       return await this.judged();
     } catch (error) {
       if (!(error instanceof Halted) && !stage.signal.aborted) throw error;
-      const cause = `it made more than ${stage.spec.limits.calls} calls to its providers, and was ended`;
-      const flood: Harm = {
-        rule: 'EFFECT-ENDS',
-        effect: null,
-        harm: 'the server never comes to an answer',
-        cause,
-        fix: 'stop retrying after a refusal',
-      };
-      return { harms: stage.isFlooded ? [flood] : [], warnings: [], ending: 'halted' };
+      return { harms: this.stuck(), warnings: [], ending: 'halted', shown: this.withStderr(this.sinceFault(), true) };
     }
+  }
+
+  private stuck(): readonly Harm[] {
+    const { spec, events, limit, isFaultless } = this.stage;
+    if (limit === undefined) return [];
+    const harm = limit.kind === 'time' ? 'the server hangs' : 'the server never comes to an answer';
+    const advice = isFaultless ? advise('works/many-calls', spec.limits) : whyStuck(events, spec, limit);
+    return [{ rule: 'EFFECT-ENDS', effect: null, harm, ...advice }];
+  }
+
+  private sinceFault(): readonly Event[] {
+    const flow = this.flows.find((each) => this.isStruck(each)) ?? this.flows.at(-1);
+    return this.stage.events.slice(flow?.from);
+  }
+
+  private isStruck({ fault, from, to }: Flow): boolean {
+    return (
+      fault !== null || this.stage.events.slice(from, to).some((event) => event.type === 'call' && event.fault !== null)
+    );
+  }
+
+  /** Servers log much, so their last words are shown only if they name an error, or if nothing else says what went wrong. */
+  private withStderr(events: readonly Event[], isNeeded: boolean): readonly Event[] {
+    const { victim } = this.stage;
+    const text = victim?.error ?? (isNeeded && victim?.output.stderr.trim() ? victim.said : '');
+    return text === ''
+      ? events
+      : [...events, { type: 'note', kind: 'other', party: PROGRAM, text: `has on stderr: ${text}` }];
   }
 
   private order(effect: Effect, flow: Flow): Order {
@@ -89,11 +118,12 @@ class ServerRun {
     const flow: Flow = {
       orders: [],
       from,
-      to: from,
+      to: undefined,
       fault: null,
       acceptedOtherPayload: false,
       isAmbiguous: false,
       isReckless: false,
+      isSettled: false,
     };
     this.flows.push(flow);
     const order = this.order(effect, flow);
@@ -132,8 +162,18 @@ class ServerRun {
     for (const other of flow.orders.slice(1))
       if ((await session.clarify(other, first)) === 'ok' && first === 'prepare') await session.clarify(other, 'commit');
     await stage.until(stage.provider.idle());
-    /** A server may call its provider after it has answered. Those calls belong to this flow. */
-    if (this.verdict(flow, order, undefined).harms.length > 0) await stage.pause(stage.spec.limits.settleMs);
+    /**
+     * A server may go on working after its answer, or after a restart. That work belongs to this flow, so it is waited for
+     * wherever it can come: after a fault, and in every flow of a program that has such work without one.
+     */
+    flow.isSettled =
+      this.isStruck(flow) ||
+      stage.root?.hasBackground !== false ||
+      this.verdict(flow, order, undefined).harms.length > 0;
+    if (flow.isSettled) {
+      await session.up();
+      await stage.quiet();
+    }
     flow.to = stage.events.length;
   }
 
@@ -145,8 +185,8 @@ class ServerRun {
     return !this.verdict(flow, order, listed).harms.some(({ rule }) => rule === 'EFFECT-ACK');
   }
 
-  private verdict(flow: Flow, order: Order, listed: OrderRun['listed']): ReturnType<typeof judgeOrder> {
-    const { spec, events, root } = this.stage;
+  private verdict(flow: Flow, order: Order, listed: OrderRun['listed']): OrderVerdict {
+    const { spec, events, isFaultless, phase } = this.stage;
     const struck = this.flows.find(({ fault }) => fault !== null) ?? flow;
     return judgeOrder({
       ...order,
@@ -157,7 +197,8 @@ class ServerRun {
       fault: struck.fault,
       acceptedOtherPayload: flow.acceptedOtherPayload && order === flow.orders[0],
       isHinted: this.session.isHinted(order, routeOf(order.effect, 'do') === undefined ? 'prepare' : 'do'),
-      isFaultless: root === undefined,
+      isFaultless,
+      isRecovered: phase === 'recover',
     });
   }
 
@@ -166,14 +207,15 @@ class ServerRun {
     const harms: Harm[] = [];
     const warnings: string[] = [];
     const shown: Event[] = [];
-    const struck = stage.schedule[0]?.at;
+    const lists: Event[] = [];
+    const consequences: Harm[] = [];
     for (const flow of this.flows) {
       const seen: Event[] = [];
       const before = harms.length;
       for (const order of flow.orders) {
         let listed = await session.look(order);
-        if (this.verdict(flow, order, listed).harms.some(({ rule }) => /ACK|LEAK|SUCCESS/.test(rule))) {
-          await stage.pause(stage.spec.limits.settleMs);
+        if (!flow.isSettled && this.verdict(flow, order, listed).harms.some(({ rule }) => UNTRUE.includes(rule))) {
+          await stage.quiet();
           listed = await session.look(order);
         }
         const verdict = this.verdict(flow, order, listed);
@@ -183,19 +225,28 @@ class ServerRun {
           warnings.push(
             `a repeat is not safe (${verdict.harms[0]?.harm}), and nothing says that it is: clients must not retry`,
           );
-        else harms.push(...verdict.harms);
+        else {
+          harms.push(...verdict.harms);
+          consequences.push(...verdict.consequences);
+        }
         if (listed !== undefined)
           seen.push({ type: 'note', kind: 'other', party: 'program', text: `lists ${listed.text}` });
       }
+      if (flow.isAmbiguous)
+        warnings.push(
+          'two orders were open and a call to a provider named neither, so their effects there were not counted',
+        );
       const events = stage.events.slice(flow.from, flow.to);
-      const isStruck =
-        struck !== undefined &&
-        (flow.fault !== null || events.some((event) => event.type === 'call' && event.fault !== null));
-      if (isStruck || (harms.length > before && shown.length < 12)) shown.push(...events, ...seen);
+      const isUntrue = harms.slice(before).some(({ rule }) => UNTRUE.includes(rule));
+      if (this.isStruck(flow) || (harms.length > before && shown.length < 12)) {
+        shown.push(...(isUntrue ? withAnswerText(events) : events));
+        lists.push(...seen);
+      }
     }
-    shown.push(...stage.events.slice(this.flows.at(-1)?.to));
+    shown.push(...stage.events.slice(this.flows.at(-1)?.to), ...lists);
     const overlaps = this.flows.map(({ fault }) => (fault === 'overlap' || fault === 'race' ? fault : ''));
     const ending = JSON.stringify([stage.life, overlaps, this.flows.map(({ orders }) => orders[0]?.heard)]);
-    return { harms, warnings, ending, shown };
+    const isBroken = harms.some(({ rule }) => rule === 'EFFECT-WORKS');
+    return { harms, consequences, warnings, ending, shown: this.withStderr(shown, isBroken) };
   }
 }

@@ -1,8 +1,9 @@
 /** A server under test and a careful client of it: one that repeats a request under its key until the answer is clear. */
 import { excerpt } from '../../../../model/excerpt.ts';
 import { CouldNotRun } from '../../../process/could-not-run.ts';
+import { nearestOf } from '../file/lookups.ts';
 import { type Effect, isFirst, type Route, routeOf, routeText, type WritingVerb } from '../file/spec.ts';
-import { asText, jsonIn, pointedAt, type Values } from '../file/values.ts';
+import { asText, jsonIn, leavesOf, pointedAt, type Values } from '../file/values.ts';
 import { type CallEvent, CLIENT, type Heard, heardFrom, PROGRAM } from '../verdict/events.ts';
 import {
   type Answer,
@@ -32,6 +33,8 @@ export interface Variation {
   readonly key?: string;
   readonly payload?: unknown;
 }
+
+const needsId = (route: Route): boolean => /\{id\}|:id\b/.test(JSON.stringify(route));
 
 const RETRY_MS = [0, 20, 100, 300, 800];
 
@@ -143,23 +146,24 @@ export class Session {
   /** What the server lists for the order; undefined if the file has no `list`, or it needs an id that is not known. */
   async look(order: Order): Promise<Listed | undefined> {
     const list = routeOf(order.effect, 'list');
-    const needsId = /\{id\}|:id\b/.test(JSON.stringify(list ?? null));
-    if (list === undefined || (needsId && order.ids.length === 0)) return undefined;
+    if (list === undefined || (needsId(list) && order.ids.length === 0)) return undefined;
     const message = this.message(order, 'list');
+    const count = (text: string, json: unknown) =>
+      listed(order.effect.name, list, { text, json }, message.values, this.stage.lookups);
     await this.up();
     if (list.run !== undefined) {
       const text = await this.stage.helper('list', list.run, message.values);
-      return listed(order.effect.name, list, text, jsonIn(text), message.values);
+      return count(text, jsonIn(text));
     }
     this.stage.watch(`the request ${routeText(list)}`);
     const { status, text, json } = await this.stage.until((await this.client.prepare(message))().answer);
-    if (status === 404) return listed(order.effect.name, list, '', undefined, message.values);
+    if (status === 404) return count('', undefined);
     if (status === null || heardFrom(status) !== 'ok')
       throw new CouldNotRun(
         'target',
         `${routeText(list)} got ${status === null ? 'no reply' : `an error: ${excerpt(text)}`}`,
       );
-    return listed(order.effect.name, list, text, json, message.values);
+    return count(text, json);
   }
 
   private route(effect: Effect, verb: WritingVerb | 'list'): Route {
@@ -183,6 +187,8 @@ export class Session {
       const detail =
         event.heard === 'ok' ? (id === undefined ? '' : `, id ${id}`) : ` ${excerpt(text.replace(/\s+/g, ' '))}`;
       event.reply = `answered ${how}${detail}`.trimEnd();
+      if (event.heard === 'ok') event.text = text;
+      if (event.heard === 'ok' && isFirst(verb)) this.lookUpId(order.effect, verb, json);
       if (counts && event.heard === 'ok' && id !== undefined && !order.ids.includes(id)) order.ids.push(id);
     }
     const before = order.heard[verb];
@@ -194,6 +200,18 @@ export class Session {
     if (counts && before !== 'ok' && !isDoubtful && (before !== 'refused' || event.heard === 'ok'))
       order.heard[verb] = event.heard;
     return event.heard;
+  }
+
+  /** Without the id, later requests name nothing, and the ids of repeats are not compared. */
+  private lookUpId(effect: Effect, verb: WritingVerb, json: unknown): void {
+    const { id } = this.route(effect, verb);
+    if (id === undefined && !effect.routes.some(needsId)) return;
+    const [path, pointer] = [['effects', effect.name, verb, 'id'], id ?? '/id'];
+    const members = leavesOf(json).map(([name]) => `/${name.replaceAll('.', '/')}`);
+    const text = `no answer to the ${verb} of ${effect.name} had an id at "${pointer}"${nearestOf(pointer, members)}`;
+    const isNeeded = effect.routes.some(needsId) || this.stage.spec.key !== undefined;
+    if (pointedAt(json, pointer) !== undefined) this.stage.lookups.find(path);
+    else this.stage.lookups.miss(path, text, isNeeded);
   }
 
   /** A success whose body shows the opposite state is a refusal. A tool's error does not say that nothing happened. */

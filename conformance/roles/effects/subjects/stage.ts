@@ -1,21 +1,24 @@
 /** What every run has, whatever its subject: a fresh folder and order, the services, the processes, and its limits. */
 import { createHash, randomBytes } from 'node:crypto';
 import { mkdtempSync } from 'node:fs';
-import { rm } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
+import { preciseTime } from '../../../process/clock.ts';
 import { CouldNotRun } from '../../../process/could-not-run.ts';
 import { shellWord } from '../../../process/targets/stdio.ts';
 import type { FaultName, FaultSchedule } from '../../../search/faults.ts';
 import { Injector } from '../../../search/injector.ts';
+import type { Limit } from '../advice/why-stuck.ts';
+import { Lookups, nearestOf } from '../file/lookups.ts';
 import type { Spec } from '../file/spec.ts';
 import { filledText, type Values } from '../file/values.ts';
 import { sameOf } from '../provider/ledger.ts';
 import { type Host, Provider } from '../provider/provider.ts';
 import type { Call, RawRequest } from '../provider/request.ts';
 import { environmentOf, urlOf } from '../sandbox/environment.ts';
-import { type Exit, killFound, Program } from '../sandbox/program.ts';
+import { removeFolder } from '../sandbox/janitor.ts';
+import { type Exit, killFound, type Launch, Program } from '../sandbox/program.ts';
 import type { Site } from '../sandbox/site.ts';
-import { callsIn, changesIn, type Event, PROGRAM } from '../verdict/events.ts';
+import { callsIn, changesIn, type Event, type Phase, PROGRAM } from '../verdict/events.ts';
 import { type Harm, labelOf, RULES } from '../verdict/rules.ts';
 import { storyOf } from '../verdict/story.ts';
 import type { Run } from './run.ts';
@@ -40,6 +43,8 @@ export interface Watcher {
 /** What a subject has found out. */
 export interface Judged {
   readonly harms: readonly Harm[];
+  /** Further rules that the run breaks. */
+  readonly consequences?: readonly Harm[];
   readonly warnings: readonly string[];
   /** How it ended, for pruning. */
   readonly ending: string;
@@ -51,6 +56,9 @@ export interface Judged {
 /** Thrown by what waits for a run that has reached a limit. */
 export class Halted extends Error {}
 
+/** A program that does something new in so many waits in a row is judged as it is then. */
+const MAX_WAITS = 10;
+
 export class Stage implements Host {
   readonly spec: Spec;
   readonly site: Site;
@@ -61,6 +69,8 @@ export class Stage implements Host {
   readonly events: Event[] = [];
   readonly injector: Injector;
   readonly provider: Provider;
+  readonly lookups: Lookups;
+  phase: Phase | undefined;
   life = 0;
   /** Begins the names of points; null while no fault is tried. */
   scope: string | null = '';
@@ -68,8 +78,8 @@ export class Stage implements Host {
   isSpared = false;
   /** The process that kills hit. */
   victim: Program | undefined;
-  /** The program made more calls than the limit. */
-  isFlooded = false;
+  /** The limit that the program has run into. */
+  limit: Limit | undefined;
   /** Why the run cannot be judged. */
   problem: CouldNotRun | undefined;
   subjectOf: (call: Call) => string | undefined = sameOf;
@@ -79,6 +89,8 @@ export class Stage implements Host {
   private readonly over = new AbortController();
   private readonly halted: Promise<never>;
   private timer: NodeJS.Timeout | undefined;
+  /** When the last fault was over. */
+  private calmSince = Number.NEGATIVE_INFINITY;
 
   constructor({ spec, site, here, schedule, root, watcher }: StageOptions) {
     this.spec = spec;
@@ -88,6 +100,7 @@ export class Stage implements Host {
     this.root = root;
     this.dir = mkdtempSync(join(site.folder, 'run-'));
     this.injector = new Injector(schedule);
+    this.lookups = new Lookups(spec);
     this.provider = new Provider(this);
     this.halted = new Promise((_, reject) => this.signal.addEventListener('abort', () => reject(new Halted())));
     this.halted.catch(() => {});
@@ -98,7 +111,8 @@ export class Stage implements Host {
       },
       unknownHost: (name) => {
         watcher?.unknownHost(name);
-        const why = `the program tried to reach ${name}, which the file does not name: add a service with this "host"`;
+        const hosts = spec.services.flatMap(({ host }) => host ?? []);
+        const why = `the program tried to reach ${name}, which the file does not name${nearestOf(name, hosts)}: add a service with this "host"`;
         this.refuse(new CouldNotRun('adapter', why));
       },
       refused: (why) => this.refuse(new CouldNotRun('target', why)),
@@ -107,6 +121,10 @@ export class Stage implements Host {
 
   get signal(): AbortSignal {
     return this.over.signal;
+  }
+
+  get isFaultless(): boolean {
+    return this.root === undefined;
   }
 
   readonly values: Values = (name) => {
@@ -127,7 +145,12 @@ export class Stage implements Host {
     return this.scope === null ? undefined : this.injector.at(`${this.scope}${call}`, this.isSpared ? [] : faults);
   }
 
-  start(command: string, own: Readonly<Record<string, string>> = {}, values = this.values): Program {
+  start(
+    command: string,
+    own: Readonly<Record<string, string>> = {},
+    values = this.values,
+    linger?: Launch['linger'],
+  ): Program {
     if (this.signal.aborted) throw new Halted();
     const { spec, site, here, dir } = this;
     const variables = Object.entries({ ...spec.env, ...own }).map(([name, text]) => [name, filledText(text, values)]);
@@ -137,6 +160,7 @@ export class Stage implements Host {
       cwd: resolve(here, filledText(spec.cwd ?? '.', values)),
       env: environmentOf(spec, site, here, dir, Object.fromEntries(variables)),
       network: site.network,
+      linger,
       flooded: () => this.halt(new CouldNotRun('target', 'the program printed more than 64 MiB, and was ended')),
     };
     const program = new Program(launch, `${this.nonce}-${this.programs.length}`);
@@ -146,7 +170,7 @@ export class Stage implements Host {
 
   /** Runs a command of the file that is not under test, and returns what it prints. */
   async helper(name: string, command: string, values = this.values): Promise<string> {
-    this.watch(`"${name}"`);
+    this.watch(`"${name}"`, false);
     const program = this.start(command, {}, values);
     program.child.stdin.end();
     const { code, text }: Exit = await this.until(program.exited);
@@ -154,12 +178,50 @@ export class Stage implements Host {
     return program.output.stdout;
   }
 
-  /** Starts the time limit anew. */
-  watch(what: string): void {
+  /**
+   * Starts the time limit anew. It counts from the end of the last fault, since a program may wait out an outage. After a
+   * fault, a program under test that reaches it hangs; anything else is not judged.
+   */
+  watch(what: string, isUnderTest = true): void {
     const { runMs } = this.spec.limits;
-    clearTimeout(this.timer);
     const why = `${what} was ended after ${runMs} ms: it hangs, or needs a higher "limits": { "runMs": … }`;
-    this.timer = setTimeout(() => this.halt(new CouldNotRun('target', why)), runMs);
+    const expire = () => {
+      const left = this.calmSince + runMs - preciseTime();
+      if (left > 0) this.timer = setTimeout(expire, left);
+      else if (!isUnderTest || this.injector.struck.length === 0) this.halt(new CouldNotRun('target', why));
+      else this.endAt({ kind: 'time', what });
+    };
+    clearTimeout(this.timer);
+    this.timer = setTimeout(expire, runMs);
+  }
+
+  disturbed(ms: number): void {
+    this.calmSince = Math.max(this.calmSince, preciseTime() + ms);
+  }
+
+  /**
+   * Waits until the program has done nothing new for `settleMs`. A call that it has made before in this wait, and that
+   * changes nothing, is not new: a program that polls is quiet too.
+   */
+  async quiet(): Promise<void> {
+    const { phase } = this;
+    const seen = new Set<string>();
+    const isNew = (event: Event) =>
+      event.type !== 'call' ||
+      event.changes.length > 0 ||
+      event.fault !== null ||
+      seen.size < seen.add(`${event.to} ${event.label}`).size;
+    this.phase ??= 'background';
+    for (let waits = 0; waits < MAX_WAITS; waits++) {
+      const from = this.events.length;
+      clearTimeout(this.timer);
+      await this.pause(this.spec.limits.settleMs);
+      this.watch('a call to a service', false);
+      await this.until(this.provider.idle());
+      if (this.signal.aborted) throw new Halted();
+      if (this.events.slice(from).filter(isNew).length === 0) break;
+    }
+    this.phase = phase;
   }
 
   until<T>(work: Promise<T>): Promise<T> {
@@ -195,7 +257,13 @@ export class Stage implements Host {
   }
 
   flooded(): void {
-    this.isFlooded = true;
+    this.endAt({ kind: 'calls' });
+  }
+
+  private endAt(limit: Limit): void {
+    if (this.signal.aborted) return;
+    this.limit = limit;
+    if (limit.kind === 'time') this.note('other', `is not through after ${this.spec.limits.runMs} ms, and is ended`);
     this.halt();
   }
 
@@ -210,13 +278,15 @@ export class Stage implements Host {
     await this.until(this.provider.deliverLate());
   }
 
-  /** Runs the command that repairs, if the file has one. */
+  /** Runs the command that repairs, if the file has one. A server or a worker may finish the repair after it. */
   async recover(): Promise<void> {
     if (this.spec.recover === undefined) return;
     this.scope = null;
     this.provider.endOutages();
     this.note('other', 'runs its "recover" command');
+    this.phase = 'recover';
     await this.helper('recover', this.spec.recover);
+    if (this.victim?.exit === undefined) await this.quiet();
     await this.settle();
   }
 
@@ -227,19 +297,30 @@ export class Stage implements Host {
     const first = this.programs[0]?.child.pid;
     if (first !== undefined) killFound(first, this.site.network.has);
     this.site.clear();
-    await rm(this.dir, { recursive: true, force: true, maxRetries: 3 }).catch(() => {});
+    removeFolder(this.dir);
   }
 
-  /** A harm is not held against a program that was refused something, or got a wrong answer to a read. */
-  runOf({ harms: found, warnings, ending, shown = this.events, orders = {} }: Judged): Run {
+  /**
+   * A harm is not held against a program that was refused something or got a wrong answer to a read, nor against one that
+   * fails without faults under a file with a wrong name.
+   */
+  runOf({ harms: found, consequences = [], warnings, ending, shown = this.events, orders = {} }: Judged): Run {
     const [unanswered] = this.provider.unknownReads;
-    const unread = `the program read ${unanswered}, which the file does not name: add it as "read" or "list" of an effect, or to the "routes" of the service`;
+    const names = this.lookups.all;
+    const unread = `the program read ${unanswered}: add it as "read" or "list" of an effect, or to the "routes" of the service`;
+    const misnamed = this.isFaultless ? names.missed.find(({ isDecisive }) => isDecisive)?.text : undefined;
+    const doubt = misnamed ?? (unanswered === undefined ? undefined : unread);
     const problem =
-      this.problem ?? (unanswered !== undefined && found.length > 0 ? new CouldNotRun('adapter', unread) : undefined);
+      this.problem ?? (doubt !== undefined && found.length > 0 ? new CouldNotRun('adapter', doubt) : undefined);
     const harms = (problem === undefined ? found : [])
       .filter((harm, index, all) => all.findIndex((other) => labelOf(other) === labelOf(harm)) === index)
       .sort((a, b) => RULES.indexOf(a.rule) - RULES.indexOf(b.rule))
-      .map((harm) => ({ ...harm, harm: this.scrubbed(harm.harm), cause: this.scrubbed(harm.cause) }));
+      .map((harm) => {
+        const facts = Object.entries(harm.reason.facts).map(([name, fact]) => [name, this.scrubbed(String(fact))]);
+        const reason = { ...harm.reason, facts: Object.fromEntries(facts) };
+        return { ...harm, harm: this.scrubbed(harm.harm), cause: this.scrubbed(harm.cause), reason };
+      });
+    const broken = harms.map(labelOf);
     const tries = this.events.map((event) => [
       event.type === 'call' ? [event.from, event.effect, event.verb, event.heard === 'refused'] : event.type,
       changesIn(event).map(({ to }) => to),
@@ -248,7 +329,12 @@ export class Stage implements Host {
     return {
       points: this.injector.points.map((point) => ({ ...point, faults: [...point.faults] })),
       struck: this.injector.struck,
-      broken: harms.map(labelOf),
+      broken,
+      alsoBroken:
+        harms.length === 0 ? [] : [...new Set(consequences.map(labelOf))].filter((each) => !broken.includes(each)),
+      hasHung: this.limit?.kind === 'time' && harms.length > 0 && harms.every(({ rule }) => rule === 'EFFECT-ENDS'),
+      hasBackground: callsIn(this.events).some(({ phase }) => phase === 'background'),
+      names: { ...names, missed: names.missed.map((miss) => ({ ...miss, text: this.scrubbed(miss.text) })) },
       unjudged: problem === undefined ? null : this.scrubbed(problem.message),
       ending,
       history: createHash('sha256')

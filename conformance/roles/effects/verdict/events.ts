@@ -2,6 +2,12 @@
 import type { FaultName } from '../../../search/faults.ts';
 import type { Verb } from '../file/spec.ts';
 
+/** Why the mock turns a request away. */
+export type Failure = 'declined' | 'not_found' | 'wrong_state' | 'already_exists' | 'key_reused';
+
+/** A call that no request or start is waiting for: it came after the answer, or from the command that repairs. */
+export type Phase = 'background' | 'recover';
+
 /** A hold, an effect that stands, or one that was voided or undone. */
 export type State = 'held' | 'stands' | 'gone';
 
@@ -28,6 +34,9 @@ export interface CallEvent {
   readonly verb: Verb | null;
   readonly subject: string;
   readonly key: string | null;
+  /** The header or field that looks like a key, if the request has none where the service takes it. */
+  readonly otherKey?: string | undefined;
+  readonly phase?: Phase | undefined;
   /** Counts the starts of the program. */
   readonly life: number;
   readonly fault: FaultName | null;
@@ -37,6 +46,10 @@ export interface CallEvent {
   heard: Heard;
   /** The reply in a few words; empty if the fault says it. */
   reply: string;
+  failure?: Failure | undefined;
+  /** The text of a server's success, which a report shows only if that success is untrue. */
+  text?: string;
+  readonly isQuoted?: boolean;
 }
 
 export type Event =

@@ -1,6 +1,9 @@
 /** The verdict on a run of a program that calls: its claim against the effects that were counted. */
-import { type Effect, isFirst, type Spec } from '../file/spec.ts';
-import { harmIn } from './diagnosis.ts';
+import { keyClashIn } from '../advice/evidence.ts';
+import { advise } from '../advice/reasons.ts';
+import { type Limit, whyStuck } from '../advice/why-stuck.ts';
+import { type Effect, isFirst, type Service, type Spec } from '../file/spec.ts';
+import { harmsIn } from './diagnosis.ts';
 import { type Change, callsIn, changesIn, type Event } from './events.ts';
 import { type Claim, countsOf, luckyIn, type Tally } from './monitors.ts';
 import type { Harm } from './rules.ts';
@@ -18,7 +21,8 @@ export interface CallerRun {
   readonly outcome: Outcome;
   /** How its last start ended, and its last words. */
   readonly said: string;
-  readonly isFlooded: boolean;
+  /** Set if the harness has ended the run. */
+  readonly limit: Limit | undefined;
   /** The orders of the run without faults; undefined if this is that run. */
   readonly expected: Orders | undefined;
   scrubbed(text: string): string;
@@ -26,6 +30,8 @@ export interface CallerRun {
 
 export interface CallerVerdict {
   readonly harms: readonly Harm[];
+  /** Further rules that the run breaks, most likely as a consequence. */
+  readonly consequences: readonly Harm[];
   readonly warnings: readonly string[];
   readonly orders: Orders;
   /** What is left, in a form that can be compared. */
@@ -38,7 +44,7 @@ interface Account extends Tally {
   /** Null if the program has one order: then a second value of `same` is a second effect. */
   readonly order: string | null;
   readonly events: readonly Event[];
-  readonly hasKeys: boolean;
+  readonly service: Service | undefined;
 }
 
 const CLAIMS: Readonly<Record<Outcome, Claim>> = {
@@ -64,12 +70,14 @@ export function judgeCaller(run: CallerRun): CallerVerdict {
   const orders = Object.fromEntries(spec.effects.map(({ name }) => [name, ordersOf(name)]));
   const known = expected ?? orders;
   const accounts = spec.effects.flatMap((effect) => accountsOf(effect, known[effect.name] ?? [], run));
-  const counted = accounts.flatMap((account) => {
-    const harm = harmIn(account, { ...account, said: SAID[outcome] });
-    return harm === undefined
-      ? []
-      : [account.order === null ? harm : { ...harm, order: account.order, harm: `${harm.harm} (${account.order})` }];
+  const all = accounts.map((account) => {
+    const [first] = callsIn(account.events);
+    const order = account.order === null ? null : (first?.subject ?? account.order);
+    return harmsIn(account, { ...account, all: events, order, said: SAID[outcome] }).map((harm) =>
+      account.order === null ? harm : { ...harm, order: account.order, harm: `${harm.harm} (${account.order})` },
+    );
   });
+  const counted = all.flatMap((harms) => harms.slice(0, 1));
   const others = [stuck(run), CLAIMS[outcome] === 'open' ? undefined : split(spec, accounts)].filter(
     (harm) => harm !== undefined,
   );
@@ -78,8 +86,11 @@ export function judgeCaller(run: CallerRun): CallerVerdict {
   );
   return {
     harms: counted.length > 0 ? counted : others.slice(0, 1),
+    consequences: [...all.flat(), ...others],
     warnings: [
-      ...accounts.flatMap(({ effect, events: own, claim, hasKeys }) => luckyIn(effect, own, claim, hasKeys)),
+      ...accounts.flatMap(({ effect, events: own, claim, service }) =>
+        luckyIn(effect, own, claim, service?.key !== undefined),
+      ),
       ...(outcome === 'escalated' ? ['the program handed the order to a person'] : []),
     ],
     orders: expected === undefined ? orders : {},
@@ -97,7 +108,7 @@ function accountsOf(effect: Effect, orders: readonly string[], run: CallerRun): 
   /** Without faults a program that claims nothing must have done everything. */
   const claimed = expected === undefined && outcome === 'ended' ? 'stands' : CLAIMS[outcome];
   const claim = effect.optional === true ? 'open' : claimed;
-  const hasKeys = spec.services.find(({ name }) => name === effect.at)?.key !== undefined;
+  const service = spec.services.find(({ name }) => name === effect.at);
   return (orders.length > 1 ? orders : [null]).map((order) => {
     const isOwn = (about: { readonly effect: string | null; readonly subject: string }) =>
       about.effect === effect.name && (order === null || scrubbed(about.subject) === order);
@@ -105,28 +116,23 @@ function accountsOf(effect: Effect, orders: readonly string[], run: CallerRun): 
       (event) => event.type !== 'note' && isOwn(event.type === 'late' ? event.call : event),
     );
     const changes = [...run.events.flatMap(changesIn), ...probed].filter(isOwn);
-    return { effect: effect.name, order, claim, events, changes, hasKeys };
+    return { effect: effect.name, order, claim, events, changes, service };
   });
 }
 
-function stuck({ spec, outcome, expected, said, isFlooded }: CallerRun): Harm | undefined {
-  const flood = `it made more than ${spec.limits.calls} calls, and was ended`;
+function stuck({ spec, events, outcome, expected, said, limit }: CallerRun): Harm | undefined {
   if (expected === undefined && outcome !== 'done' && outcome !== 'ended')
     return {
       rule: 'EFFECT-WORKS',
       effect: null,
       harm: 'the program does not succeed even without faults',
-      cause: isFlooded ? flood : `it ${said}`,
-      fix: 'if it misses something in an answer of the mock, add that under "answer"; if it misses a variable, under "env"; check "outcome"',
+      ...(limit?.kind === 'calls'
+        ? advise('works/many-calls', spec.limits)
+        : (keyClashIn(events) ?? advise('works/exit', { said }))),
     };
   if (outcome !== 'unknown') return undefined;
-  return {
-    rule: 'EFFECT-ENDS',
-    effect: null,
-    harm: 'the program never comes to an outcome',
-    cause: isFlooded ? flood : `it was started ${spec.limits.restarts} more times without a fault, and last ${said}`,
-    fix: 'stop retrying after a refusal, and take up open work after a restart; if a person must decide, list that exit code under "escalated"',
-  };
+  const harm = limit?.kind === 'time' ? 'the program hangs' : 'the program never comes to an outcome';
+  return { rule: 'EFFECT-ENDS', effect: null, harm, ...whyStuck(events, spec, limit, said) };
 }
 
 function split({ allOrNone = [] }: Spec, accounts: readonly Account[]): Harm | undefined {
@@ -141,8 +147,7 @@ function split({ allOrNone = [] }: Spec, accounts: readonly Account[]): Harm | u
       rule: 'EFFECT-ALL-OR-NONE',
       effect: null,
       harm: `${names(true).join(' and ')} stands without ${names(false).join(' and ')}${order === null ? '' : ` (${order})`}`,
-      cause: 'the program ended although only some of its steps had taken effect',
-      fix: 'finish the other steps, or undo those that stand, before the program ends',
+      ...advise('split/ended', {}),
     };
   }
   return undefined;

@@ -1,10 +1,12 @@
 /** The verdict on one order at a server: its answers against what it lists, and against what its providers counted. */
 import type { FaultName } from '../../../search/faults.ts';
+import { type Context, Evidence, keyClashIn, replyOf, requestText } from '../advice/evidence.ts';
+import { type Advice, advise } from '../advice/reasons.ts';
 import { type Effect, isFirst, type Spec, type WritingVerb } from '../file/spec.ts';
-import { harmIn } from './diagnosis.ts';
+import { harmsIn } from './diagnosis.ts';
 import { type Change, CLIENT, callsIn, changesIn, type Event, type Heard, PROGRAM } from './events.ts';
-import type { Claim } from './monitors.ts';
-import type { Advice, Harm } from './rules.ts';
+import { type Claim, countsOf } from './monitors.ts';
+import type { Harm } from './rules.ts';
 
 export interface OrderRun {
   readonly spec: Spec;
@@ -22,6 +24,16 @@ export interface OrderRun {
   /** The tool that begins the effect states `idempotentHint`. */
   readonly isHinted: boolean;
   readonly isFaultless: boolean;
+  /** The file's command that repairs has run. */
+  readonly isRecovered: boolean;
+}
+
+export interface OrderVerdict {
+  /** At most one. */
+  readonly harms: readonly Harm[];
+  /** Further rules that the order breaks, most likely as a consequence. */
+  readonly consequences: readonly Harm[];
+  readonly warnings: readonly string[];
 }
 
 const isUnclear = (heard: Heard | undefined): boolean => heard === 'unknown' || heard === 'busy';
@@ -43,56 +55,12 @@ function claimOf({ heard }: OrderRun): readonly [claim: Claim, said: string] {
   ];
 }
 
-const RESERVE =
-  'reserve the key atomically before the work begins (a unique index, or a lock), and answer 409 or wait while it is in use';
-const ATOMIC = 'check the state and change it in one atomic step, before the provider is called';
-const DURABLE = 'store the key and the result durably before answering';
-
-/** Why a server did something twice, by what the client did. */
-const TWICE: Readonly<Partial<Record<FaultName, Advice>>> = {
-  overlap: { cause: 'two requests that arrived together both passed the check for a repeat', fix: RESERVE },
-  'hang-up': {
-    cause: 'the repeat of a request that the client gave up on was carried out anew',
-    fix: `${RESERVE}; keep the key if the client goes away`,
-  },
-  repeat: {
-    cause: 'a repeat of a finished request was carried out anew',
-    fix: 'store the result under the key, and return it for every repeat',
-  },
-  'repeat-late': {
-    cause: 'the key was forgotten when the effect was finished or undone',
-    fix: 'keep keys for longer than any client retries',
-  },
-  'other-payload': {
-    cause: 'the key was taken for a new one because its payload differed',
-    fix: 'look the key up by itself, and answer 422 if the payload differs',
-  },
-  'new-key': { cause: 'the request was carried out again although the effect had left that state', fix: ATOMIC },
-  restart: { cause: 'the key was forgotten in the restart', fix: DURABLE },
-  'kill-during': {
-    cause: 'the effect outlived the kill, and its key did not',
-    fix: 'store the effect and its key in one transaction',
-  },
-};
-
-const LOST: Advice = {
-  cause: 'two requests read the same state, and the second write replaced the first',
-  fix: 'make read, change and write one step: a lock, a queue or a transaction',
-};
-const VOLATILE: Advice = {
-  cause: 'the write did not outlive a kill',
-  fix: 'write durably, and replace files atomically, before answering',
-};
-const UNTRUE: Advice = {
-  cause: 'the answer and the stored state disagree',
-  fix: 'answer with what was stored, and change nothing in a request that is refused',
-};
-
-export function judgeOrder(run: OrderRun): { readonly harms: readonly Harm[]; readonly warnings: readonly string[] } {
+export function judgeOrder(run: OrderRun): OrderVerdict {
   const { effect, name, heard } = run;
   const [claim, said] = claimOf(run);
-  const counted = [...atProviders(run, claim, said), ...inList(run, claim, said)];
-  const harms = [...counted.slice(0, 1), ...inAnswers(run)].slice(0, 1);
+  const client = { fault: run.fault, hasKey: run.spec.key !== undefined };
+  const context: Context = { events: [], all: run.events, order: name, service: undefined, said, client };
+  const all = [...atProviders(run, claim, context), ...inList(run, claim, context), ...inAnswers(run, context)];
   const calls = callsIn(run.events).filter(({ from, subject }) => from === CLIENT && subject === name);
   const unclear = Object.entries(heard).find(
     ([verb, answer]) => isUnclear(answer) && calls.filter((call) => call.verb === verb).length > 2,
@@ -101,7 +69,8 @@ export function judgeOrder(run: OrderRun): { readonly harms: readonly Harm[]; re
   const isRefusedRepeat =
     run.fault === 'repeat' && last?.heard !== 'ok' && calls.at(-2)?.verb === last?.verb && calls.at(-2)?.heard === 'ok';
   return {
-    harms,
+    harms: all.slice(0, 1),
+    consequences: all.slice(1),
     warnings: [
       ...(unclear === undefined
         ? []
@@ -115,104 +84,96 @@ export function judgeOrder(run: OrderRun): { readonly harms: readonly Harm[]; re
   };
 }
 
-function atProviders(run: OrderRun, claim: Claim, said: string): readonly Harm[] {
+function atProviders(run: OrderRun, answered: Claim, context: Context): readonly Harm[] {
   return run.providers.flatMap((provider) => {
     const isOwn = (about: Pick<Change, 'subject'> & { readonly effect: string | null }) =>
       about.effect === provider.name && about.subject === run.name;
     const events = run.events.filter(
       (event) => event.type !== 'note' && isOwn(event.type === 'late' ? event.call : event),
     );
-    const hasKeys = run.spec.services.find(({ name }) => name === provider.at)?.key !== undefined;
+    const service = run.spec.services.find(({ name }) => name === provider.at);
     const changes = run.events.flatMap(changesIn).filter(isOwn);
-    const tally = {
-      effect: provider.name,
-      changes,
-      claim: claim === 'held' || provider.optional === true ? 'open' : claim,
-    } as const;
-    const harm = harmIn(tally, { events, hasKeys, said: said.replace(/^it\b/, run.effect.name) });
-    if (harm === undefined) return [];
-    const isClientsDoing = harm.rule === 'SAGA-DOUBLE' && callsIn(events).every(({ fault }) => fault === null);
-    /** No transaction spans a provider, so after a kill in mid-request only the calls to it show what to change. */
-    const advice = isClientsDoing && run.fault !== null && run.fault !== 'kill-during' ? TWICE[run.fault] : undefined;
-    return [hinted(run, { ...harm, ...advice })];
+    const listed = answered === 'open' ? claimOfList(run, events) : undefined;
+    const [claim, said] = listed ?? [answered, context.said.replace(/^it\b/, run.effect.name)];
+    return harmsIn(
+      { effect: provider.name, changes, claim: claim === 'held' || provider.optional === true ? 'open' : claim },
+      { ...context, events, service, said, isRecovered: listed !== undefined },
+    ).flatMap((harm) => hinted(run, harm));
   });
 }
 
-function inList(run: OrderRun, claim: Claim, said: string): readonly Harm[] {
+/**
+ * After the repair the program's own list must agree with its provider, also if the client never learnt the outcome.
+ * A listed hold rules out only what the provider did for the commit: its effect may belong to the prepare.
+ */
+function claimOfList(run: OrderRun, atProvider: readonly Event[]): readonly [claim: Claim, said: string] | undefined {
+  const { listed, effect, events, name, heard } = run;
+  if (!run.isRecovered || listed === undefined || !Object.values(heard).some(isUnclear)) return undefined;
+  const { held, stands } = countsOf(listed.changes);
+  const lists = (what: string) => `after "recover" the program lists ${what}`;
+  if (stands > 0) return ['stands', lists(`${effect.name} as done`)];
+  if (held === 0) return ['gone', lists(`no ${effect.name} that stands`)];
+  const commit = callsIn(events).find(
+    (call) => call.from === CLIENT && call.subject === name && call.verb === 'commit',
+  );
+  const stood = atProvider.find((event) => changesIn(event).some(({ to }) => to === 'stands'));
+  const isByCommit = commit !== undefined && stood !== undefined && events.indexOf(commit) < events.indexOf(stood);
+  return isByCommit ? ['uncommitted', lists(`${effect.name} as only held`)] : undefined;
+}
+
+function inList(run: OrderRun, claim: Claim, context: Context): readonly Harm[] {
   if (run.listed === undefined) return [];
   const { effect, fault } = run;
-  const harm = harmIn({ effect: effect.name, changes: run.listed.changes, claim }, { events: [], hasKeys: true, said });
-  if (harm === undefined) return [];
-  if (harm.rule === 'SAGA-DOUBLE') return [hinted(run, { ...harm, ...(TWICE[fault ?? 'repeat'] ?? TWICE.repeat) })];
   const wasKilled = run.events.some(
     (event) => event.type === 'note' && event.kind === 'crash' && event.party === PROGRAM,
   );
   const isOverlap = fault === 'overlap' || fault === 'overlap-other' || fault === 'race';
-  const isRepeat = fault === 'repeat' || fault === 'repeat-late';
-  const advice = wasKilled ? VOLATILE : isOverlap ? LOST : isRepeat ? TWICE[fault] : UNTRUE;
   /** An undo that a kill or another request has wiped out is a lost write too. */
-  const isLost =
-    harm.rule === 'SAGA-SUCCESS' ||
-    ((wasKilled || isOverlap) && (run.heard.undo ?? run.heard.abort) === 'ok' && fault !== 'repeat-late');
-  return [{ ...harm, ...advice, rule: isLost ? 'EFFECT-ACK' : harm.rule }];
+  const isUndoLost =
+    (wasKilled || isOverlap) && (run.heard.undo ?? run.heard.abort) === 'ok' && fault !== 'repeat-late';
+  return harmsIn({ effect: effect.name, changes: run.listed.changes, claim }, context).flatMap((harm) => {
+    const lost: Harm = { ...harm, rule: 'EFFECT-ACK' };
+    if (harm.rule === 'SAGA-DOUBLE') return hinted(run, harm);
+    return harm.rule === 'SAGA-SUCCESS' ? [lost] : isUndoLost ? [lost, harm] : [harm];
+  });
 }
 
-/** Without a key, only the tool's hint made the client repeat. */
-function hinted({ isHinted, spec, effect }: OrderRun, harm: Harm): Harm {
-  if (harm.rule !== 'SAGA-DOUBLE' || !isHinted || spec.key !== undefined) return harm;
-  const fix =
-    'make a second call with the same arguments do nothing, also while the first is open; or remove idempotentHint';
-  return {
-    ...harm,
-    rule: 'EFFECT-HINT',
-    effect: effect.name,
-    harm: `${harm.harm} although its tool states idempotentHint`,
-    fix,
-  };
+/** Without a key, only the tool's hint made the client repeat, so the hint is the first thing that is wrong. */
+function hinted({ isHinted, spec, effect }: OrderRun, harm: Harm): readonly Harm[] {
+  if (harm.rule !== 'SAGA-DOUBLE' || !isHinted || spec.key !== undefined) return [harm];
+  const text = `${harm.harm} although its tool states idempotentHint`;
+  const fix = harm.fix === '' ? 'remove idempotentHint' : `${harm.fix}; or remove idempotentHint`;
+  return [{ ...harm, rule: 'EFFECT-HINT', effect: effect.name, harm: text, fix }, harm];
 }
 
-function inAnswers(run: OrderRun): readonly Harm[] {
+function inAnswers(run: OrderRun, context: Context): readonly Harm[] {
   const { effect, heard, ids, spec } = run;
-  const harm = (rule: Harm['rule'], text: string, cause: string, fix: string): Harm[] => [
-    { rule, effect: effect.name, harm: text, cause, fix },
-  ];
-  const failed = callsIn(run.events).findLast(
-    (call) => call.from === CLIENT && call.subject === run.name && call.heard !== 'ok',
-  );
+  const evidence = new Evidence(context);
+  const { requests } = evidence;
+  const failed = requests.findLast((call) => call.heard !== 'ok');
+  const harms: Harm[] = [];
+  const add = (rule: Harm['rule'], harm: string, advice: Advice) =>
+    harms.push({ rule, effect: rule === 'EFFECT-WORKS' ? null : effect.name, harm, ...advice });
   if (run.isFaultless && Object.values(heard).some((answer) => answer !== 'ok'))
-    return [
-      {
-        rule: 'EFFECT-WORKS',
-        effect: null,
-        harm: `${effect.name} does not succeed even without faults`,
-        cause: `${failed?.label} got this: ${failed?.reply}`,
-        fix: 'check "body", "headers" and "id" in the file, and the answers of the mock',
-      },
-    ];
+    add(
+      'EFFECT-WORKS',
+      `${effect.name} does not succeed even without faults`,
+      keyClashIn(run.events) ??
+        advise('works/refused', { request: failed?.label ?? requestText(failed), reply: replyOf(failed) }),
+    );
   if (heard.commit === 'ok' && heard.abort === 'ok')
-    return harm(
+    add(
       'EFFECT-EXCLUSIVE',
       `commit and abort of ${effect.name} both succeeded`,
-      run.fault === 'race'
-        ? 'both requests saw the hold before either changed it'
-        : 'the second request did not check the state',
-      ATOMIC,
+      evidence.interference() ?? advise('served/opposite', { request: requestText(requests.at(-1)) }),
     );
   if (run.acceptedOtherPayload)
-    return harm(
+    add(
       'EFFECT-PAYLOAD',
-      `a request for ${effect.name} with a used key and another payload got a success, and was not carried out`,
-      'its key was known, and its payload was not compared',
-      'store a digest of the payload with the key, and answer 422 if it differs',
+      `a request for ${effect.name} with a used key and another payload got a success`,
+      advise('served/payload', {}),
     );
-  const isKeyed =
-    spec.key !== undefined && callsIn(run.events).some(({ verb, subject }) => subject === run.name && isFirst(verb));
-  if (ids.length > 1 && isKeyed)
-    return harm(
-      'EFFECT-REPLAY',
-      `one request for ${effect.name} got ${ids.length} different ids`,
-      'the repeat was answered with a new id',
-      'store the first answer under the key, and return it for every repeat',
-    );
-  return [];
+  if (ids.length > 1 && spec.key !== undefined && requests.some(({ verb }) => isFirst(verb)))
+    add('EFFECT-REPLAY', `one request for ${effect.name} got ${ids.length} different ids`, advise('served/new-id', {}));
+  return harms;
 }

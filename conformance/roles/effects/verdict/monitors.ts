@@ -7,7 +7,7 @@ import type { ObservationBody } from '../../../../model/observation.ts';
 import { judgementFor, type PropertyId } from '../../../../properties/property.ts';
 import { property } from '../../../../properties/registry.ts';
 import { Recorder } from '../../../runner/recorder.ts';
-import { isFirst, isInverse } from '../file/spec.ts';
+import { isFirst, isInverse, isRead } from '../file/spec.ts';
 import { type CallEvent, type Change, changesIn, type Event, type State } from './events.ts';
 import { MONITORED, type MonitoredRule } from './rules.ts';
 
@@ -61,8 +61,8 @@ function violatedBy(
   return recorder.violations.map((violation) => violation.property);
 }
 
-/** The worst rule that the world breaks. A hold is a step that has taken effect in part. */
-export function brokenRule({ effect, changes, claim }: Tally): MonitoredRule | undefined {
+/** The rules that the world breaks, the worst first. A hold is a step that has taken effect in part. */
+export function brokenRules({ effect, changes, claim }: Tally): readonly MonitoredRule[] {
   const { held, stands, undoneAgain, phantoms } = countsOf(changes);
   const times = (count: number, body: ObservationBody) => Array.from({ length: count }, (): Line => [body, effect]);
   const committed = { type: 'step.committed' } as const;
@@ -78,7 +78,7 @@ export function brokenRule({ effect, changes, claim }: Tally): MonitoredRule | u
     times(phantoms, reversed),
   ];
   const violated = sagas.flatMap((lines) => (lines.length === 0 ? [] : violatedBy(MONITORED, [effect], lines)));
-  return MONITORED.find((rule) => violated.includes(rule));
+  return MONITORED.filter((rule) => violated.includes(rule));
 }
 
 const WARNINGS = {
@@ -100,7 +100,7 @@ export function luckyIn(effect: string, events: readonly Event[], claim: Claim, 
     /** An undo that succeeds settles a commit whose outcome was unknown, and a read settles both. */
     const resolved = (step: string): Line[] =>
       heard === 'ok' ? [[{ type: 'step.resolved', status: 'committed' }, step]] : [];
-    if (verb === 'read' || verb === 'list') return [...resolved(effect), ...resolved(commit)];
+    if (isRead(verb)) return [...resolved(effect), ...resolved(commit)];
     if (isInverse(verb)) return [[{ type: 'inverse.called', key: `undo-${verb}` }, effect], ...resolved(commit)];
     const step = verb === 'commit' ? commit : effect;
     return [[{ type: 'step.called', key }, step], ...effects, ...answerLines(event, step)];

@@ -1,5 +1,6 @@
 /** The rules that programs are judged by, worst harm first. The four of sagas are judged by their monitors. */
 import { property } from '../../../../properties/registry.ts';
+import type { Advice } from '../advice/reasons.ts';
 
 export const EFFECT_RULES = {
   'EFFECT-HINT': 'A tool that states idempotentHint has no further effect when it is called again.',
@@ -22,7 +23,7 @@ export const isMonitored = (rule: string): rule is MonitoredRule => MONITORED.so
 
 export const statementOf = (rule: Rule): string => (isMonitored(rule) ? property(rule).rule : EFFECT_RULES[rule]);
 
-export interface Harm {
+export interface Harm extends Advice {
   readonly rule: Rule;
   /** Null if the rule is about the whole program. */
   readonly effect: string | null;
@@ -30,11 +31,7 @@ export interface Harm {
   readonly order?: string | undefined;
   /** What is wrong in the world. */
   readonly harm: string;
-  readonly cause: string;
-  readonly fix: string;
 }
-
-export type Advice = Pick<Harm, 'cause' | 'fix'>;
 
 /** The id of a case, and the label of a failure in the search. */
 export const labelOf = ({ rule, effect }: Pick<Harm, 'rule' | 'effect'>): string =>

@@ -3,7 +3,8 @@ import * as z from 'zod';
 import type { ScheduleStep } from '../../../../properties/results/result.ts';
 import type { Timeline, TimelineEvent } from '../../../../properties/results/timeline.ts';
 import { CALL_FAULTS, type CallFaultName } from '../../../search/faults.ts';
-import { type CallEvent, type Change, CLIENT, type Event, PROGRAM } from './events.ts';
+import { isRead } from '../file/spec.ts';
+import { type CallEvent, type Change, CLIENT, callsIn, type Event, PROGRAM } from './events.ts';
 
 export const rowSchema = z.object({
   kind: z.enum(['message', 'fault', 'crash', 'restart', 'other']),
@@ -14,6 +15,8 @@ export const rowSchema = z.object({
   result: z.string(),
   /** The effects that it changed, each by its name and also as `markOf` gives it with its order. */
   changed: z.array(z.string()),
+  /** A fault, a lookup or an answer to the client: the advice rests on these. */
+  isTelling: z.boolean().optional(),
 });
 export type Row = z.infer<typeof rowSchema>;
 
@@ -40,18 +43,44 @@ function keyNamer(): (key: string) => string {
   };
 }
 
+/** So does a UUID, which is also too long to compare by eye. */
+function withNumberedIds(scrubbed: (text: string) => string): (text: string) => string {
+  const ids: string[] = [];
+  return (text) =>
+    scrubbed(text).replace(
+      /[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}/gi,
+      (id) => `uuid-${ids.indexOf(id) + 1 || ids.push(id)}`,
+    );
+}
+
 function callRow(call: CallEvent, keyName: (key: string) => string): Row {
-  const { from, to, label, key, fault, changes, isReplay, reply } = call;
+  const { from, to, label, key, fault, changes, isReplay, reply, phase } = call;
   const struck = fault !== null && fault in CALL_FAULTS ? [CALL_FAULTS[fault as CallFaultName].text] : [];
   const result = [...changesText(changes), ...(isReplay ? ['no new effect, the key is known'] : []), ...struck, reply];
   return {
     kind: fault === null ? 'message' : 'fault',
     from,
     to,
-    text: `${label}${key === null ? '' : `, key ${keyName(key)}`}`,
+    text: `${label}${key === null ? '' : `, key ${keyName(key)}`}${phase === 'background' ? ', in the background' : ''}`,
     result: result.filter((part) => part !== '').join('; '),
     changed: changedBy(changes),
+    isTelling:
+      fault !== null || isRead(call.verb) || (from === CLIENT && (call.heard !== 'ok' || call.isQuoted === true)),
   };
+}
+
+const MAX_ANSWER = 140;
+
+/** The last success that the client got shows its text, since a server may say there what its status does not. */
+export function withAnswerText(events: readonly Event[]): readonly Event[] {
+  const last = callsIn(events).findLast(({ from }) => from === CLIENT);
+  const text = last?.text?.replace(/\s+/g, ' ').trim() ?? '';
+  if (last === undefined || /^(\{ ?\})?$/.test(text)) return events;
+  /** Half of a secret would not be recognized and hidden, so the cut is at a space, quote or bracket. */
+  const shown = text.length <= MAX_ANSWER ? text : `${text.slice(0, MAX_ANSWER).replace(/[^\s"[\]{}<>]*$/, '')}…`;
+  return events.map((event) =>
+    event === last ? { ...last, isQuoted: true, reply: `${last.reply.split(',')[0]} ${shown}` } : event,
+  );
 }
 
 /** `scrubbed` removes what is new in every run. */
@@ -60,7 +89,15 @@ export function storyOf(events: readonly Event[], scrubbed: (text: string) => st
   const rows = events.map((event): Row => {
     if (event.type === 'call') return callRow(event, (key) => named(scrubbed(key)));
     if (event.type === 'note')
-      return { kind: event.kind, from: event.party, to: null, text: event.text, result: '', changed: [] };
+      return {
+        kind: event.kind,
+        from: event.party,
+        to: null,
+        text: event.text,
+        result: '',
+        changed: [],
+        isTelling: event.party === CLIENT || event.kind === 'crash',
+      };
     const what = changesText(event.changes).join('; ') || 'no effect';
     const changed = changedBy(event.changes);
     return {
@@ -72,11 +109,12 @@ export function storyOf(events: readonly Event[], scrubbed: (text: string) => st
       changed,
     };
   });
+  const plain = withNumberedIds(scrubbed);
   const all = folded(
     rows.map((row) => ({
       ...row,
-      text: scrubbed(row.text),
-      result: scrubbed(row.result),
+      text: plain(row.text),
+      result: plain(row.result),
       changed: row.changed.map(scrubbed),
     })),
   );
@@ -110,6 +148,16 @@ export const scheduleOf = (rows: readonly Row[], mark: string | null): readonly 
     to,
     ...(mark !== null && changed.includes(mark) ? { isWrong: true as const } : {}),
   }));
+
+/** The `seq` in `timelineOf` of the rows that the advice rests on. A call has two events there. */
+export function tellingIn(rows: readonly Row[]): number[] {
+  let seq = 0;
+  return rows.flatMap(({ to, isTelling }) => {
+    const first = seq;
+    seq += to === null ? 1 : 2;
+    return isTelling === true ? [first] : [];
+  });
+}
 
 /** A call is an arrow to the service, and what became of it an event there. */
 export function timelineOf(rows: readonly Row[], mark: string | null): Timeline {

@@ -1,0 +1,64 @@
+/** Why something happened twice: what led to the second call, and why the service did not recognize it. */
+import type { CallEvent } from '../verdict/events.ts';
+import { begins, type Evidence, isUnclear, replyOf, requestText } from './evidence.ts';
+import { type Advice, advise } from './reasons.ts';
+
+const BY_CLIENT_FAULT = {
+  repeat: 'twice/repeated',
+  overlap: 'twice/overlap',
+  'hang-up': 'twice/hang-up',
+  restart: 'twice/restart',
+  'repeat-late': 'twice/repeat-late',
+  'other-payload': 'twice/other-payload',
+  'new-key': 'twice/other-key',
+} as const;
+
+/** The server carried out a request that the client had sent again. */
+export function whyRepeated(evidence: Evidence, request: CallEvent | undefined): Advice | undefined {
+  const { clientFault, identity } = evidence;
+  if (clientFault === null || !(clientFault in BY_CLIENT_FAULT)) return evidence.interference();
+  const code = BY_CLIENT_FAULT[clientFault as keyof typeof BY_CLIENT_FAULT];
+  return advise(code, { request: requestText(request), identity });
+}
+
+/** `isKind` says which calls did it: those that begin the effect, or those that undo it. */
+export function whyTwice(evidence: Evidence, isKind: (call: CallEvent) => boolean = begins): Advice {
+  const [first, second] = evidence.effective.filter(isKind);
+  if (first === undefined || second === undefined) return evidence.unexplained();
+  const [before, request] = [evidence.requestBefore(first), evidence.requestBefore(second)];
+  if (evidence.isFaultless)
+    return before !== undefined && before !== request && isUnclear(before)
+      ? advise('twice/no-fault-unclear', { request: requestText(before), reply: replyOf(before) })
+      : advise('twice/no-fault', { call: second.label, reply: replyOf(first) });
+  const isUntouched = [first, ...evidence.callsBetween(first, second)].every(({ fault }) => fault === null);
+  const repeated = isUntouched ? whyRepeated(evidence, request) : undefined;
+  if (repeated !== undefined) return repeated;
+  const when = whenSentAgain(evidence, first, second);
+  const place = evidence.context.service?.key;
+  if (place === undefined) return withoutKeys(evidence, first, second, when);
+  const facts = { when, place, service: evidence.service, sent: second.otherKey ?? '' };
+  if (first.key === null && second.key === null)
+    return advise(second.otherKey === undefined ? 'twice/no-key' : 'twice/key-elsewhere', facts);
+  if (first.key === null || second.key === null) return advise('twice/key-dropped', facts);
+  return advise(first.key === second.key ? 'twice/same-key' : 'twice/new-key', facts);
+}
+
+function whenSentAgain(evidence: Evidence, first: CallEvent, second: CallEvent): string {
+  const again = `the ${begins(first) ? 'request' : first.verb} was sent again`;
+  if (second.phase === 'recover') return `during "recover" ${again}`;
+  if (first.life !== second.life) return `after the restart ${again}`;
+  if (second.phase === 'background') return `later, in the background, ${again}`;
+  if (first.heard !== 'ok') return `after a try without a clear answer ${again}`;
+  const failed = evidence.callsBetween(first, second).find(({ heard }) => heard !== 'ok');
+  if (failed !== undefined) return `it had been confirmed, and when ${failed.label} failed ${again}`;
+  return first.fault === 'reply-slow' ? `after a slow reply ${again}` : `it had been confirmed, and ${again}`;
+}
+
+function withoutKeys(evidence: Evidence, first: CallEvent, second: CallEvent, when: string): Advice {
+  const lookup = evidence.lookupBetween(first, second);
+  if (lookup === undefined)
+    return advise(first.heard === 'ok' ? 'twice/confirmed-no-keys' : 'twice/no-lookup', { when });
+  if (isUnclear(lookup)) return advise('twice/lookup-failed', { when });
+  if (first.fault === 'late') return advise('twice/lookup-too-early', { when });
+  return advise('twice/lookup-unused', { when, lookup: lookup.label });
+}
