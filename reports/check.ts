@@ -64,5 +64,9 @@ export const checkSchema = z.strictObject({
   verdict: propertyResultSchema.shape.verdict,
   why: text,
   shows: z.array(evidenceSchema).max(1_000),
+  followsFrom: text.optional().describe('It would be required, and is left out because this check has failed.'),
 });
 export type Check = Plain<typeof checkSchema>;
+
+/** The failure that a check is left out for answers in its place, so a policy still finds the check. */
+export const isAsked = ({ required, followsFrom }: Check): boolean => required || followsFrom !== undefined;

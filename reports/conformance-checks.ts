@@ -32,6 +32,7 @@ export function conformanceChecks(result: ConformanceResult): readonly Check[] {
     verdict: asProperty(verdict),
     why,
     shows,
+    ...('followsFrom' in verdict && verdict.followsFrom !== undefined ? { followsFrom: verdict.followsFrom } : {}),
   });
   const checks = [
     ...result.clauses.map((clause) =>

@@ -20,7 +20,11 @@ export type Fault = z.infer<typeof faultSchema>;
 export const checkVerdictSchema = z.discriminatedUnion('verdict', [
   z.object({ verdict: z.literal('passed') }),
   z.object({ verdict: z.literal('failed') }),
-  z.object({ verdict: z.literal('not applicable'), why: z.string() }),
+  z.object({
+    verdict: z.literal('not applicable'),
+    why: z.string(),
+    followsFrom: z.string().optional().describe('The failed case that it is left out for.'),
+  }),
   z.object({ verdict: z.literal('could not run'), fault: faultSchema, why: z.string() }),
 ]);
 export type CheckVerdict = Plain<typeof checkVerdictSchema>;

@@ -5,7 +5,7 @@
  */
 import { misspeltName, nearestText } from '../../properties/results/unknown-name.ts';
 import { counted } from '../characters.ts';
-import type { Check } from '../check.ts';
+import { type Check, isAsked } from '../check.ts';
 import { conclusionOf } from '../checks.ts';
 import { checksOfRun, type Job, type NamedRecord, questionOf, type RunRecord } from '../run/index.ts';
 import { type Accepted, type Baseline, isExpired, isOf } from './baseline.ts';
@@ -196,7 +196,7 @@ function shortfalls(evidence: Evidence, { path, record }: NamedRecord): readonly
     if (value === undefined) return [reason('missing', `it does not say its ${name} (${nearestText(name, facts)})`)];
     return isLess(value, least) ? [reason('no', `${name} is ${value}, and must be at least ${least}`)] : [];
   });
-  const required = new Set(record.checks.filter((check) => check.required).map(({ name }) => name));
+  const required = new Set(record.checks.filter(isAsked).map(({ name }) => name));
   const gone = checks.filter((name) => !required.has(name));
   const weaker = weaknesses(effort, effortOf(record)).map((why) => reason('no', `it is weaker: ${why}`));
   if (gone.length === 0) return [...older, ...weaker];

@@ -4,6 +4,7 @@
  */
 import * as z from 'zod';
 import { effortSchema } from '../../properties/results/effort.ts';
+import { isAsked } from '../check.ts';
 import { KINDS, type Named, questionOf, type RunRecord } from '../run/index.ts';
 import { commonEffort, effortOf } from './effort.ts';
 import { noneTwice } from './none-twice.ts';
@@ -168,7 +169,7 @@ function evidenceOf(run: RunRecord): Evidence {
     facts: those(facts),
     atLeast: those(atLeast),
     effort: effortOf(run),
-    checks: run.checks.filter(({ required }) => required).map(({ name }) => name),
+    checks: run.checks.filter(isAsked).map(({ name }) => name),
   };
 }
 

@@ -40,6 +40,7 @@ const notJudged = (why: string): CheckVerdict => ({ verdict: 'could not run', fa
 const leftOut = ({ schedule, run }: Node<Run>, does: string): CheckVerdict => ({
   verdict: 'not applicable',
   why: `left out: the failure of ${run.broken[0]} with ${scheduleText(schedule)} ${does}`,
+  followsFrom: run.broken[0] ?? '',
 });
 
 const plain = (id: string, title: string, verdict: CheckVerdict, kept: readonly string[] = []): CaseResult => ({
