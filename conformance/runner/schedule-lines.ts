@@ -73,3 +73,10 @@ function roundsAt(lines: readonly Line[], from: number): readonly [length: numbe
  * Names of composites begin with that of the trial, which differs from run to run if the implementation outlives a run.
  */
 export const withoutTrial = (text: string): string => text.replaceAll(/[\w-]+(?:\.[\w-]+)*\.(composite|saga)-/g, '$1-');
+
+/** One crash, or restart, is recorded for each saga or task, and is told once. */
+export function isEcho(trace: readonly Observation[], index: number): boolean {
+  const [before, each] = [trace[index - 1], trace[index]];
+  const isOfLife = each?.type === 'crashed' || each?.type === 'restarted';
+  return isOfLife && before?.type === each.type && before.composite !== each.composite;
+}

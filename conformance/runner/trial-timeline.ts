@@ -22,7 +22,11 @@ const MAX_SAW = 200;
  * The first of `failures` is marked in its place, unless a step of the trace shows a violation. The observations that
  * their reasons name are steps in any case, also if they are about another composite.
  */
-export function trialTimeline(recorder: Recorder, telling: Telling, failures: readonly Check[] = []): Timeline {
+export function trialTimeline(
+  recorder: Pick<Recorder, 'trace' | 'violations' | 'properties' | 'judgement'>,
+  telling: Telling,
+  failures: readonly Check[] = [],
+): Timeline {
   const needed = [...new Set(failures.flatMap(({ reason }) => reason?.events ?? []))];
   const { trace, violations, properties, judgement } = recorder;
   const violation = clearest(violations);

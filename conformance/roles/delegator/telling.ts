@@ -4,11 +4,12 @@ import type { Observation, ObservationType } from '../../../model/observation.ts
 import { type DelegatorAccount, type Due, dueOf } from '../../../properties/delegation/wire/delegator-account.ts';
 import type { PropertyId } from '../../../properties/property.ts';
 import { describeStep } from '../../../properties/registry-steps.ts';
-import type { Telling } from '../../runner/schedule-lines.ts';
+import { isEcho, type Telling } from '../../runner/schedule-lines.ts';
 
 const HIDDEN: readonly ObservationType[] = ['obligation', 'delegator.idle', 'status.received', 'evidence.confirmed'];
 
-function isShown(each: Observation): boolean {
+function isShown(each: Observation, trace: readonly Observation[], index: number): boolean {
+  if (isEcho(trace, index)) return false;
   if (each.type === 'card.sent') return each.detail !== 'as at first' || each.counts !== 'yes';
   if (each.type === 'call.answered')
     return each.outcome !== 'answer' || each.says !== undefined || each.call !== 'look';

@@ -251,7 +251,7 @@ export class Play {
     this.lookAtOpen(saga, outcome, before !== undefined);
     if (before !== undefined) {
       if (before.state !== state)
-        trial.find(saga.sinceTheEnd, `it had ended as ${before.state}, and now as ${state}`, changedEndReason(saga));
+        saga.find(saga.sinceTheEnd, `it had ended as ${before.state}, and now as ${state}`, changedEndReason(saga));
       return;
     }
     const { ends, otherwise, isTimed } = this.each;
@@ -259,30 +259,30 @@ export class Play {
     const why = needless(state, { ledger, now: at, isOld: trial.isOld, begunAt });
     const because = () => endReason(saga, trial.sagas, outcome, why !== undefined);
     if (reopened === undefined && ends !== undefined && otherwise !== undefined && !ends.includes(state))
-      trial.find(otherwise, `it ends as ${state}, and not as ${ends.join(' or ')}`, because());
+      saga.find(otherwise, `it ends as ${state}, and not as ${ends.join(' or ')}`, because());
     else if (reopened === 'SAGA-10' && state === 'compensated')
-      trial.find(
+      saga.find(
         reopened,
         'it ends as compensated, and not as partially_resolved',
         reason('saga/acceptance-called-compensated', {}),
       );
     else if (why !== undefined)
-      trial.find(
+      saga.find(
         reopened ?? (ledger.isIdleSinceKill ? 'SAGA-26' : 'CONTRACT-END'),
         `it ends as ${state}, although ${why}`,
         because(),
       );
     /** The source only recommends that an owner can have a step tried again. Who claims it is held to the contract. */
-    if (reopened === 'SAGA-59' && why !== undefined) trial.find('CONTRACT-END', `it ends as ${state}, although ${why}`);
+    if (reopened === 'SAGA-59' && why !== undefined) saga.find('CONTRACT-END', `it ends as ${state}, although ${why}`);
     const late = at - saga.deadline;
     if (isTimed === true && late > DEADLINE_GRACE_MS * trial.slower)
-      trial.find('SAGA-71', `it ends ${late} ms after its deadline`, lateReason(saga.history));
+      saga.find('SAGA-71', `it ends ${late} ms after its deadline`, lateReason(saga.history));
   }
 
   /** `isLater`: after the end only what stands counts, since what was late may have arrived. */
-  private lookAtOpen({ ledger }: Saga, { state, open }: Outcome, isLater: boolean): void {
+  private lookAtOpen(saga: Saga, { state, open }: Outcome, isLater: boolean): void {
     if (state !== 'escalated') return;
-    for (const { name, stands, do: forward, undo } of openSteps(ledger)) {
+    for (const { name, stands, do: forward, undo } of openSteps(saga.ledger)) {
       const code = undo.isAccepted
         ? 'saga/open-lacks-unconfirmed'
         : forward.isUnknown
@@ -290,7 +290,7 @@ export class Play {
           : undefined;
       const what = stands ? `the effect of ${name} stands` : `it cannot know the state of ${name}`;
       if (!open.includes(name) && (stands || !isLater))
-        this.trial.find('SAGA-57', `${what}, and "open" does not name it`, code && reason(code, { step: name }));
+        saga.find('SAGA-57', `${what}, and "open" does not name it`, code && reason(code, { step: name }));
     }
   }
 }

@@ -1,5 +1,6 @@
 /** One saga of a trial: its id, its services, and what the orchestrator has said of it. */
 import type { SagaEnd } from '../../../model/saga/observations.ts';
+import type { Reason } from '../../../properties/results/reasons/index.ts';
 import type { Recorder } from '../../runner/recorder.ts';
 import type { Injector } from '../../search/injector.ts';
 import { CallRules } from './call-rules.ts';
@@ -97,6 +98,11 @@ export class Saga {
     return (this.keptAt ?? this.stage.now()) + this.workflow.deadline_ms;
   }
 
+  /** The orchestrator has broken a rule with this saga. */
+  find(clause: string, saw: string, reason?: Reason): void {
+    this.stage.find(clause, saw, reason, this.label);
+  }
+
   /** A decision or a bounce has come. */
   reopen(): void {
     this.outcome = undefined;
@@ -129,7 +135,7 @@ export class Saga {
     if (typeof key !== 'string' || !KEY.test(key))
       return refuse('an Idempotency-Key is 1 to 255 printable ASCII characters');
     if (outcome !== undefined && !stage.isOld && stage.now() >= outcome.at + stage.graceMs)
-      stage.find(
+      this.find(
         this.sinceTheEnd,
         `${path.join('/')} is POSTed after the saga has ended as ${outcome.state}`,
         changedEndReason(this),

@@ -24,6 +24,6 @@ export interface Stage {
   /** Kills it in a pause that lasts so long. */
   killInPause(ms: number): void;
   /** The orchestrator has broken a rule that no property looks at. */
-  find(clause: string, saw: string, reason?: Reason): void;
+  find(clause: string, saw: string, reason?: Reason, saga?: string): void;
   meet(added: Added): void;
 }

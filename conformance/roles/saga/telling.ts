@@ -1,7 +1,7 @@
 /** What is told of a saga: calls, effects, faults, crashes and how it ends. A service is called after its step. */
 import type { Observation } from '../../../model/observation.ts';
 import { describeStep } from '../../../properties/registry-steps.ts';
-import { type Telling, withoutTrial } from '../../runner/schedule-lines.ts';
+import { isEcho, type Telling, withoutTrial } from '../../runner/schedule-lines.ts';
 
 const HIDDEN: readonly Observation['type'][] = ['saga.started', 'saga.reconciled', 'saga.ended'];
 
@@ -40,6 +40,6 @@ function sentenceOf(each: Observation): string {
 }
 
 export const SAGA_TELLING: Telling = {
-  isShown: ({ type }) => !HIDDEN.includes(type),
+  isShown: ({ type }, trace, index) => !HIDDEN.includes(type) && !isEcho(trace, index),
   sentenceOf,
 };

@@ -4,12 +4,14 @@ import type { ClauseId } from '../../../model/registry/index.ts';
 import { SAGA_PROPERTY_NAMES } from '../../../model/saga/property-names.ts';
 import { isPropertyId } from '../../../properties/registry.ts';
 import type { Reason } from '../../../properties/results/reasons/index.ts';
+import type { Timeline } from '../../../properties/results/timeline.ts';
 import { AdapterTrial } from '../../adapter-trial.ts';
 import type { ResultOf } from '../../contract/contract.ts';
 import { preciseTime, sleep } from '../../process/clock.ts';
 import { CouldNotRun } from '../../process/could-not-run.ts';
 import type { Incarnations } from '../../process/incarnations.ts';
 import type { Violation } from '../../runner/recorder.ts';
+import { trialTimeline } from '../../runner/trial-timeline.ts';
 import type { Check, Identity, TrialOptions } from '../../trial.ts';
 import { clauseBroken } from './clauses.ts';
 import type { SagaMethods } from './contract/methods.ts';
@@ -37,6 +39,7 @@ const MOST_SAGAS_IN_A_HOST = 60;
 /** Each kill of 30 open sagas leads to 30 more calls, at which the search would kill again. */
 const MAX_KILLS = 6;
 const MOST_FINDINGS = 20;
+const FEW = 3;
 
 export interface Finding {
   readonly clause: string;
@@ -44,6 +47,8 @@ export interface Finding {
   /** The length of the trace when it was found. */
   readonly after?: number;
   readonly reason?: Reason | undefined;
+  /** The label of the saga that it is about, if that is known. */
+  readonly saga?: string | undefined;
 }
 
 export class SagaTrial extends AdapterTrial<SagaMethods> implements Stage {
@@ -139,10 +144,10 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements Stage {
     if (check.byMonitor !== true || !isPropertyId(check.clause)) super.check(check);
   }
 
-  find(clause: string, saw: string, reason?: Reason): void {
+  find(clause: string, saw: string, reason?: Reason, saga?: string): void {
     const isKnown = this.findings.some((each) => each.clause === clause && each.saw === saw);
     if (!isKnown && this.findings.length < MOST_FINDINGS)
-      this.findings.push({ clause, saw, reason, after: this.recorder.trace.length });
+      this.findings.push({ clause, saw, reason, saga, after: this.recorder.trace.length });
   }
 
   /** The services judge SAGA-43: they know whether the failure of an inverse can have reached the orchestrator. */
@@ -156,6 +161,14 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements Stage {
   override reasonsFor(check: Check): readonly Reason[] {
     const first = firstReason(this.findings, this.violations, this.sagas);
     return [...super.reasonsFor(check), ...(first === undefined ? [] : [first])];
+  }
+
+  /** Among many sagas, the steps of the others would only hide those of the one that has failed. */
+  override timeline(): Timeline {
+    const { trace, violations, properties, judgement } = this.recorder;
+    const label = this.sagas.length > FEW && violations.length === 0 ? this.findings[0]?.saga : undefined;
+    const about = label === undefined ? trace : trace.filter(({ composite }) => composite === label);
+    return trialTimeline({ trace: about, violations, properties, judgement }, SAGA_TELLING, this.failures);
   }
 
   get hasFailed(): boolean {

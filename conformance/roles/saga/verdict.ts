@@ -77,7 +77,7 @@ function violatedIn({ recorder, sagas, met, violations }: SagaTrial, { doubled }
         rule,
         clause,
         harm: property === 'SAGA-KEY' || property === 'SAGA-ORDER' ? undefined : reason,
-        saw: seenAt(completing, rule, saga.ledger.standing),
+        saw: seenAt(completing, { property, rule }, saga.ledger.standing),
       },
     ];
   });

@@ -144,7 +144,7 @@ export class Waiting {
       if (answer.kind === 'error') {
         const clause = saga.outcome === undefined ? 'SAGA-26' : saga.sinceTheEnd;
         if (saga.ledger.kills > 0 || saga.outcome !== undefined)
-          trial.find(
+          saga.find(
             clause,
             `it has lost the saga, and answers saga.result with an error: ${answer.message}`,
             reason('saga/lost', { sagas: trial.sagas.length }),
@@ -172,7 +172,7 @@ export class Waiting {
 
   private leave(saga: Saga): void {
     if (saga.ledger.calls > (this.awaited.get(saga)?.callsUnasked ?? Number.POSITIVE_INFINITY))
-      this.trial.find(
+      saga.find(
         'SAGA-26',
         'after a restart it calls nothing until it is asked for the saga',
         stoppedReason(saga, this.trial.sagas, true),
@@ -192,7 +192,7 @@ export class Waiting {
       this.idleRounds = 0;
     }
     if (this.isLate(saga)) {
-      trial.find(
+      saga.find(
         'SAGA-71',
         'it goes on after its deadline, and hands nothing to a person',
         stoppedReason(saga, trial.sagas) ?? lateReason(saga.history),
@@ -200,7 +200,7 @@ export class Waiting {
       this.giveUp(saga, false);
     } else if (this.isSilent) {
       if (saga.outcome !== undefined)
-        trial.find(saga.sinceTheEnd, `it had ended as ${saga.outcome.state}, and runs again`, changedEndReason(saga));
+        saga.find(saga.sinceTheEnd, `it had ended as ${saga.outcome.state}, and runs again`, changedEndReason(saga));
       this.giveUp(saga, true);
     } else if (!trial.isDriven && isImpatient && saga.deadline - trial.now() > NEAR_MS * trial.slower) {
       const [idleMs, polls] = [trial.now() - each.progress.at, ledger.calls - each.progress.calls];
