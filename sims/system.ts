@@ -3,7 +3,6 @@
  * repeats, deals out and keeps runs (`run/`) is written against this, and knows no role. `systems/` has the systems.
  */
 
-import type { Draft } from '../model/composite/draft.ts';
 import type { Observation } from '../model/observation.ts';
 import type { Effect } from '../properties/joint-monitor.ts';
 import type { PartyNames } from '../properties/party-names.ts';
@@ -14,6 +13,7 @@ import type { Choices } from './run/choices.ts';
 import type { NoReturn } from './run/no-return.ts';
 import type { Recorder } from './run/recorder.ts';
 import type { Standing } from './run/standing.ts';
+import type { NamedDraft } from './run/trace-lines.ts';
 
 export interface RunOutcome {
   /** `Simulation.violatedAt` has the places. */
@@ -133,7 +133,7 @@ export interface AnyScenario {
 /** A draft as a thread can be sent it: its name, or all of it if a file says more than that. */
 export type SentDraft =
   | string
-  | (Pick<Draft, 'name' | 'written'> & { readonly protocol?: object; readonly digest?: string });
+  | (NamedDraft & { readonly base?: string; readonly protocol?: object; readonly digest?: string });
 
 /**
  * `Act`: what takes part: a composite act, a delegated task, a protocol with so many participants. The constructor of a system is cheap;

@@ -5,6 +5,7 @@
  */
 import type { AnyStateMachine } from 'xstate';
 import * as z from 'zod';
+import type { GateDraftDefinition, SagaDraftDefinition } from '../family/definition.ts';
 import { withoutVersion } from '../format-version.ts';
 import { type InputProblem, type Parsed, parsed, pointerOf, refused } from '../input.ts';
 import type { Redrawing, StateNames } from '../machine/redraw.ts';
@@ -55,8 +56,17 @@ export interface DraftDefinition {
   readonly folds?: Readonly<Record<string, FoldDefinition>>;
 }
 
+/** The draft that a file extends decides what else it may say. */
+type Extending<Base extends string> = Base extends `gate-${string}`
+  ? GateDraftDefinition
+  : Base extends `saga-${string}`
+    ? SagaDraftDefinition
+    : DraftDefinition;
+
 /** Returns its argument; it exists to type-check a draft file. */
-export const defineDraft = (definition: DraftDefinition): DraftDefinition => definition;
+export const defineDraft = <Base extends string = string>(
+  definition: { readonly extends: Base } & Extending<Base>,
+): Extending<Base> => definition;
 
 const MEMBERS = ['extends', 'switches', 'claims', 'rules', 'machines', 'timers', 'folds'] as const;
 const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>

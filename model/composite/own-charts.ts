@@ -5,7 +5,7 @@ import { copyOf, redraw } from '../machine/redraw.ts';
 import type { RoleMachine } from '../machine/setup.ts';
 import { type Edit, explained, missedDeletions } from '../machine/watched-edits.ts';
 import { nearestText } from '../nearest-name.ts';
-import type { DraftDefinition, MachineChange } from './draft-definition.ts';
+import type { DraftDefinition, GivenMachine, MachineChange } from './draft-definition.ts';
 import { BUILT, CHARTS, type ChartName, kindOfChart } from './machines.ts';
 import { MOST_EVENTS, type OwnCharts, within } from './own-machines.ts';
 import type { Rules } from './rules.ts';
@@ -16,7 +16,7 @@ const isMachine = (value: unknown): value is AnyStateMachine =>
   typeof value === 'object' && value !== null && 'implementations' in value && 'config' in value;
 
 /** A function returns a machine, or the role that it was given with another machine. */
-function machineIn(made: unknown, name: ChartName): AnyStateMachine {
+function machineIn(made: unknown, name: string): AnyStateMachine {
   if (isMachine(made)) return made;
   const { machine, alphabet = [] } = (made ?? {}) as Partial<RoleMachine>;
   if (!isMachine(machine))
@@ -33,7 +33,12 @@ function machineIn(made: unknown, name: ChartName): AnyStateMachine {
   return machine;
 }
 
-function changed(name: ChartName, change: MachineChange, given: RoleMachine, rules: Rules) {
+export function changedChart<Values>(
+  name: string,
+  change: (given: GivenMachine<Record<never, never>>, rules: Values) => unknown,
+  given: RoleMachine,
+  rules: Values,
+) {
   const edit: Edit = (copy) => change({ ...given, redraw: (how) => redraw(given.machine, how, copy) }, rules);
   try {
     const machine = checkedChart(machineIn(edit(copyOf), name), given.machine);
@@ -57,7 +62,7 @@ export function ownCharts(
     if (change === undefined) continue;
     say(`@making the machine "${name}"`);
     const kind = kindOfChart(name);
-    const made = within(name, () => changed(name, change, charts[kind] ?? BUILT[kind](rules), rules));
+    const made = within(name, () => changedChart(name, change, charts[kind] ?? BUILT[kind](rules), rules));
     charts[name] = made.role;
     notes.push(...made.notes.map((note) => `machine "${name}": ${note}`));
   }

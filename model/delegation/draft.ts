@@ -5,6 +5,7 @@
  */
 
 import { PUBLISHED_SWITCHES, REFERENCE_SWITCHES, SWITCHES, type Switches } from '../composite/switches.ts';
+import type { FamilyDraft } from '../family/family.ts';
 import type { Parsed } from '../input.ts';
 import { parsed, refused } from '../input.ts';
 import { type LeftOut, OMIT } from '../machine/omissions.ts';
@@ -18,7 +19,7 @@ import {
   delegationRulesOf,
 } from './rules.ts';
 
-export interface DelegationDraft {
+export interface DelegationDraft extends FamilyDraft {
   /** Canonical name, as of any draft. */
   readonly name: string;
   readonly base: 'gate-reference' | 'gate-published';
@@ -76,7 +77,11 @@ export const isDelegationDraftName = (text: string): boolean => text.startsWith(
 export function parseDelegationDraft(text: string): Parsed<DelegationDraft> {
   const [base = '', ...parts] = text.split('+');
   if (base !== 'gate-reference' && base !== 'gate-published') {
-    return refused(text, `"${base}" is no draft of the gate`, 'start with "gate-reference" or "gate-published"');
+    return refused(
+      text,
+      `"${base}" is no draft of the gate`,
+      'start with "gate-reference" or "gate-published", or name a file',
+    );
   }
   let switches = BASES[base];
   let mutated: DelegationMutation | undefined;

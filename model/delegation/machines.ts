@@ -1,5 +1,7 @@
-/** The two machines of a gate draft for one task: built from its rules, possibly with one piece left out. */
+/** The two machines of a gate draft for one task: built from its rules, possibly with one piece left out, or from its file. */
+import { type FamilyDraft, ownMachinesOf } from '../family/family.ts';
 import type { Parsed } from '../input.ts';
+import type { RoleSource } from '../machine/closed-machine.ts';
 import { type LeftOut, readLeftOut, without } from '../machine/omissions.ts';
 import type { RoleMachine } from '../machine/setup.ts';
 import type { Effects } from './calls.ts';
@@ -11,11 +13,11 @@ import type { Applicability, Offer } from './words.ts';
 export const DELEGATION_MACHINES = ['delegator', 'organization'] as const;
 export type DelegationMachineKind = (typeof DELEGATION_MACHINES)[number];
 
-interface Task extends Applicability, Offer {
+export interface Task extends Applicability, Offer {
   readonly effects: Effects;
 }
 
-interface WithDelegationMachines {
+interface WithDelegationMachines extends Pick<FamilyDraft, 'written'> {
   readonly rules: DelegationRules;
   readonly omission?: LeftOut<DelegationMachineKind>;
 }
@@ -24,7 +26,7 @@ export function builtForDelegation(rules: DelegationRules, task: Task, kind: Del
   return kind === 'delegator' ? delegatorMachine(rules, task) : organizationMachine(rules, task.effects, task);
 }
 
-export function delegationMachineOf(
+export function givenForDelegation(
   { rules, omission }: WithDelegationMachines,
   task: Task,
   kind: DelegationMachineKind,
@@ -33,8 +35,22 @@ export function delegationMachineOf(
   return omission?.chart === kind ? { ...built, machine: without(built.machine, omission.omission) } : built;
 }
 
+export const needsOfTask = (task: Task): readonly string[] => {
+  const { taskClass, hasSharedCoordinator, hasCancelAndCompensate, effects } = task;
+  const { own, approved, byDelegates } = effects;
+  return [JSON.stringify([taskClass, hasSharedCoordinator, hasCancelAndCompensate, own, approved, byDelegates])];
+};
+
+export function delegationMachineOf(
+  draft: WithDelegationMachines,
+  task: Task,
+  kind: DelegationMachineKind,
+): RoleSource {
+  return ownMachinesOf(draft, needsOfTask(task)).machines[kind] ?? givenForDelegation(draft, task, kind);
+}
+
 /** All tasks have the same charts; the task only decides which guards hold. */
-const ANY_TASK: Task = {
+export const ANY_TASK: Task = {
   taskClass: 'procurement',
   hasSharedCoordinator: false,
   hasCancelAndCompensate: false,

@@ -11,6 +11,8 @@ export interface ClosedMachine {
   readonly alphabet: readonly EventObject[];
   /** In the order of their numbers; the first is the initial state. */
   readonly states: readonly { readonly key: string; readonly tags: readonly string[] }[];
+  /** The chart that it was made from, as `createMachine` takes it. Only the machines of draft files have it. */
+  readonly definition?: object;
   /** Rows whose event is not ignored: row number (state * events + event), next state, outputs. */
   readonly rows: readonly (readonly [row: number, next: number, outputs: readonly Output[]])[];
 }

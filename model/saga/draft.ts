@@ -3,11 +3,12 @@
  * follow. Its name is `saga-reference` or `saga-published`, followed by any number of `+switch=value`, and by one `+M-nn`.
  */
 import { PUBLISHED_SWITCHES, REFERENCE_SWITCHES, SWITCHES, type Switches } from '../composite/switches.ts';
+import type { FamilyDraft } from '../family/family.ts';
 import { type Parsed, parsed, refused } from '../input.ts';
 import { SAGA_MUTATIONS, type SagaMutation } from './mutations.ts';
 import { SAGA_SWITCHES, type SagaRules, type SagaSwitches, type SagaSwitchName, sagaRulesOf } from './rules.ts';
 
-export interface SagaDraft {
+export interface SagaDraft extends FamilyDraft {
   /** Canonical name, as of any draft. */
   readonly name: string;
   readonly base: keyof typeof BASES;
@@ -39,7 +40,11 @@ export const isSagaDraftName = (text: string): boolean => text.startsWith('saga-
 export function parseSagaDraft(text: string): Parsed<SagaDraft> {
   const [base = '', ...parts] = text.split('+');
   if (!isBase(base))
-    return refused(text, `"${base}" is no draft of sagas`, 'start with "saga-reference" or "saga-published"');
+    return refused(
+      text,
+      `"${base}" is no draft of sagas`,
+      'start with "saga-reference" or "saga-published", or name a file',
+    );
   let switches: SagaSwitches = BASES[base];
   let mutation: SagaMutation | undefined;
   for (const part of parts) {

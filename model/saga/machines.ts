@@ -1,4 +1,6 @@
-/** The machines of a saga under a draft, for one workflow. */
+/** The machines of a saga under a draft, for one workflow. There is a journal and a provider for each step. */
+import { type FamilyDraft, ownMachinesOf } from '../family/family.ts';
+import type { RoleSource } from '../machine/closed-machine.ts';
 import type { RoleMachine } from '../machine/setup.ts';
 import { orchestratorMachine } from './orchestrator.ts';
 import { ownerMachine } from './owner.ts';
@@ -7,21 +9,34 @@ import { providerMachine } from './provider.ts';
 import type { SagaRules } from './rules.ts';
 import { stepJournalMachine } from './step-journal.ts';
 
-interface SagaMachines {
-  readonly orchestrator: RoleMachine;
-  /** One for each step. */
-  readonly journal: RoleMachine;
-  /** One for each step. */
-  readonly provider: RoleMachine;
-  readonly owner: RoleMachine;
+export type SagaMachineKind = 'orchestrator' | 'journal' | 'provider' | 'owner';
+
+export function builtForSaga(rules: SagaRules, plan: SagaPlan, kind: SagaMachineKind): RoleMachine {
+  switch (kind) {
+    case 'orchestrator':
+      return orchestratorMachine(rules, plan);
+    case 'journal':
+      return stepJournalMachine(
+        rules,
+        plan.steps.map(({ step }) => step),
+      );
+    case 'provider':
+      return providerMachine(rules);
+    case 'owner':
+      return ownerMachine();
+  }
 }
 
-export function sagaMachinesOf(rules: SagaRules, plan: SagaPlan): SagaMachines {
-  const steps = plan.steps.map(({ step }) => step);
-  return {
-    orchestrator: orchestratorMachine(rules, plan),
-    journal: stepJournalMachine(rules, steps),
-    provider: providerMachine(rules),
-    owner: ownerMachine(),
-  };
+/** The machines of a workflow also fit one that has only some of its steps. */
+export const needsOfPlan = ({ afterFailedInverse, steps }: SagaPlan): readonly string[] => [
+  afterFailedInverse,
+  ...steps.map(({ step, hasInverse }) => JSON.stringify([step, hasInverse])),
+];
+
+export function sagaMachineOf(
+  draft: Pick<FamilyDraft, 'written'> & { readonly rules: SagaRules },
+  plan: SagaPlan,
+  kind: SagaMachineKind,
+): RoleSource {
+  return ownMachinesOf(draft, needsOfPlan(plan)).machines[kind] ?? builtForSaga(draft.rules, plan, kind);
 }

@@ -4,6 +4,7 @@
  */
 import { defineProperty } from '../property.ts';
 import { isDone, mustBeSettled, NOTHING_OWED, OWED_TYPES, type Owed, owedAfter } from './owed.ts';
+import { REPEATS } from './steps.ts';
 
 interface Release {
   readonly owed: Owed;
@@ -70,9 +71,6 @@ export const GATE_RELEASE = defineProperty<Release, null>({
   counterpart: (_violating, earlier) => earlier.type === 'status.received' || earlier.type === 'cancel.sent',
 });
 
-/** Timers that only repeat a request. All others end the time that the organization had. */
-const REPEATS: readonly string[] = ['retry', 'resend', 'redrive'];
-
 /** What the delegator is reacting to. A timeout is no evidence of compensation. */
 type Handling = 'a timeout' | 'something else';
 
@@ -99,7 +97,7 @@ export const GATE_TIMEOUT = defineProperty<Handling, null>({
     whole: 'something else',
     child: null,
     step(whole, child, observation) {
-      if (observation.type === 'timer.fired')
+      if (observation.type === 'timer.fired' && observation.role !== 'organization')
         return !REPEATS.includes(observation.timer)
           ? { whole: 'a timeout', child, exercised: true }
           : { whole: 'something else', child };

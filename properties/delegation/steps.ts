@@ -4,6 +4,9 @@
  */
 import type { Observation, ObservationOf, ObservationType } from '../../model/observation.ts';
 
+/** Timers that only repeat a request. All others of the delegator end the time that the organization had. */
+export const REPEATS: readonly string[] = ['retry', 'resend', 'redrive'];
+
 const OPENINGS: ReadonlySet<ObservationType> = new Set([
   'cancel.sent',
   'cancel.refused',
@@ -38,7 +41,9 @@ export function opensDelegationStep(observation: Observation, before?: Observati
   if (observation.type === 'obligation') return observation.state === 'written_off';
   if (observation.role !== 'delegator' && observation.role !== 'organization') return false;
   /** Repeated requests are not counted, like repeated prepares. */
-  return observation.type === 'restarted' || (observation.type === 'timer.fired' && observation.timer === 'deadline');
+  return (
+    observation.type === 'restarted' || (observation.type === 'timer.fired' && !REPEATS.includes(observation.timer))
+  );
 }
 
 const SAYS = {

@@ -21,7 +21,9 @@ const OPENINGS: ReadonlySet<ObservationType> = new Set([
 ]);
 
 export const opensSagaStep = (observation: Observation): boolean =>
-  OPENINGS.has(observation.type) || (observation.type === 'journal.appended' && observation.entry === 'intent');
+  OPENINGS.has(observation.type) ||
+  (observation.type === 'timer.fired' && observation.party === 'orchestrator') ||
+  (observation.type === 'journal.appended' && observation.entry === 'intent');
 
 /** Who is reached by a call; undefined for other observations. */
 export const calledBy = (observation: Observation): string | null | undefined =>

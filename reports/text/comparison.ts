@@ -35,7 +35,7 @@ export function comparisonText(result: ComparisonResult, paint: Paint): string {
   const columns = [{ title: 'property' }, { title: first }, { title: second }, { title: 'change' }];
   const states = ([0, 1] as const).map((side) => grouped(settings.reduce((sum, each) => sum + each.states[side], 0)));
   return [
-    `${paint.bold(first)} and ${paint.bold(second)}: ${counted(children, 'child', 'children')}, ${counted(settings.length, 'setting', 'settings')}`,
+    `${paint.bold(first)} and ${paint.bold(second)}: ${children === 0 ? '' : `${counted(children, 'child', 'children')}, `}${counted(settings.length, 'setting', 'settings')}`,
     ...(rows.length === 0 ? [] : ['', ...table(columns, rows, paint)]),
     ...alike(schedules).flatMap((group) => ['', ...scheduleLines(group, drafts, paint)]),
     '',

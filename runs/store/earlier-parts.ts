@@ -55,7 +55,7 @@ export function checkRelease(header: RunHeader): void {
     notice(`note: the parts are of finality ${release}, and so is the result; a gate needs a run of ${VERSION}`);
 }
 
-type Named = (draft: string, kind: SystemKind['name']) => Parsed<System>;
+type Named = (draft: string, kind: SystemKind['name'], act?: unknown) => Parsed<System>;
 
 /** The digest of a draft file covers the model of its release, so it is compared only within one release. */
 export function readPlanOf({ release, plan }: RunHeader, named: Named): Parsed<ReadPlan> {

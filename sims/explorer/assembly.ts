@@ -5,7 +5,7 @@
  */
 import type { RoleSource } from '../../model/machine/closed-machine.ts';
 import type { EventObject } from '../../model/machine/setup.ts';
-import type { Timer, Verification } from '../../model/names.ts';
+import type { Verification } from '../../model/names.ts';
 import type { Group, LogAccess, LogReply, Message } from '../../model/outputs.ts';
 import type { Observer } from './observer.ts';
 
@@ -104,7 +104,7 @@ export interface Assembly {
    * The parties' timers. An armed timer may fire at any moment. A leg may have timers if there is one head, and if
    * they are not named like those of its child.
    */
-  readonly timers: readonly Timer[];
+  readonly timers: readonly string[];
   /** The types of the messages that a draft adds. They may arrive, whatever their names mean in a composite. */
   readonly addedMessages?: readonly string[];
   readonly head: RoleSource;

@@ -1,13 +1,12 @@
 /** The result of an exploration for people: why it ended, and each violation as a schedule and as a trace. */
 
 import { actDigest } from '../../model/composite/digest.ts';
-import type { Draft } from '../../model/composite/draft.ts';
 import { childOf, type Observation } from '../../model/observation.ts';
 import { otherHalfOf } from '../../properties/other-half.ts';
 import type { Property } from '../../properties/property.ts';
 import { arrowOf, describeStep, registrySteps } from '../../properties/registry-steps.ts';
 import type { FailureSummary, VerificationResult } from '../../properties/results/result.ts';
-import { traceLines } from '../run/trace-lines.ts';
+import { type NamedDraft, traceLines } from '../run/trace-lines.ts';
 import type { Way } from './counterexample.ts';
 import type { Explored, Progress, SearchOptions } from './explored.ts';
 import type { SavedWalk } from './saved-walk.ts';
@@ -64,7 +63,7 @@ export function* counting<Result>(
  * different ids.
  */
 export function failureOf(
-  draft: Pick<Draft, 'name' | 'written'> & Judged,
+  draft: NamedDraft & Judged,
   subject: object,
   property: Property,
   way: Way,

@@ -61,7 +61,7 @@ export function writtenIn({ sent }: Pick<System, 'sent'>): string | null {
 export function readPlan<Act, Scenario extends AnyScenario>(
   value: unknown,
   kind: SystemKind<Act, Scenario>,
-  named: (name: string) => Parsed<System<Act, Scenario>> = (name) => kind.named(name),
+  named: (name: string, act: Act) => Parsed<System<Act, Scenario>> = (name) => kind.named(name),
 ): Parsed<ReadPlan<Act, Scenario>> {
   const result = planSchemaOf(kind).safeParse(value);
   if (!result.success) {
@@ -75,7 +75,7 @@ export function readPlan<Act, Scenario extends AnyScenario>(
     return { ok: false, problems };
   }
   const plan = result.data as WholePlan<Act, Scenario>;
-  const system = named(plan.draft);
+  const system = named(plan.draft, plan.act);
   if (!system.ok) return system;
   if (writtenIn(system.value) !== plan.written)
     return refused('/plan/draft', `${system.value.name} has changed since`, 'run it again, or restore the file');

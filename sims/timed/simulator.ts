@@ -1,22 +1,22 @@
 /**
  * The plain loop: an assembly in time, from the same tables, facts and messages as the explorer. A run is a function of
- * (assembly, scenario, choices) and of nothing else. It has one head, and neither a log nor timers so far.
+ * (assembly, scenario, choices) and of nothing else. It has one head, and no log.
  */
-import { MachineTable } from '../../model/machine/table.ts';
+import type { MachineTable } from '../../model/machine/table.ts';
 import type { ObservationBody } from '../../model/observation.ts';
 import type { Message, Output } from '../../model/outputs.ts';
-import type { JointMonitor } from '../../properties/joint-monitor.ts';
-import type { Assembly, Kind } from '../explorer/assembly.ts';
+import type { Kind } from '../explorer/assembly.ts';
 import { Facts } from '../explorer/facts.ts';
-import type { Observer, Speaker } from '../explorer/observer.ts';
+import type { Speaker } from '../explorer/observer.ts';
 import { type Choices, MENU } from '../run/choices.ts';
 import { EventQueue } from '../run/event-queue.ts';
-import type { Letters } from '../run/letters.ts';
 import { Listener } from '../run/listener.ts';
 import type { Recorder } from '../run/recorder.ts';
 import type { Standing } from '../run/standing.ts';
+import { drawDuration, Timers } from '../run/timers.ts';
 import { Counters, type RunOutcome, type Simulation } from '../system.ts';
 import { MESSAGE_FAULTS, type TimedFaults, type TimedScenario } from './scenario.ts';
+import type { Happening, Part, Party, Tables, Timed } from './timed.ts';
 
 /** How long a message takes, and how soon something happens by itself by default, in ms. */
 const LATENCY = 10;
@@ -27,55 +27,7 @@ const SPREAD = 25;
 const TO_CHILD = 0;
 const TO_LEG = 1;
 const HAPPENING = 2;
-
-/** An assembly with everything that only a run in time needs. */
-export interface Timed {
-  readonly assembly: Assembly & { readonly observer: Observer };
-  readonly tables: Tables;
-  readonly judge: JointMonitor;
-  readonly letters: Letters;
-  /** The observation at the end of a run that has gone quiet. */
-  readonly end: number;
-  readonly names: { readonly head: string; readonly children: readonly string[]; readonly operator: string };
-  /** How long after it has become possible an event comes by itself, in ms, by its name. One with a budget is a mishap. */
-  readonly after: Readonly<Record<string, number>>;
-  /** The budgets of the mishaps that count as struck even if the party ignores them. */
-  readonly ignorable: readonly string[];
-}
-
-type Part = 'head' | 'leg' | 'child' | 'operator';
-
-/** `place`: of the child that the party belongs to; -1 for the head and the operator. */
-interface Party {
-  readonly part: Part;
-  readonly place: number;
-  readonly name: string;
-}
-
-/** Something that one party may do by itself. */
-interface Happening {
-  readonly party: number;
-  /** The event of the party's machine; null if no machine receives one. */
-  readonly event: number | null;
-  /** The fact that must hold, as a bit; 0: none. */
-  readonly when: number;
-  readonly isMishap: boolean;
-  /** Of a mishap: its place among the faults that a run counts. */
-  readonly fault: number;
-  readonly isIgnorable: boolean;
-  readonly after: number;
-  readonly name: string;
-}
-
-/** The machines of an assembly, compiled. Rows are computed once, so several simulators may share them. */
-export type Tables = Readonly<Record<Part, MachineTable | undefined>>;
-
-export const tablesOf = ({ head, leg, child, operator }: Assembly): Tables => ({
-  head: new MachineTable(head),
-  leg: new MachineTable(leg),
-  child: new MachineTable(child),
-  operator: operator === undefined ? undefined : new MachineTable(operator),
-});
+const TIMER = 3;
 
 const LOST: ObservationBody = { type: 'fault', fault: 'message lost' };
 const REPEATED: ObservationBody = { type: 'fault', fault: 'message repeated' };
@@ -101,6 +53,8 @@ export class TimedSimulator implements Simulation {
   private readonly happenings: readonly Happening[];
   /** Per happening: it is on its way. */
   private readonly coming: Uint8Array;
+  /** Per party and timer. */
+  private readonly timers: Timers;
   private readonly orders = new Map<string, { readonly event: number; readonly legs: readonly number[] }>();
   private readonly messages: Message[] = [];
   private readonly messageNumbers = new Map<string, number>();
@@ -141,6 +95,7 @@ export class TimedSimulator implements Simulation {
     }));
     this.happenings = [...this.parties.keys()].flatMap((party) => this.happeningsOf(party));
     this.coming = new Uint8Array(this.happenings.length);
+    this.timers = new Timers(this.parties.length * assembly.timers.length);
     this.classes = Array.from({ length: children + 1 }, () => 0);
     this.places = Int32Array.from({ length: children + 1 }, (_, place) => place);
   }
@@ -155,7 +110,9 @@ export class TimedSimulator implements Simulation {
       }
       this.now = this.queue.time;
       this.cause = this.queue.cause[slot] as number;
-      this.dispatch(this.queue.kind[slot] as number, this.queue.a[slot] as number, this.queue.b[slot] as number);
+      const kind = this.queue.kind[slot] as number;
+      if (kind === TIMER) this.fire(this.queue.a[slot] as number, this.queue.b[slot] as number);
+      else this.dispatch(kind, this.queue.a[slot] as number, this.queue.b[slot] as number);
       this.expect();
     }
     this.narrator?.stimulus(this.now, 'end of run');
@@ -177,6 +134,7 @@ export class TimedSimulator implements Simulation {
     this.queue.clear();
     this.states.fill(0);
     this.coming.fill(0);
+    this.timers.reset();
     this.now = 0;
     this.cause = -1;
     this.taken = 0;
@@ -284,6 +242,28 @@ export class TimedSimulator implements Simulation {
     this.step(party, this.tableOf(part).event(event));
   }
 
+  private fire(slot: number, start: number): void {
+    if (!this.timers.fire(slot, start)) return;
+    const { timers, observer } = this.timed.assembly;
+    const [party, timer] = [Math.floor(slot / timers.length), slot % timers.length];
+    const { name, part, place } = this.parties[party] as Party;
+    this.narrator?.stimulus(this.now, `timer ${timers[timer]} fires at ${name}`);
+    this.sayLetter(observer.fired(place < 0 ? 0 : 1, timer), place);
+    this.step(party, this.tableOf(part).event({ type: `TIMER.${timers[timer]}` }));
+  }
+
+  private setTimer(party: number, output: Extract<Output, { readonly type: 'arm' | 'disarm' }>): void {
+    const { assembly, durations } = this.timed;
+    const slot = party * assembly.timers.length + assembly.timers.indexOf(output.timer);
+    if (output.type === 'disarm') {
+      this.timers.disarm(slot);
+      return;
+    }
+    const resumed = output.mode === 'resume' ? this.timers.resumedAt(slot, this.now) : undefined;
+    const at = resumed ?? this.now + (durations.get(output.timer) ?? drawDuration(this.choices, party * 2));
+    this.push(at - this.now, TIMER, slot, this.timers.arm(slot, at));
+  }
+
   // ---- machines --------------------------------------------------------------------------------------------------------
 
   /** One party reacts; then the head reacts to what it sees of all children, until it has nothing more to do. */
@@ -336,6 +316,10 @@ export class TimedSimulator implements Simulation {
       case 'send':
         this.send(part === 'leg' ? TO_CHILD : TO_LEG, place, output.message);
         return;
+      case 'arm':
+      case 'disarm':
+        this.setTimer(party, output);
+        return;
       default:
         throw new TypeError(`the plain loop has no output ${output.type}`);
     }
@@ -375,8 +359,11 @@ export class TimedSimulator implements Simulation {
   // ---- observations ----------------------------------------------------------------------------------------------------
 
   private say(speaker: Speaker, body: ObservationBody, place: number): void {
+    this.sayLetter(this.timed.assembly.observer.said(speaker, 0, body, place >= 0), place);
+  }
+
+  private sayLetter(letter: number, place: number): void {
     const { observer } = this.timed.assembly;
-    const letter = observer.said(speaker, 0, body, place >= 0);
     this.hear(place < 0 ? letter : observer.about(letter, (this.kinds[place] as Kind).group), place);
   }
 

@@ -13,6 +13,7 @@ import {
   judgeDelegationOmission,
   type ShownOfDelegation,
 } from '../authors/delegation-omissions.ts';
+import { exploreFamilyScene, type FamilySceneJob } from '../authors/family-scenes.ts';
 import { type Shown, shownBy } from '../authors/shown.ts';
 import { type BlockResult, Campaign } from '../run/campaign.ts';
 import type { BlockJob, ShrinkJob } from '../run/run-jobs.ts';
@@ -56,6 +57,7 @@ export interface ControlJob {
 
 export interface JobResults {
   readonly scene: Scene;
+  readonly 'family scene': Scene;
   readonly control: JudgedControl;
   readonly 'gate occasions': DelegationOccasions;
   readonly 'gate omission': ShownOfDelegation;
@@ -69,6 +71,7 @@ export type Job =
   | ShownJob
   | ShrinkJob
   | SceneJob
+  | FamilySceneJob
   | ControlJob
   | DelegationOccasionsJob
   | DelegationOmissionJob;
@@ -97,6 +100,7 @@ export class JobDoer {
 
   do<J extends Job>(job: J): JobResults[J['kind']];
   do(job: Job): JobResults[Job['kind']] {
+    if (job.kind === 'family scene') return exploreFamilyScene(job);
     if (job.kind === 'gate occasions') return delegationOccasions(job);
     if (job.kind === 'gate omission') return judgeDelegationOmission(job);
     if (job.kind === 'block') {

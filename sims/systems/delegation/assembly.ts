@@ -5,10 +5,11 @@
 
 import type { DelegatorEvent } from '../../../model/delegation/delegator-events.ts';
 import type { DelegationDraft } from '../../../model/delegation/draft.ts';
-import { delegationMachineOf } from '../../../model/delegation/machines.ts';
+import { delegationMachineOf, needsOfTask } from '../../../model/delegation/machines.ts';
 import type { DelegationMessage } from '../../../model/delegation/messages.ts';
 import type { OrganizationEvent } from '../../../model/delegation/organization-events.ts';
 import { APPROVAL_FLAWS, FLAWS } from '../../../model/delegation/words.ts';
+import { ownMachinesOf } from '../../../model/family/family.ts';
 import { absent } from '../../../model/machine/absent.ts';
 import type { Message } from '../../../model/outputs.ts';
 import type { Property } from '../../../properties/property.ts';
@@ -16,6 +17,7 @@ import type { Assembly, Spontaneous } from '../../explorer/assembly.ts';
 import { type DelegationBounds, delegationBudgets } from './bounds.ts';
 import type { Delegation } from './delegation.ts';
 import { delegationObserver } from './observer.ts';
+import { timersOf } from './timing.ts';
 
 export function delegationAssembly(
   draft: DelegationDraft,
@@ -30,7 +32,8 @@ export function delegationAssembly(
     log: absent('no log'),
     child: delegationMachineOf(draft, delegation, 'delegator'),
     leg: delegationMachineOf(draft, delegation, 'organization'),
-    timers: ['retry', 'deadline'],
+    timers: timersOf(draft, delegation).map(({ name }) => name),
+    addedMessages: ownMachinesOf(draft, needsOfTask(delegation)).messages,
     facts: [],
     folds: [],
     budgets: delegationBudgets(bounds),
@@ -63,14 +66,8 @@ function heardByOrganization(message: Message, { refusals }: DelegationBounds): 
     }
     case 'CANCEL':
       return refusals ? [{ type: 'CANCEL' }, { type: 'CANCEL.impossible' }] : [{ type: 'CANCEL' }];
-    case 'DELEGATE':
-    case 'GET':
-      return [{ type: said.type }];
-    case 'CANCELED_AND_COMPENSATED':
-    case 'STATUS':
-    case 'NOT_CANCELABLE':
-    case 'EVIDENCE':
-      throw new TypeError(`a delegator never sends ${said.type}`);
+    default:
+      return [said as OrganizationEvent];
   }
 }
 

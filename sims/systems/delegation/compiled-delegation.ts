@@ -13,6 +13,7 @@ import { JointMonitor } from '../../../properties/joint-monitor.ts';
 import { judgementFor, type Property } from '../../../properties/property.ts';
 import { Letters } from '../../run/letters.ts';
 import { type Delegation, taskName } from './delegation.ts';
+import { ROLES, type TaskTimer, timersOf } from './timing.ts';
 
 export class CompiledDelegation {
   readonly draft: DelegationDraft;
@@ -22,7 +23,9 @@ export class CompiledDelegation {
   readonly monitors: readonly CompiledMonitor[];
   readonly judge: JointMonitor;
   readonly letters = new Letters();
-  private readonly hearings = new Map<string, number>();
+  /** `fired`: the letter of the timer's firing. */
+  readonly timers: readonly (TaskTimer & { readonly fired: number })[];
+  private readonly hearings = { delegator: new Map<string, number>(), organization: new Map<string, number>() };
 
   /** `Table` may be a class that watches which rows are used. */
   constructor(
@@ -39,17 +42,22 @@ export class CompiledDelegation {
     const judgement = judgementFor(REFERENCE_SWITCHES);
     this.monitors = properties.map((property) => new CompiledMonitor(property, judgement));
     this.judge = new JointMonitor(this.monitors);
+    this.timers = timersOf(draft, delegation).map((timer) => ({
+      ...timer,
+      fired: this.letter(ROLES[timer.side], { type: 'timer.fired', timer: timer.name }),
+    }));
   }
 
   /** The event of a message at its receiver. It says that an act can be reversed; the simulator may decide otherwise. */
   heardAs(to: 'delegator' | 'organization', message: DelegationMessage): number {
     const key = eventKey(message);
-    const known = this.hearings.get(key);
+    const known = this.hearings[to].get(key);
     if (known !== undefined) return known;
-    const isAsked = message.type === 'COMPENSATE' || message.type === 'CANCEL_AND_COMPENSATE';
+    const isAsked =
+      to === 'organization' && (message.type === 'COMPENSATE' || message.type === 'CANCEL_AND_COMPENSATE');
     const heard: EventObject = isAsked ? Object.assign({ act: 'possible' }, message) : message;
     const number = this[to].event(heard);
-    this.hearings.set(key, number);
+    this.hearings[to].set(key, number);
     return number;
   }
 

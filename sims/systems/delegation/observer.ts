@@ -1,13 +1,10 @@
 /** The monitors of a delegated task as the observer of an exploration. All that they remember is about the one task. */
 import type { DelegationDraft } from '../../../model/delegation/draft.ts';
-import type { Timer } from '../../../model/names.ts';
 import type { Property } from '../../../properties/property.ts';
 import { monitorObserver } from '../../explorer/monitor-observer.ts';
 import type { Observer } from '../../explorer/observer.ts';
 import { CompiledDelegation } from './compiled-delegation.ts';
 import type { Delegation } from './delegation.ts';
-
-const TIMERS: readonly Timer[] = ['retry', 'deadline'];
 
 export function delegationObserver(
   draft: DelegationDraft,
@@ -15,7 +12,7 @@ export function delegationObserver(
   properties: readonly Property[],
 ): Observer {
   const compiled = new CompiledDelegation(draft, delegation, properties);
-  const fired = TIMERS.map((timer) => compiled.letter('delegator', { type: 'timer.fired', timer }));
+  const fired = compiled.timers.map((timer) => timer.fired);
   return monitorObserver({
     judge: compiled.judge,
     letters: compiled.letters.all,

@@ -7,7 +7,6 @@ import type { DelegationMessage } from '../../../model/delegation/messages.ts';
 import type { OrganizationEvent } from '../../../model/delegation/organization-events.ts';
 import { type EventObject, eventKey } from '../../../model/machine/setup.ts';
 import type { MachineTable } from '../../../model/machine/table.ts';
-import type { Timer } from '../../../model/names.ts';
 import type { ObservationBody } from '../../../model/observation.ts';
 import type { Output } from '../../../model/outputs.ts';
 import type { Choices } from '../../run/choices.ts';
@@ -15,6 +14,7 @@ import { EventQueue } from '../../run/event-queue.ts';
 import { Listener } from '../../run/listener.ts';
 import type { Recorder } from '../../run/recorder.ts';
 import type { Standing } from '../../run/standing.ts';
+import { drawDuration, Timers } from '../../run/timers.ts';
 import { Counters, type RunOutcome, type Simulation } from '../../system.ts';
 import { resisted, withoutEffect } from './bad-luck.ts';
 import { type Arrival, type Arrivals, arrivalsIn, type ByItself, byItselfIn } from './by-itself.ts';
@@ -28,14 +28,12 @@ import {
   BY_ITSELF,
   CALL,
   DELEGATOR,
-  DURATIONS,
   LATENCY,
   ORGANIZATION,
   QUIET,
   ROLES,
   type Side,
   STANDING_STILL,
-  TIMERS,
 } from './timing.ts';
 
 const MESSAGE = 0;
@@ -58,8 +56,6 @@ export class DelegationSimulator implements Simulation {
   private readonly queue = new EventQueue();
   private readonly tables: readonly [MachineTable, MachineTable];
   private readonly letters = new Map<ObservationBody, number>();
-  /** Letters of the delegator's timers. */
-  private readonly fired: readonly number[];
   private choices: Choices = { pick: () => 0 };
   private cause = -1;
   private events = 0;
@@ -71,9 +67,8 @@ export class DelegationSimulator implements Simulation {
   private readonly states: readonly [Int32Array, Int32Array];
   /** Per task and entry of `BY_ITSELF`: it is on its way. */
   private readonly coming: Uint8Array;
-  /** Per task and timer: when it fires, and which of its starts counts. */
-  private readonly deadlines: Float64Array;
-  private readonly starts: Int32Array;
+  /** Per task and timer. */
+  private readonly timers: Timers;
   private readonly faults: TaskFaults;
   private readonly planned: readonly Planned[];
   private readonly byItself: readonly ByItself[];
@@ -83,7 +78,6 @@ export class DelegationSimulator implements Simulation {
     this.compiled = compiled;
     this.scenario = scenario;
     this.tables = [compiled.delegator, compiled.organization];
-    this.fired = TIMERS.map((timer) => compiled.letter('delegator', { type: 'timer.fired', timer }));
     const { tasks } = scenario;
     this.sites = sitesOf(tasks);
     this.listener = new Listener(compiled.judge, compiled.letters, tasks);
@@ -91,8 +85,7 @@ export class DelegationSimulator implements Simulation {
     this.counters = new Counters(compiled.monitors.length);
     this.states = [new Int32Array(tasks), new Int32Array(tasks)];
     this.coming = new Uint8Array(tasks * BY_ITSELF.length);
-    this.deadlines = new Float64Array(tasks * 2);
-    this.starts = new Int32Array(tasks * 2);
+    this.timers = new Timers(tasks * compiled.timers.length);
     this.faults = new TaskFaults(scenario, this);
     this.planned = plannedFor(compiled.delegation.effects);
     this.byItself = byItselfIn(this.tables);
@@ -155,7 +148,8 @@ export class DelegationSimulator implements Simulation {
     this.lastProgress = 0;
     this.cutOffUntil = 0;
     this.down.fill(false);
-    for (const array of [...this.states, this.coming, this.deadlines, this.starts]) array.fill(0);
+    for (const array of [...this.states, this.coming]) array.fill(0);
+    this.timers.reset();
     const { tasks, organizationLeaves } = this.scenario;
     this.faults.reset(choices);
     this.goneFrom = organizationLeaves ? CALL * choices.pick(1 + ORGANIZATION, 8) : Number.POSITIVE_INFINITY;
@@ -190,20 +184,24 @@ export class DelegationSimulator implements Simulation {
       case STIMULUS:
         this.arrives(side, task, b);
         return;
-      case TIMER: {
-        /** `a`: the task and which timer; `b`: which start of it. */
-        const timer = TIMERS[side] as Timer;
-        if (this.starts[a] !== b || this.deadlines[a] === 0 || this.down[DELEGATOR]) return;
-        this.deadlines[a] = 0;
-        this.narrate(DELEGATOR, task, `timer ${timer} fires at the`);
-        this.sayLetter(this.fired[side] as number, task);
-        this.step(DELEGATOR, task, this.tables[DELEGATOR].event({ type: `TIMER.${timer}` }));
+      case TIMER:
+        this.fire(a, b);
         return;
-      }
       case RESTART:
         this.restart(side);
         return;
     }
+  }
+
+  /** A timer that runs out while its side is down fires only if the restart resumes it. */
+  private fire(slot: number, start: number): void {
+    const { timers } = this.compiled;
+    const { name, side, fired } = timers[slot % timers.length] as (typeof timers)[number];
+    const task = Math.floor(slot / timers.length);
+    if (this.down[side] || !this.timers.fire(slot, start)) return;
+    this.narrate(side, task, `timer ${name} fires at the`);
+    this.sayLetter(fired, task);
+    this.step(side, task, this.tables[side].event({ type: `TIMER.${name}` }));
   }
 
   /** What comes by itself: it finds a party down, unless it is the world's. */
@@ -290,23 +288,25 @@ export class DelegationSimulator implements Simulation {
         this.send(side, task, output.message as unknown as DelegationMessage);
         return;
       case 'arm':
-      case 'disarm': {
-        const own = task * 2 + TIMERS.indexOf(output.timer);
-        if (output.type === 'disarm') {
-          this.deadlines[own] = 0;
-          return;
-        }
-        const before = this.deadlines[own] as number;
-        const isRunning = output.mode === 'resume' && before > 0;
-        const at = isRunning ? Math.max(before, this.now) : this.now + (DURATIONS[output.timer] ?? 0);
-        this.deadlines[own] = at;
-        this.starts[own] = (this.starts[own] as number) + 1;
-        this.queue.push(at, TIMER, own, this.starts[own] as number, this.listener.seen - 1);
+      case 'disarm':
+        this.setTimer(task, output);
         return;
-      }
       default:
         throw new TypeError(`no party of a delegation has the output ${output.type}`);
     }
+  }
+
+  private setTimer(task: number, output: Extract<Output, { readonly type: 'arm' | 'disarm' }>): void {
+    const { timers } = this.compiled;
+    const index = timers.findIndex(({ name }) => name === output.timer);
+    const slot = task * timers.length + index;
+    if (output.type === 'disarm') {
+      this.timers.disarm(slot);
+      return;
+    }
+    const resumed = output.mode === 'resume' ? this.timers.resumedAt(slot, this.now) : undefined;
+    const at = resumed ?? this.now + (timers[index]?.duration ?? drawDuration(this.choices, siteOf(task, 'people')));
+    this.queue.push(at, TIMER, slot, this.timers.arm(slot, at), this.listener.seen - 1);
   }
 
   /** Starts what comes by itself and would be taken now. */
@@ -347,7 +347,7 @@ export class DelegationSimulator implements Simulation {
       this.fault(`${message.type} repeated`, task);
       this.post(to, task, event, LATENCY + this.faults.duration('delays', site));
     }
-    this.misroute(task, message, site);
+    if (to === DELEGATOR) this.misroute(task, message, site);
   }
 
   private post(to: Side, task: number, event: number, after: number): void {

@@ -7,14 +7,16 @@ import {
   parseDelegationDraft,
   withoutDelegationMutation,
 } from '../../../model/delegation/draft.ts';
+import { needsOfTask } from '../../../model/delegation/machines.ts';
 import { DELEGATION_PROPERTY_NAMES } from '../../../model/delegation/property-names.ts';
+import { findOwnMachines } from '../../../model/family/family.ts';
 import { type Parsed, parsed } from '../../../model/input.ts';
 import type { Observation } from '../../../model/observation.ts';
 import { judgementFor, type Property } from '../../../properties/property.ts';
 import { DELEGATION_PROPERTIES } from '../../../properties/registry.ts';
 import type { Migration, SystemKind } from '../../run/kind.ts';
 import type { Recorder } from '../../run/recorder.ts';
-import { type CampaignFault, faultUse, type System } from '../../system.ts';
+import { type CampaignFault, faultUse, type SentDraft, type System } from '../../system.ts';
 import { canComeUpIn, canStrikeIn } from './can-come-up.ts';
 import { CompiledDelegation } from './compiled-delegation.ts';
 import type { Delegation } from './delegation.ts';
@@ -47,8 +49,8 @@ const delegationSchema: z.ZodType<Delegation> = z.strictObject({
 export class DelegationSystem implements System<Delegation, DelegationScenario> {
   readonly draft: DelegationDraft;
   readonly name: string;
-  readonly sent: string;
-  readonly replayedUnder = null;
+  readonly sent: SentDraft;
+  readonly replayedUnder: string | null;
   readonly failureFile = FAILURE_FILE;
   readonly properties = DELEGATION_PROPERTIES;
   readonly judgement = judgementFor(REFERENCE_SWITCHES);
@@ -56,21 +58,34 @@ export class DelegationSystem implements System<Delegation, DelegationScenario> 
   /** The machines depend on what is delegated. */
   private readonly made = new Map<string, CompiledDelegation>();
 
-  constructor(draft: DelegationDraft) {
+  private readonly readFor: (delegation: Delegation) => DelegationDraft;
+
+  /** `readFor` reads the draft's file again, for a task that its machines do not fit. */
+  constructor(draft: DelegationDraft, readFor: (delegation: Delegation) => DelegationDraft = () => draft) {
     this.draft = draft;
     this.name = draft.name;
-    this.sent = draft.name;
+    this.sent = draft.written === undefined ? draft.name : draft;
+    this.replayedUnder = draft.written === undefined ? null : draft.name;
+    this.readFor = readFor;
   }
 
   compiled(delegation: Delegation): CompiledDelegation {
     const key = JSON.stringify(delegation);
-    const known = this.made.get(key) ?? new CompiledDelegation(this.draft, delegation, DELEGATION_PROPERTIES);
-    this.made.set(key, known);
-    return known;
+    const known = this.made.get(key);
+    if (known !== undefined) return known;
+    const fits = findOwnMachines(this.draft, needsOfTask(delegation)) !== undefined;
+    const made = new CompiledDelegation(
+      fits ? this.draft : this.readFor(delegation),
+      delegation,
+      DELEGATION_PROPERTIES,
+    );
+    this.made.set(key, made);
+    return made;
   }
 
   originals(): readonly DelegationSystem[] {
-    const drafts = [withoutDelegationMutation(this.draft), DELEGATION_REFERENCE];
+    const start = parseDelegationDraft(this.draft.written?.from ?? withoutDelegationMutation(this.draft).name);
+    const drafts = [...(start.ok ? [start.value] : []), DELEGATION_REFERENCE];
     this.known ??= drafts.filter(({ name }) => name !== this.name).map((draft) => new DelegationSystem(draft));
     return this.known;
   }

@@ -1,7 +1,10 @@
 /** Who is who in a run of delegated tasks, what comes by itself, and how long everything takes, in ms. */
+
 import type { DelegatorEvent } from '../../../model/delegation/delegator-events.ts';
+import type { DelegationDraft } from '../../../model/delegation/draft.ts';
+import { needsOfTask, type Task } from '../../../model/delegation/machines.ts';
 import type { OrganizationEvent } from '../../../model/delegation/organization-events.ts';
-import type { Timer } from '../../../model/names.ts';
+import { ownMachinesOf } from '../../../model/family/family.ts';
 
 export type Side = 0 | 1;
 export const DELEGATOR: Side = 0;
@@ -10,7 +13,7 @@ export const ROLES = ['delegator', 'organization'] as const;
 
 /** ms; the organization has its time to answer about compensation, and a human much more to answer an escalation. */
 export const LATENCY = 10;
-export const DURATIONS: Readonly<Partial<Record<Timer, number>>> = { retry: 400, deadline: 1_500 };
+const DURATIONS = { retry: 400, deadline: 1_500 };
 const OVERSIGHT = 6_000;
 /** A human answers the requests for approval one after the other. */
 const APPROVAL = 80;
@@ -45,4 +48,20 @@ export const STANDING_STILL: ReadonlySet<string> = new Set([
   'archived',
 ]);
 
-export const TIMERS: readonly Timer[] = ['retry', 'deadline'];
+export interface TaskTimer {
+  readonly name: string;
+  readonly side: Side;
+  /** Undefined if the draft does not give it. */
+  readonly duration: number | undefined;
+}
+
+/** The delegator's two timers, and then those of a draft file. */
+export function timersOf(draft: DelegationDraft, task: Task): readonly TaskTimer[] {
+  const durations = new Map(Object.entries({ ...DURATIONS, ...draft.written?.durations }));
+  const given = Object.keys(DURATIONS).map((name) => ({ name, of: 'delegator' }));
+  return [...given, ...ownMachinesOf(draft, needsOfTask(task)).timers].map(({ name, of }) => ({
+    name,
+    side: of === 'delegator' ? DELEGATOR : ORGANIZATION,
+    duration: durations.get(name),
+  }));
+}

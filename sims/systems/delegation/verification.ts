@@ -24,9 +24,9 @@ export interface DelegationVerificationOptions {
   readonly closure: ClosureScope['kind'];
 }
 
-const SAFETY = DELEGATION_PROPERTIES.filter(({ kind }) => kind === 'safety');
+export const SAFETY = DELEGATION_PROPERTIES.filter(({ kind }) => kind === 'safety');
 /** Whether everything ends; what GATE-ASK and GATE-ANSWER ask of one party is a part of it. */
-const LIVENESS = DELEGATION_PROPERTIES.filter(({ id }) => id === 'GATE-CLOSE');
+export const LIVENESS = DELEGATION_PROPERTIES.filter(({ id }) => id === 'GATE-CLOSE');
 const REDUCTIONS = { deadMessages: true };
 const MOST_GRAPH_STATES = 400_000;
 /** Everybody comes back, every message that is sent often enough arrives, and escalations are answered. */
@@ -49,7 +49,7 @@ export function* verifyingDelegation(
   const closed =
     explored.ended === 'interrupted' ? undefined : yield* closureOf(draft, delegation, bounds, options.closure);
   const subject = { delegation, bounds };
-  const system = new DelegationSystem(draft);
+  const system = { ...new DelegationSystem(draft), ...draft };
   const found = [
     ...ways.map(([id, way]) => failureOf(system, subject, property(id), way, [])),
     ...(closed === undefined
@@ -132,7 +132,7 @@ interface ClosedDelegation {
 const PATIENT = { writeOffs: 0, forgeries: false, jobs: false } as const;
 
 /** One kind of mishap each: cheap enough to be judged beside every search. */
-const SMALL: readonly DelegationBounds[] = [
+export const SMALL: readonly DelegationBounds[] = [
   { losses: 1 },
   { revocations: 1, restarts: 'none' } as const,
   { failures: 1 },

@@ -2,10 +2,12 @@
  * A saga as an assembly: the orchestrator's plan is the head, the journal of each step is a leg, its provider is the
  * child, and the owner is the operator. Each step is a group of its own, so that orders and facts can name it.
  */
+
+import { ownMachinesOf } from '../../../model/family/family.ts';
 import { absent } from '../../../model/machine/absent.ts';
 import type { Group, Message } from '../../../model/outputs.ts';
 import type { SagaDraft } from '../../../model/saga/draft.ts';
-import { sagaMachinesOf } from '../../../model/saga/machines.ts';
+import { needsOfPlan, sagaMachineOf } from '../../../model/saga/machines.ts';
 import { lackOf, type SagaMessage } from '../../../model/saga/messages.ts';
 import type { PlanEvent } from '../../../model/saga/orchestrator.ts';
 import type { PlannedStep, SagaPlan } from '../../../model/saga/plan.ts';
@@ -31,7 +33,14 @@ export function sagaAssembly(
   bounds: SagaBounds,
 ): Assembly & { readonly observer: Observer } {
   const { plan } = compiled;
-  const { orchestrator, journal, provider, owner } = sagaMachinesOf(draft.rules, plan);
+  const { timers, messages } = ownMachinesOf(draft, needsOfPlan(plan));
+  const fired = timers.map(({ name, of }) =>
+    compiled.letter(
+      of === 'provider' ? 'child' : 'coordinator',
+      { type: 'timer.fired', timer: name },
+      of !== 'orchestrator',
+    ),
+  );
   const all = plan.steps.map(group);
   const planned = (kind: { readonly group: Group }): PlannedStep | undefined =>
     plan.steps.find((each) => group(each) === kind.group);
@@ -40,12 +49,13 @@ export function sagaAssembly(
     children: plan.steps.length,
     heads: 1,
     kinds: plan.steps.map((each) => ({ group: group(each), verification: 'ok' })),
-    head: orchestrator,
-    leg: journal,
-    child: provider,
-    operator: owner,
+    head: sagaMachineOf(draft, plan, 'orchestrator'),
+    leg: sagaMachineOf(draft, plan, 'journal'),
+    child: sagaMachineOf(draft, plan, 'provider'),
+    operator: sagaMachineOf(draft, plan, 'owner'),
     log: absent('no log'),
-    timers: [],
+    timers: timers.map(({ name }) => name),
+    addedMessages: messages,
     facts,
     folds,
     budgets: { ...bounds },
@@ -74,7 +84,7 @@ export function sagaAssembly(
         letter: (role, body, ofStep) => compiled.letter(role, body, ofStep),
         roleOf: (speaker) =>
           speaker === 'child' || speaker === 'engine' || speaker === 'operator' ? speaker : 'coordinator',
-        fired: () => -1,
+        fired: (_side, timer) => fired[timer] as number,
         observation: (letter, seq) => compiled.observation(letter, seq, seq),
       }),
       about: (letter, step) => compiled.ofStep(letter, step),
@@ -150,10 +160,7 @@ function heardByProvider(message: Message, step: PlannedStep | undefined): reado
       return INVERSE_FATES.map((fate) => ({ ...said, fate, lacks: lackOf(step?.closures ?? []) }));
     case 'STATUS':
       return step?.notFound === 'none' ? [] : [{ type: 'STATUS', isFinal: step?.notFound === 'final' }];
-    case 'ANSWER':
-    case 'INVERSE':
-    case 'STATE':
-    case 'PROVED':
-      throw new TypeError(`an orchestrator never sends ${said.type}`);
+    default:
+      return [said as unknown as ProviderEvent];
   }
 }

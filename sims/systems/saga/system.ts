@@ -1,9 +1,11 @@
 /** Sagas of a workflow under a draft, as a system that can be run. */
 import * as z from 'zod';
 import { REFERENCE_SWITCHES } from '../../../model/composite/switches.ts';
+import { findOwnMachines } from '../../../model/family/family.ts';
 import { LIMITS, type Parsed, parsed } from '../../../model/input.ts';
 import type { Observation } from '../../../model/observation.ts';
 import { parseSagaDraft, type SagaDraft } from '../../../model/saga/draft.ts';
+import { needsOfPlan } from '../../../model/saga/machines.ts';
 import { CLOSURES } from '../../../model/saga/observations.ts';
 import { MOST_STEPS, type PlannedStep, type SagaPlan } from '../../../model/saga/plan.ts';
 import { SAGA_PROPERTY_NAMES } from '../../../model/saga/property-names.ts';
@@ -11,9 +13,10 @@ import { judgementFor, type Property } from '../../../properties/property.ts';
 import { SAGA_PROPERTIES } from '../../../properties/registry.ts';
 import type { SystemKind } from '../../run/kind.ts';
 import type { Recorder } from '../../run/recorder.ts';
-import { type CampaignFault, faultUse, type System } from '../../system.ts';
+import { type CampaignFault, faultUse, type SentDraft, type System } from '../../system.ts';
 import { MESSAGE_FAULTS, type TimedScenario } from '../../timed/scenario.ts';
-import { type Timed, TimedSimulator, tablesOf } from '../../timed/simulator.ts';
+import { TimedSimulator } from '../../timed/simulator.ts';
+import { type Timed, tablesOf } from '../../timed/timed.ts';
 import { sagaAssembly } from './assembly.ts';
 import { SAGA_BOUNDS } from './bounds.ts';
 import { CompiledSaga } from './compiled-saga.ts';
@@ -71,18 +74,23 @@ interface Made extends Pick<Timed, 'assembly' | 'tables'> {
 export class SagaSystem implements System<SagaPlan, TimedScenario> {
   readonly draft: SagaDraft;
   readonly name: string;
-  readonly sent: string;
-  readonly replayedUnder = null;
+  readonly sent: SentDraft;
+  readonly replayedUnder: string | null;
   readonly failureFile = FAILURE_FILE;
   readonly properties = SAGA_PROPERTIES;
   readonly judgement = judgementFor(REFERENCE_SWITCHES);
   /** The machines depend on the workflow. */
   private readonly made = new Map<string, Made>();
 
-  constructor(draft: SagaDraft) {
+  private readonly readFor: (plan: SagaPlan) => SagaDraft;
+
+  /** `readFor` reads the draft's file again, for a workflow that its machines do not fit. */
+  constructor(draft: SagaDraft, readFor: (plan: SagaPlan) => SagaDraft = () => draft) {
     this.draft = draft;
     this.name = draft.name;
-    this.sent = draft.name;
+    this.sent = draft.written === undefined ? draft.name : draft;
+    this.replayedUnder = draft.written === undefined ? null : draft.name;
+    this.readFor = readFor;
   }
 
   isRequired(): boolean {
@@ -108,8 +116,9 @@ export class SagaSystem implements System<SagaPlan, TimedScenario> {
     const { judge, letters } = compiled;
     const names = { head: 'orchestrator', children: plan.steps.map(({ step }) => step), operator: 'owner' };
     const end = compiled.ended();
+    const durations = new Map(Object.entries(this.draft.written?.durations ?? {}));
     return new TimedSimulator(
-      { assembly, tables, judge, letters, end, names, after: SAGA_TIMES, ignorable: IGNORABLE },
+      { assembly, tables, judge, letters, end, names, after: SAGA_TIMES, durations, ignorable: IGNORABLE },
       scenario,
     );
   }
@@ -166,8 +175,9 @@ export class SagaSystem implements System<SagaPlan, TimedScenario> {
     const known = this.made.get(key);
     if (known !== undefined) return known;
     const compiled = new CompiledSaga(plan, SAGA_PROPERTIES);
-    const assembly = sagaAssembly(this.draft, compiled, SAGA_BOUNDS);
-    const { heardByChild, heardByLeg } = sagaAssembly(this.draft, compiled, { ...SAGA_BOUNDS, errors: 1, bounces: 1 });
+    const draft = findOwnMachines(this.draft, needsOfPlan(plan)) === undefined ? this.readFor(plan) : this.draft;
+    const assembly = sagaAssembly(draft, compiled, SAGA_BOUNDS);
+    const { heardByChild, heardByLeg } = sagaAssembly(draft, compiled, { ...SAGA_BOUNDS, errors: 1, bounces: 1 });
     const made = { compiled, assembly, faulty: { ...assembly, heardByChild, heardByLeg }, tables: tablesOf(assembly) };
     this.made.set(key, made);
     return made;

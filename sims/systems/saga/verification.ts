@@ -21,8 +21,8 @@ export interface SagaVerificationOptions extends Pick<SearchOptions, 'mostStates
 }
 
 /** That every saga comes to an end is a matter of cycles, not of single steps. */
-const SAFETY = SAGA_PROPERTIES.filter(({ id }) => id !== 'SAGA-CLOSE');
-const CLOSE = SAGA_PROPERTIES.filter(({ id }) => id === 'SAGA-CLOSE');
+export const SAFETY = SAGA_PROPERTIES.filter(({ id }) => id !== 'SAGA-CLOSE');
+export const CLOSE = SAGA_PROPERTIES.filter(({ id }) => id === 'SAGA-CLOSE');
 const REDUCTIONS = { deadMessages: true };
 const MOST_GRAPH_STATES = 100_000;
 /** Messages arrive, parties come back, and owners decide. */
@@ -51,12 +51,13 @@ export function* verifyingSaga(
     options.closure && explored.ended !== 'interrupted'
       ? yield* counting('the end', closingOf(rowsOf(CLOSE, NO_MISHAPS), nameOf, FAIR, MOST_GRAPH_STATES))
       : undefined;
+  const judge = { ...system, ...draft };
   const found = SAGA_PROPERTIES.flatMap((property) => {
     const breach = until.length === 0 ? undefined : shortest.violated.find(({ id }) => id === property.id);
     if (breach !== undefined)
-      return [failureOf(system, { plan, bounds }, property, wayOf(again, breach, false, nameOf), [])];
+      return [failureOf(judge, { plan, bounds }, property, wayOf(again, breach, false, nameOf), [])];
     if (property.id !== 'SAGA-CLOSE' || closure === undefined) return [];
-    return openEnds(closure).map(([way, seen]) => failureOf(system, { plan, bounds: NO_MISHAPS }, property, way, seen));
+    return openEnds(closure).map(([way, seen]) => failureOf(judge, { plan, bounds: NO_MISHAPS }, property, way, seen));
   });
   return {
     result: {

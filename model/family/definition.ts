@@ -1,0 +1,146 @@
+/** What a draft file of the gate or of sagas exports, and the draft that it describes. */
+import type { AnyStateMachine } from 'xstate';
+import type { GivenMachine } from '../composite/draft-definition.ts';
+import type { DelegationRules, DelegationSwitches } from '../delegation/rules.ts';
+import type { GATE_STATE_NAMES } from '../delegation/state-names.ts';
+import { withoutVersion } from '../format-version.ts';
+import { type InputProblem, type Parsed, parsed, pointerOf } from '../input.ts';
+import type { StateNames } from '../machine/redraw.ts';
+import type { RoleMachine } from '../machine/setup.ts';
+import { nearestText } from '../nearest-name.ts';
+import type { RuleTable } from '../rule.ts';
+import type { SagaRules, SagaSwitches } from '../saga/rules.ts';
+import type { SAGA_STATE_NAMES } from '../saga/state-names.ts';
+import type { Family, FamilyDraft, OwnMachines } from './family.ts';
+
+interface DefinitionOf<Base extends string, Switches, Rules, States extends StateNames> {
+  /** Of the format of draft files; absent means 1. */
+  readonly version?: 1;
+  readonly extends: Base;
+  /** Readings of ambiguities; `finality list switches` shows all of them. */
+  readonly switches?: Partial<Switches>;
+  readonly rules?: Partial<Rules>;
+  /** In ms. In runs with a clock, an added timer that is not here draws a duration at each start. */
+  readonly timers?: Readonly<Record<string, number>>;
+  readonly machines?: {
+    readonly [Name in keyof States]?: (
+      given: GivenMachine<States[Name]>,
+      rules: Rules,
+    ) => AnyStateMachine | RoleMachine;
+  };
+}
+
+export type GateDraftDefinition = DefinitionOf<
+  `gate-${string}`,
+  DelegationSwitches,
+  DelegationRules,
+  typeof GATE_STATE_NAMES
+>;
+export type SagaDraftDefinition = DefinitionOf<`saga-${string}`, SagaSwitches, SagaRules, typeof SAGA_STATE_NAMES>;
+
+type Values = Readonly<Record<string, string>>;
+export type FamilyDefinition = DefinitionOf<string, Values, Values, Readonly<Record<string, Record<never, never>>>>;
+
+/** What is data in a definition, and the names of the machines that it changes. */
+export interface FamilyData extends Omit<FamilyDefinition, 'machines'> {
+  readonly machines: readonly string[];
+}
+
+/** A seeded run ends once it has stood still for 30 s, so a much longer timer would never fire in it. */
+const LONGEST_TIMER = 10_000;
+
+const MEMBERS = ['extends', 'switches', 'rules', 'timers', 'machines'];
+
+const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+type Complaint = Omit<InputProblem, 'pointer'> | undefined;
+
+const unknownName = (name: string, what: string, known: readonly string[]): Complaint =>
+  known.includes(name)
+    ? undefined
+    : { reason: `"${name}" is no ${what}; ${nearestText(name, known)}`, remedy: `use one of ${known.join(', ')}` };
+
+/** `onlySwitches`: the file is a document, which cannot hold code. */
+export function readFamilyDefinition(family: Family, file: unknown, onlySwitches = false): Parsed<FamilyDefinition> {
+  const content = withoutVersion(file, 'draft');
+  if (!content.ok) return content;
+  const { rules, parties, of } = family;
+  const value = Object(content.value) as Readonly<Record<string, unknown>>;
+  const members = onlySwitches ? MEMBERS.slice(0, 2) : MEMBERS;
+  const problems = [
+    ...problemsIn(value, [], (name) => unknownName(name, `member of this draft of ${of}`, members)),
+    ...problemsIn(value.switches, ['switches'], (name, reading) => switchComplaint(rules, name, reading)),
+    ...problemsIn(value.rules, ['rules'], (name, reading) => ruleComplaint(rules, name, reading)),
+    ...problemsIn(value.timers, ['timers'], (_, ms) =>
+      typeof ms === 'number' && Number.isInteger(ms) && ms >= 1 && ms <= LONGEST_TIMER
+        ? undefined
+        : {
+            reason: `a duration is a whole number of ms from 1 to ${LONGEST_TIMER}`,
+            remedy: "scale it to the model's time, in which a message takes 10 ms and a person a few seconds",
+          },
+    ),
+    ...problemsIn(
+      value.machines,
+      ['machines'],
+      (name, change) =>
+        unknownName(name, `machine of ${of}`, Object.keys(parties)) ??
+        (typeof change === 'function'
+          ? undefined
+          : { reason: 'this is no function', remedy: 'write a function from the given machine to yours' }),
+    ),
+  ];
+  return problems.length > 0 ? { ok: false, problems } : parsed(value as unknown as FamilyDefinition);
+}
+
+function problemsIn(
+  part: unknown,
+  path: readonly string[],
+  complaintOf: (name: string, value: unknown) => Complaint,
+): readonly InputProblem[] {
+  if (part === undefined) return [];
+  if (!isObject(part))
+    return [{ pointer: pointerOf(path), reason: 'this is no object', remedy: 'write { name: value }' }];
+  return Object.entries(part).flatMap(([name, value]) => {
+    const complaint = complaintOf(name, value);
+    return complaint === undefined ? [] : [{ pointer: pointerOf([...path, name]), ...complaint }];
+  });
+}
+
+function switchComplaint(rules: RuleTable, name: string, reading: unknown): Complaint {
+  const values = new Map(
+    Object.values(rules).flatMap((rule) => ('switch' in rule ? [[rule.switch.name, rule.values] as const] : [])),
+  );
+  return (
+    unknownName(name, 'switch here', [...values.keys()]) ??
+    unknownName(String(reading), `value of ${name}`, values.get(name) ?? [])
+  );
+}
+
+function ruleComplaint(rules: RuleTable, name: string, reading: unknown): Complaint {
+  const rule = Object.hasOwn(rules, name) ? rules[name] : undefined;
+  if (rule === undefined) return unknownName(name, 'rule here', Object.keys(rules));
+  if (typeof reading !== 'string') return { reason: 'this is no text', remedy: `write '${String(reading)}'` };
+  return unknownName(reading, `value of ${name}`, [...rule.values, ...(rule.wrong ?? [])]);
+}
+
+/** A definition that only sets switches gets the usual name for them. `more` is what follows the name of the file. */
+export function familyDraftOf<Draft extends FamilyDraft>(
+  family: Family<Draft, never>,
+  { extends: base, switches = {}, rules = {}, timers = {}, machines }: FamilyData,
+  closed: readonly OwnMachines[],
+  file: string,
+  more: readonly string[],
+): Parsed<Draft> {
+  const said = Object.entries(switches).map(([name, value]) => `${name}=${value}`);
+  const start = family.parse([base, ...said, ...more].join('+'));
+  if (!start.ok) return start;
+  const own = Object.keys(rules).filter((name) => start.value.rules[name] !== rules[name]);
+  if (own.length + machines.length + Object.keys(timers).length === 0) return start;
+  return parsed({
+    ...start.value,
+    name: [file, ...more].join('+'),
+    rules: { ...start.value.rules, ...rules },
+    written: { from: start.value.name, rules: own, machines, durations: timers, closed },
+  });
+}

@@ -1,0 +1,206 @@
+/**
+ * The machines that a draft file changes, closed to tables for one act. Each timer, message and order that they name is
+ * connected to the machine that receives it. A name that leads nowhere is refused, because the verdict would be that of
+ * another draft.
+ */
+import type { AnyStateMachine } from 'xstate';
+import { within } from '../composite/own-machines.ts';
+import { checkObservation, tagsOf } from '../composite/own-outputs.ts';
+import { NameRefused } from '../machine/chart-names.ts';
+import type { ClosedMachine } from '../machine/closed-machine.ts';
+import { deadHandlers, handledBy, handles } from '../machine/dead-handlers.ts';
+import { branchesIn, listOf, type NewState, statesIn } from '../machine/redraw.ts';
+import { type EventObject, eventKey, type RoleMachine } from '../machine/setup.ts';
+import { MachineTable } from '../machine/table.ts';
+import { nearestText } from '../nearest-name.ts';
+import { OUTPUT_TYPES, type Output } from '../outputs.ts';
+import { prunedChart } from '../plain/pruned.ts';
+import type { Family, FamilyDraft, OwnMachines } from './family.ts';
+
+/** An exploration keeps the timers, and the messages of a link, in the bits of one number. */
+const MOST_ADDED = 10;
+const TIMER = 'TIMER.';
+
+interface Drawn extends RoleMachine {
+  readonly name: string;
+  readonly given: RoleMachine;
+  /** It only grows, so the reactions that were computed keep their numbers. */
+  readonly alphabet: EventObject[];
+}
+
+export interface Redrawing {
+  /** The chart that the file makes of a machine; undefined if it leaves the machine as it is. */
+  readonly chartOf: (name: string, given: RoleMachine) => AnyStateMachine | undefined;
+  /** Told where the work is, so that a chart that loops can be located. */
+  readonly say: (line: string) => void;
+  /** Told what is named but has no effect. */
+  readonly note: (text: string) => void;
+}
+
+/** Throws `MachineRefused`. */
+export function ownMachinesFor(family: Family, draft: FamilyDraft, act: unknown, redrawing: Redrawing): OwnMachines {
+  const { chartOf, say, note } = redrawing;
+  const all = Object.keys(family.parties).map((name): Drawn => {
+    const given = family.given(draft, act, name);
+    const machine = chartOf(name, given) ?? given.machine;
+    return { name, given, role: given.role, machine, alphabet: [...given.alphabet] };
+  });
+  const own = all.filter(({ machine, given }) => machine !== given.machine);
+  const wiring = new Wiring(family, all, note);
+  const machines: Record<string, ClosedMachine> = {};
+  /** The chart has the outputs of states that this act does not reach; the table has those that actions compute. */
+  for (const each of own) wiring.connect(each, drawnOutputs(each.machine));
+  for (let added = -1; added < wiring.added; ) {
+    added = wiring.added;
+    for (const each of own) {
+      say(`@machine "${each.name}"`);
+      const closed = new MachineTable(each).closed();
+      wiring.connect(
+        each,
+        closed.rows.flatMap(([, , outputs]) => outputs),
+      );
+      machines[each.name] = { ...closed, alphabet: [...each.alphabet], definition: prunedChart(each) };
+    }
+  }
+  for (const each of own) within(each.name, () => wiring.checkLooseEnds(each));
+  const { timers, messages } = wiring;
+  const started = all.flatMap(timersOf);
+  const idle = Object.keys(draft.written?.durations ?? {}).find((name) => !started.includes(name));
+  if (idle !== undefined)
+    throw new NameRefused(idle, `no machine starts the timer "${idle}"`, nearestText(idle, started));
+  return { fits: family.needs(act), machines, timers, messages };
+}
+
+const typesOf = ({ alphabet }: RoleMachine): readonly string[] => [...new Set(alphabet.map(({ type }) => type))];
+
+const timersOf = (role: RoleMachine): readonly string[] =>
+  typesOf(role).flatMap((type) => (type.startsWith(TIMER) ? [type.slice(TIMER.length)] : []));
+
+function drawnOutputs({ config }: AnyStateMachine): readonly Output[] {
+  return [...statesIn(config as NewState)]
+    .flatMap(([{ entry, exit, on = {}, always, onDone }]) => [
+      ...listOf(entry),
+      ...listOf(exit),
+      ...branchesIn([...Object.values(on), always, onDone]).flatMap(({ actions }) => listOf(actions)),
+    ])
+    .flatMap((action) =>
+      typeof action === 'object' &&
+      OUTPUT_TYPES.some((type) => type === action.type) &&
+      typeof action.params === 'object'
+        ? [{ type: action.type, ...action.params } as Output]
+        : [],
+    );
+}
+
+class Wiring {
+  readonly timers: { readonly name: string; readonly of: string }[] = [];
+  readonly messages: string[] = [];
+  /** How many events the alphabets have gained. */
+  added = 0;
+  private readonly family: Family;
+  private readonly all: readonly Drawn[];
+  private readonly note: Redrawing['note'];
+  private readonly seen = new Set<string>();
+  /** Timers that are stopped or resumed. */
+  private readonly used: { readonly by: Drawn; readonly timer: string }[] = [];
+
+  constructor(family: Family, all: readonly Drawn[], note: Redrawing['note']) {
+    this.family = family;
+    this.all = all;
+    this.note = note;
+  }
+
+  connect(from: Drawn, outputs: readonly Output[]): void {
+    for (const output of outputs) {
+      const key = JSON.stringify([from.name, output]);
+      if (!this.seen.has(key)) within(from.name, () => this.follow(from, output));
+      this.seen.add(key);
+    }
+  }
+
+  /** What can be judged only once every event is known. */
+  checkLooseEnds(each: Drawn): void {
+    const [tags, timers] = [tagsOf(each.given), timersOf(each)];
+    const { timer } = this.used.find((use) => use.by === each && !timers.includes(use.timer)) ?? {};
+    if (timer !== undefined)
+      throw new NameRefused(timer, `it uses the timer "${timer}", which it never starts`, nearestText(timer, timers));
+    const tag = tagsOf(each).find((name) => !tags.includes(name));
+    if (tag !== undefined) throw new NameRefused(tag, `nothing reads the tag "${tag}"`, nearestText(tag, tags));
+    for (const text of deadHandlers(each, each.given.machine, () => true)) this.note(`machine "${each.name}": ${text}`);
+  }
+
+  private follow(from: Drawn, output: Output): void {
+    const { sendsTo, tells, hasTimers = false } = this.family.parties[from.name] ?? {};
+    const [receiver, told] = [sendsTo, tells].map((name) => this.all.find((each) => each.name === name));
+    /** Its notes are about the codes that the properties of composites read. */
+    if (output.type === 'observe') checkObservation('engine', output.observation);
+    else if (output.type === 'send' && receiver !== undefined) this.deliver(output.message, receiver);
+    else if (output.type === 'tell' && told !== undefined) this.order(output.order, told);
+    else if (output.type === 'arm' && hasTimers && output.mode === 'start') this.start(from, output.timer);
+    else if ((output.type === 'arm' || output.type === 'disarm') && hasTimers) this.used.push({ by: from, ...output });
+    else {
+      const word = output.type === 'arm' ? output.mode : output.type;
+      const usable = ['observe', receiver && 'send', told && 'tell', hasTimers && 'start, resume, disarm'];
+      throw new NameRefused(word, `it has no output "${word}"`, `use ${usable.filter(Boolean).join(', ')}`);
+    }
+  }
+
+  private start(owner: Drawn, timer: string): void {
+    const other = this.all.find((each) => timersOf(each).includes(timer));
+    if (other === owner) return;
+    if (other !== undefined)
+      throw new NameRefused(timer, `the ${other.name} has a timer "${timer}" too`, 'give one of them another name');
+    this.add(timer, `it starts the timer "${timer}"`, { type: `${TIMER}${timer}` }, owner);
+    this.timers.push({ name: timer, of: owner.name });
+  }
+
+  private deliver(message: EventObject, to: Drawn): void {
+    const { type } = Object(message) as EventObject;
+    if (
+      typeof type !== 'string' ||
+      type.startsWith(TIMER) ||
+      Object.values(message).some((each) => Object(each) === each)
+    ) {
+      const remedy = `give it a type that does not begin with ${TIMER}, and only text, numbers and booleans as members`;
+      throw new NameRefused(String(type), `${JSON.stringify(message)} is no message`, remedy);
+    }
+    const { byTheWorld = [] } = this.family.parties[to.name] ?? {};
+    const key = eventKey(message);
+    const forms = to.given.alphabet
+      .filter((event) => event.type === type)
+      .map((event) => Object.fromEntries(Object.entries(event).filter(([name]) => !byTheWorld.includes(name))))
+      .map((event) => eventKey(event as EventObject));
+    if (forms.includes(key)) return;
+    if (forms.length > 0) {
+      const remedy = `${nearestText(key, forms)}; send anything else in a message of your own`;
+      throw new NameRefused(type, `it sends ${key}, which the ${to.name} does not know`, remedy);
+    }
+    this.add(type, `it sends ${key}`, message, to);
+    if (!this.messages.includes(type)) this.messages.push(type);
+  }
+
+  /** An order with a dot goes to the step that is named after the dot, and any other to all steps. */
+  private order(order: string, to: Drawn): void {
+    const stepOf = (type: string) => (type.includes('.') ? [type.slice(type.indexOf('.') + 1)] : []);
+    const steps = typesOf(to.given).flatMap(stepOf);
+    const [step] = stepOf(order);
+    if (step !== undefined && !steps.includes(step))
+      throw new NameRefused(order, `it tells "${order}", but there is no step "${step}"`, nearestText(step, steps));
+    this.add(order, `it tells "${order}"`, { type: order }, to);
+  }
+
+  private add(name: string, what: string, event: EventObject, to: Drawn): void {
+    if (to.alphabet.some((each) => eventKey(each) === eventKey(event))) return;
+    if (!handles(to.machine, event.type)) {
+      const remedy = `${nearestText(event.type, handledBy(to.machine))}; if it is new, add a handler for "${event.type}"`;
+      throw new NameRefused(name, `${what}, which no state of the ${to.name} handles`, remedy);
+    }
+    const isAlike = ({ type }: EventObject) => type.startsWith(TIMER) === event.type.startsWith(TIMER);
+    if (to.alphabet.slice(to.given.alphabet.length).filter(isAlike).length >= MOST_ADDED) {
+      const reason = `${what}, but the ${to.name} takes at most ${MOST_ADDED} new timers and as many new messages`;
+      throw new NameRefused(name, reason, 'write so large a design with defineSystem');
+    }
+    to.alphabet.push(event);
+    this.added++;
+  }
+}

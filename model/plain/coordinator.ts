@@ -1,0 +1,110 @@
+/**
+ * Head and legs as one machine. Its states are the head's, and its context holds the state of each leg. It does by itself
+ * what the engines do between them: it gives the head's orders to the legs, and raises the folds that hold.
+ */
+import {
+  type AnyStateMachine,
+  createMachine,
+  enqueueActions,
+  type MachineContext,
+  type StateValue,
+  transition,
+} from 'xstate';
+import { type Fold, foldHolds } from '../composite/coordinator.ts';
+import { legEvent } from '../composite/heard-events.ts';
+import { branchesOf, copyOf, type NewState, statesIn } from '../machine/redraw.ts';
+import { type EventObject, eventKey } from '../machine/setup.ts';
+import { addresseesOf, type Message } from '../outputs.ts';
+
+export interface CoordinatorInput {
+  /** The names of the required children. */
+  readonly children: readonly string[];
+  readonly optional?: readonly string[];
+}
+
+export interface Leg {
+  readonly child: string;
+  readonly group: 'preparing' | 'optional';
+  readonly value: StateValue;
+  readonly context: MachineContext;
+}
+
+/** The types of the messages that a child sends. */
+export const FROM_CHILD = ['VOTE', 'PREPARE_FAILED', 'REPORT', 'COMPENSATION'] as const;
+
+const LOOK = 'look at the legs';
+
+function legsOf(leg: AnyStateMachine, input: CoordinatorInput | undefined): readonly Leg[] {
+  const { children = [], optional = [] } = input ?? {};
+  const all = [...children, ...optional];
+  if (children.length === 0 || new Set(all).size < all.length)
+    throw new RangeError("a coordinator needs its children, each once: { input: { children: ['bank', 'hotel'] } }");
+  const { initial, context = {} } = leg.config;
+  return all.map((child) => ({
+    child,
+    group: children.includes(child) ? 'preparing' : 'optional',
+    value: String(initial),
+    context,
+  }));
+}
+
+export function wholeCoordinator(head: AnyStateMachine, leg: AnyStateMachine, folds: readonly Fold[]): AnyStateMachine {
+  const chart = copyOf(head.config) as NewState;
+  const ownContext = head.config.context as MachineContext;
+  const snapshotOf = ({ value, context }: Leg) => leg.resolveState({ value, context });
+  chart.on = {
+    ...chart.on,
+    ...Object.fromEntries(FROM_CHILD.map((type) => [type, { actions: 'give it to its leg' }])),
+  };
+  for (const [state] of statesIn(chart))
+    for (const event of Object.keys(state.on ?? {}))
+      for (const { actions } of branchesOf(state, event)) actions.push(LOOK);
+  /** A fold that no state takes ends here, and the next one is tried. */
+  chart.on = { ...chart.on, 'FOLD.*': { actions: 'raise the next fold' } };
+
+  /** `choose` says which legs get which event. */
+  const toLegs = (
+    choose: (legs: readonly Leg[], event: EventObject, order: string) => readonly [readonly Leg[], EventObject],
+  ) =>
+    enqueueActions(({ context, event, enqueue }, params: { readonly order: string } | undefined) => {
+      const before: readonly Leg[] = context.legs;
+      const [chosen, heard] = choose(before, event, params?.order ?? '');
+      const legs = before.map((each) => {
+        if (!chosen.includes(each)) return each;
+        const [{ value, context }, outputs] = transition(leg, snapshotOf(each), heard);
+        for (const { type, params } of outputs) enqueue({ type, params: { ...Object(params), child: each.child } });
+        return { ...each, value, context };
+      });
+      enqueue.assign({ legs });
+    });
+
+  const actions = {
+    ...head.implementations.actions,
+    tell: toLegs((legs, _, order) => [
+      legs.filter(({ group }) => addresseesOf(order).includes(group)),
+      { type: order },
+    ]),
+    'give it to its leg': toLegs((legs, event) => {
+      const { child, ...message } = event as Message & { readonly child: string };
+      const own = legs.filter((each) => each.child === child);
+      if (own.length === 0)
+        throw new RangeError(`${event.type} comes from "${child}", which is no child of this composite`);
+      return [own, legEvent(message)];
+    }),
+    /** The entry actions of the next state may still give orders, so the legs are looked at in a step of its own. */
+    [LOOK]: enqueueActions(({ enqueue }) => enqueue.raise({ type: 'FOLD.first' })),
+    'raise the next fold': enqueueActions(({ context, event, enqueue }) => {
+      const tagsIn = (group: Leg['group']) =>
+        (context.legs as readonly Leg[]).filter((each) => each.group === group).map((each) => snapshotOf(each).tags);
+      const tags = { preparing: tagsIn('preparing'), optional: tagsIn('optional') };
+      const tried = folds.findIndex((fold) => eventKey(fold.event) === eventKey(event));
+      const next = folds.slice(tried + 1).find((fold) => foldHolds(fold, tags));
+      if (next !== undefined) enqueue.raise(next.event);
+    }),
+  };
+  const context = ({ input }: { readonly input: CoordinatorInput }) => ({ ...ownContext, legs: legsOf(leg, input) });
+  return createMachine({ ...chart, context } as never).provide({
+    guards: head.implementations.guards,
+    actions,
+  } as never);
+}

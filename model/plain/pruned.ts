@@ -1,0 +1,75 @@
+/**
+ * A chart holds the branches of every reading and every mutation, each behind a guard that reads the rules. Here it loses
+ * all that one set of rules never uses, which is found by trying every event in every state.
+ */
+import { type AnyStateMachine, type AnyStateNode, createMachine } from 'xstate';
+import { statesOf } from '../machine/chart-states.ts';
+import { type Branch, branchesIn, copyOf, type Handler, type NewState } from '../machine/redraw.ts';
+import type { RoleMachine } from '../machine/setup.ts';
+import { OUTPUT_TYPES } from '../outputs.ts';
+
+type Transition = NonNullable<AnyStateNode['always']>[number];
+
+/** The transitions that are chosen, and the states that are entered. */
+function usedIn(role: RoleMachine): ReadonlySet<object> {
+  const chart = statesOf(role);
+  const used = new Set<object>();
+  const states = new Set([chart.initial]);
+  for (const state of states)
+    for (const [number, event] of role.alphabet.entries()) {
+      const reaction = chart.reaction(state, number);
+      if (reaction !== null) states.add(reaction.target);
+      /** An event may be ignored because of a branch that does nothing, which hides the branches after it. */
+      for (const each of reaction?.taken ?? role.machine.getTransitionData(state.snapshot, event)) used.add(each);
+    }
+  const enter = (node: AnyStateNode): void => {
+    for (let above: AnyStateNode | undefined = node; above !== undefined; above = above.parent) used.add(above);
+    for (const inner of node.type === 'parallel' ? Object.values(node.states) : node.initial.target) enter(inner);
+  };
+  const targets = [...used].flatMap((each) => (each as Transition).target ?? []);
+  for (const node of [role.machine.root, ...targets]) enter(node);
+  for (const { snapshot } of states) for (const node of snapshot._nodes) used.add(node);
+  return used;
+}
+
+const isEmpty = (value: unknown): boolean =>
+  value === undefined || (typeof value === 'object' && value !== null && Object.keys(value).length === 0);
+
+/** The chart, as `createMachine` takes it, with only what the events of the role's alphabet use. */
+export function prunedChart(role: RoleMachine): NewState {
+  const used = usedIn(role);
+  const { guards } = role.machine.implementations;
+  /** A guard without parameters reads only the rules, so it always holds if it once does. XState's own guards have a `check`. */
+  const isSettled = (guard: unknown): boolean => typeof guard === 'function' && guard.length === 0 && !('check' in guard);
+  const plain = ({ guard, ...branch }: Branch): Branch =>
+    guard === undefined || (typeof guard === 'string' && isSettled(guards[guard])) ? branch : { guard, ...branch };
+  const kept = (handler: Handler, transitions: readonly object[] = []): Handler => {
+    const branches = branchesIn(handler ?? {}).filter((_, index) => used.has(transitions[index] ?? {}));
+    return branches.length > 1 ? branches.map(plain) : branches.map(plain)[0];
+  };
+  const pruned = (node: AnyStateNode): NewState => {
+    const state = copyOf(node.config) as NewState;
+    const on = Object.entries(state.on ?? {}).map(([event, all]) => [event, kept(all, node.transitions.get(event))]);
+    const inside = Object.values(node.states).filter((each) => used.has(each));
+    const isInitialKept = node.initial.target.every((each) => used.has(each));
+    const members = {
+      ...state,
+      initial: isInitialKept ? state.initial : inside[0]?.key,
+      on: Object.fromEntries(on.filter(([, handler]) => handler !== undefined)),
+      always: kept(state.always, node.always),
+      states: Object.fromEntries(inside.map((each) => [each.key, pruned(each)])),
+    };
+    return Object.fromEntries(Object.entries(members).filter(([, value]) => !isEmpty(value)));
+  };
+  return pruned(role.machine.root);
+}
+
+/** The pruned chart as a machine, with only the guards and actions that it or one of its actions names. */
+export function prunedMachine(role: RoleMachine): AnyStateMachine {
+  const chart = prunedChart(role);
+  const { guards, actions } = role.machine.implementations;
+  const enqueued = Object.values(actions).map((action) => String(Object(action).collect));
+  const text = [JSON.stringify([chart, OUTPUT_TYPES]), ...enqueued].join().replaceAll("'", '"');
+  const named = (all: object) => Object.fromEntries(Object.entries(all).filter(([name]) => text.includes(`"${name}"`)));
+  return createMachine(chart as never).provide({ guards: named(guards), actions: named(actions) } as never);
+}

@@ -1,0 +1,170 @@
+/** The machines that can be taken away do under `createActor` what the reference does in the engines. */
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { type AnyStateMachine, createActor, createMachine } from 'xstate';
+import { foldHolds, foldsOf } from '../../../model/composite/coordinator.ts';
+import { REFERENCE } from '../../../model/composite/draft.ts';
+import { legEvent } from '../../../model/composite/heard-events.ts';
+import { BUILT } from '../../../model/composite/machines.ts';
+import { delegatorMachine } from '../../../model/delegation/delegator.ts';
+import { DELEGATION_REFERENCE } from '../../../model/delegation/draft.ts';
+import { ANY_TASK } from '../../../model/delegation/machines.ts';
+import { stateKey } from '../../../model/machine/chart-states.ts';
+import type { EventObject, RoleMachine } from '../../../model/machine/setup.ts';
+import { MachineTable } from '../../../model/machine/table.ts';
+import { CHILD_STATES } from '../../../model/names.ts';
+import { addresseesOf, type Message } from '../../../model/outputs.ts';
+import { child, coordinator, gate, log } from '../../../model/plain/index.ts';
+import { prunedChart } from '../../../model/plain/pruned.ts';
+
+const { rules } = REFERENCE;
+const GATE = delegatorMachine(DELEGATION_REFERENCE.rules, ANY_TASK);
+
+/** What only a wrong party, a wrong log or a provider that voids reservations causes. */
+const OF_FAULTS = /^(WRITE\.|.*\.replica|OPERATOR|IMPATIENT|TIMER\.provider)/;
+
+function started(machine: AnyStateMachine, options: object) {
+  const actor = createActor(machine, options).start();
+  const send = (event: EventObject): readonly unknown[] => {
+    const emitted: unknown[] = [];
+    const listening = actor.on('*', (output) => emitted.push(output));
+    actor.send(event);
+    listening.unsubscribe();
+    return emitted;
+  };
+  return { actor, send };
+}
+
+test.each<readonly [string, AnyStateMachine, RoleMachine, number]>([
+  ['child', child, BUILT.child(rules), 30],
+  ['log', log, BUILT.log(rules), 3],
+  ['gate', gate, GATE, 100],
+])('%s takes every event in every state as the reference does', (_, machine, role, least) => {
+  const table = new MachineTable({ ...role, alphabet: role.alphabet.filter(({ type }) => !OF_FAULTS.test(type)) });
+  expect(table.close()).toBeGreaterThanOrEqual(least);
+  expect(stateKey(createActor(machine).getSnapshot())).toBe(table.keys[0]);
+  const differences = table.keys.flatMap((key, state) => {
+    const [value, context] = JSON.parse(key) as [string, object];
+    const snapshot = machine.resolveState({ value, context });
+    return table.events.flatMap((event, number) => {
+      const row = table.row(state, number);
+      const { actor, send } = started(machine, { snapshot });
+      const seen = JSON.stringify([send(event), stateKey(actor.getSnapshot())]);
+      return seen === JSON.stringify([table.outputs[row], table.keys[table.next[row] as number]])
+        ? []
+        : [table.rowName(row)];
+    });
+  });
+  expect(differences).toEqual([]);
+});
+
+describe('the coordinator', () => {
+  const [head, leg] = [new MachineTable(BUILT.head(rules)), new MachineTable(BUILT.leg(rules))];
+  const CHILDREN = ['a', 'b', 'optional'];
+
+  /** Head and legs as tables, joined as `model/composite/coordinator.ts` describes it. */
+  function reference() {
+    const states = { head: 0, legs: CHILDREN.map(() => 0) };
+    let outputs: unknown[] = [];
+    const atLeg = (place: number, event: EventObject): void => {
+      const row = leg.row(states.legs[place] as number, leg.event(event));
+      states.legs[place] = leg.next[row] as number;
+      outputs.push(...(leg.outputs[row] ?? []).map((output) => ({ ...output, child: CHILDREN[place] })));
+    };
+    const atHead = (event: EventObject): boolean => {
+      const row = head.row(states.head, head.event(event));
+      states.head = head.next[row] as number;
+      for (const output of head.outputs[row] ?? []) {
+        if (output.type !== 'tell') outputs.push(output);
+        else
+          for (const place of CHILDREN.keys())
+            if (addresseesOf(output.order).includes(place < 2 ? 'preparing' : 'optional'))
+              atLeg(place, { type: output.order });
+      }
+      return head.ignored[row] === 0;
+    };
+    const folds = (): boolean => {
+      const tags = states.legs.map((state) => leg.tags[state] as ReadonlySet<string>);
+      const legs = { preparing: tags.slice(0, 2), optional: tags.slice(2) };
+      return foldsOf(rules).some((fold) => foldHolds(fold, legs) && atHead(fold.event));
+    };
+    const send = ({ child: from, ...event }: EventObject & { readonly child?: string }): readonly unknown[] => {
+      outputs = [];
+      if (from === undefined) atHead(event);
+      else atLeg(CHILDREN.indexOf(from), legEvent(event as Message));
+      while (folds());
+      return outputs;
+    };
+    return { send, head: () => head.keys[states.head] as string };
+  }
+
+  const MESSAGES: readonly Message[] = [
+    { type: 'VOTE', vote: 'PREPARED' },
+    { type: 'VOTE', vote: 'REJECTED', code: 'ACT_REFUSED' },
+    { type: 'PREPARE_FAILED', reason: 'LOG_UNREACHABLE' },
+    ...CHILD_STATES.map((state): Message => ({ type: 'REPORT', state })),
+    ...([1, 2] as const).flatMap((attempt) =>
+      (['EFFECTUATED', 'REJECTED'] as const).map((outcome): Message => ({ type: 'COMPENSATION', attempt, outcome })),
+    ),
+  ];
+  const EVENTS = [
+    ...head.events.filter(({ type }) => !/^(FOLD|ROGUE)/.test(type)),
+    ...CHILDREN.flatMap((name) => MESSAGES.map((message) => ({ ...message, child: name }))),
+  ];
+  const START = { type: 'START', compositeHandle: 'current' };
+  const COMMITTED = [START, ...['a', 'b'].map((name) => ({ ...MESSAGES[0], child: name })), { type: 'CAS.won' }];
+  const SPLIT = [
+    ...COMMITTED,
+    { type: 'REPORT', state: 'EFFECTUATED', child: 'a' },
+    { type: 'REPORT', state: 'CANNOT_POST', child: 'b' },
+  ];
+
+  test('does what head and legs do together, also when it is restored from its snapshot', () => {
+    const reached = new Set<string>();
+    const events = fc.array(fc.constantFrom(...EVENTS), { minLength: 30, maxLength: 30 });
+    fc.assert(
+      fc.property(fc.constantFrom<readonly object[]>([START], COMMITTED, SPLIT), events, (first, rest) => {
+        const expected = reference();
+        let plain = started(coordinator, { input: { children: ['a', 'b'], optional: ['optional'] } });
+        for (const event of [...first, ...rest] as readonly EventObject[]) {
+          if (event.type === 'CRASH')
+            plain = started(coordinator, { snapshot: JSON.parse(JSON.stringify(plain.actor.getPersistedSnapshot())) });
+          expect(plain.send(event)).toEqual(expected.send(event));
+          const { value, context, status } = plain.actor.getSnapshot();
+          const { legs: _, ...own } = context;
+          expect(stateKey({ value, context: own, status })).toBe(expected.head());
+          reached.add(typeof value === 'string' ? value : String(Object.keys(value)));
+        }
+      }),
+      { seed: 1, numRuns: 200 },
+    );
+    const ends = ['EFFECTUATED', 'ABORTED', 'SPLIT', 'CONTAINED', 'UNKNOWN', 'STALLED', 'IN_DOUBT', 'RECOVERING'];
+    expect([...reached]).toEqual(expect.arrayContaining(ends));
+  });
+
+  test('needs its children', () => {
+    const { error } = createActor(coordinator, { input: { children: ['a', 'a'] } }).getSnapshot();
+    expect(String(error)).toContain('a coordinator needs its children, each once');
+  });
+});
+
+test.each<readonly [string, AnyStateMachine, readonly string[]]>([
+  ['coordinator', coordinator, ['DECLARING', 'GIVEN_UP', 'committed anyway', 'sent early', 'ROGUE']],
+  ['child', child, ['timer releases', 'HOLD limit', 'posts again', 'OPERATOR', 'RESERVING', 'lose the reservation']],
+  ['log', log, ['WRITE', 'replica']],
+  ['gate', gate, ['frees it', 'writes it off', 'volatile', 'overwritten']],
+])('%s has no branch and no guard of a mutation', (_, { config, implementations }, planted) => {
+  const text = JSON.stringify([config, Object.keys(implementations.guards)]);
+  expect(planted.filter((name) => text.includes(name))).toEqual([]);
+});
+
+test.each<readonly [string, RoleMachine]>([
+  ['a mutant child', BUILT.child({ ...rules, decisionTrust: 'relay', providerAutovoid: 'at_time' })],
+  ['the head', BUILT.head(rules)],
+  ['the leg', BUILT.leg(rules)],
+])('the pruned chart of %s, as JSON, has the transitions of the whole chart', (_, role) => {
+  const machine = createMachine(JSON.parse(JSON.stringify(prunedChart(role)))).provide(
+    role.machine.implementations as never,
+  );
+  expect(new MachineTable({ ...role, machine }).closed()).toEqual(new MachineTable(role).closed());
+});
