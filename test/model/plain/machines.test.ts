@@ -43,19 +43,21 @@ test.each<readonly [string, AnyStateMachine, RoleMachine, number]>([
   const table = new MachineTable({ ...role, alphabet: role.alphabet.filter(({ type }) => !OF_FAULTS.test(type)) });
   expect(table.close()).toBeGreaterThanOrEqual(least);
   expect(stateKey(createActor(machine).getSnapshot())).toBe(table.keys[0]);
-  const differences = table.keys.flatMap((key, state) => {
-    const [value, context] = JSON.parse(key) as [string, object];
-    const snapshot = machine.resolveState({ value, context });
+  /** By the number of the state, in the order in which the table has found them. */
+  const snapshots = [createActor(machine).getPersistedSnapshot()];
+  const differences = table.keys.flatMap((_key, state) => {
+    const snapshot = snapshots[state];
     return table.events.flatMap((event, number) => {
       const row = table.row(state, number);
       const { actor, send } = started(machine, { snapshot });
       const seen = JSON.stringify([send(event), stateKey(actor.getSnapshot())]);
+      snapshots[table.next[row] as number] ??= actor.getPersistedSnapshot();
       return seen === JSON.stringify([table.outputs[row], table.keys[table.next[row] as number]])
         ? []
         : [table.rowName(row)];
     });
   });
-  expect(differences).toEqual([]);
+  expect(differences.slice(0, 3)).toEqual([]);
 });
 
 describe('the coordinator', () => {
