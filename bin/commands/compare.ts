@@ -1,22 +1,28 @@
 /** `finality compare A B`: what a change of a draft breaks and repairs, with the shortest schedule of each difference. */
 import { Command } from 'commander';
+import type { ComparisonResult } from '../../properties/results/result.ts';
 import { comparisonText } from '../../reports/index.ts';
 import { EXIT } from '../../runs/exit-code.ts';
 import { filesOfOptions } from '../../runs/fingerprints/asked-files.ts';
 import { draftFrom, integerFrom } from '../../runs/inputs/documents.ts';
+import { refuseIdle } from '../../runs/library/given.ts';
 import { type WorkerOptions, workersFrom } from '../../runs/library/work.ts';
 import { headerOf, OpenRun } from '../../runs/store/open-run.ts';
 import { refuseOverwriting } from '../../runs/store/results.ts';
-import { compareDrafts } from '../../sims/authors/comparison.ts';
+import { type ComparisonOptions, compareDrafts } from '../../sims/authors/comparison.ts';
+import { compareFamilyDrafts } from '../../sims/authors/family-comparison.ts';
 import { writtenIn } from '../../sims/run/plan.ts';
 import { CompositeSystem } from '../../sims/systems/composite/system.ts';
+import type { JobRunner } from '../../sims/workers/jobs.ts';
 import { type Reporting, withReporting, withWorkers } from '../options/shared-options.ts';
 import { conclude } from '../output/conclude.ts';
 import { withRunner } from '../output/runner.ts';
 import { note, paint } from '../output/terminal.ts';
+import { comparedFamilies } from './compared-families.ts';
 
 interface CompareOptions extends Reporting, WorkerOptions {
-  readonly children: string;
+  readonly children?: string;
+  readonly on?: string;
   readonly mostStates: string;
 }
 
@@ -24,7 +30,8 @@ export function compareCommand(): Command {
   const command = new Command('compare')
     .argument('<a>', 'the baseline: a name, a file, or a file in git (my-draft.ts@HEAD~1)')
     .argument('<b>', 'the changed draft')
-    .option('--children <n>', 'required children', '2')
+    .option('--children <n>', 'required children of a composite; 2 by default')
+    .option('--on <file>', 'for drafts of the gate or of sagas: your task or workflow, instead of one of each kind')
     .option('--most-states <n>', 'states to search for each kind of fault; an unfinished search is reported', '200000');
   return withReporting(withWorkers(command))
     .addHelpText(
@@ -40,6 +47,7 @@ seen (--most-states); 64 usage; 65 a draft file that cannot be used; 70 our own 
 Examples:
   finality compare reference reference+M-17
   finality compare reference ./my-draft.ts --most-states 2000    # a quick first look
+  finality compare gate-reference ./my-gate.ts --on examples/a2a/purchase.task.json
   finality compare ./my-draft.ts@HEAD ./my-draft.ts --children 3`,
     )
     .action(async (a: string, b: string, options: CompareOptions) => {
@@ -47,18 +55,49 @@ Examples:
     });
 }
 
+interface Comparison {
+  /** What the record says was asked. */
+  readonly drafts: readonly object[];
+  readonly plan: object;
+  readonly search: (runner: JobRunner, options: ComparisonOptions) => Promise<ComparisonResult | undefined>;
+}
+
+function comparisonOf(a: string, b: string, children: number, options: CompareOptions): Comparison {
+  const families = comparedFamilies(a, b, options.on);
+  if (families === undefined) {
+    const drafts = [draftFrom(a), draftFrom(b)] as const;
+    return {
+      drafts: drafts.map((draft) => ({ draft: draft.name, written: writtenIn(new CompositeSystem(draft)) })),
+      plan: { children },
+      search: (runner, how) => compareDrafts(runner, drafts, how),
+    };
+  }
+  refuseIdle(options, 'drafts of the gate or of sagas', (option) => option === 'children');
+  const { drafts, settings } = families;
+  return {
+    drafts: drafts.map((draft) => ({
+      draft: draft.name,
+      written: writtenIn({ sent: draft.written ? draft : draft.name }),
+    })),
+    plan: { settings },
+    search: (runner, how) => compareFamilyDrafts(runner, drafts, settings, how),
+  };
+}
+
 async function compare(a: string, b: string, options: CompareOptions): Promise<number> {
-  const children = integerFrom('--children', options.children, 1, 5);
+  const children = integerFrom('--children', options.children ?? 2, 1, 5);
   const mostStates = integerFrom('--most-states', options.mostStates, 1, 500_000_000);
   const workers = workersFrom(options);
   refuseOverwriting(undefined, options);
-  const drafts = [draftFrom(a), draftFrom(b)] as const;
-  const files = [b, a].flatMap((draft) => filesOfOptions({ draft }));
-  const asked = drafts.map((draft) => ({ draft: draft.name, written: writtenIn(new CompositeSystem(draft)) }));
-  const run = new OpenRun(headerOf('comparison', files, { drafts: asked, children, mostStates }), options);
+  const { drafts, plan, search } = comparisonOf(a, b, children, options);
+  const files = [
+    ...[b, a].flatMap((draft) => filesOfOptions({ draft })),
+    ...(options.on === undefined ? [] : [options.on]),
+  ];
+  const run = new OpenRun(headerOf('comparison', files, { drafts, ...plan, mostStates }), options);
   const started = performance.now();
   const result = await withRunner(workers, ({ runner, stop, show }) =>
-    compareDrafts(runner, drafts, {
+    search(runner, {
       children,
       mostStates,
       stop,

@@ -3,13 +3,15 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Command } from 'commander';
 import { type Draft, parseDraft, REFERENCE } from '../../model/composite/draft.ts';
-import { MACHINES, type MachineKind, machineOf } from '../../model/composite/machines.ts';
+import { MACHINES, machineOf } from '../../model/composite/machines.ts';
 import { mutationsOf } from '../../model/composite/mutations.ts';
 import { RULE_NAMES, switchFor } from '../../model/composite/rules.ts';
 import { REFERENCE_SWITCHES, SWITCH_NAMES, SWITCHES } from '../../model/composite/switches.ts';
-import type { ClosedMachine } from '../../model/machine/closed-machine.ts';
+import { familyOf } from '../../model/family/families.ts';
+import { type ClosedMachine, isClosed, type RoleSource } from '../../model/machine/closed-machine.ts';
 import { statechart, statechartDot } from '../../model/machine/statechart.ts';
 import { MachineTable } from '../../model/machine/table.ts';
+import { prunedChart } from '../../model/plain/pruned.ts';
 import { ambiguity } from '../../model/registry/index.ts';
 import { tableText } from '../../reports/index.ts';
 import { EXIT } from '../../runs/exit.ts';
@@ -17,8 +19,10 @@ import { isDocumentName, writeWhole } from '../../runs/files.ts';
 import { badInput, InputError, usageError } from '../../runs/input-error.ts';
 import { draftFrom } from '../../runs/inputs/documents.ts';
 import { isDraftFile } from '../../runs/inputs/drafts/draft-file.ts';
+import { familyFrom } from '../../runs/inputs/drafts/family-draft.ts';
 import { packaged } from '../../runs/inputs/examples.ts';
 import { note, print } from '../output/terminal.ts';
+import { shownFamily } from './shown-family.ts';
 
 export function draftCommand(): Command {
   return new Command('draft')
@@ -42,7 +46,7 @@ function initCommand(): Command {
   return new Command('init')
     .description('write a draft to start from: TypeScript, or JSON for switches only')
     .argument('<file>', 'my-draft.ts or my-draft.json; nothing that exists is overwritten')
-    .option('--extends <name>', 'the draft that it starts from', 'published')
+    .option('--extends <name>', 'the draft that it starts from; also gate-reference or saga-reference', 'published')
     .addHelpText(
       'after',
       `
@@ -53,7 +57,8 @@ Examples:
   finality draft init my-draft.json --extends reference`,
     )
     .action((file: string, options: { readonly extends: string }) => {
-      const base = parseDraft(options.extends);
+      const family = familyOf(options.extends);
+      const base = (family?.parse ?? parseDraft)(options.extends);
       if (!base.ok) throw new InputError('--extends', base.problems, EXIT.usage);
       if (!isDraftFile(file) || /^-$|\.gz$/i.test(file))
         throw usageError(`${file}: a draft is a .ts, .js or .json file`);
@@ -68,9 +73,9 @@ Examples:
 
 function starter(file: string, base: string): string {
   if (isDocumentName(file)) return `${JSON.stringify({ extends: base, switches: {} }, null, 2)}\n`;
-  return readFileSync(packaged('starters/draft.ts'), 'utf8')
-    .replace("extends: 'published'", `extends: '${base}'`)
-    .replace('finality compare published', `finality compare ${base}`)
+  return readFileSync(packaged(`starters/${familyOf(base)?.prefix ?? ''}draft.ts`), 'utf8')
+    .replace(/extends: '[a-z-]+'/, `extends: '${base}'`)
+    .replace(/finality compare [a-z-]+/, `finality compare ${base}`)
     .replaceAll('./my-draft.ts', /^[./]/.test(file) ? file : `./${file}`);
 }
 
@@ -83,10 +88,13 @@ interface ShowOptions {
 function showCommand(): Command {
   return new Command('show')
     .description('what a draft changes against the reference, with the clauses concerned, and its machines as Mermaid')
-    .argument('<name>', 'reference or published, then +switch=value or +M-nn; or a file')
-    .option('--chart <machine>', `only the Mermaid text of one machine: ${MACHINES.join(', ')}`)
+    .argument(
+      '<name>',
+      'reference, published, gate-reference or saga-reference, then +switch=value or +M-nn; or a file',
+    )
+    .option('--chart <machine>', `only the Mermaid text of one machine; of a composite: ${MACHINES.join(', ')}`)
     .option('--svg <folder>', 'also write every chart there as SVG')
-    .option('--json', 'print as JSON')
+    .option('--json', "print as JSON, with each machine's definition in XState's form")
     .addHelpText(
       'after',
       `
@@ -100,28 +108,47 @@ Examples:
   finality draft show published --svg charts > published.md`,
     )
     .action(async (name: string, { chart, svg, json }: ShowOptions) => {
-      if (chart !== undefined && !(MACHINES as readonly string[]).includes(chart))
-        throw usageError(`--chart ${chart}: there is ${MACHINES.join(', ')}`);
-      const draft = draftFrom(name);
-      if (svg !== undefined) await writeCharts(draft, svg);
-      if (chart !== undefined) print(chartOf(draft, chart as MachineKind));
-      else print(json === true ? JSON.stringify(dataOf(draft), null, 2) : textOf(draft));
+      const family = familyFrom(name);
+      const kinds: readonly string[] = family === undefined ? MACHINES : Object.keys(family.parties);
+      if (chart !== undefined && !kinds.includes(chart))
+        throw usageError(`--chart ${chart}: there is ${kinds.join(', ')}`);
+      const shown: Shown = family === undefined ? shownComposite(draftFrom(name)) : shownFamily(family, name);
+      if (svg !== undefined) await writeCharts(shown, svg);
+      if (chart !== undefined) print(chartOf(shown.sources.get(chart) as RoleSource));
+      else print(json === true ? JSON.stringify(dataOf(shown), null, 2) : textOf(shown));
     });
 }
 
-/** Drawn by Graphviz, which is loaded only here. */
-async function writeCharts(draft: Draft, folder: string): Promise<void> {
-  const graphviz = await (await import('@viz-js/viz')).instance();
-  for (const kind of MACHINES) {
-    const path = join(folder, `${kind}.svg`);
-    const written = writeWhole(path, graphviz.renderString(statechartDot(closed(draft, kind)), { format: 'svg' }));
-    if (!written.ok) throw new InputError(path, written.problems);
-  }
-  note(`${MACHINES.length} charts are in ${folder}`);
+interface Shown {
+  readonly name: string;
+  readonly base: string;
+  readonly written: { readonly from: string; readonly claims?: readonly string[] } | undefined;
+  readonly changes: ReturnType<typeof shownFamily>['changes'] | ReturnType<typeof changesOf>;
+  /** By the names of the machines. */
+  readonly sources: ReadonlyMap<string, RoleSource>;
 }
 
-const closed = (draft: Draft, kind: MachineKind): ClosedMachine => new MachineTable(machineOf(draft, kind)).closed();
-const chartOf = (draft: Draft, kind: MachineKind): string => statechart(closed(draft, kind));
+const shownComposite = (draft: Draft): Shown => ({
+  name: draft.name,
+  base: draft.base,
+  written: draft.written,
+  changes: changesOf(draft),
+  sources: new Map(MACHINES.map((kind) => [kind, machineOf(draft, kind)])),
+});
+
+/** Drawn by Graphviz, which is loaded only here. */
+async function writeCharts({ sources }: Shown, folder: string): Promise<void> {
+  const graphviz = await (await import('@viz-js/viz')).instance();
+  for (const [kind, source] of sources) {
+    const path = join(folder, `${kind}.svg`);
+    const written = writeWhole(path, graphviz.renderString(statechartDot(closed(source)), { format: 'svg' }));
+    if (!written.ok) throw new InputError(path, written.problems);
+  }
+  note(`${sources.size} charts are in ${folder}`);
+}
+
+const closed = (source: RoleSource): ClosedMachine => new MachineTable(source).closed();
+const chartOf = (source: RoleSource): string => statechart(closed(source));
 
 /** Readings other than the reference's, and rules that no reading explains. */
 function changesOf(draft: Draft) {
@@ -153,14 +180,21 @@ function changesOf(draft: Draft) {
   return { switches, rules, machines, omission: draft.omission?.name ?? null };
 }
 
-function dataOf(draft: Draft) {
-  const charts = Object.fromEntries(MACHINES.map((kind) => [kind, chartOf(draft, kind)]));
-  const claims = draft.written?.claims ?? null;
-  return { draft: draft.name, from: draft.written?.from ?? draft.base, claims, ...changesOf(draft), charts };
+function dataOf({ name, base, written, changes, sources }: Shown) {
+  const ofEach = (make: (source: RoleSource) => unknown) =>
+    Object.fromEntries([...sources].map(([kind, source]) => [kind, make(source)]));
+  return {
+    draft: name,
+    from: written?.from ?? base,
+    claims: written?.claims ?? null,
+    ...changes,
+    charts: ofEach(chartOf),
+    definitions: ofEach((source) => (isClosed(source) ? source.definition : prunedChart(source))),
+  };
 }
 
-function textOf(draft: Draft): string {
-  const { switches, rules, machines, omission } = changesOf(draft);
+function textOf(draft: Shown): string {
+  const { switches, rules, machines, omission } = draft.changes;
   const isReference = switches.length + rules.length + machines.length === 0 && omission === null;
   const table = (headings: readonly string[], rows: readonly (readonly string[])[]) => [
     '',
@@ -193,6 +227,6 @@ function textOf(draft: Draft): string {
         )),
     ...(machines.length === 0 ? [] : ['', `Machines of its own: ${machines.join(', ')}.`]),
     ...(draft.written?.claims === undefined ? [] : ['', `It claims ${draft.written.claims.join(', ') || 'nothing'}.`]),
-    ...MACHINES.flatMap((kind) => ['', `## ${kind}`, '', '```mermaid', chartOf(draft, kind), '```']),
+    ...[...draft.sources].flatMap(([kind, source]) => ['', `## ${kind}`, '', '```mermaid', chartOf(source), '```']),
   ].join('\n');
 }

@@ -21,7 +21,9 @@ export async function addUpCampaign(
   named: typeof systemFrom = systemFrom,
 ): Promise<number> {
   checkRelease(header);
-  const read = readPlanOf(header, (name, kind) => parsed(named(name, kind)));
+  const read = readPlanOf(header, (name, kind, act) =>
+    parsed(named(name, kind, undefined, act === undefined ? [] : [act])),
+  );
   if (!read.ok) throw new InputError(source, read.problems);
   refuseGaps(read.value, units);
   const campaign = migratedCampaign(header, { ...read.value, units });

@@ -8,7 +8,7 @@ import * as z from 'zod';
 import type { GateDraftDefinition, SagaDraftDefinition } from '../family/definition.ts';
 import { withoutVersion } from '../format-version.ts';
 import { type InputProblem, type Parsed, parsed, pointerOf, refused } from '../input.ts';
-import type { Redrawing, StateNames } from '../machine/redraw.ts';
+import type { GivenMachine, StateNames } from '../machine/redraw.ts';
 import type { RoleMachine } from '../machine/setup.ts';
 import { nearestText } from '../nearest-name.ts';
 import { CLAIM_NAMES, type ClaimName, isClaimName } from './claims.ts';
@@ -18,11 +18,6 @@ import { CHARTS, type ChartName, type MachineKind, type OwnMachines } from './ma
 import { isRuleName, RULE_NAMES, type Rules, switchFor, valuesOfRule } from './rules.ts';
 import type { STATE_NAMES } from './state-names.ts';
 import { isSwitchName, SWITCH_NAMES, type Switches } from './switches.ts';
-
-/** A role's machine as the rules give it. `redraw` returns it with an edited copy of its chart. */
-export interface GivenMachine<Names extends StateNames = StateNames> extends RoleMachine {
-  readonly redraw: (change: Redrawing<Names>) => AnyStateMachine;
-}
 
 /** Makes the machine of a role from the machine that the rules give. */
 export type MachineChange<Names extends StateNames = Record<never, never>> = (

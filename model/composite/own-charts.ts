@@ -1,11 +1,11 @@
 /** Runs the functions with which a draft file changes machines, and checks the names in the charts that come back. */
 import type { AnyStateMachine } from 'xstate';
 import { checkedChart, NameRefused } from '../machine/chart-names.ts';
-import { copyOf, redraw } from '../machine/redraw.ts';
+import { copyOf, type GivenMachine, redraw } from '../machine/redraw.ts';
 import type { RoleMachine } from '../machine/setup.ts';
 import { type Edit, explained, missedDeletions } from '../machine/watched-edits.ts';
 import { nearestText } from '../nearest-name.ts';
-import type { DraftDefinition, GivenMachine, MachineChange } from './draft-definition.ts';
+import type { DraftDefinition, MachineChange } from './draft-definition.ts';
 import { BUILT, CHARTS, type ChartName, kindOfChart } from './machines.ts';
 import { MOST_EVENTS, type OwnCharts, within } from './own-machines.ts';
 import type { Rules } from './rules.ts';

@@ -10,6 +10,7 @@ import { MachineRefused, MachineTable } from '../machine/table.ts';
 import { TIMERS } from '../names.ts';
 import { misspeltName, nearestText } from '../nearest-name.ts';
 import { LOG_REPLIES, type Output } from '../outputs.ts';
+import { prunedChart } from '../plain/pruned.ts';
 import { type Fold, foldsOf } from './coordinator.ts';
 import { heardByChild, legEvent } from './heard-events.ts';
 import {
@@ -106,7 +107,7 @@ class Closing {
         table.row(state, event);
       }
     }
-    return { ...table.closed(), alphabet: [...role.alphabet] };
+    return { ...table.closed(), alphabet: [...role.alphabet], definition: prunedChart(role) };
   }
 
   /** Checks each output, and adds the events that it causes. */

@@ -1,11 +1,10 @@
 /** What a draft file of the gate or of sagas exports, and the draft that it describes. */
 import type { AnyStateMachine } from 'xstate';
-import type { GivenMachine } from '../composite/draft-definition.ts';
 import type { DelegationRules, DelegationSwitches } from '../delegation/rules.ts';
 import type { GATE_STATE_NAMES } from '../delegation/state-names.ts';
 import { withoutVersion } from '../format-version.ts';
 import { type InputProblem, type Parsed, parsed, pointerOf } from '../input.ts';
-import type { StateNames } from '../machine/redraw.ts';
+import type { GivenMachine, StateNames } from '../machine/redraw.ts';
 import type { RoleMachine } from '../machine/setup.ts';
 import { nearestText } from '../nearest-name.ts';
 import type { RuleTable } from '../rule.ts';

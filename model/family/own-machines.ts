@@ -59,7 +59,8 @@ export function ownMachinesFor(family: Family, draft: FamilyDraft, act: unknown,
         each,
         closed.rows.flatMap(([, , outputs]) => outputs),
       );
-      machines[each.name] = { ...closed, alphabet: [...each.alphabet], definition: prunedChart(each) };
+      const rows = narrated(closed, each.given.alphabet.length);
+      machines[each.name] = { ...closed, rows, alphabet: [...each.alphabet], definition: prunedChart(each) };
     }
   }
   for (const each of own) within(each.name, () => wiring.checkLooseEnds(each));
@@ -69,6 +70,16 @@ export function ownMachinesFor(family: Family, draft: FamilyDraft, act: unknown,
   if (idle !== undefined)
     throw new NameRefused(idle, `no machine starts the timer "${idle}"`, nearestText(idle, started));
   return { fits: family.needs(act), machines, timers, messages };
+}
+
+/** A reaction to an added message or order begins by saying so, or a schedule would not show why it happened. */
+function narrated({ rows, alphabet }: ClosedMachine, given: number): ClosedMachine['rows'] {
+  return rows.map(([row, next, outputs]) => {
+    const event = alphabet[row % alphabet.length] as EventObject;
+    if (row % alphabet.length < given || event.type.startsWith(TIMER)) return [row, next, outputs];
+    const observation = { type: 'stepped', step: 'message', text: `hears ${eventKey(event)}` } as const;
+    return [row, next, [{ type: 'observe', observation }, ...outputs]];
+  });
 }
 
 const typesOf = ({ alphabet }: RoleMachine): readonly string[] => [...new Set(alphabet.map(({ type }) => type))];

@@ -9,6 +9,7 @@ import {
 } from 'xstate';
 import { nearestText } from '../nearest-name.ts';
 import { MachineRefused } from './chart-states.ts';
+import type { RoleMachine } from './setup.ts';
 
 type Inline = ActionFunction<
   MachineContext,
@@ -76,6 +77,11 @@ export type Redrawing<Names extends StateNames> = (
   states: DrawnStates<Names>,
   chart: DrawnState<Names> & { context: MachineContext },
 ) => void;
+
+/** A role's machine as the rules give it. `redraw` returns it with an edited copy of its chart. */
+export interface GivenMachine<Names extends StateNames = StateNames> extends RoleMachine {
+  readonly redraw: (change: Redrawing<Names>) => AnyStateMachine;
+}
 
 const isRecord = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);

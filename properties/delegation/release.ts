@@ -84,6 +84,7 @@ export const GATE_TIMEOUT = defineProperty<Handling, null>({
   exercisedWhen: 'the time of the organization is over, and it has not answered about compensation',
   observes: [
     'timer.fired',
+    'stepped',
     'cancel.sent',
     'cancel.refused',
     'status.received',

@@ -3,11 +3,12 @@
  * them.
  */
 
-import { isDelegationDraftName, parseDelegationDraft } from '../../model/delegation/draft.ts';
+import { GATE_FAMILY } from '../../model/delegation/family.ts';
 import { readTaskDocument } from '../../model/delegation/task-document.ts';
+import { familyOf } from '../../model/family/families.ts';
 import { OMIT } from '../../model/machine/omissions.ts';
 import { EACH_PIECE, type Incomplete } from '../../model/protocol/pieces.ts';
-import { isSagaDraftName, parseSagaDraft } from '../../model/saga/draft.ts';
+import { SAGA_FAMILY } from '../../model/saga/family.ts';
 import type { WorkflowExample } from '../../model/saga/mutations.ts';
 import { type SagaPlan, sagaPlanOf } from '../../model/saga/plan.ts';
 import { lintWorkflow } from '../../properties/lint/workflow/index.ts';
@@ -29,6 +30,7 @@ import { compositeFrom, holdToLint, type ReadingOptions } from './composite-file
 import { kindOf } from './document-file.ts';
 import { draftFrom, draftUnder, readFrom, scenariosFrom } from './documents.ts';
 import { codeFromFile, isDraftFile } from './drafts/draft-file.ts';
+import { familyDraftFrom } from './drafts/family-draft.ts';
 import { workflowExample } from './examples.ts';
 import { ownSystemFrom } from './own-system.ts';
 import { isWorkflow, workflowDocumentFrom } from './workflow-file.ts';
@@ -46,11 +48,15 @@ export interface SubjectOptions extends ReadingOptions {
   readonly faults: string;
 }
 
+/** The name of a file may begin like that of a draft. */
+const kindNamed = (draft: string) => (isDraftFile(draft) ? undefined : familyOf(draft)?.kind);
+
 /** A delegated task is known by its format, or by the draft that is asked for. */
-export const isTask = (file: string, draft: string): boolean => isDelegationDraftName(draft) || kindOf(file) === 'task';
+export const isTask = (file: string, draft: string): boolean =>
+  kindNamed(draft) === 'delegated task' || kindOf(file) === 'task';
 
 /** The same of a saga. */
-export const isSaga = (file: string, draft: string): boolean => isWorkflow(file) || isSagaDraftName(draft);
+export const isSaga = (file: string, draft: string): boolean => isWorkflow(file) || kindNamed(draft) === 'saga';
 
 export function subjectFrom(file: string, options: SubjectOptions): Subject {
   if (isProtocolFile(file)) return protocolSubject(file, options);
@@ -88,20 +94,32 @@ function actFrom(file: string, options: SubjectOptions): Subject {
 }
 
 function taskFrom(file: string, { draft, faults, inline }: SubjectOptions): Subject {
-  const system = new DelegationSystem(delegationDraftFrom(draft));
+  const act = delegationFrom(file, inline?.document);
+  const system = delegationSystemFrom(draft, [act], inline?.definition);
   const scenarios = orThrow('', delegationScenariosNamed(faults), EXIT.usage);
-  return { kind: 'delegated task', system: system as System, act: delegationFrom(file, inline?.document), scenarios };
+  return { kind: 'delegated task', system: system as System, act, scenarios };
 }
 
 function sagaSubject(file: string, options: SubjectOptions): Subject {
-  const system = new SagaSystem(sagaDraftFrom(options.draft));
+  const act = sagaUnder(file, options);
+  const system = sagaSystemFrom(options.draft, [act], options.inline?.definition);
   const scenarios = orThrow('', sagaScenariosNamed(options.faults), EXIT.usage);
-  return { kind: 'saga', system: system as System, act: sagaFrom(file, system, options), scenarios };
+  return { kind: 'saga', system: system as System, act, scenarios };
 }
 
-/** `reference` is the reference of sagas if a workflow is asked about. */
-export const sagaDraftFrom = (name: string) =>
-  orThrow('--draft', parseSagaDraft(isSagaDraftName(name) ? name : `saga-${name}`), EXIT.usage);
+/** A file's machines are made for `plans` at once, and for any other workflow when it is run. */
+export function sagaSystemFrom(name: string, plans: readonly SagaPlan[], definition?: object): SagaSystem {
+  const readFor = (all: readonly SagaPlan[]) => familyDraftFrom(SAGA_FAMILY, name, all, definition);
+  return new SagaSystem(readFor(plans), (plan) => readFor([plan]));
+}
+
+/** The workflow of a command that names a draft. */
+export const sagaUnder = (file: string, options: ReadingOptions & { readonly draft: string }): SagaPlan =>
+  sagaFrom(
+    file,
+    isDraftFile(options.draft) ? { name: options.draft } : familyDraftFrom(SAGA_FAMILY, options.draft, []),
+    options,
+  );
 
 /** What `--allow` says of a saga. */
 export const sagaBoundsOf = (allowed: string): SagaBounds => orThrow('--allow', sagaBoundsFrom(allowed), EXIT.usage);
@@ -116,18 +134,30 @@ export function sagaFrom(file: string, draft: Pick<System, 'name'>, options: Rea
   return orThrow(file, sagaPlanOf(document));
 }
 
-/** `reference` is the reference of the gate if a task is asked about. */
-export const delegationDraftFrom = (name: string) =>
-  orThrow('--draft', parseDelegationDraft(isDelegationDraftName(name) ? name : `gate-${name}`), EXIT.usage);
+/** A file's machines are made for `tasks` at once, and for any other task when it is run. */
+export function delegationSystemFrom(
+  name: string,
+  tasks: readonly Delegation[],
+  definition?: object,
+): DelegationSystem {
+  const readFor = (all: readonly Delegation[]) => familyDraftFrom(GATE_FAMILY, name, all, definition);
+  return new DelegationSystem(readFor(tasks), (task) => readFor([task]));
+}
 
 export const delegationFrom = (file: string, value?: object): Delegation =>
   delegationOf(readFrom(file, readTaskDocument, value));
 
-/** By the name of a draft, or by a file that says it; `recorded`: what was run under another one. */
-export function systemFrom(name: string, recorded?: SystemKind['name'], definition?: object): System {
+/** By the name of a draft, or by a file that says it; `recorded`: what was run under another one, on `acts`. */
+export function systemFrom(
+  name: string,
+  recorded?: SystemKind['name'],
+  definition?: object,
+  acts: readonly unknown[] = [],
+): System {
   if (recorded === 'protocol' || recorded === 'system') return ownSystemFrom(name, definition) as unknown as System;
-  if (isDelegationDraftName(name)) return new DelegationSystem(delegationDraftFrom(name)) as System;
-  if (isSagaDraftName(name)) return new SagaSystem(sagaDraftFrom(name)) as System;
+  const kind = isDraftFile(name) ? recorded : kindNamed(name);
+  if (kind === 'delegated task') return delegationSystemFrom(name, acts as readonly Delegation[], definition) as System;
+  if (kind === 'saga') return sagaSystemFrom(name, acts as readonly SagaPlan[], definition) as System;
   return new CompositeSystem(draftFrom(name, definition)) as System;
 }
 

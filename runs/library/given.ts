@@ -2,6 +2,7 @@
 import { fileURLToPath } from 'node:url';
 import type { DraftDefinition } from '../../model/composite/draft-definition.ts';
 import { isSystem } from '../../model/system/system-model.ts';
+import type { GateDraftDefinition, SagaDraftDefinition } from '../../model/family/definition.ts';
 import { filesOfOptions } from '../fingerprints/asked-files.ts';
 import { usageError } from '../input-error.ts';
 import type { Inline } from '../inputs/composite-file.ts';
@@ -11,7 +12,7 @@ import { isProtocol } from '../inputs/drafts/closing.ts';
 export type Input = string | URL | object;
 
 /** A name as after `--draft`, the path or URL of a draft file, or what `defineDraft` returns. */
-export type DraftInput = string | URL | DraftDefinition;
+export type DraftInput = string | URL | DraftDefinition | GateDraftDefinition | SagaDraftDefinition;
 
 const INLINE_PROTOCOL = 'inline-protocol.ts';
 const INLINE_SYSTEM = 'inline-system.ts';

@@ -1,18 +1,18 @@
 /** Every system that can be run: a new one is its own folder, its name in `run/kind.ts`, and its line here. */
 import type { Draft } from '../../model/composite/draft.ts';
-import { isDelegationDraftName } from '../../model/delegation/draft.ts';
+import { type DelegationDraft, isDelegationDraftName } from '../../model/delegation/draft.ts';
 import { type Parsed, refused } from '../../model/input.ts';
-import { isSagaDraftName } from '../../model/saga/draft.ts';
 import { OPEN } from '../open/system.ts';
+import { isSagaDraftName, type SagaDraft } from '../../model/saga/draft.ts';
 import { kindOfFailure, type ReadFailure, readFailure } from '../run/failure-file.ts';
 import { systemInThread } from '../run/in-thread.ts';
 import type { SystemKind } from '../run/kind.ts';
 import { type ReadPlan, readPlan } from '../run/plan.ts';
 import type { SentDraft, System } from '../system.ts';
 import { COMPOSITE, CompositeSystem } from './composite/system.ts';
-import { DELEGATION } from './delegation/system.ts';
+import { DELEGATION, DelegationSystem } from './delegation/system.ts';
 import { PROTOCOL, ProtocolSystem, type SentProtocol } from './protocol/system.ts';
-import { SAGA } from './saga/system.ts';
+import { SAGA, SagaSystem } from './saga/system.ts';
 
 const KINDS = [COMPOSITE, DELEGATION, PROTOCOL, SAGA, OPEN] as unknown as readonly SystemKind[];
 
@@ -20,6 +20,9 @@ const KINDS = [COMPOSITE, DELEGATION, PROTOCOL, SAGA, OPEN] as unknown as readon
 export function systemOf(draft: SentDraft): System {
   const kept = systemInThread(draft);
   if (kept !== undefined) return kept;
+  const base = typeof draft === 'string' ? '' : (draft.base ?? '');
+  if (isDelegationDraftName(base)) return new DelegationSystem(draft as DelegationDraft) as System;
+  if (isSagaDraftName(base)) return new SagaSystem(draft as SagaDraft) as System;
   if (typeof draft !== 'string')
     return ('protocol' in draft
       ? new ProtocolSystem(draft as SentProtocol)
@@ -35,7 +38,7 @@ export function systemNamed(draft: string): Parsed<System> {
 }
 
 /** Finds a draft by its name; a caller that can read files finds those that are files too. */
-type Named = (draft: string, kind: SystemKind['name']) => Parsed<System>;
+type Named = (draft: string, kind: SystemKind['name'], act?: unknown) => Parsed<System>;
 
 export function readAnyFailure(value: unknown, named: Named = systemNamed): Parsed<ReadFailure> {
   const kind = kindOfFailure(value, KINDS);
@@ -46,7 +49,7 @@ export function readAnyFailure(value: unknown, named: Named = systemNamed): Pars
 export function readAnyPlan(value: unknown, named: Named = systemNamed): Parsed<ReadPlan> {
   const name = typeof value === 'object' && value !== null && 'kind' in value ? value.kind : undefined;
   const kind = KINDS.find((each) => each.name === name);
-  if (kind !== undefined) return readPlan(value, kind, (draft) => named(draft, kind.name));
+  if (kind !== undefined) return readPlan(value, kind, (draft, act) => named(draft, kind.name, act));
   return refused(
     '/plan/kind',
     `no plan is about ${JSON.stringify(name)}`,

@@ -11,6 +11,8 @@ import {
 import type { OwnMachines } from '../../../model/composite/machines.ts';
 import { ownCharts } from '../../../model/composite/own-charts.ts';
 import { closeCharts } from '../../../model/composite/own-machines.ts';
+import { type Acts, type ClosedForActs, closedForActs } from '../../../model/family/closing.ts';
+import { familyOf } from '../../../model/family/families.ts';
 import type { InputProblem } from '../../../model/input.ts';
 import { NameRefused } from '../../../model/machine/chart-names.ts';
 import { OMIT } from '../../../model/machine/omissions.ts';
@@ -28,6 +30,8 @@ export interface DraftText {
   readonly text: string;
   /** What is said of the draft beside its file. */
   readonly more: readonly string[];
+  /** The machines of the gate and of sagas are made for these. */
+  readonly acts?: Acts | undefined;
 }
 
 /** What is data in a definition, and its machines as tables; a protocol of one's own; or what is wrong. */
@@ -37,6 +41,7 @@ export type DraftAnswer =
       readonly dead: readonly DeadHandler[];
       readonly incomplete?: readonly Incomplete[];
     }
+  | ClosedForActs
   | {
       readonly definition: Omit<DraftDefinition, 'machines'>;
       readonly machines: OwnMachines;
@@ -58,6 +63,8 @@ export function closedDefinition(value: unknown, context: Context): DraftAnswer 
   const { path, more, say } = context;
   if (isSystem(value)) return { isOpen: true };
   if (isProtocol(value)) return protocolOf(value, context);
+  const family = familyOf(Object(value).extends);
+  if (family !== undefined) return closedForActs(family, value, context);
   const read = readDefinition(value);
   if (!read.ok) return read;
   const { machines: changes = {}, ...definition } = read.value;

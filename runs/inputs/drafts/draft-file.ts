@@ -42,7 +42,7 @@ interface Named {
   readonly bytes: Parsed<Uint8Array>;
 }
 
-function fileNamed(name: string): Named {
+export function fileNamed(name: string): Named {
   const { path = '', revision, more: said = '' } = NAME.exec(name)?.groups ?? {};
   const more = said.split('+').slice(1);
   if (revision === undefined) return { path, file: path, more, bytes: readBytes(path, LIMITS.draftBytes) };
@@ -50,7 +50,7 @@ function fileNamed(name: string): Named {
 }
 
 /** The program that reads a draft, as arguments of a Node process. */
-const readerProgram = (): readonly string[] =>
+export const readerProgram = (): readonly string[] =>
   IS_SOURCE
     ? ['--import', import.meta.resolve('tsx'), packaged('runs/inputs/drafts/reading.ts')]
     : [builtFile('reading.js')];
@@ -76,9 +76,14 @@ export function draftFromValue(name: string, definition: object): Parsed<Draft> 
 export const protocolFromValue = (path: string, definition: object): Parsed<SentProtocol> =>
   protocolIn(saidHere(definition, path, []), { path, file: path, more: [] });
 
-function saidHere(definition: object, path: string, more: readonly string[]): Parsed<Said> {
+export function saidHere(
+  definition: object,
+  path: string,
+  more: readonly string[],
+  acts?: DraftText['acts'],
+): Parsed<Said> {
   try {
-    return withoutProblems(closedDefinition(definition, { path, more, say: () => {} }));
+    return withoutProblems(closedDefinition(definition, { path, more, acts, say: () => {} }));
   } catch (error) {
     if (!(error instanceof MachineRefused)) throw error;
     return { ok: false, problems: [problemOf(error)] };
@@ -94,6 +99,12 @@ function draftIn(answer: Parsed<Said>, { path, file, more }: Omit<Named, 'bytes'
     return refused('', 'it exports a protocol of its own, not a draft', `give it as the FILE: finality sim ${path}`);
   if ('isOpen' in answer.value)
     return refused('', 'it exports a system of its own, not a draft', `give it as the FILE: finality sim ${path}`);
+  if ('closed' in answer.value)
+    return refused(
+      '/extends',
+      `it extends ${answer.value.data.extends}, which is no draft of composites`,
+      'give it with a task or a workflow, and compare it with a draft of its own kind',
+    );
   const { definition, machines, added, notes } = answer.value;
   for (const note of notes) notice(`warning: ${file}: ${note}`);
   return draftOf(definition, machines, file, more, added);
@@ -132,12 +143,13 @@ function protocolIn(answer: Parsed<Said>, { path, file, more }: Omit<Named, 'byt
 
 type Said = Exclude<DraftAnswer, { readonly problems: unknown }>;
 
-function said(
+export function said(
   { path, more, bytes }: Omit<Named, 'file' | 'bytes'> & { readonly bytes: Uint8Array },
   reader: readonly string[],
+  acts?: DraftText['acts'],
 ): Parsed<Said> {
   const text = textOf(bytes, LIMITS.draftBytes);
-  const answer = text.ok ? run({ path: resolve(path), text: text.value, more }, reader) : text;
+  const answer = text.ok ? run({ path: resolve(path), text: text.value, more, acts }, reader) : text;
   return answer.ok ? withoutProblems(answer.value) : answer;
 }
 

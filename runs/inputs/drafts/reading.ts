@@ -48,7 +48,7 @@ function written(bytes: Uint8Array): number {
   }
 }
 
-const { path, text, more } = JSON.parse(readFileSync(0, 'utf8')) as DraftText;
+const { path, text, more, acts } = JSON.parse(readFileSync(0, 'utf8')) as DraftText;
 async function answer(): Promise<DraftAnswer> {
   try {
     say('@running the file');
@@ -59,7 +59,7 @@ async function answer(): Promise<DraftAnswer> {
     /** A file without a default export has one here that is made of its other exports. */
     if (!Object.keys(exported).includes('default')) return NOTHING;
     if (exported.default instanceof Promise) return ASYNCHRONOUS;
-    return closedDefinition(exported.default, { path, more, say });
+    return closedDefinition(exported.default, { path, more, acts, say });
   } catch (error) {
     return { problems: [thrownBy(error, path, text)] };
   }

@@ -38,6 +38,7 @@ export const BY_ITSELF: readonly (readonly [Side, DelegatorEvent | OrganizationE
 export const STANDING_STILL: ReadonlySet<string> = new Set([
   'compensation.requested',
   'timer.fired',
+  'stepped',
   'cancel.refused',
   'fault',
   'evidence.sent',

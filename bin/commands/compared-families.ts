@@ -1,0 +1,50 @@
+/** What `finality compare` searches if its drafts are of the delegation gate, or of sagas. */
+import { GATE_FAMILY } from '../../model/delegation/family.ts';
+import { familyOf } from '../../model/family/families.ts';
+import type { Family, FamilyDraft } from '../../model/family/family.ts';
+import { SAGA_FAMILY } from '../../model/saga/family.ts';
+import { usageError } from '../../runs/input-error.ts';
+import { isDraftFile } from '../../runs/inputs/drafts/draft-file.ts';
+import { familyDraftFrom, familyFrom } from '../../runs/inputs/drafts/family-draft.ts';
+import { taskExample } from '../../runs/inputs/examples.ts';
+import { delegationFrom, isSaga, isTask, sagaFrom } from '../../runs/inputs/subject.ts';
+import {
+  EVERY_KIND_OF_STEP,
+  type FamilySetting,
+  settingsOfTask,
+  settingsOfWorkflow,
+  usualSagaSettings,
+} from '../../sims/authors/family-scenes.ts';
+
+const TASKS = ['purchase', 'price-list', 'report-upload', 'transfers', 'hotel'] as const;
+
+interface Compared {
+  readonly drafts: readonly [FamilyDraft, FamilyDraft];
+  readonly settings: readonly FamilySetting[];
+}
+
+/** A file is run only if neither a name nor the document tells the family. */
+function familyAsked(a: string, b: string, on: string | undefined): Family | undefined {
+  if (on === undefined) {
+    const names = [a, b].filter((name) => !isDraftFile(name));
+    return names.length === 0 ? familyFrom(b) : names.map(familyOf).find((family) => family !== undefined);
+  }
+  if (isTask(on, '')) return GATE_FAMILY;
+  if (isSaga(on, '')) return SAGA_FAMILY;
+  throw usageError(`--on ${on}: it is neither a task nor a workflow that can be read`);
+}
+
+/** Undefined for drafts of composites. `on`: the file of a task or a workflow. */
+export function comparedFamilies(a: string, b: string, on: string | undefined): Compared | undefined {
+  const family = familyAsked(a, b, on);
+  if (family === undefined) return undefined;
+  const draftsFor = (acts: readonly unknown[]) =>
+    [familyDraftFrom(family, a, acts), familyDraftFrom(family, b, acts)] as const;
+  if (family.kind === 'delegated task') {
+    const tasks = (on === undefined ? TASKS.map(taskExample) : [on]).map((file) => delegationFrom(file));
+    return { drafts: draftsFor(tasks), settings: tasks.flatMap(settingsOfTask) };
+  }
+  if (on === undefined) return { drafts: draftsFor([EVERY_KIND_OF_STEP]), settings: usualSagaSettings() };
+  const plan = sagaFrom(on, { name: b }, {});
+  return { drafts: draftsFor([plan]), settings: settingsOfWorkflow(plan) };
+}

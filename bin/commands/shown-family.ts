@@ -1,0 +1,39 @@
+/** What `finality draft show` says of a draft of the delegation gate, or of sagas. */
+import { ANY_TASK } from '../../model/delegation/machines.ts';
+import { type Family, ownMachinesOf } from '../../model/family/family.ts';
+import type { RoleSource } from '../../model/machine/closed-machine.ts';
+import { ambiguity } from '../../model/registry/index.ts';
+import { orThrow } from '../../runs/input-error.ts';
+import { familyDraftFrom } from '../../runs/inputs/drafts/family-draft.ts';
+import { sagaExample } from '../../runs/inputs/subject.ts';
+
+/** The machines are those for a task with one effect, or for the example of an order. */
+export function shownFamily(family: Family, name: string) {
+  const act = family.kind === 'saga' ? sagaExample('order-payment-shipment') : ANY_TASK;
+  const draft = familyDraftFrom(family, name, [act]);
+  const reference = orThrow('', family.parse(`${family.prefix}reference`));
+  const table = Object.entries(family.rules);
+  const switches = table.flatMap(([, rule]) => {
+    if (!('switch' in rule)) return [];
+    const { name: read, ambiguity: id } = rule.switch;
+    const [value = '', usual = ''] = [draft.switches[read], reference.switches[read]];
+    const clauses = ambiguity(id)?.clauses ?? [];
+    return value === usual ? [] : [{ switch: read, value, reference: usual, ambiguity: id, clauses }];
+  });
+  const rules = table.flatMap(([rule, about]) => {
+    const [value = '', usual = ''] = [draft.rules[rule], reference.rules[rule]];
+    if (value === usual || ('switch' in about && draft.switches[about.switch.name] === value)) return [];
+    const clauses = 'switch' in about ? (ambiguity(about.switch.ambiguity)?.clauses ?? []) : about.clauses;
+    const mutations = family.mutations.filter(({ change }) => Object(change)[rule] === value).map(({ id }) => id);
+    return [{ rule, value, reference: usual, mutations, clauses }];
+  });
+  const own = ownMachinesOf(draft, family.needs(act)).machines;
+  const sourceOf = (machine: string): RoleSource => own[machine] ?? family.given(draft, act, machine);
+  return {
+    name: draft.name,
+    base: draft.base,
+    written: draft.written,
+    changes: { switches, rules, machines: Object.keys(own), omission: draft.omission?.name ?? null },
+    sources: new Map(Object.keys(family.parties).map((machine) => [machine, sourceOf(machine)])),
+  };
+}

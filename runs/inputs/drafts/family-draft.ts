@@ -1,0 +1,62 @@
+/** A draft of the gate or of sagas, by its name, its file or its definition. */
+import type { Acts, ClosedForActs } from '../../../model/family/closing.ts';
+import { familyDraftOf, readFamilyDefinition } from '../../../model/family/definition.ts';
+import { familyOf } from '../../../model/family/families.ts';
+import type { Family, FamilyDraft } from '../../../model/family/family.ts';
+import { readDocument } from '../../../model/files/document.ts';
+import { LIMITS, type Parsed, parsed, refused } from '../../../model/input.ts';
+import { EXIT } from '../../exit.ts';
+import { isDocumentName } from '../../files.ts';
+import { orThrow } from '../../input-error.ts';
+import { notice } from '../../notices.ts';
+import { fileNamed, isDraftFile, readerProgram, said, saidHere } from './draft-file.ts';
+
+/** Undefined if the file holds something else, such as a draft of composites. */
+function closedIn(name: string, acts?: Acts, definition?: object): Parsed<ClosedForActs | undefined> {
+  const { path, more, bytes } = fileNamed(name);
+  if (definition === undefined && bytes.ok && isDocumentName(path))
+    return readDocument(bytes.value, { name: 'draft', kind: /^draft$/, maxBytes: LIMITS.draftBytes, read: switchesIn });
+  const answer =
+    definition !== undefined
+      ? saidHere(definition, path, more, acts)
+      : bytes.ok
+        ? said({ path, more, bytes: bytes.value }, readerProgram(), acts)
+        : bytes;
+  return answer.ok ? parsed('closed' in answer.value ? answer.value : undefined) : answer;
+}
+
+function switchesIn(value: unknown): Parsed<ClosedForActs | undefined> {
+  const family = familyOf(Object(value).extends);
+  if (family === undefined) return parsed(undefined);
+  const read = readFamilyDefinition(family, value, true);
+  return read.ok ? parsed({ data: { ...read.value, machines: [] }, closed: [], notes: [] }) : read;
+}
+
+/** Undefined for a draft of composites. A file is run to find out. */
+export function familyFrom(name: string, definition?: object): Family | undefined {
+  if (definition !== undefined) return familyOf(Object(definition).extends);
+  return familyOf(isDraftFile(name) ? orThrow(name, closedIn(name))?.data.extends : name);
+}
+
+/** A file's machines are made for `acts`. `reference` and `published` are those of the family. */
+export function familyDraftFrom<Draft extends FamilyDraft, Act>(
+  family: Family<Draft, Act>,
+  name: string,
+  acts: readonly Act[],
+  definition?: object,
+): Draft {
+  const { kind, prefix, of } = family;
+  if (!isDraftFile(name))
+    return orThrow('--draft', family.parse(familyOf(name) === undefined ? `${prefix}${name}` : name), EXIT.usage);
+  const answer = orThrow(name, closedIn(name, { kind, all: acts }, definition));
+  if (answer === undefined || familyOf(answer.data.extends)?.kind !== kind)
+    return orThrow(
+      name,
+      refused('/extends', `it is no draft of ${of}`, `write '${prefix}reference' or '${prefix}published'`),
+    );
+  const { file, more } = fileNamed(name);
+  for (const note of answer.notes) notice(`warning: ${file}: ${note}`);
+  const draft = orThrow(name, familyDraftOf(family, answer.data, answer.closed, file, more));
+  if (draft.written === undefined) notice(`note: ${name} is ${draft.name}`);
+  return draft;
+}
