@@ -40,7 +40,8 @@ export function prunedChart(role: RoleMachine): NewState {
   const used = usedIn(role);
   const { guards } = role.machine.implementations;
   /** A guard without parameters reads only the rules, so it always holds if it once does. XState's own guards have a `check`. */
-  const isSettled = (guard: unknown): boolean => typeof guard === 'function' && guard.length === 0 && !('check' in guard);
+  const isSettled = (guard: unknown): boolean =>
+    typeof guard === 'function' && guard.length === 0 && !('check' in guard);
   const plain = ({ guard, ...branch }: Branch): Branch =>
     guard === undefined || (typeof guard === 'string' && isSettled(guards[guard])) ? branch : { guard, ...branch };
   const kept = (handler: Handler, transitions: readonly object[] = []): Handler => {

@@ -2,8 +2,8 @@
 import type { Draft } from '../../model/composite/draft.ts';
 import { type DelegationDraft, isDelegationDraftName } from '../../model/delegation/draft.ts';
 import { type Parsed, refused } from '../../model/input.ts';
-import { OPEN } from '../open/system.ts';
 import { isSagaDraftName, type SagaDraft } from '../../model/saga/draft.ts';
+import { OPEN } from '../open/system.ts';
 import { kindOfFailure, type ReadFailure, readFailure } from '../run/failure-file.ts';
 import { systemInThread } from '../run/in-thread.ts';
 import type { SystemKind } from '../run/kind.ts';

@@ -30,7 +30,17 @@ const saga = (definition: object) =>
 const gateWith = (machines: GateDraftDefinition['machines'], more = {}) => gate({ machines, ...more });
 const sagaWith = (machines: SagaDraftDefinition['machines']) => saga({ machines });
 
-const CALM = { ...DELEGATION_BOUNDS, failures: 0, restarts: 'none', identityRevocations: 0, writeOffs: 0, lateAnswers: 0, refusals: false, forgeries: false, jobs: false } as const;
+const CALM = {
+  ...DELEGATION_BOUNDS,
+  failures: 0,
+  restarts: 'none',
+  identityRevocations: 0,
+  writeOffs: 0,
+  lateAnswers: 0,
+  refusals: false,
+  forgeries: false,
+  jobs: false,
+} as const;
 
 /** What falls in a search, and what falls in seeded runs of the draft as a thread gets it. */
 function fallen(draft: ReturnType<typeof gate | typeof saga>): Readonly<Record<'search' | 'runs', readonly string[]>> {
@@ -40,11 +50,15 @@ function fallen(draft: ReturnType<typeof gate | typeof saga>): Readonly<Record<'
   const scene = exploreFamilyScene({ kind: 'family scene', draft, setting, mostStates: 20_000 });
   expect(scene.upTo).toBeNull();
   const system = systemOf(JSON.parse(JSON.stringify(draft)));
-  const simulation = system.simulation(isGate ? task : plan, (isGate ? DELEGATION_SCENARIOS[1] : SAGA_SCENARIOS[2]) ?? { name: '' });
+  const simulation = system.simulation(
+    isGate ? task : plan,
+    (isGate ? DELEGATION_SCENARIOS[1] : SAGA_SCENARIOS[2]) ?? { name: '' },
+  );
   const runs = new Set<string>();
   for (let run = 0; run < 400; run++) {
     simulation.run(new SeededChoices(String(run)));
-    for (const [index, { id }] of system.properties.entries()) if ((simulation.violatedAt[index] ?? -1) >= 0) runs.add(id);
+    for (const [index, { id }] of system.properties.entries())
+      if ((simulation.violatedAt[index] ?? -1) >= 0) runs.add(id);
   }
   return { search: scene.fallen.map(({ property }) => property), runs: [...runs] };
 }
@@ -64,7 +78,10 @@ describe('what a draft adds is played by search and runs', () => {
       delegator: ({ redraw }) =>
         redraw(({ budget }) => {
           budget.states.held.on.UNDO = 'nudged';
-          budget.states.nudged = { on: { STATUS: { guard: 'canceled', target } }, always: { guard: 'nothing is owed', target: 'free' } };
+          budget.states.nudged = {
+            on: { STATUS: { guard: 'canceled', target } },
+            always: { guard: 'nothing is owed', target: 'free' },
+          };
         }),
     });
 
@@ -142,15 +159,21 @@ describe('a name that leads nowhere', () => {
     );
   const WAIT = { 'TIMER.patience': '.escalated' };
   const atRoot = (name: string, change: (root: { on: object; tags: string[] }) => unknown) => ({
-    [name]: ({ redraw }: { redraw: (how: (states: unknown, root: never) => unknown) => never }) => redraw((_, root) => change(root)),
+    [name]: ({ redraw }: { redraw: (how: (states: unknown, root: never) => unknown) => never }) =>
+      redraw((_, root) => change(root)),
   });
-  const on = (event: string, actions: ChartAction) => (root: { on: object }) => Object.assign(root.on, { [event]: { actions } });
+  const on = (event: string, actions: ChartAction) => (root: { on: object }) =>
+    Object.assign(root.on, { [event]: { actions } });
 
   test.each<readonly [string, () => unknown, RegExp]>([
     ['a timer', () => delegator(start('patiense'), WAIT), /starts the timer "patiense".*"TIMER.patience"/s],
     ['a handler', () => delegator(undefined, { 'TIMER.deadlin': '.escalated' }), /never comes.*"TIMER.deadline"/s],
     ['a resumed timer', () => delegator(resume('retri')), /"retri", which it never starts.*"retry"/s],
-    ['a duration', () => delegator(start('patience'), WAIT, { timers: { patiense: 5 } }), /no machine starts.*"patience"/s],
+    [
+      'a duration',
+      () => delegator(start('patience'), WAIT, { timers: { patiense: 5 } }),
+      /no machine starts.*"patience"/s,
+    ],
     ['a long duration', () => gate({ timers: { retry: 86_400_000 } }), /from 1 to 10000/],
     ['a message', () => delegator(send({ type: 'CANCLE' })), /no state of the organization handles.*"CANCEL"/s],
     ['a member', () => delegator(send({ type: 'COMPENSATE', kay: 1 })), /does not know.*"COMPENSATE\{key:1\}"/s],
@@ -163,8 +186,16 @@ describe('a name that leads nowhere', () => {
     ['a value', () => saga({ rules: { onTimeout: 'faild' } }), /"failed"/],
     ['a member of composites', () => saga({ claims: [] }), /"claims" is no member/],
     ['the other family', () => gate({ extends: 'saga-reference' }), /no draft of the delegation gate/],
-    ['a timer of two machines', () => gate({ machines: atRoot('organization', on('GET', start('retry'))) }), /the delegator has a timer "retry" too/],
-    ['a step', () => saga({ machines: atRoot('owner', on('ACCEPT', tell('CALL.frist'))) }), /no step "frist".*"first"/s],
+    [
+      'a timer of two machines',
+      () => gate({ machines: atRoot('organization', on('GET', start('retry'))) }),
+      /the delegator has a timer "retry" too/,
+    ],
+    [
+      'a step',
+      () => saga({ machines: atRoot('owner', on('ACCEPT', tell('CALL.frist'))) }),
+      /no step "frist".*"first"/s,
+    ],
     ["an owner's timer", () => saga({ machines: atRoot('owner', on('ACCEPT', start('x'))) }), /has no output "start"/],
     ['a tag', () => saga({ machines: atRoot('journal', ({ tags }) => tags.push('setled')) }), /"settled"/],
   ])('is refused: %s', (_, read, message) => {
@@ -174,9 +205,13 @@ describe('a name that leads nowhere', () => {
   test('gets a warning if its event comes, but never in that state', () => {
     const notes: string[] = [];
     const machines: GateDraftDefinition['machines'] = {
-      delegator: ({ redraw }) => redraw(({ task: { states } }) => Object.assign(states.unsent.on, { 'TIMER.retry': 'working' })),
+      delegator: ({ redraw }) =>
+        redraw(({ task: { states } }) => Object.assign(states.unsent.on, { 'TIMER.retry': 'working' })),
     };
-    NOTICES.run((text) => notes.push(text), () => gateWith(machines));
+    const hear = (text: unknown) => notes.push(String(text));
+    NOTICES.subscribe(hear);
+    gateWith(machines);
+    NOTICES.unsubscribe(hear);
     expect(notes).toEqual([expect.stringContaining('nothing can trigger a handler of "TIMER.retry" in task.unsent')]);
   });
 });
@@ -189,7 +224,9 @@ test.each<readonly [Family, unknown, object]>([
   const paths = (inside: object, above: string): readonly string[] =>
     Object.entries(inside).flatMap(([name, below]) => [`${above}${name}`, ...paths(below, `${above}${name}.`)]);
   const drawn = Object.keys(family.parties).flatMap((kind) =>
-    [...statesIn(family.given(draft, act, kind).machine.config as NewState)].map(([, path]) => [kind, ...path].join('.')),
+    [...statesIn(family.given(draft, act, kind).machine.config as NewState)].map(([, path]) =>
+      [kind, ...path].join('.'),
+    ),
   );
   expect(paths(names, '')).toEqual(drawn);
 });

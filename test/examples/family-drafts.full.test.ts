@@ -1,0 +1,49 @@
+/** `compare` on the examples of drafts of the gate and of sagas, and on every mutation of sagas. */
+import { readdirSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { afterAll, expect, test } from 'vitest';
+import { parseSagaDraft } from '../../model/saga/draft.ts';
+import { SAGA_MUTATIONS } from '../../model/saga/mutations.ts';
+import type { ComparisonResult } from '../../properties/results/result.ts';
+import { exploreFamilyScene, usualSagaSettings } from '../../sims/authors/family-scenes.ts';
+import { folder } from '../bin/folder.ts';
+
+const example = (name: string): string => fileURLToPath(new URL(`../../examples/${name}`, import.meta.url));
+const { finality, remove } = folder();
+afterAll(remove);
+
+/** Each file, and a property that it must break. */
+const BREAKS: Readonly<Record<string, string | null>> = {
+  'gate-drafts/patience-frees.ts': 'GATE-TIMEOUT',
+  'gate-drafts/patience.ts': null,
+  'gate-drafts/progress-frees.ts': 'GATE-LEAK',
+  'gate-drafts/progress.ts': null,
+  'saga-drafts/deadline-fails-the-step.ts': 'SAGA-LEAK',
+  'saga-drafts/deadline.ts': null,
+};
+
+test('every example is compared', () => {
+  const files = ['gate-drafts', 'saga-drafts'].flatMap((name) =>
+    readdirSync(example(name)).map((file) => `${name}/${file}`),
+  );
+  expect(files.sort()).toEqual(Object.keys(BREAKS));
+});
+
+test.each(Object.entries(BREAKS))('%s breaks %s', (file, property) => {
+  const { code, out, err } = finality(['compare', `${file.slice(0, 4)}-reference`, example(file), '--json']);
+  expect([code, err.includes('warning')]).toEqual([property === null ? 0 : 1, false]);
+  const { properties } = JSON.parse(out) as ComparisonResult;
+  const changed = properties.filter(({ change }) => change !== 'same').map((each) => each.property);
+  expect(changed).toEqual(property === null ? [] : expect.arrayContaining([property]));
+});
+
+test.each(SAGA_MUTATIONS)('the usual settings of sagas show $id', ({ id, caughtBy }) => {
+  const draft = parseSagaDraft(`saga-reference+${id}`);
+  if (!draft.ok) throw new Error(id);
+  const isShown = usualSagaSettings().some((setting) =>
+    exploreFamilyScene({ kind: 'family scene', draft: draft.value, setting, mostStates: 20_000 }).fallen.some(
+      ({ property }) => caughtBy.some((each) => each === property),
+    ),
+  );
+  expect(isShown).toBe(true);
+});
