@@ -72,11 +72,15 @@ export function ownMachinesFor(family: Family, draft: FamilyDraft, act: unknown,
   return { fits: family.needs(act), machines, timers, messages };
 }
 
-/** A reaction to an added message or order begins by saying so, or a schedule would not show why it happened. */
+/**
+ * A reaction to an added message or order begins by saying so, or a schedule would not show why it happened. So does one
+ * that frees a budget without a word of its cause, which would otherwise be laid to the last timer.
+ */
 function narrated({ rows, alphabet }: ClosedMachine, given: number): ClosedMachine['rows'] {
   return rows.map(([row, next, outputs]) => {
     const event = alphabet[row % alphabet.length] as EventObject;
-    if (row % alphabet.length < given || event.type.startsWith(TIMER)) return [row, next, outputs];
+    const isUnexplained = outputs.find((each) => each.type === 'observe')?.observation.type === 'budget.released';
+    if ((row % alphabet.length < given && !isUnexplained) || event.type.startsWith(TIMER)) return [row, next, outputs];
     const observation = { type: 'stepped', step: 'message', text: `hears ${eventKey(event)}` } as const;
     return [row, next, [{ type: 'observe', observation }, ...outputs]];
   });
