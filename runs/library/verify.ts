@@ -17,14 +17,14 @@ import { type Count, choiceFrom, draftFrom, integerFrom } from '../inputs/docume
 import { boundsFrom, EARLIER, exploredAct, refuseBesideTwoComposites } from '../inputs/exploration.ts';
 import { ownSystemFrom } from '../inputs/own-system.ts';
 import {
-  delegationDraftFrom,
   delegationFrom,
+  delegationSystemFrom,
   isProtocolFile,
   isSaga,
   isTask,
   sagaBoundsOf,
-  sagaDraftFrom,
-  sagaFrom,
+  sagaSystemFrom,
+  sagaUnder,
 } from '../inputs/subject.ts';
 import { notice } from '../notices.ts';
 import { headerOf } from '../store/open-run.ts';
@@ -177,19 +177,19 @@ function compositeSearch(options: Settings, { mostStates, mostBytes }: Limits): 
 }
 
 function taskSearch({ file, draft: name, inline, liveness, closure }: Settings, limits: Limits): Search {
-  const draft = delegationDraftFrom(name);
   const scope = liveness === true ? 'within the bounds' : closure ? 'small' : 'left out';
   const settings = { ...limits, closure: scope } as const;
   const delegation = delegationFrom(file, inline.document);
+  const { draft } = delegationSystemFrom(name, [delegation], inline.definition);
   const slices = verifyingDelegation(draft, delegation, DELEGATION_BOUNDS, settings);
   return { plan: { draft: draft.name, delegation, settings }, slices };
 }
 
 function sagaSearch(options: Settings, limits: Limits): Search {
-  const draft = sagaDraftFrom(options.draft);
   const settings = { ...limits, closure: options.closure };
   const bounds = sagaBoundsOf(options.allow);
-  const plan = sagaFrom(options.file, draft, options);
+  const plan = sagaUnder(options.file, options);
+  const { draft } = sagaSystemFrom(options.draft, [plan], options.inline.definition);
   return { plan: { draft: draft.name, plan, bounds, settings }, slices: verifyingSaga(draft, plan, bounds, settings) };
 }
 
