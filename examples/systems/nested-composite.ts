@@ -57,9 +57,9 @@ export const nested = (register: Register) =>
   defineSystem({
     roles: {
       log: { machine: log },
-      booking: { machine: party, input: () => ({ children: 2, register: 'outer' }) },
-      hotel: { machine: party, input: () => ({ parent: 'booking', children: 0, register: 'outer' }) },
-      trip: { machine: party, input: () => ({ parent: 'booking', children: 2, register: 'outer' }) },
+      booking: { machine: party, input: (): Place => ({ children: 2, register: 'outer' }) },
+      hotel: { machine: party, input: (): Place => ({ parent: 'booking', children: 0, register: 'outer' }) },
+      trip: { machine: party, input: (): Place => ({ parent: 'booking', children: 2, register: 'outer' }) },
       flight: { machine: party, count: 2, input: () => ({ parent: 'trip', children: 0, register }) },
     },
     network: { repeats: true },
