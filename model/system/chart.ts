@@ -91,7 +91,7 @@ export class Chart {
     this.actions = isComputed ? [...used, ...(Object.values(machine.implementations.actions) as BuiltIn[])] : used;
     this.sends = this.actions.flatMap(({ sends }) => sends ?? []);
     const raised = this.actions.filter(({ type }) => type === 'xstate.raise').map(({ event }) => event);
-    this.raises = raised.flatMap((event) => nameOf(event) ?? []);
+    this.raises = raised.flatMap((event) => nameOf(event) ?? []).filter((type) => !type.startsWith('xstate.'));
     this.computed = [...this.actions.map(({ collect }) => collect), ...raised].flatMap((each) =>
       typeof each === 'function' ? [String(each)] : [],
     );
