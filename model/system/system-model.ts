@@ -109,14 +109,14 @@ export function systemModel(definition: SystemDefinition, name: string, isMutant
 }
 
 const RULES = {
-  always: 'it holds in every state',
-  sometimes: 'it holds in some state of some schedule',
-  leadsTo: 'it comes to hold, once faults have ended',
+  always: 'holds in every state',
+  sometimes: 'holds in some state of some schedule',
+  leadsTo: 'comes to hold, once faults have ended',
 } as const;
 
 export function claimsOf(properties: Readonly<Record<string, SystemProperty>>): readonly Claim[] {
   return Object.entries(properties).map(([id, property]) => {
-    const { kind, from, rule = `${id}: ${RULES[kind]}` } = property;
+    const { kind, from, rule = `"${id}" ${RULES[kind]}` } = property;
     return { id, rule, kind, holds: property, ...(from && { from }) } as unknown as Claim;
   });
 }

@@ -39,6 +39,7 @@ export function walkToBreach(walk: Walk, search: Search, { state, step }: Breach
 export function walkAlongLasso(walk: Walk, search: Search, { stem, cycle }: Lasso, place: number): Walk {
   const claim = search.space.conditions.claims.find((each) => each.place === place);
   walk.follow(search, stem);
+  walk.loseAllBut(cycle);
   if (cycle.length > 0) walk.note('The following steps repeat FOR EVER');
   for (const step of cycle) walk.take(step);
   if (claim === undefined) walk.end();

@@ -1,6 +1,8 @@
 /**
  * Looks in the graph of a search for a way on which something stays owed for ever. Faults are finitely many, so the way
  * ends in a cycle without any. It must be weakly fair: a step that stays possible all along the cycle is taken in it.
+ *
+ * Where a lost message is one that just never arrives, only the messages that a cycle sends arrive in it, and are owed.
  */
 import { componentsOf } from '../explorer/components.ts';
 import type { Step } from './moves.ts';
@@ -44,24 +46,32 @@ export function owedIn(search: Search, { arises, isMet }: Obligation): Owed {
     [...isDue.keys()].filter((state) => isDue[state] === 1),
     (edge) => isOpen[graph.target(edge)] === 1,
   );
-  const next = (state: number): number[] => graph.calmEdges(state).map((edge) => graph.target(edge));
-  const components = componentsOf(expanded, next, (state) => owing.has(state));
+  const isCalm = (edge: number): boolean => !graph.step(edge).isFault;
+  const components = graph.components([...owing.keys()], isCalm);
   const hasCycles = components.some(
-    (states) => states.length > 1 || next(states[0] as number).includes(states[0] as number),
+    ([first = 0, second]) =>
+      second !== undefined || graph.edges(first).some((edge) => isCalm(edge) && graph.target(edge) === first),
   );
-  const fair = components.filter((states) => graph.isFair(states));
+  const fair = components.flatMap((states) => graph.fairParts(states, isCalm));
   if (fair.length === 0) return { hasArisen, hasCycles, lasso: undefined };
-  const componentOf = new Map(fair.flatMap((states) => states.map((state) => [state, states] as const)));
-  const entry = [...owing.keys()].find((state) => componentOf.has(state)) as number;
+  const partOf = new Map(fair.flatMap((part) => [...part.states].map((state) => [state, part] as const)));
+  const entry = [...owing.keys()].find((state) => partOf.has(state)) as number;
   const edges = graph.wayTo(entry, owing);
   const arisen = edges[0] === undefined ? entry : edges[0].from;
   const stem = [...search.chain(arisen), ...edges.map(({ edge }) => graph.target(edge))];
-  return { hasArisen, hasCycles, lasso: { stem, cycle: graph.fairCycle(entry, new Set(componentOf.get(entry))) } };
+  return { hasArisen, hasCycles, lasso: { stem, cycle: graph.fairCycle(entry, partOf.get(entry) as FairPart) } };
 }
 
 interface Arrival {
   readonly from: number;
   readonly edge: number;
+}
+
+/** States that are strongly connected by the edges that `stays` takes, and the steps that must not be neglected there. */
+interface FairPart {
+  readonly states: ReadonlySet<number>;
+  readonly stays: (edge: number) => boolean;
+  readonly isOwed: (step: Step) => boolean;
 }
 
 class Graph {
@@ -86,8 +96,13 @@ class Graph {
     return edges;
   }
 
-  calmEdges(state: number): number[] {
-    return this.edges(state).filter((edge) => !this.step(edge).isFault);
+  components(states: readonly number[], mayTake: (edge: number) => boolean): readonly (readonly number[])[] {
+    const places = new Map(states.map((state, place) => [state, place]));
+    const next = (place: number): number[] =>
+      this.edges(states[place] as number).flatMap((edge) =>
+        mayTake(edge) ? (places.get(this.target(edge)) ?? []) : [],
+      );
+    return componentsOf(states.length, next, () => true).map((each) => each.map((place) => states[place] as number));
   }
 
   /** Breadth first, each state with the edge by which it was reached. */
@@ -105,30 +120,47 @@ class Graph {
     return way.reverse();
   }
 
-  /** A step that is possible in every state of a component and taken in none rules out all its cycles. */
-  isFair(states: readonly number[]): boolean {
-    const inside = new Set(states);
-    let neglected = this.calmEdges(states[0] as number).map((edge) => this.step(edge));
-    for (const state of states) {
-      const edges = this.calmEdges(state);
-      neglected = neglected.filter((step) => {
-        const edge = edges.find((each) => this.step(each) === step);
-        return edge !== undefined && !inside.has(this.target(edge));
-      });
+  /**
+   * A step that is possible in every state of a component, and taken in none, rules out all its cycles. If it is the
+   * delivery of a message that may be lost, it rules out only those that send the message.
+   */
+  fairParts(component: readonly number[], mayTake: (edge: number) => boolean): readonly FairPart[] {
+    const { space, visited } = this.search;
+    const states = new Set(component);
+    const stays = (edge: number): boolean => states.has(this.target(edge)) && mayTake(edge);
+    const isLossy = (step: Step): boolean => space.impliesLoss && step.kind === 'deliver';
+    let neglected = this.edges(component[0] as number).flatMap((edge) =>
+      this.step(edge).isFault ? [] : this.step(edge),
+    );
+    for (const state of component) {
+      const waiting = this.edges(state).flatMap((edge) => (stays(edge) ? [] : this.step(edge)));
+      neglected = neglected.filter((step) => waiting.includes(step));
     }
-    return neglected.length === 0;
+    if (!neglected.every(isLossy)) return [];
+    if (!space.impliesLoss) return [{ states, stays, isOwed: (step) => !step.isFault }];
+    const sends = new Map<number, readonly number[]>();
+    for (const state of component)
+      for (const edge of this.edges(state).filter(stays))
+        sends.set(edge, space.sentBy(visited.state(state), this.step(edge)));
+    const sent = new Set([...sends.values()].flat());
+    const isOwed = (step: Step): boolean => !step.isFault && (!isLossy(step) || sent.has(step.what));
+    const isKept = (edge: number): boolean =>
+      sends.has(edge) && isOwed(this.step(edge)) && !neglected.some(({ what }) => sends.get(edge)?.includes(what));
+    if ([...sends.keys()].every(isKept)) return [{ states, stays, isOwed }];
+    return this.components(component, isKept).flatMap((part) => this.fairParts(part, isKept));
   }
 
-  /** Each step that is possible at the entry is taken, or becomes impossible, before the cycle comes back. */
-  fairCycle(entry: number, inside: ReadonlySet<number>): readonly Step[] {
-    const stays = (edge: number): boolean => inside.has(this.target(edge)) && !this.step(edge).isFault;
+  /** Each owed step that is possible at the entry is taken, or becomes impossible, before the cycle comes back. */
+  fairCycle(entry: number, { stays, isOwed }: FairPart): readonly Step[] {
     const cycle: number[] = [];
     const here = (): number => (cycle.length === 0 ? entry : this.target(cycle.at(-1) as number));
     const goTo = (isGoal: (state: number) => boolean): void => {
       const reached = this.reached([here()], stays);
       cycle.push(...this.wayTo([...reached.keys()].find(isGoal) as number, reached).map(({ edge }) => edge));
     };
-    for (const step of this.calmEdges(entry).map((edge) => this.step(edge))) {
+    for (const step of this.edges(entry)
+      .map((edge) => this.step(edge))
+      .filter(isOwed)) {
       const edgeAt = (state: number): number | undefined => this.edges(state).find((edge) => this.step(edge) === step);
       if (cycle.some((edge) => this.step(edge) === step || edgeAt(this.target(edge)) === undefined)) continue;
       goTo((state) => edgeAt(state) === undefined || stays(edgeAt(state) as number));

@@ -16,8 +16,8 @@ import { CALL, type Op, SAY, SEND, START, type Tables } from './tables.ts';
 
 export interface SpaceOptions {
   /**
-   * Every loss, repeat and partition is a step. Liveness and timely timers need that. Without them the same states of the
-   * parties are reached by delay alone.
+   * Every loss, repeat and partition is a step, as timely timers need it. Without them the same states of the parties are
+   * reached by delay alone.
    */
   readonly isExact: boolean;
   readonly symmetry: boolean;
@@ -35,6 +35,8 @@ export interface Witness {
 export class Space {
   readonly compiled: CompiledModel;
   readonly isExact: boolean;
+  /** A message may be lost, and that is no step: it just never arrives. */
+  readonly impliesLoss: boolean;
   readonly width: number;
   readonly nodes: Nodes;
   readonly moves: Moves;
@@ -79,6 +81,7 @@ export class Space {
     this.compiled = compiled;
     this.tables = tables;
     this.isExact = isExact;
+    this.impliesLoss = loses && order === 'none' && !isExact;
     this.isBounded = !isSet;
     this.parties = model.parties.length;
     this.nodes = new Nodes(tables, isSet);
@@ -125,6 +128,15 @@ export class Space {
   ending(state: Int32Array): Effect | undefined {
     const { ending } = this.compiled.judging;
     return ending && this.monitors.step(state.slice(), this.memory, this.tables.saying(ending));
+  }
+
+  sentBy(state: Int32Array, step: Step): readonly number[] {
+    const sent: number[] = [];
+    this.witness = { line: () => {}, sent: (message) => void sent.push(message) };
+    this.count = 0;
+    this.expand(state, step);
+    this.witness = undefined;
+    return sent;
   }
 
   /** Adds the successors of a state; with `only`, that of this step. */

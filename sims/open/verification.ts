@@ -1,4 +1,4 @@
-/** Every schedule of a model: one search for safety, and one with every fault as a step for liveness. */
+/** Every schedule of a model: one search for safety, and one that keeps its graph for liveness. */
 import { SystemRefused } from '../../model/system/model.ts';
 import type { Property } from '../../properties/property.ts';
 import { hasProperty, propertySet } from '../../properties/property-set.ts';
@@ -116,7 +116,10 @@ function* livenessOf(
   lively: readonly Property[],
   options: OpenVerificationOptions,
 ): Slices<Liveness> {
-  const space = new Space(system.compiled, { isExact: true, symmetry: options.symmetry });
+  const { order, loses, repeats } = system.compiled.model.network;
+  /** A message that is owed once and may be repeated must not stay for ever, or all its repeats would be owed too. */
+  const isExact = order === 'none' && repeats && !loses;
+  const space = new Space(system.compiled, { isExact, symmetry: options.symmetry });
   const limits = { ...limitsOf(options), mostStates: Math.min(options.mostStates, MAX_GRAPH_STATES) };
   const slices = new Search(space, { ...limits, keepsEdges: true }).run();
   let slice = slices.next();
@@ -133,7 +136,8 @@ function* livenessOf(
       const walk = walkAlongLasso(new Walk(space), graph, lasso, placeOf(property));
       return { verdict: 'violated', excuse: null, counterexample: counterexampleOf(system, walk, property) };
     }
-    if (bounded !== null) return { verdict: 'not judged', excuse: `not violated so far, and its graph has ${bounded}` };
+    if (bounded !== null)
+      return { verdict: 'not judged', excuse: `not violated so far, and its graph is incomplete: ${bounded}` };
     return hasArisen
       ? { verdict: 'held', excuse: null }
       : { verdict: 'not exercised', excuse: 'its first condition never holds' };

@@ -103,6 +103,18 @@ export class Walk {
     return (step) => real(possibleAt(space, sorted).find((each) => each.step === step) as Possible);
   }
 
+  /** Says of the messages that have not arrived, and do not in these steps, that they are lost. */
+  loseAllBut(steps: readonly Step[]): void {
+    const { impliesLoss, nodes, compiled } = this.space;
+    for (const party of impliesLoss ? nodes.all.keys() : [])
+      for (const message of new Set(nodes.at(party, this.state[party] as number).inbox)) {
+        this.cause = this.sentAt.get(message) ?? -1;
+        const arrives = steps.some(({ kind, what }) => kind === 'deliver' && what === message);
+        if (!arrives && !this.delivered.has(`${message} ${this.cause}`))
+          this.add(compiled.narration.networkFault(message, 'lost'));
+      }
+  }
+
   note(text: string): void {
     this.cause = -1;
     this.add(this.space.compiled.narration.note(text));
