@@ -18,15 +18,19 @@ export interface SpinCount {
 }
 
 /** `isReduced`: with Spin's partial-order reduction, which is its default. */
-export function spinOn(children: number, isReduced = false): SpinCount {
+export const spinOn = (children: number, isReduced = false): SpinCount =>
+  spinOnFile(new URL(`m1_${children}.pml`, import.meta.url), children, isReduced, 26);
+
+/** `children`: the file's `N`. `hashBits`: a table that is too large costs Spin time too. */
+export function spinOnFile(file: URL, children: number, isReduced = false, hashBits = 22): SpinCount {
   const folder = mkdtempSync(join(tmpdir(), 'finality-spin-'));
   try {
-    const name = `m1_${children}.pml`;
-    cpSync(fileURLToPath(new URL(name, import.meta.url)), join(folder, name));
+    const name = 'model.pml';
+    cpSync(fileURLToPath(file), join(folder, name));
     run(folder, 'spin', `-DN=${children}`, '-a', name);
     run(folder, 'cc', '-O2', '-DSAFETY', ...(isReduced ? [] : ['-DNOREDUCE']), '-w', '-o', 'pan', 'pan.c');
     const started = process.hrtime.bigint();
-    const out = run(folder, 'sh', '-c', './pan -m1000000 -w26 && times');
+    const out = run(folder, 'sh', '-c', `./pan -m1000000 -w${hashBits} && times`);
     const seconds = Number(process.hrtime.bigint() - started) / 1e9;
     if (!/errors: 0\b/.test(out)) throw new Error(`Spin found an error in ${name}:\n${out}`);
     return {
