@@ -154,8 +154,10 @@ function unknownIn(definition: ProtocolDefinition): InputProblem | undefined {
       return { pointer: `/${part}`, reason: `it stops the timer "${timer}"`, remedy: nearestText(timer, timers) };
     for (const state of statesOf(definition[part])) {
       const branches = Object.values(state.on ?? {}).flatMap((each) => listOf<unknown>(each));
-      const members = [state, ...branches].flatMap((each) => (typeof each === 'object' ? Object.keys(each ?? {}) : []));
-      const member = members.find((each) => !MEMBERS.includes(each) && misspeltName(each, MEMBERS) !== undefined);
+      const members = [state, ...branches].flatMap((each) =>
+        typeof each === 'object' ? Object.entries(each ?? {}) : [],
+      );
+      const [member] = members.find(([name, value]) => isMeantAsMember(name, value, definition[part])) ?? [];
       if (member !== undefined)
         return {
           pointer: `/${part}`,
@@ -168,6 +170,18 @@ function unknownIn(definition: ProtocolDefinition): InputProblem | undefined {
 }
 
 const MEMBERS = ['tags', 'entry', 'exit', 'on', 'initial', 'states', 'target', 'actions', 'id', 'type', 'always'];
+/** Those that only describe, or that the compiler of charts judges. */
+const OTHER_MEMBERS = ['description', 'meta', 'guard', 'reenter', 'after', 'invoke', 'onDone', 'context', 'types'];
+
+/** An unknown member is only a remark if neither its name nor its value looks like a part of the chart. */
+function isMeantAsMember(name: string, value: unknown, chart: Chart): boolean {
+  if (MEMBERS.includes(name) || OTHER_MEMBERS.includes(name)) return false;
+  if (misspeltName(name, MEMBERS) !== undefined) return true;
+  const words = [...tagsOf(chart), ...statesOf(chart).flatMap(({ states = {} }) => Object.keys(states))];
+  return listOf(value).some((each) =>
+    typeof each === 'string' ? words.includes(each.replace(/^.*[.#]/, '')) : typeof each === 'object' && each !== null,
+  );
+}
 
 /** The first name that would silently do nothing, or make a property hold whatever happens. */
 export const slipIn = (definition: ProtocolDefinition): InputProblem | undefined =>

@@ -1,5 +1,6 @@
-/** Ways to rename one use of a name in a JSON value, as a slip of the pen or to something else altogether. */
+/** Ways to rename one use of a name in a JSON value or a text, as a slip of the pen or to something else altogether. */
 import fc from 'fast-check';
+import { expect } from 'vitest';
 
 type Path = readonly (string | number)[];
 
@@ -61,12 +62,37 @@ export function renamingsOf(uses: readonly Use[], input: unknown): readonly Rena
     .filter(({ to }) => !present.has(to));
 }
 
-/** Fails with the first of `runs` drawn renamings after which the input passes. */
-export async function expectNoneGreen<Case extends Renaming>(
+export interface RenamedText {
+  /** The line with the new name. */
+  readonly line: string;
+  readonly text: string;
+}
+
+/** For each match of `names` and each way: the text with that one match renamed to a word that the text lacks. */
+export function renamedTexts(text: string, names: RegExp): readonly RenamedText[] {
+  const present = new Set(text.match(/\w+/g));
+  return [...text.matchAll(names)].flatMap(({ 0: name, index }) =>
+    Object.values(RENAMINGS)
+      .map((rename) => rename(name))
+      .filter((to) => to !== name && !present.has(to))
+      .map((to) => {
+        const [before, after] = [text.slice(0, index), text.slice(index + name.length)];
+        return { line: `${before.split('\n').at(-1)}${to}${after.split('\n')[0]}`.trim(), text: before + to + after };
+      }),
+  );
+}
+
+/** Fails with the first of `runs` drawn renamings after which the input passes. With `RENAMINGS=all` it tries each, and names all. */
+export async function expectNoneGreen<Case>(
   all: readonly Case[],
   runs: number,
   isGreen: (renaming: Case) => boolean | Promise<boolean>,
 ): Promise<void> {
+  if (process.env.RENAMINGS === 'all') {
+    const green: Case[] = [];
+    for (const each of all) if (await isGreen(each)) green.push(each);
+    return expect(green.map((each) => Object(each).line ?? each)).toEqual([]);
+  }
   const anyOf = fc.noShrink(fc.noBias(fc.nat(all.length - 1)).map((index) => all[index] as Case));
   await fc.assert(
     fc.asyncProperty(anyOf, async (renaming) => !(await isGreen(renaming))),

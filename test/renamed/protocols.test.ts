@@ -1,0 +1,36 @@
+/** A protocol or system that is red stays red if one use of a name in it is renamed to a name that it lacks. */
+import { expect, test } from 'vitest';
+import { verify } from '../../runs/library/verify.ts';
+import { byLevel } from '../level.ts';
+import { codeOf, exampleSource, exportOf, NAMES_IN_CODE } from './code.ts';
+import { expectNoneGreen, renamedTexts } from './renaming.ts';
+
+const protocol = exampleSource('protocols/two-phase-commit.ts').replace('participants: 3', 'participants: 2');
+const system = exampleSource('systems/two-phase.ts').replace('twoPhase(3)', 'twoPhase(2)');
+
+async function verdictOf(source: string): Promise<number> {
+  const definition = exportOf(source);
+  return definition === undefined ? 65 : codeOf(verify(definition));
+}
+
+test('a member with an unknown name is refused if it has an action, and not if it is a remark', async () => {
+  const withMember = (member: string) => verdictOf(protocol.replace('prepared: {},', `prepared: { ${member} },`));
+  expect([await withMember("first: send('prepared')"), await withMember("note: 'it waits'")]).toEqual([65, 0]);
+});
+
+test.each([
+  ['a protocol that commits on one vote', protocol, protocol.replace("when: every('heard')", "when: some('heard')")],
+  [
+    'a protocol whose participant gives up on a timer',
+    protocol,
+    protocol
+      .replace('prepared: {},', "prepared: { entry: startTimer('wait'), on: { 'TIMER.wait': 'aborted' } },")
+      .replace('  events: [', '  timers: { wait: 100 },\n  events: [')
+      .replace('some, tell }', 'some, startTimer, tell }'),
+  ],
+  ['a system that commits on one vote', system, system.replace('twoPhase(2)', 'twoPhase(2, 1)')],
+])('%s never turns green', async (_, right, wrong) => {
+  expect([await verdictOf(right), await verdictOf(wrong)]).toEqual([0, 1]);
+  const draws = byLevel({ run: 15, full: 300 });
+  await expectNoneGreen(renamedTexts(wrong, NAMES_IN_CODE), draws, async ({ text }) => (await verdictOf(text)) === 0);
+});
