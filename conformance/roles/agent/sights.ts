@@ -298,7 +298,10 @@ export class Sights {
     for (const asked of [lane.given ?? [], this.asking.asked].flat()) {
       const { answer, subject } = asked;
       if (answer?.type === 'pending')
-        throw new CouldNotRun('target', `its answer is still "not yet" (${answer.reason}): give it more --patience`);
+        throw new CouldNotRun(
+          'target',
+          `its answer is still "not yet" (${answer.reason}): give it a longer --call-timeout`,
+        );
       if (answer?.type !== 'statement') {
         const { saw, ok: _, ...more } = notStated(asked);
         return this.judged({ type: 'wait.expired', for: 'statement' }, saw, { ...more, reason: refused(lane, asked) });
