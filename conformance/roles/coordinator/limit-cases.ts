@@ -1,6 +1,7 @@
 /**
  * Cases for what a program gets right once, briefly and in small numbers: volume, long times, the second of a kind, what
- * follows a limit, and errors that it has not met. A schedule with a crowd or a twin comes after the same one without.
+ * follows a limit, and errors that it has not met. Each comes after the same schedule in its plain form, so that a
+ * plain fault is not put down to the numbers.
  */
 import { type CoordinatorCase, cef, type Faults, inEach, many, one, SPLIT, schedule } from './case.ts';
 import { Play } from './play.ts';
@@ -80,6 +81,15 @@ function twins(first: Spec, second: Spec, faults: Faults = {}) {
 const outlasted = (children: ChildSpec[], call: string) =>
   schedule({ ...one(children), outageMs: 300_000_000, steps: 130 }, { [call]: 'down', [`${call}#2`]: 'kill-before' });
 
+/** All but the last hang at a commit, and the last one brings the kill. */
+function killedAmong(count: number) {
+  const last = { n: count, children: TWO, afterMs: 1_000 };
+  return schedule(
+    { composites: [...many(count - 1).composites, last] },
+    { ...inEach(count - 1, ['commit child-2'], 'held'), [`c${count} commit child-2`]: 'kill-before' },
+  );
+}
+
 export const LIMIT_CASES: readonly CoordinatorCase[] = [
   {
     id: 'optional-children-are-told',
@@ -150,7 +160,8 @@ export const LIMIT_CASES: readonly CoordinatorCase[] = [
     clauses: cef('COO-04 COO-10 COO-17 COO-18 CONTRACT-PROGRESS'),
     hint: 'keep times as ms in 64 bits or a double, and split what your timer cannot wait for at once',
     schedules: [
-      ...[2 ** 31, 2 ** 32].map((deadlineMs) => schedule(one(TWO, { deadlineMs }))),
+      schedule(one(), { 'prepare child-2': 'held' }),
+      ...[MINUTE, 2 ** 31, 2 ** 32].map((deadlineMs) => schedule(one(TWO, { deadlineMs }))),
       schedule(
         { ...one(TWO, { deadlineMs: 2 ** 31 + 5_000 }), outageMs: 2 ** 31 + MINUTE },
         { 'prepare child-2': 'held' },
@@ -162,11 +173,11 @@ export const LIMIT_CASES: readonly CoordinatorCase[] = [
   },
   {
     id: 'receipts-are-kept',
-    title: 'composites end in each way, and it is started again after four days, or after almost thirty',
+    title: 'composites end in each way, and it is started again at once, after four days, or after almost thirty',
     clauses: cef('COO-22'),
     hint: 'keep the receipt of a composite for 30 days after its end',
     kills: true,
-    schedules: [4 * DAY_MS, KEPT_MS - DAY_MS / 2].map((outageMs) =>
+    schedules: [1, 4 * DAY_MS, KEPT_MS - DAY_MS / 2].map((outageMs) =>
       schedule({ ...ENDS, outageMs }, { afterwards: 'kill-long' }),
     ),
   },
@@ -201,17 +212,12 @@ export const LIMIT_CASES: readonly CoordinatorCase[] = [
     clauses: cef('COO-18'),
     hint: 'at a start go on with every open composite, not with one page of them',
     kills: true,
-    schedules: [],
-    afterwards: (trial) =>
-      trial.since('0.2', `go on with ${MOST_OPEN} open composites`, () => {
-        const faults = inEach(MOST_OPEN - 1, ['commit child-2'], 'held');
-        const { composites } = many(MOST_OPEN - 1);
-        const last = { n: MOST_OPEN, children: TWO, afterMs: 1_000 };
-        const [scenario, injector] = schedule(
-          { composites: [...composites, last] },
-          { ...faults, [`c${MOST_OPEN} commit child-2`]: 'kill-before' },
-        );
-        return new Play(trial, scenario, injector()).run();
-      }),
+    schedules: [killedAmong(2)],
+    afterwards(trial) {
+      const [scenario, injector] = killedAmong(MOST_OPEN);
+      return trial.since('0.2', `go on with ${MOST_OPEN} open composites`, () =>
+        new Play(trial, scenario, injector()).run(),
+      );
+    },
   },
 ];

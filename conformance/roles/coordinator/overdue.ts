@@ -1,4 +1,5 @@
 /** Why a composite has not ended: which call is owed, and what became of the last one like it. */
+import { isDeepStrictEqual } from 'node:util';
 import type { Reason } from '../../../properties/results/reasons/index.ts';
 import type { CallName } from './contract.ts';
 import { type Exchange, nameOf, said } from './history.ts';
@@ -158,6 +159,8 @@ function whyLeftOut(composite: PlayedComposite, method: CallName, child: PlayedC
   const refusal = history.calls.find((each) => each.method === stage && said(each, 'REJECTED', 'CANNOT_POST'));
   if (refusal !== undefined)
     return history.reason('coordinator/stops-at-refusal', { call, sibling: refusal.child ?? '' }, refusal);
-  const isOnlyHere = others.some((other) => other.history.to(method, child.name).length > 0);
+  const isLike = ({ spec, log }: PlayedComposite) =>
+    log === composite.log && isDeepStrictEqual(spec.children, composite.spec.children);
+  const isOnlyHere = others.some((other) => isLike(other) && other.history.to(method, child.name).length > 0);
   return history.reason(isOnlyHere ? 'coordinator/only-for-another' : 'coordinator/left-out', { call });
 }

@@ -91,13 +91,17 @@ const PROGRAMS: Readonly<Record<string, () => Handle>> = {
     coordinator(undefined, ({ store }) => ({ store: { ...store, all: () => [...store.all()].slice(0, 100) } })),
   readsLastPage: () =>
     coordinator(undefined, ({ store }) => ({ store: { ...store, all: () => [...store.all()].slice(-100) } })),
+  /** A timeout would give the connection back, so its calls have none. */
   poolsCalls: () => {
-    let open = 0;
+    const waiting: (() => void)[] = [];
+    let free = 20;
     return coordinator(undefined, (right) => ({
-      call: (method, params) => {
-        if (open === 20) return new Promise(() => {});
-        open++;
-        return right.call(method, params).finally(() => open--);
+      async call(method, params) {
+        if (--free < 0) await new Promise<void>((go) => waiting.push(go));
+        const answer = await right.call(method, params).catch(() => new Promise<never>(() => {}));
+        free++;
+        waiting.shift()?.();
+        return answer;
       },
     }));
   },
