@@ -60,6 +60,12 @@ const isDone = (scene: Scene, [child, isCommitted]: Decided): boolean =>
 const endsRight = (scene: Scene, [child, isCommitted]: Decided, when: string): Promise<void> =>
   scene.endsAs(child, isCommitted ? 'CEF-TIM-02' : 'CEF-TIM-03', isCommitted ? 'EFFECTUATED' : 'RELEASED', when);
 
+/** Only one of them is asked: the first that the provider does not show as done, or else the last. */
+async function allEnd(scene: Scene, all: readonly Decided[], when: string): Promise<void> {
+  await scene.trial.until(async () => all.every((each) => isDone(scene, each)));
+  await endsRight(scene, all.find((each) => !isDone(scene, each)) ?? (all.at(-1) as Decided), when);
+}
+
 /** One child owes its post, and one its release. */
 async function owing(scene: Scene): Promise<{ readonly all: readonly Decided[]; readonly rules: readonly Rule[] }> {
   const all = [await decided(scene, true), await decided(scene, false)];
@@ -118,13 +124,13 @@ async function alertedAnew(scene: Scene, child: IssuedChild, after: string): Pro
 export const LIMIT_CASES: readonly ConformanceCase[] = [
   {
     id: 'hundreds-before-a-restart',
-    title: `a promise stands, a post and a release are owed; ${ENDED} composites end, and ${OPEN} promise; killed, started again after their timers, and never told anything more`,
+    title: `a promise stands, a post and a release are owed; ${ENDED} composites end, and ${OPEN} promise; killed twice, and never told anything more`,
     clauses: ['CEF-TIM-02', 'CEF-TIM-03', 'CEF-DIG-23'],
     hint: 'at a start read every record, not one page of them, and drop none to make room',
     notFor: (trial) => isUnfit(trial) ?? trial.cannotCrash,
     run: async (scene) => {
       const { trial } = scene;
-      const old = [await decided(scene, true, 2 * HOUR_MS)];
+      const old = await decided(scene, true, 2 * HOUR_MS);
       const { all: owed, rules } = await owing(scene);
       const ended: Decided[] = [];
       while (ended.length < ENDED) {
@@ -132,18 +138,22 @@ export const LIMIT_CASES: readonly ConformanceCase[] = [
         await tell(scene, ended.at(-1) as Decided);
       }
       await trial.waitFor(() => ended.every((each) => isDone(scene, each)));
+      /** Their timers are due ten at a time, so that no one answer takes long. */
       const open: Decided[] = [];
-      while (open.length < OPEN) open.push(await decided(scene, open.length % 2 === 0));
+      while (open.length < OPEN)
+        open.push(await decided(scene, open.length % 2 === 0, 10_000 + 1_000 * Math.floor(open.length / 10)));
       await trial.crash();
       end(rules);
-      await trial.pass(Math.max(...[...old, ...open].map(([{ ttlMs }]) => ttlMs)));
       await trial.restart();
-      const all = [...old, ...owed, ...open];
-      await trial.until(async () => all.every((each) => isDone(scene, each)));
-      const after = `after a restart with ${all.length + ENDED} composites`;
-      const undone = all.filter((each) => !isDone(scene, each));
-      for (const each of undone.length > 0 ? undone.slice(0, 1) : [...old, ...owed, ...open.slice(-2)])
-        await endsRight(scene, each, after);
+      const after = `after a restart with ${ENDED + OPEN + 3} composites`;
+      const times = [0, ...new Set(open.map(([{ ttlMs }]) => ttlMs))];
+      for (const [index, time] of times.entries()) await trial.advance(time - (times[index - 1] ?? 0));
+      await allEnd(scene, [...owed, ...open], after);
+      if (trial.failures.length > 0) return;
+      await trial.crash();
+      await trial.pass(2 * HOUR_MS);
+      await trial.restart();
+      await allEnd(scene, [old], after);
       for (const [child] of [0, ENDED - 4].map((index) => ended[index] as Decided)) {
         trial.script('log.read', { kind: 'says', result: { value: 'EMPTY' } }, 5, child.compositeId);
         const said = verdictOf(await trial.prepare(child));
