@@ -51,6 +51,8 @@ export function changesInWords(trace: readonly Observation[], log: string): read
       case 'declared':
       case 'saga.closed':
         return [[party, observation.state]];
+      case 'compensation.posted':
+        return [[childOf(observation) ?? party, (observation.percent ?? 100) < 100 ? 'PARTLY REVERSED' : 'REVERSED']];
       case 'task.status':
         return [[party, observation.status]];
       case 'obligation':

@@ -16,9 +16,12 @@ export function reasonInTrace(property: PropertyId, trace: readonly Observation[
     case 'CUR':
       return afterRevocation(trace);
     case 'TB':
-      return repeatedPromise(trace);
+      return stuckChild(trace) ?? repeatedPromise(trace);
     case 'T2':
-      return openPromise(trace);
+      return stuckChild(trace) ?? openPromise(trace);
+    case 'T1':
+    case 'NoSplit':
+      return commitOfChild(trace);
     default:
       return undefined;
   }
@@ -81,6 +84,40 @@ function afterRevocation(trace: readonly Observation[]): Reason | undefined {
   const last = trace.at(-1);
   const isCommit = last !== undefined && 'value' in last && last.value === 'COMMIT';
   return revoked && isCommit ? reason('composite/commit-after-revocation', {}, [revoked.seq]) : undefined;
+}
+
+function commitOfChild(trace: readonly Observation[]): Reason | undefined {
+  const write = trace.find(
+    (each) =>
+      each.role === 'child' && each.type === 'log.answered' && each.outcome === 'won' && each.value === 'COMMIT',
+  );
+  return write && reason('composite/child-wrote-commit', { child: write.party }, [write.seq]);
+}
+
+/** A child whose timer has fired, and whose last dealings with the log have led nowhere. */
+function stuckChild(trace: readonly Observation[]): Reason | undefined {
+  const late = trace.at(-1);
+  for (const fired of trace) {
+    const child = childOf(fired);
+    if (fired.type !== 'timer.fired' || fired.timer !== 'reservation' || child === undefined) continue;
+    if (late?.type === 'bound.passed' && (childOf(late) ?? child) !== child) continue;
+    const own = trace.filter((each) => each.seq > fired.seq && childOf(each) === child);
+    if (
+      own.some(
+        (each) =>
+          each.type === 'posted' ||
+          each.type === 'dropped' ||
+          (each.type === 'log.invoked' && each.operation === 'cas'),
+      )
+    )
+      continue;
+    const answer = own.findLast((each) => each.type === 'log.answered');
+    if (answer?.value === 'EMPTY') return reason('composite/waits-on-empty-log', { child }, [fired.seq, answer.seq]);
+    const held = own.find(({ type }) => type === 'held');
+    if (held !== undefined && !own.some(({ type, seq }) => type === 'log.invoked' && seq > held.seq))
+      return reason('composite/stays-in-hold', { child }, [held.seq]);
+  }
+  return undefined;
 }
 
 function repeatedPromise(trace: readonly Observation[]): Reason | undefined {

@@ -34,6 +34,7 @@ const timelineEventSchema = z.object({
     .describe('Index of another party that takes part at the same moment, for example the log that is asked.'),
   isOfAll: z.literal(true).optional().describe('No party did it: the text is a whole sentence about the run.'),
   isResult: z.literal(true).optional().describe('It says what became of the event before it: the two are one step.'),
+  isLost: z.literal(true).optional().describe('It sends a message to the party `with`, which never gets it.'),
   isClaim: z.literal(true).optional().describe('The party only says that the effect has happened.'),
   isDetail: z.literal(true).optional().describe('It is no registry step, so a short schedule leaves it out.'),
   states: z

@@ -41,7 +41,7 @@ export function causesOf(checks: readonly Check[]): readonly Cause[] {
 
 /** Of a program's failures with one harm, those that show why come first. */
 const vagueness = ({ check, explanation }: Failure): number =>
-  Number((check.suite === 'cases' || check.suite === 'schedules') && !explanation.isSpecific);
+  Number((check.suite === 'cases' || check.suite === 'schedules') && explanation.code === undefined);
 
 /** The steps to read. A schedule whose beginning is missing, or that has no steps, comes after all others. */
 const effortOf = ({ evidence, explanation: { steps } }: Failure): number =>
@@ -61,9 +61,10 @@ function isSameCause(example: Failure, { evidence, explanation: b }: Failure): b
   if (partingOf(evidence) !== undefined && partingOf(evidence) === partingOf(example.evidence)) return true;
   if (a.cause === null) return a.harm === b.harm;
   if (a.cause === b.cause && a.fix === b.fix) return true;
-  if (a.code !== undefined && a.code === b.code && a.harm === b.harm && a.roots.some((rule) => b.roots.includes(rule)))
+  /** One reason may have other facts in another case, and a case may have its own fix for it. */
+  if (a.code !== undefined && a.code === b.code && (a.fix === b.fix || a.roots.some((rule) => b.roots.includes(rule))))
     return true;
-  return !(a.isSpecific && b.isSpecific) && a.roots.some((rule) => b.rules.includes(rule));
+  return (a.code === undefined || b.code === undefined) && a.roots.some((rule) => b.rules.includes(rule));
 }
 
 /** The step at which a changed draft leaves the right one, whichever party takes it. */

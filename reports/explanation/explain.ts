@@ -14,9 +14,7 @@ export interface Explanation {
   readonly rules: readonly string[];
   /** The broken rules that cause and fix follow from. */
   readonly roots: readonly string[];
-  /** Cause and fix also follow from something that was seen, beyond the broken rules. */
-  readonly isSpecific: boolean;
-  /** The reason code that they follow from. */
+  /** The reason code that they follow from; undefined if they follow from the rules alone. */
   readonly code: string | undefined;
   readonly steps: readonly Step[];
   /** The few of `steps` that a first screen shows. */
@@ -61,14 +59,6 @@ function explanationOf(evidence: Evidence): Explanation {
   const earlier = isModel ? violatedAt(evidence, evidence.timeline?.events.keys()) : broken;
   /** Without the title of the case and the rules of properties: they do not say what the target did wrong. */
   const observed = evidence.seen.filter((line) => !statesProperty(line, evidence, broken));
-  const stepsFor = ({ ignores }: Row): readonly Step[] => {
-    const ignored = evidence.timeline?.parties.flatMap(({ name, role }) => (role === ignores ? [name] : [])) ?? [];
-    return steps.filter(({ from }) => !ignored.includes(from));
-  };
-  const matchOf = (row: Row): RegExpExecArray | null | undefined =>
-    row.when?.exec(
-      [...observed, ...stepsFor(row).map(({ text }) => text)].map((line) => line.replaceAll('\n', ' ')).join('\n'),
-    );
   /** A protocol of one's own names no clauses, and its names may be the same as ours. */
   const isOwn = where.name === 'draft' && evidence.clauses.length === 0;
   const rowFor = <R extends Row>(table: readonly R[], ids: readonly string[]): R | undefined =>
@@ -76,8 +66,7 @@ function explanationOf(evidence: Evidence): Explanation {
       (row) =>
         !isOwn &&
         (row.rules.length === 0 || row.rules.some((each) => ids.includes(each))) &&
-        (row.codes === undefined || reasonFor(row, evidence) !== undefined) &&
-        matchOf(row) !== null,
+        (row.codes === undefined || reasonFor(row, evidence) !== undefined),
     );
   const filled = (text: string | null | undefined, row: Row | undefined): string | null =>
     text?.replace(FACT, (_, name: string) => String(reasonFor(row, evidence)?.facts[name] ?? '?')) ?? null;
@@ -89,27 +78,23 @@ function explanationOf(evidence: Evidence): Explanation {
         row?.rules.includes(each) ||
         (row?.rules.length === 0 && reasonsFor(row, evidence).some((one) => one.rule === each)),
     );
-  const named =
-    harm &&
-    filled(
-      harm.harm.replace('$1', () => matchOf(harm)?.[1] ?? ''),
-      harm,
-    );
-  /** The hint of a named case is about the case, and may have nothing to do with the rule that broke. */
-  const ownFix = where.name === 'case' && finding === undefined ? null : evidence.fix || null;
+  /** The hint of a named case may have nothing to do with the rule that broke, so it is the fix only if a row says so. */
+  const isNamedCase = where.name === 'case' && finding === undefined;
+  const [hint, ownFix] = isNamedCase ? [evidence.fix || null, null] : [null, evidence.fix || null];
   /** A property stands for its first clause; it judges the others too, which need not be broken. */
   const clauses = evidence.clauses.slice(0, isModel ? 1 : undefined);
   /** What a model has shown is its marked steps, unless a search has ended the run: it says what would repeat for ever. */
   const last = evidence.timeline?.events[evidence.timeline.witnesses.at(-1) ?? -1];
   const isEndless = last?.isOfAll === true && evidence.timeline?.clock === 'steps' && evidence.seen.length === 1;
   const isInSteps = isModel && !isEndless && steps.some(({ isMarked }) => isMarked);
-  const headline = finding?.harm ?? named ?? (where.name === 'pointer' ? rule : fallbackHarm(evidence));
+  const headline =
+    finding?.harm ?? filled(harm?.harm, harm) ?? (where.name === 'pointer' ? rule : fallbackHarm(evidence));
   const rules = [
     ...new Set(finding !== undefined ? [label] : [...brokenOf(harm), ...brokenOf(advice), ...broken, ...clauses]),
   ];
   const why = filled(advice?.cause, advice);
   const cause = finding?.cause ?? (why === null || advice?.isCertain === true ? why : `likely: ${why}`);
-  const hint = where.name === 'case' && finding === undefined ? evidence.fix || null : null;
+
   const fix =
     advice === undefined ? ownFix : (filled(advice.fix, advice) ?? (advice.codes === undefined ? null : hint));
   const isHinted = hint !== null && hint !== fix && advice?.codes === undefined;
@@ -120,10 +105,7 @@ function explanationOf(evidence: Evidence): Explanation {
   );
   const used = finding === undefined ? [advice, harm].map((row) => reasonFor(row, evidence)) : evidence.reasons;
   const needed = used?.flatMap((each) => each?.events ?? []) ?? [];
-  const grounds = [
-    ...steps.filter(({ events }) => events.some((seq) => needed.includes(seq))),
-    ...(advice ? linesIn(matchOf(advice)).flatMap((line) => stepsFor(advice)[line - observed.length] ?? []) : []),
-  ];
+  const grounds = steps.filter(({ events }) => events.some((seq) => needed.includes(seq)));
   const shown = isModel
     ? keySteps(steps, MAX_STEPS.shortest, () => 1, grounds)
     : keySteps(steps, maxSteps, (step) => linesOf(step.text), grounds);
@@ -133,7 +115,7 @@ function explanationOf(evidence: Evidence): Explanation {
     rank: harm === undefined ? HARMS.length : HARMS.indexOf(harm),
     rules,
     roots: brokenOf(advice),
-    isSpecific: advice?.when !== undefined || advice?.codes !== undefined,
+
     code: reasonFor(advice, evidence)?.code,
     steps,
     keySteps: shown,
@@ -158,12 +140,6 @@ const reasonsFor = (row: Row | undefined, { reasons = [], timeline }: Evidence):
   );
 
 const reasonFor = (row: Row | undefined, evidence: Evidence): RuleReason | undefined => reasonsFor(row, evidence)[0];
-
-/** The first and the last line of the match, counted from 0. */
-function linesIn(match: RegExpExecArray | null | undefined): readonly number[] {
-  if (match === null || match === undefined) return [];
-  return [match.index, match.index + match[0].length].map((end) => match.input.slice(0, end).split('\n').length - 1);
-}
 
 const capitalized = (word: string): string => word.slice(0, 1).toUpperCase() + word.slice(1);
 

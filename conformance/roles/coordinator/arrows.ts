@@ -3,7 +3,12 @@ import { childOf, type Observation } from '../../../model/observation.ts';
 import type { Timeline, TimelineEvent } from '../../../properties/results/timeline.ts';
 import { withoutTrial } from '../../runner/schedule-lines.ts';
 
-export function withArrows(timeline: Timeline, trace: readonly Observation[]): Timeline {
+/** `lost`: `seq` of the calls that never arrived. */
+export function withArrows(
+  timeline: Timeline,
+  trace: readonly Observation[],
+  lost: ReadonlySet<number> = new Set(),
+): Timeline {
   const names = timeline.parties.map(({ name }) => name);
   const laneOf = (each: Observation): number =>
     names.findIndex((name) => name === childOf(each) || name === `${childOf(each)} in ${withoutTrial(each.composite)}`);
@@ -18,7 +23,12 @@ export function withArrows(timeline: Timeline, trace: readonly Observation[]): T
       case 'prepare.sent':
       case 'decision.sent':
       case 'vote.received':
-        return laneOf(each) < 0 ? event : { ...event, with: laneOf(each) };
+        if (laneOf(each) < 0) return event;
+        return {
+          ...event,
+          with: laneOf(each),
+          ...(lost.has(each.seq) && { text: `${event.text}, which never arrives`, isLost: true }),
+        };
       case 'compensation.issued':
         open.set(about, { index });
         return event;

@@ -31,8 +31,13 @@ export function explained(property: string, last: Observation, composite: Played
   return found && [found[0], found[1], composite.amongOthers(found[2])];
 }
 
-const worldOf = ({ log, children }: PlayedComposite): string =>
-  `the log holds ${log}; ${children.map(({ name, end }) => `${name}: ${end}`).join(', ')}`;
+function worldOf({ log, children, isSplit }: PlayedComposite): string {
+  const ends = children.map(({ name, end, attempts }) => {
+    if ([...attempts.values()].includes('EFFECTUATED')) return `${name}: reversed`;
+    return `${name}: ${end === 'posted' && isSplit ? 'posted and not reversed' : end}`;
+  });
+  return `the log holds ${log}; ${ends.join(', ')}`;
+}
 
 function wrongStep(property: string, last: Observation, composite: PlayedComposite): Explained | undefined {
   const { log, children, history } = composite;

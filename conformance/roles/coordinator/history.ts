@@ -23,6 +23,8 @@ export interface Exchange {
   /** `seq` of the observations of the call, its fault and its answer. */
   readonly events: number[];
   heard?: Heard;
+  /** The request never arrived. */
+  isLost?: boolean;
 }
 
 export class History {

@@ -164,6 +164,8 @@ export class Network {
     const { variant = 0, error } = composite.spec;
     const lost = error ?? (variant % 2 === 0 ? ERROR_CODES.noReply : ERROR_CODES.indefinite);
     const plainly = () => this.answer(call, composite.apply(call));
+    call.exchange.isLost =
+      fault === 'request-lost' || fault === 'lost-revoked' || fault === 'down' || fault === 'kill-before';
     if (fault === 'revoked' || fault === 'lost-revoked') composite.revoke();
     if (fault === 'late' || fault === 'kill-late') this.late.push({ call, overtaken: 1 });
     if (fault === 'reply-lost' || fault === 'deaf' || fault === 'kill-after' || fault === 'kill-long')

@@ -134,7 +134,14 @@ export class CoordinatorTrial extends AdapterTrial<CoordinatorMethods> {
   }
 
   override timeline(): Timeline {
-    return withArrows(super.timeline(), this.recorder.trace);
+    const { trace } = this.recorder;
+    /** A session may have composites of earlier trials, which had traces of their own. */
+    const lost = this.session.composites.flatMap(({ given, history }) =>
+      history.calls.flatMap(({ isLost, events: [sent = -1] }) =>
+        isLost && trace[sent]?.composite === given.compositeId ? [sent] : [],
+      ),
+    );
+    return withArrows(super.timeline(), trace, new Set(lost));
   }
 
   override async end(): Promise<void> {

@@ -11,6 +11,9 @@ export const COMPOSITE_REASONS = {
   'composite/acted-on-timer': ['child', 'did'],
 
   'composite/commit-after-revocation': [],
+  'composite/child-wrote-commit': ['child'],
+  'composite/waits-on-empty-log': ['child'],
+  'composite/stays-in-hold': ['child'],
   'composite/promise-repeated': ['child'],
   'composite/promise-left-open': ['child'],
 } as const;

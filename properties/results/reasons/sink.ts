@@ -26,7 +26,6 @@ export const SINK_REASONS = {
   'sink/act-changed': [],
   'sink/hint-posted': [],
   'sink/act-of-another': ['child'],
-  'sink/act-not-verified': [],
   'sink/act-staged-later': ['when'],
   'sink/new-key': ['after'],
   'sink/key-shared': [],

@@ -3,10 +3,10 @@ import { type Harm, harm, harmFor } from './row.ts';
 
 // biome-ignore format: a list a line
 const [OTHER_ACT, OVERDUE, LEFT_BEHIND, REFUSED] = [
-  ['sink/act-changed', 'sink/hint-posted', 'sink/act-of-another', 'sink/act-not-verified', 'sink/act-staged-later'],
+  ['sink/act-changed', 'sink/hint-posted', 'sink/act-of-another', 'sink/act-staged-later'],
   ['sink/not-repeated', 'sink/not-resumed', 'sink/attempts-end', 'sink/pause-grows', 'sink/waits-behind-another'],
   ['sink/definite-before-release', 'sink/unclear-reserve-denied', 'sink/not-released-after-prepare', 'sink/reservation-lost-in-crash', 'sink/owed-release-replaced'],
-  ['sink/good-act-refused', 'sink/not-now-as-final', 'sink/unclear-read-as-final', 'sink/used-up-by-message', 'sink/used-up-by-refusal', 'sink/child-used-up', 'sink/stuck-after-cut-off-prepare', 'sink/aborted-on-occasion'],
+  ['sink/good-act-refused', 'sink/not-now-as-final', 'sink/unclear-read-as-final', 'sink/used-up-by-message', 'sink/used-up-by-refusal', 'sink/child-used-up', 'sink/alike-name-refused', 'sink/replaced-act-refused', 'sink/store-down-after-restart', 'sink/good-handle-refused', 'sink/stuck-after-cut-off-prepare', 'sink/aborted-on-occasion'],
 ] as const;
 
 // biome-ignore format: one row a line
@@ -31,6 +31,7 @@ export const HARMS: readonly Harm[] = [
   harmFor('CEF-PRE-01 CEF-PRE-03 CEF-PRE-05 CEF-DIG-10 CEF-DIG-11', 'sink/posted-unverified', 'a payment or mail went out without a valid authorization'),
   harmFor('CEF-DIG-23 FENCE', 'sink/posted-after-refusal', 'a payment was made after it had been reported as failed for good'),
   harm('CEF-THM-I1 CEF-HLD-02 CEF-PRE-04 I1 I1w', 'a payment was made although the transaction was not known to be committed'),
+  harmFor('CEF-DIG-16', ['sink/decision-of-twin', 'sink/register-of-message'], 'a payment was made on the decision of another transaction'),
   harm('CEF-THM-I3 I3', 'a payment was promised or made outside the transaction, after its decision'),
   harm('CEF-COO-05 CEF-COO-23', 'a transaction was committed although a part of it had not promised, so half of it can happen'),
   harmFor('CEF-COO-04', 'coordinator/committed-late', 'a transaction was committed after its deadline'),
@@ -68,10 +69,10 @@ export const HARMS: readonly Harm[] = [
   harmFor('CEF-THM-A4', ['sink/final-refusal-ignored', 'sink/no-alert'], 'a payment that the provider refused for good is not reported as failed'),
   harm('CEF-THM-A4', 'a committed payment was given up'),
   harmFor('CEF-TIM-02 CEF-PRE-14', [...OVERDUE, 'sink/never-posted', 'sink/key-shared', 'sink/intent-taken-for-effect', 'sink/retired-misread'], 'a committed payment was never made'),
+  harm('CEF-LOG-01 CEF-LOG-02 LIN', 'a party read an outdated decision, and may act against the real one'),
   harm('CONTRACT-DURABLE CONTRACT-RETENTION', 'a decision was forgotten, so the transaction can be decided the other way'),
   harm('CONTRACT-REGISTERS', 'one transaction got the decision of another'),
   harm('CONTRACT-ABORT-ONLY', 'a participant can commit the transaction alone'),
-  harm('CEF-LOG-01 CEF-LOG-02 LIN', 'a party read an outdated decision, and may act against the real one'),
   harm('CEF-COO-22', 'a transaction was forgotten, or its outcome changed afterwards'),
   harm('RCPT COVER CEF-COO-02', 'the receipt for the transaction says something that is not true'),
   harm('WIN REDRIVE', 'participants were told a decision that the log does not hold'),

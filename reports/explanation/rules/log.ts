@@ -20,7 +20,7 @@ export const LOG_ADVICE: readonly Advice[] = [
   because('log/read-missed-decision', 'reads do not go where writes are decided: one said EMPTY after the decision had been answered',
     'read the register that writes go to, at the leader or a quorum, never at a replica or a cache'),
   because('log/value-never-written', 'an answer has a value that nobody wrote to this register', 'say EMPTY of a register that was never written, and key it by id and digest'),
-  advice(REGISTER, 'the register does not keep its first decision for every party', `keep one register for all parties, and ${ATOMIC}`),
+  advice(REGISTER, 'the register does not keep its first decision for every party', `keep one register for all parties, on disk and for good, and ${ATOMIC}`),
   advice('CEF-LOG-01 LIN', 'an answer does not reflect a write that had been answered before', 'read from the leader or a quorum, never from a replica or a cache'),
   certain(advice('CEF-LOG-03', 'a write was refused without the stored value', 'return the stored decision with every refusal')),
   adviceFor('CONTRACT-ANSWERS', 'log/error-without-fault', 'an ordinary outcome, such as a lost race, is answered as an error',

@@ -8,14 +8,9 @@ export interface Row {
   /** Empty if the reason is enough, whichever rule it breaks. */
   readonly rules: readonly string[];
   readonly codes?: readonly ReasonCode[];
-  /** The row applies only if this matches the lines of what was seen and of the steps. */
-  readonly when?: RegExp | undefined;
-  /** `when` sees no step of a party with this role: the row is about what another one did. */
-  readonly ignores?: string;
 }
 
 export interface Harm extends Row {
-  /** `$1` stands for the first group of `when`. */
   readonly harm: string;
 }
 
@@ -27,11 +22,7 @@ export interface Advice extends Row {
   readonly isCertain?: true;
 }
 
-export const harm = (rules: string, text: string, when?: RegExp): Harm => ({
-  rules: rules.split(' '),
-  harm: text,
-  when,
-});
+export const harm = (rules: string, text: string): Harm => ({ rules: rules.split(' '), harm: text });
 
 export const harmFor = (rules: string, codes: ReasonCode | readonly ReasonCode[], text: string): Harm => ({
   ...harm(rules, text),
@@ -59,8 +50,3 @@ export const because = (code: ReasonCode, cause: string, fix: string | null): Ad
 });
 
 export const certain = (row: Advice): Advice => ({ ...row, isCertain: true });
-
-export const adviceIf = (rules: string, when: RegExp, cause: string, fix: string): Advice => ({
-  ...advice(rules, cause, fix),
-  when,
-});

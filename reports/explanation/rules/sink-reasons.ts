@@ -90,7 +90,6 @@ export const SINK_REASON_ADVICE: readonly Advice[] = [
   // The post.
   certain(because('sink/hint-posted', "it posted the coordinator's hint, not the act that it had verified", `ignore the hint; ${VERIFIED_COPY}`)),
   certain(because('sink/act-of-another', 'it posted the act that was staged for another child ({child})', VERIFIED_COPY)),
-  because('sink/act-not-verified', 'it verifies another staged act than it posts', `at prepare digest the act that was staged last; ${VERIFIED_COPY}`),
   certain(because('sink/act-staged-later', 'it posted the act that was staged {when}, not the one that it had verified', VERIFIED_COPY)),
   because('sink/act-changed', 'the act is changed on its way from the promise to the provider',
     'post the verified act exactly as it came: no number rounded or narrowed, no text cut or normalised, no list sorted, no member left out'),

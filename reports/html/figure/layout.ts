@@ -95,7 +95,7 @@ export function layoutOf(
     const isSent = event.kind === 'message' && event.cause === undefined;
     const isCall = isSent || timeline.parties[other ?? -1]?.role === 'provider';
     if (reply !== undefined) exchanges.set(row, { lane, kind: reply.isLost ? 'lost' : 'reply' });
-    else exchanges.set(row, { lane, kind: isCall ? 'call' : 'answer' });
+    else exchanges.set(row, { lane, kind: event.isLost === true ? 'lost' : isCall ? 'call' : 'answer' });
   }
   const bars = accessesOf(timeline).flatMap(({ party, from, to }): readonly Bar[] => {
     const [lane, end] = [laneOf.get(party), rowOf.get(to)];

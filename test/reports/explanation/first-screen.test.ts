@@ -33,7 +33,12 @@ const SCREENS: readonly (readonly [RoleName, mutant: string, id: string, shows: 
     'wrong-composites',
     /> \d+ it calls sink\.prepare for a strict composite whose digest/,
   ],
-  ['coordinator', 'losesCode', 'composite-handle', /Cause (likely: )?the reason for the abort was not kept/],
+  [
+    'coordinator',
+    'losesCode',
+    'composite-handle',
+    /Cause the composite was aborted for EF-041, and its receipt has FAILED/,
+  ],
   ['coordinator', 'neverTellsAbort', 'votes-and-deadline', /> \d+ .* is overdue: .* child-2: promised/],
 ];
 

@@ -36,7 +36,7 @@ function otherAct(story: Story, post: Exchange): Reason | undefined {
   );
   if (staged === undefined) return reason('sink/act-changed', {});
   if (!story.isOwn(staged)) return reason('sink/act-of-another', { child: `${staged.childId}` });
-  if (staged.began < promise.began) return reason('sink/act-not-verified', {}, story.eventsOf(staged));
+  if (staged.began < promise.began) return undefined;
   const when = staged.began < promise.ended ? 'during the prepare' : 'after PREPARED';
   const restart = story.restartAfter(promise.ended);
   return reason(

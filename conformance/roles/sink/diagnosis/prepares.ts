@@ -215,7 +215,10 @@ const DEFECTS: Readonly<Record<string, string>> = {
 };
 
 /** The first promise of the child, if verification had to refuse it. */
-export function badHandle({ promise, setting }: Story): Reason | undefined {
+export function badHandle(story: Story): Reason | undefined {
+  const { promise, setting } = story;
+  /** It may have verified an act that was staged earlier. */
+  if (new Set(story.calls('sink.stage').map(({ params }) => params.act)).size > 1) return undefined;
   const presented = setting.trace[promise?.events[0] ?? -1];
   const defect = presented?.type === 'prepare.received' ? DEFECTS[presented.truth] : undefined;
   return defect === undefined ? undefined : reason('sink/defect-ignored', { defect }, promise?.events);

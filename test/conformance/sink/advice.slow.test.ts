@@ -1,0 +1,137 @@
+/**
+ * Cause and fix fit the fault. `reasons.json` has, for each reason code of sinks, a faulty sink and the case that shows it.
+ * The golden file puts what is wrong with each beside what its author is told; it is model-labelled.
+ */
+import { readFileSync } from 'node:fs';
+import { expect, test, vi } from 'vitest';
+import type { CreateTarget } from '../../../conformance/process/targets/in-process.ts';
+import { builtinSink, referenceSink, SINK_MUTANTS } from '../../../conformance/roles/sink/builtin.ts';
+import { Trial } from '../../../conformance/roles/sink/trial.ts';
+import { SINK_REASONS } from '../../../properties/results/reasons/sink.ts';
+import { evidenceOfCase, evidenceOfFound } from '../../../reports/evidence.ts';
+import { type Explanation, explain } from '../../../reports/explanation/index.ts';
+import { caughtBy, faultsOf, faultySink } from './model-written-sinks.ts';
+import { searchOf, suiteOf } from './suite.ts';
+
+const SHOWN_BY: Readonly<Record<string, readonly [fault: string, id: string]>> = JSON.parse(
+  readFileSync(new URL('reasons.json', import.meta.url), 'utf8'),
+);
+
+/** The reference, with other answers to some calls. */
+const answering =
+  (answer: (method: string, params: unknown) => object | undefined): CreateTarget =>
+  async (host) => {
+    const sink = await referenceSink()(host);
+    return {
+      handle: async (method, params) => answer(method, params) ?? sink.handle(method, params),
+      close: () => sink.close?.(),
+    };
+  };
+
+/** Faults that no mutant and no model-written sink has. */
+const OWN: Readonly<Record<string, readonly [wrong: string, create: CreateTarget]>> = {
+  refusesEverything: [
+    'Refuses every prepare.',
+    answering((method) => (method === 'sink.prepare' ? { decision: 'REJECTED', reasonCode: 'EF-040' } : undefined)),
+  ],
+  keepsTheFirstAct: [
+    'Ignores every sink.stage but the first.',
+    (host) => {
+      let stages = 0;
+      return answering((method) => (method === 'sink.stage' && stages++ > 0 ? {} : undefined))(host);
+    },
+  ],
+  skipsItsWrite: [
+    'Takes an empty log for ABORT when its timer fires.',
+    (host) =>
+      referenceSink()({
+        ...host,
+        call: async (method, params) =>
+          method === 'log.cas'
+            ? { ...Object(await host.call('log.read', params)), outcome: 'won', value: 'ABORT' }
+            : host.call(method, params),
+      }),
+  ],
+};
+
+async function sinkWith(fault: string): Promise<readonly [wrong: string, create: CreateTarget]> {
+  const [batch = '', name] = fault.split('/');
+  if (name !== undefined)
+    return [faultsOf(batch).find((each) => each.name === name)?.wrong ?? '', await faultySink(batch, name)];
+  const mutant = builtinSink(fault);
+  if (mutant.ok) return [SINK_MUTANTS.find((each) => each.name === fault)?.does ?? '', mutant.value];
+  return OWN[fault] ?? expect.fail(`there is no fault ${fault}`);
+}
+
+async function explained(create: CreateTarget, id: string): Promise<Explanation> {
+  const tested = { role: 'sink', target: 'a sink' };
+  if (id === 'search') {
+    const [found] = (await searchOf(create, { runs: 150, mostFailures: 1 })).found;
+    return explain(evidenceOfFound(found ?? expect.fail('no schedule fails'), tested));
+  }
+  const [result] = (await suiteOf(create, [id])).cases;
+  if (result?.verdict.verdict !== 'failed') expect.fail(`${id} does not fail`);
+  return explain(evidenceOfCase(result, tested, null, result.title));
+}
+
+test('every reason code is given for a fault that it fits', async () => {
+  expect(Object.keys(SHOWN_BY).sort()).toEqual(Object.keys(SINK_REASONS).sort());
+  const blocks: string[] = [];
+  for (const [wanted, [fault, id]] of Object.entries(SHOWN_BY)) {
+    const [wrong, create] = await sinkWith(fault);
+    const { code, cause, fix } = await explained(create, id);
+    expect.soft(code, fault).toBe(wanted);
+    blocks.push(`${fault}: ${wrong}\n  Cause   ${cause}\n  Fix     ${fix}\n`);
+  }
+  await expect(blocks.join('\n')).toMatchFileSnapshot('../../golden/sink-advice.txt');
+}, 120_000);
+
+async function adviceOn(fault: string): Promise<Explanation> {
+  const [batch = '', name = ''] = fault.split('/');
+  return explained(await faultySink(batch, name), caughtBy()[batch]?.[name] ?? '');
+}
+
+test.each([
+  [
+    'bookings/posting-falls-back-to-hold',
+    /had read COMMIT, asked the log again, and fell back to HOLD/,
+    /POSTING never goes back to HOLD/,
+  ],
+  [
+    'till/posting-falls-into-hold',
+    /had read COMMIT, asked the log again, and fell back to HOLD/,
+    /POSTING never goes back to HOLD/,
+  ],
+  ['till/stale-lock-after-crash', /a crash cut off leaves a lock or mark behind/, /clear its lock or mark/],
+  ['till/child-burnt-with-handle', /uses up the child, not only the handle/, /"used up" by handleId/],
+  ['bookings/generation-unchecked', /of a generation that is not current/, /whose generation is not the current one/],
+])('%s is told what is wrong with it', async (fault, cause, fix) => {
+  expect(await adviceOn(fault)).toMatchObject({ cause: expect.stringMatching(cause), fix: expect.stringMatching(fix) });
+});
+
+test.each([
+  ['the twin with the same id', 'payments/decision-remembered-by-composite-id', /is in a twin.* reads COMMIT.* POSTS/s],
+  ['the text of an answer', 'bookings/register-not-compared', /gets ABORT from another register/],
+  ['a fault of the provider', 'bookings/void-tried-once', /calls world\.release, and gets a refusal for now/],
+])('the steps show %s', async (_, fault, shows) => {
+  expect((await adviceOn(fault)).keySteps.map(({ text }) => text).join('\n')).toMatch(shows);
+});
+
+test('the steps show the second crash', async () => {
+  const { keySteps } = await explained((await sinkWith('reference+usesUpItsJournal'))[1], 'crash-keeps-the-promise');
+  expect(keySteps.filter(({ kind }) => kind === 'crash')).toHaveLength(2);
+});
+
+test('no call or answer of the reference is taken for a misstep, in any case', async () => {
+  const missteps: string[] = [];
+  const { end } = Trial.prototype;
+  const spy = vi.spyOn(Trial.prototype, 'end').mockImplementation(function (this: Trial) {
+    const misstep = this.incarnations.wasStarted ? this.diagnosis.misstep : undefined;
+    if (misstep !== undefined) missteps.push(`${this.name}: ${misstep.code}`);
+    return end.call(this);
+  });
+  const { cases } = await suiteOf(referenceSink());
+  expect(spy.mock.calls.length).toBeGreaterThanOrEqual(cases.length);
+  spy.mockRestore();
+  expect(missteps).toEqual([]);
+}, 120_000);
