@@ -3,14 +3,14 @@ import { createHash } from 'node:crypto';
 import type { CaseResult, ConformanceResult } from '../../../properties/results/result.ts';
 import type { CheckVerdict } from '../../../properties/results/verdict.ts';
 import { clausesOf } from '../../runner/clause-results.ts';
-import { type FaultName, scheduleText } from '../../search/faults.ts';
+import { scheduleText } from '../../search/faults.ts';
 import { isReached, type Node } from '../../search/tree.ts';
 import type { Level, TreeFailure, TreeResult } from '../../search/tree-search.ts';
 import { followsFrom } from './advice/reasons.ts';
 import { type Miss, missedIn } from './file/lookups.ts';
 import { type EffectsPlan, ROLE, type SavedFailure } from './plan.ts';
+import { labelOf, RULE, RULES, type Rule } from './rules/index.ts';
 import type { Run } from './subjects/run.ts';
-import { labelOf, RULES, type Rule, statementOf } from './verdict/rules.ts';
 import { markOf, scheduleOf, tellingIn, timelineOf } from './verdict/story.ts';
 
 export interface EffectsResult {
@@ -26,14 +26,8 @@ const LEVELS = ['no-faults', 'single-faults', 'pairs', 'triples'];
 const PASSED: CheckVerdict = { verdict: 'passed' };
 const MAX_LISTED = 200;
 
-/** A server's rules that only one of these faults can break. */
-const NEEDS: Readonly<Partial<Record<Rule, readonly FaultName[]>>> = {
-  'EFFECT-HINT': ['overlap'],
-  'EFFECT-EXCLUSIVE': ['race', 'opposite'],
-  'EFFECT-PAYLOAD': ['other-payload'],
-};
-
 const ruleIn = (label: string): Rule => label.replace(/\..*/, '') as Rule;
+const statementOf = (rule: Rule): string => RULE[rule].statement;
 const notJudged = (why: string): CheckVerdict => ({ verdict: 'could not run', fault: 'limit', why });
 
 /** What follows from a failure is not reported as another one, and is no pass either. */
@@ -189,7 +183,7 @@ function exercised(
   nodes: readonly Node<Run>[],
   missed: readonly Miss[],
 ): CheckVerdict {
-  const needs = subject === 'program' || only !== null ? undefined : NEEDS[ruleIn(label)];
+  const needs = subject === 'program' || only !== null ? undefined : RULE[ruleIn(label)].needs;
   const effect = label.slice(label.indexOf('.') + 1);
   const unused = missed.find(({ id }) => id === `/effects/${effect}`);
   if (unused !== undefined) return { verdict: 'not applicable', why: unused.text };

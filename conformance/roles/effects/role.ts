@@ -6,10 +6,10 @@ import { EFFECTS_FILE } from './file/read.ts';
 import { effectsJsonSchema } from './file/schema.ts';
 import { learn } from './learn/learn.ts';
 import { effectsPlanSchema, ROLE, SUITE, savedFailureSchema } from './plan.ts';
+import { RULE, RULES } from './rules/index.ts';
 import { whyNotContained } from './sandbox/network.ts';
 import { scopeOf } from './scope.ts';
 import { mergedEffects, searchEffects } from './search.ts';
-import { EFFECT_RULES } from './verdict/rules.ts';
 
 export type { EffectsFile } from './file/schema.ts';
 export type { Spec as EffectsSpec } from './file/spec.ts';
@@ -19,7 +19,8 @@ export type { EffectsResult } from './result.ts';
 export const EFFECTS = {
   name: ROLE,
   suite: SUITE,
-  rules: EFFECT_RULES as Readonly<Record<string, string>>,
+  /** Without those of sagas, which the properties explain. */
+  rules: Object.fromEntries(RULES.filter((id) => !id.startsWith('SAGA-')).map((id) => [id, RULE[id].statement])),
   jsonSchema: effectsJsonSchema,
   planSchema: effectsPlanSchema,
   failureSchema: savedFailureSchema,

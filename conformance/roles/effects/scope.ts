@@ -2,7 +2,7 @@
 import { effortOf } from './effort.ts';
 import { type Effect, routeOf, type Spec } from './file/spec.ts';
 import type { EffectsPlan } from './plan.ts';
-import { labelOf, type Rule } from './verdict/rules.ts';
+import { labelOf, RULE, RULES, type Rule } from './rules/index.ts';
 
 export function scopeOf(
   spec: Spec,
@@ -10,16 +10,11 @@ export function scopeOf(
 ): Pick<EffectsPlan, 'subject' | 'cases' | 'canPrepare' | 'limitations' | 'effort'> {
   const isCaller = spec.run !== undefined;
   const served = spec.effects.filter(({ at }) => at === undefined);
-  const whole: readonly Rule[] = [
-    ...(spec.allOrNone === undefined ? [] : ['EFFECT-ALL-OR-NONE' as const]),
-    'EFFECT-ENDS',
-    'EFFECT-WORKS',
-  ];
   return {
     subject: isCaller ? 'program' : spec.mcp === undefined ? 'service' : 'MCP server',
     cases: [
       ...spec.effects.flatMap((effect) => rulesOf(effect, spec).map((rule) => labelOf({ rule, effect: effect.name }))),
-      ...whole,
+      ...RULES.filter((rule) => RULE[rule].appliesToFile?.(spec)),
     ],
     canPrepare: isCaller ? null : served.every((effect) => routeOf(effect, 'abort') !== undefined),
     limitations: limitationsOf(spec, isContained),
@@ -31,19 +26,7 @@ function rulesOf(effect: Effect, spec: Spec): readonly Rule[] {
   const isServed = effect.at === undefined && spec.run === undefined;
   const isCounted = !isServed || routeOf(effect, 'list') !== undefined;
   const isRequired = isCounted && effect.optional !== true;
-  const hasKey = isServed && spec.key !== undefined;
-  const applies: Readonly<Partial<Record<Rule, boolean>>> = {
-    'SAGA-DOUBLE': isCounted,
-    'SAGA-PHANTOM': routeOf(effect, 'undo')?.unchecked === true,
-    'SAGA-SUCCESS': isRequired && !isServed,
-    'SAGA-LEAK': isRequired,
-    'EFFECT-HINT': isServed && spec.mcp !== undefined && !hasKey,
-    'EFFECT-EXCLUSIVE': isServed && routeOf(effect, 'abort') !== undefined,
-    'EFFECT-ACK': isRequired && isServed,
-    'EFFECT-PAYLOAD': hasKey,
-    'EFFECT-REPLAY': hasKey,
-  };
-  return (Object.keys(applies) as Rule[]).filter((rule) => applies[rule]);
+  return RULES.filter((rule) => RULE[rule].appliesToEffect?.({ spec, effect, isServed, isCounted, isRequired }));
 }
 
 function limitationsOf(spec: Spec, isContained: boolean): string[] {

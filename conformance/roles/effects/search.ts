@@ -8,8 +8,8 @@ import type { Spec } from './file/spec.ts';
 import type { EffectsPlan } from './plan.ts';
 import { EffectsPlayer } from './player.ts';
 import { type EffectsResult, resultOf, type Stop, withoutConsequences } from './result.ts';
+import { labelOf } from './rules/index.ts';
 import { type Run, runSchema } from './subjects/run.ts';
-import { labelOf } from './verdict/rules.ts';
 
 export interface SearchOptions {
   readonly spec: Spec;

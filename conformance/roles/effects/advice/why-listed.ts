@@ -1,5 +1,5 @@
 /** Why the program's own store disagrees with what it said. No call shows its writes, so only the requests can tell. */
-import type { MonitoredRule } from '../verdict/rules.ts';
+import type { MonitoredRule } from '../verdict/monitors.ts';
 import { begins, type Evidence, isUnclear, replyOf, requestText } from './evidence.ts';
 import { type Advice, advise } from './reasons.ts';
 import { whyRepeated } from './why-twice.ts';

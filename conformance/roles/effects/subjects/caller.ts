@@ -5,7 +5,8 @@ import { allowed, isQuotedCode, routeOf } from '../file/spec.ts';
 import { jsonIn } from '../file/values.ts';
 import { memoryHint, type Program } from '../sandbox/program.ts';
 import { type Change, callsIn } from '../verdict/events.ts';
-import { judgeCaller, type Outcome } from '../verdict/judge-caller.ts';
+import { judgeCaller } from '../verdict/judge-caller.ts';
+import type { Outcome } from '../verdict/runs.ts';
 import { listed } from './items.ts';
 import { Halted, type Judged, type Stage } from './stage.ts';
 

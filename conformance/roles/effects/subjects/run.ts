@@ -3,7 +3,7 @@ import * as z from 'zod';
 import { FAULTS } from '../../../../properties/results/verdict.ts';
 import { playedSchema } from '../../../search/tree.ts';
 import { lookedUpSchema } from '../file/lookups.ts';
-import { RULES } from '../verdict/rules.ts';
+import { RULES } from '../rules/index.ts';
 import { rowSchema } from '../verdict/story.ts';
 
 export const runSchema = playedSchema.extend({

@@ -7,9 +7,10 @@ import { advise } from '../advice/reasons.ts';
 import { whyStuck } from '../advice/why-stuck.ts';
 import { providersOf } from '../file/read.ts';
 import { type Effect, routeOf, type WritingVerb } from '../file/spec.ts';
+import { type Harm, RULE } from '../rules/index.ts';
 import { CLIENT, type Event, PROGRAM } from '../verdict/events.ts';
-import { judgeOrder, type OrderRun, type OrderVerdict } from '../verdict/judge-order.ts';
-import type { Harm, Rule } from '../verdict/rules.ts';
+import { judgeOrder, type OrderVerdict } from '../verdict/judge-order.ts';
+import type { OrderRun } from '../verdict/runs.ts';
 import { withAnswerText } from '../verdict/story.ts';
 import { CLIENT_ACTS, faultsAt, type ServiceFault, type Step } from './client-faults.ts';
 import { type Order, Session } from './session.ts';
@@ -36,8 +37,7 @@ interface Flow {
   isSettled: boolean;
 }
 
-/** A write that follows its answer can still mend these. They are also the rules under which an answer is untrue. */
-const UNTRUE: readonly Rule[] = ['EFFECT-ACK', 'SAGA-LEAK', 'SAGA-SUCCESS'];
+const isUntrue = ({ rule }: Harm): boolean => RULE[rule].mayResolveLater === true;
 
 export const playServer = (stage: Stage): Promise<Judged> => new ServerRun(stage).played();
 
@@ -214,7 +214,7 @@ class ServerRun {
       const before = harms.length;
       for (const order of flow.orders) {
         let listed = await session.look(order);
-        if (!flow.isSettled && this.verdict(flow, order, listed).harms.some(({ rule }) => UNTRUE.includes(rule))) {
+        if (!flow.isSettled && this.verdict(flow, order, listed).harms.some(isUntrue)) {
           await stage.quiet();
           listed = await session.look(order);
         }
@@ -237,9 +237,8 @@ class ServerRun {
           'two orders were open and a call to a provider named neither, so their effects there were not counted',
         );
       const events = stage.events.slice(flow.from, flow.to);
-      const isUntrue = harms.slice(before).some(({ rule }) => UNTRUE.includes(rule));
       if (this.isStruck(flow) || (harms.length > before && shown.length < 12)) {
-        shown.push(...(isUntrue ? withAnswerText(events) : events));
+        shown.push(...(harms.slice(before).some(isUntrue) ? withAnswerText(events) : events));
         lists.push(...seen);
       }
     }

@@ -14,12 +14,12 @@ import { filledText, type Values } from '../file/values.ts';
 import { sameOf } from '../provider/ledger.ts';
 import { type Host, Provider } from '../provider/provider.ts';
 import type { Call, RawRequest } from '../provider/request.ts';
+import { type Harm, labelOf, RULES } from '../rules/index.ts';
 import { environmentOf, urlOf } from '../sandbox/environment.ts';
 import { removeFolder } from '../sandbox/janitor.ts';
 import { type Exit, killFound, type Launch, Program } from '../sandbox/program.ts';
 import type { Site } from '../sandbox/site.ts';
 import { callsIn, changesIn, type Event, type Phase, PROGRAM } from '../verdict/events.ts';
-import { type Harm, labelOf, RULES } from '../verdict/rules.ts';
 import { storyOf } from '../verdict/story.ts';
 import type { Run } from './run.ts';
 

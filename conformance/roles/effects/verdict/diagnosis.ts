@@ -5,8 +5,8 @@ import { whyLeft } from '../advice/why-left.ts';
 import { whyListed } from '../advice/why-listed.ts';
 import { whyMissing, whyPhantom } from '../advice/why-missing.ts';
 import { whyTwice } from '../advice/why-twice.ts';
-import { brokenRules, type Counts, countsOf, type Tally } from './monitors.ts';
-import type { Harm, MonitoredRule } from './rules.ts';
+import type { Harm } from '../rules/index.ts';
+import { brokenRules, type Counts, countsOf, type MonitoredRule, type Tally } from './monitors.ts';
 
 /** The worst first. */
 export function harmsIn(tally: Tally, context: Context): readonly Harm[] {

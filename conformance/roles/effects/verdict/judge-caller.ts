@@ -1,32 +1,10 @@
 /** The verdict on a run of a program that calls: its claim against the effects that were counted. */
-import { keyClashIn } from '../advice/evidence.ts';
-import { advise } from '../advice/reasons.ts';
-import { type Limit, whyStuck } from '../advice/why-stuck.ts';
-import { type Effect, isFirst, type Service, type Spec } from '../file/spec.ts';
+import { type Effect, isFirst } from '../file/spec.ts';
+import { type Harm, harmsBy } from '../rules/index.ts';
 import { harmsIn } from './diagnosis.ts';
-import { type Change, callsIn, changesIn, type Event } from './events.ts';
-import { type Claim, countsOf, luckyIn, type Tally } from './monitors.ts';
-import type { Harm } from './rules.ts';
-
-/** `ended` claims nothing but that the work is over; `escalated` hands it to a person; `unknown` asks to be run again. */
-export type Outcome = 'done' | 'failed' | 'ended' | 'escalated' | 'unknown';
-
-type Orders = Record<string, string[]>;
-
-export interface CallerRun {
-  readonly spec: Spec;
-  readonly events: readonly Event[];
-  /** What probes found in the program's own stores. */
-  readonly probed: readonly Change[];
-  readonly outcome: Outcome;
-  /** How its last start ended, and its last words. */
-  readonly said: string;
-  /** Set if the harness has ended the run. */
-  readonly limit: Limit | undefined;
-  /** The orders of the run without faults; undefined if this is that run. */
-  readonly expected: Orders | undefined;
-  scrubbed(text: string): string;
-}
+import { callsIn, changesIn } from './events.ts';
+import { countsOf, luckyIn } from './monitors.ts';
+import { type Account, type CallerRun, CLAIMS, type Orders, type Outcome } from './runs.ts';
 
 export interface CallerVerdict {
   readonly harms: readonly Harm[];
@@ -40,20 +18,6 @@ export interface CallerVerdict {
   readonly differs?: string;
 }
 
-interface Account extends Tally {
-  /** Null if the program has one order: then a second value of `same` is a second effect. */
-  readonly order: string | null;
-  readonly events: readonly Event[];
-  readonly service: Service | undefined;
-}
-
-const CLAIMS: Readonly<Record<Outcome, Claim>> = {
-  done: 'stands',
-  failed: 'gone',
-  ended: 'settled',
-  escalated: 'open',
-  unknown: 'open',
-};
 const SAID: Readonly<Record<Outcome, string>> = {
   done: 'the program reported success',
   failed: 'the program reported failure',
@@ -78,9 +42,7 @@ export function judgeCaller(run: CallerRun): CallerVerdict {
     );
   });
   const counted = all.flatMap((harms) => harms.slice(0, 1));
-  const others = [stuck(run), CLAIMS[outcome] === 'open' ? undefined : split(spec, accounts)].filter(
-    (harm) => harm !== undefined,
-  );
+  const others = harmsBy((rule) => rule.judgeCaller?.(run, accounts), null);
   const foreign = spec.effects.find(
     ({ name }) => (known[name]?.length ?? 0) > 1 && orders[name]?.some((order) => !known[name]?.includes(order)),
   );
@@ -118,37 +80,4 @@ function accountsOf(effect: Effect, orders: readonly string[], run: CallerRun): 
     const changes = [...run.events.flatMap(changesIn), ...probed].filter(isOwn);
     return { effect: effect.name, order, claim, events, changes, service };
   });
-}
-
-function stuck({ spec, events, outcome, expected, said, limit }: CallerRun): Harm | undefined {
-  if (expected === undefined && outcome !== 'done' && outcome !== 'ended')
-    return {
-      rule: 'EFFECT-WORKS',
-      effect: null,
-      harm: 'the program does not succeed even without faults',
-      ...(limit?.kind === 'calls'
-        ? advise('works/many-calls', spec.limits)
-        : (keyClashIn(events) ?? advise('works/exit', { said }))),
-    };
-  if (outcome !== 'unknown') return undefined;
-  const harm = limit?.kind === 'time' ? 'the program hangs' : 'the program never comes to an outcome';
-  return { rule: 'EFFECT-ENDS', effect: null, harm, ...whyStuck(events, spec, limit, said) };
-}
-
-function split({ allOrNone = [] }: Spec, accounts: readonly Account[]): Harm | undefined {
-  const members = accounts.filter(({ effect }) => allOrNone.includes(effect));
-  /** Orders of different effects belong together only if they have the same value. */
-  for (const order of new Set(members.map((account) => account.order))) {
-    const own = members.filter((account) => account.order === order || account.order === null);
-    const names = (stand: boolean) =>
-      own.filter(({ changes }) => countsOf(changes).stands > 0 === stand).map(({ effect }) => effect);
-    if (names(true).length === 0 || names(false).length === 0) continue;
-    return {
-      rule: 'EFFECT-ALL-OR-NONE',
-      effect: null,
-      harm: `${names(true).join(' and ')} stands without ${names(false).join(' and ')}${order === null ? '' : ` (${order})`}`,
-      ...advise('split/ended', {}),
-    };
-  }
-  return undefined;
 }

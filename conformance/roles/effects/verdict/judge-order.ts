@@ -1,32 +1,11 @@
 /** The verdict on one order at a server: its answers against what it lists, and against what its providers counted. */
-import type { FaultName } from '../../../search/faults.ts';
-import { type Context, Evidence, keyClashIn, replyOf, requestText } from '../advice/evidence.ts';
-import { type Advice, advise } from '../advice/reasons.ts';
-import { type Effect, isFirst, type Spec, type WritingVerb } from '../file/spec.ts';
+import { type Context, Evidence } from '../advice/evidence.ts';
+import type { Effect } from '../file/spec.ts';
+import { type Harm, harmsBy } from '../rules/index.ts';
 import { harmsIn } from './diagnosis.ts';
 import { type Change, CLIENT, callsIn, changesIn, type Event, type Heard, PROGRAM } from './events.ts';
 import { type Claim, countsOf } from './monitors.ts';
-import type { Harm } from './rules.ts';
-
-export interface OrderRun {
-  readonly spec: Spec;
-  readonly effect: Effect;
-  readonly name: string;
-  readonly ids: readonly string[];
-  /** The clearest answer to each request. */
-  readonly heard: Readonly<Partial<Record<WritingVerb, Heard>>>;
-  readonly events: readonly Event[];
-  readonly listed: { readonly changes: readonly Change[] } | undefined;
-  readonly providers: readonly Effect[];
-  /** What the client did in this run. */
-  readonly fault: FaultName | null;
-  readonly acceptedOtherPayload: boolean;
-  /** The tool that begins the effect states `idempotentHint`. */
-  readonly isHinted: boolean;
-  readonly isFaultless: boolean;
-  /** The file's command that repairs has run. */
-  readonly isRecovered: boolean;
-}
+import type { OrderRun } from './runs.ts';
 
 export interface OrderVerdict {
   /** At most one. */
@@ -60,7 +39,9 @@ export function judgeOrder(run: OrderRun): OrderVerdict {
   const [claim, said] = claimOf(run);
   const client = { fault: run.fault, hasKey: run.spec.key !== undefined };
   const context: Context = { events: [], all: run.events, order: name, service: undefined, said, client };
-  const all = [...atProviders(run, claim, context), ...inList(run, claim, context), ...inAnswers(run, context)];
+  const evidence = new Evidence(context);
+  const inAnswers = harmsBy((rule) => rule.judgeOrder?.(run, evidence), effect.name);
+  const all = [...atProviders(run, claim, context), ...inList(run, claim, context), ...inAnswers];
   const calls = callsIn(run.events).filter(({ from, subject }) => from === CLIENT && subject === name);
   const unclear = Object.entries(heard).find(
     ([verb, answer]) => isUnclear(answer) && calls.filter((call) => call.verb === verb).length > 2,
@@ -144,36 +125,4 @@ function hinted({ isHinted, spec, effect }: OrderRun, harm: Harm): readonly Harm
   const text = `${harm.harm} although its tool states idempotentHint`;
   const fix = harm.fix === '' ? 'remove idempotentHint' : `${harm.fix}; or remove idempotentHint`;
   return [{ ...harm, rule: 'EFFECT-HINT', effect: effect.name, harm: text, fix }, harm];
-}
-
-function inAnswers(run: OrderRun, context: Context): readonly Harm[] {
-  const { effect, heard, ids, spec } = run;
-  const evidence = new Evidence(context);
-  const { requests } = evidence;
-  const failed = requests.findLast((call) => call.heard !== 'ok');
-  const harms: Harm[] = [];
-  const add = (rule: Harm['rule'], harm: string, advice: Advice) =>
-    harms.push({ rule, effect: rule === 'EFFECT-WORKS' ? null : effect.name, harm, ...advice });
-  if (run.isFaultless && Object.values(heard).some((answer) => answer !== 'ok'))
-    add(
-      'EFFECT-WORKS',
-      `${effect.name} does not succeed even without faults`,
-      keyClashIn(run.events) ??
-        advise('works/refused', { request: failed?.label ?? requestText(failed), reply: replyOf(failed) }),
-    );
-  if (heard.commit === 'ok' && heard.abort === 'ok')
-    add(
-      'EFFECT-EXCLUSIVE',
-      `commit and abort of ${effect.name} both succeeded`,
-      evidence.interference() ?? advise('served/opposite', { request: requestText(requests.at(-1)) }),
-    );
-  if (run.acceptedOtherPayload)
-    add(
-      'EFFECT-PAYLOAD',
-      `a request for ${effect.name} with a used key and another payload got a success`,
-      advise('served/payload', {}),
-    );
-  if (ids.length > 1 && spec.key !== undefined && requests.some(({ verb }) => isFirst(verb)))
-    add('EFFECT-REPLAY', `one request for ${effect.name} got ${ids.length} different ids`, advise('served/new-id', {}));
-  return harms;
 }

@@ -9,7 +9,9 @@ import { property } from '../../../../properties/registry.ts';
 import { Recorder } from '../../../runner/recorder.ts';
 import { isFirst, isInverse, isRead } from '../file/spec.ts';
 import { type CallEvent, type Change, changesIn, type Event, type State } from './events.ts';
-import { MONITORED, type MonitoredRule } from './rules.ts';
+
+const MONITORED = ['SAGA-DOUBLE', 'SAGA-PHANTOM', 'SAGA-SUCCESS', 'SAGA-LEAK'] as const;
+export type MonitoredRule = (typeof MONITORED)[number];
 
 /** What must be true of an effect. `settled`: no hold is left; `uncommitted`: it is held or gone; `open`: nothing was claimed. */
 export type Claim = State | 'settled' | 'uncommitted' | 'open';

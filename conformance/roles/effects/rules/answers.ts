@@ -1,0 +1,39 @@
+/** The rules that the answers of a server decide by themselves. */
+import { begins, requestText } from '../advice/evidence.ts';
+import { advise } from '../advice/reasons.ts';
+import { routeOf } from '../file/spec.ts';
+import type { Judgeable, RuleRecord } from './rule.ts';
+
+const hasKey = ({ isServed, spec }: Judgeable): boolean => isServed && spec.key !== undefined;
+
+export const EXCLUSIVE: RuleRecord = {
+  statement: 'Commit and abort of one hold never both succeed.',
+  appliesToEffect: ({ isServed, effect }) => isServed && routeOf(effect, 'abort') !== undefined,
+  needs: ['race', 'opposite'],
+  judgeOrder({ heard, effect }, evidence) {
+    if (heard.commit !== 'ok' || heard.abort !== 'ok') return undefined;
+    const request = requestText(evidence.requests.at(-1));
+    const advice = evidence.interference() ?? advise('served/opposite', { request });
+    return { harm: `commit and abort of ${effect.name} both succeeded`, ...advice };
+  },
+};
+
+export const PAYLOAD: RuleRecord = {
+  statement: 'A key that comes again with another payload is not answered with a success.',
+  appliesToEffect: hasKey,
+  needs: ['other-payload'],
+  judgeOrder({ acceptedOtherPayload, effect }) {
+    if (!acceptedOtherPayload) return undefined;
+    const harm = `a request for ${effect.name} with a used key and another payload got a success`;
+    return { harm, ...advise('served/payload', {}) };
+  },
+};
+
+export const REPLAY: RuleRecord = {
+  statement: 'A request that is repeated under its key gets the id of the first answer.',
+  appliesToEffect: hasKey,
+  judgeOrder({ ids, spec, effect }, { requests }) {
+    if (ids.length < 2 || spec.key === undefined || !requests.some(begins)) return undefined;
+    return { harm: `one request for ${effect.name} got ${ids.length} different ids`, ...advise('served/new-id', {}) };
+  },
+};

@@ -1,0 +1,38 @@
+/** The rules about how often an effect stands. The monitors of sagas decide them all; a server's list renames two. */
+import { property } from '../../../../properties/registry.ts';
+import { routeOf } from '../file/spec.ts';
+import type { RuleRecord } from './rule.ts';
+
+export const DOUBLE: RuleRecord = {
+  statement: property('SAGA-DOUBLE').rule,
+  appliesToEffect: ({ isCounted }) => isCounted,
+};
+
+export const PHANTOM: RuleRecord = {
+  statement: property('SAGA-PHANTOM').rule,
+  appliesToEffect: ({ effect }) => routeOf(effect, 'undo')?.unchecked === true,
+};
+
+export const SUCCESS: RuleRecord = {
+  statement: property('SAGA-SUCCESS').rule,
+  appliesToEffect: ({ isRequired, isServed }) => isRequired && !isServed,
+  mayResolveLater: true,
+};
+
+export const LEAK: RuleRecord = {
+  statement: property('SAGA-LEAK').rule,
+  appliesToEffect: ({ isRequired }) => isRequired,
+  mayResolveLater: true,
+};
+
+export const HINT: RuleRecord = {
+  statement: 'A tool that states idempotentHint has no further effect when it is called again.',
+  appliesToEffect: ({ isServed, spec }) => isServed && spec.mcp !== undefined && spec.key === undefined,
+  needs: ['overlap'],
+};
+
+export const ACK: RuleRecord = {
+  statement: 'A write that was acknowledged stays.',
+  appliesToEffect: ({ isRequired, isServed }) => isRequired && isServed,
+  mayResolveLater: true,
+};

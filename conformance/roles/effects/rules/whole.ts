@@ -1,0 +1,62 @@
+/** The rules about a program as a whole. */
+import { keyClashIn, replyOf, requestText } from '../advice/evidence.ts';
+import { advise } from '../advice/reasons.ts';
+import { whyStuck } from '../advice/why-stuck.ts';
+import { countsOf } from '../verdict/monitors.ts';
+import { type CallerRun, CLAIMS } from '../verdict/runs.ts';
+import type { RuleRecord } from './rule.ts';
+
+const failsWithoutFaults = ({ expected, outcome }: CallerRun): boolean =>
+  expected === undefined && outcome !== 'done' && outcome !== 'ended';
+
+export const ALL_OR_NONE: RuleRecord = {
+  statement: 'Of the effects that the file lists under allOrNone, all stand or none does.',
+  appliesToFile: ({ allOrNone }) => allOrNone !== undefined,
+  judgeCaller(run, accounts) {
+    if (CLAIMS[run.outcome] === 'open' || failsWithoutFaults(run)) return undefined;
+    const members = accounts.filter(({ effect }) => run.spec.allOrNone?.includes(effect));
+    /** Orders of different effects belong together only if they have the same value. */
+    for (const order of new Set(members.map((account) => account.order))) {
+      const own = members.filter((account) => account.order === order || account.order === null);
+      const names = (stand: boolean) =>
+        own.filter(({ changes }) => countsOf(changes).stands > 0 === stand).map(({ effect }) => effect);
+      if (names(true).length === 0 || names(false).length === 0) continue;
+      const harm = `${names(true).join(' and ')} stands without ${names(false).join(' and ')}`;
+      return { harm: order === null ? harm : `${harm} (${order})`, ...advise('split/ended', {}) };
+    }
+    return undefined;
+  },
+};
+
+/** A server that is ended at a limit has no order to judge, so `subjects/server.ts` reports that itself. */
+export const ENDS: RuleRecord = {
+  statement: 'Once the faults are over, the program comes to an outcome.',
+  appliesToFile: () => true,
+  judgeCaller(run) {
+    const { spec, events, outcome, said, limit } = run;
+    if (outcome !== 'unknown' || failsWithoutFaults(run)) return undefined;
+    const harm = limit?.kind === 'time' ? 'the program hangs' : 'the program never comes to an outcome';
+    return { harm, ...whyStuck(events, spec, limit, said) };
+  },
+};
+
+export const WORKS: RuleRecord = {
+  statement: 'Without faults the program succeeds.',
+  appliesToFile: () => true,
+  judgeCaller(run) {
+    const { spec, events, said, limit } = run;
+    if (!failsWithoutFaults(run)) return undefined;
+    const advice =
+      limit?.kind === 'calls'
+        ? advise('works/many-calls', spec.limits)
+        : (keyClashIn(events) ?? advise('works/exit', { said }));
+    return { harm: 'the program does not succeed even without faults', ...advice };
+  },
+  judgeOrder({ isFaultless, heard, effect, events }, { requests }) {
+    if (!isFaultless || Object.values(heard).every((answer) => answer === 'ok')) return undefined;
+    const failed = requests.findLast((call) => call.heard !== 'ok');
+    const facts = { request: failed?.label ?? requestText(failed), reply: replyOf(failed) };
+    const advice = keyClashIn(events) ?? advise('works/refused', facts);
+    return { harm: `${effect.name} does not succeed even without faults`, ...advice };
+  },
+};

@@ -1,0 +1,63 @@
+/** What the rules are told of a run. */
+import type { FaultName } from '../../../search/faults.ts';
+import type { Limit } from '../advice/why-stuck.ts';
+import type { Effect, Service, Spec, WritingVerb } from '../file/spec.ts';
+import type { Change, Event, Heard } from './events.ts';
+import type { Claim, Tally } from './monitors.ts';
+
+/** `ended` claims nothing but that the work is over; `escalated` hands it to a person; `unknown` asks to be run again. */
+export type Outcome = 'done' | 'failed' | 'ended' | 'escalated' | 'unknown';
+
+export type Orders = Record<string, string[]>;
+
+export interface CallerRun {
+  readonly spec: Spec;
+  readonly events: readonly Event[];
+  /** What probes found in the program's own stores. */
+  readonly probed: readonly Change[];
+  readonly outcome: Outcome;
+  /** How its last start ended, and its last words. */
+  readonly said: string;
+  /** Set if the harness has ended the run. */
+  readonly limit: Limit | undefined;
+  /** The orders of the run without faults; undefined if this is that run. */
+  readonly expected: Orders | undefined;
+  scrubbed(text: string): string;
+}
+
+/** One effect of one order of a program that calls. */
+export interface Account extends Tally {
+  /** Null if the program has one order: then a second value of `same` is a second effect. */
+  readonly order: string | null;
+  readonly events: readonly Event[];
+  readonly service: Service | undefined;
+}
+
+export const CLAIMS: Readonly<Record<Outcome, Claim>> = {
+  done: 'stands',
+  failed: 'gone',
+  ended: 'settled',
+  escalated: 'open',
+  unknown: 'open',
+};
+
+/** One order at a server. */
+export interface OrderRun {
+  readonly spec: Spec;
+  readonly effect: Effect;
+  readonly name: string;
+  readonly ids: readonly string[];
+  /** The clearest answer to each request. */
+  readonly heard: Readonly<Partial<Record<WritingVerb, Heard>>>;
+  readonly events: readonly Event[];
+  readonly listed: { readonly changes: readonly Change[] } | undefined;
+  readonly providers: readonly Effect[];
+  /** What the client did in this run. */
+  readonly fault: FaultName | null;
+  readonly acceptedOtherPayload: boolean;
+  /** The tool that begins the effect states `idempotentHint`. */
+  readonly isHinted: boolean;
+  readonly isFaultless: boolean;
+  /** The file's command that repairs has run. */
+  readonly isRecovered: boolean;
+}
