@@ -1,6 +1,6 @@
 /** The mock answers as docs/effects.md says. */
 import { describe, expect, it } from 'vitest';
-import { specOf } from '../../../conformance/roles/effects/file/spec.ts';
+import { specOf } from '../../../conformance/roles/effects/file/defaults.ts';
 import { Backend } from '../../../conformance/roles/effects/provider/backend.ts';
 import { Ledger, sameOf } from '../../../conformance/roles/effects/provider/ledger.ts';
 import { callOf, httpRequest } from '../../../conformance/roles/effects/provider/request.ts';

@@ -4,8 +4,9 @@ import type { DocumentKind, LineOf } from '../../../../model/files/document.ts';
 import { type InputProblem, LIMITS, type Parsed, parsed, pointerOf } from '../../../../model/input.ts';
 import { problemsOf } from '../../../../model/json/schema-problems.ts';
 import { nearestName } from '../../../../model/nearest-name.ts';
+import { specOf } from './defaults.ts';
 import { effectsFileSchema, effectsJsonSchema } from './schema.ts';
-import { type Effect, isFirst, routeOf, routeText, type Service, type Spec, specOf, TOOL } from './spec.ts';
+import { type Effect, isFirst, routeOf, routeText, type Service, type Spec, TOOL } from './spec.ts';
 import { fieldOf, isObject, pointedAt } from './values.ts';
 
 type Problem = (isSo: boolean, path: readonly PropertyKey[], reason: string, remedy: string) => void;

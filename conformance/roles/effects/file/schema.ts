@@ -4,6 +4,9 @@ import { faultNameSchema } from '../../../search/faults.ts';
 
 export const FORMAT = 'composite-finality/effects';
 
+const PRESET_NAMES = ['stripe'] as const;
+export type PresetName = (typeof PRESET_NAMES)[number];
+
 const matching = (pattern: RegExp, message: string, remedy: string) =>
   z
     .string()
@@ -100,7 +103,7 @@ const service = z.strictObject({
     .optional()
     .describe('The name under which the program calls it.'),
   key: key.optional().describe('Where a request has the key by which the service deduplicates.'),
-  preset: z.literal('stripe').optional(),
+  preset: z.literal(PRESET_NAMES).optional(),
   mcp: z.boolean().optional().describe('It is an MCP server. Implied if one of its routes is a tool.'),
   command: variable.optional().describe('The variable that gets a command which serves its tools over stdio.'),
   upstream: url.optional().describe('A sandbox that answers in place of the mock.'),

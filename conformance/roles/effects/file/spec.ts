@@ -34,7 +34,7 @@ export interface Service extends WrittenService {
   readonly effects: readonly Effect[];
 }
 
-const LIMITS = {
+export const LIMITS = {
   runMs: 30_000,
   restarts: 3,
   calls: 500,
@@ -66,51 +66,4 @@ export function routeFrom(verb: Verb, written: string | WrittenRoute | WrittenLi
   const route = typeof written === 'string' ? { call: written } : written;
   const [method = '', path = ''] = route.tool === undefined ? (route.call?.split(' ') ?? []) : [TOOL, route.tool];
   return { ...route, verb, method, path };
-}
-
-export const INTENTS = '/v1/payment_intents';
-export const REFUNDS = '/v1/refunds';
-
-const STRIPE_INTENTS: readonly Route[] = [
-  routeFrom('prepare', `POST ${INTENTS}`),
-  routeFrom('prepare', `POST ${INTENTS}/:id/confirm`),
-  routeFrom('commit', `POST ${INTENTS}/:id/capture`),
-  routeFrom('abort', `POST ${INTENTS}/:id/cancel`),
-  routeFrom('undo', `POST ${REFUNDS}`),
-  routeFrom('list', `GET ${INTENTS}`),
-  routeFrom('list', `GET ${INTENTS}/search`),
-  routeFrom('list', `GET ${REFUNDS}`),
-  routeFrom('read', `GET ${INTENTS}/:id`),
-];
-const STRIPE_REFUNDS: readonly Route[] = [routeFrom('list', `GET ${REFUNDS}`), routeFrom('read', `GET ${REFUNDS}/:id`)];
-
-const begins = (routes: readonly Route[], path: string): boolean =>
-  routes.some((route) => isFirst(route.verb) && route.path === path);
-
-function effectFrom(name: string, written: WrittenEffect, preset: Service['preset']): Effect {
-  const own = VERBS.flatMap((verb) => (written[verb] === undefined ? [] : [routeFrom(verb, written[verb])]));
-  const isIntent = begins(own, INTENTS) || (preset === 'stripe' && !own.some(({ verb }) => isFirst(verb)));
-  const known = isIntent ? STRIPE_INTENTS : preset === 'stripe' && begins(own, REFUNDS) ? STRIPE_REFUNDS : [];
-  const added = known.filter((route) => written.at !== undefined && !own.map(routeText).includes(routeText(route)));
-  return { ...written, name, routes: [...own, ...added] };
-}
-
-export function specOf(file: EffectsFile): Spec {
-  const effects = Object.entries(file.effects).map(([name, written]) =>
-    effectFrom(name, written, file.services?.[written.at ?? '']?.preset),
-  );
-  const services = Object.entries(file.services ?? {}).map(([name, written]): Service => {
-    const own = effects.filter(({ at }) => at === name);
-    const routes = own.flatMap((effect) => effect.routes);
-    const isStripe = written.preset === 'stripe' || begins(routes, INTENTS);
-    return {
-      ...(isStripe ? { preset: 'stripe', key: 'header:Idempotency-Key' } : {}),
-      mcp: routes.some(({ method }) => method === TOOL),
-      ...written,
-      ...(written.host === undefined ? {} : { host: written.host.toLowerCase() }),
-      name,
-      effects: own,
-    };
-  });
-  return { ...file, services, effects, limits: { ...LIMITS, ...(file.limits as Partial<typeof LIMITS>) } };
 }

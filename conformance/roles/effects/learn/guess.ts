@@ -1,7 +1,8 @@
 /** Guesses the effects of a program from its requests, by the words and ids in their routes. */
 import type { EffectsFile, WrittenEffect, WrittenService } from '../file/schema.ts';
-import { INTENTS, REFUNDS, routeText, TOOL, type Verb } from '../file/spec.ts';
+import { routeText, TOOL, type Verb } from '../file/spec.ts';
 import { leavesOf } from '../file/values.ts';
+import { PRESETS, presetAt } from '../presets/index.ts';
 import { toolRequest } from '../provider/mcp.ts';
 import { httpRequest, type RawRequest, type Request } from '../provider/request.ts';
 
@@ -65,7 +66,8 @@ class Draft {
     this.known.add(`${at} ${route}`);
     this.addKey(at, service, request);
     const own = this.sketches.filter((sketch) => sketch.at === at);
-    if (own.some((sketch) => sketch.path === INTENTS) && (path.startsWith(INTENTS) || path.startsWith(REFUNDS))) return;
+    if (service.preset !== undefined && PRESETS[service.preset].kinds.some((kind) => path.startsWith(kind.path)))
+      return;
     const word = lastWord(path);
     const parent = own.findLast((sketch) => path === sketch.path || path.startsWith(`${sketch.path}/`));
     if (request.method === 'GET' || request.method === 'HEAD' || READS.test(word)) {
@@ -111,15 +113,16 @@ class Draft {
   }
 
   private begin(at: string, word: string, path: string, route: string, { fields }: Request, order: string): void {
-    const base = path === INTENTS ? 'pay' : word.replace(/[^\w-]/g, '_').slice(0, 30);
+    const preset = presetAt(path);
+    const base = preset !== undefined ? PRESETS[preset].kinds[0].name : word.replace(/[^\w-]/g, '_').slice(0, 30);
     const name = this.sketches.some((sketch) => sketch.name === base) ? `${base}-${this.sketches.length + 1}` : base;
     const leaves = leavesOf(fields).filter(([field]) => !/idempoten/i.test(field));
     const found =
       leaves.find(([, value]) => value === order) ?? leaves.find(([field]) => /order|reference/i.test(field));
     const same = found?.[0] ?? (path.includes(':order') ? 'order' : undefined);
     const service = this.services[at];
-    if (path === INTENTS && service !== undefined) service.preset = 'stripe';
-    this.sketches.push({ name, at, path, same, routes: path === INTENTS ? {} : { do: route } });
+    if (preset !== undefined && service !== undefined) service.preset = preset;
+    this.sketches.push({ name, at, path, same, routes: preset === undefined ? { do: route } : {} });
   }
 
   /** With a commit the first request is a hold. Without one there is nothing to abort, only to undo. */

@@ -5,9 +5,9 @@
 import { type Parsed, parsed, refused } from '../../../../model/input.ts';
 import { shellWord } from '../../../process/targets/stdio.ts';
 import type { FaultSchedule } from '../../../search/faults.ts';
+import { specOf } from '../file/defaults.ts';
 import { readSpec } from '../file/read.ts';
 import { type EffectsFile, FORMAT, type WrittenService } from '../file/schema.ts';
-import { specOf } from '../file/spec.ts';
 import { EffectsPlayer } from '../player.ts';
 import type { Run } from '../subjects/run.ts';
 import { guessFrom, type Seen } from './guess.ts';

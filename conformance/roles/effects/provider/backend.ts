@@ -1,12 +1,12 @@
 /** One service without faults: its memory of keys, before the mock or an upstream. */
 import { isRead, type Service } from '../file/spec.ts';
 import { jsonIn, leavesOf } from '../file/values.ts';
+import { PRESETS } from '../presets/index.ts';
 import { type Dialect, PLAIN } from './dialect.ts';
 import type { Ledger } from './ledger.ts';
 import { protocolReply, responseIn, toolReply, toolResult } from './mcp.ts';
 import { type Carried, mocked } from './mock.ts';
 import { type Call, jsonReply, keyOf, type RawReply, type RawRequest, type Reply } from './request.ts';
-import { STRIPE } from './stripe.ts';
 import { forwarded, observed } from './upstream.ts';
 
 const payloadOf = ({ request }: Call): string =>
@@ -23,7 +23,7 @@ export class Backend {
     this.service = service;
     this.ledger = ledger;
     this.signal = signal;
-    this.dialect = service.preset === 'stripe' ? STRIPE : PLAIN;
+    this.dialect = service.preset === undefined ? PLAIN : PRESETS[service.preset].dialect;
   }
 
   keyOf({ request, route }: Call): string | null {

@@ -4,6 +4,7 @@ import { request as secure } from 'node:https';
 import { CouldNotRun } from '../../../process/could-not-run.ts';
 import { isFirst, routeText } from '../file/spec.ts';
 import { asText, pointedAt } from '../file/values.ts';
+import { PRESETS } from '../presets/index.ts';
 import type { Change } from '../verdict/events.ts';
 import type { Dialect } from './dialect.ts';
 import type { Ledger } from './ledger.ts';
@@ -11,14 +12,13 @@ import type { Call, RawReply, RawRequest, Reply } from './request.ts';
 
 /** They concern one connection, or would hide the body from the ledger. */
 const NOT_FORWARDED = /^(host|connection|keep-alive|proxy-.*|transfer-encoding|content-length|accept-encoding|expect)$/;
-const LIVE_KEY = /\b[sr]k_live_/;
 
 const forwardable = (headers: RawReply['headers']): RawReply['headers'] =>
   Object.fromEntries(Object.entries(headers).filter(([name]) => !NOT_FORWARDED.test(name)));
 
 function hasLiveKey({ headers: { authorization = '' }, url }: RawRequest): boolean {
   const basic = Buffer.from(/^basic (.*)/i.exec(authorization)?.[1] ?? '', 'base64').toString();
-  return [authorization, basic, url].some((text) => LIVE_KEY.test(text));
+  return [authorization, basic, url].some((text) => Object.values(PRESETS).some(({ liveKey }) => liveKey.test(text)));
 }
 
 export async function forwarded(upstream: string, raw: RawRequest, signal: AbortSignal): Promise<RawReply> {

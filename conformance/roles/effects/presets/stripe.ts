@@ -1,10 +1,27 @@
 /** The preset for Stripe's payment intents and refunds: as much of their objects and errors as clients act on. */
-import { INTENTS, REFUNDS } from '../file/spec.ts';
+import { type Route, routeFrom } from '../file/spec.ts';
 import { asText, fieldOf } from '../file/values.ts';
+import { answerOf, type Dialect } from '../provider/dialect.ts';
+import type { Thing } from '../provider/ledger.ts';
+import type { Call } from '../provider/request.ts';
 import type { Failure } from '../verdict/events.ts';
-import { answerOf, type Dialect } from './dialect.ts';
-import type { Thing } from './ledger.ts';
-import type { Call } from './request.ts';
+import type { Preset } from './preset.ts';
+
+const INTENTS = '/v1/payment_intents';
+const REFUNDS = '/v1/refunds';
+
+const INTENT_ROUTES: readonly Route[] = [
+  routeFrom('prepare', `POST ${INTENTS}`),
+  routeFrom('prepare', `POST ${INTENTS}/:id/confirm`),
+  routeFrom('commit', `POST ${INTENTS}/:id/capture`),
+  routeFrom('abort', `POST ${INTENTS}/:id/cancel`),
+  routeFrom('undo', `POST ${REFUNDS}`),
+  routeFrom('list', `GET ${INTENTS}`),
+  routeFrom('list', `GET ${INTENTS}/search`),
+  routeFrom('list', `GET ${REFUNDS}`),
+  routeFrom('read', `GET ${INTENTS}/:id`),
+];
+const REFUND_ROUTES: readonly Route[] = [routeFrom('list', `GET ${REFUNDS}`), routeFrom('read', `GET ${REFUNDS}/:id`)];
 
 const isAbout = ({ effect }: Call, path: string): boolean => effect.routes.some((route) => route.path === path);
 const amountOf = ({ fields }: Thing): number => Number(fields.amount ?? 0);
@@ -69,7 +86,7 @@ const ERRORS: Readonly<Record<Failure, readonly [status: number, type: string, c
   key_reused: [400, 'idempotency_error', 'idempotency_key_in_use_with_other_parameters'],
 };
 
-export const STRIPE: Dialect = {
+const DIALECT: Dialect = {
   acceptsRepeats: false,
   idPrefix: (call) => (isAbout(call, INTENTS) ? 'pi' : isAbout(call, REFUNDS) ? 're' : call.effect.name),
   begins(call, { fields }) {
@@ -109,4 +126,14 @@ export const STRIPE: Dialect = {
     const about = thing === undefined || !isAbout(call, INTENTS) ? {} : { payment_intent: intent(call, thing) };
     return { status, json: { error: { type, code, message: code.replaceAll('_', ' '), ...about } } };
   },
+};
+
+export const STRIPE: Preset = {
+  key: 'header:Idempotency-Key',
+  dialect: DIALECT,
+  kinds: [
+    { name: 'pay', path: INTENTS, routes: INTENT_ROUTES },
+    { name: 'refund', path: REFUNDS, routes: REFUND_ROUTES },
+  ],
+  liveKey: /\b[sr]k_live_/,
 };

@@ -1,0 +1,22 @@
+/** What the harness knows of a provider by its name. */
+import type { Route } from '../file/spec.ts';
+import type { Dialect } from '../provider/dialect.ts';
+
+export interface Preset {
+  /** Where its requests have their idempotency key. */
+  readonly key: string;
+  readonly dialect: Dialect;
+  /**
+   * The routes of each kind of effect. An effect that begins at the `path` of one gets its routes, and one that names no
+   * first request is of the first kind. The path of the first kind implies the preset, and `learn` gives it the `name`.
+   */
+  readonly kinds: readonly [Kind, ...Kind[]];
+  /** A request that has such a key moves real money, and is never forwarded. */
+  readonly liveKey: RegExp;
+}
+
+export interface Kind {
+  readonly name: string;
+  readonly path: string;
+  readonly routes: readonly Route[];
+}
