@@ -4,7 +4,14 @@
  */
 import * as z from 'zod';
 import { SeededChoices } from '../../sims/run/choices.ts';
-import { FAULT_NAMES, type FaultName, type FaultSchedule, faultNameSchema, scheduleText } from './faults.ts';
+import {
+  FAULT_NAMES,
+  type FaultName,
+  type FaultSchedule,
+  faultNamed,
+  faultNameSchema,
+  scheduleText,
+} from './faults.ts';
 
 /** A moment of a run at which a fault can strike. */
 export interface Point<Name extends string = FaultName> {
@@ -58,9 +65,6 @@ const extended = ({ schedule }: Node, { id, faults }: Point): FaultSchedule[] =>
 export const childrenOf = (node: Node): readonly FaultSchedule[] =>
   canGrow(node) ? laterPoints(node).flatMap((point) => extended(node, point)) : [];
 
-/** The further faults that are kept at a call which the run without faults makes too. */
-const SHORT_MENU: readonly FaultName[] = ['deaf', 'down', 'refused', 'kill-after', 'overlap', 'restart'];
-
 const shapeOf = ({ points, ending }: Played): string =>
   JSON.stringify([points.map(({ call }) => call).filter((call, index, all) => call !== all[index - 1]), ending]);
 
@@ -68,7 +72,7 @@ const shapeOf = ({ points, ending }: Played): string =>
  * The children of a level that three heuristics keep:
  * 1. Behind a fault that a retry healed, only that retry gets another fault.
  * 2. Of the faults at one call that led to the same history, only the first is extended.
- * 3. Only calls that the run without faults never makes get every fault; the others get a short menu.
+ * 3. Only calls that the run without faults never makes get every fault; the others get those that are marked `inPairs`.
  */
 export function prunedChildren(level: readonly Node[], root: Played): readonly FaultSchedule[] {
   const usual = new Set(root.points.map(({ call }) => call));
@@ -83,9 +87,10 @@ export function prunedChildren(level: readonly Node[], root: Played): readonly F
     return laterPoints(node)
       .filter(({ call }) => !isHealed || call === hit)
       .flatMap((point) => {
-        /** A definite "not now" for a retry says nothing about the try before it, which programs get wrong. */
-        const isKept = (fault: FaultName) =>
-          !usual.has(point.call) || SHORT_MENU.includes(fault) || (fault === 'throttled' && point.call === hit);
+        const isKept = (fault: FaultName) => {
+          const { inPairs } = faultNamed(fault);
+          return !usual.has(point.call) || inPairs === 'always' || (inPairs === 'at a retry' && point.call === hit);
+        };
         return extended(node, { ...point, faults: point.faults.filter(isKept) });
       });
   });

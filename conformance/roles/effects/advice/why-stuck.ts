@@ -1,5 +1,5 @@
 /** Why a program came to no outcome: it hung, made calls without end, or said nothing in any restart. */
-import { CALL_FAULTS, type CallFaultName } from '../../../search/faults.ts';
+import { faultNamed } from '../../../search/faults.ts';
 import type { Spec } from '../file/spec.ts';
 import { type CallEvent, CLIENT, callsIn, type Event, PROGRAM } from '../verdict/events.ts';
 import { isUnclear, keyClashIn, replyOf, requestText } from './evidence.ts';
@@ -30,7 +30,7 @@ function whyHanging(events: readonly Event[], last: CallEvent | undefined): Advi
   const [earlier, request] = [requests.at(-2), requests.at(-1)];
   const isInRequest = last !== undefined && (request === undefined || events.indexOf(request) < events.indexOf(last));
   if (isInRequest && last.fault !== null)
-    return advise('ends/hang-at-call', { call: last.label, fault: CALL_FAULTS[last.fault as CallFaultName].text });
+    return advise('ends/hang-at-call', { call: last.label, fault: faultNamed(last.fault).text });
   if (!isInRequest && earlier !== undefined && isUnclear(earlier))
     return advise('ends/hang-after-error', { request: requestText(request) });
   return undefined;

@@ -43,24 +43,8 @@ function otherPayload({ session, order, verb }: Step): unknown {
 }
 
 export function faultsAt(step: Step): readonly ServiceFault[] {
-  const { stage, session, order, verb } = step;
-  const hasKey = stage.spec.key !== undefined;
-  const isDecision = (verb === 'commit' || verb === 'abort') && routeOf(order.effect, opposite(verb)) !== undefined;
-  const applies: Readonly<Record<ServiceFault, boolean>> = {
-    overlap: session.mayRepeat(order, verb),
-    repeat: true,
-    'overlap-other': true,
-    race: isDecision,
-    opposite: isDecision,
-    'other-payload': hasKey && isFirst(verb) && otherPayload(step) !== undefined,
-    'new-key': hasKey && !isFirst(verb),
-    'repeat-late': hasKey && !isFirst(verb),
-    'hang-up': true,
-    restart: session.canKill,
-    'kill-during': session.canKill,
-  };
-  const names = (Object.keys(applies) as ServiceFault[]).filter((name) => applies[name]);
-  return allowed(names, stage.spec, order.effect);
+  const names = (Object.keys(CLIENT_ACTS) as ServiceFault[]).filter((name) => CLIENT_ACTS[name].applies(step));
+  return allowed(names, step.stage.spec, step.order.effect);
 }
 
 /**
@@ -106,46 +90,77 @@ async function during({ stage, session, order, verb }: Step, act: (hangUp: () =>
   await stage.until(answer);
 }
 
-/** Each ends before the client clarifies the request's outcome, if it is still unclear. */
-export const CLIENT_ACTS: Readonly<Record<ServiceFault, (step: Step) => Promise<unknown>>> = {
-  overlap(step) {
-    const { session, order, verb } = step;
-    const request = [order, verb] as const;
-    return together(step, [request, request], () => session.once(order, verb));
+interface ClientAct {
+  applies(step: Step): boolean;
+  /** It ends before the client clarifies the request's outcome, if that is still unclear. */
+  act(step: Step): Promise<unknown>;
+}
+
+const always = (): boolean => true;
+const canKill = ({ session }: Step): boolean => session.canKill;
+const hasKey = ({ stage }: Step): boolean => stage.spec.key !== undefined;
+const isLaterKeyed = (step: Step): boolean => hasKey(step) && !isFirst(step.verb);
+const isDecision = ({ verb, order }: Step): boolean =>
+  (verb === 'commit' || verb === 'abort') && routeOf(order.effect, opposite(verb)) !== undefined;
+
+/** An act that follows the success of the request. */
+const afterSuccess =
+  (act: ClientAct['act']): ClientAct['act'] =>
+  async (step) =>
+    (await step.session.clarify(step.order, step.verb)) === 'ok' && act(step);
+
+export const CLIENT_ACTS: Readonly<Record<ServiceFault, ClientAct>> = {
+  overlap: {
+    applies: ({ session, order, verb }) => session.mayRepeat(order, verb),
+    act(step) {
+      const { session, order, verb } = step;
+      const request = [order, verb] as const;
+      return together(step, [request, request], () => session.once(order, verb));
+    },
   },
-  async repeat({ session, order, verb }) {
-    if ((await session.clarify(order, verb)) === 'ok') await session.once(order, verb);
+  repeat: { applies: always, act: afterSuccess(({ session, order, verb }) => session.once(order, verb)) },
+  'overlap-other': {
+    applies: always,
+    act: (step) =>
+      together(step, [
+        [step.order, step.verb],
+        [step.another(), step.first],
+      ]),
   },
-  'overlap-other': (step) =>
-    together(step, [
-      [step.order, step.verb],
-      [step.another(), step.first],
-    ]),
-  race: (step) =>
-    together(step, [
-      [step.order, step.verb],
-      [step.order, opposite(step.verb)],
-    ]),
-  async opposite({ session, order, verb }) {
-    if ((await session.clarify(order, verb)) === 'ok') await session.once(order, opposite(verb));
+  race: {
+    applies: isDecision,
+    act: (step) =>
+      together(step, [
+        [step.order, step.verb],
+        [step.order, opposite(step.verb)],
+      ]),
   },
-  async 'other-payload'(step) {
-    const { session, order, verb } = step;
-    if ((await session.clarify(order, verb)) !== 'ok') return;
-    if ((await session.once(order, verb, { payload: otherPayload(step) })) === 'ok') step.acceptedOtherPayload();
+  opposite: {
+    applies: isDecision,
+    act: afterSuccess(({ session, order, verb }) => session.once(order, opposite(verb))),
   },
-  async 'new-key'({ session, order, verb }) {
-    if ((await session.clarify(order, verb)) === 'ok')
-      await session.once(order, verb, { key: `${order.name}-${verb}-again` });
+  'other-payload': {
+    applies: (step) => hasKey(step) && isFirst(step.verb) && otherPayload(step) !== undefined,
+    act: afterSuccess(async (step) => {
+      const { session, order, verb } = step;
+      if ((await session.once(order, verb, { payload: otherPayload(step) })) === 'ok') step.acceptedOtherPayload();
+    }),
   },
-  async 'repeat-late'({ session, order, verb, first }) {
-    if ((await session.clarify(order, verb)) === 'ok') await session.once(order, first);
+  'new-key': {
+    applies: isLaterKeyed,
+    act: afterSuccess(({ session, order, verb }) => session.once(order, verb, { key: `${order.name}-${verb}-again` })),
   },
-  'hang-up': (step) => during(step, (hangUp) => hangUp()),
-  async restart({ stage, session, order, verb, isIntact }) {
-    if ((await session.clarify(order, verb)) !== 'ok') return;
-    await stage.kill();
-    if ((await isIntact()) && session.mayRepeat(order, verb)) await session.once(order, verb);
+  'repeat-late': {
+    applies: isLaterKeyed,
+    act: afterSuccess(({ session, order, first }) => session.once(order, first)),
   },
-  'kill-during': (step) => during(step, () => step.stage.kill()),
+  'hang-up': { applies: always, act: (step) => during(step, (hangUp) => hangUp()) },
+  restart: {
+    applies: canKill,
+    act: afterSuccess(async ({ stage, session, order, verb, isIntact }) => {
+      await stage.kill();
+      if ((await isIntact()) && session.mayRepeat(order, verb)) await session.once(order, verb);
+    }),
+  },
+  'kill-during': { applies: canKill, act: (step) => during(step, () => step.stage.kill()) },
 };

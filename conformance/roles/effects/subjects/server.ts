@@ -148,8 +148,8 @@ class ServerRun {
       if (fault !== undefined) {
         flow.fault = fault;
         flow.isReckless ||= fault === 'repeat' && !session.mayRepeat(order, verb);
-        stage.note('other', `injects ${fault}: ${CLIENT_FAULTS[fault]}`, CLIENT);
-        await CLIENT_ACTS[fault](step);
+        stage.note('other', `injects ${fault}: ${CLIENT_FAULTS[fault].text}`, CLIENT);
+        await CLIENT_ACTS[fault].act(step);
       }
       const isDecided =
         (verb === 'commit' && order.heard.abort === 'ok') || (verb === 'abort' && order.heard.commit === 'ok');

@@ -1,4 +1,5 @@
 /** The verdict on one order at a server: its answers against what it lists, and against what its providers counted. */
+import { faultNamed } from '../../../search/faults.ts';
 import { type Context, Evidence } from '../advice/evidence.ts';
 import type { Effect } from '../file/spec.ts';
 import { type Harm, harmsBy } from '../rules/index.ts';
@@ -108,7 +109,7 @@ function inList(run: OrderRun, claim: Claim, context: Context): readonly Harm[] 
   const wasKilled = run.events.some(
     (event) => event.type === 'note' && event.kind === 'crash' && event.party === PROGRAM,
   );
-  const isOverlap = fault === 'overlap' || fault === 'overlap-other' || fault === 'race';
+  const isOverlap = fault !== null && faultNamed(fault).isConcurrent === true;
   /** An undo that a kill or another request has wiped out is a lost write too. */
   const isUndoLost =
     (wasKilled || isOverlap) && (run.heard.undo ?? run.heard.abort) === 'ok' && fault !== 'repeat-late';

@@ -2,7 +2,7 @@
 import * as z from 'zod';
 import type { ScheduleStep } from '../../../../properties/results/result.ts';
 import type { Timeline, TimelineEvent } from '../../../../properties/results/timeline.ts';
-import { CALL_FAULTS, type CallFaultName } from '../../../search/faults.ts';
+import { faultNamed } from '../../../search/faults.ts';
 import { isRead } from '../file/spec.ts';
 import { type CallEvent, type Change, CLIENT, callsIn, type Event, PROGRAM } from './events.ts';
 
@@ -55,7 +55,7 @@ function withNumberedIds(scrubbed: (text: string) => string): (text: string) => 
 
 function callRow(call: CallEvent, keyName: (key: string) => string): Row {
   const { from, to, label, key, fault, changes, isReplay, reply, phase } = call;
-  const struck = fault !== null && fault in CALL_FAULTS ? [CALL_FAULTS[fault as CallFaultName].text] : [];
+  const struck = fault === null ? [] : [faultNamed(fault).text];
   const result = [...changesText(changes), ...(isReplay ? ['no new effect, the key is known'] : []), ...struck, reply];
   return {
     kind: fault === null ? 'message' : 'fault',

@@ -1,0 +1,56 @@
+/** A call over HTTP, as the executor of faults needs it. It completes the call's event with what the caller gets. */
+import type { ServerResponse } from 'node:http';
+import { type CallEvent, heardFrom } from '../verdict/events.ts';
+import type { Backend } from './backend.ts';
+import type { Exchange } from './executor.ts';
+import type { RawReply, RawRequest, Reply } from './request.ts';
+
+export const errorOf = (status: number, message: string): Reply => ({
+  status,
+  json: { error: { type: 'api_error', message } },
+});
+
+export interface Wire {
+  readonly backend: Backend;
+  readonly raw: RawRequest;
+  readonly response: ServerResponse;
+}
+
+export function httpExchange(
+  { backend, raw, response }: Wire,
+  event: CallEvent,
+  carryOut: (how: Parameters<Exchange['carryOut']>[0]) => Promise<Reply>,
+): Exchange {
+  /** A request that has not been carried out has no true answer but this. */
+  let truth = errorOf(503, 'unavailable');
+  return {
+    async carryOut(how) {
+      truth = await carryOut(how);
+    },
+    answer(what) {
+      if (response.destroyed) {
+        event.reply = 'the caller had hung up';
+        return;
+      }
+      const reply = typeof what === 'number' ? errorOf(what, what === 429 ? 'too many requests' : 'try again') : truth;
+      const { status } = reply;
+      if (what === 'cut') return cut(response, backend.encoded(raw, reply));
+      const isResult = backend.service.mcp === true && status < 500;
+      event.heard = status === 409 || event.fault === 'refused' ? 'refused' : heardFrom(status);
+      if (what === 'true') event.reply = `answered ${isResult ? (status < 300 ? 'ok' : 'with an error') : status}`;
+      send(response, backend.encoded(raw, reply));
+    },
+    reset: () => void response.destroy(),
+    closed: () => new Promise((resolve) => (response.destroyed ? resolve() : response.once('close', resolve))),
+  };
+}
+
+export function send(response: ServerResponse, { status, headers, body }: RawReply): void {
+  response.writeHead(status, { ...headers, 'content-length': body.length }).end(body);
+}
+
+function cut(response: ServerResponse, { status, headers, body }: RawReply): void {
+  if (body.length === 0) return void response.destroy();
+  response.writeHead(status, { ...headers, 'content-length': body.length });
+  response.write(body.subarray(0, body.length >> 1), () => response.socket?.end());
+}
