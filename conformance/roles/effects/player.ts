@@ -3,17 +3,17 @@ import { mkdtempSync, realpathSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { misspeltName } from '../../../model/nearest-name.ts';
-import { CouldNotRun } from '../../process/could-not-run.ts';
 import { killStrays } from '../../process/targets/stdio.ts';
 import type { FaultSchedule } from '../../search/faults.ts';
 import { reportIdleNames } from './file/idle-names.ts';
 import type { Spec } from './file/spec.ts';
 import { removeFolder, startJanitor } from './sandbox/janitor.ts';
 import { Site } from './sandbox/site.ts';
-import { playCaller } from './subjects/caller.ts';
+import { callerPlay } from './subjects/caller.ts';
 import type { Run } from './subjects/run.ts';
-import { playServer } from './subjects/server.ts';
-import { Halted, type Judged, Stage, type Watcher } from './subjects/stage.ts';
+import { serverPlay } from './subjects/server.ts';
+import { Stage, type Watcher } from './subjects/stage.ts';
+import { summaryOf } from './subjects/summary.ts';
 
 export interface PlayerOptions {
   readonly spec: Spec;
@@ -23,8 +23,6 @@ export interface PlayerOptions {
   readonly signal?: AbortSignal | undefined;
   readonly watcher?: Watcher;
 }
-
-const NOTHING: Judged = { harms: [], warnings: [], ending: '' };
 
 export class EffectsPlayer {
   private readonly options: PlayerOptions;
@@ -51,7 +49,8 @@ export class EffectsPlayer {
     this.stages.add(stage);
     try {
       if (isEnded()) return undefined;
-      const run = stage.runOf(await judged(stage));
+      if (stage.isFaultless) lookUpFile(stage);
+      const run = summaryOf(stage, await stage.play(spec.run === undefined ? serverPlay(stage) : callerPlay(stage)));
       return isEnded() ? undefined : run;
     } finally {
       await stage.end();
@@ -95,20 +94,5 @@ function lookUpFile({ spec, lookups }: Stage): void {
     const meant = misspeltName(name, Object.keys(process.env));
     const nearest = meant === undefined ? '' : `; the nearest is "${meant}"`;
     lookups.miss(['passEnv', index], `${name} is not set, so the program did not get it${nearest}`, false);
-  }
-}
-
-async function judged(stage: Stage): Promise<Judged> {
-  const { setup, run } = stage.spec;
-  if (stage.isFaultless) lookUpFile(stage);
-  try {
-    stage.scope = null;
-    if (setup !== undefined) await stage.helper('setup', setup);
-    stage.scope = '';
-    return await (run === undefined ? playServer(stage) : playCaller(stage));
-  } catch (error) {
-    if (error instanceof CouldNotRun) stage.refuse(error);
-    else if (!(error instanceof Halted)) throw error;
-    return NOTHING;
   }
 }

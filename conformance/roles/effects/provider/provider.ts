@@ -18,10 +18,11 @@ import { type Call, callOf, httpRequest, parametersOf, type RawRequest, type Req
 export interface Host extends Conditions {
   readonly spec: Spec;
   readonly nonce: string;
-  readonly events: Event[];
+  readonly events: readonly Event[];
   readonly phase: Phase | undefined;
   readonly isFaultless: boolean;
   readonly lookups: Lookups;
+  record(event: Event): void;
   subjectOf(call: Call): string | undefined;
   /** The run cannot be judged. */
   refuse(error: CouldNotRun): void;
@@ -35,8 +36,7 @@ const READ_FAULTS = CALL_FAULT_NAMES.filter((name) => faultNamed(name).atReads);
 export class Provider {
   /** Reads that the file does not name, and that the mock could not answer. */
   readonly unknownReads = new Set<string>();
-  /** While it is set, calls wait for it before they take effect. */
-  gate: (() => Promise<void>) | undefined;
+  private gate: (() => Promise<void>) | undefined;
   private readonly host: Host;
   private readonly ledger: Ledger;
   private readonly backends: ReadonlyMap<string, Backend>;
@@ -61,6 +61,16 @@ export class Provider {
       return;
     }
     this.track(this.answer({ backend, raw, response }), () => response.destroy());
+  }
+
+  /** During the work, each call that writes waits at the gate before it takes effect. */
+  async gated<T>(gate: () => Promise<void>, work: Promise<T>): Promise<T> {
+    this.gate = gate;
+    try {
+      return await work;
+    } finally {
+      this.gate = undefined;
+    }
   }
 
   endOutages(): void {
@@ -142,7 +152,7 @@ export class Provider {
     if (!isRead(route.verb)) await this.gate?.();
     const exchange = httpExchange(wire, event, async (how) => {
       const { reply, changes, isReplay, failure } = await backend.carryOut(call, how === 'refusal');
-      if (how === 'late') events.push({ type: 'late', call: event, changes });
+      if (how === 'late') this.host.record({ type: 'late', call: event, changes });
       else Object.assign(event, { changes, isReplay, failure });
       return reply;
     });
@@ -161,7 +171,7 @@ export class Provider {
       key: null,
     },
   ): Recorded {
-    const { events, life, phase } = this.host;
+    const { life, phase } = this.host;
     const fault = this.executor.faultFor(name, about.subject, faults);
     const unanswered = { changes: [], isReplay: false, heard: 'unknown', reply: '' } as const;
     const event: Recorded = {
@@ -176,7 +186,7 @@ export class Provider {
       ...about,
       ...unanswered,
     };
-    events.push(event);
+    this.host.record(event);
     return event;
   }
 }

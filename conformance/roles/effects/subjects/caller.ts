@@ -3,12 +3,13 @@ import { misspeltName } from '../../../../model/nearest-name.ts';
 import { CouldNotRun } from '../../../process/could-not-run.ts';
 import { allowed, isQuotedCode, routeOf } from '../file/spec.ts';
 import { jsonIn } from '../file/values.ts';
+import { sameOf } from '../provider/ledger.ts';
 import { memoryHint, type Program } from '../sandbox/program.ts';
 import { type Change, callsIn } from '../verdict/events.ts';
 import { judgeCaller } from '../verdict/judge-caller.ts';
 import type { Outcome } from '../verdict/runs.ts';
 import { listed } from './items.ts';
-import { Halted, type Judged, type Stage } from './stage.ts';
+import { Halted, type Judged, type Play, type Stage } from './stage.ts';
 
 const OUTCOMES: readonly Outcome[] = ['unknown', 'escalated', 'failed', 'ended', 'done'];
 const NOT_STARTED = [126, 127];
@@ -50,12 +51,14 @@ function lookUpTexts({ spec, lookups }: Stage, { output: { stdout } }: Program):
     }
 }
 
-export async function playCaller(stage: Stage): Promise<Judged> {
+export const callerPlay = (stage: Stage): Play => ({ subjectOf: sameOf, played: () => playCaller(stage) });
+
+async function playCaller(stage: Stage): Promise<Judged> {
   const { spec } = stage;
   const outcomes: Outcome[] = [];
   const probed: Change[] = [];
   let last: Program | undefined;
-  try {
+  const lives = async () => {
     if (spec.worker !== undefined) void keepWorking(stage, spec.worker);
     /** Starts that a fault has cut short do not count against the program. */
     for (let restarts = 0; restarts <= spec.limits.restarts; restarts++) {
@@ -66,6 +69,9 @@ export async function playCaller(stage: Stage): Promise<Judged> {
       if (stage.injector.struck.length > struck) restarts--;
     }
     if (spec.worker !== undefined) await stage.quiet();
+  };
+  try {
+    await stage.under({ name: '' }, lives);
     await stage.settle();
     await stage.recover();
     probed.push(...(await probe(stage)));
@@ -96,26 +102,24 @@ export async function playCaller(stage: Stage): Promise<Judged> {
 
 async function life(stage: Stage): Promise<Program> {
   const { spec } = stage;
-  if (spec.worker === undefined) stage.nextLife();
-  else stage.provider.endOutages();
+  const command = spec.run ?? '';
+  let lingering: Promise<void> | undefined;
+  /** Waits for what the program has left running. The program itself is over, so no fault can strike it. */
+  const linger = () => {
+    lingering = stage.under(null, () => stage.quiet());
+    return lingering;
+  };
+  stage.provider.endOutages();
   stage.watch('the program');
-  const program = stage.start(spec.run ?? '', {}, stage.values, () => withoutFaults(stage));
+  const program =
+    spec.worker === undefined ? stage.startLife(command, {}, linger) : stage.start(command, {}, stage.values, linger);
   program.child.stdin.end();
-  if (spec.worker === undefined) stage.victim = program;
   const { code, text } = await stage.until(program.exited);
+  await lingering;
   if (NOT_STARTED.includes(code ?? 0)) throw new CouldNotRun('target', `the program ${text}: ${program.said}`);
   if (spec.worker === undefined) await stage.site.drained();
   await stage.until(stage.provider.idle());
   return program;
-}
-
-/** Waits for what a program has left running. The program itself is over, so no fault can strike it. */
-async function withoutFaults(stage: Stage): Promise<void> {
-  const { scope } = stage;
-  stage.scope = null;
-  await stage.quiet().finally(() => {
-    stage.scope = scope;
-  });
 }
 
 /** A kill just before the exit leaves all that the program did, and takes away its claim. */
@@ -137,9 +141,7 @@ async function claimed(stage: Stage, program: Program): Promise<Outcome> {
 /** A worker is started again whenever a fault has ended it, or it has crashed on one. */
 async function keepWorking(stage: Stage, command: string): Promise<void> {
   for (let crashes = 0; !stage.signal.aborted; ) {
-    stage.nextLife();
-    const worker = stage.start(command);
-    stage.victim = worker;
+    const worker = stage.startLife(command);
     const { text } = await worker.exited;
     if (!worker.isKilled && ++crashes > stage.spec.limits.restarts)
       stage.halt(new CouldNotRun('target', `the worker ${text}: ${worker.said}`));

@@ -60,7 +60,7 @@ async function together(
   for (const [order, verb] of requests) sends.push(await session.prepare(order, verb));
   const further: Promise<unknown>[] = [];
   let release: (() => void) | undefined;
-  stage.provider.gate = async () => {
+  const gate = async () => {
     if (release !== undefined) return release();
     const overtaken = new Promise<void>((resolve) => {
       release = resolve;
@@ -69,8 +69,7 @@ async function together(
     if (sent !== undefined) further.push(sent);
     await Promise.race([overtaken, stage.pause(OVERTAKE_MS), ...further]);
   };
-  await stage.until(Promise.all(sends.map((send) => send().answer)));
-  stage.provider.gate = undefined;
+  await stage.provider.gated(gate, stage.until(Promise.all(sends.map((send) => send().answer))));
   await stage.until(Promise.all(further));
 }
 
@@ -78,14 +77,15 @@ async function together(
 async function during({ stage, session, order, verb }: Step, act: (hangUp: () => void) => unknown): Promise<void> {
   const { answer, hangUp } = (await session.prepare(order, verb))();
   const hasProvider = stage.spec.services.length > 0;
+  let arrive = () => {};
   const reached = new Promise<void>((resolve) => {
-    stage.provider.gate = () => {
-      resolve();
-      return stage.pause(20);
-    };
+    arrive = resolve;
   });
-  await stage.until(Promise.race([answer, hasProvider ? reached : stage.pause(MOMENT_MS)]));
-  stage.provider.gate = undefined;
+  const gate = () => {
+    arrive();
+    return stage.pause(20);
+  };
+  await stage.provider.gated(gate, stage.until(Promise.race([answer, hasProvider ? reached : stage.pause(MOMENT_MS)])));
   await act(hangUp);
   await stage.until(answer);
 }

@@ -7,6 +7,7 @@ import { advise } from '../advice/reasons.ts';
 import { whyStuck } from '../advice/why-stuck.ts';
 import { providersOf } from '../file/read.ts';
 import { type Effect, routeOf, type WritingVerb } from '../file/spec.ts';
+import type { Call } from '../provider/request.ts';
 import { type Harm, RULE } from '../rules/index.ts';
 import { CLIENT, type Event, PROGRAM } from '../verdict/events.ts';
 import { judgeOrder, type OrderVerdict } from '../verdict/judge-order.ts';
@@ -14,7 +15,7 @@ import type { OrderRun } from '../verdict/runs.ts';
 import { withAnswerText } from '../verdict/story.ts';
 import { CLIENT_ACTS, faultsAt, type ServiceFault, type Step } from './client-faults.ts';
 import { type Order, Session } from './session.ts';
-import { Halted, type Judged, type Stage } from './stage.ts';
+import { Halted, type Judged, type Play, type Stage } from './stage.ts';
 
 function flowsOf(effect: Effect): readonly (readonly WritingVerb[])[] {
   const forward: WritingVerb[] = routeOf(effect, 'do') === undefined ? ['prepare', 'commit'] : ['do'];
@@ -39,9 +40,9 @@ interface Flow {
 
 const isUntrue = ({ rule }: Harm): boolean => RULE[rule].mayResolveLater === true;
 
-export const playServer = (stage: Stage): Promise<Judged> => new ServerRun(stage).played();
+export const serverPlay = (stage: Stage): Play => new ServerRun(stage);
 
-class ServerRun {
+class ServerRun implements Play {
   private readonly stage: Stage;
   private readonly session: Session;
   private readonly flows: Flow[] = [];
@@ -49,19 +50,19 @@ class ServerRun {
   constructor(stage: Stage) {
     this.stage = stage;
     this.session = new Session(stage);
-    stage.subjectOf = ({ request: { raw } }) => {
-      const text = `${raw.url} ${JSON.stringify(raw.headers)} ${raw.body}`;
-      const named = this.flows.flatMap(({ orders }) => orders).find(({ name }) => text.includes(name));
-      const flow = this.flows.at(-1);
-      if (named === undefined && flow !== undefined && flow.orders.length > 1) flow.isAmbiguous = true;
-      return (named ?? flow?.orders[0])?.name;
-    };
+  }
+
+  subjectOf({ request: { raw } }: Call): string | undefined {
+    const text = `${raw.url} ${JSON.stringify(raw.headers)} ${raw.body}`;
+    const named = this.flows.flatMap(({ orders }) => orders).find(({ name }) => text.includes(name));
+    const flow = this.flows.at(-1);
+    if (named === undefined && flow !== undefined && flow.orders.length > 1) flow.isAmbiguous = true;
+    return (named ?? flow?.orders[0])?.name;
   }
 
   async played(): Promise<Judged> {
     const { stage } = this;
     try {
-      stage.scope = null;
       await this.session.up();
       for (const effect of stage.spec.effects.filter(({ at }) => at === undefined))
         for (const [index, verbs] of flowsOf(effect).entries()) await this.flow(effect, verbs, index === 0);
@@ -130,8 +131,7 @@ class ServerRun {
     const isBystander = stage.injector.struck.length > 0;
     for (const verb of verbs) {
       const isTried = isFirstFlow || verb === verbs.at(-1);
-      stage.scope = isTried ? `${effect.name}.${verbs.at(-1)}/` : null;
-      stage.isSpared = isBystander;
+      const scope = isTried ? { name: `${effect.name}.${verbs.at(-1)}/`, isSpared: isBystander } : null;
       const step: Step = {
         stage,
         session,
@@ -144,21 +144,8 @@ class ServerRun {
         },
         isIntact: () => this.isIntact(flow, order),
       };
-      const fault = stage.faultAt(verb, faultsAt(step));
-      if (fault !== undefined) {
-        flow.fault = fault;
-        flow.isReckless ||= fault === 'repeat' && !session.mayRepeat(order, verb);
-        stage.note('other', `injects ${fault}: ${CLIENT_FAULTS[fault].text}`, CLIENT);
-        await CLIENT_ACTS[fault].act(step);
-      }
-      const isDecided =
-        (verb === 'commit' && order.heard.abort === 'ok') || (verb === 'abort' && order.heard.commit === 'ok');
-      const heard = isDecided ? 'ok' : await session.clarify(order, verb);
-      if (heard === 'refused' && verb === 'commit' && routeOf(effect, 'abort') !== undefined)
-        await session.clarify(order, 'abort');
-      if (heard !== 'ok' || isDecided) break;
+      if (!(await stage.under(scope, () => this.step(flow, step)))) break;
     }
-    stage.scope = null;
     for (const other of flow.orders.slice(1))
       if ((await session.clarify(other, first)) === 'ok' && first === 'prepare') await session.clarify(other, 'commit');
     await stage.until(stage.provider.idle());
@@ -177,11 +164,26 @@ class ServerRun {
     flow.to = stage.events.length;
   }
 
+  /** Whether the flow goes on after it. */
+  private async step(flow: Flow, step: Step): Promise<boolean> {
+    const { stage, session, order, verb } = step;
+    const fault = stage.faultAt(verb, faultsAt(step));
+    if (fault !== undefined) {
+      flow.fault = fault;
+      flow.isReckless ||= fault === 'repeat' && !session.mayRepeat(order, verb);
+      stage.note('other', `injects ${fault}: ${CLIENT_FAULTS[fault].text}`, CLIENT);
+      await CLIENT_ACTS[fault].act(step);
+    }
+    if ((verb === 'commit' && order.heard.abort === 'ok') || (verb === 'abort' && order.heard.commit === 'ok'))
+      return false;
+    const heard = await session.clarify(order, verb);
+    if (heard === 'refused' && verb === 'commit' && routeOf(order.effect, 'abort') !== undefined)
+      await session.clarify(order, 'abort');
+    return heard === 'ok';
+  }
+
   private async isIntact(flow: Flow, order: Order): Promise<boolean> {
-    const { scope } = this.stage;
-    this.stage.scope = null;
-    const listed = await this.session.look(order);
-    this.stage.scope = scope;
+    const listed = await this.stage.under(null, () => this.session.look(order));
     return !this.verdict(flow, order, listed).harms.some(({ rule }) => rule === 'EFFECT-ACK');
   }
 

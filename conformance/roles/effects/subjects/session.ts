@@ -66,10 +66,9 @@ export class Session {
     if (stage.signal.aborted) throw new Halted();
     if (this.opening === undefined || (stage.victim?.exit !== undefined && (ended ?? stage.victim) === stage.victim)) {
       if (stage.victim?.isKilled === false) stage.note('crash', `${stage.victim.exit?.text}: ${stage.victim.said}`);
-      stage.nextLife();
       stage.watch('the start of the server');
       const variable = typeof port === 'string' ? { [port.slice('env:'.length)]: '{port}' } : {};
-      if (run !== undefined) stage.victim = stage.start(run, { ...env, ...variable });
+      if (run !== undefined) stage.startLife(run, { ...env, ...variable });
       this.opening = stage.until(this.client.open());
     }
     await this.opening;
@@ -117,7 +116,7 @@ export class Session {
         heard: 'unknown',
         reply: 'no reply',
       };
-      stage.events.push(event);
+      stage.record(event);
       stage.watch(`the request ${routeText(message.route)}`);
       const { answer, hangUp } = send();
       const heard = answer.then((reply) => {

@@ -1,5 +1,5 @@
 /** What every run has, whatever its subject: a fresh folder and order, the services, the processes, and its limits. */
-import { createHash, randomBytes } from 'node:crypto';
+import { randomBytes } from 'node:crypto';
 import { mkdtempSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { preciseTime } from '../../../process/clock.ts';
@@ -11,17 +11,17 @@ import type { Limit } from '../advice/why-stuck.ts';
 import { Lookups, nearestOf } from '../file/lookups.ts';
 import type { Spec } from '../file/spec.ts';
 import { filledText, type Values } from '../file/values.ts';
-import { sameOf } from '../provider/ledger.ts';
 import { type Host, Provider } from '../provider/provider.ts';
 import type { Call, RawRequest } from '../provider/request.ts';
-import { type Harm, labelOf, RULES } from '../rules/index.ts';
+import type { Harm } from '../rules/index.ts';
 import { environmentOf, urlOf } from '../sandbox/environment.ts';
 import { removeFolder } from '../sandbox/janitor.ts';
 import { type Exit, killFound, type Launch, Program } from '../sandbox/program.ts';
 import type { Site } from '../sandbox/site.ts';
-import { callsIn, changesIn, type Event, type Phase, PROGRAM } from '../verdict/events.ts';
-import { storyOf } from '../verdict/story.ts';
+import { type Event, type Phase, PROGRAM } from '../verdict/events.ts';
 import type { Run } from './run.ts';
+
+type Variables = Readonly<Record<string, string>>;
 
 export interface StageOptions {
   readonly spec: Spec;
@@ -53,36 +53,48 @@ export interface Judged {
   readonly orders?: Run['orders'];
 }
 
+/** A subject's part in one run. */
+export interface Play {
+  /** The order that a call to a service is for; undefined if it does not say. */
+  subjectOf(call: Call): string | undefined;
+  played(): Promise<Judged>;
+}
+
+/** Where faults are tried. */
+export interface Scope {
+  /** Begins the names of its points. */
+  readonly name: string;
+  /** Calls are still recorded as points, but none gets a fault. */
+  readonly isSpared?: boolean;
+}
+
 /** Thrown by what waits for a run that has reached a limit. */
 export class Halted extends Error {}
 
 /** A program that does something new in so many waits in a row is judged as it is then. */
 const MAX_WAITS = 10;
+const NOTHING: Judged = { harms: [], warnings: [], ending: '' };
 
 export class Stage implements Host {
   readonly spec: Spec;
   readonly site: Site;
-  readonly schedule: FaultSchedule;
   readonly root: Run | undefined;
   readonly nonce = randomBytes(5).toString('hex');
   readonly order = `order-${this.nonce}`;
-  readonly events: Event[] = [];
   readonly injector: Injector;
   readonly provider: Provider;
   readonly lookups: Lookups;
-  phase: Phase | undefined;
-  life = 0;
-  /** Begins the names of points; null while no fault is tried. */
-  scope: string | null = '';
-  /** Calls are still recorded as points, but none gets a fault. */
-  isSpared = false;
-  /** The process that kills hit. */
-  victim: Program | undefined;
-  /** The limit that the program has run into. */
-  limit: Limit | undefined;
-  /** Why the run cannot be judged. */
-  problem: CouldNotRun | undefined;
-  subjectOf: (call: Call) => string | undefined = sameOf;
+  private readonly log: Event[] = [];
+  private readonly state: {
+    play?: Play;
+    /** Null while no fault is tried. */
+    scope: Scope | null;
+    life: number;
+    phase?: Phase | undefined;
+    victim?: Program;
+    limit?: Limit;
+    problem?: CouldNotRun;
+  } = { scope: null, life: 0 };
   private readonly here: string;
   private readonly dir: string;
   private readonly programs: Program[] = [];
@@ -96,7 +108,6 @@ export class Stage implements Host {
     this.spec = spec;
     this.site = site;
     this.here = here;
-    this.schedule = schedule;
     this.root = root;
     this.dir = mkdtempSync(join(site.folder, 'run-'));
     this.injector = new Injector(schedule);
@@ -123,6 +134,34 @@ export class Stage implements Host {
     return this.over.signal;
   }
 
+  get events(): readonly Event[] {
+    return this.log;
+  }
+
+  /** Counts the starts of the program under test. */
+  get life(): number {
+    return this.state.life;
+  }
+
+  get phase(): Phase | undefined {
+    return this.state.phase;
+  }
+
+  /** The latest start of the program under test, which kills hit. */
+  get victim(): Program | undefined {
+    return this.state.victim;
+  }
+
+  /** The limit that the program has run into. */
+  get limit(): Limit | undefined {
+    return this.state.limit;
+  }
+
+  /** Why the run cannot be judged. */
+  get problem(): CouldNotRun | undefined {
+    return this.state.problem;
+  }
+
   get isFaultless(): boolean {
     return this.root === undefined;
   }
@@ -141,16 +180,48 @@ export class Stage implements Host {
       .replaceAll(this.nonce, '1')
       .replace(/(?<=127\.0\.0\.1:)\d+/g, 'PORT');
 
-  faultAt<Name extends FaultName>(call: string, faults: readonly Name[]): Name | undefined {
-    return this.scope === null ? undefined : this.injector.at(`${this.scope}${call}`, this.isSpared ? [] : faults);
+  async play(play: Play): Promise<Judged> {
+    this.state.play = play;
+    try {
+      if (this.spec.setup !== undefined) await this.helper('setup', this.spec.setup);
+      return await play.played();
+    } catch (error) {
+      if (error instanceof CouldNotRun) this.refuse(error);
+      else if (!(error instanceof Halted)) throw error;
+      return NOTHING;
+    }
   }
 
-  start(
-    command: string,
-    own: Readonly<Record<string, string>> = {},
-    values = this.values,
-    linger?: Launch['linger'],
-  ): Program {
+  subjectOf(call: Call): string | undefined {
+    return this.state.play?.subjectOf(call);
+  }
+
+  /** Faults are tried only during work that has a scope. */
+  async under<T>(scope: Scope | null, work: () => Promise<T>): Promise<T> {
+    const outer = this.state.scope;
+    this.state.scope = scope;
+    try {
+      return await work();
+    } finally {
+      this.state.scope = outer;
+    }
+  }
+
+  faultAt<Name extends FaultName>(call: string, faults: readonly Name[]): Name | undefined {
+    const { scope } = this.state;
+    return scope === null ? undefined : this.injector.at(`${scope.name}${call}`, scope.isSpared ? [] : faults);
+  }
+
+  /** Starts the program under test, or starts it again. */
+  startLife(command: string, own: Variables = {}, linger?: Launch['linger']): Program {
+    if (this.state.life++ > 0) this.note('restart', 'is started again');
+    this.provider.endOutages();
+    this.state.victim = this.start(command, own, this.values, linger);
+    return this.state.victim;
+  }
+
+  /** Starts a command that no kill hits. */
+  start(command: string, own: Variables, values: Values, linger?: Launch['linger']): Program {
     if (this.signal.aborted) throw new Halted();
     const { spec, site, here, dir } = this;
     const variables = Object.entries({ ...spec.env, ...own }).map(([name, text]) => [name, filledText(text, values)]);
@@ -211,7 +282,7 @@ export class Stage implements Host {
       event.changes.length > 0 ||
       event.fault !== null ||
       seen.size < seen.add(`${event.to} ${event.label}`).size;
-    this.phase ??= 'background';
+    this.state.phase ??= 'background';
     for (let waits = 0; waits < MAX_WAITS; waits++) {
       const from = this.events.length;
       clearTimeout(this.timer);
@@ -221,7 +292,7 @@ export class Stage implements Host {
       if (this.signal.aborted) throw new Halted();
       if (this.events.slice(from).filter(isNew).length === 0) break;
     }
-    this.phase = phase;
+    this.state.phase = phase;
   }
 
   until<T>(work: Promise<T>): Promise<T> {
@@ -242,18 +313,16 @@ export class Stage implements Host {
     await victim?.kill();
   }
 
-  /** Before each start of the program under test. */
-  nextLife(): void {
-    if (this.life++ > 0) this.note('restart', 'is started again');
-    this.provider.endOutages();
+  record(event: Event): void {
+    this.log.push(event);
   }
 
   note(kind: 'crash' | 'restart' | 'other', text: string, party = PROGRAM): void {
-    this.events.push({ type: 'note', kind, party, text });
+    this.record({ type: 'note', kind, party, text });
   }
 
   refuse(error: CouldNotRun): void {
-    if (!this.signal.aborted) this.problem ??= error;
+    if (!this.signal.aborted) this.state.problem ??= error;
   }
 
   flooded(): void {
@@ -262,7 +331,7 @@ export class Stage implements Host {
 
   private endAt(limit: Limit): void {
     if (this.signal.aborted) return;
-    this.limit = limit;
+    this.state.limit = limit;
     if (limit.kind === 'time') this.note('other', `is not through after ${this.spec.limits.runMs} ms, and is ended`);
     this.halt();
   }
@@ -281,10 +350,9 @@ export class Stage implements Host {
   /** Runs the command that repairs, if the file has one. A server or a worker may finish the repair after it. */
   async recover(): Promise<void> {
     if (this.spec.recover === undefined) return;
-    this.scope = null;
     this.provider.endOutages();
     this.note('other', 'runs its "recover" command');
-    this.phase = 'recover';
+    this.state.phase = 'recover';
     await this.helper('recover', this.spec.recover);
     if (this.victim?.exit === undefined) await this.quiet();
     await this.settle();
@@ -298,57 +366,5 @@ export class Stage implements Host {
     if (first !== undefined) killFound(first, this.site.network.has);
     this.site.clear();
     removeFolder(this.dir);
-  }
-
-  /**
-   * A harm is not held against a program that was refused something or got a wrong answer to a read, nor against one that
-   * fails without faults under a file with a wrong name.
-   */
-  runOf({ harms: found, consequences = [], warnings, ending, shown = this.events, orders = {} }: Judged): Run {
-    const [unanswered] = this.provider.unknownReads;
-    const names = this.lookups.all;
-    const unread = `the program read ${unanswered}: add it as "read" or "list" of an effect, or to the "routes" of the service`;
-    const misnamed = this.isFaultless ? names.missed.find(({ isDecisive }) => isDecisive)?.text : undefined;
-    const doubt = misnamed ?? (unanswered === undefined ? undefined : unread);
-    const problem =
-      this.problem ?? (doubt !== undefined && found.length > 0 ? new CouldNotRun('adapter', doubt) : undefined);
-    const harms = (problem === undefined ? found : [])
-      .filter((harm, index, all) => all.findIndex((other) => labelOf(other) === labelOf(harm)) === index)
-      .sort((a, b) => RULES.indexOf(a.rule) - RULES.indexOf(b.rule))
-      .map((harm) => {
-        const facts = Object.entries(harm.reason.facts).map(([name, fact]) => [name, this.scrubbed(String(fact))]);
-        const reason = { ...harm.reason, facts: Object.fromEntries(facts) };
-        return { ...harm, harm: this.scrubbed(harm.harm), cause: this.scrubbed(harm.cause), reason };
-      });
-    const broken = harms.map(labelOf);
-    const tries = this.events.map((event) => [
-      event.type === 'call' ? [event.from, event.effect, event.verb, event.heard === 'refused'] : event.type,
-      changesIn(event).map(({ to }) => to),
-    ]);
-    const isLate = callsIn(this.events).some(({ fault }) => fault === 'late');
-    return {
-      points: this.injector.points.map((point) => ({ ...point, faults: [...point.faults] })),
-      struck: this.injector.struck,
-      broken,
-      alsoBroken:
-        harms.length === 0 ? [] : [...new Set(consequences.map(labelOf))].filter((each) => !broken.includes(each)),
-      hasHung: this.limit?.kind === 'time' && harms.length > 0 && harms.every(({ rule }) => rule === 'EFFECT-ENDS'),
-      hasBackground: callsIn(this.events).some(({ phase }) => phase === 'background'),
-      names: { ...names, missed: names.missed.map((miss) => ({ ...miss, text: this.scrubbed(miss.text) })) },
-      unjudged: problem === undefined ? null : this.scrubbed(problem.message),
-      ending,
-      history: createHash('sha256')
-        .update(JSON.stringify([tries, ending, isLate]))
-        .digest('hex')
-        .slice(0, 16),
-      harms,
-      blame: problem?.fault ?? null,
-      warnings:
-        harms.length > 0
-          ? []
-          : [...new Set([...warnings, ...(unanswered === undefined ? [] : [unread])])].map(this.scrubbed),
-      story: harms.length > 0 ? [...storyOf(shown, this.scrubbed)] : [],
-      orders,
-    };
   }
 }

@@ -1,0 +1,63 @@
+/** What is kept of a stage that was played. */
+import { createHash } from 'node:crypto';
+import { CouldNotRun } from '../../../process/could-not-run.ts';
+import { labelOf, RULES } from '../rules/index.ts';
+import { callsIn, changesIn } from '../verdict/events.ts';
+import { storyOf } from '../verdict/story.ts';
+import type { Run } from './run.ts';
+import type { Judged, Stage } from './stage.ts';
+
+/**
+ * A harm is not held against a program that was refused something or got a wrong answer to a read, nor against one that
+ * fails without faults under a file with a wrong name.
+ */
+export function summaryOf(
+  stage: Stage,
+  { harms: found, consequences = [], warnings, ending, shown = stage.events, orders = {} }: Judged,
+): Run {
+  const [unanswered] = stage.provider.unknownReads;
+  const names = stage.lookups.all;
+  const unread = `the program read ${unanswered}: add it as "read" or "list" of an effect, or to the "routes" of the service`;
+  const misnamed = stage.isFaultless ? names.missed.find(({ isDecisive }) => isDecisive)?.text : undefined;
+  const doubt = misnamed ?? (unanswered === undefined ? undefined : unread);
+  const problem =
+    stage.problem ?? (doubt !== undefined && found.length > 0 ? new CouldNotRun('adapter', doubt) : undefined);
+  const harms = (problem === undefined ? found : [])
+    .filter((harm, index, all) => all.findIndex((other) => labelOf(other) === labelOf(harm)) === index)
+    .sort((a, b) => RULES.indexOf(a.rule) - RULES.indexOf(b.rule))
+    .map((harm) => {
+      const facts = Object.entries(harm.reason.facts).map(([name, fact]) => [name, stage.scrubbed(String(fact))]);
+      const reason = { ...harm.reason, facts: Object.fromEntries(facts) };
+      return { ...harm, harm: stage.scrubbed(harm.harm), cause: stage.scrubbed(harm.cause), reason };
+    });
+  const broken = harms.map(labelOf);
+  const tries = stage.events.map((event) => [
+    event.type === 'call' ? [event.from, event.effect, event.verb, event.heard === 'refused'] : event.type,
+    changesIn(event).map(({ to }) => to),
+  ]);
+  const isLate = callsIn(stage.events).some(({ fault }) => fault === 'late');
+  return {
+    points: stage.injector.points.map((point) => ({ ...point, faults: [...point.faults] })),
+    struck: stage.injector.struck,
+    broken,
+    alsoBroken:
+      harms.length === 0 ? [] : [...new Set(consequences.map(labelOf))].filter((each) => !broken.includes(each)),
+    hasHung: stage.limit?.kind === 'time' && harms.length > 0 && harms.every(({ rule }) => rule === 'EFFECT-ENDS'),
+    hasBackground: callsIn(stage.events).some(({ phase }) => phase === 'background'),
+    names: { ...names, missed: names.missed.map((miss) => ({ ...miss, text: stage.scrubbed(miss.text) })) },
+    unjudged: problem === undefined ? null : stage.scrubbed(problem.message),
+    ending,
+    history: createHash('sha256')
+      .update(JSON.stringify([tries, ending, isLate]))
+      .digest('hex')
+      .slice(0, 16),
+    harms,
+    blame: problem?.fault ?? null,
+    warnings:
+      harms.length > 0
+        ? []
+        : [...new Set([...warnings, ...(unanswered === undefined ? [] : [unread])])].map(stage.scrubbed),
+    story: harms.length > 0 ? [...storyOf(shown, stage.scrubbed)] : [],
+    orders,
+  };
+}
