@@ -77,9 +77,12 @@ export function addresseesOf(order: string): readonly Group[] {
 /** False receipts that a rogue coordinator may issue at any time. */
 export const ROGUE_RECEIPTS = ['EFFECTUATED', 'ABORTED', 'COMPENSATING'] as const satisfies readonly CompositeState[];
 
+/** As the receiver of a message: the party whose message is being taken. */
+export const SENDER = 'its sender';
+
 export type Output =
-  /** A message to the other side: from a child to the coordinator, from a leg to its child. */
-  | { readonly type: 'send'; readonly message: Message }
+  /** A message to the other side: from a child to the coordinator, from a leg to its child. In a draft's file `to` may name another receiver. */
+  | { readonly type: 'send'; readonly message: Message; readonly to?: string }
   | { readonly type: 'call'; readonly access: LogAccess }
   /** `resume` keeps the deadline of the first start, so that crashes and repeats do not extend a TTL (AMB-31). */
   | { readonly type: 'arm'; readonly timer: Timer; readonly mode: 'start' | 'resume' }

@@ -1,4 +1,5 @@
 /** `finality compare A B`: what a change of a draft breaks and repairs, with the shortest schedule of each difference. */
+import { setImmediate } from 'node:timers/promises';
 import { Command } from 'commander';
 import type { ComparisonResult } from '../../properties/results/result.ts';
 import { comparisonText } from '../../reports/index.ts';
@@ -9,7 +10,8 @@ import { refuseIdle } from '../../runs/library/given.ts';
 import { type WorkerOptions, workersFrom } from '../../runs/library/work.ts';
 import { headerOf, OpenRun } from '../../runs/store/open-run.ts';
 import { refuseOverwriting } from '../../runs/store/results.ts';
-import { type ComparisonOptions, compareDrafts } from '../../sims/authors/comparison.ts';
+import type { ComparisonOptions } from '../../sims/authors/compared-scenes.ts';
+import { compareDrafts } from '../../sims/authors/comparison.ts';
 import { compareFamilyDrafts } from '../../sims/authors/family-comparison.ts';
 import { writtenIn } from '../../sims/run/plan.ts';
 import { CompositeSystem } from '../../sims/systems/composite/system.ts';
@@ -101,6 +103,7 @@ async function compare(a: string, b: string, options: CompareOptions): Promise<n
       children,
       mostStates,
       stop,
+      pause: setImmediate,
       idle: (text) => note(`note: ${text}`),
       progress: (done, of) => show(`${done} of ${of} searches`),
     }),

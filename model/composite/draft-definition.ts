@@ -15,6 +15,7 @@ import { CLAIM_NAMES, type ClaimName, isClaimName } from './claims.ts';
 import type { Fold } from './coordinator.ts';
 import { type Draft, type Duration, parseDraft, type Written } from './draft.ts';
 import { CHARTS, type ChartName, type MachineKind, type OwnMachines } from './machines.ts';
+import { OPEN_MEMBERS, type OpenDefinition, openProblems, type RoleMachines } from './open-definition.ts';
 import { isRuleName, RULE_NAMES, type Rules, switchFor, valuesOfRule } from './rules.ts';
 import type { STATE_NAMES } from './state-names.ts';
 import { isSwitchName, SWITCH_NAMES, type Switches } from './switches.ts';
@@ -33,7 +34,7 @@ export interface FoldDefinition {
   readonly tags: readonly string[];
 }
 
-export interface DraftDefinition {
+export interface DraftDefinition<Roles extends RoleMachines = Record<never, never>> extends OpenDefinition<Roles> {
   /** Of the format of draft files; absent means 1. */
   readonly version?: 1;
   /** `reference`, `published`, or any other draft name. */
@@ -56,14 +57,14 @@ type Extending<Base extends string> = Base extends `gate-${string}`
   ? GateDraftDefinition
   : Base extends `saga-${string}`
     ? SagaDraftDefinition
-    : DraftDefinition;
+    : Omit<DraftDefinition, keyof OpenDefinition>;
 
 /** Returns its argument; it exists to type-check a draft file. */
-export const defineDraft = <Base extends string = string>(
-  definition: { readonly extends: Base } & Extending<Base>,
-): Extending<Base> => definition;
+export const defineDraft = <Base extends string = string, Roles extends RoleMachines = Record<never, never>>(
+  definition: { readonly extends: Base } & Extending<Base> & OpenDefinition<Roles>,
+): Extending<Base> & OpenDefinition<Roles> => definition;
 
-const MEMBERS = ['extends', 'switches', 'claims', 'rules', 'machines', 'timers', 'folds'] as const;
+const MEMBERS = ['extends', 'switches', 'claims', 'rules', 'machines', 'timers', 'folds', ...OPEN_MEMBERS] as const;
 const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
@@ -102,6 +103,7 @@ export function readDefinition(file: unknown, onlySwitches = false): Parsed<Draf
     ...named(value.rules, 'rules', RULE_NAMES, isRuleName, valuesOfRule),
     ...named(value.machines, 'machines', CHARTS, isChartName, () => undefined),
     ...shapeProblems(value),
+    ...openProblems(value),
   );
   for (const [name, reading] of Object.entries(isObject(value.rules) ? value.rules : {})) {
     const read = isRuleName(name) ? switchFor(name, String(reading)) : undefined;
@@ -208,14 +210,19 @@ function named<N extends string>(
 }
 
 /** What the machines of a file add to a draft. */
-export type Added = Pick<Written, 'timers' | 'folds' | 'starts'>;
+export type Added = Pick<Written, 'timers' | 'folds' | 'starts' | 'digest' | 'isOpen'>;
 
 /**
  * The draft that a definition describes. If it only sets switches, it gets the usual name for those switches; otherwise
  * its name is `file`. `more` holds what follows the file name, as in `./my-draft.ts+profile=mitigation_cdl`.
  */
 export function draftOf(
-  { extends: base, switches = {}, rules = {}, claims }: Omit<DraftDefinition, 'machines'>,
+  {
+    extends: base,
+    switches = {},
+    rules = {},
+    claims,
+  }: Pick<DraftDefinition, 'extends' | 'switches' | 'rules' | 'claims'>,
   machines: OwnMachines,
   file: string,
   more: readonly string[] = [],
@@ -225,7 +232,7 @@ export function draftOf(
   const draft = parseDraft([base, ...said, ...more].join('+'));
   if (!draft.ok) return draft;
   const own = Object.entries(rules).filter(([name, value]) => draft.value.rules[name as keyof Rules] !== value);
-  if (own.length === 0 && Object.keys(machines).length === 0 && claims === undefined) return draft;
+  if (own.length === 0 && Object.keys({ ...machines, ...added }).length === 0 && claims === undefined) return draft;
   return parsed({
     ...draft.value,
     name: [file, ...more].join('+'),

@@ -14,6 +14,7 @@ import type { Fold } from './coordinator.ts';
 import { type ChildStarts, leftOutOf, type MachineKind, type OwnMachines } from './machines.ts';
 import type { Mutation } from './mutation.ts';
 import { MUTATIONS, mutation } from './mutations.ts';
+import type { OpenPart } from './open-part.ts';
 import { type Rules, rulesOf } from './rules.ts';
 import {
   isSwitchName,
@@ -39,6 +40,8 @@ export interface Draft {
   readonly rules: Rules;
   /** Set only if the draft's file says more than a name can express; `name` is then the name of the file. */
   readonly written?: Written;
+  /** Set only if the draft's file has roles or properties, or messages that name their receivers. */
+  readonly open?: OpenPart;
 }
 
 /** In milliseconds, or in TTLs of the child that has the timer; for a coordinator, of the shortest. */
@@ -56,6 +59,10 @@ export interface Written {
   readonly timers?: Readonly<Record<string, Duration>>;
   readonly folds?: readonly Fold[];
   readonly starts?: ChildStarts;
+  /** Of the file, if it has functions that no table shows. */
+  readonly digest?: string;
+  /** The tuned engines cannot hold its machines. */
+  readonly isOpen?: true;
 }
 
 /** The timers of a draft; an engine knows each by its place here. */

@@ -30,7 +30,7 @@ export interface ChildStarts {
 }
 
 /** The state at which a child begins. `preparing`: how many of the first children are required and can prepare. */
-export function startOfChild({ written }: WithMachines, place: number, preparing: number): number {
+export function startOfChild({ written }: Pick<WithMachines, 'written'>, place: number, preparing: number): number {
   const { firstChild, lastChild } = written?.starts ?? {};
   if (preparing === 1 && firstChild !== undefined && lastChild !== undefined)
     throw new MachineRefused('the draft has a firstChild and a lastChild, but only one child prepares');
@@ -68,11 +68,15 @@ export type OwnMachines = { readonly [Kind in MachineKind]?: ClosedMachine };
 interface WithMachines {
   readonly rules: Rules;
   readonly omission?: LeftOut<MachineKind>;
-  readonly written?: { readonly machines: OwnMachines; readonly starts?: ChildStarts };
+  readonly written?: { readonly machines?: OwnMachines; readonly starts?: ChildStarts; readonly isOpen?: true };
 }
 
 export function machineOf({ rules, omission, written }: WithMachines, kind: MachineKind): RoleSource {
-  const own = written?.machines[kind];
+  if (written?.isOpen === true)
+    throw new MachineRefused(
+      'this draft runs on the open engine, which sim, verify, compare, replay and draft show have',
+    );
+  const own = written?.machines?.[kind];
   if (own !== undefined) return own;
   const built = BUILT[kind](rules);
   return omission?.chart === kind ? { ...built, machine: without(built.machine, omission.omission) } : built;

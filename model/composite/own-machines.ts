@@ -124,6 +124,12 @@ class Closing {
         if (output.type === 'arm') this.addTimer(name, output.timer);
         if (output.type === 'tell' && output.order !== 'CRASH') this.addMessage('leg', { type: output.order });
         if (output.type !== 'send') continue;
+        if (output.to !== undefined)
+          throw new NameRefused(
+            'sendTo',
+            'a function hides that it names the receiver of a message',
+            'write outputs.sendTo in the action itself',
+          );
         if (kind === 'child') this.addMessage('leg', legEvent(output.message));
         else if (output.message.type !== 'PREPARE') this.addToChild(heardByChild(output.message));
         else if (kind === 'operator')

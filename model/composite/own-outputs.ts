@@ -58,7 +58,14 @@ function isName(what: string, name: unknown): void {
 
 /** Throws if the engines would not play the output as it is meant. `event` is what the machine reacts to. Returns notes. */
 export function checkOutput(kind: MachineKind, event: string, output: Output): readonly string[] {
-  if (!OUTPUTS_OF[kind].includes(output.type)) {
+  const isAddressed = output.type === 'send' && output.to !== undefined && (kind === 'head' || kind === 'child');
+  if (output.type === 'send' && output.to !== undefined && !isAddressed)
+    throw new NameRefused(
+      'sendTo',
+      `a ${kind} cannot name the receiver of a message`,
+      'leave that to the head or a child',
+    );
+  if (!isAddressed && !OUTPUTS_OF[kind].includes(output.type)) {
     const word = output.type === 'arm' ? 'start' : output.type;
     throw new NameRefused(word, `the output "${word}" is not for a ${kind}`, INSTEAD[kind]);
   }
@@ -147,6 +154,8 @@ const TAGS_OF: Readonly<Record<MachineKind, readonly string[]>> = {
   log: ['committed'],
   operator: [],
 };
+
+export const isSlipOfTag = (tag: string): boolean => misspeltName(tag, Object.values(TAGS_OF).flat()) !== undefined;
 
 export const tagsOf = ({ machine }: RoleMachine): readonly string[] => [
   ...new Set([...statesIn(machine.config as NewState)].flatMap(([{ tags }]) => listOf(tags))),

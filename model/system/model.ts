@@ -45,6 +45,8 @@ export interface StateView {
   readonly name: string;
   readonly value: unknown;
   readonly context: Readonly<Record<string, unknown>>;
+  /** For a party that keeps track of its own crashes. */
+  readonly isDown?: boolean;
   hasTag(tag: string): boolean;
   matches(state: unknown): boolean;
 }

@@ -14,6 +14,18 @@ import type { Fallen, Scene } from '../systems/composite/explored/scene.ts';
 
 export type Pair<T> = readonly [T, T];
 
+export interface ComparisonOptions {
+  readonly children: number;
+  /** Limit per setting and draft. */
+  readonly mostStates: number;
+  readonly stop: () => boolean;
+  readonly progress: (done: number, of: number) => void;
+  /** Awaited between two slices of a search in this thread, so that an interruption is heard. */
+  readonly pause?: () => Promise<unknown>;
+  /** Receives a message about a change that had no effect. */
+  readonly idle?: (text: string) => void;
+}
+
 /** For each difference the shortest schedule that shows it. `tell` gets the place of its setting in `scenes`. */
 export function schedulesOf(
   scenes: readonly Pair<Scene>[],

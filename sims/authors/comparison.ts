@@ -20,23 +20,21 @@ import { isRequired } from '../systems/composite/required.ts';
 import { sent } from '../systems/composite/system.ts';
 import type { JobRunner } from '../workers/jobs.ts';
 import { type ComparedRuns, compareRuns } from './compared-runs.ts';
-import { changeOf, type Pair, schedulesOf, tellingSchedule, verdictOf } from './compared-scenes.ts';
+import {
+  type ComparisonOptions,
+  changeOf,
+  type Pair,
+  schedulesOf,
+  tellingSchedule,
+  verdictOf,
+} from './compared-scenes.ts';
+import { compareOpenDrafts } from './open-comparison.ts';
 
 interface Setup {
   readonly name: string;
   readonly children: number;
   readonly judgedBy: 'steps' | 'Theorem 2';
   readonly bounds: CompositeBounds;
-}
-
-export interface ComparisonOptions {
-  readonly children: number;
-  /** Limit per setting and draft. */
-  readonly mostStates: number;
-  readonly stop: () => boolean;
-  readonly progress: (done: number, of: number) => void;
-  /** Receives a message about a change that had no effect. */
-  readonly idle?: (text: string) => void;
 }
 
 /** A draft with its machines as tables, so that they are computed only once for all settings. */
@@ -49,6 +47,25 @@ function closed(draft: Draft): Draft {
 
 /** Undefined if the comparison was stopped. */
 export async function compareDrafts(
+  runner: JobRunner,
+  drafts: Pair<Draft>,
+  options: ComparisonOptions,
+): Promise<ComparisonResult | undefined> {
+  if (drafts.some(({ written }) => written?.isOpen === true)) return compareOpenDrafts(drafts, options, false);
+  const tuned = await compareTuned(runner, drafts, options);
+  if (tuned === undefined || drafts.every(({ open }) => open === undefined)) return tuned;
+  const own = await compareOpenDrafts(drafts, options, true);
+  return (
+    own && {
+      ...tuned,
+      settings: [...tuned.settings, ...own.settings],
+      properties: [...tuned.properties, ...own.properties],
+      schedules: [...tuned.schedules, ...own.schedules],
+    }
+  );
+}
+
+async function compareTuned(
   runner: JobRunner,
   [a, b]: Pair<Draft>,
   { children, mostStates, stop, progress, idle }: ComparisonOptions,

@@ -1,7 +1,7 @@
 /** A model with its judges, compiled for both engines. */
-import type { Model } from '../../model/system/model.ts';
+import type { Model, Said } from '../../model/system/model.ts';
 import { defineProperty, type Property } from '../../properties/property.ts';
-import { Conditions } from './conditions.ts';
+import { CachedCondition, Conditions, type Standings } from './conditions.ts';
 import type { Judging } from './judging.ts';
 import { Monitors } from './monitors.ts';
 import { Narration } from './narration.ts';
@@ -17,6 +17,7 @@ export class CompiledModel {
   readonly monitors: Monitors;
   /** The monitors, then the claims. */
   readonly properties: readonly Property[];
+  private readonly endings: readonly { readonly when: CachedCondition; readonly said: Said }[];
 
   constructor(model: Model, judging: Judging) {
     this.model = model;
@@ -24,8 +25,19 @@ export class CompiledModel {
     this.tables = new Tables(model);
     this.narration = new Narration(this.tables, judging.children);
     this.conditions = new Conditions(this.tables, judging.properties.length);
+    const { endings = [] } = judging;
+    this.endings = endings.map(({ when, said }) => ({
+      when: new CachedCondition(this.tables, 'an ending', when),
+      said,
+    }));
     this.monitors = new Monitors(this.tables, judging);
     this.properties = [...judging.properties, ...model.claims.map(claimProperty)];
+  }
+
+  /** The line that ends a run in these standings, if the monitors need one. */
+  ending(standings: Standings): number | undefined {
+    const said = this.endings.find(({ when }) => when.holds(standings))?.said ?? this.judging.ending;
+    return said && this.tables.saying(said);
   }
 
   /** The ways to split the parties in two, each as the bits of those that are cut off from the first. */
@@ -47,7 +59,7 @@ export class CompiledModel {
 export const MAX_HOSTS_FOR_ALL_SPLITS = 8;
 
 /** The engines judge a claim on the states, and say so in a line of the trace. This monitor reads that line for reports. */
-function claimProperty({ id, rule, kind }: Model['claims'][number]): Property {
+export function claimProperty({ id, rule, kind }: Model['claims'][number]): Property {
   return defineProperty<null, null>({
     id,
     rule,

@@ -84,8 +84,9 @@ export class RunJudge {
 
   /** `how`: nothing more happens, there are too many steps, or the run has left the model's own bounds. */
   end(how: 'quiet' | 'cut' | 'outside', standings: Standings, at: number, cause: number): void {
-    const { judging, tables, conditions } = this.compiled;
-    if (how === 'quiet' && judging.ending !== undefined) this.hear(tables.saying(judging.ending), at, cause);
+    const { judging, conditions } = this.compiled;
+    const ending = how === 'quiet' ? this.compiled.ending(standings) : undefined;
+    if (ending !== undefined) this.hear(ending, at, cause);
     if (how === 'cut')
       for (const [place, { kind }] of judging.properties.entries())
         if (kind === 'liveness') this.count('unjudged', place);

@@ -110,7 +110,7 @@ export class OpenSimulator implements Simulation {
       this.expect();
     }
     this.narrator?.stimulus(clock.now, 'end of run');
-    const how = this.isOutside ? 'outside' : isCut ? 'cut' : 'quiet';
+    const how = this.isOutside ? 'outside' : isCut && this.compiled.judging.endsInRetries !== true ? 'cut' : 'quiet';
     judge.end(how, this.standings, clock.now, this.cause);
     return { violated: judge.violated, events: clock.taken, quiet: how === 'quiet', hash: judge.hash };
   }

@@ -126,8 +126,8 @@ export class Space {
 
   /** What the monitors would make of a run that ends here. */
   ending(state: Int32Array): Effect | undefined {
-    const { ending } = this.compiled.judging;
-    return ending && this.monitors.step(state.slice(), this.memory, this.tables.saying(ending));
+    const line = this.compiled.ending(this.standingsOf(state));
+    return line === undefined ? undefined : this.monitors.step(state.slice(), this.memory, line);
   }
 
   sentBy(state: Int32Array, step: Step): readonly number[] {

@@ -136,7 +136,10 @@ export class Tables {
   view(party: number, standing: number): PartyView {
     const views = this.views[party] as (PartyView | undefined)[];
     const { id, behaviour } = this.parties[party] as Party;
-    views[standing] ??= { ...behaviour.view(this.states[party]?.at(standing >> 1)), id, isUp: (standing & 1) === 0 };
+    if (views[standing] === undefined) {
+      const view = behaviour.view(this.states[party]?.at(standing >> 1));
+      views[standing] = { ...view, id, isUp: (standing & 1) === 0 && view.isDown !== true };
+    }
     return views[standing];
   }
 

@@ -129,9 +129,9 @@ export class Walk {
 
   /** Ends the trace as one in which nothing more happens, for the monitors. */
   end(): void {
-    const { judging, tables } = this.space.compiled;
-    if (judging.ending === undefined) return;
-    this.add(tables.saying(judging.ending));
+    const line = this.space.compiled.ending(this.space.standingsOf(this.state));
+    if (line === undefined) return;
+    this.add(line);
     for (const place of this.space.ending(this.state)?.violated ?? []) this.violate(place);
   }
 

@@ -9,7 +9,7 @@ export type Migration = (file: Members) => Members;
 
 export interface SystemKind<Act = unknown, Scenario extends AnyScenario = AnyScenario> {
   /** In plans: what kind of act they are about. */
-  readonly name: 'composite' | 'delegated task' | 'protocol' | 'saga' | 'system';
+  readonly name: 'composite' | 'open composite' | 'delegated task' | 'protocol' | 'saga' | 'system';
   readonly failureFile: System['failureFile'];
   /** By earlier version of the failure file: turns its JSON into that of the next version. */
   readonly migrations?: Readonly<Record<number, Migration>>;

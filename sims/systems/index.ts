@@ -9,12 +9,13 @@ import { systemInThread } from '../run/in-thread.ts';
 import type { SystemKind } from '../run/kind.ts';
 import { type ReadPlan, readPlan } from '../run/plan.ts';
 import type { SentDraft, System } from '../system.ts';
+import { OPEN_COMPOSITE } from './composite/open/system.ts';
 import { COMPOSITE, CompositeSystem } from './composite/system.ts';
 import { DELEGATION, DelegationSystem } from './delegation/system.ts';
 import { PROTOCOL, ProtocolSystem, type SentProtocol } from './protocol/system.ts';
 import { SAGA, SagaSystem } from './saga/system.ts';
 
-const KINDS = [COMPOSITE, DELEGATION, PROTOCOL, SAGA, OPEN] as unknown as readonly SystemKind[];
+const KINDS = [COMPOSITE, DELEGATION, PROTOCOL, SAGA, OPEN, OPEN_COMPOSITE] as unknown as readonly SystemKind[];
 
 /** The system of a draft as a thread was sent it. */
 export function systemOf(draft: SentDraft): System {

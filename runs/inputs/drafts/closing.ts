@@ -1,29 +1,17 @@
 /** Closes the machines of a draft or protocol definition to tables, which are data and can be sent to other threads. */
 
-import type { Duration } from '../../../model/composite/draft.ts';
-import {
-  type Added,
-  type DraftDefinition,
-  draftOf,
-  foldsOfDefinition,
-  readDefinition,
-} from '../../../model/composite/draft-definition.ts';
-import type { OwnMachines } from '../../../model/composite/machines.ts';
-import { ownCharts } from '../../../model/composite/own-charts.ts';
-import { closeCharts } from '../../../model/composite/own-machines.ts';
 import { type Acts, type ClosedForActs, closedForActs } from '../../../model/family/closing.ts';
 import { familyOf } from '../../../model/family/families.ts';
 import type { InputProblem } from '../../../model/input.ts';
 import { NameRefused } from '../../../model/machine/chart-names.ts';
 import { OMIT } from '../../../model/machine/omissions.ts';
 import { MachineRefused } from '../../../model/machine/table.ts';
-import { TIMERS } from '../../../model/names.ts';
-import { nearestText } from '../../../model/nearest-name.ts';
 import { type ClosedProtocol, closedProtocol } from '../../../model/protocol/closed-protocol.ts';
 import type { ProtocolDefinition } from '../../../model/protocol/definition.ts';
 import { type DeadHandler, deadHandlersIn } from '../../../model/protocol/names.ts';
 import { EACH_PIECE, type Incomplete, withoutEachPiece } from '../../../model/protocol/pieces.ts';
 import { isSystem } from '../../../model/system/system-model.ts';
+import { type ClosedDraft, closedDraft, type DraftContext, type OpenDraft } from './composite-draft.ts';
 
 export interface DraftText {
   readonly path: string;
@@ -42,62 +30,20 @@ export type DraftAnswer =
       readonly incomplete?: readonly Incomplete[];
     }
   | ClosedForActs
-  | {
-      readonly definition: Omit<DraftDefinition, 'machines'>;
-      readonly machines: OwnMachines;
-      readonly added: Added;
-      /** What is named but has no effect. */
-      readonly notes: readonly string[];
-    }
+  | ClosedDraft
+  | OpenDraft
   /** It has functions that the open engine needs, so the caller must run the file itself. */
   | { readonly isOpen: true }
   | { readonly problems: readonly InputProblem[] };
 
-interface Context extends Omit<DraftText, 'text'> {
-  /** Told where the work is, so that a definition that loops can be located. */
-  readonly say: (line: string) => void;
-}
+type Context = Omit<DraftText, 'text'> & DraftContext;
 
 /** Throws what the definition's own code throws, and `MachineRefused`. */
 export function closedDefinition(value: unknown, context: Context): DraftAnswer {
-  const { path, more, say } = context;
   if (isSystem(value)) return { isOpen: true };
   if (isProtocol(value)) return protocolOf(value, context);
   const family = familyOf(Object(value).extends);
-  if (family !== undefined) return closedForActs(family, value, context);
-  const read = readDefinition(value);
-  if (!read.ok) return read;
-  const { machines: changes = {}, ...definition } = read.value;
-  const without = draftOf(definition, {}, path, more);
-  if (!without.ok) return without;
-  const { rules } = without.value;
-  const own = ownCharts(changes, rules, say);
-  const folds = foldsOfDefinition(definition);
-  const { machines, starts, timers, notes } = closeCharts(own.charts, { rules, folds, readsTag: () => false, say });
-  const added: Added = {
-    ...(timers.length + Object.keys(definition.timers ?? {}).length > 0 && { timers: durationsOf(timers, definition) }),
-    ...(folds.length > 0 && { folds }),
-    ...(starts !== undefined && { starts }),
-  };
-  return { definition, machines, added, notes: [...own.notes, ...notes] };
-}
-
-/** As long as a child stays in HOLD before it alerts, and a little more. */
-const USUAL_DURATION: Duration = { ttls: 0.5 };
-
-function durationsOf(
-  started: readonly string[],
-  { timers = {} }: Pick<DraftDefinition, 'timers'>,
-): Record<string, Duration> {
-  const idle = Object.keys(timers).find((name) => !started.includes(name));
-  if (idle === undefined) return Object.fromEntries(started.map((name) => [name, timers[name] ?? USUAL_DURATION]));
-  if ((TIMERS as readonly string[]).includes(idle))
-    throw new NameRefused(
-      idle,
-      `/timers: the length of "${idle}" follows from the document`,
-      'start a timer of your own in its place',
-    );
-  throw new NameRefused(idle, `/timers: no machine starts the timer "${idle}"`, nearestText(idle, started));
+  return family === undefined ? closedDraft(value, context) : closedForActs(family, value, context);
 }
 
 /** A protocol that lacks one of its charts is told so, and is not read as a draft. */

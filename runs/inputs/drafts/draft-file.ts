@@ -17,7 +17,7 @@ import type { SentProtocol } from '../../../sims/systems/protocol/system.ts';
 import { isDocumentName, readBytes } from '../../files.ts';
 import { notice } from '../../notices.ts';
 import { closedDefinition, type DraftAnswer, type DraftText, problemOf } from './closing.ts';
-import { definitionIn, type Loaded } from './in-process.ts';
+import { definitionIn, type Loaded, loadedValue } from './in-process.ts';
 
 const NAME = /^(?<path>-|.+?\.(?:jsonc?|ya?ml|gz|[cm]?[jt]s))(?:@(?<revision>[^+]+))?(?<more>(?:\+[^+]+)*)$/i;
 const MOST_MEMORY = 1024;
@@ -64,7 +64,9 @@ export function draftFromFile(name: string, reader = readerProgram()): Parsed<Dr
     const definition = readDocument(bytes.value, { name: 'draft', kind: /^draft$/, maxBytes: LIMITS.draftBytes, read });
     return definition.ok ? draftOf(definition.value, {}, file, more) : definition;
   }
-  return draftIn(said({ path, more, bytes: bytes.value }, reader), { path, file, more });
+  const answer = said({ path, more, bytes: bytes.value }, reader);
+  const isOpen = answer.ok && 'isOpenDraft' in answer.value;
+  return draftIn(isOpen ? runHere(path, bytes.value, more) : answer, { path, file, more });
 }
 
 /** A definition that the caller made in this process, under the name of a file. */
@@ -76,17 +78,29 @@ export function draftFromValue(name: string, definition: object): Parsed<Draft> 
 export const protocolFromValue = (path: string, definition: object): Parsed<SentProtocol> =>
   protocolIn(saidHere(definition, path, []), { path, file: path, more: [] });
 
+/** A file that has come to its end in a process of its own, and whose functions are needed in this one. */
+function runHere(path: string, bytes: Uint8Array, more: readonly string[]): Parsed<Said> {
+  const text = textOf(bytes, LIMITS.draftBytes);
+  if (!text.ok) return text;
+  const loaded = definitionIn(path, text.value);
+  return loaded.ok
+    ? saidHere(Object(loaded.value.definition), path, more, undefined, { ...loaded.value, text: text.value })
+    : loaded;
+}
+
 export function saidHere(
   definition: object,
   path: string,
   more: readonly string[],
   acts?: DraftText['acts'],
+  file?: { readonly digest: string; readonly text: string },
 ): Parsed<Said> {
+  const digest = () => (file ?? loadedValue(definition)).digest;
   try {
-    return withoutProblems(closedDefinition(definition, { path, more, acts, say: () => {} }));
+    return withoutProblems(closedDefinition(definition, { path, more, acts, say: () => {}, digest }));
   } catch (error) {
     if (!(error instanceof MachineRefused)) throw error;
-    return { ok: false, problems: [problemOf(error)] };
+    return { ok: false, problems: [problemOf(error, file?.text)] };
   }
 }
 
@@ -105,9 +119,11 @@ function draftIn(answer: Parsed<Said>, { path, file, more }: Omit<Named, 'bytes'
       `it extends ${answer.value.data.extends}, which is no draft of composites`,
       'give it with a task or a workflow, and compare it with a draft of its own kind',
     );
-  const { definition, machines, added, notes } = answer.value;
+  if ('isOpenDraft' in answer.value) throw new RangeError(`${path} has not been run in this process`);
+  const { definition, machines, added, notes, open } = answer.value;
   for (const note of notes) notice(`warning: ${file}: ${note}`);
-  return draftOf(definition, machines, file, more, added);
+  const draft = draftOf(definition, machines, file, more, added);
+  return draft.ok && open !== undefined ? parsed({ ...draft.value, open }) : draft;
 }
 
 type Code =

@@ -47,7 +47,7 @@ export const PREPARE_MESSAGE = -1;
 /** The same, sent again. */
 export const PREPARE_RETRY = -2;
 
-const accessIndex = (access: LogAccess): number =>
+export const accessIndex = (access: LogAccess): number =>
   access.operation === 'read'
     ? READ
     : access.value === 'ABORT'
@@ -249,6 +249,18 @@ export function answerBody(reply: LogReply, access: number): ObservationBody {
     case 'CAS.unknown':
       return { type: 'log.answered', operation, outcome: 'unknown' };
   }
+}
+
+/** The observation of a child that a message reaches as this event, if there is one. */
+export function receivedBody(event: EventObject): ObservationBody | undefined {
+  const { type, value, verification, presented } = event as EventObject & {
+    readonly value?: string;
+    readonly verification?: Verification;
+    readonly presented?: Presentation;
+  };
+  if (type === 'DECISION' && (value === 'COMMIT' || value === 'ABORT')) return { type: 'decision.received', value };
+  if (type !== 'PREPARE' || verification === undefined || presented === undefined) return undefined;
+  return { type: 'prepare.received', truth: verification, ...(presented === 'bound' ? {} : { presented }) };
 }
 
 export function invokedBody(access: number): ObservationBody {

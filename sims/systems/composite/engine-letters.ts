@@ -2,10 +2,10 @@
  * Observations that the engine itself makes (log, timers, crashes, faults), numbered before the runs, so that the hot
  * loop uses only integers. For an observation of a party, the index is the party's side.
  */
-import { BOUNDS, PRESENTATIONS, type Presentation, type Role, type Verification } from '../../../model/names.ts';
+import { BOUNDS, type Role } from '../../../model/names.ts';
 import type { ObservationBody, ObservationOf } from '../../../model/observation.ts';
 import { LOG_REPLIES } from '../../../model/outputs.ts';
-import { ACCESSES, answerBody, type CompiledDraft, invokedBody, READ } from './compiled-draft.ts';
+import { ACCESSES, answerBody, type CompiledDraft, invokedBody, READ, receivedBody } from './compiled-draft.ts';
 
 /** Name of the second coordinator, if there is one. */
 export const SECOND = 'coordinator-2';
@@ -82,22 +82,12 @@ export class EngineLetters {
         ),
       ),
     );
-    this.received = Int32Array.from(compiled.child.events, (event) => {
-      const { type, value } = event as { readonly type: string; readonly value?: 'COMMIT' | 'ABORT' };
-      return type === 'DECISION' && value !== undefined
-        ? compiled.letter('child', { type: 'decision.received', value }, true)
-        : -1;
-    });
-    this.presented = Int32Array.from(compiled.child.events, (event) => {
-      const { type, verification, presented } = event as {
-        readonly type: string;
-        readonly verification?: Verification;
-        readonly presented?: Presentation;
-      };
-      if (type !== 'PREPARE' || verification === undefined || presented === undefined) return -1;
-      const shown = presented === 'bound' || !(presented in PRESENTATIONS) ? {} : { presented };
-      return compiled.letter('child', { type: 'prepare.received', truth: verification, ...shown }, true);
-    });
+    const arrivals = (type: string) =>
+      Int32Array.from(compiled.child.events.map(receivedBody), (body) =>
+        body?.type === type ? compiled.letter('child', body, true) : -1,
+      );
+    this.received = arrivals('decision.received');
+    this.presented = arrivals('prepare.received');
   }
 
   issued(children: ObservationOf<'composite.issued'>['children'], joinRule: string): number {

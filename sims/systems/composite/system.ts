@@ -23,7 +23,8 @@ import { countWitnesses } from './witnesses.ts';
 const FAILURE_FILE = { format: 'composite-finality/failure', version: 1 } as const;
 
 /** A draft in a form that can be sent to a thread. */
-export const sent = (draft: Draft): string | Draft => (draft.written === undefined ? draft.name : draft);
+export const sent = ({ open: _, ...draft }: Draft): string | Draft =>
+  draft.written === undefined ? draft.name : draft;
 
 export type CompositePlan = CampaignPlan<Act, Scenario>;
 

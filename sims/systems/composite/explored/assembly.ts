@@ -6,12 +6,12 @@ import { boundsOf, type Fold, foldsIn, READ_ONLY } from '../../../../model/compo
 import { type Draft, timersOf } from '../../../../model/composite/draft.ts';
 import { heardByChild, legEvent } from '../../../../model/composite/heard-events.ts';
 import { leastOf, parseJoinRule } from '../../../../model/composite/join-rule.ts';
-import { machineOf, startOfChild } from '../../../../model/composite/machines.ts';
-import { type EventObject, eventKey } from '../../../../model/machine/setup.ts';
+import { BUILT, machineOf, startOfChild } from '../../../../model/composite/machines.ts';
+import { type EventObject, eventKey, type RoleMachine } from '../../../../model/machine/setup.ts';
 import { PRESENTATIONS, type Presentation, type Verification, WRONG_PRESENTATIONS } from '../../../../model/names.ts';
 import { addresseesOf, type Group, type Message, ROGUE_RECEIPTS } from '../../../../model/outputs.ts';
 import type { Property } from '../../../../properties/property.ts';
-import type { Asked, Assembly, Count, Fact, Kind, Outcome, Spontaneous } from '../../../explorer/assembly.ts';
+import type { Asked, Assembly, Count, Fact, Kind, Outcome, Place, Spontaneous } from '../../../explorer/assembly.ts';
 import { type Act, groupOf } from '../act.ts';
 import { SECOND } from '../engine-letters.ts';
 import type { CompositeBounds } from './bounds.ts';
@@ -29,6 +29,19 @@ export function compositeAssembly(
   bounds: CompositeBounds,
   properties: readonly Property[],
 ): Assembly {
+  return {
+    ...compositeRules(draft, act, bounds),
+    ...(properties.length === 0 ? {} : { observer: compositeObserver(draft, act, properties) }),
+    head: machineOf(draft, 'head'),
+    leg: machineOf(draft, 'leg'),
+    child: machineOf(draft, 'child'),
+    log: machineOf(draft, 'log'),
+    ...(bounds.operatorActs > 0 ? { operator: machineOf(draft, 'operator') } : {}),
+  };
+}
+
+/** How the parties meet, and what may go wrong; the open engine follows the same rules. */
+export function compositeRules(draft: Draft, act: Act, bounds: CompositeBounds): Omit<Assembly, Place | 'observer'> {
   const { rules } = draft;
   const joinRule = parseJoinRule(act.joinRule) ?? { kind: 'ALL_REQUIRED' };
   const folds = foldsIn(draft, joinRule);
@@ -37,7 +50,7 @@ export function compositeAssembly(
   if (bounds.secondCoordinator && bounds.composites === 2)
     throw new RangeError('two composites have one coordinator each');
   const unheard = rules.profile === 'mitigation_nocdl';
-  const volatile = rules.repeats === 'taken_for_new' || tellsRetriesApart(draft);
+  const volatile = rules.repeats === 'taken_for_new' || tellsRetriesApart(draft) || readsRetry(draft);
   return {
     children: kinds.length,
     heads: bounds.secondCoordinator || bounds.composites === 2 ? 2 : 1,
@@ -46,13 +59,7 @@ export function compositeAssembly(
     endsWhateverIsPending: rules.decisionFor === 'whatever_is_pending',
     kinds,
     called: { second: SECOND },
-    ...(properties.length === 0 ? {} : { observer: compositeObserver(draft, act, properties) }),
     timers: timersOf(draft),
-    head: machineOf(draft, 'head'),
-    leg: machineOf(draft, 'leg'),
-    child: machineOf(draft, 'child'),
-    log: machineOf(draft, 'log'),
-    ...(bounds.operatorActs > 0 ? { operator: machineOf(draft, 'operator') } : {}),
     facts: [
       ...folds.map((fold) => factOf(fold, children)),
       {
@@ -123,6 +130,17 @@ function tellsRetriesApart({ written }: Draft): boolean {
       reactions.get(state * keys.length + number) !== reactions.get(state * keys.length + first);
     return retry === true && first >= 0 && states.some((_, state) => differs(state));
   });
+}
+
+/** The same for a child that is no table, from the text of the guards and actions that the file gives it. */
+function readsRetry({ open, written, rules }: Draft): boolean {
+  if (open === undefined || written?.isOpen !== true) return false;
+  const functionsOf = (role: RoleMachine | undefined): readonly unknown[] =>
+    Object.values({ ...role?.machine.implementations.guards, ...role?.machine.implementations.actions });
+  const given = functionsOf(BUILT.child(rules));
+  const own = [open.charts.child, open.charts.firstChild, open.charts.lastChild].flatMap(functionsOf);
+  const textOf = (each: unknown) => [each, ...Object.values(Object(each))].map(String).join();
+  return own.some((each) => !given.includes(each) && /\bretry\b/.test(textOf(each)));
 }
 
 /**

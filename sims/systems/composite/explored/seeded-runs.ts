@@ -4,7 +4,6 @@
  */
 import type { Draft } from '../../../../model/composite/draft.ts';
 import type { PropertyId } from '../../../../properties/property.ts';
-import { PROPERTIES, property } from '../../../../properties/registry.ts';
 import type { Timeline } from '../../../../properties/results/timeline.ts';
 import type { Way } from '../../../explorer/counterexample.ts';
 import {
@@ -18,8 +17,8 @@ import {
 import { failureTimeline } from '../../../run/failure-timeline.ts';
 import { cutAt } from '../../../run/run.ts';
 import { shrink } from '../../../run/shrink.ts';
+import type { AnyScenario, System } from '../../../system.ts';
 import type { Act } from '../act.ts';
-import { isRequired } from '../required.ts';
 import { type Faults, MAIN_SCENARIOS, type Scenario } from '../scenario.ts';
 import { CompositeSystem } from '../system.ts';
 import type { CompositeBounds } from './bounds.ts';
@@ -56,38 +55,44 @@ export function* inSeededRuns(
 ): Generator<number, SeenInRuns, boolean | undefined> {
   if (runs === 0) return NO_RUNS;
   const within = (scenarios: readonly Scenario[]) => scenarios.map((each) => withoutRuledOut(each, bounds));
-  const parts = [
-    { scenarios: within(MAIN_SCENARIOS), runs: Math.ceil((runs * 2) / 3) },
-    { scenarios: within(AFTER_A_SPLIT), runs: Math.floor(runs / 3) },
-  ];
-  const system = new CompositeSystem(draft);
+  const planOf = (scenarios: readonly Scenario[]) => ({ act, scenarios: within(scenarios), seed: '1' });
+  return yield* seenInRuns(new CompositeSystem(draft), [
+    { plan: planOf(MAIN_SCENARIOS), runs: Math.ceil((runs * 2) / 3) },
+    { plan: planOf(AFTER_A_SPLIT), runs: Math.floor(runs / 3) },
+  ]);
+}
+
+export function* seenInRuns<Faulty extends AnyScenario>(
+  system: System<Act, Faulty>,
+  parts: readonly { readonly plan: CampaignPlan<Act, Faulty>; readonly runs: number }[],
+): Generator<number, SeenInRuns, boolean | undefined> {
   let total = NOTHING;
   let interrupted = false;
   const violated = new Map<PropertyId, RunWay>();
-  for (const part of parts) {
-    const plan = { act, scenarios: part.scenarios, seed: '1' };
+  for (const { plan, runs } of parts) {
     const campaign = new Campaign(system, plan);
     let seen = NOTHING;
-    for (let from = 0; from < part.runs && !interrupted; from += BLOCK) {
-      seen = addBlocks(seen, campaign.block(from, Math.min(BLOCK, part.runs - from), false));
+    for (let from = 0; from < runs && !interrupted; from += BLOCK) {
+      seen = addBlocks(seen, campaign.block(from, Math.min(BLOCK, runs - from), false));
       interrupted = (yield total.runs + seen.runs) === true;
     }
     for (const [id, way] of shortestIn(system, plan, seen)) if (!violated.has(id)) violated.set(id, way);
     total = addBlocks(total, seen);
   }
-  const exercised = PROPERTIES.flatMap(({ id }, index) => ((total.exercised[index] ?? 0) > 0 ? [id] : []));
+  const exercised = system.properties.flatMap(({ id }, index) => ((total.exercised[index] ?? 0) > 0 ? [id] : []));
   return { runs: total.runs, exercised, violated, interrupted };
 }
 
 /** The first violating run of each property, shortened. */
-function* shortestIn(
-  system: CompositeSystem,
-  plan: CampaignPlan<Act, Scenario>,
+function* shortestIn<Faulty extends AnyScenario>(
+  system: System<Act, Faulty>,
+  plan: CampaignPlan<Act, Faulty>,
   { failing }: BlockResult,
 ): Generator<readonly [PropertyId, RunWay]> {
-  for (const { id } of PROPERTIES) {
+  for (const property of system.properties) {
+    const { id } = property;
     const first = failing.find((each) => each.property === id);
-    if (first === undefined || !isRequired(property(id), system.draft)) continue;
+    if (first === undefined || !system.isRequired(property)) continue;
     const scenario = scenarioOf(plan, first.run);
     const short = shrink(system, { act: plan.act, scenario, tape: first.tape }, id, false, BUDGET);
     if (short === undefined) throw new Error(`run ${first.run} of ${system.name} violated ${id} once and not again`);

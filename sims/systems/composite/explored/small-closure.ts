@@ -31,7 +31,7 @@ export const SMALL_SCENES =
   'in small composites of at most 2 children that can prepare, with a crash, an outage, a lost message and refusals';
 
 /** The first children that can prepare, and one child of each other kind. */
-function smaller(act: Act, preparing: number): Act {
+export function smaller(act: Act, preparing: number): Act {
   const kept = { preparing, unprepared: 1, optional: 1 };
   const left = { ...kept };
   const isKept = act.children.map((child) => left[groupOf(child)]-- > 0);

@@ -1,0 +1,72 @@
+/** What a draft file may say in the words of `defineSystem`: roles, their network and faults, and properties. */
+import type { AnyStateMachine } from 'xstate';
+import * as z from 'zod';
+import { type InputProblem, pointerOf } from '../input.ts';
+import { nearestText } from '../nearest-name.ts';
+import type { PartyState, RoleDefinition, SystemProperty, SystemState } from '../system/definition.ts';
+import { claimsSchema, rolesSchema } from '../system/system-model.ts';
+import type { MachineKind } from './machines.ts';
+import type { DraftNetwork } from './open-part.ts';
+
+export type RoleMachines = Readonly<Record<string, AnyStateMachine>>;
+
+/** The parties as a property sees them: the composite's own, and those of the file's roles. */
+export type DraftState<Roles extends RoleMachines = Record<never, never>> = SystemState<Roles> & {
+  readonly [Kind in MachineKind]: readonly PartyState<AnyStateMachine>[];
+};
+
+export interface OpenDefinition<Roles extends RoleMachines = Record<never, never>> {
+  /** Further roles. One with the name `logClient` takes the place of the log. */
+  readonly roles?: { readonly [Role in keyof Roles]: RoleDefinition<Roles[Role], NoInfer<DraftState<Roles>>> };
+  /** For messages that name their receiver. Absent: they may be lost, repeated and reordered. */
+  readonly network?: DraftNetwork;
+  /** How often the parties of the file's roles may crash, or stop for good. */
+  readonly faults?: {
+    readonly crash?: { readonly [Role in keyof NoInfer<Roles>]?: number };
+    readonly stop?: { readonly [Role in keyof NoInfer<Roles>]?: number };
+  };
+  /** States outside it are left out. */
+  readonly within?: (state: NoInfer<DraftState<Roles>>) => boolean;
+  /** Judged beside the composite's own. */
+  readonly properties?: Readonly<Record<string, SystemProperty<NoInfer<DraftState<Roles>>>>>;
+}
+
+const members = <Shape extends z.ZodRawShape>(shape: Shape) =>
+  z.strictObject(shape, {
+    error: (issue) =>
+      issue.code === 'unrecognized_keys'
+        ? `"${issue.keys[0]}" is no member here: ${nearestText(issue.keys[0] ?? '', Object.keys(shape))}`
+        : undefined,
+  });
+
+const times = z.record(z.string(), z.int().min(0).max(100)).optional();
+
+const schema = z.looseObject({
+  roles: rolesSchema.optional(),
+  network: members({
+    order: z.enum(['none', 'fifo']).optional(),
+    loses: z.boolean().optional(),
+    repeats: z.boolean().optional(),
+    capacity: z.int().min(1).max(64).optional(),
+    calls: z.array(z.string()).optional(),
+  }).optional(),
+  faults: members({ crash: times, stop: times }).optional(),
+  within: z.custom((value) => typeof value === 'function', 'this must be a function').optional(),
+  properties: claimsSchema.optional(),
+});
+
+export const OPEN_MEMBERS = Object.keys(schema.shape);
+
+const REMEDIES: Readonly<Record<string, string>> = {
+  roles: 'write roles: { acceptor: { machine, count: 3 } }',
+  properties: 'write properties: { name: always(({ child }) => …) }',
+  faults: "name roles of this file here; --allow and --faults choose the composite's own faults",
+};
+
+export function openProblems(definition: object): readonly InputProblem[] {
+  return (schema.safeParse(definition).error?.issues ?? []).map((issue) => ({
+    pointer: pointerOf(issue.path),
+    reason: (issue.code === 'invalid_key' ? issue.issues[0]?.message : undefined) ?? issue.message,
+    remedy: REMEDIES[String(issue.path[0])] ?? 'see docs/authors.md',
+  }));
+}

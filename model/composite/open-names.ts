@@ -1,0 +1,233 @@
+/**
+ * The names in a draft whose messages carry any data, so that its charts cannot be closed to tables beforehand. They are
+ * read from the charts as they are written; what an action computes is checked when it runs.
+ */
+import { NameRefused } from '../machine/chart-names.ts';
+import { handledBy, handles } from '../machine/dead-handlers.ts';
+import type { RoleMachine } from '../machine/setup.ts';
+import { TIMERS } from '../names.ts';
+import { misspeltName, nearestText } from '../nearest-name.ts';
+import { type Output, SENDER } from '../outputs.ts';
+import { Chart, isHandledBy } from '../system/chart.ts';
+import { legEvent } from './heard-events.ts';
+import { BUILT, CHARTS, type ChartName, kindOfChart, MACHINES, type MachineKind } from './machines.ts';
+import { CALLER, computedIn, LOG_CLIENT, type OpenPart, outputsIn } from './open-part.ts';
+import { type Surroundings, within } from './own-machines.ts';
+import { checkOutput, checkTags, tagsOf } from './own-outputs.ts';
+
+/** A message, order or timer on its way. `to`: a role; undefined if it is computed, or a reply. */
+interface Sent {
+  readonly type: string;
+  readonly to: string | undefined;
+}
+
+/** The built-in roles that a message can name. */
+const ADDRESSED: readonly string[] = ['head', 'child'];
+
+function sentBy(kind: MachineKind, output: Output): readonly Sent[] {
+  if (output.type === 'tell') return [{ type: output.order, to: 'leg' }];
+  if (output.type === 'arm') return [{ type: `TIMER.${output.timer}`, to: kind }];
+  if (output.type !== 'send') return [];
+  const { message, to } = output;
+  if (to !== undefined) return [{ type: message.type, to: to === SENDER ? undefined : to }];
+  return [kind === 'child' ? { type: legEvent(message).type, to: 'leg' } : { type: message.type, to: 'child' }];
+}
+
+const roleOf = (address: string): string => address.replace(/ \d+$/, '');
+
+class Names {
+  readonly notes = new Set<string>();
+  private readonly open: OpenPart;
+  private readonly surroundings: Surroundings;
+  private readonly own: readonly (readonly [ChartName, RoleMachine])[];
+  private readonly roles: ReadonlyMap<string, Chart>;
+  private readonly sent: ReadonlyMap<string, readonly Sent[]>;
+  private readonly computed: readonly string[];
+
+  constructor(open: OpenPart, surroundings: Surroundings) {
+    this.open = open;
+    this.surroundings = surroundings;
+    this.own = CHARTS.flatMap((name) => (open.charts[name] === undefined ? [] : [[name, open.charts[name]] as const]));
+    this.roles = new Map(Object.entries(open.roles).map(([role, { machine }]) => [role, new Chart(machine)]));
+    this.sent = new Map<string, readonly Sent[]>([
+      ...this.own.map(
+        ([name, { machine }]) => [name, outputsIn(machine).flatMap((each) => sentBy(kindOfChart(name), each))] as const,
+      ),
+      ...[...this.roles].map(
+        ([role, { sends }]) => [role, sends.map(({ message: type, to }) => ({ type, to }))] as const,
+      ),
+    ]);
+    this.computed = [
+      ...this.own.flatMap(([name, role]) => computedIn(role, this.given(name))),
+      ...[...this.roles.values()].flatMap(({ computed }) => computed),
+    ];
+  }
+
+  /** The timers that the charts add. */
+  get timers(): readonly string[] {
+    const started = this.own
+      .flatMap(([, { machine }]) => outputsIn(machine))
+      .flatMap((each) => (each.type === 'arm' ? [each.timer] : []));
+    return [...new Set(started)].filter((timer) => !TIMERS.includes(timer));
+  }
+
+  mentions(name: string): boolean {
+    return this.computed.some((text) => text.includes(name));
+  }
+
+  check(): void {
+    this.checkRoles();
+    for (const [sender, all] of this.sent) within(sender, () => all.map((sent) => this.checkSent(sent)));
+    for (const [name, role] of this.own) within(name, () => this.checkChart(name, role));
+    for (const [role, chart] of this.roles) within(role, () => this.checkRole(role, chart));
+    for (const { event, tags } of this.surroundings.folds) {
+      this.checkSent({ type: event.type, to: 'head' });
+      const carried = tagsOf(this.open.charts.leg ?? this.given('leg'));
+      const tag = tags.find((each) => !carried.includes(each));
+      if (tag !== undefined) throw new NameRefused(tag, `no leg carries the tag "${tag}"`, nearestText(tag, carried));
+    }
+  }
+
+  private given(name: ChartName): RoleMachine {
+    return BUILT[kindOfChart(name)](this.surroundings.rules);
+  }
+
+  private checkRoles(): void {
+    const { roles, network, charts } = this.open;
+    const taken = Object.keys(roles).find((role) => [...CHARTS, CALLER].includes(role as ChartName));
+    if (taken !== undefined)
+      throw new NameRefused(
+        taken,
+        `the composite has a "${taken}" already`,
+        `change it under machines; a role "${LOG_CLIENT}" replaces the log`,
+      );
+    const called = network?.calls?.find((role) => !(role in roles));
+    if (called !== undefined)
+      throw new NameRefused(
+        called,
+        `network.calls names "${called}", which is no role of this file`,
+        nearestText(called, Object.keys(roles)),
+      );
+    const client = roles[LOG_CLIENT];
+    if (client === undefined) return;
+    if (charts.log !== undefined || this.surroundings.rules.log !== 'linearizable')
+      throw new NameRefused(
+        LOG_CLIENT,
+        `the ${LOG_CLIENT} replaces the log, so a change of the log has no effect`,
+        'leave one of them out',
+      );
+    if (
+      client.count !== undefined ||
+      client.symmetric === true ||
+      LOG_CLIENT in { ...this.open.faults?.crash, ...this.open.faults?.stop }
+    )
+      throw new NameRefused(
+        LOG_CLIENT,
+        `every party has one ${LOG_CLIENT}, which crashes with it`,
+        'give it no count, symmetry or crashes',
+      );
+    for (const type of ['READ', 'CAS']) this.checkSent({ type, to: LOG_CLIENT });
+  }
+
+  /** The events that a role has handlers for. */
+  private handlersOf(role: string): readonly string[] {
+    const chart = this.roles.get(role);
+    if (chart !== undefined) return [...chart.handlers.keys()];
+    const own = this.own.flatMap(([name, each]) => (kindOfChart(name) === role ? [each] : []));
+    return [...own, ...(role in this.open.charts ? [] : [this.given(role as MachineKind)])].flatMap(({ machine }) =>
+      handledBy(machine),
+    );
+  }
+
+  private checkSent({ type, to }: Sent): void {
+    const role = to === undefined ? undefined : roleOf(to);
+    if (role === CALLER && type === 'ANSWER') return;
+    if (role === CALLER)
+      throw new NameRefused(type, `a ${CALLER} does not take "${type}"`, nearestText(type, ['ANSWER']));
+    const all = [...ADDRESSED, ...this.roles.keys()];
+    const isBuiltIn = (MACHINES as readonly (string | undefined)[]).includes(role);
+    if (role !== undefined && !isBuiltIn && !all.includes(role))
+      throw new NameRefused(role, `it sends "${type}" to "${to}", which is no role`, nearestText(role, all));
+    if (isBuiltIn && this.given(role as MachineKind).alphabet.some((event) => event.type === type)) return;
+    const known = (role === undefined ? all : [role]).flatMap((each) => this.handlersOf(each));
+    if (known.some((handler) => isHandledBy(handler, type))) return;
+    const reason = `"${type}" goes to ${role === undefined ? 'some role' : `the ${role}`}, but no state handles it`;
+    throw new NameRefused(type.replace(/^(TIMER|VOTE|FOLD)\./, ''), reason, nearestText(type, known));
+  }
+
+  /** What may come to a role, beside what the engine sends. */
+  private comingTo(role: string): readonly string[] {
+    const mayBeReplied = role !== 'leg' && role !== 'log' && role !== 'operator';
+    return [...this.sent.values()]
+      .flat()
+      .flatMap(({ type, to }) => ((to === undefined ? mayBeReplied : roleOf(to) === role) ? [type] : []));
+  }
+
+  private refuseDeaf(handlers: readonly string[], coming: readonly string[]): void {
+    const event = handlers.find(
+      (handler) =>
+        !coming.some((type) => isHandledBy(handler, type)) && !this.mentions(handler.replace(/^TIMER\./, '')),
+    );
+    if (event !== undefined)
+      throw new NameRefused(event, `it handles "${event}", which never comes to it`, nearestText(event, coming));
+  }
+
+  private checkChart(name: ChartName, role: RoleMachine): void {
+    const kind = kindOfChart(name);
+    const { folds, readsTag } = this.surroundings;
+    const outputs = outputsIn(role.machine);
+    /** Whether an answer fits its access shows when the log runs. */
+    const notes = outputs.flatMap((each) => checkOutput(kind, each.type === 'answer' ? each.reply : '', each));
+    const isRead = (tag: string) => readsTag(tag) || (kind === 'leg' && folds.some(({ tags }) => tags.includes(tag)));
+    for (const note of [...notes, ...checkTags(kind, role, isRead)]) this.notes.add(`machine "${name}": ${note}`);
+    const coming = [
+      ...this.given(name).alphabet.map(({ type }) => type),
+      ...(kind === 'head' ? folds.map(({ event }) => event.type) : []),
+      ...new Chart(role.machine).raises,
+      ...this.comingTo(kind),
+    ];
+    this.refuseDeaf(handledBy(role.machine), coming);
+    for (const output of outputs) {
+      if (output.type === 'disarm' && !coming.includes(`TIMER.${output.timer}`) && !this.mentions(output.timer))
+        throw new NameRefused(
+          output.timer,
+          `it disarms the timer "${output.timer}", which it never starts`,
+          nearestText(`TIMER.${output.timer}`, coming),
+        );
+      if (
+        output.type === 'arm' &&
+        !handles(role.machine, `TIMER.${output.timer}`) &&
+        misspeltName(output.timer, TIMERS) !== undefined
+      )
+        throw new NameRefused(
+          output.timer,
+          `none of its states handles the timer "${output.timer}"`,
+          nearestText(output.timer, TIMERS),
+        );
+    }
+  }
+
+  private checkRole(role: string, chart: Chart): void {
+    const { spontaneous = [], faults = [] } = this.open.roles[role] ?? {};
+    const happening = [...spontaneous, ...faults].map(
+      (each) => ('type' in each ? each.type : each.event.type) as string,
+    );
+    const accesses = role === LOG_CLIENT ? ['READ', 'CAS'] : [];
+    this.refuseDeaf(
+      [...chart.handlers.keys()],
+      ['RESTART', ...accesses, ...happening, ...chart.raises, ...this.comingTo(role)],
+    );
+  }
+}
+
+/** Throws `NameRefused`. `lengths`: the timers whose length the file gives; an action that is computed may start them. */
+export function checkedNames(
+  open: OpenPart,
+  surroundings: Surroundings,
+  lengths: readonly string[],
+): { readonly timers: readonly string[]; readonly notes: readonly string[] } {
+  const names = new Names(open, surroundings);
+  names.check();
+  const computed = lengths.filter((timer) => names.mentions(timer) && !(TIMERS as readonly string[]).includes(timer));
+  return { timers: [...new Set([...names.timers, ...computed])], notes: [...names.notes] };
+}

@@ -1,0 +1,114 @@
+/** What the definition of a composite's draft comes to: tables for the tuned engines, functions for the open one, or both. */
+import type { Duration } from '../../../model/composite/draft.ts';
+import {
+  type Added,
+  type DraftDefinition,
+  draftOf,
+  foldsOfDefinition,
+  readDefinition,
+} from '../../../model/composite/draft-definition.ts';
+import { BUILT, CHARTS, kindOfChart, type OwnMachines } from '../../../model/composite/machines.ts';
+import { checkedNames } from '../../../model/composite/open-names.ts';
+import { addresses, type OpenPart } from '../../../model/composite/open-part.ts';
+import { ownCharts } from '../../../model/composite/own-charts.ts';
+import { type ClosedCharts, closeCharts } from '../../../model/composite/own-machines.ts';
+import { isSlipOfTag } from '../../../model/composite/own-outputs.ts';
+import type { InputProblem } from '../../../model/input.ts';
+import { NameRefused } from '../../../model/machine/chart-names.ts';
+import { TIMERS } from '../../../model/names.ts';
+import { nearestText } from '../../../model/nearest-name.ts';
+import { PROPERTY_IDS } from '../../../properties/property.ts';
+import { CALM } from '../../../sims/systems/composite/explored/bounds.ts';
+import { plainAct } from '../../../sims/systems/composite/explored/scene.ts';
+import { compositeModel } from '../../../sims/systems/composite/open/model.ts';
+
+export interface ClosedDraft {
+  readonly definition: Pick<DraftDefinition, 'extends' | 'switches' | 'rules' | 'claims'>;
+  readonly machines: OwnMachines;
+  readonly added: Added;
+  /** What is named but has no effect. */
+  readonly notes: readonly string[];
+  /** Only if the file has run in this process. */
+  readonly open?: OpenPart;
+}
+
+/** The draft has functions that the open engine needs, so the caller must run the file itself. */
+export interface OpenDraft {
+  readonly isOpenDraft: true;
+}
+
+export interface DraftContext {
+  readonly path: string;
+  readonly more: readonly string[];
+  /** Told where the work is, so that a definition that loops can be located. */
+  readonly say: (line: string) => void;
+  /** Of the file, if it has run in the process that needs the draft. */
+  readonly digest?: () => string;
+}
+
+/** Throws what the definition's own code throws, and `MachineRefused`. */
+export function closedDraft(
+  value: unknown,
+  { path, more, say, digest }: DraftContext,
+): ClosedDraft | OpenDraft | { readonly problems: readonly InputProblem[] } {
+  const read = readDefinition(value);
+  if (!read.ok) return read;
+  const { machines: changes = {}, roles = {}, properties = {}, network, faults, within, ...definition } = read.value;
+  const without = draftOf(definition, {}, path, more);
+  if (!without.ok) return without;
+  const { rules } = without.value;
+  const { charts, notes } = ownCharts(changes, rules, say);
+  const isAddressing = CHARTS.some(
+    (name) => charts[name] !== undefined && addresses(charts[name], BUILT[kindOfChart(name)](rules)),
+  );
+  const hasRoles = isAddressing || Object.keys(roles).length > 0;
+  const ids = Object.keys(properties);
+  const idle = Object.entries({ network, faults }).find(([, said]) => said !== undefined && !hasRoles)?.[0];
+  if (idle !== undefined)
+    throw new NameRefused(
+      idle,
+      `/${idle} is for the roles of a file, and it has none`,
+      "--allow and --faults choose the composite's own faults",
+    );
+  const taken = ids.find((id) => (PROPERTY_IDS as readonly string[]).includes(id));
+  if (taken !== undefined)
+    throw new NameRefused(taken, `the composite has a property ${taken} already`, 'give yours another name');
+  const isOpen = hasRoles || ids.length > 0 || within !== undefined;
+  if (isOpen && digest === undefined) return { isOpenDraft: true };
+  const open = { charts, roles, properties, network, faults, within } as OpenPart;
+  const folds = foldsOfDefinition(definition);
+  const surroundings = { rules, folds, say, readsTag: (tag: string) => isOpen && !isSlipOfTag(tag) };
+  const isTuned = !hasRoles && within === undefined;
+  const closed: ClosedCharts = isTuned
+    ? closeCharts(charts, surroundings)
+    : { machines: {}, ...checkedNames(open, surroundings, Object.keys(definition.timers ?? {})) };
+  const timers = durationsOf(closed.timers, definition.timers ?? {});
+  const added: Added = {
+    ...(Object.keys(timers).length > 0 && { timers }),
+    ...(folds.length > 0 && { folds }),
+    ...(closed.starts !== undefined && { starts: closed.starts }),
+    ...(isOpen && digest !== undefined && { digest: digest() }),
+    ...(!isTuned && { isOpen: true }),
+  };
+  const answer = { definition, machines: closed.machines, added, notes: [...notes, ...closed.notes] };
+  if (!isOpen) return answer;
+  const draft = draftOf(definition, closed.machines, path, more, added);
+  /** What is wrong with a role shows when its parties are made. */
+  if (draft.ok) compositeModel({ ...draft.value, open }, { act: plainAct(2), bounds: CALM, mode: 'run' });
+  return { ...answer, open };
+}
+
+/** As long as a child stays in HOLD before it alerts, and a little more. */
+const USUAL_DURATION: Duration = { ttls: 0.5 };
+
+function durationsOf(started: readonly string[], timers: Readonly<Record<string, Duration>>): Record<string, Duration> {
+  const idle = Object.keys(timers).find((name) => !started.includes(name));
+  if (idle === undefined) return Object.fromEntries(started.map((name) => [name, timers[name] ?? USUAL_DURATION]));
+  if ((TIMERS as readonly string[]).includes(idle))
+    throw new NameRefused(
+      idle,
+      `/timers: the length of "${idle}" follows from the document`,
+      'start a timer of your own in its place',
+    );
+  throw new NameRefused(idle, `/timers: no machine starts the timer "${idle}"`, nearestText(idle, started));
+}
