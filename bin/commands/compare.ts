@@ -1,6 +1,7 @@
 /** `finality compare A B`: what a change of a draft breaks and repairs, with the shortest schedule of each difference. */
 import { setImmediate } from 'node:timers/promises';
 import { Command } from 'commander';
+import type { Draft } from '../../model/composite/draft.ts';
 import type { ComparisonResult } from '../../properties/results/result.ts';
 import { comparisonText } from '../../reports/index.ts';
 import { EXIT } from '../../runs/exit-code.ts';
@@ -67,7 +68,12 @@ interface Comparison {
 function comparisonOf(a: string, b: string, children: number, options: CompareOptions): Comparison {
   const families = comparedFamilies(a, b, options.on);
   if (families === undefined) {
-    const drafts = [draftFrom(a), draftFrom(b)] as const;
+    const read = [draftFrom(a), draftFrom(b)] as const;
+    /** Beside a draft that only the open engine holds, the other one runs there too. */
+    const isOpen = read.some(({ written }) => written?.isOpen === true);
+    const withCharts = (draft: Draft, name: string) =>
+      isOpen && draft.open === undefined && draft.written !== undefined ? draftFrom(name, undefined, true) : draft;
+    const drafts = [withCharts(read[0], a), withCharts(read[1], b)] as const;
     return {
       drafts: drafts.map((draft) => ({ draft: draft.name, written: writtenIn(new CompositeSystem(draft)) })),
       plan: { children },

@@ -57,12 +57,18 @@ type Extending<Base extends string> = Base extends `gate-${string}`
   ? GateDraftDefinition
   : Base extends `saga-${string}`
     ? SagaDraftDefinition
-    : Omit<DraftDefinition, keyof OpenDefinition>;
+    : DraftDefinition;
 
 /** Returns its argument; it exists to type-check a draft file. */
-export const defineDraft = <Base extends string = string, Roles extends RoleMachines = Record<never, never>>(
-  definition: { readonly extends: Base } & Extending<Base> & OpenDefinition<Roles>,
-): Extending<Base> & OpenDefinition<Roles> => definition;
+export function defineDraft<Roles extends RoleMachines>(
+  definition: DraftDefinition<Roles> & { readonly roles: object },
+): DraftDefinition<Roles>;
+export function defineDraft<Base extends string = string>(
+  definition: { readonly extends: Base } & Extending<Base>,
+): Extending<Base>;
+export function defineDraft(definition: object): object {
+  return definition;
+}
 
 const MEMBERS = ['extends', 'switches', 'claims', 'rules', 'machines', 'timers', 'folds', ...OPEN_MEMBERS] as const;
 const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>

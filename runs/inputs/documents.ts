@@ -49,11 +49,15 @@ export function scheduleFrom(path: string, role: Searchable): SavedSchedule {
 /** The definitions of drafts that were given as values, which are needed again for another profile. */
 const DEFINITIONS = new WeakMap<Draft, object>();
 
-/** By its name, by a file that says it, or by its definition. */
-export function draftFrom(name: string, definition?: object): Draft {
+/** By its name, by a file that says it, or by its definition. `keepsCharts`: it is to run on the open engine in any case. */
+export function draftFrom(name: string, definition?: object, keepsCharts = false): Draft {
   const isFile = isDraftFile(name);
   const draft =
-    definition !== undefined ? draftFromValue(name, definition) : isFile ? draftFromFile(name) : parseDraft(name);
+    definition !== undefined
+      ? draftFromValue(name, definition, keepsCharts)
+      : isFile
+        ? draftFromFile(name, undefined, keepsCharts)
+        : parseDraft(name);
   if (!draft.ok) throw new InputError(isFile ? name : '--draft', draft.problems, isFile ? EXIT.badInput : EXIT.usage);
   if (definition !== undefined) DEFINITIONS.set(draft.value, definition);
   if (isFile && draft.value.written === undefined) notice(`note: ${name} is ${draft.value.name}`);

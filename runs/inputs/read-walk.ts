@@ -12,6 +12,8 @@ import {
   compositeExplorable,
   compositeSettingSchema,
 } from '../../sims/systems/composite/explored/explorable.ts';
+import { systemOfSaved } from '../../sims/systems/composite/open/searches.ts';
+import { OpenCompositeSystem } from '../../sims/systems/composite/open/system.ts';
 import { CompositeSystem } from '../../sims/systems/composite/system.ts';
 import { protocolExplorable, protocolSettingSchema } from '../../sims/systems/protocol/explorable.ts';
 import { ProtocolSystem } from '../../sims/systems/protocol/system.ts';
@@ -32,7 +34,9 @@ export function readWalk(value: unknown, named: Named): Parsed<ReadWalk> {
   if (!read.success) return { ok: false, problems: problemsOf(read.error.issues, value) };
   const saved = read.data;
   const isOpen = saved.setting.engine === 'open';
-  const system = named(saved.draft, isOpen ? 'system' : 'participants' in saved.setting ? 'protocol' : 'composite');
+  const { composite } = saved.setting;
+  const openKind = composite === undefined ? 'system' : 'open composite';
+  const system = named(saved.draft, isOpen ? openKind : 'participants' in saved.setting ? 'protocol' : 'composite');
   if (!system.ok) return system;
   if (!system.value.properties.some(({ id }) => id === saved.property))
     return refused(
@@ -40,6 +44,10 @@ export function readWalk(value: unknown, named: Named): Parsed<ReadWalk> {
       `${system.value.name} has no property ${saved.property}`,
       'name the draft of this file',
     );
+  if (isOpen && system.value instanceof OpenCompositeSystem) {
+    const open = systemOfSaved(system.value.draft, composite);
+    return open.ok ? parsed({ saved, system: system.value as System, open: open.value }) : open;
+  }
   if (isOpen)
     return system.value instanceof OpenSystem
       ? parsed({ saved, system: system.value as System, open: system.value })

@@ -15,6 +15,8 @@ import { lintWorkflow } from '../../properties/lint/workflow/index.ts';
 import { openScenariosNamed } from '../../sims/open/scenario.ts';
 import type { SystemKind } from '../../sims/run/kind.ts';
 import type { AnyScenario, System } from '../../sims/system.ts';
+import { NO_CLOCK } from '../../sims/systems/composite/open/model.ts';
+import { OpenCompositeSystem, scenariosFor } from '../../sims/systems/composite/open/system.ts';
 import { CompositeSystem } from '../../sims/systems/composite/system.ts';
 import { type Delegation, delegationOf } from '../../sims/systems/delegation/delegation.ts';
 import { delegationScenariosNamed } from '../../sims/systems/delegation/scenario.ts';
@@ -26,6 +28,7 @@ import { SagaSystem } from '../../sims/systems/saga/system.ts';
 import { EXIT } from '../exit.ts';
 import { isDocumentName } from '../files.ts';
 import { orThrow, usageError } from '../input-error.ts';
+import { notice } from '../notices.ts';
 import { compositeFrom, holdToLint, type ReadingOptions } from './composite-file.ts';
 import { kindOf } from './document-file.ts';
 import { draftFrom, draftUnder, readFrom, scenariosFrom } from './documents.ts';
@@ -88,6 +91,13 @@ function protocolSubject(file: string, { faults, inline }: SubjectOptions): Subj
 
 function actFrom(file: string, options: SubjectOptions): Subject {
   const asked = draftFrom(options.draft, options.inline?.definition);
+  if (asked.open !== undefined) {
+    const named = orThrow('', openScenariosNamed(options.faults), EXIT.usage);
+    const { act, draft } = compositeFrom(file, asked, options);
+    const system = new OpenCompositeSystem(draft) as System;
+    notice(`note: TB is not judged: ${NO_CLOCK}`);
+    return { kind: 'open composite', system, act, scenarios: scenariosFor(draft, act, named) };
+  }
   const scenarios = scenariosFrom(options.faults);
   const { act, draft } = compositeFrom(file, asked, options);
   return { kind: 'composite', system: new CompositeSystem(draft) as System, act, scenarios };
@@ -155,6 +165,7 @@ export function systemFrom(
   acts: readonly unknown[] = [],
 ): System {
   if (recorded === 'protocol' || recorded === 'system') return ownSystemFrom(name, definition) as unknown as System;
+  if (recorded === 'open composite') return new OpenCompositeSystem(draftFrom(name, definition, true)) as System;
   const kind = isDraftFile(name) ? recorded : kindNamed(name);
   if (kind === 'delegated task') return delegationSystemFrom(name, acts as readonly Delegation[], definition) as System;
   if (kind === 'saga') return sagaSystemFrom(name, acts as readonly SagaPlan[], definition) as System;

@@ -7,6 +7,7 @@ import type { FoundTrace, Verified } from '../../sims/explorer/verified.ts';
 import { OpenSystem } from '../../sims/open/system.ts';
 import { verifyingOpen } from '../../sims/open/verification.ts';
 import { verifying } from '../../sims/systems/composite/explored/verification.ts';
+import { verifyingOpenDraft } from '../../sims/systems/composite/open/verification.ts';
 import { DELEGATION_BOUNDS } from '../../sims/systems/delegation/bounds.ts';
 import { verifyingDelegation } from '../../sims/systems/delegation/verification.ts';
 import type { ProtocolSystem } from '../../sims/systems/protocol/system.ts';
@@ -14,6 +15,7 @@ import { verifyingProtocol } from '../../sims/systems/protocol/verification.ts';
 import { verifyingSaga } from '../../sims/systems/saga/verification.ts';
 import { usageError } from '../input-error.ts';
 import { type Count, choiceFrom, draftFrom, integerFrom } from '../inputs/documents.ts';
+import { STRICT_EXAMPLE } from '../inputs/examples.ts';
 import { boundsFrom, EARLIER, exploredAct, refuseBesideTwoComposites } from '../inputs/exploration.ts';
 import { ownSystemFrom } from '../inputs/own-system.ts';
 import {
@@ -160,7 +162,11 @@ function searchFor(
 }
 
 function compositeSearch(options: Settings, { mostStates, mostBytes }: Limits): Search {
-  const { act, draft } = exploredAct(options.file, draftFrom(options.draft, options.inline.definition), options);
+  const asked = draftFrom(options.draft, options.inline.definition);
+  const isOpen = asked.written?.isOpen === true;
+  /** Roles multiply the states, and the example has three children. */
+  const sized = isOpen && options.file === STRICT_EXAMPLE ? { children: 2, ...options } : options;
+  const { act, draft } = exploredAct(options.file, asked, sized);
   const bounds = boundsFrom(options, draft);
   const settings = {
     order: ORDERS[choiceFrom('--order', options.order, ['steps', 'registry', 'depth'])],
@@ -173,7 +179,12 @@ function compositeSearch(options: Settings, { mostStates, mostBytes }: Limits): 
     runs: integerFrom('--runs', options.runs, 0, 1_000_000),
     mostBytes,
   };
-  return { plan: { draft: draft.name, act, bounds, settings }, slices: verifying(draft, act, bounds, settings) };
+  const plan = { draft: draft.name, act, bounds, settings };
+  if (draft.open === undefined) return { plan, slices: verifying(draft, act, bounds, settings) };
+  if (bounds.composites === 2 || options.without !== undefined)
+    throw usageError('a draft with roles or properties of its own takes neither --composites 2 nor --without');
+  const oneKindAtATime = isOpen && options.allow === VERIFY_DEFAULTS.allow;
+  return { plan, slices: verifyingOpenDraft(draft, act, bounds, { ...settings, oneKindAtATime }) };
 }
 
 function taskSearch({ file, draft: name, inline, liveness, closure }: Settings, limits: Limits): Search {

@@ -6,8 +6,14 @@ import type { ComparisonResult } from '../../properties/results/result.ts';
 import { Rows } from '../explorer/rows.ts';
 import type { Scene } from '../systems/composite/explored/scene.ts';
 import type { JobRunner } from '../workers/jobs.ts';
-import { changeOf, type Pair, schedulesOf, tellingSchedule, verdictOf } from './compared-scenes.ts';
-import type { ComparisonOptions } from './comparison.ts';
+import {
+  type ComparisonOptions,
+  changeOf,
+  type Pair,
+  schedulesOf,
+  tellingSchedule,
+  verdictOf,
+} from './compared-scenes.ts';
 import { assemblyOf, type FamilySetting, judgedIn, namesIn } from './family-scenes.ts';
 
 /** Undefined if the comparison was stopped. */

@@ -106,7 +106,7 @@ export async function compareOpenDrafts(
     const found = results.flatMap(({ properties }) => properties.filter((each) => each.property === id));
     const { verdict = 'not exercised' } = verdictIn(found, isSought(drafts[side], property)) ?? {};
     const steps = verdict === 'violated' ? (shortest(id, side)?.summary.steps ?? null) : null;
-    return { verdict, claimed: system.isRequired(property), ...none, steps, upTo: verdict === 'not judged' ? 0 : null };
+    return { verdict, claimed: system.isRequired(property), ...none, steps };
   };
   const properties = [...all.keys()].map((id): ComparedProperty => {
     const verdicts = [verdictOf(id, 0), verdictOf(id, 1)] as const;
@@ -118,7 +118,20 @@ export async function compareOpenDrafts(
     const found = change === 'same' ? undefined : shortest(id, falls);
     if (found === undefined) return [];
     const { rule, clauses, schedule, timeline } = found.summary;
-    const { compiled } = systemOfSearch(drafts[falls === 0 ? 1 : 0], found.setup.search);
+    const about = {
+      property: id,
+      rule,
+      clauses,
+      falls,
+      setting: found.setup.name,
+      schedule,
+      ...(timeline && { timeline }),
+    } as const;
+    const otherDraft = drafts[falls === 0 ? 1 : 0];
+    /** Only the tables of the other draft's file are at hand. */
+    if (otherDraft.open === undefined && otherDraft.written !== undefined)
+      return [{ ...about, parting: { common: 0, instead: [] } }];
+    const { compiled } = systemOfSearch(otherDraft, found.setup.search);
     const { trace } = walkAgain(
       new Space(compiled, { isExact: found.walk.setting.isExact === true, symmetry: false }),
       found.walk.schedule,
@@ -128,18 +141,7 @@ export async function compareOpenDrafts(
       .map(sentence);
     const common = schedule.findIndex(({ text }, index) => other[index] !== text);
     const parting = common < 0 ? null : { common, instead: other.slice(common) };
-    return [
-      {
-        property: id,
-        rule,
-        clauses,
-        falls,
-        setting: found.setup.name,
-        schedule,
-        parting,
-        ...(timeline && { timeline }),
-      },
-    ];
+    return [{ ...about, parting }];
   });
   const upTo = (each: Verified | undefined) => ((each?.result.bounded ?? null) === null ? null : 0);
   return {

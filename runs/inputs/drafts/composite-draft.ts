@@ -44,12 +44,14 @@ export interface DraftContext {
   readonly say: (line: string) => void;
   /** Of the file, if it has run in the process that needs the draft. */
   readonly digest?: () => string;
+  /** The draft is to run on the open engine, also if the tuned ones could hold it. */
+  readonly keepsCharts?: boolean;
 }
 
 /** Throws what the definition's own code throws, and `MachineRefused`. */
 export function closedDraft(
   value: unknown,
-  { path, more, say, digest }: DraftContext,
+  { path, more, say, digest, keepsCharts = false }: DraftContext,
 ): ClosedDraft | OpenDraft | { readonly problems: readonly InputProblem[] } {
   const read = readDefinition(value);
   if (!read.ok) return read;
@@ -91,7 +93,7 @@ export function closedDraft(
     ...(!isTuned && { isOpen: true }),
   };
   const answer = { definition, machines: closed.machines, added, notes: [...notes, ...closed.notes] };
-  if (!isOpen) return answer;
+  if (!isOpen && !keepsCharts) return answer;
   const draft = draftOf(definition, closed.machines, path, more, added);
   /** What is wrong with a role shows when its parties are made. */
   if (draft.ok) compositeModel({ ...draft.value, open }, { act: plainAct(2), bounds: CALM, mode: 'run' });

@@ -56,7 +56,7 @@ export const readerProgram = (): readonly string[] =>
     : [builtFile('reading.js')];
 
 /** `FINALITY_DRAFT_SECONDS` is for drafts to which the limit is too short. */
-export function draftFromFile(name: string, reader = readerProgram()): Parsed<Draft> {
+export function draftFromFile(name: string, reader = readerProgram(), keepsCharts = false): Parsed<Draft> {
   const { path, file, more, bytes } = fileNamed(name);
   if (!bytes.ok) return bytes;
   if (isDocumentName(path)) {
@@ -65,14 +65,14 @@ export function draftFromFile(name: string, reader = readerProgram()): Parsed<Dr
     return definition.ok ? draftOf(definition.value, {}, file, more) : definition;
   }
   const answer = said({ path, more, bytes: bytes.value }, reader);
-  const isOpen = answer.ok && 'isOpenDraft' in answer.value;
+  const isOpen = answer.ok && ('isOpenDraft' in answer.value || (keepsCharts && 'machines' in answer.value));
   return draftIn(isOpen ? runHere(path, bytes.value, more) : answer, { path, file, more });
 }
 
 /** A definition that the caller made in this process, under the name of a file. */
-export function draftFromValue(name: string, definition: object): Parsed<Draft> {
+export function draftFromValue(name: string, definition: object, keepsCharts = false): Parsed<Draft> {
   const [path = '', ...more] = name.split('+');
-  return draftIn(saidHere(definition, path, more), { path, file: path, more });
+  return draftIn(saidHere(definition, path, more, undefined, { keepsCharts }), { path, file: path, more });
 }
 
 export const protocolFromValue = (path: string, definition: object): Parsed<SentProtocol> =>
@@ -84,7 +84,11 @@ function runHere(path: string, bytes: Uint8Array, more: readonly string[]): Pars
   if (!text.ok) return text;
   const loaded = definitionIn(path, text.value);
   return loaded.ok
-    ? saidHere(Object(loaded.value.definition), path, more, undefined, { ...loaded.value, text: text.value })
+    ? saidHere(Object(loaded.value.definition), path, more, undefined, {
+        ...loaded.value,
+        text: text.value,
+        keepsCharts: true,
+      })
     : loaded;
 }
 
@@ -93,14 +97,16 @@ export function saidHere(
   path: string,
   more: readonly string[],
   acts?: DraftText['acts'],
-  file?: { readonly digest: string; readonly text: string },
+  file: { readonly digest?: string; readonly text?: string; readonly keepsCharts?: boolean } = {},
 ): Parsed<Said> {
-  const digest = () => (file ?? loadedValue(definition)).digest;
+  const digest = () => file.digest ?? loadedValue(definition).digest;
   try {
-    return withoutProblems(closedDefinition(definition, { path, more, acts, say: () => {}, digest }));
+    return withoutProblems(
+      closedDefinition(definition, { path, more, acts, say: () => {}, digest, keepsCharts: file.keepsCharts === true }),
+    );
   } catch (error) {
     if (!(error instanceof MachineRefused)) throw error;
-    return { ok: false, problems: [problemOf(error, file?.text)] };
+    return { ok: false, problems: [problemOf(error, file.text)] };
   }
 }
 

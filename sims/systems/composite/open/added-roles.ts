@@ -11,7 +11,7 @@ import {
   SystemRefused,
 } from '../../../../model/system/model.ts';
 import { type Cast, castOf, idsOf } from '../../../../model/system/roles.ts';
-import { ABANDONED, call } from './party.ts';
+import { ABANDONED, call } from './party-wiring.ts';
 
 export class AddedRoles {
   private readonly open: OpenPart | undefined;

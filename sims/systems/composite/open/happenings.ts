@@ -5,7 +5,7 @@ import type { Condition, Fault, Happening, PartyEvent } from '../../../../model/
 import type { Asked, Assembly, Caller, Outcome, Spontaneous } from '../../../explorer/assembly.ts';
 import type { Inbox } from './inbox.ts';
 import type { Stray } from './log-party.ts';
-import { LOG, type PartyWiring } from './party.ts';
+import { LOG, type PartyWiring } from './party-wiring.ts';
 
 /** The names that `--allow` has for them. */
 const FAULT_OF: Readonly<Record<Exclude<Outcome, 'answered'>, string>> = {

@@ -16,7 +16,7 @@ import {
   SystemRefused,
 } from '../../../../model/system/model.ts';
 import type { Assembly, Caller, Outcome, Spontaneous } from '../../../explorer/assembly.ts';
-import { call, unknownOf } from './party.ts';
+import { call, unknownOf } from './party-wiring.ts';
 import type { Steps } from './steps.ts';
 
 /** A write whose caller has stopped waiting. */

@@ -22,7 +22,8 @@ import { AddedRoles } from './added-roles.ts';
 import { Happenings } from './happenings.ts';
 import { type Futures, Inbox } from './inbox.ts';
 import { LogParty } from './log-party.ts';
-import { CompositeParty, LOG, legText, type PartyWiring } from './party.ts';
+import { CompositeParty } from './party.ts';
+import { LOG, legText, type PartyWiring } from './party-wiring.ts';
 import { Steps } from './steps.ts';
 
 export interface Setting {
@@ -34,7 +35,7 @@ export interface Setting {
   readonly ownFaults?: boolean;
 }
 
-export const NO_CLOCK = 'its bounds assume the latencies of the built-in roles';
+export const NO_CLOCK = 'the open engine keeps no time bounds';
 
 const hasMark = (party: PartyView, mark: string): boolean =>
   (party as { marks?: readonly string[] }).marks?.includes(mark) === true;

@@ -2,21 +2,12 @@
  * A head, a leg, a child or the operator as a party of the open engine. Beside the state of its chart it keeps what the tuned
  * engines keep for it: waiting messages, an access to the log, and for a head the tags of its legs.
  */
-import { type Fold, foldHolds } from '../../../../model/composite/coordinator.ts';
-import type { MachineKind } from '../../../../model/composite/machines.ts';
+import { foldHolds } from '../../../../model/composite/coordinator.ts';
 import { ROLE_OF } from '../../../../model/composite/own-outputs.ts';
 import type { ChartState } from '../../../../model/machine/chart-states.ts';
 import type { EventObject } from '../../../../model/machine/setup.ts';
 import type { ObservationBody } from '../../../../model/observation.ts';
-import {
-  GROUPS,
-  type Group,
-  type LogAccess,
-  type LogReply,
-  type Message,
-  type Output,
-  SENDER,
-} from '../../../../model/outputs.ts';
+import { GROUPS, type LogReply, type Message, type Output, SENDER } from '../../../../model/outputs.ts';
 import {
   type Behaviour,
   type PartyEvent,
@@ -25,98 +16,22 @@ import {
   type StateView,
   SystemRefused,
 } from '../../../../model/system/model.ts';
-import type { Outcome, Spontaneous } from '../../../explorer/assembly.ts';
+import type { Outcome } from '../../../explorer/assembly.ts';
 import { accessIndex, answerBody, invokedBody, receivedBody } from '../compiled-draft.ts';
-import type { Futures, Inbox } from './inbox.ts';
-import type { Steps } from './steps.ts';
 
-/** `request`: it has not reached the log. `sent`: the log, or its client, owes the answer. */
-export interface Pending {
-  readonly access: LogAccess;
-  readonly stage: 'request' | 'sent' | 'write' | 'reply';
-  readonly reply?: LogReply;
-  readonly outcome?: Outcome;
-}
+import {
+  ABANDONED,
+  call,
+  LOG,
+  legText,
+  type PartyWiring,
+  type Pending,
+  type State,
+  type Stimulus,
+  unknownOf,
+} from './party-wiring.ts';
 
-interface State {
-  readonly chart: ChartState;
-  readonly waiting: readonly number[];
-  readonly pending: Pending | null;
-  readonly isDown: boolean;
-  /** What has happened to it for good: `revoked`, `stopped`, `gone`. */
-  readonly marks: readonly string[];
-  /** Of a head: the group and the tags of each leg, sorted. */
-  readonly legs: readonly string[];
-  /** Of a leg: how often its coordinator has crashed, if that matters. */
-  readonly crashes: number;
-  /** Of the operator: the child that its last act is about. */
-  readonly about: string | null;
-}
-
-/** The events of a party that are not its chart's. Their types begin with `$`. */
-export type Stimulus =
-  | { readonly type: '$take'; readonly event: EventObject; readonly isOrder?: true }
-  | {
-      readonly type: '$happen';
-      readonly what: Pick<Spontaneous, 'event' | 'eventOnceRevoked' | 'effect'>;
-      readonly about?: string;
-    }
-  | { readonly type: '$mark'; readonly mark: 'gone' | 'revoked' }
-  | { readonly type: '$timer'; readonly timer: string }
-  | { readonly type: '$deliver'; readonly message: number; readonly hearing: number }
-  | { readonly type: '$lose'; readonly message: number }
-  | { readonly type: '$access'; readonly access: LogAccess; readonly outcome: Outcome; readonly way: number }
-  | { readonly type: '$go on' }
-  | { readonly type: '$answer'; readonly reply: LogReply | 'later'; readonly isAtOnce?: true }
-  | { readonly type: '$result'; readonly value: string }
-  | { readonly type: '$tags'; readonly before: string; readonly after: string; readonly isOrder: boolean }
-  | { readonly type: '$settle'; readonly depth: number };
-
-export interface PartyWiring {
-  readonly kind: Exclude<MachineKind, 'log'>;
-  readonly id: string;
-  readonly steps: Steps;
-  /** The other charts of its role, whose names a property may use too. */
-  readonly siblings: readonly Steps[];
-  /** How observations name it. */
-  readonly party: string | undefined;
-  readonly group: Group;
-  /** The place of a child in the act, by the id of the child or of its leg. */
-  readonly placeOf: (id: string) => number | undefined;
-  /** Where `send` goes: from a leg to its child, from a child to its legs. `inbox` is theirs. */
-  readonly link: { readonly to: readonly string[]; readonly inbox: Inbox } | undefined;
-  readonly inbox: Inbox | undefined;
-  /** Undefined if no message may be forgotten. */
-  readonly futures: (crashes: number) => Futures | undefined;
-  readonly head: string;
-  readonly legs: readonly { readonly id: string; readonly group: Group; readonly text: string }[];
-  readonly folds: readonly Fold[];
-  readonly toldTo: (order: string) => readonly Group[];
-  readonly timers: ReadonlyMap<string, number>;
-  /** Outputs for a message that names its receiver. */
-  readonly addressed: (to: string, event: PartyEvent) => readonly PartyOutput[];
-  /** Whether an access has only one way to go, so that it needs no step of its own. */
-  readonly isAtOnce: (access: LogAccess) => boolean;
-  readonly client: string | undefined;
-  readonly isSplit: boolean;
-  /** Up to how many crashes of its coordinator a leg counts. */
-  readonly countsCrashes: number;
-  /** `search`: a message stays. `ends`: the same, and one that is never taken is still observed. `run`: it is used up. */
-  readonly mode: 'search' | 'ends' | 'run';
-}
-
-export const LOG = 'log';
 const MOST_FOLDS = 64;
-
-export const call = (to: string, event: object): PartyOutput => ({
-  type: 'send',
-  to,
-  event: event as PartyEvent,
-  isCall: true,
-});
-export const unknownOf = ({ operation }: LogAccess): LogReply =>
-  operation === 'read' ? 'READ.unknown' : 'CAS.unknown';
-export const legText = (group: Group, { tags }: ChartState): string => [group, ...[...tags].sort()].join('|');
 
 type Result = Reaction<State> | undefined;
 
@@ -419,6 +334,3 @@ export class CompositeParty implements Behaviour<State> {
     }
   }
 }
-
-/** What a client of the log is told when its caller has stopped waiting. */
-export const ABANDONED = 'the end of its caller';

@@ -146,7 +146,7 @@ export function* verifyingOpenDraft(
       children: act.children.length,
       bounds: [
         ...namedBounds(bounds),
-        ...(options.oneKindAtATime && !onlyOwn ? [{ name: 'kinds of these faults in one schedule', value: '1' }] : []),
+        ...(options.oneKindAtATime ? [{ name: 'kinds of these faults in one schedule', value: '1' }] : []),
         ...(safety[0]?.bounds.filter(isOfFile) ?? []),
       ],
       bounded: parts.find(({ bounded }) => bounded !== null)?.bounded ?? null,
