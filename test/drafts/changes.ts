@@ -18,4 +18,8 @@ export const CHANGES: readonly Change[] = [
   { file: 'lease-that-lapses', falls: ['T1', 'NO-TIMEOUT-RELEASE'], mostLines: 40 },
   { file: 'hold-escalation', falls: [], only: true, mostLines: 40 },
   { file: 'hold-escalation-releases', falls: ['T1', 'I4', 'NO-TIMEOUT-RELEASE'], mostLines: 40 },
+  { file: 'quorum-log', falls: [], only: true, mostLines: 80 },
+  { file: 'quorum-log-volatile', falls: ['A1', 'majority'], mostLines: 80 },
+  { file: 'ask-the-peers', falls: [], only: true, mostLines: 40 },
+  { file: 'ask-the-peers-releases', falls: ['T1', 'together'], mostLines: 40 },
 ];

@@ -4,12 +4,15 @@ import type { ClaimName } from '../../model/composite/claims.ts';
 import type { Draft } from '../../model/composite/draft.ts';
 import { claimOf } from '../../properties/claims.ts';
 import type { PropertyId } from '../../properties/property.ts';
-import { PROPERTIES } from '../../properties/registry.ts';
 import { draftFromFile } from '../../runs/inputs/drafts/draft-file.ts';
+import { OPEN_SCENARIOS } from '../../sims/open/scenario.ts';
 import { Campaign } from '../../sims/run/campaign.ts';
+import type { System } from '../../sims/system.ts';
 import { CALM, type CompositeBounds } from '../../sims/systems/composite/explored/bounds.ts';
 import { verifying } from '../../sims/systems/composite/explored/verification.ts';
-import { canComeUp, isRequired } from '../../sims/systems/composite/required.ts';
+import { OpenCompositeSystem, scenariosFor } from '../../sims/systems/composite/open/system.ts';
+import { verifyingOpenDraft } from '../../sims/systems/composite/open/verification.ts';
+import { canComeUp } from '../../sims/systems/composite/required.ts';
 import { MAIN_SCENARIOS } from '../../sims/systems/composite/scenario.ts';
 import { CompositeSystem } from '../../sims/systems/composite/system.ts';
 import { DRAFT_READER } from '../command.ts';
@@ -31,12 +34,12 @@ export function draftOf(name: string, ending = 'ts'): Draft {
 /** Seeded runs of three children, as `finality sim` does them. */
 export function simulated(draft: Draft, runs = 6_000): Verdicts {
   const act = actOf(3);
-  const { violations, exercised } = new Campaign(new CompositeSystem(draft), {
-    act,
-    scenarios: MAIN_SCENARIOS,
-    seed: '1',
-  }).block(0, runs, false);
-  const required = PROPERTIES.map((each, index) => ({ each, index })).filter(({ each }) => isRequired(each, draft));
+  const system = (draft.open === undefined ? new CompositeSystem(draft) : new OpenCompositeSystem(draft)) as System;
+  const scenarios = draft.open === undefined ? MAIN_SCENARIOS : scenariosFor(draft, act, OPEN_SCENARIOS);
+  const { violations, exercised } = new Campaign(system, { act, scenarios, seed: '1' }).block(0, runs, false);
+  const required = system.properties
+    .map((each, index) => ({ each, index }))
+    .filter(({ each }) => system.isRequired(each));
   return {
     violated: required.flatMap(({ each, index }) => ((violations[index] ?? 0) > 0 ? [each.id] : [])),
     open: required.flatMap(({ each, index }) => (exercised[index] === 0 && canComeUp(each, act) ? [each.id] : [])),
@@ -45,7 +48,7 @@ export function simulated(draft: Draft, runs = 6_000): Verdicts {
 
 /** Every schedule of two children within these bounds, and what is judged beside them. */
 export function verified(draft: Draft, bounds: Partial<CompositeBounds> = { coordinatorCrashes: 1 }): Verdicts {
-  const slices = verifying(
+  const slices = (draft.open === undefined ? verifying : verifyingOpenDraft)(
     draft,
     actOf(2),
     { ...CALM, logOutages: 1, childCrashes: 1, lostReplies: 'of writes', ...bounds },
@@ -54,11 +57,12 @@ export function verified(draft: Draft, bounds: Partial<CompositeBounds> = { coor
       symmetry: true,
       deadMessages: true,
       packed: true,
-      mostStates: 1_000_000,
+      mostStates: 5_000_000,
       mostBytes: 2 ** 30,
       mostGraphStates: 1,
       runs: 6_000,
       closure: { kind: 'small' },
+      ...{ oneKindAtATime: draft.written?.isOpen === true },
     },
   );
   let slice = slices.next();

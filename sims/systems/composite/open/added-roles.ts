@@ -11,7 +11,7 @@ import {
   SystemRefused,
 } from '../../../../model/system/model.ts';
 import { type Cast, castOf, idsOf } from '../../../../model/system/roles.ts';
-import { ABANDONED, call } from './party-wiring.ts';
+import { ABANDONED, ANSWER, call } from './party-wiring.ts';
 
 export class AddedRoles {
   private readonly open: OpenPart | undefined;
@@ -77,7 +77,7 @@ export class AddedRoles {
         throw new SystemRefused(
           `${id} sends ${output.event.type} to "${CALLER}": only a ${LOG_CLIENT} has one, and sends it ANSWER`,
         );
-      return call(caller, { type: '$result', value: String(output.event.value) });
+      return call(caller, { type: ANSWER, value: String(output.event.value) });
     };
     const wired = (reaction: Reaction<unknown> | undefined) =>
       reaction && { state: reaction.state, outputs: reaction.outputs.map(outputOf) };
@@ -86,7 +86,7 @@ export class AddedRoles {
       if (caller === undefined || event.from !== undefined) return wired(inner.react(state, event));
       if (event.type === ABANDONED) return restart(inner.crash?.(state).state ?? state);
       const isAccess = event.type === 'READ' || event.type === 'CAS';
-      const unheard = { state, outputs: [call(caller, { type: '$result', value: 'unknown' })] };
+      const unheard = { state, outputs: [call(caller, { type: ANSWER, value: 'unknown' })] };
       return wired(inner.react(state, event)) ?? (isAccess ? unheard : undefined);
     };
     return {

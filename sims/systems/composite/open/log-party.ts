@@ -16,7 +16,7 @@ import {
   SystemRefused,
 } from '../../../../model/system/model.ts';
 import type { Assembly, Caller, Outcome, Spontaneous } from '../../../explorer/assembly.ts';
-import { call, unknownOf } from './party-wiring.ts';
+import { ANSWER, call, unknownOf } from './party-wiring.ts';
 import type { Steps } from './steps.ts';
 
 /** A write whose caller has stopped waiting. */
@@ -47,7 +47,7 @@ type Stimulus =
   /** `way`: the place among the events that the access can be. */
   | ({ readonly type: '$access'; readonly way: number } & Call)
   | ({ readonly type: '$write' } & Call)
-  | ({ readonly type: '$result'; readonly value: string } & Call)
+  | ({ readonly type: typeof ANSWER; readonly value: string } & Call)
   | { readonly type: '$stray'; readonly stray: Stray }
   | { readonly type: '$alone'; readonly stray: Stray; readonly way: number }
   | { readonly type: '$happen'; readonly what: Pick<Spontaneous, 'event' | 'effect'> };
@@ -91,7 +91,7 @@ export class LogParty implements Behaviour<State> {
         return this.isAsked(state, stimulus);
       case '$write':
         return this.answers(this.applies(state, secondHalf(stimulus.access)), stimulus);
-      case '$result':
+      case ANSWER:
         return this.answers(this.records(state, stimulus), stimulus);
       case '$stray':
         return { state: this.withStray(state, stimulus.stray), outputs: [] };

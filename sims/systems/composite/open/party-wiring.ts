@@ -47,7 +47,7 @@ export type Stimulus =
   | { readonly type: '$access'; readonly access: LogAccess; readonly outcome: Outcome; readonly way: number }
   | { readonly type: '$go on' }
   | { readonly type: '$answer'; readonly reply: LogReply | 'later'; readonly isAtOnce?: true }
-  | { readonly type: '$result'; readonly value: string }
+  | { readonly type: typeof ANSWER; readonly value: string }
   | { readonly type: '$tags'; readonly before: string; readonly after: string; readonly isOrder: boolean }
   | { readonly type: '$settle'; readonly depth: number };
 
@@ -98,3 +98,5 @@ export const legText = (group: Group, { tags }: ChartState): string => [group, .
 
 /** What a client of the log is told when its caller has stopped waiting. */
 export const ABANDONED = 'the end of its caller';
+/** What a client of the log has found. Schedules show it, so it has words for a name. */
+export const ANSWER = 'the answer';

@@ -21,6 +21,7 @@ import { accessIndex, answerBody, invokedBody, receivedBody } from '../compiled-
 
 import {
   ABANDONED,
+  ANSWER,
   call,
   LOG,
   legText,
@@ -62,7 +63,7 @@ export class CompositeParty implements Behaviour<State> {
   }
 
   react(state: State, event: PartyEvent): Result {
-    if (event.type.startsWith('$')) return this.stimulated(state, event as Stimulus);
+    if (event.type.startsWith('$') || event.type === ANSWER) return this.stimulated(state, event as Stimulus);
     if (event.from === undefined) return this.arrives(state, event as Message);
     return state.isDown ? undefined : this.takes(state, event);
   }
@@ -94,7 +95,7 @@ export class CompositeParty implements Behaviour<State> {
       case '$go on':
         if (pending?.stage === 'reply') return this.hears(state, pending.reply as LogReply);
         return pending?.stage === 'write' ? this.toLog(state, { type: '$write' }, 'answered') : undefined;
-      case '$result':
+      case ANSWER:
         return pending?.stage === 'sent'
           ? this.toLog(state, { ...stimulus }, pending.outcome ?? 'answered')
           : undefined;
