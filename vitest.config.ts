@@ -12,6 +12,7 @@ export default defineConfig({
     alias: {
       'composite-finality/a2a': source('model/delegation/extension.ts'),
       'composite-finality/fast-check': source('runs/fast-check/index.ts'),
+      'composite-finality': source('index.ts'),
     },
   },
   test: {

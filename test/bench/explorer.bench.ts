@@ -1,6 +1,7 @@
 /**
  * `npm run bench:explore [-- --runs N] [--rows a,b]`: the explorer beside Spin on M1 with 5 children, in alternating runs, without
- * reductions (`plain`) and with each tool's default ones (`reduced`), and M1 with 8 children (`eight`). Prints a line of JSON a row.
+ * reductions (`plain`) and with each tool's default ones (`reduced`), and M1 with 8 children (`eight`). The open engine
+ * beside Spin, without reductions: TwoPhase with 8 managers (`two-phase`) and Paxos Commit (`paxos`). Prints a line of JSON a row.
  * Each of our runs is a process of its own, so that nothing is warm; filling the tables is included, and of Spin only the
  * verifier's own run counts. Never run as a test.
  */
@@ -11,13 +12,13 @@ import { BOUNDLESS, LARGE_LEVEL } from '../../sims/explorer/explored.ts';
 import { Rows } from '../../sims/explorer/rows.ts';
 import { explore } from '../../sims/explorer/search.ts';
 import { m1 } from '../sims/explorer/models/m1.ts';
-import { spinOn } from '../sims/explorer/models/spin.ts';
+import { type SpinCount, spinOn } from '../sims/explorer/models/spin.ts';
+import { verified } from '../sims/open/fixture.ts';
+import { PAXOS_TWIN, type Twin, twoPhaseTwin } from '../sims/open/models/index.ts';
 
 interface Row {
-  readonly children: number;
-  readonly symmetry: boolean;
-  readonly deadMessages: boolean;
-  readonly hasSpin: boolean;
+  readonly search: () => { readonly states: number; readonly bytes: number };
+  readonly spin?: () => SpinCount;
 }
 
 interface Measured {
@@ -27,10 +28,22 @@ interface Measured {
   readonly bytesPerState: number;
 }
 
+const tuned =
+  (children: number, symmetry: boolean, deadMessages: boolean): Row['search'] =>
+  () =>
+    explore(new Rows(m1(children), { deadMessages }), { ...BOUNDLESS, symmetry, groupedFrom: LARGE_LEVEL });
+
+const open = ({ definition, spin }: Twin): Row => ({
+  search: () => verified(definition, { symmetry: false, liveness: false }).result,
+  spin,
+});
+
 const ROWS: Readonly<Record<string, Row>> = {
-  plain: { children: 5, symmetry: false, deadMessages: false, hasSpin: true },
-  reduced: { children: 5, symmetry: true, deadMessages: true, hasSpin: true },
-  eight: { children: 8, symmetry: true, deadMessages: false, hasSpin: false },
+  plain: { search: tuned(5, false, false), spin: () => spinOn(5) },
+  reduced: { search: tuned(5, true, true), spin: () => spinOn(5, true) },
+  eight: { search: tuned(8, true, false) },
+  'two-phase': open(twoPhaseTwin(8)),
+  paxos: open(PAXOS_TWIN),
 };
 
 function rowOf(name: string): Row {
@@ -39,10 +52,9 @@ function rowOf(name: string): Row {
   return row;
 }
 
-function measure({ children, symmetry, deadMessages }: Row): Measured {
+function measure({ search }: Row): Measured {
   const [started, used] = [performance.now(), process.cpuUsage()];
-  const options = { ...BOUNDLESS, symmetry, groupedFrom: LARGE_LEVEL };
-  const { states, bytes } = explore(new Rows(m1(children), { deadMessages }), options);
+  const { states, bytes } = search();
   const { user, system } = process.cpuUsage(used);
   const seconds = (performance.now() - started) / 1e3;
   return { states, seconds, processorSeconds: (user + system) / 1e6, bytesPerState: bytes / states };
@@ -65,14 +77,14 @@ const runs = Number(values.runs);
 if (!Number.isInteger(runs) || runs < 1) throw new Error(`--runs ${values.runs}: give a whole number from 1`);
 
 function figuresOf(name: string): object {
-  const { children, symmetry, hasSpin } = rowOf(name);
+  const row = rowOf(name);
   const pairs = Array.from({ length: runs }, () => ({
-    spin: hasSpin ? spinOn(children, symmetry) : undefined,
+    spin: row.spin?.(),
     ours: measureApart(name),
   }));
   const times = (key: 'seconds' | 'processorSeconds') => ({
     ours: median(pairs.map(({ ours }) => ours[key])),
-    ...(hasSpin && {
+    ...(row.spin && {
       spin: median(pairs.map(({ spin }) => spin?.[key] ?? Number.NaN)),
       ratio: median(pairs.map(({ spin, ours }) => ours[key] / (spin?.[key] ?? Number.NaN))),
     }),
