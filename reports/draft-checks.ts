@@ -4,7 +4,7 @@
  */
 import type { FindingsResult } from '../properties/results/findings.ts';
 import type { ControlResult, MatrixRow, MutationMatrixResult } from '../properties/results/matrix-result.ts';
-import type { ComparisonResult, TellingSchedule } from '../properties/results/result.ts';
+import type { ComparedVerdict, ComparisonResult, TellingSchedule } from '../properties/results/result.ts';
 import { counted } from './characters.ts';
 import type { Check, Evidence } from './check.ts';
 import { quoted } from './evidence.ts';
@@ -18,7 +18,11 @@ export function comparisonChecks({ drafts, properties, settings, schedules }: Co
   return properties.map(({ property, verdicts, change }): Check => {
     const [before, now] = verdicts;
     const isWorse = change === 'broken' || change === 'sooner';
-    const falls = (steps: number | null) => (steps === null ? 'nowhere' : `after ${counted(steps, 'step')}`);
+    const falls = ({ steps, verdict, why }: ComparedVerdict): string => {
+      if (why !== undefined) return `${verdict === 'violated' ? 'at once' : 'nowhere that was judged'} (${why})`;
+      return steps === null ? 'nowhere' : `after ${counted(steps, 'step')}`;
+    };
+    const isOpen = now.why !== undefined && now.verdict !== 'violated';
     const seen = isWhole ? '' : ', and not every schedule was seen';
     const telling = schedules.filter((each) => each.falls === 1 && each.property === property);
     return {
@@ -26,8 +30,8 @@ export function comparisonChecks({ drafts, properties, settings, schedules }: Co
       subject: second,
       name: `${property} falls no sooner than in ${first}`,
       required: now.claimed,
-      verdict: isWorse ? 'violated' : isWhole ? 'held' : 'not judged',
-      why: `it falls ${falls(now.steps)}, and in ${first} ${falls(before.steps)}${seen}`,
+      verdict: isWorse ? 'violated' : isOpen ? now.verdict : isWhole ? 'held' : 'not judged',
+      why: `it falls ${falls(now)}, and in ${first} ${falls(before)}${seen}`,
       shows: isWorse ? telling.map((each) => evidenceOfDifference(each, drafts)) : [],
     };
   });

@@ -17,10 +17,11 @@ import { compareFamilyDrafts } from '../../sims/authors/family-comparison.ts';
 import { writtenIn } from '../../sims/run/plan.ts';
 import { CompositeSystem } from '../../sims/systems/composite/system.ts';
 import type { JobRunner } from '../../sims/workers/jobs.ts';
-import { type Reporting, withReporting, withWorkers } from '../options/shared-options.ts';
+import { type Reporting, typed, withReporting, withWorkers } from '../options/shared-options.ts';
 import { conclude } from '../output/conclude.ts';
 import { withRunner } from '../output/runner.ts';
 import { note, paint } from '../output/terminal.ts';
+import { comparedSystems, compareSystems } from './compare-systems.ts';
 import { comparedFamilies } from './compared-families.ts';
 
 interface CompareOptions extends Reporting, WorkerOptions {
@@ -31,8 +32,8 @@ interface CompareOptions extends Reporting, WorkerOptions {
 
 export function compareCommand(): Command {
   const command = new Command('compare')
-    .argument('<a>', 'the baseline: a name, a file, or a file in git (my-draft.ts@HEAD~1)')
-    .argument('<b>', 'the changed draft')
+    .argument('<a>', 'the baseline, a draft or your own system: a name, a file, or a file in git (my-draft.ts@HEAD~1)')
+    .argument('<b>', 'the changed one')
     .option('--children <n>', 'required children of a composite; 2 by default')
     .option('--on <file>', 'for drafts of the gate or of sagas: your task or workflow, instead of one of each kind')
     .option('--most-states <n>', 'states to search for each kind of fault; an unfinished search is reported', '200000');
@@ -43,6 +44,7 @@ export function compareCommand(): Command {
 Both drafts are model-checked in several settings, each with one kind of fault. A counterexample is a shortest one, and is
 shown beside what the other draft does with it. CLOSE and TB need a clock, so 4,000 seeded runs of each draft judge them.
 \`finality draft init my-draft.ts --extends reference\` writes a draft to edit; docs/authors.md has an example.
+Two systems of your own are verified whole, each under its own faults. A property that B lacks is not judged.
 
 Exit codes: 0 B has no new violation and no shorter one; 1 it has; 2 nothing was found, but not every schedule was
 seen (--most-states); 64 usage; 65 a draft file that cannot be used; 70 our own fault; 130 interrupted.
@@ -51,10 +53,11 @@ Examples:
   finality compare reference reference+M-17
   finality compare reference ./my-draft.ts --most-states 2000    # a quick first look
   finality compare gate-reference ./my-gate.ts --on examples/a2a/purchase.task.json
-  finality compare ./my-draft.ts@HEAD ./my-draft.ts --children 3`,
+  finality compare ./my-draft.ts@HEAD ./my-draft.ts --children 3
+  finality compare examples/systems/two-phase.ts examples/systems/two-phase-hasty.ts`,
     )
     .action(async (a: string, b: string, options: CompareOptions) => {
-      process.exitCode = await compare(a, b, options);
+      process.exitCode = await compare(a, b, options, typed(command));
     });
 }
 
@@ -92,11 +95,14 @@ function comparisonOf(a: string, b: string, children: number, options: CompareOp
   };
 }
 
-async function compare(a: string, b: string, options: CompareOptions): Promise<number> {
+async function compare(a: string, b: string, options: CompareOptions, given: Partial<CompareOptions>): Promise<number> {
   const children = integerFrom('--children', options.children ?? 2, 1, 5);
   const mostStates = integerFrom('--most-states', options.mostStates, 1, 500_000_000);
   const workers = workersFrom(options);
   refuseOverwriting(undefined, options);
+  const systems = comparedSystems(a, b, given);
+  if (systems !== undefined)
+    return compareSystems(systems, given.mostStates === undefined ? undefined : mostStates, options);
   const { drafts, plan, search } = comparisonOf(a, b, children, options);
   const files = [
     ...[b, a].flatMap((draft) => filesOfOptions({ draft })),

@@ -16,13 +16,15 @@ import { ambiguity } from '../../model/registry/index.ts';
 import { tableText } from '../../reports/index.ts';
 import { EXIT } from '../../runs/exit.ts';
 import { isDocumentName, writeWhole } from '../../runs/files.ts';
-import { badInput, InputError, usageError } from '../../runs/input-error.ts';
+import { badInput, InputError, orThrow, usageError } from '../../runs/input-error.ts';
 import { draftFrom } from '../../runs/inputs/documents.ts';
 import { isDraftFile } from '../../runs/inputs/drafts/draft-file.ts';
 import { familyFrom } from '../../runs/inputs/drafts/family-draft.ts';
 import { packaged } from '../../runs/inputs/examples.ts';
+import { mutantOf, systemDefinitionIn } from '../../runs/inputs/own-system.ts';
 import { note, print } from '../output/terminal.ts';
 import { shownFamily } from './shown-family.ts';
+import { shownSystem } from './shown-system.ts';
 
 export function draftCommand(): Command {
   return new Command('draft')
@@ -99,21 +101,34 @@ function showCommand(): Command {
       'after',
       `
 The output is Markdown. A statechart shows what a machine does under the rules of this draft, and nothing else.
+Of a system of your own it shows the roles, network, faults and properties, and each machine as it is written.
 
 Exit codes: 0 printed; 64 usage; 65 a draft file that cannot be used.
 
 Examples:
   finality draft show published > published.md
   finality draft show ./my-draft.ts --chart child
-  finality draft show published --svg charts > published.md`,
+  finality draft show published --svg charts > published.md
+  finality draft show examples/systems/lease.ts`,
     )
     .action(async (name: string, { chart, svg, json }: ShowOptions) => {
-      const family = familyFrom(name);
-      const kinds: readonly string[] = family === undefined ? MACHINES : Object.keys(family.parties);
+      const own = systemDefinitionIn(name);
+      const family = own === undefined ? familyFrom(name) : undefined;
+      const roles = own?.definition.roles ?? family?.parties;
+      const kinds: readonly string[] = roles === undefined ? MACHINES : Object.keys(roles);
       if (chart !== undefined && !kinds.includes(chart))
         throw usageError(`--chart ${chart}: there is ${kinds.join(', ')}`);
+      if (own !== undefined) {
+        const { graphs, data, text } = shownSystem(orThrow(name, mutantOf(own, own.more)));
+        if (svg !== undefined) await writeCharts(graphs, svg);
+        return print(data.charts[chart ?? ''] ?? (json === true ? JSON.stringify(data, null, 2) : text));
+      }
       const shown: Shown = family === undefined ? shownComposite(draftFrom(name)) : shownFamily(family, name);
-      if (svg !== undefined) await writeCharts(shown, svg);
+      if (svg !== undefined)
+        await writeCharts(
+          [...shown.sources].map(([kind, source]) => [kind, statechartDot(closed(source))]),
+          svg,
+        );
       if (chart !== undefined) print(chartOf(shown.sources.get(chart) as RoleSource));
       else print(json === true ? JSON.stringify(dataOf(shown), null, 2) : textOf(shown));
     });
@@ -137,14 +152,14 @@ const shownComposite = (draft: Draft): Shown => ({
 });
 
 /** Drawn by Graphviz, which is loaded only here. */
-async function writeCharts({ sources }: Shown, folder: string): Promise<void> {
+async function writeCharts(graphs: readonly (readonly [string, string])[], folder: string): Promise<void> {
   const graphviz = await (await import('@viz-js/viz')).instance();
-  for (const [kind, source] of sources) {
+  for (const [kind, graph] of graphs) {
     const path = join(folder, `${kind}.svg`);
-    const written = writeWhole(path, graphviz.renderString(statechartDot(closed(source)), { format: 'svg' }));
+    const written = writeWhole(path, graphviz.renderString(graph, { format: 'svg' }));
     if (!written.ok) throw new InputError(path, written.problems);
   }
-  note(`${sources.size} charts are in ${folder}`);
+  note(`${graphs.length} charts are in ${folder}`);
 }
 
 const closed = (source: RoleSource): ClosedMachine => new MachineTable(source).closed();

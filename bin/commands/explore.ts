@@ -13,7 +13,7 @@ import { ownSystemFrom } from '../../runs/inputs/own-system.ts';
 import { isProtocolFile, isTask, systemFrom } from '../../runs/inputs/subject.ts';
 import { refuseIdle } from '../../runs/library/given.ts';
 import { pageAssets } from '../../runs/page-assets.ts';
-import type { Explorable } from '../../sims/explorer/explorable.ts';
+import { OpenPlaces } from '../../sims/open/places.ts';
 import type { SystemKind } from '../../sims/run/kind.ts';
 import type { System } from '../../sims/system.ts';
 import { compositeExplorable } from '../../sims/systems/composite/explored/explorable.ts';
@@ -24,6 +24,7 @@ import { ALLOWANCE_HELP } from '../options/exploration-options.ts';
 import { typed } from '../options/shared-options.ts';
 import { onInterrupt } from '../output/interrupt.ts';
 import { note, print } from '../output/terminal.ts';
+import { type Exploration, openExploration, tunedExploration } from './explore/exploration.ts';
 import { openedFailure } from './explore/opened-failure.ts';
 import { ExplorationServer } from './explore/server.ts';
 
@@ -43,7 +44,10 @@ const FOR_FAILURES = ['draft', 'port', 'json'];
 
 export function exploreCommand(): Command {
   return new Command('explore')
-    .argument('[file]', 'composite document, your own protocol, or failure (id or file); default: the strict example')
+    .argument(
+      '[file]',
+      'composite document, your own system or protocol, or failure (id or file); default: the strict example',
+    )
     .option('--draft <name>', 'reference or published, then +switch=value or +M-nn; or a file (default: reference)')
     .option('--children <n>', 'number of children, each like the first (default: as in the file)')
     .option('--allow <list>', 'all that may go wrong, joined by commas, or none: see below', 'usual')
@@ -71,7 +75,7 @@ Examples:
   finality explore
   finality explore examples/invoice-strict.composite.json --children 2 --draft reference+M-20
   finality explore T1-c2c5da166d                         a failure that \`finality sim\` found
-  finality explore examples/protocols/two-phase-commit.ts --port 8080`,
+  finality explore examples/systems/two-phase-hasty.ts --port 8080`,
     )
     .action(async (file: string | undefined, options: ExploreOptions, command: Command) => {
       process.exitCode = await explore(file ?? STRICT_EXAMPLE, options, command);
@@ -82,9 +86,9 @@ async function explore(file: string, options: ExploreOptions, command: Command):
   const port = integerFrom('--port', options.port, 0, 65_535);
   const named = (recorded: string, kind: SystemKind['name']) => systemOf(recorded, kind, options.draft);
   const failure = isFailure(file) ? failureFrom(file, named, command) : undefined;
-  const explorable = failure?.explorable ?? explorableFrom(file, options, command);
+  const exploration = failure?.exploration ?? explorationFrom(file, options, command);
   const server = new ExplorationServer({ port, assets: pageAssets(), named });
-  const page = server.add(explorable, failure?.steps, failure?.origin);
+  const page = server.add(exploration, failure?.taken, failure?.origin);
   const address = await server.start().catch((error: NodeJS.ErrnoException) => {
     const isTaken = error.code === 'EADDRINUSE';
     throw usageError(
@@ -113,17 +117,18 @@ function failureFrom(file: string, named: Parameters<typeof openedFailure>[1], c
   return orThrow(path, opened);
 }
 
-function explorableFrom(file: string, options: ExploreOptions, command: Command): Explorable {
+function explorationFrom(file: string, options: ExploreOptions, command: Command): Exploration {
   if (isProtocolFile(file)) {
-    refuseIdle(typed(command), "a protocol of one's own", (option) => !FOR_PROTOCOLS.includes(option));
+    refuseIdle(typed(command), "a system or protocol of one's own", (option) => !FOR_PROTOCOLS.includes(option));
     const system = ownSystemFrom(file);
-    if (!(system instanceof ProtocolSystem)) throw usageError(`${file} is a system, not a protocol`);
+    if (!(system instanceof ProtocolSystem)) {
+      refuseIdle(typed(command), "a system of one's own", (option) => option === 'children');
+      return openExploration(new OpenPlaces(system));
+    }
     const { participants } = system.sent.protocol;
     const { children } = options;
-    return protocolExplorable(
-      system,
-      children === undefined ? participants : integerFrom('--children', children, 1, 8),
-    );
+    const count = children === undefined ? participants : integerFrom('--children', children, 1, 8);
+    return tunedExploration(protocolExplorable(system, count));
   }
   const name = options.draft ?? 'reference';
   if (isTask(file, name))
@@ -132,5 +137,5 @@ function explorableFrom(file: string, options: ExploreOptions, command: Command)
     );
   const settings = { ...options, composites: '1' };
   const { act, draft } = exploredAct(file, draftFrom(name), settings);
-  return compositeExplorable(draft, act, boundsFrom(settings, draft));
+  return tunedExploration(compositeExplorable(draft, act, boundsFrom(settings, draft)));
 }

@@ -22,7 +22,7 @@ import { typed, withReporting, withWorkers } from '../options/shared-options.ts'
 import { conclude } from '../output/conclude.ts';
 import { withRunner } from '../output/runner.ts';
 import { note, paint } from '../output/terminal.ts';
-import { mutateProtocol } from './mutate-protocol.ts';
+import { mutateOwn } from './mutate-own.ts';
 import { type SimulationOptions, simulateMutations } from './mutation-table.ts';
 
 interface MutateOptions extends SimulationOptions {
@@ -36,7 +36,7 @@ const isOfSimulation = (option: string): boolean => ['runs', 'enough', 'seed', '
 
 export function mutateCommand(): Command {
   const command = new Command('mutate')
-    .argument('[file]', 'a protocol of your own: every piece of its charts is left out once')
+    .argument('[file]', 'a system or protocol of your own: each of its pieces is left out once')
     .option('--draft <name>', 'reference or published, followed by +switch=value; or a draft file', 'reference')
     .option('--only <ids>', 'only these mutations and controls, joined by commas, for example M-17,N-04')
     .option(
@@ -70,6 +70,9 @@ not, or only by a longer schedule. The correct schedules N-01 to N-14 run as wel
 --omit leaves out every piece of the statecharts once: an alert, a deadline, an answer. Seeded runs with faults look for a
 property that notices. To try one piece: finality sim FILE --draft reference+omit=child.HOLD.entry/alert
 
+A FILE loses each transition, branch and action once, and each \`when\`; a system also each guard and durable field. --only
+takes the beginnings of names. To try one piece: finality verify FILE+omit=PIECE
+
 --simulate judges the mutation table of docs/generated/mutations.md, M-62 to M-79 with a delegated task, and M-80 to
 M-98 with sagas. Mutations that no schedule can
 show are judged by vectors (digests, handles, receipts) or by the lint.
@@ -84,12 +87,12 @@ Examples:
   finality mutate --draft ./my-draft.ts --json
   finality mutate --omit --only child.HOLD,head.COLLECTING
   finality mutate --simulate --only M-17,M-20 --save
-  finality mutate examples/protocols/two-phase-commit.ts`,
+  finality mutate examples/systems/two-phase.ts`,
     )
     .action(async (file: string | undefined, options: MutateOptions, command: Command) => {
       if (file !== undefined) {
-        refuseIdle(typed(command), "a protocol of one's own", (option) => !FOR_PROTOCOLS.includes(option));
-        process.exitCode = await mutateProtocol(file, options);
+        refuseIdle(typed(command), "a system or protocol of one's own", (option) => !FOR_PROTOCOLS.includes(option));
+        process.exitCode = await mutateOwn(file, options, 'maxStates' in typed(command));
         return;
       }
       if (options.simulate !== true) refuseIdle(typed(command), 'a search without --simulate', isOfSimulation);
@@ -101,7 +104,7 @@ Examples:
     });
 }
 
-const FOR_PROTOCOLS = ['maxStates', 'json', 'junit', 'html', 'events'];
+const FOR_PROTOCOLS = ['only', 'maxStates', 'json', 'junit', 'html', 'events'];
 
 /** Between them they come to every transition of the gate: approvals, delegates, the atomic call, a shared coordinator. */
 const GATE_EXAMPLES = ['purchase', 'transfers', 'hotel', 'report-upload'] as const;

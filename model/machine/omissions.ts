@@ -31,7 +31,9 @@ interface Transition {
 }
 interface Node {
   readonly on?: Readonly<Record<string, unknown>>;
+  readonly after?: Readonly<Record<string, unknown>>;
   readonly always?: unknown;
+  readonly onDone?: unknown;
   readonly entry?: unknown;
   readonly exit?: unknown;
   readonly states?: Readonly<Record<string, Node>>;
@@ -47,8 +49,12 @@ const wordsIn = (value: unknown): readonly string[] =>
 /** Names become part of draft names, so characters that the shell or the grammar of drafts uses are replaced. */
 const plain = (text: string): string => text.replace(/[^\w.-]+/g, '_').replace(/^_|_$/g, '');
 
+/** `isOwn`: the machine is of a system of one's own, so its actions are any, and its guards are pieces too. */
+type Charted = Pick<AnyStateMachine, 'config'> & { readonly isOwn?: true };
+
 /** Every omission of a chart, in the order of the chart. */
-export function omissionsOf({ config }: Pick<AnyStateMachine, 'config'>): readonly Omission[] {
+export function omissionsOf({ config, isOwn }: Charted): readonly Omission[] {
+  const unitsOf = isOwn ? ownActionsOf : outputsOf;
   const nodes = [...nodesOf(config as Node, [])];
   const paths = nodes.map(({ path }) => path);
   return nodes.flatMap(({ node, path, at }) => {
@@ -62,6 +68,12 @@ export function omissionsOf({ config }: Pick<AnyStateMachine, 'config'>): readon
     const events = [
       ...Object.entries(node.on ?? {}).map(([event, branches]) => ({ event, branches, at: ['on', event] })),
       ...(node.always === undefined ? [] : [{ event: 'always', branches: node.always, at: ['always'] }]),
+      ...Object.entries(node.after ?? {}).map(([ms, branches]) => ({
+        event: `after.${ms}`,
+        branches,
+        at: ['after', ms],
+      })),
+      ...(node.onDone === undefined ? [] : [{ event: 'done', branches: node.onDone, at: ['onDone'] }]),
     ];
     return [
       ...unitsOf(node.entry).map(({ name, index, count }) => named(`entry/${name}`, ['entry', index], count)),
@@ -73,6 +85,7 @@ export function omissionsOf({ config }: Pick<AnyStateMachine, 'config'>): readon
           named(event, place),
           ...all.flatMap((branch, index) => [
             ...(all.length < 2 ? [] : [named(`${event}${labels[index]}`, [...place, index])]),
+            ...(isOwn && branch.guard ? [named(`${event}${labels[index]}/guard`, [...place, index, 'guard'])] : []),
             ...unitsOf(branch.actions).map((unit) =>
               named(`${event}${labels[index]}/${unit.name}`, [...place, index, 'actions', unit.index], unit.count),
             ),
@@ -105,6 +118,7 @@ function shortest(path: readonly string[], all: readonly (readonly string[])[]):
 
 const labelOf = ({ guard }: Transition): string => {
   if (guard === undefined) return 'otherwise';
+  if (typeof guard === 'function') return 'if';
   const { type, params } = actionOf(guard);
   return plain([type, ...wordsIn(params ?? {})].join(' '));
 };
@@ -117,10 +131,19 @@ function distinct(names: readonly string[]): readonly string[] {
   });
 }
 
+type Units = readonly { readonly name: string; readonly index: number; readonly count: number }[];
+
+/** An action is called by its name in `setup()`, by the message that it sends, or by its kind. */
+function ownActionsOf(actions: unknown): Units {
+  const names = listOf(actions).map((action) => {
+    const { type = 'action', sends } = actionOf(action) as Partial<Action> & { sends?: { message: string } };
+    return plain(sends?.message ?? type.replace(/^xstate\./, ''));
+  });
+  return distinct(names).map((name, index) => ({ name, index, count: 1 }));
+}
+
 /** An observation directly before a message reports that message, so the two can only be left out together. */
-function unitsOf(
-  actions: unknown,
-): readonly { readonly name: string; readonly index: number; readonly count: number }[] {
+function outputsOf(actions: unknown): Units {
   const all = listOf(actions).map(actionOf);
   const units = all.flatMap((action, index) => {
     if (action.type === 'observe' && all[index + 1]?.type === 'send') return [];
@@ -229,8 +252,15 @@ export const omissionMarkedBy = (observation: {
 
 type Holder = Record<string | number, unknown> | unknown[];
 
+/** Functions and what a class has made are shared with the original. */
+function copied(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(copied);
+  if (typeof value !== 'object' || value === null || Object.getPrototypeOf(value) !== Object.prototype) return value;
+  return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, copied(each)]));
+}
+
 function changed(machine: AnyStateMachine, change: (config: Record<string, unknown>) => void): AnyStateMachine {
-  const config = structuredClone(machine.config) as unknown as Record<string, unknown>;
+  const config = copied(machine.config) as Record<string, unknown>;
   change(config);
   return createMachine(config as never).provide(machine.implementations as never) as AnyStateMachine;
 }
@@ -241,9 +271,12 @@ function changed(machine: AnyStateMachine, change: (config: Record<string, unkno
  */
 function normalized(config: Record<string, unknown>, at: readonly (string | number)[]): Holder {
   let holder: Holder = config;
+  /** A state may be called `on` or `exit`, so the names of states are passed over. */
+  const member = at.findIndex((key, index) => index % 2 === 0 && key !== 'states');
+  const transitions = at[member] === 'on' || at[member] === 'after' ? member + 1 : member;
   for (const [index, key] of at.entries()) {
-    const isTransitions = key === 'always' || at[index - 1] === 'on';
-    const isActions = key === 'entry' || key === 'exit' || key === 'actions';
+    const isActions = index === member ? key === 'entry' || key === 'exit' : index > transitions && key === 'actions';
+    const isTransitions = index === transitions && !isActions;
     const record = holder as Record<string | number, unknown>;
     if (isTransitions) record[key] = listOf(record[key]).map((each) => ({ ...transitionOf(each) }));
     if (isActions) record[key] = [...listOf(record[key])];

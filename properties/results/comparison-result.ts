@@ -25,6 +25,7 @@ export const comparedVerdictSchema = z.object({
     .describe(
       'If only a clock or the end of a run can show a violation: the number of seeded runs, none of which violates it.',
     ),
+  why: z.string().optional().describe('Why it is not judged or not exercised, or is violated without a schedule.'),
 });
 export type ComparedVerdict = Plain<typeof comparedVerdictSchema>;
 
@@ -53,7 +54,7 @@ export type TellingSchedule = Plain<typeof tellingScheduleSchema>;
 
 export const comparisonResultSchema = z.object({
   drafts: z.tuple([z.string(), z.string()]),
-  children: z.int(),
+  children: z.int().describe('0 unless the drafts are of composites.'),
   settings: z.array(
     z.object({
       name: z.string(),

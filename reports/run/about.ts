@@ -91,7 +91,7 @@ export function aboutOf(report: Report): readonly Named[] {
       return [
         named('draft', drafts[1]),
         named('compared with', drafts[0]),
-        ...(children === undefined ? [] : [named('children', children)]),
+        ...(children ? [named('children', children)] : []),
         named('settings', settings.length),
       ];
     }

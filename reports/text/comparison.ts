@@ -20,12 +20,15 @@ const CHANGES: Readonly<Record<ComparedProperty['change'], string>> = {
 const LABEL_WIDTH = 12;
 
 const isWorse = ({ change }: ComparedProperty): boolean => change === 'broken' || change === 'sooner';
+const isOpen = ({ verdict, why }: ComparedVerdict): boolean => why !== undefined && verdict !== 'violated';
+/** Only one of the two was judged by it. */
+const isUneven = ({ verdicts: [first, second] }: ComparedProperty): boolean => isOpen(first) !== isOpen(second);
 
 /** What differs comes first; the properties with one verdict in both drafts follow in a few lines. */
 export function comparisonText(result: ComparisonResult, paint: Paint): string {
   const { drafts, children, settings, properties, schedules } = result;
   const [first, second] = drafts.map(oneLine) as [string, string];
-  const changed = properties.filter(({ change }) => change !== 'same');
+  const changed = properties.filter((each) => each.change !== 'same' || isUneven(each));
   const rows = changed.map((each): readonly Cell[] => [
     each.property,
     said(each.verdicts[0]),
@@ -34,16 +37,25 @@ export function comparisonText(result: ComparisonResult, paint: Paint): string {
   ]);
   const columns = [{ title: 'property' }, { title: first }, { title: second }, { title: 'change' }];
   const states = ([0, 1] as const).map((side) => grouped(settings.reduce((sum, each) => sum + each.states[side], 0)));
+  const open = properties.filter(({ change, verdicts: [, now] }) => change === 'same' && isOpen(now) && now.claimed);
+  const unknown = open.length === 0 ? '' : `; it is NOT JUDGED by ${namesOf(open)}`;
   return [
     `${paint.bold(first)} and ${paint.bold(second)}: ${children === 0 ? '' : `${counted(children, 'child', 'children')}, `}${counted(settings.length, 'setting', 'settings')}`,
     ...(rows.length === 0 ? [] : ['', ...table(columns, rows, paint)]),
     ...alike(schedules).flatMap((group) => ['', ...scheduleLines(group, drafts, paint)]),
     '',
-    ...labelled('Unchanged', LABEL_WIDTH, unchangedLines(properties)),
-    ...labelled('Hidden', LABEL_WIDTH, hiddenLines(properties, first)),
+    ...labelled('Unchanged', LABEL_WIDTH, unchangedLines(properties.filter((each) => !isUneven(each)))),
+    ...labelled(
+      'Setting',
+      LABEL_WIDTH,
+      settings.length === 1 ? settings.flatMap(({ name }) => wrapped(oneLine(name))) : [],
+    ),
+    ...labelled('Hidden', LABEL_WIDTH, hiddenLines(properties, first, children > 0)),
     ...labelled('Incomplete', LABEL_WIDTH, incompleteLines(settings)),
     ...labelled('States', LABEL_WIDTH, [`${states[0]} and ${states[1]}`]),
-    ...wrapped(`${second} breaks ${namesOf(changed.filter(isWorse))}; it repairs ${namesOf(changed.filter(isRepair))}`),
+    ...wrapped(
+      `${second} breaks ${namesOf(changed.filter(isWorse))}; it repairs ${namesOf(changed.filter(isRepair))}${unknown}`,
+    ),
   ].join('\n');
 }
 
@@ -61,14 +73,18 @@ function unchangedLines(properties: readonly ComparedProperty[]): readonly strin
 }
 
 /** A property that both drafts violate cannot show that the change breaks it too. */
-function hiddenLines(properties: readonly ComparedProperty[], first: string): readonly string[] {
+function hiddenLines(
+  properties: readonly ComparedProperty[],
+  first: string,
+  isOfComposites: boolean,
+): readonly string[] {
   const hidden = properties.filter(
     ({ change, verdicts }) =>
       change === 'same' && verdicts.every((each) => each.claimed && each.verdict === 'violated'),
   );
   if (hidden.length === 0) return [];
   return wrapped(
-    `${first} already violates ${namesOf(hidden)}, so a new violation may not show. Make the change in a draft that keeps them, such as reference.`,
+    `${first} already violates ${namesOf(hidden)}, so a new violation may not show.${isOfComposites ? ' Make the change in a draft that keeps them, such as reference.' : ''}`,
   );
 }
 
@@ -81,7 +97,8 @@ function incompleteLines(settings: ComparisonResult['settings']): readonly strin
   );
 }
 
-function said({ verdict, claimed, steps, upTo, runs }: ComparedVerdict): string {
+function said({ verdict, claimed, steps, upTo, runs, why }: ComparedVerdict): string {
+  if (why !== undefined) return `${verdict}: ${oneLine(why)}`;
   const found = steps === null ? undefined : `violated in ${counted(steps, 'step', 'steps')}`;
   const whole = runs === null ? verdict : `${verdict} in ${grouped(runs)} runs`;
   const bounded = upTo === null ? whole : `held for ${counted(upTo, 'step', 'steps')}`;

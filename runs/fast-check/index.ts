@@ -5,6 +5,8 @@
 import type { DelegationPropertyName } from '../../model/delegation/property-names.ts';
 import type { SagaPropertyName } from '../../model/saga/property-names.ts';
 import type { CompositePropertyId } from '../../properties/property.ts';
+import type { OpenScenario } from '../../sims/open/scenario.ts';
+import { OPEN } from '../../sims/open/system.ts';
 import type { SystemKind } from '../../sims/run/kind.ts';
 import type { AnyScenario } from '../../sims/system.ts';
 import type { Scenario } from '../../sims/systems/composite/scenario.ts';
@@ -53,20 +55,29 @@ export function sagaSchedules(
   return schedulesOf(SAGA, document, options);
 }
 
+/** `system`: what `defineSystem` returns, or its file. `play` takes another system with the same parties. */
+export function systemSchedules(
+  system: Input,
+  { faults = 'main' }: Pick<ScheduleOptions, 'faults'> = {},
+): Schedules<string, OpenScenario> {
+  return schedulesOf(OPEN, system, { faults });
+}
+
 function schedulesOf<Id extends string, Act, Kind extends AnyScenario>(
   kind: SystemKind<Act, Kind>,
   document: Input,
   { draft = 'reference', faults = 'main', despiteLint = false }: ScheduleOptions,
 ): Schedules<Id, Kind> {
-  const subjectUnder = (under: DraftInput): Subject => {
-    const asked = given(document, { draft: under });
+  const subjectUnder = (under: Input): Subject => {
+    const asked = kind.name === 'system' ? given(under, {}) : given(document, { draft: under as DraftInput });
     const subject = subjectFrom(asked.file, { ...asked, faults, despiteLint });
     if (subject.kind !== kind.name) throw usageError(`${asked.file} is a ${subject.kind}, not a ${kind.name}`);
     return subject;
   };
-  const subject = subjectUnder(draft);
-  const players = new Map([[draft, new Player(subject)]]);
-  const playerOf = (under = draft): Player => {
+  const first: Input = kind.name === 'system' ? document : draft;
+  const subject = subjectUnder(first);
+  const players = new Map([[first, new Player(subject)]]);
+  const playerOf = (under = first): Player => {
     const player = players.get(under) ?? new Player(subjectUnder(under));
     players.set(under, player);
     return player;

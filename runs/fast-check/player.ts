@@ -51,13 +51,17 @@ export class Player {
     const cut = trace.slice(0, end + 1);
     const steps = new Set([...registrySteps(cut), ...violations.map(({ at }) => at)]);
     const isShared = this.system.sideBySide(scenario) > 1;
-    const shown = cut.filter(({ seq, type }) => steps.has(seq) || type === 'fault' || type === 'timer.fired');
+    const shown = cut.filter(
+      ({ seq, type, role }) =>
+        steps.has(seq) || type === 'fault' || type === 'timer.fired' || (type === 'stepped' && role === 'engine'),
+    );
     /** A party that waits retries for a long time, so a step is shown once, with its count. */
     const repeats = new Map<string, { readonly at: number; readonly times: number }>();
     for (const each of shown) {
       const violated = violations.filter(({ at }) => at === each.seq).map(({ property }) => property);
       const party = `${each.type === 'fault' ? 'fault:' : each.party}${isShared ? ` (${each.composite})` : ''}`;
-      const text = `${party} ${describeStep(each)}${violated.length === 0 ? '' : `  <- violates ${violated.join(', ')}`}`;
+      const isOfRun = each.type === 'stepped' && each.role === 'engine';
+      const text = `${isOfRun ? '' : `${party} `}${describeStep(each)}${violated.length === 0 ? '' : `  <- violates ${violated.join(', ')}`}`;
       const { at, times } = repeats.get(text) ?? { at: each.at, times: 0 };
       repeats.set(text, { at, times: times + 1 });
     }

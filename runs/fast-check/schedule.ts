@@ -3,11 +3,11 @@ import type { Observation } from '../../model/observation.ts';
 import type { Tape } from '../../sims/run/choices.ts';
 import type { Run } from '../../sims/run/run.ts';
 import type { AnyScenario } from '../../sims/system.ts';
-import type { DraftInput } from '../library/given.ts';
+import type { Input } from '../library/given.ts';
 import type { Player } from './player.ts';
 
 /** The player of a document under a draft; without one, under the draft that the schedules are drawn for. */
-export type Players = (draft?: DraftInput) => Player;
+export type Players = (draft?: Input) => Player;
 
 /** The run of one schedule under one draft. `Id`: the properties of its kind of document. */
 export interface PlayedRun<Id extends string> {
@@ -34,8 +34,8 @@ export class Schedule<Id extends string = string, Scenario extends AnyScenario =
     this.tape = tape;
   }
 
-  /** Runs the schedule, under another draft if one is given. The same schedule and draft always give the same run. */
-  play(draft?: DraftInput): PlayedRun<Id> {
+  /** Runs the schedule, under another draft or system if one is given. The same schedule and draft always give the same run. */
+  play(draft?: Input): PlayedRun<Id> {
     const player = this.#players(draft);
     const run = player.run(this.scenario, this.tape);
     return {

@@ -1,13 +1,17 @@
 /** A file of code that is given as the subject of a command: a system or a protocol of one's own. */
 import { basename } from 'node:path';
-import { type Parsed, parsed, refused } from '../../model/input.ts';
+import { LIMITS, type Parsed, parsed, refused } from '../../model/input.ts';
 import { OMIT } from '../../model/machine/omissions.ts';
+import { nearestText } from '../../model/nearest-name.ts';
 import type { SystemDefinition } from '../../model/system/definition.ts';
+import type { Model } from '../../model/system/model.ts';
+import { systemPieces } from '../../model/system/pieces.ts';
 import { isSystem, readSystem, systemModel } from '../../model/system/system-model.ts';
 import { OpenSystem } from '../../sims/open/system.ts';
 import { ProtocolSystem } from '../../sims/systems/protocol/system.ts';
+import { isDocumentName, readBytes } from '../files.ts';
 import { orThrow } from '../input-error.ts';
-import { codeFromFile, protocolFromValue } from './drafts/draft-file.ts';
+import { codeFromFile, fileOfDraft, isDraftFile, protocolFromValue } from './drafts/draft-file.ts';
 import { loadedValue } from './drafts/in-process.ts';
 
 /** A system as its file has it. */
@@ -34,11 +38,51 @@ export function ownSystemFrom(name: string, value?: object): ProtocolSystem | Op
   return own instanceof ProtocolSystem ? own : orThrow(name, openSystemOf(own, own.more));
 }
 
-export function openSystemOf(
-  { file, digest, definition }: OwnDefinition,
-  more: readonly string[] = [],
-): Parsed<OpenSystem> {
-  if (more.length > 0) return refused(`+${more[0]}`, 'a system has no switches', `leave it out, or use +${OMIT}…`);
-  const model = systemModel(definition, basename(file).replace(/\.[cm]?[jt]s(@.*)?$/, ''));
-  return model.ok ? parsed(new OpenSystem({ name: [file, ...more].join('+'), digest, model: model.value })) : model;
+export function openSystemOf(own: OwnDefinition, more: readonly string[] = []): Parsed<OpenSystem> {
+  const made = mutantOf(own, more);
+  return made.ok
+    ? parsed(new OpenSystem({ name: made.value.name, digest: own.digest, model: made.value.model }))
+    : made;
+}
+
+export interface Made {
+  readonly name: string;
+  readonly definition: SystemDefinition;
+  readonly model: Model;
+}
+
+/** Without the pieces that `more` names, each as `omit=PIECE`. */
+export function mutantOf({ file, definition }: OwnDefinition, more: readonly string[]): Parsed<Made> {
+  const name = basename(file).replace(/\.[cm]?[jt]s(@.*)?$/, '');
+  /** Only the whole has its names checked. */
+  let model = systemModel(definition, name);
+  let rest = definition;
+  for (const each of more) {
+    if (!model.ok) break;
+    const pieces = systemPieces(rest, model.value);
+    const piece = each.slice(OMIT.length);
+    const without = pieces.get(piece);
+    if (without === undefined)
+      return refused(
+        `+${each}`,
+        `no piece has that name: ${nearestText(piece, pieces.keys())}`,
+        `finality mutate ${file} names them all`,
+      );
+    rest = without();
+    model = systemModel(rest, name, true);
+  }
+  return model.ok ? parsed({ name: [file, ...more].join('+'), definition: rest, model: model.value }) : model;
+}
+
+/** For commands that also take drafts: undefined unless the name is that of a system's file. */
+export function systemDefinitionIn(name: string): Exclude<Own, ProtocolSystem> | undefined {
+  if (!isDraftFile(name) || isDocumentName(name)) return undefined;
+  /** That saves running a draft twice. */
+  const isDraft = fileOfDraft(name).some((path) => {
+    const bytes = readBytes(path, LIMITS.draftBytes);
+    return bytes.ok && /\bextends: *['"]/.test(Buffer.from(bytes.value).toString());
+  });
+  const code = isDraft ? undefined : codeFromFile(name);
+  if (code?.ok !== true || 'protocol' in code.value) return undefined;
+  return { ...code.value, definition: orThrow(name, readSystem(code.value.definition)) };
 }

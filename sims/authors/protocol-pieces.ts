@@ -1,79 +1,166 @@
-/** Which property of a protocol of one's own notices that a piece of it is missing: every schedule is searched without it. */
+/** Which property of a protocol or system of one's own notices that a piece of it is missing: every schedule is searched without it. */
 import type { ClosedMachine } from '../../model/machine/closed-machine.ts';
 import { eventKey } from '../../model/machine/setup.ts';
-import type { ClosedProtocol } from '../../model/protocol/closed-protocol.ts';
+import { MachineRefused } from '../../model/machine/table.ts';
 import { PARTS } from '../../model/protocol/definition.ts';
 import type { Incomplete } from '../../model/protocol/pieces.ts';
+import { dataText } from '../../model/system/data.ts';
 import type { MatrixRow, MutationMatrixResult } from '../../properties/results/matrix-result.ts';
 import type { VerificationResult } from '../../properties/results/result.ts';
-import { finished } from '../open/verification.ts';
+import type { Progress } from '../explorer/explored.ts';
+import type { Verified } from '../explorer/verified.ts';
+import type { OpenSystem } from '../open/system.ts';
+import { type OpenVerificationOptions, verifyingOpen } from '../open/verification.ts';
 import { ProtocolSystem } from '../systems/protocol/system.ts';
 import { type ProtocolVerificationOptions, verifyingProtocol } from '../systems/protocol/verification.ts';
 
+type Slices<Slice, Result> = Generator<Slice, Result, boolean | undefined>;
+
+/** What the search of the whole or of a mutant has found. `doings`: of its parties, where counts alone could mislead. */
+interface Searched extends Verified {
+  readonly doings?: string;
+}
+
+/** `search` gets the result of the whole. It gives a row of its own if there is nothing to search. */
+interface Mutant {
+  readonly piece: string;
+  readonly search: (before: VerificationResult) => Slices<Progress, Searched | Outcome>;
+}
+
+type Outcome = Pick<MatrixRow, 'outcome'> & Partial<MatrixRow>;
+
+export interface Mutants {
+  readonly whole: Slices<Progress, Searched>;
+  readonly mutants: readonly Mutant[];
+}
+
+export interface JudgedPieces {
+  readonly result: MutationMatrixResult;
+  /** What the whole violates already, and so cannot notice anything. */
+  readonly violated: readonly string[];
+}
+
 /** In slices: how many pieces are judged. Sending `true` back ends it with the rows that are there. */
-export function* judgingPieces(
-  whole: ProtocolSystem,
-  incomplete: readonly Incomplete[],
-  options: ProtocolVerificationOptions,
-): Generator<number, MutationMatrixResult, boolean | undefined> {
-  const { protocol } = whole.sent;
-  const before = finished(verifyingProtocol(whole, options)).result;
+export function* judgingPieces({ whole, mutants }: Mutants): Slices<number, JudgedPieces> {
   const rows: MatrixRow[] = [];
-  for (const { piece, protocol: without } of incomplete) {
-    if ((yield rows.length) === true) break;
-    rows.push(rowOf(whole.name, piece, protocol, without, before, options));
+  function* counted<Result>(slices: Slices<Progress, Result>): Slices<number, Result> {
+    let slice = slices.next();
+    while (slice.done !== true) slice = slices.next(yield rows.length);
+    return slice.value;
   }
+  const before = yield* counted(whole);
+  for (const { piece, search } of before.interrupted ? [] : mutants) {
+    if ((yield rows.length) === true) break;
+    const found = yield* counted(search(before.result));
+    if ('result' in found && found.interrupted) break;
+    const about = { mutation: piece, title: '', clauses: [], rules: [], judgedBy: 'explorer', missed: [] } as const;
+    const outcome = 'result' in found ? outcomeOf(found, before) : found;
+    rows.push({ ...about, states: 0, bounded: null, why: null, falls: [], ...outcome });
+  }
+  const { draft, properties } = before.result;
   const fell = new Set(rows.flatMap(({ falls }) => falls.map(({ by }) => by)));
+  const columns = properties.map(({ property }) => property).filter((id) => fell.has(id));
   return {
-    draft: whole.name,
-    properties: whole.properties.map(({ id }) => id).filter((id) => fell.has(id)),
-    rows,
-    controls: [],
-    necessity: null,
+    result: { draft, properties: columns, rows, controls: [], necessity: null },
+    violated: properties.flatMap(({ property, verdict }) => (verdict === 'violated' ? property : [])),
   };
 }
 
-function rowOf(
-  name: string,
-  piece: string,
-  whole: ClosedProtocol,
-  without: ClosedProtocol,
-  before: VerificationResult,
+function outcomeOf({ result, doings }: Searched, { result: before, doings: earlier }: Searched): Outcome {
+  const { states, failures } = result;
+  const become = (wanted: string) =>
+    result.properties.filter(
+      ({ verdict }, index) => verdict === wanted && before.properties[index]?.verdict !== wanted,
+    );
+  const falls = become('violated').map(({ property }) => ({
+    by: property,
+    steps: failures.find((each) => each.property === property)?.steps ?? null,
+  }));
+  if (falls.length > 0) return { outcome: 'killed', states, falls };
+  const bounded = result.bounded ?? before.bounded ?? become('not judged')[0]?.excuse ?? null;
+  if (bounded !== null) return { outcome: 'not judged', states, bounded };
+  const silenced = become('not exercised').find(
+    (each) => before.properties[result.properties.indexOf(each)]?.verdict === 'held',
+  );
+  if (silenced !== undefined) return { outcome: 'killed', states, why: `${silenced.property} cannot come up any more` };
+  const isIdle = doings === earlier && SAME.every((count) => result[count] === before[count]);
+  return { outcome: isIdle ? 'did nothing' : 'survived', states };
+}
+
+export function protocolMutants(
+  whole: ProtocolSystem,
+  incomplete: readonly Incomplete[],
   options: ProtocolVerificationOptions,
-): MatrixRow {
-  const about = {
-    mutation: piece,
-    title: '',
-    clauses: [],
-    rules: [],
-    judgedBy: 'explorer',
-    missed: [],
-  } as const;
-  const isSame =
-    !piece.startsWith('when ') &&
-    PARTS.every((part) => doingsOf(whole.charts[part]) === doingsOf(without.charts[part]));
-  if (isSame) {
-    const why = 'the chart does the same without it';
-    return { ...about, states: 0, bounded: null, outcome: 'equivalent', why, falls: [] };
+): Mutants {
+  const { charts } = whole.sent.protocol;
+  const mutants = incomplete.map(({ piece, protocol }) => ({
+    piece,
+    *search(): ReturnType<Mutant['search']> {
+      if (
+        !piece.startsWith('when ') &&
+        PARTS.every((part) => doingsOf(charts[part]) === doingsOf(protocol.charts[part]))
+      )
+        return { outcome: 'equivalent', why: 'the chart does the same without it' };
+      return yield* verifyingProtocol(new ProtocolSystem({ name: `${whole.name}+omit=${piece}`, protocol }), options);
+    },
+  }));
+  return { whole: verifyingProtocol(whole, options), mutants };
+}
+
+/** A mutant with so many times the states of the whole, and at least so many, is taken for one that grows without end. */
+const GROWTH = { times: 30, least: 30_000 };
+
+/** `without` may throw `SystemRefused`. `isPatient`: a mutant may have as many states as the options allow. */
+export function systemMutants(
+  whole: OpenSystem,
+  pieces: readonly string[],
+  without: (piece: string) => OpenSystem,
+  { isPatient, ...options }: OpenVerificationOptions & { readonly isPatient: boolean },
+): Mutants {
+  function* searched(system: OpenSystem, limit: number, ample?: number): Slices<Progress, Searched> {
+    const safe = yield* verifyingOpen(system, {
+      ...options,
+      mostStates: limit,
+      liveness: false,
+      ...(ample && { ample }),
+    });
+    const doings = reactionsOf(system);
+    const isLively = safe.result.bounded === null && system.properties.some(({ kind }) => kind === 'liveness');
+    return { ...(isLively ? yield* verifyingOpen(system, options) : safe), doings };
   }
-  const { result } = finished(
-    verifyingProtocol(new ProtocolSystem({ name: `${name}+omit=${piece}`, protocol: without }), options),
+  const mutants = pieces.map((piece) => ({
+    piece,
+    *search({ states }: VerificationResult): ReturnType<Mutant['search']> {
+      const usual = Math.max(GROWTH.least, states * GROWTH.times);
+      const limit = isPatient ? options.mostStates : Math.min(usual, options.mostStates);
+      try {
+        const found = yield* searched(without(piece), limit, Math.ceil(usual / 6));
+        const bounded = `more than ${limit} states, against ${states} with it: it may grow without end (--max-states)`;
+        return found.result.states > limit ? { ...found, result: { ...found.result, bounded } } : found;
+      } catch (error) {
+        if (!(error instanceof MachineRefused)) throw error;
+        return error.message.includes('they still grow')
+          ? { outcome: 'not judged', bounded: error.message }
+          : { outcome: 'killed', why: error.message };
+      }
+    },
+  }));
+  return { whole: searched(whole, options.mostStates), mutants };
+}
+
+/** Every reaction that was computed. Two systems that react alike have met them in the same order. */
+function reactionsOf({ compiled: { tables } }: OpenSystem): string {
+  const states = tables.parties.map(({ behaviour }, party) =>
+    tables.states[party]?.all.map((each) => behaviour.key(each)),
   );
-  const { states, bounded } = result;
-  const falls = result.failures
-    .filter(({ property }) => !before.failures.some((each) => each.property === property))
-    .map(({ property, steps }) => ({ by: property, steps }));
-  if (falls.length > 0) return { ...about, states, bounded, outcome: 'killed', why: null, falls };
-  const silenced = result.properties.find(
-    ({ verdict }, index) => verdict === 'not exercised' && before.properties[index]?.verdict === 'held',
-  );
-  if (silenced !== undefined) {
-    const why = `${silenced.property} cannot come up any more`;
-    return { ...about, states, bounded, outcome: 'killed', why, falls };
-  }
-  const isIdle = bounded === null && SAME.every((count) => result[count] === before[count]);
-  const survived = isIdle ? 'did nothing' : 'survived';
-  return { ...about, states, bounded, outcome: bounded === null ? survived : 'not judged', why: null, falls };
+  const rows = tables.rows.map(({ next, ops }) => [next, ops]);
+  return JSON.stringify([
+    states,
+    rows,
+    tables.messages.all,
+    tables.timers.all,
+    tables.events.all.map((each) => dataText(each)),
+  ]);
 }
 
 /** A piece that no schedule comes to changes none of these. */

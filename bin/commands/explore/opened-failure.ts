@@ -1,5 +1,6 @@
 /** A saved failure as a place in an exploration: one that was explored, or one that was simulated. */
 import { type Parsed, parsed, refused } from '../../../model/input.ts';
+import type { Observation } from '../../../model/observation.ts';
 import { eventWords } from '../../../properties/event-words.ts';
 import { isWalk, type Named, readWalk } from '../../../runs/inputs/read-walk.ts';
 import type { Explorable } from '../../../sims/explorer/explorable.ts';
@@ -7,18 +8,25 @@ import { follow } from '../../../sims/explorer/following.ts';
 import { walkAgain } from '../../../sims/explorer/replayed-walk.ts';
 import type { Successor } from '../../../sims/explorer/successors.ts';
 import { Walks } from '../../../sims/explorer/walk.ts';
+import { followedRun } from '../../../sims/open/followed-run.ts';
+import { OpenPlaces } from '../../../sims/open/places.ts';
+import { walkAgain as openWalkAgain } from '../../../sims/open/replayed-walk.ts';
+import type { OpenScenario } from '../../../sims/open/scenario.ts';
+import { OpenSystem } from '../../../sims/open/system.ts';
 import type { Failure } from '../../../sims/run/failure.ts';
 import { cutAt, runTape } from '../../../sims/run/run.ts';
+import type { AnyScenario, System } from '../../../sims/system.ts';
 import type { Act } from '../../../sims/systems/composite/act.ts';
 import { compositeExplorable } from '../../../sims/systems/composite/explored/explorable.ts';
 import { asExploration } from '../../../sims/systems/composite/explored/simulated-run.ts';
 import type { Scenario } from '../../../sims/systems/composite/scenario.ts';
 import { CompositeSystem } from '../../../sims/systems/composite/system.ts';
 import { readAnyFailure } from '../../../sims/systems/index.ts';
+import { type Exploration, openExploration, tunedExploration } from './exploration.ts';
 
 export interface OpenedFailure {
-  readonly explorable: Explorable;
-  readonly steps: readonly Successor[];
+  readonly exploration: Exploration;
+  readonly taken: readonly number[];
   /** Which failure it is, and whether all of it is there. */
   readonly origin: string;
 }
@@ -30,25 +38,60 @@ export function openedFailure(value: unknown, named: Named): Parsed<OpenedFailur
   if (isWalk(value)) {
     const read = readWalk(value, named);
     if (!read.ok) return read;
-    if ('open' in read.value) return refused('/setting', 'it is a failure of a system', 'replay it instead');
-    const { saved, explorable } = read.value;
+    const { saved } = read.value;
+    const origin = (parted: number | undefined): string =>
+      `This is the failure ${saved.id}.${parted === undefined ? '' : ` From step ${parted} on it goes another way than it is in the file.`}`;
+    if ('open' in read.value) {
+      const places = new OpenPlaces(read.value.open, saved.setting.isExact === true);
+      const { walk, parted } = openWalkAgain(places.space, saved.schedule);
+      return parsed({ exploration: openExploration(places), taken: places.numbersOf(walk), origin: origin(parted) });
+    }
+    const { explorable } = read.value;
     const { steps, parted } = walkAgain(explorable, saved.schedule);
-    const other =
-      parted === undefined ? '' : ` From step ${parted.step} on it goes another way than it is in the file.`;
-    return parsed({ explorable, steps, origin: `This is the failure ${saved.id}.${other}` });
+    return parsed({ ...along(explorable, steps), origin: origin(parted?.step) });
   }
   const read = readAnyFailure(value, named);
   if (!read.ok) return read;
   const { failure, system } = read.value;
   if (system instanceof CompositeSystem) return simulated(failure as Failure<Act, Scenario>, system);
+  if (system instanceof OpenSystem) return parsed(simulatedOpen(failure as Failure<object, OpenScenario>, system));
   return refused('/format', `a failure of the format ${failure.format} cannot be walked through`, 'replay it instead');
 }
 
-function simulated(failure: Failure<Act, Scenario>, system: CompositeSystem): Parsed<OpenedFailure> {
-  const { act, scenario, tape, property, id } = failure;
+function along(explorable: Explorable, steps: readonly Successor[]): Omit<OpenedFailure, 'origin'> {
+  const exploration = tunedExploration(explorable);
+  return { exploration, taken: exploration.places.walks.numbersOf(steps) };
+}
+
+function simulatedOpen(failure: Failure<object, OpenScenario>, system: OpenSystem): OpenedFailure {
+  const { cut, isFixed } = playedAgain(failure, system);
+  const places = new OpenPlaces(system);
+  const { walk, stray } = followedRun(places, cut);
+  return {
+    exploration: openExploration(places),
+    taken: places.numbersOf(walk),
+    origin: originOf(failure.id, isFixed, stray),
+  };
+}
+
+/** The trace of a failure up to its violation. */
+function playedAgain<A, S extends AnyScenario>({ act, scenario, tape, property }: Failure<A, S>, system: System<A, S>) {
   const run = runTape(system, act, scenario, tape);
   const violation = run.violations.find((each) => each.property === property) ?? run.violations[0];
-  const cut = violation === undefined ? run.trace : cutAt(run, violation);
+  return { cut: violation === undefined ? run.trace : cutAt(run, violation), isFixed: violation === undefined };
+}
+
+function originOf(id: string, isFixed: boolean, stray: Observation | undefined): string {
+  const missing =
+    stray === undefined
+      ? ''
+      : ` This is its beginning, because an exploration of one act without a clock does not show "${stray.party}: ${eventWords(stray)}" next.`;
+  return `This is the failure ${id}.${isFixed ? ' It violates nothing under this draft.' : ''}${missing}`;
+}
+
+function simulated(failure: Failure<Act, Scenario>, system: CompositeSystem): Parsed<OpenedFailure> {
+  const { act, scenario, id } = failure;
+  const { cut, isFixed } = playedAgain(failure, system);
   const shown = cut.filter(({ composite }) => composite === cut.at(-1)?.composite);
   const { act: issued, bounds, trace } = asExploration(system.draft, act, scenario, shown);
   const followedWith = (replica: boolean) => {
@@ -62,15 +105,6 @@ function simulated(failure: Failure<Act, Scenario>, system: CompositeSystem): Pa
   const { explorable, followed } = isElsewhere ? followedWith(true) : alone;
   if (followed === undefined)
     return refused('/recorded', 'it would take too many states to find this schedule', 'replay it instead');
-  const stray = trace[followed.upTo];
-  const missing =
-    stray === undefined
-      ? ''
-      : ` This is its beginning, because an exploration of one act without a clock does not show "${stray.party}: ${eventWords(stray)}" next.`;
-  const fixed = violation === undefined ? ' It violates nothing under this draft.' : '';
-  return parsed({
-    explorable,
-    steps: followed.steps.map(({ step }) => step),
-    origin: `This is the failure ${id}.${fixed}${missing}`,
-  });
+  const steps = followed.steps.map(({ step }) => step);
+  return parsed({ ...along(explorable, steps), origin: originOf(id, isFixed, trace[followed.upTo]) });
 }

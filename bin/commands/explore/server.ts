@@ -6,16 +6,12 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import type { AddressInfo } from 'node:net';
 import { readDocument } from '../../../model/files/document.ts';
 import { type InputProblem, parsed } from '../../../model/input.ts';
-import { placeOfKey } from '../../../model/machine/statechart.ts';
+import { MachineRefused } from '../../../model/machine/table.ts';
 import { explorerPage, type PageAssets } from '../../../reports/index.ts';
-import { meaningOf } from '../../../runs/clause-text.ts';
 import type { Named } from '../../../runs/inputs/read-walk.ts';
-import type { Explorable } from '../../../sims/explorer/explorable.ts';
-import { Places } from '../../../sims/explorer/place.ts';
-import { savedWalk } from '../../../sims/explorer/saved-walk.ts';
-import type { Successor } from '../../../sims/explorer/successors.ts';
-import { BUDGETS, NearestViolation } from './nearest-violation.ts';
-import { type OpenedFailure, openedFailure } from './opened-failure.ts';
+import type { Exploration } from './exploration.ts';
+import { BUDGETS } from './nearest-violation.ts';
+import { openedFailure } from './opened-failure.ts';
 
 const HOST = '127.0.0.1';
 const MOST_BODY_BYTES = 16 * 2 ** 20;
@@ -24,8 +20,7 @@ const MOST_STEPS = 2_000;
 const MOST_OPENED = 20;
 
 interface Opened {
-  readonly places: Places;
-  readonly nearest: NearestViolation;
+  readonly exploration: Exploration;
   readonly origin: string | undefined;
 }
 
@@ -54,10 +49,8 @@ export class ExplorationServer {
   }
 
   /** Returns the address of its page. */
-  add(explorable: Explorable, steps: readonly Successor[] = [], origin?: string): string {
-    const places = new Places(explorable);
-    const of = this.opened.push({ places, nearest: new NearestViolation(places), origin }) - 1;
-    return `/?of=${of}&steps=${places.walks.numbersOf(steps).join('.')}`;
+  add(exploration: Exploration, taken: readonly number[] = [], origin?: string): string {
+    return `/?of=${this.opened.push({ exploration, origin }) - 1}&steps=${taken.join('.')}`;
   }
 
   async start(): Promise<string> {
@@ -79,7 +72,9 @@ export class ExplorationServer {
     try {
       answer = await this.answerTo(request);
     } catch (error) {
-      answer = plain(500, `finality failed, and it is our fault: ${error instanceof Error ? error.message : error}`);
+      const message = error instanceof Error ? error.message : String(error);
+      const isAuthors = error instanceof MachineRefused;
+      answer = isAuthors ? plain(422, message) : plain(500, `finality failed, and it is our fault: ${message}`);
     }
     response.writeHead(answer.status, {
       'content-type': `${answer.type}; charset=utf-8`,
@@ -119,15 +114,15 @@ export class ExplorationServer {
     if (opened === undefined) return plain(404, 'this failure is not open any more: open it again');
     if (taken === undefined || taken.length > MOST_STEPS)
       return plain(400, `"steps" is not a list of at most ${MOST_STEPS} numbers, joined by full stops`);
-    const { places, nearest, origin } = opened;
-    if (what === '/failure.json') return failureFile(places, taken);
-    const place = places.at(taken);
+    const { exploration, origin } = opened;
+    const place = exploration.at(taken);
     if (place === undefined) return plain(404, 'one of these steps is not possible there');
+    if (what === '/failure.json') return failureFile(exploration, taken);
     if (what === '/place.json') return json(place);
     const { assets } = this.options;
     const budget = query.get('search') === 'further' ? BUDGETS.further : BUDGETS.usual;
-    const ahead = place.violated.length > 0 ? undefined : nearest.from(taken, budget);
-    const body = explorerPage(place, { of: of?.[0] ?? 0, origin, ahead, assets, ...wordsOf(places) });
+    const ahead = place.violated.length > 0 ? undefined : exploration.ahead(taken, budget);
+    const body = explorerPage(place, { of: of?.[0] ?? 0, origin, ahead, assets, ...exploration.words });
     return { status: 200, type: 'text/html', body };
   }
 
@@ -141,24 +136,9 @@ export class ExplorationServer {
     const value = readDocument(file, { name: 'saved failure', kind: /failure$/, read: parsed });
     const failure = value.ok ? openedFailure(value.value, this.options.named) : value;
     if (!failure.ok) return plain(422, problemText(failure.problems));
-    return { ...plain(303, ''), headers: { location: this.addFailure(failure.value) } };
+    const { exploration, taken, origin } = failure.value;
+    return { ...plain(303, ''), headers: { location: this.add(exploration, taken, origin) } };
   }
-
-  addFailure({ explorable, steps, origin }: OpenedFailure): string {
-    return this.add(explorable, steps, origin);
-  }
-}
-
-/** A protocol of one's own brings its rules and its participants, and its ids may be the same as ours. */
-function wordsOf({ explorable: { scene, system }, walks }: Places) {
-  const { role, keys, initial } = scene.rows.reactions.child;
-  if (role !== 'participant') return { meaningOf };
-  const participants = Array.from({ length: walks.start.length - 1 }, (_, place) => scene.nameOf(place));
-  const parties = ['coordinator', ...participants].map((party) => system.names?.[party] ?? party);
-  return {
-    meaningOf: (id: string) => system.properties.find((each) => each.id === id)?.rule,
-    protocol: { parties, initial: placeOfKey(keys[initial] ?? '[]') },
-  };
 }
 
 const plain = (status: number, body: string): Answer => ({ status, type: 'text/plain', body: `${body}\n` });
@@ -175,10 +155,8 @@ const problemText = (problems: readonly InputProblem[]): string =>
     .map(({ pointer, reason, remedy }) => `${pointer === '' ? 'The file' : pointer}: ${reason}\n  ${remedy}`)
     .join('\n');
 
-function failureFile({ explorable, walks }: Places, taken: readonly number[]): Answer {
-  const steps = walks.along(taken);
-  if (steps === undefined) return plain(404, 'one of these steps is not possible there');
-  const saved = savedWalk(explorable, steps);
+function failureFile(exploration: Exploration, taken: readonly number[]): Answer {
+  const saved = exploration.saved(taken);
   if (saved === undefined) return plain(409, 'these steps violate nothing that the draft claims');
   return { ...json(saved), headers: { 'content-disposition': `attachment; filename="${saved.id}.json"` } };
 }

@@ -6,8 +6,8 @@ import { html, type Markup, name, type Part } from '../markup.ts';
 /** A participant is in the timeline only once it has moved. */
 export interface OwnProtocol {
   readonly parties: readonly string[];
-  /** The state in which each participant begins. */
-  readonly initial: string;
+  /** The state in which each participant begins. Absent for a system, whose parties all tell of their start. */
+  readonly initial?: string;
 }
 
 /** `suggested`: the number of the step that begins the shortest way to a violation. */
@@ -36,7 +36,7 @@ export function partyCards(
     some.length > 0 &&
     html`<ul>${some.map(
       ({ step, number, party }) =>
-        html`<li><a class="button step${step.isMishap && ' fault'}${number === suggested && ' suggested'}" href="${onward(number)}">${label(step, party, protocol !== undefined, next)}${consequence(step, goodEnd !== 'lost', number === suggested)}</a></li>`,
+        html`<li><a class="button step${step.isMishap && ' fault'}${number === suggested && ' suggested'}" href="${onward(number)}">${protocol !== undefined && protocol.initial === undefined ? systemLabel(step, party) : label(step, party, protocol !== undefined, next)}${consequence(step, goodEnd !== 'lost', number === suggested)}</a></li>`,
     )}</ul>`;
   const cards = names.map((party) => {
     const index = present.indexOf(party);
@@ -55,7 +55,8 @@ export function partyCards(
 
 /** The party that takes the step, or else the one that it is about. */
 const partyOf = ({ text }: NextStep, names: readonly string[]): string | undefined =>
-  names.find((each) => text.startsWith(`${each}: `)) ?? names.find((each) => ` ${text} `.includes(` ${each} `));
+  names.find((each) => text.startsWith(`${each}: `)) ??
+  (/^The (network|partition) /.test(text) ? [] : names).find((each) => ` ${text} `.includes(` ${each} `));
 
 /** The author of a protocol has named its events and faults, so that name leads. Ours only tell equal texts apart. */
 function label(own: NextStep, party: string | undefined, isOwn: boolean, all: readonly NextStep[]): Markup {
@@ -66,6 +67,13 @@ function label(own: NextStep, party: string | undefined, isOwn: boolean, all: re
   /** What sets the step off leads, and what follows from it is in small print. */
   const [, lead = first, rest] = isOwn ? [] : (/^(.*?,) (.*)$/.exec(first) ?? []);
   return html`${isMishap && html`<em>fault</em> `}${lead}${rest !== undefined && html` <small>${rest}</small>`}${first !== second && html` <small>${second}</small>`}`;
+}
+
+/** What the party takes leads, and what follows from it is in small print. */
+function systemLabel({ text, isMishap }: NextStep, party: string | undefined): Markup {
+  const does = party === undefined ? text : text.slice(`${party}: `.length);
+  const [, lead = does, rest] = /^((?:[^:{]|\{.*?\}(?=:| from ))*): (.*)$/.exec(does) ?? [];
+  return html`${isMishap && html`<em>fault</em> `}${lead}${rest !== undefined && html` <small>${rest}</small>`}`;
 }
 
 /** `isStillOpen`: the act can still end well. If not, the heading of the page says so once. */

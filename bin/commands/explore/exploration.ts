@@ -1,0 +1,60 @@
+/** What the server needs of the thing that is explored, whichever engine runs it. */
+import { placeOfKey } from '../../../model/machine/statechart.ts';
+import type { ExploredPlace } from '../../../properties/results/exploration.ts';
+import type { explorerPage } from '../../../reports/index.ts';
+import { meaningOf } from '../../../runs/clause-text.ts';
+import type { Explorable } from '../../../sims/explorer/explorable.ts';
+import { Places } from '../../../sims/explorer/place.ts';
+import { type SavedWalk, savedWalk } from '../../../sims/explorer/saved-walk.ts';
+import type { OpenPlaces } from '../../../sims/open/places.ts';
+import { BUDGETS, NearestViolation } from './nearest-violation.ts';
+
+type Surroundings = Parameters<typeof explorerPage>[1];
+
+/** `taken`: the number of each step among those that were possible. */
+export interface Exploration {
+  /** Undefined if one of the steps is not possible. */
+  at(taken: readonly number[]): ExploredPlace | undefined;
+  ahead(taken: readonly number[], budget: number): Surroundings['ahead'];
+  /** Undefined unless the steps violate something. */
+  saved(taken: readonly number[]): SavedWalk | undefined;
+  readonly words: Pick<Surroundings, 'meaningOf' | 'protocol'>;
+}
+
+export function tunedExploration(explorable: Explorable): Exploration & { readonly places: Places } {
+  const places = new Places(explorable);
+  const nearest = new NearestViolation(places);
+  return {
+    places,
+    at: (taken) => places.at(taken),
+    ahead: (taken, budget) => nearest.from(taken, budget),
+    saved: (taken) => savedWalk(explorable, places.walks.along(taken) ?? []),
+    words: wordsOf(places),
+  };
+}
+
+export function openExploration(places: OpenPlaces): Exploration {
+  const { properties, compiled } = places.system;
+  const parties = compiled.model.parties.flatMap(({ id, host }) => (host === undefined ? id : []));
+  return {
+    at: (taken) => places.at(taken),
+    ahead: (taken, budget) => {
+      const ahead = places.ahead(taken, budget);
+      return ahead.kind === 'unknown' ? { ...ahead, canGoFurther: budget < BUDGETS.further } : ahead;
+    },
+    saved: (taken) => places.saved(taken),
+    words: { meaningOf: (id) => properties.find((each) => each.id === id)?.rule, protocol: { parties } },
+  };
+}
+
+/** A protocol of one's own brings its rules and its participants, and its ids may be the same as ours. */
+function wordsOf({ explorable: { scene, system }, walks }: Places): Exploration['words'] {
+  const { role, keys, initial } = scene.rows.reactions.child;
+  if (role !== 'participant') return { meaningOf };
+  const participants = Array.from({ length: walks.start.length - 1 }, (_, place) => scene.nameOf(place));
+  const parties = ['coordinator', ...participants].map((party) => system.names?.[party] ?? party);
+  return {
+    meaningOf: (id: string) => system.properties.find((each) => each.id === id)?.rule,
+    protocol: { parties, initial: placeOfKey(keys[initial] ?? '[]') },
+  };
+}

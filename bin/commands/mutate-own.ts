@@ -1,0 +1,69 @@
+/** `finality mutate FILE`: whether the properties of a system or protocol of one's own notice every piece that could be missing. */
+import { OMIT } from '../../model/machine/omissions.ts';
+import { SystemRefused } from '../../model/system/model.ts';
+import { systemPieces } from '../../model/system/pieces.ts';
+import { mutationMatrixText } from '../../reports/index.ts';
+import { orThrow, usageError } from '../../runs/input-error.ts';
+import { integerFrom } from '../../runs/inputs/documents.ts';
+import { fileOfDraft } from '../../runs/inputs/drafts/draft-file.ts';
+import { openSystemOf, ownFrom } from '../../runs/inputs/own-system.ts';
+import { isProtocolFile, piecesFrom } from '../../runs/inputs/subject.ts';
+import { inSlices } from '../../runs/library/work.ts';
+import { headerOf, OpenRun, type RunPlace } from '../../runs/store/open-run.ts';
+import { refuseOverwriting } from '../../runs/store/results.ts';
+import { judgingPieces, type Mutants, protocolMutants, systemMutants } from '../../sims/authors/protocol-pieces.ts';
+import { ProtocolSystem } from '../../sims/systems/protocol/system.ts';
+import { attended } from '../output/attended.ts';
+import { conclude, type Output } from '../output/conclude.ts';
+import { note, paint } from '../output/terminal.ts';
+
+/** `isPatient`: the user has said how many states a mutant may have. */
+export async function mutateOwn(
+  file: string,
+  options: Output & RunPlace & { readonly maxStates: string; readonly only?: string },
+  isPatient: boolean,
+): Promise<number> {
+  if (!isProtocolFile(file))
+    throw usageError(
+      `${file}: mutate takes a system or protocol of one's own as its FILE (.ts or .js); a draft is named by --draft`,
+    );
+  refuseOverwriting(file, options);
+  const mostStates = integerFrom('--max-states', options.maxStates, 1, 500_000_000);
+  const { whole, mutants: all, plan } = mutantsOf(file, mostStates, isPatient);
+  const only = options.only?.split(',').map((each) => each.trim().replace(OMIT, ''));
+  const stray = only?.find((each) => !all.some(({ piece }) => piece.startsWith(each)));
+  if (stray !== undefined)
+    throw usageError(`--only ${stray}: no piece begins so`, `there is ${all.map(({ piece }) => piece).join(', ')}`);
+  const mutants = all.filter(({ piece }) => only?.some((each) => piece.startsWith(each)) ?? true);
+  const asked = { draft: file, ...plan, mostStates, ...(only && { only }) };
+  const run = new OpenRun(headerOf('matrix', fileOfDraft(file), asked), options);
+  const { value } = await attended((control) =>
+    inSlices(judgingPieces({ whole, mutants }), (done) => `${done} of ${mutants.length} pieces`, control),
+  );
+  const { result, violated } = value;
+  if (violated.length > 0)
+    note(
+      `warning: ${file} violates ${violated.join(', ')} as it is, so that notices nothing: see finality verify ${file}`,
+    );
+  const report = { kind: 'matrix', result, interrupted: result.rows.length < mutants.length } as const;
+  return conclude(run, report, () => mutationMatrixText(result, paint()), options);
+}
+
+function mutantsOf(file: string, mostStates: number, isPatient: boolean): Mutants & { readonly plan: object } {
+  const settings = { symmetry: true, mostStates, mostBytes: Number.POSITIVE_INFINITY };
+  const own = ownFrom(file);
+  if (own instanceof ProtocolSystem) {
+    const { whole, incomplete } = piecesFrom(file);
+    const plan = { participants: whole.sent.protocol.participants };
+    return { plan, ...protocolMutants(whole, incomplete, { ...settings, ...plan, deadMessages: true }) };
+  }
+  const whole = orThrow(file, openSystemOf(own, own.more));
+  if (own.more.length > 0) throw usageError(`${file}: mutate leaves out each piece itself; give it ${own.file}`);
+  const without = (piece: string) => {
+    const made = openSystemOf(own, [`${OMIT}${piece}`]);
+    if (made.ok) return made.value;
+    throw new SystemRefused(made.problems[0]?.reason);
+  };
+  const pieces = [...systemPieces(own.definition, whole.compiled.model).keys()];
+  return { plan: { written: own.digest }, ...systemMutants(whole, pieces, without, { ...settings, isPatient }) };
+}

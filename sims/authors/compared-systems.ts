@@ -1,0 +1,107 @@
+/** Compares two systems of the open engine: each is verified, and each difference is shown by a schedule played on both. */
+import { registrySteps } from '../../properties/registry-steps.ts';
+import type {
+  ComparedProperty,
+  ComparedVerdict,
+  ComparisonResult,
+  TellingSchedule,
+  VerificationResult,
+} from '../../properties/results/result.ts';
+import type { Progress } from '../explorer/explored.ts';
+import type { SavedWalk } from '../explorer/saved-walk.ts';
+import { sentence, type Verified } from '../explorer/verified.ts';
+import { walkAgain } from '../open/replayed-walk.ts';
+import { Space } from '../open/space.ts';
+import type { OpenSystem } from '../open/system.ts';
+import { type OpenVerificationOptions, verifyingOpen } from '../open/verification.ts';
+import { possibleAt } from '../open/walk.ts';
+import { changeOf, type Pair } from './compared-scenes.ts';
+
+/** In slices; undefined if it was interrupted. */
+export function* comparingSystems(
+  systems: Pair<OpenSystem>,
+  options: OpenVerificationOptions,
+): Generator<Progress, ComparisonResult | undefined, boolean | undefined> {
+  const first = yield* verifyingOpen(systems[0], options);
+  const second = first.interrupted ? first : yield* verifyingOpen(systems[1], options);
+  if (second.interrupted) return undefined;
+  const [a, b] = [first.result, second.result];
+  const all = new Map(systems.flatMap(({ properties }) => properties.map((each) => [each.id, each] as const)));
+  const properties = [...all.values()].map(({ id, kind }): ComparedProperty => {
+    const verdicts = [verdictOf(id, a, b), verdictOf(id, b, a)] as const;
+    return { property: id, verdicts, change: changeBetween(verdicts, kind === 'liveness') };
+  });
+  const upTo = ({ bounded, depth }: VerificationResult): number | null => (bounded === null ? null : depth);
+  const [before, after] = [boundsText(a), boundsText(b)];
+  return {
+    drafts: [a.draft, b.draft],
+    children: 0,
+    settings: [
+      {
+        name: before === after ? before : `${before}; CHANGED to ${after}`,
+        states: [a.states, b.states],
+        upTo: [upTo(a), upTo(b)],
+      },
+    ],
+    properties,
+    schedules: properties.flatMap(({ property, change }) => {
+      if (change === 'same') return [];
+      return change === 'broken' || change === 'sooner'
+        ? telling(property, 1, second, systems[0])
+        : telling(property, 0, first, systems[1]);
+    }),
+  };
+}
+
+const boundsText = ({ bounds }: VerificationResult): string =>
+  bounds.map(({ name, value }) => (name === 'within' ? 'within its bounds' : `${name} ${value}`)).join(', ');
+
+function verdictOf(id: string, own: VerificationResult, other: VerificationResult): ComparedVerdict {
+  const [judged, beside] = [own, other].map(({ properties }) => properties.find(({ property }) => property === id));
+  const none = { steps: null, upTo: null, runs: null };
+  if (judged === undefined)
+    return { ...none, verdict: 'not judged', claimed: beside?.required === true, why: 'it has no such property' };
+  const { verdict, required: claimed, excuse } = judged;
+  const steps = own.failures.find(({ property }) => property === id)?.steps ?? null;
+  const isLost = verdict === 'not exercised' && beside?.verdict !== verdict;
+  const why =
+    verdict === 'held' || steps !== null ? null : (own.bounded ?? excuse ?? (isLost ? 'it cannot come up' : null));
+  return { ...none, verdict, claimed, steps, ...(why !== null && { why }) };
+}
+
+/** A `sometimes` is violated without a schedule, and the length of a way that never ends says nothing. */
+function changeBetween([first, second]: Pair<ComparedVerdict>, isLiveness: boolean): ComparedProperty['change'] {
+  if (first.verdict !== 'violated') return second.verdict === 'violated' ? 'broken' : 'same';
+  if (second.verdict !== 'violated') return second.verdict === 'held' ? 'repaired' : 'same';
+  return isLiveness || first.steps === null || second.steps === null ? 'same' : changeOf(first, second);
+}
+
+function telling(id: string, falls: 0 | 1, { result, walks }: Verified, other: OpenSystem): readonly TellingSchedule[] {
+  const failure = result.failures.find(({ property }) => property === id);
+  const saved = walks?.find(({ property }) => property === id);
+  if (failure === undefined || saved === undefined) return [];
+  const { rule, clauses, timeline } = failure;
+  const end = failure.seen.at(-1)?.replace(/^then: /, '');
+  const isApart = end !== undefined && end !== failure.schedule.at(-1)?.text;
+  const schedule = [...failure.schedule, ...(isApart ? [{ text: end, from: 'engine', to: null }] : [])];
+  const lines = linesOn(other, saved);
+  const common = schedule.findIndex(({ text }, index) => text !== lines[index]);
+  const parting = common < 0 ? null : { common, instead: lines.slice(common) };
+  const setting = boundsText(result);
+  return [{ property: id, rule, clauses, falls, setting, schedule, parting, ...(timeline && { timeline }) }];
+}
+
+/** What a system does with the schedule of another one, up to the first step that it cannot take. */
+function linesOn(system: OpenSystem, { schedule, setting, property }: SavedWalk): readonly string[] {
+  const space = new Space(system.compiled, { isExact: setting.isExact === true, symmetry: false });
+  const { walk } = walkAgain(space, schedule);
+  const stuck = schedule.findIndex(({ step }, index) => walk.steps[index]?.step.name !== step);
+  const trace = walk.trace.slice(0, walk.steps[stuck]?.from);
+  const lines = registrySteps(trace).flatMap((index) => trace.slice(index, index + 1).map(sentence));
+  if (stuck >= 0) return [...lines, `does not take the step "${schedule[stuck]?.step}"`];
+  const judged = system.properties.find(({ id }) => id === property);
+  if (judged === undefined) return [...lines, `has no property ${property}`];
+  const onward = possibleAt(space, walk.state).find(({ step, changes }) => changes && !step.isFault);
+  if (judged.kind === 'liveness' && onward !== undefined) return [...lines, `can go on with "${onward.step.name}"`];
+  return [...lines, `does not violate ${property} here`];
+}
