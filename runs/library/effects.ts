@@ -133,13 +133,13 @@ export function replayEffects(name: string, options: RunOptions): Promise<Effect
 
 /** The names of calls and rules come from the file, and the search needs them back as they were. */
 function concealRun(run: unknown, conceal: <Value>(value: Value) => Value): unknown {
-  const { points, broken, ending: end } = Object(run);
-  return { ...conceal(Object(run)), points, broken, ending: end };
+  const { points, broken, alsoBroken, ending: end } = Object(run);
+  return { ...conceal(Object(run)), points, broken, alsoBroken, ending: end };
 }
 
-const commandsOf = ({ run, serve, mcp, worker, setup, recover, effects }: EffectsSpec): readonly string[] =>
+const commandsOf = ({ run, server, worker, setup, recover, effects }: EffectsSpec): readonly string[] =>
   [
-    run ?? serve?.run ?? mcp?.run ?? '',
+    run ?? server?.run ?? '',
     worker,
     setup,
     recover,
@@ -147,7 +147,7 @@ const commandsOf = ({ run, serve, mcp, worker, setup, recover, effects }: Effect
   ].filter((command) => command !== undefined);
 
 function concealingOf(spec: EffectsSpec): ReturnType<typeof concealing> {
-  const server = spec.serve ?? spec.mcp;
+  const { server } = spec;
   const passed = (spec.passEnv ?? []).map((name) => [name, process.env[name]] as const);
   const headers = Object.entries(server?.headers ?? {}).filter(([name]) =>
     /auth|key|token|secret|cookie|signature/i.test(name),
@@ -179,7 +179,7 @@ function buildOf(path: string, spec: EffectsSpec, sources: readonly string[]) {
   return { files, build: found[0]?.isKnown === true || sources.length > 0 ? 'files' : 'unknown' } as const;
 }
 
-interface Reach extends Pick<EffectsSpec, 'serve' | 'mcp'> {
+interface Reach extends Partial<Pick<EffectsSpec, 'server'>> {
   readonly services: readonly Pick<EffectsSpec['services'][number], 'name' | 'upstream'>[];
 }
 
@@ -190,7 +190,7 @@ const remoteIn = ({ services }: Reach) =>
 
 /** Whether the program is contained. Wherever something real could be reached, the user must say that it is a sandbox. */
 export function containment({ contain, yesSandbox }: Containment, spec: Reach): boolean {
-  const running = (spec.serve ?? spec.mcp)?.url;
+  const running = spec.server?.url;
   const remote = remoteIn(spec);
   const why =
     running === undefined

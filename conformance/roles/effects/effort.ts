@@ -2,9 +2,9 @@
 import { boundLimits, type Effort } from '../../../properties/results/effort.ts';
 import type { Spec } from './file/spec.ts';
 
-export function effortOf({ limits, without = [], effects, allOrNone = [], serve, mcp }: Spec): Effort {
+export function effortOf({ limits, without = [], effects, allOrNone = [], server }: Spec): Effort {
   const ofEffects = effects.flatMap(({ name, without: own = [] }) => own.map((fault) => `${name}: ${fault}`));
-  const isRunning = (serve ?? mcp)?.url !== undefined;
+  const isRunning = server?.url !== undefined;
   return {
     ...boundLimits(limits, { harder: ['outageTries', 'outageMs', 'slowMs', 'settleMs'], laxer: ['runMs', 'calls'] }),
     with: allOrNone.map((name) => `${name} in allOrNone`),

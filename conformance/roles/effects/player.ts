@@ -9,9 +9,8 @@ import { reportIdleNames } from './file/idle-names.ts';
 import type { Spec } from './file/spec.ts';
 import { removeFolder, startJanitor } from './sandbox/janitor.ts';
 import { Site } from './sandbox/site.ts';
-import { callerPlay } from './subjects/caller.ts';
+import { SUBJECTS } from './subjects/index.ts';
 import type { Run } from './subjects/run.ts';
-import { serverPlay } from './subjects/server.ts';
 import { Stage, type Watcher } from './subjects/stage.ts';
 import { summaryOf } from './subjects/summary.ts';
 
@@ -50,7 +49,7 @@ export class EffectsPlayer {
     try {
       if (isEnded()) return undefined;
       if (stage.isFaultless) lookUpFile(stage);
-      const run = summaryOf(stage, await stage.play(spec.run === undefined ? serverPlay(stage) : callerPlay(stage)));
+      const run = summaryOf(stage, await stage.play(SUBJECTS[spec.kind].open(stage)));
       return isEnded() ? undefined : run;
     } finally {
       await stage.end();

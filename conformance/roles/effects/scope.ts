@@ -3,15 +3,16 @@ import { effortOf } from './effort.ts';
 import { type Effect, routeOf, type Spec } from './file/spec.ts';
 import type { EffectsPlan } from './plan.ts';
 import { labelOf, RULE, RULES, type Rule } from './rules/index.ts';
+import { SUBJECTS } from './subjects/index.ts';
 
 export function scopeOf(
   spec: Spec,
   isContained: boolean,
 ): Pick<EffectsPlan, 'subject' | 'cases' | 'canPrepare' | 'limitations' | 'effort'> {
-  const isCaller = spec.run !== undefined;
+  const isCaller = spec.server === undefined;
   const served = spec.effects.filter(({ at }) => at === undefined);
   return {
-    subject: isCaller ? 'program' : spec.mcp === undefined ? 'service' : 'MCP server',
+    subject: SUBJECTS[spec.kind].title,
     cases: [
       ...spec.effects.flatMap((effect) => rulesOf(effect, spec).map((rule) => labelOf({ rule, effect: effect.name }))),
       ...RULES.filter((rule) => RULE[rule].appliesToFile?.(spec)),
@@ -23,7 +24,7 @@ export function scopeOf(
 }
 
 function rulesOf(effect: Effect, spec: Spec): readonly Rule[] {
-  const isServed = effect.at === undefined && spec.run === undefined;
+  const isServed = effect.at === undefined && spec.server !== undefined;
   const isCounted = !isServed || routeOf(effect, 'list') !== undefined;
   const isRequired = isCounted && effect.optional !== true;
   return RULES.filter((rule) => RULE[rule].appliesToEffect?.({ spec, effect, isServed, isCounted, isRequired }));
@@ -32,7 +33,7 @@ function rulesOf(effect: Effect, spec: Spec): readonly Rule[] {
 function limitationsOf(spec: Spec, isContained: boolean): string[] {
   const mocked = spec.services.filter(({ upstream }) => upstream === undefined).map(({ name }) => name);
   const left = [...new Set([...(spec.without ?? []), ...spec.effects.flatMap(({ without = [] }) => without)])];
-  const isRunning = (spec.serve ?? spec.mcp)?.url !== undefined;
+  const isRunning = spec.server?.url !== undefined;
   const lines: readonly (readonly [boolean, string])[] = [
     [!isContained, 'what else the program reached: it was not contained'],
     [(spec.guessed ?? []).length > 0, 'whether the lines of the file under "guessed" are true'],
@@ -41,7 +42,7 @@ function limitationsOf(spec: Spec, isContained: boolean): string[] {
     [mocked.length > 0, `whether the real ${mocked.join(', ')} ${mocked.length === 1 ? 'is' : 'are'} like the mock`],
     [true, 'amounts, writes that the file does not count, crashes between two calls, and fsync'],
     [
-      spec.run === undefined || spec.worker !== undefined,
+      spec.server !== undefined || spec.worker !== undefined,
       `what the program does after a pause of more than ${spec.limits.settleMs} ms: "limits": { "settleMs": … }`,
     ],
     [spec.recover === undefined, 'repairs by a webhook or a nightly job: the file has no "recover"'],

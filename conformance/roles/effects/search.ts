@@ -63,7 +63,7 @@ export async function searchEffects(plan: EffectsPlan, options: SearchOptions): 
     budgetMs = Number.POSITIVE_INFINITY,
     maxFailures = Number.POSITIVE_INFINITY,
   } = options;
-  const server = spec.serve ?? spec.mcp;
+  const { server } = spec;
   /** Without a network of their own, two runs cannot both have one port. */
   const jobs = !plan.isContained && (typeof server?.port === 'number' || server?.url !== undefined) ? 1 : options.jobs;
   const player = new EffectsPlayer({ spec, here, isContained: plan.isContained, signal });

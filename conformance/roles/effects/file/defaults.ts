@@ -1,6 +1,6 @@
 /** Fills in what an effects file leaves to defaults and presets. */
 import { PRESETS, presetAt } from '../presets/index.ts';
-import type { EffectsFile, PresetName, WrittenEffect } from './schema.ts';
+import { type EffectsFile, type PresetName, SUBJECT_KINDS, type WrittenEffect } from './schema.ts';
 import {
   type Effect,
   isFirst,
@@ -48,5 +48,15 @@ export function specOf(file: EffectsFile): Spec {
       effects: own,
     };
   });
-  return { ...file, services, effects, limits: { ...LIMITS, ...(file.limits as Partial<typeof LIMITS>) } };
+  const kind = SUBJECT_KINDS.find((each) => file[each] !== undefined) ?? 'run';
+  const program = file[kind];
+  const server = typeof program === 'object' ? program : undefined;
+  return {
+    ...file,
+    kind,
+    server,
+    services,
+    effects,
+    limits: { ...LIMITS, ...(file.limits as Partial<typeof LIMITS>) },
+  };
 }

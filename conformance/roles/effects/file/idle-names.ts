@@ -1,19 +1,17 @@
 /** What a valid file names although no run could use it: unknown placeholders, and members in a place where they do nothing. */
 import { misspeltName } from '../../../../model/nearest-name.ts';
 import { isPartOf, type Lookups, nearestOf, type Path } from './lookups.ts';
-import { providersOf } from './read.ts';
-import { type Effect, isFirst, isQuotedCode, type Route, type Spec } from './spec.ts';
+import { type Effect, isFirst, isQuotedCode, providersOf, type Route, type Spec } from './spec.ts';
 import { isObject, placeholdersIn } from './values.ts';
 
 export function reportIdleNames(spec: Spec, lookups: Lookups): void {
   const usual = ['order', 'dir', 'here', 'port', ...spec.services.map(({ name }) => `${name}.url`)];
   const check = (path: Path, template: unknown, known = usual) => checkPlaceholders(lookups, path, template, known);
   for (const member of ['run', 'worker', 'setup', 'recover', 'cwd', 'env'] as const) check([member], spec[member]);
-  for (const kind of ['serve', 'mcp'] as const)
-    for (const member of ['run', 'env', 'headers'] as const) check([kind, member], spec[kind]?.[member]);
+  for (const member of ['run', 'env', 'headers'] as const) check([spec.kind, member], spec.server?.[member]);
   for (const effect of spec.effects) {
     const here = ['effects', effect.name];
-    const requests = spec.run === undefined ? ['id', 'key'] : [];
+    const requests = spec.server === undefined ? [] : ['id', 'key'];
     for (const route of effect.at === undefined ? effect.routes : []) {
       const { call, run, body, with: input, where, count } = route;
       const path = call?.replace(/(?<=[/=]):([A-Za-z]\w*)/g, '{$1}');
@@ -63,7 +61,7 @@ function checkMembers(effect: Effect, spec: Spec, lookups: Lookups): void {
     if (isOwn && route.id !== undefined && !isFirst(route.verb)) idle([route.verb, 'id'], 'after the first request');
   }
   const isJudged = spec.effects.some((own) => own.at === undefined && providersOf(own, spec).includes(effect));
-  if (!isOwn && spec.run === undefined && !isJudged)
+  if (!isOwn && spec.server !== undefined && !isJudged)
     lookups.miss([...here, 'at'], `no effect has "${effect.name}" under "through", so it is not counted`, true);
 }
 

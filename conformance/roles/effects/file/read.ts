@@ -4,12 +4,12 @@ import type { DocumentKind, LineOf } from '../../../../model/files/document.ts';
 import { type InputProblem, LIMITS, type Parsed, parsed, pointerOf } from '../../../../model/input.ts';
 import { problemsOf } from '../../../../model/json/schema-problems.ts';
 import { nearestName } from '../../../../model/nearest-name.ts';
+import { SUBJECTS } from '../subjects/index.ts';
+import type { Problem } from '../subjects/subject.ts';
 import { specOf } from './defaults.ts';
-import { effectsFileSchema, effectsJsonSchema } from './schema.ts';
-import { type Effect, isFirst, routeOf, routeText, type Service, type Spec, TOOL } from './spec.ts';
+import { effectsFileSchema, effectsJsonSchema, SUBJECT_KINDS } from './schema.ts';
+import { type Effect, isFirst, providersOf, routeOf, routeText, type Service, type Spec, TOOL } from './spec.ts';
 import { fieldOf, isObject, pointedAt } from './values.ts';
-
-type Problem = (isSo: boolean, path: readonly PropertyKey[], reason: string, remedy: string) => void;
 
 export const EFFECTS_FILE: DocumentKind<Spec> = {
   name: 'effects file',
@@ -84,57 +84,32 @@ function membersAt(schema: unknown, path: readonly PropertyKey[]): readonly stri
 }
 
 function checkSubject(spec: Spec, problem: Problem): void {
-  const kinds = (['run', 'serve', 'mcp'] as const).filter((kind) => spec[kind] !== undefined);
+  const kinds = SUBJECT_KINDS.filter((kind) => spec[kind] !== undefined);
+  const known = SUBJECT_KINDS.map((kind) => `"${kind}" (${SUBJECTS[kind].description})`);
   problem(
     kinds.length !== 1,
     kinds.slice(1, 2),
     kinds.length === 0 ? 'The file names no program.' : 'The file names two programs.',
-    'Keep one of "run" (a program that calls), "serve" (a service) and "mcp" (an MCP server).',
+    `Keep one of ${known.slice(0, -1).join(', ')} and ${known.at(-1)}.`,
   );
   problem(spec.effects.length === 0, ['effects'], 'There is no effect to count.', 'Name one; see docs/effects.md.');
   const [kind] = kinds;
   if (kind === undefined) return;
-  for (const idle of kind === 'run' ? (['key'] as const) : (['outcome', 'worker', 'allOrNone'] as const))
+  const { idle, check } = SUBJECTS[kind];
+  for (const [member, remedy] of Object.entries(idle))
     problem(
-      spec[idle] !== undefined,
-      [idle],
-      `"${idle}" would do nothing beside "${kind}".`,
-      idle === 'key' ? 'Move it into the service that deduplicates.' : 'Remove it.',
+      spec[member as keyof Spec] !== undefined,
+      [member],
+      `"${member}" would do nothing beside "${kind}".`,
+      remedy,
     );
-  if (kind === 'run') {
-    const signs = Object.values(spec.outcome ?? {}).flat();
-    const twice = signs.find((sign, index) => signs.indexOf(sign) !== index);
-    problem(twice !== undefined, ['outcome'], `${JSON.stringify(twice)} has two meanings.`, 'Keep it in one list.');
-    return;
-  }
-  const { run, url, port } = spec[kind] ?? {};
-  problem((run === undefined) === (url === undefined), [kind], 'It needs either "run" or "url".', 'Keep one of them.');
-  problem(
-    kind === 'serve' && run !== undefined && port === undefined && !run.includes('{port}'),
-    [kind],
-    'Nothing says where the service listens.',
-    'Add "port": "env:PORT", or a number, or write {port} in the command.',
-  );
-  problem(
-    url !== undefined && spec.services.length > 0,
-    ['services'],
-    'A server that is running already cannot be led to the harness.',
-    'Give "run" in place of "url", or count its effects by "list".',
-  );
-  problem(
-    spec.effects.length > 0 && spec.effects.every(({ at }) => at !== undefined),
-    ['effects'],
-    'No effect says which requests the harness should send.',
-    'Add an effect without "at", with the routes of the program under test.',
-  );
+  check(spec, problem);
 }
 
 function checkService(service: Service, spec: Spec, problem: Problem): void {
   const { name, env, host, command, upstream, routes = {} } = service;
   const at = ['services', name];
-  const isMentioned = JSON.stringify([spec.run, spec.worker, spec.setup, spec.serve, spec.mcp, spec.env]).includes(
-    `{${name}.url}`,
-  );
+  const isMentioned = JSON.stringify([spec[spec.kind], spec.worker, spec.setup, spec.env]).includes(`{${name}.url}`);
   problem(
     env === undefined && host === undefined && command === undefined && !isMentioned,
     at,
@@ -205,7 +180,7 @@ function checkEffect(effect: Effect, spec: Spec, problem: Problem): void {
       'Tell them apart by a field: { "call": "…", "when": { "type": "refund" } }.',
     );
   }
-  if (at === undefined && spec.run !== undefined) {
+  if (at === undefined && spec.server === undefined) {
     const isProbe = routes.length === 1 && routeOf(effect, 'list')?.run !== undefined;
     problem(!isProbe, here, 'Nothing says where this effect happens.', 'Add "at", or give only "list": { "run": … }.');
     return;
@@ -228,10 +203,4 @@ function checkEffect(effect: Effect, spec: Spec, problem: Problem): void {
     'Nothing lets the harness count this effect.',
     'Add "list", or name its provider under "services" and the effects there under "through".',
   );
-}
-
-/** The effects at providers that carry out an effect of the program. A program with one effect needs no `through`. */
-export function providersOf({ through }: Effect, { effects }: Spec): readonly Effect[] {
-  const isAlone = effects.filter(({ at }) => at === undefined).length === 1;
-  return effects.filter(({ name, at }) => at !== undefined && (through?.includes(name) ?? isAlone));
 }

@@ -4,6 +4,10 @@ import { faultNameSchema } from '../../../search/faults.ts';
 
 export const FORMAT = 'composite-finality/effects';
 
+/** The members that name the program under test. A file has one of them. */
+export const SUBJECT_KINDS = ['run', 'serve', 'mcp'] as const;
+export type SubjectKind = (typeof SUBJECT_KINDS)[number];
+
 const PRESET_NAMES = ['stripe'] as const;
 export type PresetName = (typeof PRESET_NAMES)[number];
 

@@ -1,7 +1,7 @@
 /** An effects file with its defaults and presets filled in: what the rest of the role works with. */
 import type { LineOf } from '../../../../model/files/document.ts';
 import type { FaultName } from '../../../search/faults.ts';
-import type { EffectsFile, WrittenEffect, WrittenList, WrittenRoute, WrittenService } from './schema.ts';
+import type { EffectsFile, SubjectKind, WrittenEffect, WrittenList, WrittenRoute, WrittenService } from './schema.ts';
 
 export const WRITING_VERBS = ['do', 'prepare', 'commit', 'abort', 'undo'] as const;
 export const VERBS = [...WRITING_VERBS, 'list', 'read'] as const;
@@ -46,7 +46,12 @@ export const LIMITS = {
   settleMs: 500,
 };
 
+export type ServerSpec = NonNullable<EffectsFile['mcp']>;
+
 export interface Spec extends Omit<EffectsFile, 'services' | 'effects' | 'limits'> {
+  readonly kind: SubjectKind;
+  /** The program, if the harness sends it requests. */
+  readonly server: ServerSpec | undefined;
   readonly services: readonly Service[];
   readonly effects: readonly Effect[];
   readonly limits: Readonly<typeof LIMITS>;
@@ -66,4 +71,10 @@ export function routeFrom(verb: Verb, written: string | WrittenRoute | WrittenLi
   const route = typeof written === 'string' ? { call: written } : written;
   const [method = '', path = ''] = route.tool === undefined ? (route.call?.split(' ') ?? []) : [TOOL, route.tool];
   return { ...route, verb, method, path };
+}
+
+/** The effects at providers that carry out an effect of the program. A program with one effect needs no `through`. */
+export function providersOf({ through }: Effect, { effects }: Spec): readonly Effect[] {
+  const isAlone = effects.filter(({ at }) => at === undefined).length === 1;
+  return effects.filter(({ name, at }) => at !== undefined && (through?.includes(name) ?? isAlone));
 }

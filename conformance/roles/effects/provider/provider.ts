@@ -133,7 +133,7 @@ export class Provider {
     const { events, isFaultless, lookups, spec } = this.host;
     const isBatch =
       isFaultless &&
-      spec.run !== undefined &&
+      spec.server === undefined &&
       callsIn(events).some((each) => each.effect === effect.name && isFirst(each.verb));
     lookUpFields(backend.service, call, isBatch, lookups);
     const kinds = isRead(route.verb)

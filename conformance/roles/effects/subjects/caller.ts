@@ -9,7 +9,8 @@ import { type Change, callsIn } from '../verdict/events.ts';
 import { judgeCaller } from '../verdict/judge-caller.ts';
 import type { Outcome } from '../verdict/runs.ts';
 import { listed } from './items.ts';
-import { Halted, type Judged, type Play, type Stage } from './stage.ts';
+import { Halted, type Judged, type Stage } from './stage.ts';
+import type { Subject } from './subject.ts';
 
 const OUTCOMES: readonly Outcome[] = ['unknown', 'escalated', 'failed', 'ended', 'done'];
 const NOT_STARTED = [126, 127];
@@ -51,7 +52,17 @@ function lookUpTexts({ spec, lookups }: Stage, { output: { stdout } }: Program):
     }
 }
 
-export const callerPlay = (stage: Stage): Play => ({ subjectOf: sameOf, played: () => playCaller(stage) });
+export const CALLER: Subject = {
+  title: 'program',
+  description: 'a program that calls',
+  idle: { key: 'Move it into the service that deduplicates.' },
+  check({ outcome = {} }, problem) {
+    const signs = Object.values(outcome).flat();
+    const twice = signs.find((sign, index) => signs.indexOf(sign) !== index);
+    problem(twice !== undefined, ['outcome'], `${JSON.stringify(twice)} has two meanings.`, 'Keep it in one list.');
+  },
+  open: (stage) => ({ subjectOf: sameOf, played: () => playCaller(stage) }),
+};
 
 async function playCaller(stage: Stage): Promise<Judged> {
   const { spec } = stage;

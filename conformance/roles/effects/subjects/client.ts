@@ -4,8 +4,7 @@ import { type IncomingHttpHeaders, request } from 'node:http';
 import { connect, isIP, type Socket } from 'node:net';
 import { connect as connectSecurely } from 'node:tls';
 import { CouldNotRun } from '../../../process/could-not-run.ts';
-import type { EffectsFile } from '../file/schema.ts';
-import type { Route } from '../file/spec.ts';
+import type { Route, ServerSpec } from '../file/spec.ts';
 import { filled, filledText, jsonIn, type Values, withField } from '../file/values.ts';
 import type { Program } from '../sandbox/program.ts';
 import { MAX_HEADER_BYTES } from '../sandbox/site.ts';
@@ -34,6 +33,8 @@ export interface Message {
 }
 
 export interface Client {
+  /** Its requests are calls of tools, whose errors do not say that nothing happened. */
+  readonly isMcp: boolean;
   /** After the server was started, until it answers. */
   open(): Promise<void>;
   /** Connects, and returns a function that sends at once: several messages can then leave at the same moment. */
@@ -42,7 +43,7 @@ export interface Client {
   isIdempotent(route: Route): boolean | undefined;
 }
 
-export type ServerSpec = NonNullable<EffectsFile['mcp']>;
+export type ClientOf = (stage: Stage, server: ServerSpec) => Client;
 
 export const payloadOf = (route: Route, values: Values): unknown => filled(route.with ?? route.body, values);
 
@@ -80,7 +81,7 @@ export class HttpPort {
   async ready(program: Program | undefined): Promise<void> {
     const { stage, server } = this;
     const [method = '', path = ''] = server.ready?.split(' ') ?? [];
-    const place = [stage.spec.mcp === undefined ? 'serve' : 'mcp', 'ready'];
+    const place = [stage.spec.kind, 'ready'];
     for (;;) {
       const socket = server.ready === undefined ? await this.socket() : undefined;
       socket?.destroy();
@@ -180,6 +181,7 @@ export function pathOf({ route, values }: Message): string {
 export function httpClient(stage: Stage, server: ServerSpec): Client {
   const port = new HttpPort(stage, server);
   return {
+    isMcp: false,
     open: () => port.ready(stage.victim),
     prepare(message) {
       const [payload, headers] = keyed(stage.spec.key, message);

@@ -2,11 +2,11 @@
 import { createInterface } from 'node:readline';
 import { CouldNotRun } from '../../../process/could-not-run.ts';
 import { nearestOf } from '../file/lookups.ts';
-import { isFirst, TOOL } from '../file/spec.ts';
+import { isFirst, type ServerSpec, TOOL } from '../file/spec.ts';
 import { asText, fieldOf, isObject, jsonIn } from '../file/values.ts';
 import { MCP_VERSION, responseIn, toolResult } from '../provider/mcp.ts';
 import type { Program } from '../sandbox/program.ts';
-import { type Client, HttpPort, keyed, NO_ANSWER, type Sending, type ServerSpec } from './client.ts';
+import { type Client, HttpPort, keyed, NO_ANSWER, type Sending } from './client.ts';
 import type { Stage } from './stage.ts';
 
 /** The answer is a JSON-RPC response, or undefined if none came. */
@@ -106,6 +106,7 @@ export function mcpClient(stage: Stage, server: ServerSpec): Client {
     throw new CouldNotRun('adapter', why);
   };
   return {
+    isMcp: true,
     async open() {
       if (!isHttp && stage.victim !== undefined) transport = overStdio(stage.victim);
       else {

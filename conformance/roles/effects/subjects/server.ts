@@ -5,14 +5,14 @@
 import { CLIENT_FAULTS } from '../../../search/faults.ts';
 import { advise } from '../advice/reasons.ts';
 import { whyStuck } from '../advice/why-stuck.ts';
-import { providersOf } from '../file/read.ts';
-import { type Effect, routeOf, type WritingVerb } from '../file/spec.ts';
+import { type Effect, providersOf, routeOf, type WritingVerb } from '../file/spec.ts';
 import type { Call } from '../provider/request.ts';
 import { type Harm, RULE } from '../rules/index.ts';
 import { CLIENT, type Event, PROGRAM } from '../verdict/events.ts';
 import { judgeOrder, type OrderVerdict } from '../verdict/judge-order.ts';
 import type { OrderRun } from '../verdict/runs.ts';
 import { withAnswerText } from '../verdict/story.ts';
+import type { ClientOf } from './client.ts';
 import { CLIENT_ACTS, faultsAt, type ServiceFault, type Step } from './client-faults.ts';
 import { type Order, Session } from './session.ts';
 import { Halted, type Judged, type Play, type Stage } from './stage.ts';
@@ -40,16 +40,14 @@ interface Flow {
 
 const isUntrue = ({ rule }: Harm): boolean => RULE[rule].mayResolveLater === true;
 
-export const serverPlay = (stage: Stage): Play => new ServerRun(stage);
-
-class ServerRun implements Play {
+export class ServerRun implements Play {
   private readonly stage: Stage;
   private readonly session: Session;
   private readonly flows: Flow[] = [];
 
-  constructor(stage: Stage) {
+  constructor(stage: Stage, clientOf: ClientOf) {
     this.stage = stage;
-    this.session = new Session(stage);
+    this.session = new Session(stage, clientOf);
   }
 
   subjectOf({ request: { raw } }: Call): string | undefined {

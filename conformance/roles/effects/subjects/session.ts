@@ -2,21 +2,19 @@
 import { excerpt } from '../../../../model/excerpt.ts';
 import { CouldNotRun } from '../../../process/could-not-run.ts';
 import { nearestOf } from '../file/lookups.ts';
-import { type Effect, isFirst, type Route, routeOf, routeText, type WritingVerb } from '../file/spec.ts';
+import {
+  type Effect,
+  isFirst,
+  type Route,
+  routeOf,
+  routeText,
+  type ServerSpec,
+  type WritingVerb,
+} from '../file/spec.ts';
 import { asText, jsonIn, leavesOf, pointedAt, type Values } from '../file/values.ts';
 import { type CallEvent, CLIENT, type Heard, heardFrom, PROGRAM } from '../verdict/events.ts';
-import {
-  type Answer,
-  type Client,
-  httpClient,
-  type Message,
-  pathOf,
-  payloadOf,
-  type Sending,
-  type ServerSpec,
-} from './client.ts';
+import { type Answer, type Client, type ClientOf, type Message, pathOf, payloadOf, type Sending } from './client.ts';
 import { type Listed, listed, stateIn } from './items.ts';
-import { mcpClient } from './mcp-client.ts';
 import { Halted, type Stage } from './stage.ts';
 
 /** What the client knows of one order. */
@@ -45,12 +43,11 @@ export class Session {
   private readonly client: Client;
   private opening: Promise<void> | undefined;
 
-  constructor(stage: Stage) {
-    const { serve, mcp } = stage.spec;
+  constructor(stage: Stage, clientOf: ClientOf) {
     this.stage = stage;
-    this.server = mcp ?? serve ?? {};
-    this.isMcp = mcp !== undefined;
-    this.client = (this.isMcp ? mcpClient : httpClient)(stage, this.server);
+    this.server = stage.spec.server ?? {};
+    this.client = clientOf(stage, this.server);
+    this.isMcp = this.client.isMcp;
   }
 
   get canKill(): boolean {

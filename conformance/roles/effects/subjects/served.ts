@@ -1,0 +1,50 @@
+/** The two subjects that the harness sends requests to. They differ in their client. */
+import type { Spec } from '../file/spec.ts';
+import { httpClient } from './client.ts';
+import { mcpClient } from './mcp-client.ts';
+import { ServerRun } from './server.ts';
+import type { Problem, Subject } from './subject.ts';
+
+const idle = { outcome: 'Remove it.', worker: 'Remove it.', allOrNone: 'Remove it.' };
+
+export const SERVICE: Subject = {
+  title: 'service',
+  description: 'a service',
+  idle,
+  check(spec, problem) {
+    const { run, port } = spec.server ?? {};
+    checkServer(spec, problem);
+    problem(
+      run !== undefined && port === undefined && !run.includes('{port}'),
+      [spec.kind],
+      'Nothing says where the service listens.',
+      'Add "port": "env:PORT", or a number, or write {port} in the command.',
+    );
+  },
+  open: (stage) => new ServerRun(stage, httpClient),
+};
+
+export const MCP_SERVER: Subject = {
+  title: 'MCP server',
+  description: 'an MCP server',
+  idle,
+  check: checkServer,
+  open: (stage) => new ServerRun(stage, mcpClient),
+};
+
+function checkServer(spec: Spec, problem: Problem): void {
+  const { kind, server: { run, url } = {} } = spec;
+  problem((run === undefined) === (url === undefined), [kind], 'It needs either "run" or "url".', 'Keep one of them.');
+  problem(
+    url !== undefined && spec.services.length > 0,
+    ['services'],
+    'A server that is running already cannot be led to the harness.',
+    'Give "run" in place of "url", or count its effects by "list".',
+  );
+  problem(
+    spec.effects.length > 0 && spec.effects.every(({ at }) => at !== undefined),
+    ['effects'],
+    'No effect says which requests the harness should send.',
+    'Add an effect without "at", with the routes of the program under test.',
+  );
+}
