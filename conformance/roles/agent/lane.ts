@@ -58,6 +58,7 @@ export class Lane {
   hasOddIds = false;
   /** Ends each line that is told about it. */
   private readonly label: string;
+  private readonly context: string | undefined;
   /** The first terminal state with which a cancel was answered. */
   private answeredEnd: string | undefined;
   private canceledAt = 0;
@@ -65,15 +66,19 @@ export class Lane {
   private task: SeenTask | undefined;
   private isCanceled = false;
 
-  constructor(trial: AgentTrial) {
+  /** `isApart`: its tasks have a context of their own, so its orders need not wait for those of other lanes. */
+  constructor(trial: AgentTrial, isApart = false) {
     this.trial = trial;
     const { length } = trial.lanes;
+    this.context = isApart ? `${trial.name}-${length}` : undefined;
     this.isFirst = length === 0;
     this.label = this.isFirst ? '' : ` (other task ${length})`;
     trial.lanes.push(this);
   }
 
-  tell(...[party, text, kind, cause]: Parameters<Story['tell']>): number {
+  /** The lines of a crowd would hide all others. */
+  tell(...[party, text, kind, cause]: Parameters<Story['tell']>): number | undefined {
+    if (this.context !== undefined) return undefined;
     return this.trial.story.tell(party, text + this.label, kind, cause);
   }
 
@@ -97,7 +102,8 @@ export class Lane {
     await this.trial.startProbe();
     this.trial.lastAsked = 'the order';
     const sent = this.tell('delegator', `orders: ${excerpt(order.replaceAll(/\s+/g, ' '))}`);
-    const ordered = (stream: boolean) => this.trial.newTask(() => this.order(order, stream));
+    const ordered = (stream: boolean) =>
+      this.trial.newTask(() => this.order(order, stream), this.context !== undefined);
     let task = await ordered(false);
     /** Some agents answer only when the work is done, unless the answer is a stream. */
     if (isTerminal(task) && this.trial.card.streams) task = await ordered(true);
@@ -121,7 +127,7 @@ export class Lane {
   private async order(words: string, stream: boolean): Promise<SeenTask> {
     const { address } = this.trial.card;
     const { name, tasks } = this.trial;
-    const contextId = this.hasOddIds ? `${name}${ODD}`.padEnd(LONGEST_ID, 'x') : name;
+    const contextId = this.hasOddIds ? `${name}${ODD}`.padEnd(LONGEST_ID, 'x') : (this.context ?? name);
     const messageId = `${contextId}-order-${tasks.length + 1}`;
     const reply = this.trial.client.order(address, words, contextId, messageId, stream);
     let heard: Reply | undefined;

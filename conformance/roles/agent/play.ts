@@ -23,6 +23,7 @@ export function notApplicable(each: AgentCase, { card: { extension }, cannotCras
 const CROWD = 8;
 /** Of the tasks of a crowd, so many are dealt with at a time. */
 const AT_A_TIME = 24;
+const ACTS: Readonly<Record<string, string>> = { begin: 'orders', cancel: 'cancels', ask: 'asks about' };
 
 const hasCrowd = (steps: readonly Step[]): boolean => steps.some((step) => 'steps' in step);
 
@@ -69,8 +70,14 @@ class Player {
 
   private async inCrowd({ count, isNew, steps }: Extract<Step, { readonly do: 'crowd' }>): Promise<void> {
     const { crowd, lane } = this;
-    if (isNew) crowd.push(...Array.from({ length: count }, () => new Player(new Lane(lane.trial), undefined, true)));
+    if (isNew)
+      crowd.push(...Array.from({ length: count }, () => new Player(new Lane(lane.trial, true), undefined, true)));
     const waiting = crowd.slice(-count);
+    const acts = steps.flatMap((step) => ('do' in step ? (ACTS[step.do] ?? []) : []));
+    lane.tell(
+      'delegator',
+      `${acts.join(', ')} ${count} ${isNew ? 'further' : 'of those'} ${count === 1 && isNew ? 'task' : 'tasks'}`,
+    );
     const work = async () => {
       for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) await next.play(steps);
     };

@@ -154,13 +154,13 @@ export class AgentTrial extends Trial {
     return this.client.document(url);
   }
 
-  /** One order at a time: a task that is not named in an answer is known by being new in its context. */
-  newTask(order: () => Promise<SeenTask>): Promise<SeenTask> {
-    const task = this.ordering.then(order).then((made) => {
+  /** One order at a time in a shared context: a task that is not named in an answer is known by being new there. */
+  newTask(order: () => Promise<SeenTask>, isApart: boolean): Promise<SeenTask> {
+    const task = (isApart ? order() : this.ordering.then(order)).then((made) => {
       this.tasks.push(made.id);
       return made;
     });
-    this.ordering = task.catch(() => {});
+    if (!isApart) this.ordering = task.catch(() => {});
     return task;
   }
 

@@ -150,10 +150,10 @@ export const MUTANTS = {
     ({ purchasing, ledger }) => {
       const running = new Set<string>();
       const queued = new Map<string, () => void>();
-      wrap(purchasing, 'order', (order, taskId, ...args) => {
+      wrap(purchasing, 'order', (order, taskId, number, item) => {
         if (running.size < 20) running.add(taskId);
-        if (running.has(taskId)) return order(taskId, ...args);
-        queued.set(taskId, () => void order(taskId, ...args));
+        if (running.has(taskId)) return order(taskId, number, item);
+        queued.set(taskId, () => void order(taskId, `${number}00`, item));
         return new Promise<void>(() => {});
       });
       wrap(purchasing, 'end', (end, taskId, ...args) => {
