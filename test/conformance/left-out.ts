@@ -8,6 +8,7 @@
 
 export const SEARCH_ALONE = 'search-alone';
 
+const VOLUME = 'it needs more sagas or tasks than a schedule has, or more that wait at once';
 const MOMENT = 'the cancel or the kill has to come within a fraction of a second, which a busy machine may miss';
 const CLOCK_JUMPS = 'the contract allows it: a clock may jump to the end of `clock.advance`';
 
@@ -17,12 +18,21 @@ export const LEFT_OUT: Readonly<Record<string, string>> = {
   'sink/till/one-alarm-per-advance': CLOCK_JUMPS,
   'sink/payments/clock-fires-each-timer-once': CLOCK_JUMPS,
 
+  'saga/search-alone/recoversOnePage': VOLUME,
+  'saga/search-alone/recoversTheLatest': VOLUME,
+  'saga/search-alone/sleepsInItsWorkers': VOLUME,
+
+  'delegator/search-alone/servesOnePage': VOLUME,
+  'delegator/search-alone/loadsTheLatest': VOLUME,
+  'delegator/search-alone/leaksItsWorkers': VOLUME,
   'delegator/third/harmless-freed-at-cancel': 'the contract allows it: the gate does not apply to such tasks (GATE-02)',
   'delegator/fifth/outbox-message-id': 'an unanswered question that is sent again as it is counts as the same attempt',
   'delegator/search-alone/overlooksTheReceiptInTheCancel': 'it asks again, and a schedule answers that in the end',
   'delegator/search-alone/takesUnknownTasksForUndone':
     'it needs one rare answer, which the default seed does not bring about',
 
+  'agent/search-alone/loadsItsLatestStatements': VOLUME,
+  'agent/search-alone/leavesCanceledTasksInItsQueue': VOLUME,
   'agent/first/receipt-when-queued':
     'never caught: the receipt is less than `callMs` early, and a probe may be that late',
   'agent/first/one-more-call': MOMENT,
