@@ -14,6 +14,7 @@ export function checkCommand(): Command {
         '"relay" if children act on the word of a coordinator; default: as the header says, else "reread"',
       ).choices(SWITCHES.decision_trust.values),
     )
+    .option('--draft <name>', "judge by this draft's readings, claims and own properties: a name or a file")
     .option('--require <ids>', 'properties that the trace must exercise, joined by commas', (text) =>
       text.split(',').map((each) => each.trim()),
     )
@@ -37,6 +38,7 @@ judged (the report says which line would allow it), a name is unknown, or a prop
 Examples:
   finality sim examples/invoice-strict.composite.json --draft reference+M-17 --trace 1 > run.trace.ndjson
   finality check run.trace.ndjson
+  finality check run.trace.ndjson --draft examples/drafts/two-phase-commit.ts
   finality check run.trace.ndjson --require T1,RCPT --json
   finality sim examples/invoice-strict.composite.json --trace 7 | finality check -`,
     )

@@ -1,23 +1,29 @@
 /** A recorded trace, judged by every property, composite by composite. */
+
+import type { Draft } from '../../model/composite/draft.ts';
 import { SWITCHES } from '../../model/composite/switches.ts';
 import { PROPERTY_IDS, type PropertyId } from '../../properties/property.ts';
 import { isPropertyId } from '../../properties/registry.ts';
 import type { TraceResult } from '../../properties/results/trace-result.ts';
 import { traceText } from '../../reports/index.ts';
 import type { TraceCheckOptions } from '../../sims/traces/trace-check.ts';
+import { filesOfOptions } from '../fingerprints/asked-files.ts';
 import { usageError } from '../input-error.ts';
-import { choiceFrom } from '../inputs/documents.ts';
+import { choiceFrom, draftFrom } from '../inputs/documents.ts';
+import { familyDraftFrom, familyFrom } from '../inputs/drafts/family-draft.ts';
 import { checkTrace } from '../inputs/journals.ts';
 import type { ByteSource } from '../inputs/stream.ts';
 import { headerOf } from '../store/open-run.ts';
 import { refuseOverwriting } from '../store/results.ts';
-import { isPath, pathOf } from './given.ts';
+import { type DraftInput, draftGiven, isPath, pathOf } from './given.ts';
 import { type Control, finish, type Outcome, openRun, type RunOptions } from './outcome.ts';
 
 /** A path or file URL; the lines, each as text or as a value, with the header first; or a stream of bytes. */
 export type TraceInput = string | URL | readonly (string | object)[] | AsyncIterable<Uint8Array | string>;
 
 export interface CheckOptions extends Omit<RunOptions, keyof Control | 'resume'> {
+  /** Judges a composite by this draft's readings, claims and own properties, whatever the header names. */
+  readonly draft?: DraftInput;
   readonly trust?: TraceCheckOptions['trust'];
   /** Properties that the trace must exercise. */
   readonly require?: readonly string[];
@@ -31,24 +37,37 @@ export async function check(trace: TraceInput, options: CheckOptions = {}): Prom
   refuseOverwriting(path, options);
   const { trust, rogueCoordinator = false } = options;
   if (trust !== undefined) choiceFrom('--trust', trust, SWITCHES.decision_trust.values);
-  const named = propertiesFrom(options.require ?? []);
+  const asked = options.draft === undefined ? undefined : draftGiven(options.draft);
+  const draft = asked && compositeDraftFrom(asked);
+  const named = propertiesFrom(options.require ?? [], Object.keys(draft?.open?.properties ?? {}));
   const name = path ?? options.name ?? 'the trace';
   const result = await checkTrace(sourceOf(trace), name, {
     ...(trust !== undefined && { trust }),
+    ...(draft !== undefined && { draft }),
     rogueCoordinator,
     named,
   });
   const [files, build] = path === undefined ? [[], 'unknown' as const] : [[result.file], 'files' as const];
-  const run = openRun(headerOf('trace', files, { trace: result.file, trust, named }, null, build), options);
+  const draftFiles = asked === undefined || asked.definition !== undefined ? [] : filesOfOptions({ draft: asked.name });
+  const plan = { trace: result.file, trust, named, ...(draft !== undefined && { draft: draft.name }) };
+  const run = openRun(headerOf('trace', [...files, ...draftFiles], plan, null, build), options);
   return finish(run, { kind: 'trace', result }, (paint, isVerbose) => traceText(result, paint, isVerbose), options);
 }
 
-function propertiesFrom(ids: readonly string[]): readonly PropertyId[] {
-  const unknown = ids.filter((each) => !isPropertyId(each));
-  if (unknown.length === 0) return ids.filter(isPropertyId);
+/** No property of a delegated task or of a saga depends on its draft, so such a draft is only read. */
+function compositeDraftFrom({ name, definition }: ReturnType<typeof draftGiven>): Draft | undefined {
+  const family = familyFrom(name, definition);
+  if (family === undefined) return draftFrom(name, definition);
+  familyDraftFrom(family, name, [], definition);
+  return undefined;
+}
+
+function propertiesFrom(ids: readonly string[], own: readonly string[]): readonly PropertyId[] {
+  const unknown = ids.filter((each) => !isPropertyId(each) && !own.includes(each));
+  if (unknown.length === 0) return ids;
   throw usageError(
     `--require ${ids.join(',')}: no property ${unknown.map((each) => JSON.stringify(each)).join(', ')}`,
-    `Properties: ${PROPERTY_IDS.join(', ')}`,
+    `Properties: ${[...PROPERTY_IDS, ...own].join(', ')}`,
   );
 }
 

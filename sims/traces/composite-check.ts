@@ -8,8 +8,7 @@ import { childOf, type Observation, type ObservationOf } from '../../model/obser
 import { binds } from '../../properties/composite/binds.ts';
 import { CompositeJudge } from '../../properties/judge.ts';
 import { otherHalfOf } from '../../properties/other-half.ts';
-import type { Judgement, Property, PropertyId } from '../../properties/property.ts';
-import { property } from '../../properties/registry.ts';
+import type { AssumptionId, Judgement, Property, PropertyId } from '../../properties/property.ts';
 import { describeStep } from '../../properties/registry-steps.ts';
 import type { TraceProperty, TraceResult, TraceViolation } from '../../properties/results/trace-result.ts';
 import { propertyVerdict } from '../../properties/results/verdict.ts';
@@ -23,6 +22,8 @@ export interface Demands {
   readonly judgement: Judgement;
   /** If the coordinator is not trusted, properties that need an honest one are judged but not required. */
   readonly rogueCoordinator: boolean;
+  /** What a property needs under a draft that states its claims. */
+  readonly assumptionsOf?: (property: Property) => readonly (AssumptionId | 'not claimed')[];
   /** Always required, whatever the trace shows and assumes. */
   readonly named: readonly PropertyId[];
   /** Is told of the names that no property knows. */
@@ -99,6 +100,10 @@ export class CompositeCheck {
     return Array.isArray(this.kept) ? this.kept : undefined;
   }
 
+  private propertyOf(id: PropertyId): Property {
+    return this.properties.find((each) => each.id === id) as Property;
+  }
+
   private keyOf(observation: Observation): number {
     if (!('key' in observation) || typeof observation.key !== 'string') return -1;
     const index = this.keys.indexOf(observation.key);
@@ -123,7 +128,7 @@ export class CompositeCheck {
 
   private noteViolations(broken: readonly PropertyId[], observation: Observation): void {
     const before = this.witnesses().inOrder();
-    const others = broken.map((id) => otherHalfOf(property(id), observation, before));
+    const others = broken.map((id) => otherHalfOf(this.propertyOf(id), observation, before));
     const witnesses = others.map((other) => (other === undefined ? [observation] : [other, observation]));
     const { composite, lines, properties, demands } = this;
     const recorded = { composite, lines, properties, judgement: demands.judgement };
@@ -131,8 +136,8 @@ export class CompositeCheck {
     for (const [index, id] of broken.entries()) {
       const [other, timeline] = [others[index], timelines[index]];
       const seen = [...(other === undefined ? [] : [sentence('first', other)]), sentence('then', observation)];
-      const { rule, clauses } = property(id);
-      const about = { property: id, rule, binds: binds(property(id)), clauses, seq: observation.seq, seen };
+      const { rule, clauses } = this.propertyOf(id);
+      const about = { property: id, rule, binds: binds(this.propertyOf(id)), clauses, seq: observation.seq, seen };
       this.violations.push({ ...about, ...(timeline === undefined ? {} : { timeline }) });
     }
   }
@@ -148,7 +153,10 @@ export class CompositeCheck {
       .resultsAtEnd()
       .map(({ id, tally, lacks }): TraceProperty => {
         const verdict = propertyVerdict(tally, 1);
-        const assumed = property(id).assumptions.every((assumption) => this.isAssumed(assumption));
+        const { assumptions } = this.propertyOf(id);
+        const assumed = (this.demands.assumptionsOf?.(this.propertyOf(id)) ?? assumptions).every(
+          (each) => each !== 'not claimed' && this.isAssumed(each),
+        );
         // One composite never meets every situation, so `not exercised` counts only for properties that were named.
         const required = this.demands.named.includes(id) || (assumed && verdict !== 'not exercised');
         const { violations, exercised, unjudged } = tally;

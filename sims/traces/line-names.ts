@@ -182,7 +182,7 @@ function checkWords(observation: Observation, note: Note): void {
   const check = (kind: string, name: string, known: readonly string[]): void => {
     if (!known.includes(name)) note({ kind, name, known, mayChangeVerdict: true });
   };
-  if (observation.type === 'child.receipt') check('state', observation.state, CHILD_STATES);
+  if (observation.type === 'child.receipt') check('state', observation.state, [...CHILD_STATES, 'READ_ONLY']);
   if (observation.type === 'operator.act') check('act', observation.value, ACTS);
   if (observation.type === 'timer.fired' && !TIMERS.some((each) => each === observation.timer)) {
     const { timer: name } = observation;

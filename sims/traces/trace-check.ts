@@ -10,11 +10,14 @@ import type { TimeUnit } from '../../model/files/times.ts';
 import { type Parsed, parsed } from '../../model/input.ts';
 import type { Observation, ObservationType } from '../../model/observation.ts';
 import { isSagaDraftName } from '../../model/saga/draft.ts';
+import { claimsOf } from '../../model/system/system-model.ts';
+import { assumptionsUnder } from '../../properties/claims.ts';
 import { type Judgement, judgementFor, type Property, type PropertyId } from '../../properties/property.ts';
 import { DELEGATION_PROPERTIES, PROPERTIES, SAGA_PROPERTIES, TESTED_PROPERTIES } from '../../properties/registry.ts';
 import type { TraceResult } from '../../properties/results/trace-result.ts';
 import { CompositeCheck } from './composite-check.ts';
 import { CompositesJudged } from './composites-judged.ts';
+import { ownProperty } from './own-properties.ts';
 import { SagaHistory } from './saga-histories.ts';
 import { TraceReader } from './trace-reader.ts';
 import { TraceTimelines } from './trace-timelines.ts';
@@ -27,6 +30,8 @@ export interface TraceCheckOptions {
   readonly rogueCoordinator?: boolean;
   /** Required even if the trace never exercises them. */
   readonly named?: readonly PropertyId[];
+  /** Takes the place of the draft in the trace's header: its readings, claims and own properties. */
+  readonly draft?: Draft;
   /** Maximum number of open composites. */
   readonly mostOpen?: number;
 }
@@ -44,10 +49,14 @@ export class TraceCheck {
   private readonly histories = new SagaHistory();
   private readonly reader: TraceReader;
   private readonly unopened: Unopened;
+  /** Those of a composite. */
+  private readonly properties: readonly Property[];
   private judgement: Judgement = judgementFor(REFERENCE.switches, 'recorder');
 
   constructor(options: TraceCheckOptions = {}) {
     this.options = options;
+    const own = claimsOf(options.draft?.open?.properties ?? {}).map(ownProperty);
+    this.properties = own.length === 0 ? PROPERTIES : [...PROPERTIES, ...own];
     this.composites = new CompositesJudged((first) => this.checkOf(first), options.mostOpen);
     this.reader = new TraceReader({
       header: ({ draft, complete }) => this.settle(draft, complete === true),
@@ -88,10 +97,12 @@ export class TraceCheck {
       this.judgement = { ...this.judgement, witness, isComplete };
       return parsed(null);
     }
-    const draft: Parsed<Draft> | undefined = name === undefined ? undefined : parseDraft(name);
+    const asked = this.options.draft;
+    const draft: Parsed<Draft> | undefined =
+      asked !== undefined ? parsed(asked) : name === undefined ? undefined : parseDraft(name);
     if (draft?.ok) this.judgement = { ...judgementFor(draft.value.switches, witness), isComplete };
     /** Without a draft it is a real system: the facts are complete, and reports of its parties are claims. */
-    if (draft === undefined && isComplete) this.judgement = { ...this.judgement, witness: 'harness', isComplete };
+    if (name === undefined && isComplete) this.judgement = { ...this.judgement, witness: 'harness', isComplete };
     if (trust !== undefined)
       this.judgement = { ...this.judgement, readings: { ...this.judgement.readings, decision_trust: trust } };
     /**
@@ -107,9 +118,16 @@ export class TraceCheck {
   private checkOf(first: Observation): CompositeCheck {
     const { composite: name, type } = first;
     const side = first.type === 'task.delegated' ? first.tested : undefined;
-    const { rogueCoordinator = false, named = [] } = this.options;
-    const properties = side === undefined ? (OF_ANOTHER_KIND[type] ?? PROPERTIES) : TESTED_PROPERTIES[side];
-    const demands = { judgement: this.judgement, rogueCoordinator, named, unknown: this.reader.unknown };
+    const { draft, named = [] } = this.options;
+    const rogueCoordinator = this.options.rogueCoordinator === true || draft?.switches.coordinator === 'rogue';
+    const properties = side === undefined ? (OF_ANOTHER_KIND[type] ?? this.properties) : TESTED_PROPERTIES[side];
+    const demands = {
+      judgement: this.judgement,
+      rogueCoordinator,
+      named,
+      unknown: this.reader.unknown,
+      ...(draft !== undefined && { assumptionsOf: (property: Property) => assumptionsUnder(property, draft) }),
+    };
     return new CompositeCheck(
       name,
       demands,

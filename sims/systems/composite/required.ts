@@ -4,33 +4,18 @@
  */
 import type { Draft } from '../../../model/composite/draft.ts';
 import { leastOf, parseJoinRule } from '../../../model/composite/join-rule.ts';
-import { claimOf } from '../../../properties/claims.ts';
+import { assumptionsUnder, claimOf } from '../../../properties/claims.ts';
 import type { AssumptionId, Property } from '../../../properties/property.ts';
 import type { Act } from './act.ts';
 
-export function isRequired(property: Property, draft: Judged): boolean {
-  if (isLeftOut(property, draft)) return false;
-  const isStated = draft.written?.claims !== undefined;
-  return property.assumptions.every(
-    (assumption) => (isStated && PROFILE_SAYS.has(assumption)) || isMade(assumption, draft.switches),
-  );
-}
+export const isRequired = (property: Property, draft: Judged): boolean =>
+  assumptionsUnder(property, draft).every((each) => each !== 'not claimed' && isMade(each, draft.switches));
 
 type Judged = Pick<Draft, 'switches' | 'written'>;
 
-/** The assumptions that follow from a profile. A draft that states its claims replaces them. */
-const PROFILE_SAYS: ReadonlySet<AssumptionId> = new Set([
-  'prevention is claimed',
-  'a log decides',
-  'decision_trust is not relay',
-  'decision_trust is not relay, unless no log decides',
-]);
-
 /** Whether a draft states its claims and this property judges none of them. The property is then not judged. */
-export function isLeftOut({ id }: Property, { written }: Judged): boolean {
-  const claim = claimOf(id);
-  return written?.claims !== undefined && claim !== undefined && !written.claims.includes(claim);
-}
+export const isLeftOut = (property: Property, draft: Judged): boolean =>
+  assumptionsUnder(property, draft).includes('not claimed');
 
 /** Why a property is not required of a draft. */
 export function whyNotClaimed(property: Property, draft: Judged): string {
