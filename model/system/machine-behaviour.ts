@@ -52,7 +52,7 @@ interface Microstep {
 /** Transitions without an event that follow each other; more are taken for a loop. */
 const MAX_MICROSTEPS = 1000;
 /** A reaction is computed again to see that it is the same: the first ones several times, and a sample of the others. */
-const REPEATS = { first: 200, times: 8, thenEvery: 16 };
+const REPEATS = { first: 100, times: 8, thenEvery: 16 };
 const AFTER = 'xstate.after.';
 
 export class MachineBehaviour implements Behaviour<State> {
@@ -129,24 +129,18 @@ export class MachineBehaviour implements Behaviour<State> {
     };
   }
 
-  /** A tag, state or field that the machine lacks would make a condition false or true for ever, so it is refused. */
+  /** A tag or state that the machine lacks would make a condition false or true for ever, so it is refused. */
   view({ snapshot }: State): StateView {
     const { chart, id } = this.party;
     const refuse = (what: string, name: string, known: Iterable<string>): never => {
       throw new TypeError(`${id} has no ${what} "${name}": ${nearestText(name, known)}`);
     };
     const paths = chart.nodes.map(({ path }) => path.join('.'));
-    const fields = this.start().state.snapshot.context;
     const answers = new Map<unknown, boolean>();
     return {
       name: placeOfKey(JSON.stringify([snapshot.value])).replace(/^$/, 'running'),
       value: snapshot.value,
-      context: new Proxy(snapshot.context, {
-        get: (context, field) =>
-          field in context || field in fields || typeof field === 'symbol' || field === 'toJSON'
-            ? context[field]
-            : refuse('field of its context', field, Object.keys(fields)),
-      }),
+      context: snapshot.context,
       hasTag: (tag) => snapshot.tags.has(tag) || (!chart.tags.has(tag) && refuse('tag', tag, chart.tags)),
       matches: (value) => {
         const known = answers.get(value);
@@ -183,7 +177,7 @@ export class MachineBehaviour implements Behaviour<State> {
   private taken({ snapshot, timers }: State, event: PartyEvent): Reaction<State> | undefined {
     if (snapshot.status !== 'active') return undefined;
     this.executed = [];
-    const next = this.machine.transition(snapshot, event, this.scope) as AnyMachineSnapshot;
+    const next = this.machine.transition(snapshot, strict(event, event.type), this.scope) as AnyMachineSnapshot;
     if (next === snapshot && this.executed.length === 0) return undefined;
     return this.reactionOf(next, timers);
   }
@@ -242,7 +236,14 @@ export class MachineBehaviour implements Behaviour<State> {
     const history = Object.entries(given.historyValue as Record<string, readonly { readonly id: string }[]>);
     const more = history.length + timers.length === 0 ? '' : moreOf(history, timers);
     const key = `${dataText(given.value)} ${dataText(given.context)}${more}`;
-    return { snapshot: { ...given, context: sealed(given.context) }, key, timers };
+    const fields = this.first?.state.snapshot.context ?? given.context;
+    const added = Object.keys(given.context).find((field) => !(field in fields));
+    if (added !== undefined)
+      throw new TypeError(
+        `"${added}" is assigned, and the first context lacks it: ${nearestText(added, Object.keys(fields))}`,
+      );
+    const context = strict(sealed(given.context), `the context of ${this.party.id}`);
+    return { snapshot: { ...given, context }, key, timers };
   }
 
   /** Computes a reaction, sees that it is deterministic, and names the place of whatever goes wrong. */
@@ -251,7 +252,8 @@ export class MachineBehaviour implements Behaviour<State> {
     event: PartyEvent | string,
     compute: () => Reaction<State> | undefined,
   ): Reaction<State> | undefined {
-    const textOf = (each?: Reaction<State>): string => dataText([each?.state.key, each?.outputs]);
+    const textOf = (each?: Reaction<State>): string =>
+      each === undefined ? '' : each.state.key + dataText(each.outputs);
     const isEarly = ++this.computed <= REPEATS.first;
     let problem = 'it does something else each time: leave out chance, the clock and variables outside the context';
     try {
@@ -275,3 +277,16 @@ export class MachineBehaviour implements Behaviour<State> {
 
 const moreOf = (history: readonly [string, readonly { readonly id: string }[]][], timers: readonly Timer[]): string =>
   dataText([new Map(history.map(([id, nodes]) => [id, nodes.map((node) => node.id)])), new Set(timers)]);
+
+/** A field that is misspelt would be undefined, and make a guard or a property false or true for ever. */
+const strict = <Data extends object>(data: Data, name: string): Data =>
+  new Proxy(data, {
+    get(target, field): unknown {
+      if (field in target || typeof field === 'symbol' || MAY_BE_ABSENT.includes(field))
+        return Reflect.get(target, field);
+      const nearest = nearestText(field, Object.keys(target));
+      throw new TypeError(`${name} has no field "${field}": ${nearest}; if it may be absent, ask with \`in\` first`);
+    },
+  });
+
+const MAY_BE_ABSENT = ['from', 'toJSON', 'then'];

@@ -1,7 +1,7 @@
 /** The conditions of a model, each computed once for the states of the roles that it reads. */
 import { nearestText } from '../../model/nearest-name.ts';
 import { type Condition, type PartyView, SystemRefused, type World } from '../../model/system/model.ts';
-import { IntLists } from '../../properties/int-tables.ts';
+import { ABSENT, IntLists, IntMap } from '../../properties/int-tables.ts';
 import type { Tables } from './tables.ts';
 
 /** When a condition has kept so many answers, it forgets them. */
@@ -21,7 +21,8 @@ export class CachedCondition {
   /** Told of each answer that is computed. */
   private readonly onAnswer: ((condition: CachedCondition, standings: Standings, answer: boolean) => void) | undefined;
   private lists = new IntLists();
-  private answers: boolean[] = [];
+  private answers = new IntMap();
+  private kept = 0;
   private standings: Standings = new Int32Array(0);
 
   constructor(tables: Tables, name: string, condition: Condition, onAnswer?: CachedCondition['onAnswer']) {
@@ -43,13 +44,17 @@ export class CachedCondition {
   }
 
   holds(standings: Standings): boolean {
-    const known = this.answers[this.numberOf(standings)];
-    if (known !== undefined) return known;
+    const known = this.recall(standings);
+    return known === ABSENT ? this.learn(standings) : known === 1;
+  }
+
+  private learn(standings: Standings): boolean {
     const { read } = this;
     const answer = this.compute(standings);
     this.onAnswer?.(this, standings, answer);
-    if (read !== this.read || this.answers.length >= MAX_ANSWERS) [this.lists, this.answers] = [new IntLists(), []];
-    this.answers[this.numberOf(standings)] = answer;
+    if (read !== this.read || ++this.kept >= MAX_ANSWERS)
+      [this.answers, this.lists, this.kept] = [new IntMap(), new IntLists(), 0];
+    this.recall(standings, Number(answer));
     return answer;
   }
 
@@ -82,10 +87,26 @@ export class CachedCondition {
     return new CachedCondition(this.tables, this.name, this.condition);
   }
 
-  private numberOf(standings: Standings): number {
-    const { read, lists } = this;
-    for (let index = 0; index < read.length; index++) lists.add(standings[read[index] as number] as number);
-    return lists.number();
+  /** Gets or sets an answer. Up to nine small standings are their own key; others are numbered as a list. */
+  private recall(standings: Standings, answer = ABSENT): number {
+    const { read, answers } = this;
+    let a = 0;
+    let b = 0;
+    let c = 0;
+    let all = read.length > 9 ? -1 : 0;
+    for (let index = 0; index < read.length; index++) {
+      const standing = standings[read[index] as number] as number;
+      const shifted = (a << 10) | standing;
+      a = b;
+      b = c;
+      c = shifted;
+      all |= standing;
+    }
+    if (all >>> 10 !== 0) {
+      for (const party of read) this.lists.add(standings[party] as number);
+      [a, b, c] = [-1, 0, this.lists.number()];
+    }
+    return answer === ABSENT ? answers.get(a, b, c) : answers.set(a, b, c, answer);
   }
 
   private viewsOf(parties: readonly number[]): readonly PartyView[] {

@@ -39,8 +39,11 @@ export class Narration {
       const name = eventText(tables.events.at(event));
       if (tables.parties[to]?.speaks === true)
         return tables.saying({ role: 'engine', body: { type: 'fault', fault: `${name} ${fault}` } });
-      const what = fault === 'lost' ? `LOSES ${name} on its way` : `has ${name} REPEATED by the network`;
-      return this.line(from, { step: 'fault', text: `${what} to ${tables.idOf(to)}` });
+      const what = fault === 'lost' ? 'LOSES' : 'REPEATS';
+      return this.line(from, {
+        step: 'fault',
+        text: `has sent ${name} to ${tables.idOf(to)}, and the network ${what} it`,
+      });
     });
   }
 

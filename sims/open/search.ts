@@ -2,7 +2,9 @@
 import { indexesIn, NO_PROPERTIES, type PropertySet } from '../../properties/property-set.ts';
 import type { Ended, Progress } from '../explorer/explored.ts';
 import { grown } from '../explorer/state-store.ts';
+import type { CachedClaim } from './conditions.ts';
 import type { Step } from './moves.ts';
+import { PackedSteps } from './packed-steps.ts';
 import { CHANGED, CUT, type Space } from './space.ts';
 import { Visited } from './visited.ts';
 
@@ -60,11 +62,19 @@ export class Search {
   private places: Int32Array = new Int32Array(BATCH * 2);
   private numbers: Int32Array = new Int32Array(BATCH * 2);
   private violated = NO_PROPERTIES;
+  /** The claims about single states that are not settled yet. */
+  private watched: readonly CachedClaim[];
+  private readonly shortCut: PackedSteps | undefined;
 
   constructor(space: Space, options: SearchOptions) {
     this.space = space;
     this.options = options;
     this.visited = new Visited(space.width, options.keepsEdges === true);
+    this.watched = space.conditions.claims.filter(({ kind }) => kind !== 'leadsTo');
+    const { isExact, symmetry, conditions, compiled } = space;
+    const isJudgedBySteps = conditions.within !== undefined || compiled.monitors.width > 0;
+    const isPlain = !isExact && !isJudgedBySteps && symmetry === undefined && options.calmFrom === undefined;
+    this.shortCut = isPlain && options.keepsEdges !== true ? new PackedSteps(space, this.visited) : undefined;
   }
 
   get bytes(): number {
@@ -94,7 +104,7 @@ export class Search {
     const state = new Int32Array(space.width);
     for (let [batch, levelEnd] = [1, 1]; this.expanded < visited.size; batch++) {
       if (this.expanded === levelEnd) [levelEnd, this.depth] = [visited.size, this.depth + 1];
-      this.expandBatch(state, levelEnd);
+      if (!this.expandPacked(state, levelEnd)) this.expandBatch(state, levelEnd);
       const { size } = visited;
       const { ample } = options;
       if (size > options.mostStates) this.ended = 'states';
@@ -112,6 +122,33 @@ export class Search {
     return this;
   }
 
+  /** False if the next state needs `expandBatch`. */
+  private expandPacked(state: Int32Array, levelEnd: number): boolean {
+    const { shortCut, visited, expanded } = this;
+    if (shortCut === undefined) return false;
+    this.expanded = shortCut.expand(expanded, levelEnd, BATCH);
+    const { packed, sources, count } = shortCut;
+    this.makeRoom(count);
+    const { numbers } = this;
+    let next = visited.size;
+    visited.insertPacked(packed, count, numbers);
+    if (visited.size > this.parents.length) this.parents = grown(this.parents, visited.size);
+    for (let each = 0; each < count; each++) {
+      if (numbers[each] !== next) continue;
+      this.parents[next] = sources[each] as number;
+      this.look(visited.state(next, state), 0, next++);
+    }
+    this.edges += shortCut.edges;
+    this.changingEdges += count;
+    return this.expanded > expanded;
+  }
+
+  private makeRoom(successors: number): void {
+    if (successors <= this.sources.length) return;
+    this.sources = grown(this.sources, successors);
+    [this.places, this.numbers] = [new Int32Array(this.sources.length), new Int32Array(this.sources.length)];
+  }
+
   private expandBatch(state: Int32Array, levelEnd: number): void {
     const { space, visited } = this;
     const { width, symmetry, results, steps } = space;
@@ -121,10 +158,7 @@ export class Search {
     while (space.count < BATCH && this.expanded < levelEnd) {
       const before = space.count;
       space.expand(visited.state(this.expanded, state));
-      if (space.count > this.sources.length) {
-        this.sources = grown(this.sources, space.count);
-        [this.places, this.numbers] = [new Int32Array(this.sources.length), new Int32Array(this.sources.length)];
-      }
+      this.makeRoom(space.count);
       for (let each = before; each < space.count; each++) this.sources[each] = this.expanded;
       this.expanded++;
     }
@@ -177,13 +211,16 @@ export class Search {
   }
 
   private look(states: Int32Array, at: number, state: number): void {
-    const { claims } = this.space.conditions;
-    if (claims.length === 0) return;
+    const { watched } = this;
+    if (watched.length === 0) return;
     const standings = this.space.standingsOf(states, at);
-    for (const { kind, place, holds } of claims) {
-      if (kind === 'leadsTo' || this.found.has(place) || holds.holds(standings) === (kind === 'always')) continue;
-      if (kind === 'always') this.note(place, { state });
-      else this.found.set(place, { state });
+    for (let index = 0; index < watched.length; index++) {
+      const claim = watched[index] as CachedClaim;
+      const isInvariant = claim.kind === 'always';
+      if (claim.holds.holds(standings) === isInvariant) continue;
+      if (isInvariant) this.note(claim.place, { state });
+      else this.found.set(claim.place, { state });
+      this.watched = this.watched.filter((each) => each !== claim);
     }
   }
 

@@ -59,12 +59,13 @@ export class Space {
   private readonly monitors: Monitors;
   private readonly parties: number;
   /** Per fault: the place of its count in a state, or -1. */
-  private readonly budgets: readonly number[];
+  readonly budgets: readonly number[];
   /** The place of twice the partitions so far, plus 1 while one lasts; or -1. */
   private readonly splits: number;
   private readonly memory: number;
   private readonly partitions: readonly number[];
-  private readonly isBounded: boolean;
+  /** Equal messages are counted, up to the capacity of the network. */
+  readonly isBounded: boolean;
   private readonly effects = new Set<Effect>();
   private readonly now: Standings;
   private readonly next: Standings;

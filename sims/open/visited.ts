@@ -4,7 +4,7 @@ import { StateStore } from '../explorer/state-store.ts';
 /** The first bit of the first word is the store's. */
 const WORD_BITS = 32;
 
-class Layout {
+export class Layout {
   readonly words: number;
   /** Per field. */
   readonly bits: Int32Array;
@@ -42,12 +42,22 @@ class Layout {
     return excess === 0;
   }
 
+  get(packed: Int32Array, at: number, field: number): number {
+    const word = packed[at + (this.word[field] as number)] as number;
+    return (word >>> (this.shift[field] as number)) & ((1 << (this.bits[field] as number)) - 1);
+  }
+
+  /** False if the number is too large for its field. */
+  set(packed: Int32Array, at: number, field: number, value: number): boolean {
+    const mask = (1 << (this.bits[field] as number)) - 1;
+    const shift = this.shift[field] as number;
+    const place = at + (this.word[field] as number);
+    packed[place] = ((packed[place] as number) & ~(mask << shift)) | (value << shift);
+    return value <= mask;
+  }
+
   unpack(packed: Int32Array, from: number, vector: Int32Array): Int32Array {
-    const { bits, word, shift } = this;
-    for (let field = 0; field < bits.length; field++)
-      vector[field] =
-        ((packed[from + (word[field] as number)] as number) >>> (shift[field] as number)) &
-        ((1 << (bits[field] as number)) - 1);
+    for (let field = 0; field < vector.length; field++) vector[field] = this.get(packed, from, field);
     return vector;
   }
 }
@@ -55,7 +65,7 @@ class Layout {
 export class Visited {
   private readonly width: number;
   private readonly isNumbered: boolean;
-  private layout: Layout;
+  layout: Layout;
   private store: StateStore;
   private packed = new Int32Array(0);
 
@@ -69,6 +79,15 @@ export class Visited {
 
   get size(): number {
     return this.store.size;
+  }
+
+  /** The packed states, in the order of their numbers. */
+  get data(): Int32Array {
+    return this.store.data;
+  }
+
+  insertPacked(packed: Int32Array, count: number, numbers: Int32Array): void {
+    this.store.insertAll(packed, count, numbers);
   }
 
   get bytes(): number {

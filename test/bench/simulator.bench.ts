@@ -1,6 +1,7 @@
 /**
  * `npm run bench`: simulated events and three-child runs per second on one core, with all monitors on, and whether memory
- * stays flat. Prints JSON. Never run as a test: absolute figures belong to the machine that measured them.
+ * stays flat; and the open engine beside Quint, which it installs in a temporary folder. Prints JSON.
+ * Never run as a test: absolute figures belong to the machine that measured them.
  */
 import { Bench } from 'tinybench';
 import { REFERENCE } from '../../model/composite/draft.ts';
@@ -10,6 +11,7 @@ import { CompiledDraft } from '../../sims/systems/composite/compiled-draft.ts';
 import { MAIN_SCENARIOS, SCENARIOS } from '../../sims/systems/composite/scenario.ts';
 import { Simulator } from '../../sims/systems/composite/simulator/simulator.ts';
 import { strictAct } from '../sims/act-fixture.ts';
+import { besideQuint } from './beside-quint.ts';
 
 const RUNS = 10_000;
 const act = strictAct();
@@ -70,6 +72,7 @@ process.stdout.write(
       runsPerSample: RUNS,
       samples: 5,
       speed,
+      twoPhaseRunsPerProcessorSecond: besideQuint(),
       heapBytesAfterCollection: memory && {
         at100000Runs: memory.first,
         at1000000Runs: memory.last,

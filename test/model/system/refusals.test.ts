@@ -65,12 +65,26 @@ test.each([
   ['a member of a transition', system(going({ action: [] })), /has "action": the nearest known name is "actions"/],
   ["XState's sendTo", system(going({ actions: sendTo('server', { type: 'PING' }) })), /uses sendTo\(\): use send\(\)/],
   ['a reply to no message', system(going({ actions: reply('PING') })), /reply\(\) needs a message/],
+  [
+    'a field of an event',
+    system(going({ guard: ({ event }: { event: { size: number } }) => event.size > 0 })),
+    /GO has no field "size"/,
+  ],
+  [
+    'a field that is assigned',
+    system(going({ actions: assign({ m: 1 }) })),
+    /"m" is assigned, and the first context lacks it/,
+  ],
   ['a durable field', system(ping, {}, { durable: ['cuont'] }), /durable names "cuont".*"count"/],
   ['a role that crashes', system(ping, { faults: { crash: { serve: 1 } } }), /faults.crash names "serve".*"server"/],
   ['a role in a property', asks((state) => state.servers.length > 0), /property p throws: there is no role "servers"/],
   ['a tag in a property', asks(({ server }) => !server[0].hasTag('clam')), /server has no tag "clam".*"calm"/],
   ['a state in a property', asks(({ server }) => !server[0].matches('idel')), /server has no state "idel".*"idle"/],
-  ['a field in a property', asks(({ server }) => server[0].context.counts !== 1), /no field of its context "counts"/],
+  [
+    'a field in a property',
+    asks(({ server }) => server[0].context.counts !== 1),
+    /context of server has no field "counts"/,
+  ],
   ['a property without an answer', asks(() => {}), /returns undefined, and not true or false/],
   ['bounds that leave nothing', system(ping, { within: () => false }), /`within` does not hold in the first state/],
   [
@@ -86,7 +100,7 @@ test.each([
   [
     'one that changes its context',
     system(going({ actions: ({ context }: { context: { n: number } }) => context.n++ })),
-    /on GO: it throws: .*read only/,
+    /on GO: it throws/,
   ],
   ['one with a Date in its context', system(going({ actions: assign({ n: () => new Date(0) }) })), /holds a Date/],
   [

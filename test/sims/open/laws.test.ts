@@ -89,6 +89,15 @@ test('symmetry, implied faults and the simulator agree with the exact search', (
       const verdicts = verdictsOf(definition, { symmetry: false });
       const violated = Object.keys(verdicts).filter((id) => verdicts[id] === 'violated');
       expect(verdictsOf(definition)).toEqual(verdicts);
+      /** A search that keeps its edges takes no short cut. */
+      const [packed, plain] = [false, true].map((keepsEdges) => {
+        const space = new Space(compiled, { isExact: false, symmetry: false });
+        const { visited, edges, changingEdges, found } = finished(
+          new Search(space, { ...UNLIMITED, keepsEdges }).run(),
+        );
+        return { states: visited.size, edges, changingEdges, found };
+      });
+      expect(packed).toEqual(plain);
       expect(violated.filter((id) => !id.startsWith('past'))).toEqual(
         all.filter((_, place) => exact.found.has(place)).map(({ id }) => id),
       );

@@ -72,7 +72,7 @@ function run(cwd: string, command: string, ...args: readonly string[]): string {
 }
 
 /** The shell's `times` ends with the user and system time of its children, such as `0m31.2s 0m0.9s`. */
-function secondsOfTimes(out: string): number {
+export function secondsOfTimes(out: string): number {
   const ofChildren = [...out.matchAll(/(\d+)m([\d.]+)s/g)].slice(-2);
   return ofChildren.reduce((sum, [, minutes, seconds]) => sum + 60 * Number(minutes) + Number(seconds), 0);
 }
