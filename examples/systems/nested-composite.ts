@@ -62,7 +62,6 @@ export const nested = (register: Register) =>
       trip: { machine: party, input: (): Place => ({ parent: 'booking', children: 2, register: 'outer' }) },
       flight: { machine: party, count: 2, input: () => ({ parent: 'trip', children: 0, register }) },
     },
-    network: { repeats: true },
     properties: {
       agree: always(
         ({ hotel, flight }) => !(hotel.some((h) => h.matches('posted')) && flight.some((f) => f.matches('released'))),

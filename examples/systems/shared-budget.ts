@@ -1,6 +1,6 @@
 /**
  * Four delegated tasks on a budget that pays for two. A task holds its share until its own compensation is acknowledged
- * (GATE-15); then the share pays for the next task.
+ * (GATE-16); then the share pays for the next task.
  */
 import { always, defineSystem, leadsTo, messages, sometimes } from 'composite-finality';
 import { assign, setup } from 'xstate';

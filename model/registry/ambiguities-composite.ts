@@ -441,4 +441,16 @@ export const AMBIGUITIES_COMPOSITE: readonly Ambiguity[] = [
       'Post in two steps (intent, effect+record) with crash between; provider key per handle. *Repeat posts twice: caught only by DUP (8 steps), not by T1.*',
     switch: '`post_atomic` = atomic, two_step',
   },
+  {
+    id: 'AMB-36',
+    clauses: ['CEF-DIG-05', 'CEF-LOG-03', 'CEF-COO-10'],
+    clausesText: 'CEF-DIG-05, CEF-LOG-03, CEF-COO-10',
+    tension:
+      'A composite has expires_at, but nothing says who looks at it, or what happens if it passes between prepare and post. Each party has its own clock.',
+    options: 'the log refuses a late COMMIT; each sink refuses a late post',
+    safestReading: 'expiry is decided once, in the CAS; a recorded COMMIT is carried out however late',
+    recommendation:
+      'The log records no COMMIT after expires_at, and a prepared child never looks at it, so a post may come after expires_at. *Sinks that refuse a late post split the composite.*',
+    switch: 'none: `examples/systems/expiry.ts` has both readings',
+  },
 ];

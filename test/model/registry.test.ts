@@ -49,8 +49,8 @@ function references(text: string): string[] {
 }
 
 describe('the clause registry', () => {
-  test('has 344 clauses, 50 ambiguities, 98 rule mutations and 14 negative controls', () => {
-    expect([CLAUSES.length, AMBIGUITIES.length, MUTATION_ROWS.length, CONTROLS.length]).toEqual([344, 50, 98, 14]);
+  test('has 344 clauses, 51 ambiguities, 98 rule mutations and 14 negative controls', () => {
+    expect([CLAUSES.length, AMBIGUITIES.length, MUTATION_ROWS.length, CONTROLS.length]).toEqual([344, 51, 98, 14]);
   });
 
   test('has 223 clauses of D1, 39 of D2 and 82 of D3', () => {
