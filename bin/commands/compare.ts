@@ -72,8 +72,8 @@ function comparisonOf(a: string, b: string, children: number, options: CompareOp
   const families = comparedFamilies(a, b, options.on);
   if (families === undefined) {
     const read = [draftFrom(a), draftFrom(b)] as const;
-    /** Beside a draft that only the open engine holds, the other one runs there too. */
-    const isOpen = read.some(({ written }) => written?.isOpen === true);
+    /** Beside a draft that needs the open engine, the other one runs there too. */
+    const isOpen = read.some(({ open }) => open !== undefined);
     const withCharts = (draft: Draft, name: string) =>
       isOpen && draft.open === undefined && draft.written !== undefined ? draftFrom(name, undefined, true) : draft;
     const drafts = [withCharts(read[0], a), withCharts(read[1], b)] as const;

@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Command } from 'commander';
 import { type Draft, parseDraft, REFERENCE } from '../../model/composite/draft.ts';
-import { MACHINES, machineOf } from '../../model/composite/machines.ts';
+import { MACHINES } from '../../model/composite/machines.ts';
 import { mutationsOf } from '../../model/composite/mutations.ts';
 import { RULE_NAMES, switchFor } from '../../model/composite/rules.ts';
 import { REFERENCE_SWITCHES, SWITCH_NAMES, SWITCHES } from '../../model/composite/switches.ts';
@@ -13,6 +13,7 @@ import { statechart, statechartDot } from '../../model/machine/statechart.ts';
 import { MachineTable } from '../../model/machine/table.ts';
 import { prunedChart } from '../../model/plain/pruned.ts';
 import { ambiguity } from '../../model/registry/index.ts';
+import { machineDefinition, machineDot, machineMermaid } from '../../model/system/drawing.ts';
 import { tableText } from '../../reports/index.ts';
 import { EXIT } from '../../runs/exit.ts';
 import { isDocumentName, writeWhole } from '../../runs/files.ts';
@@ -23,6 +24,15 @@ import { familyFrom } from '../../runs/inputs/drafts/family-draft.ts';
 import { packaged } from '../../runs/inputs/examples.ts';
 import { mutantOf, systemDefinitionIn } from '../../runs/inputs/own-system.ts';
 import { note, print } from '../output/terminal.ts';
+import {
+  type Additions,
+  additionLines,
+  additionsOf,
+  isWritten,
+  ownChartsOf,
+  type Source,
+  sourcesOf,
+} from './shown-additions.ts';
 import { shownFamily } from './shown-family.ts';
 import { shownSystem } from './shown-system.ts';
 
@@ -114,22 +124,27 @@ Examples:
     .action(async (name: string, { chart, svg, json }: ShowOptions) => {
       const own = systemDefinitionIn(name);
       const family = own === undefined ? familyFrom(name) : undefined;
-      const roles = own?.definition.roles ?? family?.parties;
-      const kinds: readonly string[] = roles === undefined ? MACHINES : Object.keys(roles);
-      if (chart !== undefined && !kinds.includes(chart))
-        throw usageError(`--chart ${chart}: there is ${kinds.join(', ')}`);
+      const refuseChart = (kinds: readonly string[]): void => {
+        if (chart !== undefined && !kinds.includes(chart))
+          throw usageError(`--chart ${chart}: there is ${kinds.join(', ')}`);
+      };
       if (own !== undefined) {
+        refuseChart(Object.keys(own.definition.roles));
         const { graphs, data, text } = shownSystem(orThrow(name, mutantOf(own, own.more)));
         if (svg !== undefined) await writeCharts(graphs, svg);
         return print(data.charts[chart ?? ''] ?? (json === true ? JSON.stringify(data, null, 2) : text));
       }
       const shown: Shown = family === undefined ? shownComposite(draftFrom(name)) : shownFamily(family, name);
+      refuseChart([...shown.sources.keys()]);
       if (svg !== undefined)
         await writeCharts(
-          [...shown.sources].map(([kind, source]) => [kind, statechartDot(closed(source))]),
+          [...shown.sources].map(([kind, source]) => [
+            kind,
+            isWritten(source) ? machineDot(source) : statechartDot(closed(source)),
+          ]),
           svg,
         );
-      if (chart !== undefined) print(chartOf(shown.sources.get(chart) as RoleSource));
+      if (chart !== undefined) print(chartOf(shown.sources.get(chart) as Source));
       else print(json === true ? JSON.stringify(dataOf(shown), null, 2) : textOf(shown));
     });
 }
@@ -140,7 +155,8 @@ interface Shown {
   readonly written: { readonly from: string; readonly claims?: readonly string[] } | undefined;
   readonly changes: ReturnType<typeof shownFamily>['changes'] | ReturnType<typeof changesOf>;
   /** By the names of the machines. */
-  readonly sources: ReadonlyMap<string, RoleSource>;
+  readonly sources: ReadonlyMap<string, Source>;
+  readonly additions?: Additions;
 }
 
 const shownComposite = (draft: Draft): Shown => ({
@@ -148,7 +164,8 @@ const shownComposite = (draft: Draft): Shown => ({
   base: draft.base,
   written: draft.written,
   changes: changesOf(draft),
-  sources: new Map(MACHINES.map((kind) => [kind, machineOf(draft, kind)])),
+  sources: sourcesOf(draft),
+  additions: additionsOf(draft),
 });
 
 /** Drawn by Graphviz, which is loaded only here. */
@@ -163,7 +180,7 @@ async function writeCharts(graphs: readonly (readonly [string, string])[], folde
 }
 
 const closed = (source: RoleSource): ClosedMachine => new MachineTable(source).closed();
-const chartOf = (source: RoleSource): string => statechart(closed(source));
+const chartOf = (source: Source): string => (isWritten(source) ? machineMermaid(source) : statechart(closed(source)));
 
 /** Readings other than the reference's, and rules that no reading explains. */
 function changesOf(draft: Draft) {
@@ -191,26 +208,34 @@ function changesOf(draft: Draft) {
       clauses: [...new Set(known.flatMap(({ clauses }) => clauses))],
     };
   });
-  const machines = MACHINES.filter((kind) => draft.written?.machines[kind] !== undefined);
+  const machines = ownChartsOf(draft);
   return { switches, rules, machines, omission: draft.omission?.name ?? null };
 }
 
-function dataOf({ name, base, written, changes, sources }: Shown) {
-  const ofEach = (make: (source: RoleSource) => unknown) =>
+function dataOf({ name, base, written, changes, sources, additions }: Shown) {
+  const ofEach = (make: (source: Source) => unknown) =>
     Object.fromEntries([...sources].map(([kind, source]) => [kind, make(source)]));
   return {
     draft: name,
     from: written?.from ?? base,
     claims: written?.claims ?? null,
     ...changes,
+    ...additions,
     charts: ofEach(chartOf),
-    definitions: ofEach((source) => (isClosed(source) ? source.definition : prunedChart(source))),
+    definitions: ofEach((source) =>
+      isWritten(source)
+        ? machineDefinition(source, Object(source.config.context))
+        : isClosed(source)
+          ? source.definition
+          : prunedChart(source),
+    ),
   };
 }
 
 function textOf(draft: Shown): string {
   const { switches, rules, machines, omission } = draft.changes;
-  const isReference = switches.length + rules.length + machines.length === 0 && omission === null;
+  const added = draft.additions === undefined ? [] : additionLines(draft.additions);
+  const isReference = switches.length + rules.length + machines.length + added.length === 0 && omission === null;
   const table = (headings: readonly string[], rows: readonly (readonly string[])[]) => [
     '',
     '```text',
@@ -241,6 +266,7 @@ function textOf(draft: Shown): string {
           ]),
         )),
     ...(machines.length === 0 ? [] : ['', `Machines of its own: ${machines.join(', ')}.`]),
+    ...added.flatMap((line) => ['', line]),
     ...(draft.written?.claims === undefined ? [] : ['', `It claims ${draft.written.claims.join(', ') || 'nothing'}.`]),
     ...[...draft.sources].flatMap(([kind, source]) => ['', `## ${kind}`, '', '```mermaid', chartOf(source), '```']),
   ].join('\n');

@@ -322,7 +322,12 @@ function joined(tables: ReadonlyMap<ChartName, ClosedMachine>): Pick<ClosedChart
     const rows = own.rows.map(
       ([row, next, outputs]) => [row + start * all.alphabet.length, next + start, outputs] as const,
     );
-    machines.child = { ...all, states: [...all.states, ...states], rows: [...all.rows, ...rows] };
+    machines.child = {
+      ...all,
+      others: { ...all.others, [name]: own.definition },
+      states: [...all.states, ...states],
+      rows: [...all.rows, ...rows],
+    };
     starts[name] = start;
   }
   return Object.keys(starts).length === 0 ? { machines } : { machines, starts };

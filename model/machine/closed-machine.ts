@@ -13,6 +13,8 @@ export interface ClosedMachine {
   readonly states: readonly { readonly key: string; readonly tags: readonly string[] }[];
   /** The chart that it was made from, as `createMachine` takes it. Only the machines of draft files have it. */
   readonly definition?: object;
+  /** If the table holds further charts: their definitions, by name. */
+  readonly others?: Readonly<Record<string, object | undefined>>;
   /** Rows whose event is not ignored: row number (state * events + event), next state, outputs. */
   readonly rows: readonly (readonly [row: number, next: number, outputs: readonly Output[]])[];
 }

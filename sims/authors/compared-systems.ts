@@ -70,7 +70,7 @@ function verdictOf(id: string, own: VerificationResult, other: VerificationResul
 }
 
 /** A `sometimes` is violated without a schedule, and the length of a way that never ends says nothing. */
-function changeBetween([first, second]: Pair<ComparedVerdict>, isLiveness: boolean): ComparedProperty['change'] {
+export function changeBetween([first, second]: Pair<ComparedVerdict>, isLiveness: boolean): ComparedProperty['change'] {
   if (first.verdict !== 'violated') return second.verdict === 'violated' ? 'broken' : 'same';
   if (second.verdict !== 'violated') return second.verdict === 'held' ? 'repaired' : 'same';
   return isLiveness || first.steps === null || second.steps === null ? 'same' : changeOf(first, second);

@@ -1,32 +1,17 @@
-/**
- * Compares two drafts of which one has roles or properties of its own, by searches of the open engine. Its schedules are
- * shortest in its own steps, so one that is only shorter or longer counts as no change.
- */
+/** Compares two drafts of which one has roles or properties of its own: as systems of the open engine, in each setting. */
 import type { Draft } from '../../model/composite/draft.ts';
+import type { Property } from '../../properties/property.ts';
 import { PROPERTIES } from '../../properties/registry.ts';
-import { registrySteps } from '../../properties/registry-steps.ts';
-import type {
-  ComparedProperty,
-  ComparedVerdict,
-  ComparisonResult,
-  TellingSchedule,
-} from '../../properties/results/comparison-result.ts';
-import { sentence, type Verified } from '../explorer/verified.ts';
-import { walkAgain } from '../open/replayed-walk.ts';
-import { Space } from '../open/space.ts';
+import type { ComparedProperty, ComparedVerdict, ComparisonResult } from '../../properties/results/result.ts';
 import { CALM } from '../systems/composite/explored/bounds.ts';
 import { boundsOfSetting, plainAct } from '../systems/composite/explored/scene.ts';
 import { SETTINGS } from '../systems/composite/explored/settings.ts';
-import {
-  endScenes,
-  hasOwnFaults,
-  type OpenSearch,
-  searching,
-  systemOfSearch,
-} from '../systems/composite/open/searches.ts';
+import { NO_CLOCK } from '../systems/composite/open/model.ts';
+import { endScenes, hasOwnFaults, type OpenSearch, systemOfSearch } from '../systems/composite/open/searches.ts';
 import { OpenCompositeSystem } from '../systems/composite/open/system.ts';
 import { isSought, verdictIn } from '../systems/composite/open/verification.ts';
 import type { ComparisonOptions, Pair } from './compared-scenes.ts';
+import { changeBetween, comparingSystems } from './compared-systems.ts';
 
 interface Setup {
   readonly name: string;
@@ -66,93 +51,48 @@ export async function compareOpenDrafts(
 ): Promise<ComparisonResult | undefined> {
   const setups = setupsOf(drafts, children, onlyOwn);
   const limits = { mostStates, mostBytes: Number.POSITIVE_INFINITY, symmetry: true, ample: AMPLE_STATES };
-  const seen: (readonly (Verified | undefined)[])[] = [];
-  for (const { search } of setups) {
-    const pair: (Verified | undefined)[] = [];
-    for (const draft of drafts) {
-      const slices = onlyOwn && draft.open === undefined ? undefined : searching(draft, search, limits);
-      let slice = slices?.next();
-      for (await pause?.(); slice?.done === false && !stop(); await pause?.()) slice = slices?.next();
-      if (stop()) return undefined;
-      pair.push(slice?.done === true ? slice.value : undefined);
-    }
-    progress(seen.push(pair), setups.length);
+  const seen: (Setup & ComparisonResult)[] = [];
+  for (const setup of setups) {
+    const { search } = setup;
+    const systems = [systemOfSearch(drafts[0], search), systemOfSearch(drafts[1], search)] as const;
+    const slices = comparingSystems(systems, { ...limits, liveness: search.mode === 'ends' });
+    let slice = slices.next();
+    for (await pause?.(); slice.done !== true; await pause?.()) slice = slices.next(stop());
+    if (slice.value === undefined || stop()) return undefined;
+    progress(seen.push({ ...setup, ...slice.value }), setups.length);
   }
-  const systems = drafts.map((draft) => new OpenCompositeSystem(draft));
-  const all = new Map(
-    systems
-      .flatMap(({ properties }) => properties.slice(onlyOwn ? PROPERTIES.length : 0))
-      .map((each) => [each.id, each]),
+  const judged = drafts.flatMap((draft) =>
+    new OpenCompositeSystem(draft).properties.slice(onlyOwn ? PROPERTIES.length : 0),
   );
-  all.delete('TB');
-  const shortest = (id: string, side: 0 | 1) =>
-    seen
-      .flatMap((pair, index) => {
-        const { result, walks = [] } = pair[side] ?? {};
-        const place = result?.failures.findIndex(({ property }) => property === id) ?? -1;
-        const [summary, walk] = [result?.failures[place], walks[place]];
-        return summary === undefined || walk === undefined ? [] : [{ summary, walk, setup: setups[index] as Setup }];
-      })
-      .toSorted((a, b) => a.summary.steps - b.summary.steps)[0];
-  const verdictOf = (id: string, side: 0 | 1): ComparedVerdict => {
-    const system = systems[side] as OpenCompositeSystem;
-    const property = system.properties.find((each) => each.id === id);
-    const none = { steps: null, upTo: null, runs: null };
-    if (property === undefined) return { verdict: 'not exercised', claimed: false, ...none };
-    const mode = property.kind === 'safety' ? 'search' : 'ends';
-    const results = seen.flatMap((pair, index) =>
-      setups[index]?.search.mode === mode ? (pair[side]?.result ?? []) : [],
-    );
-    const found = results.flatMap(({ properties }) => properties.filter((each) => each.property === id));
-    const { verdict = 'not exercised' } = verdictIn(found, isSought(drafts[side], property)) ?? {};
-    const steps = verdict === 'violated' ? (shortest(id, side)?.summary.steps ?? null) : null;
-    return { verdict, claimed: system.isRequired(property), ...none, steps };
+  const searchesOf = ({ kind }: Property) =>
+    seen.filter(({ search }) => (search.mode === 'search') === (kind === 'safety'));
+  const verdictOf = (property: Property, side: 0 | 1): ComparedVerdict => {
+    const found = searchesOf(property)
+      .flatMap(({ properties }) =>
+        properties.flatMap((each) => (each.property === property.id ? [each.verdicts[side]] : [])),
+      )
+      .toSorted((a, b) => (a.steps ?? 0) - (b.steps ?? 0));
+    const why = property.id === 'TB' ? NO_CLOCK : 'it is not claimed';
+    const none = { verdict: 'not judged', claimed: false, steps: null, upTo: null, runs: null, why } as const;
+    return verdictIn(found, isSought(drafts[side], property)) ?? none;
   };
-  const properties = [...all.keys()].map((id): ComparedProperty => {
-    const verdicts = [verdictOf(id, 0), verdictOf(id, 1)] as const;
-    const [was, is] = verdicts.map(({ verdict }) => verdict === 'violated');
-    return { property: id, verdicts, change: was === is ? 'same' : is ? 'broken' : 'repaired' };
+  const changes = [...new Map(judged.map((each) => [each.id, each])).values()].map((property) => {
+    const verdicts = [verdictOf(property, 0), verdictOf(property, 1)] as const;
+    /** The steps of a role are steps of a schedule too, so a longer or shorter one says nothing. */
+    const compared: ComparedProperty = { property: property.id, verdicts, change: changeBetween(verdicts, true) };
+    const schedules = searchesOf(property)
+      .flatMap(({ name, schedules }) => schedules.map((each) => ({ ...each, setting: name })))
+      .filter((each) => each.property === property.id && compared.change === (each.falls === 1 ? 'broken' : 'repaired'))
+      .toSorted((a, b) => a.schedule.length - b.schedule.length);
+    return { compared, schedules: schedules.slice(0, 1) };
   });
-  const schedules = properties.flatMap(({ property: id, change }): TellingSchedule[] => {
-    const falls = change === 'broken' ? 1 : 0;
-    const found = change === 'same' ? undefined : shortest(id, falls);
-    if (found === undefined) return [];
-    const { rule, clauses, schedule, timeline } = found.summary;
-    const about = {
-      property: id,
-      rule,
-      clauses,
-      falls,
-      setting: found.setup.name,
-      schedule,
-      ...(timeline && { timeline }),
-    } as const;
-    const otherDraft = drafts[falls === 0 ? 1 : 0];
-    /** Only the tables of the other draft's file are at hand. */
-    if (otherDraft.open === undefined && otherDraft.written !== undefined)
-      return [{ ...about, parting: { common: 0, instead: [] } }];
-    const { compiled } = systemOfSearch(otherDraft, found.setup.search);
-    const { trace } = walkAgain(
-      new Space(compiled, { isExact: found.walk.setting.isExact === true, symmetry: false }),
-      found.walk.schedule,
-    ).walk;
-    const other = registrySteps(trace)
-      .flatMap((index) => trace[index] ?? [])
-      .map(sentence);
-    const common = schedule.findIndex(({ text }, index) => other[index] !== text);
-    const parting = common < 0 ? null : { common, instead: other.slice(common) };
-    return [{ ...about, parting }];
-  });
-  const upTo = (each: Verified | undefined) => ((each?.result.bounded ?? null) === null ? null : 0);
   return {
     drafts: [drafts[0].name, drafts[1].name],
     children,
-    settings: seen.map(([first, second], index) => ({
-      name: `${onlyOwn ? 'own properties: ' : ''}${setups[index]?.name}`,
-      states: [first?.result.states ?? 0, second?.result.states ?? 0],
-      upTo: [upTo(first), upTo(second)],
-    })),
-    properties,
-    schedules,
+    settings: seen.flatMap(({ name, settings }) =>
+      settings.map((each) => ({ ...each, name: `${onlyOwn ? 'own properties: ' : ''}${name}` })),
+    ),
+    properties: changes.map(({ compared }) => compared),
+    schedules: changes.flatMap(({ schedules }) => schedules),
   };
 }

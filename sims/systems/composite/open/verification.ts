@@ -48,7 +48,10 @@ function kindsOfFault(draft: Draft, bounds: CompositeBounds): readonly Pick<Open
 }
 
 /** What several searches say of a property. `isSought`: it is a `sometimes`, for which one search is enough. */
-export function verdictIn(found: readonly ExploredProperty[], isSought: boolean): ExploredProperty | undefined {
+export function verdictIn<Found extends Pick<ExploredProperty, 'verdict'>>(
+  found: readonly Found[],
+  isSought: boolean,
+): Found | undefined {
   const order = isSought ? ['held', 'not judged', 'violated'] : ['violated', 'not judged', 'held', 'not exercised'];
   return found.toSorted((a, b) => order.indexOf(a.verdict) - order.indexOf(b.verdict))[0];
 }

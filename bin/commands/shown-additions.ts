@@ -1,0 +1,72 @@
+/** What `finality draft show` says of the machines, timers, folds, roles and properties that a composite's draft adds. */
+import type { AnyStateMachine } from 'xstate';
+import type { Draft } from '../../model/composite/draft.ts';
+import { CHARTS, type ChartName, MACHINES, machineOf } from '../../model/composite/machines.ts';
+import { chartOf, LOG_CLIENT } from '../../model/composite/open-part.ts';
+import type { RoleSource } from '../../model/machine/closed-machine.ts';
+import { MachineTable } from '../../model/machine/table.ts';
+import { claimsOf } from '../../model/system/system-model.ts';
+
+/** A machine whose messages carry any data has no table, and is drawn as it is written. */
+export type Source = RoleSource | AnyStateMachine;
+
+export const isWritten = (source: Source): source is AnyStateMachine => 'root' in source;
+
+export function ownChartsOf({ written, open }: Draft): readonly ChartName[] {
+  const own = { ...written?.machines, ...written?.starts, ...open?.charts };
+  return CHARTS.filter((name) => name in own);
+}
+
+/** Children that differ share one table, which is taken apart again. */
+function childrenOf(draft: Draft): readonly (readonly [string, Source])[] {
+  const { starts, machines } = draft.written ?? {};
+  const all = machines?.child;
+  if (starts === undefined || all === undefined) return [['child', machineOf(draft, 'child')]];
+  const parts: readonly [string, number][] = [['child', 0], ...Object.entries(starts)];
+  return parts.map(([name, from], index) => {
+    const states = [...all.states.keys()].slice(from, parts[index + 1]?.[1]);
+    const definition = name === 'child' ? all.definition : all.others?.[name];
+    return [name, { ...new MachineTable(all).partFrom(states), ...(definition && { definition }) }];
+  });
+}
+
+export function sourcesOf(draft: Draft): ReadonlyMap<string, Source> {
+  const { open, written } = draft;
+  if (open === undefined || written?.isOpen !== true)
+    return new Map(
+      MACHINES.flatMap((kind) => (kind === 'child' ? childrenOf(draft) : [[kind, machineOf(draft, kind)] as const])),
+    );
+  const names = CHARTS.filter(
+    (name) =>
+      name in open.charts || (MACHINES.some((kind) => kind === name) && !(name === 'log' && LOG_CLIENT in open.roles)),
+  );
+  return new Map<string, Source>([
+    ...names.map((name) => [name, open.charts[name]?.machine ?? chartOf(draft, name)] as const),
+    ...Object.entries(open.roles).map(([role, { machine }]) => [role, machine] as const),
+  ]);
+}
+
+export function additionsOf({ written, open }: Draft) {
+  return {
+    timers: written?.timers ?? {},
+    folds: (written?.folds ?? []).map(({ event }) => event.type),
+    roles: Object.entries(open?.roles ?? {}).map(([role, { count }]) => ({ role, count: count ?? null })),
+    properties: claimsOf(open?.properties ?? {}).map(({ id, kind, rule }) => ({ id, kind, rule })),
+  };
+}
+
+export type Additions = ReturnType<typeof additionsOf>;
+
+export function additionLines({ timers, folds, roles, properties }: Additions): readonly string[] {
+  const lists = {
+    Timers: Object.entries(timers).map(
+      ([name, length]) => `${name} (${typeof length === 'number' ? `${length} ms` : `${length.ttls} TTLs`})`,
+    ),
+    Folds: folds,
+    Roles: roles.map(({ role, count }) => (count === null ? role : `${role} (${count})`)),
+    Properties: properties.map(({ id, kind }) => `${id} (${kind})`),
+  };
+  return Object.entries(lists).flatMap(([what, names]) =>
+    names.length === 0 ? [] : [`${what} of its own: ${names.join(', ')}.`],
+  );
+}
