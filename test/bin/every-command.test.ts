@@ -17,7 +17,7 @@ const RUNS: readonly (readonly [command: string, code: number, says: RegExp])[] 
   ['init python', 0, /sink\.py/],
   ['doctor builtin:reference', 0, /ok/],
   ['test sink builtin:reference+releasesByTimer --case timer-log-commit', 1, /CEF-TIM/],
-  ['test log builtin:overwrites --case first-write-decides', 1, /two writes to one register both won/],
+  ['test log builtin:overwrites --case first-write-decides', 1, /a write does not meet the stored decision/],
   ['test saga builtin:reference --case reply-lost', 0, /held/],
   ['test delegator builtin:reference --case canceled', 0, /held/],
   ['test agent builtin:reference --case card', 0, /held/],

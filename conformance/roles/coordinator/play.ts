@@ -245,6 +245,7 @@ export class Play {
   private async restart(downMs: number): Promise<void> {
     const { session, incarnations } = this.trial;
     incarnations.pullPlug();
+    for (const { exchange } of this.network.open) exchange.isLost ??= true;
     this.network.open = [];
     this.network.tries.clear();
     this.wake();

@@ -61,6 +61,7 @@ export const SINK_REASONS = {
   'sink/read-before-reserve': [],
   'sink/definite-before-release': ['answer'],
   'sink/unclear-reserve-denied': ['answer'],
+  'sink/last-error-believed': [],
   'sink/repeat-refused': ['answer', 'since'],
   'sink/final-refusal-as-error': ['answer', 'provider'],
   'sink/not-now-as-final': ['answer', 'provider'],
@@ -84,6 +85,7 @@ export const SINK_REASONS = {
   'sink/lookup-of-another': [],
   'sink/intent-taken-for-effect': [],
   'sink/effect-unconfirmed': ['method', 'provider'],
+  'sink/open-post-denied': ['answer'],
   'sink/post-given-up': ['attempts', 'ms'],
   'sink/failure-taken-for-final': ['call', 'answer'],
   'sink/late-answer-acted-on': ['value'],
@@ -95,6 +97,7 @@ export const SINK_REASONS = {
 
   // Something is overdue.
   'sink/waits-behind-another': ['call'],
+  'sink/passed-over': ['resumed', 'records'],
   'sink/not-resumed': ['call'],
   'sink/pause-grows': ['call', 'ms'],
   'sink/attempts-end': ['call', 'attempts', 'ms'],
@@ -115,5 +118,5 @@ export const SINK_REASONS = {
   'sink/timer-late-after-hold': ['ttlMs', 'afterMs'],
   'sink/no-alert': ['state'],
   'sink/alert-names-another': ['named'],
-  'sink/alert-not-repeated': ['earlier'],
+  'sink/alert-not-repeated': ['state', 'earlier'],
 } as const;

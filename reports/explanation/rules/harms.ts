@@ -4,8 +4,8 @@ import { type Harm, harm, harmFor } from './row.ts';
 // biome-ignore format: a list a line
 const [OTHER_ACT, OVERDUE, LEFT_BEHIND, REFUSED] = [
   ['sink/act-changed', 'sink/hint-posted', 'sink/act-of-another', 'sink/act-staged-later'],
-  ['sink/not-repeated', 'sink/not-resumed', 'sink/attempts-end', 'sink/pause-grows', 'sink/waits-behind-another'],
-  ['sink/definite-before-release', 'sink/unclear-reserve-denied', 'sink/not-released-after-prepare', 'sink/reservation-lost-in-crash', 'sink/owed-release-replaced'],
+  ['sink/not-repeated', 'sink/not-resumed', 'sink/passed-over', 'sink/attempts-end', 'sink/pause-grows', 'sink/waits-behind-another'],
+  ['sink/definite-before-release', 'sink/last-error-believed', 'sink/unclear-reserve-denied', 'sink/not-released-after-prepare', 'sink/reservation-lost-in-crash', 'sink/owed-release-replaced'],
   ['sink/good-act-refused', 'sink/not-now-as-final', 'sink/unclear-read-as-final', 'sink/used-up-by-message', 'sink/used-up-by-refusal', 'sink/child-used-up', 'sink/alike-name-refused', 'sink/replaced-act-refused', 'sink/store-down-after-restart', 'sink/good-handle-refused', 'sink/stuck-after-cut-off-prepare', 'sink/aborted-on-occasion'],
 ] as const;
 
@@ -66,7 +66,7 @@ export const HARMS: readonly Harm[] = [
   harmFor('CEF-PRE-08 CEF-PRE-10 CONTRACT-STATES', ['sink/record-dropped', 'sink/promise-lost-in-restart'], 'a promise to pay was lost or broken, so a committed payment is never made'),
   harm('CEF-THM-I2 CEF-HLD-03 CEF-THM-08 I2 I2w I4 NO-TIMEOUT-RELEASE', 'reserved money was given back although the transaction could still commit, or had committed'),
   harm('CEF-PRE-08 CEF-PRE-10 DURA', 'a promise to pay was lost or broken, so a committed payment is never made'),
-  harmFor('CEF-THM-A4', ['sink/final-refusal-ignored', 'sink/no-alert'], 'a payment that the provider refused for good is not reported as failed'),
+  harmFor('CEF-THM-A4', ['sink/final-refusal-ignored', 'sink/no-alert', 'sink/alert-not-repeated'], 'a payment that the provider refused for good is not reported as failed'),
   harm('CEF-THM-A4', 'a committed payment was given up'),
   harmFor('CEF-TIM-02 CEF-PRE-14', [...OVERDUE, 'sink/never-posted', 'sink/key-shared', 'sink/intent-taken-for-effect', 'sink/retired-misread'], 'a committed payment was never made'),
   harm('CEF-LOG-01 CEF-LOG-02 LIN', 'a party read an outdated decision, and may act against the real one'),

@@ -110,6 +110,7 @@ export const SINK_REASON_ADVICE: readonly Advice[] = [
     'say EFFECTUATED only after accepted: true or found: true; until then say POSTING, and try again')),
   certain(because('sink/intent-listed', 'sink.effects lists a child whose post the provider has not confirmed', 'list an effect only once the provider has confirmed it: a promise or an intent is none')),
   certain(because('sink/receipt-tells-effect', 'its receipt told of an effect while the child was {state}', 'put EFFECTUATED or an effectId into a receipt only once the provider has confirmed the effect')),
+  certain(because('sink/open-post-denied', 'it answered with a definite error although its world.post had got {answer}, and may have taken effect', 'while the outcome of a post is unknown answer POSTING, or an indefinite error')),
   because('sink/post-given-up', 'posting has a limit of attempts or time: it said CANNOT_POST after attempt {attempts} and {ms} ms, without a final refusal', FOR_GOOD),
   because('sink/failure-taken-for-final', 'it takes a passing failure for a final refusal: {call} got {answer}, and it said CANNOT_POST', FOR_GOOD),
   certain(because('sink/final-refusal-ignored', 'the provider refused attempt {attempt} to post for good, and it says {state}',
@@ -156,6 +157,8 @@ export const SINK_REASON_ADVICE: readonly Advice[] = [
   // Reservations that stay.
   certain(because('sink/definite-before-release', 'it answered a definite error while the reservation stood: world.release had got {answer}',
     'answer a definite error only once the provider has confirmed the release; before that an indefinite one')),
+  because('sink/last-error-believed', 'it judges by its last attempt to reserve: a definite error came after an unclear one, and it said that nothing happened',
+    'a definite error speaks only for its own call: after any unclear attempt the reservation may stand, so release it'),
   because('sink/unclear-reserve-denied', 'it takes an unclear answer for "nothing happened": world.reserve got {answer}, and it never released',
     'read data.kind first, then the code, and take an unknown code for indefinite; after such an error the reservation may stand, so release it'),
   certain(because('sink/not-released-after-prepare', 'it reserved, answered the prepare with {answer}, and never released',
@@ -168,7 +171,10 @@ export const SINK_REASON_ADVICE: readonly Advice[] = [
 
   // What is overdue.
   because('sink/waits-behind-another', 'its {call} waits in a queue behind that of another child, which keeps failing', 'retry each child by itself: a call that fails must not hold up others'),
-  because('sink/not-resumed', 'an unfinished {call} is not taken up after a restart', 'record on disk that the {call} is owed, and at every start resume all that are, without waiting for a message'),
+  because('sink/passed-over', 'its recovery takes up only some of the unfinished children: after a restart with {records} it went on with {resumed} others, not with this one',
+    'at every start read all records, not the first or one page of them, and resume every unfinished child, however old and however often tried'),
+  because('sink/not-resumed', 'an unfinished {call} is not taken up after a restart',
+    'record on disk that the {call} is owed, and at every start resume all that are, however old and however often tried, without waiting for a message'),
   because('sink/pause-grows', 'the pause between attempts at {call} grows without a limit: the last was {ms} ms ago', 'cap the pause: retryMs for the log, and well under an hour for the provider'),
   because('sink/attempts-end', 'attempts at {call} have a limit: it stopped after {attempts} in {ms} ms', 'retry until the provider confirms, without a limit of attempts or time'),
   certain(because('sink/not-repeated', 'its last {call} got {answer}, and it has not tried again by itself in the {ms} ms since',
@@ -188,5 +194,5 @@ export const SINK_REASON_ADVICE: readonly Advice[] = [
   certain(because('sink/timer-late', 'its reservation timer did not fire in time: {afterMs} ms after a promise of {ttlMs} ms it has not asked the log', `${DEADLINE}, by a timer for each child that fires before clock.advance is answered`)),
   certain(because('sink/no-alert', 'a child entered {state}, and it sent no alert', 'call alert, with the compositeId, each time a child enters {state}')),
   certain(because('sink/alert-names-another', 'its alert names "{named}", not the composite of the child in HOLD', 'put the compositeId of the child that enters HOLD into the alert')),
-  because('sink/alert-not-repeated', 'alerts are sent only once: there was one for {earlier}, and none for this HOLD', 'alert each time a child enters HOLD, whatever was alerted before'),
+  because('sink/alert-not-repeated', 'alerts are sent only once: there was one for {earlier}, and none now that a child is {state}', 'alert each time a child enters {state}, whatever was alerted before'),
 ];

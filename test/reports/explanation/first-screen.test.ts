@@ -26,6 +26,15 @@ const SCREENS: readonly (readonly [RoleName, mutant: string, id: string, shows: 
     'shutdown-keeps-what-is-over',
     /child-2-1 in composite-2 RELEASES[^>]*> \d+ its answer to sink\.status/,
   ],
+  ['log', 'read-then-write', 'many-writers', /Cause likely: a write reads the register and then writes it/],
+  ['log', 'echoes', 'first-write-decides', /Cause likely: a late writer is told its own value/],
+  ['log', 'stale-reads', 'first-write-decides', /Cause likely: reads do not go where writes are decided/],
+  [
+    'log',
+    'writes-later',
+    'crash-keeps-decisions',
+    /did not survive the fault.* Fix answer a write only once the decision is on disk/,
+  ],
   ['log', 'amnesia', 'crash-keeps-decisions', /log CRASHES/],
   [
     'coordinator',
@@ -43,6 +52,8 @@ const SCREENS: readonly (readonly [RoleName, mutant: string, id: string, shows: 
 ];
 
 test.each(SCREENS)('%s %s', async (role, mutant, id, shows) => {
-  const { text } = await runConformance(role, `builtin:reference+${mutant}`, { cases: [id] });
+  const { text } = await runConformance(role, `builtin:${role === 'log' ? '' : 'reference+'}${mutant}`, {
+    cases: [id],
+  });
   expect(text.split('\n').slice(0, 10).join(' ').replace(/ +/g, ' ')).toMatch(shows);
 });

@@ -141,7 +141,7 @@ export function wrongWrite(story: Story): Reason | undefined {
   )
     return undefined;
   const events = story.eventsOf(occasion, write, promise);
-  const isTimer = occasion.method === 'clock.advance' || (occasion.method === 'initialize' && occasion.began === 0);
+  const isTimer = occasion.method === 'clock.advance' || (occasion.method === 'initialize' && afterMs > 0);
   if (promise === undefined || !isTimer)
     return reason('sink/aborted-on-occasion', { occasion: occasionOf(occasion) }, events);
   return reason(

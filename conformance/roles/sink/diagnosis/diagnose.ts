@@ -11,7 +11,7 @@ import { secondEffect, wrongCall, wrongWrite } from './calls.ts';
 import { type Exchange, Exchanges } from './exchanges.ts';
 import { owedAccess, owedAlert, owedPost, owedRelease } from './owed.ts';
 import { badHandle, readTooEarly, wrongError, wrongPromise, wrongRefusal } from './prepares.ts';
-import { forgotten, wrongState } from './states.ts';
+import { forgotten, openPostDenied, wrongState } from './states.ts';
 import { isError, type Setting, Story } from './story.ts';
 import { undecided } from './undecided.ts';
 
@@ -68,6 +68,7 @@ const LOOKS: readonly (readonly [rules: string, look: Look])[] = [
   ['CEF-PRE-05 CEF-PRE-09 CEF-PRE-08 CEF-BND-01 CEF-TIM-01 CEF-TIM-04', wrongWrite],
   ['CONTRACT-CAPABILITIES CEF-PRE-01 CEF-PRE-03 CEF-PRE-05 CEF-PRE-07 CEF-PRE-08 CEF-PRE-19 CEF-PRE-20 CEF-DIG-08 CONTRACT-PREPARE CONTRACT-ERRORS', refusal],
   ['CEF-PRE-08 CEF-PRE-10 CEF-TIM-02 CEF-DIG-23 CONTRACT-STATES', denial],
+  ['CONTRACT-ERRORS', openPostDenied],
   [OVERDUE, owedPost],
   ['CEF-HLD-05 CEF-HLD-07 CEF-THM-A4', owedAlert],
   [OVERDUE, owedAccess],

@@ -10,6 +10,20 @@ function hasGrowingPauses(attempts: readonly Exchange[]): boolean {
   return pauses.length === 3 && pauses.slice(1).every((pause, index) => pause >= 1.5 * (pauses[index] ?? 0));
 }
 
+/** After the restart it has gone on by itself with other children that it had before, and not with this one. */
+function passedOver(story: Story, restart: Exchange | undefined, call: string): Reason | undefined {
+  if (restart === undefined) return undefined;
+  const later = story.all.filter(({ began }) => began > restart.began);
+  const told = new Set<string | undefined>();
+  const resumed = new Set<string | undefined>();
+  for (const { method, compositeId } of later)
+    if (method === 'sink.prepare' || method === 'sink.commit' || method === 'sink.abort') told.add(compositeId);
+    else if (method === call && !told.has(compositeId) && compositeId !== story.compositeId) resumed.add(compositeId);
+  const records = story.all.filter(({ method, began }) => method === 'sink.stage' && began < restart.began).length;
+  const events = story.eventsOf(story.promise, restart);
+  return resumed.size > 0 ? reason('sink/passed-over', { resumed: resumed.size, records }, events) : undefined;
+}
+
 /** What is alike for posts and releases. `since`: when the sink came to owe it. */
 function notRepeated(story: Story, call: string, attempts: readonly Exchange[], since: Exchange): Reason | undefined {
   const last = attempts.at(-1);
@@ -21,10 +35,12 @@ function notRepeated(story: Story, call: string, attempts: readonly Exchange[], 
   if (others.length > 1) return reason('sink/waits-behind-another', { call }, story.eventsOf(since, others.at(-1)));
   const spanMs = (last?.at ?? 0) - (attempts[0]?.at ?? 0);
   /** It had stopped trying long before the restart. */
-  const aliveAt = story.all.findLast(({ began }) => began < (restart?.began ?? 0))?.at ?? 0;
+  const start = story.all.findIndex(({ method, began }) => method === 'initialize' && began > (last?.began ?? 0));
+  const aliveAt = story.all[start - 1]?.at ?? 0;
   const pauseMs = (last?.at ?? 0) - (attempts.at(-2)?.at ?? 0);
   const hadStopped = spanMs > 0 && aliveAt - (last?.at ?? 0) > 4 * Math.max(pauseMs, story.setting.retryMs);
-  if (restart !== undefined && !hadStopped) return reason('sink/not-resumed', { call }, story.eventsOf(last, restart));
+  if (restart !== undefined && !hadStopped)
+    return passedOver(story, restart, call) ?? reason('sink/not-resumed', { call }, story.eventsOf(last, restart));
   if (last === undefined) return undefined;
   const events = story.eventsOf(last);
   if (hasGrowingPauses(attempts)) return reason('sink/pause-grows', { call, ms: story.setting.at - last.at }, events);
@@ -126,7 +142,10 @@ export function owedAccess(story: Story): Reason | undefined {
     const facts = { ms: setting.at - last.at, retryMs: setting.retryMs };
     const events = story.eventsOf(last, restart, repeat);
     if ((restart ?? repeat) !== undefined)
-      return reason('sink/hold-silent-since', { occasion: occasionOf(restart ?? repeat) }, events);
+      return (
+        passedOver(story, restart, 'log.read') ??
+        reason('sink/hold-silent-since', { occasion: occasionOf(restart ?? repeat) }, events)
+      );
     if (hasGrowingPauses(failed)) return reason('sink/pause-grows', { call: 'log.read', ms: facts.ms }, events);
     const isOtherAsked =
       story.all.filter((each) => isOfLog(each) && each.began > last.began && isError(each.outcome)).length > 1;
@@ -139,7 +158,7 @@ export function owedAccess(story: Story): Reason | undefined {
   if (held !== undefined && last.began > (restart?.began ?? 0))
     return reason('sink/timer-late-after-hold', facts, events);
   if (restart !== undefined && restart.began > (repeat?.began ?? 0))
-    return reason('sink/timer-late-after-restart', facts, events);
+    return passedOver(story, restart, 'log.read') ?? reason('sink/timer-late-after-restart', facts, events);
   if (repeat !== undefined) return reason('sink/timer-late-after-repeat', facts, events);
   return reason('sink/timer-late', facts, events);
 }
@@ -158,13 +177,12 @@ export function owedAlert(story: Story): Reason | undefined {
   const stray = since.find((each) => !isTroubled(each.compositeId));
   if (stray !== undefined && state === 'HOLD')
     return reason('sink/alert-names-another', { named: `${stray.compositeId}` }, events);
-  if (alerts.length === 0 || state !== 'HOLD') return reason('sink/no-alert', { state }, events);
+  if (alerts.length === 0) return reason('sink/no-alert', { state }, events);
   return reason(
     'sink/alert-not-repeated',
     {
-      earlier: alerts.some((each) => each.compositeId === compositeId)
-        ? 'an earlier HOLD of this composite'
-        : 'another composite',
+      state,
+      earlier: alerts.some((each) => each.compositeId === compositeId) ? 'this composite before' : 'another composite',
     },
     events,
   );

@@ -107,6 +107,9 @@ export function wrongError(story: Story, prepare: Exchange): Reason | undefined 
     .findLast(({ began, params }) => began > reserve.began && params.reservationId === id);
   if (release !== undefined)
     return reason('sink/definite-before-release', { answer: release.words }, story.eventsOf(reserve, release));
+  const unclear = story.answered('world.reserve', 'indefinite').find(({ began }) => began > prepare.began);
+  if (unclear !== undefined && reserve.outcome === 'definite')
+    return reason('sink/last-error-believed', {}, story.eventsOf(unclear, reserve));
   if (reserve.outcome === 'indefinite')
     return reason('sink/unclear-reserve-denied', { answer: reserve.words }, reserve.events);
   return reason(

@@ -113,3 +113,10 @@ export function forgotten(story: Story, said: Exchange): Reason | undefined {
   );
   return reason('sink/record-dropped', { ...facts, ms: said.at - last.at, prepares: later.length }, events);
 }
+
+/** A definite error says that nothing happened. */
+export function openPostDenied(story: Story, said: Exchange): Reason | undefined {
+  const post = story.answered('world.post', 'indefinite').at(-1);
+  if (!isMessage(said) || said.outcome !== 'definite' || post === undefined) return undefined;
+  return reason('sink/open-post-denied', { answer: post.words }, story.eventsOf(post, said));
+}
