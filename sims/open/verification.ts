@@ -131,13 +131,14 @@ function* livenessOf(
   const isDoubtful = space.symmetry !== undefined && owed.some(({ hasCycles }) => hasCycles);
   if (isDoubtful && !isInterrupted) return yield* livenessOf(system, lively, { ...options, symmetry: false });
   const bounded = boundedBecause({ ended: graph.ended, states: graph.visited.size }, limits);
+  const remedy = isExact ? '; a network that repeats and never loses has by far the largest graph' : '';
   const judged = (property: Property, { lasso, hasArisen }: Owed): Judged => {
     if (lasso !== undefined && !isDoubtful) {
       const walk = walkAlongLasso(new Walk(space), graph, lasso, placeOf(property));
       return { verdict: 'violated', excuse: null, counterexample: counterexampleOf(system, walk, property) };
     }
     if (bounded !== null)
-      return { verdict: 'not judged', excuse: `not violated so far, and its graph is incomplete: ${bounded}` };
+      return { verdict: 'not judged', excuse: `not violated so far, and its graph is incomplete: ${bounded}${remedy}` };
     return hasArisen
       ? { verdict: 'held', excuse: null }
       : { verdict: 'not exercised', excuse: 'its first condition never holds' };

@@ -13,6 +13,7 @@ import { LIMITS, type Parsed, parsed, refused } from '../../../model/input.ts';
 import { OMIT } from '../../../model/machine/omissions.ts';
 import { MachineRefused } from '../../../model/machine/table.ts';
 import type { Incomplete } from '../../../model/protocol/pieces.ts';
+import { isSystem } from '../../../model/system/system-model.ts';
 import type { SentProtocol } from '../../../sims/systems/protocol/system.ts';
 import { isDocumentName, readBytes } from '../../files.ts';
 import { notice } from '../../notices.ts';
@@ -150,7 +151,8 @@ export function codeFromFile(name: string): Parsed<Code> {
     return loaded.ok ? parsed({ ...loaded.value, file, more }) : loaded;
   };
   /** That saves a process, which would only say that the file must be run here. */
-  if (/^export default defineSystem\b/m.test(text.value)) return here();
+  const early = /\bdefineSystem\b/.test(text.value) ? here() : undefined;
+  if (early?.ok === true && 'definition' in early.value && isSystem(early.value.definition)) return early;
   const answer = said({ path, more, bytes: bytes.value }, readerProgram());
   return answer.ok && 'isOpen' in answer.value ? here() : protocolIn(answer, { path, file, more });
 }
