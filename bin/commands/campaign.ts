@@ -63,6 +63,10 @@ function workCommand(): Command {
   return withWorkers(withDatabaseOption(new Command('work')))
     .description('work on what is in the queue, until nothing is left')
     .option('--stay', 'wait for more once nothing is left')
+    .option(
+      '--draft <file>',
+      'also work on this system of your own, named as it was enqueued; its code is not in the queue',
+    )
     .addHelpText(
       'after',
       `
@@ -105,6 +109,7 @@ function collectCommand(): Command {
     .description('print the report of a campaign that is done, as `finality sim` would have')
     .argument('<campaign>', 'its name, as enqueue printed it')
     .option('--wait', 'wait for what is open')
+    .option('--draft <file>', 'the system of your own that the campaign is of, named as it was enqueued')
     .addHelpText(
       'after',
       `

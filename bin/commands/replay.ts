@@ -11,7 +11,7 @@ import { print } from '../output/terminal.ts';
 export function replayCommand(): Command {
   const command = new Command('replay')
     .argument('<failure>', 'id (looked up in .finality/failures) or path of a failure file')
-    .option('--draft <name>', 'judge the same schedule under another draft')
+    .option('--draft <name>', 'judge the same schedule under another draft; for your own system, its file')
     .option('--full', 'print every stimulus and what followed, not only registry steps')
     .option('--trace', 'print the whole trace as NDJSON, for `finality check`');
   return withReporting(command)

@@ -40,6 +40,7 @@ A document that claims ef-composite-mitigation is simulated under profile=mitiga
 names no log that can decide, unless --draft names a profile.
 A delegated task takes the drafts gate-reference and gate-published, and its own scenarios: finality list task-scenarios.
 A workflow takes saga-reference and saga-published, and the scenarios refusals, restarts, bad-network and providers.
+A system or protocol of your own (.ts) takes the scenarios calm, mishaps and bad-network.
 Names for --faults: finality list scenarios, finality list faults. Mutations for --draft: finality list mutations.
 
 Exit codes: 0 every required property held; 1 a property is violated, or the lint refuses the document; 2 inconclusive: a
@@ -47,6 +48,7 @@ required property was not exercised or not judged; 64 usage; 65 bad input; 70 in
 
 Examples:
   finality sim examples/invoice-strict.composite.json
+  finality sim examples/systems/lease-unfenced.ts
   finality sim act.json --runs 1000000 --seed 7
   finality sim act.json --faults coordinator-crash,loss   # only these two
   finality sim act.json --draft reference+M-17          # a timer that releases without reading the log

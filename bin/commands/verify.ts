@@ -11,7 +11,7 @@ export function verifyCommand(): Command {
   const subject = new Command('verify')
     .argument(
       '[file]',
-      'composite document, delegated task (*.task.json) or workflow (*.workflow.json); default: the strict example',
+      'composite document, delegated task (*.task.json), workflow (*.workflow.json) or your system (*.ts); default: the strict example',
     )
     .option('--draft <name>', 'reference or published, then +switch=value or +M-nn; or a file', 'reference');
   const command = withExploration(subject, DEFAULTS.allow)
@@ -58,6 +58,7 @@ was seen is printed.
 
 Examples:
   finality verify --children 2
+  finality verify examples/systems/two-phase.ts
   finality verify examples/invoice-strict.composite.json --allow coordinator-crash=1,child-crash=1
   finality verify --children 2 --draft reference+M-20         # two timers and one lost CAS split an act
   finality verify --children 2 --draft published --json

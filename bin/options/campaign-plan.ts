@@ -5,7 +5,10 @@ import { DRAFT } from './shared-options.ts';
 
 export function withPlanOptions(command: Command): Command {
   return command
-    .argument('<file>', 'composite document (JSON), delegated task (*.task.json), or workflow (*.workflow.json)')
+    .argument(
+      '<file>',
+      'composite document (JSON), delegated task (*.task.json), workflow (*.workflow.json), or your system (*.ts)',
+    )
     .option('--runs <n>', 'number of runs', DEFAULTS.runs)
     .option('--seed <text>', 'seed of all runs, or "random" for a new one; the result names it', DEFAULTS.seed)
     .option(

@@ -67,7 +67,7 @@ export const COMMANDS: Readonly<Record<string, Listed>> = {
   },
   sim: {
     task: DRAFT,
-    description: 'simulate a document or protocol under seeded random faults',
+    description: 'simulate a document or your system under seeded faults',
     load: async () => (await import('../commands/sim.ts')).simCommand(),
   },
   verify: {
@@ -82,7 +82,7 @@ export const COMMANDS: Readonly<Record<string, Listed>> = {
   },
   compare: {
     task: DRAFT,
-    description: 'show what one draft breaks and repairs against another',
+    description: 'show what a changed draft or system breaks and repairs',
     load: async () => (await import('../commands/compare.ts')).compareCommand(),
   },
   mutate: {

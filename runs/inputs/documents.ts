@@ -12,7 +12,7 @@ import type { CorpusSchedule } from '../../sims/run/corpus.ts';
 import { type Part, partFrom } from '../../sims/run/parts.ts';
 import type { System } from '../../sims/system.ts';
 import { faultsFrom, readScenario, type Scenario } from '../../sims/systems/composite/scenario.ts';
-import { readAnyFailure } from '../../sims/systems/index.ts';
+import { readAnyFailure, systemNamed } from '../../sims/systems/index.ts';
 import { EXIT } from '../exit.ts';
 import { isDocumentName, readBytes, shownName, systemReason } from '../files.ts';
 import { badInput, InputError, orThrow, usageError } from '../input-error.ts';
@@ -131,9 +131,15 @@ export function shardFrom(text: string): Part {
 }
 
 /** Every failure file of a folder, in the order of their names. A file of another kind of system cannot be played. */
-export function corpusFrom(folder: string, { failureFile }: Pick<System, 'failureFile'>): readonly CorpusSchedule[] {
+export function corpusFrom(folder: string, system: System): readonly CorpusSchedule[] {
+  const { failureFile } = system;
+  /** A file that a failure names is never run: its schedule is read for what is simulated. */
+  const read = (value: unknown) =>
+    readAnyFailure(value, (draft) =>
+      isDraftFile(draft) && Object(value).format === failureFile.format ? parsed(system) : systemNamed(draft),
+    );
   return filesOf(folder).flatMap((path) => {
-    const { failure } = fileFrom(path, { ...FAILURE_FILE, read: (value) => readAnyFailure(value) });
+    const { failure } = fileFrom(path, { ...FAILURE_FILE, read });
     const { format, id, property, act, scenario, tape } = failure;
     if (format !== failureFile.format)
       throw badInput(

@@ -5,6 +5,7 @@ import { journaled } from '../../sims/run/block-journal.ts';
 import { type FailingRun, scenarioOf } from '../../sims/run/campaign.ts';
 import { SeededChoices } from '../../sims/run/choices.ts';
 import { FirstLook } from '../../sims/run/first-look.ts';
+import { systemInThread } from '../../sims/run/in-thread.ts';
 import { type ReadPlan, writtenIn } from '../../sims/run/plan.ts';
 import { runTape } from '../../sims/run/run.ts';
 import { searchCampaign } from '../../sims/run/search.ts';
@@ -88,7 +89,11 @@ function subjectOf(asked: Given, options: TraceOptions): Subject {
   const { file, draft } = asked;
   if (isTask(file, draft)) refuseIdle(options, 'a delegated task', (option) => option === 'despiteLint');
   if (isProtocolFile(file))
-    refuseIdle(options, "a protocol of one's own", (option) => option === 'despiteLint' || option === 'draft');
+    refuseIdle(
+      options,
+      "a system or protocol of one's own",
+      (option) => option === 'despiteLint' || option === 'draft',
+    );
   return subjectFrom(file, { ...options, ...asked, faults: options.faults ?? SIMULATE_DEFAULTS.faults });
 }
 
@@ -112,6 +117,8 @@ export async function runCampaign(
   options: CampaignOptions,
 ): Promise<Simulated> {
   const [workers, budgetMs] = [workersFrom(options), budgetOf(options)];
+  if (options.workers !== undefined && workers > 1 && systemInThread(system.sent) !== undefined)
+    notice(`note: ${system.name} is made of functions, so it runs in one thread; --shard spreads it over processes`);
   const { shard } = run.header;
   const { onFirstFailure } = options;
   const started = performance.now();

@@ -1,5 +1,6 @@
 /** Campaigns in the database: what was planned, what is done of it, and what is open. */
 import * as z from 'zod';
+import { actDigest } from '../../model/composite/digest.ts';
 import { type Parsed, parsed } from '../../model/input.ts';
 import {
   Chain,
@@ -17,13 +18,18 @@ import type { ReadPlan, WholePlan } from '../../sims/run/plan.ts';
 import type { SentDraft, System } from '../../sims/system.ts';
 import { systemNamed, systemOf } from '../../sims/systems/index.ts';
 import { EXIT } from '../exit-code.ts';
+import { systemFrom } from '../inputs/subject.ts';
 import { canAddUp, readPlanOf } from '../store/earlier-parts.ts';
 import { VERSION } from '../version.ts';
 import { type Database, DatabaseProblem, rowsOf } from './database.ts';
 import { QUEUE } from './tables.ts';
 
-/** A worker does the jobs that it knows by name: those of its own release. */
-export const taskOf = (release: string): string => `block ${release}`;
+/** A worker does the jobs that it knows by name: those of its own release, and of the `file` of code that it was given. */
+export const taskOf = (release: string, file?: string): string =>
+  `block ${release}${file === undefined ? '' : ` ${actDigest(file)}`}`;
+
+/** These are made of functions, which cannot travel as tables, and no worker runs code that only the database names. */
+const needsFile = (kind: WholePlan['kind']): boolean => kind === 'system' || kind === 'open composite';
 
 export const blockJob = z.object({ campaign: z.string(), from: z.int().min(0), runs: z.int().min(1) });
 
@@ -72,7 +78,8 @@ export async function enqueueCampaign(
     const insert = 'insert into finality.campaigns (name, release, header, blocks) values ($1, $2, $3, $4)';
     await rowsOf(client, z.unknown(), `${insert} on conflict do nothing`, campaign);
     const [from, runs] = [blocks.map((each) => each.from), blocks.map((each) => each.runs)];
-    const [added] = await rowsOf(client, numberRow, ADD, [name, taskOf(header.release), attempts, from, runs]);
+    const task = taskOf(header.release, needsFile(plan.kind) ? plan.draft : undefined);
+    const [added] = await rowsOf(client, numberRow, ADD, [name, task, attempts, from, runs]);
     const [retried] = retry ? await rowsOf(client, numberRow, RETRY, [name, attempts]) : [];
     return { added: added?.number ?? 0, retried: retried?.number ?? 0 };
   });
@@ -86,8 +93,8 @@ export interface Planned extends ReadPlan {
   readonly header: RunHeader;
 }
 
-/** Undefined where there is none of that name. */
-export async function plannedCampaign(database: Database, name: string): Promise<Planned | undefined> {
+/** Undefined where there is none of that name. `file`: code that the user has named, so that it may be run. */
+export async function plannedCampaign(database: Database, name: string, file?: string): Promise<Planned | undefined> {
   const headerRow = z.object({ header: z.string() });
   const [row] = await database.rows(headerRow, 'select header from finality.campaigns where name = $1', [name]);
   if (row === undefined) return undefined;
@@ -95,7 +102,13 @@ export async function plannedCampaign(database: Database, name: string): Promise
   for (const line of row.header.split('\n')) reader.read(line);
   const run = reader.end();
   const sent = run.ok ? run.value.units.find(({ key }) => key === DRAFT)?.value : undefined;
-  const read = run.ok ? readPlanOf(run.value.header, (name) => draftSent(name, sent)) : run;
+  const named = (draft: string, kind: WholePlan['kind'], act?: unknown): Parsed<System> => {
+    if (!needsFile(kind)) return draftSent(draft, sent);
+    if (draft === file) return parsed(systemFrom(draft, kind, undefined, [act]));
+    const remedy = `name it: --draft ${draft}`;
+    throw new DatabaseProblem(`${name} needs the code of ${draft}`, remedy, undefined, EXIT.badInput);
+  };
+  const read = run.ok ? readPlanOf(run.value.header, named) : run;
   if (run.ok && !canAddUp(run.value.header))
     throw new DatabaseProblem(
       `${name} was enqueued by release ${run.value.header.release}, and this is ${VERSION}`,

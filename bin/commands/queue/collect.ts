@@ -17,6 +17,7 @@ import { progressOfOne } from './status.ts';
 
 export interface CollectOptions extends DatabaseChoice, Reporting, WorkerOptions {
   readonly wait?: boolean;
+  readonly draft?: string;
 }
 
 const LOOK_MS = 1_000;
@@ -26,7 +27,7 @@ export async function collect(name: string, options: CollectOptions): Promise<nu
   const workers = workersFrom(options);
   const { header, units, system } = await withDatabase(options, 1, async (database) => {
     await throughRestarts((reached) => allDone(database, name, options.wait === true, reached), pause);
-    const planned = await plannedCampaign(database, name);
+    const planned = await plannedCampaign(database, name, options.draft);
     if (planned === undefined) throw new Error(`${name} is gone`);
     return { ...planned, units: await unitsOf(database, name, planned.plan) };
   });

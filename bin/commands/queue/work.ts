@@ -29,6 +29,7 @@ import { note } from '../../output/terminal.ts';
 
 export interface WorkOptions extends DatabaseChoice, WorkerOptions {
   readonly stay?: boolean;
+  readonly draft?: string;
 }
 
 /** How often a worker looks for dead ones, for the end of the work and, idle, for a job. */
@@ -43,7 +44,9 @@ export async function work(options: WorkOptions): Promise<number> {
     if (stay) await install(database);
     else if (!(await isInstalled(database)))
       throw new DatabaseProblem('nothing was ever enqueued here', 'enqueue a campaign first, or wait for one: --stay');
-    return withRunner(threads, ({ runner, show }) => new Worker(database, runner, show).work(threads, stay));
+    return withRunner(threads, ({ runner, show }) =>
+      new Worker(database, runner, show, options.draft).work(threads, stay),
+    );
   });
 }
 
@@ -51,13 +54,19 @@ class Worker {
   private readonly database: Database;
   private readonly runner: JobRunner;
   private readonly show: (text: string) => void;
+  private readonly file: string | undefined;
+  private readonly tasks: readonly string[];
+  /** Blocks are open that need a file of code. */
+  private isWorkLeft = false;
   private readonly plans = new Map<string, Promise<Planned | undefined>>();
   private done = 0;
   private givenUp = 0;
   private signal: NodeJS.Signals | undefined;
   private wake: () => void = () => {};
 
-  constructor(database: Database, runner: JobRunner, show: (text: string) => void) {
+  constructor(database: Database, runner: JobRunner, show: (text: string) => void, file: string | undefined) {
+    this.file = file;
+    this.tasks = [...new Set([taskOf(VERSION), taskOf(VERSION, file)])];
     this.database = database;
     this.runner = runner;
     this.show = show;
@@ -79,7 +88,10 @@ class Worker {
     } finally {
       for (const signal of ['SIGTERM', 'SIGINT'] as const) process.removeListener(signal, onSignal);
     }
-    const rest = this.signal === undefined ? 'nothing is left to do' : `${this.signal}: the rest is left to others`;
+    const left = this.isWorkLeft
+      ? 'what is left needs the file that it was enqueued with: --draft FILE'
+      : 'nothing is left to do';
+    const rest = this.signal === undefined ? left : `${this.signal}: the rest is left to others`;
     note(`${this.done} ${this.done === 1 ? 'block' : 'blocks'} done here; ${rest}`);
     if (this.signal === 'SIGINT') return EXIT.interrupted;
     return this.givenUp > 0 ? EXIT.inconclusive : EXIT.held;
@@ -102,7 +114,8 @@ class Worker {
         while (this.signal === undefined) {
           if (isShutDown)
             throw new DatabaseProblem('a job could not be updated', 'start the worker again', CONNECTION_FAILED);
-          const open = await openBlocks(presence);
+          const open = await openBlocks(presence, this.tasks);
+          this.isWorkLeft = (await openBlocks(presence, [`${taskOf(VERSION)} %`])) > 0;
           if (open === 0 && !stay) break;
           this.show(`blocks done here: ${this.done}, open: ${open}`);
           await this.pause(LOOK_MS);
@@ -127,7 +140,7 @@ class Worker {
         noHandleSignals: true,
         gracefulShutdownAbortTimeout: PATIENCE_MS,
         parsedCronItems: [],
-        taskList: { [taskOf(VERSION)]: (payload, helpers) => this.block(payload, helpers) },
+        taskList: Object.fromEntries(this.tasks.map((task) => [task, this.block.bind(this)])),
         preset: {
           /** In batches, the queue is told of every finished job before the worker ends. */
           worker: { completeJobBatchDelay: 0, failJobBatchDelay: 0 },
@@ -175,7 +188,7 @@ class Worker {
   }
 
   private planned(campaign: string): Promise<Planned | undefined> {
-    const known = this.plans.get(campaign) ?? plannedCampaign(this.database, campaign);
+    const known = this.plans.get(campaign) ?? plannedCampaign(this.database, campaign, this.file);
     this.plans.set(campaign, known);
     /** One that could not be read, or was removed, may be there the next time. */
     known.then(
@@ -197,11 +210,11 @@ class Worker {
   }
 }
 
-/** Blocks of this release that are neither done nor given up. */
-async function openBlocks(presence: Presence): Promise<number> {
+/** Blocks of these tasks, which may have wildcards, that are neither done nor given up. */
+async function openBlocks(presence: Presence, tasks: readonly string[]): Promise<number> {
   const sql = `select count(*)::int as open from ${QUEUE}.jobs
-    where task_identifier = $1 and (locked_at is not null or attempts < max_attempts)`;
-  const [row] = await presence.rows(z.object({ open: z.int() }), sql, [taskOf(VERSION)]);
+    where task_identifier like any($1::text[]) and (locked_at is not null or attempts < max_attempts)`;
+  const [row] = await presence.rows(z.object({ open: z.int() }), sql, [tasks]);
   return row?.open ?? 0;
 }
 

@@ -129,6 +129,20 @@ describe.skipIf(server === undefined)(title, () => {
     expect(readFileSync(join(cwd, 'collected.ndjson'))).toEqual(readFileSync(join(cwd, 'alone.ndjson')));
   });
 
+  it("a system of one's own is run only by those who name its file", async () => {
+    const database = await postgres.create('system');
+    const draft = join(root, 'examples', 'systems', 'two-phase-hasty.ts');
+    const { said } = await here(() => enqueue(draft, { ...PLAN, runs: 2_100, database }));
+    const name = /campaign-\w+/.exec(said)?.[0] ?? '';
+    expect((await work(database).ended).err).toContain('0 blocks done here; what is left needs the file');
+    const worker = begin([...COMMAND, 'campaign', 'work', '--workers', '1', '--draft', draft], database);
+    expect(await worker.ended).toMatchObject({ code: 0, err: expect.stringContaining('2 blocks done here; nothing') });
+    const unnamed = await begin([...COMMAND, 'campaign', 'collect', name], database).ended;
+    expect(unnamed).toMatchObject({ code: 65, err: expect.stringContaining(`--draft ${draft}`) });
+    const collected = await begin([...COMMAND, 'campaign', 'collect', name, '--draft', draft], database).ended;
+    expect(collected).toMatchObject({ code: 1, out: expect.stringContaining('agree is violated') });
+  });
+
   it('what fails again and again is shown, never judged, and done once its reason is gone', async () => {
     const database = await postgres.create('failing');
     const plan = { ...PLAN, runs: 4000, database };
