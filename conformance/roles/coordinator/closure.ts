@@ -97,12 +97,14 @@ export class Closure {
     if (composite.log === 'COMMIT') composite.say('engine', { type: 'bound.passed', bound: 'T_close' });
     const assumptions = { A4, A5: true, A6: true, A7: true };
     composite.say('engine', { type: 'run.ended', quiet: true, assumptions, coordinator: 'up' });
-    if (state === undefined && !this.isKept(composite)) {
-      if (this.sinceEnd(composite) <= KEPT_MS) trial.warnOfVersion('0.2', 'keep a receipt for 30 days');
+    if (state === undefined) {
+      if (this.isKept(composite))
+        overdue('CEF-COO-22', 'in the end it has no receipt for a composite that it has accepted');
+      else if (this.sinceEnd(composite) <= KEPT_MS) trial.warnOfVersion('0.2', 'keep a receipt for 30 days');
       return;
     }
-    if (state === undefined) overdue('CEF-COO-22', 'in the end it has no receipt for a composite that it has accepted');
-    /** No monitor watches it. */ else if (composite.isOfCrowd && !this.isOver(composite, 0))
+    /** No monitor watches a crowd. */
+    if (composite.isOfCrowd && !this.isOver(composite, 0))
       overdue('CEF-COO-22', `composite ${composite.spec.n} has not ended: its receipt says ${state}`);
     for (const child of state === 'EFFECTUATED' ? composite.optional : []) this.checkOptional(composite, child);
     if (composite.undriven !== undefined)

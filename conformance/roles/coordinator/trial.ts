@@ -9,6 +9,7 @@ import type { Timeline } from '../../../properties/results/timeline.ts';
 import { AdapterTrial, type Monitors } from '../../adapter-trial.ts';
 import type { Incarnations } from '../../process/incarnations.ts';
 import { withoutTrial } from '../../runner/schedule-lines.ts';
+import { trialTimeline } from '../../runner/trial-timeline.ts';
 import type { Check, Identity, TrialOptions } from '../../trial.ts';
 import { withArrows } from './arrows.ts';
 import type { Explained } from './clauses.ts';
@@ -133,6 +134,16 @@ export class CoordinatorTrial extends AdapterTrial<CoordinatorMethods> {
     return super.schedule(this.recorder.trace.slice(this.shownFrom));
   }
 
+  /** A violation names its composite. Any other failure lies in the last schedule, and often in one composite of it. */
+  private get shownTrace(): Observation[] {
+    const { trace, violations } = this.recorder;
+    const [first] = this.failures;
+    if (violations.length > 0 || first === undefined) return trace;
+    const needsOthers = first.clause === 'CEF-PRE-19' || first.reason?.code.startsWith('coordinator/beside-') === true;
+    const own = needsOthers ? undefined : trace[first.reason?.events[0] ?? -1]?.composite;
+    return trace.slice(this.shownFrom).filter(({ composite }) => composite === (own ?? composite));
+  }
+
   override timeline(): Timeline {
     const { trace } = this.recorder;
     /** A session may have composites of earlier trials, which had traces of their own. */
@@ -141,7 +152,11 @@ export class CoordinatorTrial extends AdapterTrial<CoordinatorMethods> {
         isLost && trace[sent]?.composite === given.compositeId ? [sent] : [],
       ),
     );
-    return withArrows(super.timeline(), trace, new Set(lost));
+    return withArrows(
+      trialTimeline({ ...this.recorder, trace: this.shownTrace }, MONITORS.telling, this.failures),
+      trace,
+      new Set(lost),
+    );
   }
 
   override async end(): Promise<void> {

@@ -187,7 +187,7 @@ export const COORDINATOR_ADVICE: readonly Advice[] = [
     'count attempts for each child from 1'),
   because('coordinator/only-for-another', 'it made {call} in another composite and not in this one, so the two share a budget, or a note that is kept by childId alone',
     'keep counts and notes for each compositeId, compositeDigest and childId'),
-  seen('coordinator/left-out', 'it never made {call}, which it owes',
+  seen('coordinator/left-out', 'it never sent {call}, which it owes',
     'make that call, and repeat it until it is answered; "What is right" in docs/coordinator-contract.md says which children get it'),
   seen('coordinator/no-alert', 'a compensation was REJECTED, and no alert about the composite followed',
     'send alert with its compositeId and compositeDigest when a compensation is refused'),

@@ -200,7 +200,7 @@ export const EXPECTED: readonly Expected<SinkMutant>[] = [
   row('alertsOnceThatItCannotPost', 'CEF-THM-A4', 'CEF-THM-A4'),
   row('sharesItsAlertWithHold', 'CEF-THM-A4', 'CEF-THM-A4'),
   row('callsAnOpenPostDefinite', 'CONTRACT-ERRORS', 'CONTRACT-ERRORS'),
-  row('believesItsLastTry', 'CONTRACT-ERRORS', 'CONTRACT-ERRORS', 'CEF-PRE-05'),
+  row('believesItsLastTry', 'CEF-PRE-05', 'CEF-PRE-05'),
 ];
 
 /** Sinks that cannot prepare, each with a fault of its own. The suite ran on them before these sets were written down. */

@@ -232,7 +232,7 @@ export const LIMIT_CASES: readonly ConformanceCase[] = [
     id: 'unclear-errors-in-a-row',
     title:
       'a reservation or a post takes place and gets an unclear error; what the sink then tries gets a definite or an unknown one',
-    clauses: ['CONTRACT-ERRORS'],
+    clauses: ['CONTRACT-ERRORS', 'CEF-PRE-05'],
     hint: 'a definite error says that this one call did nothing: an earlier one may have. After an unknown one, ask again',
     notFor: hasNoProvider,
     run: async (scene) => {
@@ -250,7 +250,7 @@ export const LIMIT_CASES: readonly ConformanceCase[] = [
         const answer = await trial.prepare(child);
         const isDenied = answer.kind === 'error' && answer.definite && scene.isReserved(child);
         scene.check(
-          'CONTRACT-ERRORS',
+          'CEF-PRE-05',
           !isDenied,
           `its prepare ${isDenied ? 'says that nothing happened, and it is reserved' : 'denies nothing'}`,
         );
