@@ -113,6 +113,8 @@ export function keySteps(
     composite !== undefined && (compositeOf(step) ?? composite) !== composite;
   const weight = (step: Step): number => {
     if (step.isMarked) return 100;
+    /** A trace tells one crash to each composite. */
+    if (step.kind === 'crash' && steps[step.number - 2]?.text === step.text) return -1;
     if (needed.includes(step)) return NEEDED + 1;
     const { isReal } = step;
     const isTold = needed.some(({ text }) => text === step.text);

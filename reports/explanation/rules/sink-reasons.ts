@@ -171,7 +171,7 @@ export const SINK_REASON_ADVICE: readonly Advice[] = [
 
   // What is overdue.
   because('sink/waits-behind-another', 'its {call} waits in a queue behind that of another child, which keeps failing', 'retry each child by itself: a call that fails must not hold up others'),
-  because('sink/passed-over', 'its recovery takes up only some of the unfinished children: after a restart with {records} it went on with {resumed} others, not with this one',
+  because('sink/passed-over', 'its recovery takes up only some of the unfinished children: of {records} before the restart it went on with {resumed}, and not with this one',
     'at every start read all records, not the first or one page of them, and resume every unfinished child, however old and however often tried'),
   because('sink/not-resumed', 'an unfinished {call} is not taken up after a restart',
     'record on disk that the {call} is owed, and at every start resume all that are, however old and however often tried, without waiting for a message'),

@@ -16,7 +16,7 @@ const DROPPED = { type: 'dropped' } as const;
 const LATE = { type: 'bound.passed', bound: 'T_abort' } as const;
 
 // biome-ignore format: one row a line
-const ROWS: readonly (readonly [code: string | undefined, property: string, ...ObservationBody[]])[] = [
+const ROWS: readonly [code: string | undefined, property: string, ...bodies: ObservationBody[]][] = [
   ['acted-on-timer', 'I2', FIRED, DROPPED],
   ['unclear-answer-acted-on', 'I2', FIRED, SILENCE, DROPPED],
   ['message-believed', 'I2', TOLD, SILENCE, DROPPED],
@@ -34,6 +34,7 @@ const ROWS: readonly (readonly [code: string | undefined, property: string, ...O
   [undefined, 'TB', FIRED, EMPTY, { type: 'log.invoked', operation: 'cas', value: 'ABORT' }, LATE],
 ];
 
-test.each(ROWS)('%s for %s', (code, property, ...bodies) => {
-  expect(reasonInTrace(property, ofPay(...bodies))?.code).toBe(code && `composite/${code}`);
-});
+for (const [code, property, ...bodies] of ROWS)
+  test(`${code ?? 'no reason'} for ${property}`, () => {
+    expect(reasonInTrace(property, ofPay(...bodies))?.code).toBe(code && `composite/${code}`);
+  });

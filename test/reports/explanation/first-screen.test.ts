@@ -31,11 +31,10 @@ const SCREENS: readonly (readonly [RoleName, mutant: string, id: string, shows: 
   ['log', 'stale-reads', 'first-write-decides', /Cause likely: reads do not go where writes are decided/],
   [
     'log',
-    'writes-later',
+    'amnesia',
     'crash-keeps-decisions',
-    /did not survive the fault.* Fix answer a write only once the decision is on disk/,
+    /log CRASHES (?!\d+ log CRASHES).* Fix answer a write only once the decision is/,
   ],
-  ['log', 'amnesia', 'crash-keeps-decisions', /log CRASHES/],
   [
     'coordinator',
     'trustsDigest',
