@@ -24,10 +24,15 @@ export default defineDraft({
   },
 
   /**
-   * Machines: the given one with other guards or assigns, by XState's `provide()`, or your own chart for the role. It
-   * must compile to a finite table, so it cannot use `after`, `invoke` or actions with side effects.
+   * Machines: `head`, `leg`, `child`, `firstChild`, `lastChild`, `log`, `operator`. `redraw` edits a copy of the chart;
+   * `outputs`, from the package, sends messages and starts timers, also new ones.
    */
   machines: {
-    // child: ({ machine }) => machine.provide({ guards: { 'timer releases': () => true } }),
+    // child: ({ redraw }) =>
+    //   redraw(({ PREPARED }) => {
+    //     PREPARED.states.waiting.on['TIMER.reservation'] = '#child.RELEASE_DUE';
+    //   }),
   },
+
+  /** A draft may also have `timers`, `folds`, `roles` and `properties`: see docs/authors.md. */
 });

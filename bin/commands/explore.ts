@@ -4,7 +4,7 @@ import { type Parsed, parsed, refused } from '../../model/input.ts';
 import { EXIT } from '../../runs/exit-code.ts';
 import { systemReason } from '../../runs/files.ts';
 import { orThrow, usageError } from '../../runs/input-error.ts';
-import { draftFrom, integerFrom } from '../../runs/inputs/documents.ts';
+import { integerFrom, tunedDraftFrom } from '../../runs/inputs/documents.ts';
 import { isDraftFile } from '../../runs/inputs/drafts/draft-file.ts';
 import { STRICT_EXAMPLE } from '../../runs/inputs/examples.ts';
 import { boundsFrom, exploredAct } from '../../runs/inputs/exploration.ts';
@@ -136,6 +136,6 @@ function explorationFrom(file: string, options: ExploreOptions, command: Command
       `${file}: delegated tasks cannot be explored by hand; finality verify explores every schedule of one`,
     );
   const settings = { ...options, composites: '1' };
-  const { act, draft } = exploredAct(file, draftFrom(name), settings);
+  const { act, draft } = exploredAct(file, tunedDraftFrom(name), settings);
   return tunedExploration(compositeExplorable(draft, act, boundsFrom(settings, draft)));
 }

@@ -6,7 +6,7 @@ import type { Observation } from '../../model/observation.ts';
 import { isPropertyId, PROPERTIES } from '../../properties/registry.ts';
 import { readBytes } from '../../runs/files.ts';
 import { InputError, usageError } from '../../runs/input-error.ts';
-import { draftFrom } from '../../runs/inputs/documents.ts';
+import { tunedDraftFrom } from '../../runs/inputs/documents.ts';
 import { STRICT_EXAMPLE } from '../../runs/inputs/examples.ts';
 import { boundsFrom, type ExplorationOptions, exploredAct } from '../../runs/inputs/exploration.ts';
 import { promela } from '../../sims/explorer/export/promela.ts';
@@ -66,7 +66,7 @@ Examples:
       const property = isPropertyId(options.property) ? JUDGED.find(({ id }) => id === options.property) : undefined;
       if (property === undefined)
         throw usageError(`--property ${options.property}: use one of ${JUDGED.map(({ id }) => id).join(', ')}`);
-      const asked = draftFrom(options.draft);
+      const asked = tunedDraftFrom(options.draft);
       const sized = { ...(file === undefined && { children: '2' }), ...options };
       const { act, draft } = exploredAct(file ?? STRICT_EXAMPLE, asked, sized);
       print(promela(compositeAssembly(draft, act, boundsFrom(options, draft), [property]), draft.name));

@@ -4,7 +4,7 @@ import { mutationMatrixText } from '../../reports/index.ts';
 import { filesOfOptions } from '../../runs/fingerprints/asked-files.ts';
 import { usageError } from '../../runs/input-error.ts';
 import { strictExample } from '../../runs/inputs/composite-file.ts';
-import { draftFrom, integerFrom } from '../../runs/inputs/documents.ts';
+import { draftFrom, integerFrom, tunedDraftFrom } from '../../runs/inputs/documents.ts';
 import { taskExample } from '../../runs/inputs/examples.ts';
 import { delegationFrom, sagaExample } from '../../runs/inputs/subject.ts';
 import { refuseIdle } from '../../runs/library/given.ts';
@@ -140,7 +140,7 @@ async function mutate(options: MutateOptions): Promise<number> {
   const mostStates = integerFrom('--max-states', options.maxStates, 1, 500_000_000);
   const workers = workersFrom(options);
   refuseOverwriting(undefined, options);
-  const draft = draftFrom(options.draft);
+  const draft = tunedDraftFrom(options.draft);
   const { document, act } = strictExample();
   const plan = { act, scenarios: MAIN_SCENARIOS, seed: '1' };
   /** The machines of a file are made anew for every mutation. */

@@ -70,6 +70,18 @@ export function draftFrom(name: string, definition?: object, keepsCharts = false
   return draft.value;
 }
 
+/** For a command that has only the tuned engines. */
+export function tunedDraftFrom(name: string): Draft {
+  const draft = draftFrom(name);
+  if (draft.written?.isOpen === true) {
+    const reason = 'it runs on the open engine, which this command does not have';
+    throw new InputError(name, [{ pointer: '', reason, remedy: 'use finality verify, sim or compare' }]);
+  }
+  const own = Object.keys(draft.open?.properties ?? {});
+  if (own.length > 0) notice(`warning: ${name}: this command does not judge its own properties: ${own.join(', ')}`);
+  return draft;
+}
+
 /** The draft for an act under a profile; says so where the command line did not name one. */
 export function draftUnder(draft: Draft, profile: Draft['switches']['profile']): Draft {
   /** The machines of a file are made anew for the profile. */
