@@ -27,7 +27,7 @@ import { comparedFamilies } from './compared-families.ts';
 interface CompareOptions extends Reporting, WorkerOptions {
   readonly children?: string;
   readonly on?: string;
-  readonly mostStates: string;
+  readonly maxStates: string;
 }
 
 export function compareCommand(): Command {
@@ -36,7 +36,7 @@ export function compareCommand(): Command {
     .argument('<b>', 'the changed one')
     .option('--children <n>', 'required children of a composite; 2 by default')
     .option('--on <file>', 'for drafts of the gate or of sagas: your task or workflow, instead of one of each kind')
-    .option('--most-states <n>', 'states to search for each kind of fault; an unfinished search is reported', '200000');
+    .option('--max-states <n>', 'states to search for each kind of fault; an unfinished search is reported', '200000');
   return withReporting(withWorkers(command))
     .addHelpText(
       'after',
@@ -47,11 +47,11 @@ shown beside what the other draft does with it. CLOSE and TB need a clock, so 4,
 Two systems of your own are verified whole, each under its own faults. A property that B lacks is not judged.
 
 Exit codes: 0 B has no new violation and no shorter one; 1 it has; 2 nothing was found, but not every schedule was
-seen (--most-states); 64 usage; 65 a draft file that cannot be used; 70 our own fault; 130 interrupted.
+seen (--max-states); 64 usage; 65 a draft file that cannot be used; 70 our own fault; 130 interrupted.
 
 Examples:
   finality compare reference reference+M-17
-  finality compare reference ./my-draft.ts --most-states 2000    # a quick first look
+  finality compare reference ./my-draft.ts --max-states 2000    # a quick first look
   finality compare gate-reference ./my-gate.ts --on examples/a2a/purchase.task.json
   finality compare ./my-draft.ts@HEAD ./my-draft.ts --children 3
   finality compare examples/systems/two-phase.ts examples/systems/two-phase-hasty.ts`,
@@ -97,12 +97,12 @@ function comparisonOf(a: string, b: string, children: number, options: CompareOp
 
 async function compare(a: string, b: string, options: CompareOptions, given: Partial<CompareOptions>): Promise<number> {
   const children = integerFrom('--children', options.children ?? 2, 1, 5);
-  const mostStates = integerFrom('--most-states', options.mostStates, 1, 500_000_000);
+  const mostStates = integerFrom('--max-states', options.maxStates, 1, 500_000_000);
   const workers = workersFrom(options);
   refuseOverwriting(undefined, options);
   const systems = comparedSystems(a, b, given);
   if (systems !== undefined)
-    return compareSystems(systems, given.mostStates === undefined ? undefined : mostStates, options);
+    return compareSystems(systems, given.maxStates === undefined ? undefined : mostStates, options);
   const { drafts, plan, search } = comparisonOf(a, b, children, options);
   const files = [
     ...[b, a].flatMap((draft) => filesOfOptions({ draft })),

@@ -15,6 +15,7 @@ const RENAMED: Readonly<Record<string, Renamed>> = {
   merge: { now: ['runs', 'merge'] },
   mutants: { now: ['mutate', '--simulate'], options: STATES },
   mutate: { now: ['mutate'], options: STATES },
+  compare: { now: ['compare'], options: STATES },
   verify: { now: ['verify'], options: STATES },
   test: { now: ['test'], options: TIMEOUT },
   doctor: { now: ['doctor'], options: TIMEOUT },

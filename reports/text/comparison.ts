@@ -93,7 +93,7 @@ function incompleteLines(settings: ComparisonResult['settings']): readonly strin
   if (depths.length === 0) return [];
   const cut = settings.filter(({ upTo }) => upTo.some((steps) => steps !== null));
   return wrapped(
-    `${counted(cut.length, 'setting')} stopped at --most-states, with every schedule of up to ${Math.min(...depths)} to ${Math.max(...depths)} steps seen (--json has each). A longer violation of either draft may be missing.`,
+    `${counted(cut.length, 'setting')} stopped at --max-states, with every schedule of up to ${Math.min(...depths)} to ${Math.max(...depths)} steps seen (--json has each). A longer violation of either draft may be missing.`,
   );
 }
 
