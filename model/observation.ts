@@ -314,6 +314,7 @@ export const observationSchema = z.discriminatedUnion('type', [
     text: z.string().max(4096),
     state: z.string().max(4096).optional(),
     from: id.optional(),
+    lostTo: id.optional(),
     violates: id.optional(),
     isDetail: z.literal(true).optional(),
   }),

@@ -85,6 +85,7 @@ export function timelineOf(trace: readonly Observation[], options: TimelineOptio
     });
     const { to } = arrowOf(observation);
     const cause = observation.cause === undefined ? undefined : places.get(observation.cause);
+    const missedBy = observation.type === 'stepped' ? partyAt(observation.lostTo ?? '') : -1;
     const isAccess = observation.type === 'log.answered';
     const origin = cause === undefined ? undefined : trace[cause];
     const isReaction = origin !== undefined && nameOf(origin) !== nameOf(observation);
@@ -103,6 +104,7 @@ export function timelineOf(trace: readonly Observation[], options: TimelineOptio
       text: `${eventWords(observation)}${reason === undefined ? '' : ` (${reason})`}`,
       ...(cause === undefined ? {} : { cause }),
       ...(isAccess && to !== null && partyAt(to) >= 0 ? { with: partyAt(to) } : {}),
+      ...(missedBy < 0 ? {} : { with: missedBy, isLost: true }),
       ...(isOfAll(observation) ? { isOfAll: true } : {}),
       ...(observation.type === 'released' ? { isClaim: true } : {}),
       ...(steps.has(place) || isNote(observation) ? {} : { isDetail: true }),

@@ -43,6 +43,7 @@ export class Narration {
       return this.line(from, {
         step: 'fault',
         text: `has sent ${name} to ${tables.idOf(to)}, and the network ${what} it`,
+        ...(fault === 'lost' && { lostTo: tables.idOf(to) }),
       });
     });
   }

@@ -24,6 +24,14 @@ it('fast-check finds and shrinks a schedule of a wrong system, which the right o
   expect(checked(right).failed).toBe(false);
 });
 
+it('a message that is lost goes towards its receiver in the timeline', async () => {
+  const { result } = await verify({ ...right, network: { loses: true } });
+  const { events = [], parties = [] } = result.failures[0]?.timeline ?? {};
+  const lost = events.filter(({ isLost }) => isLost);
+  expect(lost.length).toBeGreaterThan(0);
+  for (const each of lost) expect(each.text).toContain(` to ${parties[each.with ?? -1]?.name}`);
+});
+
 it.each([
   ['simulate', (system: object) => simulate(system, { runs: 2_000 })],
   ['verify', (system: object) => verify(system)],

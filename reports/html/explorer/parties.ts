@@ -53,7 +53,7 @@ export function partyCards(
   return html`<div class="parties">${cards}${others && html`<div class="party" role="group" aria-label="Other steps"><h3>Other steps</h3>${others}</div>`}</div>`;
 }
 
-/** The party that takes the step, or else the one that it is about. */
+/** The party that takes the step, or else the one that it is about. A partition is about all of them. */
 const partyOf = ({ text }: NextStep, names: readonly string[]): string | undefined =>
   names.find((each) => text.startsWith(`${each}: `)) ??
   (/^The (network|partition) /.test(text) ? [] : names).find((each) => ` ${text} `.includes(` ${each} `));
