@@ -39,19 +39,19 @@ export class Layout {
     this.words = used.length;
   }
 
-  encode(state: Int32Array, into: Int32Array): void {
+  encode(state: Int32Array, into: Int32Array, offset = 0): void {
     const { word, shift } = this;
-    into[0] = 1;
-    for (let each = 1; each < into.length; each++) into[each] = 0;
+    into[offset] = 1;
+    for (let each = 1; each < this.words; each++) into[offset + each] = 0;
     for (let field = 0; field < state.length; field++) {
-      const at = word[field] as number;
+      const at = offset + (word[field] as number);
       into[at] = (into[at] as number) | ((state[field] as number) << (shift[field] as number));
     }
   }
 
   /** Replaces one number in a packed state. */
-  change(code: Int32Array, field: number, from: number, to: number): void {
-    const at = this.word[field] as number;
+  change(code: Int32Array, field: number, from: number, to: number, offset = 0): void {
+    const at = offset + (this.word[field] as number);
     code[at] = (code[at] as number) ^ ((from ^ to) << (this.shift[field] as number));
   }
 

@@ -8,10 +8,11 @@ import { grown } from './state-store.ts';
 
 /** In place of a tuple: the steps that are not about a child. */
 export const NO_TUPLE = -1;
-/** Fields before the entries of a row: where they end, and how many steps were taken out. */
+/** Fields before the entries of a row: where they end, how many steps were taken out, and how many of those change something. */
 export const END = 0;
 export const IDLE = 1;
-export const ENTRIES = 2;
+export const REPEATED = 2;
+export const ENTRIES = 3;
 /** As `ORDERS` of an entry: no leg gets an order and no head reacts, so the entry is the whole step. */
 export const COMPLETE = -1;
 
@@ -35,17 +36,16 @@ export class SearchRows {
   }
 
   /** For the new row, after its steps were taken once. `known`: per effect, 1 if it cannot add anything new. */
-  dropIdle(start: number, whole: number, tuple: number, known: Uint8Array): void {
+  dropIdle(start: number, whole: number, tuple: number, known: Uint8Array, byLength: boolean): void {
     const { data } = this;
     let end = start + ENTRIES;
     for (let entry = end; entry < this.used; entry += STRIDE) {
-      const isIdle =
-        data[entry + WHEN] === 0 &&
-        data[entry + ORDERS] === COMPLETE &&
-        data[entry + WHOLE] === whole &&
-        data[entry + TUPLE] === tuple &&
-        known[data[entry + EFFECT] as number] === 1;
-      if (isIdle) (data[start + IDLE] as number)++;
+      const isPlain =
+        data[entry + WHEN] === 0 && data[entry + ORDERS] === COMPLETE && known[data[entry + EFFECT] as number] === 1;
+      const isIdle = isPlain && data[entry + WHOLE] === whole && data[entry + TUPLE] === tuple;
+      const isRepeated = isPlain && !isIdle && !byLength && this.hasTwin(start + ENTRIES, end, entry);
+      if (isRepeated) (data[start + REPEATED] as number)++;
+      if (isIdle || isRepeated) (data[start + IDLE] as number)++;
       else {
         if (end < entry) data.copyWithin(end, entry, entry + STRIDE);
         end += STRIDE;
@@ -53,6 +53,17 @@ export class SearchRows {
     }
     data[start + END] = end;
     this.used = end;
+  }
+
+  /** Whether one of the entries from `from` to `to` leads where `entry` does. */
+  private hasTwin(from: number, to: number, entry: number): boolean {
+    const { data } = this;
+    for (let other = from; other < to; other += STRIDE) {
+      let field = 0;
+      while (field < EFFECT && data[other + field] === data[entry + field]) field++;
+      if (field === EFFECT) return true;
+    }
+    return false;
   }
 
   private append(whole: number, tuple: number): number {
@@ -64,6 +75,7 @@ export class SearchRows {
     const { data } = this;
     data[start + END] = this.used;
     data[start + IDLE] = 0;
+    data[start + REPEATED] = 0;
     data.set(row, start + ENTRIES);
     for (let entry = start + ENTRIES; entry < this.used; entry += STRIDE) {
       if (tuple === NO_TUPLE) data[entry + TUPLE] = NO_TUPLE;

@@ -11,8 +11,8 @@ import { Judged, NOTHING_YET, type Sum } from './judged.ts';
 import { Layout, type Widths, widthsFor } from './layout.ts';
 import { repacked } from './repacked.ts';
 import { EFFECT, holds, NOT_ADDRESSED, ORDERS, type Rows, STRIDE, TUPLE, WHEN, WHOLE } from './rows.ts';
-import { COMPLETE, END, ENTRIES, IDLE, NO_TUPLE, SearchRows } from './search-rows.ts';
-import { copy, isSame, place, sortTuples } from './sorted-tuples.ts';
+import { COMPLETE, END, ENTRIES, IDLE, NO_TUPLE, REPEATED, SearchRows } from './search-rows.ts';
+import { copy, isSame, sortTuples } from './sorted-tuples.ts';
 import { grown, StateStore } from './state-store.ts';
 
 const WHOLE_ALONE = -1;
@@ -42,23 +42,22 @@ class Search {
   private readonly never: readonly { readonly id: string; readonly mask: number }[];
   private readonly frontier: Frontier;
   private readonly byLength: boolean;
+  private readonly symmetry: boolean;
   private readonly looks: boolean;
   private layout: Layout;
   private store: StateStore;
   private parents = new Int32Array(1024);
   private edges = 0;
   private changing = 0;
-  /** The expanded state, its number, and its packed form. */
+  /** The expanded state, and its number. */
   private readonly current: Int32Array;
   private currentNumber = -1;
-  private currentCode: Int32Array;
   /** The facts that hold in it, per composite. */
   private readonly facts: Int32Array;
   /** The target of the current step. */
   private readonly next: Int32Array;
   /** Not `next`: new states are looked at while it waits for a wider layout. */
   private readonly looked: Int32Array;
-  private code: Int32Array;
   /** Reused by `finish`, per number of reactions so far. */
   private readonly scratch: Readonly<Record<'rest' | 'branch' | 'facts', Int32Array>>[] = [];
   /** States that were reached but not looked up yet, packed, each with its predecessor and distance. */
@@ -81,6 +80,7 @@ class Search {
     this.options = options;
     this.frontier = new Frontier(options.order);
     this.byLength = options.order === 'registry steps';
+    this.symmetry = options.symmetry;
     this.judged = new Judged(rows, this.byLength);
     this.ids = rows.assembly.observer?.properties ?? [];
     this.looks = options.never.length > 0 || options.visit !== undefined;
@@ -91,8 +91,6 @@ class Search {
     this.facts = new Int32Array(rows.reactions.composites);
     this.layout = this.layoutFor({ whole: 6, child: 8 });
     this.store = new StateStore(this.layout.words, this.byLength);
-    this.code = new Int32Array(this.layout.words);
-    this.currentCode = new Int32Array(this.layout.words);
     this.batch = new Int32Array(this.layout.words * BATCH);
     this.noteRoom();
     this.never = options.never.map(({ id, facts }) => ({
@@ -192,7 +190,6 @@ class Search {
   private expand(number: number): void {
     const { rows, current } = this;
     this.read(number, current);
-    if (!this.options.symmetry) this.layout.encode(current, this.currentCode);
     this.currentNumber = number;
     this.judged.from(number, this.byLength ? this.frontier.distanceOf(number) : 0);
     rows.factsPerComposite(current, this.facts);
@@ -204,10 +201,12 @@ class Search {
     const { kept, judged } = this;
     const whole = this.current[0] as number;
     const start = kept.find(whole, tuple);
+    if (kept.isNew && !this.hasRoom()) this.widen();
     const { data } = kept;
     /** Under symmetry, the complete steps of a child lead to the same states as those of an equal child. */
-    const isTwin = this.options.symmetry && child > 1 && this.current[child - 1] === tuple;
+    const isTwin = this.symmetry && child > 1 && this.current[child - 1] === tuple;
     let edges = data[start + IDLE] as number;
+    let changing = data[start + REPEATED] as number;
     for (let entry = start + ENTRIES, end = data[start + END] as number; entry < end; entry += STRIDE) {
       const when = data[entry + WHEN] as number;
       if (when !== 0 && !holds(when, this.facts)) continue;
@@ -226,11 +225,12 @@ class Search {
       edges++;
       if (judged.known[effect] !== 1) judged.hear(effect);
       if (nextWhole === whole && nextTuple === tuple) continue;
-      this.changing++;
+      changing++;
       if (!isTwin) this.addNear(child, nextWhole, nextTuple, effect);
     }
     this.edges += edges;
-    if (kept.isNew) kept.dropIdle(start, whole, tuple, judged.known);
+    this.changing += changing;
+    if (kept.isNew) kept.dropIdle(start, whole, tuple, judged.known, this.byLength);
   }
 
   /** Carries out a head's orders, then the heads' reactions. Each outcome of a log access is a separate step. */
@@ -262,7 +262,9 @@ class Search {
   private carryOut(state: Int32Array, program: number, before: Sum): Sum {
     const { rows } = this;
     let sum = before;
-    for (const item of rows.itemsOf(program)) {
+    const items = rows.itemsOf(program);
+    for (let index = 0; index < items.length; index++) {
+      const item = items[index] as number;
       /** A waiting observation is not about a child, so it is applied once. */
       const last = item >= 0 ? state.length : 2;
       for (let each = 1; each < last; each++) {
@@ -294,7 +296,7 @@ class Search {
   private arrive(sum: Sum): void {
     const { next } = this;
     this.judged.arrives(sum);
-    if (this.options.symmetry) sortTuples(next);
+    if (this.symmetry) sortTuples(next);
     this.edges++;
     if (isSame(next, this.current)) return;
     this.changing++;
@@ -304,32 +306,34 @@ class Search {
   /** Adds `next` to the batch. */
   private add(length: number): void {
     if (!this.hasRoom()) this.widen();
-    this.layout.encode(this.next, this.code);
+    this.layout.encode(this.next, this.batch, this.waiting * this.layout.words);
     this.wait(length);
   }
 
   /** Like `add`, but faster, for a state that differs from `current` only in the whole and one tuple. */
   private addNear(child: number, whole: number, tuple: number, effect: number): void {
-    if (!this.hasRoom()) this.widen();
-    const { current, layout, code, currentCode } = this;
-    if (this.options.symmetry) {
-      const { next } = this;
-      copy(current, next);
-      next[0] = whole;
-      if (child !== WHOLE_ALONE) place(next, child, tuple);
-      layout.encode(next, code);
-    } else {
-      copy(currentCode, code);
-      layout.change(code, 0, current[0] as number, whole);
-      if (child !== WHOLE_ALONE) layout.change(code, child, current[child] as number, tuple);
+    const { current, layout, batch } = this;
+    const { words } = layout;
+    const { data } = this.store;
+    const from = this.currentNumber * words;
+    const at = this.waiting * words;
+    for (let word = 0; word < words; word++) batch[at + word] = data[from + word] as number;
+    if (whole !== current[0]) layout.change(batch, 0, current[0] as number, whole, at);
+    if (child !== WHOLE_ALONE) {
+      let place = child;
+      if (this.symmetry) {
+        for (; place > 1 && (current[place - 1] as number) > tuple; place--)
+          layout.change(batch, place, current[place] as number, current[place - 1] as number, at);
+        for (; place >= child && place < current.length - 1 && (current[place + 1] as number) < tuple; place++)
+          layout.change(batch, place, current[place] as number, current[place + 1] as number, at);
+      }
+      layout.change(batch, place, current[place] as number, tuple, at);
     }
     this.wait(this.byLength ? this.rows.effects.value(effect).length : 0);
   }
 
   private wait(length: number): void {
-    const { batch, code, waiting } = this;
-    const from = waiting * code.length;
-    for (let word = 0; word < code.length; word++) batch[from + word] = code[word] as number;
+    const { waiting } = this;
     this.batchParents[waiting] = this.currentNumber;
     if (this.byLength)
       this.batchDistances[waiting] = this.currentNumber < 0 ? 0 : this.frontier.distanceOf(this.currentNumber) + length;
@@ -390,10 +394,7 @@ class Search {
     const layout = this.layoutFor(widthsFor(this.rows.wholeCount * 2, this.rows.tupleCount * 2));
     this.store = repacked(this.store, this.layout, layout, this.byLength);
     this.layout = layout;
-    this.code = new Int32Array(layout.words);
     this.batch = new Int32Array(layout.words * BATCH);
-    this.currentCode = new Int32Array(layout.words);
-    layout.encode(this.current, this.currentCode);
     this.noteRoom();
   }
 }

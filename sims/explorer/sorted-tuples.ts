@@ -1,19 +1,5 @@
 /** States under symmetry: the tuples of the children (fields 1 and on) are in ascending order. */
 
-/** Replaces one tuple of a sorted state and moves the new one to its place. */
-export function place(state: Int32Array, child: number, tuple: number): void {
-  let at = child;
-  while (at > 1 && (state[at - 1] as number) > tuple) {
-    state[at] = state[at - 1] as number;
-    at--;
-  }
-  while (at < state.length - 1 && (state[at + 1] as number) < tuple) {
-    state[at] = state[at + 1] as number;
-    at++;
-  }
-  state[at] = tuple;
-}
-
 /** Insertion sort of the fields after the first, because they are few and nearly sorted. */
 export function sortTuples(state: Int32Array): void {
   for (let from = 2; from < state.length; from++) {
