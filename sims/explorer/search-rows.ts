@@ -1,6 +1,7 @@
 /**
  * The rows of one search, one after the other in a single array, because a search spends its time waiting for memory. More than a
  * third of all steps change nothing. Once the observer has heard such a step, it is taken out of its row and only counted.
+ * So is a step that leads where an earlier one of its row does, unless the search goes by the lengths of steps.
  */
 import { ABSENT, IntMap } from '../../properties/int-tables.ts';
 import { EFFECT, ORDERS, type Rows, STRIDE, TUPLE, WHEN, WHOLE } from './rows.ts';

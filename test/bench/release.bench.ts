@@ -25,7 +25,7 @@ const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: { rows: { type: 'string' }, runs: { type: 'string', default: '5' }, built: { type: 'string' } },
 });
-const [commit = '9d641e7'] = positionals;
+const [commit = '17cb4506'] = positionals;
 const runs = Number(values.runs);
 const work = mkdtempSync(join(tmpdir(), 'finality-bench-'));
 const JOURNAL = join(work, 'closed.trace.ndjson');

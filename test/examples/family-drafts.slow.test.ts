@@ -49,7 +49,11 @@ test('verify catches a budget that a new timer frees, and check finds the same i
   const { code, out } = finality(['verify', HOTEL, '--draft', FREES, '--no-closure']);
   expect([code, out]).toEqual([1, expect.stringMatching(/GATE-TIMEOUT.*timer "patience"/s)]);
   const [, trace = ''] = /finality check (\S+)/.exec(out) ?? [];
-  expect(finality(['check', trace])).toMatchObject({ code: 1, out: expect.stringContaining('GATE-TIMEOUT') });
+  for (const more of [[], ['--draft', FREES]])
+    expect(finality(['check', trace, ...more])).toMatchObject({
+      code: 1,
+      out: expect.stringContaining('GATE-TIMEOUT'),
+    });
 });
 
 test('compare shows what that timer breaks', () => {
