@@ -41,7 +41,7 @@ test.each(SAGA_MUTATIONS)('the usual settings of sagas show $id', ({ id, caughtB
   const draft = parseSagaDraft(`saga-reference+${id}`);
   if (!draft.ok) throw new Error(id);
   const isShown = usualSagaSettings().some((setting) =>
-    exploreFamilyScene({ kind: 'family scene', draft: draft.value, setting, mostStates: 4_000 }).fallen.some(
+    exploreFamilyScene({ kind: 'family scene', draft: draft.value, setting, mostStates: 200_000 }).fallen.some(
       ({ property }) => caughtBy.some((each) => each === property),
     ),
   );
