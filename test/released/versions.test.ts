@@ -19,6 +19,13 @@ import { sources } from '../sources.ts';
 const VERSIONS: Readonly<Record<string, Readonly<Record<string, number | string>>>> = {
   '0.1.0': { events: 4, 'task-failure': 2 },
   '0.2.0': { events: 4, 'task-failure': 2, 'contract of sink': '0.2', 'contract of saga': '0.2' },
+  '0.3.0': {
+    events: 4,
+    'task-failure': 2,
+    'contract of sink': '0.2',
+    'contract of saga': '0.2',
+    'contract of coordinator': '0.2',
+  },
 };
 
 /** Formats whose version stands beside their name in a source file. */
