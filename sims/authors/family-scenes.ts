@@ -98,9 +98,11 @@ export function usualSagaSettings(): readonly FamilySetting[] {
   const pair = { ...EVERY_KIND_OF_STEP, steps: steps.slice(0, 2) };
   const alone = steps.filter(({ after }) => after.length === 0).map((each) => ({ ...pair, steps: [each] }));
   const turned = { ...NO_MISHAPS, cancellations: 1, restarts: 1 };
+  const bounced = { ...NO_MISHAPS, cancellations: 1, bounces: 1 };
   return [
     ...alone.map((plan) => ({ name: `${stepsOf(plan)}; every mishap`, isClosure: false, plan, bounds: EVERY_MISHAP })),
     { name: `${stepsOf(pair)}; a cancel and a restart`, isClosure: false, plan: pair, bounds: turned },
+    { name: `${stepsOf(pair)}; a cancel and bounces`, isClosure: false, plan: pair, bounds: bounced },
     ...[...alone, pair].map(closureOf),
   ];
 }
