@@ -97,6 +97,10 @@ export const timelineSchema = z
     omitted: index.describe('Number of earlier events that were left out because there are too many.'),
     witnesses: z.array(index).max(100).describe('Events that show the violation together; the last one completes it.'),
     charts: z.array(timelineChartSchema).max(100),
+    goesOn: z
+      .literal(true)
+      .optional()
+      .describe('The violation lies in what follows the last event; `seen` tells that.'),
     reasons: reasonsSchema,
     noReturn: z
       .union([

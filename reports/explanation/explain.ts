@@ -83,10 +83,7 @@ function explanationOf(evidence: Evidence): Explanation {
   const [hint, ownFix] = isNamedCase ? [evidence.fix || null, null] : [null, evidence.fix || null];
   /** A property stands for its first clause; it judges the others too, which need not be broken. */
   const clauses = evidence.clauses.slice(0, isModel ? 1 : undefined);
-  /** What a model has shown is its marked steps, unless a search has ended the run: it says what would repeat for ever. */
-  const last = evidence.timeline?.events[evidence.timeline.witnesses.at(-1) ?? -1];
-  const isEndless = last?.isOfAll === true && evidence.timeline?.clock === 'steps' && evidence.seen.length === 1;
-  const isInSteps = isModel && !isEndless && steps.some(({ isMarked }) => isMarked);
+  const isInSteps = isModel && evidence.timeline?.goesOn !== true && steps.some(({ isMarked }) => isMarked);
   const headline =
     finding?.harm ?? filled(harm?.harm, harm) ?? (where.name === 'pointer' ? rule : fallbackHarm(evidence));
   const rules = [

@@ -96,7 +96,9 @@ export function failureOf(
       steps: way.length,
       replay: `finality check .finality/failures/${name}.trace.ndjson`,
       run: null,
-      ...(way.path === undefined ? {} : { timeline: wayTimeline(way.path, way, draft, property) }),
+      ...(way.path === undefined
+        ? {}
+        : { timeline: { ...wayTimeline(way.path, way, draft, property), ...(seen.length > 0 && { goesOn: true }) } }),
     },
     trace: { id: name, lines: traceLines(draft, cut) },
   };
