@@ -137,7 +137,8 @@ export const LIMIT_CASES: readonly ConformanceCase[] = [
         ended.push(await decided(scene, ended.length % 4 === 0));
         await tell(scene, ended.at(-1) as Decided);
       }
-      await trial.waitFor(() => ended.every((each) => isDone(scene, each)));
+      /** Only a minute: a sink that they hold up would repeat hundreds of calls for an hour. */
+      await trial.until(async () => ended.every((each) => isDone(scene, each)), 60_000);
       /** Their timers are due ten at a time, so that no one answer takes long. */
       const open: Decided[] = [];
       while (open.length < OPEN)
