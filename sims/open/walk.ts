@@ -33,8 +33,8 @@ export class Walk {
   readonly space: Space;
   state: Int32Array;
   readonly trace: Observation[] = [];
-  /** `from`: the place in the trace of its first line. */
-  readonly steps: { readonly step: Step; readonly from: number }[] = [];
+  /** `from`: the place in the trace of its first line; `to`: the place after its last. What a lasso adds is of no step. */
+  readonly steps: { readonly step: Step; readonly from: number; readonly to: number }[] = [];
   /** The first violation of each property, in order. `at`: its place in the trace. */
   readonly violations: { readonly property: PropertyId; readonly at: number }[] = [];
   /** The `leadsTo` claims whose first condition has held, and whose second has not since. */
@@ -55,7 +55,8 @@ export class Walk {
     const { space } = this;
     const isOfMessage = step.kind === 'deliver' || step.kind === 'repeat' || step.kind === 'lose';
     this.cause = isOfMessage ? (this.sentAt.get(step.what) ?? -1) : -1;
-    this.steps.push({ step, from: this.trace.length });
+    const taken = { step, from: this.trace.length, to: this.trace.length };
+    this.steps.push(taken);
     const delivery = `${step.what} ${this.cause}`;
     const stays =
       !space.isExact && space.compiled.model.network.order === 'none' && space.compiled.model.network.repeats;
@@ -68,6 +69,7 @@ export class Walk {
       if (space.count === 0) throw new RangeError(`"${step.name}" is not possible`);
       return space.states.slice(0, space.width);
     });
+    taken.to = this.trace.length;
     this.look();
   }
 
@@ -137,10 +139,8 @@ export class Walk {
 
   /** As a failure file keeps the steps. */
   taken(): readonly TakenStep[] {
-    return this.steps.map(({ step, from }, index) => {
-      const lines = this.trace
-        .slice(from, this.steps[index + 1]?.from)
-        .filter(({ violates }) => violates === undefined);
+    return this.steps.map(({ step, from, to }) => {
+      const lines = this.trace.slice(from, to);
       const shows = lines.map((each) => `${each.role === 'engine' ? '' : `${each.party}: `}${describeStep(each)}`);
       return { step: step.name, child: null, shows: shows.join('; ').slice(0, 4_000) };
     });

@@ -1,0 +1,74 @@
+/** Systems of one's own in `finality explore`: the way to a violation, and failures that are saved and opened. */
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { openExploration } from '../../../../bin/commands/explore/exploration.ts';
+import { openedFailure } from '../../../../bin/commands/explore/opened-failure.ts';
+import { ExplorationServer } from '../../../../bin/commands/explore/server.ts';
+import unfenced from '../../../../examples/systems/lease-unfenced.ts';
+import inMemory from '../../../../examples/systems/quorum-log-in-memory.ts';
+import partitioned from '../../../../examples/systems/three-phase-partitioned.ts';
+import { twoPhase } from '../../../../examples/systems/two-phase.ts';
+import { replay, simulate, verify } from '../../../../index.ts';
+import { parsed } from '../../../../model/input.ts';
+import { ownSystemFrom } from '../../../../runs/inputs/own-system.ts';
+import { systemFrom } from '../../../../runs/inputs/subject.ts';
+import { OpenPlaces } from '../../../../sims/open/places.ts';
+import type { OpenSystem } from '../../../../sims/open/system.ts';
+import { systemNamed } from '../../../../sims/systems/index.ts';
+import { ASSETS } from '../../../reports/html/assets.ts';
+
+const made = (system: object) => ownSystemFrom('inline-system.ts', system) as OpenSystem;
+const right = twoPhase(3);
+const lossy = { ...right, network: { loses: true, repeats: true } };
+const WRONG = { hasty: twoPhase(3, 2), lossy, unfenced, partitioned, inMemory };
+const server = new ExplorationServer({ port: 0, assets: ASSETS, named: systemNamed });
+let address = '';
+beforeAll(async () => {
+  address = await server.start();
+});
+afterAll(() => server.stop());
+
+const served = (system: object): string => server.add(openExploration(new OpenPlaces(made(system))));
+const page = async (path: string): Promise<string> => (await fetch(`${address}${path}`)).text();
+const link = (text: string, label: string): string =>
+  new RegExp(`href="([^"]*)"[^>]*>${label}`).exec(text)?.[1]?.replaceAll('&amp;', '&') ?? '/missing';
+
+describe('a system', () => {
+  it.each([
+    ['hasty', 'agree'],
+    ['lossy', 'ends'],
+  ] as const)('%s leads to a violation of %s, which is saved as a failure that replays', async (name, property) => {
+    const first = await page(served(WRONG[name]));
+    expect(first).toContain(`<b>${property}</b> can be violated in`);
+    const last = await page(link(first, 'Go to the violation'));
+    expect(last).toContain(`<h1>${property} is violated</h1>`);
+    const failure = JSON.parse(await page(link(last, 'Save as a failure file')));
+    expect((await replay(failure, { draft: WRONG[name] })).result).toMatchObject({
+      verdict: 'STILL FAILS',
+      property,
+    });
+    expect((await replay(failure, { draft: right })).result.verdict).toBe('FIXED');
+  });
+
+  it('has a card for each party, with its state and context, and no violation ahead if it is right', async () => {
+    const first = await page(served(right));
+    expect(first.match(/class="party"/g)).toHaveLength(4);
+    expect(first).toMatch(/collecting.{0,40}needed: 3/);
+    expect(first).toContain('No step violates a property in the');
+  });
+});
+
+describe('a failure opens at its violation', () => {
+  it.each(Object.entries(WRONG))('of sim and of verify: %s', async (_, system) => {
+    const found = [await simulate(system, { runs: 2_000, workers: 1 }), await verify(system, { maxStates: 30_000 })];
+    for (const { failures } of found) {
+      expect(failures.length).toBeGreaterThan(0);
+      for (const failure of failures) {
+        const opened = openedFailure(failure, () => parsed(systemFrom('inline-system.ts', 'system', system)));
+        if (!opened.ok) throw new Error(opened.problems[0]?.reason);
+        const { exploration, taken, origin } = opened.value;
+        expect(origin).toBe(`This is the failure ${failure.id}.`);
+        expect(exploration.at(taken)?.violated).toContain(failure.property);
+      }
+    }
+  });
+});
