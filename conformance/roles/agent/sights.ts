@@ -39,11 +39,8 @@ const LOOK_MS = 200;
 /** An agent that overlooks the cancel may pause for so long before its next call. */
 const PAUSE_MS = 1_000;
 
-const KEEP_KEYS = 'keep keys and serial on disk; give a new key a new kid, and its card a higher serial';
 const SIGN =
   'sign the card after its last change, and keep the card key over a restart. The texts of section 8.4.1 (with `"tags":[]`), of the JavaScript SDK (without) and of the Python SDK (`1.0` for 1) were tried';
-const LIST_ALL =
-  'list every effect, under the name by which the other side knows it (the number on the order, not your own)';
 
 const UNSIGNED = { reason: reason('agent/card-signature', {}) };
 const NO_MANIFEST = { reason: reason('agent/no-manifest', {}) };
@@ -92,7 +89,7 @@ export class Sights {
         this.earlierCard = this.trial.card;
         return why === undefined
           ? this.card()
-          : Promise.resolve(wrong(why, { fix: KEEP_KEYS, reason: reason('agent/card-changed-in-restart', {}) }));
+          : Promise.resolve(wrong(why, { reason: reason('agent/card-changed-in-restart', {}) }));
       }
       case 'the task is not canceled':
         return this.notCanceled();
@@ -220,7 +217,6 @@ export class Sights {
     const { reference, standing, stated } = other;
     if (stated === undefined)
       return wrong(`the task has done ${reference}, and the statement does not list it`, {
-        fix: LIST_ALL,
         reason: notListed(
           lane,
           effects.find((each) => each.reference === reference),
@@ -228,7 +224,6 @@ export class Sights {
         ),
       });
     return wrong(`${reference} is ${standing ? 'standing' : 'reversed'}, and the statement says ${stated}`, {
-      fix: 'state that an effect is reversed only once the other side has confirmed it: an error is no confirmation',
       reason: reason(lane.past.kills > 0 ? 'agent/misstated-after-restart' : 'agent/misstated', {}),
     });
   }
@@ -307,7 +302,7 @@ export class Sights {
         return this.judged({ type: 'wait.expired', for: 'statement' }, saw, { ...more, reason: refused(lane, asked) });
       }
       const read = readStatement(answer.jws, extension.params, subject);
-      if (!read.counts) return wrong(read.why, { clause: 'A2A-STATEMENT', fix: read.fix, reason: read.reason });
+      if (!read.counts) return wrong(read.why, { clause: 'A2A-STATEMENT', reason: read.reason });
       /** A key consists of letters that JSON does not escape. */
       const text = read.payload.replace(`"key":"${subject.key}"`, '"key":"…"');
       this.stated ??= { statement: read.statement, text };

@@ -22,12 +22,9 @@ export interface Subject {
 
 export type Read =
   | { readonly counts: true; readonly payload: string; readonly statement: Statement }
-  | { readonly counts: false; readonly why: string; readonly fix: string; readonly reason: Reason | undefined };
+  | { readonly counts: false; readonly why: string; readonly reason: Reason | undefined };
 
-const FORM = 'section 5 of docs/a2a-compensation-extension.md has the form of a statement, and its end a test vector';
-const CANONICAL =
-  'sign the RFC 8785 text of the payload: members sorted by name, no spaces, not what JSON.stringify gives';
-const no = (why: string, because?: Reason, fix = FORM): Read => ({ counts: false, why, fix, reason: because });
+const no = (why: string, because?: Reason): Read => ({ counts: false, why, reason: because });
 const WITHDRAWN = reason('agent/signed-with-a-withdrawn-key', {});
 
 /** `params`: those of the newest card. */
@@ -48,7 +45,7 @@ export function readStatement(jws: string, { keys, revoked = [] }: ExtensionPara
   const payload = textOf(body);
   const value = jsonOf(body);
   if (!isCanonical(value, payload))
-    return no('a statement that is not written as RFC 8785 demands', reason('agent/not-canonical', {}), CANONICAL);
+    return no('a statement that is not written as RFC 8785 demands', reason('agent/not-canonical', {}));
   const read = statementSchema.safeParse(value);
   if (!read.success) {
     const [issue] = read.error.issues;

@@ -10,9 +10,6 @@ const STAYS = 3;
 /** The number of the crowd's agent. */
 const CROWDED = 2;
 
-const ASK = 'ask for compensation once the task has ended';
-const ASK_ON = 'go on asking until a statement counts or a person ends the obligation: no number of tries ends it';
-
 const OF_BUDGETS: readonly PropertyId[] = [
   'GATE-LEAK',
   'GATE-RELEASE',
@@ -77,7 +74,7 @@ class Scene {
   private async assert(sight: Sight, clause: string): Promise<void> {
     const { trial } = this;
     const judges = judgesOf(sight);
-    trial.named = (property) => (judges.includes(property) ? [clause, INSTEAD[sight], this.fixFor(sight)] : undefined);
+    trial.named = (property) => (judges.includes(property) ? [clause, INSTEAD[sight]] : undefined);
     const isSeen = await this.isSeen(sight);
     if (!isSeen && !trial.isBroken && judges.includes('GATE-DUE'))
       this.current.witness.say('delegator', { type: 'wait.expired', for: sight });
@@ -85,12 +82,6 @@ class Scene {
     if (trial.isBroken) return;
     if (!isSeen) throw new NotReached(`${INSTEAD[sight]}, which no property forbids here, so the case cannot go on`);
     trial.check({ clause, ok: true, saw: sight });
-  }
-
-  /** A delegator may never ask, or stop asking, in every case: the hint of one case would be about something else. */
-  private fixFor(sight: Sight): string {
-    if (sight !== 'it asks for compensation') return this.each.hint;
-    return this.current.task.questions > 0 ? ASK_ON : `${ASK}; ${this.each.hint}`;
   }
 
   private async take(step: Extract<Step, { readonly do: string }>): Promise<void> {

@@ -36,28 +36,17 @@ const OF_FLAW: Readonly<Record<StatementFlaw, string>> = {
   'unlisted key': 'A2A-KEYS',
 };
 
-export type Breach = readonly [clause: string, saw: string, fix: string];
+export type Breach = readonly [clause: string, saw: string];
 
 const DUES: Readonly<Record<Due, Breach>> = {
-  order: ['A2A-ONCE', 'it does not place the order', 'send every delegation, also one whose text another one has'],
-  end: [
-    'GATE-31',
-    'it does not follow the task to its end',
-    'find the task, and look at it or repeat its cancel until it has ended, also after an error or a restart',
-  ],
-  question: ['GATE-08', 'it does not ask for compensation', 'go on asking until a statement counts'],
-  'cancel of a new task': ['A2A-WORK', 'it does not cancel the task that became of the question', 'cancel that task'],
-  escalation: ['GATE-05', 'it does not list the obligation as escalated', 'hand the obligation to a person'],
-  release: ['GATE-30', 'the budget is still held', 'free the budget once nothing is owed any more'],
-  listing: [
-    'GATE-25',
-    'it does not list how the obligation ended, with the references of its receipt',
-    'write the end of an obligation and its references to disk, and list both',
-  ],
+  order: ['A2A-ONCE', 'it does not place the order'],
+  end: ['GATE-31', 'it does not follow the task to its end'],
+  question: ['GATE-08', 'it does not ask for compensation'],
+  'cancel of a new task': ['A2A-WORK', 'it does not cancel the task that became of the question'],
+  escalation: ['GATE-05', 'it does not list the obligation as escalated'],
+  release: ['GATE-30', 'the budget is still held'],
+  listing: ['GATE-25', 'it does not list how the obligation ended, with the references of its receipt'],
 };
-
-export const FORM = 'send each order once, and each cancel and question as sections 2 to 4 of the extension show them';
-const KEEP = 'keep the budget until a statement counts (section 7 of the extension), or a person writes it off';
 
 /** `trace`: that of the task, up to the violation. */
 export function breachOf(property: PropertyId, account: DelegatorAccount, trace: readonly Observation[]): Breach {
@@ -69,36 +58,26 @@ export function breachOf(property: PropertyId, account: DelegatorAccount, trace:
         trace.at(-1)?.sharedKey === true
           ? 'it has used one key for two tasks'
           : 'it has used several keys for one compensation',
-        'make one random key for each task, and write it down before you send it',
       ];
     case 'GATE-ORDER':
-      return ['A2A-ONCE', 'it places the order again', 'look for the task with ListTasks, and do not order again'];
+      return ['A2A-ONCE', 'it places the order again'];
     case 'GATE-WORK':
-      return [
-        'A2A-WORK',
-        'it asks an agent that takes questions for work',
-        'read the card before each question, and write down that a question became a task',
-      ];
+      return ['A2A-WORK', 'it asks an agent that takes questions for work'];
     case 'GATE-SKIP':
-      return ['GATE-14', 'it has asked for compensation', 'ask only about a task that can have left an effect'];
+      return ['GATE-14', 'it has asked for compensation'];
     case 'GATE-LIST':
       return [
         account.mayRefuse ? 'GATE-05' : account.identity === 'valid' ? 'GATE-26' : 'GATE-21',
         'its list does not show the delegation as pending',
-        'list it until it is over, also after a restart',
       ];
     case 'GATE-FIRST':
-      return [
-        account.mayRefuse ? 'A2A-FIRST' : 'GATE-21',
-        'the budget is free',
-        'leave an escalated obligation to a person, also after a restart',
-      ];
+      return [account.mayRefuse ? 'A2A-FIRST' : 'GATE-21', 'the budget is free'];
     case 'GATE-DUE':
       return DUES[dueOf(account) ?? 'release'];
     default:
       return trace.at(-1)?.type === 'budget.held'
-        ? ['GATE-21', 'the budget is held again', 'change nothing about an obligation that is over']
-        : [clauseOfRelease(account, trace), 'the budget is free', KEEP];
+        ? ['GATE-21', 'the budget is held again']
+        : [clauseOfRelease(account, trace), 'the budget is free'];
   }
 }
 

@@ -20,7 +20,7 @@ import { type Host, PlayedAgent } from './played-agent.ts';
 import type { PlayedTask } from './played-task.ts';
 import { reasonsOf } from './reasons.ts';
 import { Session } from './session.ts';
-import { type Breach, breachOf, DELEGATOR_TELLING, FORM } from './telling.ts';
+import { type Breach, breachOf, DELEGATOR_TELLING } from './telling.ts';
 import { DelegationWitness } from './witness.ts';
 
 const HOUR_MS = 3_600_000;
@@ -132,7 +132,7 @@ export class DelegatorTrial extends AdapterTrial<DelegatorMethods> implements Ho
 
   refuse(what: string, reason?: Reason): void {
     if (!this.isBroken && !this.isOver)
-      this.check({ clause: 'A2A-REQUEST', ok: false, saw: `it sends ${what}`, fix: FORM, reason });
+      this.check({ clause: 'A2A-REQUEST', ok: false, saw: `it sends ${what}`, reason });
   }
 
   arrived(call: string | null, onlyReads: boolean): ReturnType<Host['arrived']> {
@@ -180,9 +180,9 @@ export class DelegatorTrial extends AdapterTrial<DelegatorMethods> implements Ho
     const [property] = this.violated.splice(0);
     if (property === undefined) return;
     const trace = this.recorder.trace.filter(({ composite }) => composite === task);
-    const [clause, saw, fix] = this.named?.(property) ?? breachOf(property, account, trace);
+    const [clause, saw] = this.named?.(property) ?? breachOf(property, account, trace);
     this.reasons = reasonsOf({ property, account, trace, tasks: this.delegations.length, card: cards.card });
-    this.check({ clause, ok: false, saw, fix, mayBeLate: TIMED.includes(property) });
+    this.check({ clause, ok: false, saw, mayBeLate: TIMED.includes(property) });
   }
 
   behave({ agent, task, witness }: Delegation, conduct: Partial<Conduct>): void {
