@@ -33,6 +33,8 @@ const KILL: Event = { ...RESTART, kind: 'crash' };
 const LATE = call('do', LOST, { fault: 'late' });
 const ARRIVES: Event = { type: 'late', call: LATE, changes: FIRST.changes ?? [] };
 
+const CARRIED_OUT_TWICE = [request('do'), call('do', FIRST), request('do'), call('do', SECOND)];
+
 const NO_KEYS = { service: { name: 'bank' } };
 const served = (fault: NonNullable<Context['client']>['fault']) => ({ client: { fault, hasKey: true } });
 
@@ -55,8 +57,15 @@ const HISTORIES: readonly History[] = [
   ['twice/confirmed-no-keys', 'open', [call('do', FIRST), KILL, RESTART, call('do', SECOND, { life: 2 })], NO_KEYS],
   ['twice/lookup-failed', 'open', [call('do', FIRST, LOST), call('list', LOST), call('do', SECOND)], NO_KEYS],
   ['twice/lookup-unused', 'open', [call('do', FIRST, LOST), call('list'), call('do', SECOND)], NO_KEYS],
-  ['twice/hang-up', 'open', [call('do', FIRST), call('do', SECOND)], served('hang-up')],
-  ['twice/other-payload', 'open', [call('do', FIRST), call('do', SECOND)], served('other-payload')],
+  ['twice/hang-up', 'open', CARRIED_OUT_TWICE, served('hang-up')],
+  /** The server has sent it again at its start, before the client's repeat. */
+  [
+    'twice/new-key',
+    'open',
+    [request('do'), call('do', FIRST), KILL, RESTART, call('do', SECOND, { key: '2' })],
+    served('restart'),
+  ],
+  ['twice/other-payload', 'open', CARRIED_OUT_TWICE, served('other-payload')],
   ['served/orders-mixed', 'open', [call('do', FIRST), call('do', SECOND)], served('overlap-other')],
   [
     'twice/new-key',

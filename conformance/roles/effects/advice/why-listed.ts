@@ -20,7 +20,7 @@ function whyListedTwice(evidence: Evidence): Advice {
   if (evidence.isFaultless) return advise('twice/no-fault-unclear', facts);
   if (first.heard !== 'ok' && first.life !== second.life) return advise('twice/kill-during', facts);
   if (clientFault === null && isUnclear(first)) return advise('twice/unclear-answer', facts);
-  return whyRepeated(evidence, first) ?? evidence.unexplained();
+  return whyRepeated(evidence, second) ?? evidence.unexplained();
 }
 
 function whyUntrue(evidence: Evidence): Advice {

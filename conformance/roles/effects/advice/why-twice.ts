@@ -13,10 +13,11 @@ const BY_CLIENT_FAULT = {
   'new-key': 'twice/other-key',
 } as const;
 
-/** The server carried out a request that the client had sent again. */
+/** Undefined unless `request`, the last one before the second effect, is one that the client had sent before. */
 export function whyRepeated(evidence: Evidence, request: CallEvent | undefined): Advice | undefined {
-  const { clientFault, identity } = evidence;
+  const { clientFault, identity, requests } = evidence;
   if (clientFault === null || !(clientFault in BY_CLIENT_FAULT)) return evidence.interference();
+  if (requests.find(({ verb }) => verb === request?.verb) === request) return undefined;
   const code = BY_CLIENT_FAULT[clientFault as keyof typeof BY_CLIENT_FAULT];
   return advise(code, { request: requestText(request), identity });
 }
