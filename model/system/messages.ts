@@ -39,9 +39,9 @@ export interface Messages<Events extends Record<keyof Events, EventObject>> {
     P extends Params,
     To extends Address<keyof Events & string> = keyof Events & string,
   >(
-    to: To | ((given: Arguments<Context, Taken>) => Addressees),
+    to: To | ((given: NoInfer<Arguments<Context, Taken>>) => Addressees),
     type: Type,
-    ...data: DataArgument<Named<Events[RoleOf<To> & keyof Events], Type>, Arguments<Context, Taken>>
+    ...data: DataArgument<Named<Events[RoleOf<To> & keyof Events], Type>, NoInfer<Arguments<Context, Taken>>>
   ): Action<Context, Taken, Event, P>;
   /** To the sender of the message that is being taken. */
   reply<
@@ -52,7 +52,7 @@ export interface Messages<Events extends Record<keyof Events, EventObject>> {
     P extends Params,
   >(
     type: Type,
-    ...data: DataArgument<Named<Events[keyof Events], Type>, Arguments<Context, Taken>>
+    ...data: DataArgument<Named<Events[keyof Events], Type>, NoInfer<Arguments<Context, Taken>>>
   ): Action<Context, Taken, Event, P>;
 }
 

@@ -249,9 +249,8 @@ describe('the files of 17cb4506', () => {
     expect([code, record('whole').header.release]).toEqual([0, '0.2.0']);
   });
 
-  test('the gate reads the record: it says yes, or asks for a run of this release', () => {
+  test('the gate reads the record, and asks for a run of this release', () => {
     const { code, out } = run(GATE, ...records('effects-broken'));
-    if (VERSION === '0.2.0') expect(code).toBe(0);
-    else expect([code, out]).toEqual([2, expect.stringContaining('is of finality 0.2.0')]);
+    expect([code, out]).toEqual([2, expect.stringContaining('is of finality 0.2.0')]);
   });
 });

@@ -1,6 +1,6 @@
 /** A system that cannot be judged is refused with its place, and no name in it is dropped in silence. */
 import { expect, test } from 'vitest';
-import { assign, cancel, createMachine, sendTo, setup } from 'xstate';
+import { assign, cancel, createMachine, raise, sendTo, setup } from 'xstate';
 import { always, defineSystem, messages } from '../../../index.ts';
 import { verified } from '../../sims/open/fixture.ts';
 
@@ -152,7 +152,7 @@ test('a wrong role, message, field, timer, tag or event fails in the editor', ()
     ],
   });
   // @ts-expect-error: no such timer
-  client.createMachine({ context: { n: 0 }, after: { retyr: {} } });
+  client.createMachine({ context: { n: 0 }, entry: raise({ type: 'GO' }, { delay: 'retyr' }) });
   const definition = defineSystem({
     // @ts-expect-error: no such event, and no such field
     roles: { client: { machine, spontaneous: [{ type: 'G0' }], durable: ['m'] } },
