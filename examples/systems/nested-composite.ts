@@ -8,8 +8,9 @@ type Party = { type: 'PREPARED'; from: string } | { type: 'HOLDS'; value: Value 
 type Events = { log: { type: 'CAS'; register: Register; value: Value }; party: Party };
 const { send, reply } = messages<Events>();
 
-const log = setup({ types: {} as { context: { [R in Register]?: Value }; events: Events['log'] } }).createMachine({
-  context: {},
+type Registers = Record<Register, Value | null>;
+const log = setup({ types: {} as { context: Registers; events: Events['log'] } }).createMachine({
+  context: { outer: null, inner: null },
   on: {
     CAS: {
       actions: [
@@ -21,7 +22,7 @@ const log = setup({ types: {} as { context: { [R in Register]?: Value }; events:
 });
 
 /** A party promises once its children have. The one without a parent then commits; the others ask the log in time. */
-type Place = { parent?: string; children: number; register: Register };
+type Place = { parent: string | null; children: number; register: Register };
 const party = setup({
   types: {} as { input: Place; context: Place & { votes: ReadonlySet<string> }; events: Party },
   actions: {
@@ -57,7 +58,7 @@ export const nested = (register: Register) =>
   defineSystem({
     roles: {
       log: { machine: log },
-      booking: { machine: party, input: (): Place => ({ children: 2, register: 'outer' }) },
+      booking: { machine: party, input: (): Place => ({ parent: null, children: 2, register: 'outer' }) },
       hotel: { machine: party, input: (): Place => ({ parent: 'booking', children: 0, register: 'outer' }) },
       trip: { machine: party, input: (): Place => ({ parent: 'booking', children: 2, register: 'outer' }) },
       flight: { machine: party, count: 2, input: () => ({ parent: 'trip', children: 0, register }) },
