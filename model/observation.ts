@@ -316,6 +316,7 @@ export const observationSchema = z.discriminatedUnion('type', [
     from: id.optional(),
     lostTo: id.optional(),
     violates: id.optional(),
+    isIgnored: z.literal(true).optional(),
     isDetail: z.literal(true).optional(),
   }),
   ...WIRE_OBSERVATIONS,

@@ -150,3 +150,6 @@ export interface Model {
 
 /** The author's mistake, found while the system runs. The message names role, state and event, and what to do. */
 export class SystemRefused extends MachineRefused {}
+
+/** A party has more states, or there are more messages, than a system within its bounds is taken to have. */
+export class GrowsWithoutEnd extends SystemRefused {}

@@ -5,6 +5,7 @@ import { MachineRefused } from '../../model/machine/table.ts';
 import { PARTS } from '../../model/protocol/definition.ts';
 import type { Incomplete } from '../../model/protocol/pieces.ts';
 import { dataText } from '../../model/system/data.ts';
+import { GrowsWithoutEnd } from '../../model/system/model.ts';
 import type { MatrixRow, MutationMatrixResult } from '../../properties/results/matrix-result.ts';
 import type { VerificationResult } from '../../properties/results/result.ts';
 import type { Progress } from '../explorer/explored.ts';
@@ -139,7 +140,7 @@ export function systemMutants(
         return found.result.states > limit ? { ...found, result: { ...found.result, bounded } } : found;
       } catch (error) {
         if (!(error instanceof MachineRefused)) throw error;
-        return error.message.includes('they still grow')
+        return error instanceof GrowsWithoutEnd
           ? { outcome: 'not judged', bounded: error.message }
           : { outcome: 'killed', why: error.message };
       }

@@ -42,7 +42,7 @@ export function followedRun(
       });
       const copy = fitting.find(({ step, lines }) => step.kind === 'repeat' && isDue(lines[0]));
       const taken = copy ?? fitting.find(({ step }) => step.kind !== 'repeat');
-      const isIgnored = line.type === 'stepped' && line.text.startsWith('ignores ');
+      const isIgnored = line.isIgnored === true;
       const repeat = taken === undefined || !isIgnored ? -1 : due.indexOf(repeatText(places, taken.step));
       /** A copy that is ignored changes nothing, and the message stays. */
       if (repeat >= 0) due.splice(repeat, 1);

@@ -108,6 +108,7 @@ export class Narration {
       text: follows.length === 0 ? lead : `${lead}: ${follows.join('; ')}`,
       state: isDown ? 'down' : tables.stateText(row.party, row.next).slice(0, MAX_TEXT),
       ...(by === BY_MESSAGE && typeof event.from === 'string' && { from: event.from }),
+      ...(row.isIgnored && by === BY_MESSAGE && { isIgnored: true }),
       ...(row.event === START && follows.length === 0 && { isDetail: true }),
     });
   }

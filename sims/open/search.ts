@@ -1,4 +1,5 @@
 /** Breadth-first search of a space, so the first way to a violation is a shortest one. */
+import { GrowsWithoutEnd } from '../../model/system/model.ts';
 import { indexesIn, NO_PROPERTIES, type PropertySet } from '../../properties/property-set.ts';
 import type { Ended, Progress } from '../explorer/explored.ts';
 import { grown } from '../explorer/state-store.ts';
@@ -104,12 +105,10 @@ export class Search {
     const state = new Int32Array(space.width);
     for (let [batch, levelEnd] = [1, 1]; this.expanded < visited.size; batch++) {
       if (this.expanded === levelEnd) [levelEnd, this.depth] = [visited.size, this.depth + 1];
-      if (!this.expandPacked(state, levelEnd)) this.expandBatch(state, levelEnd);
+      const isBounded = this.expandSome(state, levelEnd);
       const { size } = visited;
-      const { ample } = options;
       if (size > options.mostStates) this.ended = 'states';
-      else if (ample !== undefined && size > ample.states && (this.violated & ample.among) !== NO_PROPERTIES)
-        this.ended = 'ample';
+      else if (this.isWrong && (!isBounded || size > (options.ample?.states ?? size))) this.ended = 'ample';
       else if (batch % SLICE === 0) {
         const nodes = space.nodes.all.reduce((sum, { length }) => sum + length, 0);
         const { depth, bytes } = this;
@@ -120,6 +119,21 @@ export class Search {
       if (this.ended !== 'complete') break;
     }
     return this;
+  }
+
+  private get isWrong(): boolean {
+    return (this.violated & (this.options.ample?.among ?? NO_PROPERTIES)) !== NO_PROPERTIES;
+  }
+
+  /** False if a system that is known to be wrong grows without end: its violation says more than a refusal would. */
+  private expandSome(state: Int32Array, levelEnd: number): boolean {
+    try {
+      if (!this.expandPacked(state, levelEnd)) this.expandBatch(state, levelEnd);
+      return true;
+    } catch (error) {
+      if (error instanceof GrowsWithoutEnd && this.isWrong) return false;
+      throw error;
+    }
   }
 
   /** False if the next state needs `expandBatch`. */

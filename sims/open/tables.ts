@@ -4,6 +4,7 @@
  */
 import { dataText, eventText } from '../../model/system/data.ts';
 import {
+  GrowsWithoutEnd,
   type Model,
   type Party,
   type PartyEvent,
@@ -155,7 +156,7 @@ export class Tables {
     const ops = (reaction?.outputs ?? []).map((output) => this.opOf(party, output));
     if (next >= MAX_VALUES || this.events.all.length >= MAX_VALUES) {
       const what = next >= MAX_VALUES ? 'states' : 'different messages';
-      throw new SystemRefused(
+      throw new GrowsWithoutEnd(
         `${this.idOf(party)} in ${this.stateText(party, state)}, on ${eventText(this.events.at(event))}: there are more than ${MAX_VALUES} ${what}, and they still grow; bound them with a guard, or with \`within\``,
       );
     }

@@ -117,6 +117,16 @@ test.each([
   expect(() => verified(definition)).toThrow(message);
 });
 
+test('a system that is not finite and violates a property is shown the violation', () => {
+  const counts = going({ actions: assign({ n: ({ context }) => context.n + 1 }) });
+  const small = always(({ client }: { client: readonly { context: { n: number } }[] }) =>
+    client.every(({ context }) => context.n < 3),
+  );
+  expect(verified(system(counts, { properties: { small } })).result.failures).toMatchObject([
+    { property: 'small', steps: 4 },
+  ]);
+});
+
 test('a declaration of symmetry that is untrue is refused', () => {
   const roles = (machine: object) => ({
     client: { machine, spontaneous: GO },
