@@ -1,7 +1,7 @@
 /** What a run shows about one effect of one order: its calls, the client's requests, and what came between them. */
 import type { FaultName } from '../../../search/faults.ts';
 import { isFirst, isInverse, isRead } from '../file/spec.ts';
-import { type CallEvent, CLIENT, callsIn, type Event, PROGRAM } from '../verdict/events.ts';
+import { type CallEvent, CLIENT, callsIn, type Event, NO_REPLY, PROGRAM } from '../verdict/events.ts';
 import { type Advice, advise } from './reasons.ts';
 
 export interface Context {
@@ -136,4 +136,4 @@ export const requestText = (request: CallEvent | undefined): string =>
 
 /** As it follows "was". */
 export const replyOf = (call: CallEvent | undefined): string =>
-  call === undefined || call.reply === '' || call.reply === 'no reply' ? 'left without an answer' : call.reply;
+  call === undefined || call.reply === '' || call.reply === NO_REPLY ? 'left without an answer' : call.reply;

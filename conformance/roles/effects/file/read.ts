@@ -7,9 +7,9 @@ import { nearestName } from '../../../../model/nearest-name.ts';
 import { SUBJECTS } from '../subjects/index.ts';
 import type { Problem } from '../subjects/subject.ts';
 import { specOf } from './defaults.ts';
-import { effectsFileSchema, effectsJsonSchema, SUBJECT_KINDS } from './schema.ts';
+import { effectsFileSchema, SUBJECT_KINDS } from './schema.ts';
 import { type Effect, isFirst, providersOf, routeOf, routeText, type Service, type Spec, TOOL } from './spec.ts';
-import { fieldOf, isObject, pointedAt } from './values.ts';
+import { pointedAt } from './values.ts';
 
 export const EFFECTS_FILE: DocumentKind<Spec> = {
   name: 'effects file',
@@ -62,25 +62,13 @@ function oneOf(all: readonly { readonly name: string }[], written: string): stri
 const nearest = (written: string, known: readonly string[]): string =>
   known.length < 2 ? '' : `The nearest known name is "${nearestName(written, known)}". `;
 
-/** An unknown member, or an unknown word of a list such as the faults, comes with the nearest one that is known there. */
+/** An unknown word of a list, such as a fault, comes with the nearest one of that list. */
 function problemsWithNearest(issue: z.core.$ZodIssue, file: unknown): readonly InputProblem[] {
-  return problemsOf([issue], file).map((problem, index) => {
-    const hint =
-      issue.code === 'unrecognized_keys'
-        ? nearest(issue.keys[index] ?? '', membersAt(effectsJsonSchema(), issue.path))
-        : issue.code === 'invalid_value'
-          ? nearest(String(pointedAt(file, problem.pointer)), issue.values.map(String))
-          : '';
-    return { ...problem, remedy: `${hint}${problem.remedy}` };
-  });
-}
-
-/** The members that a JSON Schema allows at a path. */
-function membersAt(schema: unknown, path: readonly PropertyKey[]): readonly string[] {
-  const [alternatives, properties] = [fieldOf(schema, 'anyOf'), fieldOf(schema, 'properties')];
-  if (Array.isArray(alternatives)) return alternatives.flatMap((each) => membersAt(each, path));
-  if (path.length === 0) return isObject(properties) ? Object.keys(properties) : [];
-  return membersAt(fieldOf(properties, String(path[0])) ?? fieldOf(schema, 'additionalProperties'), path.slice(1));
+  const known = issue.code === 'invalid_value' ? issue.values.map(String) : [];
+  return problemsOf([issue], file, effectsFileSchema).map((problem) => ({
+    ...problem,
+    remedy: `${nearest(String(pointedAt(file, problem.pointer)), known)}${problem.remedy}`,
+  }));
 }
 
 function checkSubject(spec: Spec, problem: Problem): void {

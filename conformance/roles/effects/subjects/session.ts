@@ -12,7 +12,7 @@ import {
   type WritingVerb,
 } from '../file/spec.ts';
 import { asText, jsonIn, leavesOf, pointedAt, type Values } from '../file/values.ts';
-import { type CallEvent, CLIENT, type Heard, heardFrom, PROGRAM } from '../verdict/events.ts';
+import { type CallEvent, CLIENT, type Heard, heardFrom, NO_REPLY, PROGRAM } from '../verdict/events.ts';
 import { type Answer, type Client, type ClientOf, type Message, pathOf, payloadOf, type Sending } from './client.ts';
 import { type Listed, listed, stateIn } from './items.ts';
 import { Halted, type Stage } from './stage.ts';
@@ -111,7 +111,7 @@ export class Session {
         changes: [],
         isReplay: false,
         heard: 'unknown',
-        reply: 'no reply',
+        reply: NO_REPLY,
       };
       stage.record(event);
       stage.watch(`the request ${routeText(message.route)}`);

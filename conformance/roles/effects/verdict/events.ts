@@ -65,6 +65,7 @@ export type Event =
 
 export const PROGRAM = 'program';
 export const CLIENT = 'client';
+export const NO_REPLY = 'no reply';
 
 export const changesIn = (event: Event): readonly Change[] => (event.type === 'note' ? [] : event.changes);
 

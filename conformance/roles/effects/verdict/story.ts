@@ -4,7 +4,7 @@ import type { ScheduleStep } from '../../../../properties/results/result.ts';
 import type { Timeline, TimelineEvent } from '../../../../properties/results/timeline.ts';
 import { faultNamed } from '../../../search/faults.ts';
 import { isRead } from '../file/spec.ts';
-import { type CallEvent, type Change, CLIENT, callsIn, type Event, PROGRAM } from './events.ts';
+import { type CallEvent, type Change, CLIENT, callsIn, type Event, NO_REPLY, PROGRAM } from './events.ts';
 
 export const rowSchema = z.object({
   kind: z.enum(['message', 'fault', 'crash', 'restart', 'other']),
@@ -53,19 +53,27 @@ function withNumberedIds(scrubbed: (text: string) => string): (text: string) => 
     );
 }
 
-function callRow(call: CallEvent, keyName: (key: string) => string): Row {
+/** An outage is one fault, so only the first call that it strikes counts as that fault. */
+function isStruckFirst(call: CallEvent, events: readonly Event[]): boolean {
+  if (call.fault === null || faultNamed(call.fault).lasts !== true) return call.fault !== null;
+  return callsIn(events).find(({ fault, label }) => fault === call.fault && label === call.label) === call;
+}
+
+function callRow(call: CallEvent, isFault: boolean, keyName: (key: string) => string): Row {
   const { from, to, label, key, fault, changes, isReplay, reply, phase } = call;
   const struck = fault === null ? [] : [faultNamed(fault).text];
   const result = [...changesText(changes), ...(isReplay ? ['no new effect, the key is known'] : []), ...struck, reply];
   return {
-    kind: fault === null ? 'message' : 'fault',
+    kind: isFault ? 'fault' : 'message',
     from,
     to,
     text: `${label}${key === null ? '' : `, key ${keyName(key)}`}${phase === 'background' ? ', in the background' : ''}`,
     result: result.filter((part) => part !== '').join('; '),
     changed: changedBy(changes),
     isTelling:
-      fault !== null || isRead(call.verb) || (from === CLIENT && (call.heard !== 'ok' || call.isQuoted === true)),
+      isFault ||
+      isRead(call.verb) ||
+      (from === CLIENT && (call.heard === 'ok' ? call.isQuoted === true : reply !== NO_REPLY)),
   };
 }
 
@@ -87,7 +95,7 @@ export function withAnswerText(events: readonly Event[]): readonly Event[] {
 export function storyOf(events: readonly Event[], scrubbed: (text: string) => string): readonly Row[] {
   const named = keyNamer();
   const rows = events.map((event): Row => {
-    if (event.type === 'call') return callRow(event, (key) => named(scrubbed(key)));
+    if (event.type === 'call') return callRow(event, isStruckFirst(event, events), (key) => named(scrubbed(key)));
     if (event.type === 'note')
       return {
         kind: event.kind,
@@ -130,12 +138,14 @@ export function storyOf(events: readonly Event[], scrubbed: (text: string) => st
   return [...all.slice(0, MAX_ROWS / 2), gap, ...all.slice(-MAX_ROWS / 2)];
 }
 
+const wordsOf = ({ from, to, text, result }: Row): string => JSON.stringify([from, to, text, result]);
+
 /** Retries that went alike are one row. */
 function folded(rows: readonly Row[]): readonly Row[] {
   const runs: { readonly row: Row; times: number }[] = [];
   for (const row of rows) {
     const last = runs.at(-1);
-    if (last !== undefined && JSON.stringify(last.row) === JSON.stringify(row)) last.times++;
+    if (last !== undefined && wordsOf(last.row) === wordsOf(row)) last.times++;
     else runs.push({ row, times: 1 });
   }
   return runs.map(({ row, times }) => (times === 1 ? row : { ...row, text: `${row.text} (${times} times)` }));
