@@ -2,9 +2,8 @@
 import type { AnyStateMachine } from 'xstate';
 import * as z from 'zod';
 import { type InputProblem, pointerOf } from '../input.ts';
-import { nearestText } from '../nearest-name.ts';
 import type { PartyState, RoleDefinition, SystemProperty, SystemState } from '../system/definition.ts';
-import { claimsSchema, rolesSchema } from '../system/system-model.ts';
+import { claimsSchema, members, rolesSchema } from '../system/system-model.ts';
 import type { MachineKind } from './machines.ts';
 import type { DraftNetwork } from './open-part.ts';
 
@@ -30,14 +29,6 @@ export interface OpenDefinition<Roles extends RoleMachines = Record<never, never
   /** Judged beside the composite's own. */
   readonly properties?: Readonly<Record<string, SystemProperty<NoInfer<DraftState<Roles>>>>>;
 }
-
-const members = <Shape extends z.ZodRawShape>(shape: Shape) =>
-  z.strictObject(shape, {
-    error: (issue) =>
-      issue.code === 'unrecognized_keys'
-        ? `"${issue.keys[0]}" is no member here: ${nearestText(issue.keys[0] ?? '', Object.keys(shape))}`
-        : undefined,
-  });
 
 const times = z.record(z.string(), z.int().min(0).max(100)).optional();
 

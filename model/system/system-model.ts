@@ -9,7 +9,7 @@ import { castOf } from './roles.ts';
 const MAX_PARTIES = 32;
 
 /** Like `z.strictObject`, but an unknown member is told its nearest neighbour. */
-const members = <Shape extends z.ZodRawShape>(shape: Shape) =>
+export const members = <Shape extends z.ZodRawShape>(shape: Shape) =>
   z.strictObject(shape, {
     error: (issue) =>
       issue.code === 'unrecognized_keys'

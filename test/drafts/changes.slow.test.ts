@@ -48,7 +48,7 @@ describe('a timer with a new name', () => {
   ) as [string, string];
 
   test('on which a child releases is shown by compare', () => {
-    const { status, stdout } = finality('compare', 'reference', releases, '--most-states', '2000', '--json');
+    const { status, stdout } = finality('compare', 'reference', releases, '--max-states', '2000', '--json');
     expect(status).toBe(1);
     const { properties, schedules } = JSON.parse(stdout) as ComparisonResult;
     const broken = properties.filter(({ change }) => change === 'broken').map(({ property }) => property);
