@@ -180,7 +180,7 @@ export class LogParty implements Behaviour<State> {
       const said = says('engine', { type: isDown ? 'log.down' : 'log.up' });
       return isDown === state.isDown ? undefined : { state: { ...state, isDown }, outputs: [said] };
     }
-    if (effect !== 'log crash' && this.steps.take(state.chart, event) === null) return undefined;
+    if (this.steps.take(state.chart, event) === null) return undefined;
     const applied = this.applies(state, event);
     return {
       state: applied.state,

@@ -9,7 +9,10 @@ import { draftNamed, expectSameClosure, expectSameVerdicts } from './both-engine
 const OF_ONE_COMPOSITE = SETTINGS.filter(({ when, children }) => when === undefined && children === undefined);
 
 describe.each(['reference', 'published'])('%s', (name) => {
-  test.each(OF_ONE_COMPOSITE)('with $name', ({ bounds }) => {
+  /** With a second coordinator the published draft has more than three million states. */
+  const settings = OF_ONE_COMPOSITE.filter(({ bounds }) => name === 'reference' || bounds.secondCoordinator !== true);
+
+  test.each(settings)('with $name', ({ bounds }) => {
     const violated = expectSameVerdicts(draftNamed(name), bounds);
     expect(violated.includes('T1')).toBe(name === 'published');
   });
