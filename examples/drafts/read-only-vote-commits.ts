@@ -4,12 +4,12 @@ import readOnly from './read-only-vote.ts';
 
 export default defineDraft({
   extends: 'reference',
-  folds: { nothing_to_post: { legs: 'some', tags: ['read_only'] } },
+  folds: { any_read_only: { legs: 'some', tags: ['read_only'] } },
   machines: {
     ...readOnly.machines,
     head: ({ redraw }) =>
       redraw(({ COLLECTING }) => {
-        COLLECTING.on['FOLD.nothing_to_post'] = 'CHECKING';
+        COLLECTING.on['FOLD.any_read_only'] = 'CHECKING';
       }),
   },
 });

@@ -17,7 +17,7 @@ export default defineDraft({
         /** The last branch takes a prepare that has passed every check. */
         branchesOf(states.NEVER_PREPARED, 'PREPARE').splice(-1, 1, { target: 'READ_ONLY', actions: vote(false) });
         states.READ_ONLY = {
-          tags: ['read_only'],
+          tags: ['nothing_to_post'],
           on: { PREPARE: { actions: vote(true) }, DECISION: { actions: report } },
         };
       }),

@@ -70,7 +70,8 @@ export function foldsIn(
   return written === undefined ? folds : folds.map(withReadOnly);
 }
 
-/** The tag of a child that has voted and has nothing to post, and of its leg. */
+/** The tags of a child that has voted read-only, and of its leg. They differ, because a search counts the tags of both. */
+export const NOTHING_TO_POST = 'nothing_to_post';
 export const READ_ONLY = 'read_only';
 
 /** No fold waits for a child that takes no further part. */

@@ -236,6 +236,13 @@ class Closing {
       this.notes.add(
         `machine "${name}": the properties read only observations, and the vote "${vote}" comes without one; observe "prepared" or "rejected" with it, or { type: 'prepared', readOnly: true } if the child has nothing to post`,
       );
+    const counted = tagsOf(role).find((tag) => kind === 'child' && folds.some(({ tags }) => tags.includes(tag)));
+    if (counted !== undefined)
+      throw new NameRefused(
+        counted,
+        `a fold counts the tag "${counted}", which is for legs`,
+        "give the child's tag another name",
+      );
     const holding = [...folds, ...foldsOf(rules)].map(({ event }) => event.type);
     const mayCome = ({ type }: EventObject): boolean =>
       type.startsWith('ROGUE.')

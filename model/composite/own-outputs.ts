@@ -7,7 +7,7 @@ import { misspeltName, nearestText } from '../nearest-name.ts';
 import { observationSchema } from '../observation.ts';
 import { envelope } from '../observation-envelope.ts';
 import { LOG_REPLIES, type Output } from '../outputs.ts';
-import { READ_ONLY } from './coordinator.ts';
+import { NOTHING_TO_POST, READ_ONLY } from './coordinator.ts';
 import { LEG_TAGS } from './coordinator-leg.ts';
 import type { MachineKind } from './machines.ts';
 
@@ -150,7 +150,7 @@ export function checkObservation(role: Role, observation: Readonly<Record<string
 const TAGS_OF: Readonly<Record<MachineKind, readonly string[]>> = {
   head: [],
   leg: [...LEG_TAGS, READ_ONLY],
-  child: ['promised', 'in_hold', READ_ONLY],
+  child: ['promised', 'in_hold', NOTHING_TO_POST],
   log: ['committed'],
   operator: [],
 };

@@ -18,7 +18,7 @@ const CHILD_STATES: Readonly<Record<string, readonly string[]>> = {
   RELEASED: [],
   REJECTED: [],
   CANNOT_POST: [],
-  READ_ONLY: ['read_only'],
+  READ_ONLY: ['nothing_to_post'],
 };
 const LOG_STATES: typeof CHILD_STATES = { EMPTY: [], COMMIT: ['committed'], ABORT: [] };
 

@@ -23,7 +23,7 @@ function finality(...args: readonly string[]) {
   }
 }
 
-describe.each(CHANGES)('$file', ({ file, falls, only, mostLines }) => {
+describe.each(CHANGES)('$file', ({ file, falls, only, open: unexercised = [], mostLines }) => {
   const judge = (violated: readonly string[]) =>
     expect(violated).toEqual(only === true ? falls : expect.arrayContaining([...falls]));
 
@@ -38,7 +38,7 @@ describe.each(CHANGES)('$file', ({ file, falls, only, mostLines }) => {
   fullTest('gets the same verdicts from a search', () => {
     const { violated, open } = verified(draftOf(`../../examples/drafts/${file}`));
     judge(violated);
-    if (only === true) expect(open).toEqual([]);
+    if (only === true) expect(open).toEqual(unexercised);
   });
 });
 

@@ -6,13 +6,15 @@ export interface Change {
   readonly falls: readonly PropertyId[];
   /** Nothing else falls. */
   readonly only?: true;
+  /** What two children cannot exercise. */
+  readonly open?: readonly PropertyId[];
   readonly mostLines: number;
 }
 
 export const CHANGES: readonly Change[] = [
   { file: 'cas-first', falls: [], only: true, mostLines: 40 },
   { file: 'cas-first-deaf', falls: ['T1', 'I2'], mostLines: 40 },
-  { file: 'read-only-vote', falls: [], only: true, mostLines: 40 },
+  { file: 'read-only-vote', falls: [], only: true, open: ['T1', 'NoSplit'], mostLines: 40 },
   { file: 'read-only-vote-commits', falls: ['T2'], mostLines: 40 },
   { file: 'lease', falls: ['TB'], only: true, mostLines: 40 },
   { file: 'lease-that-lapses', falls: ['T1', 'NO-TIMEOUT-RELEASE'], mostLines: 40 },

@@ -109,6 +109,15 @@ describe('a name that nothing would play is refused', () => {
       edit('head', "s.COLLECTING.on['FOLD.one'] = 'CHECKING'", "folds: { one: { legs: 1, tags: ['votd'] } },"),
       /no leg carries.*"voted"/,
     ],
+    [
+      "a fold's tag on a child",
+      file(`folds: { sure: { legs: 'all', tags: ['sure'] } }, machines: {
+        head: ({ redraw }) => redraw((s) => { s.COLLECTING.on['FOLD.sure'] = 'CHECKING'; }),
+        leg: ({ redraw }) => redraw((s) => { s.VOTED.tags.push('sure'); }),
+        child: ({ redraw }) => redraw((s) => { s.PREPARED.tags.push('sure'); }),
+      }`),
+      /which is for legs/,
+    ],
     ['a member of a draft', file('machine: {}'), /"machines"/],
     ['a claim', file("claims: ['atomicty']"), /nearest known name is "atomicity"/],
   ])('%s', (_, text, message) => {

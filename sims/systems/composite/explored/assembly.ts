@@ -2,7 +2,7 @@
  * The parties of a draft as an assembly: one or two composites, coordinators, children, the log, and the faults that
  * may happen.
  */
-import { boundsOf, type Fold, foldsIn, READ_ONLY } from '../../../../model/composite/coordinator.ts';
+import { boundsOf, type Fold, foldsIn, NOTHING_TO_POST } from '../../../../model/composite/coordinator.ts';
 import { type Draft, timersOf } from '../../../../model/composite/draft.ts';
 import { heardByChild, legEvent } from '../../../../model/composite/heard-events.ts';
 import { leastOf, parseJoinRule } from '../../../../model/composite/join-rule.ts';
@@ -66,7 +66,7 @@ export function compositeRules(draft: Draft, act: Act, bounds: CompositeBounds):
         name: ENOUGH,
         counts: [
           {
-            tags: draft.written === undefined ? ['promised'] : ['promised', READ_ONLY],
+            tags: draft.written === undefined ? ['promised'] : ['promised', NOTHING_TO_POST],
             from: leastOf(joinRule, children.filter((group) => group === 'preparing').length),
             to: children.length,
             over: ['preparing'],

@@ -1,5 +1,5 @@
 /** A composite act under a draft as a model of the open engine, with the same faults and monitors as in the tuned engines. */
-import { foldsIn, READ_ONLY } from '../../../../model/composite/coordinator.ts';
+import { foldsIn, NOTHING_TO_POST } from '../../../../model/composite/coordinator.ts';
 import { type Draft, timersOf } from '../../../../model/composite/draft.ts';
 import { leastOf, parseJoinRule } from '../../../../model/composite/join-rule.ts';
 import { type ChartName, kindOfChart, startOfChild } from '../../../../model/composite/machines.ts';
@@ -96,7 +96,8 @@ class Composition {
     this.durations = timing.durations;
     const least = leastOf(parseJoinRule(act.joinRule) ?? { kind: 'ALL_REQUIRED' }, preparing);
     const isEnough: Condition = ({ child = [] }) =>
-      child.slice(0, preparing).filter((each) => tagged(each, 'promised') || tagged(each, READ_ONLY)).length >= least;
+      child.slice(0, preparing).filter((each) => tagged(each, 'promised') || tagged(each, NOTHING_TO_POST)).length >=
+      least;
     this.happenings = new Happenings(this.assembly, { soon: timing.base, outage: 3 * timing.retry }, isEnough);
   }
 

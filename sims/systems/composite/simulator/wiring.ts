@@ -3,7 +3,7 @@
  * which a run asks for choices.
  */
 import type { EventObject } from 'xstate';
-import { boundsOf, foldsIn, READ_ONLY } from '../../../../model/composite/coordinator.ts';
+import { boundsOf, foldsIn, NOTHING_TO_POST } from '../../../../model/composite/coordinator.ts';
 import { leastOf, parseJoinRule } from '../../../../model/composite/join-rule.ts';
 import { MachineRefused, type MachineTable } from '../../../../model/machine/table.ts';
 import { WRONG_PRESENTATIONS } from '../../../../model/names.ts';
@@ -237,7 +237,7 @@ export class Wiring {
     const known = this.flags[state];
     if (known !== undefined) return known;
     const tags = this.compiled.child.tags[state];
-    const hasVoted = tags?.has('promised') === true || tags?.has(READ_ONLY) === true;
+    const hasVoted = tags?.has('promised') === true || tags?.has(NOTHING_TO_POST) === true;
     const flags = (hasVoted ? PROMISED : 0) | (tags?.has('in_hold') === true ? IN_HOLD : 0);
     this.flags[state] = flags;
     return flags;
