@@ -23,7 +23,7 @@ function finality(...args: readonly string[]) {
   }
 }
 
-describe.each(CHANGES)('$file', ({ file, falls, only, open: unexercised = [], mostLines }) => {
+describe.each(CHANGES)('$file', ({ file, falls, rare = [], only, open: unexercised = [], mostLines }) => {
   const judge = (violated: readonly string[]) =>
     expect(violated).toEqual(only === true ? falls : expect.arrayContaining([...falls]));
 
@@ -38,6 +38,7 @@ describe.each(CHANGES)('$file', ({ file, falls, only, open: unexercised = [], mo
   fullTest('gets the same verdicts from a search', () => {
     const { violated, open } = verified(draftOf(`../../examples/drafts/${file}`));
     judge(violated);
+    for (const id of rare) expect(violated).toContain(id);
     if (only === true) expect(open).toEqual(unexercised);
   });
 });

@@ -4,6 +4,8 @@ import type { PropertyId } from '../../properties/property.ts';
 export interface Change {
   readonly file: string;
   readonly falls: readonly PropertyId[];
+  /** These fall too, in so few schedules that only a search must find them. */
+  readonly rare?: readonly PropertyId[];
   /** Nothing else falls. */
   readonly only?: true;
   /** What two children cannot exercise. */
@@ -24,7 +26,7 @@ export const CHANGES: readonly Change[] = [
   { file: 'precommit-posts-on-timeout', falls: ['T1', 'I1'], mostLines: 40 },
   { file: 'own-properties', falls: [], only: true, mostLines: 40 },
   { file: 'quorum-log', falls: [], only: true, mostLines: 80 },
-  { file: 'quorum-log-volatile', falls: ['A1', 'majority'], mostLines: 80 },
+  { file: 'quorum-log-volatile', falls: ['LIN', 'majority'], rare: ['A1'], mostLines: 80 },
   { file: 'ask-the-peers', falls: [], only: true, mostLines: 40 },
   { file: 'ask-the-peers-releases', falls: ['T1', 'together'], mostLines: 40 },
 ];
