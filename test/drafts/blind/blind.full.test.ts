@@ -1,0 +1,57 @@
+import { fileURLToPath } from 'node:url';
+import { defineDraft, verify } from 'composite-finality';
+import { describe, expect, it } from 'vitest';
+import abd from './abd-no-write-back.ts';
+import askSiblings from './ask-siblings.ts';
+import boundedHold from './bounded-hold.ts';
+import chandyLamport from './chandy-lamport.ts';
+import compensateWithCancel from './compensate-with-cancel.ts';
+import kState from './dijkstra-k-state.ts';
+import ewd840 from './ewd840-asynchronous.ts';
+import logRetention from './log-retention.ts';
+import ricartAgrawala from './ricart-agrawala.ts';
+import timerCasOnly from './timer-cas-only.ts';
+
+const example = (name: string) => fileURLToPath(new URL(`../../../examples/${name}`, import.meta.url));
+const invoice = example('invoice-strict.composite.json');
+const task = example('a2a/report-upload.task.json');
+const children = 2;
+/** The search finds these violations, so they need few seeded runs. */
+const short = { children, runs: 100, closure: false };
+
+type Run = () => ReturnType<typeof verify>;
+const violatedIn = ({ result }: Awaited<ReturnType<Run>>) =>
+  result.properties.filter((each) => each.required && each.verdict === 'violated').map((each) => each.property);
+
+describe('the blind trial of specifications', { timeout: 600_000 }, () => {
+  it.each<[string, string, Run]>([
+    ['abd-no-write-back', 'atomic', () => verify(abd)],
+    ['ewd840-asynchronous', 'terminated', () => verify(ewd840)],
+    ['bounded-hold', 'T1', () => verify(invoice, { ...short, draft: boundedHold, allow: 'log-outage' })],
+    ['log-retention', 'T1', () => verify(invoice, { ...short, draft: logRetention, allow: 'collect' })],
+    ['compensate-with-cancel', 'GATE-LEAK', () => verify(task, { draft: compensateWithCancel })],
+  ])('%s violates %s', async (_, property, run) => {
+    const outcome = await run();
+    expect(outcome.exitCode, outcome.text).toBe(1);
+    expect(violatedIn(outcome)).toContain(property);
+  });
+
+  const claims = ['atomicity', 'closure', 'decision', 'effects', 'receipts', 'recovery'] as const;
+  it.each<[string, Run]>([
+    ['chandy-lamport', () => verify(chandyLamport)],
+    ['ricart-agrawala', () => verify(ricartAgrawala)],
+    ['dijkstra-k-state', () => verify(kState)],
+    ['timer-cas-only', () => verify(invoice, { children, draft: timerCasOnly })],
+    [
+      'ask-siblings without the claim `promises`',
+      () => verify(invoice, { children, draft: defineDraft({ ...askSiblings, claims: [...claims] }) }),
+    ],
+  ])('%s holds', async (_, run) => {
+    const { ok, text } = await run();
+    expect(ok, text).toBe(true);
+  });
+
+  it('ask-siblings gets a false alarm: `promises` does not count what a child learns from a sibling', async () => {
+    expect(violatedIn(await verify(invoice, { children, draft: askSiblings }))).toEqual(['NO-TIMEOUT-RELEASE']);
+  });
+});
