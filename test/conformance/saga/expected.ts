@@ -30,11 +30,11 @@ export const EXPECTED: readonly (Expected<SagaMutant> & { readonly own: readonly
   row('trustsForgottenKeys', 'SAGA-51', ['SAGA-33', 'SAGA-51']),
   row('newKeyEachTime', 'M-83', ['SAGA-15'], ['SAGA-50']),
   /** The keys of the second saga are used up, so it has no effect, and is undone all the same. */
-  row('sharesKeysBetweenSagas', 'SAGA-31', ['SAGA-31'], ['SAGA-09', 'SAGA-16', 'SAGA-50']),
+  row('sharesKeysBetweenSagas', 'SAGA-31', ['SAGA-31'], ['SAGA-09', 'SAGA-16', 'SAGA-50', 'CONTRACT-END']),
   row('newInverseKeyEachTime', 'M-86', ['SAGA-33']),
   row('undoesUnderTheKeyOfTheStep', 'M-84', ['SAGA-33'], ['CONTRACT-END']),
   row('takesNotFoundForFinal', 'M-88', ['SAGA-09', 'SAGA-50'], ['SAGA-41', 'CONTRACT-END']),
-  row('repeatsWithoutKeys', 'SAGA-51', ['SAGA-51'], ['SAGA-50', 'CONTRACT-END']),
+  row('repeatsWithoutKeys', 'SAGA-51', ['SAGA-51'], ['SAGA-26', 'SAGA-50', 'CONTRACT-END']),
   /** While a refund is on its way, the order is undone under the payment. */
   row('believesTheInverse', 'M-85', ['SAGA-67', 'SAGA-68'], ['SAGA-41', 'SAGA-57']),
   row('callsByTheList', 'CONTRACT-ORDER', ['CONTRACT-ORDER']),
@@ -44,15 +44,15 @@ export const EXPECTED: readonly (Expected<SagaMutant> & { readonly own: readonly
   row('undoesTooLate', 'M-96', ['SAGA-35']),
   /** It still cuts its pause short at the deadline. */
   row('ignoresTheDeadline', 'SAGA-71', ['SAGA-71'], ['SAGA-53']),
-  row('triesForEver', 'SAGA-53', ['SAGA-53']),
+  row('triesForEver', 'SAGA-53', ['SAGA-53'], ['SAGA-26']),
   row('forgetsWhatHasNoInverse', 'SAGA-17', ['SAGA-17', 'SAGA-67', 'SAGA-68'], ['SAGA-41']),
   row('trustsHolds', 'SAGA-14', ['SAGA-14']),
   row('keepsQuietAboutOpenSteps', 'SAGA-57', ['SAGA-57']),
-  row('startsTwice', 'CONTRACT-START', ['CONTRACT-START'], ['CONTRACT-END', 'SAGA-53']),
+  row('startsTwice', 'CONTRACT-START', ['CONTRACT-START'], ['CONTRACT-END', 'SAGA-50', 'SAGA-53', 'SAGA-57']),
   row('undoesWithoutId', 'SAGA-34', ['SAGA-34']),
   /** After a crash it knows of no call, so it does not ask before it calls again, and does not name it as open. */
-  row('writesAfterTheCall', 'M-82', ['SAGA-22'], ['SAGA-51', 'SAGA-57']),
-  row('waitsToBeAsked', 'SG-08', ['SAGA-26']),
+  row('writesAfterTheCall', 'M-82', ['SAGA-22'], ['SAGA-35', 'SAGA-51', 'SAGA-57']),
+  row('waitsToBeAsked', 'SG-08', ['SAGA-26'], ['SAGA-71']),
   /** It also says "compensated" where only a person could go on, or has accepted an effect. */
   row('givesUpAfterACrash', 'M-87', ['SAGA-26', 'SAGA-67', 'SAGA-68'], ['SAGA-10', 'SAGA-35', 'SAGA-50', 'SAGA-51']),
   row('undoesWhatNeverWas', 'SAGA-16', ['SAGA-16'], ['SAGA-68', 'CONTRACT-END']),
@@ -66,5 +66,5 @@ export const EXPECTED: readonly (Expected<SagaMutant> & { readonly own: readonly
   row('checksOneHold', 'SAGA-14', ['SAGA-14']),
   row('guessesAfterPolling', 'SAGA-66', ['SAGA-67', 'SAGA-68'], ['SAGA-41']),
   row('givesNoNewTries', 'SAGA-59', ['SAGA-59', 'CONTRACT-END']),
-  row('takesTheLastAnswerForAll', 'SAGA-50', ['SAGA-09', 'SAGA-50'], LEAK),
+  row('takesTheLastAnswerForAll', 'SAGA-50', ['SAGA-50'], ['SAGA-41', 'SAGA-67', 'SAGA-68']),
 ];
