@@ -22,7 +22,7 @@ test('init writes a starter that doctor accepts', () => {
 
 test('a generated failure is saved, and found again by replay', () => {
   const faulty = ['test', 'coordinator', 'builtin:reference+unknownIsAbort', '--case', 'wrong-composites'];
-  expect(here.finality([...faulty, '--runs', '40', '--fail-fast']).code).toBe(1);
+  expect(here.finality([...faulty, '--runs', '200', '--fail-fast']).code).toBe(1);
   const failures = join(here.path, '.finality', 'failures');
   const saved = readdirSync(failures).find((name) => name.endsWith('.json')) ?? '';
   const replayed = here.finality(['replay', join(failures, saved)]);
