@@ -36,7 +36,7 @@ export const NO_TIMEOUT_RELEASE = defineProperty<{ readonly accesses: Accesses }
   kind: 'safety',
   scope: 'required',
   exercisedWhen: 'a timer fires at a child with an open promise',
-  observes: [...KNOWN_LOG_TYPES, ...CHILD_TYPES, 'timer.fired', 'operator.act'],
+  observes: [...KNOWN_LOG_TYPES, ...CHILD_TYPES, 'timer.fired', 'operator.act', 'moved'],
   monitor: ({ readings: { profile }, witness }) => ({
     whole: { accesses: profile === 'mitigation_nocdl' ? 'shown' : 'unknown' },
     child: NO_PROMISE,
@@ -58,6 +58,9 @@ export const NO_TIMEOUT_RELEASE = defineProperty<{ readonly accesses: Accesses }
         if (observation.role !== 'child') return { whole, child };
         return { whole, child: { ...child, fired: true }, exercised: true };
       }
+      /** What follows a message that a draft has added is no longer the timer's doing. I2 and T1 judge whether it is right. */
+      if (observation.type === 'moved' && observation.role === 'child')
+        return { whole, child: { ...child, fired: false } };
       const read = observation.role === 'child' && evidenceOf(observation) === 'ABORT';
       const learned = read || (profile === 'mitigation_nocdl' && isToldToRelease(observation));
       return { whole, child: { ...child, promise, abortSeen: child.abortSeen || learned } };

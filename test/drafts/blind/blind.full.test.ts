@@ -36,22 +36,19 @@ describe('the blind trial of specifications', { timeout: 600_000 }, () => {
     expect(violatedIn(outcome)).toContain(property);
   });
 
-  const claims = ['atomicity', 'closure', 'decision', 'effects', 'receipts', 'recovery'] as const;
   it.each<[string, Run]>([
     ['chandy-lamport', () => verify(chandyLamport)],
     ['ricart-agrawala', () => verify(ricartAgrawala)],
     ['dijkstra-k-state', () => verify(kState)],
     ['timer-cas-only', () => verify(invoice, { children, draft: timerCasOnly })],
-    [
-      'ask-siblings without the claim `promises`',
-      () => verify(invoice, { children, draft: defineDraft({ ...askSiblings, claims: [...claims] }) }),
-    ],
+    ['ask-siblings', () => verify(invoice, { children, draft: askSiblings })],
   ])('%s holds', async (_, run) => {
     const { ok, text } = await run();
     expect(ok, text).toBe(true);
   });
 
-  it('ask-siblings gets a false alarm: `promises` does not count what a child learns from a sibling', async () => {
-    expect(violatedIn(await verify(invoice, { children, draft: askSiblings }))).toEqual(['NO-TIMEOUT-RELEASE']);
+  it('ask-siblings breaks the claim `proof`, which it leaves out', async () => {
+    const { claims: _, ...claimsAll } = askSiblings;
+    expect(violatedIn(await verify(invoice, { children, draft: defineDraft(claimsAll) }))).toContain('I2');
   });
 });

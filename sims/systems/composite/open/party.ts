@@ -65,7 +65,16 @@ export class CompositeParty implements Behaviour<State> {
   react(state: State, event: PartyEvent): Result {
     if (event.type.startsWith('$') || event.type === ANSWER) return this.stimulated(state, event as Stimulus);
     if (event.from === undefined) return this.arrives(state, event as Message);
-    return state.isDown ? undefined : this.takes(state, event);
+    return state.isDown ? undefined : this.isTold(state, event);
+  }
+
+  /** A message that names its receiver has no observation of its own, so the engine says that it was taken. */
+  private isTold(state: State, event: PartyEvent): Result {
+    const taken = this.takes(state, event);
+    if (taken === undefined) return undefined;
+    const { name } = this.view(taken.state);
+    const said = this.says({ type: 'moved', event: `${event.type} from ${event.from}`, state: name, tags: [] });
+    return { state: taken.state, outputs: [said, ...taken.outputs] };
   }
 
   private stimulated(state: State, stimulus: Stimulus): Result {

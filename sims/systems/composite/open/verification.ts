@@ -107,7 +107,8 @@ export function* verifyingOpenDraft(
     const mode = property.kind === 'safety' ? 'search' : 'ends';
     const all = searches.filter((search) => search.mode === mode);
     const found = all.flatMap((search) => {
-      const unfinished = { property: property.id, required: true, excuse: null, verdict: 'not judged' } as const;
+      const excuse = interrupted ? null : 'some searches were left out, as something is violated already';
+      const unfinished = { property: property.id, required: true, excuse, verdict: 'not judged' } as const;
       return done.get(search)?.result.properties.filter((each) => each.property === property.id) ?? [unfinished];
     });
     return verdictOf(property, verdictIn(found, isSought(draft, property)), inRuns, { draft, act, bounds });
