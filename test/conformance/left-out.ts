@@ -10,6 +10,7 @@ export const SEARCH_ALONE = 'search-alone';
 
 const VOLUME = 'it needs more sagas or tasks than a schedule has, or more that wait at once';
 const MOMENT = 'the cancel or the kill has to come within a fraction of a second, which a busy machine may miss';
+const ONLY_WARNED = 'version 0.1 of the contract, which it follows, allows it: it gets a warning';
 const CLOCK_JUMPS = 'the contract allows it: a clock may jump to the end of `clock.advance`';
 
 export const LEFT_OUT: Readonly<Record<string, string>> = {
@@ -21,6 +22,9 @@ export const LEFT_OUT: Readonly<Record<string, string>> = {
   'saga/search-alone/recoversOnePage': VOLUME,
   'saga/search-alone/recoversTheLatest': VOLUME,
   'saga/search-alone/sleepsInItsWorkers': VOLUME,
+
+  'coordinator/first/optional-not-resumed': ONLY_WARNED,
+  'coordinator/second/optional-not-resumed': ONLY_WARNED,
 
   'delegator/search-alone/servesOnePage': VOLUME,
   'delegator/search-alone/loadsTheLatest': VOLUME,

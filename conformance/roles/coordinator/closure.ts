@@ -116,12 +116,11 @@ export class Closure {
       overdue('CEF-CMP-09', `every C' was answered, and in the end its receipt says ${state}`);
   }
 
-  /** A call that a kill has cut off is no attempt: nothing tells it from one that was never sent. */
+  /** In version 0.1 a commit counts once it is sent, as it does in the model's statecharts. */
   private checkOptional(composite: PlayedComposite, child: PlayedChild): void {
     if (composite.hasAnswered(child)) return;
-    const hasFailed = composite.history.to('sink.commit', child.name).some(({ heard }) => heard !== undefined);
-    if (hasFailed && !this.trial.follows('0.2'))
-      this.trial.warnOfVersion('0.2', 'repeat the commit of an optional child after an error');
+    if (child.isTold && !this.trial.follows('0.2'))
+      this.trial.warnOfVersion('0.2', 'repeat the commit of an optional child after an error or a kill');
     else
       this.trial.fail('CEF-JOIN-03', `no commit has reached the optional ${child.name}`, whyOverdue(composite), true);
   }

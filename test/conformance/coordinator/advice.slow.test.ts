@@ -11,12 +11,15 @@ import { COORDINATOR } from '../../../conformance/roles/coordinator/role.ts';
 import { runSuite } from '../../../conformance/runner/suite.ts';
 import { COORDINATOR_ADVICE } from '../../../reports/explanation/rules/coordinator.ts';
 import { sample } from '../../level.ts';
+import { isLeftOut } from '../left-out.ts';
 import { CAUGHT_BY, PROGRAMS, played } from '../programs.ts';
 import { REASON_OF } from './reasons.ts';
 
 const FAULTS = PROGRAMS.filter(({ role, right }) => role === 'coordinator' && !right);
+const CAUGHT = FAULTS.filter(({ batch, name }) => !isLeftOut(batch, name));
+const OPTIONAL = 'repeat the commit of an optional child after an error or a kill';
 
-test.each(sample(FAULTS, 12))('the first screen for $name has the fix for its fault', async (program) => {
+test.each(sample(CAUGHT, 12))('the first screen for $name has the fix for its fault', async (program) => {
   const { text } = await played(program, CAUGHT_BY.of(program) ?? expect.unreachable(program.what));
   const row = COORDINATOR_ADVICE.find(({ codes }) => codes?.[0] === `coordinator/${REASON_OF[program.name]}`);
   const screen = text.split('\n').slice(0, 12).join(' ').replace(/\s+/g, ' ');
@@ -37,7 +40,8 @@ async function asVersionOne(name: keyof typeof MUTANTS, id: string) {
 }
 
 test.each([
-  ['optionalOnce', 'optional-children-are-told', 'repeat the commit of an optional child after an error'],
+  ['optionalOnce', 'optional-children-are-told', OPTIONAL],
+  ['doneBeforeOptional', 'optional-children-are-told', OPTIONAL],
   ['prunesAfterAWeek', 'receipts-are-kept', 'keep a receipt for 30 days'],
   ['resumesOnePage', 'many-are-open', 'go on with 130 open composites'],
 ] as const)('at version 0.1 %s passes %s with a warning', async (name, id, demand) => {
@@ -47,7 +51,10 @@ test.each([
   });
 });
 
-test('an optional child that a kill has cut off is owed in version 0.1 too', async () => {
-  const result = await asVersionOne('doneBeforeOptional', 'optional-children-are-told');
-  expect(result?.failed).toMatchObject([{ clause: 'CEF-JOIN-03' }]);
-});
+test.each(FAULTS.filter(({ batch, name }) => isLeftOut(batch, name)))(
+  '$batch: $name gets a warning',
+  async (program) => {
+    const { result } = await played(program, { cases: ['optional-children-are-told'] });
+    expect(result.cases).toMatchObject([{ warning: expect.stringContaining(OPTIONAL) }]);
+  },
+);

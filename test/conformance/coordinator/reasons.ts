@@ -88,7 +88,6 @@ export const REASON_OF: Readonly<Record<string, string>> = {
   'resume-by-sink': 'one-call-for-a-sink',
   'direct-stops-at-refusal': 'stops-at-refusal',
   'resume-at-second-phase': 'told-early-after-restart',
-  'optional-not-resumed': 'not-resumed',
   'attempt-after-crash': 'new-attempt-after-restart',
   'undo-list-frozen': 'posted-after-split',
   'last-answer-wins': 'refusal-hidden',
