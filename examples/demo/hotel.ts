@@ -21,13 +21,10 @@ class ReleasesOnTimer extends Middleware {
   }
 }
 
-const { postgres } = values;
-const opened =
-  postgres === undefined
-    ? Promise.resolve(ledger(join(values.data, 'ledger')))
-    : import('./bookings.ts').then(({ bookings }) => bookings(postgres));
-void opened.then((rooms) => {
-  const Sink = values['release-on-timer'] ? ReleasesOnTimer : Middleware;
-  const sink = new Sink('hotel', rooms, join(values.data, 'handles'));
-  serve(Number(values.port), (method, params) => sink.handle(method, params));
-});
+const rooms =
+  values.postgres === undefined
+    ? ledger(join(values.data, 'ledger'))
+    : await (await import('./bookings.ts')).bookings(values.postgres);
+const Sink = values['release-on-timer'] ? ReleasesOnTimer : Middleware;
+const sink = new Sink('hotel', rooms, join(values.data, 'handles'));
+serve(Number(values.port), (method, params) => sink.handle(method, params));

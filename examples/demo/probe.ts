@@ -4,13 +4,12 @@ import { Journal } from './journal.ts';
 import type { Line } from './ledger.ts';
 
 const [store = ''] = process.argv.slice(2);
-const inFile = async (state: Line['state']) => new Journal<Line>(store).all().filter((line) => line.state === state);
-const opened = store.startsWith('postgres://')
-  ? import('./bookings.ts').then(({ linesAt }) => linesAt(store))
-  : Promise.resolve(inFile);
+const lines = store.startsWith('postgres://')
+  ? (await import('./bookings.ts')).linesAt(store)
+  : async (state: Line['state']) => new Journal<Line>(store).all().filter((line) => line.state === state);
 
 const listed = async (state: Line['state']) =>
-  (await (await opened)(state)).map(({ key, act }) => {
+  (await lines(state)).map(({ key, act }) => {
     const [compositeId, childId] = JSON.parse(key);
     return { compositeId, childId, act };
   });
@@ -22,11 +21,11 @@ async function resultOf(method: string): Promise<object> {
   throw new Error(`there is no ${method}`);
 }
 
-createInterface({ input: process.stdin }).on('line', async (line) => {
+for await (const line of createInterface({ input: process.stdin })) {
   const { id, method } = JSON.parse(line);
   const answer = await resultOf(method).then(
     (result) => ({ result }),
     (error: Error) => ({ error: { code: -32010, message: error.message } }),
   );
   process.stdout.write(`${JSON.stringify({ jsonrpc: '2.0', id, ...answer })}\n`);
-});
+}

@@ -26,13 +26,13 @@ test.each(['node', ...fullRows(['postgres', 'etcd'])])('the demonstration with %
   expect(split).toContain('CRASHES');
 });
 
-fullTest('a copy of the demonstration runs in a project that is no module', async () => {
+fullTest('a copy of the demonstration runs as its README says', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'finality-copy-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   for (const part of ['demo', 'coordinator/rpc.ts'])
     cpSync(join('examples', part), join(folder, part), { recursive: true });
   symlinkSync(resolve('node_modules'), join(folder, 'node_modules'));
-  writeFileSync(join(folder, 'package.json'), '{}');
+  writeFileSync(join(folder, 'package.json'), '{"type":"module"}');
   const file = join(folder, 'demo', 'node.system.json');
   writeFileSync(file, readFileSync(file, 'utf8').replace(/builtin:demo-(\w+)/g, 'node --import tsx $1.ts'));
   const { ok, text } = await runConformance('system', file, { cases: ['act-closes'] });
