@@ -130,6 +130,7 @@ export const HARMS: readonly Harm[] = [
   harm('CEF-HLD-01 CEF-HLD-04 CEF-HLD-06 CEF-BND-01 CEF-TIM-01 CEF-TIM-09 CEF-TIM-04 CEF-TIM-05 CEF-TIM-06 CEF-TIM-07 CEF-THM-T2 T2 TB CLOSE', 'money stays reserved, and the transaction does not end in time'),
   harm('SAGA-CLOSE SAGA-26 SAGA-56', 'a saga hangs half done'),
   harm('CONTRACT-END', 'a saga was given up without a reason, or its end does not hold'),
+  harmFor('SAGA-53', ['saga/pause-too-short', 'saga/before-retry-after'], 'a service in trouble is called again too soon'),
   harm('SAGA-53 SAGA-71', 'a saga goes on trying beyond its limit, and no person hears of it'),
   harm('GATE-08 GATE-ASK GATE-ANSWER GATE-CLOSE A2A-REQUEST', 'a canceled order is never refunded, and its budget stays blocked'),
   harm('GATE-14 GATE-02 GATE-SKIP', 'a budget stays blocked although nothing is owed'),
