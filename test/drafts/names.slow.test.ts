@@ -55,7 +55,7 @@ describe('a name that nothing would play is refused', () => {
     ['a timer without a handler', edit('head', "s.COLLECTING.entry.push(start('resnd'))"), /"resnd".*"resend"/],
     ['a timer that is only stopped', edit('head', "s.COLLECTING.exit.push(disarm('resnd'))"), /never starts.*"resend"/],
     ['a length without a timer', file('timers: { escalation: 5 }'), /no machine starts the timer "escalation"/],
-    ['a length of a built-in timer', file('timers: { retry: 5 }'), /follows from the document/],
+    ['a length of a built-in timer', file('timers: { hold_limit: 5 }'), /follows from the document/],
     ['a length that is none', file("timers: { escalation: '5s' }"), /not possible here.*milliseconds/],
     ['a timer of a leg', edit('leg', "s.ASKED.entry.push(start('resend'))"), /"start" is not for a leg/],
     ['a message of a head', edit('head', "s.COLLECTING.entry.push(send({ type: 'PREPARE' }))"), /not for a head/],

@@ -174,7 +174,7 @@ describe('a name that leads nowhere', () => {
       () => delegator(start('patience'), WAIT, { timers: { patiense: 5 } }),
       /no machine starts.*"patience"/s,
     ],
-    ['a long duration', () => gate({ timers: { retry: 86_400_000 } }), /from 1 to 10000/],
+    ['a long duration', () => gate({ timers: { deadline: 86_400_000 } }), /from 1 to 10000/],
     ['a message', () => delegator(send({ type: 'CANCLE' })), /no state of the organization handles.*"CANCEL"/s],
     ['a member', () => delegator(send({ type: 'COMPENSATE', kay: 1 })), /does not know.*"COMPENSATE\{key:1\}"/s],
     ['an observation', () => delegator(observe({ type: 'budget.releasd' } as never)), /"budget.released"/],

@@ -147,7 +147,7 @@ test('a wrong role, message, field, timer, tag or event fails in the editor', ()
   const typed = messages<Events>();
   const client = setup({
     types: {} as { events: Events['client']; context: { n: number }; tags: 'calm' },
-    delays: { retry: 5 },
+    delays: { resend: 5 },
   });
   const machine = client.createMachine({
     context: { n: 0 },
@@ -162,7 +162,7 @@ test('a wrong role, message, field, timer, tag or event fails in the editor', ()
     ],
   });
   // @ts-expect-error: no such timer
-  client.createMachine({ context: { n: 0 }, entry: raise({ type: 'GO' }, { delay: 'retyr' }) });
+  client.createMachine({ context: { n: 0 }, entry: raise({ type: 'GO' }, { delay: 'resned' }) });
   const definition = defineSystem({
     // @ts-expect-error: no such event, and no such field
     roles: { client: { machine, spontaneous: [{ type: 'G0' }], durable: ['m'] } },
