@@ -206,7 +206,13 @@ function named<N extends string>(
   return Object.entries(part).flatMap(([name, value]): readonly InputProblem[] => {
     const pointer = pointerOf([of, name]);
     if (!isKnown(name))
-      return [{ pointer, reason: `"${name}" is none of the ${of}`, remedy: nearestText(name, names) }];
+      return [
+        {
+          pointer,
+          reason: `"${name}" is none of the ${of}`,
+          remedy: `${nearestText(name, names)}${of === 'machines' ? '; a new party goes under `roles`' : ''}`,
+        },
+      ];
     const values = valuesOf(name);
     if (values === undefined || values.includes(String(value))) return [];
     return [

@@ -41,7 +41,7 @@ export function closedProtocol(value: unknown, omit?: string): Parsed<ClosedProt
       (issue): InputProblem => ({
         pointer: pointerOf(issue.path),
         reason: issue.message,
-        remedy: 'see docs/your-own-protocol.md',
+        remedy: 'see docs/your-own-protocol.md; for machines with data, use defineSystem (docs/own-systems.md)',
       }),
     );
     return { ok: false, problems };

@@ -138,9 +138,10 @@ export function deadHandlersIn(definition: ProtocolDefinition): readonly DeadHan
 }
 
 function misspeltIn(definition: ProtocolDefinition): InputProblem | undefined {
-  const said = wordsIn(definition).map(([, word]) => word);
+  const coming = (part: Part): readonly string[] =>
+    wordsIn(definition).flatMap(([, word, to]) => (to === part ? word : []));
   const dead = deadHandlersIn(definition).find(
-    ({ event, isKnown }) => !isKnown && misspeltName(event, said) !== undefined,
+    ({ part, event, isKnown }) => !isKnown && misspeltName(event, coming(part)) !== undefined,
   );
   return dead && { pointer: `/${dead.part}`, reason: dead.text, remedy: 'correct its name, or leave it out' };
 }
