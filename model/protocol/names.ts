@@ -97,7 +97,7 @@ function unheardIn(definition: ProtocolDefinition): InputProblem | undefined {
 }
 
 function wordsIn(definition: ProtocolDefinition): readonly (readonly [by: string, word: string, to: Part])[] {
-  const { coordinator, memory, participant, events, mishaps = [] } = definition;
+  const { coordinator, memory, participant, events, faults = [], mishaps = [] } = definition;
   return [
     ...saidBy(coordinator, 'tell').map((word) => ['coordinator', word, 'memory'] as const),
     ...saidBy(memory, 'send').map((word) => ['memory', word, 'participant'] as const),
@@ -105,7 +105,7 @@ function wordsIn(definition: ProtocolDefinition): readonly (readonly [by: string
     ...(['coordinator', 'participant'] as const).flatMap((part) =>
       saidBy(definition[part], 'arm').map((timer) => [part, `TIMER.${timer}`, part] as const),
     ),
-    ...[...events, ...mishaps].map(({ name, event, to }) => [name, event, to] as const),
+    ...[...events, ...faults, ...mishaps].map(({ name, event, to }) => [name, event, to] as const),
   ];
 }
 

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
 import { COMMAND } from '../command.ts';
+import { CHANGES } from '../drafts/changes.ts';
 import { byLevel, sample } from '../level.ts';
 
 const EXAMPLES = fileURLToPath(new URL('../../examples', import.meta.url));
@@ -83,6 +84,8 @@ test('every example has a row', () => {
   const files = readdirSync(EXAMPLES, { recursive: true, encoding: 'utf8' }).filter(
     (file) => isExample.test(file) && !file.includes('node_modules'),
   );
-  const rows = [...DOCUMENTS.map(({ file }) => file), ...DRAFTS.map(({ name }) => `drafts/${name}.ts`)];
+  /** test/drafts/changes.slow.test.ts simulates the changes. */
+  const drafts = [...DRAFTS.map(({ name }) => name), ...CHANGES.map(({ file }) => file)];
+  const rows = [...DOCUMENTS.map(({ file }) => file), ...drafts.map((name) => `drafts/${name}.ts`)];
   expect(files.toSorted()).toEqual(rows.toSorted());
 });
