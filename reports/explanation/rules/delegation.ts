@@ -87,7 +87,7 @@ export const DELEGATION_ADVICE: readonly Advice[] = [
   because('delegator/freed-while-it-runs', 'the task was taken for ended or harmless while it was {state}', `only completed, failed, canceled and rejected end a task; ${KEEP}`),
   advice('GATE-32', 'an unknown class of task was taken for read-only', 'treat a class that you do not know as one that has effects'),
   because('delegator/freed-at-the-end', 'the state {state} was taken to mean that no effect stands', `a task that is canceled, failed or rejected may have had effects, also without a cancel of yours: ${KEEP}`),
-  because('delegator/freed-though-revoked', 'the completion of the task won over its revocation', 'write a cancel down whatever is known of the task, and read it again when an answer comes: a revoked task stays owed, also if it completes'),
+  because('delegator/freed-though-revoked', 'the completion of the task, or the refusal of its cancel, won over its revocation', 'write a cancel down whatever is known of the task, and read it again when an answer comes: a revoked task stays owed, also if it completes'),
   because('delegator/freed-after-restart', 'the delegation did not outlive the restart', 'write each delegation to disk before you act on it, and at the start load all that are not over, however old or many'),
   because('delegator/freed-by-time', 'a timer freed the budget', 'let no timer free a budget or write it off: keep it, and tell a person'),
   seen('delegator/held-again-by-a-cancel', 'a cancel reopened an obligation that was over', 'let a cancel change nothing once the obligation is discharged or written off'),
