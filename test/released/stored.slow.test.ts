@@ -1,5 +1,5 @@
 /** What the releases stored opens whole, and is never taken for a pass of this release. */
-import { cpSync, readdirSync, readFileSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { openedFailure } from '../../bin/commands/explore/opened-failure.ts';
@@ -207,7 +207,7 @@ describe('the files of 9d641e7', () => {
 });
 
 describe('the files of 17cb4506', () => {
-  const { run, record, keysGone } = inFolderOf('17cb4506');
+  const { path, run, record, keysGone } = inFolderOf('17cb4506');
   const CHARGE = 'test effects documents/charge.effects.yaml';
   const GATE = 'gate --policy policy.json --baseline baseline.json --today 2027-01-01';
 
@@ -250,6 +250,8 @@ describe('the files of 17cb4506', () => {
   });
 
   test('the gate reads the record, and asks for a run of this release', () => {
+    /** The gate would also judge the runs of this release that the tests above have left. */
+    rmSync(join(path, '.finality', 'runs'), { recursive: true, force: true });
     const { code, out } = run(GATE, ...records('effects-broken'));
     expect([code, out]).toEqual([2, expect.stringContaining('is of finality 0.2.0')]);
   });
