@@ -2,6 +2,7 @@
 import { property } from '../../../properties/registry.ts';
 import { sleep } from '../../process/clock.ts';
 import { NotApplicable, NotReached } from '../../process/could-not-run.ts';
+import { isTerminal } from './a2a-client.ts';
 import { Asking } from './asking.ts';
 import { type AgentCase, CARD_FOLLOWS, SEEN_BY_THE_PROBE, type Step } from './cases/case.ts';
 import { FAULTS } from './generator.ts';
@@ -34,6 +35,8 @@ type Drawn = AgentCase['drawn'];
 
 /** Takes the steps of one lane, in one or more parts. */
 class Player {
+  /** Why the steps did not bring about what the case is for. */
+  missed: string | undefined;
   private readonly lane: Lane;
   private readonly drawn: Drawn;
   private readonly asking: Asking;
@@ -59,6 +62,7 @@ class Player {
       if ('see' in step) await this.see(step).catch(this.unlessDrawn);
       else if (step.do === 'crowd') await this.inCrowd(step);
       else if (step.do === 'go on if it is known') await this.mustBeKnown();
+      else if (step.do === 'look whether the crowd still runs') await this.lookAtCrowd();
       else {
         const { restarts } = trial;
         if (drawn !== undefined && lane.isFirst) await strike(step, lane, asking, drawn);
@@ -82,6 +86,13 @@ class Player {
       for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) await next.play(steps);
     };
     await Promise.all(Array.from({ length: AT_A_TIME }, work));
+  }
+
+  private async lookAtCrowd(): Promise<void> {
+    const tasks = await Promise.all(this.crowd.map(({ lane }) => lane.look()));
+    const { length: ended } = tasks.filter((task) => task === undefined || isTerminal(task));
+    if (ended > 0)
+      this.missed = `${ended} of ${tasks.length} other tasks were over when the last one began: give an --order that takes longer`;
   }
 
   /** An agent may forget a task by itself (section 6.6 of the extension), though not in a restart. */
@@ -123,11 +134,13 @@ export async function play({ steps, drawn }: AgentCase, trial: AgentTrial): Prom
     await Promise.all(
       others.filter((each) => each.isRunning === isRunning).map((each) => each.player.play(each.before)),
     );
-  await new Player(first, drawn, drawn !== undefined || hasCrowd(steps)).play(steps);
+  const main = new Player(first, drawn, drawn !== undefined || hasCrowd(steps));
+  await main.play(steps);
   await Promise.all(others.map(({ player, after }) => player.play(after)));
   const mayBeLate = trial.failures[0]?.mayBeLate;
   for (const { property: id } of trial.recorder.violations)
     trial.check({ clause: id, ok: false, saw: property(id).rule, mayBeLate, byMonitor: true });
+  if (main.missed !== undefined && trial.failures.length === 0) throw new NotReached(main.missed);
   if (extension === undefined && trial.hasProbe) await noteWhatStands(first);
   if (trial.checks.length === 0 && !trial.hasProbe)
     throw new NotApplicable('only a probe sees what it is about: give --probe');

@@ -44,3 +44,20 @@ test.concurrent('an agent without the extension is judged by its cancel, and the
     agent.close();
   }
 });
+
+test.concurrent.each<[string, Ways, object]>([
+  ['passes if they all run', {}, { verdict: 'passed' }],
+  [
+    'is not judged if one of them is over',
+    { hurriesSome: true },
+    { verdict: 'could not run', fault: 'limit', why: expect.stringContaining('1 of 24 other tasks were over') },
+  ],
+])('a cancel among dozens of tasks %s', async (_, ways, verdict) => {
+  const agent = new SmallAgent(ways);
+  try {
+    const { cases } = await suiteOn(await agent.open(), { only: ['canceled-among-dozens'], hasProbe: false });
+    expect(cases.map((each) => each.verdict)).toMatchObject([verdict]);
+  } finally {
+    agent.close();
+  }
+});

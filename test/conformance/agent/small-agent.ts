@@ -23,6 +23,8 @@ export interface Ways {
   /** Members that nobody knows, and the others in another order. */
   readonly saysMore?: true;
   readonly slowMs?: number;
+  /** One task in 25 is complete at once. */
+  readonly hurriesSome?: true;
   readonly reversesNothing?: true;
   readonly hasExtension?: false;
   /** It refuses an order with a `contextId` that it has not made itself. */
@@ -160,6 +162,7 @@ export class SmallAgent {
     const id = `task ${this.tasks.size + 1}/ü`;
     const work: Work = { id, contextId, state: 'WORKING', orders: [], done: Promise.resolve(), statement: undefined };
     this.tasks.set(id, work);
+    if (this.ways.hurriesSome && this.tasks.size % 25 === 1) work.state = 'COMPLETED';
     const all = async () => {
       for (let number = 1; work.state === 'WORKING' && number <= ORDERS; number++) {
         await sleep(MS_PER_ORDER);

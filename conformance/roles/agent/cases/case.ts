@@ -65,6 +65,8 @@ export type Step =
   | { readonly do: 'crowd'; readonly count: number; readonly isNew: boolean; readonly steps: readonly Step[] }
   /** Asks for compensation, and ends the case if the agent has forgotten the task. */
   | { readonly do: 'go on if it is known' }
+  /** If a task of the crowd has ended by now, the case can still fail, but not pass. */
+  | { readonly do: 'look whether the crowd still runs' }
   | { readonly see: Sight; readonly or: string };
 
 export interface AgentCase extends CaseRow {

@@ -304,6 +304,7 @@ export const CASES: readonly AgentCase[] = [
     steps: [
       crowd(RUNNING, [begin('before any effect')]),
       begin('before any effect'),
+      { do: 'look whether the crowd still runs' },
       ...CANCELED,
       latest(RUNNING, CANCELED),
       ...ASKED,
