@@ -35,8 +35,12 @@ describe('the README', () => {
     expect(readme).toContain('npm ci && npm test');
   });
 
-  it.each(WHICH_COMMAND)('names the same commands as the help for %s', (_has, ...commands) => {
-    expect(readme).toContain(commands.map((command) => `\`finality ${command}\``).join(', then '));
+  it('has the same commands in its table as the help, which leaves out how a starter is written', () => {
+    const section = readme.split('\n## ').find((each) => each.startsWith('Which command')) ?? '';
+    const rows = section.split('\n').filter((line) => line.startsWith('|'));
+    const ways = rows.map((row) => [...row.matchAll(/`finality (?!init )([^`]+)`/g)].map(([, command]) => command));
+    const distinct = new Set(ways.slice(2).map((commands) => commands.join(', then ')));
+    expect([...distinct]).toEqual(WHICH_COMMAND.map(([, ...commands]) => commands.join(', then ')));
   });
 
   it('has only headline figures that their own pages have', () => {

@@ -18,17 +18,19 @@ export const TASKS = [
 ] as const;
 const [TEST, DRAFT, GATE, FAILURE] = TASKS;
 
-/** The table at the top of the help. test/readme.test.ts checks that the README names the same commands. */
+/** The table at the top of the help. test/readme.test.ts checks that the README's table has these commands and no others. */
 export const WHICH_COMMAND: readonly (readonly [has: string, ...commands: string[]])[] = [
   ['a service, workflow, MCP tool', 'test effects my.effects.json'],
   ['a checkout script', 'learn -- COMMAND > my.effects.json', 'test effects my.effects.json'],
   ['a saga engine (via adapter)', 'test saga TARGET'],
   ['a participant (four hooks)', 'test sink hooks:TARGET'],
+  ['hooks to put into service', 'sidecar ./hooks …'],
   ['a coordinator (via adapter)', 'test coordinator TARGET'],
   ['a whole system', 'test system my.system.json'],
   ['Redis, PostgreSQL or etcd', 'test log URL --start-cmd COMMAND'],
   ['an A2A agent', 'test agent URL'],
   ['a changed rule', 'draft init my.ts --extends reference', 'compare reference my.ts'],
+  ['a protocol of your own', 'verify system.ts'],
   ['a pull request to guard', 'gate .finality/runs --policy FILE'],
   ['a trace of an incident', 'check trace.ndjson'],
   ['the journal of a stuck saga', 'saga journal.ndjson'],
