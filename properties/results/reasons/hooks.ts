@@ -18,6 +18,8 @@ export const HOOKS_REASONS = {
   'hooks/look-up-lags': FACTS,
   'hooks/forgotten': FACTS,
   'hooks/hold-ends-early': FACTS,
+  /** A post failed after a kill or a wait. Nothing shows whether its hold was still there, so `reserve` may be the one. */
+  'hooks/hold-not-posted': FACTS,
   'hooks/hold-left': FACTS,
   'hooks/overtaken': FACTS,
   /** A late reserve made a new hold for a key whose hold had ended. */

@@ -1,4 +1,4 @@
-/** Harms, causes and fixes for a vendor's hooks. Each harm begins with the hook that must change. */
+/** Harms, causes and fixes for a vendor's hooks. Each harm begins with the hook that was seen to fail. */
 import type { ReasonCode } from '../../../properties/results/reasons/index.ts';
 import { type Advice, advice, adviceFor, type Harm, harm, harmFor } from './row.ts';
 
@@ -33,6 +33,8 @@ const ROWS: readonly (readonly [code: ReasonCode, harm: string, cause: string, f
     'let {hook} read where the effect is written, by `key`'],
   ['hooks/hold-ends-early', 'makes a hold that ends before its promise', 'the hold gets a shorter time than was asked for, or is only kept in memory',
     'let {hook} keep the hold, durably, for at least `seconds`'],
+  ['hooks/hold-not-posted', 'fails for a hold that reserve has promised', 'either reserve keeps the hold only in memory or for too short a time, or post needs something that a kill or a wait has taken',
+    'look for the hold in your books: if it is gone, let reserve keep it, durably, for at least `seconds`; if it is there, let post find it by `key` alone'],
   ['hooks/unclear-as-not-now', 'says that nothing happened, and a hold is left', 'an unclear error is answered as not now, or only the last of several tries counts',
     'let {hook} answer unknown if any of its requests may have arrived: the kit then releases'],
   ['hooks/overtaken', 'is done, and a late reserve leaves a hold', 'a release that finds nothing leaves no trace, so the reserve that it overtook still succeeds',

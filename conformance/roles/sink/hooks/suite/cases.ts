@@ -58,8 +58,7 @@ async function repeats(trial: HooksTrial, between: () => unknown): Promise<void>
   await trial.call('reserve', order);
   const [other, third] = [await held(trial), await held(trial, {})];
   await between();
-  const post = () => ended(trial, third, 'post');
-  await (trial.sight === 'answers' ? blaming(trial, { hook: 'reserve', code: 'hooks/hold-ends-early' }, post) : post());
+  await ended(trial, third, 'post');
   await repeated(trial, 'release', other, between);
   await expectReleased(trial, other, 'hooks/hold-left');
 }
@@ -118,7 +117,8 @@ export const HOOKS_CASES: readonly HooksCase[] = [
     const order = await held(trial);
     trial.say('kit', 'timer', `${WAIT_MS / 1000} s pass`);
     await sleep(WAIT_MS);
-    await blaming(trial, { hook: 'reserve', code: 'hooks/hold-ends-early' }, () => ended(trial, order, 'post'));
+    order.outlived = 'a wait';
+    await ended(trial, order, 'post');
   }),
   ...perHook('meets-faults', 'meets every fault of the provider, at each of its requests.', meetFaults),
   define('repeats', 'Every call is repeated.', [], (trial) => repeats(trial, () => {})),

@@ -11,8 +11,8 @@ export interface Order {
   phase: 'new' | 'held' | 'posting' | 'posted' | 'releasing' | 'released';
   /** The provider refuses whatever is new for it. */
   isDeclined?: true;
-  /** The hooks were killed while its hold stood. */
-  wasHeldAtKill?: true;
+  /** What came between its reserve and its post. */
+  outlived?: 'a kill' | 'a wait';
   /** The `reference` of its effect. */
   effect?: string | undefined;
 }

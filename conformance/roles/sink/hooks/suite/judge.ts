@@ -96,6 +96,18 @@ function untruthOf(
   return isStruck ? 'hooks/unclear-as-refusal' : 'hooks/refused-without-reason';
 }
 
+/**
+ * A post that fails after a kill or a wait may be wrong, or right about a hold that is lost. Books can show that a hold has
+ * survived a kill; none show whether it has expired.
+ */
+export function withDoubt(breach: Breach, { outlived, phase }: Order, { held }: Count): Breach {
+  const hasFailed = breach.code === 'hooks/refused-without-reason' || breach.code === 'hooks/never-clear';
+  const mayBeLost = outlived === 'a wait' || (outlived === 'a kill' && held === undefined);
+  return breach.hook === 'post' && phase === 'posting' && hasFailed && mayBeLost
+    ? { hook: 'post', code: 'hooks/hold-not-posted', saw: `after ${outlived}, ${breach.saw}` }
+    : breach;
+}
+
 /** What must stay so between calls. */
 export function judgeBooks({ phase }: Order, count: Count): Breach | undefined {
   const { held, posted } = count;

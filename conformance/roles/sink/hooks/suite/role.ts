@@ -102,6 +102,7 @@ export const HOOKS = defineRole({
     limitations: [
       "the protocol: it was the sink kit's, and only the hooks were the vendor's; the result holds for them behind the kit or the sidecar",
       ...(sight === null ? [] : [UNSEEN[sight]]),
+      'compensations: the optional hook reverse is never called',
       'a crash is the death of the process: what a missing fsync loses at a power cut is not seen',
     ],
   }),

@@ -12,7 +12,7 @@ import { canReserve, type Source } from '../open.ts';
 import { sampleAct } from '../routes.ts';
 import { formOf, type Heard, hear, keyOf } from '../wire.ts';
 import type { Called, Count, Order, Plan } from './history.ts';
-import { type Breach, judgeAnswer, judgeBooks, judgeChanges, RULE_OF } from './judge.ts';
+import { type Breach, judgeAnswer, judgeBooks, judgeChanges, RULE_OF, withDoubt } from './judge.ts';
 import type { ProviderServer } from './provider-server.ts';
 import { Rig } from './rig.ts';
 
@@ -164,7 +164,8 @@ export class HooksTrial extends Trial {
       const isShared = called.sent.some((each) => each.isShared);
       const code = order.isDeclined ? 'hooks/refusal-not-told' : isShared ? 'hooks/key-shared' : 'hooks/never-clear';
       const saw = `${hook} still answers ${called.outcome}${called.why ? ` (${called.why})` : ''}, without any fault`;
-      if (pause > LAST_PAUSE_MS || preciseTime() > until) this.report({ hook, code, saw }, called);
+      if (pause > LAST_PAUSE_MS || preciseTime() > until)
+        this.report(withDoubt({ hook, code, saw }, order, await this.count(order)), called);
       await sleep(pause);
     }
   }
@@ -200,10 +201,7 @@ export class HooksTrial extends Trial {
     const { api, own } = this.source.file ?? {};
     this.report(judgeChanges(called, this.provider.books.compared), called);
     const untruth = judgeAnswer(called, before, after, api !== undefined && own !== undefined);
-    /** Where no books show a hold, a refused post is the first sign that a kill has lost it. */
-    const isLost =
-      this.sight === 'answers' && order.wasHeldAtKill && order.phase === 'posting' && outcome === 'refused';
-    this.report(untruth && isLost ? { ...untruth, hook: 'reserve', code: 'hooks/hold-ends-early' } : untruth, called);
+    this.report(untruth && withDoubt(untruth, order, after), called);
     this.check({ clause: RULE_OF[hook], ok: true, saw: `${hook} answers ${outcome}` });
     if (hook === 'release' && (outcome === 'done' || outcome === 'absent')) order.phase = 'released';
     if (outcome !== 'done') return;
@@ -234,7 +232,7 @@ export class HooksTrial extends Trial {
 
   async kill(): Promise<void> {
     this.say('kit', 'crash', 'the hooks are killed, and started again');
-    for (const order of this.orders) if (order.phase === 'held') order.wasHeldAtKill = true;
+    for (const order of this.orders) if (order.phase === 'held') order.outlived = 'a kill';
     this.provider.isBeingKilled();
     await this.rig.connection.kill();
     this.provider.isDead();
