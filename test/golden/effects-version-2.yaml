@@ -17,6 +17,7 @@ given:
   - { call: POST /login, form: { user: "{order}" }, keep: { token: "header:X-Token" } }
   - { call: POST /graphql, graphql: "mutation { addCart {id} }", keep: { cart: /data/addCart/id } }
   - { at: bank, call: POST /mails, body: { to: "{order}" } }
+  - { sql: "select id from seats where cart = '{cart}'", before: upgrade, keep: { row: /0/id } }
 actions:
   pay:
     call: POST /carts/{cart}/pay
@@ -27,7 +28,9 @@ actions:
     failed: [{ status: 409, text: sold out }, { location: /declined }]
     pending: { status: 202 }
   refund: { call: "POST /carts/{cart}/refund", after: pay, undoes: charge, idempotent: false, without: [together] }
+  upgrade: { call: "POST /seats/{row}/upgrade", after: pay, makes: upgrade, retry: unless-booked }
 books:
+  upgrade: { call: "GET /carts/{cart}/upgrades" }
   charge: { call: "GET /carts/{cart}", state: /state, stands: [paid] }
   seat: { run: "node seats.js {order}" }
 always:

@@ -38,6 +38,9 @@ it.each([
   ['{ cart: /data/addCart/id }', '{ cart: id }', /does not say where the value is/],
   ['/state: paid', 'state: paid', /member that no answer has/],
   ['at: bank, call', 'at: banks, call', /no "banks"/],
+  ['before: upgrade', 'before: upgrades', /no "upgrades"/],
+  ['before: upgrade', 'once: true, before: upgrade', /has "once" and "before"/],
+  ['makes: upgrade,', 'makes: mail,', /The books cannot show this action/],
   ['form: { user', 'body: 1, form: { user', /two bodies/],
 ])('%s as %s is refused', (right, wrong, problem) => {
   expect(GOLDEN).toContain(right);

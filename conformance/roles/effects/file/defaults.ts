@@ -43,7 +43,13 @@ function effectFrom(name: string, written: WrittenEffect, file: EffectsFile): Ef
   const kind = preset && PRESETS[preset].kinds.find(({ path }) => paths.length === 0 || paths.includes(path));
   if (kind === undefined) return { ...written, name, routes: own };
   const named = namedAt(file, written.at ?? '');
-  const offered = [...kind.routes, ...(kind.further ?? []).filter((each) => !named.includes(shapeOf(routeText(each))))];
+  /** Refunds that the file counts as an effect of their own are no undo of the payment. */
+  const others = Object.values(file.effects).filter((each) => each !== written && each.at === written.at);
+  const taken = firstPaths(others.flatMap(routesIn));
+  const offered = [
+    ...kind.routes.filter(({ verb, path }) => verb !== 'undo' || !taken.includes(path)),
+    ...(kind.further ?? []).filter((each) => !named.includes(shapeOf(routeText(each)))),
+  ];
   const twinOf = (route: Route, among: readonly Route[]) => among.find((each) => routeText(each) === routeText(route));
   const routes = [
     ...own.map((route) => ({ ...twinOf(route, kind.routes), ...route })),

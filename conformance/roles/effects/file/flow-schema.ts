@@ -20,6 +20,7 @@ const step = z.strictObject({
   sql,
   at: name.optional().describe('The service that gets the request, in place of the program.'),
   once: z.boolean().optional().describe('It is taken once, before the steps of the customers.'),
+  before: name.optional().describe('It is taken just before this action, and not at the start.'),
 });
 
 const action = z.strictObject({
@@ -32,6 +33,7 @@ const action = z.strictObject({
   undoes: names.describe('The effects that are gone once it is done.'),
   atMost: z.literal(1).optional().describe('Only one of two customers may succeed.'),
   idempotent: z.boolean().optional().describe('Whether a client may repeat it.'),
+  retry: z.literal('unless-booked').optional().describe('A client repeats it only if the books do not show it.'),
   without,
 });
 

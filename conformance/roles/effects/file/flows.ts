@@ -25,12 +25,13 @@ function claimsOf(
 export function flowsOf(file: EffectsFile): Pick<Spec, 'given' | 'actions' | 'books' | 'always'> {
   const { given = [], actions = {}, books = {}, always = {}, effects } = file;
   return {
-    given: given.map(({ at, once, ...step }, index) => ({
+    given: given.map(({ at, once, before, ...step }, index) => ({
       name: `step-${index + 1}`,
       place: ['given', index],
       routes: [routeFrom('do', step)],
       at,
       once,
+      before,
     })),
     actions: Object.entries(actions).map(([name, action]) => ({
       name,
@@ -39,7 +40,8 @@ export function flowsOf(file: EffectsFile): Pick<Spec, 'given' | 'actions' | 'bo
       after: [action.after ?? []].flat(),
       claims: claimsOf(name, action, file),
       atMost: action.atMost,
-      idempotent: action.idempotent,
+      idempotent: action.retry === undefined ? action.idempotent : false,
+      retry: action.retry,
       without: action.without,
     })),
     books: Object.entries(books).map(([name, list]) => ({
@@ -160,6 +162,12 @@ export function checkFlows(spec: Spec, problem: Problem): void {
     for (const name of action.claims.keys()) known(name, [...effects, ...books], here);
     const isCircular = actionsBefore(action, spec).includes(action);
     problem(isCircular, [...here, 'after'], 'This action comes after itself.', 'Remove one "after" of the circle.');
+    const isUnbooked = action.retry !== undefined && !books.some(({ name }) => action.claims.has(name));
+    problem(isUnbooked, [...here, 'retry'], 'The books cannot show this action.', 'Add its effect to "books".');
+  }
+  for (const { before, once, place = [] } of spec.given) {
+    known(before, actions, [...place, 'before']);
+    problem(once === true && before !== undefined, place, 'This step has "once" and "before".', 'Keep one of them.');
   }
   for (const { name, unchangedAfter } of spec.always)
     known(unchangedAfter, actions, ['always', name, 'unchangedAfter']);

@@ -33,13 +33,13 @@ export interface Effect extends Omit<WrittenEffect, Verb> {
 }
 
 /** A request that is named in version 2. The client sends it like the `do` of an effect. */
-export interface Action extends Effect, Pick<WrittenAction, 'atMost'> {
+export interface Action extends Effect, Pick<WrittenAction, 'atMost' | 'retry'> {
   readonly after: readonly string[];
   /** The state that each effect has once the action is done. */
   readonly claims: ReadonlyMap<string, 'held' | 'stands' | 'gone'>;
 }
 
-export type Step = Effect & Pick<WrittenStep, 'once'>;
+export type Step = Effect & Pick<WrittenStep, 'once' | 'before'>;
 export type Invariant = Effect & Pick<WrittenInvariant, 'unchangedAfter'>;
 
 export interface Service extends WrittenService {

@@ -8,6 +8,7 @@ import { actionsBefore } from '../file/flows.ts';
 import { type Action, isFirst } from '../file/spec.ts';
 import type { Call, Request } from '../provider/request.ts';
 import { isUntrue } from '../rules/index.ts';
+import { isOpen } from '../verdict/claims.ts';
 import { CLIENT, callsIn } from '../verdict/events.ts';
 import { type ActionsVerdict, judgeActions } from '../verdict/judge-actions.ts';
 import type { ActionsRun, Attempt, Met } from '../verdict/runs.ts';
@@ -144,20 +145,24 @@ export class ActionRun implements Play {
     return false;
   }
 
-  private async takeSteps(customer: Customer): Promise<void> {
+  /** Those for the start, or those that come just before an action. */
+  private async takeSteps(customer: Customer, action?: Action): Promise<void> {
     const isStaff = customer === this.staff;
-    if (!isStaff) this.customers.push(customer);
+    if (!isStaff && action === undefined) this.customers.push(customer);
     this.acting = [customer];
-    for (const step of this.stage.spec.given.filter(({ once = false }) => once === isStaff))
-      await take(this.session, { ...orderOf(customer, step), keyName: step.name });
+    for (const step of this.stage.spec.given)
+      if ((step.once === true) === isStaff && step.before === action?.name)
+        await take(this.session, { ...orderOf(customer, step), keyName: step.name });
   }
 
-  /** Takes the actions that must come before this one. */
+  /** Takes the actions and the steps that must come before this action. */
   private async reach(customer: Customer, action: Action): Promise<boolean> {
     for (const before of actionsBefore(action, this.stage.spec)) {
       if (this.attempts.some((each) => each.customer === customer && each.effect === before)) continue;
+      await this.takeSteps(customer, before);
       if ((await this.carryOut(this.attempt(customer, before))) !== 'ok') return false;
     }
+    await this.takeSteps(customer, action);
     return true;
   }
 
@@ -176,9 +181,25 @@ export class ActionRun implements Play {
 
   private async carryOut(attempt: Tried): Promise<string | undefined> {
     if (!this.begin(attempt)) return undefined;
-    const heard = await this.session.clarify(attempt, 'do');
+    await this.session.clarify(attempt, 'do');
+    if (attempt.effect.retry !== undefined && isOpen(attempt) && attempt.isPending !== true)
+      await this.retryUnlessBooked(attempt);
     attempt.ended = preciseTime();
-    return heard;
+    return attempt.heard.do;
+  }
+
+  /** The client waits, and then believes the books, as a person at a back office does. */
+  private async retryUnlessBooked(attempt: Tried): Promise<void> {
+    const { stage, session } = this;
+    const isBooked = await stage.under(null, async () => {
+      await session.up();
+      await stage.quiet();
+      return this.bookkeeper.show(attempt.effect, attempt.customer);
+    });
+    stage.note('other', `${isBooked ? 'finds' : 'does not find'} ${attempt.effect.name} in the books`, CLIENT);
+    if (isBooked) attempt.heard.do = 'ok';
+    else delete attempt.heard.do;
+    await session.clarify(attempt, 'do');
   }
 
   /** Offers a point to each partner that can meet the action in this way. A run has at most one meeting. */

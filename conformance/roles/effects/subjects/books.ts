@@ -1,8 +1,9 @@
 /** Reads the program's own record and its invariants: before the first action, and at the end. */
 import { CouldNotRun } from '../../../process/could-not-run.ts';
 import { placeOf } from '../file/lookups.ts';
-import { type Effect, type Invariant, routeOf } from '../file/spec.ts';
+import { type Action, type Effect, type Invariant, routeOf } from '../file/spec.ts';
 import { pointedAt } from '../file/values.ts';
+import { stateOf } from '../verdict/claims.ts';
 import { changesIn } from '../verdict/events.ts';
 import type { ActionsRun, CustomerRun } from '../verdict/runs.ts';
 import type { Customer } from './customer.ts';
@@ -60,6 +61,12 @@ export class Bookkeeper {
       }
     }
     return { customers: runs, readings };
+  }
+
+  /** Whether the books have what the action does. */
+  async show({ claims }: Action, customer: Customer): Promise<boolean> {
+    const books = [...(await this.booksOf(customer))];
+    return books.some(([name, { changes }]) => claims.get(name) === stateOf(changes));
   }
 
   private async booksOf(customer: Customer): Promise<ReadonlyMap<string, Listed>> {
