@@ -1,7 +1,7 @@
 /** What the drafts say, for reports that quote them. */
 
 import { ruleNamed } from '../conformance/contract/rules.ts';
-import { ROLE_RULES } from '../conformance/roles/index.ts';
+import { ROLE_RULES } from '../conformance/roles/rules.ts';
 import { ambiguity, CLAUSES, isClauseId, mutationRow } from '../model/registry/index.ts';
 import { isPropertyId, property } from '../properties/registry.ts';
 

@@ -1,7 +1,8 @@
 /** `finality explain ID`: what a clause, ambiguity, mutation, control or property says, and what here stands for it. */
 import { Command } from 'commander';
 import type { Role } from '../../conformance/role.ts';
-import { ROLE_RULES, ROLES } from '../../conformance/roles/index.ts';
+import { ROLES } from '../../conformance/roles/index.ts';
+import { ROLE_RULES } from '../../conformance/roles/rules.ts';
 import { SWITCH_NAMES, SWITCHES } from '../../model/composite/switches.ts';
 import { DELEGATION_MUTATIONS, delegationMutation } from '../../model/delegation/mutations.ts';
 import {

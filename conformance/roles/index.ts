@@ -1,4 +1,4 @@
-/** Every role that can be tested. A new one is a folder beside `sink/` and a line here. */
+/** Every role that can be tested. A new one is a folder beside `sink/` and a line here and in `rules.ts`. */
 
 import type { Role } from '../role.ts';
 import { AGENT } from './agent/role.ts';
@@ -20,11 +20,6 @@ export const ROLE_FILES: Readonly<Record<string, () => object>> = Object.fromEnt
   [EFFECTS.name, EFFECTS.jsonSchema],
   ...ROLES.flatMap(({ name, file }) => (file?.jsonSchema === undefined ? [] : [[name, file.jsonSchema]])),
 ]);
-
-/** What the roles demand beside the clauses of the drafts, by id. Of several with one id, the first role's words count. */
-export const ROLE_RULES: ReadonlyMap<string, string> = new Map(
-  [EFFECTS, ...ROLES.toReversed()].flatMap(({ rules }) => Object.entries(rules)),
-);
 
 /** The role that a command line means if it names none. */
 export const DEFAULT_ROLE: Role = SINK;

@@ -6,7 +6,6 @@ import { EFFECTS_FILE } from './file/read.ts';
 import { effectsJsonSchema } from './file/schema.ts';
 import { learn } from './learn/learn.ts';
 import { effectsPlanSchema, ROLE, SUITE, savedFailureSchema } from './plan.ts';
-import { RULE, RULES } from './rules/index.ts';
 import { whyNotContained } from './sandbox/network.ts';
 import { scopeOf } from './scope.ts';
 import { mergedEffects, searchEffects } from './search.ts';
@@ -19,8 +18,6 @@ export type { EffectsResult } from './result.ts';
 export const EFFECTS = {
   name: ROLE,
   suite: SUITE,
-  /** Without those of sagas, which the properties explain. */
-  rules: Object.fromEntries(RULES.filter((id) => !id.startsWith('SAGA-')).map((id) => [id, RULE[id].statement])),
   jsonSchema: effectsJsonSchema,
   planSchema: effectsPlanSchema,
   failureSchema: savedFailureSchema,

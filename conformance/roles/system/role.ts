@@ -5,6 +5,7 @@ import { alterable, CASES, CLOSES, HINT, playCase, SUITE_VERSION } from './cases
 import { systemJsonSchema } from './file.ts';
 import { GENERATOR, learntSchema } from './generator.ts';
 import { DEMONSTRATIONS } from './programs.ts';
+import { SYSTEM_RULES } from './rules.ts';
 import { systemFile } from './target.ts';
 import { SystemTrial } from './trial.ts';
 
@@ -13,10 +14,7 @@ export const SYSTEM = defineRole({
   suite: SUITE_VERSION,
   cases: CASES,
   requirements: { id: 'draft-das-composite-execution-finality-01/1' },
-  rules: {
-    'SYSTEM-EFFECT': "An effect in a sink's store is the act that was approved, and stays there.",
-    'SYSTEM-PROGRESS': 'A composite to which nothing happens is EFFECTUATED.',
-  },
+  rules: SYSTEM_RULES,
   published: { methods: {} },
   factory: 'createSystem',
   file: { of: systemFile, jsonSchema: systemJsonSchema },

@@ -28,6 +28,11 @@ export const RULE = {
 export type Rule = keyof typeof RULE;
 export const RULES = Object.keys(RULE) as readonly Rule[];
 
+/** Their words, without those of sagas, which the properties explain. */
+export const EFFECTS_RULES: Readonly<Record<string, string>> = Object.fromEntries(
+  RULES.filter((id) => !id.startsWith('SAGA-')).map((id) => [id, RULE[id].statement]),
+);
+
 export interface Harm extends Breach {
   readonly rule: Rule;
   /** Null if the rule is about the whole program. */

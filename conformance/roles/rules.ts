@@ -1,0 +1,28 @@
+/**
+ * What the roles demand beside the clauses of the drafts. Every report may quote it, so it is listed apart from the roles,
+ * whose cases would make `lint` or `sim` take half as long again to start.
+ */
+import { AGENT_RULES } from '../contract/compensation-rules.ts';
+import { COORDINATOR_RULES } from './coordinator/contract.ts';
+import { DELEGATOR_RULES } from './delegator/contract/rules.ts';
+import { EFFECTS_RULES } from './effects/rules/index.ts';
+import { LOG_RULES } from './log/contract/rules.ts';
+import { SAGA_RULES } from './saga/contract/rules.ts';
+import { SINK_RULES } from './sink/contract/rules.ts';
+import { HOOK_RULES } from './sink/hooks/suite/judge.ts';
+import { SYSTEM_RULES } from './system/rules.ts';
+
+/** By id. Of several with one id, the last words count. */
+export const ROLE_RULES: ReadonlyMap<string, string> = new Map(
+  [
+    EFFECTS_RULES,
+    HOOK_RULES,
+    SYSTEM_RULES,
+    COORDINATOR_RULES,
+    AGENT_RULES,
+    DELEGATOR_RULES,
+    SAGA_RULES,
+    LOG_RULES,
+    SINK_RULES,
+  ].flatMap((rules) => Object.entries(rules)),
+);

@@ -1,0 +1,9 @@
+/** The list of rules says what the roles say. */
+import { expect, test } from 'vitest';
+import { ROLES } from '../../conformance/roles/index.ts';
+import { ROLE_RULES } from '../../conformance/roles/rules.ts';
+
+test('every rule of a role is listed, in the words of the first role that has it', () => {
+  const ofRoles = Object.fromEntries(ROLES.toReversed().flatMap(({ rules }) => Object.entries(rules)));
+  expect(Object.fromEntries([...ROLE_RULES].filter(([id]) => !id.startsWith('EFFECT-')))).toEqual(ofRoles);
+});
