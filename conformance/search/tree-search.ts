@@ -26,8 +26,13 @@ export interface TreePlan {
 }
 
 export interface TreeOptions<Run extends Played> extends TreePlan, DriverOptions {
-  /** `root` is the run without faults, once it is known. Undefined if the run was cut short, or cannot be had. */
-  play(schedule: FaultSchedule, root: Run | undefined): Promise<Run | undefined>;
+  /**
+   * `root` is the run without faults, once it is known. `isRepeat`: an earlier play is to be confirmed. Undefined if the run
+   * was cut short, or cannot be had.
+   */
+  play(schedule: FaultSchedule, root: Run | undefined, isRepeat: boolean): Promise<Run | undefined>;
+  /** The single faults that pruning keeps; by default all. */
+  readonly prunedSingles?: (schedules: readonly FaultSchedule[], root: Run) => readonly FaultSchedule[];
   /** Reads a run back from the journal. */
   readonly runSchema: z.ZodType<Run>;
   /** A failure that may be the machine's fault counts only if a second play fails too. Otherwise it is `withdrawn`. */
@@ -118,7 +123,7 @@ class TreeStrategy<Run extends Played> implements Strategy<string, TreeFailure<R
   }
 
   private async grow(root: Run): Promise<void> {
-    const { depth, isPruned, samples, seed, only } = this.options;
+    const { depth, isPruned, samples, seed, only, prunedSingles } = this.options;
     if (only !== undefined) {
       const given = only.filter((schedule) => schedule.length > 0);
       if (given.length > 0) await this.playLevel(Math.max(...given.map(({ length }) => length)), given.length, given);
@@ -129,7 +134,12 @@ class TreeStrategy<Run extends Played> implements Strategy<string, TreeFailure<R
       const parents = this.levels.at(-1)?.nodes ?? [];
       const all = parents.flatMap(childrenOf);
       if (faults > 2) planned = sampledChildren(planned, parents, samples, seed);
-      else planned = likeliestFirst(faults === 2 && isPruned ? prunedChildren(parents, root) : all, root);
+      else if (!isPruned) planned = likeliestFirst(all, root);
+      else
+        planned = likeliestFirst(
+          faults === 2 ? prunedChildren(parents, root) : (prunedSingles?.(all, root) ?? all),
+          root,
+        );
       await this.playLevel(faults, all.length, planned.filter(this.isMine));
     }
   }
@@ -187,7 +197,7 @@ class TreeStrategy<Run extends Played> implements Strategy<string, TreeFailure<R
     if (!runs.has(key))
       runs.set(
         key,
-        driver.once({ key, schema: options.runSchema }, () => options.play(schedule, root)),
+        driver.once({ key, schema: options.runSchema }, () => options.play(schedule, root, play !== 0)),
       );
     const run = await runs.get(key);
     return run && { schedule, run };

@@ -1,20 +1,19 @@
-/** Plays schedules against the program of an effects file: each in a stage of its own, at a site that is free. */
+/** Plays schedules against the program of an effects file, each by a job that is free. */
 import { mkdtempSync, realpathSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { misspeltName } from '../../../model/nearest-name.ts';
 import { killStrays } from '../../process/launch/process.ts';
 import type { FaultSchedule } from '../../search/faults.ts';
 import { Database } from './database/database.ts';
 import { DatabaseServer } from './database/server.ts';
-import { reportIdleNames } from './file/idle-names.ts';
-import type { Action, Spec } from './file/spec.ts';
+import type { Spec } from './file/spec.ts';
+import { Job, type Part } from './job.ts';
+import { isReused, Reuse } from './reuse.ts';
 import { removeFolder, startJanitor } from './sandbox/janitor.ts';
 import { Site } from './sandbox/site.ts';
-import { SUBJECTS } from './subjects/index.ts';
 import type { Run } from './subjects/run.ts';
-import { Stage, type Watcher } from './subjects/stage.ts';
-import { joined, summaryOf } from './subjects/summary.ts';
+import type { Watcher } from './subjects/stage.ts';
+import { joined } from './subjects/summary.ts';
 
 export interface PlayerOptions {
   readonly spec: Spec;
@@ -23,6 +22,8 @@ export interface PlayerOptions {
   readonly isContained: boolean;
   /** Statements get only the faults that can make a difference. */
   readonly isPruned?: boolean;
+  /** One process may serve many schedules, if the file allows it. */
+  readonly mayReuse?: boolean;
   readonly signal?: AbortSignal | undefined;
   readonly watcher?: Watcher;
 }
@@ -32,91 +33,71 @@ export class EffectsPlayer {
   private readonly folder = realpathSync(mkdtempSync(join(tmpdir(), 'finality-')));
   private readonly dismissJanitor = startJanitor(this.folder);
   private readonly sites: Site[] = [];
-  private readonly free: Site[] = [];
+  private readonly free: Job[] = [];
   private readonly databases: DatabaseServer | undefined;
-  private readonly stages = new Set<Stage>();
+  private readonly reuse: Reuse | undefined;
 
   constructor(options: PlayerOptions) {
+    const { spec, mayReuse = false } = options;
     this.options = options;
-    this.databases = options.spec.database && new DatabaseServer(options.spec.database, this.folder);
-    options.signal?.addEventListener('abort', this.haltAll);
+    this.databases = spec.database && new DatabaseServer(spec.database, this.folder);
+    this.reuse = mayReuse && isReused(spec) ? new Reuse(spec) : undefined;
     /** For a process that ends before its search does. */
     process.once('exit', this.removeAll);
   }
 
   /** Undefined if the search was ended first. */
-  readonly play = async (schedule: FaultSchedule, root: Run | undefined): Promise<Run | undefined> => {
+  readonly play = async (
+    schedule: FaultSchedule,
+    root: Run | undefined,
+    isRepeat = false,
+  ): Promise<Run | undefined> => {
     const { actions } = this.options.spec;
     if (actions.length === 0 || schedule.length > 0) {
       const action = actions.find(({ name }) => schedule[0]?.at.startsWith(`${name}/`)) ?? actions[0];
-      return this.playStage(schedule, root, action);
+      return this.playPart({ schedule, root, action }, isRepeat);
     }
     /** Each action begins with a program and a state of its own, so a schedule needs to play only one of them. */
     const runs: Run[] = [];
     for (const action of actions) {
-      const run = await this.playStage(schedule, root, action);
+      const run = await this.playPart({ schedule, root, action }, isRepeat);
       if (run === undefined || run.broken.length > 0 || run.unjudged !== null) return run && joined([run, ...runs]);
       runs.push(run);
     }
     return joined(runs);
   };
 
-  private async playStage(schedule: FaultSchedule, root: Run | undefined, action?: Action): Promise<Run | undefined> {
-    const { spec, here, signal, watcher } = this.options;
-    const isEnded = () => signal?.aborted === true;
-    if (isEnded()) return undefined;
-    const site = this.free.pop() ?? (await this.site());
-    const stage = new Stage({ spec, site, here, schedule, root, watcher, action });
-    stage.database = this.databases && new Database(stage, this.databases, this.options.isPruned !== false);
-    this.stages.add(stage);
-    try {
-      if (isEnded()) return undefined;
-      if (stage.isFaultless) lookUpFile(stage);
-      const run = summaryOf(stage, await stage.play(SUBJECTS[spec.kind].open(stage)));
-      return isEnded() ? undefined : run;
-    } finally {
-      await stage.end();
-      await stage.database?.close();
-      this.stages.delete(stage);
-      this.free.push(site);
-    }
-  }
-
   async close(): Promise<void> {
-    this.options.signal?.removeEventListener('abort', this.haltAll);
+    await Promise.all(this.free.map((job) => job.clear()));
     await this.databases?.close();
     await Promise.all(this.sites.map((site) => site.close()));
     process.removeListener('exit', this.removeAll);
     this.removeAll();
   }
 
-  private async site(): Promise<Site> {
-    const site = new Site(this.options.spec, this.folder);
-    this.sites.push(site);
-    await site.open(this.options.isContained);
-    return site;
+  private async playPart(part: Part, isRepeat: boolean): Promise<Run | undefined> {
+    if (this.options.signal?.aborted === true) return undefined;
+    const job = this.free.pop() ?? (await this.job());
+    try {
+      return await ((part.root && this.reuse?.play(job, part, part.root, isRepeat)) ?? job.playFresh(part));
+    } finally {
+      this.free.push(job);
+    }
   }
 
-  private readonly haltAll = (): void => {
-    for (const stage of this.stages) stage.halt();
-  };
+  private async job(): Promise<Job> {
+    const { spec, here, watcher, signal, isContained, isPruned = true } = this.options;
+    const site = new Site(spec, this.folder);
+    this.sites.push(site);
+    await site.open(isContained);
+    const isKeeping = this.reuse !== undefined;
+    const newDatabase = () => this.databases && new Database(this.databases, { isPruned, isKeeping });
+    return new Job({ spec, here, watcher, signal, site, isKeeping, newDatabase });
+  }
 
   private readonly removeAll = (): void => {
     killStrays(this.folder);
     removeFolder(this.folder);
     this.dismissJanitor();
   };
-}
-
-/** The names that need no call to be missed. Each effect at a service is missed until a call is for it. */
-function lookUpFile({ spec, lookups }: Stage): void {
-  reportIdleNames(spec, lookups);
-  for (const { name } of spec.effects.filter(({ at }) => at !== undefined))
-    lookups.miss(['effects', name], `no call was for ${name}`, false);
-  for (const [index, name] of (spec.passEnv ?? []).entries()) {
-    if (process.env[name] !== undefined) continue;
-    const meant = misspeltName(name, Object.keys(process.env));
-    const nearest = meant === undefined ? '' : `; the nearest is "${meant}"`;
-    lookups.miss(['passEnv', index], `${name} is not set, so the program did not get it${nearest}`, false);
-  }
 }

@@ -2,6 +2,7 @@
 import { effortOf } from './effort.ts';
 import { type Effect, routeOf, type Spec } from './file/spec.ts';
 import type { EffectsPlan } from './plan.ts';
+import { isReused } from './reuse.ts';
 import { labelOf, RULE, RULES, type Rule } from './rules/index.ts';
 import { SUBJECTS } from './subjects/index.ts';
 
@@ -50,6 +51,7 @@ function limitationsOf(spec: Spec, isContained: boolean): string[] {
     [spec.database !== undefined && spec.actions.length === 0, 'races between two statements: rivals need "actions"'],
     [spec.database?.ignore !== undefined, 'faults at the statements that the file ignores'],
     [spec.actions.length > 1, 'three requests that meet'],
+    [isReused(spec), 'faults that need a process which has served nobody yet: "serve": { "fresh": true }'],
     [isRunning, 'kills: the server was running already'],
     [mocked.length > 0, `whether the real ${mocked.join(', ')} ${mocked.length === 1 ? 'is' : 'are'} like the mock`],
     [

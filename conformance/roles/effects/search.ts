@@ -7,6 +7,7 @@ import { searchTree, type TreeOptions } from '../../search/tree-search.ts';
 import type { Spec } from './file/spec.ts';
 import type { EffectsPlan } from './plan.ts';
 import { EffectsPlayer } from './player.ts';
+import { prunedSingles } from './pruning.ts';
 import { type EffectsResult, resultOf, type Stop, withoutConsequences } from './result.ts';
 import { labelOf } from './rules/index.ts';
 import { type Run, runSchema } from './subjects/run.ts';
@@ -45,6 +46,7 @@ const treeOf = (plan: EffectsPlan): Omit<TreeOptions<Run>, 'play'> => {
     ...rest,
     runSchema,
     doubt: HANGS,
+    prunedSingles,
     telling: withoutConsequences,
     ...(only === null ? {} : { only: only.map(({ steps }) => steps) }),
   };
@@ -55,7 +57,14 @@ export async function searchEffects(plan: EffectsPlan, options: SearchOptions): 
   const { server } = spec;
   /** Without a network of their own, two runs cannot both have one port. */
   const jobs = !plan.isContained && (typeof server?.port === 'number' || server?.url !== undefined) ? 1 : options.jobs;
-  const player = new EffectsPlayer({ spec, here, isContained: plan.isContained, isPruned: plan.isPruned, signal });
+  const player = new EffectsPlayer({
+    spec,
+    here,
+    isContained: plan.isContained,
+    isPruned: plan.isPruned,
+    mayReuse: plan.only === null,
+    signal,
+  });
   const began = preciseTime();
   const labels = new Set<string>();
   let levelBegan = began;

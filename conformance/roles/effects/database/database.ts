@@ -1,4 +1,4 @@
-/** The database of one run: a copy of its own, behind a port that records each statement and gives it the fault that is due. */
+/** The database of one deployment: a copy of its own, behind a port that records each statement and gives it the fault that is due. */
 import { type AddressInfo, connect, type Server, type Socket } from 'node:net';
 import { CouldNotRun } from '../../../process/could-not-run.ts';
 import type { FaultName } from '../../../search/faults.ts';
@@ -9,7 +9,8 @@ import type { Site } from '../sandbox/site.ts';
 import { type CallEvent, DATABASE, type Event, type Phase, PROGRAM } from '../verdict/events.ts';
 import type { Account, Link, Statement } from './engine.ts';
 import type { DatabaseServer } from './server.ts';
-import { faultsAt, kindOf, nameOf, shapeOf } from './statements.ts';
+import { Snapshot } from './snapshot.ts';
+import { faultsAt, kindOf, nameOf, shapeOf, type Tables, tablesOf } from './statements.ts';
 
 /** What the database needs of the run. */
 export interface Host {
@@ -23,30 +24,40 @@ export interface Host {
   scrubbed(text: string): string;
   helper(name: string, command: string): Promise<string>;
   meet(call: string, label: string): Promise<void>;
+  mayBePoll(call: string): void;
   faultAt<Name extends FaultName>(call: string, faults: readonly Name[]): Name | undefined;
   record(event: Event): void;
   disturbed(ms: number): void;
   kill(): Promise<void>;
 }
 
+export interface DatabaseOptions {
+  /** Statements get only the faults that can make a difference. */
+  readonly isPruned: boolean;
+  /** It may serve several runs. */
+  readonly isKeeping: boolean;
+}
+
 export class Database {
-  private readonly host: Host;
+  /** Of the statements that were fault points, by their names. */
+  readonly tables = new Map<string, Tables>();
+  /** The run that it serves, or has served last. */
+  private host: Host | undefined;
   private readonly server: DatabaseServer;
-  private readonly isPruned: boolean;
+  private readonly options: DatabaseOptions;
   private readonly sockets = new Set<Socket>();
-  /** How often each statement came while no request was open. */
-  private readonly unasked = new Map<string, number>();
   private readonly parts = new Map<string, unknown>();
   private opening: Promise<void> | undefined;
   private listener: Server | undefined;
   private link: Promise<Link> | undefined;
+  private readonly links: Promise<Link>[] = [];
+  private snapshot: Promise<Snapshot | undefined> | undefined;
   private name = '';
   private copy: string | undefined;
 
-  constructor(host: Host, server: DatabaseServer, isPruned: boolean) {
-    this.host = host;
+  constructor(server: DatabaseServer, options: DatabaseOptions) {
     this.server = server;
-    this.isPruned = isPruned;
+    this.options = options;
   }
 
   /** `url`, or a part of it. */
@@ -54,14 +65,26 @@ export class Database {
     return this.parts.get(name);
   }
 
-  /** The program sends this statement by itself, again and again, so no run can be told to strike a certain one. */
-  isPolled(call: string): boolean {
-    return [...this.unasked].some(([name, times]) => times > 1 && call.includes(`sql(${name})`));
+  open(host: Host): Promise<void> {
+    this.host = host;
+    this.opening ??= this.begin(host);
+    return this.opening;
   }
 
-  open(): Promise<void> {
-    this.opening ??= this.begin();
-    return this.opening;
+  /** Notes its rows when the server is ready for the first time, since that may have added some. */
+  async keep(): Promise<void> {
+    const taken = async () => {
+      const snapshot = new Snapshot(this.server.engine, await this.newLink());
+      await snapshot.take();
+      return snapshot;
+    };
+    if (this.options.isKeeping) this.snapshot ??= taken().catch(() => undefined);
+    await this.snapshot;
+  }
+
+  /** Puts those rows back. False if that cannot be done, for example while the program holds a lock. */
+  async restore(): Promise<boolean> {
+    return (await (await this.snapshot)?.restore().catch(() => false)) ?? false;
   }
 
   /** The rows of a query of the file, as JSON. It does not go through the port. */
@@ -85,17 +108,22 @@ export class Database {
     this.listener?.close();
     this.hangUp();
     if (this.copy !== undefined) await this.server.drop(this.copy);
-    await this.link?.then((link) => link.close()).catch(() => {});
+    for (const opened of this.links) await opened.then((link) => link.close()).catch(() => {});
   }
 
-  private async linked(): Promise<Link> {
-    const account = await this.server.account();
-    this.link ??= this.server.engine.connect(account, this.name);
+  private linked(): Promise<Link> {
+    this.link ??= this.newLink();
     return this.link;
   }
 
-  private async begin(): Promise<void> {
-    const { host, server } = this;
+  private newLink(): Promise<Link> {
+    const link = this.server.account().then((account) => this.server.engine.connect(account, this.name));
+    this.links.push(link);
+    return link;
+  }
+
+  private async begin(host: Host): Promise<void> {
+    const { server } = this;
     const account = await server.account();
     this.listener = (await host.site.network.listen(0)).unref().on('connection', (near) => this.accept(near, account));
     const { port } = this.listener.address() as AddressInfo;
@@ -138,6 +166,7 @@ export class Database {
 
   private async deal(statement: Statement, near: Socket): Promise<void> {
     const { host } = this;
+    if (host === undefined) return void (await statement.send(true));
     const { life, phase, spec } = host;
     const { text, isInTransaction } = statement;
     const isIgnored = spec.database?.ignore?.some((part) => text.includes(part)) === true;
@@ -146,9 +175,10 @@ export class Database {
     const shape = shapeOf(host.scrubbed(text));
     const [label, kind] = [nameOf(shape), kindOf(shape)];
     const call = `sql(${label})`;
-    if (phase === 'background') this.unasked.set(label, (this.unasked.get(label) ?? 0) + 1);
+    host.mayBePoll(call);
+    if (kind === 'read' || kind === 'write') this.tables.set(label, tablesOf(shape, kind));
     if (kind !== 'upkeep') await host.meet(call, label);
-    const faults = allowed(faultsAt(kind, isInTransaction, this.isPruned), spec);
+    const faults = allowed(faultsAt(kind, isInTransaction, this.options.isPruned), spec);
     const fault = (kind === 'upkeep' || near.destroyed ? undefined : host.faultAt(call, faults)) ?? null;
     const about = { effect: null, verb: null, subject: '', key: null, changes: [], isReplay: false };
     const heard = fault === null ? 'ok' : 'unknown';

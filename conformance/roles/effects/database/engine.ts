@@ -53,6 +53,11 @@ export interface Engine {
   readonly stopSignal: NodeJS.Signals;
   connect(account: Account, database: string | undefined): Promise<Link>;
   copy(admin: Link, template: string, name: string, account: Account): Promise<void>;
+  /** A checksum of the rows of each table, by its quoted name. */
+  checksums(link: Link): Promise<ReadonlyMap<string, string>>;
+  copyRows(link: Link, from: string, to: string): Promise<void>;
+  /** The settings with which a connection can write rows in any order, and does not wait long for a lock. */
+  readonly unguarded: readonly string[];
   /** Also while it has connections. */
   drop(admin: Link, name: string): Promise<void>;
   /** Whether a statement in this database waits for a lock. */

@@ -8,6 +8,8 @@ import { passMysql } from './mysql-wire.ts';
 /** Nothing of it needs to survive a crash of the server. */
 const SETTINGS = ['--innodb-flush-log-at-trx-commit=0', '--innodb-log-file-size=8M', '--innodb-buffer-pool-size=32M'];
 
+const UNCHECKED = "set foreign_key_checks = 0, sql_mode = 'NO_AUTO_VALUE_ON_ZERO'";
+
 const quoted = (name: unknown): string => `\`${String(name).replaceAll('`', '``')}\``;
 
 /** What a database has, in the order in which it can be made. Triggers come after the rows, which must not fire them. */
@@ -18,10 +20,10 @@ const objectsIn = (database: string): string => `
   union all select 2, 'trigger', trigger_name from information_schema.triggers where trigger_schema = '${database}'
   order by turn, kind`;
 
-async function copyRows(admin: Link, template: string, table: string): Promise<void> {
-  const columns = await admin.rows(`show columns from ${table}`);
+async function copyRows(link: Link, from: string, to: string): Promise<void> {
+  const columns = await link.rows(`show columns from ${to}`);
   const stored = columns.filter(({ Extra }) => !/VIRTUAL|STORED/.test(String(Extra))).map(({ Field }) => quoted(Field));
-  await admin.rows(`insert into ${table} (${stored}) select ${stored} from ${template}.${table}`);
+  await link.rows(`insert into ${to} (${stored}) select ${stored} from ${from}`);
 }
 
 export const MYSQL: Engine = {
@@ -57,17 +59,25 @@ export const MYSQL: Engine = {
   /** There are no templates, so each object is made again. The connection is in a database of the harness from here on. */
   async copy(admin, template, name) {
     await admin.rows(`create database ${name}`);
-    await admin.rows("set foreign_key_checks = 0, sql_mode = 'NO_AUTO_VALUE_ON_ZERO'");
+    await admin.rows(UNCHECKED);
     for (const { kind, name: object } of await admin.rows(objectsIn(template))) {
       await admin.rows(`use ${template}`);
       const [shown = {}] = await admin.rows(`show create ${kind} ${quoted(object)}`);
       const [, text] = Object.entries(shown).find(([column]) => /^(Create |SQL Original)/.test(column)) ?? [];
       await admin.rows(`use ${name}`);
       await admin.rows(String(text).replaceAll(template, name));
-      if (kind === 'table') await copyRows(admin, template, quoted(object));
+      if (kind === 'table') await copyRows(admin, `${template}.${quoted(object)}`, quoted(object));
     }
     await admin.rows(`use ${template}`);
   },
+  async checksums(link) {
+    const listed = await link.rows("show full tables where table_type = 'BASE TABLE'");
+    const tables = listed.map((row) => quoted(Object.values(row)[0]));
+    const rows = tables.length === 0 ? [] : await link.rows(`checksum table ${tables}`);
+    return new Map(tables.map((table, turn) => [table, String(rows[turn]?.Checksum)]));
+  },
+  copyRows,
+  unguarded: [UNCHECKED, 'set innodb_lock_wait_timeout = 1, lock_wait_timeout = 1'],
   async drop(admin, name) {
     const others = `select id from information_schema.processlist where db = '${name}' and id <> connection_id()`;
     for (const { id } of await admin.rows(others)) await admin.rows(`kill ${id}`).catch(() => {});

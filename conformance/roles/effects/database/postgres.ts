@@ -17,6 +17,9 @@ const SETTINGS = [
   'dynamic_shared_memory_type=mmap',
 ];
 
+const TABLES = `select format('%I.%I', nspname, relname) as name from pg_class join pg_namespace n on n.oid = relnamespace
+  where relkind = 'r' and nspname !~ '^(pg_|information_schema$)' order by 1`;
+
 export const POSTGRES: Engine = {
   scheme: 'postgresql',
   port: PORT,
@@ -44,6 +47,18 @@ export const POSTGRES: Engine = {
   async copy(admin, template, name) {
     await admin.rows(`create database ${name} template ${template}`);
   },
+  async checksums(link) {
+    const tables = (await link.rows(TABLES)).map(({ name }) => String(name));
+    const sums = tables.map((table, turn) => `select ${turn}, sum(hashtextextended((t.*)::text, 0)) from ${table} t`);
+    const rows = await link.rows(tables.length === 0 ? '' : `${sums.join(' union all ')} order by 1`);
+    return new Map(tables.map((table, turn) => [table, String(rows[turn]?.sum)]));
+  },
+  async copyRows(link, from, to) {
+    const [{ stored } = {}] = await link.rows(`select string_agg(quote_ident(attname), ', ') as stored from pg_attribute
+      where attrelid = '${POSTGRES.escaped(to)}'::regclass and attnum > 0 and not attisdropped and attgenerated = ''`);
+    await link.rows(`insert into ${to} (${stored}) overriding system value select ${stored} from ${from}`);
+  },
+  unguarded: ["set session_replication_role = replica; set lock_timeout = '1s'"],
   async drop(admin, name) {
     await admin.rows(`drop database if exists ${name} with (force)`);
   },

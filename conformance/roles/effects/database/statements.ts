@@ -33,6 +33,25 @@ export function kindOf(shape: string): Kind {
   return parts.length === 0 ? 'upkeep' : parts.every((part) => READ.test(part)) ? 'read' : 'write';
 }
 
+export interface Tables {
+  readonly isRead: boolean;
+  /** Of a write, those that it writes; none if its text does not show them, as in the call of a function. */
+  readonly names: string[];
+}
+
+const NAMED = {
+  read: /(?:\b(?:from|join) |, ?)([\w."`]+)/gi,
+  write: /\b(?:into|(?<!(?:do|for|key) )update|delete from) ([\w."`]+)/gi,
+};
+const LOCKING = /\bfor (no key |key )?(update|share)\b|\block in share mode\b/i;
+
+/** A read that takes a lock counts as a write. A column may be taken for a table, which only keeps a fault. */
+export function tablesOf(shape: string, kind: 'read' | 'write'): Tables {
+  const text = kind === 'read' ? shape.slice(shape.search(/ from /i)) : shape;
+  const names = [...text.matchAll(NAMED[kind])].map(([, name = '']) => name.replace(/.*\.|["`]/g, '').toLowerCase());
+  return { isRead: kind === 'read' && !LOCKING.test(shape), names: [...new Set(names)] };
+}
+
 export type StatementFault = 'kill-after' | 'reply-lost' | 'serialization-failure';
 
 /** A kill after a read, or inside a transaction, leaves the database as a kill at the point before it does. */

@@ -124,12 +124,15 @@ export const effectsFileSchema = z.strictObject({
   version: z.literal([1, 2]),
   guessed: z.array(z.string()).optional().describe('What `finality learn` guessed. Check each line, then delete it.'),
   run: command.optional().describe('A program that calls services, does one job and exits.'),
-  serve: z.strictObject(server).optional().describe('An HTTP service.'),
+  serve: z
+    .strictObject({ ...server, fresh: z.boolean().optional().describe('Every schedule starts it anew.') })
+    .optional()
+    .describe('An HTTP service.'),
   mcp: z
     .strictObject({ ...server, path: pointer.optional() })
     .optional()
     .describe('An MCP server: over stdio, or over HTTP if it has a port or a URL.'),
-  worker: command.optional().describe('Runs beside `run`, and is what the kills hit.'),
+  worker: command.optional().describe('Runs beside the program, and kills hit it.'),
   setup: command.optional().describe('Runs before each schedule.'),
   recover: command.optional().describe('Runs after each schedule, without faults, before the verdict.'),
   cwd: text.optional(),
@@ -170,6 +173,7 @@ export const effectsFileSchema = z.strictObject({
       slowMs: z.int().min(1).max(3_600_000).optional(),
       lateMs: z.int().min(0).max(3_600_000).optional(),
       rivalMs: z.int().min(1).max(3_600_000).optional(),
+      repairMs: z.int().min(0).max(3_600_000).optional(),
       settleMs: z.int().min(0).max(3_600_000).optional(),
     })
     .optional(),

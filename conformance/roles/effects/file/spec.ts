@@ -58,6 +58,7 @@ export const LIMITS = {
   lateMs: Number.POSITIVE_INFINITY,
   settleMs: 500,
   rivalMs: 1_000,
+  repairMs: 10_000,
 };
 
 export type ServerSpec = NonNullable<EffectsFile['mcp']>;

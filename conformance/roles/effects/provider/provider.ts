@@ -28,6 +28,7 @@ export interface Host extends Conditions {
   subjectOf(call: Call): string | undefined;
   /** Holds a call while another request runs. */
   meet(call: string, label: string): Promise<void>;
+  mayBePoll(call: string): void;
   /** The run cannot be judged. */
   refuse(error: CouldNotRun): void;
   flooded(): void;
@@ -211,6 +212,7 @@ export class Provider {
     },
   ): Recorded {
     const { life, phase } = this.host;
+    if (this.host.spec.actions.length > 0 && (about.verb === null || isRead(about.verb))) this.host.mayBePoll(name);
     const fault = this.executor.faultFor(name, about.subject, faults);
     const unanswered = { changes: [], isReplay: false, heard: 'unknown', reply: '' } as const;
     const event: Recorded = {

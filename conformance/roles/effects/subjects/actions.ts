@@ -48,6 +48,7 @@ export class ActionRun implements Play {
   private secondSent: Promise<unknown> | undefined;
   private met: Met | undefined;
   private fault: ServiceFault | null = null;
+  private sparedFrom: number | undefined;
   private isAmbiguous = false;
   private acceptedOtherPayload = false;
 
@@ -85,12 +86,11 @@ export class ActionRun implements Play {
     const { stage, session } = this;
     try {
       await session.up();
-      if (await this.prepared()) await stage.under({ name: `${this.tested.effect.name}/` }, () => this.underFaults());
-      this.acting = this.customers;
-      await session.deliveries.drain();
-      await session.up();
-      await stage.quiet();
+      const scope = (await this.prepared()) ? { name: `${this.tested.effect.name}/` } : null;
+      if (scope !== null) await stage.under(scope, () => this.underFaults());
+      await stage.under(scope, () => this.afterAnswers());
       await stage.settle();
+      await this.awaitRepair();
       await stage.recover();
       return await this.judged();
     } catch (error) {
@@ -256,6 +256,37 @@ export class ActionRun implements Play {
     else if (this.due('answer', 'followed') && second !== undefined) await this.carryOut(second);
   }
 
+  /** What a worker, or the server itself, does after the last answer gets faults and rivals too. */
+  private async afterAnswers(): Promise<void> {
+    const { stage, session, second } = this;
+    const [points, events] = [stage.injector.points.length, stage.events.length];
+    do {
+      if (second?.began !== undefined && second.ended === undefined) await this.carryOut(second);
+      this.acting = this.customers;
+      await session.deliveries.drain();
+      await (stage.isHurried ? session.up() : session.calm());
+      await this.secondSent;
+    } while (second?.began !== undefined && second.ended === undefined);
+    const isWorking = callsIn(stage.events.slice(events)).some(({ changes }) => changes.length > 0);
+    if (!isWorking && stage.spec.worker === undefined) this.sparedFrom = points;
+  }
+
+  /** A job that a fault has hit may be taken up again only after a pause, and a worker may be slow to start. */
+  private async awaitRepair(): Promise<void> {
+    const { stage, session } = this;
+    const { repairMs } = stage.spec.limits;
+    const isHit = callsIn(stage.events).some(({ phase, fault }) => phase === 'background' && fault !== null);
+    if (!isHit && !stage.isHurried && stage.spec.worker === undefined) return;
+    const until = preciseTime() + repairMs;
+    while ((await this.verdict()).harms.some(({ rule }) => rule !== 'SAGA-DOUBLE')) {
+      if (preciseTime() > until)
+        return stage.note('other', `waits ${repairMs} ms (limits.repairMs) for a repair`, CLIENT);
+      await session.calm();
+      await stage.settle();
+      if (stage.isHurried) return;
+    }
+  }
+
   /** Holds a call while the second request runs: to its end, or until it seems to wait for the first. */
   private async rival(label: string): Promise<void> {
     const { stage, second } = this;
@@ -312,6 +343,8 @@ export class ActionRun implements Play {
       consequences,
       warnings: [...warnings, ...unsent],
       ending,
+      isDone: this.tested.heard.do === 'ok',
+      sparedFrom: this.sparedFrom,
       shown: withStderr(stage, shown, isBroken),
     };
   }

@@ -14,6 +14,10 @@ export interface Judged {
   readonly ending: string;
   /** The events that explain the harms. */
   readonly shown?: readonly Event[];
+  /** The action that the run is about has succeeded. */
+  readonly isDone?: boolean;
+  /** From this index on, its points are likely the program's upkeep, and get no faults. */
+  readonly sparedFrom?: number | undefined;
   readonly orders?: Run['orders'];
 }
 

@@ -28,6 +28,8 @@ export const runSchema = playedSchema.extend({
   hasBackground: z.boolean().default(false),
   /** Only of the run without faults: the successes that its client got. */
   answers: z.array(z.string()).default([]),
+  /** Only of the run without faults: the tables that each of its statements names. */
+  tables: z.record(z.string(), z.object({ isRead: z.boolean(), names: z.array(z.string()) })).default({}),
   names: lookedUpSchema.default({ found: [], missed: [] }),
   /** Whose fault it is if the run has no verdict. */
   blame: z.enum(FAULTS).nullable(),

@@ -7,7 +7,7 @@ import { mcpClient } from './mcp-client.ts';
 import { ServerRun } from './server.ts';
 import type { Problem, Subject } from './subject.ts';
 
-const idle = { outcome: 'Remove it.', worker: 'Remove it.', allOrNone: 'Remove it.' };
+const idle = { outcome: 'Remove it.', allOrNone: 'Remove it.' };
 
 const playOf =
   (clientOf: ClientOf): Subject['open'] =>
@@ -42,6 +42,12 @@ export const MCP_SERVER: Subject = {
 function checkServer(spec: Spec, problem: Problem): void {
   const { kind, server: { run, url } = {} } = spec;
   problem(spec.keyForm !== undefined && spec.key === undefined, ['keyForm'], 'No key is sent.', 'Add "key".');
+  problem(
+    spec.worker !== undefined && spec.actions.length === 0,
+    ['worker'],
+    'A server has a worker only beside "actions".',
+    'Write its requests as actions, or start the worker in "run".',
+  );
   checkSigning(spec.server?.sign ?? {}, [kind, 'sign'], problem);
   problem(spec.mcp?.sign !== undefined, [kind, 'sign'], 'Calls of tools are not signed.', 'Remove it.');
   problem((run === undefined) === (url === undefined), [kind], 'It needs either "run" or "url".', 'Keep one of them.');

@@ -135,7 +135,7 @@ export class ServerRun implements Play {
      */
     flow.isSettled =
       this.isStruck(flow) ||
-      stage.root?.hasBackground !== false ||
+      (!stage.isHurried && stage.root?.hasBackground !== false) ||
       this.verdict(flow, order, undefined).harms.length > 0;
     if (flow.isSettled) {
       await session.up();

@@ -91,6 +91,7 @@ export class Session {
   async up(): Promise<void> {
     const { stage } = this;
     const { run, port, env } = this.server;
+    if (this.hasLostWorker()) await stage.kill();
     const ended =
       stage.victim?.isKilled === true || stage.victim?.process.exit?.code != null ? stage.victim : undefined;
     if (ended !== undefined) await ended.exited;
@@ -99,10 +100,41 @@ export class Session {
       if (stage.victim?.isKilled === false) stage.note('crash', `${stage.victim.exit?.text}: ${stage.victim.said}`);
       stage.watch('the start of the server');
       const variable = typeof port === 'string' ? { [port.slice('env:'.length)]: '{port}' } : {};
-      if (run !== undefined) stage.startLife(run, { ...env, ...variable });
-      this.opening = stage.until(this.client.open());
+      if (run !== undefined && (stage.victim === undefined || stage.victim.exit !== undefined)) {
+        stage.startLife(run, { ...env, ...variable });
+        this.startWorker();
+      }
+      this.opening = stage.until(this.client.open().then(() => stage.database?.keep()));
     }
     await this.opening;
+  }
+
+  /** Waits until the program is quiet, and starts it again as often as it ends meanwhile. */
+  async calm(): Promise<void> {
+    await this.up();
+    for (let life = -1; life !== this.stage.life; await this.up()) {
+      life = this.stage.life;
+      await this.stage.quiet();
+    }
+  }
+
+  private startWorker(): void {
+    const { stage } = this;
+    const { deployment, spec } = stage;
+    if (spec.worker !== undefined && deployment.worker?.isKilled !== false)
+      deployment.worker = stage.start(spec.worker, this.server.env ?? {}, stage.values);
+  }
+
+  /** A worker that has crashed is started again with its server. */
+  private hasLostWorker(): boolean {
+    const { stage } = this;
+    const { worker } = stage.deployment;
+    if (worker?.exit === undefined || worker.isKilled) return false;
+    stage.deployment.worker = undefined;
+    const text = `the worker ${worker.exit.text}: ${worker.said}`;
+    if (stage.isFaultless || stage.life > stage.spec.limits.restarts) throw new CouldNotRun('target', text);
+    stage.note('crash', `has lost its worker, which ${worker.exit.text}: ${worker.said}`);
+    return true;
   }
 
   /** Whether the server's own statement is what promises that a repeat does no harm. */
@@ -216,10 +248,7 @@ export class Session {
   /** If no fault has got in its way, a pending request must be done when the server is quiet. Otherwise the client asks again. */
   private async awaitOutcome(order: Order, verb: WritingVerb): Promise<void> {
     const { stage } = this;
-    for (let life = -1; life !== stage.life; await this.up()) {
-      life = stage.life;
-      await stage.quiet();
-    }
+    await this.calm();
     const isMet = order.customer !== undefined && stage.injector.struck.length > 0;
     if (!isMet && !stage.events.some(isFault)) {
       order.heard[verb] = 'ok';

@@ -1,11 +1,9 @@
-/** What every run has, whatever its subject: a fresh folder and order, the services, the processes, and its limits. */
+/** What every run has, whatever its subject: a new order, the services, the starts of its programs, and its limits. */
 import { randomBytes } from 'node:crypto';
-import { mkdtempSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { preciseTime } from '../../../process/clock.ts';
 import { CouldNotRun } from '../../../process/could-not-run.ts';
 import { shellWord } from '../../../process/launch/shell.ts';
-import { killFound, pidsFrom } from '../../../process/launch/tree.ts';
 import type { FaultName, FaultSchedule } from '../../../search/faults.ts';
 import { Injector } from '../../../search/injector.ts';
 import type { Limit } from '../advice/why-stuck.ts';
@@ -16,10 +14,11 @@ import { filledText, type Values } from '../file/values.ts';
 import { type Host, Provider } from '../provider/provider.ts';
 import type { Call, RawRequest } from '../provider/request.ts';
 import { environmentOf, urlOf } from '../sandbox/environment.ts';
-import { announceTag, removeFolder } from '../sandbox/janitor.ts';
+import { announceTag } from '../sandbox/janitor.ts';
 import { type Handlers, Program } from '../sandbox/program.ts';
 import type { Site } from '../sandbox/site.ts';
 import { type Event, type Phase, PROGRAM } from '../verdict/events.ts';
+import type { Deployment } from './deployment.ts';
 import type { Judged, Play } from './play.ts';
 import type { Run } from './run.ts';
 
@@ -27,7 +26,7 @@ type Variables = Readonly<Record<string, string>>;
 
 export interface StageOptions {
   readonly spec: Spec;
-  readonly site: Site;
+  readonly deployment: Deployment;
   /** The folder of the file. */
   readonly here: string;
   readonly schedule: FaultSchedule;
@@ -36,6 +35,8 @@ export interface StageOptions {
   readonly watcher: Watcher | undefined;
   /** The one that this run is about, if the file has actions. */
   readonly action?: Action | undefined;
+  /** Nothing is expected after the last answer, so the run waits for the program only if it finds a harm. */
+  readonly isHurried?: boolean;
 }
 
 /** Told of all that the program tries, also of what is refused. */
@@ -62,6 +63,8 @@ const NOTHING: Judged = { harms: [], warnings: [], ending: '' };
 export class Stage implements Host {
   readonly spec: Spec;
   readonly site: Site;
+  readonly deployment: Deployment;
+  readonly isHurried: boolean;
   readonly root: Run | undefined;
   readonly schedule: FaultSchedule;
   readonly action: Action | undefined;
@@ -70,8 +73,7 @@ export class Stage implements Host {
   readonly injector: Injector;
   readonly provider: Provider;
   readonly lookups: Lookups;
-  /** Set by the player before the run begins. */
-  database: Database | undefined;
+  readonly database: Database | undefined;
   private readonly log: Event[] = [];
   private readonly state: {
     play?: Play;
@@ -79,27 +81,30 @@ export class Stage implements Host {
     scope: Scope | null;
     life: number;
     phase?: Phase | undefined;
-    victim?: Program;
     limit?: Limit;
     problem?: CouldNotRun;
   } = { scope: null, life: 0 };
   private readonly here: string;
-  private readonly dir: string;
-  private readonly programs: Program[] = [];
+  /** How often each call that may be a poll came while no request was open. */
+  private readonly unasked = new Map<string, number>();
   private readonly over = new AbortController();
   private readonly halted: Promise<never>;
   private timer: NodeJS.Timeout | undefined;
   /** When the last fault was over. */
   private calmSince = Number.NEGATIVE_INFINITY;
 
-  constructor({ spec, site, here, schedule, root, watcher, action }: StageOptions) {
+  constructor({ spec, deployment, here, schedule, root, watcher, action, isHurried = false }: StageOptions) {
+    const { site } = deployment;
     this.spec = spec;
     this.site = site;
     this.here = here;
     this.root = root;
     this.schedule = schedule;
     this.action = action;
-    this.dir = mkdtempSync(join(site.folder, 'run-'));
+    this.isHurried = isHurried;
+    this.deployment = deployment;
+    this.database = deployment.database;
+    if (deployment.victim !== undefined) this.state.life = 1;
     this.injector = new Injector(schedule);
     this.lookups = new Lookups(spec);
     this.provider = new Provider(this);
@@ -108,6 +113,7 @@ export class Stage implements Host {
     site.visitor = {
       request: (service, raw, response) => {
         watcher?.request(service, raw, this.order);
+        deployment.notice(raw);
         this.provider.receive(service, raw, response);
       },
       unknownHost: (name) => {
@@ -139,7 +145,7 @@ export class Stage implements Host {
 
   /** The latest start of the program under test, which kills hit. */
   get victim(): Program | undefined {
-    return this.state.victim;
+    return this.deployment.victim;
   }
 
   /** The limit that the program has run into. */
@@ -163,7 +169,8 @@ export class Stage implements Host {
   readonly values: Values = (name) => {
     if (this.database !== undefined && name.startsWith('database.')) return this.database.value(name.slice(9));
     if (name.endsWith('.url') && this.site.ports.has(name.slice(0, -4))) return urlOf(this.site, name.slice(0, -4));
-    const { order, dir, here } = this;
+    const { order, here } = this;
+    const { dir } = this.deployment;
     if (name === 'schedule' && this.spec.version > 1) return order;
     return new Map<string, unknown>(Object.entries({ order, dir, here, port: this.site.programPort })).get(name);
   };
@@ -171,7 +178,7 @@ export class Stage implements Host {
   /** Replaces what is new in every run. */
   readonly scrubbed = (text: string): string =>
     text
-      .replaceAll(this.dir, '{dir}')
+      .replaceAll(this.deployment.dir, '{dir}')
       .replace(/finality_[\da-f]{12}_\d+/g, '{database.name}')
       .replaceAll(`_${this.nonce}`, '')
       .replaceAll(this.nonce, '1')
@@ -180,8 +187,8 @@ export class Stage implements Host {
   async play(play: Play): Promise<Judged> {
     this.state.play = play;
     try {
-      if (this.database !== undefined) await this.until(this.database.open());
-      if (this.spec.setup !== undefined) await this.helper('setup', this.spec.setup);
+      if (this.database !== undefined) await this.until(this.database.open(this));
+      if (this.spec.setup !== undefined && this.life === 0) await this.helper('setup', this.spec.setup);
       return await play.played();
     } catch (error) {
       if (error instanceof CouldNotRun) this.refuse(error);
@@ -210,6 +217,16 @@ export class Stage implements Host {
     return scope === null ? undefined : this.injector.at(`${scope.name}${call}`, scope.isSpared ? [] : faults);
   }
 
+  /** Told of a call that an idle program might repeat. */
+  mayBePoll(call: string): void {
+    if (this.phase === 'background') this.unasked.set(call, (this.unasked.get(call) ?? 0) + 1);
+  }
+
+  /** The program makes the call of this point by itself, again and again, so no run can be told to strike a certain one. */
+  isPolled(point: string): boolean {
+    return [...this.unasked].some(([call, times]) => times > 1 && `/${point} and `.includes(`/${call} and `));
+  }
+
   /** Awaited before a call of the program is carried out. A play may hold it there while another request runs. */
   meet(call: string, label: string): Promise<void> {
     return this.state.play?.meet?.(call, label) ?? Promise.resolve();
@@ -219,14 +236,15 @@ export class Stage implements Host {
   startLife(command: string, own: Variables = {}, linger?: Handlers['linger']): Program {
     if (this.state.life++ > 0) this.note('restart', 'is started again');
     this.provider.endOutages();
-    this.state.victim = this.start(command, own, this.values, linger);
-    return this.state.victim;
+    this.deployment.victim = this.start(command, own, this.values, linger);
+    return this.deployment.victim;
   }
 
   /** Starts a command that no kill hits. */
   start(command: string, own: Variables, values: Values, linger?: Handlers['linger']): Program {
     if (this.signal.aborted) throw new Halted();
-    const { spec, site, here, dir } = this;
+    const { spec, site, here, deployment } = this;
+    const { dir } = deployment;
     /** A variable has one value in all commands. Version 1 lets one that is only the order tell `list` which it is asked for. */
     const valuesOf = (text: string) => (spec.version === 1 && /^\{(order|id)\}$/.test(text) ? values : this.values);
     const variables = Object.entries({ ...spec.env, ...own }).map(([name, text]) => [
@@ -242,9 +260,12 @@ export class Stage implements Host {
       prefix: site.network.prefix,
       tag: announceTag(site.folder),
     };
-    const flooded = () => this.halt(new CouldNotRun('target', 'the program printed more than 64 MiB, and was ended'));
+    const flooded = () => {
+      deployment.isMixed = true;
+      this.halt(new CouldNotRun('target', 'the program printed more than 64 MiB, and was ended'));
+    };
     const program = new Program(launch, { flooded, linger });
-    this.programs.push(program);
+    deployment.programs.push(program);
     return program;
   }
 
@@ -319,7 +340,7 @@ export class Stage implements Host {
   async kill(): Promise<void> {
     const { victim } = this;
     if (victim !== undefined && !victim.isKilled && victim.exit === undefined) this.note('crash', 'is killed');
-    await victim?.kill();
+    await Promise.all([victim?.kill(), this.deployment.worker?.kill()]);
   }
 
   record(event: Event): void {
@@ -367,13 +388,10 @@ export class Stage implements Host {
     await this.settle();
   }
 
-  async end(): Promise<void> {
+  end(): void {
     clearTimeout(this.timer);
     this.halt();
-    await Promise.all(this.programs.map((program) => program.kill().then(() => program.process.killTree())));
-    const first = this.programs[0]?.process.child.pid;
-    if (first !== undefined) killFound(() => pidsFrom(first).filter(this.site.network.has));
-    this.site.clear();
-    removeFolder(this.dir);
+    this.state.phase = undefined;
+    this.deployment.leave(this.nonce);
   }
 }

@@ -29,7 +29,15 @@ function distrustIn(stage: Stage, found: readonly Harm[]): CouldNotRun | undefin
  */
 export function summaryOf(
   stage: Stage,
-  { harms: found, consequences = [], warnings, ending, shown = stage.events, orders = {} }: Judged,
+  {
+    harms: found,
+    consequences = [],
+    warnings,
+    ending,
+    shown = stage.events,
+    orders = {},
+    sparedFrom = Infinity,
+  }: Judged,
 ): Run {
   const [unanswered] = stage.provider.unknownReads;
   const names = stage.lookups.all;
@@ -55,13 +63,13 @@ export function summaryOf(
     event.type === 'call' ? [event.from, event.effect, event.verb, event.heard === 'refused'] : event.type,
     changesIn(event).map(({ to }) => to),
   ]);
-  const polled = stage.injector.points.filter(({ call }) => stage.database?.isPolled(call) === true);
-  const spared = polled.length === 0 ? [] : ['statements that the idle program repeats got no faults'];
+  const polled = stage.injector.points.filter(({ call }) => stage.isPolled(call));
+  const spared = polled.length === 0 ? [] : ['reads and statements that the idle program repeats got no faults'];
   const isLate = callsIn(stage.events).some(({ fault }) => fault === 'late');
   return {
-    points: stage.injector.points.map((point) => ({
+    points: stage.injector.points.map((point, index) => ({
       ...point,
-      faults: polled.includes(point) ? [] : [...point.faults],
+      faults: polled.includes(point) || index >= sparedFrom ? [] : [...point.faults],
     })),
     struck: stage.injector.struck,
     broken,
@@ -70,6 +78,7 @@ export function summaryOf(
     hasHung: stage.limit?.kind === 'time' && harms.length > 0 && harms.every(({ rule }) => rule === 'EFFECT-ENDS'),
     hasBackground: callsIn(stage.events).some(({ phase }) => phase === 'background'),
     answers: stage.isFaultless ? usualAnswersIn(stage.events) : [],
+    tables: stage.isFaultless ? Object.fromEntries(stage.database?.tables ?? []) : {},
     names: { ...names, missed: names.missed.map((miss) => ({ ...miss, text: stage.scrubbed(miss.text) })) },
     unjudged: problem === undefined ? null : stage.scrubbed(problem.message),
     ending,
@@ -103,6 +112,8 @@ export function joined(runs: readonly Run[]): Run | undefined {
       ...first,
       points: runs.flatMap(({ points }) => points),
       shapes: runs.map(shapeOf),
+      hasBackground: runs.some(({ hasBackground }) => hasBackground),
+      tables: Object.assign({}, ...runs.map(({ tables }) => tables)),
       answers: runs.flatMap(({ answers }) => answers),
       warnings: runs.flatMap(({ warnings }) => warnings),
       names: { found: runs.flatMap(({ names }) => names.found), missed: runs.flatMap(({ names }) => names.missed) },

@@ -1,0 +1,65 @@
+/** The program as it is set up at a site: its folder, its database and its processes. It may outlive a run, and serve the next. */
+import { mkdtempSync } from 'node:fs';
+import { join } from 'node:path';
+import { killFound, pidsFrom } from '../../../process/launch/tree.ts';
+import type { Database } from '../database/database.ts';
+import type { RawRequest } from '../provider/request.ts';
+import { removeFolder } from '../sandbox/janitor.ts';
+import type { Program } from '../sandbox/program.ts';
+import type { Site } from '../sandbox/site.ts';
+
+export class Deployment {
+  readonly site: Site;
+  readonly dir: string;
+  readonly database: Database | undefined;
+  readonly programs: Program[] = [];
+  /** The latest start of the program under test. */
+  victim: Program | undefined;
+  /** The latest start of a server's worker. */
+  worker: Program | undefined;
+  /** Work of one run has come after that run's end, so no later run here can be trusted. */
+  isMixed = false;
+  /** What the names and ids of earlier runs contain. */
+  private readonly nonces: string[] = [];
+
+  constructor(site: Site, database: Database | undefined) {
+    this.site = site;
+    this.database = database;
+    this.dir = mkdtempSync(join(site.folder, 'run-'));
+  }
+
+  get isServing(): boolean {
+    const isUp = (program: Program | undefined) => program?.isKilled === false && program.process.exit === undefined;
+    return !this.isMixed && isUp(this.victim) && (this.worker === undefined || isUp(this.worker));
+  }
+
+  /** Told of each request to a provider. */
+  notice({ url, body }: RawRequest): void {
+    this.isMixed ||= this.nonces.some((nonce) => url.includes(nonce) || body.includes(nonce));
+  }
+
+  /** Between two runs there are no providers. */
+  leave(nonce: string): void {
+    const mix = () => {
+      this.isMixed = true;
+    };
+    this.nonces.push(nonce);
+    this.site.visitor = {
+      request: (_, { method }, response) => {
+        if (method !== 'GET') mix();
+        response.destroy();
+      },
+      unknownHost: mix,
+      refused: mix,
+    };
+  }
+
+  async end(): Promise<void> {
+    await Promise.all(this.programs.map((program) => program.kill().then(() => program.process.killTree())));
+    const first = this.programs[0]?.process.child.pid;
+    if (first !== undefined) killFound(() => pidsFrom(first).filter(this.site.network.has));
+    this.site.clear();
+    removeFolder(this.dir);
+    await this.database?.close();
+  }
+}
