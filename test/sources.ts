@@ -96,6 +96,8 @@ export function cycleThrough(source: Source, all: readonly Source[]): readonly s
 /** What of a role runs in production, outside of any suite. Anyone may import it. */
 const SHIPPED = /^conformance\/roles\/(log\/stores\/(open-log|reach)|sink\/(reference\/index|hooks\/open))\.ts$/;
 
-/** An effects file may describe the hooks of a sink, so they use its reader and its mock. */
+/** An effects file may describe the hooks of a sink, so they use its reader and its mock. The list of rules reads each role's. */
 export const isLent = (to: string, { path }: Source): boolean =>
-  SHIPPED.test(to) || (to.startsWith('conformance/roles/effects/') && path.startsWith('conformance/roles/sink/hooks/'));
+  SHIPPED.test(to) ||
+  path === 'conformance/roles/rules.ts' ||
+  (to.startsWith('conformance/roles/effects/') && path.startsWith('conformance/roles/sink/hooks/'));

@@ -71,7 +71,6 @@ const WALL_CLOCK = 'conformance/process/clock.ts';
 /** A role under test has a folder, with its definition in `role.ts`. Other code reaches it through the list of roles. */
 const ROLE = /^conformance\/roles\/([^/]+)\//;
 const LIST_OF_ROLES = 'conformance/roles/index.ts';
-const LIST_OF_RULES = 'conformance/roles/rules.ts';
 
 /** What `reports/` may import: what results look like, but not what makes a verdict. */
 const DESCRIBES_RESULTS = /^properties\/results\/(?!verdict\.).+\.ts$/;
@@ -205,7 +204,7 @@ const RULES: readonly Rule[] = [
             const role = ROLE.exec(to ?? '')?.[1];
             if (to === undefined || role === undefined || ROLE.exec(source.path)?.[1] === role) return [];
             const isListed = source.path === LIST_OF_ROLES && to.endsWith(`/${role}/role.ts`);
-            return isListed || source.path === LIST_OF_RULES || isLent(to, source) ? [] : [`imports ${to}`];
+            return isListed || isLent(to, source) ? [] : [`imports ${to}`];
           }),
     offenders: [
       file('conformance/runner/suite.ts', `import { CASES } from '../roles/sink/cases/index.ts';`),
