@@ -39,6 +39,12 @@ describe('a program', () => {
     expect(JSON.stringify(result)).not.toContain('passed-on-purpose');
   });
 
+  it('in Python orders its sets alike in every run', async () => {
+    const order = `python3 -c 'print(set("abcdefghij"))'`;
+    const { exitCode, text } = await tested(script(`[ "$(${order})" = "$(${order})" ] || exit 1`));
+    expect(exitCode, text).toBe(0);
+  });
+
   it.each([
     ['proxy variables', 'curl -sf -H "Idempotency-Key: k" -d order=1 https://bank.test/charges || exit 75'],
     [

@@ -60,6 +60,8 @@ export function environmentOf(spec: Spec, site: Site, here: string, dir: string,
     PATH: `${join(here, 'node_modules', '.bin')}${delimiter}${process.env.PATH ?? ''}`,
     HOME: dir,
     TMPDIR: dir,
+    /** Else Python orders a set anew at each start, and with it an ORM's columns: no statement would keep its name. */
+    PYTHONHASHSEED: '0',
     ...given,
     ...all(['HTTP_PROXY', 'HTTPS_PROXY', 'http_proxy', 'https_proxy'], `http://127.0.0.1:${site.frontPort}`),
     ...all(['NO_PROXY', 'no_proxy'], 'localhost,127.0.0.1,::1'),
