@@ -99,7 +99,13 @@ export function prunedChildren(level: readonly Node[], root: Played): readonly F
   });
 }
 
-/** Calls that only a fault leads to come first, then the faults in the order of the vocabulary. */
+/** So many single faults of one kind are played before the next kind has its turn. */
+const TURN = 8;
+
+/**
+ * Calls that only a fault leads to come first, then the faults in the order of the vocabulary. Single faults take turns, so
+ * that one with hundreds of points does not keep the others waiting.
+ */
 export function likeliestFirst(schedules: readonly FaultSchedule[], root: Played): readonly FaultSchedule[] {
   const usual = new Set(root.points.map(({ call }) => call));
   const rank = (schedule: FaultSchedule): number => {
@@ -108,7 +114,17 @@ export function likeliestFirst(schedules: readonly FaultSchedule[], root: Played
     const isUsual = usual.has(last.at.slice(0, last.at.lastIndexOf('#')));
     return (isUsual ? FAULT_NAMES.length : 0) + FAULT_NAMES.indexOf(last.fault);
   };
-  return schedules.toSorted((a, b) => rank(a) - rank(b));
+  const seen = new Map<FaultName, number>();
+  const roundOf = ([first, second]: FaultSchedule): number => {
+    if (first === undefined || second !== undefined) return 0;
+    const earlier = seen.get(first.fault) ?? 0;
+    seen.set(first.fault, earlier + 1);
+    return Math.floor(earlier / TURN);
+  };
+  return schedules
+    .map((schedule) => ({ schedule, round: roundOf(schedule), rank: rank(schedule) }))
+    .sort((a, b) => a.round - b.round || a.rank - b.rank)
+    .map(({ schedule }) => schedule);
 }
 
 /** A number that depends on the seed and the schedule alone, so that every machine deals and samples alike. */

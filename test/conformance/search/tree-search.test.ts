@@ -203,3 +203,9 @@ it('samples other triples with another seed', async () => {
   expect(await triples('a')).toEqual(await triples('a'));
   expect(await triples('a')).not.toEqual(await triples('b'));
 });
+
+it('tries every kind of fault early, however many points the first kind has', async () => {
+  const singles = namesAt(await search({ calls: 100, bug: [] }, { depth: 1 }), 1);
+  expect(singles).toHaveLength(400);
+  expect(new Set(singles.slice(0, 32).map((name) => name.split(' ')[0]))).toEqual(new Set(MENU));
+});
