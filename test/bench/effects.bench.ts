@@ -1,7 +1,8 @@
 /**
  * `npm run bench:effects`: the search over the checkout on `stripe` in examples/effects, which makes three calls with an
  * effect. The harness's share is the processor time of its own process over that of the processes that it started, in
- * the same run. `-- --depth 1` leaves out the pairs; `-- --all` plays them all. Linux only. Prints JSON. Never run as a test.
+ * the same run. `-- --depth 1` leaves out the pairs; `-- --all` plays them all. Then the rows of `applications.ts`, which
+ * need PostgreSQL. `-- --only ROW` picks rows. Linux only. Prints JSON. Never run as a test.
  */
 import { readFileSync } from 'node:fs';
 import { availableParallelism, loadavg } from 'node:os';
@@ -10,11 +11,15 @@ import { parseArgs } from 'node:util';
 import { testEffects } from '../../runs/library/effects.ts';
 import { NOTICES } from '../../runs/notices.ts';
 import { EXAMPLES, installExamples } from '../conformance/effects/examples.ts';
+import { manyStatements, passedStatement, rounded, slowStart } from './applications.ts';
 
 const { values } = parseArgs({
-  options: { depth: { type: 'string', default: '2' }, all: { type: 'boolean', default: false } },
+  options: {
+    depth: { type: 'string', default: '2' },
+    all: { type: 'boolean', default: false },
+    only: { type: 'string', multiple: true },
+  },
 });
-const rounded = (value: number): number => Math.round(100 * value) / 100;
 
 /** Seconds of this process, and of its children that have ended. */
 function processorSeconds(): readonly [own: number, children: number] {
@@ -44,20 +49,30 @@ async function measured(style: string, depth: number, failFast = false) {
   NOTICES.unsubscribe(found);
   const [own, children] = processorSeconds();
   const [harness, program] = [own - before[0], children - before[1]];
+  const ran = result.search?.levels.reduce((sum, level) => sum + level.ran, 0) ?? 1;
   return {
     exitCode,
     contained: result.search?.isContained,
     schedules: result.search?.levels.map(({ ran, possible }) => `${ran} of ${possible}`),
     seconds: { firstFinding, singleFaults, all: seconds() },
     processorSeconds: { harness: rounded(harness), program: rounded(program) },
+    processorMsPerSchedule: { harness: rounded((1000 * harness) / ran), program: rounded((1000 * program) / ran) },
     harnessPercent: rounded((100 * harness) / program),
   };
 }
 
-installExamples();
-const plain = await measured('plain', 1, true);
-const careful = await measured('careful', Number(values.depth));
+async function checkout() {
+  installExamples();
+  const plain = await measured('plain', 1, true);
+  return { firstFindingSeconds: plain.seconds.firstFinding, careful: await measured('careful', Number(values.depth)) };
+}
+
+const ROWS = { checkout, slowStart, passedStatement, manyStatements };
+const rows: Record<string, unknown> = {};
+for (const name of values.only ?? Object.keys(ROWS)) {
+  const row = Object.entries(ROWS).find(([each]) => each === name)?.[1];
+  if (row === undefined) throw new RangeError(`there is no row "${name}"; there is: ${Object.keys(ROWS).join(', ')}`);
+  rows[name] = await row();
+}
 const machine = { processors: availableParallelism(), load: rounded(loadavg()[0] ?? 0), node: process.version };
-process.stdout.write(
-  `${JSON.stringify({ machine, firstFindingSeconds: plain.seconds.firstFinding, careful }, null, 2)}\n`,
-);
+process.stdout.write(`${JSON.stringify({ machine, ...rows }, null, 2)}\n`);

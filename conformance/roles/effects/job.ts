@@ -10,7 +10,7 @@ import { Stage, type StageOptions } from './subjects/stage.ts';
 import { summaryOf } from './subjects/summary.ts';
 
 /** What one run is to play. */
-export type Part = Pick<StageOptions, 'schedule' | 'root' | 'action' | 'isHurried'>;
+export type Part = Pick<StageOptions, 'schedule' | 'root' | 'action' | 'beside' | 'isHurried'>;
 
 export interface JobOptions extends Pick<StageOptions, 'spec' | 'here' | 'watcher'> {
   readonly site: Site;

@@ -4,16 +4,18 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { killStrays } from '../../process/launch/process.ts';
 import type { FaultSchedule } from '../../search/faults.ts';
+import type { Point } from '../../search/tree.ts';
 import { Database } from './database/database.ts';
 import { DatabaseServer } from './database/server.ts';
-import type { Spec } from './file/spec.ts';
+import type { Action, Spec } from './file/spec.ts';
 import { Job, type Part } from './job.ts';
 import { isReused, Reuse } from './reuse.ts';
 import { removeFolder, startJanitor } from './sandbox/janitor.ts';
 import { Site } from './sandbox/site.ts';
+import { needsActions, partnersOf, pointOf } from './subjects/partners.ts';
 import type { Run } from './subjects/run.ts';
 import type { Watcher } from './subjects/stage.ts';
-import { joined } from './subjects/summary.ts';
+import { joined, withPointsOf } from './subjects/summary.ts';
 
 export interface PlayerOptions {
   readonly spec: Spec;
@@ -62,7 +64,7 @@ export class EffectsPlayer {
     for (const action of actions) {
       const run = await this.playPart({ schedule, root, action }, isRepeat);
       if (run === undefined || run.broken.length > 0 || run.unjudged !== null) return run && joined([run, ...runs]);
-      runs.push(run);
+      runs.push(await this.withPartners(run, action));
     }
     return joined(runs);
   };
@@ -73,6 +75,19 @@ export class EffectsPlayer {
     await Promise.all(this.sites.map((site) => site.close()));
     process.removeListener('exit', this.removeAll);
     this.removeAll();
+  }
+
+  /** Learns at which calls a rival can meet the action once the rival's own earlier actions are done. */
+  private async withPartners(alone: Run, action: Action): Promise<Run> {
+    const { spec } = this.options;
+    let run = alone;
+    for (const partner of partnersOf(action, spec)) {
+      const isMet = ({ call, faults }: Point) => faults.includes('rival') && call.endsWith(pointOf('', partner));
+      if (!needsActions(partner, action, spec) || !partner.faults.includes('rival')) continue;
+      const beside = await this.playPart({ schedule: [], root: alone, action, beside: partner.name }, true);
+      if (beside?.unjudged === null) run = withPointsOf(run, beside, isMet);
+    }
+    return run;
   }
 
   private async playPart(part: Part, isRepeat: boolean): Promise<Run | undefined> {

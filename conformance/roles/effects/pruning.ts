@@ -21,10 +21,9 @@ const lineOf = ({ call }: Point): string =>
 export function prunedSingles(schedules: readonly FaultSchedule[], { points, tables }: Run): readonly FaultSchedule[] {
   const writes = Object.values(tables).filter(({ isRead }) => !isRead);
   const written = new Set(writes.flatMap(({ names }) => names));
-  const isKnown = writes.every(({ names }) => names.length > 0);
   const isConstant = (statement: string) => {
     const { isRead = false, names = [] } = tables[statement] ?? {};
-    return isKnown && isRead && !names.some((name) => written.has(name));
+    return isRead && !names.some((name) => written.has(name));
   };
   const left = new Set<string>();
   for (const name of new Set(points.map(lineOf))) {

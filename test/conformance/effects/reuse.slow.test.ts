@@ -12,7 +12,7 @@ it('one process serves the schedules that do not kill it', async () => {
   expect([fresh.seen.exitCode, fresh.starts, reused.starts]).toEqual([0, 6, 2]);
 });
 
-it.each([
+it.each<readonly [string, object, number]>([
   ['the stock runs out', kiosk('sells-out', 'repeat'), 1],
   ...fullRows([
     ['an error stops it for good', kiosk('breaker', 'refused', 'error-before', 'reply-lost', 'error-after'), 1],

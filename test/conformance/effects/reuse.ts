@@ -2,10 +2,11 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { EffectsFile } from '../../../conformance/roles/index.ts';
+import type { FaultName } from '../../../conformance/search/faults.ts';
 import type { EffectsOptions } from '../../../runs/library/effects.ts';
 import { HEAD, only, PROGRAMS, type Tester } from './tested.ts';
 
-export const kiosk = (STYLE: string, ...faults: Parameters<typeof only>) => ({
+export const kiosk = (STYLE: string, ...faults: FaultName[]) => ({
   ...HEAD,
   version: 2,
   cwd: PROGRAMS,

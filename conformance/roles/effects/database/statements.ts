@@ -41,7 +41,7 @@ export interface Tables {
 
 const NAMED = {
   read: /(?:\b(?:from|join) |, ?)([\w."`]+)/gi,
-  write: /\b(?:into|(?<!(?:do|for|key) )update|delete from) ([\w."`]+)/gi,
+  write: /\b(?:into|(?<!(?:do|for|key) )update|delete from|^lock(?: tables?)?) ([\w."`]+)/gi,
 };
 const LOCKING = /\bfor (no key |key )?(update|share)\b|\block in share mode\b/i;
 

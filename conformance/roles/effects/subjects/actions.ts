@@ -18,7 +18,7 @@ import type { ClientOf } from './client.ts';
 import { CLIENT_ACTS, faultsAt, type ServiceFault, type Step, together } from './client-faults.ts';
 import { Customer } from './customer.ts';
 import { halted, withStderr } from './endings.ts';
-import { type Meeting, type Partner, partnersOf, pointOf } from './partners.ts';
+import { type Meeting, mayRepeat, type Partner, partnersOf, pointOf } from './partners.ts';
 import type { Judged, Play } from './play.ts';
 import { take, Unprepared } from './queries.ts';
 import { type Order, Session } from './session.ts';
@@ -59,7 +59,7 @@ export class ActionRun implements Play {
     this.staff = new Customer(stage.order);
     this.first = new Customer(`${stage.order}a`, this.staff);
     this.tested = this.attempt(this.first, action);
-    this.partners = partnersOf(action, stage.spec, (each) => this.mayRepeat(each));
+    this.partners = partnersOf(action, stage.spec);
   }
 
   subjectOf({ request, route }: Call): string | undefined {
@@ -76,6 +76,7 @@ export class ActionRun implements Play {
 
   meet(call: string, label: string): Promise<void> | undefined {
     if (this.met !== undefined || this.fault !== null || this.tested.began === undefined) return undefined;
+    if (this.stage.beside !== undefined && this.second === undefined) return undefined;
     /** A retry meets the same rivals as its first try. */
     if (this.stage.injector.struck.length > 0 && this.offered.has(call)) return undefined;
     this.offered.add(call);
@@ -98,10 +99,6 @@ export class ActionRun implements Play {
     }
   }
 
-  private mayRepeat(action: Action): boolean {
-    return action.idempotent ?? (this.stage.spec.key !== undefined || !this.session.isMcp);
-  }
-
   private attempt(customer: Customer, action: Action): Tried {
     const isAgain = this.attempts.some((each) => each.customer === customer && each.effect === action);
     const keyName = isAgain ? `${action.name}-again` : action.name;
@@ -113,8 +110,10 @@ export class ActionRun implements Play {
   /** Brings both requests to the point where they can be sent. False if the tested one cannot be. */
   private async prepared(): Promise<boolean> {
     const { stage, first, tested } = this;
-    const partner = this.partners.find((each) =>
-      stage.schedule.some(({ at }) => at.replace(/#\d+$/, '').endsWith(pointOf('', each))),
+    const partner = this.partners.find(
+      (each) =>
+        each.name === stage.beside ||
+        stage.schedule.some(({ at }) => at.replace(/#\d+$/, '').endsWith(pointOf('', each))),
     );
     const other = partner?.kind === 'other customer' ? new Customer(`${stage.order}b`, this.staff) : undefined;
     await this.takeSteps(this.staff);
@@ -236,7 +235,7 @@ export class ActionRun implements Play {
       isIntact: async () =>
         !(await stage.under(null, () => this.verdict())).harms.some(({ rule }) => rule === 'EFFECT-ACK'),
     };
-    const faults = faultsAt(step).filter((name) => name !== 'repeat' || this.mayRepeat(tested.effect));
+    const faults = faultsAt(step).filter((name) => name !== 'repeat' || mayRepeat(tested.effect, stage.spec));
     this.fault = stage.faultAt('request', faults) ?? null;
     if (this.fault !== null) {
       stage.note('other', `injects ${this.fault}: ${CLIENT_FAULTS[this.fault].text}`, CLIENT);

@@ -17,11 +17,18 @@ export type Meeting = FlowFaultName;
 
 const MEETINGS: readonly Meeting[] = ['followed', 'rival', 'together'];
 
+export const mayRepeat = ({ idempotent }: Action, { key, kind }: Spec): boolean =>
+  idempotent ?? (key !== undefined || kind !== 'mcp');
+
+/** Whether actions are taken only for the partner's sake. They may send the action down another path than it takes alone. */
+export const needsActions = ({ kind, action: own }: Partner, action: Action, spec: Spec): boolean =>
+  actionsBefore(own, spec).some((each) => kind === 'other customer' || !actionsBefore(action, spec).includes(each));
+
 /** An action that must come after this one is no partner: that order is the other action's own run. */
-export function partnersOf(action: Action, spec: Spec, mayRepeat: (action: Action) => boolean): readonly Partner[] {
+export function partnersOf(action: Action, spec: Spec): readonly Partner[] {
   const faults = allowed(MEETINGS, spec, action);
   const mayComeAnew = (each: Action) =>
-    mayRepeat(each) && (spec.key === undefined || allowed(['new-key'], spec, each).length > 0);
+    mayRepeat(each, spec) && (spec.key === undefined || allowed(['new-key'], spec, each).length > 0);
   const others = spec.actions.filter(
     (each) =>
       each !== action &&
@@ -32,7 +39,7 @@ export function partnersOf(action: Action, spec: Spec, mayRepeat: (action: Actio
   const copy: Partner = { name: 'its copy', action, kind: 'copy', faults: allowed(['rival'], spec, action) };
   const anew: Partner = { name: `${action.name} under a new key`, action, kind: 'own', faults };
   return [
-    ...(mayRepeat(action) ? [copy] : []),
+    ...(mayRepeat(action, spec) ? [copy] : []),
     ...(spec.key !== undefined && mayComeAnew(action) ? [anew] : []),
     ...others.map((each): Partner => ({ name: each.name, action: each, kind: 'own', faults })),
     { name: `${action.name} of another customer`, action, kind: 'other customer', faults },

@@ -1,28 +1,24 @@
 /** What every run has, whatever its subject: a new order, the services, the starts of its programs, and its limits. */
 import { randomBytes } from 'node:crypto';
-import { resolve } from 'node:path';
 import { preciseTime } from '../../../process/clock.ts';
 import { CouldNotRun } from '../../../process/could-not-run.ts';
-import { shellWord } from '../../../process/launch/shell.ts';
 import type { FaultName, FaultSchedule } from '../../../search/faults.ts';
 import { Injector } from '../../../search/injector.ts';
 import type { Limit } from '../advice/why-stuck.ts';
 import type { Database } from '../database/database.ts';
 import { Lookups, nearestOf } from '../file/lookups.ts';
 import type { Action, Spec } from '../file/spec.ts';
-import { filledText, type Values } from '../file/values.ts';
+import type { Values } from '../file/values.ts';
 import { type Host, Provider } from '../provider/provider.ts';
 import type { Call, RawRequest } from '../provider/request.ts';
-import { environmentOf, urlOf } from '../sandbox/environment.ts';
-import { announceTag } from '../sandbox/janitor.ts';
+import { urlOf } from '../sandbox/environment.ts';
 import { type Handlers, Program } from '../sandbox/program.ts';
 import type { Site } from '../sandbox/site.ts';
 import { type Event, type Phase, PROGRAM } from '../verdict/events.ts';
 import type { Deployment } from './deployment.ts';
+import { launchOf, type Variables } from './launch.ts';
 import type { Judged, Play } from './play.ts';
 import type { Run } from './run.ts';
-
-type Variables = Readonly<Record<string, string>>;
 
 export interface StageOptions {
   readonly spec: Spec;
@@ -35,6 +31,8 @@ export interface StageOptions {
   readonly watcher: Watcher | undefined;
   /** The one that this run is about, if the file has actions. */
   readonly action?: Action | undefined;
+  /** The name of a partner that is prepared, although the schedule does not send it. */
+  readonly beside?: string | undefined;
   /** Nothing is expected after the last answer, so the run waits for the program only if it finds a harm. */
   readonly isHurried?: boolean;
 }
@@ -63,8 +61,10 @@ const NOTHING: Judged = { harms: [], warnings: [], ending: '' };
 export class Stage implements Host {
   readonly spec: Spec;
   readonly site: Site;
+  readonly here: string;
   readonly deployment: Deployment;
   readonly isHurried: boolean;
+  readonly beside: string | undefined;
   readonly root: Run | undefined;
   readonly schedule: FaultSchedule;
   readonly action: Action | undefined;
@@ -84,7 +84,6 @@ export class Stage implements Host {
     limit?: Limit;
     problem?: CouldNotRun;
   } = { scope: null, life: 0 };
-  private readonly here: string;
   /** How often each call that may be a poll came while no request was open. */
   private readonly unasked = new Map<string, number>();
   private readonly over = new AbortController();
@@ -93,7 +92,7 @@ export class Stage implements Host {
   /** When the last fault was over. */
   private calmSince = Number.NEGATIVE_INFINITY;
 
-  constructor({ spec, deployment, here, schedule, root, watcher, action, isHurried = false }: StageOptions) {
+  constructor({ spec, deployment, here, schedule, root, watcher, action, beside, isHurried = false }: StageOptions) {
     const { site } = deployment;
     this.spec = spec;
     this.site = site;
@@ -102,6 +101,7 @@ export class Stage implements Host {
     this.schedule = schedule;
     this.action = action;
     this.isHurried = isHurried;
+    this.beside = beside;
     this.deployment = deployment;
     this.database = deployment.database;
     if (deployment.victim !== undefined) this.state.life = 1;
@@ -243,28 +243,12 @@ export class Stage implements Host {
   /** Starts a command that no kill hits. */
   start(command: string, own: Variables, values: Values, linger?: Handlers['linger']): Program {
     if (this.signal.aborted) throw new Halted();
-    const { spec, site, here, deployment } = this;
-    const { dir } = deployment;
-    /** A variable has one value in all commands. Version 1 lets one that is only the order tell `list` which it is asked for. */
-    const valuesOf = (text: string) => (spec.version === 1 && /^\{(order|id)\}$/.test(text) ? values : this.values);
-    const variables = Object.entries({ ...spec.env, ...own }).map(([name, text]) => [
-      name,
-      filledText(text, valuesOf(text)),
-    ]);
-    const word = (name: string) => (values(name) === undefined ? undefined : shellWord(String(values(name))));
-    const launch = {
-      command: filledText(command, word),
-      cwd: resolve(here, filledText(spec.cwd ?? '.', this.values)),
-      env: environmentOf(spec, site, here, dir, Object.fromEntries(variables)),
-      dataDir: dir,
-      prefix: site.network.prefix,
-      tag: announceTag(site.folder),
-    };
+    const { deployment } = this;
     const flooded = () => {
       deployment.isMixed = true;
       this.halt(new CouldNotRun('target', 'the program printed more than 64 MiB, and was ended'));
     };
-    const program = new Program(launch, { flooded, linger });
+    const program = new Program(launchOf(this, command, own, values), { flooded, linger });
     deployment.programs.push(program);
     return program;
   }

@@ -1,7 +1,7 @@
 /** What is kept of a stage that was played. */
 import { createHash } from 'node:crypto';
 import { CouldNotRun } from '../../../process/could-not-run.ts';
-import { shapeOf } from '../../../search/tree.ts';
+import { type Point, shapeOf } from '../../../search/tree.ts';
 import { type Harm, labelOf, RULES } from '../rules/index.ts';
 import { callsIn, changesIn, staysUnknown } from '../verdict/events.ts';
 import { usualAnswersIn } from '../verdict/meanings.ts';
@@ -78,7 +78,7 @@ export function summaryOf(
     hasHung: stage.limit?.kind === 'time' && harms.length > 0 && harms.every(({ rule }) => rule === 'EFFECT-ENDS'),
     hasBackground: callsIn(stage.events).some(({ phase }) => phase === 'background'),
     answers: stage.isFaultless ? usualAnswersIn(stage.events) : [],
-    tables: stage.isFaultless ? Object.fromEntries(stage.database?.tables ?? []) : {},
+    tables: stage.schedule.length === 0 ? Object.fromEntries(stage.database?.tables ?? []) : {},
     names: { ...names, missed: names.missed.map((miss) => ({ ...miss, text: stage.scrubbed(miss.text) })) },
     unjudged: problem === undefined ? null : stage.scrubbed(problem.message),
     ending,
@@ -104,6 +104,14 @@ export function summaryOf(
   };
 }
 
+/** A run without faults in which the points that `isTaken` picks are those of another one. */
+export const withPointsOf = (run: Run, other: Run, isTaken: (point: Point) => boolean): Run => ({
+  ...run,
+  points: [...run.points.filter((point) => !isTaken(point)), ...other.points.filter(isTaken)],
+  shapes: run.shapes ?? [shapeOf(run)],
+  tables: { ...other.tables, ...run.tables },
+});
+
 /** Runs without faults as one. The verdict is that of the first. */
 export function joined(runs: readonly Run[]): Run | undefined {
   const [first] = runs;
@@ -111,7 +119,7 @@ export function joined(runs: readonly Run[]): Run | undefined {
     first && {
       ...first,
       points: runs.flatMap(({ points }) => points),
-      shapes: runs.map(shapeOf),
+      shapes: runs.flatMap((run) => run.shapes ?? shapeOf(run)),
       hasBackground: runs.some(({ hasBackground }) => hasBackground),
       tables: Object.assign({}, ...runs.map(({ tables }) => tables)),
       answers: runs.flatMap(({ answers }) => answers),
