@@ -1,16 +1,23 @@
-/** `finality learn -- COMMAND`: watches a program's calls, and prints a draft of its effects file. */
+/** `finality learn`: watches a program or reads a recording of it, and prints a draft of its effects file. */
 
+import { statSync } from 'node:fs';
 import { Command } from 'commander';
 import { EFFECTS, type EffectsFile } from '../../conformance/roles/index.ts';
+import { LIMITS, type Parsed, parsed } from '../../model/input.ts';
 import { EXIT } from '../../runs/exit.ts';
-import { orThrow, usageError } from '../../runs/input-error.ts';
+import { isDocumentName, readBytes, shownName } from '../../runs/files.ts';
+import { badInput, orThrow, usageError } from '../../runs/input-error.ts';
+import { kindOf } from '../../runs/inputs/document-file.ts';
 import { integerFrom } from '../../runs/inputs/documents.ts';
-import { type Containment, containment } from '../../runs/library/effects.ts';
+import { type Containment, containment, specFrom } from '../../runs/library/effects.ts';
 import { concealing } from '../../runs/secrets.ts';
 import { attended } from '../output/attended.ts';
 import { note, print } from '../output/terminal.ts';
 
 interface LearnOptions extends Containment {
+  readonly serve?: string;
+  readonly port?: string;
+  readonly host?: string;
   readonly url?: readonly string[];
   readonly env?: readonly string[];
   readonly passEnv?: readonly string[];
@@ -20,8 +27,14 @@ interface LearnOptions extends Containment {
 
 export function learnCommand(): Command {
   return new Command('learn')
-    .usage('[options] -- <command...>')
-    .argument('<command...>', 'a program that calls services and exits; {order} and {dir} are filled in')
+    .usage('[options] -- <command...>  |  <file> [options]')
+    .argument(
+      '<command...>',
+      "a program that calls services and exits, or the server's client; or a HAR or OpenAPI file",
+    )
+    .option('--serve <command>', 'the command of a server. The client finds it at the URL in BASE_URL')
+    .option('--port <port>', 'the variable from which the server takes its port, or a fixed number (default: PORT)')
+    .option('--host <host>', 'of a HAR file: the host[:port] of the server (default: the one that got most writes)')
     .option('--url <variables...>', 'variables that get the base URL of a service; host names need none')
     .option('--env <settings...>', 'NAME=VALUE for its environment, which is otherwise clean')
     .option('--pass-env <variables...>', 'variables that it inherits')
@@ -35,11 +48,14 @@ export function learnCommand(): Command {
       `
 The program is run several times against a mock: without faults, then with each call declined once, which shows its undos.
 Nothing is forwarded without --upstream. The draft goes to standard output; its member "guessed" lists what to check.
+{order} and {dir} are filled in. Given an effects file with a "client", it prints the requests that the harness derives.
 
-Exit codes: 0 drafted; 3 the program made no call that writes; 64 usage; 130 interrupted.
+Exit codes: 0 drafted; 3 the program or its client could not be used; 64 usage; 65 a bad file; 130 interrupted.
 
 Examples:
   finality learn --url SEATS_URL -- node checkout.js --order {order} > shop.effects.json
+  finality learn --serve 'node server.js' --url BANK_URL -- node --test > shop.effects.json
+  finality learn order.har --serve 'node server.js' --url BANK_URL > shop.effects.json
   finality test effects shop.effects.json`,
     )
     .action(learn);
@@ -56,23 +72,67 @@ function pairsOf(option: string, texts: readonly string[] = [], value = /./): Re
   return Object.fromEntries(pairs.map(([name, given = '']) => [name, given]));
 }
 
-async function learn(command: readonly string[], options: LearnOptions): Promise<void> {
+/** One word names a file if it looks like a document, or is a file that cannot be run. */
+function fileIn([word = '', ...rest]: readonly string[]): string | undefined {
+  const stat = statSync(word, { throwIfNoEntry: false });
+  const isData = stat?.isFile() === true && word.includes('.') && (stat.mode & 0o111) === 0;
+  return rest.length === 0 && (isData || isDocumentName(word) || /\.har$/i.test(word)) ? word : undefined;
+}
+
+function serverOf({ serve: run, port }: LearnOptions): EffectsFile['serve'] {
+  if (run === undefined && port !== undefined) throw usageError('--port needs --serve');
+  if (run === undefined || (port === undefined && run.includes('{port}')))
+    return run === undefined ? undefined : { run };
+  const variable = /^(?:env:)?([A-Za-z_]\w*)$/.exec(port ?? 'PORT')?.[1];
+  return { run, port: variable === undefined ? integerFrom('--port', port ?? '', 1, 65_535) : `env:${variable}` };
+}
+
+async function drafted(
+  command: readonly string[],
+  options: LearnOptions,
+  signal: AbortSignal | undefined,
+): Promise<Parsed<EffectsFile>> {
+  const [file, serve] = [fileIn(command), serverOf(options)];
+  const unused = (names: readonly (keyof LearnOptions)[], why: string) => {
+    const name = names.find((each) => options[each] !== undefined)?.replace('passEnv', 'pass-env');
+    if (name !== undefined) throw usageError(`--${name} would do nothing ${why}`);
+  };
+  if (file !== undefined && kindOf(file) === 'effects') {
+    unused(['serve', 'host', 'url', 'env', 'passEnv', 'allow', 'upstream'], 'beside an effects file');
+    const { client, written } = await specFrom(file, { ...options, ...(signal && { signal }) });
+    if (client !== undefined && written !== undefined) return parsed(written);
+    throw badInput(`${file} is an effects file already`, 'Give it to finality test effects.');
+  }
+  if (file === undefined) unused(['host'], 'without a HAR file');
+  else if (serve === undefined) unused(['url', 'upstream'], 'without --serve');
+  const bytes = file === undefined ? undefined : orThrow(shownName(file), readBytes(file, LIMITS.failureBytes));
+  const recording = bytes && orThrow(shownName(file ?? ''), EFFECTS.recordingIn(bytes, options.host));
   const upstreams = pairsOf('--upstream', options.upstream, /^https?:\/\/[^\s/@]+(\/\S*)?$/);
   const services = Object.entries(upstreams).map(([name, upstream]) => ({ name, upstream }));
   const given = {
     command,
+    signal,
     here: process.cwd(),
     variables: options.url ?? [],
     upstreams,
     env: pairsOf('--env', options.env),
     passEnv: [...(options.passEnv ?? [])],
     allow: (options.allow ?? []).map((each) => (each.startsWith('/') ? each : integerFrom('--allow', each, 1, 65_535))),
-    isContained: containment(options, { services }),
+    isContained: (file === undefined || serve !== undefined) && containment(options, { services }),
   };
+  return (file ?? serve) === undefined
+    ? EFFECTS.learnScript(given)
+    : EFFECTS.learnServer({ ...given, serve, recording });
+}
+
+async function learn(command: readonly string[], options: LearnOptions): Promise<void> {
   const draft = await attended(async ({ signal, onStart }) => {
     onStart?.();
-    const learnt = await EFFECTS.learn({ ...given, signal });
-    return signal?.aborted === true ? undefined : orThrow('', learnt, EXIT.targetUnusable);
+    const learnt = await drafted(command, options, signal);
+    const conceal = concealing(process.argv.slice(2), process.env, [], Object.entries(pairsOf('--env', options.env)));
+    return signal?.aborted === true
+      ? undefined
+      : orThrow('', learnt.ok ? learnt : conceal(learnt), EXIT.targetUnusable);
   });
   if (draft === undefined) {
     process.exitCode = EXIT.interrupted;
@@ -86,18 +146,21 @@ async function learn(command: readonly string[], options: LearnOptions): Promise
 function withoutSecrets({ env = {}, passEnv = [], ...draft }: EffectsFile): object {
   const variables = Object.entries(env);
   const conceal = concealing(process.argv.slice(2), process.env, [], variables);
-  const secret = variables.filter(([, value]) => conceal(value) !== value).map(([name]) => name);
+  const secret = variables
+    .filter(([name, value]) => name.startsWith('CLIENT_') || conceal(value) !== value)
+    .map(([name]) => name);
   const plain = variables.filter(([name]) => !secret.includes(name));
   const inherited = [...new Set([...passEnv, ...secret])];
-  const run = draft.run && conceal.command(draft.run);
+  const command = draft.run ?? draft.serve?.run;
+  const run = command && conceal.command(command);
   return {
     ...draft,
     guessed: [
       ...conceal(draft.guessed ?? []),
       ...secret.map((name) => `${name} looks like a secret, so it is under "passEnv": set it when you run the test`),
-      ...(run === draft.run ? [] : ['"run" held a secret, which is now ***: pass it by a variable under "passEnv"']),
+      ...(run === command ? [] : ['"run" held a secret, which is now ***: pass it by a variable under "passEnv"']),
     ],
-    run,
+    ...(draft.serve === undefined ? { run } : { serve: { ...draft.serve, run } }),
     ...(plain.length > 0 && { env: Object.fromEntries(plain) }),
     ...(inherited.length > 0 && { passEnv: inherited }),
   };

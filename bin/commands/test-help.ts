@@ -49,7 +49,7 @@ REST service that takes POST /payments and charges at a bank, which the harness 
       "charge": { "at": "bank", "do": "POST /charges" } } }
 
 docs/effects.md explains it, and has files for a script, an MCP server and a Temporal workflow. \`finality learn\` drafts the
-file of a script.
+file of a script, and that of a server from a HAR file, an OpenAPI document or your own test.
 
 Exit codes: 0 passed; 1 a fault did harm; 2 something was not judged; 3 the program could not be used; 64 usage; 65 a bad file.
 

@@ -15,6 +15,8 @@ const AS_WORKFLOW =
   'Write its steps and their compensations as a workflow document (examples/workflows/), and run finality lint and finality sim on that.';
 const SPANS = `Write each call and its answer ${AS_TRACE}.`;
 const HISTORY = `Write each activity (scheduled: step.called; completed or failed: step.answered) ${AS_TRACE}.`;
+const LEARN =
+  'To test the server, draft a file for finality test effects from it: finality learn FILE --serve COMMAND.';
 const UNPACK = 'Unpack it, and give the file inside; only gzip is read directly.';
 
 type Format = readonly [name: string, signs: readonly RegExp[], remedy: string];
@@ -37,11 +39,16 @@ const FORMATS: readonly Format[] = [
   ['a Zipkin trace', [key('traceId'), key('localEndpoint')], SPANS],
   ['an AWS X-Ray trace', [key('Segments|subsegments'), key('Id|trace_id')], SPANS],
   ['a list of OpenTelemetry spans', [key('trace_?[Ii]d'), key('span_?[Ii]d')], SPANS],
-  ['an HTTP archive (HAR)', [key('log'), key('entries|pages'), key('creator|startedDateTime')], SPANS],
+  ['an HTTP archive (HAR)', [key('log'), key('entries|pages'), key('creator|startedDateTime')], LEARN],
+  [
+    'a Postman collection',
+    [/_postman_id|schema\.(?:get)?postman\.com/],
+    `Let it be the client of your server: finality learn --serve COMMAND -- sh -c 'newman run FILE --env-var baseUrl=$BASE_URL' drafts a file for finality test effects.`,
+  ],
   [
     'the history of a Temporal or Cadence workflow',
     [key('eventId'), key('[a-z][A-Za-z]{1,60}EventAttributes')],
-    `${HISTORY} To test the worker itself, see finality init saga temporal.`,
+    `To test the worker as it is, give it to finality test effects as "worker" (docs/effects.md); finality learn -- COMMAND drafts such a file. To judge this one run: ${HISTORY}`,
   ],
   ['the history of an AWS Step Functions execution', [key('previousEventId|[a-z][A-Za-z]{1,60}EventDetails')], HISTORY],
   ['the history of a Durable Functions orchestration', [key('EventType'), /ExecutionStarted|TaskScheduled/], HISTORY],
@@ -52,9 +59,15 @@ const FORMATS: readonly Format[] = [
   ['an Argo workflow', [/argoproj\.io\//, key('kind')], AS_WORKFLOW],
   ['a Kubernetes manifest', [key('apiVersion'), key('kind')], 'Give a document of this harness (docs/formats.md).'],
   ['a GitHub Actions workflow', [key('jobs'), key('runs-on')], 'docs/ci.md shows how to run the harness in it.'],
+  ['an OpenAPI description', [key('openapi|swagger'), key('info|paths|components|definitions')], LEARN],
   [
-    'an OpenAPI or AsyncAPI description',
-    [key('openapi|swagger|asyncapi'), key('info')],
+    'a Compose file',
+    [key('services'), /^ +(?:image|build):|"image" ?:/m],
+    'The harness starts the server itself, without containers. Give its command to finality learn --serve COMMAND -- CLIENT, which drafts a file for finality test effects; name its PostgreSQL or MySQL there under "database".',
+  ],
+  [
+    'an AsyncAPI description',
+    [key('asyncapi'), key('info')],
     'Write the operations that a saga calls as a workflow document (examples/workflows/) for finality lint, or put an adapter before the service (finality init) for finality test.',
   ],
   ['an A2A agent card', [key('skills'), key('capabilities|protocolVersion')], 'Run finality test agent with its URL.'],
@@ -92,6 +105,8 @@ const OURS: readonly (readonly [kind: RegExp, name: string, command: string])[] 
 export interface Expected {
   readonly name: string;
   readonly kind?: RegExp;
+  /** The names of the other systems' formats that it reads. */
+  readonly formats?: RegExp;
 }
 
 const OUR_FORMAT = /^(?:\s*(?:\[\s*)?\{[^{}]*?"|(?:[^{]*\n)?)format"?: *["']?composite-finality\/([a-z-]+)/;
@@ -119,5 +134,5 @@ export function otherFormatProblem(head: Uint8Array, expected: Expected): InputP
   if (/^\s*\{(?=[^\n]*"saga" ?:)[^\n]*"entry" ?:/.test(text))
     return expected.name === 'journal' ? undefined : problem("an orchestrator's journal", 'Give it to finality saga.');
   const format = FORMATS.find(([, signs]) => signs.every((sign) => sign.test(text)));
-  return format && problem(format[0], format[2]);
+  return format === undefined || expected.formats?.test(format[0]) === true ? undefined : problem(format[0], format[2]);
 }

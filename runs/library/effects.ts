@@ -9,9 +9,10 @@ import {
 } from '../../conformance/roles/index.ts';
 import { bySchema } from '../../model/files/document.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
+import { EXIT } from '../exit.ts';
 import { asked, digestOfAll, filesOfOptions } from '../fingerprints/asked-files.ts';
 import { filesOfFile, nameOfFile } from '../fingerprints/target-files.ts';
-import { usageError } from '../input-error.ts';
+import { InputError, orThrow, usageError } from '../input-error.ts';
 import { fileFrom } from '../inputs/document-file.ts';
 import { type Count, filesOf, integerFrom } from '../inputs/documents.ts';
 import { notice } from '../notices.ts';
@@ -70,7 +71,7 @@ export async function testEffects(file: string | URL, options: EffectsOptions = 
       : options.maxFailures
         ? integerFrom('--max-failures', options.maxFailures, 1, 100)
         : undefined;
-  const spec = fileFrom(path, EFFECTS.file);
+  const spec = await specFrom(path, options, seconds);
   const here = resolve(dirname(path));
   const { files, build } = buildOf(path, spec, options.sources ?? []);
   const plan = planOf(nameOfFile(path), digestOfAll(asked(files)), spec, options);
@@ -106,6 +107,27 @@ export async function testEffects(file: string | URL, options: EffectsOptions = 
   }
 }
 
+/** A file that has a `client` is complete only once that has been watched. */
+export async function specFrom(
+  path: string,
+  options: RunOptions & Containment,
+  seconds?: number,
+): Promise<EffectsSpec> {
+  const spec = fileFrom(path, EFFECTS.file);
+  if (spec.client === undefined) return spec;
+  const place = { here: resolve(dirname(path)), isContained: containment(options, spec) };
+  return untilEnded(options, seconds, async ({ signal }) => {
+    const played = await EFFECTS.withClientPlayed(spec, { ...place, signal });
+    if (signal.aborted)
+      throw new InputError(
+        path,
+        [{ pointer: '/client', reason: `${signal.reason}`, remedy: '' }],
+        options.signal?.aborted ? EXIT.interrupted : EXIT.inconclusive,
+      );
+    return orThrow(path, concealingOf(spec)(played.ok ? undefined : played) ?? played, EXIT.targetUnusable);
+  });
+}
+
 /** The names of calls and rules come from the file, and the search needs them back as they were. */
 function concealRun(run: unknown, conceal: <Value>(value: Value) => Value): unknown {
   const { points, broken, alsoBroken, ending: end } = Object(run);
@@ -115,6 +137,7 @@ function concealRun(run: unknown, conceal: <Value>(value: Value) => Value): unkn
 const commandsOf = ({
   run,
   server,
+  client,
   worker,
   setup,
   recover,
@@ -126,6 +149,7 @@ const commandsOf = ({
 }: EffectsSpec): readonly string[] =>
   [
     run ?? server?.run ?? '',
+    client,
     worker,
     setup,
     recover,

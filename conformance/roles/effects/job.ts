@@ -7,6 +7,7 @@ import { Deployment } from './subjects/deployment.ts';
 import { SUBJECTS } from './subjects/index.ts';
 import type { Run } from './subjects/run.ts';
 import { Stage, type StageOptions } from './subjects/stage.ts';
+import type { Subject } from './subjects/subject.ts';
 import { summaryOf } from './subjects/summary.ts';
 
 /** What one run is to play. */
@@ -17,6 +18,8 @@ export interface JobOptions extends Pick<StageOptions, 'spec' | 'here' | 'watche
   /** A deployment outlives its run. */
   readonly isKeeping: boolean;
   readonly signal: AbortSignal | undefined;
+  /** In place of the play of the file's subject. */
+  readonly open?: Subject['open'] | undefined;
   newDatabase(): Database | undefined;
 }
 
@@ -56,7 +59,7 @@ export class Job {
   }
 
   private async play(deployment: Deployment, part: Part): Promise<Run | undefined> {
-    const { spec, here, watcher, signal, isKeeping } = this.options;
+    const { spec, here, watcher, signal, isKeeping, open = SUBJECTS[spec.kind].open } = this.options;
     const isEnded = () => signal?.aborted === true;
     if (isEnded()) return undefined;
     const stage = new Stage({ ...part, spec, here, watcher, deployment });
@@ -65,7 +68,7 @@ export class Job {
     signal?.addEventListener('abort', halt);
     try {
       if (stage.isFaultless) lookUpFile(stage);
-      const judged = await stage.play(SUBJECTS[spec.kind].open(stage));
+      const judged = await stage.play(open(stage));
       this.hasSucceeded = judged.isDone === true && stage.life === 1;
       isKept = isKeeping && !stage.signal.aborted && stage.problem === undefined;
       return isEnded() ? undefined : summaryOf(stage, judged);

@@ -8,7 +8,7 @@ import type { Point } from '../../search/tree.ts';
 import { Database } from './database/database.ts';
 import { DatabaseServer } from './database/server.ts';
 import type { Action, Spec } from './file/spec.ts';
-import { Job, type Part } from './job.ts';
+import { Job, type JobOptions, type Part } from './job.ts';
 import { isReused, Reuse } from './reuse.ts';
 import { removeFolder, startJanitor } from './sandbox/janitor.ts';
 import { Site } from './sandbox/site.ts';
@@ -17,7 +17,7 @@ import type { Run } from './subjects/run.ts';
 import type { Watcher } from './subjects/stage.ts';
 import { joined, withPointsOf } from './subjects/summary.ts';
 
-export interface PlayerOptions {
+export interface PlayerOptions extends Pick<JobOptions, 'open'> {
   readonly spec: Spec;
   /** The folder of the file. */
   readonly here: string;
@@ -101,13 +101,13 @@ export class EffectsPlayer {
   }
 
   private async job(): Promise<Job> {
-    const { spec, here, watcher, signal, isContained, isPruned = true } = this.options;
+    const { spec, here, watcher, signal, open, isContained, isPruned = true } = this.options;
     const site = new Site(spec, this.folder);
     this.sites.push(site);
     await site.open(isContained);
     const isKeeping = this.reuse !== undefined;
     const newDatabase = () => this.databases && new Database(this.databases, { isPruned, isKeeping });
-    return new Job({ spec, here, watcher, signal, site, isKeeping, newDatabase });
+    return new Job({ spec, here, watcher, signal, open, site, isKeeping, newDatabase });
   }
 
   private readonly removeAll = (): void => {

@@ -4,7 +4,10 @@
  */
 import { EFFECTS_FILE } from './file/read.ts';
 import { effectsJsonSchema } from './file/schema.ts';
-import { learn } from './learn/learn.ts';
+import { withClientPlayed } from './learn/client.ts';
+import { learnScript } from './learn/script.ts';
+import { learnServer } from './learn/server.ts';
+import { recordingIn } from './learn/source.ts';
 import { effectsPlanSchema, ROLE, SUITE, savedFailureSchema } from './plan.ts';
 import { whyNotContained } from './sandbox/network.ts';
 import { scopeOf } from './scope.ts';
@@ -26,5 +29,8 @@ export const EFFECTS = {
   whyNotContained,
   search: searchEffects,
   merged: mergedEffects,
-  learn,
+  learnScript,
+  learnServer,
+  recordingIn,
+  withClientPlayed,
 } as const;

@@ -1,6 +1,6 @@
 /** What an effects file lets the harness judge, and what it does not. */
 import { effortOf } from './effort.ts';
-import { type Effect, routeOf, type Spec } from './file/spec.ts';
+import { type Effect, routeOf, routeText, type Spec } from './file/spec.ts';
 import type { EffectsPlan } from './plan.ts';
 import { isReused } from './reuse.ts';
 import { labelOf, RULE, RULES, type Rule } from './rules/index.ts';
@@ -36,6 +36,23 @@ function rulesOf(effect: Effect, spec: Spec): readonly Rule[] {
   return RULES.filter((rule) => RULE[rule].appliesToEffect?.({ spec, effect, isServed, isCounted, isRequired }));
 }
 
+/** It shows what was derived. As a part of the plan, it also keeps shards apart whose clients differed. */
+function ofClient({ given, actions, clientNotes = [] }: Spec): string {
+  const steps = given.flatMap(({ routes }) => routes.map(routeText));
+  const played = actions.map(
+    ({ name, routes, after }) =>
+      `${name} (${[...routes.map(routeText), ...after.map((each) => `after ${each}`)].join(', ')})`,
+  );
+  const sent = `${steps.length === 0 ? '' : `without faults ${steps.join(', ')}, and `}as actions ${played.join(', ')}`;
+  return [
+    `the client's own checks and retries: the harness sent ${sent}`,
+    ...clientNotes,
+    'finality learn FILE prints it all',
+  ]
+    .join('; ')
+    .slice(0, 4_000);
+}
+
 function limitationsOf(spec: Spec, isContained: boolean): string[] {
   const mocked = spec.services.filter(({ upstream }) => upstream === undefined).map(({ name }) => name);
   const left = [...new Set([...(spec.without ?? []), ...spec.effects.flatMap(({ without = [] }) => without)])];
@@ -43,6 +60,7 @@ function limitationsOf(spec: Spec, isContained: boolean): string[] {
   const lines: readonly (readonly [boolean, string])[] = [
     [!isContained, 'what else the program reached: it was not contained'],
     [(spec.guessed ?? []).length > 0, 'whether the lines of the file under "guessed" are true'],
+    [spec.client !== undefined, ofClient(spec)],
     [left.length > 0, `the faults that the file leaves out: ${left.join(', ')}`],
     [
       spec.actions.length > 0 && spec.database === undefined,

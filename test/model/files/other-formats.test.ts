@@ -17,6 +17,8 @@ const FILES: Readonly<Record<string, string | object>> = {
   Seata: { Name: 'order', StartState: 'Pay', States: {} },
   Conductor: { name: 'order', tasks: [{ taskReferenceName: 'pay' }] },
   OpenAPI: 'openapi: 3.1.0\ninfo:\n  title: shop\n',
+  Postman: { info: { _postman_id: 'a', name: 'shop' }, item: [] },
+  Compose: 'services:\n  shop:\n    build: .\n    ports: [80:80]\n',
   'agent card': { name: 'shop', capabilities: {}, skills: [] },
   BPMN: '<?xml version="1.0"?>\n<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL"/>',
   XML: '<orders/>',
@@ -43,6 +45,12 @@ test.each(Object.entries(FILES))('%s', (name, file) => {
   ];
   for (const bytes of texts.flatMap((text) => Object.values(ENCODINGS).map((encode) => encode(text))))
     for (const read of [readWorkflowDocument, checked, asJournal]) expect(read(bytes)).toMatchObject({ problems });
+});
+
+test.each(['HAR', 'OpenAPI', 'Postman', 'Compose', 'Temporal'])('%s leads to learn and test effects', (name) => {
+  const file = FILES[name];
+  const read = JSON.stringify(checked(Buffer.from(typeof file === 'string' ? file : JSON.stringify(file))));
+  for (const command of ['finality learn', 'finality test effects']) expect(read).toContain(command);
 });
 
 test('a document of ours keeps its own problems, whatever its members are called', () => {

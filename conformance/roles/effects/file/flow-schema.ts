@@ -6,7 +6,7 @@ import { command, matching, name, oneOrMore, pointer, request, sql, variable, wi
 const names = oneOrMore(name).optional();
 
 const source = matching(
-  /^(\/.*|header:\S+|text:.*\*.*)$/,
+  /^(\/.*|header:\S+( .*\*.*)?|text:.*\*.*)$/,
   'This does not say where the value is',
   'Write a JSON pointer, "header:NAME", or "text:" and the text around it with * in its place.',
 );
@@ -59,6 +59,9 @@ export type DatabaseKind = WrittenDatabase['kind'];
 
 export const FLOW_MEMBERS = {
   database: database.optional().describe('The harness passes its wire through, and each statement is a fault point.'),
+  client: command
+    .optional()
+    .describe('A script or a test that sends its requests to BASE_URL, in place of `given` and `actions`.'),
   given: z.array(step).optional().describe('Steps that each customer takes first, without faults.'),
   actions: z.record(name, action).optional().describe('The requests under test.'),
   always: z.record(name, invariant).optional().describe('Queries that find nothing in the end.'),

@@ -3,7 +3,7 @@ import { nearestName } from '../../../../model/nearest-name.ts';
 import type { Problem } from '../subjects/subject.ts';
 import type { WrittenAction } from './flow-schema.ts';
 import type { EffectsFile } from './schema.ts';
-import { type Action, flowPartsOf, keptNamesOf, routeFrom, type Spec, TOOL } from './spec.ts';
+import { type Action, BUILT_IN, flowPartsOf, keptNamesOf, routeFrom, type Spec, TOOL } from './spec.ts';
 
 const STATE_AFTER = { holds: 'held', makes: 'stands', undoes: 'gone' } as const;
 const CLAIMING = ['holds', 'makes', 'undoes'] as const;
@@ -67,8 +67,6 @@ export function actionsBefore(action: Action, spec: Spec, path: readonly Action[
   return [...new Set(direct.flatMap((each) => [...actionsBefore(each, spec, [...path, action]), each]))];
 }
 
-const BUILT_IN = ['order', 'schedule', 'key', 'dir', 'here', 'port'];
-
 function checkDatabase(spec: Spec, problem: Problem): void {
   const { database, server, version } = spec;
   for (const { name, place = ['effects', name], routes } of [...spec.effects, ...flowPartsOf(spec)])
@@ -91,6 +89,24 @@ function checkDatabase(spec: Spec, problem: Problem): void {
   );
 }
 
+/** The rest is checked once the client's requests are known. */
+function checkClient(spec: Spec, problem: Problem): void {
+  problem(spec.version === 1, ['client'], 'Version 1 has no "client".', 'Write "version": 2.');
+  problem(
+    spec.serve?.run === undefined,
+    ['client'],
+    'A client needs a server that the harness starts.',
+    'Write "serve" with "run".',
+  );
+  problem(
+    spec.given.length > 0,
+    ['given'],
+    'The client takes the steps.',
+    'Remove it, or prepare the server by "setup".',
+  );
+  checkDatabase(spec, problem);
+}
+
 export function checkFlows(spec: Spec, problem: Problem): void {
   const { actions, effects, books, services } = spec;
   const known = (
@@ -102,6 +118,10 @@ export function checkFlows(spec: Spec, problem: Problem): void {
     const remedy = names.length === 0 ? 'Add it.' : `The nearest known name is "${nearestName(written ?? '', names)}".`;
     problem(written !== undefined && !names.includes(written), at, `The file has no "${written}".`, remedy);
   };
+  if (spec.client !== undefined) {
+    checkClient(spec, problem);
+    return;
+  }
   for (const member of ['given', 'actions', 'books', 'always'] as const) {
     const isThere = spec[member].length > 0;
     problem(isThere && spec.version === 1, [member], `Version 1 has no "${member}".`, 'Write "version": 2.');

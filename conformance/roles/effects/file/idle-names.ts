@@ -18,20 +18,22 @@ import { isObject, placeholdersIn } from './values.ts';
 const DATABASE_PARTS = ['url', 'host', 'port', 'name', 'user', 'password'].map((part) => `database.${part}`);
 
 export function reportIdleNames(spec: Spec, lookups: Lookups): void {
+  const variables = [...Object.keys(spec.env ?? {}), ...(spec.passEnv ?? [])];
   const usual = [
     'order',
     'dir',
     'here',
     'port',
-    ...(spec.version > 1 ? ['schedule'] : []),
+    ...(spec.version > 1 ? ['schedule', ...variables.map((name) => `env.${name}`)] : []),
     ...(spec.database === undefined ? [] : DATABASE_PARTS),
     ...spec.services.map(({ name }) => `${name}.url`),
   ];
   const check = (path: Path, template: unknown, known = usual) => checkPlaceholders(lookups, path, template, known);
-  for (const member of ['run', 'worker', 'setup', 'recover', 'cwd', 'env'] as const) check([member], spec[member]);
+  for (const member of ['run', 'client', 'worker', 'setup', 'recover', 'cwd', 'env'] as const)
+    check([member], spec[member]);
   for (const member of ['run', 'env'] as const) check([spec.kind, member], spec.server?.[member]);
   check(['database', 'setup'], spec.database?.setup);
-  const inFlows = [...usual, 'key', ...keptNamesOf(spec)];
+  const inFlows = [...usual, 'key', 'order.uuid', ...keptNamesOf(spec)];
   check([spec.kind, 'headers'], spec.server?.headers, inFlows);
   for (const { place = [], routes } of flowPartsOf(spec))
     for (const { call, run, sql, body, form, headers, with: input, where, count, done } of routes)

@@ -38,7 +38,7 @@ export function readSpec(value: unknown, lineOf?: LineOf): Parsed<Spec> {
     const issues = read.error.issues.flatMap(specific);
     return { ok: false, problems: issues.flatMap((issue) => problemsWithNearest(issue, value)) };
   }
-  const spec = { ...specOf(read.data), lineOf };
+  const spec = { ...specOf(read.data), lineOf, written: read.data };
   const problems: InputProblem[] = [];
   const problem: Problem = (isSo, path, reason, remedy) => {
     if (isSo) problems.push({ pointer: pointerOf(path), reason, remedy });

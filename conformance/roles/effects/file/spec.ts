@@ -78,7 +78,18 @@ export interface Spec
   readonly limits: Readonly<typeof LIMITS>;
   /** The line of a member, by its JSON pointer. Absent if the file was not read from text. */
   readonly lineOf?: LineOf | undefined;
+  /** The file, if it was read. Once its client has been watched, it has that one's requests. */
+  readonly written?: EffectsFile;
+  /** What was left out of those requests. */
+  readonly clientNotes?: readonly string[];
 }
+
+/** The placeholders that no kept value may replace. */
+export const BUILT_IN = ['order', 'schedule', 'key', 'dir', 'here', 'port'];
+
+/** For `{env.NAME}`: only a variable that the file sets or passes on. */
+export const variableOf = ({ env = {}, passEnv }: Spec, name: string): string | undefined =>
+  Object.hasOwn(env, name) ? env[name] : passEnv?.includes(name) ? process.env[name] : undefined;
 
 export const routeOf = ({ routes }: Effect, verb: Verb): Route | undefined => routes.find((each) => each.verb === verb);
 

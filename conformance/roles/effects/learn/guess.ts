@@ -1,10 +1,13 @@
 /** Guesses the effects of a program from its requests, by the words and ids in their routes. */
-import type { EffectsFile, WrittenEffect, WrittenService } from '../file/schema.ts';
-import { routeText, TOOL, type Verb } from '../file/spec.ts';
+import type { Quirk } from '../../../search/faults.ts';
+import { PRESET_NAMES } from '../file/provider-schema.ts';
+import type { EffectsFile, PresetName, WrittenEffect, WrittenService } from '../file/schema.ts';
+import { routeFrom, routeText, TOOL, type Verb } from '../file/spec.ts';
 import { leavesOf } from '../file/values.ts';
 import { PRESETS, presetAt } from '../presets/index.ts';
 import { toolRequest } from '../provider/mcp.ts';
-import { httpRequest, type RawRequest, type Request } from '../provider/request.ts';
+import { httpRequest, parametersOf, type RawRequest, type Request } from '../provider/request.ts';
+import { ABORTS, COMMITS, freeName, lastWord, PAYS, READS, UNDOES } from './words.ts';
 
 export interface Seen {
   readonly service: string;
@@ -13,12 +16,7 @@ export interface Seen {
   readonly order: string;
 }
 
-type Guessed = Required<Pick<EffectsFile, 'services' | 'effects' | 'guessed'>>;
-
-const COMMITS = /capture|commit|confirm|settle/i;
-const ABORTS = /cancel|void|abort|release/i;
-const UNDOES = /refund|revers|revoke|undo|delete|remove|unbook|restock/i;
-const READS = /^(get|list|read|find|search|lookup|check)|token$|login$|search$|completions$/i;
+export type Guessed = { [Member in 'services' | 'effects' | 'guessed']: NonNullable<EffectsFile[Member]> };
 
 /** A segment with a digit is taken for an id, unless it is a version. */
 function templateOf({ method, path }: Request, order: string): string {
@@ -27,10 +25,26 @@ function templateOf({ method, path }: Request, order: string): string {
   return method === TOOL ? path : path.split('/').map(segment).join('/');
 }
 
-const lastWord = (path: string): string => path.split('/').findLast((word) => /^[A-Za-z]/.test(word)) ?? 'effect';
+/** The preset that has this route for a payment. Others may have the same route, so the service must also have the preset's name. */
+function presetFor(at: string, request: Request): PresetName | undefined {
+  const fits = (name: PresetName) => {
+    const {
+      kinds: [{ routes, further = [] }],
+      replies = {},
+    } = PRESETS[name];
+    const fixed = Object.keys(replies).map((call) => routeFrom('read', call));
+    return [...routes, ...further, ...fixed].some((route) => parametersOf(route, request) !== undefined);
+  };
+  return presetAt(request.path) ?? PRESET_NAMES.find((name) => at.includes(name) && fits(name));
+}
 
-export function guessFrom(given: Readonly<Record<string, WrittenService>>, seen: readonly Seen[]): Guessed {
-  const draft = new Draft(given);
+/** A server needs no `same`, since the request that causes a call says which order it is for. It needs amounts, for partial refunds. */
+export function guessFrom(
+  given: Readonly<Record<string, WrittenService>>,
+  seen: readonly Seen[],
+  isServer: boolean,
+): Guessed {
+  const draft = new Draft(given, isServer);
   for (const each of seen) draft.add(each);
   return draft.finished();
 }
@@ -40,6 +54,8 @@ interface Sketch {
   readonly at: string;
   readonly path: string;
   readonly same: string | undefined;
+  readonly amount: string | undefined;
+  readonly isMoney: boolean;
   readonly routes: Partial<Record<Verb, string>>;
 }
 
@@ -48,8 +64,12 @@ class Draft {
   private readonly sketches: Sketch[] = [];
   private readonly known = new Set<string>();
   private readonly guessed: string[] = [];
+  private readonly isServer: boolean;
+  /** The services at which the program has confirmed a payment itself. */
+  private readonly confirming = new Set<string>();
 
-  constructor(services: Readonly<Record<string, WrittenService>>) {
+  constructor(services: Readonly<Record<string, WrittenService>>, isServer: boolean) {
+    this.isServer = isServer;
     this.services = structuredClone(services);
   }
 
@@ -62,12 +82,22 @@ class Draft {
     if (request === undefined) return;
     const path = templateOf(request, order);
     const route = routeText({ method: request.method, path });
+    if (/^true$/i.test(String(request.fields.confirm)) || /\/(confirm|charges|sessions)$/.test(path))
+      this.confirming.add(at);
     if (this.known.has(`${at} ${route}`)) return;
     this.known.add(`${at} ${route}`);
     this.addKey(at, service, request);
     const own = this.sketches.filter((sketch) => sketch.at === at);
-    if (service.preset !== undefined && PRESETS[service.preset].kinds.some((kind) => path.startsWith(kind.path)))
+    const preset = presetFor(service.preset ?? at, request);
+    if (
+      service.preset !== undefined &&
+      (preset !== undefined || PRESETS[service.preset].kinds.some((kind) => path.startsWith(kind.path)))
+    )
       return;
+    if (preset !== undefined) {
+      this.begin(at, path, request, order, preset);
+      return;
+    }
     const word = lastWord(path);
     const parent = own.findLast((sketch) => path === sketch.path || path.startsWith(`${sketch.path}/`));
     if (request.method === 'GET' || request.method === 'HEAD' || READS.test(word)) {
@@ -88,15 +118,38 @@ class Draft {
           ? 'undo'
           : undefined;
     if (target !== undefined && verb !== undefined && target.routes[verb] === undefined) target.routes[verb] = route;
-    else this.begin(at, word, path, route, request, order);
+    else this.begin(at, path, request, order, undefined);
   }
 
   finished(): Guessed {
     const effects = this.sketches.map((sketch) => [sketch.name, this.effectOf(sketch)] as const);
-    for (const [name, { key, preset }] of Object.entries(this.services))
-      if (key === undefined && preset === undefined)
+    for (const [name, service] of Object.entries(this.services)) {
+      if (service.key === undefined && service.preset === undefined)
         this.guessed.push(`${name} does not deduplicate: no request had a key`);
+      const has = this.faultsOf(name, service);
+      if (has.length === 0) continue;
+      service.has = has;
+      this.guessed.push(`${name} has the faults ${has.join(', ')}; remove from "has" what the real service never does`);
+    }
     return { services: this.services, effects: Object.fromEntries(effects), guessed: this.guessed };
+  }
+
+  /** Those that are tried only where a file asks, and that a service with such effects may have. */
+  private faultsOf(at: string, { key, preset, upstream }: WrittenService): Quirk[] {
+    const own = upstream === undefined ? this.sketches.filter((sketch) => sketch.at === at) : [];
+    const isPreset = preset !== undefined && own.length > 0;
+    const payments = own.filter(({ isMoney }) => isMoney);
+    const faults: readonly (readonly [Quirk, boolean])[] = [
+      ...(['pending', 'pending-fails', 'needs-action'] as const).map((fault) => [fault, payments.length > 0] as const),
+      [
+        'refund-fails',
+        isPreset ||
+          payments.some(({ routes }) => (routes.undo ?? (routes.commit ? undefined : routes.abort)) !== undefined),
+      ],
+      ['hold-expired', isPreset || own.some(({ routes }) => routes.commit !== undefined)],
+      ['key-forgotten', isPreset || (key !== undefined && own.length > 0)],
+    ];
+    return faults.flatMap(([fault, isSo]) => (isSo ? fault : []));
   }
 
   private addKey(at: string, service: WrittenService, { raw, fields, method }: Request): void {
@@ -112,21 +165,45 @@ class Draft {
     );
   }
 
-  private begin(at: string, word: string, path: string, route: string, { fields }: Request, order: string): void {
-    const preset = presetAt(path);
-    const base = preset !== undefined ? PRESETS[preset].kinds[0].name : word.replace(/[^\w-]/g, '_').slice(0, 30);
-    const name = this.sketches.some((sketch) => sketch.name === base) ? `${base}-${this.sketches.length + 1}` : base;
+  private begin(
+    at: string,
+    path: string,
+    { method, fields }: Request,
+    order: string,
+    preset: PresetName | undefined,
+  ): void {
+    const word = preset === undefined ? lastWord(path) : PRESETS[preset].kinds[0].name;
+    const name = freeName(
+      word,
+      this.sketches.map((sketch) => sketch.name),
+    );
     const leaves = leavesOf(fields).filter(([field]) => !/idempoten/i.test(field));
     const found =
       leaves.find(([, value]) => value === order) ?? leaves.find(([field]) => /order|reference/i.test(field));
     const same = found?.[0] ?? (path.includes(':order') ? 'order' : undefined);
     const service = this.services[at];
     if (preset !== undefined && service !== undefined) service.preset = preset;
-    this.sketches.push({ name, at, path, same, routes: preset === undefined ? { do: route } : {} });
+    const amount = leaves.find(([field]) => /(^|\.)(amount|cents)$/i.test(field))?.[0];
+    this.sketches.push({
+      name,
+      at,
+      path,
+      same: this.isServer ? undefined : same,
+      amount: this.isServer && preset === undefined ? amount : undefined,
+      isMoney: PAYS.test(word) || amount !== undefined,
+      routes: preset === undefined ? { do: routeText({ method, path }) } : {},
+    });
   }
 
   /** With a commit the first request is a hold. Without one there is nothing to abort, only to undo. */
-  private effectOf({ name, at, same, routes: { do: first, commit, abort, undo, ...reads } }: Sketch): WrittenEffect {
+  private effectOf({
+    name,
+    at,
+    path,
+    same,
+    amount,
+    routes: { do: first, commit, abort, undo, ...reads },
+  }: Sketch): WrittenEffect {
     const all =
       commit === undefined
         ? { do: first, undo: undo ?? abort, ...reads }
@@ -141,6 +218,14 @@ class Draft {
       verb,
       route.startsWith(`${TOOL} `) ? { tool: route.slice(TOOL.length + 1) } : route,
     ]);
-    return { at, ...(same === undefined ? {} : { same }), ...Object.fromEntries(written) };
+    const customer = this.isServer && presetAt(path) !== undefined && !this.confirming.has(at);
+    if (customer) this.guessed.push(`${name}: the customer confirms it in the browser`);
+    return {
+      at,
+      ...(same && { same }),
+      ...(amount && { amount }),
+      ...(customer && { customer }),
+      ...Object.fromEntries(written),
+    };
   }
 }

@@ -54,7 +54,7 @@ export const payloadOf = (route: Route, values: Values): unknown =>
   filled(route.with ?? route.form ?? route.body, values);
 
 /** As browsers send it, and with nested members as `metadata[order]`. */
-const formOf = (fields: unknown): URLSearchParams =>
+export const formOf = (fields: unknown): URLSearchParams =>
   new URLSearchParams(
     leavesOf(fields).map(([name, value]): [string, string] => [name.replace(/\.([^.]+)/g, '[$1]'), String(value)]),
   );

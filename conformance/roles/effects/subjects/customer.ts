@@ -6,10 +6,18 @@ import type { Answer } from './client.ts';
 /** A shorter value, such as a row number, may be in a request by chance. */
 const TELLING_LENGTH = 6;
 
-function valueAt(source: string, { json, text, headers = {} }: Answer): unknown {
+export function valueAt(source: string, { json, text, headers = {} }: Answer): unknown {
   if (source.startsWith('/')) return pointedAt(json, source);
   const where = source.slice(source.indexOf(':') + 1);
-  if (source.startsWith('header:')) return [headers[where.toLowerCase()]].flat()[0];
+  if (source.startsWith('header:')) {
+    const [name = '', pattern] = where.split(/ (.*)/s);
+    const lines = [headers[name.toLowerCase()]].flat();
+    return pattern === undefined ? lines[0] : textAt(pattern, lines.join('\n'));
+  }
+  return textAt(where, text);
+}
+
+function textAt(where: string, text: string): string | undefined {
   const [before = '', after = ''] = [where.slice(0, where.indexOf('*')), where.slice(where.indexOf('*') + 1)];
   const rest = text.includes(before) ? text.slice(text.indexOf(before) + before.length) : undefined;
   if (after === '') return rest?.trim().split(/\s/)[0];

@@ -41,9 +41,10 @@ export const MCP_SERVER: Subject = {
 
 function checkServer(spec: Spec, problem: Problem): void {
   const { kind, server: { run, url } = {} } = spec;
+  const hasActions = spec.actions.length > 0 || spec.client !== undefined;
   problem(spec.keyForm !== undefined && spec.key === undefined, ['keyForm'], 'No key is sent.', 'Add "key".');
   problem(
-    spec.worker !== undefined && spec.actions.length === 0,
+    spec.worker !== undefined && !hasActions,
     ['worker'],
     'A server has a worker only beside "actions".',
     'Write its requests as actions, or start the worker in "run".',
@@ -58,7 +59,7 @@ function checkServer(spec: Spec, problem: Problem): void {
     'Give "run" in place of "url", or count its effects by "list".',
   );
   problem(
-    spec.actions.length === 0 && spec.effects.length > 0 && spec.effects.every(({ at }) => at !== undefined),
+    !hasActions && spec.effects.length > 0 && spec.effects.every(({ at }) => at !== undefined),
     ['effects'],
     'No effect says which requests the harness should send.',
     'Add an effect without "at", with the routes of the program under test.',

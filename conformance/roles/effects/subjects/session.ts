@@ -155,7 +155,12 @@ export class Session {
       this.stage.spec.key === undefined || verb === 'list' ? null : `${order.name}-${order.keyName ?? verb}`;
     const plain = variation.key ?? usual;
     const key = plain && keyIn(this.stage.spec.keyForm ?? 'plain', plain);
-    const own: Readonly<Record<string, unknown>> = { order: order.name, id: order.ids[0], key };
+    const own: Readonly<Record<string, unknown>> = {
+      order: order.name,
+      'order.uuid': keyIn('uuid', order.name),
+      id: order.ids[0],
+      key,
+    };
     const { customer } = order;
     const values: Values = (name) =>
       customer?.value(name) ?? (Object.hasOwn(own, name) ? own[name] : this.stage.values(name));

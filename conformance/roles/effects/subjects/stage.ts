@@ -7,7 +7,7 @@ import { Injector } from '../../../search/injector.ts';
 import type { Limit } from '../advice/why-stuck.ts';
 import type { Database } from '../database/database.ts';
 import { Lookups, nearestOf } from '../file/lookups.ts';
-import type { Action, Spec } from '../file/spec.ts';
+import { type Action, type Spec, variableOf } from '../file/spec.ts';
 import type { Values } from '../file/values.ts';
 import { type Host, Provider } from '../provider/provider.ts';
 import type { Call, RawRequest } from '../provider/request.ts';
@@ -172,6 +172,7 @@ export class Stage implements Host {
     const { order, here } = this;
     const { dir } = this.deployment;
     if (name === 'schedule' && this.spec.version > 1) return order;
+    if (name.startsWith('env.') && this.spec.version > 1) return variableOf(this.spec, name.slice(4));
     return new Map<string, unknown>(Object.entries({ order, dir, here, port: this.site.programPort })).get(name);
   };
 

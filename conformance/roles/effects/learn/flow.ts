@@ -1,0 +1,191 @@
+/** Makes steps and actions of a client's requests, and says what each action does to the effects. */
+import { isDeepStrictEqual } from 'node:util';
+import type { WrittenAction, WrittenStep } from '../file/flow-schema.ts';
+import type { Change, State } from '../verdict/events.ts';
+import { someOf } from './exchange.ts';
+import type { Template } from './templates.ts';
+import { ABORTS, COMMITS, freeName, LOGS_IN, MAKES, READS, REGISTERS, UNDOES } from './words.ts';
+
+/** A request of the draft. It stands for all that the client sent to the same end, for whichever order. */
+export interface Part {
+  readonly name: string;
+  readonly template: Template;
+  readonly kind: 'step' | 'action' | 'read';
+  /** All actions that must be done first, in their order. */
+  readonly after: readonly Part[];
+  /** Of an action: the steps that can be taken only after another action, and that it needs. */
+  readonly steps: readonly Part[];
+  readonly keep: Record<string, string>;
+}
+
+/** What each request has changed at the providers. */
+export type Changes = ReadonlyMap<Template, readonly Change[]>;
+
+export interface Flow {
+  readonly parts: readonly Part[];
+  readonly actions: readonly Part[];
+  /** The steps at the start. */
+  readonly given: readonly Part[];
+  readonly notes: readonly string[];
+}
+
+const thingsOf = ({ uses }: Template) => [...uses].filter(({ isThing }) => isThing);
+export const isAboutThing = ({ template }: Part): boolean => thingsOf(template).length > 0;
+
+/** Requests belong to one order if they name the same thing. One that names none belongs to all of its session. */
+function follows(later: Template, earlier: Template, bySession: boolean): boolean {
+  const [own, others] = [thingsOf(later), thingsOf(earlier)];
+  if ([...later.uses].some((each) => earlier.gives.includes(each)) || own.some((each) => others.includes(each)))
+    return true;
+  const isNameless = own.length === 0 || (others.length === 0 && earlier.gives.length === 0);
+  return bySession && isNameless && later.session === earlier.session;
+}
+
+/** A write is a step only if it logs in, or makes what later requests name and nothing at a provider. So no fault is lost. */
+function kindOf(template: Template, changes: Changes, isNeeded: boolean): Part['kind'] {
+  const { word, isWrite, gives, answer } = template;
+  if ((changes.get(template)?.length ?? 0) > 0) return 'action';
+  if (LOGS_IN.test(word) || (isWrite && REGISTERS.test(word))) return isWrite || gives.length > 0 ? 'step' : 'read';
+  if (!isWrite || READS.test(word))
+    return gives.length > 0 || (isNeeded && answer.headers?.['set-cookie'] !== undefined) ? 'step' : 'read';
+  return gives.length > 0 && ![MAKES, COMMITS, UNDOES, ABORTS].some((words) => words.test(word)) && isNeeded
+    ? 'step'
+    : 'action';
+}
+
+const routeOf = ({ written, word }: Template): string => `${written.call} ${word}`;
+
+export function flowOf(templates: readonly Template[], changes: Changes): Flow {
+  const parts: Part[] = [];
+  const partOf = new Map<Template, Part>();
+  const folded: string[] = [];
+  for (const [index, template] of templates.entries()) {
+    if (template.isWrite && /log.?out|sign.?out/i.test(template.word)) continue;
+    const isNeeded = template.isWrite
+      ? templates.slice(index + 1).some((each) => each.isWrite && follows(each, template, false))
+      : template.session !== templates[index - 1]?.session;
+    const kind = kindOf(template, changes, isNeeded);
+    const bySession = kind !== 'step' || !template.isWrite;
+    const earlier = new Set(
+      [...partOf].flatMap(([each, part]) => (follows(template, each, bySession && part.kind === 'action') ? part : [])),
+    );
+    const after = parts.filter(
+      (part) => part.kind === 'action' && [...earlier].some((each) => each === part || each.after.includes(part)),
+    );
+    const keep = Object.assign({}, ...template.gives.map((each) => each.keep));
+    const isSame = (part: Part) => isDeepStrictEqual(part.template.written, template.written);
+    const keepsSame = (part: Part) => Object.keys(keep).some((name) => name in part.keep);
+    const keepsOther = (part: Part) =>
+      Object.values(keep).some((source) => Object.values(part.keep).includes(String(source)));
+    const twin = parts.find((part) => {
+      if (routeOf(part.template) !== routeOf(template) || (part.kind === 'read') !== (kind === 'read')) return false;
+      if (part.kind !== 'action') return kind !== 'read' && (keepsSame(part) || (isSame(part) && !keepsOther(part)));
+      /** The same request again, or the same place in another order. */
+      if (after.includes(part)) return isSame(part) || keepsSame(part) || MAKES.test(template.word);
+      return after.length === part.after.length && after.every((each) => part.after.includes(each));
+    });
+    if (twin !== undefined && !isSame(twin)) folded.push(twin.name);
+    const name =
+      kind === 'action'
+        ? freeName(
+            template.word,
+            parts.flatMap((each) => (each.kind === kind ? each.name : [])),
+          )
+        : template.word;
+    const steps = [...earlier].filter((each) => each.kind === 'step' && each.after.length > 0);
+    const part = twin ?? { name, template, kind, after, steps, keep };
+    if (twin === undefined) parts.push(part);
+    Object.assign(part.keep, keep);
+    partOf.set(template, part);
+  }
+  return {
+    parts,
+    actions: parts.filter(({ kind }) => kind === 'action'),
+    given: parts.filter(({ kind, after }) => kind === 'step' && after.length === 0),
+    notes: folded.length === 0 ? [] : [`left out: further requests with other values for ${someOf(folded)}`],
+  };
+}
+
+/** The requests that lead from the start to an action's end. */
+export const pathTo = ({ given }: Flow, action: Part): readonly Part[] => [
+  ...given,
+  ...[...action.after, action].flatMap((each) => [...each.steps, each]),
+];
+
+export type Claims = ReadonlyMap<Template, ReadonlyMap<string, State>>;
+
+/** As the providers saw it. An action that gives back only a part claims nothing. */
+export const claimsBy = ({ actions }: Flow, changes: Changes): Claims =>
+  new Map(
+    actions.map((part) => {
+      const whole = (changes.get(part.template) ?? []).filter(({ isPart }) => isPart !== true);
+      return [part.template, new Map(whole.map(({ effect, to }) => [effect, to]))];
+    }),
+  );
+
+/** As the words of the routes say. There is then one effect, by default with the name of the action that makes it. */
+export function claimsByWords({ actions }: Flow, effect: string | undefined): Claims {
+  const undoes = ({ name }: Part) => UNDOES.test(name) || ABORTS.test(name);
+  const isMaker = (part: Part) => MAKES.test(part.name) && !undoes(part);
+  const makers = actions.filter(
+    (part) =>
+      isMaker(part) && !actions.some((each) => isMaker(each) && each.after.includes(part) && !COMMITS.test(each.name)),
+  );
+  const maker = makers[0] ?? actions.findLast((part) => !undoes(part)) ?? actions[0];
+  const later = actions.filter(({ after }) => maker !== undefined && after.includes(maker));
+  const commit = later.find(({ name }) => COMMITS.test(name));
+  const stateAfter = (part: Part): State | undefined => {
+    if (part === maker || part === commit) return part === (commit ?? maker) ? 'stands' : 'held';
+    return later.includes(part) && undoes(part) ? 'gone' : undefined;
+  };
+  return new Map(
+    actions.map((part) => [
+      part.template,
+      new Map([stateAfter(part) ?? []].flat().map((to) => [effect ?? maker?.name ?? '', to])),
+    ]),
+  );
+}
+
+export const stepOf = ({ template, keep }: Part): WrittenStep => ({
+  ...template.written,
+  ...(Object.keys(keep).length > 0 && { keep }),
+});
+
+const oneOrMore = (member: string, names: readonly string[]) =>
+  names.length === 0 ? {} : { [member]: names.length === 1 ? names[0] : names };
+
+function actionOf(part: Part, claims: ReadonlyMap<string, State>, hasKeys: boolean): WrittenAction {
+  const { after, template } = part;
+  const named = (state: State) => [...claims].flatMap(([effect, to]) => (to === state ? effect : []));
+  const direct = after.filter((each) => !after.some((other) => other.after.includes(each)));
+  /** The harness sends its key with every action, but the server need not heed it where the client sent none. */
+  const unkeyed: WrittenAction = claims.size === 0 ? { idempotent: false } : { without: ['other-payload'] };
+  return {
+    ...stepOf(part),
+    ...oneOrMore(
+      'after',
+      direct.map(({ name }) => name),
+    ),
+    ...oneOrMore('holds', named('held')),
+    ...oneOrMore('makes', named('stands')),
+    ...oneOrMore('undoes', named('gone')),
+    ...(template.answer.status === 202 && { pending: { status: 202 } }),
+    ...(hasKeys && !template.hasKey && unkeyed),
+  };
+}
+
+export function writtenFlow(
+  { given, actions }: Flow,
+  claims: Claims,
+): { given: WrittenStep[]; actions: Record<string, WrittenAction> } {
+  const hasKeys = actions.some(({ template }) => template.hasKey);
+  return {
+    given: [
+      ...given.map(stepOf),
+      ...actions.flatMap(({ name, steps }) => steps.map((step) => ({ ...stepOf(step), before: name }))),
+    ],
+    actions: Object.fromEntries(
+      actions.map((part) => [part.name, actionOf(part, claims.get(part.template) ?? new Map(), hasKeys)]),
+    ),
+  };
+}

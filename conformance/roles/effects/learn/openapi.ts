@@ -1,0 +1,271 @@
+/** Makes up the exchanges of a client that follows an OpenAPI 3 or Swagger 2 document: one order for each operation that matters. */
+import { type Parsed, parsed, refused } from '../../../../model/input.ts';
+import { isObject, leavesOf, pointedAt, withField } from '../file/values.ts';
+import { formOf } from '../subjects/client.ts';
+import { type Exchange, type Recording, someOf } from './exchange.ts';
+import { ABORTS, COMMITS, LOGS_IN, lastWord, MAKES, nounOf, REGISTERS, STANDS, UNDOES, WEBHOOK } from './words.ts';
+
+type Node = Readonly<Record<string, unknown>>;
+
+interface Operation {
+  readonly method: string;
+  readonly path: string;
+  readonly node: Node;
+  readonly parameters: readonly Node[];
+}
+
+const MAX_ACTIONS = 6;
+const MAX_DEPTH = 5;
+const MAX_MEMBERS = 40;
+const BY_FORMAT: Node = {
+  email: 'ann@example.test',
+  uri: 'https://example.test/',
+  date: '2030-01-01',
+  'date-time': '2030-01-01T12:00:00Z',
+};
+
+const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
+const parentOf = (path: string): string => path.replace(/\/[^/]*\/?$/, '');
+const shapeOf = (path: string): string => path.replace(/\{[^}]*\}/g, '{}').replace(/\/$/, '');
+const has = (words: RegExp) => (operation: Operation) => words.test(lastWord(operation.path));
+
+export function openApiRecording(document: Node): Parsed<Recording> {
+  const api = new Api(document);
+  const writes = api.operations.filter(({ method, path }) => method !== 'GET' && !WEBHOOK.test(path));
+  const open = writes.filter((each) => !has(LOGS_IN)(each));
+  if (open.length === 0)
+    return refused(
+      '/paths',
+      'It has no operation that writes.',
+      'If its paths are in other files, bundle them into one.',
+    );
+  const telling = [MAKES, COMMITS, UNDOES, ABORTS].flatMap((words) => open.filter(has(words)));
+  const posts = [...new Set(telling)].filter(({ method }) => method === 'POST');
+  const chosen = (posts.length > 0 ? posts : open).slice(0, MAX_ACTIONS);
+  api.logIn();
+  for (const operation of chosen) api.order(operation);
+  const left = writes.filter((each) => !api.sent.has(each)).map(({ method, path }) => `${method} ${path}`);
+  return parsed({
+    exchanges: api.exchanges,
+    hooks: api.operations.filter(({ path }) => WEBHOOK.test(path)).map(({ path }) => `${api.base}${path}`),
+    notes: [
+      "the values and the order of the requests are made up from the document's examples and schemas",
+      ...(left.length === 0 ? [] : [`left out (${left.length}): ${someOf(left)}`]),
+      ...(api.unresolved.length === 0 ? [] : [`these references were not followed: ${someOf(api.unresolved)}`]),
+    ],
+  });
+}
+
+class Api {
+  readonly operations: readonly Operation[];
+  readonly base: string;
+  readonly exchanges: Exchange[] = [];
+  readonly sent = new Set<Operation>();
+  readonly unresolved: string[] = [];
+  private readonly document: Node;
+  /** The ids of the present order, by the operation that has made each. */
+  private readonly ids = new Map<Operation, string>();
+  private token = 'made-up-token';
+
+  constructor(document: Node) {
+    this.document = document;
+    const base = String(document.basePath ?? pointedAt(document, '/servers/0/url') ?? '');
+    this.base = /^(?:[^/]*\/\/[^/]*)?(\/[^{?]*?)\/?$/.exec(base)?.[1]?.replace(/^\/$|^\/\/.*/, '') ?? '';
+    this.operations = Object.entries(this.node(document.paths)).flatMap(([path, written]) => {
+      const item = path.startsWith('/') ? this.node(written) : {};
+      return ['post', 'put', 'patch', 'delete', 'get']
+        .filter((method) => isObject(item[method]))
+        .map((method) => {
+          const node = this.node(item[method]);
+          const parameters = [item, node].flatMap((each) => listOf(each.parameters)).map((each) => this.node(each));
+          return { method: method.toUpperCase(), path, node, parameters };
+        });
+    });
+  }
+
+  logIn(): void {
+    const posts = this.operations.filter(({ method, path }) => method === 'POST' && !path.includes('{'));
+    const login = posts.filter((each) => !MAKES.test(each.path)).find(has(LOGS_IN));
+    if (login === undefined) return;
+    for (const operation of [posts.find(has(REGISTERS)), login]) if (operation !== undefined) this.send(operation);
+  }
+
+  /** What an operation undoes or commits is made first, by an operation on the same thing. Then that thing is read. */
+  order(operation: Operation): void {
+    this.ids.clear();
+    const isLater = has(UNDOES)(operation) || has(COMMITS)(operation);
+    const siblings = this.operations.filter(
+      (each) => each !== operation && each.method === 'POST' && parentOf(each.path) === parentOf(operation.path),
+    );
+    const maker =
+      isLater && operation.path.includes('{') ? (siblings.find(has(MAKES)) ?? siblings.find(has(COMMITS))) : undefined;
+    for (const each of maker === undefined ? [operation] : [maker, operation]) this.send(each);
+    if (has(UNDOES)(operation) || has(ABORTS)(operation)) return;
+    const read = this.at('GET', `${operation.path}/{}`) ?? this.at('GET', parentOf(operation.path));
+    if (read?.path.includes('{') === true) this.send(read);
+  }
+
+  private at(method: string, path: string): Operation | undefined {
+    return this.operations.find((each) => each.method === method && shapeOf(each.path) === shapeOf(path));
+  }
+
+  /** The id of the order's thing in a collection. A new thing gets its first item, as a cart does. */
+  private idIn(path: string): string | undefined {
+    const maker = this.at('POST', path);
+    if (maker === undefined || this.ids.has(maker)) return maker && this.ids.get(maker);
+    const id = this.send(maker);
+    const fill = ['items', 'line-items', 'lines'].map((word) => this.at('POST', `${path}/{}/${word}`)).find(Boolean);
+    if (fill !== undefined && !this.ids.has(fill)) this.send(fill);
+    return id;
+  }
+
+  /** Returns the id of what it makes. */
+  private send(operation: Operation): string {
+    const { method, path, node, parameters } = operation;
+    const id = `made-up-${this.exchanges.length}-${this.ids.size}`;
+    this.ids.set(operation, id);
+    this.sent.add(operation);
+    const exampleOf = (parameter: Node) => String(this.sample(parameter, String(parameter.name), true));
+    const given = (place: string) =>
+      parameters
+        .filter((each) => each.in === place && (each.required === true || /idempoten/i.test(String(each.name))))
+        .map((each): [string, string] => [
+          place === 'header' ? String(each.name).toLowerCase() : String(each.name),
+          exampleOf(each),
+        ]);
+    const filledPath = path.replace(/\{([^}]*)\}/g, (_, name: string, at: number) => {
+      const parameter = parameters.find((each) => each.name === name) ?? { name };
+      return this.idIn(path.slice(0, at)) ?? encodeURIComponent(exampleOf(parameter));
+    });
+    const [type, media] = this.mediaOf(node.requestBody ?? parameters.find((each) => each.in === 'body'));
+    const fields = given('formData');
+    const json =
+      fields.length > 0 ? Object.fromEntries(fields) : media && this.linked(this.sample(media, '', true), operation);
+    const isForm = fields.length > 0 || /form/.test(type);
+    const body = json === undefined ? '' : isForm ? String(formOf(json)) : JSON.stringify(json);
+    const headers = {
+      ...Object.fromEntries([...given('header'), ...(has(LOGS_IN)(operation) ? [] : this.credentialsOf(node))]),
+      'content-type': isForm ? 'application/x-www-form-urlencoded' : 'application/json',
+    };
+    const url = `${this.base}${filledPath}?${new URLSearchParams(given('query'))}`.replace(/\?$/, '');
+    this.exchanges.push({
+      request: { method, url, headers, body: Buffer.from(body) },
+      answer: this.answerOf(operation, id),
+    });
+    return id;
+  }
+
+  /** A member such as `cartId` names a thing that another operation makes. */
+  private linked(json: unknown, operation: Operation): unknown {
+    if (!isObject(json) || Array.isArray(json)) return json;
+    const makerOf = (name: string) =>
+      this.operations.find(
+        (each) =>
+          each !== operation &&
+          each.method === 'POST' &&
+          !each.path.includes('{') &&
+          nounOf(lastWord(each.path)) === nounOf(name),
+      );
+    return Object.fromEntries(
+      Object.entries(json).map(([name, value]) => {
+        const maker = isObject(value) ? undefined : makerOf(name);
+        return [name, (maker && this.idIn(maker.path)) ?? value];
+      }),
+    );
+  }
+
+  private answerOf(operation: Operation, id: string): Exchange['answer'] {
+    const responses = this.node(operation.node.responses);
+    const code = Object.keys(responses).find((each) => each.startsWith('2')) ?? 'default';
+    const sample = this.sample(this.mediaOf(responses[code])[1], '', false);
+    const names = leavesOf(sample)
+      .map(([name]) => name)
+      .sort((a, b) => a.split('.').length - b.split('.').length);
+    const isLogin = has(LOGS_IN)(operation);
+    const wanted = isLogin ? [/access/i, /token|jwt/i] : [/^id$/, /^[^.]*(id|reference)$/i, /\.id$/];
+    const name =
+      wanted.flatMap((pattern) => names.filter((each) => pattern.test(each)))[0] ?? (isLogin ? 'token' : 'id');
+    if (isLogin) this.token = id;
+    const json = operation.method === 'GET' ? sample : withField(sample, name.split('.'), id);
+    return { status: Number(code) || 200, json, text: JSON.stringify(json) ?? '' };
+  }
+
+  private credentialsOf({ security = this.document.security }: Node): readonly (readonly [string, string])[] {
+    const schemes = this.node(
+      this.document.securityDefinitions ?? pointedAt(this.document, '/components/securitySchemes'),
+    );
+    return Object.keys(this.node(listOf(security)[0])).flatMap((each) => {
+      const { type, scheme, name, in: place } = this.node(schemes[each]);
+      if (type === 'apiKey') return place === 'header' ? [[String(name).toLowerCase(), this.token] as const] : [];
+      return [
+        ['authorization', /^basic$/i.test(String(scheme ?? type)) ? 'Basic made-up-login' : `Bearer ${this.token}`],
+      ];
+    });
+  }
+
+  /** The content type of a body or a response, and the node with its schema and examples. */
+  private mediaOf(written: unknown): readonly [type: string, media: Node | undefined] {
+    const node = this.node(written);
+    const content = this.node(node.content);
+    const type = Object.keys(content).find((each) => each.includes('json')) ?? Object.keys(content)[0];
+    return type === undefined ? ['', node.schema === undefined ? undefined : node] : [type, this.node(content[type])];
+  }
+
+  /** A value for a schema, a parameter or a media type. A request has only the members that it must have, if it names any. */
+  private sample(written: unknown, name: string, isRequest: boolean, above: readonly Node[] = []): unknown {
+    const node = this.node(written);
+    if (
+      written === undefined ||
+      above.includes(node) ||
+      above.filter((each) => each.properties).length > (isRequest ? MAX_DEPTH : 1)
+    )
+      return undefined;
+    const inner = (each: unknown, member = name) => this.sample(each, member, isRequest, [...above, node]);
+    const [first] = Object.values(isObject(node.examples) ? node.examples : {});
+    const example = node.example ?? (Array.isArray(node.examples) ? first : this.node(first).value);
+    const words = listOf(node.enum);
+    const stated =
+      words.find((word) => !isRequest && STANDS.test(String(word))) ??
+      example ??
+      node.const ??
+      node.default ??
+      words[0];
+    if (stated !== undefined) return JSON.parse(JSON.stringify(stated));
+    const type = [node.type].flat().find((each) => each !== 'null');
+    const required = listOf(node.required);
+    if (node.properties !== undefined || node.allOf !== undefined) {
+      const members = Object.entries(this.node(node.properties))
+        .filter(
+          ([member, each]) =>
+            !isRequest || (this.node(each).readOnly !== true && (required.length === 0 || required.includes(member))),
+        )
+        .slice(0, isRequest ? MAX_MEMBERS : undefined)
+        .map(([member, each]) => [member, inner(each, member)]);
+      const parts = listOf(node.allOf).map((each) => inner(each));
+      return parts.find((each) => !isObject(each)) ?? Object.assign({}, ...parts, Object.fromEntries(members));
+    }
+    const choice = node.schema ?? listOf(node.oneOf ?? node.anyOf)[0];
+    if (choice !== undefined) return inner(choice);
+    if (type === 'array') return [inner(node.items)].filter((each) => each !== undefined);
+    if (type === 'integer' || type === 'number')
+      return Math.max(Number(node.minimum) || 0, /amount|price|cents/i.test(name) ? 900 : 1);
+    if (type === 'object' || type === 'boolean') return type === 'object' ? {} : false;
+    if (node.format === 'uuid') return `00000000-0000-4000-8000-${String(this.exchanges.length).padStart(12, '0')}`;
+    return (
+      pointedAt(BY_FORMAT, `/${/mail/i.test(name) ? 'email' : node.format}`) ??
+      (/currency/i.test(name) ? 'EUR' : `${name}-1`)
+    );
+  }
+
+  /** Follows local references. Whatever is no object counts as an empty one. */
+  private node(written: unknown, hops = 0): Node {
+    if (!isObject(written)) return {};
+    const { $ref } = written;
+    if (typeof $ref !== 'string') return written;
+    const target = $ref.startsWith('#')
+      ? pointedAt(this.document, $ref.slice(1).replace(/%7B/gi, '{').replace(/%7D/gi, '}'))
+      : undefined;
+    if (target === undefined) this.unresolved.push($ref.replace(/^.*@|\?[^#]*/g, ''));
+    return hops < MAX_DEPTH ? this.node(target, hops + 1) : {};
+  }
+}

@@ -1,0 +1,131 @@
+/** The runs without faults from which a server's draft is made. */
+import { createServer, type IncomingMessage, request, type ServerResponse } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { buffer } from 'node:stream/consumers';
+import { CouldNotRun } from '../../../process/could-not-run.ts';
+import { type Effect, routeFrom } from '../file/spec.ts';
+import { jsonIn } from '../file/values.ts';
+import { bodyOf } from '../provider/body.ts';
+import { MAX_HEADER_BYTES } from '../sandbox/site.ts';
+import { orderOf } from '../subjects/books.ts';
+import { HttpPort, httpClient } from '../subjects/client.ts';
+import { Customer } from '../subjects/customer.ts';
+import type { Play } from '../subjects/play.ts';
+import { read, take } from '../subjects/queries.ts';
+import { Session } from '../subjects/session.ts';
+import type { Stage } from '../subjects/stage.ts';
+import { type Change, changesIn } from '../verdict/events.ts';
+import type { Sample } from './books.ts';
+import type { Exchange } from './exchange.ts';
+import type { Part } from './flow.ts';
+import type { Template } from './templates.ts';
+
+export type Work = (session: Session) => Promise<void>;
+
+export const playOf =
+  (work: Work) =>
+  (stage: Stage): Play => ({
+    subjectOf: () => stage.order,
+    async played() {
+      const session = new Session(stage, httpClient);
+      await session.up();
+      await work(session);
+      return { harms: [], warnings: [], ending: '' };
+    },
+  });
+
+/** Runs the client, which reaches the server through a port of the harness. */
+export async function watch({ stage, server, deliveries }: Session, command: string): Promise<readonly Exchange[]> {
+  const { network, programPort } = stage.site;
+  const exchanges: Exchange[] = [];
+  let delivered = Promise.resolve();
+  const pass = async (incoming: IncomingMessage, outgoing: ServerResponse) => {
+    const { method = '', url = '', headers } = incoming;
+    const body = await buffer(incoming);
+    await delivered;
+    const socket = await network.connect(typeof server.port === 'number' ? server.port : programPort);
+    const reply = await new Promise<IncomingMessage>((resolve, reject) => {
+      request({ method, path: url, headers, maxHeaderSize: MAX_HEADER_BYTES, createConnection: () => socket }, resolve)
+        .on('error', reject)
+        .end(body);
+    });
+    const parts: Buffer[] = [];
+    for await (const part of reply.on('end', () => socket.destroy())) {
+      if (parts.push(part) === 1) outgoing.writeHead(reply.statusCode ?? 500, reply.headers);
+      outgoing.write(part);
+    }
+    const { text } = bodyOf(reply.headers, Buffer.concat(parts));
+    const answer = { status: reply.statusCode ?? null, headers: reply.headers, text, json: jsonIn(text) };
+    exchanges.push({ request: { method, url, headers, body }, answer });
+    delivered = deliveries.flush().catch(() => {});
+    (outgoing.headersSent ? outgoing : outgoing.writeHead(reply.statusCode ?? 500, reply.headers)).end();
+  };
+  const http = createServer({ maxHeaderSize: MAX_HEADER_BYTES }, (...both) =>
+    pass(...both).catch(() => both[1].destroy()),
+  );
+  const door = (await network.listen(0)).on('connection', (socket) => http.emit('connection', socket));
+  try {
+    const BASE_URL = `http://127.0.0.1:${(door.address() as AddressInfo).port}`;
+    stage.watch('the client', false);
+    const client = stage.start(command, { BASE_URL }, stage.values);
+    client.process.child.stdin?.end();
+    const { code, text } = await stage.until(client.exited);
+    await delivered;
+    if (code !== 0)
+      throw new CouldNotRun('adapter', `the client ${text}, although no fault was injected: ${client.said}`);
+    return exchanges;
+  } finally {
+    door.close();
+  }
+}
+
+export interface Rehearsal {
+  readonly changes: Map<Template, readonly Change[]>;
+  readonly samples: Sample[];
+}
+
+/** Sends the requests that are the file's `given`, which are these parts. Before and after each action it tries the reads. */
+export async function rehearse(
+  session: Session,
+  path: readonly Part[],
+  reads: readonly Template[],
+  found: Rehearsal,
+): Promise<void> {
+  const { stage } = session;
+  const customer = new Customer(stage.order);
+  const done: Part[] = [];
+  const sample = async () => {
+    for (const each of reads) {
+      const query: Effect = { name: each.word, routes: [routeFrom('list', each.written)] };
+      const order = orderOf(customer, query);
+      const answer = session.canSend(order) ? await read(session, order).catch(() => undefined) : undefined;
+      if (answer !== undefined) found.samples.push({ read: each, done: [...done], json: answer.json });
+    }
+  };
+  for (const [index, step] of stage.spec.given.entries()) {
+    const [part, from] = [path[index], stage.events.length];
+    if (part === undefined) break;
+    if (part.kind === 'action' && done.length === 0) await sample();
+    await take(session, { ...orderOf(customer, step), keyName: step.name }).catch((error: unknown) => {
+      if (!(error instanceof CouldNotRun)) throw error;
+      throw new CouldNotRun('adapter', `${step.routes[0]?.call} ${error.message.replace(/^.*?"given" /, '')}`);
+    });
+    await session.deliveries.flush();
+    if (part.template.isWrite && part.kind === 'action') await stage.quiet();
+    await stage.settle();
+    found.changes.set(part.template, stage.events.slice(from).flatMap(changesIn));
+    if (part.kind === 'action' && done.push(part) > 0) await sample();
+  }
+}
+
+/** The first of the paths that the server answers otherwise than one which it cannot have. */
+export async function probe(session: Session, paths: readonly string[]): Promise<string | undefined> {
+  const statusAt = async (path: string) => {
+    await session.up();
+    const send = await new HttpPort(session.stage, session.server).prepare('POST', path, {}, {});
+    return (await send().answer).status;
+  };
+  const unknown = [404, 405, null, await statusAt('/no-such-route'), await statusAt('/api/no-such-route')];
+  for (const path of paths) if (!unknown.includes(await statusAt(path))) return path;
+  return undefined;
+}

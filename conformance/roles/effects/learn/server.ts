@@ -1,0 +1,183 @@
+/** Drafts the file of a server, from a recording or from a client that is watched. */
+import { type Parsed, parsed, refused } from '../../../../model/input.ts';
+import { PRESET_NAMES } from '../file/provider-schema.ts';
+import { type EffectsFile, FORMAT } from '../file/schema.ts';
+import { bookOf } from './books.ts';
+import { withoutValues } from './client.ts';
+import type { Recording } from './exchange.ts';
+import { claimsBy, claimsByWords } from './flow.ts';
+import type { Guessed } from './guess.ts';
+import { commandOf, Learner, type LearnOptions, played, problemsIn, settingsOf } from './learner.ts';
+import { probe } from './plays.ts';
+import { membersOf, type Runner, rehearsed, type Sketch, sketchOf, tried, watched } from './sketch.ts';
+import { MAILS } from './words.ts';
+
+export interface ServerOptions extends LearnOptions {
+  /** Without it nothing is run. */
+  readonly serve: EffectsFile['serve'];
+  /** Without it, `command` is the client. */
+  readonly recording: Recording | undefined;
+}
+
+const UNKNOWN_SERVER = { run: 'npm start', port: 'env:PORT' };
+/** No run is judged until the user has replaced it. */
+const NO_BOOKS = { run: 'echo "write here how to count this effect: see docs/learn.md" >&2; exit 1' };
+
+function usualHooks(names: readonly string[]): readonly string[] {
+  const words = ['webhook', 'webhooks', 'hook', 'hooks'];
+  const named = names.flatMap((name) =>
+    words.flatMap((word) => [`${word}/${name}`, `${name}/${word}`, `${name}-${word}`]),
+  );
+  return [...named, ...words].flatMap((path) => [`/${path}`, `/api/${path}`]);
+}
+
+/** The route belongs to the provider that it names, or else to the first that is no mailer. */
+function withWebhook(providers: Guessed, path: string | undefined, { env = {}, passEnv = [] }: LearnOptions): Guessed {
+  const { services, effects, guessed } = providers;
+  const names = Object.entries(effects).flatMap(([name, { at = '' }]) =>
+    MAILS.test(name) || services[at]?.upstream ? [] : at,
+  );
+  const name = names.find((each) => path?.includes(services[each]?.preset ?? each)) ?? names[0];
+  if (name === undefined || path === undefined) return providers;
+  const { preset } = services[name] ?? {};
+  const variable =
+    [...Object.keys(env), ...passEnv].find((each) => /HOOK|HMAC|SIGN/.test(each)) ??
+    `${preset ?? name}_WEBHOOK_SECRET`.toUpperCase().replace(/\W/g, '_');
+  const webhook = { to: `POST ${path}`, secret: `env:${variable}` };
+  const form = preset === undefined ? '; give it the "body" and "signature" of the real ones' : '';
+  const note = `${name} sends webhooks to ${webhook.to}, and the server has their secret in ${variable}${form}`;
+  return { effects, services: { ...services, [name]: { ...services[name], webhook } }, guessed: [...guessed, note] };
+}
+
+function fileOf(sketch: Sketch, { services, effects, guessed }: Guessed, serve: EffectsFile['serve']): EffectsFile {
+  const { templates, flow, changes, samples } = sketch;
+  const isProvided = [...changes.values()].flat().length > 0;
+  const claims = isProvided ? claimsBy(flow, changes) : claimsByWords(flow, Object.keys(effects)[0]);
+  const claimed = [...new Set([...claims.values()].flatMap((each) => [...each.keys()]))];
+  const found = claimed
+    .filter((name) => !MAILS.test(name) || !isProvided)
+    .slice(0, 1)
+    .map((name) => [name, bookOf(name, claims, samples)] as const);
+  const books = Object.fromEntries(
+    found.flatMap(([name, book]) => (book === undefined && name in effects ? [] : [[name, book ?? NO_BOOKS]])),
+  );
+  const spare = Object.keys(effects).filter(
+    (name) => !claimed.includes(name) || (MAILS.test(name) && claimed.length > 1),
+  );
+  const { serve: server, ...members } = membersOf(sketch, claims, {
+    serve,
+    ...(Object.keys(books).length > 0 && { books }),
+  });
+  const said = Object.entries(members.actions).flatMap(([name, action]) =>
+    (['holds', 'makes', 'undoes'] as const).flatMap((verb) =>
+      action[verb] === undefined ? [] : `${name} ${verb} ${[action[verb]].flat().join(' and ')}`,
+    ),
+  );
+  return {
+    format: FORMAT,
+    version: 2,
+    guessed: [
+      ...guessed,
+      ...(isProvided ? [] : [`by the words in their routes, ${said.join(', ')}`]),
+      ...spare.map((name) => `${name} is optional: it may be missing, but must not happen twice`),
+      ...found.map(([name, book]) =>
+        book === undefined
+          ? `no read showed ${name}: say under "books" how to read the server's own record of it`
+          : `${book.call} is the server's own record of ${name}`,
+      ),
+      ...(members.key === undefined
+        ? []
+        : [
+            'a repeat under a new key must do nothing either; if it asks for a second effect, give the action "without": ["new-key"]',
+          ]),
+      'any number of customers may succeed; give "atMost": 1 to an action that only one may take',
+      ...Object.keys(templates.secrets).map(
+        (name) => `${name} stands for a secret that was sent: set it when you run the test`,
+      ),
+      ...templates.notes,
+      ...flow.notes,
+      ...sketch.doubts,
+    ],
+    serve: server,
+    ...(Object.keys(services).length > 0 && { services }),
+    effects: Object.fromEntries(
+      Object.entries(effects).map(([name, effect]) => [
+        name,
+        spare.includes(name) ? { ...effect, optional: true } : effect,
+      ]),
+    ),
+    ...members,
+  };
+}
+
+export async function learnServer(options: ServerOptions): Promise<Parsed<EffectsFile>> {
+  const { serve = UNKNOWN_SERVER, env = {}, passEnv = [] } = options;
+  const isRun = options.serve !== undefined;
+  const learner = new Learner(options, true);
+  let hook: string | undefined;
+  const providers = () => withWebhook(learner.providers, hook, options);
+  const withSettings = (members: Partial<EffectsFile>): EffectsFile => {
+    const secrets = Object.entries(members.env ?? {}).filter(([name]) => !passEnv.includes(name));
+    return {
+      format: FORMAT,
+      version: 2,
+      serve,
+      ...providers(),
+      ...settingsOf(options),
+      ...members,
+      env: { ...Object.fromEntries(secrets), ...env },
+    };
+  };
+  const run: Runner = (members, open) => learner.settled(() => withSettings(members), { open });
+  if (isRun) {
+    const paths = [
+      ...(options.recording?.hooks ?? []),
+      ...usualHooks([...Object.keys(learner.providers.services), ...PRESET_NAMES]),
+    ];
+    let isUp = false;
+    /** What such requests make the server call says nothing about its providers. */
+    const why = await tried(
+      (members, open) => played(options, withSettings(members), { open }),
+      {},
+      async (session) => {
+        isUp = true;
+        hook = await probe(session, paths);
+      },
+    );
+    if (!isUp && !/tried to reach|does not name/.test(`${why}`))
+      return refused(
+        '',
+        `${why}`,
+        'The server must listen at the port in its variable PORT, or at the one that --port says. Its database: --allow.',
+      );
+  }
+  const recording =
+    options.recording === undefined ? await watched(run, commandOf(options)) : parsed(options.recording);
+  if (!recording.ok) return recording;
+  const sketch = isRun
+    ? await rehearsed(run, recording.value, serve)
+    : sketchOf(recording.value, 'orders and users', serve);
+  if (sketch.flow.actions.length === 0)
+    return refused('', sketch.doubts.join('; '), 'Record a whole order, from the login to the payment.');
+  const { secrets } = sketch.templates;
+  const draft = () => fileOf(sketch, providers(), serve);
+  const { notes } =
+    isRun && sketch.doubts.length === 0
+      ? await learner.declined(() => withSettings({ ...draft(), env: secrets }))
+      : { notes: [] };
+  const unfound = isRun
+    ? ['the server called no provider; if it takes the URL of one from a variable, name that with --url']
+    : ['"serve" is made up, and no provider is known: give the command of the server with --serve, which finds them'];
+  const file = {
+    ...draft(),
+    ...settingsOf({ ...options, passEnv: [...new Set([...passEnv, ...Object.keys(secrets)])] }),
+  };
+  const guessed = [
+    ...(Object.keys(file.effects).length === 0 ? unfound : []),
+    ...(file.guessed ?? []),
+    ...recording.value.notes,
+    ...notes,
+    ...problemsIn(file),
+  ];
+  return parsed({ ...file, guessed: guessed.map((line) => withoutValues(line, secrets)) });
+}

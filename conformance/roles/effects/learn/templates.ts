@@ -1,0 +1,361 @@
+/**
+ * Turns recorded requests into ones that any customer can send. A value that an earlier answer gave is kept from there, the
+ * client's name for its order becomes `{order}`, and a secret becomes a variable.
+ */
+import { isDeepStrictEqual } from 'node:util';
+import type { WrittenAction } from '../file/flow-schema.ts';
+import type { EffectsFile } from '../file/schema.ts';
+import { BUILT_IN } from '../file/spec.ts';
+import { isObject, jsonIn, leavesOf, pointedAt } from '../file/values.ts';
+import type { RawRequest } from '../provider/request.ts';
+import type { Answer } from '../subjects/client.ts';
+import { valueAt } from '../subjects/customer.ts';
+import { type Exchange, type Recording, someOf } from './exchange.ts';
+import { freeName, LOGS_IN, lastWord, nounOf, REGISTERS } from './words.ts';
+
+export interface Template {
+  readonly written: Pick<WrittenAction, 'call' | 'body' | 'form' | 'graphql' | 'headers' | 'unknown'>;
+  readonly word: string;
+  readonly isWrite: boolean;
+  readonly answer: Answer;
+  /** Counts the sessions that the client has begun. */
+  readonly session: number;
+  readonly hasKey: boolean;
+  /** Why the harness cannot send it as the client did. */
+  readonly flaws: readonly string[];
+  readonly uses: ReadonlySet<Value>;
+  readonly gives: Value[];
+}
+
+export interface Value {
+  readonly text: string;
+  readonly placeholder: string;
+  /** Values of one origin have one placeholder, so that the orders of several tests become one. */
+  readonly origin: string;
+  /** It names an order or a part of one, unlike a token or a product. */
+  readonly isThing: boolean;
+  readonly keep?: Readonly<Record<string, string>>;
+}
+
+export interface Templates extends Pick<EffectsFile, 'key' | 'keyForm'> {
+  readonly all: readonly Template[];
+  /** By the name of their variable. */
+  readonly secrets: Readonly<Record<string, string>>;
+  readonly notes: readonly string[];
+}
+
+/** The names that become `{order}`, beside those that surely are the client's own. The server may know the others already. */
+export const OWN_NAMES = ['orders and users', 'orders', 'none'] as const;
+export type OwnNames = (typeof OWN_NAMES)[number];
+
+const ORDER = /^(order|cart|basket|ref|invoice|booking|payment|wallet|account|request|event|id)$|reference$/;
+const PERSON = /^(user|username|customer|login|identifier)$|e.?mail/;
+const PASSWORD = /pass(w|phrase|code|$)|pwd/i;
+const SECRET =
+  /token|secret|auth(?!or\b)|jwt|[cx]srf|nonce|session|credential|access|key$|otp|cv[cv]|iban|card.?n|^pin$/i;
+const SIGNATURE = /signature|hmac|digest|checksum|dpop|(^|[_-])(sig|mac)$/i;
+const ID = /(^|[_.-])(id|code|number|slug|ref|reference)s?$|(Id|ID|Code|Number|Ref|Reference)s?$/;
+const UUID = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i;
+/** A long run of letters and digits, the number of a card, or a secret inside a URL or a text. */
+const HIDDEN =
+  /(?=[a-z]*\d)(?=\d*[a-z])[a-z\d]{20}|^(\d ?){15,19}$|eyJ[\w-]{8}|_(live|test)_|(token|secret|password|key)"?[=:]|:\/\/[^/]*@/i;
+/** The headers that a browser, a tracer or the harness's own client sets. */
+const AUTOMATIC =
+  /^(:|sec-|accept-|content-(length|encoding)|if-(none|modified)|proxy-|x-(b3|forwarded|amzn-trace|datadog|request-id|correlation)|(host|connection|cookie|referer|user-agent|cache-control|pragma|priority|dnt|te|expect|keep-alive|transfer-encoding|upgrade-insecure-requests|traceparent|tracestate|sentry-trace|baggage|postman-token)$)/;
+const USUAL_TYPE = /^$|^(application\/(json|x-www-form-urlencoded)|text\/plain|multipart\/)/;
+const MADE_UP_PASSWORD = 'Made-up-passw0rd!';
+
+/** Such a value is not in two places by chance. */
+const isTelling = (text: string): boolean =>
+  /^(?=.*\d)(?=.*[A-Za-z])[^\s]{6,}$|^\d{9,}$|^\S{20,}$/.test(text) && !/^\d{4}-\d\d-\d\d/.test(text);
+
+function decoded(text: string): string {
+  return new URLSearchParams(`x=${text.replace(/[+&]/g, encodeURIComponent)}`).get('x') ?? text;
+}
+
+export function templatesOf(recording: Recording, own: OwnNames, server: EffectsFile['serve'] = {}): Templates {
+  /** A transfer names two accounts, which must then stay two. */
+  const apart = new Generalizer(recording, own, server, []).all.flatMap(({ uses }) =>
+    [...uses].map(({ origin }) => origin).filter((origin, index, all) => all.indexOf(origin) < index),
+  );
+  const { all, key, keyForm, secrets, notes } = new Generalizer(recording, own, server, apart);
+  return { all, secrets, notes, ...(key && { key }), ...(keyForm && { keyForm }) };
+}
+
+class Generalizer {
+  readonly all: Template[] = [];
+  readonly secrets: Record<string, string> = {};
+  readonly notes: string[] = [];
+  key: string | undefined;
+  keyForm: EffectsFile['keyForm'];
+  private readonly values: Value[] = [];
+  /** What the client has sent as it is. An answer that has it only echoes it. */
+  private readonly literals = new Set<string>();
+  private readonly cookies: ReadonlySet<string>;
+  private readonly order: string | undefined;
+  private readonly ownNames: OwnNames;
+  private readonly server: NonNullable<EffectsFile['serve']>;
+  /** The origins whose values each have a placeholder of their own. */
+  private readonly apart: readonly string[];
+  /** Of the request that is being turned. */
+  private now = { word: '', hasPassword: false, uses: new Set<Value>(), flaws: [] as string[], hasKey: false };
+
+  constructor({ exchanges, order }: Recording, own: OwnNames, server: Generalizer['server'], apart: readonly string[]) {
+    [this.order, this.ownNames, this.server, this.apart] = [order, own, server, apart];
+    this.cookies = new Set(
+      exchanges.flatMap(({ request }) => request.headers.cookie?.match(/(?<==)[^;]{6,}/g) ?? []).map(decoded),
+    );
+    const failed = exchanges.map((exchange) => this.add(exchange)).filter((word) => word !== undefined);
+    if (failed.length > 0)
+      this.notes.push(`left out (${failed.length}): writes that got no success: ${someOf(failed)}`);
+  }
+
+  /** Returns the word of a write that has failed. */
+  private add({ request, answer }: Exchange): string | undefined {
+    const { method, url, headers } = request;
+    const [path = '', search = ''] = url.split(/\?(.*)/s);
+    const json = jsonIn(request.body.toString());
+    const query = pointedAt(json, '/query');
+    const field = typeof query === 'string' ? /^[^{]*\{\s*(?:\w+\s*:\s*)?(\w+)/.exec(query)?.[1] : undefined;
+    const isWrite = field === undefined ? !/^(GET|HEAD|OPTIONS)$/.test(method) : /^\s*mutation\b/m.test(String(query));
+    const plain = path.split('/').filter((each) => !isTelling(each) && !this.values.some(({ text }) => text === each));
+    const word = field ?? wordOf(method, lastWord(plain.join('/').replace(/\.\w+$/, '')), json);
+    const hasErrors = field !== undefined && pointedAt(answer.json, '/errors/0') !== undefined;
+    if ((answer.status ?? 500) >= 400 || answer.status === 307 || answer.status === 308 || hasErrors)
+      return isWrite ? word : undefined;
+    this.now = {
+      word,
+      hasPassword: /passw|pwd/i.test(request.body.toString()),
+      uses: new Set(),
+      flaws: [],
+      hasKey: false,
+    };
+    const encoded = (value: unknown) =>
+      String(value).replace(/\{[\w.-]+\}|[^\w@:,]/gu, (part) => (/^\{./.test(part) ? part : encodeURIComponent(part)));
+    const segments = path
+      .split('/')
+      .map((each, index, all) =>
+        /^(v\d+|oauth2|)$/.test(each) ? each : encoded(this.scalar(decoded(each), `/${all[index - 1]}`)),
+      );
+    const pairs = [...new URLSearchParams(search)].map(
+      ([name, value]) => `${encoded(name)}=${encoded(this.scalar(value, name))}`,
+    );
+    const call = `${method} ${segments.join('/')}${pairs.length === 0 ? '' : `?${pairs.join('&')}`}`;
+    const written = {
+      call,
+      ...(field === undefined ? this.payloadOf(request, json) : this.graphqlOf(String(query), json)),
+      ...this.headersOf(request),
+    };
+    const isLogin = LOGS_IN.test(word) && this.all.some((each) => isDeepStrictEqual(each.written, written));
+    const isNew = isLogin || (headers.cookie === undefined && answer.headers?.['set-cookie'] !== undefined);
+    const session = (this.all.at(-1)?.session ?? 0) + Number(isNew);
+    this.all.push({ ...this.now, written, isWrite, answer, session, gives: [] });
+    return undefined;
+  }
+
+  private payloadOf({ headers, body }: RawRequest, json: unknown): Template['written'] {
+    if (json !== undefined || body.length === 0) return json === undefined ? {} : { body: this.tree(json, '') };
+    const pairs = /urlencoded/.test(headers['content-type'] ?? '') ? [...new URLSearchParams(body.toString())] : [];
+    const form = Object.fromEntries(pairs);
+    if (pairs.length === 0) this.now.flaws.push('its body is neither JSON nor a URL-encoded form');
+    else if (Object.keys(form).length < pairs.length || pairs.some(([name]) => name.includes('.')))
+      this.now.flaws.push('its form has a field twice, or one with a dot in its name');
+    return { form: Object(this.tree(form, '')) };
+  }
+
+  /** No placeholder is filled in under `graphql`, so a query with a value in its text is sent as a plain body. */
+  private graphqlOf(query: string, json: unknown): Template['written'] {
+    const variables = this.tree(pointedAt(json, '/variables') ?? undefined, '');
+    const spaced = query.replace(/\{(\w+)\}/g, '{ $1 }');
+    const text = spaced.replace(
+      /(\w+)(\s*:\s*"?)((?<=")(?:\\.|[^"\\])*|\d+\b)/g,
+      (_, name: string, colon: string, value: string) => `${name}${colon}${this.scalar(value, name)}`,
+    );
+    return text === spaced
+      ? { graphql: query, body: variables }
+      : { body: { query: text, variables }, unknown: { '/errors': '*' } };
+  }
+
+  private headersOf({ headers }: RawRequest): Template['written'] {
+    const fixed = Object.keys(this.server.headers ?? {}).map((name) => name.toLowerCase());
+    const own = Object.entries(headers).flatMap(([name, given]) => {
+      const value = String(given ?? '');
+      if (AUTOMATIC.test(name) || fixed.includes(name) || !/^[\w-]+$/.test(name) || this.isKey(`header:${name}`, value))
+        return [];
+      if (name === 'origin')
+        return value.endsWith(`//${headers.host}`)
+          ? [[name, `http://localhost:${typeof this.server.port === 'number' ? this.server.port : '{port}'}`]]
+          : [];
+      if (name === 'accept') return /^application\/[\w.+-]*json/.test(value) ? [[name, value]] : [];
+      if (name === 'content-type') return USUAL_TYPE.test(value) ? [] : [[name, value]];
+      if (this.server.sign !== undefined && (SIGNATURE.test(name) || name.startsWith('webhook-'))) return [];
+      const [, scheme = '', rest = ''] = /^((?:Bearer|Basic|Token) )?(.*)$/is.exec(value) ?? [];
+      const template = String(this.scalar(rest, name));
+      const isDigest =
+        /^(\w+=)?([\da-f]{40}|[\da-f]{64}|[\da-f]{128}|[\w+/]{43}=)$|signature=/i.test(value) && !/key$/.test(name);
+      if (isDigest && template.startsWith('{env.') && !SIGNATURE.test(name))
+        this.now.flaws.push(`its ${name} looks like a signature`);
+      return [[name, `${scheme}${template.replace(/[^ -~]/gu, '')}`]];
+    });
+    return own.length === 0 ? {} : { headers: Object.fromEntries(own) };
+  }
+
+  /** The harness sends keys of its own, in the form that the client's have. */
+  private isKey(place: string, value: unknown): boolean {
+    if (!/idempoten/i.test(place) || (this.key ?? place) !== place) return false;
+    this.key = place;
+    this.keyForm = UUID.test(String(value)) ? 'uuid' : /^".*"$/.test(String(value)) ? 'quoted' : undefined;
+    this.now.hasKey = true;
+    return true;
+  }
+
+  private tree(value: unknown, path: string): unknown {
+    if (Array.isArray(value)) return value.map((each) => this.tree(each, path));
+    if (typeof value === 'string' || typeof value === 'number')
+      return this.scalar(
+        value,
+        path.replace(/.*[.[](?=\w)|\]$/g, '').replace(/^number$/, path.includes('card') ? 'card_number' : 'number'),
+      );
+    if (!isObject(value)) return value;
+    const members = Object.entries(value).map(
+      ([name, each]) => [name, `${path}.${name}`.replace(/^\./, ''), each] as const,
+    );
+    return Object.fromEntries(
+      members
+        .filter(([, at, each]) => !this.isKey(`body:${at}`, each))
+        .map(([name, at, each]) => [name, this.tree(each, at)]),
+    );
+  }
+
+  /** The `field` of a segment of the path is a slash and the segment before it. */
+  private scalar(value: string | number, field: string): string | number {
+    const text = String(value);
+    if (text === '') return text;
+    const isName = field.startsWith('/') || ID.test(field) || ORDER.test(nounOf(field));
+    const isClear = isTelling(text) || isName || /\D../.test(text);
+    const known = this.values.find(
+      (each) => each.text === text && (each.keep === undefined ? isClear : isTelling(text)),
+    );
+    const found = known ?? this.kept(text, field, isName) ?? this.own(value, field);
+    if (found !== undefined) return this.use(found);
+    const parts = this.values.filter(
+      (each) =>
+        (isTelling(each.text) || each.origin.startsWith('secret')) && each.text.length >= 6 && text.includes(each.text),
+    );
+    const rest = parts.reduce((now, each) => now.replaceAll(each.text, () => this.use(each)), text);
+    if (SIGNATURE.test(field)) this.now.flaws.push(`its ${field} looks like a signature`);
+    const isNamed = !field.startsWith('/') && [SECRET, PASSWORD, SIGNATURE].some((words) => words.test(field));
+    if (isNamed || HIDDEN.test(rest.replace(/[\w"]*[=:]\{/g, '')) || this.cookies.has(text))
+      return this.use(this.secret(text, field));
+    this.literals.add(text);
+    return parts.length === 0 ? value : rest;
+  }
+
+  private use(value: Value): string {
+    this.now.uses.add(value);
+    return value.placeholder;
+  }
+
+  private value(text: string, origin: string, rest: Omit<Value, 'text' | 'origin'>): Value {
+    const same = this.values.find((each) => each.text === text && each.origin === origin);
+    const twin = this.apart.includes(origin) ? undefined : this.values.find((each) => each.origin === origin);
+    if (same !== undefined) return same;
+    const value = { ...(twin ?? rest), text, origin };
+    this.values.push(value);
+    return value;
+  }
+
+  /** A short value, such as a row number, counts only where the words around it speak of the same kind of thing. */
+  private kept(text: string, field: string, isName: boolean): Value | undefined {
+    const isSure = isTelling(text) ? !this.literals.has(text) : SECRET.test(field) && text.length > 3;
+    if (!isSure && (!isName || isTelling(text))) return undefined;
+    const noun = nounOf(field.replace(/^\/|^x-/, '')).replace(/^id$/, '');
+    for (const template of this.all) {
+      const { word, written, answer, isWrite, gives } = template;
+      const isAbout = (source: string) =>
+        (source.startsWith('/')
+          ? ID.test(source.replace(/.*\//, '')) || nounOf(source.slice(1)) === noun
+          : /\d/.test(text)) && `${source} ${source.startsWith('/') ? word : ''}`.toLowerCase().includes(noun);
+      const source = sourcesIn(answer, text).find((each) => isSure || isAbout(each));
+      if (source === undefined) continue;
+      const isThing = isWrite && !SECRET.test(field) && !LOGS_IN.test(word);
+      const wanted = /^authorization$/.test(field) ? 'token' : noun || nounOf(word);
+      const name = freeName(
+        wanted,
+        [...BUILT_IN, 'id', ...this.values.flatMap(({ keep = {} }) => Object.keys(keep))].concat(),
+      ).replace(/^(order|id)-2$/, '$1Id');
+      const origin = JSON.stringify([written.call, word, source, isThing ? null : written]);
+      const value = this.value(text, origin, { placeholder: `{${name}}`, isThing, keep: { [name]: source } });
+      if (!gives.includes(value)) gives.push(value);
+      return value;
+    }
+    return undefined;
+  }
+
+  private own(value: string | number, field: string): Value | undefined {
+    const [text, noun, { word }] = [String(value), nounOf(field.replace('/', '')), this.now];
+    const isRegistering = REGISTERS.test(word);
+    if (PASSWORD.test(field) && isRegistering)
+      return this.value(text, 'password', { placeholder: MADE_UP_PASSWORD, isThing: false });
+    const isGiven = this.order !== undefined && text.includes(this.order);
+    const isOrder = ORDER.test(noun) && (UUID.test(text) || (this.ownNames !== 'none' && /\d/.test(text)));
+    const isPerson =
+      PERSON.test(noun) &&
+      !field.startsWith('/') &&
+      (isRegistering || (this.ownNames === 'orders and users' && !this.now.hasPassword));
+    if (typeof value === 'number' || this.literals.has(text) || !(isGiven || isOrder || isPerson)) return undefined;
+    const origin = `own ${isPerson ? word : ''} ${noun}`;
+    const count = this.values.filter((each) => each.origin === origin).length;
+    const name = `{order}${count === 0 ? '' : `-${count + 1}`}`;
+    const placeholder = isGiven
+      ? text.replaceAll(this.order ?? '', '{order}')
+      : UUID.test(text)
+        ? '{order.uuid}'
+        : text.includes('@')
+          ? `${name}@example.test`
+          : name;
+    return this.value(text, origin, { placeholder, isThing: !isPerson });
+  }
+
+  private secret(text: string, field: string): Value {
+    const base = `CLIENT_${field.replace(/^\/|^x-/, '').replace(/(?<=[a-z])(?=[A-Z])/g, '_')}`.toUpperCase();
+    const taken = Object.keys(this.secrets).map((name) => name.replace(/_(\d+)$/, '-$1'));
+    const name =
+      Object.keys(this.secrets).find((each) => this.secrets[each] === text) ??
+      freeName(base.replace(/\W/g, '_'), taken).replace('-', '_');
+    this.secrets[name] = text;
+    return this.value(text, `secret ${name}`, { placeholder: `{env.${name}}`, isThing: false });
+  }
+}
+
+/** What a request does: the last word of its path, unless its method or its body says more. */
+function wordOf(method: string, last: string, json: unknown): string {
+  const said = ['/action', '/status', '/state']
+    .map((at) => pointedAt(json, at))
+    .find((each) => typeof each === 'string' && /^[a-z_]{3,16}$/i.test(each));
+  if (method === 'DELETE') return `delete-${last}`;
+  return method === 'PUT' || method === 'PATCH' ? String(said ?? last) : last;
+}
+
+/** The ways in which `keep` can find a value in an answer. A text is found by what stands before it, up to the last digit. */
+function sourcesIn(answer: Answer, text: string): readonly string[] {
+  const around = (whole: string) =>
+    whole
+      .split(text)
+      .slice(0, 8)
+      .flatMap((before, index, parts) => {
+        const after = parts[index + 1]?.slice(0, 1).trim();
+        const lead = (/\/[A-Za-z_-]+\/$/.exec(before.slice(-40)) ?? /[^\d\n<*{}]*$/.exec(before.slice(-40)))?.[0];
+        return after === undefined ? [] : `${lead}*${after}`;
+      });
+  const headers = Object.entries(answer.headers ?? {}).filter(([name]) => !/^(content-|date$|keep-alive)/.test(name));
+  return [
+    ...leavesOf(answer.json).flatMap(([name, value]) =>
+      String(value) === text ? `/${name.replaceAll('.', '/')}` : [],
+    ),
+    ...headers.flatMap(([name, value]) =>
+      around([value].flat().join('\n')).map((part) => `header:${name} ${part}`.replace(/ \*$/, '')),
+    ),
+    ...around(answer.text).map((part) => `text:${part}`),
+  ].filter((source) => String(valueAt(source, answer)) === text);
+}

@@ -1,0 +1,42 @@
+/** What the words in a route or a field likely mean. */
+
+export const COMMITS = /capture|commit|confirm|settle/i;
+export const ABORTS = /cancel|void|abort|release/i;
+export const UNDOES = /refund|revers|revoke|undo|delete|remove|unbook|restock/i;
+export const READS = /^(get|list|read|find|search|lookup|check(?!out))|token$|login$|search$|completions$/i;
+
+/** Requests that move money, and those that take anything else which is scarce. */
+export const PAYS =
+  /pay(?!ment.?(method|source|option|link))|charge|checkout|purchase|buy|sale|transfer|top.?up|debit/i;
+export const MAKES = new RegExp(`${PAYS.source}|booking|^book$|reserv|redeem|withdraw|deposit|subscri|place`, 'i');
+/** Messages, of which an order may get several. */
+export const MAILS = /mail|message|send|notif|sms|receipt/i;
+
+export const LOGS_IN = /log.?[io]n|sign.?in|authenticate|^(auth|sessions?|(access.?)?tokens?)$/i;
+export const REGISTERS = /register|sign.?up|^(create)?(users?|customers?|accounts?)$/i;
+export const WEBHOOK = /hook|\bipn\b/i;
+
+/** The words for the state of an effect that stands. */
+export const STANDS = /^(paid|succe|captured|charged|complete|confirmed|settled|booked|reserved|done|true)/i;
+
+/** The last segment of a path that is no id. */
+export const lastWord = (path: string): string =>
+  path.split('/').findLast((word) => /^[A-Za-z]/.test(word)) ?? 'effect';
+
+export const singular = (word: string): string => word.replace(/ies$/, 'y').replace(/(?<!s)s$/, '');
+
+/** `cartId`, `cart_id` and `carts` are all about a `cart`. */
+export const nounOf = (field: string): string =>
+  singular(field.replace(/[_-](id|uuid|code|number)s?$|(Id|ID|Uuid|Code|Number)s?$/, '').toLowerCase());
+
+/** A name that the effects file allows, and that is not taken. */
+export function freeName(wanted: string, taken: readonly string[]): string {
+  const base =
+    wanted
+      .replace(/[^\w-]/g, '_')
+      .replace(/^[^A-Za-z]+/, '')
+      .slice(0, 30) || 'value';
+  let name = base;
+  for (let count = 2; taken.includes(name); count++) name = `${base}-${count}`;
+  return name;
+}
