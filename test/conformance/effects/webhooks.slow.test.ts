@@ -50,6 +50,23 @@ describe('a shop that waits for a webhook', () => {
     },
   );
 
+  it.each(byLevel({ run: ['checksFirst'], full: ['checksFirst', 'right'] }))(
+    'with actions and %s meets its own event at each call',
+    async (mutant) => {
+      const { effects, ...file } = shop(mutant, ['rival']);
+      const { result, text } = await tested({
+        ...file,
+        version: 2,
+        limits: { settleMs: 50 },
+        effects: { payment: effects.payment },
+        actions: { checkout: { call: 'POST /checkout/{order}' } },
+        books: { order: { call: 'GET /orders' } },
+      });
+      expect(failedIn(result), text).toEqual(mutant === 'right' ? [] : ['SAGA-DOUBLE.order']);
+      if (mutant !== 'right') expect(flat(text)).toContain('a copy of the webhook ran while the first waited at GET');
+    },
+  );
+
   it('holds when it is right', async () => {
     const faults = byLevel<readonly FaultName[]>({
       run: ['webhook-early'],

@@ -8,6 +8,6 @@ import { type Advice, advise } from './reasons.ts';
 export function whyMet({ met, fault, events }: ActionsRun, { reason }: Harm): Advice | undefined {
   if (met === undefined || fault !== null || events.some(isFault) || reason.code.startsWith('key/')) return undefined;
   const { request: action, partner, label: call } = met;
-  if (met.isCopy) return advise('met/copy', { request: 'the request', call });
+  if (met.copyOf !== undefined) return advise('met/copy', { request: met.copyOf, call });
   return advise(`met/${met.fault}`, { action, partner, call });
 }

@@ -9,7 +9,7 @@ import { type Action, isFirst } from '../file/spec.ts';
 import type { Call, Request } from '../provider/request.ts';
 import { isUntrue } from '../rules/index.ts';
 import { isOpen } from '../verdict/claims.ts';
-import { CLIENT, callsIn } from '../verdict/events.ts';
+import { CLIENT, callsIn, changesIn } from '../verdict/events.ts';
 import { type ActionsVerdict, judgeActions } from '../verdict/judge-actions.ts';
 import type { ActionsRun, Attempt, Met } from '../verdict/runs.ts';
 import { withAnswerText } from '../verdict/story.ts';
@@ -27,6 +27,7 @@ import type { Stage } from './stage.ts';
 type Tried = Order & Attempt & { readonly customer: Customer };
 
 const POLL_MS = 10;
+const COPY_OF: Partial<Record<Partner['kind'], string>> = { copy: 'the request', webhook: 'the webhook' };
 
 export class ActionRun implements Play {
   private readonly stage: Stage;
@@ -66,7 +67,14 @@ export class ActionRun implements Play {
     const { raw } = request;
     const text = `${raw.url} ${JSON.stringify(raw.headers)} ${request.text}`;
     const [one, other] = this.customers;
-    const named = this.customers.filter((each) => each.isNamedIn(text, each === one ? other : one));
+    /** A refund names its payment, whose owner is known. */
+    const words = text.split(/[^\w-]+/);
+    const owners = this.stage.events
+      .flatMap(changesIn)
+      .flatMap(({ id, subject }) => (words.includes(id) ? subject : []));
+    const named = this.customers.filter(
+      (each) => owners.includes(each.name) || each.isNamedIn(text, each === one ? other : one),
+    );
     const candidates = named.length === 1 ? named : this.acting;
     const subject = this.subjects.get(request) ?? (candidates[0] ?? this.first).name;
     if (!this.subjects.has(request) && isFirst(route.verb)) this.isAmbiguous ||= new Set(candidates).size > 1;
@@ -110,11 +118,10 @@ export class ActionRun implements Play {
   /** Brings both requests to the point where they can be sent. False if the tested one cannot be. */
   private async prepared(): Promise<boolean> {
     const { stage, first, tested } = this;
-    const partner = this.partners.find(
-      (each) =>
-        each.name === stage.beside ||
-        stage.schedule.some(({ at }) => at.replace(/#\d+$/, '').endsWith(pointOf('', each))),
-    );
+    const isNamed = (each: Partner) =>
+      each.name === stage.beside ||
+      stage.schedule.some(({ at }) => at.replace(/#\d+$/, '').endsWith(pointOf('', each)));
+    const partner = this.partners.find((each) => each.kind !== 'webhook' && isNamed(each));
     const other = partner?.kind === 'other customer' ? new Customer(`${stage.order}b`, this.staff) : undefined;
     await this.takeSteps(this.staff);
     await this.takeSteps(first);
@@ -204,15 +211,15 @@ export class ActionRun implements Play {
   /** Offers a point to each partner that can meet the action in this way. A run has at most one meeting. */
   private due(place: string, fault: Meeting, label = ''): boolean {
     if (this.met !== undefined) return false;
-    const partner = this.partners.find(
-      (each) => each.faults.includes(fault) && this.stage.faultAt(pointOf(place, each), [fault]) !== undefined,
-    );
+    const partner = this.partners
+      .filter(({ faults, kind }) => faults.includes(fault) && (kind !== 'webhook' || this.session.deliveries.isOpen))
+      .find((each) => this.stage.faultAt(pointOf(place, each), [fault]) !== undefined);
     if (partner === undefined) return false;
     this.met = {
       fault,
       request: this.tested.effect.name,
       partner: partner.name,
-      isCopy: partner.kind === 'copy',
+      copyOf: COPY_OF[partner.kind],
       label,
     };
     const how = { followed: 'after it', together: 'at the same moment', rival: `while it holds ${label}` }[fault];
@@ -288,11 +295,14 @@ export class ActionRun implements Play {
 
   /** Holds a call while the second request runs: to its end, or until it seems to wait for the first. */
   private async rival(label: string): Promise<void> {
-    const { stage, second } = this;
-    if (second === undefined || !this.begin(second)) return;
+    const { stage, session, second } = this;
+    const isWebhook = this.met?.copyOf === COPY_OF.webhook;
+    const sent = isWebhook
+      ? session.deliveries.repeatOpen()
+      : second && this.begin(second) && session.once(second, 'do');
+    if (!sent) return;
     let isOver = false;
-    this.secondSent = this.session
-      .once(second, 'do')
+    this.secondSent = sent
       .catch(() => {})
       .finally(() => {
         isOver = true;
@@ -305,7 +315,7 @@ export class ActionRun implements Play {
       const calls = new Set(callsIn(stage.events.slice(from)).map(({ label }) => label)).size;
       if (calls > seen) [seen, since] = [calls, preciseTime()];
     }
-    this.acting = isOver ? [this.first] : [this.first, second.customer];
+    this.acting = isOver ? [this.first] : [this.first, second?.customer ?? this.first];
     if (!isOver) stage.note('other', `lets ${label} go on, since the second request waits`, CLIENT);
   }
 
@@ -335,7 +345,7 @@ export class ActionRun implements Play {
     const shown = [...(harms.some(isUntrue) ? withAnswerText(events) : events), ...notes];
     const ending = JSON.stringify([stage.life, this.met?.partner, this.attempts.map(({ heard }) => heard)]);
     const isBroken = harms.some(({ rule }) => rule === 'EFFECT-WORKS');
-    const isUnsent = this.met !== undefined && this.second?.began === undefined;
+    const isUnsent = this.met !== undefined && this.secondSent === undefined && this.second?.began === undefined;
     const unsent = isUnsent ? [`${this.met?.partner} was never sent: a step or an action before it was refused`] : [];
     return {
       harms,

@@ -39,6 +39,8 @@ export class Deliveries implements Outbox {
   /** Set while two requests are to meet: what the first of their calls to a provider waits for. */
   private meeting: { release?: () => void } | undefined;
   private events = 0;
+  /** The event whose one delivery waits for its answer. */
+  private open: Letter | undefined;
 
   constructor(stage: Stage, up: () => Promise<void>) {
     this.stage = stage;
@@ -83,6 +85,15 @@ export class Deliveries implements Outbox {
       this.meeting = {};
       void this.inBackground(letter, Promise.resolve(send));
     };
+  }
+
+  get isOpen(): boolean {
+    return this.open !== undefined;
+  }
+
+  /** Sends the event that is being handled once more. */
+  repeatOpen(): Promise<unknown> | undefined {
+    return this.open && this.inBackground(this.open, this.prepare(this.open));
   }
 
   /** Delivers what is due, in the order in which it happened. */
@@ -146,8 +157,9 @@ export class Deliveries implements Outbox {
     if (fault === 'webhook-overlap') {
       sends.push(await this.prepare(letter));
       this.meeting = {};
-    }
+    } else this.open = letter;
     const isAcknowledged = (await stage.until(Promise.all(sends.map((send) => send())))).includes(true);
+    this.open = undefined;
     if (fault === 'kill-after-ack' || fault === 'kill-before-ack') await stage.kill();
     this.meeting = undefined;
     stage.provider.endOutages();

@@ -7,8 +7,8 @@ export interface Partner {
   /** As the names of points have it. */
   readonly name: string;
   readonly action: Action;
-  /** `copy`: the very same request; `own`: a further request of the same customer. */
-  readonly kind: 'copy' | 'own' | 'other customer';
+  /** `copy`: the very same request; `own`: a further one of the same customer; `webhook`: the event that is being handled. */
+  readonly kind: 'copy' | 'own' | 'other customer' | 'webhook';
   /** The ways in which it meets the action. */
   readonly faults: readonly Meeting[];
 }
@@ -39,6 +39,7 @@ export function partnersOf(action: Action, spec: Spec): readonly Partner[] {
   const copy: Partner = { name: 'its copy', action, kind: 'copy', faults: allowed(['rival'], spec, action) };
   const anew: Partner = { name: `${action.name} under a new key`, action, kind: 'own', faults };
   return [
+    { ...copy, name: 'the webhook again', kind: 'webhook' },
     ...(mayRepeat(action, spec) ? [copy] : []),
     ...(spec.key !== undefined && mayComeAnew(action) ? [anew] : []),
     ...others.map((each): Partner => ({ name: each.name, action: each, kind: 'own', faults })),

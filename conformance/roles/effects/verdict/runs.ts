@@ -87,7 +87,8 @@ export interface Met {
   readonly fault: 'followed' | 'together' | 'rival';
   readonly request: string;
   readonly partner: string;
-  readonly isCopy: boolean;
+  /** What the partner repeats, if it is a copy. */
+  readonly copyOf: string | undefined;
   readonly label: string;
 }
 
