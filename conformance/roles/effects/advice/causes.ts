@@ -3,6 +3,7 @@
  * the inside of the program it calls likely. `{name}` is a fact. Records keep the codes, so each keeps its meaning.
  */
 
+import { FILE } from './file-causes.ts';
 import { FLOWS } from './flow-causes.ts';
 import { MISREAD } from './provider-causes.ts';
 
@@ -31,7 +32,7 @@ const TWICE = {
   'twice/mock-answer': {
     cause:
       'no fault was injected, and the program sent {call} again: likely it does not understand the mock, which {reply} {text}',
-    fix: 'first make the mock answer as the real provider does, by "answer" of the effect or "reply" of the route. If the program does understand it, find the second place that sends the request',
+    fix: 'first make the mock answer as the real provider does, by "answer" of the effect (JSON) or "reply": { "text": … } of the route (XML, text). If the program does understand it, find the second place that sends the request',
   },
   'twice/no-fault-unclear': {
     cause: 'no fault was injected: {request} was {reply}, which gives no outcome, so the client repeated it',
@@ -329,18 +330,6 @@ const SERVED = {
 } as const;
 
 const WHOLE = {
-  'works/refused': {
-    cause: '{request} was {reply}',
-    fix: 'check "body", "headers" and "id" in the file, and the answers of the mock',
-  },
-  'works/exit': {
-    cause: 'it {said}',
-    fix: 'if it misses something in an answer of the mock, add that under "answer"; if it misses a variable, under "env"; check "outcome"',
-  },
-  'works/many-calls': {
-    cause: 'it made more than {calls} calls, and was ended',
-    fix: 'if it needs so many, raise limits.calls in the file: "limits": { "calls": … }',
-  },
   'ends/refusal-retried': {
     cause: '{call} was {reply}, which no retry changes; the program kept trying, and {end}',
     fix: 'take a refusal as final: stop, undo the earlier steps, and report failure',
@@ -386,5 +375,6 @@ export const REASONS = {
   ...MISSING,
   ...SERVED,
   ...FLOWS,
+  ...FILE,
   ...WHOLE,
 } as const satisfies Record<string, Row>;

@@ -1,6 +1,6 @@
 /** The causes that lie in a webhook, or in an answer of the provider which was not the last word. They come before all others. */
 import { DELIVERY_FAULT_NAMES, type DeliveryFaultName } from '../../../search/faults.ts';
-import { callsIn, changesIn, type Event } from '../verdict/events.ts';
+import { callsIn, changesIn, type Event, isDelivery } from '../verdict/events.ts';
 import { begins, type Evidence, replyOf, undoes } from './evidence.ts';
 import { type Advice, advise } from './reasons.ts';
 
@@ -24,7 +24,20 @@ export function whyDelivered(events: readonly Event[]): Advice | undefined {
 }
 
 export function whyMisread(rule: string, evidence: Evidence): Advice | undefined {
-  return whyDelivered(evidence.context.all) ?? whyAnswered(rule, evidence);
+  const awaited = rule === 'SAGA-LEAK' ? whyAwaited(evidence) : undefined;
+  return awaited ?? whyDelivered(evidence.context.all) ?? whyAnswered(rule, evidence);
+}
+
+/** A later step was refused before any webhook had got through. It does not matter which fault has held that up. */
+function whyAwaited(evidence: Evidence): Advice | undefined {
+  const { requests, context } = evidence;
+  const refused = requests.find((request) => request.heard === 'refused' && request !== requests[0]);
+  const first = callsIn(context.all).find(
+    (call) => isDelivery(call) && call.subject === context.order && call.heard === 'ok',
+  );
+  if (refused === undefined || first === undefined || begins(refused)) return undefined;
+  const isLate = evidence.indexOf(first) > evidence.indexOf(refused) || first.fault === 'webhook-with-request';
+  return isLate ? advise('webhook/late', { event: `the ${first.label}` }) : undefined;
 }
 
 function whyAnswered(rule: string, evidence: Evidence): Advice | undefined {

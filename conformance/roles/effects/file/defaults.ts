@@ -23,8 +23,15 @@ const impliedBy = (routes: readonly Route[]): PresetName | undefined =>
     .map(presetAt)
     .find((name) => name !== undefined);
 
-const routesIn = (written: WrittenEffect): readonly Route[] =>
-  VERBS.flatMap((verb) => (written[verb] === undefined ? [] : [routeFrom(verb, written[verb])]));
+const WEBHOOK_PATH = /^[^:]*(webhook|\bhooks?\b|\bipn\b|callback|\bevents?$)[^:]*$/i;
+
+/** A commit and an abort that are sent to a webhook are events, if a `list` can tell what became of them. */
+function routesIn(written: WrittenEffect): readonly Route[] {
+  const routes = VERBS.flatMap((verb) => (written[verb] === undefined ? [] : [routeFrom(verb, written[verb])]));
+  const atHooks = routes.filter(({ verb, path }) => (verb === 'commit' || verb === 'abort') && WEBHOOK_PATH.test(path));
+  const areEvents = written.at === undefined && written.list !== undefined && atHooks.length === 2;
+  return routes.map((route) => (areEvents && atHooks.includes(route) ? { event: true, ...route } : route));
+}
 
 /** A route, whatever its parameters are called. */
 const shapeOf = (route: string): string => route.replace(/\?.*/, '').replace(/:\w+|\{\w+\}/g, ':');

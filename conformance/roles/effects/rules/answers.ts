@@ -17,7 +17,9 @@ export const EXCLUSIVE: RuleRecord = {
     if (heard.commit !== 'ok' || heard.abort !== 'ok') return undefined;
     const request = requestText(evidence.requests.at(-1));
     const advice = evidence.interference() ?? advise('served/opposite', { request });
-    return { harm: `commit and abort of ${effect.name} both succeeded`, ...advice };
+    const isOneRoute = routeOf(effect, 'abort')?.path === routeOf(effect, 'commit')?.path;
+    const fix = isOneRoute ? `${advice.fix}. If the two are events, give the abort "event": true` : advice.fix;
+    return { harm: `commit and abort of ${effect.name} both succeeded`, ...advice, fix };
   },
 };
 

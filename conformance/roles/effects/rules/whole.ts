@@ -1,6 +1,7 @@
 /** The rules about a program as a whole. */
-import { keyClashIn, replyOf, requestText } from '../advice/evidence.ts';
+import { keyClashIn } from '../advice/evidence.ts';
 import { advise } from '../advice/reasons.ts';
+import { whyRefused } from '../advice/why-refused.ts';
 import { whyStuck } from '../advice/why-stuck.ts';
 import { countsOf } from '../verdict/monitors.ts';
 import { type CallerRun, CLAIMS } from '../verdict/runs.ts';
@@ -52,11 +53,10 @@ export const WORKS: RuleRecord = {
         : (keyClashIn(events) ?? advise('works/exit', { said }));
     return { harm: 'the program does not succeed even without faults', ...advice };
   },
-  judgeOrder({ isFaultless, heard, effect, events }, { requests }) {
+  judgeOrder({ isFaultless, heard, effect, events, spec }, evidence) {
     if (!isFaultless || Object.values(heard).every((answer) => answer === 'ok')) return undefined;
-    const failed = requests.findLast((call) => call.heard !== 'ok');
-    const facts = { request: failed?.label ?? requestText(failed), reply: replyOf(failed) };
-    const advice = keyClashIn(events) ?? advise('works/refused', facts);
+    const failed = evidence.requests.findLast((call) => call.heard !== 'ok');
+    const advice = keyClashIn(events) ?? whyRefused(spec, evidence, failed);
     return { harm: `${effect.name} does not succeed even without faults`, ...advice };
   },
 };

@@ -116,6 +116,13 @@ const isLaterKeyed = (step: Step): boolean => hasKey(step) && !isFirst(step.verb
 const isDecision = ({ verb, order }: Step): boolean =>
   (verb === 'commit' || verb === 'abort') && routeOf(order.effect, opposite(verb)) !== undefined;
 
+/** A list that counts a fixed text, and is not told the order, would count the effects of two orders for each. */
+function tellsOrdersApart({ stage, order }: Step): boolean {
+  const list = routeOf(order.effect, 'list');
+  const isInVariable = Object.values(stage.spec.env ?? {}).some((text) => /^\{(order|id)\}$/.test(text));
+  return list?.count === undefined || isInVariable || /\{order\}|\{id\}|:id\b/.test(JSON.stringify(list));
+}
+
 /** An act that follows the success of the request. */
 const afterSuccess =
   (act: ClientAct['act']): ClientAct['act'] =>
@@ -133,7 +140,7 @@ export const CLIENT_ACTS: Readonly<Record<ServiceFault, ClientAct>> = {
   },
   repeat: { applies: always, act: afterSuccess(({ session, order, verb }) => session.once(order, verb)) },
   'overlap-other': {
-    applies: ({ another }) => another !== undefined,
+    applies: (step) => step.another !== undefined && tellsOrdersApart(step),
     act: (step) =>
       together(step, [
         [step.order, step.verb],

@@ -93,6 +93,8 @@ export const changesIn = (event: Event): readonly Change[] => (event.type === 'n
 export const callsIn = (events: readonly Event[]): readonly CallEvent[] =>
   events.filter((event) => event.type === 'call');
 
+export const isDelivery = ({ from, to }: CallEvent): boolean => to === PROGRAM && from !== CLIENT;
+
 /** Every repeat of a request whose error was stored gets that error, so no program can be asked to know its outcome. */
 export const staysUnknown = (events: readonly Event[]): boolean =>
   callsIn(events).some(({ failure }) => failure === 'internal');

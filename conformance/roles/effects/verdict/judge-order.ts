@@ -1,7 +1,7 @@
 /** The verdict on one order at a server: its answers against what it lists, and against what its providers counted. */
 import { faultNamed } from '../../../search/faults.ts';
 import { type Context, Evidence } from '../advice/evidence.ts';
-import { type Effect, routeOf } from '../file/spec.ts';
+import { type Effect, routeOf, type Service } from '../file/spec.ts';
 import { type Harm, harmsBy } from '../rules/index.ts';
 import { harmsIn } from './diagnosis.ts';
 import { type Change, CLIENT, callsIn, changesIn, type Event, type Heard, PROGRAM, staysUnknown } from './events.ts';
@@ -87,8 +87,16 @@ function atProviders(run: OrderRun, answered: Claim, context: Context): readonly
     return harmsIn(
       { effect: provider.name, changes, claim: claim === 'held' || provider.optional === true ? 'open' : claim },
       { ...context, events, service, said, isRecovered: run.isRecovered && listed !== undefined },
-    ).flatMap((harm) => hinted(run, harm));
+    ).flatMap((harm) => hinted(run, withGuards(harm, provider, service)));
   });
+}
+
+/** A program may pass every repeat on, and leave it to its provider to refuse it. The mock does so only if it is told. */
+function withGuards(harm: Harm, { unique, balance }: Effect, service: Service | undefined): Harm {
+  const isGuarded = (service?.key ?? service?.upstream ?? unique ?? balance) !== undefined;
+  if (harm.reason.code !== 'twice/repeated' || isGuarded) return harm;
+  const how = 'say so in the file: by its "key", or by "unique" or "balance" of the effect';
+  return { ...harm, fix: `${harm.fix}. If the real ${service?.name} refuses such a repeat, ${how}` };
 }
 
 /**

@@ -126,8 +126,9 @@ export function luckyIn(effect: string, events: readonly Event[], claim: Claim, 
     .map((id) => `${effect} ${WARNINGS[id]} (${id})`);
 }
 
-/** "Not now" says nothing about earlier tries. */
-function answerLines({ heard }: CallEvent, step: string): readonly Line[] {
+/** "Not now" says nothing about earlier tries. A reply that is cut has told its status. */
+function answerLines({ heard, fault, failure }: CallEvent, step: string): readonly Line[] {
+  if (fault === 'reply-cut' && failure === undefined) return [[{ type: 'step.answered', outcome: 'ok' }, step]];
   if (heard === 'busy') return [];
   return [
     [

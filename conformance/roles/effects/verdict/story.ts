@@ -12,6 +12,7 @@ import {
   DATABASE,
   type Event,
   HUNG_UP,
+  isDelivery,
   NO_REPLY,
   PROGRAM,
 } from './events.ts';
@@ -26,7 +27,7 @@ export const rowSchema = z.object({
   reply: z.enum(['arrives', 'lost']).optional(),
   /** The effects that it changed, each by its name and also as `markOf` gives it with its order. */
   changed: z.array(z.string()),
-  /** A fault, a lookup or an answer to the client: the advice rests on these. */
+  /** A fault, a lookup, a webhook or an answer to the client: the advice rests on these. */
   isTelling: z.boolean().optional(),
 });
 export type Row = z.infer<typeof rowSchema>;
@@ -97,6 +98,7 @@ function callRow(call: CallEvent, isFault: boolean, keyName: (key: string) => st
     isTelling:
       isFault ||
       isRead(call.verb) ||
+      isDelivery(call) ||
       (from === CLIENT && (call.heard === 'ok' ? call.isQuoted === true : reply !== NO_REPLY)),
   };
 }
@@ -129,11 +131,22 @@ function withFewStatements(events: readonly Event[]): readonly Event[] {
   );
 }
 
+/** Requests that differ only in their bodies, as events at one route do, say which they are. */
+function withTellingLabel(call: CallEvent, events: readonly Event[]): CallEvent {
+  const twin = callsIn(call.from === CLIENT ? events : []).find(
+    ({ from, label, effect, verb }) =>
+      from === CLIENT && label === call.label && (effect !== call.effect || verb !== call.verb),
+  );
+  if (twin === undefined) return call;
+  return { ...call, label: `${call.label} (${twin.effect === call.effect ? call.verb : call.effect})` };
+}
+
 /** `scrubbed` removes what is new in every run. */
 export function storyOf(events: readonly Event[], scrubbed: (text: string) => string): readonly Row[] {
   const named = keyNamer();
   const rows = withFewStatements(events).map((event): Row => {
-    if (event.type === 'call') return callRow(event, isStruckFirst(event, events), (key) => named(scrubbed(key)));
+    if (event.type === 'call')
+      return callRow(withTellingLabel(event, events), isStruckFirst(event, events), (key) => named(scrubbed(key)));
     if (event.type === 'note')
       return {
         kind: event.kind,

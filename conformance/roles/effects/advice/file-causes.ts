@@ -1,0 +1,36 @@
+/** The reasons that most likely lie in the file, since the program fails without any fault. Each fix names the member. */
+
+const TURNED_AWAY = '{request} was {reply}';
+
+export const FILE = {
+  'works/refused': {
+    cause: TURNED_AWAY,
+    fix: 'check "body" (or "form"), "headers" and "id" in the file, and the answers of the mock',
+  },
+  'works/no-route': { cause: TURNED_AWAY, fix: 'check the method and path in "call", and that what it names exists' },
+  'works/no-key': { cause: TURNED_AWAY, fix: 'say where the client sends its key: "key": "header:Idempotency-Key"' },
+  'works/login': {
+    cause: `${TURNED_AWAY}: likely it needs a login or a token`,
+    fix: 'put a fixed token into "headers" of "serve", or log in by a step of "given" (docs/applications.md)',
+  },
+  'works/signature': {
+    cause: `${TURNED_AWAY}: likely it lacks the signature that the program checks`,
+    fix: 'give "serve" the member "sign", with "env:{secret}" as its "secret". If the signature is not a plain HMAC in the header Signature, name its kind there too (docs/providers.md)',
+  },
+  'works/no-object': {
+    cause: `${TURNED_AWAY}, after {call} had named something that {service} does not have`,
+    fix: 'if it must exist before, make it by a step of "given" with "at": "{service}", and "keep" its id, which is new in every run (docs/applications.md)',
+  },
+  'works/exit': {
+    cause: 'it {said}',
+    fix: 'if it misses something in an answer of the mock, add that under "answer"; if it misses a variable, under "env"; check "outcome"',
+  },
+  'works/many-calls': {
+    cause: 'it made more than {calls} calls, and was ended',
+    fix: 'if it needs so many, raise limits.calls in the file: "limits": { "calls": … }',
+  },
+  'served/accepted': {
+    cause: '{request} was {reply}, and was not carried out afterwards: likely the program waits for something',
+    fix: 'if that is an event, give the provider "webhook": { "to": "POST /…" }, and the request "pending": { "status": 202 }. If it is a job, name it as "recover"; if it only takes longer, raise "limits": { "settleMs": … }',
+  },
+} as const;

@@ -1,0 +1,25 @@
+/** Why a server turns a request away although no fault was injected. Most often the file lacks a member. */
+import type { Spec } from '../file/spec.ts';
+import type { CallEvent } from '../verdict/events.ts';
+import { type Evidence, replyOf, requestText } from './evidence.ts';
+import { type Advice, advise } from './reasons.ts';
+
+/** The variable that most likely has the secret of a webhook. */
+function secretOf({ env, server, passEnv = [] }: Spec): string | undefined {
+  const names = [...Object.keys({ ...env, ...server?.env }), ...passEnv];
+  return names.find((name) => /HOOK|SIGN|HMAC/i.test(name)) ?? names.find((name) => /SECRET$/i.test(name));
+}
+
+export function whyRefused(spec: Spec, evidence: Evidence, failed: CallEvent | undefined): Advice {
+  const facts = { request: failed?.label ?? requestText(failed), reply: replyOf(failed) };
+  const calls = evidence.callsBetween(failed);
+  const missed = calls.find(({ failure }) => failure === 'not_found');
+  if (missed !== undefined) return advise('works/no-object', { ...facts, call: missed.label, service: missed.to });
+  const isAtDoor = /^answered 40[013]/.test(facts.reply) && calls.every(({ effect }) => effect === null);
+  const secret = secretOf(spec);
+  const wantsSignature = /signature|hmac/i.test(facts.reply) || (secret !== undefined && /hook/i.test(facts.request));
+  if (isAtDoor && wantsSignature) return advise('works/signature', { ...facts, secret: secret ?? 'WEBHOOK_SECRET' });
+  if (spec.key === undefined && /^answered 4.*idempotency.key/i.test(facts.reply)) return advise('works/no-key', facts);
+  if (/^answered 4(0[13]|19)/.test(facts.reply)) return advise('works/login', facts);
+  return advise(/^answered 40[45]/.test(facts.reply) ? 'works/no-route' : 'works/refused', facts);
+}
