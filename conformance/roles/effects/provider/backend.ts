@@ -133,7 +133,7 @@ export class Backend {
     const target = upstream === undefined || call.id === undefined ? undefined : this.target(call);
     if (upstream !== undefined && twist !== 'refused' && (target === undefined || !this.declined.has(target))) {
       const reply = await this.forward(upstream, call.request.raw);
-      return { reply, ...observed(call, reply, this.ledger, this.dialect) };
+      return { reply, ...observed(call, reply, this.ledger, this.dialect, this.service) };
     }
     const carried = this.mock.carryOut(call, twist);
     if (twist === 'refused' && call.id === undefined && isFirst(call.route.verb)) this.declined.add(carried.thing);

@@ -2,7 +2,7 @@
 import { request as plain } from 'node:http';
 import { request as secure } from 'node:https';
 import { CouldNotRun } from '../../../process/could-not-run.ts';
-import { isFirst, isInverse, isRead, routeText } from '../file/spec.ts';
+import { isFirst, isInverse, isRead, routeText, type Service } from '../file/spec.ts';
 import { asText, pointedAt } from '../file/values.ts';
 import { isLiveHost, PRESETS } from '../presets/index.ts';
 import type { Dialect } from './dialect.ts';
@@ -56,7 +56,7 @@ function idIn({ route }: Call, { json, text = '' }: Reply): string | undefined {
 type Observed = Omit<Carried, 'reply'>;
 
 /** What an answer of the sandbox says has changed. An id that is known means that the sandbox has deduplicated. */
-export function observed(call: Call, reply: Reply, ledger: Ledger, dialect: Dialect): Observed {
+export function observed(call: Call, reply: Reply, ledger: Ledger, dialect: Dialect, service: Service): Observed {
   const { verb, unchecked } = call.route;
   if (reply.status >= 500 && !isRead(verb))
     throw new CouldNotRun(
@@ -66,7 +66,9 @@ export function observed(call: Call, reply: Reply, ledger: Ledger, dialect: Dial
   if (verb === 'list' || reply.status < 200 || reply.status > 299) return { changes: [] };
   const [id, shown, asked] = [idIn(call, reply), dialect.shown(call, reply), dialect.money(call)];
   const money = { amount: shown.amount ?? asked.amount, currency: shown.currency ?? asked.currency };
-  const thing = isFirst(verb) ? madeBy(call, id, ledger, dialect) : dialect.target(call, ledger);
+  const thing = isFirst(verb)
+    ? madeBy(call, id ?? madeUpId(call, service, ledger), ledger, dialect)
+    : dialect.target(call, ledger);
   if (thing === undefined) return { changes: unchecked === true ? ledger.phantom(call) : [] };
   thing.aliases.push(...(shown.aliases ?? []));
   if (thing.state === 'draft')
@@ -86,6 +88,12 @@ export function observed(call: Call, reply: Reply, ledger: Ledger, dialect: Dial
   /** An answer that the sandbox has stored under a key is old, so a thing only moves forward. */
   const isForward = thing.state === 'draft' || (thing.state === 'held' && to !== 'held');
   return { thing, changes: isForward ? ledger.move(thing, to, money.amount) : [] };
+}
+
+/** Where no request is a repeat of another, and none names an earlier one, an effect needs no id of the sandbox's. */
+function madeUpId({ effect, route }: Call, { key }: Service, ledger: Ledger): string | undefined {
+  const isNeeded = (key ?? effect.unique ?? route.id ?? route.idPattern) !== undefined || effect.routes.length > 1;
+  return isNeeded ? undefined : ledger.newId(effect.name);
 }
 
 function madeBy(call: Call, answered: string | undefined, ledger: Ledger, dialect: Dialect): Thing {

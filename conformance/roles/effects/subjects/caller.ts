@@ -1,8 +1,10 @@
 /** A program that calls: it is started, started again while its outcome is unknown, and then held to what it claims. */
 import { misspeltName } from '../../../../model/nearest-name.ts';
+import { preciseTime } from '../../../process/clock.ts';
 import { CouldNotRun } from '../../../process/could-not-run.ts';
 import { allowed, isLocal, isQuotedCode, routeOf } from '../file/spec.ts';
 import { sameOf } from '../provider/ledger.ts';
+import { type Harm, isUntrue } from '../rules/index.ts';
 import { memoryHint, type Program } from '../sandbox/program.ts';
 import { type Change, callsIn, changesIn, type Event, staysUnknown } from '../verdict/events.ts';
 import { judgeCaller } from '../verdict/judge-caller.ts';
@@ -73,11 +75,35 @@ export const CALLER: Subject = {
 /** A start that has only met a stored error again shows what every further one would. */
 const isInVain = (events: readonly Event[]): boolean => staysUnknown(events) && events.flatMap(changesIn).length === 0;
 
+/** A producer that has only handed its job over cannot know that a provider will decline it. */
+const isRefusedLater = ({ spec, events }: Stage): boolean =>
+  spec.worker !== undefined &&
+  callsIn(events).some(({ fault, phase }) => fault === 'refused' && phase === 'background');
+
+/** A worker may need longer than a pause: to start, to poll its queue, or to try again after an outage. */
+async function awaitWorker(stage: Stage, harms: () => readonly Harm[]): Promise<void> {
+  const { effects, limits } = stage.spec;
+  const isBehind = (harm: Harm) => isUntrue(harm) && effects.some(({ name, at }) => name === harm.effect && at);
+  const until = preciseTime() + limits.repairMs;
+  await stage.quiet();
+  while (harms().some(isBehind) && preciseTime() < until) {
+    stage.provider.endOutages();
+    await stage.quiet();
+  }
+}
+
 async function playCaller(stage: Stage): Promise<Judged> {
   const { spec } = stage;
   const outcomes: Outcome[] = [];
   const probed: Change[] = [];
   let last: Program | undefined;
+  const said = () => (last === undefined ? '' : `${last.exit?.text}${last.said === '' ? '' : `: ${last.said}`}`);
+  const verdict = () => {
+    const { events, limit, root, scrubbed } = stage;
+    const claim = outcomes.at(-1) ?? 'unknown';
+    const outcome = claim === 'done' && isRefusedLater(stage) ? 'ended' : claim;
+    return judgeCaller({ spec, events, probed, outcome, said: said(), limit, expected: root?.orders, scrubbed });
+  };
   const lives = async () => {
     if (spec.worker !== undefined) void keepWorking(stage, spec.worker);
     /** Starts that a fault has cut short do not count against the program. */
@@ -89,7 +115,7 @@ async function playCaller(stage: Stage): Promise<Judged> {
       if (stage.injector.struck.length > struck) restarts--;
       else if (isInVain(stage.events.slice(from))) break;
     }
-    if (spec.worker !== undefined) await stage.quiet();
+    if (spec.worker !== undefined) await awaitWorker(stage, () => verdict().harms);
   };
   try {
     await stage.under({ name: '' }, lives);
@@ -100,23 +126,11 @@ async function playCaller(stage: Stage): Promise<Judged> {
     if (!(error instanceof Halted)) throw error;
     outcomes.push('unknown');
   }
-  const said = last === undefined ? '' : `${last.exit?.text}${last.said === '' ? '' : `: ${last.said}`}`;
-  const outcome = outcomes.at(-1) ?? 'unknown';
   if (stage.root === undefined && callsIn(stage.events).length + probed.length === 0)
     stage.refuse(
-      new CouldNotRun('target', `the program made no call that reached the harness; it ${said}${memoryHint()}`),
+      new CouldNotRun('target', `the program made no call that reached the harness; it ${said()}${memoryHint()}`),
     );
-  const { events, limit, root } = stage;
-  const judged = judgeCaller({
-    spec,
-    events,
-    probed,
-    outcome,
-    said,
-    limit,
-    expected: root?.orders,
-    scrubbed: stage.scrubbed,
-  });
+  const judged = verdict();
   if (judged.differs !== undefined) stage.refuse(new CouldNotRun('target', judged.differs));
   return { ...judged, ending: `${outcomes} ${judged.world}` };
 }
