@@ -74,6 +74,13 @@ it('a script is tested at its statements, also through psql and COPY', async () 
   ]);
 });
 
+it('the setup may take longer than a request', async () => {
+  const database = { setup: 'sleep 6; node wallet.mjs setup' };
+  const more = { limits: { runMs: 5_000, settleMs: 50 }, ...only('reply-lost') };
+  const { exitCode, text } = await tested(wallet('mark-in-transaction', database, more));
+  expect(exitCode, text).toBe(0);
+});
+
 it('a copy in MariaDB has the rows, keys, views and triggers of its template', async () => {
   const client =
     'mariadb --no-defaults -h {database.host} -P {database.port} -u {database.user} -p{database.password} any -e';

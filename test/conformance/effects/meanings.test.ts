@@ -25,6 +25,16 @@ it.each([
   expect(meaningOf(reply(status, json), [SAID], (name) => (name === 'order' ? 'o1' : undefined))).toBe(meaning);
 });
 
+it.each([
+  [{}, 'SOLD_OUT', 'unknown'],
+  [{ done: { '/data/id': '*' } }, 'SOLD_OUT', 'unknown'],
+  [{ failed: { '/errors/0/code': 'SOLD_OUT' } }, 'SOLD_OUT', 'failed'],
+  [{ failed: { '/errors/0/code': 'SOLD_OUT' } }, 'INTERNAL', 'unknown'],
+])('under %j the GraphQL error %s means %s', (signs, code, meaning) => {
+  const answer = reply(200, { data: { id: 1 }, errors: [{ code }] });
+  expect(meaningOf(answer, [{ graphql: 'mutation { pay }', ...signs }], () => undefined)).toBe(meaning);
+});
+
 const USUAL = { id: 'abc', charge: 'ch_1', state: 'paid', code: 0, ok: true, paidAt: 'noon', when: 1_700_000_000 };
 
 it.each([

@@ -22,7 +22,7 @@ export interface Host {
   /** Faults are being tried. */
   readonly isTrying: boolean;
   scrubbed(text: string): string;
-  helper(name: string, command: string): Promise<string>;
+  helper(name: string, command: string, values: undefined, patience: number): Promise<string>;
   meet(call: string, label: string): Promise<void>;
   mayBePoll(call: string): void;
   faultAt<Name extends FaultName>(call: string, faults: readonly Name[]): Name | undefined;
@@ -37,6 +37,9 @@ export interface DatabaseOptions {
   /** It may serve several runs. */
   readonly isKeeping: boolean;
 }
+
+/** The migrations of a real application take minutes, and a request that hangs should not be given as long. */
+const SETUP_PATIENCE = 10;
 
 export class Database {
   /** Of the statements that were fault points, by their names. */
@@ -141,7 +144,7 @@ export class Database {
     this.copy = await server.copy(async (template) => {
       const { setup } = host.spec.database ?? {};
       use(template);
-      if (setup !== undefined) await host.helper('setup of the database', setup);
+      if (setup !== undefined) await host.helper('setup of the database', setup, undefined, SETUP_PATIENCE);
       this.hangUp();
     });
     use(this.copy);

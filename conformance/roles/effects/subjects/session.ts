@@ -288,11 +288,8 @@ export class Session {
     }
   }
 
-  /** A GraphQL error does not say that nothing happened, unless the file says what its errors mean. */
   meaningsOf(route: Route): readonly Meanings[] {
-    const said = [route, this.stage.spec.answers ?? {}];
-    const isUnexplained = route.graphql !== undefined && !JSON.stringify(said).includes('"/errors');
-    return isUnexplained ? [...said, { unknown: { '/errors': '*' } }] : said;
+    return [route, this.stage.spec.answers ?? {}];
   }
 
   private route(effect: Effect, verb: WritingVerb | 'list'): Route {

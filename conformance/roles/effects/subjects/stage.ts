@@ -255,8 +255,8 @@ export class Stage implements Host {
   }
 
   /** Runs a command of the file that is not under test, and returns what it prints. */
-  async helper(name: string, command: string, values = this.values): Promise<string> {
-    this.watch(`"${name}"`, false);
+  async helper(name: string, command: string, values = this.values, patience = 1): Promise<string> {
+    this.watch(`"${name}"`, false, patience);
     const program = this.start(command, {}, values);
     program.process.child.stdin?.end();
     const { code, text } = await this.until(program.exited);
@@ -266,10 +266,10 @@ export class Stage implements Host {
 
   /**
    * Starts the time limit anew. It counts from the end of the last fault, since a program may wait out an outage. After a
-   * fault, a program under test that reaches it hangs; anything else is not judged.
+   * fault, a program under test that reaches it hangs; anything else is not judged. `patience` multiplies the limit.
    */
-  watch(what: string, isUnderTest = true): void {
-    const { runMs } = this.spec.limits;
+  watch(what: string, isUnderTest = true, patience = 1): void {
+    const runMs = this.spec.limits.runMs * patience;
     const why = `${what} was ended after ${runMs} ms: it hangs, or needs a higher "limits": { "runMs": … }`;
     const expire = () => {
       const left = this.calmSince + runMs - preciseTime();

@@ -35,11 +35,17 @@ function fits(meaning: Meaning, { status, text, location, ...pointers }: Sign, r
   );
 }
 
-/** Undefined if no sign fits. `said`: what a request says of its answers, and what the file says of all. */
-export const meaningOf = (reply: Reply, said: readonly Meanings[], values: Values): Meaning | undefined =>
-  MEANING_NAMES.find((meaning) =>
+/** What a request says of its answers, or what the file says of all. */
+type Said = Meanings & { readonly graphql?: string | undefined };
+
+/** Undefined if no sign fits. A GraphQL error does not say that nothing happened, unless the file says what it means. */
+export function meaningOf(reply: Reply, said: readonly Said[], values: Values): Meaning | undefined {
+  const meant = MEANING_NAMES.find((meaning) =>
     said.flatMap((each) => each[meaning] ?? []).some((sign) => fits(meaning, sign, reply, values)),
   );
+  const isError = said.some(({ graphql }) => graphql !== undefined) && !isEmpty(pointedAt(reply.json, '/errors'));
+  return isError && (meant === undefined || !JSON.stringify(said).includes('"/errors')) ? 'unknown' : meant;
+}
 
 const ID_OR_TIME = /(^|[._-])(id|uuid|key|token|at|time|date|timestamp|created|updated)$|[a-z](Id|ID|At|Time|Date)$/;
 const withoutNumbers = (text: string): string => text.replace(/[\w.:+-]*\d[\w.:+-]*/g, '');
