@@ -4,18 +4,16 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { killStrays } from '../../process/launch/process.ts';
 import type { FaultSchedule } from '../../search/faults.ts';
-import type { Point } from '../../search/tree.ts';
 import { Database } from './database/database.ts';
 import { DatabaseServer } from './database/server.ts';
-import type { Action, Spec } from './file/spec.ts';
+import type { Spec } from './file/spec.ts';
 import { Job, type JobOptions, type Part } from './job.ts';
 import { isReused, Reuse } from './reuse.ts';
+import { playRoot } from './root.ts';
 import { removeFolder, startJanitor } from './sandbox/janitor.ts';
 import { Site } from './sandbox/site.ts';
-import { needsActions, partnersOf, pointOf } from './subjects/partners.ts';
 import type { Run } from './subjects/run.ts';
 import type { Watcher } from './subjects/stage.ts';
-import { joined, withPointsOf } from './subjects/summary.ts';
 
 export interface PlayerOptions extends Pick<JobOptions, 'open'> {
   readonly spec: Spec;
@@ -26,6 +24,8 @@ export interface PlayerOptions extends Pick<JobOptions, 'open'> {
   readonly isPruned?: boolean;
   /** One process may serve many schedules, if the file allows it. */
   readonly mayReuse?: boolean;
+  /** So many actions play their run without faults at once. */
+  readonly jobs?: number;
   readonly signal?: AbortSignal | undefined;
   readonly watcher?: Watcher;
 }
@@ -54,19 +54,11 @@ export class EffectsPlayer {
     root: Run | undefined,
     isRepeat = false,
   ): Promise<Run | undefined> => {
-    const { actions } = this.options.spec;
-    if (actions.length === 0 || schedule.length > 0) {
-      const action = actions.find(({ name }) => schedule[0]?.at.startsWith(`${name}/`)) ?? actions[0];
-      return this.playPart({ schedule, root, action }, isRepeat);
-    }
-    /** Each action begins with a program and a state of its own, so a schedule needs to play only one of them. */
-    const runs: Run[] = [];
-    for (const action of actions) {
-      const run = await this.playPart({ schedule, root, action }, isRepeat);
-      if (run === undefined || run.broken.length > 0 || run.unjudged !== null) return run && joined([run, ...runs]);
-      runs.push(await this.withPartners(run, action));
-    }
-    return joined(runs);
+    const { spec, jobs = 1 } = this.options;
+    if (spec.actions.length > 0 && schedule.length === 0)
+      return playRoot(spec, jobs, (part) => this.playPart(part, isRepeat));
+    const action = spec.actions.find(({ name }) => schedule[0]?.at.startsWith(`${name}/`)) ?? spec.actions[0];
+    return this.playPart({ schedule, root, action }, isRepeat);
   };
 
   async close(): Promise<void> {
@@ -75,19 +67,6 @@ export class EffectsPlayer {
     await Promise.all(this.sites.map((site) => site.close()));
     process.removeListener('exit', this.removeAll);
     this.removeAll();
-  }
-
-  /** Learns at which calls a rival can meet the action once the rival's own earlier actions are done. */
-  private async withPartners(alone: Run, action: Action): Promise<Run> {
-    const { spec } = this.options;
-    let run = alone;
-    for (const partner of partnersOf(action, spec)) {
-      const isMet = ({ call, faults }: Point) => faults.includes('rival') && call.endsWith(pointOf('', partner));
-      if (!needsActions(partner, action, spec) || !partner.faults.includes('rival')) continue;
-      const beside = await this.playPart({ schedule: [], root: alone, action, beside: partner.name }, true);
-      if (beside?.unjudged === null) run = withPointsOf(run, beside, isMet);
-    }
-    return run;
   }
 
   private async playPart(part: Part, isRepeat: boolean): Promise<Run | undefined> {

@@ -17,6 +17,7 @@ const lineOf = ({ call }: Point): string =>
 /**
  * 1. A rival before a read can do nothing that it could not do after it, unless some action writes a table of that read.
  * 2. A statement between the same two neighbours as before is inside a loop, whose first and last round stand for the others.
+ * Faults at reads come last, because most races show just before a write, when all that was read is stale.
  */
 export function prunedSingles(schedules: readonly FaultSchedule[], { points, tables }: Run): readonly FaultSchedule[] {
   const writes = Object.values(tables).filter(({ isRead }) => !isRead);
@@ -25,7 +26,7 @@ export function prunedSingles(schedules: readonly FaultSchedule[], { points, tab
     const { isRead = false, names = [] } = tables[statement] ?? {};
     return isRead && !names.some((name) => written.has(name));
   };
-  const left = new Set<string>();
+  const [left, later] = [new Set<string>(), new Set<string>()];
   for (const name of new Set(points.map(lineOf))) {
     const line = points.filter((point) => lineOf(point) === name && point.faults.length > 0);
     const action = points.filter((point) => lineOf(point) === name.replace(/ and .*/, ''));
@@ -35,8 +36,10 @@ export function prunedSingles(schedules: readonly FaultSchedule[], { points, tab
       const statement = statementAt(point);
       const round = JSON.stringify([line[index - 1]?.call, point.call, line[index + 1]?.call]);
       if (statement !== undefined && (rounds.has(round) || isConstant(statement))) left.add(point.id);
+      if (tables[statement ?? '']?.isRead === true) later.add(point.id);
       rounds.add(round);
     }
   }
-  return schedules.filter(([first]) => !left.has(first?.at ?? ''));
+  const isIn = (ids: ReadonlySet<string>, [first]: FaultSchedule) => Number(ids.has(first?.at ?? ''));
+  return schedules.filter((each) => isIn(left, each) === 0).sort((a, b) => isIn(later, a) - isIn(later, b));
 }

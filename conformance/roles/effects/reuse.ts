@@ -50,7 +50,7 @@ export class Reuse {
     if (reused !== undefined) return reused;
     this.proven.delete(job);
     const run = await job.playFresh(part);
-    for (const finding of run === undefined ? [] : findingsOf(run))
+    for (const finding of run === undefined || part.schedule.length === 0 ? [] : findingsOf(run))
       this.confirmed.set(finding, Math.min(turn, this.confirmed.get(finding) ?? turn));
     return run;
   }

@@ -63,6 +63,7 @@ export async function searchEffects(plan: EffectsPlan, options: SearchOptions): 
     isContained: plan.isContained,
     isPruned: plan.isPruned,
     mayReuse: plan.only === null,
+    jobs,
     signal,
   });
   const began = preciseTime();

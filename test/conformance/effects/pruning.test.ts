@@ -38,9 +38,9 @@ describe('the tables of a statement', () => {
 
 it('a short request keeps every rival', () => expect(keptOf(SETTINGS)).toHaveLength(20));
 
-it('a long one keeps those at writes, and at reads of what is written', () => {
+it('a long one keeps those at writes, and then those at reads of what is written', () => {
   const [check, take] = ['select free from stock', 'update stock set free = ?'];
-  expect(keptOf([check, ...SETTINGS, take])).toEqual([`${check}#1`, `${take}#1`]);
+  expect(keptOf([check, ...SETTINGS, take])).toEqual([`${take}#1`, `${check}#1`]);
 });
 
 it('a loop keeps its first, second and last round', () => {

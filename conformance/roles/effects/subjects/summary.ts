@@ -1,7 +1,6 @@
 /** What is kept of a stage that was played. */
 import { createHash } from 'node:crypto';
 import { CouldNotRun } from '../../../process/could-not-run.ts';
-import { type Point, shapeOf } from '../../../search/tree.ts';
 import { type Harm, labelOf, RULES } from '../rules/index.ts';
 import { callsIn, changesIn, staysUnknown } from '../verdict/events.ts';
 import { usualAnswersIn } from '../verdict/meanings.ts';
@@ -102,29 +101,4 @@ export function summaryOf(
     story: harms.length > 0 ? [...storyOf(shown, stage.scrubbed)] : [],
     orders,
   };
-}
-
-/** A run without faults in which the points that `isTaken` picks are those of another one. */
-export const withPointsOf = (run: Run, other: Run, isTaken: (point: Point) => boolean): Run => ({
-  ...run,
-  points: [...run.points.filter((point) => !isTaken(point)), ...other.points.filter(isTaken)],
-  shapes: run.shapes ?? [shapeOf(run)],
-  tables: { ...other.tables, ...run.tables },
-});
-
-/** Runs without faults as one. The verdict is that of the first. */
-export function joined(runs: readonly Run[]): Run | undefined {
-  const [first] = runs;
-  return (
-    first && {
-      ...first,
-      points: runs.flatMap(({ points }) => points),
-      shapes: runs.flatMap((run) => run.shapes ?? shapeOf(run)),
-      hasBackground: runs.some(({ hasBackground }) => hasBackground),
-      tables: Object.assign({}, ...runs.map(({ tables }) => tables)),
-      answers: runs.flatMap(({ answers }) => answers),
-      warnings: runs.flatMap(({ warnings }) => warnings),
-      names: { found: runs.flatMap(({ names }) => names.found), missed: runs.flatMap(({ names }) => names.missed) },
-    }
-  );
 }
