@@ -5,6 +5,8 @@ import type { Answer } from '../subjects/client.ts';
 export interface Exchange {
   readonly request: RawRequest;
   readonly answer: Answer;
+  /** It is known to begin another order. */
+  readonly isFirst?: boolean;
 }
 
 export interface Recording {

@@ -5,7 +5,7 @@ import { type Parsed, parsed, refused } from '../../../../model/input.ts';
 import { jsonIn } from '../file/values.ts';
 import { type Exchange, type Recording, someOf } from './exchange.ts';
 
-/** Recorders leave out much that the format demands, so only a request's method and URL are needed. */
+/** Recorders leave out much that the format demands, so only a request's method and URL are needed. No response counts as a success. */
 const text = z.string().catch('');
 const pairs = z.array(z.object({ name: text, value: text })).catch([]);
 const payload = z.object({ mimeType: text, text, encoding: text, params: pairs }).optional().catch(undefined);
@@ -14,7 +14,7 @@ const entrySchema = z.object({
   request: z.object({ method: z.string(), url: z.url({ protocol: /^https?$/ }), headers: pairs, postData: payload }),
   response: z
     .object({ status: z.number(), headers: pairs, content: payload })
-    .catch({ status: 0, headers: [], content: undefined }),
+    .catch({ status: 200, headers: [], content: undefined }),
 });
 type Entry = z.infer<typeof entrySchema>;
 

@@ -39,9 +39,10 @@ export function openApiRecording(document: Node): Parsed<Recording> {
       'It has no operation that writes.',
       'If its paths are in other files, bundle them into one.',
     );
-  const telling = [MAKES, COMMITS, UNDOES, ABORTS].flatMap((words) => open.filter(has(words)));
+  const telling = [MAKES, COMMITS, UNDOES, ABORTS, /^orders?$/].flatMap((words) => open.filter(has(words)));
   const posts = [...new Set(telling)].filter(({ method }) => method === 'POST');
-  const chosen = (posts.length > 0 ? posts : open).slice(0, MAX_ACTIONS);
+  const deletes = open.filter(({ method, path }) => method === 'DELETE' && posts.some((each) => each.path === parentOf(path)));
+  const chosen = (posts.length > 0 ? [...posts, ...deletes] : open).slice(0, MAX_ACTIONS);
   api.logIn();
   for (const operation of chosen) api.order(operation);
   const left = writes.filter((each) => !api.sent.has(each)).map(({ method, path }) => `${method} ${path}`);
@@ -65,6 +66,7 @@ class Api {
   private readonly document: Node;
   /** The ids of the present order, by the operation that has made each. */
   private readonly ids = new Map<Operation, string>();
+  private orderBegins = 0;
   private token = 'made-up-token';
 
   constructor(document: Node) {
@@ -93,6 +95,7 @@ class Api {
   /** What an operation undoes or commits is made first, by an operation on the same thing. Then that thing is read. */
   order(operation: Operation): void {
     this.ids.clear();
+    this.orderBegins = this.exchanges.length;
     const isLater = has(UNDOES)(operation) || has(COMMITS)(operation);
     const siblings = this.operations.filter(
       (each) => each !== operation && each.method === 'POST' && parentOf(each.path) === parentOf(operation.path),
@@ -151,6 +154,7 @@ class Api {
     this.exchanges.push({
       request: { method, url, headers, body: Buffer.from(body) },
       answer: this.answerOf(operation, id),
+      isFirst: this.exchanges.length === this.orderBegins,
     });
     return id;
   }
@@ -177,16 +181,20 @@ class Api {
   private answerOf(operation: Operation, id: string): Exchange['answer'] {
     const responses = this.node(operation.node.responses);
     const code = Object.keys(responses).find((each) => each.startsWith('2')) ?? 'default';
-    const sample = this.sample(this.mediaOf(responses[code])[1], '', false);
+    const [, media] = this.mediaOf(responses[code]);
+    const sample = this.sample(media?.schema, '', false) ?? this.sample(media, '', false);
+    const below = this.operations.find(({ path }) => path.startsWith(`${operation.path}/{`))?.path.slice(operation.path.length);
+    const parameter = /\w+/.exec(below ?? '')?.[0].toLowerCase();
     const names = leavesOf(sample)
       .map(([name]) => name)
       .sort((a, b) => a.split('.').length - b.split('.').length);
     const isLogin = has(LOGS_IN)(operation);
     const wanted = isLogin ? [/access/i, /token|jwt/i] : [/^id$/, /^[^.]*(id|reference)$/i, /\.id$/];
     const name =
+      names.find((each) => parameter?.endsWith(each.toLowerCase())) ??
       wanted.flatMap((pattern) => names.filter((each) => pattern.test(each)))[0] ?? (isLogin ? 'token' : 'id');
     if (isLogin) this.token = id;
-    const json = operation.method === 'GET' ? sample : withField(sample, name.split('.'), id);
+    const json = operation.method === 'GET' ? sample : withField({}, name.split('.'), id);
     return { status: Number(code) || 200, json, text: JSON.stringify(json) ?? '' };
   }
 

@@ -52,7 +52,7 @@ const ORDER = /^(order|cart|basket|ref|invoice|booking|payment|wallet|account|re
 const PERSON = /^(user|username|customer|login|identifier)$|e.?mail/;
 const PASSWORD = /pass(w|phrase|code|$)|pwd/i;
 const SECRET =
-  /token|secret|auth(?!or\b)|jwt|[cx]srf|nonce|session|credential|access|key$|otp|cv[cv]|iban|card.?n|^pin$/i;
+  /token|secret|auth(?!or\b)|jwt|[cx]srf|nonce|session|credential|access|key$|otp|cv[cv]|security|iban|card.?n|^pin$/i;
 const SIGNATURE = /signature|hmac|digest|checksum|dpop|(^|[_-])(sig|mac)$/i;
 const ID = /(^|[_.-])(id|code|number|slug|ref|reference)s?$|(Id|ID|Code|Number|Ref|Reference)s?$/;
 const UUID = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i;
@@ -67,7 +67,7 @@ const MADE_UP_PASSWORD = 'Made-up-passw0rd!';
 
 /** Such a value is not in two places by chance. */
 const isTelling = (text: string): boolean =>
-  /^(?=.*\d)(?=.*[A-Za-z])[^\s]{6,}$|^\d{9,}$|^\S{20,}$/.test(text) && !/^\d{4}-\d\d-\d\d/.test(text);
+  /^(?=.*\d)(?=.*[A-Za-z])[^\s]{6,}$|^\d{9,}$|^(?![a-z_-]+$)\S{20,}$/.test(text) && !/^\d{4}-\d\d-\d\d/.test(text);
 
 function decoded(text: string): string {
   return new URLSearchParams(`x=${text.replace(/[+&]/g, encodeURIComponent)}`).get('x') ?? text;
@@ -111,7 +111,7 @@ class Generalizer {
   }
 
   /** Returns the word of a write that has failed. */
-  private add({ request, answer }: Exchange): string | undefined {
+  private add({ request, answer, isFirst }: Exchange): string | undefined {
     const { method, url, headers } = request;
     const [path = '', search = ''] = url.split(/\?(.*)/s);
     const json = jsonIn(request.body.toString());
@@ -147,7 +147,7 @@ class Generalizer {
       ...this.headersOf(request),
     };
     const isLogin = LOGS_IN.test(word) && this.all.some((each) => isDeepStrictEqual(each.written, written));
-    const isNew = isLogin || (headers.cookie === undefined && answer.headers?.['set-cookie'] !== undefined);
+    const isNew = isFirst === true || isLogin || (headers.cookie === undefined && answer.headers?.['set-cookie'] !== undefined);
     const session = (this.all.at(-1)?.session ?? 0) + Number(isNew);
     this.all.push({ ...this.now, written, isWrite, answer, session, gives: [] });
     return undefined;
@@ -179,7 +179,8 @@ class Generalizer {
   private headersOf({ headers }: RawRequest): Template['written'] {
     const fixed = Object.keys(this.server.headers ?? {}).map((name) => name.toLowerCase());
     const own = Object.entries(headers).flatMap(([name, given]) => {
-      const value = String(given ?? '');
+      if (given === undefined) return [];
+      const value = String(given);
       if (AUTOMATIC.test(name) || fixed.includes(name) || !/^[\w-]+$/.test(name) || this.isKey(`header:${name}`, value))
         return [];
       if (name === 'origin')
@@ -318,7 +319,7 @@ class Generalizer {
   }
 
   private secret(text: string, field: string): Value {
-    const base = `CLIENT_${field.replace(/^\/|^x-/, '').replace(/(?<=[a-z])(?=[A-Z])/g, '_')}`.toUpperCase();
+    const base = `CLIENT_${field.replace(/^\/|^x-/, '').replace(/(?<=[a-z])(?=[A-Z])/g, '_') || 'secret'}`.toUpperCase();
     const taken = Object.keys(this.secrets).map((name) => name.replace(/_(\d+)$/, '-$1'));
     const name =
       Object.keys(this.secrets).find((each) => this.secrets[each] === text) ??
