@@ -1,6 +1,5 @@
 /** `finality learn`: watches a program or reads a recording of it, and prints a draft of its effects file. */
 
-import { statSync } from 'node:fs';
 import { Command } from 'commander';
 import { EFFECTS, type EffectsFile } from '../../conformance/roles/index.ts';
 import { LIMITS, type Parsed, parsed } from '../../model/input.ts';
@@ -72,12 +71,8 @@ function pairsOf(option: string, texts: readonly string[] = [], value = /./): Re
   return Object.fromEntries(pairs.map(([name, given = '']) => [name, given]));
 }
 
-/** One word names a file if it looks like a document, or is a file that cannot be run. */
-function fileIn([word = '', ...rest]: readonly string[]): string | undefined {
-  const stat = statSync(word, { throwIfNoEntry: false });
-  const isData = stat?.isFile() === true && word.includes('.') && (stat.mode & 0o111) === 0;
-  return rest.length === 0 && (isData || isDocumentName(word) || /\.har$/i.test(word)) ? word : undefined;
-}
+const fileIn = ([word = '', ...rest]: readonly string[]): string | undefined =>
+  rest.length === 0 && (isDocumentName(word) || /\.har$/i.test(word)) ? word : undefined;
 
 function serverOf({ serve: run, port }: LearnOptions): EffectsFile['serve'] {
   if (run === undefined && port !== undefined) throw usageError('--port needs --serve');

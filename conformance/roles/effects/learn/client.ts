@@ -36,11 +36,12 @@ export async function withClientPlayed(spec: Spec, place: Place): Promise<Parsed
     played(place, { ...file, ...members, env: { ...members.env, ...file.env } }, { open });
   const recording = await watched(run, client);
   if (!recording.ok) return recording;
-  const sketch = await rehearsed(run, recording.value, file.serve);
+  const sketch = await rehearsed(run, recording.value, spec.written);
   const { templates, flow, doubts } = sketch;
   if (doubts.length > 0) return refused('/client', withoutValues(doubts.join('; '), templates.secrets), REMEDY);
   const members = membersOf(sketch, claimsOf(sketch, spec), file);
-  const names = Object.keys(members.actions);
+  /** Tests that run side by side send their requests in any order, and all shards must have the same plan. */
+  const names = Object.keys(members.actions).sort();
   const [unknown] = Object.keys(added).filter((name) => !names.includes(name));
   if (unknown !== undefined)
     return refused(
@@ -48,9 +49,7 @@ export async function withClientPlayed(spec: Spec, place: Place): Promise<Parsed
       'The client has no such action.',
       `Write one of: ${names.join(', ')}.`,
     );
-  const actions = Object.fromEntries(
-    Object.entries(members.actions).map(([name, action]) => [name, { ...action, ...added[name] }]),
-  );
+  const actions = Object.fromEntries(names.map((name) => [name, { ...members.actions[name], ...added[name] }]));
   const derived: EffectsFile = {
     ...members,
     ...file,

@@ -7,6 +7,8 @@ export interface Exchange {
   readonly answer: Answer;
   /** It is known to begin another order. */
   readonly isFirst?: boolean;
+  /** Something changed at a provider while it was open, perhaps by the work of an earlier request. */
+  readonly hasEffect?: boolean;
 }
 
 export interface Recording {

@@ -4,7 +4,7 @@ import type { WrittenAction, WrittenStep } from '../file/flow-schema.ts';
 import type { Change, State } from '../verdict/events.ts';
 import { someOf } from './exchange.ts';
 import type { Template } from './templates.ts';
-import { ABORTS, COMMITS, freeName, LOGS_IN, MAKES, READS, REGISTERS, UNDOES } from './words.ts';
+import { ABORTS, COMMITS, freeName, LOGS_IN, MAKES, REGISTERS, UNDOES } from './words.ts';
 
 /** A request of the draft. It stands for all that the client sent to the same end, for whichever order. */
 export interface Part {
@@ -44,10 +44,9 @@ function follows(later: Template, earlier: Template, bySession: boolean): boolea
 /** A write is a step only if it logs in, or makes what later requests name and nothing at a provider. So no fault is lost. */
 function kindOf(template: Template, changes: Changes, isNeeded: boolean): Part['kind'] {
   const { word, isWrite, gives, answer } = template;
-  if ((changes.get(template)?.length ?? 0) > 0) return 'action';
+  if (template.isNamed || (changes.get(template)?.length ?? Number(template.hasEffect)) > 0) return 'action';
   if (LOGS_IN.test(word) || (isWrite && REGISTERS.test(word))) return isWrite || gives.length > 0 ? 'step' : 'read';
-  if (!isWrite || READS.test(word))
-    return gives.length > 0 || (isNeeded && answer.headers?.['set-cookie'] !== undefined) ? 'step' : 'read';
+  if (!isWrite) return gives.length > 0 || (isNeeded && answer.headers?.['set-cookie'] !== undefined) ? 'step' : 'read';
   return gives.length > 0 && ![MAKES, COMMITS, UNDOES, ABORTS].some((words) => words.test(word)) && isNeeded
     ? 'step'
     : 'action';

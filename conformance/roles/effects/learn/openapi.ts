@@ -41,7 +41,9 @@ export function openApiRecording(document: Node): Parsed<Recording> {
     );
   const telling = [MAKES, COMMITS, UNDOES, ABORTS, /^orders?$/].flatMap((words) => open.filter(has(words)));
   const posts = [...new Set(telling)].filter(({ method }) => method === 'POST');
-  const deletes = open.filter(({ method, path }) => method === 'DELETE' && posts.some((each) => each.path === parentOf(path)));
+  const deletes = open.filter(
+    ({ method, path }) => method === 'DELETE' && posts.some((each) => each.path === parentOf(path)),
+  );
   const chosen = (posts.length > 0 ? [...posts, ...deletes] : open).slice(0, MAX_ACTIONS);
   api.logIn();
   for (const operation of chosen) api.order(operation);
@@ -183,7 +185,9 @@ class Api {
     const code = Object.keys(responses).find((each) => each.startsWith('2')) ?? 'default';
     const [, media] = this.mediaOf(responses[code]);
     const sample = this.sample(media?.schema, '', false) ?? this.sample(media, '', false);
-    const below = this.operations.find(({ path }) => path.startsWith(`${operation.path}/{`))?.path.slice(operation.path.length);
+    const below = this.operations
+      .find(({ path }) => path.startsWith(`${operation.path}/{`))
+      ?.path.slice(operation.path.length);
     const parameter = /\w+/.exec(below ?? '')?.[0].toLowerCase();
     const names = leavesOf(sample)
       .map(([name]) => name)
@@ -192,7 +196,8 @@ class Api {
     const wanted = isLogin ? [/access/i, /token|jwt/i] : [/^id$/, /^[^.]*(id|reference)$/i, /\.id$/];
     const name =
       names.find((each) => parameter?.endsWith(each.toLowerCase())) ??
-      wanted.flatMap((pattern) => names.filter((each) => pattern.test(each)))[0] ?? (isLogin ? 'token' : 'id');
+      wanted.flatMap((pattern) => names.filter((each) => pattern.test(each)))[0] ??
+      (isLogin ? 'token' : 'id');
     if (isLogin) this.token = id;
     const json = operation.method === 'GET' ? sample : withField({}, name.split('.'), id);
     return { status: Number(code) || 200, json, text: JSON.stringify(json) ?? '' };

@@ -38,11 +38,13 @@ export const playOf =
 export async function watch({ stage, server, deliveries }: Session, command: string): Promise<readonly Exchange[]> {
   const { network, programPort } = stage.site;
   const exchanges: Exchange[] = [];
+  let begun = 0;
   let delivered = Promise.resolve();
   const pass = async (incoming: IncomingMessage, outgoing: ServerResponse) => {
     const { method = '', url = '', headers } = incoming;
     const body = await buffer(incoming);
     await delivered;
+    const [from, isAlone, turn] = [stage.events.length, begun === exchanges.length, ++begun];
     const socket = await network.connect(typeof server.port === 'number' ? server.port : programPort);
     const reply = await new Promise<IncomingMessage>((resolve, reject) => {
       request({ method, path: url, headers, maxHeaderSize: MAX_HEADER_BYTES, createConnection: () => socket }, resolve)
@@ -56,8 +58,9 @@ export async function watch({ stage, server, deliveries }: Session, command: str
     }
     const { text } = bodyOf(reply.headers, Buffer.concat(parts));
     const answer = { status: reply.statusCode ?? null, headers: reply.headers, text, json: jsonIn(text) };
-    exchanges.push({ request: { method, url, headers, body }, answer });
-    delivered = deliveries.flush().catch(() => {});
+    const hasEffect = isAlone && turn === begun && stage.events.slice(from).flatMap(changesIn).length > 0;
+    exchanges.push({ request: { method, url, headers, body }, answer, hasEffect });
+    delivered = delivered.then(() => deliveries.flush()).catch(() => {});
     (outgoing.headersSent ? outgoing : outgoing.writeHead(reply.statusCode ?? 500, reply.headers)).end();
   };
   const http = createServer({ maxHeaderSize: MAX_HEADER_BYTES }, (...both) =>
@@ -111,7 +114,7 @@ export async function rehearse(
       throw new CouldNotRun('adapter', `${step.routes[0]?.call} ${error.message.replace(/^.*?"given" /, '')}`);
     });
     await session.deliveries.flush();
-    if (part.template.isWrite && part.kind === 'action') await stage.quiet();
+    if (part.kind === 'action') await stage.quiet();
     await stage.settle();
     found.changes.set(part.template, stage.events.slice(from).flatMap(changesIn));
     if (part.kind === 'action' && done.push(part) > 0) await sample();

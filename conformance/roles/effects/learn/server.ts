@@ -155,8 +155,8 @@ export async function learnServer(options: ServerOptions): Promise<Parsed<Effect
     options.recording === undefined ? await watched(run, commandOf(options)) : parsed(options.recording);
   if (!recording.ok) return recording;
   const sketch = isRun
-    ? await rehearsed(run, recording.value, serve)
-    : sketchOf(recording.value, 'orders and users', serve);
+    ? await rehearsed(run, recording.value, { serve })
+    : sketchOf(recording.value, 'orders and users', { serve });
   if (sketch.flow.actions.length === 0)
     return refused('', sketch.doubts.join('; '), 'Record a whole order, from the login to the payment.');
   const { secrets } = sketch.templates;

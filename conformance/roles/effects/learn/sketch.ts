@@ -7,7 +7,7 @@ import type { Run } from '../subjects/run.ts';
 import type { Recording } from './exchange.ts';
 import { type Claims, type Flow, flowOf, isAboutThing, pathTo, stepOf, writtenFlow } from './flow.ts';
 import { playOf, type Rehearsal, rehearse, type Work, watch } from './plays.ts';
-import { OWN_NAMES, type OwnNames, type Templates, templatesOf } from './templates.ts';
+import { type Given, OWN_NAMES, type OwnNames, type Templates, templatesOf } from './templates.ts';
 
 export interface Sketch extends Rehearsal {
   readonly templates: Templates;
@@ -60,8 +60,8 @@ function doubtsAbout(flow: Flow): readonly string[] {
 }
 
 /** Without a server, the recording's own answers are all that is known. */
-export function sketchOf(recording: Recording, own: OwnNames, serve: EffectsFile['serve']): Sketch {
-  const templates = templatesOf(recording, own, serve);
+export function sketchOf(recording: Recording, own: OwnNames, file: Given): Sketch {
+  const templates = templatesOf(recording, own, file);
   const flow = flowOf(templates.all, new Map());
   const samples = readsOf(flow).map(({ template, after }) => ({
     read: template,
@@ -72,10 +72,10 @@ export function sketchOf(recording: Recording, own: OwnNames, serve: EffectsFile
 }
 
 /** Sends each action, with all before it, to a new server. If one fails, fewer of the client's names are taken for its own. */
-export async function rehearsed(run: Runner, recording: Recording, serve: EffectsFile['serve']): Promise<Sketch> {
+export async function rehearsed(run: Runner, recording: Recording, file: Given): Promise<Sketch> {
   const sketches: Sketch[] = [];
   for (const own of OWN_NAMES) {
-    const { templates, flow } = sketchOf(recording, own, serve);
+    const { templates, flow } = sketchOf(recording, own, file);
     const writtenIn = ({ all }: Templates) => all.map(({ written }) => written);
     if (sketches.some((each) => isDeepStrictEqual(writtenIn(each.templates), writtenIn(templates)))) continue;
     const { key, keyForm, secrets } = templates;

@@ -11,12 +11,15 @@ import type { RawRequest } from '../provider/request.ts';
 import type { Answer } from '../subjects/client.ts';
 import { valueAt } from '../subjects/customer.ts';
 import { type Exchange, type Recording, someOf } from './exchange.ts';
-import { freeName, LOGS_IN, lastWord, nounOf, REGISTERS } from './words.ts';
+import { freeName, LOGS_IN, lastWord, nounOf, REGISTERS, RETURNS } from './words.ts';
 
 export interface Template {
   readonly written: Pick<WrittenAction, 'call' | 'body' | 'form' | 'graphql' | 'headers' | 'unknown'>;
   readonly word: string;
   readonly isWrite: boolean;
+  /** The file has an action of its name. */
+  readonly isNamed: boolean;
+  readonly hasEffect: boolean;
   readonly answer: Answer;
   /** Counts the sessions that the client has begun. */
   readonly session: number;
@@ -54,11 +57,12 @@ const PASSWORD = /pass(w|phrase|code|$)|pwd/i;
 const SECRET =
   /token|secret|auth(?!or\b)|jwt|[cx]srf|nonce|session|credential|access|key$|otp|cv[cv]|security|iban|card.?n|^pin$/i;
 const SIGNATURE = /signature|hmac|digest|checksum|dpop|(^|[_-])(sig|mac)$/i;
+const DIGEST = /(^|[ =:])([\da-f]{40}|[\da-f]{64}|[\da-f]{128}|[\w+/]{43}=)$|signature=/i;
 const ID = /(^|[_.-])(id|code|number|slug|ref|reference)s?$|(Id|ID|Code|Number|Ref|Reference)s?$/;
 const UUID = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i;
 /** A long run of letters and digits, the number of a card, or a secret inside a URL or a text. */
 const HIDDEN =
-  /(?=[a-z]*\d)(?=\d*[a-z])[a-z\d]{20}|^(\d ?){15,19}$|eyJ[\w-]{8}|_(live|test)_|(token|secret|password|key)"?[=:]|:\/\/[^/]*@/i;
+  /(?=[a-z]{0,19}\d)(?=\d{0,19}[a-z])[a-z\d]{20}|^(\d ?){15,19}$|eyJ[\w-]{8}|_(live|test)_|(token|secret|password|key)"?[=:]|:\/\/[^/]*@/i;
 /** The headers that a browser, a tracer or the harness's own client sets. */
 const AUTOMATIC =
   /^(:|sec-|accept-|content-(length|encoding)|if-(none|modified)|proxy-|x-(b3|forwarded|amzn-trace|datadog|request-id|correlation)|(host|connection|cookie|referer|user-agent|cache-control|pragma|priority|dnt|te|expect|keep-alive|transfer-encoding|upgrade-insecure-requests|traceparent|tracestate|sentry-trace|baggage|postman-token)$)/;
@@ -73,12 +77,15 @@ function decoded(text: string): string {
   return new URLSearchParams(`x=${text.replace(/[+&]/g, encodeURIComponent)}`).get('x') ?? text;
 }
 
-export function templatesOf(recording: Recording, own: OwnNames, server: EffectsFile['serve'] = {}): Templates {
+/** What the file says already. */
+export type Given = Pick<EffectsFile, 'serve' | 'actions'>;
+
+export function templatesOf(recording: Recording, own: OwnNames, file: Given): Templates {
   /** A transfer names two accounts, which must then stay two. */
-  const apart = new Generalizer(recording, own, server, []).all.flatMap(({ uses }) =>
+  const apart = new Generalizer(recording, own, file, []).all.flatMap(({ uses }) =>
     [...uses].map(({ origin }) => origin).filter((origin, index, all) => all.indexOf(origin) < index),
   );
-  const { all, key, keyForm, secrets, notes } = new Generalizer(recording, own, server, apart);
+  const { all, key, keyForm, secrets, notes } = new Generalizer(recording, own, file, apart);
   return { all, secrets, notes, ...(key && { key }), ...(keyForm && { keyForm }) };
 }
 
@@ -95,13 +102,20 @@ class Generalizer {
   private readonly order: string | undefined;
   private readonly ownNames: OwnNames;
   private readonly server: NonNullable<EffectsFile['serve']>;
+  private readonly named: readonly string[];
   /** The origins whose values each have a placeholder of their own. */
   private readonly apart: readonly string[];
   /** Of the request that is being turned. */
   private now = { word: '', hasPassword: false, uses: new Set<Value>(), flaws: [] as string[], hasKey: false };
 
-  constructor({ exchanges, order }: Recording, own: OwnNames, server: Generalizer['server'], apart: readonly string[]) {
-    [this.order, this.ownNames, this.server, this.apart] = [order, own, server, apart];
+  constructor(
+    { exchanges, order }: Recording,
+    own: OwnNames,
+    { serve = {}, actions = {} }: Given,
+    apart: readonly string[],
+  ) {
+    [this.order, this.ownNames, this.server, this.apart] = [order, own, serve, apart];
+    this.named = Object.keys(actions);
     this.cookies = new Set(
       exchanges.flatMap(({ request }) => request.headers.cookie?.match(/(?<==)[^;]{6,}/g) ?? []).map(decoded),
     );
@@ -111,15 +125,17 @@ class Generalizer {
   }
 
   /** Returns the word of a write that has failed. */
-  private add({ request, answer, isFirst }: Exchange): string | undefined {
+  private add({ request, answer, isFirst, hasEffect = false }: Exchange): string | undefined {
     const { method, url, headers } = request;
     const [path = '', search = ''] = url.split(/\?(.*)/s);
     const json = jsonIn(request.body.toString());
     const query = pointedAt(json, '/query');
     const field = typeof query === 'string' ? /^[^{]*\{\s*(?:\w+\s*:\s*)?(\w+)/.exec(query)?.[1] : undefined;
-    const isWrite = field === undefined ? !/^(GET|HEAD|OPTIONS)$/.test(method) : /^\s*mutation\b/m.test(String(query));
+    const writes = field === undefined ? !/^(GET|HEAD|OPTIONS)$/.test(method) : /^\s*mutation\b/m.test(String(query));
     const plain = path.split('/').filter((each) => !isTelling(each) && !this.values.some(({ text }) => text === each));
     const word = field ?? wordOf(method, lastWord(plain.join('/').replace(/\.\w+$/, '')), json);
+    const isNamed = writes && this.named.includes(word);
+    const isWrite = writes || RETURNS.test(word);
     const hasErrors = field !== undefined && pointedAt(answer.json, '/errors/0') !== undefined;
     if ((answer.status ?? 500) >= 400 || answer.status === 307 || answer.status === 308 || hasErrors)
       return isWrite ? word : undefined;
@@ -132,11 +148,10 @@ class Generalizer {
     };
     const encoded = (value: unknown) =>
       String(value).replace(/\{[\w.-]+\}|[^\w@:,]/gu, (part) => (/^\{./.test(part) ? part : encodeURIComponent(part)));
-    const segments = path
-      .split('/')
-      .map((each, index, all) =>
-        /^(v\d+|oauth2|)$/.test(each) ? each : encoded(this.scalar(decoded(each), `/${all[index - 1]}`)),
-      );
+    const segments = path.split('/').map((each, index, all) => {
+      const template = /^(v\d+|oauth2)$/.test(each) ? each : this.scalar(decoded(each), `/${all[index - 1]}`);
+      return template === decoded(each) ? each : encoded(template);
+    });
     const pairs = [...new URLSearchParams(search)].map(
       ([name, value]) => `${encoded(name)}=${encoded(this.scalar(value, name))}`,
     );
@@ -147,9 +162,10 @@ class Generalizer {
       ...this.headersOf(request),
     };
     const isLogin = LOGS_IN.test(word) && this.all.some((each) => isDeepStrictEqual(each.written, written));
-    const isNew = isFirst === true || isLogin || (headers.cookie === undefined && answer.headers?.['set-cookie'] !== undefined);
+    const isNew =
+      isFirst === true || isLogin || (headers.cookie === undefined && answer.headers?.['set-cookie'] !== undefined);
     const session = (this.all.at(-1)?.session ?? 0) + Number(isNew);
-    this.all.push({ ...this.now, written, isWrite, answer, session, gives: [] });
+    this.all.push({ ...this.now, written, isWrite, isNamed, hasEffect, answer, session, gives: [] });
     return undefined;
   }
 
@@ -190,15 +206,23 @@ class Generalizer {
       if (name === 'accept') return /^application\/[\w.+-]*json/.test(value) ? [[name, value]] : [];
       if (name === 'content-type') return USUAL_TYPE.test(value) ? [] : [[name, value]];
       if (this.server.sign !== undefined && (SIGNATURE.test(name) || name.startsWith('webhook-'))) return [];
-      const [, scheme = '', rest = ''] = /^((?:Bearer|Basic|Token) )?(.*)$/is.exec(value) ?? [];
-      const template = String(this.scalar(rest, name));
-      const isDigest =
-        /^(\w+=)?([\da-f]{40}|[\da-f]{64}|[\da-f]{128}|[\w+/]{43}=)$|signature=/i.test(value) && !/key$/.test(name);
-      if (isDigest && template.startsWith('{env.') && !SIGNATURE.test(name))
-        this.now.flaws.push(`its ${name} looks like a signature`);
-      return [[name, `${scheme}${template.replace(/[^ -~]/gu, '')}`]];
+      return [[name, this.headerOf(name, value)]];
     });
     return own.length === 0 ? {} : { headers: Object.fromEntries(own) };
+  }
+
+  /** What looks like an id here, and is from no answer, may be a key. If it differs between requests, the client has computed it. */
+  private headerOf(name: string, value: string): string {
+    const [, scheme = '', rest = ''] = /^((?:Bearer|Basic|Token) )?(.*)$/is.exec(value) ?? [];
+    const plain = String(this.scalar(rest, name));
+    const template =
+      plain === rest && isTelling(rest) && !/version|agent/.test(name) ? this.use(this.secret(rest, name)) : plain;
+    const before = this.all.findLast(({ written }) => written.headers?.[name])?.written.headers?.[name];
+    const isComputed =
+      (before?.startsWith('{env.') === true && before !== template) || (DIGEST.test(rest) && !name.endsWith('key'));
+    if (isComputed && scheme === '' && template.startsWith('{env.') && !SIGNATURE.test(name))
+      this.now.flaws.push(`its ${name} looks like a signature`);
+    return `${scheme}${template.replace(/[^ -~]/gu, '')}`;
   }
 
   /** The harness sends keys of its own, in the form that the client's have. */
@@ -319,7 +343,8 @@ class Generalizer {
   }
 
   private secret(text: string, field: string): Value {
-    const base = `CLIENT_${field.replace(/^\/|^x-/, '').replace(/(?<=[a-z])(?=[A-Z])/g, '_') || 'secret'}`.toUpperCase();
+    const base =
+      `CLIENT_${field.replace(/^\/|^x-/, '').replace(/(?<=[a-z])(?=[A-Z])/g, '_') || 'secret'}`.toUpperCase();
     const taken = Object.keys(this.secrets).map((name) => name.replace(/_(\d+)$/, '-$1'));
     const name =
       Object.keys(this.secrets).find((each) => this.secrets[each] === text) ??
@@ -340,6 +365,8 @@ function wordOf(method: string, last: string, json: unknown): string {
 
 /** The ways in which `keep` can find a value in an answer. A text is found by what stands before it, up to the last digit. */
 function sourcesIn(answer: Answer, text: string): readonly string[] {
+  const [start = ''] = /\w+/.exec(text) ?? [];
+  if (!answer.text.includes(start) && !JSON.stringify(answer.headers ?? {}).includes(start)) return [];
   const around = (whole: string) =>
     whole
       .split(text)

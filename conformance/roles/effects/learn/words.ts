@@ -14,6 +14,8 @@ export const MAILS = /mail|message|send|notif|sms|receipt/i;
 
 export const LOGS_IN = /log.?[io]n|sign.?in|authenticate|^(auth|sessions?|(access.?)?tokens?)$/i;
 export const REGISTERS = /register|sign.?up|^(create)?(users?|customers?|accounts?)$/i;
+/** The page to which a provider sends the customer back. Its GET may complete the order. */
+export const RETURNS = /^(success|return|callback|complete)$/i;
 export const WEBHOOK = /hook|\bipn\b/i;
 
 /** The words for the state of an effect that stands. */

@@ -61,13 +61,22 @@ describe('a client', () => {
     const { result, exitCode } = await tested(market('', { client: TEST, ...only('kill-after') }), { jobs: 1 });
     expect(exitCode).toBe(0);
     expect(result.unseen?.join('\n')).toContain(
-      'without faults POST /register, POST /login, POST /carts, and as actions pay (POST /carts/{cart}/pay)',
+      'without faults POST /register, POST /login, POST /carts, and as actions cancel (POST /carts/{cart}/cancel), pay',
     );
   });
 
   it('does not take a refund that gives nothing back for a request without an effect', async () => {
     const { result } = await tested(market('keepsMoney', { client: SCRIPT }));
     expect(failedIn(result)).toEqual(['SAGA-LEAK.charge']);
+  });
+
+  it('has a step played as an action if the file names it', async () => {
+    const file = market('', { client: SCRIPT, actions: { carts: { idempotent: false } }, ...only('kill-after') });
+    const { result, exitCode } = await tested(file);
+    expect([exitCode, result.unseen?.join('\n')]).toEqual([
+      0,
+      expect.stringContaining('pay (POST /carts/{cart}/pay, after carts)'),
+    ]);
   });
 
   it('has failures that replay, shards that agree, and requests that learn prints', () => {
@@ -100,7 +109,7 @@ describe('a client', () => {
     ],
     ['sends nothing', { client: 'true' }, /sent no request.*BASE_URL/],
     ['fails', { client: 'echo Error: no luck >&2; exit 1' }, /client exited with 1.*no luck/],
-    ['has no such action', { client: SCRIPT, actions: { buy: { atMost: 1 } } }, /no such action.*pay, refund, cancel/],
+    ['has no such action', { client: SCRIPT, actions: { buy: { atMost: 1 } } }, /no such action.*cancel, pay, refund/],
   ])('is refused if it %s', async (_, members, message) => {
     const error = await tested(market('', members)).catch((thrown: unknown) => thrown);
     expect(error).toMatchObject({ exitCode: 3 });

@@ -117,6 +117,17 @@ describe('a HAR file', () => {
     });
   });
 
+  it('doubts a header that the client computes for each request, and does not copy it', async () => {
+    const signed = ['a1b2c3', 'd4e5f6'].map((proof, at) =>
+      entry(`POST /orders/7/${['pay', 'refund'][at]}`, { headers: { 'X-Proof': proof } }),
+    );
+    const draft = JSON.stringify(await learnt(har(...signed)));
+    expect(draft).toContain(
+      'cannot send POST /orders/{order}/refund as the client did: its x-proof looks like a signature',
+    );
+    expect(draft).not.toMatch(/a1b2c3|d4e5f6/);
+  });
+
   it('knows GraphQL, and a lookup that only an earlier action makes possible', async () => {
     const ask = (query: string, data: object, variables?: object) =>
       entry('POST /api', { body: { query, variables }, answer: { data } });
