@@ -2,6 +2,7 @@
 format: composite-finality/effects
 version: 2
 serve: { run: node server.js, port: "env:PORT", headers: { Authorization: "Bearer {token}" } }
+worker: node worker.js
 key: header:Idempotency-Key
 keyForm: uuid
 answers: { unknown: { /retry: true } }
@@ -11,6 +12,7 @@ services:
   bank: { env: BANK_URL, key: "header:Idempotency-Key" }
 effects:
   charge: { at: bank, do: POST /charges, undo: "POST /charges/:id/refund" }
+  fee: { at: bank, amount: cents, do: POST /fees }
   mail: { at: bank, do: POST /mails, atLeastOnce: true, optional: true }
 given:
   - { run: "node seed.js {schedule}", once: true, keep: { seat: "text:seat=*" } }
@@ -29,6 +31,8 @@ actions:
     pending: { status: 202 }
   refund: { call: "POST /carts/{cart}/refund", after: pay, undoes: charge, idempotent: false, without: [together] }
   upgrade: { call: "POST /seats/{row}/upgrade", after: pay, makes: upgrade, retry: unless-booked }
+  fee: { call: POST /fees, amount: 150 }
+  overdraw: { call: POST /overdraw, atMost: 0 }
 books:
   upgrade: { call: "GET /carts/{cart}/upgrades" }
   charge: { call: "GET /carts/{cart}", state: /state, stands: [paid] }

@@ -55,7 +55,7 @@ export class EffectsPlayer {
     isRepeat = false,
   ): Promise<Run | undefined> => {
     const { spec, jobs = 1 } = this.options;
-    if (spec.actions.length > 0 && schedule.length === 0)
+    if (root === undefined && schedule.length === 0)
       return playRoot(spec, jobs, (part) => this.playPart(part, isRepeat));
     const action = spec.actions.find(({ name }) => schedule[0]?.at.startsWith(`${name}/`)) ?? spec.actions[0];
     return this.playPart({ schedule, root, action }, isRepeat);

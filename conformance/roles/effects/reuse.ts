@@ -19,7 +19,7 @@ export function isReused({ version, serve, env, cwd, setup, worker, database, gi
     /^(order|schedule)$/.test(name),
   );
   /** These verdicts depend on how much is left of what customers share, and only a database can be put back. */
-  const isScarce = always.length > 0 || actions.some(({ atMost }) => atMost !== undefined);
+  const isScarce = always.length > 0 || actions.some(({ atMost }) => atMost === 1);
   const isRenewed = database !== undefined || names([given, actions]).includes('schedule');
   return version > 1 && serve?.run !== undefined && serve.fresh !== true && !isBound && (isRenewed || !isScarce);
 }

@@ -1,21 +1,33 @@
-/** The run without faults of a file with actions. Each action has a run of its own, so a schedule needs to play only one. */
+/** The run without faults. Each action has a run of its own, so a schedule needs to play only one. */
 import { pooled } from '../../search/pooled.ts';
 import { type Point, shapeOf } from '../../search/tree.ts';
+import { missedIn } from './file/lookups.ts';
 import type { Spec } from './file/spec.ts';
 import type { Part } from './job.ts';
 import { needsActions, partnersOf, pointOf } from './subjects/partners.ts';
-import type { Run } from './subjects/run.ts';
+import { excused, type Run } from './subjects/run.ts';
 
 type Play = (part: Part) => Promise<Run | undefined>;
 
 /** Undefined if the search was ended first. */
 export async function playRoot(spec: Spec, jobs: number, play: Play): Promise<Run | undefined> {
   const { actions } = spec;
-  const runs = await pooled(actions, jobs, (action) => play({ schedule: [], root: undefined, action }));
-  if (runs.length < actions.length) return undefined;
+  const parts = actions.length === 0 ? [undefined] : actions;
+  const runs = await pooled(parts, jobs, (action) => play({ schedule: [], root: undefined, action }));
+  if (runs.length < parts.length) return undefined;
   const bad = runs.find(({ broken, unjudged }) => broken.length > 0 || unjudged !== null);
-  const root = joined(bad === undefined ? runs : [bad, ...runs.slice(0, runs.indexOf(bad))]);
-  return root === undefined || bad !== undefined ? root : withPartners(root, spec, jobs, play);
+  if (bad !== undefined) return unlessMisnamed(bad, runs);
+  const root = joined(runs);
+  return root && withPartners(root, spec, jobs, play);
+}
+
+/** A program that fails without faults is not blamed if the file has a name that none of the runs has found. */
+function unlessMisnamed(bad: Run, runs: readonly Run[]): Run {
+  const names = { found: runs.flatMap((run) => run.names.found), missed: bad.names.missed };
+  const [miss] = missedIn([names]);
+  return miss?.isDecisive === true && bad.broken.length > 0
+    ? excused({ ...bad, names }, 'adapter', miss.text)
+    : { ...bad, names };
 }
 
 /** Learns at which calls a rival can meet an action once the rival's own earlier actions are done. */
@@ -41,7 +53,7 @@ async function withPartners(root: Run, spec: Spec, jobs: number, play: Play): Pr
   };
 }
 
-/** Several runs as one. The verdict is that of the first. */
+/** Several runs without a harm as one. */
 function joined(runs: readonly Run[]): Run | undefined {
   const [first] = runs;
   return (

@@ -10,7 +10,7 @@ import { EffectsPlayer } from './player.ts';
 import { prunedSingles } from './pruning.ts';
 import { type EffectsResult, resultOf, type Stop, withoutConsequences } from './result.ts';
 import { labelOf } from './rules/index.ts';
-import { type Run, runSchema } from './subjects/run.ts';
+import { excused, type Run, runSchema } from './subjects/run.ts';
 
 export interface SearchOptions extends Required<DriverOptions> {
   readonly spec: Spec;
@@ -29,15 +29,12 @@ export interface SearchOptions extends Required<DriverOptions> {
 /** A busy machine can make a run miss its time limit, so only a hang that happens again is a failure. */
 const HANGS: TreeOptions<Run>['doubt'] = {
   applies: ({ hasHung }) => hasHung,
-  withdrawn: (run) => ({
-    ...run,
-    broken: [],
-    alsoBroken: [],
-    harms: [],
-    story: [],
-    blame: 'target',
-    unjudged: 'the program reached its time limit once, and not again: it may need a higher "limits": { "runMs": … }',
-  }),
+  withdrawn: (run) =>
+    excused(
+      run,
+      'target',
+      'the program reached its time limit once, and not again: it may need a higher "limits": { "runMs": … }',
+    ),
 };
 
 const treeOf = (plan: EffectsPlan): Omit<TreeOptions<Run>, 'play'> => {

@@ -41,6 +41,8 @@ it.each([
   ['before: upgrade', 'before: upgrades', /no "upgrades"/],
   ['before: upgrade', 'once: true, before: upgrade', /has "once" and "before"/],
   ['makes: upgrade,', 'makes: mail,', /The books cannot show this action/],
+  ['amount: cents, ', '', /No provider counts this amount/],
+  ['after: pay, undoes', 'after: overdraw, undoes', /overdraw is never done/],
   ['form: { user', 'body: 1, form: { user', /two bodies/],
 ])('%s as %s is refused', (right, wrong, problem) => {
   expect(GOLDEN).toContain(right);

@@ -53,6 +53,14 @@ export const FLOWS = {
     cause: 'both customers got a success',
     fix: 'check that the thing is free and take it in one atomic step',
   },
+  'books/forbidden': {
+    cause: 'the file gives it "atMost": 0, and the program did not turn it away',
+    fix: 'check on this path what the request asks for, before anything is written',
+  },
+  'amount/other-sum': {
+    cause: 'the amounts in the requests to {service} are not those that the file gives its actions',
+    fix: 'send the amount of this very request, in the unit of {service}, and under one key for all its tries. Without an amount, an undo is for all that is left',
+  },
   'invariant/found': { cause: 'the calls do not show which write broke it', fix: '' },
   'invariant/changed': {
     cause: 'before the first action it gave {before}, and after {action} it gives {now}',

@@ -36,10 +36,11 @@ export function flowsOf(file: EffectsFile): Pick<Spec, 'given' | 'actions' | 'bo
     actions: Object.entries(actions).map(([name, action]) => ({
       name,
       place: ['actions', name],
-      routes: [routeFrom('do', action)],
+      routes: [routeFrom('do', { ...action, amount: undefined })],
       after: [action.after ?? []].flat(),
       claims: claimsOf(name, action, file),
       atMost: action.atMost,
+      sum: action.amount,
       idempotent: action.retry === undefined ? action.idempotent : false,
       retry: action.retry,
       without: action.without,
@@ -182,6 +183,11 @@ export function checkFlows(spec: Spec, problem: Problem): void {
     for (const name of action.claims.keys()) known(name, [...effects, ...books], here);
     const isCircular = actionsBefore(action, spec).includes(action);
     problem(isCircular, [...here, 'after'], 'This action comes after itself.', 'Remove one "after" of the circle.');
+    const isCounted = effects.some(({ name, amount }) => amount !== undefined && action.claims.has(name));
+    const remedy = 'Name its effect under "makes", "holds" or "undoes", and give that effect its "amount".';
+    problem(action.sum !== undefined && !isCounted, [...here, 'amount'], 'No provider counts this amount.', remedy);
+    const refused = actionsBefore(action, spec).find(({ atMost }) => atMost === 0);
+    problem(refused !== undefined, [...here, 'after'], `${refused?.name} is never done.`, 'Do not come after it.');
     const isUnbooked = action.retry !== undefined && !books.some(({ name }) => action.claims.has(name));
     problem(isUnbooked, [...here, 'retry'], 'The books cannot show this action.', 'Add its effect to "books".');
   }

@@ -95,7 +95,12 @@ function checkSubject(spec: Spec, problem: Problem): void {
     kinds.length === 0 ? 'The file names no program.' : 'The file names two programs.',
     `Keep one of ${known.slice(0, -1).join(', ')} and ${known.at(-1)}.`,
   );
-  const counted = [...spec.effects, ...spec.books, ...spec.always, ...spec.actions.filter(({ atMost }) => atMost)];
+  const counted = [
+    ...spec.effects,
+    ...spec.books,
+    ...spec.always,
+    ...spec.actions.filter(({ atMost }) => atMost !== undefined),
+  ];
   problem(counted.length === 0, ['effects'], 'There is no effect to count.', 'Name one; see docs/effects.md.');
   const [kind] = kinds;
   if (kind === undefined) return;

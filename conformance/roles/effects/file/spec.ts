@@ -34,6 +34,8 @@ export interface Effect extends Omit<WrittenEffect, Verb> {
 
 /** A request that is named in version 2. The client sends it like the `do` of an effect. */
 export interface Action extends Effect, Pick<WrittenAction, 'atMost' | 'retry'> {
+  /** Its `amount`. That of an effect is the name of a field. */
+  readonly sum?: number | undefined;
   readonly after: readonly string[];
   /** The state that each effect has once the action is done. */
   readonly claims: ReadonlyMap<string, 'held' | 'stands' | 'gone'>;

@@ -9,7 +9,7 @@ import { sumOf } from '../provider/ledger.ts';
 import { isBefore, isOpen } from '../verdict/claims.ts';
 import { type Change, changesIn, staysUnknown } from '../verdict/events.ts';
 import { counted, countsOf } from '../verdict/monitors.ts';
-import type { ActionsRun } from '../verdict/runs.ts';
+import type { ActionsRun, Attempt } from '../verdict/runs.ts';
 import type { Breach, RuleRecord } from './rule.ts';
 
 /** After a partial refund the books may have what was taken, or what is left of it. */
@@ -97,16 +97,30 @@ export const INVARIANT: RuleRecord = {
     }),
 };
 
+/** Whether its customer may have given back what this success had got, by the time of the other one. */
+const isGivenBack = (won: Attempt, other: Attempt, attempts: readonly Attempt[]): boolean =>
+  attempts.some(
+    (each) =>
+      each.name === won.name &&
+      each.heard.do !== 'refused' &&
+      !isBefore(each, won) &&
+      !isBefore(other, each) &&
+      [...won.effect.claims].some(([effect, state]) => state !== 'gone' && each.effect.claims.get(effect) === 'gone'),
+  );
+
 export const OVERSOLD: RuleRecord = {
-  statement: 'An action that only one customer may take never succeeds for two.',
+  statement: 'An action never succeeds for more customers at a time than the file allows.',
   casesOfActions: ({ actions }) => actions.filter(({ atMost }) => atMost !== undefined),
   needs: ['followed', 'rival', 'together'],
   judgeActions: ({ spec, attempts }) =>
-    spec.actions.flatMap(({ name, atMost = Infinity }) => {
-      const lucky = new Set(
-        attempts.filter(({ effect, heard }) => effect.name === name && heard.do === 'ok').map((each) => each.name),
-      );
-      if (lucky.size <= atMost) return [];
-      return [{ effect: name, harm: `${name} succeeded for ${lucky.size} customers`, ...advise('books/oversold', {}) }];
+    spec.actions.flatMap(({ name, atMost }) => {
+      const wins = attempts.filter(({ effect, heard }) => effect.name === name && heard.do === 'ok');
+      const areRivals = (one: Attempt, other: Attempt) =>
+        one.name !== other.name && !isGivenBack(one, other, attempts) && !isGivenBack(other, one, attempts);
+      if (atMost === 0 && wins.length > 0)
+        return [{ effect: name, harm: `${name} succeeded, and must be refused`, ...advise('books/forbidden', {}) }];
+      const firsts = wins.filter(({ isAgain }) => !isAgain);
+      if (atMost !== 1 || !firsts.some((one) => firsts.some((other) => areRivals(one, other)))) return [];
+      return [{ effect: name, harm: `${name} succeeded for 2 customers`, ...advise('books/oversold', {}) }];
     }),
 };

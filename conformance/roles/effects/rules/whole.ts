@@ -3,6 +3,7 @@ import { keyClashIn } from '../advice/evidence.ts';
 import { advise } from '../advice/reasons.ts';
 import { whyRefused } from '../advice/why-refused.ts';
 import { whyStuck } from '../advice/why-stuck.ts';
+import type { Heard } from '../verdict/events.ts';
 import { countsOf } from '../verdict/monitors.ts';
 import { type CallerRun, CLAIMS } from '../verdict/runs.ts';
 import type { RuleRecord } from './rule.ts';
@@ -54,7 +55,9 @@ export const WORKS: RuleRecord = {
     return { harm: 'the program does not succeed even without faults', ...advice };
   },
   judgeOrder({ isFaultless, heard, effect, events, spec }, evidence) {
-    if (!isFaultless || Object.values(heard).every((answer) => answer === 'ok')) return undefined;
+    const isRight = (answer: Heard) =>
+      answer === 'ok' || (answer === 'refused' && 'atMost' in effect && effect.atMost === 0);
+    if (!isFaultless || Object.values(heard).every(isRight)) return undefined;
     const failed = evidence.requests.findLast((call) => call.heard !== 'ok');
     const advice = keyClashIn(events) ?? whyRefused(spec, evidence, failed);
     return { harm: `${effect.name} does not succeed even without faults`, ...advice };

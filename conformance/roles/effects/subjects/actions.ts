@@ -12,7 +12,7 @@ import { isOpen } from '../verdict/claims.ts';
 import { CLIENT, callsIn, changesIn } from '../verdict/events.ts';
 import { type ActionsVerdict, judgeActions } from '../verdict/judge-actions.ts';
 import type { ActionsRun, Attempt, Met } from '../verdict/runs.ts';
-import { withAnswerText } from '../verdict/story.ts';
+import { withAnswersTelling, withAnswerText } from '../verdict/story.ts';
 import { Bookkeeper, orderOf } from './books.ts';
 import type { ClientOf } from './client.ts';
 import { CLIENT_ACTS, faultsAt, type ServiceFault, type Step, together } from './client-faults.ts';
@@ -342,7 +342,7 @@ export class ActionRun implements Play {
     const events = [...stage.events];
     const { harms, consequences, warnings, untrue, notes } = await this.verdict();
     for (const order of untrue) this.session.doubtSuccess(order);
-    const shown = [...(harms.some(isUntrue) ? withAnswerText(events) : events), ...notes];
+    const shown = [...withAnswersTelling(harms.some(isUntrue) ? withAnswerText(events) : events), ...notes];
     const ending = JSON.stringify([stage.life, this.met?.partner, this.attempts.map(({ heard }) => heard)]);
     const isBroken = harms.some(({ rule }) => rule === 'EFFECT-WORKS');
     const isUnsent = this.met !== undefined && this.secondSent === undefined && this.second?.began === undefined;

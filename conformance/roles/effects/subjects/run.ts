@@ -40,3 +40,14 @@ export const runSchema = playedSchema.extend({
   orders: z.record(z.string(), z.array(z.string())),
 });
 export type Run = z.infer<typeof runSchema>;
+
+/** The run without its harms, which are not held against the program for this reason. */
+export const excused = (run: Run, blame: Run['blame'], unjudged: string): Run => ({
+  ...run,
+  broken: [],
+  alsoBroken: [],
+  harms: [],
+  story: [],
+  blame,
+  unjudged,
+});

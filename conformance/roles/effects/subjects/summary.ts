@@ -22,10 +22,18 @@ function distrustIn(stage: Stage, found: readonly Harm[]): CouldNotRun | undefin
   );
 }
 
-/**
- * A harm is not held against a program that was refused something or got a wrong answer to a read, nor against one that
- * fails without faults under a file with a wrong name.
- */
+/** A server that answers, but never as `ready` asks, does not hang. */
+function unreadinessIn({ lookups, problem, victim, spec }: Stage): CouldNotRun | undefined {
+  const miss = lookups.all.missed.find(({ id }) => id === `/${spec.kind}/ready`);
+  if (miss === undefined || problem === undefined || victim === undefined || victim.exit !== undefined)
+    return undefined;
+  return new CouldNotRun(
+    problem.fault,
+    `${miss.text}; name a request that succeeds once the server is up, or remove it`,
+  );
+}
+
+/** A harm is not held against a program that was refused something or got a wrong answer to a read. */
 export function summaryOf(
   stage: Stage,
   {
@@ -41,12 +49,11 @@ export function summaryOf(
   const [unanswered] = stage.provider.unknownReads;
   const names = stage.lookups.all;
   const unread = `the program read ${unanswered}: add it as "read" or "list" of an effect, or to the "routes" of the service`;
-  const misnamed = stage.isFaultless ? names.missed.find(({ isDecisive }) => isDecisive)?.text : undefined;
-  const doubt = misnamed ?? (unanswered === undefined ? undefined : unread);
   const problem =
     distrustIn(stage, found) ??
+    unreadinessIn(stage) ??
     stage.problem ??
-    (doubt !== undefined && found.length > 0 ? new CouldNotRun('adapter', doubt) : undefined);
+    (unanswered !== undefined && found.length > 0 ? new CouldNotRun('adapter', unread) : undefined);
   const isExcused = ({ rule }: Harm) => rule === 'EFFECT-ENDS' && staysUnknown(stage.events);
   const harms = (problem === undefined ? found : [])
     .filter((harm) => !isExcused(harm))

@@ -25,7 +25,11 @@ export function claimOf(effect: string, opening: State, attempts: readonly Attem
       attempt.heard.do !== 'refused' &&
       successes.every((each) => each.isAgain || !isBefore(attempt, each)),
   );
-  if (about.length === 0 || isSilent) return ['open', ''];
+  /** An undo of an amount may be for a part or for the rest. The rule about amounts judges it. */
+  const isInParts = about.some(
+    (each) => each.effect.sum !== undefined && stateAfter(each) === 'gone' && each.heard.do !== 'refused',
+  );
+  if (about.length === 0 || isSilent || isInParts) return ['open', ''];
   /** A hold that is acknowledged late need not replace what was decided before. */
   const isDecisive = (attempt: Attempt) =>
     !attempt.isAgain && (stateAfter(attempt) !== 'held' || !successes.some((each) => isBefore(each, attempt)));

@@ -37,12 +37,25 @@ export function judgeActions(run: ActionsRun): ActionsVerdict {
         ? ['two orders were open and a call to a provider named neither, so their effects there were not counted']
         : []),
     ],
-    notes: run.customers.flatMap(({ books }) =>
-      [...books.values()].map(
-        ({ text }): Event => ({ type: 'note', kind: 'other', party: PROGRAM, text: `has in its books ${text}` }),
-      ),
-    ),
+    notes:
+      first === undefined
+        ? []
+        : lastWordsOf(run, first, harmed).map((text) => ({ type: 'note', kind: 'other', party: PROGRAM, text })),
   };
+}
+
+/** A report marks its last step, so that is what shows the harm: the books of its effect, with the harmed customer last. */
+function lastWordsOf(
+  { customers }: ActionsRun,
+  { rule, effect, harm }: Harm,
+  harmed: string | undefined,
+): readonly string[] {
+  if (rule === 'EFFECT-INVARIANT') return [`has broken the invariant ${effect}`];
+  if (rule === 'EFFECT-OVERSOLD') return [`has answered so that ${harm}`];
+  return customers
+    .toSorted((a, b) => Number(a.name === harmed) - Number(b.name === harmed))
+    .flatMap(({ books }) => books.get(effect ?? '') ?? [])
+    .map(({ text }) => `has in its books ${text}`);
 }
 
 function harmsOf(run: ActionsRun, { name, opening, books }: CustomerRun): readonly Harm[] {

@@ -117,6 +117,10 @@ export function withAnswerText(events: readonly Event[]): readonly Event[] {
   );
 }
 
+/** Of several actions, the answers show what the customers were told, so none is left out. */
+export const withAnswersTelling = (events: readonly Event[]): readonly Event[] =>
+  events.map((event) => (event.type === 'call' && event.from === CLIENT ? { ...event, isQuoted: true } : event));
+
 const MAX_STATEMENTS = 24;
 const NEAR = 2;
 

@@ -15,6 +15,17 @@ function save(cart, change, seats = 0) {
   renameSync(`${FILE}.new`, FILE);
 }
 
+async function giveBack(cart, cents) {
+  if (cart.state !== 'paid' || cents > 900) return MUTANT === 'grantsAll' ? 200 : 400;
+  const key = MUTANT === 'givesAgain' ? String(Math.random()) : `${cart.id}-part`;
+  const { status } = await post(
+    `${BANK_URL}/charges/${cart.charge}/refund`,
+    key,
+    MUTANT === 'givesAll' ? {} : { cents },
+  );
+  return status === 200 ? 200 : 503;
+}
+
 const ACTIONS = {
   async pay(cart) {
     if (cart.state === 'open') {
@@ -34,6 +45,9 @@ const ACTIONS = {
     if (status === 200) save(cart, { state: 'refunded' }, MUTANT === 'keepsSeat' ? 0 : 1);
     return status === 200 ? 200 : 503;
   },
+  // A gift back of 300 cents, and one of more than was paid.
+  goodwill: (cart) => giveBack(cart, 300),
+  windfall: (cart) => giveBack(cart, 5_000),
   async cancel(cart) {
     if (!['open', 'cancelled'].includes(cart.state) && MUTANT !== 'cancelsPaid') return 400;
     save(cart, { state: 'cancelled' });
