@@ -13,12 +13,13 @@ export function effortOf({
   books,
   always,
   database,
+  redis,
 }: Spec): Effort {
   const ofEffects = [...effects, ...actions].flatMap(({ name, without: own = [] }) =>
     own.map((fault) => `${name}: ${fault}`),
   );
   const repeated = effects.flatMap(({ name, atLeastOnce }) => (atLeastOnce === true ? [`doubles of ${name}`] : []));
-  const ignored = database?.ignore?.map((text) => `statements with ${text}`) ?? [];
+  const ignored = [...(database?.ignore ?? []), ...(redis?.ignore ?? [])].map((text) => `statements with ${text}`);
   const isRunning = server?.url !== undefined;
   return {
     ...boundLimits(limits, { harder: ['outageTries', 'outageMs', 'slowMs', 'settleMs'], laxer: ['runMs', 'calls'] }),
@@ -26,6 +27,7 @@ export function effortOf({
       ...allOrNone.map((name) => `${name} in allOrNone`),
       ...actions.map(({ name }) => `the action ${name}`),
       ...(database === undefined ? [] : ['faults at statements']),
+      ...(redis === undefined ? [] : ['faults at commands to Redis']),
       ...(serve?.fresh === true ? ['a new process for each schedule'] : []),
       ...books.map(({ name }) => `the books of ${name}`),
       ...always.map(({ name }) => `the invariant ${name}`),

@@ -1,6 +1,7 @@
 /** One of the jobs of a search: a site, and the deployment that its last run has left there. */
 import { misspeltName } from '../../../model/nearest-name.ts';
 import type { Database } from './database/database.ts';
+import { Redis } from './database/redis.ts';
 import { reportIdleNames } from './file/idle-names.ts';
 import type { Site } from './sandbox/site.ts';
 import { Deployment } from './subjects/deployment.ts';
@@ -39,15 +40,16 @@ export class Job {
 
   /** In a new process, with a new folder and database. Undefined if the search was ended first. */
   async playFresh(part: Part): Promise<Run | undefined> {
+    const { site, spec, newDatabase } = this.options;
     await this.clear();
-    this.deployment = new Deployment(this.options.site, this.options.newDatabase());
+    this.deployment = new Deployment(site, newDatabase(), spec.redis && new Redis());
     return this.play(this.deployment, part);
   }
 
   /** In the process of the last run. Undefined if that cannot be had, or if work of an earlier run has got into this one. */
   async playAgain(part: Part): Promise<Run | undefined> {
     const { deployment } = this;
-    if (deployment?.isServing !== true || (await deployment.database?.restore()) === false) return undefined;
+    if (deployment?.isServing !== true || !(await deployment.restore())) return undefined;
     const run = await this.play(deployment, part);
     return deployment.isMixed ? undefined : run;
   }

@@ -64,10 +64,13 @@ function limitationsOf(spec: Spec, isContained: boolean): string[] {
     [left.length > 0, `the faults that the file leaves out: ${left.join(', ')}`],
     [
       spec.actions.length > 0 && spec.database === undefined,
-      'races and kills between two writes of the program: rivals and kills strike only at its calls to providers',
+      `races and kills between two writes of the program: rivals and kills strike only at its calls to providers${spec.redis ? ' and Redis' : ''}`,
     ],
-    [spec.database !== undefined && spec.actions.length === 0, 'races between two statements: rivals need "actions"'],
-    [spec.database?.ignore !== undefined, 'faults at the statements that the file ignores'],
+    [
+      (spec.database ?? spec.redis) !== undefined && spec.actions.length === 0,
+      'races between two statements: rivals need "actions"',
+    ],
+    [(spec.database?.ignore ?? spec.redis?.ignore) !== undefined, 'faults at the statements that the file ignores'],
     [spec.actions.length > 1, 'three requests that meet'],
     [isReused(spec), 'faults that need a process which has served nobody yet: "serve": { "fresh": true }'],
     [isRunning, 'kills: the server was running already'],
@@ -76,7 +79,10 @@ function limitationsOf(spec: Spec, isContained: boolean): string[] {
       spec.effects.some(({ at, amount }) => at !== undefined && amount === undefined) || spec.services.length === 0,
       'amounts, except at providers whose effects name their "amount"',
     ],
-    [true, `writes that the file does not count, ${spec.database ? '' : 'crashes between two calls, '}and fsync`],
+    [
+      true,
+      `writes that the file does not count, ${(spec.database ?? spec.redis) ? '' : 'crashes between two calls, '}and fsync`,
+    ],
     [
       spec.server !== undefined || spec.worker !== undefined,
       `what the program does after a pause of more than ${spec.limits.settleMs} ms: "limits": { "settleMs": … }`,

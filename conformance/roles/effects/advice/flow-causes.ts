@@ -37,6 +37,15 @@ export const FLOWS = {
     cause: 'the transaction failed at "{statement}", and the program did not end as if it had never begun',
     fix: 'repeat the whole transaction or answer 5xx, and do nothing outside the database that a repeat would do again',
   },
+  'redis/reply-lost': {
+    cause:
+      'the answer to "{statement}" was lost although it had taken effect: likely it was sent again, as many clients do when they connect anew',
+    fix: 'make it safe to repeat: do the check, the mark and the effect in one script, and know your own claim by a token',
+  },
+  'redis/lock-left': {
+    cause: 'an earlier try has left its lock, which never expires, so every later one was turned away at "{statement}"',
+    fix: 'take the lock and give it an expiry in one command (SET … NX PX), and release it on every path',
+  },
   'books/behind': {
     cause: 'it took effect at {service}, and the program never recorded that',
     fix: 'record the intent before the call, and settle each open intent by asking {service}',

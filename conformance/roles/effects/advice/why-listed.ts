@@ -1,6 +1,6 @@
 /** Why the program's own store disagrees with what it said. Without a database no call shows its writes. */
 import type { StatementFault } from '../database/statements.ts';
-import { callsIn, DATABASE } from '../verdict/events.ts';
+import { callsIn } from '../verdict/events.ts';
 import type { MonitoredRule } from '../verdict/monitors.ts';
 import { begins, type Evidence, isUnclear, replyOf, requestText } from './evidence.ts';
 import { type Advice, advise } from './reasons.ts';
@@ -8,7 +8,9 @@ import { whyRepeated } from './why-twice.ts';
 
 export function whyListed(rule: MonitoredRule, evidence: Evidence): Advice {
   const struck = callsIn(evidence.context.all).findLast(({ fault }) => fault !== null);
-  if (struck?.to === DATABASE)
+  if (struck?.isStatement === true && struck.to === 'redis' && struck.fault === 'reply-lost')
+    return advise('redis/reply-lost', { statement: struck.label });
+  if (struck?.isStatement === true)
     return advise(`statement/${struck.fault as StatementFault}`, { statement: struck.label });
   if (evidence.context.client !== undefined) return (rule === 'SAGA-DOUBLE' ? whyListedTwice : whyUntrue)(evidence);
   const isWrittenAgain = rule === 'SAGA-DOUBLE' && evidence.isRestartedAfter(undefined);

@@ -8,10 +8,18 @@ import { type Advice, advise } from './reasons.ts';
 /** The limit at which the harness ended a run. `what` names what it was waiting for. */
 export type Limit = { readonly kind: 'calls' } | { readonly kind: 'time'; readonly what: string };
 
+/** Undefined unless the program was last turned away by a lock that never expires. */
+export function whyLocked(events: readonly Event[]): Advice | undefined {
+  const last = callsIn(events).findLast(({ from, phase }) => from === PROGRAM && phase === undefined);
+  return last?.caveat === 'locked' ? advise('redis/lock-left', { statement: last.label }) : undefined;
+}
+
 /** `said`: how the last start of a program that calls has ended. */
 export function whyStuck(events: readonly Event[], { limits }: Spec, limit: Limit | undefined, said = ''): Advice {
   const calls = callsIn(events).filter(({ from }) => from === PROGRAM);
   const last = calls.at(-1);
+  const locked = whyLocked(events);
+  if (locked !== undefined) return locked;
   const isRepeated = last !== undefined && calls.filter(({ label }) => label === last.label).length > 2;
   const restart = events.findLastIndex((event) => event.type === 'note' && event.kind === 'restart');
   const isSilent = restart >= 0 && (last === undefined || events.indexOf(last) < restart);

@@ -21,7 +21,7 @@ export interface Statement {
   /** Sends it, and resolves with the server's answer in a few words. The program gets that answer only if it `isHeard`. */
   send(isHeard: boolean): Promise<string>;
   /** In its place, fails the transaction as a conflict with another one does. `isCommit`: that also ends it. */
-  conflict(isCommit: boolean): Promise<unknown>;
+  conflict?(isCommit: boolean): Promise<unknown>;
 }
 
 /** One connection of the program: `near` leads to it, and `far` to the server. */
@@ -30,7 +30,7 @@ export interface Passage {
   readonly far: Socket;
   /** The only database that it may open. */
   readonly database: string;
-  deal(statement: Statement): Promise<void>;
+  deal(statement: Statement): Promise<unknown>;
 }
 
 export interface Premises {
@@ -81,7 +81,7 @@ export function onMessages(
     if (have < need) return;
     let bytes = parts.length === 1 ? part : Buffer.concat(parts);
     for (need = sizeOf(bytes) ?? bytes.length + 1; need <= bytes.length; need = sizeOf(bytes) ?? bytes.length + 1) {
-      if (need < 4) return void socket.destroy();
+      if (need < 1) return void socket.destroy();
       take(bytes.subarray(0, need));
       bytes = bytes.subarray(need);
     }

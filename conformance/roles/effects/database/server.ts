@@ -1,22 +1,16 @@
 /** The database server of one search: its own, or one at a URL, where it touches only the databases that it has made. */
 import { randomBytes } from 'node:crypto';
-import { chmodSync, chownSync, existsSync, mkdirSync, mkdtempSync } from 'node:fs';
-import { delimiter, join } from 'node:path';
 import { within } from '../../../process/clock.ts';
 import { CouldNotRun } from '../../../process/could-not-run.ts';
-import { Process } from '../../../process/launch/process.ts';
-import { shellWord } from '../../../process/launch/shell.ts';
+import type { Process } from '../../../process/launch/process.ts';
 import type { DatabaseKind, WrittenDatabase } from '../file/flow-schema.ts';
-import { announceTag } from '../sandbox/janitor.ts';
-import type { Account, Engine, Link, Premises } from './engine.ts';
+import type { Account, Engine, Link } from './engine.ts';
 import { MYSQL } from './mysql.ts';
 import { POSTGRES } from './postgres.ts';
+import { lastWords, premisesIn, START_MS } from './premises.ts';
 
 const ENGINES: Readonly<Record<DatabaseKind, Engine>> = { postgres: POSTGRES, mysql: MYSQL };
 
-/** PostgreSQL refuses to run as root. */
-const NOBODY = 65_534;
-const START_MS = 120_000;
 const STOP_MS = 2_000;
 
 const failure = (what: string, error: unknown): CouldNotRun =>
@@ -102,7 +96,7 @@ export class DatabaseServer {
       const account = { address, user: decodeURIComponent(username), password: decodeURIComponent(password) };
       return { account, admin: await engine.connect(account, decodeURIComponent(pathname.slice(1)) || undefined) };
     }
-    const { server, account } = await engine.start(this.premises());
+    const { server, account } = await engine.start(premisesIn(this.parent, engine.folders(), this.processes));
     let admin: Link | undefined;
     await server.ready(async () => {
       admin = await engine.connect(account, undefined).catch(() => undefined);
@@ -111,42 +105,4 @@ export class DatabaseServer {
     if (admin === undefined) throw new CouldNotRun('harness', `the database did not start: ${lastWords(server)}`);
     return { account, admin };
   }
-
-  private premises(): Premises {
-    const site = mkdtempSync(join(this.parent, 'site-'));
-    const folder = join(site, 'db');
-    const user = process.getuid?.() === 0 ? NOBODY : undefined;
-    mkdirSync(folder, { mode: 0o700 });
-    if (user !== undefined) {
-      for (const above of [this.parent, site]) chmodSync(above, 0o711);
-      chownSync(folder, user, user);
-    }
-    const folders = [...(process.env.PATH ?? '').split(delimiter), ...this.engine.folders()];
-    const start: Premises['start'] = (program, words) => {
-      const path = folders.map((each) => join(each, program)).find((each) => existsSync(each));
-      if (path === undefined)
-        throw new CouldNotRun('adapter', `${program} is not installed: install it, or give the database a "server"`);
-      const command = [path, ...words].map(shellWord).join(' ');
-      const env = { PATH: process.env.PATH, HOME: folder, TMPDIR: folder };
-      const started = new Process({
-        command,
-        kind: 'program',
-        cwd: folder,
-        env,
-        user,
-        dataDir: site,
-        tag: announceTag(site),
-      });
-      this.processes.push(started);
-      return started;
-    };
-    const run: Premises['run'] = async (program, words) => {
-      const started = start(program, words);
-      if ((await within(started.exited, START_MS))?.code !== 0)
-        throw new CouldNotRun('harness', `${program} failed: ${lastWords(started)}`);
-    };
-    return { folder, password: randomBytes(12).toString('hex'), start, run };
-  }
 }
-
-const lastWords = ({ output }: Process): string => output.stderr.trim().split('\n').slice(-2).join(' | ');

@@ -1,5 +1,6 @@
 /** Fills in what an effects file leaves to defaults and presets. */
 import { PRESETS, presetAt } from '../presets/index.ts';
+import { STORES } from './flow-schema.ts';
 import { flowsOf } from './flows.ts';
 import { type EffectsFile, type PresetName, SUBJECT_KINDS, type WrittenEffect } from './schema.ts';
 import {
@@ -83,10 +84,11 @@ export function specOf(file: EffectsFile): Spec {
   const kind = SUBJECT_KINDS.find((each) => file[each] !== undefined) ?? 'run';
   const program = file[kind];
   const server = typeof program === 'object' ? program : undefined;
+  const urls = STORES.flatMap((name) => (file[name]?.env === undefined ? [] : [[file[name].env, `{${name}.url}`]]));
   return {
     ...file,
     ...flowsOf(file),
-    ...(file.database?.env === undefined ? {} : { env: { [file.database.env]: '{database.url}', ...file.env } }),
+    ...(urls.length === 0 ? {} : { env: { ...Object.fromEntries(urls), ...file.env } }),
     kind,
     server,
     services,

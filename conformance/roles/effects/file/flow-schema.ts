@@ -58,7 +58,14 @@ const database = z.strictObject({
 export type WrittenDatabase = z.infer<typeof database>;
 export type DatabaseKind = WrittenDatabase['kind'];
 
+/** The members that put a port of the harness before a store of the program. */
+export const STORES = ['database', 'redis'] as const;
+
 export const FLOW_MEMBERS = {
+  redis: database
+    .pick({ env: true, ignore: true })
+    .optional()
+    .describe('The harness starts an empty Redis, and each command is a fault point.'),
   database: database.optional().describe('The harness passes its wire through, and each statement is a fault point.'),
   client: command
     .optional()

@@ -1,7 +1,7 @@
 /** The actions of a file, with its steps, books and invariants: their defaults, and what they must have in common. */
 import { nearestName } from '../../../../model/nearest-name.ts';
 import type { Problem } from '../subjects/subject.ts';
-import type { WrittenAction } from './flow-schema.ts';
+import { STORES, type WrittenAction } from './flow-schema.ts';
 import type { EffectsFile } from './schema.ts';
 import { type Action, BUILT_IN, flowPartsOf, keptNamesOf, routeFrom, type Spec, TOOL } from './spec.ts';
 
@@ -68,26 +68,26 @@ export function actionsBefore(action: Action, spec: Spec, path: readonly Action[
   return [...new Set(direct.flatMap((each) => [...actionsBefore(each, spec, [...path, action]), each]))];
 }
 
-function checkDatabase(spec: Spec, problem: Problem): void {
+function checkStores(spec: Spec, problem: Problem): void {
   const { database, server, version } = spec;
   for (const { name, place = ['effects', name], routes } of [...spec.effects, ...flowPartsOf(spec)])
     problem(database === undefined && routes.some(({ sql }) => sql), place, '"sql" needs a "database".', 'Add one.');
-  if (database === undefined) return;
-  const here = ['database'];
-  problem(version === 1, here, 'Version 1 has no "database".', 'Write "version": 2.');
-  problem(server?.url !== undefined, here, 'A server that is running already has its database.', 'Give "run".');
-  problem(
-    spec.services.some(({ name }) => name === 'database'),
-    ['services', 'database'],
-    'This name is taken.',
-    'Rename it.',
-  );
-  problem(
-    !JSON.stringify([spec[spec.kind], spec.worker, spec.env]).includes('{database.'),
-    here,
-    'Nothing leads the program to this database.',
-    'Add "env" (a variable for its URL), or write {database.port} in a variable.',
-  );
+  for (const store of STORES.filter((name) => spec[name] !== undefined)) {
+    problem(version === 1, [store], `Version 1 has no "${store}".`, 'Write "version": 2.');
+    problem(server?.url !== undefined, [store], `A server that is running already has its ${store}.`, 'Give "run".');
+    problem(
+      spec.services.some(({ name }) => name === store),
+      ['services', store],
+      'This name is taken.',
+      'Rename it.',
+    );
+    problem(
+      !JSON.stringify([spec[spec.kind], spec.worker, spec.env]).includes(`{${store}.`),
+      [store],
+      `Nothing leads the program to this ${store}.`,
+      `Add "env" (a variable for its URL), or write {${store}.port} in a variable.`,
+    );
+  }
 }
 
 /** The rest is checked once the client's requests are known. */
@@ -105,7 +105,7 @@ function checkClient(spec: Spec, problem: Problem): void {
     'The client takes the steps.',
     'Remove it, or prepare the server by "setup".',
   );
-  checkDatabase(spec, problem);
+  checkStores(spec, problem);
 }
 
 export function checkFlows(spec: Spec, problem: Problem): void {
@@ -128,7 +128,7 @@ export function checkFlows(spec: Spec, problem: Problem): void {
     problem(isThere && spec.version === 1, [member], `Version 1 has no "${member}".`, 'Write "version": 2.');
     problem(isThere && actions.length === 0, [member], `"${member}" needs "actions".`, 'See docs/applications.md.');
   }
-  checkDatabase(spec, problem);
+  checkStores(spec, problem);
   if (actions.length === 0) return;
   problem(spec.server === undefined, ['actions'], 'Only a server has actions.', 'Write "serve" or "mcp".');
   for (const { name, at } of effects)

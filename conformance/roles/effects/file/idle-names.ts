@@ -26,6 +26,7 @@ export function reportIdleNames(spec: Spec, lookups: Lookups): void {
     'port',
     ...(spec.version > 1 ? ['schedule', ...variables.map((name) => `env.${name}`)] : []),
     ...(spec.database === undefined ? [] : DATABASE_PARTS),
+    ...(spec.redis === undefined ? [] : ['redis.url', 'redis.host', 'redis.port']),
     ...spec.services.map(({ name }) => `${name}.url`),
   ];
   const check = (path: Path, template: unknown, known = usual) => checkPlaceholders(lookups, path, template, known);

@@ -2,7 +2,7 @@
 import { keyClashIn } from '../advice/evidence.ts';
 import { advise } from '../advice/reasons.ts';
 import { whyRefused } from '../advice/why-refused.ts';
-import { whyStuck } from '../advice/why-stuck.ts';
+import { whyLocked, whyStuck } from '../advice/why-stuck.ts';
 import type { Heard } from '../verdict/events.ts';
 import { countsOf } from '../verdict/monitors.ts';
 import { type CallerRun, CLAIMS } from '../verdict/runs.ts';
@@ -39,6 +39,12 @@ export const ENDS: RuleRecord = {
     if (outcome !== 'unknown' || failsWithoutFaults(run)) return undefined;
     const harm = limit?.kind === 'time' ? 'the program hangs' : 'the program never comes to an outcome';
     return { harm, ...whyStuck(events, spec, limit, said) };
+  },
+  judgeOrder({ spec, events, heard, effect }, evidence) {
+    const isOpen = Object.values(heard).some((answer) => answer === 'unknown' || answer === 'busy');
+    const advice = whyLocked(events.slice(evidence.indexOf(evidence.requests.at(-1))));
+    if (!isOpen || advice === undefined || spec.recover !== undefined) return undefined;
+    return { harm: `${effect.name} never comes to an outcome`, ...advice };
   },
 };
 

@@ -311,7 +311,7 @@ export class ActionRun implements Play {
     const from = stage.events.length;
     for (let [seen, since] = [0, preciseTime()]; preciseTime() - since < stage.spec.limits.rivalMs; ) {
       await Promise.race([this.secondSent, stage.pause(POLL_MS)]);
-      if (isOver || stage.signal.aborted || (await stage.database?.isBlocked()) === true) break;
+      if (isOver || stage.signal.aborted || (await stage.deployment.isBlocked())) break;
       const calls = new Set(callsIn(stage.events.slice(from)).map(({ label }) => label)).size;
       if (calls > seen) [seen, since] = [calls, preciseTime()];
     }

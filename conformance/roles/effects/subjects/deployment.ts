@@ -3,6 +3,7 @@ import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { killFound, pidsFrom } from '../../../process/launch/tree.ts';
 import type { Database } from '../database/database.ts';
+import type { Store } from '../database/store.ts';
 import type { RawRequest } from '../provider/request.ts';
 import { removeFolder } from '../sandbox/janitor.ts';
 import type { Program } from '../sandbox/program.ts';
@@ -12,6 +13,8 @@ export class Deployment {
   readonly site: Site;
   readonly dir: string;
   readonly database: Database | undefined;
+  /** Redis and the database, if the file has them. The setup of the database may need both. */
+  readonly stores: readonly Store[];
   readonly programs: Program[] = [];
   /** The latest start of the program under test. */
   victim: Program | undefined;
@@ -22,15 +25,28 @@ export class Deployment {
   /** What the names and ids of earlier runs contain. */
   private readonly nonces: string[] = [];
 
-  constructor(site: Site, database: Database | undefined) {
+  constructor(site: Site, database: Database | undefined, redis: Store | undefined) {
     this.site = site;
     this.database = database;
+    this.stores = [redis ?? [], database ?? []].flat();
     this.dir = mkdtempSync(join(site.folder, 'run-'));
   }
 
   get isServing(): boolean {
     const isUp = (program: Program | undefined) => program?.isKilled === false && program.process.exit === undefined;
     return !this.isMixed && isUp(this.victim) && (this.worker === undefined || isUp(this.worker));
+  }
+
+  async keep(): Promise<void> {
+    for (const store of this.stores) await store.keep();
+  }
+
+  async restore(): Promise<boolean> {
+    return !(await Promise.all(this.stores.map((store) => store.restore()))).includes(false);
+  }
+
+  async isBlocked(): Promise<boolean> {
+    return (await Promise.all(this.stores.map((store) => store.isBlocked()))).includes(true);
   }
 
   /** Told of each request to a provider. */
@@ -60,6 +76,6 @@ export class Deployment {
     if (first !== undefined) killFound(() => pidsFrom(first).filter(this.site.network.has));
     this.site.clear();
     removeFolder(this.dir);
-    await this.database?.close();
+    for (const store of this.stores) await store.close();
   }
 }

@@ -104,7 +104,7 @@ export class Session {
         stage.startLife(run, { ...env, ...variable });
         this.startWorker();
       }
-      this.opening = stage.until(this.client.open().then(() => stage.database?.keep()));
+      this.opening = stage.until(this.client.open().then(() => stage.deployment.keep()));
     }
     await this.opening;
   }

@@ -167,7 +167,8 @@ export class Stage implements Host {
   }
 
   readonly values: Values = (name) => {
-    if (this.database !== undefined && name.startsWith('database.')) return this.database.value(name.slice(9));
+    const store = this.deployment.stores.find(({ member }) => name.startsWith(`${member}.`));
+    if (store !== undefined) return store.value(name);
     if (name.endsWith('.url') && this.site.ports.has(name.slice(0, -4))) return urlOf(this.site, name.slice(0, -4));
     const { order, here } = this;
     const { dir } = this.deployment;
@@ -188,7 +189,7 @@ export class Stage implements Host {
   async play(play: Play): Promise<Judged> {
     this.state.play = play;
     try {
-      if (this.database !== undefined) await this.until(this.database.open(this));
+      for (const store of this.deployment.stores) await this.until(store.open(this));
       if (this.spec.setup !== undefined && this.life === 0) await this.helper('setup', this.spec.setup);
       return await play.played();
     } catch (error) {

@@ -61,8 +61,10 @@ export interface CallEvent {
   /** The reply in a few words; empty if the fault says it. */
   reply: string;
   failure?: Failure | undefined;
-  /** A success that is not the last word: the provider has not decided yet, or its search is behind. */
-  caveat?: 'undecided' | 'stale' | undefined;
+  /** A success that is not the last word: the provider has not decided yet, or its search is behind. Or a lock without expiry is taken. */
+  caveat?: 'undecided' | 'stale' | 'locked' | undefined;
+  /** It goes to the program's database or Redis. */
+  readonly isStatement?: true;
   /** The text of an answer, which a report shows only if it is untrue or was likely not understood. */
   text?: string;
   /** Of a server's answer that counts as a success only by its status: what it says besides ids and times. */
@@ -83,7 +85,6 @@ export type Event =
     };
 
 export const PROGRAM = 'program';
-export const DATABASE = 'database';
 export const CLIENT = 'client';
 export const NO_REPLY = 'no reply';
 export const HUNG_UP = 'the caller had hung up';

@@ -9,7 +9,6 @@ import {
   type Change,
   CLIENT,
   callsIn,
-  DATABASE,
   type Event,
   HUNG_UP,
   isDelivery,
@@ -126,7 +125,7 @@ const NEAR = 2;
 
 /** Of many statements, only those near a fault are shown. */
 function withFewStatements(events: readonly Event[]): readonly Event[] {
-  const isStatement = (event: Event) => event.type === 'call' && event.to === DATABASE;
+  const isStatement = (event: Event) => event.type === 'call' && event.isStatement === true;
   if (events.filter(isStatement).length <= MAX_STATEMENTS) return events;
   const isMarked = (event: Event) =>
     event.type === 'call' ? event.fault !== null : event.type === 'note' && event.party === CLIENT;

@@ -1,0 +1,48 @@
+/** Commands of Redis as fault points: a name that is the same in every run, and what kind of statement each is. */
+import { createHash } from 'node:crypto';
+import type { Words } from './redis-wire.ts';
+import type { Kind } from './statements.ts';
+
+/** Commands about the connection or the server, those that block, and pub/sub. */
+const UPKEEP =
+  /^(AUTH|SELECT|PING|ECHO|TIME|INFO|CLIENT|COMMAND|CONFIG|QUIT|RESET|SCRIPT|FUNCTION|MULTI|DISCARD|(UN)?WATCH|WAIT\w*|B[LRZ]\w+|XREAD\w*|S?PUB\w+)$/;
+/** Every other command is taken for a write. */
+const READ =
+  /^(M?GET|GETRANGE|STRLEN|EXISTS|P?TTL|TYPE|KEYS|[HSZ]?SCAN|H(M?GET|GETALL|EXISTS|LEN|KEYS|VALS)|L(LEN|RANGE|INDEX|POS)|S(MEMBERS|M?ISMEMBER|CARD)|Z(M?SCORE|CARD|COUNT|(REV)?(RANK|RANGE(BY\w+)?))|X(LEN|(REV)?RANGE|INFO|PENDING)|JSON\.M?GET|\w+_RO)$/;
+const OPTION = /^(NX|XX|EX|PX)$/;
+
+export function kindOfCommands(commands: readonly Words[]): Kind {
+  const names = commands.map(([name = '']) => name).filter((name) => !UPKEEP.test(name));
+  return names.length === 0 ? 'upkeep' : names.every((name) => READ.test(name)) ? 'read' : 'write';
+}
+
+/** `key` is scrubbed. Any other part of it that may be an id or a token is left out. */
+export const shapeOfKey = (key: string): string =>
+  key
+    .replace(/order-1[a-z]?/g, '{order}')
+    .replace(/[^:{}]+/g, (part) => (/\d|[^!-~]|^(?=.*[a-z])(?=.*[A-Z]).{16}/.test(part) ? '?' : part));
+
+const optionsOf = ([command, , , ...rest]: Words): Words =>
+  command === 'SET' ? rest.map((word) => word.toUpperCase()).filter((word) => OPTION.test(word)) : [];
+
+/** The command with its first key. A script has the same name whether it comes by its text or by its digest. */
+export function shapeOfCommand(words: Words, scrubbed: (text: string) => string): string {
+  const [command = '', first, count, firstOfScript] = words;
+  const shaped = (key: string | undefined) => (key === undefined ? [] : [shapeOfKey(scrubbed(key))]);
+  if (!/^(EVAL|FCALL)/.test(command)) return [command, ...shaped(first), ...optionsOf(words)].join(' ');
+  const isText = /^EVAL(_RO)?$/.test(command);
+  const script = isText ? createHash('sha1').update(String(first), 'latin1').digest('hex') : String(first);
+  const name = command.startsWith('EVAL') ? `EVAL ${script.slice(0, 6).toLowerCase()}` : `FCALL ${script}`;
+  return [name, ...shaped(count === '0' ? undefined : firstOfScript)].join(' ');
+}
+
+/** The key that the command sets only if it does not exist. */
+export const claimIn = (words: Words): string | undefined =>
+  words[0] === 'SETNX' || optionsOf(words).includes('NX') ? words[1] : undefined;
+
+/** From the first line of an answer. It shows no value. */
+export function answerOf(line: string): string {
+  if (/^([$*]-1|_)$/.test(line)) return 'nil';
+  if (/^[-!]/.test(line)) return `error ${/^-([A-Z]+)/.exec(line)?.[1] ?? ''}`.trimEnd();
+  return /^(\+OK|:[01])$/.test(line) ? line.slice(1) : line === '' ? 'nothing' : 'a value';
+}

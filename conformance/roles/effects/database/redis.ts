@@ -1,0 +1,118 @@
+/** The Redis of one deployment: an empty server of its own, which lives as long as the deployment does. */
+import { once } from 'node:events';
+import { existsSync } from 'node:fs';
+import { connect, type Socket } from 'node:net';
+import { dirname, join } from 'node:path';
+import { CouldNotRun } from '../../../process/could-not-run.ts';
+import type { Process } from '../../../process/launch/process.ts';
+import { removeFolder } from '../sandbox/janitor.ts';
+import type { CallEvent } from '../verdict/events.ts';
+import { answerOf, claimIn, kindOfCommands, shapeOfCommand, shapeOfKey } from './commands.ts';
+import { lastWords, premisesIn, START_MS } from './premises.ts';
+import { encoded, passRedis, type Request, type Words } from './redis-wire.ts';
+import { nameOf } from './statements.ts';
+import { type Host, Store } from './store.ts';
+
+/** DEBUG RELOAD puts the keys back. */
+const SETTINGS = ['--port', '0', '--save', '', '--enable-debug-command', 'local'];
+/** A client that gets no clear answer can be expected to ask again for so long. */
+const MAX_LEASE_MS = 15 * 60_000;
+
+export class Redis extends Store {
+  readonly member = 'redis';
+  private readonly processes: Process[] = [];
+  /** For each key that was set by NX, the start of the program that knows that it has set it. */
+  private readonly holders = new Map<string, number | undefined>();
+  /** The connections on which a command is being dealt with, and whether another has come since. */
+  private readonly busy = new Map<Socket, boolean>();
+  private path = '';
+  private kept: Promise<boolean> | undefined;
+
+  constructor() {
+    super(true);
+  }
+
+  async keep(): Promise<void> {
+    this.kept ??= this.carriesOut(['SAVE']);
+    await this.kept;
+  }
+
+  async restore(): Promise<boolean> {
+    this.holders.clear();
+    return (await this.kept) === true && this.carriesOut(['DEBUG', 'RELOAD', 'NOSAVE']);
+  }
+
+  /** Answers come in order, so a request that shares a connection with the one that is held has to wait for it. */
+  async isBlocked(): Promise<boolean> {
+    return [...this.busy.values()].includes(true);
+  }
+
+  override async close(): Promise<void> {
+    await super.close();
+    await Promise.all(this.processes.map((each) => each.kill()));
+    if (this.path !== '') removeFolder(dirname(dirname(this.path)));
+  }
+
+  protected async begin({ site }: Host): Promise<void> {
+    const { folder, start } = premisesIn(dirname(site.folder), [], this.processes);
+    this.path = join(folder, 'socket');
+    const server = start('redis-server', ['--unixsocket', this.path, ...SETTINGS]);
+    if (!(await server.ready(async () => existsSync(this.path), START_MS)))
+      throw new CouldNotRun(
+        'harness',
+        `Redis, which must be of version 7 or later, did not start: ${lastWords(server)}`,
+      );
+    const port = await this.listen(site, { path: this.path }, (near, far) => {
+      const arrived = (words: Words) => {
+        if (this.busy.has(near) && kindOfCommands([words]) !== 'upkeep') this.busy.set(near, true);
+      };
+      passRedis({ near, far, arrived, deal: (request) => this.dealWith(request, near) });
+    });
+    for (const part of Object.entries({ url: `redis://127.0.0.1:${port}`, host: '127.0.0.1', port }))
+      this.parts.set(...part);
+  }
+
+  private async carriesOut(words: Words): Promise<boolean> {
+    const socket = connect(this.path);
+    socket.write(encoded(words));
+    const [answer] = await once(socket, 'data').catch(() => []);
+    socket.destroy();
+    return String(answer).startsWith('+OK');
+  }
+
+  private async dealWith({ commands, send, ask }: Request, near: Socket): Promise<void> {
+    const kind = kindOfCommands(commands);
+    if (kind === 'upkeep') return void (await send(true));
+    const text = commands.map((words) => words.slice(0, 4).join(' ')).join('; ');
+    const sent = (isHeard: boolean) => {
+      this.busy.delete(near);
+      return send(isHeard).then(answerOf);
+    };
+    this.busy.set(near, false);
+    const event = await this.deal({ text, isInTransaction: false, send: sent }, near, ({ scrubbed }) => {
+      const label = nameOf(commands.map((words) => shapeOfCommand(words, scrubbed)).join('; '));
+      return { call: `redis(${label})`, label, kind };
+    });
+    const key = claimIn(commands[0] ?? []);
+    if (event !== undefined && key !== undefined && this.isLock(key)) await this.watchLock(key, event, ask);
+  }
+
+  /** A key is a lock if the program removes it again in the run without faults. */
+  private isLock(key: string): boolean {
+    const shape = shapeOfKey(this.host?.scrubbed(key) ?? key);
+    const removed = (call: string) => [...call.matchAll(/(?:\(|; )(?:DEL|UNLINK|GETDEL|EVAL \w+) ([^ ;)]+)/g)];
+    return this.host?.root?.points.some(({ call }) => removed(call).some(([, each]) => each === shape)) === true;
+  }
+
+  /** A lock that nobody will release turns one try away. Then time passes for it, so that the next try shows what follows. */
+  private async watchLock(key: string, event: CallEvent, ask: Request['ask']): Promise<void> {
+    if (event.fault !== null || /^(OK|1)$/.test(event.reply))
+      return void this.holders.set(key, event.fault === null ? event.life : undefined);
+    const ttl = Number((await ask(['PTTL', key])).slice(1));
+    const isOrphan = this.holders.has(key) && this.holders.get(key) !== event.life;
+    if (ttl === -1) Object.assign(event, { caveat: 'locked', reply: `${event.reply}; the key has no expiry` });
+    if (!isOrphan || ttl < 0 || ttl > MAX_LEASE_MS) return;
+    event.reply += '; its holder is gone, and the key then expires';
+    await ask(['DEL', key]);
+  }
+}

@@ -1,0 +1,140 @@
+/** What a database and Redis have in common: a port of the harness, which records each statement and gives it the fault that is due. */
+import { type AddressInfo, connect, type Server, type Socket } from 'node:net';
+import type { FaultName } from '../../../search/faults.ts';
+import type { Point } from '../../../search/tree.ts';
+import type { STORES } from '../file/flow-schema.ts';
+import type { Lookups } from '../file/lookups.ts';
+import { allowed, type Spec } from '../file/spec.ts';
+import type { Site } from '../sandbox/site.ts';
+import { type CallEvent, type Event, type Phase, PROGRAM } from '../verdict/events.ts';
+import type { Account, Statement } from './engine.ts';
+import { faultsAt, type Kind } from './statements.ts';
+
+/** What a store needs of the run. */
+export interface Host {
+  readonly spec: Spec;
+  readonly site: Site;
+  readonly lookups: Lookups;
+  readonly root: { readonly points: readonly Point[] } | undefined;
+  readonly life: number;
+  readonly phase: Phase | undefined;
+  /** Faults are being tried. */
+  readonly isTrying: boolean;
+  scrubbed(text: string): string;
+  helper(name: string, command: string, values: undefined, patience: number): Promise<string>;
+  meet(call: string, label: string): Promise<void>;
+  mayBePoll(call: string): void;
+  faultAt<Name extends FaultName>(call: string, faults: readonly Name[]): Name | undefined;
+  record(event: Event): void;
+  disturbed(ms: number): void;
+  kill(): Promise<void>;
+}
+
+/** A statement as a fault point. `call` names it in a schedule, and `label` in a report. */
+export interface Named {
+  readonly call: string;
+  readonly label: string;
+  readonly kind: Kind;
+}
+
+export abstract class Store {
+  /** Its member in the file, which also begins its placeholders and is its name in a report. */
+  abstract readonly member: (typeof STORES)[number];
+  /** The run that it serves, or has served last. */
+  protected host: Host | undefined;
+  protected readonly parts = new Map<string, unknown>();
+  /** Statements get only the faults that can make a difference. */
+  private readonly isPruned: boolean;
+  private readonly sockets = new Set<Socket>();
+  private opening: Promise<void> | undefined;
+  private listener: Server | undefined;
+
+  constructor(isPruned: boolean) {
+    this.isPruned = isPruned;
+  }
+
+  /** Notes its contents when the program is ready for the first time, since that may have added some. */
+  abstract keep(): Promise<void>;
+  /** Puts those contents back. False if that cannot be done, for example while the program holds a lock. */
+  abstract restore(): Promise<boolean>;
+  /** Whether a statement waits for another one. */
+  abstract isBlocked(): Promise<boolean>;
+  protected abstract begin(host: Host): Promise<void>;
+
+  /** Its URL or a part of that, by a placeholder such as `database.port`. */
+  value(name: string): unknown {
+    return this.parts.get(name.slice(this.member.length + 1));
+  }
+
+  open(host: Host): Promise<void> {
+    this.host = host;
+    this.opening ??= this.begin(host).then(() =>
+      host.lookups.miss([this.member], `the program sent nothing to this ${this.member} while it was tested`, true),
+    );
+    return this.opening;
+  }
+
+  async close(): Promise<void> {
+    /** The first run may be ended while the server starts. The search then ends the server. */
+    if (this.listener !== undefined) await this.opening?.catch(() => {});
+    this.listener?.close();
+    this.hangUp();
+  }
+
+  /** Returns the port. `near` leads to the program, and `far` to the server. */
+  protected async listen(site: Site, address: Account['address'], pass: (near: Socket, far: Socket) => void) {
+    this.listener = (await site.network.listen(0)).unref().on('connection', (near) => {
+      const far = connect(address);
+      for (const socket of [near, far]) {
+        this.sockets.add(socket);
+        socket.setNoDelay().on('error', () => {});
+        socket.on('close', () => this.sockets.delete(socket));
+      }
+      near.on('close', () => far.destroy());
+      far.on('close', () => near.destroySoon());
+      pass(near, far);
+    });
+    return (this.listener.address() as AddressInfo).port;
+  }
+
+  protected hangUp(): void {
+    for (const socket of this.sockets) socket.destroy();
+  }
+
+  /** Returns its event, unless it is not recorded. `named` is called only for one that is. */
+  protected async deal(statement: Statement, near: Socket, named: (host: Host) => Named) {
+    const { host, member } = this;
+    if (host === undefined) return void (await statement.send(true));
+    const { life, phase, spec } = host;
+    const isIgnored = spec[member]?.ignore?.some((part) => statement.text.includes(part)) === true;
+    if (host.isTrying) host.lookups.find([member]);
+    if (isIgnored || (!host.isTrying && phase === undefined)) return void (await statement.send(true));
+    const { call, label, kind } = named(host);
+    host.mayBePoll(call);
+    if (kind !== 'upkeep') await host.meet(call, label);
+    const faults = allowed(faultsAt(kind, statement.isInTransaction, this.isPruned), spec);
+    const fault = (kind === 'upkeep' || near.destroyed ? undefined : host.faultAt(call, faults)) ?? null;
+    const about = { effect: null, verb: null, subject: '', key: null, changes: [], isReplay: false };
+    const event: CallEvent = {
+      type: 'call',
+      from: PROGRAM,
+      to: member,
+      isStatement: true,
+      label,
+      life,
+      phase,
+      fault,
+      heard: fault === null ? 'ok' : 'unknown',
+      reply: '',
+      ...about,
+    };
+    host.record(event);
+    if (fault !== null) host.disturbed(0);
+    if (fault === 'serialization-failure') return void (await statement.conflict?.(kind === 'commit'));
+    const said = await statement.send(fault === null);
+    event.reply = fault === null ? said : `${member === 'redis' ? 'Redis' : 'the database'} had answered ${said}`;
+    if (fault === 'kill-after' && host.life === life) await host.kill();
+    if (fault !== null) near.destroy();
+    return event;
+  }
+}

@@ -1,0 +1,40 @@
+/** Commands of Redis: how they are framed on the wire, and their names and kinds as fault points. */
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { answerOf, kindOfCommands, shapeOfCommand } from '../../../conformance/roles/effects/database/commands.ts';
+import { encoded, sizeOf, wordsIn } from '../../../conformance/roles/effects/database/redis-wire.ts';
+
+it('a command is read back as it was written, and no part of it is taken for a whole one', () => {
+  const word = fc.uint8Array({ maxLength: 20 }).map((bytes) => Buffer.from(bytes).toString('latin1'));
+  const law = fc.property(fc.array(fc.oneof(word, fc.constant('\r\n*1\r\n'))), fc.nat(), (words, cut) => {
+    const bytes = encoded(['SET', ...words]);
+    expect(wordsIn(bytes)).toEqual(['SET', ...words]);
+    expect(sizeOf(Buffer.concat([bytes, bytes]))).toBe(bytes.length);
+    expect(sizeOf(bytes.subarray(0, cut % bytes.length)) ?? Infinity).toBeGreaterThan(cut % bytes.length);
+  });
+  fc.assert(law, { seed: 1 });
+});
+
+it.each(['_', '$-1', '*-1', ':3', '*0', '%1\r\n+a\r\n~2\r\n#t\r\n,1.5', '|1\r\n+a\r\n:1\r\n=5\r\ntxt:a', 'GET 7'])(
+  '%j is one message',
+  (text) => expect(sizeOf(Buffer.from(`${text}\r\n+OK\r\n`))).toBe(text.length + 2),
+);
+
+it.each([
+  ['set lock:order-1a secret px 30000 nx', 'SET lock:{order} PX NX', 'write'],
+  ['set mode nx', 'SET mode', 'write'],
+  ['get sess:4f9a-77', 'GET sess:?', 'read'],
+  ['hget sess:AbcdEfghIjklMnopQr field', 'HGET sess:?', 'read'],
+  ['eval return 1 bull:mails:wait', 'EVAL 63143b bull:mails:wait', 'write'],
+  ['evalsha 63143B6F8007B98C53CA2149822777B3566F9241 0 argument', 'EVAL 63143b', 'write'],
+  ['brpop jobs 0', 'BRPOP jobs', 'upkeep'],
+  ['bitop and a b', 'BITOP and', 'write'],
+])('%s is named %s, and is a %s', (line, name, kind) => {
+  const words = wordsIn(Buffer.from(line));
+  expect([shapeOfCommand(words, (text) => text), kindOfCommands([words])]).toEqual([name, kind]);
+});
+
+it('an answer shows no value', () => {
+  const lines = ['+OK', '_', '$-1', ':1', ':4242', '+secret', '$6', '-WRONGTYPE secret'];
+  expect(lines.map(answerOf)).toEqual(['OK', 'nil', 'nil', '1', 'a value', 'a value', 'a value', 'error WRONGTYPE']);
+});
