@@ -25,7 +25,9 @@ describe('an outcome in the body of a 200', () => {
   it('is asked for, and not blamed, if the file does not explain it', async () => {
     const { exitCode, text } = await served({}, {}, ['refused']);
     expect(exitCode).toBe(2);
-    expect(flat(text)).toMatch(/"state":"Failed".* unlike without faults.* say what this answer means/);
+    expect(flat(text)).toMatch(
+      /"state":"Failed".* unlike without faults.* say what this answer means.* such as \{"\/state":"Failed"\}/,
+    );
   });
 
   it('is judged if it does: a decline passes, and a lost reply that is called a failure leaks', async () => {
@@ -80,6 +82,12 @@ describe('a pending request', () => {
 
 it('the key has the form that the file chooses, and keeps it in a repeat', async () => {
   expect((await served({ STYLE: 'quoted' }, IN_BODY, ['repeat'], { keyForm: 'quoted' })).exitCode).toBe(0);
+});
+
+fullTest('a server that rejects the form of the key gets another, unless the file chooses one', async () => {
+  expect((await served({ STYLE: 'quoted' }, IN_BODY, ['repeat'])).exitCode).toBe(0);
+  const { result } = await served({ STYLE: 'quoted' }, IN_BODY, ['repeat'], { keyForm: 'plain' });
+  expect(failedIn(result)).toEqual(['EFFECT-WORKS']);
 });
 
 describe('at least once', () => {

@@ -35,16 +35,35 @@ it.each([
   expect(meaningOf(answer, [{ graphql: 'mutation { pay }', ...signs }], () => undefined)).toBe(meaning);
 });
 
-const USUAL = { id: 'abc', charge: 'ch_1', state: 'paid', code: 0, ok: true, paidAt: 'noon', when: 1_700_000_000 };
+const USUAL = {
+  count: 1,
+  items: ['seat'],
+  note: 'saved to {dir}/o1',
+  resultCode: '00',
+  id: 'abc',
+  charge: 'ch_1',
+  state: 'paid',
+  code: 0,
+  ok: true,
+  paidAt: 'noon',
+  when: 1_700_000_000,
+};
+
+const digestsOf = (status: number, json: unknown) =>
+  String([...shapeOf(reply(status, json), (text) => text.replace('/tmp/run-AbCdEf', '{dir}')).keys()].sort());
 
 it.each([
   [201, { id: 'xyz', charge: 'ch_22', paidAt: 'night', when: 1_700_000_001 }, true],
   [200, { charge: null }, true],
+  [200, { count: 7, items: ['seat', 'seat'], note: 'saved  to /tmp/run-AbCdEf/o2 saved' }, true],
+  [200, { count: 0 }, false],
+  [200, { note: 'not saved to /tmp/run-AbCdEf/o2' }, false],
+  [200, { resultCode: '05' }, false],
   [202, {}, false],
   [200, { state: 'failed' }, false],
   [200, { code: 5 }, false],
   [200, { ok: false }, false],
   [200, { error: 'declined' }, false],
 ])('%i with %j is the usual answer: %s', (status, change, isUsual) => {
-  expect(shapeOf(reply(status, { ...USUAL, ...change })) === shapeOf(reply(200, USUAL))).toBe(isUsual);
+  expect(digestsOf(status, { ...USUAL, ...change }) === digestsOf(200, USUAL)).toBe(isUsual);
 });

@@ -52,6 +52,6 @@ function whyUntrue(evidence: Evidence): Advice {
   const tries = requests.filter(({ verb }) => verb === decisive?.verb);
   if (tries[0] !== decisive) return advise('served/not-resumed', facts);
   if (tries.length > 1) return advise('served/changed-by-repeat', facts);
-  const isAccepted = evidence.isFaultless && facts.reply.startsWith('answered 202');
+  const isAccepted = evidence.isFaultless && decisive?.status === 202;
   return advise(isAccepted ? 'served/accepted' : 'served/not-as-answered', facts);
 }

@@ -15,11 +15,12 @@ export function whyRefused(spec: Spec, evidence: Evidence, failed: CallEvent | u
   const calls = evidence.callsBetween(failed);
   const missed = calls.find(({ failure }) => failure === 'not_found');
   if (missed !== undefined) return advise('works/no-object', { ...facts, call: missed.label, service: missed.to });
-  const isAtDoor = /^answered 40[013]/.test(facts.reply) && calls.every(({ effect }) => effect === null);
+  const { status = 0, demands } = failed ?? {};
   const secret = secretOf(spec);
-  const wantsSignature = /signature|hmac/i.test(facts.reply) || (secret !== undefined && /hook/i.test(facts.request));
-  if (isAtDoor && wantsSignature) return advise('works/signature', { ...facts, secret: secret ?? 'WEBHOOK_SECRET' });
-  if (spec.key === undefined && /^answered 4.*idempotency.key/i.test(facts.reply)) return advise('works/no-key', facts);
-  if (/^answered 4(0[13]|19)/.test(facts.reply)) return advise('works/login', facts);
-  return advise(/^answered 40[45]/.test(facts.reply) ? 'works/no-route' : 'works/refused', facts);
+  const isAtDoor = [400, 401, 403].includes(status) && calls.every(({ effect }) => effect === null);
+  if (demands === 'signature' || (isAtDoor && secret !== undefined && /hook/i.test(facts.request)))
+    return advise('works/signature', { ...facts, secret: secret ?? 'WEBHOOK_SECRET' });
+  if (demands === 'key' && spec.key === undefined) return advise('works/no-key', facts);
+  if ([401, 403, 419].includes(status)) return advise('works/login', facts);
+  return advise([404, 405].includes(status) ? 'works/no-route' : 'works/refused', facts);
 }

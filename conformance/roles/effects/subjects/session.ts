@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { excerpt } from '../../../../model/excerpt.ts';
 import { CouldNotRun } from '../../../process/could-not-run.ts';
 import { isFault } from '../advice/evidence.ts';
-import type { KeyForm, Meanings } from '../file/answer-schema.ts';
+import { KEY_FORMS, type KeyForm, type Meanings } from '../file/answer-schema.ts';
 import { nearestOf } from '../file/lookups.ts';
 import {
   type Effect,
@@ -16,8 +16,8 @@ import {
   type WritingVerb,
 } from '../file/spec.ts';
 import { asText, filledText, leavesOf, placeholdersIn, pointedAt, type Values } from '../file/values.ts';
-import { type CallEvent, CLIENT, type Heard, heardFrom, NO_REPLY, PROGRAM } from '../verdict/events.ts';
-import { doubtfulSuccess, isRedirect, meaningOf, type Reply, shapeOf } from '../verdict/meanings.ts';
+import { type CallEvent, CLIENT, callsIn, type Heard, heardFrom, NO_REPLY, PROGRAM } from '../verdict/events.ts';
+import { demandOf, doubtfulSuccess, isRedirect, meaningOf, type Reply, shapeOf } from '../verdict/meanings.ts';
 import { type Answer, type Client, type ClientOf, type Message, pathOf, payloadOf, type Sending } from './client.ts';
 import type { Customer } from './customer.ts';
 import { Deliveries } from './deliveries.ts';
@@ -73,12 +73,14 @@ export class Session {
   readonly server: ServerSpec;
   readonly client: Client;
   private opening: Promise<void> | undefined;
+  private keyForm: KeyForm;
 
   constructor(stage: Stage, clientOf: ClientOf) {
     this.stage = stage;
     this.server = stage.spec.server ?? {};
     this.client = clientOf(stage, this.server);
     this.isMcp = this.client.isMcp;
+    this.keyForm = stage.spec.keyForm ?? KEY_FORMS.findLast((form) => stage.root?.answers.includes(form)) ?? 'plain';
     this.deliveries = new Deliveries(stage, () => this.up());
     stage.provider.outbox = this.deliveries;
   }
@@ -154,7 +156,7 @@ export class Session {
     const usual =
       this.stage.spec.key === undefined || verb === 'list' ? null : `${order.name}-${order.keyName ?? verb}`;
     const plain = variation.key ?? usual;
-    const key = plain && keyIn(this.stage.spec.keyForm ?? 'plain', plain);
+    const key = plain && keyIn(this.keyForm, plain);
     const own: Readonly<Record<string, unknown>> = {
       order: order.name,
       'order.uuid': keyIn('uuid', order.name),
@@ -245,9 +247,24 @@ export class Session {
       if (ms > 0) await this.stage.pause(ms);
       await this.once(order, verb);
     }
+    if (this.triesNextKeyForm()) {
+      delete order.heard[verb];
+      return this.clarify(order, verb);
+    }
     await this.deliveries.flush();
     if (order.isPending === true) await this.awaitOutcome(order, verb);
     return order.heard[verb] ?? 'unknown';
+  }
+
+  /** Unless the file chooses the form of the key, a server that has just rejected it without faults is offered the next. */
+  private triesNextKeyForm(): boolean {
+    const { isFaultless, spec, events } = this.stage;
+    const last = callsIn(events).findLast(({ from }) => from === CLIENT);
+    const next = KEY_FORMS[KEY_FORMS.indexOf(this.keyForm) + 1];
+    const isRejected = last?.heard === 'refused' && last.demands === 'key' && last.key !== null;
+    if (!isFaultless || spec.keyForm !== undefined || !isRejected || next === undefined) return false;
+    this.keyForm = next;
+    return true;
   }
 
   /** If no fault has got in its way, a pending request must be done when the server is quiet. Otherwise the client asks again. */
@@ -267,16 +284,17 @@ export class Session {
   /** Before a success is called untrue: asks for its meaning if it may be no success. */
   doubtSuccess(order: string): void {
     const { events, root } = this.stage;
-    const call = doubtfulSuccess(events, order, root?.answers);
+    const { call, sign } = doubtfulSuccess(events, order, root?.answers) ?? {};
     if (call === undefined) return;
     const answer = `${call.reply.replace(/, id .*/, '')} ${excerpt((call.text ?? '').replace(/\s+/g, ' '))}`.trimEnd();
     const why = root === undefined ? '' : ', unlike without faults';
-    this.askForMeaning(`${call.label} was ${answer}${why}, and its effect does not show`);
+    this.askForMeaning(`${call.label} was ${answer}${why}, and its effect does not show`, sign);
   }
 
-  private askForMeaning(seen: string): void {
+  private askForMeaning(seen: string, sign?: object): void {
     const how = 'say what this answer means, under "done", "failed", "pending" or "unknown" of its request';
-    this.stage.refuse(new CouldNotRun('adapter', `${seen}: ${how}`));
+    const example = sign === undefined ? '' : `, by a sign such as ${excerpt(JSON.stringify(sign))}`;
+    this.stage.refuse(new CouldNotRun('adapter', `${seen}: ${how}${example}`));
   }
 
   keep({ customer, effect }: Order, route: Route, answer: Answer): void {
@@ -309,9 +327,10 @@ export class Session {
       const said = this.meaningsOf(route);
       const meaning = meaningOf(reply, said, values);
       isPending = meaning === 'pending';
+      Object.assign(event, { status, demands: demandOf(reply) });
       event.heard = meaning === undefined ? this.heardIn(order, verb, status, json) : HEARD[meaning];
       if (meaning === undefined && event.heard === 'ok') {
-        Object.assign(event, { shape: shapeOf(reply), isRedirect: isRedirect(status) });
+        event.shape = shapeOf(reply, this.stage.scrubbed);
         const seen = `${event.label} was answered ${answerText(reply)}`;
         if (said.some(({ done }) => done !== undefined)) this.askForMeaning(`${seen}, which does not fit "done"`);
         else if (ELSEWHERE.includes(status))

@@ -67,9 +67,12 @@ export interface CallEvent {
   readonly isStatement?: true;
   /** The text of an answer, which a report shows only if it is untrue or was likely not understood. */
   text?: string;
-  /** Of a server's answer that counts as a success only by its status: what it says besides ids and times. */
-  shape?: string;
-  isRedirect?: boolean;
+  /** Of a server's answer that counts as a success only by its status: a digest of each thing that it says, with a sign for it. */
+  shape?: ReadonlyMap<string, object>;
+  /** Of a server's answer to the client. */
+  status?: number;
+  /** What the text of that answer mentions, if it is an error. */
+  demands?: 'key' | 'signature' | undefined;
   readonly isQuoted?: boolean;
 }
 

@@ -1,6 +1,6 @@
 /** What an answer of a server means: by the signs in the file, or else by its status. */
 import { createHash } from 'node:crypto';
-import { MEANING_NAMES, type Meaning, type Meanings, type Sign } from '../file/answer-schema.ts';
+import { type KeyForm, MEANING_NAMES, type Meaning, type Meanings, type Sign } from '../file/answer-schema.ts';
 import { filled, filledText, isObject, leavesOf, pointedAt, type Values } from '../file/values.ts';
 import { type CallEvent, CLIENT, callsIn, type Event, heardFrom } from './events.ts';
 
@@ -47,44 +47,87 @@ export function meaningOf(reply: Reply, said: readonly Said[], values: Values): 
   return isError && (meant === undefined || !JSON.stringify(said).includes('"/errors')) ? 'unknown' : meant;
 }
 
-const ID_OR_TIME = /(^|[._-])(id|uuid|key|token|at|time|date|timestamp|created|updated)$|[a-z](Id|ID|At|Time|Date)$/;
-const withoutNumbers = (text: string): string => text.replace(/[\w.:+-]*\d[\w.:+-]*/g, '');
-
-/** Equal for two answers that differ only in ids and times. An id that is missing is such a difference. */
-export function shapeOf({ status, text, json, location = '' }: Reply): string {
-  const words = leavesOf(json)
-    .filter(([name, value]) => !ID_OR_TIME.test(name) && !(typeof value === 'number' && value > 1e9))
-    .map(([name, value]) => [name, typeof value === 'string' ? withoutNumbers(value) : value])
-    .filter(([, value]) => value !== '');
-  const kind = status === 202 || isRedirect(status) ? status : 200;
-  return createHash('sha256')
-    .update(JSON.stringify([kind, withoutNumbers(location), json === undefined ? withoutNumbers(text) : words.sort()]))
-    .digest('hex')
-    .slice(0, 12);
+/** What an error says is wrong with the request, if a member of the file can put that right. */
+export function demandOf({ status, text }: Reply): CallEvent['demands'] {
+  if (![400, 401, 403, 422, 428].includes(status)) return undefined;
+  return /signature|hmac/i.test(text) ? 'signature' : /idempoten|key.*uuid|uuid.*key/is.test(text) ? 'key' : undefined;
 }
 
-const nameOf = ({ effect, verb, shape }: CallEvent): string => `${effect}.${verb} ${shape}`;
+/** The name of a member is taken word by word: `paidAt` and `paid_at` end in "at". */
+const endsIn = (words: string): RegExp => new RegExp(`(^|[ ._-])(${words})$`, 'i');
+const ID_OR_TIME = endsIn(
+  'ids?|uuid|key|token|ref|reference|etag|hash|digest|nonce|at|time|date|timestamp|created|updated|ms|duration|elapsed|took',
+);
+/** It depends on what other orders have done, so only whether it is zero tells something. */
+const COUNTER = endsIn('count|total|size|length|index|position|seq|sequence|number|version|revision|balance|attempts?');
+const CODE = endsIn('code|status|state|result');
 
-/** The successes of the run without faults, which later runs are compared with. */
-export const usualAnswersIn = (events: readonly Event[]): string[] => [
-  ...new Set(callsIn(events).flatMap((call) => (call.shape === undefined ? [] : [nameOf(call)]))),
-];
+/** Each word once, and none that has a digit. */
+const wordsIn = (text: string): string =>
+  [...new Set(text.match(/[\p{L}\d_.:+-]+/gu)?.filter((word) => !/\d/.test(word)))].sort().join(' ');
+
+/** What a member says besides ids and times; empty if that is nothing. */
+function gistOf(name: string, value: unknown): string {
+  if (ID_OR_TIME.test(name)) return '';
+  if (typeof value === 'number') return value > 1e9 ? '' : String(COUNTER.test(name) ? Math.sign(value) : value);
+  const text = String(value);
+  return CODE.test(name) && /^[A-Z]?\d{1,3}$/.test(text) ? text : wordsIn(text);
+}
+
+/**
+ * The same digests for two answers that differ only in ids, times and counts, or in how often and in which order they say
+ * something. An id that is missing is such a difference. `scrubbed` replaces what is new in every run, such as its folder.
+ */
+export function shapeOf(
+  { status, text, json, location = '' }: Reply,
+  scrubbed: (text: string) => string,
+): NonNullable<CallEvent['shape']> {
+  const members = leavesOf(json).map(([dotted, value]) => {
+    const name = dotted.replace(/([a-z])([A-Z])/g, '$1 $2').replace(/(^|\.)[^.]*\d[^.]*/g, '');
+    const gist = gistOf(name, typeof value === 'string' ? scrubbed(value) : value);
+    const sign = dotted === '' ? { text: String(value) } : { [`/${dotted.replaceAll('.', '/')}`]: value };
+    return [gist && `${name} ${gist}`, sign] as const;
+  });
+  const said: readonly (readonly [gist: string, sign: object])[] = [
+    ...members,
+    [wordsIn(scrubbed(location)), { location: location.replace(/\?.*/, '') }],
+    [status === 202 || isRedirect(status) ? String(status) : '', { status }],
+    [json === undefined ? wordsIn(scrubbed(text)) : '', { text: '…' }],
+  ];
+  const digest = (gist: string) => createHash('sha256').update(gist).digest('hex').slice(0, 8);
+  return new Map(said.flatMap(([gist, sign]) => (gist === '' ? [] : [[digest(gist), sign]])));
+}
+
+const nameOf = ({ effect, verb, shape }: CallEvent): string =>
+  `${effect}.${verb} ${[...(shape?.keys() ?? [])].sort().join(' ')}`;
+
+const UUID = /^"?[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}"?$/;
+const formOf = (key: string): KeyForm => (!UUID.test(key) ? 'plain' : key.startsWith('"') ? 'quoted' : 'uuid');
+
+/** The successes of the run without faults, which later runs are compared with, and the forms of their keys. */
+export function usualAnswersIn(events: readonly Event[]): string[] {
+  const successes = callsIn(events).filter(({ from, heard }) => from === CLIENT && heard !== 'refused');
+  const forms = successes.flatMap(({ key }) => (key === null ? [] : [formOf(key)]));
+  return [...new Set([...successes.filter(({ shape }) => shape !== undefined).map(nameOf), ...forms])];
+}
 
 /**
  * The last success of an order, if it may be none: only its status says that it is one, and it is not the usual answer.
- * `usual` is undefined in the run without faults, where only a redirect is in doubt.
+ * `usual` is undefined in the run without faults, where only a redirect is in doubt. `sign` fits what is new in it.
  */
 export function doubtfulSuccess(
   events: readonly Event[],
   order: string,
   usual: readonly string[] | undefined,
-): CallEvent | undefined {
+): { readonly call: CallEvent; readonly sign: object | undefined } | undefined {
   const requests = callsIn(events).filter(({ from, subject }) => from === CLIENT && subject === order);
   const last = requests.at(-1);
   const successes = requests.filter(
     ({ effect, verb, heard }) => effect === last?.effect && verb === last.verb && heard === 'ok',
   );
   const isDoubtful = (call: CallEvent) =>
-    call.shape !== undefined && (usual === undefined ? call.isRedirect === true : !usual.includes(nameOf(call)));
-  return successes.every(isDoubtful) ? successes.at(-1) : undefined;
+    call.shape !== undefined && (usual === undefined ? isRedirect(call.status ?? 200) : !usual.includes(nameOf(call)));
+  const call = successes.every(isDoubtful) ? successes.at(-1) : undefined;
+  const [, sign] = [...(call?.shape ?? [])].find(([digest]) => !usual?.some((each) => each.includes(digest))) ?? [];
+  return call && { call, sign };
 }
