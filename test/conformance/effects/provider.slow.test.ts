@@ -126,6 +126,11 @@ describe('before a sandbox', () => {
     expect(reasonIn(await atStripe(run, 'succeeded'), 'SAGA-LEAK.pay')).toBe('left/undo-in-part');
   });
 
+  it('each answer without an id is one effect, if nothing needs the id', async () => {
+    const services = { bank: { env: 'BANK_URL', upstream: await sandbox({ '/charges': '<Sent/>' }) } };
+    expect(failedIn((await tested(script('', { services }))).result)).toEqual(['SAGA-DOUBLE.charge']);
+  });
+
   it('an id is found in XML by a pattern', async () => {
     const services = { bank: { env: 'BANK_URL', upstream: await sandbox({ '/charges': '<Sent><Id>m1</Id></Sent>' }) } };
     const effects = { charge: { at: 'bank', do: { call: 'POST /charges', idPattern: '<Id>(.+?)</Id>' } } };
