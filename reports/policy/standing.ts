@@ -55,6 +55,9 @@ export function standingOf({ path, record: { header }, changed, otherRelease }: 
     const why = `${path} is of ${jobText(header.job)}, and this is ${jobText(job)}: run it ${sources}in this job, or give both the same FINALITY_JOB`;
     return { kind: 'foreign', why };
   }
+  const { role, only } = Object(header.plan);
+  if (role === 'effects' && Array.isArray(only) && header.build !== 'files')
+    return { kind: 'unidentified', why: `${path} is only a replay of saved failures: run the whole test again` };
   switch (header.build) {
     case 'files':
       return { kind: 'counts' };

@@ -3,9 +3,11 @@ import { once } from 'node:events';
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
-import type { FaultName } from '../../../conformance/search/faults.ts';
+import { readSpec } from '../../../conformance/roles/effects/file/read.ts';
+import { EffectsPlayer } from '../../../conformance/roles/effects/player.ts';
+import type { FaultName, FaultSchedule } from '../../../conformance/search/faults.ts';
 import { PASSWORD, Postgres, serverFolder } from '../../runs/queue/postgres.ts';
-import { failedIn, fileOf, flat, only, reasonIn, tester } from './tested.ts';
+import { failedIn, fileOf, flat, only, PROGRAMS, reasonIn, tester } from './tested.ts';
 
 const { tested } = tester();
 const WALLET = fileOf('wallet');
@@ -20,6 +22,23 @@ const wallet = (STYLE: string, database: object = {}, more: object = {}) => ({
   ...more,
 });
 
+const REPLAYS = 20;
+
+/** What each replay of the schedule breaks, each in a fresh process with a fresh database. */
+async function replayed(file: object, schedule: FaultSchedule): Promise<readonly unknown[]> {
+  const read = readSpec(JSON.parse(JSON.stringify(file)));
+  if (!read.ok) throw new Error(JSON.stringify(read));
+  const player = new EffectsPlayer({ spec: read.value, here: PROGRAMS, isContained: false });
+  try {
+    const root = await player.play([], undefined);
+    const broken: unknown[] = [];
+    while (broken.length < REPLAYS) broken.push((await player.play(schedule, root, true))?.broken);
+    return broken;
+  } finally {
+    await player.close();
+  }
+}
+
 describe.each(['postgres', 'mysql'])('on %s', (kind) => {
   it.each<[string, string, FaultName, string]>([
     ['credit-then-mark', 'SAGA-DOUBLE.credit', 'kill-after', 'statement/kill-after'],
@@ -28,9 +47,10 @@ describe.each(['postgres', 'mysql'])('on %s', (kind) => {
     ['retry-the-commit', 'SAGA-DOUBLE.credit', 'reply-lost', 'statement/reply-lost'],
     ['conflict-is-duplicate', 'EFFECT-ACK.credit', 'serialization-failure', 'statement/serialization-failure'],
   ])('%s breaks %s by %s, every time', async (style, rule, fault, reason) => {
-    const { result, text } = await tested(wallet(style, { kind }, only(fault)), { failFast: true, jobs: 1 });
+    const file = wallet(style, { kind }, only(fault));
+    const { result, text, schedules } = await tested(file, { failFast: true, jobs: 1 });
     expect([failedIn(result), reasonIn(result, rule)], text).toEqual([[rule], reason]);
-    expect(result.cases.find(({ id }) => id === rule)?.finding?.reproduced).toEqual([3, 3]);
+    expect(await replayed(file, schedules[0]?.schedule.steps ?? [])).toEqual(Array(REPLAYS).fill([rule]));
   });
 
   it.each(['mark-in-transaction', 'advisory-lock'])('%s holds', async (style) => {

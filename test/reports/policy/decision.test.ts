@@ -196,6 +196,11 @@ describe('a gate', () => {
     expect(decided(POLICY, EMPTY_BASELINE, both, TODAY).answer, 'one that says it is enough').toBe('yes');
   });
 
+  test('says of a replay that it stands for no run', () => {
+    const header = { ...GOOD.header, build: 'unknown', plan: { role: 'effects', only: [] } } as const;
+    expect(answer({ ...GOOD, header })).toEqual(['missing', expect.stringContaining('is only a replay')]);
+  });
+
   test('counts a trace from standard input only in the job that it came in', () => {
     const job = { pipeline: 'today', name: 'today' };
     const header = { ...GOOD.header, kind: 'trace', build: 'unknown', job } as const;

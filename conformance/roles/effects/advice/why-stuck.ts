@@ -11,7 +11,7 @@ export type Limit = { readonly kind: 'calls' } | { readonly kind: 'time'; readon
 /** Undefined unless the program was last turned away by a lock that never expires. */
 export function whyLocked(events: readonly Event[]): Advice | undefined {
   const last = callsIn(events).findLast(({ from, phase }) => from === PROGRAM && phase === undefined);
-  return last?.caveat === 'locked' ? advise('redis/lock-left', { statement: last.label }) : undefined;
+  return last?.lock === 'lasts' ? advise('redis/lock-left', { statement: last.label }) : undefined;
 }
 
 /** `said`: how the last start of a program that calls has ended. */

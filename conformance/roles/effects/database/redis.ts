@@ -110,9 +110,9 @@ export class Redis extends Store {
       return void this.holders.set(key, event.fault === null ? event.life : undefined);
     const ttl = Number((await ask(['PTTL', key])).slice(1));
     const isOrphan = this.holders.has(key) && this.holders.get(key) !== event.life;
-    if (ttl === -1) Object.assign(event, { caveat: 'locked', reply: `${event.reply}; the key has no expiry` });
+    if (ttl === -1) Object.assign(event, { lock: 'lasts', reply: `${event.reply}; the key has no expiry` });
     if (!isOrphan || ttl < 0 || ttl > MAX_LEASE_MS) return;
-    event.reply += '; its holder is gone, and the key then expires';
+    Object.assign(event, { lock: 'lapses', reply: `${event.reply}; its holder is gone, and the key then expires` });
     await ask(['DEL', key]);
   }
 }

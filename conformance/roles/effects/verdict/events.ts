@@ -61,8 +61,10 @@ export interface CallEvent {
   /** The reply in a few words; empty if the fault says it. */
   reply: string;
   failure?: Failure | undefined;
-  /** A success that is not the last word: the provider has not decided yet, or its search is behind. Or a lock without expiry is taken. */
-  caveat?: 'undecided' | 'stale' | 'locked' | undefined;
+  /** A success that is not the last word: the provider has not decided yet, or its search is behind. */
+  caveat?: 'undecided' | 'stale' | undefined;
+  /** It has found a lock taken, which never expires, or which the harness then lets expire. */
+  lock?: 'lasts' | 'lapses';
   /** It goes to the program's database or Redis. */
   readonly isStatement?: true;
   /** The text of an answer, which a report shows only if it is untrue or was likely not understood. */

@@ -98,6 +98,7 @@ function callRow(call: CallEvent, isFault: boolean, keyName: (key: string) => st
       isFault ||
       isRead(call.verb) ||
       isDelivery(call) ||
+      call.lock === 'lapses' ||
       (from === CLIENT && (call.heard === 'ok' ? call.isQuoted === true : reply !== NO_REPLY)),
   };
 }
