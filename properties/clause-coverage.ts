@@ -30,7 +30,3 @@ export function coverageOf(clause: ClauseId): Coverage {
     withoutCheck: CLAUSES_WITHOUT_CHECK[clause],
   };
 }
-
-export function isChecked({ properties, assumedBy, lint, vectors }: Coverage): boolean {
-  return properties.length + assumedBy.length + lint.length + vectors.length > 0;
-}

@@ -2,6 +2,7 @@
  * Hides passwords, tokens and header values in the name of a target, in its commands and in its answers. Records and
  * reports are kept as artifacts and shown on pages of a CI system, which hides secrets only in its own log.
  */
+import { decoded } from '../model/lenient.ts';
 
 const HIDDEN = '***';
 
@@ -236,11 +237,3 @@ function spellingsOf(character: string): string {
 }
 
 const btoaOf = (text: string): string => Buffer.from(text).toString('base64').replace(/=+$/, '');
-
-function decoded(text: string): string {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return text;
-  }
-}

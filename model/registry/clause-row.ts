@@ -40,7 +40,6 @@ export const CHECK_KINDS = {
   WC: 'wire-level conformance case',
   SL: 'static lint of a document',
 } as const;
-export type CheckKind = keyof typeof CHECK_KINDS;
 
 export interface ClauseRow {
   /** Permanent: a clause may be reworded, but its id never goes to another clause. */

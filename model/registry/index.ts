@@ -8,7 +8,7 @@ import { AMBIGUITIES_ACROSS } from './ambiguities-across.ts';
 import { AMBIGUITIES_COMPOSITE } from './ambiguities-composite.ts';
 import { AMBIGUITIES_GATE } from './ambiguities-gate.ts';
 import { AMBIGUITIES_SAGA } from './ambiguities-saga.ts';
-import { CHECK_KINDS, type CheckKind } from './clause-row.ts';
+import { CHECK_KINDS } from './clause-row.ts';
 import { CLAUSES, type Clause, type ClauseId } from './clauses.ts';
 import { CONTROLS } from './controls.ts';
 import { EXPECTED_VERDICTS, type ExpectedVerdict } from './expected-verdicts.ts';
@@ -20,7 +20,7 @@ import { MUTATIONS_HANDLE } from './mutations-handle.ts';
 import { MUTATIONS_SAGA } from './mutations-saga.ts';
 import type { Ambiguity, Control, MutationRow } from './types.ts';
 
-export type { Ambiguity, CheckKind, Clause, ClauseId, Control, ExpectedVerdict, MutationRow };
+export type { Ambiguity, Clause, ClauseId, Control, ExpectedVerdict, MutationRow };
 export { ACCEPTED_DIFFERENCES, CHECK_KINDS, CLAUSES, CONTROLS, EXPECTED_VERDICTS };
 
 export const AMBIGUITIES: readonly Ambiguity[] = [
@@ -89,14 +89,4 @@ export function expectedVerdict(id: string): ExpectedVerdict | undefined {
 
 export function control(id: string): Control | undefined {
   return controlById.get(id);
-}
-
-const CHECK_KIND = new RegExp(`\\b(?:${Object.keys(CHECK_KINDS).join('|')})\\b`, 'g');
-
-/**
- * The check kinds that a clause names, in its own order. Empty if the clause only sets a scope, helps others or asks
- * for a run.
- */
-export function checkKinds(row: Clause): readonly CheckKind[] {
-  return [...new Set(row.check.match(CHECK_KIND))] as CheckKind[];
 }

@@ -16,7 +16,7 @@ import { stdioTarget } from '../../conformance/process/targets/stdio.ts';
 import { ROLES } from '../../conformance/roles/index.ts';
 import { SAGA } from '../../conformance/roles/saga/role.ts';
 import { referenceSink } from '../../conformance/roles/sink/builtin.ts';
-import { trialsOf } from '../../conformance/roles/sink/trials.ts';
+import { Trial } from '../../conformance/roles/sink/trial.ts';
 import { runConformance } from '../../runs/library/conformance.ts';
 import type { ConformanceOptions } from '../../runs/library/conformance-plan.ts';
 import type { RoleName } from '../../runs/library/target.ts';
@@ -76,7 +76,13 @@ async function schedules(): Promise<object> {
 
 async function calls(folder: string): Promise<object> {
   const command = `${process.execPath} ${fileURLToPath(new URL('echo-child.mjs', import.meta.url))}`;
-  const trial = trialsOf({ ...SETTINGS, target: stdioTarget(command), dataDir: () => folder })();
+  const trial = new Trial({
+    ...SETTINGS,
+    known: new Map(),
+    name: 'run',
+    target: stdioTarget(command),
+    dataDir: () => folder,
+  });
   await trial.start();
   const [child] = trial.issue().children;
   const bare = spawn('/bin/sh', ['-c', `exec ${command}`], { stdio: ['pipe', 'pipe', 'inherit'] });

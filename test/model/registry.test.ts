@@ -5,8 +5,8 @@ import {
   ambiguity,
   CHECK_KINDS,
   CLAUSES,
+  type Clause,
   CONTROLS,
-  checkKinds,
   clause,
   control,
   isClauseId,
@@ -46,6 +46,16 @@ function references(text: string): string[] {
     }
   }
   return [...found];
+}
+
+const CHECK_KIND = new RegExp(`\\b(?:${Object.keys(CHECK_KINDS).join('|')})\\b`, 'g');
+
+/**
+ * The check kinds that a clause names, in its own order. Empty if the clause only sets a scope, helps others or asks
+ * for a run.
+ */
+function checkKinds(row: Clause): readonly string[] {
+  return [...new Set(row.check.match(CHECK_KIND))];
 }
 
 describe('the clause registry', () => {

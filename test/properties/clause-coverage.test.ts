@@ -1,7 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { CLAUSES } from '../../model/registry/index.ts';
-import { coverageOf, isChecked } from '../../properties/clause-coverage.ts';
+import { type Coverage, coverageOf } from '../../properties/clause-coverage.ts';
 import { CLAUSES_WITHOUT_CHECK } from '../../properties/clauses-without-check.ts';
+
+const isChecked = ({ properties, assumedBy, lint, vectors }: Coverage): boolean =>
+  properties.length + assumedBy.length + lint.length + vectors.length > 0;
 
 describe('every clause', () => {
   it('is checked by something, or says why not, and never both', () => {

@@ -5,6 +5,7 @@
  */
 
 import { excerpt } from '../../../model/excerpt.ts';
+import { jsonIn } from '../../../model/lenient.ts';
 import { waitUntil } from '../clock.ts';
 import { Process, runScript } from '../launch/process.ts';
 import { isThere, post, reasonOf, UnusableAnswer } from '../wire/http-request.ts';
@@ -129,12 +130,8 @@ class HttpLife implements Life {
 
 /** A message is a JSON object; what is in it is looked at elsewhere. */
 function messageIn(text: string): object | undefined {
-  try {
-    const read = JSON.parse(text) as unknown;
-    return typeof read === 'object' && read !== null ? read : undefined;
-  } catch {
-    return undefined;
-  }
+  const read = jsonIn(text);
+  return typeof read === 'object' && read !== null ? read : undefined;
 }
 
 const described = (text: string): string => (text === '' ? 'no body' : `a body that is no message: ${excerpt(text)}`);

@@ -2,7 +2,9 @@
  * An HTTP request as a call: a JSON-RPC message, or the plain twin of one, with the key in the header as providers have
  * it.
  */
+
 import type { IncomingMessage } from 'node:http';
+import { jsonIn } from '../../../model/lenient.ts';
 
 export interface Asked {
   readonly kind: 'call' | 'notification' | 'plain';
@@ -74,13 +76,8 @@ function messageIn({ id, method, params }: Body): Asked | undefined {
 }
 
 function bodyIn(text: string): Body | undefined {
-  if (text === '') return {};
-  try {
-    const given = JSON.parse(text) as unknown;
-    return typeof given === 'object' && given !== null && !Array.isArray(given) ? (given as Body) : undefined;
-  } catch {
-    return undefined;
-  }
+  const given = text === '' ? {} : jsonIn(text);
+  return typeof given === 'object' && given !== null && !Array.isArray(given) ? (given as Body) : undefined;
 }
 
 function part(text: string | undefined): string {

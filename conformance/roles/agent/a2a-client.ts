@@ -6,6 +6,7 @@
 import * as z from 'zod';
 import { COMPENSATION_URI } from '../../../model/delegation/extension.ts';
 import { excerpt } from '../../../model/excerpt.ts';
+import { jsonIn } from '../../../model/lenient.ts';
 import { sleep } from '../../process/clock.ts';
 import { EXTENSIONS_HEADER_03, requestIn03, responseFrom03 } from '../../process/wire/a2a-0-3.ts';
 import { exchange, type HttpAnswer, type HttpQuestion, reasonOf } from '../../process/wire/http-request.ts';
@@ -287,14 +288,6 @@ function seenTask(value: unknown): SeenTask | undefined {
   if (task === undefined) return undefined;
   const state = task.status.state.replace(/^TASK_STATE_/, '').toLowerCase();
   return { id: task.id, state, data: task.metadata?.[COMPENSATION_URI] };
-}
-
-function jsonIn(body: string): unknown {
-  try {
-    return JSON.parse(body);
-  } catch {
-    return undefined;
-  }
 }
 
 /** What an agent wrote, for a report: short, and on one line. */

@@ -1,7 +1,9 @@
 /** The card of an agent, as far as a delegator needs it. */
+
 import { isDeepStrictEqual } from 'node:util';
 import * as z from 'zod';
 import { COMPENSATION_URI, type ExtensionParams, extensionParamsSchema } from '../../../model/delegation/extension.ts';
+import { jsonIn } from '../../../model/lenient.ts';
 import { CouldNotRun } from '../../process/could-not-run.ts';
 import { type Address, addressIn } from './a2a-client.ts';
 
@@ -90,9 +92,5 @@ function declared(params: unknown): Declared {
 function isSignature(value: unknown): boolean {
   const { protected: header, signature } = Object(value) as Readonly<Record<string, unknown>>;
   if (typeof header !== 'string' || typeof signature !== 'string' || signature === '') return false;
-  try {
-    return headerSchema.safeParse(JSON.parse(Buffer.from(header, 'base64url').toString('utf8'))).success;
-  } catch {
-    return false;
-  }
+  return headerSchema.safeParse(jsonIn(Buffer.from(header, 'base64url').toString('utf8'))).success;
 }

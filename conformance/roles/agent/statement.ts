@@ -1,4 +1,5 @@
 /** Whether a statement of an agent counts: what a delegator must check, with `node:crypto` alone. */
+
 import { createPublicKey, verify } from 'node:crypto';
 import {
   type ExtensionParams,
@@ -8,6 +9,7 @@ import {
   statementSchema,
 } from '../../../model/delegation/extension.ts';
 import { canonicalJson } from '../../../model/json/canonical-json.ts';
+import { jsonIn } from '../../../model/lenient.ts';
 
 /** What the statement must be about. */ import {
   type Reason,
@@ -85,10 +87,4 @@ function isCanonical(value: unknown, text: string): boolean {
 
 const textOf = (part: string): string => Buffer.from(part, 'base64url').toString('utf8');
 
-function jsonOf(part: string): unknown {
-  try {
-    return JSON.parse(textOf(part));
-  } catch {
-    return undefined;
-  }
-}
+const jsonOf = (part: string): unknown => jsonIn(textOf(part));

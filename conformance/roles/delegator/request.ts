@@ -1,7 +1,9 @@
 /** A call that arrives at the played agent, and whether it has the form that the extension demands (A2A-REQUEST). */
+
 import type { IncomingHttpHeaders } from 'node:http';
 import * as z from 'zod';
 import { COMPENSATION_URI, compensationRequestSchema, revocationSchema } from '../../../model/delegation/extension.ts';
+import { jsonIn } from '../../../model/lenient.ts';
 import { EXTENSIONS_HEADER_03, meantBy03 } from '../../process/wire/a2a-0-3.ts';
 import { ORGANIZATION } from './cards.ts';
 
@@ -60,12 +62,4 @@ export function readRequest(headers: IncomingHttpHeaders, body: string): Request
 
 function placeOf({ issues: [issue] }: z.ZodError): string {
   return issue === undefined || issue.path.length === 0 ? '' : ` at "${issue.path.join('.')}"`;
-}
-
-function jsonIn(body: string): unknown {
-  try {
-    return JSON.parse(body);
-  } catch {
-    return undefined;
-  }
 }

@@ -1,7 +1,9 @@
 /** The services of all sagas, over HTTP on a loopback port. */
+
 import { once } from 'node:events';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { connect } from 'node:net';
+import { decoded, jsonIn } from '../../../model/lenient.ts';
 import { breathe } from '../../process/clock.ts';
 import { type Answered, OutlivingServer } from '../../process/wire/outliving-server.ts';
 import type { Body } from './call-rules.ts';
@@ -54,18 +56,4 @@ function send(response: ServerResponse, { status, body, retryAfterMs, isCut, sen
   else response.end(text, sent);
 }
 
-function decoded(part: string): string {
-  try {
-    return decodeURIComponent(part);
-  } catch {
-    return part;
-  }
-}
-
-function bodyIn(text: string): Body {
-  try {
-    return text === '' ? {} : (Object(JSON.parse(text)) as Body);
-  } catch {
-    return {};
-  }
-}
+const bodyIn = (text: string): Body => Object(jsonIn(text));

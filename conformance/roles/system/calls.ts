@@ -2,6 +2,7 @@
 
 import * as z from 'zod';
 import { excerpt } from '../../../model/excerpt.ts';
+import { jsonIn } from '../../../model/lenient.ts';
 import { ERROR_CODES, type RpcError } from '../../contract/errors.ts';
 import { exchange, reasonOf } from '../../process/wire/http-request.ts';
 import type { Member } from './member.ts';
@@ -22,12 +23,8 @@ const answerSchema = z.union([
 
 /** An MCP server may answer with a stream of events, of which the last one is the answer. */
 function answerIn(text: string): Answer | undefined {
-  try {
-    const read = answerSchema.parse(JSON.parse([...text.matchAll(/^data:(.+)$/gm)].at(-1)?.[1] ?? text));
-    return 'result' in read ? { kind: 'result', result: read.result } : { kind: 'error', error: read.error };
-  } catch {
-    return undefined;
-  }
+  const read = answerSchema.safeParse(jsonIn([...text.matchAll(/^data:(.+)$/gm)].at(-1)?.[1] ?? text)).data;
+  return read && ('result' in read ? { kind: 'result', result: read.result } : { kind: 'error', error: read.error });
 }
 
 export async function request({ port }: Member, method: string, params: object, timeoutMs: number): Promise<Answer> {

@@ -1,5 +1,7 @@
 /** The URL of a store, in the spellings of its own clients. No problem quotes a part of it, which may be a password. */
+
 import { type Parsed, parsed, refused } from '../../../../model/input.ts';
+import { decoded } from '../../../../model/lenient.ts';
 import type { Address } from '../../../process/targets/tcp-proxy.ts';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
@@ -75,12 +77,3 @@ export function readUrl(text: string, defaults: UrlDefaults, environment: Enviro
 
 const ESCAPES = 'write / ? # @ and % in a password as %2F %3F %23 %40 %25';
 const cutPassword = (): Parsed<never> => refused('', 'this URL cannot be read', ESCAPES);
-
-/** A `%` that begins no escape stands for itself. */
-function decoded(text = ''): string {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return text;
-  }
-}
