@@ -80,6 +80,11 @@ from_conda_forge() {
   PATH="$PATH:$work/$1/bin"
 }
 
+# The lock file names no registry, so npm asks for the address of every package. Its cache knows them, unless it is older than the lock.
+install_packages() {
+  npm ci --no-audit --no-fund --prefer-offline || npm ci --no-audit --no-fund
+}
+
 lint_and_types() {
   npm run -s lint
   npm run -s types

@@ -12,6 +12,6 @@ export function installExamples(): void {
     join(EXAMPLES, 'node_modules', '.installed-from.json'),
   ];
   if (existsSync(installed) && readFileSync(installed).equals(readFileSync(lock))) return;
-  npm(['ci'], EXAMPLES);
+  npm(['ci', '--prefer-offline'], EXAMPLES);
   copyFileSync(lock, installed);
 }
