@@ -6,6 +6,9 @@ const source = (path: string): string => new URL(path, import.meta.url).pathname
 const SUFFIXES = ['slow', 'realtime', 'full'] as const;
 const filesOf = (suffix: string): string => `test/**/*.${suffix}.test.ts`;
 
+/** Replays often wait for a server or a timeout, so a third worker keeps two cores busy. Searches keep them busy by themselves. */
+const REPLAYS = process.env.CHECKS === 'full' ? {} : { maxWorkers: 3, sequence: { groupOrder: 1 } };
+
 export default defineConfig({
   /** As in tsconfig.json. */
   resolve: {
@@ -25,12 +28,12 @@ export default defineConfig({
           exclude: [...configDefaults.exclude, ...SUFFIXES.map(filesOf)],
         },
       },
-      { extends: true, test: { name: 'slow', include: [filesOf('slow')] } },
+      { extends: true, test: { name: 'slow', include: [filesOf('slow')], ...REPLAYS } },
       { extends: true, test: { name: 'full', include: [filesOf('full')] } },
       /** After all others, and one file at a time: a race in real time must not share its cores with a search. */
       {
         extends: true,
-        test: { name: 'realtime', include: [filesOf('realtime')], maxWorkers: 1, sequence: { groupOrder: 1 } },
+        test: { name: 'realtime', include: [filesOf('realtime')], maxWorkers: 1, sequence: { groupOrder: 2 } },
       },
     ],
     setupFiles: ['test/setup.ts'],
