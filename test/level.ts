@@ -20,5 +20,9 @@ export function fullTest(name: string, body: () => unknown): void {
 /** The runs of a law: all in `.ci/full`, a fifth on every change. */
 export const runsOf = (all: number): number => (IS_FULL ? all : Math.ceil(all / 5));
 
+/** All rows in `.ci/full`; on every change those that are not costly. */
+export const unlessCostly = <T>(rows: readonly T[], isCostly: (row: T) => boolean): readonly T[] =>
+  rows.filter((row) => IS_FULL || !isCostly(row));
+
 /** Rows of a table that only `.ci/full` runs. */
 export const fullRows = <T>(rows: readonly T[]): readonly T[] => (IS_FULL ? rows : []);

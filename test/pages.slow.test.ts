@@ -65,7 +65,7 @@ describe('examples in a help text', () => {
   const { finality, remove } = folder();
   afterAll(remove);
 
-  it.each(byLevel({ run: ['check', 'saga'], full: ['doctor', 'gate', 'check', 'saga'] }))(
+  it.each(byLevel({ run: ['saga'], full: ['doctor', 'gate', 'check', 'saga'] }))(
     'finality %s --help: run as they stand there',
     (command) => {
       const [, text = ''] = /^Examples:\n((?: {2}.*\n)+)/m.exec(finality([command, '--help']).out) ?? [];

@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
+import { sample } from '../level.ts';
 import { example, folder } from './folder.ts';
 
 const strict = example('strict');
@@ -35,7 +36,8 @@ describe('hostile input', () => {
     (name, contents) => {
       const path = written(`${name.replaceAll(/\W/g, '-')}.composite.json`, contents());
       const before = new Set([...readdirSync(cwd), '.finality']);
-      for (const command of ['lint', 'sim']) {
+      /** Both read a document in the same way, so on every change they take turns. */
+      for (const command of sample(['lint', 'sim'], 2, cases.findIndex(([each]) => each === name) % 2)) {
         const { code, out, err } = finality([command, path]);
         expect(code, err).toBe(65);
         expect(out).toBe('');

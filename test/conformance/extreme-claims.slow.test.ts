@@ -4,6 +4,7 @@ import { type CreateTarget, inProcessTarget } from '../../conformance/process/ta
 import { referenceSink, type SinkMutant } from '../../conformance/roles/sink/builtin.ts';
 import { SINK } from '../../conformance/roles/sink/role.ts';
 import { runSuite } from '../../conformance/runner/suite.ts';
+import { IS_FULL, sample } from '../level.ts';
 
 const claiming =
   (claims: object, mutants: readonly SinkMutant[]): CreateTarget =>
@@ -34,14 +35,18 @@ async function failuresOf(claims: object, mutants: readonly SinkMutant[], only?:
 }
 
 describe('the right sink passes', () => {
-  test.each([
+  const CLAIMS = [
     ['with promises of 50 ms, and a retry in as many', { ttl: { minMs: 50, maxMs: 50 } }, ['promisesBriefly']],
     ['with promises of a week', { ttl: { minMs: 604_800_000, maxMs: 604_800_000 } }, []],
     ['with retries as rare as its usual TTL', { retryMs: 10_000 }, []],
-  ] as const)(
+  ] as const;
+
+  /** On every change the cases are dealt out among the claims. */
+  test.each(CLAIMS.map((row, index) => [...row, index] as const))(
     '%s',
-    async (_, claims, mutants) => {
-      expect(await failuresOf(claims, mutants)).toEqual([]);
+    async (_, claims, mutants, index) => {
+      const only = sample(SINK.cases, CLAIMS.length, index).map(({ id }) => id);
+      expect(await failuresOf(claims, mutants, IS_FULL ? undefined : only)).toEqual([]);
     },
     120_000,
   );

@@ -36,14 +36,14 @@ describe('random schedules', () => {
     async (...mutants) => {
       const { found, stuck } = await hunted(
         mutants,
-        mutants.length === 0 ? byLevel({ run: 120, full: 2_000 }) : byLevel({ run: 40, full: 100 }),
+        mutants.length === 0 ? byLevel({ run: 60, full: 2_000 }) : byLevel({ run: 20, full: 100 }),
       );
       expect(found).toEqual([]);
       expect(stuck).toBeNull();
     },
   );
 
-  test.each([
+  const FOUND = [
     ['takesALostCasForCommit', 'a write that loses'],
     ['keepsPromisesInMemory', 'a kill'],
     ['sharesWhatItReadAtPrepare', 'an answer of the log that is cached'],
@@ -52,7 +52,9 @@ describe('random schedules', () => {
     ['remembersDecisionsById', 'identity without the digest'],
     ['keysByChildOnly', 'identity without the composite'],
     ['saysDefiniteWhereTwoAreSilent', '"nothing happened" while a release is unconfirmed'],
-  ] as const)('find %s (%s), and shrink it to a few steps and faults', async (mutant, _) => {
+  ] as const;
+
+  test.each(sample(FOUND, 2))('find %s (%s), and shrink it to a few steps and faults', async (mutant, _) => {
     const { found } = await hunted([mutant], 1_500);
     expect(found).toMatchObject([{ isReproduced: true }]);
     expect(Object(found[0]?.scenario).steps.length + (found[0]?.faults?.length ?? 0)).toBeLessThanOrEqual(6);

@@ -91,13 +91,13 @@ describe('the same sink', () => {
   ])(
     '%s behind stdio and http is judged as in process',
     async (_, mutants: readonly SinkMutant[], only: readonly string[] | undefined) => {
-      const inProcess = verdicts(await run(inProcessTarget('in process', referenceSink(...mutants)), only));
       /** Every start costs a quarter of a second over stdio, and half a second over http: some of the cases will do. */
       /** What happens to lines happens to none but those of stdio. */
       const strict = CASES.filter(({ id, profile }) => profile === undefined && !id.startsWith('lines-'));
       const most = only ?? strict.filter((_, index) => index % byLevel({ run: 27, full: 9 }) === 0).map(({ id }) => id);
+      const inProcess = verdicts(await run(inProcessTarget('in process', referenceSink(...mutants)), most));
       const stdio = await run(stdioTarget(`${process.execPath} ${host} stdio ${mutants.join('+')}`), most);
-      expect(verdicts(stdio)).toEqual(inProcess.filter(({ id }) => most.includes(id)));
+      expect(verdicts(stdio)).toEqual(inProcess);
       const some =
         only ?? strict.filter((_, index) => index % byLevel({ run: 54, full: 18 }) === 0).map(({ id }) => id);
       const port = await freePort();

@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import type { ComparisonResult } from '../../properties/results/result.ts';
 import { COMMAND } from '../command.ts';
-import { fullTest } from '../level.ts';
+import { fullTest, sample } from '../level.ts';
 import { spinOnExport } from '../sims/explorer/models/spin.ts';
 import { CHANGES } from './changes.ts';
 import { draftOf, simulated, verified } from './verdicts.ts';
@@ -23,16 +23,19 @@ function finality(...args: readonly string[]) {
   }
 }
 
-describe.each(CHANGES)('$file', ({ file, falls, rare = [], only, open: unexercised = [], mostLines }) => {
+test.each(CHANGES)('$file is short', ({ file, mostLines }) => {
+  const lines = readFileSync(pathOf(`../../examples/drafts/${file}.ts`), 'utf8')
+    .trimEnd()
+    .split('\n');
+  expect(lines.length).toBeLessThanOrEqual(mostLines);
+});
+
+describe.each(sample(CHANGES, 3))('$file', ({ file, falls, rare = [], only, open: unexercised = [] }) => {
   const judge = (violated: readonly string[]) =>
     expect(violated).toEqual(only === true ? falls : expect.arrayContaining([...falls]));
 
-  test(`violates ${falls.join(', ') || 'nothing'} in seeded runs, and is short`, () => {
+  test(`violates ${falls.join(', ') || 'nothing'} in seeded runs`, () => {
     judge(simulated(draftOf(`../../examples/drafts/${file}`), 2_000).violated);
-    const lines = readFileSync(pathOf(`../../examples/drafts/${file}.ts`), 'utf8')
-      .trimEnd()
-      .split('\n');
-    expect(lines.length).toBeLessThanOrEqual(mostLines);
   });
 
   fullTest('gets the same verdicts from a search', () => {
@@ -48,7 +51,7 @@ describe('a timer with a new name', () => {
     pathOf(`changes/${name}.mjs`),
   ) as [string, string];
 
-  test('on which a child releases is shown by compare', () => {
+  fullTest('on which a child releases is shown by compare', () => {
     const { status, stdout } = finality('compare', 'reference', releases, '--max-states', '2000', '--json');
     expect(status).toBe(1);
     const { properties, schedules } = JSON.parse(stdout) as ComparisonResult;
@@ -62,7 +65,7 @@ describe('a timer with a new name', () => {
     expect(finality('compare', 'reference', alerts).status).toBe(0);
   });
 
-  test('that only alerts violates nothing in seeded runs', () => {
+  fullTest('that only alerts violates nothing in seeded runs', () => {
     expect(simulated(draftOf('changes/5b-escalation-alerts-only', 'mjs'), 2_000).violated).toEqual([]);
   });
 

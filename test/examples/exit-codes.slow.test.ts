@@ -67,7 +67,8 @@ function expectExit(code: number, command: string, file: string, ...options: rea
 const runsOption = (runs: number): readonly string[] =>
   byLevel({ run: ['--runs', `${runs}`, '--workers', '1'], full: [] });
 
-test.each(DOCUMENTS)('$file: sim exits with $sim', ({ file, lint, sim, runs }) => {
+/** Every other one has each kind of document, and both exit codes. */
+test.each(sample(DOCUMENTS, 2))('$file: sim exits with $sim', ({ file, lint, sim, runs }) => {
   if (lint !== undefined) expectExit(lint, 'lint', file);
   expectExit(sim, 'sim', file, ...runsOption(runs));
 });

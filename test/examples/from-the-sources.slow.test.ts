@@ -9,17 +9,21 @@ import ownRegister from '../../examples/systems/nested-composite-own-register.ts
 import sharedBudget from '../../examples/systems/shared-budget.ts';
 import counted from '../../examples/systems/shared-budget-counted.ts';
 import { replay, simulate, verify } from '../../index.ts';
+import { fullTest } from '../level.ts';
 
 const violatedIn = ({ properties }: { readonly properties: readonly { property: string; verdict: string }[] }) =>
   properties.filter(({ verdict }) => verdict === 'violated').map(({ property }) => property);
+
+/** To search these to their end takes longest. */
+const LARGE = ['shared-budget', 'choreography'];
 
 describe.each<readonly [string, object, object, string, ...string[]]>([
   ['nested-composite', nested, ownRegister, 'agree'],
   ['expiry', expiry, atTheSinks, 'agree', 'postsLate'],
   ['shared-budget', sharedBudget, counted, 'covered'],
   ['choreography', choreography, closedEarly, 'truthful'],
-])('%s', (_, right, wrong, property, ...more) => {
-  test('keeps every property in every schedule', async () => {
+])('%s', (name, right, wrong, property, ...more) => {
+  (LARGE.includes(String(name)) ? fullTest : test)('keeps every property in every schedule', async () => {
     const { exitCode, result } = await verify(right);
     expect([exitCode, result.bounded]).toEqual([0, null]);
     expect(new Set(result.properties.map(({ verdict }) => verdict))).toEqual(new Set(['held']));

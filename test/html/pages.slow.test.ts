@@ -7,7 +7,7 @@ import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { RunRecord } from '../../reports/run/index.ts';
 import { COMMAND } from '../command.ts';
-import { byLevel, fullTest } from '../level.ts';
+import { byLevel, fullRows, fullTest } from '../level.ts';
 import { type Browser, seriousFindings, startBrowser, unreachable } from './browser.ts';
 import { HOSTILE_NAMES } from './hostile-names.ts';
 import { failingRun, fileOfRecord, hostileSinkRun, inconclusiveRun, longTraceRun, passingRun } from './sample-runs.ts';
@@ -40,11 +40,11 @@ beforeAll(async () => {
 });
 
 describe.each(byLevel({ run: ['failing'], full: Object.keys(KINDS) }))('the page of a %s run', (kind) => {
-  test.each([
+  test.each<readonly ['light' | 'dark', number]>([
     ['light', 1280],
-    ['dark', 1280],
+    ...fullRows([['dark', 1280] as const]),
     ['light', 400],
-  ] as const)('complains of nothing, asks for nothing and is accessible (%s, %i px)', async (colorScheme, width) => {
+  ])('complains of nothing, asks for nothing and is accessible (%s, %i px)', async (colorScheme, width) => {
     const { page, complaints } = await browser.open(url(kind), { colorScheme, width });
     expect(await seriousFindings(page)).toEqual([]);
     expect(await page.evaluate('document.documentElement.scrollWidth')).toBeLessThanOrEqual(width);

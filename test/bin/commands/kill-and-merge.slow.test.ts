@@ -6,7 +6,9 @@ import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { SINK } from '../../../conformance/roles/sink/role.ts';
 import { COMMAND } from '../../command.ts';
+import { byLevel } from '../../level.ts';
 
 const strict = fileURLToPath(new URL('../../../examples/invoice-strict.composite.json', import.meta.url));
 let cwd = '';
@@ -42,9 +44,13 @@ async function killedAfter(units: number, args: readonly string[], events: strin
   expect(await ended).toBe('SIGKILL');
 }
 
+/** Enough for both kills to come in the middle of the run. */
+const SOME_CASES = SINK.cases.filter(({ id }) => /^(cas|timer|commit)-/.test(id)).map(({ id }) => id);
+const EXTENT = byLevel({ run: ['--runs', '40', '--case', ...SOME_CASES], full: ['--runs', '120'] });
+
 const KINDS = [
   ['a campaign', ['sim', strict, '--runs', '8000', '--workers', '1']],
-  ['a sink under test', ['test', 'sink', 'builtin:reference+takesALostCasForCommit', '--runs', '120']],
+  ['a sink under test', ['test', 'sink', 'builtin:reference+takesALostCasForCommit', ...EXTENT]],
 ] as const;
 
 describe.each(KINDS)('%s', (name, args) => {

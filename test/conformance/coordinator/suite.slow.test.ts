@@ -31,12 +31,13 @@ const starter = (file: string) => fileURLToPath(new URL(`../../../starters/${fil
 
 const CASES = COORDINATOR.cases.map(({ id }) => id);
 const LONG = ['statechart-paths', 'hundreds-have-ended', 'many-are-open', 'dozens-of-calls-hang'];
+const SOME = CASES.filter((id) => IS_FULL || !LONG.includes(id));
 
 test.each([
   ['builtin:reference', CASES],
-  ['builtin:reference+ticks', CASES],
-  [`module:${starter('coordinator.ts')}`, CASES],
-  [`stdio:python3 '${starter('coordinator.py')}'`, CASES.filter((id) => IS_FULL || !LONG.includes(id))],
+  ['builtin:reference+ticks', SOME],
+  [`module:${starter('coordinator.ts')}`, SOME],
+  [`stdio:python3 '${starter('coordinator.py')}'`, SOME],
 ])('passes the named cases: %s', async (name, ids) => {
   const { cases, coverage } = await run(name, ids);
   const others = cases.filter(({ verdict }) => verdict.verdict !== 'passed');

@@ -1,5 +1,6 @@
 /** Each mutant of the delegator meets the case that is recorded as killing it. `mutants.full.test.ts` is the search. */
 import { expect, test } from 'vitest';
+import { unlessCostly } from '../../level.ts';
 import { Kills } from '../kills.ts';
 import { EXPECTED } from './expected.ts';
 import { MUTANTS } from './mutants.ts';
@@ -12,6 +13,9 @@ test('every mutant has a row of expected clauses', () => {
   expect(EXPECTED.map(({ mutant }) => mutant).sort()).toEqual(wrong.sort());
 });
 
-test.concurrent.each(EXPECTED)('$mutant breaks $breaks', (row) =>
+/** To wait for what a hundred tasks never do takes longer than all others together. `leaksItsWorkers` breaks the same clause. */
+const PLAYED = unlessCostly(EXPECTED, ({ mutant }) => mutant === 'servesOnePage');
+
+test.concurrent.each(PLAYED)('$mutant breaks $breaks', (row) =>
   kills.replay(row, (only) => suiteOn([row.mutant], only)),
 );

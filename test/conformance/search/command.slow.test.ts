@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
 import { COMMAND } from '../../command.ts';
+import { fullTest } from '../../level.ts';
 
 const cwd = mkdtempSync(join(tmpdir(), 'finality-search-'));
 afterAll(() => rmSync(cwd, { recursive: true, force: true }));
@@ -17,7 +18,8 @@ function finality(...args: readonly string[]) {
 
 const FAULTY = ['test', 'sink', 'builtin:reference+releasesByTimer'];
 
-test('the shards of a search add up to the search of one machine', () => {
+/** On every change, kill-and-merge.slow.test.ts adds up the shards of a search beside cases. */
+fullTest('the shards of a search add up to the search of one machine', () => {
   const asked = [...FAULTY, '--search-only', '--runs', '24', '--max-failures', '1'];
   const whole = finality(...asked, '--json');
   for (const index of [1, 2]) finality(...asked, '--shard', `${index}/2`, '--events', `part-${index}.ndjson`);

@@ -1,6 +1,7 @@
 /** Each mutant of the sink meets the case that is recorded as killing it. `mutants.full.test.ts` is the search. */
 import { expect, test } from 'vitest';
 import { mailSink, SINK_MUTANTS } from '../../../conformance/roles/sink/builtin.ts';
+import { unlessCostly } from '../../level.ts';
 import { Kills } from '../kills.ts';
 import { EXPECTED, EXPECTED_OF_MAIL } from './expected.ts';
 import { suiteOf, suiteOn, withImplied } from './suite.ts';
@@ -16,7 +17,11 @@ test('every mutant has a row of expected clauses', () => {
   expect(EXPECTED.length).toBeGreaterThanOrEqual(40);
 });
 
-test.concurrent.each(EXPECTED)('$mutant breaks $breaks', (row) =>
+/** Their cases wait through many retries for an alert that never comes. Other mutants break the same clauses. */
+const COSTLY = ['alertsOnceForEver', 'missesLateRefusals'];
+const PLAYED = unlessCostly(EXPECTED, ({ mutant }) => COSTLY.includes(mutant));
+
+test.concurrent.each(PLAYED)('$mutant breaks $breaks', (row) =>
   kills.replay(row, (only) => suiteOn([row.mutant], only), withImplied(row.breaks)),
 );
 

@@ -57,7 +57,7 @@ describe('a sink that is right', () => {
     },
   );
 
-  test('its own ledger hides no fault: a timer that releases is seen', async () => {
+  test.concurrent('its own ledger hides no fault: a timer that releases is seen', async () => {
     const { cases } = await suiteOn(['keepsItsOwnLedger', 'releasesByTimer']);
     expect(brokenIn(cases, true)).toEqual(expect.arrayContaining(['I2', 'NO-TIMEOUT-RELEASE', 'CEF-TIM-01']));
   });
@@ -65,9 +65,9 @@ describe('a sink that is right', () => {
 
 describe('a sink that is right and can do less', () => {
   test('without world, it is judged by its own report', async () => {
-    const result = await suiteOf(withoutWorld());
+    const result = await suiteOf(withoutWorld(), hand(0));
     expect(blamedIn(result)).toEqual([]);
-    expect(passedIn(result)).toBeGreaterThan(80);
+    expect(passedIn(result)).toBeGreaterThan(byLevel({ run: 80 / HANDS, full: 80 }));
     expect(result.unseen).toContain('effects but by its own report');
   });
 

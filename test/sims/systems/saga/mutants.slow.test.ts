@@ -34,7 +34,7 @@ test('every property can come up in one of the examples', () => {
   expect(system.properties.filter((each) => !plans.some((plan) => system.canComeUp(each, plan)))).toEqual([]);
 });
 
-describe.each(SAGA_MUTATIONS)('$id: $title', ({ id, example = 'order-payment-shipment', caughtBy }) => {
+describe.each(sample(SAGA_MUTATIONS, 3))('$id: $title', ({ id, example = 'order-payment-shipment', caughtBy }) => {
   it('falls to all that must notice it, and its schedule holds with the rule back in place', () => {
     const draft = sagaDraft(`saga-reference+${id}`);
     const plan = planOf(example);
