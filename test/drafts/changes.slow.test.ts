@@ -65,7 +65,7 @@ describe('a timer with a new name', () => {
     expect(finality('compare', 'reference', alerts).status).toBe(0);
   });
 
-  fullTest('that only alerts violates nothing in seeded runs', () => {
+  test('that only alerts violates nothing in seeded runs', () => {
     expect(simulated(draftOf('changes/5b-escalation-alerts-only', 'mjs'), 2_000).violated).toEqual([]);
   });
 
