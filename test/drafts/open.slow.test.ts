@@ -44,16 +44,7 @@ describe('a draft whose children talk to each other', () => {
   const file = example('ask-the-peers-releases');
 
   test('is compared with the reference', () => {
-    const { status, stdout } = finality(
-      'compare',
-      'reference',
-      file,
-      '--max-states',
-      '1500',
-      '--workers',
-      '1',
-      '--json',
-    );
+    const { status, stdout } = finality('compare', 'reference', file, '--max-states', '1500', '--json');
     expect(status).toBe(1);
     const { schedules } = JSON.parse(stdout) as ComparisonResult;
     expect(schedules.find(({ property }) => property === 'I4')).toMatchObject({ falls: 1, parting: {} });
