@@ -91,9 +91,9 @@ function fileOf(sketch: Sketch, { services, effects, guessed }: Guessed, serve: 
             'a repeat under a new key must do nothing either; if it asks for a second effect, give the action "without": ["new-key"]',
           ]),
       'any number of customers may succeed; give "atMost": 1 to an action that only one may take',
-      ...Object.keys(templates.secrets).map(
-        (name) => `${name} stands for a secret that was sent: set it when you run the test`,
-      ),
+      ...Object.keys(templates.secrets)
+        .filter((name) => JSON.stringify([server, members]).includes(`{env.${name}}`))
+        .map((name) => `${name} stands for a secret that was sent: set it when you run the test`),
       ...templates.notes,
       ...flow.notes,
       ...sketch.doubts,
@@ -168,9 +168,10 @@ export async function learnServer(options: ServerOptions): Promise<Parsed<Effect
   const unfound = isRun
     ? ['the server called no provider; if it takes the URL of one from a variable, name that with --url']
     : ['"serve" is made up, and no provider is known: give the command of the server with --serve, which finds them'];
+  const isUsed = (name: string) => JSON.stringify(draft()).includes(`{env.${name}}`);
   const file = {
     ...draft(),
-    ...settingsOf({ ...options, passEnv: [...new Set([...passEnv, ...Object.keys(secrets)])] }),
+    ...settingsOf({ ...options, passEnv: [...new Set([...passEnv, ...Object.keys(secrets).filter(isUsed)])] }),
   };
   const guessed = [
     ...(Object.keys(file.effects).length === 0 ? unfound : []),

@@ -6,11 +6,11 @@ import { isDeepStrictEqual } from 'node:util';
 import type { WrittenAction } from '../file/flow-schema.ts';
 import type { EffectsFile } from '../file/schema.ts';
 import { BUILT_IN } from '../file/spec.ts';
-import { isObject, jsonIn, leavesOf, pointedAt } from '../file/values.ts';
+import { isObject, jsonIn, pointedAt } from '../file/values.ts';
 import type { RawRequest } from '../provider/request.ts';
 import type { Answer } from '../subjects/client.ts';
-import { valueAt } from '../subjects/customer.ts';
 import { type Exchange, type Recording, someOf } from './exchange.ts';
+import { Places } from './places.ts';
 import { freeName, LOGS_IN, lastWord, nounOf, REGISTERS, RETURNS } from './words.ts';
 
 export interface Template {
@@ -21,6 +21,7 @@ export interface Template {
   readonly isNamed: boolean;
   readonly hasEffect: boolean;
   readonly answer: Answer;
+  readonly places: Places;
   /** Counts the sessions that the client has begun. */
   readonly session: number;
   readonly hasKey: boolean;
@@ -86,6 +87,13 @@ export function templatesOf(recording: Recording, own: OwnNames, file: Given): T
     [...uses].map(({ origin }) => origin).filter((origin, index, all) => all.indexOf(origin) < index),
   );
   const { all, key, keyForm, secrets, notes } = new Generalizer(recording, own, file, apart);
+  /** What was kept only for a page that the client looked at is not needed. */
+  const needed = new Set<Value>();
+  for (const { isWrite, hasEffect, uses, gives } of all.toReversed()) {
+    gives.splice(0, gives.length, ...gives.filter((value) => needed.has(value)));
+    if (isWrite || hasEffect || gives.length > 0 || [...uses].some(({ isThing }) => isThing))
+      for (const value of uses) needed.add(value);
+  }
   return { all, secrets, notes, ...(key && { key }), ...(keyForm && { keyForm }) };
 }
 
@@ -165,7 +173,17 @@ class Generalizer {
     const isNew =
       isFirst === true || isLogin || (headers.cookie === undefined && answer.headers?.['set-cookie'] !== undefined);
     const session = (this.all.at(-1)?.session ?? 0) + Number(isNew);
-    this.all.push({ ...this.now, written, isWrite, isNamed, hasEffect, answer, session, gives: [] });
+    this.all.push({
+      ...this.now,
+      written,
+      isWrite,
+      isNamed,
+      hasEffect,
+      answer,
+      places: new Places(answer),
+      session,
+      gives: [],
+    });
     return undefined;
   }
 
@@ -296,12 +314,12 @@ class Generalizer {
     if (!isSure && (!isName || isTelling(text))) return undefined;
     const noun = nounOf(field.replace(/^\/|^x-/, '')).replace(/^id$/, '');
     for (const template of this.all) {
-      const { word, written, answer, isWrite, gives } = template;
+      const { word, written, places, isWrite, gives } = template;
       const isAbout = (source: string) =>
         (source.startsWith('/')
           ? ID.test(source.replace(/.*\//, '')) || nounOf(source.slice(1)) === noun
           : /\d/.test(text)) && `${source} ${source.startsWith('/') ? word : ''}`.toLowerCase().includes(noun);
-      const source = sourcesIn(answer, text).find((each) => isSure || isAbout(each));
+      const source = places.of(text, isSure).find((each) => isSure || isAbout(each));
       if (source === undefined) continue;
       const isThing = isWrite && !SECRET.test(field) && !LOGS_IN.test(word);
       const wanted = /^authorization$/.test(field) ? 'token' : noun || nounOf(word);
@@ -361,29 +379,4 @@ function wordOf(method: string, last: string, json: unknown): string {
     .find((each) => typeof each === 'string' && /^[a-z_]{3,16}$/i.test(each));
   if (method === 'DELETE') return `delete-${last}`;
   return method === 'PUT' || method === 'PATCH' ? String(said ?? last) : last;
-}
-
-/** The ways in which `keep` can find a value in an answer. A text is found by what stands before it, up to the last digit. */
-function sourcesIn(answer: Answer, text: string): readonly string[] {
-  const [start = ''] = /\w+/.exec(text) ?? [];
-  if (!answer.text.includes(start) && !JSON.stringify(answer.headers ?? {}).includes(start)) return [];
-  const around = (whole: string) =>
-    whole
-      .split(text)
-      .slice(0, 8)
-      .flatMap((before, index, parts) => {
-        const after = parts[index + 1]?.slice(0, 1).trim();
-        const lead = (/\/[A-Za-z_-]+\/$/.exec(before.slice(-40)) ?? /[^\d\n<*{}]*$/.exec(before.slice(-40)))?.[0];
-        return after === undefined ? [] : `${lead}*${after}`;
-      });
-  const headers = Object.entries(answer.headers ?? {}).filter(([name]) => !/^(content-|date$|keep-alive)/.test(name));
-  return [
-    ...leavesOf(answer.json).flatMap(([name, value]) =>
-      String(value) === text ? `/${name.replaceAll('.', '/')}` : [],
-    ),
-    ...headers.flatMap(([name, value]) =>
-      around([value].flat().join('\n')).map((part) => `header:${name} ${part}`.replace(/ \*$/, '')),
-    ),
-    ...around(answer.text).map((part) => `text:${part}`),
-  ].filter((source) => String(valueAt(source, answer)) === text);
 }

@@ -46,6 +46,8 @@ const browsing = ([password, csrf, session, key]: readonly string[]) => {
   const headers = { Cookie: `sid=${session}`, 'X-Api-Key': key, 'User-Agent': 'a browser' };
   return har(
     entry('GET /', { answer: `<input name="_csrf" value="${csrf}">`, got: { 'Set-Cookie': `sid=${session}` } }),
+    entry('GET /api/offers', { answer: [{ id: 'offer_17' }] }),
+    entry('GET /api/offers/offer_17?token=unused-1'),
     entry('GET /app.js', { answer: '', type: 'text/javascript' }),
     ...[1, 2, 3, 4, 5].map(() => entry(`POST https://ads.example.test/e?key=${key}`)),
     entry('POST /login', { headers, body: `user=ann&password=${password}&_csrf=${csrf}`, status: 303 }),
