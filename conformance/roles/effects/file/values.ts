@@ -1,4 +1,5 @@
 /** Placeholders in the texts of a file, and fields of JSON values. */
+import { jsonIn as parsedJson } from '../../../../model/lenient.ts';
 
 export type Values = (name: string) => unknown;
 
@@ -63,14 +64,6 @@ function isTooDeep(value: unknown): boolean {
   for (let depth = 0; depth < MAX_NESTING && level.length > 0; depth++)
     level = level.flatMap((each) => Object.values(each).filter(isObject));
   return level.length > 0;
-}
-
-function parsedJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
 }
 
 export const isNestedTooDeeply = (text: string): boolean => text.length > MAX_NESTING && isTooDeep(parsedJson(text));

@@ -1,5 +1,7 @@
 /** A request of the program, whether it came as HTTP or as the call of a tool, and the route that it is for. */
+
 import type { IncomingHttpHeaders } from 'node:http';
+import { decoded } from '../../../../model/lenient.ts';
 import { type Effect, type Route, type Service, TOOL } from '../file/spec.ts';
 import { asText, fieldOf } from '../file/values.ts';
 import { type Body, bodyOf, formFields } from './body.ts';
@@ -86,14 +88,6 @@ export function parametersOf(
     else if (segment !== value) return undefined;
   }
   return Object.fromEntries(parameters);
-}
-
-function decoded(segment: string): string {
-  try {
-    return decodeURIComponent(segment);
-  } catch {
-    return segment;
-  }
 }
 
 /** Of several routes that fit, the one with a condition wins, then the one with the fewest parameters. */
