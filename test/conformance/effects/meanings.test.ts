@@ -1,7 +1,13 @@
 /** Signs of answers, and which differences between two answers are only ids and times. */
 import { expect, it } from 'vitest';
 import type { Meanings } from '../../../conformance/roles/effects/file/answer-schema.ts';
-import { meaningOf, shapeOf } from '../../../conformance/roles/effects/verdict/meanings.ts';
+import type { CallEvent } from '../../../conformance/roles/effects/verdict/events.ts';
+import {
+  doubtfulSuccess,
+  meaningOf,
+  shapeOf,
+  usualAnswersIn,
+} from '../../../conformance/roles/effects/verdict/meanings.ts';
 
 const reply = (status: number, json: unknown) => ({ status, json, text: JSON.stringify(json) });
 
@@ -66,4 +72,22 @@ it.each([
   [200, { error: 'declined' }, false],
 ])('%i with %j is the usual answer: %s', (status, change, isUsual) => {
   expect(digestsOf(status, { ...USUAL, ...change }) === digestsOf(200, USUAL)).toBe(isUsual);
+});
+
+const request = (json?: unknown): CallEvent => ({
+  ...{ type: 'call', from: 'client', to: 'program', label: 'POST /pay', effect: 'pay', verb: 'do', subject: 'o' },
+  ...{ key: null, life: 1, fault: null, changes: [], isReplay: false, reply: '', heard: 'unknown' },
+  ...(json !== undefined && { heard: 'ok', text: JSON.stringify(json), shape: shapeOf(reply(200, json), String) }),
+});
+
+it.each([
+  [2, { state: 'paid', duplicate: true }, undefined],
+  [2, { message: 'already processed' }, undefined],
+  [1, { message: 'already booked' }, { '/message': 'already booked' }],
+  [2, { message: 'already in progress' }, { '/message': 'already in progress' }],
+  [2, { ok: false, duplicate: true }, { '/ok': false }],
+  [2, { state: 'open', duplicate: false }, { '/state': 'open' }],
+])('at try %i, %j without its effect is asked about by the sign %j', (tries, json, sign) => {
+  const events = [request(), request(json)].slice(-tries);
+  expect(doubtfulSuccess(events, 'o', usualAnswersIn([request({ state: 'paid' })]))?.sign).toEqual(sign);
 });

@@ -1,7 +1,7 @@
 /** What an answer of a server means: by the signs in the file, or else by its status. */
 import { createHash } from 'node:crypto';
 import { type KeyForm, MEANING_NAMES, type Meaning, type Meanings, type Sign } from '../file/answer-schema.ts';
-import { filled, filledText, isObject, leavesOf, pointedAt, type Values } from '../file/values.ts';
+import { filled, filledText, isObject, jsonIn, leavesOf, pointedAt, type Values } from '../file/values.ts';
 import { type CallEvent, CLIENT, callsIn, type Event, heardFrom } from './events.ts';
 
 export interface Reply {
@@ -111,6 +111,18 @@ export function usualAnswersIn(events: readonly Event[]): string[] {
   return [...new Set([...successes.filter(({ shape }) => shape !== undefined).map(nameOf), ...forms])];
 }
 
+const DONE_ALREADY = /duplicate|dedup|already|replay|idempotent/i;
+const NOT_DONE = /fail|error|declin|reject|refus|cancel|progress|pending|processing|running|retry|later/i;
+
+/** A success that only tells a repeat that it is one stands for the success of the first try. */
+function saysDoneAlready({ text = '' }: CallEvent): boolean {
+  const json = jsonIn(text);
+  const said =
+    json === undefined ? text : String(leavesOf(json).filter(([, value]) => value !== false && value !== ''));
+  const isDenied = leavesOf(json).some(([name, value]) => value === false && /(ok|success)$/i.test(name));
+  return DONE_ALREADY.test(said) && !NOT_DONE.test(said) && !isDenied;
+}
+
 /**
  * The last success of an order, if it may be none: only its status says that it is one, and it is not the usual answer.
  * `usual` is undefined in the run without faults, where only a redirect is in doubt. `sign` fits what is new in it.
@@ -125,8 +137,12 @@ export function doubtfulSuccess(
   const successes = requests.filter(
     ({ effect, verb, heard }) => effect === last?.effect && verb === last.verb && heard === 'ok',
   );
+  const isRepeat = (call: CallEvent) =>
+    requests.find(({ effect, verb }) => effect === call.effect && verb === call.verb) !== call;
   const isDoubtful = (call: CallEvent) =>
-    call.shape !== undefined && (usual === undefined ? isRedirect(call.status ?? 200) : !usual.includes(nameOf(call)));
+    call.shape !== undefined &&
+    (usual === undefined ? isRedirect(call.status ?? 200) : !usual.includes(nameOf(call))) &&
+    !(isRepeat(call) && saysDoneAlready(call));
   const call = successes.every(isDoubtful) ? successes.at(-1) : undefined;
   const [, sign] = [...(call?.shape ?? [])].find(([digest]) => !usual?.some((each) => each.includes(digest))) ?? [];
   return call && { call, sign };
