@@ -6,12 +6,12 @@ import { npm } from '../../installed.ts';
 
 export const EXAMPLES = fileURLToPath(new URL('../../../examples/effects', import.meta.url));
 
-export function installExamples(): void {
-  const [lock, installed] = [
-    join(EXAMPLES, 'package-lock.json'),
-    join(EXAMPLES, 'node_modules', '.installed-from.json'),
-  ];
+export const installExamples = (): void => installIn(EXAMPLES);
+
+export function installIn(folder: string): void {
+  const [lock, installed] = [join(folder, 'package-lock.json'), join(folder, 'node_modules', '.installed-from.json')];
   if (existsSync(installed) && readFileSync(installed).equals(readFileSync(lock))) return;
-  npm(['ci', '--prefer-offline'], EXAMPLES);
+  /** One of Vendure's dependencies asks for Node 22, and works on 20. */
+  npm(['ci', '--prefer-offline', '--engine-strict=false'], folder);
   copyFileSync(lock, installed);
 }
