@@ -33,6 +33,7 @@ actions:
   upgrade: { call: "POST /seats/{row}/upgrade", after: pay, makes: upgrade, retry: unless-booked }
   fee: { call: POST /fees, amount: 150 }
   overdraw: { call: POST /overdraw, atMost: 0 }
+  sweep: { run: node sweep.js, after: pay }
 books:
   upgrade: { call: "GET /carts/{cart}/upgrades" }
   charge: { call: "GET /carts/{cart}", state: /state, stands: [paid] }

@@ -3,7 +3,7 @@
  * a failure counts only from a fresh process, and a pass only from a process that has worked before and after it.
  * A *control* shows that: the run without faults, once more.
  */
-import type { FaultSchedule, Injection } from '../../search/faults.ts';
+import type { Injection } from '../../search/faults.ts';
 import type { Action, Spec } from './file/spec.ts';
 import { placeholdersIn } from './file/values.ts';
 import type { Job, Part } from './job.ts';
@@ -28,6 +28,15 @@ const isSound = (run: Run | undefined): run is Run => run?.broken.length === 0 &
 const callAt = ({ at }: Injection): string => at.slice(0, at.lastIndexOf('#'));
 const countOf = ({ points }: Run, call: string): number => points.filter((each) => each.call === call).length;
 const findingsOf = ({ harms }: Run): readonly string[] => harms.map((harm) => `${labelOf(harm)} ${harm.reason.code}`);
+
+/**
+ * Whether its first fault is at a call that a new process makes more often, as it does to fill a cache. A run that only
+ * learns points must see every such call of its action.
+ */
+function isCold({ schedule: [first], action }: Part, root: Run, control: Run): boolean {
+  const own = root.points.flatMap(({ call }) => (call.startsWith(`${action?.name}/`) ? [call] : []));
+  return (first === undefined ? own : [callAt(first)]).some((call) => countOf(root, call) !== countOf(control, call));
+}
 
 export class Reuse {
   private readonly spec: Spec;
@@ -67,7 +76,7 @@ export class Reuse {
     }
     const isReady = this.proven.has(job) && this.controls.has(action);
     if (!isReady && !(await this.passes(job, control))) return this.inVain();
-    if (this.isCold(schedule, root, this.controls.get(action))) return undefined;
+    if (isCold(part, root, this.controls.get(action) ?? root)) return undefined;
     const run = await job.playAgain(part);
     if (run === undefined) return this.inVain();
     /** A report shows the first schedule of each finding. Later ones are only counted. */
@@ -85,11 +94,6 @@ export class Reuse {
     this.controls.set(control.action, run);
     this.proven.add(job);
     return true;
-  }
-
-  /** Whether its first fault is at a call that a new process makes more often, as it does to fill a cache. */
-  private isCold([first]: FaultSchedule, root: Run, control = root): boolean {
-    return first !== undefined && countOf(root, callAt(first)) !== countOf(control, callAt(first));
   }
 
   private inVain(): undefined {

@@ -4,7 +4,7 @@ import { type Point, shapeOf } from '../../search/tree.ts';
 import { missedIn } from './file/lookups.ts';
 import type { Spec } from './file/spec.ts';
 import type { Part } from './job.ts';
-import { needsActions, partnersOf, pointOf } from './subjects/partners.ts';
+import { needsPreparation, partnersOf, pointOf } from './subjects/partners.ts';
 import { excused, type Run } from './subjects/run.ts';
 
 type Play = (part: Part) => Promise<Run | undefined>;
@@ -25,23 +25,25 @@ export async function playRoot(spec: Spec, jobs: number, play: Play): Promise<Ru
 function unlessMisnamed(bad: Run, runs: readonly Run[]): Run {
   const names = { found: runs.flatMap((run) => run.names.found), missed: bad.names.missed };
   const [miss] = missedIn([names]);
+  const failure = bad.harms.find(({ rule }) => rule === 'EFFECT-WORKS');
+  const seen = failure === undefined ? '' : `. It may only follow from this: ${failure.harm}; ${failure.cause}`;
   return miss?.isDecisive === true && bad.broken.length > 0
-    ? excused({ ...bad, names }, 'adapter', miss.text)
+    ? excused({ ...bad, names }, 'adapter', `${miss.text}${seen}`)
     : { ...bad, names };
 }
 
-/** Learns at which calls a rival can meet an action once the rival's own earlier actions are done. */
+/** Learns where a partner can meet an action once the partner's own steps and earlier actions are done. */
 async function withPartners(root: Run, spec: Spec, jobs: number, play: Play): Promise<Run> {
   const pairs = spec.actions.flatMap((action) =>
     partnersOf(action, spec)
-      .filter((partner) => partner.faults.includes('rival') && needsActions(partner, action, spec))
+      .filter((partner) => partner.faults.length > 0 && needsPreparation(partner, action, spec))
       .map((partner) => ({ action, partner })),
   );
   const others = await pooled(pairs, jobs, async ({ action, partner }) => {
     const run = await play({ schedule: [], root, action, beside: partner.name });
-    const isMet = ({ call, faults }: Point) =>
-      faults.includes('rival') && call.startsWith(`${action.name}/`) && call.endsWith(pointOf('', partner));
-    return run?.unjudged === null ? { run, isMet } : undefined;
+    const isMet = ({ call }: Point) => call.startsWith(`${action.name}/`) && call.endsWith(pointOf('', partner));
+    const unmet = `${partner.name} never met ${action.name}: beside it, a step or an action before ${action.name} is refused`;
+    return run?.unjudged === null ? { run, isMet, warnings: run.points.length === 0 ? [unmet] : [] } : undefined;
   });
   return {
     ...root,
@@ -49,6 +51,7 @@ async function withPartners(root: Run, spec: Spec, jobs: number, play: Play): Pr
       ...root.points.filter((point) => !others.some(({ isMet }) => isMet(point))),
       ...others.flatMap(({ run, isMet }) => run.points.filter(isMet)),
     ],
+    warnings: [...root.warnings, ...others.flatMap(({ warnings }) => warnings)],
     tables: Object.assign({}, root.tables, ...others.map(({ run }) => run.tables)),
   };
 }

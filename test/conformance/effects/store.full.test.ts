@@ -58,3 +58,17 @@ describe('a worker that sends the receipt after the answer', () => {
     expect([exitCode, text]).toEqual([3, expect.stringContaining('the worker exited with 1: no queue')]);
   });
 });
+
+it.each([
+  ['', []],
+  ['marksFirst', ['SAGA-SUCCESS.mail']],
+])('a job that is an action is killed at its calls, and meets the others: "%s" breaks %j', async (MUTANT, broken) => {
+  const { result, exitCode, text } = await files.tested({
+    ...STORE,
+    env: { MUTANT },
+    effects: { ...STORE.effects, mail: { at: 'bank', do: 'POST /mails' } },
+    actions: { pay: STORE.actions?.pay, mail: { run: 'node store.mjs once', after: 'pay' } },
+    ...only('kill-before', 'overlap', 'rival'),
+  });
+  expect([failedIn(result), exitCode], text).toEqual([broken, broken.length]);
+});

@@ -8,6 +8,11 @@ export const FLOWS = {
     cause: '{partner} came after {action}, and was acted on: likely it does not check what has happened before',
     fix: 'check the state on this path too, and refuse the request or change nothing if the state rules it out',
   },
+  'met/ignored': {
+    cause:
+      '{partner} came after {action}, and got a success without its effect: likely it was taken for a repeat, or the state after {action} was taken for final',
+    fix: 'carry it out also after {action}, or refuse it',
+  },
   'met/rival': {
     cause: '{partner} ran while {action} waited at {call}: likely {action} went on with what it had read before',
     fix: GUARD,

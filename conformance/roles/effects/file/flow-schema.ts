@@ -27,6 +27,7 @@ const action = z.strictObject({
   ...request,
   ...MEANINGS,
   keep,
+  run: command.optional().describe('A command, such as a nightly job, in place of `call`.'),
   after: names.describe('The actions that must be done first.'),
   holds: names.describe('The effects that are held once it is done.'),
   makes: names.describe('The effects that stand once it is done.'),

@@ -36,7 +36,9 @@ export function flowsOf(file: EffectsFile): Pick<Spec, 'given' | 'actions' | 'bo
     actions: Object.entries(actions).map(([name, action]) => ({
       name,
       place: ['actions', name],
-      routes: [routeFrom('do', { ...action, amount: undefined })],
+      routes: [
+        { ...routeFrom('do', { ...action, amount: undefined }), ...(action.run && { method: 'runs', path: name }) },
+      ],
       after: [action.after ?? []].flat(),
       claims: claimsOf(name, action, file),
       atMost: action.atMost,
@@ -151,7 +153,7 @@ export function checkFlows(spec: Spec, problem: Problem): void {
       );
       const isTool = spec.mcp !== undefined && at === undefined;
       problem(
-        route.method !== '' && isTool !== (route.method === TOOL),
+        route.method !== '' && route.run === undefined && isTool !== (route.method === TOOL),
         place,
         isTool ? 'An MCP server has tools, not routes.' : 'Only an MCP server has tools.',
         isTool ? 'Write "tool".' : 'Write "call".',

@@ -219,6 +219,7 @@ export class ActionRun implements Play {
       fault,
       request: this.tested.effect.name,
       partner: partner.name,
+      makes: [...partner.action.claims].flatMap(([effect, state]) => (state === 'stands' ? [effect] : [])),
       copyOf: COPY_OF[partner.kind],
       label,
     };

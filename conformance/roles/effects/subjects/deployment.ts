@@ -20,6 +20,8 @@ export class Deployment {
   victim: Program | undefined;
   /** The latest start of a server's worker. */
   worker: Program | undefined;
+  /** The starts of actions that are commands. */
+  readonly commands: Program[] = [];
   /** Work of one run has come after that run's end, so no later run here can be trusted. */
   isMixed = false;
   /** What the names and ids of earlier runs contain. */

@@ -104,6 +104,8 @@ export function listed(
   });
   const { state } = list;
   const words = state === undefined ? [] : items.map((item) => asText(pointedAt(item, state)) ?? 'no state');
-  const count = `${items.length === 0 ? 'no' : items.length} ${effect} for ${subject}`;
+  /** The name of a book may be that of a state, so what does not count there is not counted in its text either. */
+  const { length } = place === undefined ? items : changes;
+  const count = `${length === 0 ? 'no' : length} ${effect} for ${subject}`;
   return { changes, text: words.length === 0 ? count : `${count} (${words.join(', ')})` };
 }

@@ -20,9 +20,12 @@ const MEETINGS: readonly Meeting[] = ['followed', 'rival', 'together'];
 export const mayRepeat = ({ idempotent }: Action, { key, kind }: Spec): boolean =>
   idempotent ?? (key !== undefined || kind !== 'mcp');
 
-/** Whether actions are taken only for the partner's sake. They may send the action down another path than it takes alone. */
-export const needsActions = ({ kind, action: own }: Partner, action: Action, spec: Spec): boolean =>
-  actionsBefore(own, spec).some((each) => kind === 'other customer' || !actionsBefore(action, spec).includes(each));
+/** Whether steps or actions are taken only for the partner's sake. They may send the action down another path. */
+export function needsPreparation({ kind, action: own }: Partner, action: Action, spec: Spec): boolean {
+  if (kind === 'other customer') return own.after.length > 0 || spec.given.some(({ once }) => once !== true);
+  const isFurther = actionsBefore(own, spec).some((each) => !actionsBefore(action, spec).includes(each));
+  return kind === 'own' && (isFurther || spec.given.some(({ before }) => before === own.name));
+}
 
 /** An action that must come after this one is no partner: that order is the other action's own run. */
 export function partnersOf(action: Action, spec: Spec): readonly Partner[] {

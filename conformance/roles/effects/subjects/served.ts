@@ -3,6 +3,7 @@ import { checkSigning } from '../file/provider-checks.ts';
 import type { Spec } from '../file/spec.ts';
 import { ActionRun } from './actions.ts';
 import { type ClientOf, httpClient } from './client.ts';
+import { withCommands } from './commands.ts';
 import { mcpClient } from './mcp-client.ts';
 import { ServerRun } from './server.ts';
 import type { Problem, Subject } from './subject.ts';
@@ -12,7 +13,9 @@ const idle = { outcome: 'Remove it.', allOrNone: 'Remove it.' };
 const playOf =
   (clientOf: ClientOf): Subject['open'] =>
   (stage) =>
-    stage.action === undefined ? new ServerRun(stage, clientOf) : new ActionRun(stage, clientOf, stage.action);
+    stage.action === undefined
+      ? new ServerRun(stage, clientOf)
+      : new ActionRun(stage, withCommands(clientOf), stage.action);
 
 export const SERVICE: Subject = {
   title: 'service',

@@ -326,7 +326,8 @@ export class Stage implements Host {
   async kill(): Promise<void> {
     const { victim } = this;
     if (victim !== undefined && !victim.isKilled && victim.exit === undefined) this.note('crash', 'is killed');
-    await Promise.all([victim?.kill(), this.deployment.worker?.kill()]);
+    const { worker, commands } = this.deployment;
+    await Promise.all([victim, worker, ...commands].map((program) => program?.kill()));
   }
 
   record(event: Event): void {

@@ -26,7 +26,9 @@ export function judgeActions(run: ActionsRun): ActionsVerdict {
   const ofRun = RULES.flatMap((rule) => (RULE[rule].judgeActions?.(run) ?? []).map((breach) => ({ ...breach, rule })));
   const [first, ...consequences] = [...ofCustomers.flatMap(({ harms }) => harms), ...ofRun];
   const harmed = ofCustomers.find(({ harms }) => harms.length > 0)?.customer.name;
-  const unclear = run.attempts.filter((attempt) => isOpen(attempt) && attempt.isPending !== true);
+  const unclear = run.attempts.filter(
+    (attempt) => isOpen(attempt) && attempt.isPending !== true && attempt.effect.atMost !== 0,
+  );
   return {
     harms: first === undefined ? [] : [{ ...first, ...whyMet(run, first) }],
     consequences,

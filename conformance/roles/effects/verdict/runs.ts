@@ -87,6 +87,8 @@ export interface Met {
   readonly fault: 'followed' | 'together' | 'rival';
   readonly request: string;
   readonly partner: string;
+  /** The effects that the partner makes. */
+  readonly makes: readonly string[];
   /** What the partner repeats, if it is a copy. */
   readonly copyOf: string | undefined;
   readonly label: string;

@@ -1,4 +1,4 @@
-// A store on PostgreSQL that pays, refunds and cancels, as a server or, with "work", as the worker that sends its receipts.
+// A store on PostgreSQL that pays, refunds and cancels, as a server or, with "work" or "once", as the job that sends its receipts.
 // MUTANT chooses a fault. START_MS slows its start, and STATEMENTS pads a payment with statements, as a large framework does.
 import { appendFileSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -76,6 +76,7 @@ async function sendReceipts() {
     if (MUTANT === 'marksFirst') await mark(id);
     const { status } = await post(`${BANK_URL}/mails`, `${id}-mail`, { order: id });
     if (status === 200) await mark(id);
+    else if (process.argv[2] === 'once') process.exit(1);
     else await sleep(1_000);
   }
 }
@@ -85,6 +86,7 @@ if (process.argv[2] === 'setup') {
     create table log (id text references orders); create table settings as select 1 as value; create table stock as select 1 as free`);
   process.exit(0);
 }
+if (process.argv[2] === 'once') await sendReceipts().then(() => process.exit(0));
 while (process.argv[2] === 'work')
   await sendReceipts()
     .catch(() => {})

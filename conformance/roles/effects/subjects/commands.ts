@@ -1,0 +1,30 @@
+/** An action may be a command, such as a nightly job. It is sent like a request, and its exit is its answer. */
+import { jsonIn } from '../file/values.ts';
+import { type Answer, type ClientOf, type Message, NO_ANSWER, type Sending } from './client.ts';
+import type { Stage } from './stage.ts';
+
+function started(stage: Stage, command: string, { values }: Message): Sending {
+  const program = stage.start(command, stage.spec.server?.env ?? {}, values);
+  stage.deployment.commands.push(program);
+  program.process.child.stdin?.end();
+  const answer = program.exited.then(({ code }): Answer => {
+    const text = code === 0 ? program.process.output.stdout : program.said;
+    return code === null ? NO_ANSWER : { status: code === 0 ? 200 : 500, text, json: jsonIn(text) };
+  });
+  return { answer, hangUp: () => void program.kill() };
+}
+
+export const withCommands =
+  (clientOf: ClientOf): ClientOf =>
+  (stage, server) => {
+    const client = clientOf(stage, server);
+    return {
+      isMcp: client.isMcp,
+      open: () => client.open(),
+      isIdempotent: (route) => client.isIdempotent(route),
+      async prepare(message) {
+        const { run } = message.route;
+        return run === undefined ? client.prepare(message) : () => started(stage, run, message);
+      },
+    };
+  };
