@@ -16,7 +16,7 @@ export const shapeOf = (text: string): string =>
 export function nameOf(shape: string): string {
   if (shape.length <= MAX_NAME) return shape;
   const digest = createHash('sha256').update(shape).digest('hex').slice(0, 6);
-  return `${shape.replace(/^(select) .*? (from )/i, '$1 … $2').slice(0, MAX_NAME)}… (${digest})`;
+  return `${shape.replace(/^(select) .*? (?<!extract\(\S+ )(from )/i, '$1 … $2').slice(0, MAX_NAME)}… (${digest})`;
 }
 
 /** `upkeep`: drivers and pools send it when they like, and it changes no data. */
