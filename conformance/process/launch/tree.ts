@@ -4,7 +4,7 @@
  * environment. On other systems no process is found, and only the group can be killed.
  */
 import { randomInt } from 'node:crypto';
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 
 /** The limit in KiB. */
 export type Tag = number;
@@ -45,7 +45,9 @@ export const signal = (pid: number, name: NodeJS.Signals): void => void attempt(
 export function pidsFrom(first: number): readonly number[] {
   const latest = Number(procFile('loadavg').split(' ')[4]);
   if (latest >= first && latest - first < FEW_PIDS)
-    return Array.from({ length: latest - first + 1 }, (_, index) => first + index);
+    return Array.from({ length: latest - first + 1 }, (_, index) => first + index).filter((pid) =>
+      existsSync(`/proc/${pid}`),
+    );
   return (attempt(() => readdirSync('/proc')) ?? [])
     .map(Number)
     .filter((pid) => pid >= first || (latest < first && pid <= latest));

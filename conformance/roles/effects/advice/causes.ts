@@ -286,7 +286,11 @@ const MISSING = {
 } as const;
 
 const SERVED = {
-  'served/race': { cause: 'commit and abort arrived together, and both were acted on', fix: ATOMIC },
+  'served/race': {
+    cause: 'commit and abort arrived together, and both were acted on',
+    fix: ATOMIC,
+    follows: 'served/opposite',
+  },
   'served/opposite': {
     cause: '{request} came after the opposite decision, and was acted on: likely the state is not checked',
     fix: 'refuse a commit after an abort, and an abort after a commit, and change nothing then',

@@ -33,6 +33,6 @@ export function followsFrom(reason: Advice['reason'], other: Advice['reason']): 
   const row = (REASONS as Readonly<Record<string, Row | undefined>>)[reason.code];
   return (
     row?.follows === other.code &&
-    ['request', 'action', 'partner'].every((name) => reason.facts[name] === other.facts[name])
+    ['request', 'action', 'partner'].every((name) => [undefined, other.facts[name]].includes(reason.facts[name]))
   );
 }
