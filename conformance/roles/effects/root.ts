@@ -18,7 +18,8 @@ export async function playRoot(spec: Spec, jobs: number, play: Play): Promise<Ru
   const bad = runs.find(({ broken, unjudged }) => broken.length > 0 || unjudged !== null);
   if (bad !== undefined) return unlessMisnamed(bad, runs);
   const root = joined(runs);
-  return root && withPartners(root, spec, jobs, play);
+  /** A further job would first have to start its own process. */
+  return root && withPartners(root, spec, Math.min(jobs, parts.length), play);
 }
 
 /** A program that fails without faults is not blamed if the file has a name that none of the runs has found. */
