@@ -59,7 +59,7 @@ export const COMMANDS: Readonly<Record<string, Listed>> = {
   },
   learn: {
     task: TEST,
-    description: 'draft the file for `test effects` from a script, test, HAR or OpenAPI',
+    description: 'draft an effects file from a script, a test, HAR or OpenAPI',
     load: async () => (await import('../commands/learn.ts')).learnCommand(),
   },
   schema: {
