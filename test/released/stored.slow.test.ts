@@ -1,6 +1,7 @@
 /** What the releases stored opens whole, and is never taken for a pass of this release. */
-import { cpSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, test } from 'vitest';
 import { openedFailure } from '../../bin/commands/explore/opened-failure.ts';
 import { formatted, PLAIN, RUN_FORMATS, type RunRecord } from '../../reports/index.ts';
@@ -15,7 +16,7 @@ import { ASSETS } from '../reports/html/assets.ts';
 import { RELEASES, type Release, storedFiles, unpack } from './stored.ts';
 import { keysOfValue } from './surface.ts';
 
-const folders = { '930e9c1': folder(), '9d641e7': folder(), '17cb4506': folder() } satisfies Record<Release, Folder>;
+const folders = Object.fromEntries(RELEASES.map((release) => [release, folder()])) as Record<Release, Folder>;
 for (const release of RELEASES) unpack(release, folders[release].path);
 afterAll(() => {
   for (const release of RELEASES) folders[release].remove();
@@ -255,4 +256,47 @@ describe('the files of 17cb4506', () => {
     const { code, out } = run(GATE, ...records('effects-broken'));
     expect([code, out]).toEqual([2, expect.stringContaining('is of finality 0.2.0')]);
   });
+});
+
+describe('the files of 178726fc', () => {
+  const { path, run, keysGone } = inFolderOf('178726fc');
+  /** The wallet imports `pg`. */
+  symlinkSync(fileURLToPath(new URL('../../node_modules', import.meta.url)), join(path, 'node_modules'));
+  const WALLET = 'test effects documents/wallet.effects.yaml';
+  const GATE = 'gate --policy policy.json --baseline baseline.json --today 2027-01-01';
+
+  test('the gate reads the records, and asks for runs of this release', () => {
+    const { code, out } = run(GATE, ...records('effects-broken', 'system-held'));
+    expect([code, out]).toEqual([2, expect.stringContaining('is of finality 0.3.0')]);
+  });
+
+  test.each([
+    ['agree-7c6d1dac6b', 'two-phase-hasty'],
+    ['agree-ac6a33563c', 'two-phase-hasty'],
+    ['commits-124698da55', 'never-aborts'],
+    ['GATE-RELEASE-78e0740e38', 'patience-frees'],
+    ['SAGA-UNKNOWN-1fb0117153', 'deadline-fails-the-step'],
+  ])('%s still fails under %s', (failure, draft) => {
+    const { code, out } = run(`replay failures/${failure}.json --draft documents/${draft}.ts`);
+    expect([code, out]).toEqual([1, expect.stringContaining('STILL FAILS')]);
+  });
+
+  test('the failure with a rival at a statement still fails', () => {
+    const { code, out } = run(`${WALLET} --schedule failures/SAGA-DOUBLE-03202f6bde.json`);
+    expect([code, out]).toEqual([1, expect.stringContaining('SAGA-DOUBLE')]);
+  });
+
+  if (byLevel({ run: false, full: true })) {
+    test('the application and the system get their verdicts, and policy and baseline accept them', () => {
+      const wallet = run(`${WALLET} --depth 1 --events wallet --json`);
+      expect([wallet.code, keysGone('json/effects-broken.json', wallet.out)]).toEqual([1, []]);
+      const system = run('verify documents/two-phase.ts --events system --json');
+      expect([system.code, keysGone('json/system-held.json', system.out)]).toEqual([0, []]);
+      expect(run(GATE, 'wallet', 'system')).toMatchObject({ code: 0 });
+    });
+
+    test('a learned file is played', () => {
+      expect(run('test effects documents/learned.effects.json --depth 1 --fail-fast')).toMatchObject({ code: 1 });
+    });
+  }
 });

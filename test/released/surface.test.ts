@@ -12,6 +12,8 @@ const ENTRY_POINTS: Readonly<Record<string, string>> = {
   './a2a': 'model/delegation/extension.ts',
   './coordinator': 'conformance/roles/coordinator/reference/coordinator.ts',
   './log': 'conformance/roles/log/stores/open-log.ts',
+  './sink': 'conformance/roles/sink/reference/index.ts',
+  './machines': 'model/plain/index.ts',
   './fast-check': 'runs/fast-check/index.ts',
 };
 
