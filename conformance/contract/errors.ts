@@ -23,3 +23,26 @@ export function isDefinite({ code, data }: RpcError): boolean {
   if (data?.kind !== undefined) return data.kind === 'definite';
   return code === ERROR_CODES.definite || code === ERROR_CODES.parseError || (code <= -32600 && code >= -32602);
 }
+
+/**
+ * An implementation throws it to answer with an error. The harness throws it at the implementation's own calls for the
+ * same reason.
+ */
+export class Refusal extends Error {
+  readonly error: RpcError;
+  readonly code: number;
+  readonly data: RpcError['data'];
+
+  /**
+   * It has no stack trace: a refusal is a normal answer, and making the trace would take most of the time of a call.
+   */
+  constructor(error: RpcError) {
+    const { stackTraceLimit } = Error;
+    Error.stackTraceLimit = 0;
+    super(error.message);
+    Error.stackTraceLimit = stackTraceLimit;
+    this.error = error;
+    this.code = error.code;
+    this.data = error.data;
+  }
+}

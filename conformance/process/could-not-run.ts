@@ -1,5 +1,5 @@
 /** Ways in which a case ends without a verdict on the implementation. */
-import type { Fault } from '../../properties/results/verdict.ts';
+import type { Fault } from '../../model/run-faults.ts';
 
 /** For a checkup of several processes, in which the one that has failed need not be the one that was asked last. */
 export interface Culprit {
@@ -20,6 +20,9 @@ export class CouldNotRun extends Error {
     this.culprit = culprit;
   }
 }
+
+/** It did not start; the message says why. */
+export class CannotStart extends Error {}
 
 /** The implementation has not answered a call in time, or has ended. */
 export class Unanswered extends CouldNotRun {

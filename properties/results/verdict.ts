@@ -3,19 +3,15 @@
  * decides how many observations a verdict needs.
  */
 import * as z from 'zod';
+import { FAULTS, type Fault } from '../../model/run-faults.ts';
 import type { Plain } from './plain.ts';
 
 export const PROPERTY_VERDICTS = ['held', 'violated', 'not exercised', 'not judged'] as const;
 export const propertyVerdictSchema = z.enum(PROPERTY_VERDICTS);
 export type PropertyVerdict = z.infer<typeof propertyVerdictSchema>;
 
-/**
- * Why a check could not run: the target does not work, its adapter does not follow the contract, the harness itself
- * failed, or the run reached a limit first (`--timeout`, `--fail-fast`, Ctrl-C), which says nothing about the target.
- */
-export const FAULTS = ['target', 'adapter', 'harness', 'limit'] as const;
+export { FAULTS, type Fault };
 export const faultSchema = z.enum(FAULTS);
-export type Fault = z.infer<typeof faultSchema>;
 
 export const checkVerdictSchema = z.discriminatedUnion('verdict', [
   z.object({ verdict: z.literal('passed') }),

@@ -1,44 +1,11 @@
 /** An implementation in this process: an object that answers methods. A crash forgets the object and keeps its disk. */
-import { ERROR_CODES, type RpcError } from '../../contract/errors.ts';
+import { ERROR_CODES, Refusal, type RpcError } from '../../contract/errors.ts';
+import type { TargetHost } from '../../contract/target-host.ts';
 import { cloned } from '../wire/cloned.ts';
 import type { Wire, WireEars } from '../wire/wire.ts';
 import type { Life, Target } from './target.ts';
 
-/**
- * An implementation throws it to answer with an error. The harness throws it at the implementation's own calls for the
- * same reason.
- */
-export class Refusal extends Error {
-  readonly error: RpcError;
-  readonly code: number;
-  readonly data: RpcError['data'];
-
-  /**
-   * It has no stack trace: a refusal is a normal answer, and making the trace would take most of the time of a call.
-   */
-  constructor(error: RpcError) {
-    const { stackTraceLimit } = Error;
-    Error.stackTraceLimit = 0;
-    super(error.message);
-    Error.stackTraceLimit = stackTraceLimit;
-    this.error = error;
-    this.code = error.code;
-    this.data = error.data;
-  }
-}
-
-export interface TargetHost {
-  /** A folder that outlives a crash. */
-  readonly dataDir: string;
-  /**
-   * The same in memory, for an implementation that needs no files. Do not change a value after it was set: it counts as
-   * written.
-   */
-  readonly disk: Map<string, unknown>;
-  /** `log.*` and `world.*`; throws {@link Refusal}. */
-  call(method: string, params: object): Promise<unknown>;
-  notify(method: string, params: object): void;
-}
+export { Refusal, type TargetHost };
 
 export interface TargetObject {
   /** May throw {@link Refusal}. */

@@ -95,5 +95,4 @@ export interface Network {
   restore(to: 'primary' | 'standby'): void;
 }
 
-/** It did not start; the message says why. */
-export class CannotStart extends Error {}
+export { CannotStart } from '../could-not-run.ts';

@@ -1,6 +1,5 @@
 /** Lies between a client library and its server, on a port of this machine. It knows no protocol, so it carries TLS too. */
 import { connect, createServer, type Server, type Socket } from 'node:net';
-import type { Network } from './target.ts';
 
 export interface TcpAddress {
   readonly host: string;
@@ -15,7 +14,7 @@ export const addressText = (at: Address): string =>
 
 export type Relay = (bytes: Buffer, into: Socket) => void;
 
-export class TcpProxy implements Network {
+export class TcpProxy {
   primary: Address;
   carried = 0;
   private readonly standby: Address | undefined;

@@ -1,10 +1,9 @@
 /** Hooks by the name of their target. The sidecar and the suite both reach them through `connect`. */
 import { dirname, resolve } from 'node:path';
 import type { DocumentKind } from '../../../../model/files/document.ts';
-import { unlessEnded } from '../../../process/could-not-run.ts';
+import { CannotStart, unlessEnded } from '../../../process/could-not-run.ts';
 import type { Launch } from '../../../process/launch/process.ts';
 import { moduleAt } from '../../../process/targets/module.ts';
-import { CannotStart } from '../../../process/targets/target.ts';
 import { filledText } from '../../effects/file/values.ts';
 import type { HookCall, HookName, Hooks } from '../reference/hooks.ts';
 import type { HooksFile } from './file.ts';

@@ -1,11 +1,10 @@
 /** A command of the vendor's: hooks over HTTP or stdio, or a service. If it has ended, the next call starts it again. */
 import { excerpt } from '../../../../model/excerpt.ts';
 import { within } from '../../../process/clock.ts';
-import { unlessEnded } from '../../../process/could-not-run.ts';
+import { CannotStart, unlessEnded } from '../../../process/could-not-run.ts';
 import { type Launch, Process } from '../../../process/launch/process.ts';
 import { asOneProcess } from '../../../process/launch/shell.ts';
 import { freePort } from '../../../process/targets/free-port.ts';
-import { CannotStart } from '../../../process/targets/target.ts';
 import { isListening } from '../../../process/targets/tcp-proxy.ts';
 import { Lines } from '../../../process/wire/lines.ts';
 import { answerIn, type Heard, lineFor, type Transport } from './wire.ts';

@@ -1,6 +1,5 @@
 /** What the sink answers. */
-import { ERROR_CODES } from '../../../contract/errors.ts';
-import { Refusal } from '../../../process/targets/in-process.ts';
+import { ERROR_CODES, Refusal } from '../../../contract/errors.ts';
 import type { Entry } from './journal.ts';
 
 export interface Answer {

@@ -1,7 +1,6 @@
 /** A sink that keeps every clause: the methods of the contract, and what it does after a crash. */
-import { ERROR_CODES } from '../../../contract/errors.ts';
+import { ERROR_CODES, Refusal } from '../../../contract/errors.ts';
 import { readMessage } from '../../../contract/read-as.ts';
-import { Refusal } from '../../../process/targets/in-process.ts';
 import { type Capabilities, SINK_METHODS, type SinkMethod, type SinkParams } from '../contract/methods.ts';
 import { type Answer, codeOf, noMethod, notNow, rejected } from './answers.ts';
 import { Clock } from './clock.ts';

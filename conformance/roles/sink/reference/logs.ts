@@ -2,8 +2,7 @@
 import type { IncomingMessage } from 'node:http';
 import { json } from 'node:stream/consumers';
 import type { DecisionLog, Register } from '../../../contract/decision-log.ts';
-import type { RpcError } from '../../../contract/errors.ts';
-import { Refusal } from '../../../process/targets/in-process.ts';
+import { Refusal, type RpcError } from '../../../contract/errors.ts';
 import type { SinkOptions } from './options.ts';
 
 export interface Callee {

@@ -1,6 +1,6 @@
 /** The kit in the harness's process: on the log, the provider and the disk that the harness plays. */
-import { isDefinite } from '../../../contract/errors.ts';
-import { Refusal, type TargetHost } from '../../../process/targets/in-process.ts';
+import { isDefinite, Refusal } from '../../../contract/errors.ts';
+import type { TargetHost } from '../../../contract/target-host.ts';
 import type { HookAnswer, Hooks } from './hooks.ts';
 import { GRACE_MS, type JournalStore, type Outside, type Row } from './options.ts';
 import { KitUnderTest } from './under-test.ts';
