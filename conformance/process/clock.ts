@@ -22,6 +22,9 @@ export function watchLateness(): { end(): number } {
 /** ms since the epoch, and never backwards. */
 export const wallTime = (): number => Math.round(performance.timeOrigin + performance.now());
 
+/** ms since the epoch, as the machine shows them now: it follows every step of that clock, unlike `wallTime`. */
+export const machineTime = (): number => Date.now();
+
 /** Whole seconds since the epoch, as APIs give them; and such a time in ISO 8601. */
 export const unixTime = (): number => Math.floor(wallTime() / 1000);
 export const isoTime = (seconds: number): string => new Date(seconds * 1000).toISOString();

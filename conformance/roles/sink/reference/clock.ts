@@ -1,15 +1,18 @@
-import { wallTime } from '../../../process/clock.ts';
+import { machineTime, preciseTime } from '../../../process/clock.ts';
 import type { SinkClock } from './options.ts';
 
-/** A timer of Node.js fires at once if it is set for more than 2^31 ms. */
-const LONGEST_WAIT_MS = 3_600_000;
+/** A timer of Node.js does not notice that the clock is set, so a long wait is made of short ones. */
+const LONGEST_WAIT_MS = 5_000;
 
+/** If the clock is set back, a timer still fires after the time that it was to wait. The sink then sees what is due. */
 export const MACHINE_CLOCK: SinkClock = {
-  now: wallTime,
+  now: machineTime,
   at(time, fire) {
-    const wait = () => setTimeout(look, Math.max(0, Math.min(time - wallTime(), LONGEST_WAIT_MS)));
+    const atLatest = preciseTime() + time - machineTime();
+    const left = () => Math.min(time - machineTime(), atLatest - preciseTime());
+    const wait = () => setTimeout(look, Math.max(0, Math.min(left(), LONGEST_WAIT_MS)));
     const look = () => {
-      if (wallTime() >= time) fire();
+      if (left() <= 0) fire();
       else timer = wait();
     };
     let timer = wait();
@@ -31,6 +34,11 @@ export class Clock {
 
   set(time: number): void {
     this.time = time;
+  }
+
+  /** When a retry is due. One that lies further ahead than any pause was planned before the clock was set back. */
+  dueTime(retryAt: number): number {
+    return this.source !== undefined && retryAt > this.nextRetry() ? 0 : retryAt;
   }
 
   nextRetry(): number {

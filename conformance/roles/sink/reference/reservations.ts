@@ -33,6 +33,6 @@ export class Reservations extends Part<Ports> {
 
   async retryDue(child: Child): Promise<void> {
     const { journal, clock } = this.sink;
-    for (const owed of journal.owedBy(child)) if (owed.retryAt <= clock.now()) await this.release(owed);
+    for (const owed of journal.owedBy(child)) if (clock.dueTime(owed.retryAt) <= clock.now()) await this.release(owed);
   }
 }

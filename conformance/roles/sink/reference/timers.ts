@@ -11,7 +11,10 @@ interface Timer {
   readonly at: number;
 }
 
-const dueAt = ({ state, deadline, retryAt }: Entry): number => retryAt ?? (state === 'PREPARED' ? deadline : Infinity);
+function dueAt({ state, deadline, retryAt }: Entry, clock: Ports['clock']): number {
+  if (retryAt !== null) return clock.dueTime(retryAt);
+  return state === 'PREPARED' ? deadline : Infinity;
+}
 
 /** The answer of one turn leaves before the next turn acts, or it would tell of a state that is over. */
 const answered = (): Promise<void> => new Promise((resolve) => process.nextTick(resolve));
@@ -51,7 +54,10 @@ export class Timers extends Part<Ports & Phases> {
     const { journal, clock } = this.sink;
     if (clock.source === undefined) return;
     const [key, entry] = [journal.keyOf(child), journal.get(child)];
-    const at = Math.min(entry ? dueAt(entry) : Infinity, ...journal.owedBy(child).map(({ retryAt }) => retryAt));
+    const at = Math.min(
+      entry ? dueAt(entry, clock) : Infinity,
+      ...journal.owedBy(child).map(({ retryAt }) => clock.dueTime(retryAt)),
+    );
     this.armed.get(key)?.();
     this.armed.delete(key);
     if (at === Infinity || this.isStopped) return;
@@ -81,7 +87,7 @@ export class Timers extends Part<Ports & Phases> {
   earliest(until: number): readonly Timer[] {
     const { journal, clock } = this.sink;
     const due = [
-      ...journal.all().map((child) => ({ child, at: dueAt(child) })),
+      ...journal.all().map((child) => ({ child, at: dueAt(child, clock) })),
       ...[...journal.owed.values()].map((child) => ({ child, at: child.retryAt })),
     ].filter(({ at }) => at <= until);
     const first = Math.max(clock.now(), Math.min(...due.map(({ at }) => at)));
@@ -93,7 +99,7 @@ export class Timers extends Part<Ports & Phases> {
     return this.unattended(child, async () => {
       await reservations.retryDue(child);
       const entry = journal.get(child);
-      if (entry === undefined || dueAt(entry) > clock.now()) return;
+      if (entry === undefined || dueAt(entry, clock) > clock.now()) return;
       await (entry.state === 'POSTING' ? effects.post(entry) : decisions.timerFires(entry));
     });
   }
