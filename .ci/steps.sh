@@ -68,7 +68,7 @@ install_programs() {
   # Only .ci/full runs examples/effects/charge.py.
   [ "${CHECKS:-}" != full ] || python3 -c 'import requests' 2>/dev/null || apt_install python3-requests
   # Only .ci/full runs examples/tryton, and programs on SQLite's shell.
-  [ "${CHECKS:-}" != full ] || command -v sqlite3 >/dev/null || apt_install sqlite3
+  command -v sqlite3 >/dev/null || apt_install sqlite3
   [ "${CHECKS:-}" != full ] || python3 -c 'import proteus, psycopg2, trytond.modules.stock' 2>/dev/null ||
     apt_install python3-psycopg2 tryton-server tryton-modules-stock tryton-proteus
   from_conda_forge temporal temporalio-cli=1.7.0

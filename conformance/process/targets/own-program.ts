@@ -33,7 +33,7 @@ function bundled(source: string, name: string): string {
     platform: 'node',
     target: 'node20',
     /** CommonJS, whose calls of `require` do not work in this format. */
-    external: ['express', 'node-sqlite3-wasm', 'pg'],
+    external: ['express', 'libsql', 'node-sqlite3-wasm', 'pg'],
   });
   mkdirSync(outdir, { recursive: true });
   for (const { path, contents } of outputFiles) {
