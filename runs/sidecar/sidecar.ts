@@ -81,7 +81,7 @@ function checkOptions({ log, keys, callers, tlsCert, tlsKey, host, underTest }: 
   if (missing.length > 0) throw usageError(`a sidecar needs ${missing.join(', ')}`, 'see finality sidecar --help');
   if (log?.startsWith('sqlite:'))
     throw usageError(
-      'a log in SQLite belongs to one process, and the coordinator must reach it too',
+      'a log in SQLite belongs to one machine, and the coordinator must reach it too',
       'serve it with the log server of examples/coordinator, and give its http:// URL',
     );
 }

@@ -10,7 +10,7 @@ export type { DecisionLog, Held, Register, Writer, Written } from '../../../cont
 const NAMESPACE = 'decisions';
 
 /**
- * `url`: `postgres://…`, `etcd://HOST:PORT`, or `sqlite:FILE` for a file that no other process opens. Every process that
+ * `url`: `postgres://…`, `etcd://HOST:PORT`, or `sqlite:FILE` for a file on a local disk. Every process that
  * opens the same URL has the same log. A call throws while the store is away, and later calls connect again.
  */
 export async function openDecisionLog(url: string): Promise<DecisionLog> {

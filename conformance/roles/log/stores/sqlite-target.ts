@@ -1,6 +1,6 @@
 /**
  * `sqlite:FILE` as a target: a process of its own, which is killed like any other. FILE only names the disk and is never
- * opened: SQLite as WebAssembly sees neither the locks nor the journal of native SQLite, and would damage it.
+ * opened, because it may hold the user's data.
  */
 import { existsSync, mkdtempSync, realpathSync, rmSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
