@@ -56,6 +56,8 @@ export interface Setting {
 export interface DecisionLog {
   readonly name?: string;
   readonly version?: string;
+  /** Its `registerId`, if each read and write proves that the store still has it. */
+  readonly identity?: string;
   /** All its data is in the folder that it was given, so a crash needs no other command. */
   readonly keepsInFolder?: boolean;
   /** The only write: it wins if the register is empty. */

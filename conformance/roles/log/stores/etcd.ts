@@ -3,9 +3,10 @@
 import type { Held, Register, Setting } from '../../../contract/decision-log.ts';
 import { sleep } from '../../../process/clock.ts';
 import { EtcdGateway } from './etcd-gateway.ts';
-import { closingOnError, messageOf, type Store, setting, unread } from './store.ts';
+import { closingOnError, IDENTITY, messageOf, type Store, setting, unread } from './store.ts';
 
 const encoded = (text: string): string => Buffer.from(text).toString('base64');
+const isNew = (key: string): object => ({ key, target: 'CREATE', result: 'EQUAL', create_revision: '0' });
 
 interface Range {
   readonly kvs?: readonly { readonly value: string }[];
@@ -58,7 +59,7 @@ export const ETCD: Store = {
           return { outcome: 'won' };
         }
         const { succeeded, responses } = await ask<Txn>('kv/txn', {
-          compare: [{ key, target: 'CREATE', result: 'EQUAL', create_revision: '0' }],
+          compare: [isNew(key)],
           success: [{ request_put: put }],
           failure: [{ request_range: { key } }],
         });
@@ -67,6 +68,21 @@ export const ETCD: Store = {
         return { outcome: 'refused', ...(found === 'EMPTY' ? {} : { value: found }) };
       },
       read: range,
+      lasting: {
+        async read(register) {
+          const success = [register, IDENTITY].map((each) => ({ request_range: { key: keyOf(each) } }));
+          const { responses: [own, named] = [] } = await ask<Txn>('kv/txn', { success });
+          return { held: heldIn(own?.response_range), identity: heldIn(named?.response_range).writer };
+        },
+        async write(register, entry, identity) {
+          const key = keyOf(register);
+          const named = encoded(JSON.stringify({ value: 'ABORT', writer: identity }));
+          const isSame = { key: keyOf(IDENTITY), target: 'VALUE', result: 'EQUAL', value: named };
+          const compare = [isNew(key), identity === undefined ? isNew(isSame.key) : isSame];
+          const success = [{ request_put: { key, value: encoded(JSON.stringify(entry)) } }];
+          return (await ask<Txn>('kv/txn', { compare, success })).succeeded === true;
+        },
+      },
       /** `0` is the character after `/`. */
       remove: () => ask('kv/deleterange', { key: encoded(`${prefix}/`), range_end: encoded(`${prefix}0`) }),
       close: async () => gateway.close(),

@@ -4,7 +4,17 @@ import { basename, dirname, join } from 'node:path';
 import type { Pool, PoolConfig } from 'pg';
 import type { Decision } from '../../../../model/names.ts';
 import type { Setting } from '../../../contract/decision-log.ts';
-import { type Connection, closingOnError, library, type Store, setting, unread } from './store.ts';
+import {
+  type Connection,
+  closingOnError,
+  type Lasting,
+  lastingSql,
+  library,
+  readIn,
+  type Store,
+  setting,
+  unread,
+} from './store.ts';
 import { tlsOptions } from './tls.ts';
 
 const SOCKET = '.s.PGSQL.';
@@ -67,12 +77,36 @@ export const POSTGRES: Store = {
       },
       read: async ({ compositeId, compositeDigest }) =>
         (await held(compositeId, compositeDigest)) ?? { value: 'EMPTY' },
+      lasting: lastingIn(pool, table),
       remove: async () => void (await pool.query(`DROP TABLE IF EXISTS ${table}`)),
-      settings: () => settingsOf(pool),
+      settings: async () =>
+        settingsIn((await pool.query(`${SETTINGS}, current_setting('synchronous_commit') AS commit`)).rows[0]),
       close: () => pool.end(),
     };
   },
 };
+
+/** A statement that is silent for so long fails, and the pool drops its connection. */
+const SILENT_MS = 5_000;
+/** For this transaction alone, so that it also holds behind a pooler. A stricter value stays. */
+const DURABLY = `set_config('synchronous_commit', replace(current_setting('synchronous_commit'), 'off', 'on'), true)`;
+
+function lastingIn(pool: Pool, table: string): Lasting {
+  const sql = lastingSql(table, '$');
+  const query = (text: string, ...values: string[]) => {
+    const timed = { text, values, query_timeout: SILENT_MS };
+    return pool.query(timed);
+  };
+  return {
+    read: async ({ compositeId, compositeDigest }) =>
+      readIn((await query(sql.read, compositeId, compositeDigest)).rows[0]),
+    async write({ compositeId, compositeDigest }, { value, writer }, identity = '') {
+      const text = `${sql.write} RETURNING ${DURABLY}`;
+      return (await query(text, compositeId, compositeDigest, value, writer, identity)).rowCount === 1;
+    },
+    settings: async () => settingsIn((await query(`${SETTINGS}, ${DURABLY} AS commit`)).rows[0]),
+  };
+}
 
 /** `pg` is told the real server, by which it looks into `.pgpass`, and gets sockets that lead to the proxy. */
 export function configOf({ user, password, database, params, proxy, server, tls }: Connection): PoolConfig {
@@ -101,7 +135,6 @@ export function configOf({ user, password, database, params, proxy, server, tls 
 const SETTINGS = `SELECT
   current_setting('fsync') AS fsync,
   current_setting('full_page_writes') AS pages,
-  current_setting('synchronous_commit') AS commit,
   current_setting('synchronous_standby_names') AS names,
   ARRAY(SELECT coalesce(sync_state, 'hidden') FROM pg_stat_replication) AS states,
   (SELECT count(*)::int FROM pg_replication_slots WHERE slot_type = 'physical' AND NOT active) AS away`;
@@ -111,8 +144,7 @@ type Shown = Readonly<Record<'fsync' | 'pages' | 'commit' | 'names', string>> & 
   readonly away: number;
 };
 
-async function settingsOf(pool: Pool): Promise<readonly Setting[]> {
-  const shown = (await pool.query(SETTINGS)).rows[0] as Shown;
+function settingsIn(shown: Shown): readonly Setting[] {
   const { fsync, pages, commit, names, states } = shown;
   const on = (name: string, value: string, isWrong: boolean, risk: string) =>
     setting(name, value, isWrong, risk, `set ${name} = on`);

@@ -3,6 +3,7 @@
 import type { Decision } from '../../../../model/names.ts';
 import type { DecisionLog, Register, Setting } from '../../../contract/decision-log.ts';
 import { openSqliteFile } from './sqlite-file.ts';
+import { type Lasting, lastingSql, readIn } from './store.ts';
 
 export const SQLITE_MISTAKES: Readonly<Record<string, string>> = {
   'read-then-write': 'reads the row, and writes it in a second step if there was none',
@@ -25,15 +26,29 @@ const SCHEMA =
 export async function openSqlite(
   file: string,
   mistake: string | undefined,
-): Promise<DecisionLog & { readonly version: string }> {
-  const { db, close } = await openSqliteFile(file, SCHEMA);
+): Promise<DecisionLog & { readonly version: string; readonly lasting: Lasting }> {
+  const { db, checkInPlace, close } = await openSqliteFile(file, SCHEMA);
   const insert = db.prepare('INSERT INTO decisions VALUES (?, ?, ?, ?) ON CONFLICT DO NOTHING');
   const select = db.prepare('SELECT value, writer FROM decisions WHERE id = ? AND digest = ?');
   const held = ({ compositeId, compositeDigest }: Register): Row | undefined => {
     const row = select.get([compositeId, compositeDigest]) as Row | undefined;
     return row && { value: row.value, writer: row.writer };
   };
+  const sql = lastingSql('decisions', '?');
+  const [reading, writing] = [db.prepare(sql.read), db.prepare(sql.write)];
   return {
+    lasting: {
+      async read({ compositeId, compositeDigest }) {
+        const row = reading.get([compositeId, compositeDigest]);
+        checkInPlace();
+        return readIn(row);
+      },
+      async write({ compositeId, compositeDigest }, { value, writer }, identity = '') {
+        const { changes } = writing.run([compositeId, compositeDigest, value, writer, identity]);
+        checkInPlace();
+        return changes === 1;
+      },
+    },
     version: String(Object(db.prepare('SELECT sqlite_version() AS version').get()).version),
     async write(register, value, { name }) {
       const row = [register.compositeId, register.compositeDigest, value, name];

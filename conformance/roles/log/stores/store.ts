@@ -1,9 +1,39 @@
 /** What all stores have in common. */
 
-import type { DecisionLog, Setting } from '../../../contract/decision-log.ts';
+import type { DecisionLog, Held, Register, Setting } from '../../../contract/decision-log.ts';
 import type { Address, TcpAddress } from '../../../process/targets/tcp-proxy.ts';
 import type { Tls, TlsDefaults } from './tls.ts';
 import type { StoreUrl, UrlDefaults } from './url.ts';
+
+/** The name of its writer is the identity of a lasting log. */
+export const IDENTITY: Register = { compositeId: 'the identity of this log', compositeDigest: 'none' };
+
+/** What a lasting log needs of its store. Each function is one atomic operation, and `identity` is undefined in a new log. */
+export interface Lasting {
+  read(register: Register): Promise<{ readonly held: Held; readonly identity: string | undefined }>;
+  /** Writes durably if the register is empty and the log has this identity. False if it has not written. */
+  write(register: Register, entry: Required<Held>, identity: string | undefined): Promise<boolean>;
+  /** If they differ from those of an ordinary connection. */
+  settings?(): Promise<readonly Setting[]>;
+}
+
+/** SQL for {@link Lasting}, whose parameters are id, digest, value, writer and identity. `read` gives exactly one row. */
+export function lastingSql(table: string, mark: '$' | '?'): Readonly<Record<'read' | 'write', string>> {
+  const identity = `SELECT writer FROM ${table} WHERE id = '${IDENTITY.compositeId}' AND digest = '${IDENTITY.compositeDigest}'`;
+  const row = `FROM ${table} WHERE id = ${mark}1 AND digest = ${mark}2`;
+  return {
+    read: `SELECT max(value) AS value, max(writer) AS writer, (${identity}) AS identity ${row}`,
+    /** Without NOT EXISTS it would wait for a DELETE of all rows, and then win by the identity that it saw before. */
+    write: `INSERT INTO ${table} SELECT ${mark}1, ${mark}2, ${mark}3, ${mark}4
+      WHERE coalesce((${identity}), '') = ${mark}5 AND NOT EXISTS (SELECT 1 ${row}) ON CONFLICT DO NOTHING`,
+  };
+}
+
+/** The row that `read` of {@link lastingSql} gives. */
+export function readIn(row: unknown): Awaited<ReturnType<Lasting['read']>> {
+  const { value, writer, identity } = Object(row);
+  return { held: value === null ? { value: 'EMPTY' } : { value, writer }, identity: identity ?? undefined };
+}
 
 export interface OpenStore extends Pick<DecisionLog, 'write' | 'read'> {
   /** Of the server, if it is not the store's title. */
@@ -15,6 +45,7 @@ export interface OpenStore extends Pick<DecisionLog, 'write' | 'read'> {
   /** What it has made, as a person would look for it: `the table finality_log_…`. */
   readonly namespace: string;
   settings(): Promise<readonly Setting[]>;
+  readonly lasting?: Lasting;
   /** Removes all that it has made. It may be called again after an error. */
   remove(): Promise<void>;
   close(): Promise<void>;

@@ -73,9 +73,8 @@ export async function createSink(options: SinkOptions): Promise<Sink> {
     const keys = checkedKeys(options.keys);
     if (typeof options.alert !== 'function')
       throw new Error('alert is missing: give a function that tells an operator');
-    const made = new Kit(
-      outsideOf(options, await reachLog(options.log, options.timeoutMs ?? TIMEOUT_MS), options.alert),
-    );
+    const log = await reachLog(options.log, options.timeoutMs ?? TIMEOUT_MS);
+    const made = new Kit({ ...outsideOf(options, log, options.alert), isLogAnObject: typeof options.log !== 'string' });
     made.handles.keys = keys;
     made.clock.source = options.clock ?? MACHINE_CLOCK;
     return made;

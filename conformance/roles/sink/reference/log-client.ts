@@ -45,7 +45,9 @@ export class LogClient extends Part<{ readonly outside: Outside; readonly journa
   isSameRegister(register: Register, registerId: unknown): boolean {
     const { registers } = this.sink.journal;
     if (typeof registerId !== 'string') return false;
-    if (!registers.has(registerKey(register))) registers.set(registerKey(register), registerId);
+    const first = registers.get(registerKey(register));
+    if (first === undefined || (first === '' && registerId !== '' && this.sink.outside.isLogAnObject))
+      registers.set(registerKey(register), registerId);
     return registers.get(registerKey(register)) === registerId;
   }
 

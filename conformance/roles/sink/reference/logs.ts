@@ -31,7 +31,8 @@ export async function calleeAt(url: string, timeoutMs: number): Promise<Callee> 
   };
 }
 
-function calleeOf(log: Pick<DecisionLog, 'read' | 'write'>, registerId: string): Callee {
+function calleeOf(log: Exclude<SinkOptions['log'], string>): Callee {
+  const registerId = log.identity ?? '';
   return {
     async call(method, params) {
       const { writer: name, compositeId, compositeDigest } = params as Register & { readonly writer: string };
@@ -46,13 +47,13 @@ function calleeOf(log: Pick<DecisionLog, 'read' | 'write'>, registerId: string):
 
 /** The store is opened by the first call that finds it running, so that a sink can post and release while it is away. */
 async function calleeInStore(url: string): Promise<Callee> {
-  const { identityOf, openDecisionLog } = await import('../../log/stores/open-log.ts');
+  const { openDecisionLog } = await import('../../log/stores/open-log.ts');
   if (!url.startsWith('sqlite:')) (await import('../../log/stores/reach.ts')).wayToLog(url);
   let log: DecisionLog | undefined;
   let opening: Promise<Callee> | undefined;
   async function open(): Promise<Callee> {
     log ??= await openDecisionLog(url);
-    return calleeOf(log, (await identityOf(log)) ?? '');
+    return calleeOf(log);
   }
   return {
     async call(method, params) {
@@ -66,8 +67,8 @@ async function calleeInStore(url: string): Promise<Callee> {
   };
 }
 
-/** A log that is given as an object stays open, and is trusted to be the same one at every start. */
+/** A log that is given as an object stays open. Without an `identity` it is trusted to be the same one at every start. */
 export async function reachLog(log: SinkOptions['log'], timeoutMs: number): Promise<Callee> {
-  if (typeof log !== 'string') return calleeOf(log, '');
+  if (typeof log !== 'string') return calleeOf(log);
   return /^https?:\/\//.test(log) ? calleeAt(log, timeoutMs) : calleeInStore(log);
 }

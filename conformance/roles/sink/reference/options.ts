@@ -44,7 +44,7 @@ export interface SinkOptions {
   readonly hooks: Hooks;
   readonly journal: JournalStore;
   /** One of `composite-finality/log`, or its URL; or the `http(s)://` URL of a log that answers `log.read`. */
-  readonly log: Pick<DecisionLog, 'read' | 'write'> | string;
+  readonly log: Pick<DecisionLog, 'read' | 'write' | 'identity'> | string;
   /** The keys that handles are verified with, as JWKs. */
   readonly keys: readonly VerificationKey[];
   /** If it throws, it is called again later. */
@@ -70,6 +70,8 @@ export interface Outside extends Required<Pick<SinkOptions, 'sinkId' | 'hooks' |
   readonly store: JournalStore;
   /** `log.read` and `log.cas` of docs/adapter.md. */
   askLog(method: string, params: object): Promise<unknown>;
+  /** The log was given as an object. A journal may then know its registers without their identity. */
+  readonly isLogAnObject?: boolean;
   /** Rejects if the answer takes too long. */
   inTime<T>(answer: T | Promise<T>): T | Promise<T>;
   close(): Promise<void>;
