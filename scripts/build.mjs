@@ -10,7 +10,7 @@ import { build } from 'esbuild';
 const [folder = 'dist', ...asked] = process.argv.slice(2);
 const isForTests = asked.includes('--command');
 const { dependencies, peerDependencies } = JSON.parse(readFileSync('package.json', 'utf8'));
-const BUNDLED = ['xstate', 'zod'];
+const BUNDLED = ['lossless-json', 'xstate', 'zod'];
 
 rmSync(folder, { recursive: true, force: true });
 if (!isForTests) {

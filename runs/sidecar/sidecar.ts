@@ -48,8 +48,10 @@ const messageOf = (error: unknown): string => (error instanceof Error ? error.me
 const bytesOf = (path: string): Buffer => Buffer.from(orThrow(path, readBytes(path)));
 
 /** Most hooks have no file, and start sooner without its reader. */
-const readFile: OpenOptions['readFile'] = async (path, kind) =>
-  (await import('../inputs/document-file.ts')).fileFrom(path, kind);
+const readFile: OpenOptions['readFile'] = async (path) => {
+  const { HOOKS_FILE, withoutSamples } = await import('../../conformance/roles/sink/hooks/file.ts');
+  return withoutSamples(await (await import('../inputs/document-file.ts')).fileFrom(path, HOOKS_FILE));
+};
 
 /** Neither file is ever quoted: both hold secrets. */
 function fileOf<T>(path: string, schema: z.ZodType<T>): T {

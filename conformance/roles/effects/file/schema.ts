@@ -37,8 +37,14 @@ export type SubjectKind = (typeof SUBJECT_KINDS)[number];
 
 export type PresetName = (typeof PRESET_NAMES)[number];
 
+const bind = z
+  .record(z.string(), matching(/^(constant|act(\.[^.]+)+)$/, 'This is no source', 'Write "act.FIELD" or "constant".'))
+  .optional()
+  .describe('As hooks: where literals come from, by their JSON pointer in the request, such as "/body/amount".');
+
 const routeObject = z.strictObject({
   ...request,
+  bind,
   ...MEANINGS,
   id: pointer.optional().describe('Where the answer has the id; "/id" by default.'),
   when: members.optional().describe('Fields that a request must have, if several effects share the route.'),
@@ -51,6 +57,8 @@ const route = z.union([call, routeObject]).optional();
 
 const listObject = z.strictObject({
   ...request,
+  bind,
+  absent: z.literal(404).optional().describe('As hooks: the API itself answers so for an order that it does not know.'),
   run: command.optional().describe('A command that prints JSON or text, in place of `call`.'),
   sql,
   each: pointer.optional().describe('Where the answer has the items.'),
@@ -63,7 +71,7 @@ const listObject = z.strictObject({
   ...PROVIDER_LIST,
 });
 
-const bookObject = listObject.extend({
+const bookObject = listObject.omit({ bind: true, absent: true }).extend({
   amount: pointer.optional().describe('Where an item has its amount, in the unit of the provider.'),
 });
 
@@ -183,6 +191,6 @@ export type EffectsFile = z.infer<typeof effectsFileSchema>;
 export type WrittenEffect = z.infer<typeof effect>;
 export type WrittenService = z.infer<typeof service>;
 export type WrittenRoute = z.infer<typeof routeObject>;
-export type WrittenList = z.infer<typeof bookObject>;
+export type WrittenList = z.infer<typeof listObject> & z.infer<typeof bookObject>;
 
 export const effectsJsonSchema = (): object => z.toJSONSchema(effectsFileSchema, { io: 'input' });

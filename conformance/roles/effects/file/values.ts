@@ -1,10 +1,11 @@
 /** Placeholders in the texts of a file, and fields of JSON values. */
 import { jsonIn as parsedJson } from '../../../../model/lenient.ts';
+import { Digits, hasLongInteger, jsonText, parseExactly } from './exact-json.ts';
 
 export type Values = (name: string) => unknown;
 
 /** `${NAME}` belongs to the shell. */
-const PLACEHOLDER = /(?<!\$)\{([\w.-]+)\}/g;
+export const PLACEHOLDER = /(?<!\$)\{([\w.-]+)\}/g;
 
 export const placeholdersIn = (text: string): readonly string[] =>
   [...text.matchAll(PLACEHOLDER)].map(([, name = '']) => name);
@@ -23,9 +24,9 @@ export function filled(template: unknown, values: Values): unknown {
 }
 
 export const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === 'object' && value !== null;
+  typeof value === 'object' && value !== null && !(value instanceof Digits);
 
-const memberAt = (value: unknown, path: readonly string[]): unknown =>
+export const memberAt = (value: unknown, path: readonly string[]): unknown =>
   path.reduce((inner, name) => (isObject(inner) && Object.hasOwn(inner, name) ? inner[name] : undefined), value);
 
 /** `metadata.order`. */
@@ -54,7 +55,7 @@ export function leavesOf(value: unknown, name = ''): readonly (readonly [name: s
 }
 
 export const asText = (value: unknown): string | undefined =>
-  value === undefined || value === null ? undefined : isObject(value) ? JSON.stringify(value) : String(value);
+  value === undefined || value === null ? undefined : isObject(value) ? jsonText(value) : String(value);
 
 /** What reads JSON here recurses, so it takes no deeper value. */
 export const MAX_NESTING = 256;
@@ -68,8 +69,9 @@ function isTooDeep(value: unknown): boolean {
 
 export const isNestedTooDeeply = (text: string): boolean => text.length > MAX_NESTING && isTooDeep(parsedJson(text));
 
-/** Undefined if the text is not JSON, or is nested too deeply. */
+/** Undefined if the text is not JSON, or is nested too deeply. Integers keep their digits. */
 export function jsonIn(text: string): unknown {
   const value = parsedJson(text);
-  return isTooDeep(value) ? undefined : value;
+  if (value === undefined || isTooDeep(value)) return undefined;
+  return hasLongInteger(text) ? parseExactly(text) : value;
 }

@@ -25,8 +25,8 @@ export interface Preset {
   readonly liveHost?: RegExp;
   /** Routes without an effect, and the JSON for a request's fields. */
   readonly replies?: Readonly<Record<string, (fields: Readonly<Record<string, unknown>>) => unknown>>;
-  /** The requests that make it the hooks of a sink, and the members that the first has beside the act. */
-  readonly hooks?: { readonly routes: readonly Route[]; readonly fixed: object };
+  /** The requests that make it the hooks of a sink. Its `list` may lag, so a known id is looked up by `read`. */
+  readonly hooks?: { readonly routes: readonly Route[] };
 }
 
 export interface WebhookEvent {

@@ -250,7 +250,15 @@ export const STRIPE: Preset = {
     routes: [
       routeFrom('prepare', {
         call: `POST ${INTENTS}`,
-        body: { amount: 900, currency: 'eur', payment_method: 'pm_card_visa', 'metadata.order': '{order}' },
+        form: {
+          amount: 900,
+          currency: 'eur',
+          payment_method: 'pm_card_visa',
+          capture_method: 'manual',
+          confirm: true,
+          metadata: { order: '{order}' },
+        },
+        bind: { '/form/capture_method': 'constant', '/form/confirm': 'constant' },
       }),
       routeFrom('list', {
         call: `GET ${INTENTS}/search?query=metadata['order']:'{order}'`,
@@ -262,6 +270,5 @@ export const STRIPE: Preset = {
       }),
       ...INTENT_ROUTES.filter(({ verb }) => verb === 'commit' || verb === 'abort' || verb === 'read'),
     ],
-    fixed: { capture_method: 'manual', confirm: true },
   },
 };

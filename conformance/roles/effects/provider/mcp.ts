@@ -1,4 +1,6 @@
 /** MCP over streamable HTTP, as far as tools go: a call of a tool as a request, and a reply as its result. */
+
+import { jsonText } from '../file/exact-json.ts';
 import { isFirst, type Service, TOOL } from '../file/spec.ts';
 import { asText, fieldOf, isObject, jsonIn, leavesOf, withField } from '../file/values.ts';
 import { jsonReply, type RawReply, type RawRequest, type Reply, type Request } from './request.ts';
@@ -37,7 +39,7 @@ const UNCACHED = { ttlMs: 0, cacheScope: 'private' };
 /** A refusal and a rate limit are both results with `isError`, which a caller must tell apart; a 5xx comes from the transport. */
 export function toolReply(raw: RawRequest, { status, text, json = text }: Reply): RawReply {
   if (status >= 500) return jsonReply(status, json);
-  const content = [{ type: 'text', text: typeof json === 'string' ? json : JSON.stringify(json) }];
+  const content = [{ type: 'text', text: typeof json === 'string' ? json : jsonText(json) }];
   const structured = isObject(json) && !Array.isArray(json) ? { structuredContent: json } : {};
   return responseTo(raw, { result: { content, ...structured, isError: status >= 400 } });
 }

@@ -2,6 +2,7 @@
 
 import type { IncomingHttpHeaders } from 'node:http';
 import { decoded } from '../../../../model/lenient.ts';
+import { jsonText } from '../file/exact-json.ts';
 import { type Effect, type Route, type Service, TOOL } from '../file/spec.ts';
 import { asText, fieldOf } from '../file/values.ts';
 import { type Body, bodyOf, formFields } from './body.ts';
@@ -57,7 +58,7 @@ export function httpRequest(raw: RawRequest): Request {
 
 export function jsonReply(status: number, json: unknown): RawReply {
   const headers = { 'content-type': 'application/json', ...(status === 429 ? { 'retry-after': '1' } : {}) };
-  return { status, headers, body: Buffer.from(status === 204 || json === undefined ? '' : JSON.stringify(json)) };
+  return { status, headers, body: Buffer.from(status === 204 || json === undefined ? '' : jsonText(json)) };
 }
 
 export function httpReply({ status, json, text, headers, raw }: Reply): RawReply {

@@ -1,10 +1,11 @@
 /** How a provider signs a webhook, and with which secret. */
 import { createHash, createHmac } from 'node:crypto';
+import { jsonText } from '../file/exact-json.ts';
 import type { Signing } from '../file/provider-schema.ts';
 import type { Spec } from '../file/spec.ts';
 
 export interface Signed {
-  /** It is sent as `JSON.stringify` writes it. */
+  /** It is sent as `jsonText` writes it. */
   readonly json: unknown;
   readonly headers: Readonly<Record<string, string>>;
 }
@@ -21,7 +22,7 @@ export const hmac = (key: string | Buffer, text: string, encoding: 'hex' | 'base
 
 /** The same for every delivery of one event. */
 export const digestOf = (json: unknown): string =>
-  createHash('sha256').update(JSON.stringify(json)).digest('hex').slice(0, 24);
+  createHash('sha256').update(jsonText(json)).digest('hex').slice(0, 24);
 
 export const MADE_UP = `whsec_${Buffer.from('made up for this test run').toString('base64')}`;
 
@@ -29,7 +30,7 @@ export const PLAIN_HMAC: Scheme = {
   madeUp: MADE_UP,
   sign: (json, secret, _, { header = 'Signature', prefix = '', encoding = 'hex' }) => ({
     json,
-    headers: { [header]: `${prefix}${hmac(secret, JSON.stringify(json), encoding)}` },
+    headers: { [header]: `${prefix}${hmac(secret, jsonText(json), encoding)}` },
   }),
 };
 
@@ -38,7 +39,7 @@ export const STANDARD: Scheme = {
   madeUp: MADE_UP,
   sign(json, secret, time) {
     const [id, key] = [`msg_${digestOf(json)}`, Buffer.from(secret.replace(/^whsec_/, ''), 'base64')];
-    const signature = `v1,${hmac(key, `${id}.${time}.${JSON.stringify(json)}`, 'base64')}`;
+    const signature = `v1,${hmac(key, `${id}.${time}.${jsonText(json)}`, 'base64')}`;
     return { json, headers: { 'webhook-id': id, 'webhook-timestamp': String(time), 'webhook-signature': signature } };
   },
 };

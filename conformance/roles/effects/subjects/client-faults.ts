@@ -1,5 +1,6 @@
 /** What the client does to one request of an order, for each fault of the vocabulary. */
 import type { ClientFaultName } from '../../../search/faults.ts';
+import { jsonText, parseExactly } from '../file/exact-json.ts';
 import { allowed, isFirst, routeOf, type WritingVerb } from '../file/spec.ts';
 import { leavesOf } from '../file/values.ts';
 import type { Heard } from '../verdict/events.ts';
@@ -35,7 +36,7 @@ function otherPayload({ session, order, verb }: Step): unknown {
   const { payload } = session.message(order, verb);
   if (!leavesOf(payload).some(([, value]) => typeof value === 'number')) return undefined;
   let isChanged = false;
-  return JSON.parse(JSON.stringify(payload), (_, value: unknown) => {
+  return parseExactly(jsonText(payload), (_, value) => {
     if (isChanged || typeof value !== 'number') return value;
     isChanged = true;
     return value + 1;

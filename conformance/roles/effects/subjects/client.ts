@@ -4,6 +4,7 @@ import { type IncomingHttpHeaders, request } from 'node:http';
 import { connect, isIP, type Socket } from 'node:net';
 import { connect as connectSecurely } from 'node:tls';
 import { CouldNotRun } from '../../../process/could-not-run.ts';
+import { jsonText } from '../file/exact-json.ts';
 import { keptNamesOf, type Route, type ServerSpec } from '../file/spec.ts';
 import { filled, filledText, jsonIn, leavesOf, placeholdersIn, type Values, withField } from '../file/values.ts';
 import { signed } from '../provider/webhooks.ts';
@@ -124,7 +125,7 @@ export class HttpPort {
     const silence = { ...NO_ANSWER, headers: {} };
     if (socket === undefined) return () => ({ answer: Promise.resolve(silence), hangUp: () => {} });
     const isForm = json instanceof URLSearchParams;
-    const body = json === undefined ? undefined : isForm ? String(json) : JSON.stringify(json);
+    const body = json === undefined ? undefined : isForm ? String(json) : jsonText(json);
     const type = isForm ? 'application/x-www-form-urlencoded' : 'application/json';
     /** A header with a kept value comes with the message, once that value is known. */
     const kept = keptNamesOf(stage.spec);

@@ -1,39 +1,14 @@
 /** Counts an effect from the program's own account of it: the answer to `list`. */
-import { excerpt } from '../../../../model/excerpt.ts';
 import { misspeltName } from '../../../../model/nearest-name.ts';
-import { CouldNotRun } from '../../../process/could-not-run.ts';
+import { type Answered, itemsIn, STATES, stateIn } from '../file/listing.ts';
 import { type Lookups, nearestOf, type Path } from '../file/lookups.ts';
 import type { Effect, Route } from '../file/spec.ts';
-import { asText, filled, filledText, jsonIn, leavesOf, pointedAt, type Values } from '../file/values.ts';
+import { asText, filled, leavesOf, pointedAt, type Values } from '../file/values.ts';
 import { amountFrom } from '../provider/ledger.ts';
-import type { Change, State } from '../verdict/events.ts';
+import type { Change } from '../verdict/events.ts';
 
-const STATES: readonly State[] = ['held', 'stands', 'gone'];
-
-/** Undefined for a word that the file does not list, such as "pending". */
-export function stateIn(list: Route, item: unknown): State | undefined {
-  if (list.state === undefined) return 'stands';
-  const word = pointedAt(item, list.state);
-  return STATES.find((state) => list[state]?.some((each) => each === word));
-}
-
-interface Answered {
-  readonly text: string;
-  readonly json: unknown;
-}
-
-/** Also those of other orders. */
-function itemsIn(list: Route, { text, json }: Answered, values: Values): readonly unknown[] {
-  if (list.count !== undefined) return text.split(filledText(list.count, values)).slice(1);
-  const pointer = list.each ?? '';
-  const found = pointedAt(json, pointer) ?? pointedAt(jsonIn(text), pointer);
-  if (found === undefined && text.trim() !== '' && text.trim() !== 'null')
-    throw new CouldNotRun(
-      'adapter',
-      `the answer to "list" has no JSON at "${pointer}": set "each", or "count" for text. It is: ${excerpt(text)}`,
-    );
-  return Array.isArray(found) ? found : found === undefined ? [] : [found];
-}
+export const isForOneOrder = (list: Route): boolean =>
+  /\{order\}|\{id\}|:id\b/.test(JSON.stringify([list.call, list.run, list.sql, list.with, list.body, list.form]));
 
 function ofOrder(list: Route, items: readonly unknown[], values: Values): readonly unknown[] {
   if (list.count !== undefined) return items;
@@ -41,10 +16,7 @@ function ofOrder(list: Route, items: readonly unknown[], values: Values): readon
     const conditions = Object.entries(list.where).map(([at, is]) => [at, asText(filled(is, values))] as const);
     return items.filter((item) => conditions.every(([at, is]) => asText(pointedAt(item, at)) === is));
   }
-  const isForOneOrder = /\{order\}|\{id\}|:id\b/.test(
-    JSON.stringify([list.call, list.run, list.sql, list.with, list.body, list.form]),
-  );
-  return isForOneOrder ? items : items.filter((item) => JSON.stringify(item).includes(String(values('order'))));
+  return isForOneOrder(list) ? items : items.filter((item) => JSON.stringify(item).includes(String(values('order'))));
 }
 
 export const itemsOfOrder = (list: Route, answer: Answered, values: Values): readonly unknown[] =>

@@ -2,6 +2,7 @@
 import type { ChildProcessWithoutNullStreams } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { CouldNotRun } from '../../../process/could-not-run.ts';
+import { jsonText } from '../file/exact-json.ts';
 import { nearestOf } from '../file/lookups.ts';
 import { isFirst, type ServerSpec, TOOL } from '../file/spec.ts';
 import { asText, fieldOf, isObject, jsonIn } from '../file/values.ts';
@@ -42,7 +43,7 @@ function overStdio(program: Program): Transport {
     /** Messages of one moment leave in one write. */
     stdin.cork();
     process.nextTick(() => stdin.uncork());
-    stdin.write(`${JSON.stringify(message)}\n`);
+    stdin.write(`${jsonText(message)}\n`);
     const answer = new Promise((resolve) => {
       if (id === undefined) resolve(undefined);
       waiting.set(id, resolve);

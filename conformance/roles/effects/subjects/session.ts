@@ -4,6 +4,7 @@ import { excerpt } from '../../../../model/excerpt.ts';
 import { CouldNotRun } from '../../../process/could-not-run.ts';
 import { isFault } from '../advice/evidence.ts';
 import { KEY_FORMS, type KeyForm, type Meanings } from '../file/answer-schema.ts';
+import { stateIn } from '../file/listing.ts';
 import { nearestOf } from '../file/lookups.ts';
 import {
   type Effect,
@@ -21,7 +22,6 @@ import { demandOf, doubtfulSuccess, isRedirect, meaningOf, type Reply, shapeOf }
 import { type Answer, type Client, type ClientOf, type Message, pathOf, payloadOf, type Sending } from './client.ts';
 import type { Customer } from './customer.ts';
 import { Deliveries } from './deliveries.ts';
-import { stateIn } from './items.ts';
 import { Halted, type Stage } from './stage.ts';
 
 /** What the client knows of one order. */

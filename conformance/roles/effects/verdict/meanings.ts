@@ -1,6 +1,7 @@
 /** What an answer of a server means: by the signs in the file, or else by its status. */
 import { createHash } from 'node:crypto';
 import { type KeyForm, MEANING_NAMES, type Meaning, type Meanings, type Sign } from '../file/answer-schema.ts';
+import { Digits } from '../file/exact-json.ts';
 import { filled, filledText, isObject, jsonIn, leavesOf, pointedAt, type Values } from '../file/values.ts';
 import { type CallEvent, CLIENT, callsIn, type Event, heardFrom } from './events.ts';
 
@@ -69,6 +70,7 @@ const wordsIn = (text: string): string =>
 /** What a member says besides ids and times; empty if that is nothing. */
 function gistOf(name: string, value: unknown): string {
   if (ID_OR_TIME.test(name)) return '';
+  if (value instanceof Digits) return '';
   if (typeof value === 'number') return value > 1e9 ? '' : String(COUNTER.test(name) ? Math.sign(value) : value);
   const text = String(value);
   return CODE.test(name) && /^[A-Z]?\d{1,3}$/.test(text) ? text : wordsIn(text);

@@ -6,16 +6,15 @@ import { EFFECTS_FILE, readSpec } from '../../effects/file/read.ts';
 import { type Effect, routeOf, type Spec } from '../../effects/file/spec.ts';
 import { isObject } from '../../effects/file/values.ts';
 import { PRESETS } from '../../effects/presets/index.ts';
-import { type Api, byRoutes } from './routes.ts';
-import type { Transport } from './wire.ts';
+import { type Bound, bind } from './bind.ts';
+import type { Described, Source as SourceOf } from './open.ts';
 
-export interface HooksFile {
+export type Source = SourceOf<HooksFile>;
+
+export interface HooksFile extends Described {
   readonly spec: Spec;
-  /** The routes that are the hooks. Absent if `run` serves hooks itself. */
-  readonly api?: Api;
-  transportAt?(base: () => Promise<string>): Transport;
-  /** The variable with the URL of the API, if the file has no program. */
-  readonly urlIn?: string;
+  /** With a binding: the act of tests. */
+  readonly sample?: Bound['sample'];
   /** The effect that the program lists. */
   readonly own: Effect | undefined;
   /** The effect that is counted at a provider. */
@@ -24,8 +23,17 @@ export interface HooksFile {
 
 export const HOOKS_FILE: DocumentKind<HooksFile> = { ...EFFECTS_FILE, read: readHooksFile };
 
-const withApi = (file: HooksFile, api: Api): Parsed<HooksFile> =>
-  parsed({ ...file, api, transportAt: (base) => byRoutes(api, base) });
+/** All that the sidecar gets of a file. No sample is in it. */
+export function withoutSamples({ spec, binding, urlIn }: HooksFile): Described {
+  const { run, server, env, passEnv, cwd } = spec;
+  const services = spec.services.map(({ name, env }) => ({ name, env }));
+  return { spec: { run, server, env, passEnv, cwd, services }, binding, urlIn };
+}
+
+const LATER = ['commit', 'abort', 'list'] as const;
+
+const withBinding = (file: HooksFile, bound: Parsed<Bound>): Parsed<HooksFile> =>
+  bound.ok ? parsed({ ...file, ...bound.value }) : bound;
 
 function readHooksFile(value: unknown, lineOf?: LineOf): Parsed<HooksFile> {
   const isBare = isObject(value) && ['run', 'serve', 'mcp'].every((kind) => value[kind] === undefined);
@@ -53,14 +61,12 @@ function readHooksFile(value: unknown, lineOf?: LineOf): Parsed<HooksFile> {
   if (spec.server === undefined || own === undefined) return parsed(file);
   const lacks = lackIn(own);
   if (lacks !== undefined) return refused(`/effects/${own.name}`, `As hooks it needs ${lacks}.`, 'See docs/hooks.md.');
-  return withApi(file, { effect: own, key: spec.key, headers: spec.server.headers ?? {} });
+  return withBinding(file, bind(spec, own, spec.key, LATER));
 }
 
 function lackIn(effect: Effect): string | undefined {
-  const meaning = [...MEANING_NAMES, 'form', 'graphql', 'headers'].find((name) =>
-    effect.routes.some((route) => name in route),
-  );
-  if (meaning !== undefined) return `plain JSON requests whose status says what happened, without "${meaning}"`;
+  const meaning = [...MEANING_NAMES, 'graphql', 'headers'].find((name) => effect.routes.some((route) => name in route));
+  if (meaning !== undefined) return `plain requests whose status says what happened, without "${meaning}"`;
   const list = routeOf(effect, 'list');
   if (list?.call === undefined) return '"list" with a "call", to look an effect up';
   if (routeOf(effect, 'prepare') === undefined) return undefined;
@@ -74,6 +80,5 @@ function withPreset(file: HooksFile): Parsed<HooksFile> {
     return refused('', 'The file names no program.', 'Add "serve" or "run", or give its service "preset" and "env".');
   const { hooks } = PRESETS[preset];
   if (hooks === undefined) return refused('', `The preset ${preset} has no hooks.`, 'Add "serve" or "run".');
-  const { routes, fixed } = hooks;
-  return withApi({ ...file, urlIn: env }, { effect: { name: preset, routes }, key, headers: {}, fixed });
+  return withBinding({ ...file, urlIn: env }, bind(file.spec, { name: preset, ...hooks }, key, [...LATER, 'read']));
 }

@@ -1,20 +1,36 @@
 /** Hooks by the name of their target. The sidecar and the suite both reach them through `connect`. */
 import { dirname, resolve } from 'node:path';
-import type { DocumentKind } from '../../../../model/files/document.ts';
 import { CannotStart, unlessEnded } from '../../../process/could-not-run.ts';
 import type { Launch } from '../../../process/launch/process.ts';
 import { moduleAt } from '../../../process/targets/module.ts';
 import { filledText } from '../../effects/file/values.ts';
 import type { HookCall, HookName, Hooks } from '../reference/hooks.ts';
-import type { HooksFile } from './file.ts';
+import type { Binding } from './binding.ts';
 import { Program } from './program.ts';
+import { byRoutes } from './routes.ts';
 import { hear, overHttp, type Transport } from './wire.ts';
 
-export interface Source {
+type Optional<Members> = { readonly [Name in keyof Members]?: Members[Name] | undefined };
+type Command = { run: string; env: Readonly<Record<string, string>> };
+
+/** What a file says of hooks. */
+export interface Described {
+  /** How their program is started. */
+  readonly spec: Optional<Command & { cwd: string; passEnv: readonly string[] }> & {
+    readonly server: Optional<Command & { url: string; port: string | number }> | undefined;
+    readonly services: readonly { readonly name: string; readonly env?: string | undefined }[];
+  };
+  /** The routes that are the hooks. Absent if `run` serves hooks itself. */
+  readonly binding?: Binding | undefined;
+  /** The variable with the URL of the API, if the file has no program. */
+  readonly urlIn?: string | undefined;
+}
+
+export interface Source<File extends Described = Described> {
   /** What follows `hooks:` and `post-only:`. */
   readonly where: string;
   readonly isPostOnly: boolean;
-  readonly file?: HooksFile;
+  readonly file?: File;
 }
 
 export interface Setting {
@@ -37,7 +53,7 @@ export interface Connection {
   launchOf(command: string): Launch;
 }
 
-export function sourceOf(target: string): Source {
+export function sourceOf(target: string): Source<never> {
   const [, postOnly, where = ''] = /^(?:hooks:)?(post-only:)?\s*(.*)$/s.exec(target) ?? [];
   return { where, isPostOnly: postOnly !== undefined };
 }
@@ -49,7 +65,7 @@ export const urlOf = ({ where, file }: Source): string | undefined =>
   /^https?:/.test(where) ? where : file?.spec.server?.url;
 
 export const canReserve = ({ isPostOnly, file }: Source): boolean =>
-  file?.api?.effect.routes.some(({ verb }) => verb === 'prepare') ?? !isPostOnly;
+  file?.binding?.routes.some(({ verb }) => verb === 'prepare') ?? !isPostOnly;
 
 export function connect(source: Source, setting: Setting): Connection {
   const { where, file } = source;
@@ -67,7 +83,7 @@ export function connect(source: Source, setting: Setting): Connection {
   const url = file?.urlIn === undefined ? urlOf(source) : (setting.providerUrl ?? process.env[file.urlIn] ?? '');
   if (url !== undefined && !URL.canParse(url)) throw new CannotStart(`${file?.urlIn ?? 'the target'} holds no URL`);
   const base = async () => url ?? program.url();
-  const send = file?.transportAt?.(base) ?? (isStdio ? program.overStdio : overHttp(base));
+  const send = file?.binding ? byRoutes(file.binding, base) : isStdio ? program.overStdio : overHttp(base);
   return { send, start: base, kill: () => program.kill(), launchOf };
 }
 
@@ -125,16 +141,13 @@ export function hooksOf(source: Source, ask: (hook: HookName, call: HookCall) =>
 
 export interface OpenOptions extends Setting {
   readonly timeoutMs: number;
-  readonly readFile: <T>(path: string, kind: DocumentKind<T>) => T | Promise<T>;
+  readonly readFile: (path: string) => Described | Promise<Described>;
 }
 
 export async function openHooks(target: string, options: OpenOptions): Promise<Hooks & { close(): Promise<void> }> {
   const { timeoutMs, readFile, ...setting } = options;
   const named = sourceOf(target);
-  /** The reader of files is loaded only for a file: a sidecar must start quickly. */
-  const source = isFile(named)
-    ? { ...named, file: await readFile(named.where, (await import('./file.ts')).HOOKS_FILE) }
-    : named;
+  const source = isFile(named) ? { ...named, file: await readFile(named.where) } : named;
   const { send, start, canReverse, kill } = connect(source, setting);
   await start();
   const hooks = hooksOf(source, (hook, call) => hear(send, hook, call, timeoutMs));

@@ -9,14 +9,15 @@ import { type HookCall, type HookName, OUTCOMES, type Outcome } from '../referen
 export interface Heard {
   readonly outcome: Outcome;
   readonly reference?: string;
-  /** What made it `unknown`. */
+  /** What made it `unknown` or `refused`. */
   readonly why?: string;
+  readonly acceptedAs?: string;
 }
 
 /** It may throw, and must end when the signal is aborted. */
 export type Transport = (hook: HookName, call: HookCall, signal: AbortSignal) => Promise<Heard>;
 
-export const FORM = { 'content-type': 'application/x-www-form-urlencoded' } as const;
+const FORM = { 'content-type': 'application/x-www-form-urlencoded' } as const;
 
 /** A router or proxy answers 404 and 503 by itself, also about a request that took effect. So neither is here. */
 const STATUSES: Readonly<Record<number, Outcome>> = {

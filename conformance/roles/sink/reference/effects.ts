@@ -44,7 +44,13 @@ export class Effects extends Part<Ports> {
     if (posted.kind === 'accepted')
       journal.put({ ...entry, state: 'EFFECTUATED', effectId: posted.reference, retryAt: null });
     else if (posted.kind === 'refused') await this.cannotPost(entry);
-    else journal.put({ ...entry, state: 'POSTING', retryAt: clock.nextRetry() });
+    else
+      journal.put({
+        ...entry,
+        state: 'POSTING',
+        retryAt: clock.nextRetry(),
+        acceptedAs: posted.acceptedAs ?? entry.acceptedAs,
+      });
   }
 
   /** The composite is committed and this effect will never exist, so an operator must know (CEF-THM-A4). */

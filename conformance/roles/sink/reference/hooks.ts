@@ -20,6 +20,8 @@ export interface HookCall {
   readonly parent?: string;
   readonly parentKey?: string;
   readonly parentReference?: string;
+  /** What an earlier `post` or `lookUp` with this key gave under that name. */
+  readonly acceptedAs?: string | undefined;
   /** What is to be done, as it was staged and approved. */
   readonly act: Readonly<Record<string, unknown>>;
 }
@@ -28,11 +30,12 @@ export type Outcome = 'done' | 'refused' | 'absent' | 'not now' | 'unknown';
 
 /**
  * `reference`: the provider's own name for the reservation or the effect, at most 512 characters. `why`: what made
- * it `unknown`, for the sink's own log.
+ * it `unknown` or `refused`, for the sink's own log. `acceptedAs`, with `unknown` from `post` or `lookUp`: the provider
+ * has accepted the post under this id, and does not show it yet. The journal keeps that for later calls.
  */
 export type HookAnswer<Own extends Outcome = Outcome> =
   | Own
-  | { readonly outcome: Own; readonly reference?: string; readonly why?: string };
+  | { readonly outcome: Own; readonly reference?: string; readonly why?: string; readonly acceptedAs?: string };
 
 type Hook<Own extends Outcome> = (call: HookCall) => HookAnswer<Own> | Promise<HookAnswer<Own>>;
 

@@ -8,25 +8,27 @@ export interface Told<Name extends HookName> {
   readonly outcome: (typeof OUTCOMES)[Name][number];
   /** Empty if the hook gave none. */
   readonly reference: string;
+  readonly acceptedAs?: string;
 }
 
 /** `open`: refused for now, or not known. */
-export type Posted = { readonly kind: 'accepted'; readonly reference: string } | { readonly kind: 'refused' | 'open' };
+export type Posted =
+  | { readonly kind: 'accepted'; readonly reference: string }
+  | { readonly kind: 'refused' | 'open'; readonly acceptedAs?: string };
 
 const LONGEST_REFERENCE = 512;
 
-const postedIn = ({ outcome, reference }: Told<'post' | 'lookUp'>): Posted =>
-  outcome === 'done' ? { kind: 'accepted', reference } : { kind: outcome === 'refused' ? 'refused' : 'open' };
+const postedIn = ({ outcome, reference, ...more }: Told<'post' | 'lookUp'>): Posted =>
+  outcome === 'done' ? { kind: 'accepted', reference } : { kind: outcome === 'refused' ? 'refused' : 'open', ...more };
 
-/** Throws if it is no answer of this hook, or says why it is `unknown`. */
+/** Throws if it is no answer of this hook. */
 function toldIn<Name extends HookName>(name: Name, answer: unknown): Told<Name> {
-  const { outcome, reference, why } = Object(typeof answer === 'string' ? { outcome: answer } : answer);
+  const { outcome, reference, acceptedAs } = Object(typeof answer === 'string' ? { outcome: answer } : answer);
   const own: readonly Outcome[] = OUTCOMES[name];
-  if (outcome === 'unknown' && why !== undefined) throw new Error(why);
   if (!own.includes(outcome)) throw new Error(`its answer is none of: ${own.join(', ')}`);
   if (String(reference).length > LONGEST_REFERENCE)
     throw new Error(`its reference has more than ${LONGEST_REFERENCE} characters`);
-  return { outcome, reference: String(reference ?? '') };
+  return { outcome, reference: String(reference ?? ''), ...(typeof acceptedAs === 'string' && { acceptedAs }) };
 }
 
 export class Provider extends Part<{ readonly outside: Outside; readonly journal: Journal }> {
@@ -55,17 +57,25 @@ export class Provider extends Part<{ readonly outside: Outside; readonly journal
     const { outside, journal } = this.sink;
     const { reservationId, reservationReference, holdMs, compositeId, childId, handleId } = about;
     const names = { idempotencyKey: key, reservationId, reservationReference, compositeId, childId, handleId };
-    const { parent, parentKey = '', parentReference = '' } = about;
+    const { parent, parentKey = '', parentReference = '', acceptedAs } = about;
     const hook = name === 'post' && parent !== undefined ? 'reverse' : name;
     await journal.rows.durable();
     try {
       const call = {
         ...names,
         ...(parent !== undefined && { parent, parentKey, parentReference }),
+        ...(acceptedAs !== undefined && { acceptedAs }),
         holdMs,
         act: JSON.parse(JSON.stringify(about.act)),
       };
-      return toldIn(name, await outside.inTime(outside.hooks[hook]?.(call)));
+      const answer = await outside.inTime(outside.hooks[hook]?.(call));
+      const { outcome, why } = Object(answer);
+      if (why !== undefined && (outcome === 'unknown' || outcome === 'refused'))
+        outside.warn(`the hook ${hook} ${outcome === 'refused' ? outcome : 'failed'}`, new Error(why), {
+          compositeId,
+          childId,
+        });
+      return toldIn(name, answer);
     } catch (error) {
       outside.warn(`the hook ${hook} failed`, error, { compositeId, childId });
       return { outcome: 'unknown', reference: '' };

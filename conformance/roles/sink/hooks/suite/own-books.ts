@@ -2,11 +2,13 @@
 import { within } from '../../../../process/clock.ts';
 import { CouldNotRun } from '../../../../process/could-not-run.ts';
 import { Process } from '../../../../process/launch/process.ts';
+import { stateIn } from '../../../effects/file/listing.ts';
 import { routeOf } from '../../../effects/file/spec.ts';
 import { filledText, jsonIn } from '../../../effects/file/values.ts';
-import { itemsOfOrder, stateIn } from '../../../effects/subjects/items.ts';
+import { itemsOfOrder } from '../../../effects/subjects/items.ts';
 import type { HookCall } from '../../reference/hooks.ts';
-import type { Connection, Source } from '../open.ts';
+import type { Source } from '../file.ts';
+import type { Connection } from '../open.ts';
 import { Routes } from '../routes.ts';
 import { keyOf } from '../wire.ts';
 import type { Count } from './history.ts';
@@ -32,7 +34,8 @@ export function listing({ file }: Source, connection: Connection): Listing | und
   if (list === undefined) return undefined;
   const statesOf = async (call: HookCall): Promise<readonly (string | undefined)[]> => {
     const base = await connection.start();
-    if (file?.api !== undefined) return new Routes(file.api, base, call, AbortSignal.timeout(LIMIT_MS)).states();
+    if (file?.binding !== undefined)
+      return new Routes(file.binding, base, call, AbortSignal.timeout(LIMIT_MS)).states();
     const values = (name: string) => (name === 'order' ? keyOf(call) : undefined);
     const text = await outputOf(filledText(list.run ?? '', values), connection);
     return itemsOfOrder(list, { text, json: jsonIn(text) }, values).map((item) => stateIn(list, item));

@@ -3,8 +3,9 @@ import * as z from 'zod';
 import { type Parsed, parsed, refused } from '../../../../../model/input.ts';
 import { defineRole } from '../../../../role.ts';
 import { REQUIREMENTS } from '../../requirements.ts';
-import { HOOKS_FILE } from '../file.ts';
-import { canReserve, isFile, type Source, sourceOf, urlOf } from '../open.ts';
+import { HOOKS_FILE, type Source } from '../file.ts';
+import { canReserve, isFile, sourceOf, urlOf } from '../open.ts';
+import { boundText } from './binding-text.ts';
 import { HOOKS_CASES, NEEDS } from './cases.ts';
 import { HOOK_RULES } from './judge.ts';
 import { KIT_GENERATOR } from './kit-run.ts';
@@ -90,6 +91,8 @@ export const HOOKS = defineRole({
     });
   },
   async doctor(trial, note) {
+    const binding = trial.source.file?.binding;
+    if (binding) for (const route of binding.routes) note(`binding of ${route.verb}`, true, boundText(route, binding));
     await trial.start();
     note('start', true, `the hooks run, and are seen by: ${trial.sight}`);
     await PLAIN?.run(trial).catch((error: unknown) => (trial.failures.length > 0 ? undefined : Promise.reject(error)));

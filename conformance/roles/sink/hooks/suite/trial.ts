@@ -8,8 +8,8 @@ import { NotApplicable } from '../../../../process/could-not-run.ts';
 import type { Target } from '../../../../process/targets/target.ts';
 import { type Identity, Trial, type TrialOptions } from '../../../../trial.ts';
 import type { HookCall, HookName, Outcome } from '../../reference/hooks.ts';
-import { canReserve, type Source } from '../open.ts';
-import { sampleAct } from '../routes.ts';
+import type { Source } from '../file.ts';
+import { canReserve } from '../open.ts';
 import { formOf, type Heard, hear, keyOf } from '../wire.ts';
 import type { Called, Count, Order, Plan } from './history.ts';
 import { type Breach, judgeAnswer, judgeBooks, judgeChanges, RULE_OF, withDoubt } from './judge.ts';
@@ -91,8 +91,7 @@ export class HooksTrial extends Trial {
   order(beside?: Partial<HookCall>): Order {
     if (beside === undefined) this.events = [];
     const number = this.orders.length + 1;
-    const api = this.source.file?.api;
-    const act = api ? sampleAct(api.effect) : { amount: 1900 + number, currency: 'EUR', account: `account-${number}` };
+    const act = this.source.file?.sample ?? { amount: 1900 + number, currency: 'EUR', account: `account-${number}` };
     const reservationId = createHash('sha256').update(`${this.name} ${number}`).digest('hex').slice(0, 32);
     const [compositeId, childId, handleId] = ['composite', 'child', 'handle'].map(
       (each) => `${this.name}.${each}-${number}`,
@@ -199,9 +198,9 @@ export class HooksTrial extends Trial {
 
   private judge(called: Called & Heard, before: Count, after: Count): void {
     const { hook, order, outcome, reference } = called;
-    const { api, own } = this.source.file ?? {};
+    const { binding, own } = this.source.file ?? {};
     this.report(judgeChanges(called, this.provider.books.compared), called);
-    const untruth = judgeAnswer(called, before, after, api !== undefined && own !== undefined);
+    const untruth = judgeAnswer(called, before, after, binding !== undefined && own !== undefined);
     this.report(untruth && withDoubt(untruth, order, after), called);
     this.check({ clause: RULE_OF[hook], ok: true, saw: `${hook} answers ${outcome}` });
     if (hook === 'release' && (outcome === 'done' || outcome === 'absent')) order.phase = 'released';

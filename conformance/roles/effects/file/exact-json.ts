@@ -1,0 +1,54 @@
+/** JSON whose numbers keep their digits. A double has 53 bits, and many ids have 64. */
+import { compareNumber, isInteger, parse, stringify } from 'lossless-json';
+
+/** An integer that a double would change. Where `JSON.stringify` writes it, it is a text with all its digits. */
+export class Digits {
+  readonly digits: string;
+
+  constructor(digits: string) {
+    this.digits = digits;
+  }
+
+  toString(): string {
+    return this.digits;
+  }
+
+  toJSON(): string {
+    return this.digits;
+  }
+}
+
+export const hasLongInteger = (text: string): boolean => /(?<![\w."])\d{16}/.test(text);
+
+/** As `JSON.parse`, with {@link Digits}. */
+export const parseExactly = (text: string, revive?: (name: string, value: unknown) => unknown): unknown =>
+  parse(text, revive, {
+    parseNumber: (digits) =>
+      isInteger(digits) && digits.length > 15 && String(Number(digits)) !== digits
+        ? new Digits(digits)
+        : Number(digits),
+    onDuplicateKey: ({ newValue }) => newValue,
+  });
+
+const isDigits = (value: unknown): boolean => value instanceof Digits;
+const hasDigits = (value: unknown): boolean =>
+  isDigits(value) || (typeof value === 'object' && value !== null && Object.values(value).some(hasDigits));
+
+/** As `JSON.stringify`, and {@link Digits} are numbers again. */
+export const jsonText = (value: unknown): string =>
+  hasDigits(value)
+    ? String(stringify(value, null, undefined, [{ test: isDigits, stringify: String }]))
+    : JSON.stringify(value);
+
+/** Some libraries print a fraction with 17 digits, which name the same double as the shortest ones do. */
+function isRounded(digits: string): boolean {
+  const value = Number(digits);
+  const spellings = Number.isInteger(value) ? [String(value)] : [String(value), value.toPrecision(17)];
+  return !Number.isFinite(value) || spellings.every((each) => compareNumber(digits, each) !== 0);
+}
+
+/** Whether `JSON.parse` changes the value of a number in this JSON text. */
+export const losesDigits = (text: string): boolean =>
+  (text.match(/"[^"\\]*(?:\\.[^"\\]*)*"|\d[\d.eE+-]*/g) ?? []).some(
+    (token) => !token.startsWith('"') && isRounded(token),
+  );
