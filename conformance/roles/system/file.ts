@@ -84,13 +84,6 @@ function* partProblems(file: SystemFile, written: JsonValue): Generator<InputPro
         reason: 'It alters nothing.',
         remedy: 'Give a member of "act" another value.',
       };
-  for (const [name, { act, altered = {} }] of sinks)
-    for (const member of Object.keys(altered).filter((each) => !Object.hasOwn(act, each)))
-      yield {
-        pointer: pointerOf(['sinks', name, 'altered', member]),
-        reason: `"act" has no member "${member}" to alter; ${nearestText(member, Object.keys(act))}.`,
-        remedy: 'Correct the name, or give "act" this member too.',
-      };
   const used = [file.coordinator, file.log, ...Object.values(file.sinks)].flatMap((each) => storesIn(file, each.run));
   for (const name of Object.keys(file.stores).filter((each) => !used.includes(each)))
     yield {
@@ -117,7 +110,7 @@ export function commandsOf({ coordinator, log, sinks, stores }: SystemFile): rea
   ];
 }
 
-/** What looks like a placeholder and is passed on as it stands, which may be meant. */
+/** What looks like a slip and may be meant, such as a placeholder that is passed on as it stands. */
 export function* doubtsAbout(file: SystemFile, lineOf: LineOf | undefined): Generator<string> {
   const at = (path: readonly string[]) => `line ${lineOf?.(pointerOf(path)) ?? 1} of the system file`;
   for (const [name, sink] of Object.entries(file.sinks))
@@ -126,6 +119,9 @@ export function* doubtsAbout(file: SystemFile, lineOf: LineOf | undefined): Gene
         for (const [whole, inner = ''] of JSON.stringify(value).matchAll(PLACEHOLDER))
           if (inner !== 'id')
             yield `${at(['sinks', name, part, member])}: ${whole} stays as it is; ${nearestText(inner, ['id'])}`;
+  for (const [name, { act, altered = {} }] of Object.entries(file.sinks))
+    for (const member of Object.keys(altered).filter((each) => !Object.hasOwn(act, each)))
+      yield `${at(['sinks', name, 'altered', member])}: "${member}" is added to the act; ${nearestText(member, Object.keys(act))}`;
   for (const [path, text, known] of commandsOf(file))
     for (const name of known.filter((each) => text.includes(`\${${each}}`) && !text.includes(`${each}=`)))
       yield `${at(path)}: \${${name}} is a variable of the shell; the placeholder is {${name}}`;

@@ -4,7 +4,7 @@ import * as z from 'zod';
 import { type Parsed, refused } from '../../../model/input.ts';
 import type { Observation } from '../../../model/observation.ts';
 import type { ClosedProtocol } from '../../../model/protocol/closed-protocol.ts';
-import type { DeadHandler } from '../../../model/protocol/names.ts';
+
 import type { PartyNames } from '../../../properties/party-names.ts';
 import type { Property } from '../../../properties/property.ts';
 import { protocolProperty } from '../../../properties/protocol/property.ts';
@@ -27,7 +27,6 @@ export interface Group {
 export interface SentProtocol {
   readonly name: string;
   readonly protocol: ClosedProtocol;
-  readonly dead?: readonly DeadHandler[];
 }
 
 const FAILURE_FILE = { format: 'composite-finality/protocol-failure', version: 1 } as const;
@@ -40,8 +39,6 @@ export class ProtocolSystem extends PlainSystem<Group, OpenScenario> implements 
   readonly ownsStimuli = true;
   readonly names: PartyNames | undefined;
   readonly properties: readonly Property[];
-  /** Handlers with unknown names. Each may be meant for an event that would violate something, so nothing passes. */
-  readonly doubts: readonly DeadHandler[];
   private readonly models = new Map<number, CompiledModel>();
 
   constructor(sent: SentProtocol) {
@@ -55,7 +52,6 @@ export class ProtocolSystem extends PlainSystem<Group, OpenScenario> implements 
     };
     this.name = sent.name;
     this.sent = { name: sent.name, protocol: sent.protocol };
-    this.doubts = (sent.dead ?? []).filter(({ isKnown }) => !isKnown);
     this.names = names && {
       coordinator: names.coordinator ?? 'coordinator',
       ...Object.fromEntries((names.participants ?? []).map((name, place) => [participantName(place), name])),
@@ -89,10 +85,7 @@ export class ProtocolSystem extends PlainSystem<Group, OpenScenario> implements 
   }
 
   faults(group: Group, scenarios: readonly OpenScenario[]): readonly CampaignFault[] {
-    const owed = this.doubts.map(
-      ({ event, part }): CampaignFault => ({ name: `${event} at the ${part}`, use: 'required' }),
-    );
-    return [...campaignFaults(this.compiled(group).model, scenarios), ...owed];
+    return campaignFaults(this.compiled(group).model, scenarios);
   }
 }
 

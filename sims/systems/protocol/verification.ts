@@ -1,6 +1,5 @@
 /** Every schedule of a protocol of one's own, judged by its properties; in the words of any exploration. */
 
-import type { ExploredProperty } from '../../../properties/results/result.ts';
 import type { Searchable } from '../../explorer/assembly.ts';
 import type { SearchOptions } from '../../explorer/explored.ts';
 import type { Slices } from '../../explorer/slices.ts';
@@ -42,15 +41,8 @@ export function* verifyingProtocol(
     excuse: () => null,
   };
   const { result, ...verified } = yield* verifyingAssembly(verifiable, options);
-  const properties = result.properties.map((each) => doubted(each, system));
   /** A trace alone does not say what the properties of its protocol are, so the exploration itself is what repeats it. */
   const replay = `finality verify ${system.name}${participants === protocol.participants ? '' : ` --children ${participants}`}`;
   const failures = result.failures.map((summary) => ({ ...summary, replay }));
-  return { ...verified, result: { ...result, properties, failures } };
-}
-
-function doubted(judged: ExploredProperty, { doubts: [doubt] }: ProtocolSystem): ExploredProperty {
-  return doubt === undefined || judged.verdict !== 'held'
-    ? judged
-    : { ...judged, verdict: 'not judged', excuse: doubt.text };
+  return { ...verified, result: { ...result, failures } };
 }

@@ -36,12 +36,6 @@ test.each([
   ['    probe: python3 read_bookings.py {db.port}\n', '', /line 14: The field "probe" is missing/, /Write a value/],
   ['{log.url}', '{log.ulr}', /line 4: .*the nearest known name is "log\.url"/, /\{log\.url\}/],
   ['builtin:log-server', 'builtin:logserver', /line 6: .*the nearest known name is "log-server"/, /log-server/],
-  [
-    'altered: { to:',
-    'altered: { too:',
-    /line 12: "act" has no member "too" to alter; the nearest known name is "to"/,
-    /Correct/,
-  ],
   ['    ready:', '    redy:', /line 20: Unknown field "redy"/, /nearest known name is "ready"/],
   ['version: 1', 'version: 1\nlimits: { ttlMs: 0 }', /line 3: /, /./],
 ])('with %s as "%s" it is refused', async (right, wrong, reason, remedy) => {
@@ -64,6 +58,11 @@ test('a sink that is called __proto__ is refused, not left out', () => {
 });
 
 test.each([
+  [
+    'altered: { to:',
+    'altered: { too:',
+    'line 12 of the system file: "too" is added to the act; the nearest known name is "to"',
+  ],
   ['"room {id}"', '"room {Id}"', 'line 16 of the system file: {Id} stays as it is; the nearest known name is "id"'],
   [
     '--data {data}',

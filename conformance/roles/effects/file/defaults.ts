@@ -5,6 +5,7 @@ import { flowsOf } from './flows.ts';
 import { type EffectsFile, type PresetName, SUBJECT_KINDS, type WrittenEffect } from './schema.ts';
 import {
   type Effect,
+  EVENTS_PATH,
   isFirst,
   LIMITS,
   type Route,
@@ -24,12 +25,13 @@ const impliedBy = (routes: readonly Route[]): PresetName | undefined =>
     .map(presetAt)
     .find((name) => name !== undefined);
 
-const WEBHOOK_PATH = /^[^:]*(webhook|\bhooks?\b|\bipn\b|callback|\bevents?$)[^:]*$/i;
+const WEBHOOK_PATH = /^[^:]*(webhook|\bhooks?\b|\bipn\b|callback)[^:]*$/i;
 
 /** A commit and an abort that are sent to a webhook are events, if a `list` can tell what became of them. */
-function routesIn(written: WrittenEffect): readonly Route[] {
+function routesIn(written: WrittenEffect, version: EffectsFile['version']): readonly Route[] {
+  const isHook = (path: string) => WEBHOOK_PATH.test(path) || (version > 1 && EVENTS_PATH.test(path));
   const routes = VERBS.flatMap((verb) => (written[verb] === undefined ? [] : [routeFrom(verb, written[verb])]));
-  const atHooks = routes.filter(({ verb, path }) => (verb === 'commit' || verb === 'abort') && WEBHOOK_PATH.test(path));
+  const atHooks = routes.filter(({ verb, path }) => (verb === 'commit' || verb === 'abort') && isHook(path));
   const areEvents = written.at === undefined && written.list !== undefined && atHooks.length === 2;
   return routes.map((route) => (areEvents && atHooks.includes(route) ? { event: true, ...route } : route));
 }
@@ -38,14 +40,14 @@ function routesIn(written: WrittenEffect): readonly Route[] {
 const shapeOf = (route: string): string => route.replace(/\?.*/, '').replace(/:\w+|\{\w+\}/g, ':');
 
 /** The shapes of the routes that the file itself gives to a service. */
-function namedAt({ effects, services = {} }: EffectsFile, service: string): readonly string[] {
-  const ofEffects = Object.values(effects).flatMap((each) => (each.at === service ? routesIn(each) : []));
+function namedAt({ effects, services = {}, version }: EffectsFile, service: string): readonly string[] {
+  const ofEffects = Object.values(effects).flatMap((each) => (each.at === service ? routesIn(each, version) : []));
   const { routes, replies } = services[service] ?? {};
   return [...ofEffects.map(routeText), ...Object.keys({ ...routes, ...replies })].map(shapeOf);
 }
 
 function effectFrom(name: string, written: WrittenEffect, file: EffectsFile): Effect {
-  const own = routesIn(written);
+  const own = routesIn(written, file.version);
   const preset = written.at === undefined ? undefined : (file.services?.[written.at]?.preset ?? impliedBy(own));
   const paths = firstPaths(own);
   const kind = preset && PRESETS[preset].kinds.find(({ path }) => paths.length === 0 || paths.includes(path));
@@ -53,7 +55,7 @@ function effectFrom(name: string, written: WrittenEffect, file: EffectsFile): Ef
   const named = namedAt(file, written.at ?? '');
   /** Refunds that the file counts as an effect of their own are no undo of the payment. */
   const others = Object.values(file.effects).filter((each) => each !== written && each.at === written.at);
-  const taken = firstPaths(others.flatMap(routesIn));
+  const taken = firstPaths(others.flatMap((each) => routesIn(each, file.version)));
   const offered = [
     ...kind.routes.filter(({ verb, path }) => verb !== 'undo' || !taken.includes(path)),
     ...(kind.further ?? []).filter((each) => !named.includes(shapeOf(routeText(each)))),

@@ -19,6 +19,9 @@ export const isQuotedCode = (sign: string | number): boolean => typeof sign === 
 /** The method of a route that is an MCP tool; its path is the tool's name. */
 export const TOOL = 'tool';
 
+/** A webhook in version 2. In version 1 it is a route like any other, as of an API that keeps a log of events. */
+export const EVENTS_PATH = /^[^:]*\bevents?$/i;
+
 export interface Route extends WrittenRoute, WrittenList, Pick<WrittenStep, 'keep'> {
   readonly verb: Verb;
   readonly method: string;

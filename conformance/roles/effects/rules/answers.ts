@@ -1,7 +1,7 @@
 /** The rules that the answers of a server decide by themselves. */
 import { begins, requestText } from '../advice/evidence.ts';
 import { advise } from '../advice/reasons.ts';
-import { routeOf, type Spec } from '../file/spec.ts';
+import { EVENTS_PATH, routeOf, type Spec } from '../file/spec.ts';
 import type { Judgeable, RuleRecord } from './rule.ts';
 
 const hasKey = ({ isServed, spec }: Judgeable): boolean => isServed && spec.key !== undefined;
@@ -17,8 +17,9 @@ export const EXCLUSIVE: RuleRecord = {
     if (heard.commit !== 'ok' || heard.abort !== 'ok') return undefined;
     const request = requestText(evidence.requests.at(-1));
     const advice = evidence.interference() ?? advise('served/opposite', { request });
-    const isOneRoute = routeOf(effect, 'abort')?.path === routeOf(effect, 'commit')?.path;
-    const fix = isOneRoute ? `${advice.fix}. If the two are events, give the abort "event": true` : advice.fix;
+    const paths = [routeOf(effect, 'commit')?.path ?? '', routeOf(effect, 'abort')?.path ?? ''];
+    const mayBeEvents = paths[0] === paths[1] || paths.some((path) => EVENTS_PATH.test(path));
+    const fix = mayBeEvents ? `${advice.fix}. If the two are events, give the abort "event": true` : advice.fix;
     return { harm: `commit and abort of ${effect.name} both succeeded`, ...advice, fix };
   },
 };
