@@ -1,4 +1,5 @@
 /** A webhook as a provider sends it: an HTTP POST to the URL that the implementation named, with two retries. */
+import { timeoutSignal } from '../process/clock.ts';
 import { CouldNotRun } from '../process/could-not-run.ts';
 import { post, reasonOf } from '../process/wire/http-request.ts';
 
@@ -9,7 +10,7 @@ export async function postWebhook(url: string, event: object): Promise<void> {
   let why = '';
   for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
     try {
-      const { status } = await post(url, event, { signal: AbortSignal.timeout(PATIENCE_MS) });
+      const { status } = await post(url, event, { signal: timeoutSignal(PATIENCE_MS) });
       if (status < 300) return;
       why = `HTTP ${status}`;
     } catch (error) {

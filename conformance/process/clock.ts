@@ -99,22 +99,64 @@ const LOOKS = 10;
 /** Lets signals and timers run: an implementation in this process may otherwise run for minutes without a pause. */
 export const breathe = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
-export const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
+/** To accept a connection, to read from it, and to hear of its end. */
+const READING_TURNS = 3;
+
+async function catchUp(): Promise<void> {
+  for (let turn = 0; turn < READING_TURNS; turn++) await breathe();
+}
+
+/** What has arrived meanwhile has been read when it resolves. */
+export const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms)).then(catchUp);
+
+/** Of a longer time in which this process did not run, only so many ms, or a tenth of the wait, count as waited. */
+const STRETCH_MS = 100;
+
+/**
+ * A timer for a wait whose end says that nothing came. A plain timer fires before what has come meanwhile is read, and
+ * counts the time in which this process could serve no call. Returns a function that cancels it.
+ */
+export function afterWaiting(ms: number, then: () => void, keepsAlive = true): () => void {
+  let timer: NodeJS.Timeout | undefined;
+  let isCanceled = false;
+  const stretch = Math.max(STRETCH_MS, ms / 10);
+  const end = async (): Promise<void> => {
+    await catchUp();
+    if (!isCanceled) then();
+  };
+  const wait = (left: number): void => {
+    timer = left > stretch ? setTimeout(wait, stretch, left - stretch) : setTimeout(end, left);
+    if (!keepsAlive) timer.unref();
+  };
+  wait(ms);
+  return () => {
+    isCanceled = true;
+    clearTimeout(timer);
+  };
+}
+
+/** `AbortSignal.timeout`, by `afterWaiting`. */
+export function timeoutSignal(ms: number): AbortSignal {
+  const controller = new AbortController();
+  const abort = () => controller.abort(new DOMException('The operation was aborted due to timeout', 'TimeoutError'));
+  afterWaiting(ms, abort, false);
+  return controller.signal;
+}
 
 /** What `work` resolves with, or undefined once the time is over. */
 export function within<T>(work: Promise<T>, ms: number): Promise<T | undefined> {
-  let timer: NodeJS.Timeout | undefined;
+  let cancel: (() => void) | undefined;
   const late = new Promise<undefined>((resolve) => {
-    timer = setTimeout(() => resolve(undefined), ms);
+    cancel = afterWaiting(ms, () => resolve(undefined));
   });
-  return Promise.race([work, late]).finally(() => clearTimeout(timer));
+  return Promise.race([work, late]).finally(cancel);
 }
 
 const POLL_MS = 20;
 
-/** Asks again and again. False if the answer is still no when the time is over. */
+/** Asks again and again. False if the answer is still no after the time is over. */
 export async function waitUntil(isSo: () => Promise<boolean>, withinMs: number): Promise<boolean> {
   for (const until = preciseTime() + withinMs; !(await isSo()); await sleep(POLL_MS))
-    if (preciseTime() >= until) return false;
+    if (preciseTime() >= until) return sleep(POLL_MS).then(isSo);
   return true;
 }

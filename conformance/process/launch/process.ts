@@ -13,6 +13,8 @@ export interface Launch {
    * server behind when it exits with 0, and does not keep the harness from ending.
    */
   readonly kind: 'program' | 'peer' | 'script';
+  /** Its stdout is an answer, so all of it is kept, up to `MAX_OUTPUT` characters. */
+  readonly answers?: boolean;
   readonly cwd?: string;
   /** The environment of the harness, if absent. */
   readonly env?: NodeJS.ProcessEnv;
@@ -35,10 +37,11 @@ export interface Exit {
   readonly text: string;
 }
 
+export const MAX_OUTPUT = 64 * 2 ** 20;
 const KEPT_CHARACTERS = 2 ** 20;
-/** After SIGKILL the kernel needs a moment. */
-const DYING_MS = 1000;
-/** For output that is still in a pipe. A process that keeps the pipe open longer has left the group. */
+/** After SIGKILL the kernel needs a moment, and a long one on a busy machine. */
+const DYING_MS = 30_000;
+/** A process that keeps a pipe open for longer has left the group. */
 const CLOSING_MS = 250;
 /** What a shell exits with if it finds no such program. */
 const NOT_FOUND = 127;
@@ -127,16 +130,21 @@ export class Process {
   private async killGroup(): Promise<void> {
     this.signal('SIGKILL');
     await within(this.exited, DYING_MS);
-    if ((await within(this.closed, CLOSING_MS)) === undefined) killFound(() => this.tree());
+    if ((await within(this.closed, CLOSING_MS)) === undefined) {
+      killFound(() => this.tree());
+      /** All that the dead have written is in the pipes, and is read in this wait, whoever still holds them open. */
+      await within(this.closed, CLOSING_MS);
+    }
     for (const stream of this.child.stdio) stream?.destroy();
   }
 
   private keep(name: 'stdout' | 'stderr'): void {
+    const kept = this.launch.answers === true && name === 'stdout' ? MAX_OUTPUT : KEPT_CHARACTERS;
     const decoder = new StringDecoder('utf8');
     this.child[name]?.on('data', (bytes: Buffer) => {
       const text = decoder.write(bytes);
       const all = this.output[name] + text;
-      this.output[name] = all.length > 2 * KEPT_CHARACTERS ? all.slice(-KEPT_CHARACTERS) : all;
+      this.output[name] = all.length > 2 * kept ? all.slice(-kept) : all;
       this.launch.printed?.(text);
     });
   }

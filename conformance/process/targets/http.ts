@@ -37,6 +37,8 @@ const STARTING_MS = 10_000;
 export const KILLING_MS = 10_000;
 const GOING_MS = 1_000;
 const LOOK_MS = 15;
+/** Servers that still answered long after a kill, as one does behind a proxy or under a supervisor. */
+const alwaysThere = new WeakSet<HttpCommands>();
 
 export function httpTarget(url: string, commands: HttpCommands = {}): Target {
   const canCrash = commands.start !== undefined && commands.kill !== undefined;
@@ -112,7 +114,8 @@ class HttpLife implements Life {
   async kill(): Promise<void> {
     if (this.commands.kill !== undefined) {
       await runScript(this.commands.kill, KILLING_MS);
-      await waitUntil(async () => !(await isThere(this.url, LOOK_MS)), GOING_MS);
+      const withinMs = alwaysThere.has(this.commands) ? GOING_MS : KILLING_MS;
+      if (!(await waitUntil(async () => !(await isThere(this.url, LOOK_MS)), withinMs))) alwaysThere.add(this.commands);
     }
     /** A start command that stays in the foreground is the server, or its shell. */
     void this.starting?.kill();

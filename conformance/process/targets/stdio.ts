@@ -1,7 +1,7 @@
 /** A command that speaks the contract over stdin and stdout. A crash is SIGKILL of its process group. */
 
 import { excerpt } from '../../../model/excerpt.ts';
-import { within } from '../clock.ts';
+import { afterWaiting, within } from '../clock.ts';
 import { Process } from '../launch/process.ts';
 import { Lines } from '../wire/lines.ts';
 import { Pieces } from '../wire/pieces.ts';
@@ -49,7 +49,7 @@ class ProcessLife implements Life {
         ears.trouble({ kind: 'closed', what: what ?? 'it closed its stdout' }),
       );
     });
-    void exited.then(({ text }) => setTimeout(() => ears.trouble({ kind: 'closed', what: `it ${text}` }), 50).unref());
+    void exited.then(({ text }) => afterWaiting(50, () => ears.trouble({ kind: 'closed', what: `it ${text}` }), false));
     let pieces: Pieces | undefined;
     const say = (line: string) => {
       if (pieces === undefined) child.stdin?.write(line);

@@ -1,5 +1,7 @@
 /** Lies between a client library and its server, on a port of this machine. It knows no protocol, so it carries TLS too. */
+
 import { connect, createServer, type Server, type Socket } from 'node:net';
+import { afterWaiting } from '../clock.ts';
 
 export interface TcpAddress {
   readonly host: string;
@@ -116,10 +118,11 @@ export function isListening(at: Address, withinMs = 1_000): Promise<boolean> {
   return new Promise((resolve) => {
     const socket = connect(at);
     const end = (is: boolean) => {
+      cancel();
       socket.destroy();
       resolve(is);
     };
-    socket.setTimeout(withinMs, () => end(false));
+    const cancel = afterWaiting(withinMs, () => end(false));
     socket.once('connect', () => end(true)).once('error', () => end(false));
   });
 }
@@ -128,14 +131,14 @@ export function isListening(at: Address, withinMs = 1_000): Promise<boolean> {
 export function endOfConnection(at: Address, withinMs: number): Promise<boolean> {
   return new Promise((resolve) => {
     const socket = connect(at);
-    const late = setTimeout(() => {
+    const cancel = afterWaiting(withinMs, () => {
       resolve(false);
       socket.destroy();
-    }, withinMs);
+    });
     /** What the server says is read, because the end comes after it. */
     socket.resume().on('error', () => {});
     socket.once('close', () => {
-      clearTimeout(late);
+      cancel();
       resolve(true);
     });
   });

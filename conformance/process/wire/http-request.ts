@@ -1,5 +1,7 @@
 /** One HTTP request that always ends: by its signal, at a limit of bytes, or at a redirect, which is never followed. */
+
 import { excerpt } from '../../../model/excerpt.ts';
+import { timeoutSignal } from '../clock.ts';
 import { isListening } from '../targets/tcp-proxy.ts';
 import { MAXIMUM_LINE } from './lines.ts';
 
@@ -97,7 +99,7 @@ function withoutCredentials(url: string) {
 export async function isThere(url: string, withinMs: number): Promise<boolean> {
   const { address, authorization } = withoutCredentials(url);
   try {
-    const signal = AbortSignal.timeout(withinMs);
+    const signal = timeoutSignal(withinMs);
     const response = await fetch(address, { redirect: 'manual', headers: authorization, signal });
     void response.body?.cancel();
     return true;

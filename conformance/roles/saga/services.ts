@@ -1,6 +1,6 @@
 /** The services that the steps of one saga call, as the contract describes them: each call, its fault and its answer. */
 import { reason } from '../../../properties/results/reasons/index.ts';
-import { breathe, preciseTime, sleep } from '../../process/clock.ts';
+import { preciseTime, sleep } from '../../process/clock.ts';
 import { NO_FAULT } from '../../search/faults.ts';
 import type { Body, CallRules } from './call-rules.ts';
 import type { Effects } from './effects.ts';
@@ -297,8 +297,6 @@ export class Services {
     for (let left = ms; left > 0; left = this.lastCall + ms - preciseTime()) {
       if (preciseTime() > until) return false;
       await sleep(left);
-      /** On a busy machine the timer fires before a call that has come meanwhile is accepted and read. */
-      for (let turn = 0; turn < 3; turn++) await breathe();
     }
     return true;
   }

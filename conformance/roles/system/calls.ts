@@ -4,6 +4,7 @@ import * as z from 'zod';
 import { excerpt } from '../../../model/excerpt.ts';
 import { jsonIn } from '../../../model/lenient.ts';
 import { ERROR_CODES, type RpcError } from '../../contract/errors.ts';
+import { timeoutSignal } from '../../process/clock.ts';
 import { exchange, reasonOf } from '../../process/wire/http-request.ts';
 import type { Member } from './member.ts';
 
@@ -31,7 +32,7 @@ export async function request({ port }: Member, method: string, params: object, 
   const url = `http://127.0.0.1:${port}/${method === 'tools/call' ? 'mcp' : ''}`;
   const headers = { 'content-type': 'application/json', accept: 'application/json, text/event-stream' };
   const body = JSON.stringify({ jsonrpc: '2.0', id: 1, method, params });
-  const signal = AbortSignal.timeout(timeoutMs);
+  const signal = timeoutSignal(timeoutMs);
   try {
     const { status, text } = await exchange(url, { method: 'POST', headers, body }, { signal });
     const quoted = JSON.stringify(excerpt(text));

@@ -1,7 +1,7 @@
 /** The program of an effects file, or one of its other commands. When it ends, what it has started ends too. */
 
 import { excerpt } from '../../../../model/excerpt.ts';
-import { type Exit, type Launch, Process } from '../../../process/launch/process.ts';
+import { type Exit, type Launch, MAX_OUTPUT, Process } from '../../../process/launch/process.ts';
 import { killFound, procFile } from '../../../process/launch/tree.ts';
 
 export interface Handlers {
@@ -10,8 +10,6 @@ export interface Handlers {
   /** Awaited if it exits by itself and leaves processes running, before those are ended. */
   readonly linger?: (() => Promise<void>) | undefined;
 }
-
-const MAX_OUTPUT = 64 * 2 ** 20;
 
 export class Program {
   readonly process: Process;
@@ -29,7 +27,7 @@ export class Program {
       if (size <= MAX_OUTPUT && size + length > MAX_OUTPUT) flooded();
       size += length;
     };
-    this.process = new Process({ ...launch, kind: 'program', printed });
+    this.process = new Process({ ...launch, kind: 'program', answers: true, printed });
     this.exited = this.process.exited.then(async ({ code, text }) => {
       if (linger !== undefined && !this.isKilled && this.descendants().length > 0)
         await new Promise<void>((resolve) => {

@@ -1,6 +1,7 @@
 /** What every run has, whatever its subject: a new order, the services, the starts of its programs, and its limits. */
+
 import { randomBytes } from 'node:crypto';
-import { preciseTime } from '../../../process/clock.ts';
+import { afterWaiting, preciseTime } from '../../../process/clock.ts';
 import { CouldNotRun } from '../../../process/could-not-run.ts';
 import type { FaultName, FaultSchedule } from '../../../search/faults.ts';
 import { Injector } from '../../../search/injector.ts';
@@ -88,7 +89,7 @@ export class Stage implements Host {
   private readonly unasked = new Map<string, number>();
   private readonly over = new AbortController();
   private readonly halted: Promise<never>;
-  private timer: NodeJS.Timeout | undefined;
+  private unwatch: (() => void) | undefined;
   /** When the last fault was over. */
   private calmSince = Number.NEGATIVE_INFINITY;
 
@@ -274,12 +275,12 @@ export class Stage implements Host {
     const why = `${what} was ended after ${runMs} ms: it hangs, or needs a higher "limits": { "runMs": … }`;
     const expire = () => {
       const left = this.calmSince + runMs - preciseTime();
-      if (left > 0) this.timer = setTimeout(expire, left);
+      if (left > 0) this.unwatch = afterWaiting(left, expire);
       else if (!isUnderTest || this.injector.struck.length === 0) this.halt(new CouldNotRun('target', why));
       else this.endAt({ kind: 'time', what });
     };
-    clearTimeout(this.timer);
-    this.timer = setTimeout(expire, runMs);
+    this.unwatch?.();
+    this.unwatch = afterWaiting(runMs, expire);
   }
 
   disturbed(ms: number): void {
@@ -301,7 +302,7 @@ export class Stage implements Host {
     this.state.phase ??= 'background';
     for (let waits = 0; waits < MAX_WAITS; waits++) {
       const from = this.events.length;
-      clearTimeout(this.timer);
+      this.unwatch?.();
       await this.pause(this.spec.limits.settleMs);
       this.watch('a call to a service', false);
       await this.until(this.provider.idle());
@@ -316,11 +317,11 @@ export class Stage implements Host {
   }
 
   pause(ms: number): Promise<void> {
-    let timer: NodeJS.Timeout | undefined;
+    let cancel: (() => void) | undefined;
     const passed = new Promise<void>((done) => {
-      timer = setTimeout(done, ms);
+      cancel = afterWaiting(ms, done);
     });
-    return this.until(passed).catch(() => clearTimeout(timer));
+    return this.until(passed).catch(cancel);
   }
 
   async kill(): Promise<void> {
@@ -376,7 +377,7 @@ export class Stage implements Host {
   }
 
   end(): void {
-    clearTimeout(this.timer);
+    this.unwatch?.();
     this.halt();
     this.state.phase = undefined;
     this.deployment.leave(this.nonce);

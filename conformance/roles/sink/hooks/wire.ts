@@ -1,8 +1,10 @@
 /** What hooks in any language are sent, and what they answer, over HTTP and over stdio. docs/hooks.md specifies it. */
+
 import { createHash } from 'node:crypto';
 import * as http from 'node:http';
 import { text } from 'node:stream/consumers';
 import { excerpt } from '../../../../model/excerpt.ts';
+import { timeoutSignal } from '../../../process/clock.ts';
 import { leavesOf } from '../../effects/file/values.ts';
 import { type HookCall, type HookName, OUTCOMES, type Outcome } from '../reference/hooks.ts';
 
@@ -74,7 +76,7 @@ export function answerIn(line: string): (Heard & { readonly id: number }) | unde
 
 /** Whatever is not one of the hook's own answers, in time, is `unknown`. */
 export async function hear(send: Transport, hook: HookName, call: HookCall, timeoutMs: number): Promise<Heard> {
-  const signal = AbortSignal.timeout(timeoutMs);
+  const signal = timeoutSignal(timeoutMs);
   try {
     const heard = await send(hook, call, signal);
     if (OUTCOMES[hook].some((each) => each === heard.outcome)) return heard;

@@ -1,7 +1,7 @@
 /** What an effects file says of a program's own books: how they are set up, and how they are read. */
-import { within } from '../../../../process/clock.ts';
+import { timeoutSignal, within } from '../../../../process/clock.ts';
 import { CouldNotRun } from '../../../../process/could-not-run.ts';
-import { Process } from '../../../../process/launch/process.ts';
+import { MAX_OUTPUT, Process } from '../../../../process/launch/process.ts';
 import { stateIn } from '../../../effects/file/listing.ts';
 import { routeOf } from '../../../effects/file/spec.ts';
 import { filledText, jsonIn } from '../../../effects/file/values.ts';
@@ -18,9 +18,11 @@ export type Listing = (call: HookCall) => Promise<Count>;
 const LIMIT_MS = 30_000;
 
 async function outputOf(command: string, { launchOf }: Connection): Promise<string> {
-  const process = new Process(launchOf(command));
+  const process = new Process({ ...launchOf(command), answers: true });
   const exit = await within(process.exited, LIMIT_MS);
   await process.kill();
+  if (process.output.stdout.length >= MAX_OUTPUT)
+    throw new CouldNotRun('target', `"${command}" printed 64 MiB or more`);
   if (exit?.code === 0) return process.output.stdout;
   throw new CouldNotRun('target', `"${command}" ${exit?.text ?? 'hangs'}: ${process.output.stderr.trim().slice(-200)}`);
 }
@@ -34,8 +36,7 @@ export function listing({ file }: Source, connection: Connection): Listing | und
   if (list === undefined) return undefined;
   const statesOf = async (call: HookCall): Promise<readonly (string | undefined)[]> => {
     const base = await connection.start();
-    if (file?.binding !== undefined)
-      return new Routes(file.binding, base, call, AbortSignal.timeout(LIMIT_MS)).states();
+    if (file?.binding !== undefined) return new Routes(file.binding, base, call, timeoutSignal(LIMIT_MS)).states();
     const values = (name: string) => (name === 'order' ? keyOf(call) : undefined);
     const text = await outputOf(filledText(list.run ?? '', values), connection);
     return itemsOfOrder(list, { text, json: jsonIn(text) }, values).map((item) => stateIn(list, item));
