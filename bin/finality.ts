@@ -1,8 +1,4 @@
 #!/usr/bin/env node
-/**
- * The composition root of the command line. Commands set `process.exitCode`; what goes wrong on the way ends here, as an
- * exit code and a sentence, never as a stack trace.
- */
 import { Command, CommanderError, Option } from 'commander';
 import { EXIT, notWritten } from '../runs/exit.ts';
 import { systemReason } from '../runs/files.ts';
@@ -16,6 +12,11 @@ import { commandLine } from './options/command-line.ts';
 import { COMMANDS, WHICH_COMMAND } from './options/command-list.ts';
 import { CI_NAMES } from './output/ci-names.ts';
 import { note } from './output/terminal.ts';
+/**
+ * The composition root of the command line. Commands set `process.exitCode`; what goes wrong on the way ends here, as an
+ * exit code and a sentence, never as a stack trace.
+ */
+import { watchSignals } from './output/watchdog.ts';
 
 /** An error may quote an argument, and so a password or the value of a header. */
 const complain = (text: string): void => note(concealingArguments(process.argv.slice(2), process.env).quoted(text));
@@ -99,6 +100,8 @@ process.stderr.on('error', () => {});
 
 /** Thrown where no caller waits. Left to Node.js it would end with 1, which says that something is violated. */
 process.on('uncaughtException', (error) => process.exit(exitCodeOf(error)));
+
+watchSignals();
 
 const { before, command } = commandLine(process.argv.slice(2));
 /** Loaded only for the commands that need it. */

@@ -1,8 +1,10 @@
 /** Ctrl-C, and what else asks a command to end. */
 import { EXIT } from '../../runs/exit-code.ts';
 import { interruptedBy } from '../../runs/interrupt.ts';
+import { endUnfinished, SIGNALS } from './watchdog.ts';
 
-const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+/** For ending in good order, unless a person waits for that. Docker kills after 10 s. */
+const GRACE_MS = 5_000;
 
 /** `first`: called once, to end in good order. A second signal ends the process at once. Returns a function that stops listening. */
 export function onInterrupt(first: () => void): () => void {
@@ -11,6 +13,7 @@ export function onInterrupt(first: () => void): () => void {
     interruptedBy(signal);
     if (isAsked) process.exit(EXIT.interrupted);
     isAsked = true;
+    if (signal !== 'SIGINT') setTimeout(endUnfinished, GRACE_MS).unref();
     first();
   };
   for (const signal of SIGNALS) process.on(signal, hear);

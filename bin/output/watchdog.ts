@@ -1,0 +1,78 @@
+/**
+ * A process that listens to a signal is not ended by it, and its listener runs only between two pieces of work. A user's
+ * machine or module may take any time for one. So once anything listens, a second thread listens too, and ends the process
+ * if the main thread does not come round.
+ */
+import { closeSync } from 'node:fs';
+import { constants } from 'node:os';
+import { Worker } from 'node:worker_threads';
+import { EXIT } from '../../runs/exit.ts';
+import { note } from './terminal.ts';
+
+export const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+
+/** The main thread is asked so often. After so many questions without an answer it is interrupted, or else killed. */
+const WATCH = { everyMs: 250, interruptAt: 10, killAt: 20 } as const;
+const STUCK = 'finality:stuck';
+
+/**
+ * Node.js gives a thread signals only through its inner binding. The inspector runs code in a thread that is busy, so that
+ * the listeners of `exit` still remove processes and folders. A person who presses Ctrl-C once waits for the result.
+ */
+const THREAD = `
+const { parentPort, workerData: { everyMs, interruptAt, killAt, signals } } = require('node:worker_threads');
+const { Signal } = require('internal/test/binding').internalBinding('signal_wrap');
+let heard = 0, unanswered = 0, asking;
+parentPort.on('message', () => (unanswered = 0));
+function ask() {
+  parentPort.postMessage('are you there');
+  if (++unanswered === killAt) process.kill(process.pid, 'SIGKILL');
+  if (unanswered !== interruptAt || !process.features.inspector) return;
+  const session = new (require('node:inspector').Session)();
+  session.connectToMainThread();
+  session.post('Runtime.evaluate', { expression: 'process.emit("${STUCK}")' });
+  session.disconnect();
+}
+for (const [name, number] of signals) {
+  const signal = new Signal();
+  signal.onsignal = () => {
+    if (++heard > 1 || name !== 'SIGINT') asking ??= setInterval(ask, everyMs);
+  };
+  signal.start(number);
+}`;
+
+export function endUnfinished(): never {
+  note('interrupted: the work did not stop in time, so there is no result');
+  /** Node.js would say that it waits for a debugger. */
+  process.once('exit', () => closeSync(2));
+  process.exit(EXIT.interrupted);
+}
+
+function startThread(): void {
+  const { signals } = constants;
+  const thread = new Worker(THREAD, {
+    eval: true,
+    env: {},
+    execArgv: ['--expose-internals', '--no-warnings'],
+    resourceLimits: { codeRangeSizeMb: 4 },
+    workerData: { ...WATCH, signals: SIGNALS.map((name) => [name, signals[name]]) },
+  });
+  thread.on('message', () => thread.postMessage('yes'));
+  /** Without the thread, a signal still takes effect between two pieces of work. */
+  thread.on('error', () => {}).unref();
+}
+
+/** Call it once, before any command. */
+export function watchSignals(): void {
+  let isWatching = false;
+  const isSignal = (event: string | symbol): boolean => SIGNALS.some((name) => name === event);
+  process.on('newListener', (event: string | symbol) => {
+    if (isWatching || !isSignal(event)) return;
+    isWatching = true;
+    startThread();
+    /** The thread keeps every signal from ending the process, also one that nobody else listens to any more. */
+    for (const name of SIGNALS)
+      process.prependListener(name, () => process.listenerCount(name) === 1 && process.exit(EXIT.interrupted));
+  });
+  process.on(STUCK, endUnfinished);
+}
