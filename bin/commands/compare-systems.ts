@@ -1,7 +1,9 @@
 /** `finality compare A B` on the open engine. */
+
 import { comparisonText } from '../../reports/index.ts';
 import { EXIT } from '../../runs/exit-code.ts';
 import { filesOfOptions } from '../../runs/fingerprints/asked-files.ts';
+import { formOfSystem } from '../../runs/fingerprints/system-form.ts';
 import { orThrow, usageError } from '../../runs/input-error.ts';
 import { openSystemOf, ownFrom, systemDefinitionIn } from '../../runs/inputs/own-system.ts';
 import { isProtocolFile } from '../../runs/inputs/subject.ts';
@@ -43,7 +45,8 @@ export async function compareSystems(
   const mostStates = asked ?? MAX_STATES;
   const files = systems.toReversed().flatMap(({ name }) => filesOfOptions({ draft: name }));
   const drafts = systems.map(({ name, sent }) => ({ draft: name, written: sent.digest }));
-  const run = new OpenRun(headerOf('comparison', files, { drafts, mostStates }), options);
+  const test = formOfSystem(systems[1]);
+  const run = new OpenRun({ ...headerOf('comparison', files, { drafts, mostStates }), test }, options);
   const slices = comparingSystems(systems, { symmetry: true, mostStates, mostBytes: 2 ** 32 });
   const { value: result, seconds } = await attended((control) =>
     inSlices(slices, ({ states }) => `${states} states`, control),

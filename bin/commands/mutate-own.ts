@@ -2,10 +2,12 @@
 import { OMIT } from '../../model/machine/omissions.ts';
 import { SystemRefused } from '../../model/system/model.ts';
 import { systemPieces } from '../../model/system/pieces.ts';
+import type { TestForm } from '../../properties/results/test-form.ts';
 import { mutationMatrixText } from '../../reports/index.ts';
+import { filesOfOptions } from '../../runs/fingerprints/asked-files.ts';
+import { formOfSystem } from '../../runs/fingerprints/system-form.ts';
 import { orThrow, usageError } from '../../runs/input-error.ts';
 import { integerFrom } from '../../runs/inputs/documents.ts';
-import { fileOfDraft } from '../../runs/inputs/drafts/draft-file.ts';
 import { openSystemOf, ownFrom } from '../../runs/inputs/own-system.ts';
 import { isProtocolFile, piecesFrom } from '../../runs/inputs/subject.ts';
 import { inSlices } from '../../runs/library/work.ts';
@@ -29,14 +31,14 @@ export async function mutateOwn(
     );
   refuseOverwriting(file, options);
   const mostStates = integerFrom('--max-states', options.maxStates, 1, 500_000_000);
-  const { whole, mutants: all, plan } = mutantsOf(file, mostStates, isPatient);
+  const { whole, mutants: all, plan, test } = mutantsOf(file, mostStates, isPatient);
   const only = options.only?.split(',').map((each) => each.trim().replace(OMIT, ''));
   const stray = only?.find((each) => !all.some(({ piece }) => piece.startsWith(each)));
   if (stray !== undefined)
     throw usageError(`--only ${stray}: no piece begins so`, `there is ${all.map(({ piece }) => piece).join(', ')}`);
   const mutants = all.filter(({ piece }) => only?.some((each) => piece.startsWith(each)) ?? true);
   const asked = { draft: file, ...plan, mostStates, ...(only && { only }) };
-  const run = new OpenRun(headerOf('matrix', fileOfDraft(file), asked), options);
+  const run = new OpenRun({ ...headerOf('matrix', filesOfOptions({ draft: file }), asked), test }, options);
   const { value } = await attended((control) =>
     inSlices(judgingPieces({ whole, mutants }), (done) => `${done} of ${mutants.length} pieces`, control),
   );
@@ -49,13 +51,21 @@ export async function mutateOwn(
   return conclude(run, report, () => mutationMatrixText(result, paint()), options);
 }
 
-function mutantsOf(file: string, mostStates: number, isPatient: boolean): Mutants & { readonly plan: object } {
+function mutantsOf(
+  file: string,
+  mostStates: number,
+  isPatient: boolean,
+): Mutants & { readonly plan: object; readonly test: TestForm | undefined } {
   const settings = { symmetry: true, mostStates, mostBytes: Number.POSITIVE_INFINITY };
   const own = ownFrom(file);
   if (own instanceof ProtocolSystem) {
     const { whole, incomplete } = piecesFrom(file);
     const plan = { participants: whole.sent.protocol.participants };
-    return { plan, ...protocolMutants(whole, incomplete, { ...settings, ...plan, deadMessages: true }) };
+    return {
+      plan,
+      test: formOfSystem(whole),
+      ...protocolMutants(whole, incomplete, { ...settings, ...plan, deadMessages: true }),
+    };
   }
   const whole = orThrow(file, openSystemOf(own, own.more));
   if (own.more.length > 0) throw usageError(`${file}: mutate leaves out each piece itself; give it ${own.file}`);
@@ -65,5 +75,9 @@ function mutantsOf(file: string, mostStates: number, isPatient: boolean): Mutant
     throw new SystemRefused(made.problems[0]?.reason);
   };
   const pieces = [...systemPieces(own.definition, whole.compiled.model).keys()];
-  return { plan: { written: own.digest }, ...systemMutants(whole, pieces, without, { ...settings, isPatient }) };
+  return {
+    plan: { written: own.digest },
+    test: formOfSystem(whole),
+    ...systemMutants(whole, pieces, without, { ...settings, isPatient }),
+  };
 }

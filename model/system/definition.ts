@@ -78,13 +78,17 @@ export const defineSystem = <Roles extends Machines>(definition: SystemDefinitio
 
 type Holds<State> = (state: State) => boolean;
 
+const ANYWHERE = (): boolean => true;
+
 function property<State>(
   holds: Holds<State>,
   said: Pick<SystemProperty<State>, 'kind' | 'from'>,
   rule: string | undefined,
 ): SystemProperty<State> {
   if (typeof holds !== 'function') throw new TypeError(`${said.kind}() takes a function first, and then its rule`);
-  return Object.assign((state: State) => holds(state), said, rule === undefined ? {} : { rule });
+  const made = Object.assign((state: State) => holds(state), said, rule === undefined ? {} : { rule });
+  /** The author's own functions, by which a policy knows the property. */
+  return Object.defineProperty(made, 'conditions', { value: [said.from, holds].filter((each) => each !== ANYWHERE) });
 }
 
 /** It holds in every state. `rule` says so in a sentence, for reports. */
@@ -104,5 +108,5 @@ export function leadsTo<State>(from: Holds<State>, to: Holds<State>, rule?: stri
 
 /** From every state it comes to hold, once faults have ended. */
 export function eventually<State>(holds: Holds<State>, rule?: string): SystemProperty<State> {
-  return leadsTo(() => true, holds, rule);
+  return leadsTo<State>(ANYWHERE, holds, rule);
 }

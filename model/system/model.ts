@@ -122,6 +122,8 @@ export interface Network {
   readonly partitions: number;
 }
 
+export const usualCapacity = (order: Network['order']): number => (order === 'fifo' ? 4 : 2);
+
 export type Claim = { readonly id: string; readonly rule: string } & (
   | { readonly kind: 'always' | 'sometimes'; readonly holds: Condition }
   | { readonly kind: 'leadsTo'; readonly from: Condition; readonly holds: Condition }

@@ -5,7 +5,7 @@ import { type Parsed, parsed, refused } from '../input.ts';
 import { refusedWith } from '../json/schema-problems.ts';
 import { nearestText } from '../nearest-name.ts';
 import type { SystemDefinition, SystemProperty } from './definition.ts';
-import { type Claim, type Condition, type Model, SystemRefused } from './model.ts';
+import { type Claim, type Condition, type Model, SystemRefused, usualCapacity } from './model.ts';
 import { castOf } from './roles.ts';
 
 const MAX_PARTIES = 32;
@@ -47,7 +47,7 @@ export const claimsSchema = z.record(
   ),
 );
 
-const definitionSchema = members({
+export const definitionSchema = members({
   name: z.string().min(1).max(128).optional(),
   roles: rolesSchema,
   network: members({
@@ -81,7 +81,7 @@ export function readSystem(value: unknown): Parsed<SystemDefinition> {
 export function systemModel(definition: SystemDefinition, name: string, isMutant = false): Parsed<Model> {
   const { roles, network = {}, faults = {}, within, properties } = definition;
   const { order = 'none', loses = false, repeats = false, timely = false } = network;
-  const capacity = network.capacity ?? (order === 'fifo' ? 4 : 2);
+  const capacity = network.capacity ?? usualCapacity(order);
   try {
     const cast = castOf(roles, { crashes: faults, isMutant });
     const { length } = cast.parties;

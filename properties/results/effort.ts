@@ -1,5 +1,6 @@
 /** How hard a run tries. A plan has what only its target's file knows, and a policy has the least that it accepts. */
 import * as z from 'zod';
+import { testFormSchema } from './test-form.ts';
 
 const name = z.string().min(1).max(4_096);
 const amounts = z.record(name, z.number());
@@ -10,6 +11,11 @@ export const effortSchema = z.strictObject({
   atMost: amounts.optional().describe('limits that let more pass if they are raised'),
   with: names.optional().describe('what must be switched on, such as a probe'),
   without: names.optional().describe('the only faults that may be left out, as FAULT or as EFFECT: FAULT'),
+  tests: z
+    .array(testFormSchema)
+    .max(1_000)
+    .optional()
+    .describe('normal forms of tests; a run must have one of them, or a stronger one'),
 });
 export type Effort = z.infer<typeof effortSchema>;
 
@@ -27,3 +33,13 @@ export function boundLimits<Limits extends Readonly<Record<string, number>>>(
     );
   return { atLeast: except(laxer), atMost: except(harder) };
 }
+
+/** Of a scenario: those of which a lower value allows fewer schedules. */
+export const SCENARIO_LIMITS = [
+  'composites',
+  'coordinators',
+  'tasks',
+  'crashesPerParty',
+  'faultWindow',
+  'maximumEvents',
+];

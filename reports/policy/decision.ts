@@ -10,7 +10,7 @@ import { conclusionOf } from '../checks.ts';
 import { checksOfRun, type Job, type NamedRecord, questionOf, type RunRecord } from '../run/index.ts';
 import { type Accepted, type Baseline, isExpired, isOf } from './baseline.ts';
 import { effortOf, leftOpen, weaknesses } from './effort.ts';
-import { type Evidence, factsOf, isLess, isMeant, isOfTheSame, type Policy } from './policy.ts';
+import { boundText, type Evidence, factsOf, isLess, isMeant, isOfTheSame, type Policy } from './policy.ts';
 import type { Decision, Reason } from './reason.ts';
 import { isCommand, refusedCommands } from './refused-commands.ts';
 import { type GivenRun, type Standing, standingOf } from './standing.ts';
@@ -194,7 +194,9 @@ function shortfalls(evidence: Evidence, { path, record }: NamedRecord): readonly
     if (value === undefined && name.startsWith(BOUND))
       return [reason('no', `it is weaker: it allows no ${name.slice(BOUND.length)}, and the policy asks for ${least}`)];
     if (value === undefined) return [reason('missing', `it does not say its ${name} (${nearestText(name, facts)})`)];
-    return isLess(value, least) ? [reason('no', `${name} is ${value}, and must be at least ${least}`)] : [];
+    return isLess(value, least)
+      ? [reason('no', `${name} is ${boundText(value)}, and must be at least ${boundText(least)}`)]
+      : [];
   });
   const required = new Set(record.checks.filter(isAsked).map(({ name }) => name));
   const gone = checks.filter((name) => !required.has(name));

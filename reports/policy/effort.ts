@@ -1,9 +1,11 @@
 /** How hard a run has tried, read from its plan and its facts, and in what that falls short of a policy. */
+
 import * as z from 'zod';
-import { type Effort, effortSchema } from '../../properties/results/effort.ts';
+import { type Effort, effortSchema, SCENARIO_LIMITS } from '../../properties/results/effort.ts';
 import { nearestText } from '../../properties/results/unknown-name.ts';
 import { DEPTH_FACT, PLANNED, RANDOM_FACT } from '../run/about.ts';
 import type { RunRecord } from '../run/index.ts';
+import { weakerTest } from './test-changes.ts';
 
 /** The members of plans that say something about effort. Each kind of run has some of them. */
 const planSchema = z
@@ -31,10 +33,13 @@ type Plan = z.infer<typeof planSchema>;
 type Amount = readonly [name: string, value: number | undefined];
 
 const SHARE = 'percent of the planned schedules played';
-/** Of a scenario: those of which a lower value allows fewer schedules. */
-const SCENARIO_LIMITS = ['composites', 'coordinators', 'tasks', 'crashesPerParty', 'faultWindow', 'maximumEvents'];
 
 export function effortOf(record: RunRecord): Effort {
+  const { test } = record.header;
+  return { ...effortOfPlan(record), ...(test && { tests: [test] }) };
+}
+
+function effortOfPlan(record: RunRecord): Effort {
   const plan = planSchema.safeParse(record.header.plan).data ?? {};
   switch (record.header.kind) {
     case 'conformance':
@@ -115,11 +120,12 @@ function extended(effort: Effort | undefined, amounts: readonly Amount[], means:
 }
 
 /** An empty `without` stays, because it says that no fault may be left out. */
-const tidy = ({ atLeast = {}, atMost = {}, with: means = [], without }: Effort): Effort => ({
+const tidy = ({ atLeast = {}, atMost = {}, with: means = [], without, tests }: Effort): Effort => ({
   ...(Object.keys(atLeast).length === 0 ? {} : { atLeast }),
   ...(Object.keys(atMost).length === 0 ? {} : { atMost }),
   ...(means.length === 0 ? {} : { with: means }),
   ...(without === undefined ? {} : { without }),
+  ...(tests === undefined ? {} : { tests }),
 });
 
 /** The most that both efforts reach. */
@@ -136,6 +142,8 @@ export function commonEffort(a: Effort, b: Effort): Effort {
     atMost: shared('atMost', Math.max),
     with: (a.with ?? []).filter((name) => b.with?.includes(name)),
     without: a.without && b.without && [...new Set([...a.without, ...b.without])],
+    tests: a.tests &&
+      b.tests && [...new Map([...a.tests, ...b.tests].map((each) => [JSON.stringify(each), each])).values()],
   });
 }
 
@@ -166,6 +174,7 @@ export function weaknesses(asked: Effort, done: Effort): readonly string[] {
     ...beyond('atMost', 'at most', (is, bound) => is > bound),
     ...(lacking.length === 0 ? [] : [`it ran without ${lacking.join(', ')}`]),
     ...(leftOut.length === 0 ? [] : [`it leaves out faults that the policy asks for: ${leftOut.join(', ')}`]),
+    ...weakerTest(asked.tests ?? [], done.tests?.[0]),
   ];
 }
 
@@ -180,5 +189,6 @@ export function leftOpen(asked: Effort, done: Effort): readonly string[] {
   });
   const faults = done.without !== undefined && asked.without === undefined ? ['the faults left out'] : [];
   const means = (done.with ?? []).filter((name) => asked.with?.includes(name) !== true);
-  return [...new Set([...summed, ...faults, ...means])];
+  const test = done.tests !== undefined && !asked.tests?.length ? ['edits of the test itself'] : [];
+  return [...new Set([...summed, ...faults, ...means, ...test])];
 }

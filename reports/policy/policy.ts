@@ -147,6 +147,9 @@ function both(a: Evidence, b: Evidence): Evidence {
   return { ...a, runs: a.runs + b.runs, atLeast: Object.fromEntries(atLeast), effort, checks };
 }
 
+/** Bounds that are sentences, which also change with the design. The normal form of the test has what they come from. */
+const IN_WORDS = /^at most: (messages|timers|within|capacity|partitions)$/;
+
 function evidenceOf(run: RunRecord): Evidence {
   const { kind } = run.header;
   const { facts, atLeast } = TELLING[kind];
@@ -167,13 +170,18 @@ function evidenceOf(run: RunRecord): Evidence {
     kind,
     runs: 1,
     facts: those(facts),
-    atLeast: those(atLeast),
+    atLeast: Object.fromEntries(
+      Object.entries(those(atLeast)).filter(([name]) => !(run.header.test && IN_WORDS.test(name))),
+    ),
     effort: effortOf(run),
     checks: run.checks.filter(isAsked).map(({ name }) => name),
   };
 }
 
 const asText = ({ value }: Named): string => String(value);
+
+/** A system words its bound on a fault as `at most 2`. */
+export const boundText = (value: string | number): string => String(value).replace(/^at most (?=\d)/, '');
 
 const VERSION = /^\d+(\.\d+)*$/;
 
@@ -182,7 +190,7 @@ const VERSION = /^\d+(\.\d+)*$/;
  * and `all` the greatest. Anything else is only as good as itself.
  */
 export function isLess(value: string | number, least: string | number): boolean {
-  const [is, must] = [String(value), String(least)];
+  const [is, must] = [boundText(value), boundText(least)];
   if (must === 'no' || is === 'all') return false;
   if (!VERSION.test(is) || !VERSION.test(must)) return is !== must;
   const [a, b] = [is, must].map((each) => each.split('.').map(Number)) as [number[], number[]];

@@ -10,11 +10,22 @@ import { EVENTS_FORMAT, EVENTS_VERSION, type Named, type RunHeader, type RunReco
 import { Chain, Seal } from './seal.ts';
 
 /** Without its line break. */
-export function headerLine({ kind, release, job, folder, artifact, files, build, plan, shard }: RunHeader): string {
+export function headerLine({
+  kind,
+  release,
+  job,
+  folder,
+  artifact,
+  files,
+  build,
+  plan,
+  test,
+  shard,
+}: RunHeader): string {
   const asked = files.map(({ path, digest }) => ({ path, digest }));
   const part = shard === null ? null : { index: shard.index, of: shard.of };
   const of = job === null ? null : { pipeline: job.pipeline, name: job.name };
-  const question = { kind, release, job: of, folder, artifact, files: asked, build, plan, shard: part };
+  const question = { kind, release, job: of, folder, artifact, files: asked, build, plan, test, shard: part };
   return JSON.stringify({ format: EVENTS_FORMAT, version: EVENTS_VERSION, ...question });
 }
 
@@ -27,6 +38,7 @@ export function questionOf(header: RunHeader): string {
     artifact: null,
     files: [],
     build: 'files',
+    test: undefined,
     shard: null,
   });
 }

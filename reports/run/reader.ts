@@ -2,8 +2,10 @@
  * Reads a RUN. Its file may come from another machine, or from a process that was killed while it wrote a line. An
  * incomplete last line is ignored; every other error is reported with its line. It reads line by line to limit memory.
  */
+
 import * as z from 'zod';
 import type { InputProblem } from '../../model/input.ts';
+import { testFormSchema } from '../../properties/results/test-form.ts';
 import { type Check, CONCLUSIONS, checkSchema, recordText as text } from '../check.ts';
 import { headerFrom3, unitFrom3 } from './events-3.ts';
 import { BUILDS } from './identity.ts';
@@ -44,6 +46,7 @@ const headerSchema = z.strictObject({
   files: z.array(z.strictObject({ path: text, digest: text })).max(10_000),
   build: z.enum(BUILDS),
   plan: z.json(),
+  test: testFormSchema.optional(),
   shard: z
     .strictObject({ index: z.int().min(1).max(10_000), of: z.int().min(1).max(10_000) })
     .refine(({ index, of }) => index <= of, 'no such shard')
@@ -52,7 +55,7 @@ const headerSchema = z.strictObject({
 
 /** Only release 0.1.0 wrote version 3. Its units have no digests, so no later release may claim that version. */
 const header3Schema = headerSchema
-  .omit({ job: true, folder: true, build: true })
+  .omit({ job: true, folder: true, build: true, test: true })
   .extend({ version: z.literal(3), release: z.literal('0.1.0') });
 
 const lineSchema = z.discriminatedUnion('event', [

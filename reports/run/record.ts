@@ -3,6 +3,7 @@
  * `reader.ts`). Reports, gates and comparisons are made from it later, without running anything again.
  */
 
+import type { TestForm } from '../../properties/results/test-form.ts';
 import type { Check } from '../check.ts';
 import type { Conclusion } from '../checks.ts';
 import type { Report } from '../report.ts';
@@ -49,6 +50,8 @@ export interface RunHeader {
   readonly build: Build;
   /** Everything that the result depends on, as JSON: equal plans give equal results. */
   readonly plan: unknown;
+  /** Absent if no file describes the test, and in the records of earlier releases. */
+  readonly test?: TestForm | undefined;
   /** Null if the run is not a shard. */
   readonly shard: Shard | null;
   /** The version of the file that the record was read from, if that is not the current one. It is never written. */

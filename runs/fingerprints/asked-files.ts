@@ -1,15 +1,17 @@
 /** The files that a command was asked about: what a record holds of them, and whether they are still the same. */
+
 import { createHash } from 'node:crypto';
 import { existsSync, realpathSync } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { actDigest } from '../../model/composite/digest.ts';
 import type { AskedFile, OtherFiles, RunRecord, Since } from '../../reports/index.ts';
-import { chunksOf, isDocumentName, namesIn, readBytes } from '../files.ts';
+import { chunksOf, isDocumentName, namesIn } from '../files.ts';
 import { fileOfDraft } from '../inputs/drafts/draft-file.ts';
 import { RUNS } from '../store/run-folders.ts';
 import { VERSION } from '../version.ts';
+import { withImported } from './imported-files.ts';
 import { repositoryRoot } from './repository.ts';
-import { isBelow, isFolder, nameOfFile, withMentioned } from './target-files.ts';
+import { isBelow, isFolder, isOurs, nameOfFile } from './target-files.ts';
 
 interface OptionsWithFiles {
   readonly draft?: string;
@@ -21,7 +23,7 @@ interface OptionsWithFiles {
 /** Those of a draft, of scenarios and of schedules, where they are named by a file or a folder. */
 export function filesOfOptions({ draft = '', faults = '', corpus, schedule }: OptionsWithFiles): readonly string[] {
   const played = [corpus, schedule].filter((path) => path !== undefined);
-  return [...withMentioned(fileOfDraft(draft)), ...(isDocumentName(faults) ? [faults] : []), ...played];
+  return [...withImported(fileOfDraft(draft)), ...(isDocumentName(faults) ? [faults] : []), ...played];
 }
 
 /** Where there are more files, only their folder is in the record, and a change in it cannot be told by a name. */
@@ -116,10 +118,6 @@ function changesIn({ path: folder, digest }: AskedFile, found: string, files: re
 /** What a build or a run writes into a folder by itself. */
 const WRITTEN = /^(\..*|node_modules|__pycache__)$/;
 
-/** What this package writes: a report or a policy that lies beside a sink is no part of it. */
-const OURS =
-  /^\s*(\{\s*"format":\s*"composite-finality\/(policy|baseline|events|decision|report|result)"|(<\?xml[^>]*>\s*)?<testsuites name="composite-finality|\{\s*"reportFormat":\s*"CTRF"|\{\s*"\$schema":\s*"[^"]*sarif)/;
-
 /** Of a folder: the names and digests of all that is in it. */
 function digestOf(path: string): string | undefined {
   if (!existsSync(path)) return undefined;
@@ -149,12 +147,6 @@ function contentsOf(folder: string, seen = new Map<string, string | null>()): Co
   });
   seen.set(real, digestOfContents(contents));
   return contents;
-}
-
-function isOurs(path: string): boolean {
-  if (!/\.(json|ndjson|xml|sarif)$/.test(path)) return false;
-  const bytes = readBytes(path, Number.MAX_SAFE_INTEGER);
-  return bytes.ok && OURS.test(Buffer.from(bytes.value.subarray(0, 500)).toString('utf8'));
 }
 
 /** A text is the same with the line ends of another system; what holds a zero byte near its beginning is no text, as Git sees it. */

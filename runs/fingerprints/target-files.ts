@@ -17,7 +17,7 @@ const INTERPRETER = /(^|\/)(python|pypy|node|nodejs|java|ruby|perl|php|deno|bun|
 /** Programs that start what no file of this machine shows. */
 const STARTS_ELSEWHERE =
   /(^|\/)(docker|podman|nerdctl|kubectl|ssh|make|gradlew?|mvnw?|npm|pnpm|yarn|cargo|go|dotnet|swift|bazel|sbt|mix)$/;
-const INSTALLED = /(^|\/)(node_modules|site-packages|\.?venv)\//;
+export const INSTALLED = /(^|\/)(node_modules|site-packages|\.?venv)\//;
 const DATA =
   /\.(json|jsonl|ndjson|ya?ml|toml|ini|cfg|conf|config|env|properties|xml|txt|md|csv|log|db|sqlite\d?|lock|pid|sock|pem|key|crt)$/i;
 
@@ -238,10 +238,20 @@ function isShell(file: string, text = textOf(file)): boolean {
 }
 
 /** Nothing of a binary file, nor of a very large one. */
-function textOf(file: string): string {
+export function textOf(file: string): string {
   const bytes = readBytes(file, MOST_BYTES);
   return bytes.ok && !bytes.value.subarray(0, 8_000).includes(0) ? Buffer.from(bytes.value).toString('utf8') : '';
 }
 
 export const isFile = (path: string): boolean => existsSync(path) && statSync(path).isFile();
 export const isFolder = (path: string): boolean => existsSync(path) && statSync(path).isDirectory();
+
+/** What this package writes: a report or a policy that lies beside a sink is no part of it. */
+const OURS =
+  /^\s*(\{\s*"format":\s*"composite-finality\/(policy|baseline|events|decision|report|result)"|(<\?xml[^>]*>\s*)?<testsuites name="composite-finality|\{\s*"reportFormat":\s*"CTRF"|\{\s*"\$schema":\s*"[^"]*sarif)/;
+
+export function isOurs(path: string): boolean {
+  if (!/\.(json|ndjson|xml|sarif)$/.test(path)) return false;
+  const bytes = readBytes(path, Number.MAX_SAFE_INTEGER);
+  return bytes.ok && OURS.test(Buffer.from(bytes.value.subarray(0, 500)).toString('utf8'));
+}

@@ -40,9 +40,7 @@ export function ownSystemFrom(name: string, value?: object): ProtocolSystem | Op
 
 export function openSystemOf(own: OwnDefinition, more: readonly string[] = []): Parsed<OpenSystem> {
   const made = mutantOf(own, more);
-  return made.ok
-    ? parsed(new OpenSystem({ name: made.value.name, digest: own.digest, model: made.value.model }))
-    : made;
+  return made.ok ? parsed(new OpenSystem({ ...made.value, digest: own.digest })) : made;
 }
 
 export interface Made {

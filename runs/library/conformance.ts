@@ -2,13 +2,14 @@
 
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
+import type { Target } from '../../conformance/process/targets/target.ts';
 import { searchIn } from '../../conformance/runner/plan.ts';
 import { runSuite, type SuiteOptions } from '../../conformance/runner/suite.ts';
 import { type NamedSchedule, savedSchedules } from '../../conformance/search/saved.ts';
-import type { Effort } from '../../properties/results/effort.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
 import { FAILURES } from '../files.ts';
 import { hasNoProgram, NO_PROGRAM } from '../fingerprints/absent-program.ts';
+import { formOfFile } from '../fingerprints/test-form.ts';
 import { usageError } from '../input-error.ts';
 import { workflowDocumentFrom } from '../inputs/workflow-file.ts';
 import type { OpenRun } from '../store/open-run.ts';
@@ -49,8 +50,10 @@ export async function runConformance(
   const { budgetMs, seconds, shard, ...limits } = limitsOf(options);
   const { plan, header } = planned(role, naming, shard, options);
   let opened: OpenRun | undefined;
-  const open = (effort?: Effort): OpenRun => {
-    opened ??= openTest(header(effort), options, `${shown} is still the same ${role.name}`);
+  const open = (target?: Target): OpenRun => {
+    const written = target?.written ?? (workflow && { workflow });
+    const test = written && formOfFile(role.name, written);
+    opened ??= openTest({ ...header(target?.effort), test }, options, `${shown} is still the same ${role.name}`);
     return opened;
   };
   const workflow = options.workflow === undefined ? undefined : workflowDocumentFrom(options.workflow);
@@ -58,7 +61,7 @@ export async function runConformance(
   return withTarget(role, input, { ...options, beforeLoading: open }, async (target, scratch, conceal) => {
     if (target.isElsewhere === true && options.yesSandbox !== true)
       throw usageError(`${shown}: the suite has real effects there; say --yes-sandbox if that is what it is for`);
-    const run = open(target.effort);
+    const run = open(target);
     const logs = new Map<string, CaseLog>();
     let folders = 0;
     const progress = new TestProgress();

@@ -1,4 +1,5 @@
 /** Tests a program as it is: the search over the faults at its calls, as an effects file describes them. */
+
 import { dirname, resolve } from 'node:path';
 import {
   EFFECTS,
@@ -12,6 +13,7 @@ import type { ConformanceResult } from '../../properties/results/result.ts';
 import { EXIT } from '../exit.ts';
 import { asked, digestOfAll, filesOfOptions } from '../fingerprints/asked-files.ts';
 import { filesOfFile, nameOfFile } from '../fingerprints/target-files.ts';
+import { formOfFile } from '../fingerprints/test-form.ts';
 import { InputError, orThrow, usageError } from '../input-error.ts';
 import { fileFrom } from '../inputs/document-file.ts';
 import { type Count, filesOf, integerFrom } from '../inputs/documents.ts';
@@ -76,7 +78,13 @@ export async function testEffects(file: string | URL, options: EffectsOptions = 
   const { files, build } = buildOf(path, spec, options.sources ?? []);
   const plan = planOf(nameOfFile(path), digestOfAll(asked(files)), spec, options);
   const header = headerOf('conformance', [...files, ...filesOfOptions(options)], plan, shard, build);
-  const run = openTest(header, options, 'the program is still the same');
+  /** As it is written: what a client has sent may differ from run to run. */
+  const { written = {} } = spec.client === undefined ? spec : fileFrom(path, EFFECTS.file);
+  const run = openTest(
+    { ...header, test: formOfFile(EFFECTS.name, written) },
+    options,
+    'the program is still the same',
+  );
   const conceal = concealingOf(spec);
   try {
     const found = await untilEnded(options, seconds, ({ signal }) =>

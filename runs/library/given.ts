@@ -43,7 +43,15 @@ export function given(
 ): Given {
   const { name: draft, definition } = draftGiven(options.draft ?? 'reference');
   const others = filesOfOptions({ ...options, draft: definition === undefined ? draft : '' });
-  if (isPath(input)) return { file: pathOf(input), draft, inline: { definition }, files: [pathOf(input), ...others] };
+  if (isPath(input)) {
+    const file = pathOf(input);
+    return {
+      file,
+      draft,
+      inline: { definition },
+      files: [...new Set([file, ...filesOfOptions({ draft: file }), ...others])],
+    };
+  }
   const kind = /^composite-finality\/(task|workflow)$/.exec(String(Object(input).format))?.[1] ?? 'composite';
   /** A composite has a `coordinator` too. */
   const isOwn = (isProtocol(input) || isSystem(input)) && !('format' in input);

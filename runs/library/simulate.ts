@@ -1,4 +1,5 @@
 /** A campaign: many seeded runs of one document or protocol, judged by every property. */
+
 import type { CampaignResult } from '../../properties/results/result.ts';
 import { campaignText, earlyFailureText, PLAIN } from '../../reports/index.ts';
 import { journaled } from '../../sims/run/block-journal.ts';
@@ -12,6 +13,7 @@ import { searchCampaign } from '../../sims/run/search.ts';
 import { traceLines } from '../../sims/run/trace-lines.ts';
 import type { AnyScenario } from '../../sims/system.ts';
 import { onDemandPool } from '../../sims/workers/worker-pool.ts';
+import { formOfCampaign } from '../fingerprints/system-form.ts';
 import { usageError } from '../input-error.ts';
 import { type Count, corpusFrom, durationFrom, integerFrom, shardFrom } from '../inputs/documents.ts';
 import { draftOf, isProtocolFile, isTask, type Subject, subjectFrom } from '../inputs/subject.ts';
@@ -71,7 +73,11 @@ export async function simulate(input: Input, options: SimulateOptions = {}): Pro
   const asked = given(input, options);
   refuseOverwriting(asked.file, options);
   const planned = planFrom(asked, options);
-  return runCampaign(planned, openRun(headerOf('campaign', asked.files, planned.plan, shard), options), options);
+  const header = {
+    ...headerOf('campaign', asked.files, planned.plan, shard),
+    test: formOfCampaign(planned, options.faults),
+  };
+  return runCampaign(planned, openRun(header, options), options);
 }
 
 /** Run number `run` of a campaign, as the lines of a trace. The same arguments give the same bytes on every machine. */

@@ -1,6 +1,7 @@
 /** Every schedule of a composite, a delegated task, a saga or a protocol up to a bound, judged by every property. */
 
 import type { VerificationResult } from '../../properties/results/result.ts';
+import type { TestForm } from '../../properties/results/test-form.ts';
 import { verificationText } from '../../reports/index.ts';
 import type { ClosureScope } from '../../sims/explorer/closure.ts';
 import type { Progress } from '../../sims/explorer/explored.ts';
@@ -16,6 +17,7 @@ import { verifyingDelegation } from '../../sims/systems/delegation/verification.
 import type { ProtocolSystem } from '../../sims/systems/protocol/system.ts';
 import { verifyingProtocol } from '../../sims/systems/protocol/verification.ts';
 import { verifyingSaga } from '../../sims/systems/saga/verification.ts';
+import { formOfDraft, formOfSystem } from '../fingerprints/system-form.ts';
 import { usageError } from '../input-error.ts';
 import { type Count, choiceFrom, draftFrom, integerFrom } from '../inputs/documents.ts';
 import { STRICT_EXAMPLE } from '../inputs/examples.ts';
@@ -100,6 +102,7 @@ type Settings = Given & Omit<VerifyOptions, 'draft'> & Required<Pick<VerifyOptio
 interface Search {
   /** What the record says was asked. */
   readonly plan: unknown;
+  readonly test?: TestForm | undefined;
   readonly slices: Slices<Verified>;
 }
 
@@ -109,11 +112,11 @@ export async function verify(input: Input, options: VerifyOptions = {}): Promise
   refuseOverwriting(asked.file, options);
   const chosen = Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined));
   const settings: Settings = { ...VERIFY_DEFAULTS, ...chosen, ...asked };
-  const { plan, slices } = search(settings, {
+  const { plan, test, slices } = search(settings, {
     mostStates: integerFrom('--max-states', settings.maxStates, 1, 500_000_000),
     mostBytes: integerFrom('--memory', settings.memory, 1, 1_000_000) * 2 ** 20,
   });
-  const run = openRun(headerOf('verification', asked.files, plan), options);
+  const run = openRun({ ...headerOf('verification', asked.files, plan), test }, options);
   const { value, seconds } = await inSlices(slices, progressText, options);
   const { result, interrupted, withoutEffect } = value;
   notice(`${result.states} states in ${seconds.toFixed(1)} s`);
@@ -178,11 +181,12 @@ function compositeSearch(options: Settings, { mostStates, mostBytes }: Limits): 
     mostBytes,
   };
   const plan = { draft: draft.name, act, bounds, settings };
-  if (draft.open === undefined) return { plan, slices: verifying(draft, act, bounds, settings) };
+  const test = formOfDraft(draft);
+  if (draft.open === undefined) return { plan, test, slices: verifying(draft, act, bounds, settings) };
   if (bounds.composites === 2 || options.without !== undefined)
     throw usageError('a draft with roles or properties of its own takes neither --composites 2 nor --without');
   const oneKindAtATime = isOpen && options.allow === VERIFY_DEFAULTS.allow;
-  return { plan, slices: verifyingOpenDraft(draft, act, bounds, { ...settings, oneKindAtATime }) };
+  return { plan, test, slices: verifyingOpenDraft(draft, act, bounds, { ...settings, oneKindAtATime }) };
 }
 
 function taskSearch({ file, draft: name, inline, liveness, closure }: Settings, limits: Limits): Search {
@@ -204,7 +208,11 @@ function sagaSearch(options: Settings, limits: Limits): Search {
 
 function openSearch(system: OpenSystem, { symmetry, closure }: Settings, limits: Limits): Search {
   const settings = { symmetry, liveness: closure, ...limits };
-  return { plan: { draft: system.name, settings }, slices: verifyingOpen(system, settings) };
+  return {
+    plan: { draft: system.name, settings },
+    test: formOfSystem(system),
+    slices: verifyingOpen(system, settings),
+  };
 }
 
 function protocolSearch(
@@ -215,7 +223,11 @@ function protocolSearch(
   const participants =
     children === undefined ? system.sent.protocol.participants : integerFrom('--children', children, 1, 8);
   const settings = { participants, symmetry, deadMessages, ...limits };
-  return { plan: { draft: system.name, settings }, slices: verifyingProtocol(system, settings) };
+  return {
+    plan: { draft: system.name, settings },
+    test: formOfSystem(system),
+    slices: verifyingProtocol(system, settings),
+  };
 }
 
 function closureFrom({ liveness, closure, without }: Settings, composites: number): ClosureScope {

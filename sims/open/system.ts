@@ -4,6 +4,7 @@ import * as z from 'zod';
 import { REFERENCE_SWITCHES } from '../../model/composite/switches.ts';
 import { type Parsed, refused } from '../../model/input.ts';
 import type { Observation } from '../../model/observation.ts';
+import type { SystemDefinition } from '../../model/system/definition.ts';
 import type { Model } from '../../model/system/model.ts';
 import { type Judgement, judgementFor, type Property } from '../../properties/property.ts';
 import { keepInThread } from '../run/in-thread.ts';
@@ -33,6 +34,8 @@ export interface OpenSource {
   /** Of what the file says, so that a record notices a change. */
   readonly digest: string;
   readonly model: Model;
+  /** What the model was made of, if that is a system of one's own. */
+  readonly definition?: SystemDefinition;
   readonly judging?: Judging;
 }
 
@@ -42,13 +45,15 @@ export class OpenSystem extends PlainSystem<object, OpenScenario> implements Sys
   readonly replayedUnder: string;
   readonly failureFile = FAILURE_FILE;
   readonly ownsStimuli = true;
+  readonly definition: SystemDefinition | undefined;
   readonly compiled: CompiledModel;
   readonly properties: readonly Property[];
   override readonly judgement: Judgement;
 
-  constructor({ name, digest, model, judging = NO_MONITORS }: OpenSource) {
+  constructor({ name, digest, model, definition, judging = NO_MONITORS }: OpenSource) {
     super();
     this.name = name;
+    this.definition = definition;
     this.sent = { name, digest };
     this.replayedUnder = name;
     this.compiled = new CompiledModel(model, judging);

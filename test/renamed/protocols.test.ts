@@ -1,6 +1,9 @@
-/** A protocol or system that is red stays red if one use of a name in it is renamed to a name that it lacks. */
+/** A protocol or system that is red stays red, or is warned of, if one use of a name in it is renamed to a name that it lacks. */
+
 import { expect, test } from 'vitest';
+import { simulate } from '../../runs/library/simulate.ts';
 import { verify } from '../../runs/library/verify.ts';
+import { NOTICES } from '../../runs/notices.ts';
 import { byLevel } from '../level.ts';
 import { codeOf, exampleSource, exportOf, NAMES_IN_CODE } from './code.ts';
 import { expectNoneGreen, renamedTexts } from './renaming.ts';
@@ -12,6 +15,22 @@ async function verdictOf(source: string): Promise<number> {
   const definition = exportOf(source);
   return definition === undefined ? 65 : codeOf(verify(definition));
 }
+
+/** A handler whose name is like no other cannot be told from a spare one, which is allowed. */
+async function isSilentlyGreen(source: string): Promise<boolean> {
+  const notices: unknown[] = [];
+  const hear = (text: unknown) => notices.push(text);
+  NOTICES.subscribe(hear);
+  const verdict = await verdictOf(source).finally(() => NOTICES.unsubscribe(hear));
+  return verdict === 0 && !/warning: .* nothing can trigger the handler/.test(notices.join('\n'));
+}
+
+test('a protocol with a spare handler passes, with a warning', async () => {
+  const spare = protocol.replace('prepared: {},', "prepared: { on: { AUDIT: 'aborted' } },");
+  expect(await verdictOf(spare)).toBe(0);
+  expect(await codeOf(simulate(exportOf(spare) ?? {}, { runs: 300 }))).toBe(0);
+  expect([await isSilentlyGreen(protocol), await isSilentlyGreen(spare)]).toEqual([true, false]);
+});
 
 test('a member with an unknown name is refused if it has an action, and not if it is a remark', async () => {
   const withMember = (member: string) => verdictOf(protocol.replace('prepared: {},', `prepared: { ${member} },`));
@@ -29,8 +48,8 @@ test.each([
       .replace('some, tell }', 'some, startTimer, tell }'),
   ],
   ['a system that commits on one vote', system, system.replace('twoPhase(2)', 'twoPhase(2, 1)')],
-])('%s never turns green', async (_, right, wrong) => {
+])('%s never turns green unnoticed', async (_, right, wrong) => {
   expect([await verdictOf(right), await verdictOf(wrong)]).toEqual([0, 1]);
   const draws = byLevel({ run: 15, full: 300 });
-  await expectNoneGreen(renamedTexts(wrong, NAMES_IN_CODE), draws, async ({ text }) => (await verdictOf(text)) === 0);
+  await expectNoneGreen(renamedTexts(wrong, NAMES_IN_CODE), draws, ({ text }) => isSilentlyGreen(text));
 });

@@ -1,6 +1,7 @@
 /** `finality campaign enqueue`: the plan of a campaign, and a job for each of its blocks. */
 
 import { EXIT } from '../../../runs/exit-code.ts';
+import { formOfCampaign } from '../../../runs/fingerprints/system-form.ts';
 import { integerFrom } from '../../../runs/inputs/documents.ts';
 import { given } from '../../../runs/library/given.ts';
 import { type PlanOptions, planFrom } from '../../../runs/library/simulate.ts';
@@ -21,7 +22,7 @@ export async function enqueue(file: string, options: EnqueueOptions): Promise<nu
   const attempts = integerFrom('--attempts', options.attempts, 1, 1_000);
   const asked = given(file, options);
   const planned = planFrom(asked, options);
-  const header = headerOf('campaign', asked.files, planned.plan);
+  const header = { ...headerOf('campaign', asked.files, planned.plan), test: formOfCampaign(planned, options.faults) };
   const name = nameOf(header);
   const { added, retried } = await withDatabase(options, 3, async (database) => {
     await install(database);

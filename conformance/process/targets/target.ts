@@ -22,6 +22,8 @@ export interface Target {
   readonly commands?: readonly string[];
   /** What its file says about how hard a run tries. */
   readonly effort?: Effort;
+  /** The content of its file, if that describes the test. */
+  readonly written?: object | undefined;
   /** Why it cannot be killed and started again; null if it can. */
   readonly cannotCrash: string | null;
   /** It runs already, so what the suite does to it is real there. */

@@ -26,6 +26,7 @@ export function systemFile(name: string): TargetFile | undefined {
     name,
     commands: commandsOf(file).map(([, text]) => text),
     effort: effortOf(file),
+    written: file,
     system: {
       file: demonstration !== undefined && name.includes('+') ? planted(file) : file,
       folder: resolve(dirname(path)),

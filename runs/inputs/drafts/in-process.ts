@@ -25,11 +25,16 @@ export function definitionIn(file: string, text: string): Parsed<Loaded> {
     sources.add(file.source);
     return { code: plain.transform(file) };
   };
+  const { cache } = createRequire(path);
+  const known = new Set(Object.keys(cache));
   try {
     const exported = create(path, { ...options, transform }).evalModule(text, { filename: path, async: false });
     return parsed({ definition: Object(exported).default, digest: actDigest([...sources]) });
   } catch (error) {
     return { ok: false, problems: [thrownBy(error, path, text)] };
+  } finally {
+    /** Node.js loads JSON and CommonJS itself, and would give a later run the file as it was. */
+    for (const name of Object.keys(cache)) if (!known.has(name) && !name.includes('node_modules')) delete cache[name];
   }
 }
 

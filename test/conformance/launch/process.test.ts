@@ -1,6 +1,10 @@
 import { randomUUID } from 'node:crypto';
+import { once } from 'node:events';
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { waitUntil } from '../../../conformance/process/clock.ts';
+import { breathe, waitUntil, within } from '../../../conformance/process/clock.ts';
 import { killStrays, Process, runScript } from '../../../conformance/process/launch/process.ts';
 
 /** A program with a daemon that has left its group, its environment and its pipes. */
@@ -47,4 +51,21 @@ test('a kill of the tree ends the daemon too, and nothing of another program', a
   expect(await shrinksTo(killed, 0)).toBe(true);
   expect(other.tree()).toHaveLength(2);
   await other.killTree();
+});
+
+test('an answer of several megabytes is kept whole', async () => {
+  const started = new Process({ command: 'echo first; head -c 5000000 /dev/zero', kind: 'program', answers: true });
+  await started.exited;
+  await started.kill();
+  expect([started.output.stdout.slice(0, 5), started.output.stdout.length]).toEqual(['first', 5_000_006]);
+});
+
+test('what has arrived while this process stood still is read before a wait is over', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'finality-wait-'));
+  await breathe();
+  const { child } = new Process({ command: 'sleep 0.05; echo answer; touch written', kind: 'peer', cwd: folder });
+  const heard = within(once(child.stdout ?? child, 'data'), 1);
+  while (!existsSync(join(folder, 'written')));
+  expect(String(await heard)).toBe('answer\n');
+  rmSync(folder, { recursive: true });
 });

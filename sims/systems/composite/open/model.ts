@@ -1,4 +1,5 @@
 /** A composite act under a draft as a model of the open engine, with the same faults and monitors as in the tuned engines. */
+
 import { foldsIn, NOTHING_TO_POST } from '../../../../model/composite/coordinator.ts';
 import { type Draft, timersOf } from '../../../../model/composite/draft.ts';
 import { leastOf, parseJoinRule } from '../../../../model/composite/join-rule.ts';
@@ -7,6 +8,7 @@ import { chartOf, isAddressed, outputsIn } from '../../../../model/composite/ope
 import type { EventObject } from '../../../../model/machine/setup.ts';
 import { type Group, LOG_REPLIES, type LogAccess, type Message } from '../../../../model/outputs.ts';
 import type { Claim, Condition, Model, Party, PartyView, Said, World } from '../../../../model/system/model.ts';
+import { usualCapacity } from '../../../../model/system/model.ts';
 import { claimsOf } from '../../../../model/system/system-model.ts';
 import { judgementFor, type Property } from '../../../../properties/property.ts';
 import type { Caller, Kind } from '../../../explorer/assembly.ts';
@@ -137,7 +139,7 @@ class Composition {
           { fault: 'coordinator gone', when: isStarted },
         );
     const cast = this.added.cast(happenings.faults, setting.ownFaults ?? true);
-    const { order = 'none', loses = true, repeats = true, capacity = order === 'fifo' ? 4 : 2 } = open?.network ?? {};
+    const { order = 'none', loses = true, repeats = true, capacity = usualCapacity(order) } = open?.network ?? {};
     return {
       name: setting.act.compositeId,
       parties: [...parties, ...cast.parties],

@@ -27,6 +27,7 @@ function targetOf(name: string, source: Source): Parsed<HooksTarget> {
   return parsed({
     name,
     source,
+    written: spec?.written,
     commands: file?.urlIn === undefined ? commands.filter((each) => each !== undefined) : [],
     ...(file && { effort: { without, with: [...(provided ? ['provider'] : []), ...(own ? ['list'] : [])] } }),
     cannotCrash: url === undefined ? null : 'the hooks run already, so they cannot be killed: give their command',

@@ -1,0 +1,10 @@
+/** The normal form of a test: all that decides what is tried and judged, as one value for each path. */
+import * as z from 'zod';
+
+/** A text is there only as its digest, so that no secret is. */
+export const testFormSchema = z.record(z.string().max(4_096), z.union([z.boolean(), z.number(), z.string().max(64)]));
+export type TestForm = z.infer<typeof testFormSchema>;
+
+/** For paths with dots, in which `*` is any one name and `(a|b)` either. It also matches all below them. */
+export const pathsLike = (...paths: readonly string[]): RegExp =>
+  new RegExp(`^(?:${paths.join('|').replaceAll('.', '\\.').replaceAll('*', '[^.]+')})(?=\\.|$)`);

@@ -1,0 +1,42 @@
+/** Compares two tests by their normal forms. Every difference counts, unless a row here knows it to be stronger. */
+import { pathsLike, type TestForm } from '../../properties/results/test-form.ts';
+
+type Value = TestForm[string] | undefined;
+
+const isMore = (was: Value, is: Value): boolean => Number(is ?? 0) >= Number(was ?? 0);
+const isLess = (was: Value, is: Value): boolean => isMore(is, was);
+
+const STRONGER: readonly (readonly [paths: RegExp, isStronger: (was: Value, is: Value) => boolean])[] = [
+  [pathsLike('roles.*.count', 'faults', 'network.(loses|repeats|reorders|extraCapacity)', 'losesMessages'), isMore],
+  [pathsLike('network.timely', 'effects.*.optional'), isLess],
+  [pathsLike('(effects|actions).*.idempotent'), (was, is) => was === false || is === true],
+  [pathsLike('effects.*.harmlessHold'), (was, is) => was === true || is === false],
+  [pathsLike('within'), (_, is) => is === undefined],
+];
+
+/** A whole new one of these only adds a check or a fault. A new action or role may also hide what another one does. */
+const MAY_BE_ADDED = pathsLike('(always|books|properties|mishaps).*', 'services.*.has.*', 'roles.*.(faults|input).*');
+
+/** One phrase for each difference that may make the test weaker. */
+export function changesOf(asked: TestForm, done: TestForm): readonly string[] {
+  const parts = new Set(Object.keys(asked).map((path) => MAY_BE_ADDED.exec(path)?.[0]));
+  return Object.keys({ ...asked, ...done }).flatMap((path) => {
+    const [was, is] = [asked[path], done[path]];
+    const part = MAY_BE_ADDED.exec(path)?.[0];
+    if (was === is || (part !== undefined && !parts.has(part))) return [];
+    if (STRONGER.some(([paths, isStronger]) => paths.test(path) && isStronger(was, is))) return [];
+    if (is === undefined) return [`${path} is gone`];
+    if (was === undefined) return [`${path}${typeof is === 'string' ? '' : `: ${is}`} is new`];
+    return [
+      typeof is === 'string' || typeof was === 'string' ? `${path} has changed` : `${path} is ${is} (was ${was})`,
+    ];
+  });
+}
+
+/** A run must be as strong as one of the policy's tests, and is told how it differs from the nearest. */
+export function weakerTest(asked: readonly TestForm[], done: TestForm | undefined): readonly string[] {
+  const [changes = []] = asked.map((each) => changesOf(each, done ?? {})).sort((a, b) => a.length - b.length);
+  if (changes.length === 0) return [];
+  if (done === undefined) return ['its record does not have the test that the policy asks for: run that again'];
+  return [`${changes.join(', ')}. If that is meant, write the policy again`];
+}

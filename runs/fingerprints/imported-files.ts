@@ -1,0 +1,40 @@
+/** The files that a system or draft imports, found as its loader finds them. */
+import { createRequire } from 'node:module';
+import { dirname, join, relative, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import type { createJiti } from 'jiti';
+import { namesIn } from '../files.ts';
+import { INSTALLED, isFile, isOurs, textOf } from './target-files.ts';
+
+const CODE = /\.[cm]?[jt]sx?$/;
+/** A name after `from`, `import` or `require`, or in a call that reads a file. The last group: it is only a beginning. */
+const NAMED = /\b(?:from|import|require|readFileSync|readFile|URL)\s*\(?\s*(["'`])((?:(?!\1|\$\{).)+)(\$\{|\1\s*\+)?/g;
+/** A file gets these from this package, whatever is installed beside it. */
+const GIVEN = /^(composite-finality|xstate|node:.*)$/;
+
+function importedBy(file: string): readonly string[] {
+  return [...textOf(file).matchAll(NAMED)].flatMap(([, , name = '', isComputed]) => {
+    if (GIVEN.test(name)) return [];
+    const beside = join(dirname(file), name);
+    if (isComputed !== undefined) {
+      const folder = dirname(`${beside}*`);
+      const paths = namesIn(folder).map((each) => join(folder, each));
+      return paths.filter(
+        (path) => path.startsWith(beside) && (CODE.test(path) || (path.endsWith('.json') && !isOurs(path))),
+      );
+    }
+    const create = createRequire(import.meta.url)('jiti').createJiti as typeof createJiti;
+    const url = create(file, { fsCache: false }).esmResolve(name, { try: true });
+    return url?.startsWith('file:') ? [fileURLToPath(url)] : [beside, resolve(name)];
+  });
+}
+
+/** With what these import, and so on. Of an installed package only the file that is named counts. */
+export function withImported(files: readonly string[]): readonly string[] {
+  const all = new Set(files.map((file) => resolve(file)));
+  const { size } = all;
+  const isOwn = (file: string) => !INSTALLED.test(file) || files.some((each) => INSTALLED.test(each));
+  for (const file of all)
+    if (CODE.test(file) && isOwn(file)) for (const other of importedBy(file).filter(isFile)) all.add(other);
+  return [...files, ...[...all].slice(size).map((file) => relative('', file))];
+}

@@ -1,0 +1,93 @@
+/** An effects file is edited in place after its policy was written. */
+import { cpSync, readFileSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { afterAll, afterEach, expect, test, vi } from 'vitest';
+import { readSpec } from '../../conformance/roles/effects/file/read.ts';
+import { runConformance } from '../../runs/library/conformance.ts';
+import { type EffectsOptions, testEffects } from '../../runs/library/effects.ts';
+import { folder } from '../bin/folder.ts';
+import { fullRows, fullTest } from '../level.ts';
+import { gate } from './edits.ts';
+
+const { path, written, remove } = folder();
+afterAll(remove);
+afterEach(() => vi.unstubAllEnvs());
+
+const pathOf = (name: string): string => fileURLToPath(new URL(name, import.meta.url));
+for (const source of ['edited', '../conformance/busy', '../../examples/effects'])
+  cpSync(pathOf(source), path, { recursive: true, filter: (name) => !name.endsWith('node_modules') });
+symlinkSync(pathOf('../../node_modules'), join(path, 'node_modules'));
+
+const textOf = (name: string): string => readFileSync(join(path, name), 'utf8');
+const edit = (name: string, from: string | RegExp, to: string) => written(name, textOf(name).replace(from, to));
+const tested = (name: string, options: EffectsOptions = {}) =>
+  testEffects(join(path, name), { depth: 1, yesSandbox: true, ...options });
+
+test('a till that has lost its key gets a no, whatever its file then excuses', async () => {
+  const name = 'till.effects.yaml';
+  const [file, right] = [textOf(name), await tested(name)];
+  expect(gate(right, right)).toMatch(/^yes/);
+  edit('till.py', /headers = .*/, 'headers = {}');
+  for (const [place, member, reason] of [
+    ['makes: charge', 'idempotent: false', /^no: it is weaker: actions.pay.idempotent: false is new/],
+    ...fullRows([['at: bank', 'atLeastOnce: true', /^no: it is weaker: .*doubles of charge/] as const]),
+  ] as const) {
+    written(name, file.replace(place, `$&, ${member}`));
+    expect(gate(right, await tested(name))).toMatch(reason);
+  }
+});
+
+fullTest('a wallet that has lost its lock gets a no if its file keeps the actions apart', async () => {
+  const name = 'wallet.effects.yaml';
+  const right = await tested(name);
+  expect(gate(right, right)).toMatch(/^yes/);
+  edit('wallet.py', /^LOCK = .*/m, 'LOCK = ""');
+  edit(name, '/revoke/{order}"', '$&, after: redeem, atMost: 0');
+  expect(gate(right, await tested(name))).toMatch(
+    /^no: .*actions.revoke.after is new, actions.revoke.atMost: 0 is new/,
+  );
+});
+
+test('hooks get a no if their books are read in another way', async () => {
+  const run = () => runConformance('sink', `hooks:${join(path, 'files.effects.json')}`, { cases: ['hooks-plain'] });
+  const right = await run();
+  edit('files.effects.json', '["gone"]', '["gone", "lost"]');
+  expect(gate(right, await run())).toMatch(/^no: it is weaker: effects.pay.list.gone has changed/);
+});
+
+/** The value with one of its members or items removed or changed, in every way. */
+function* singleEdits(value: unknown): Generator<unknown> {
+  if (typeof value === 'string') yield `${value}x`;
+  else if (typeof value === 'number') yield value + 1;
+  else if (Array.isArray(value))
+    for (const [index, item] of value.entries()) {
+      yield value.toSpliced(index, 1);
+      for (const other of singleEdits(item)) yield value.with(index, other);
+    }
+  else
+    for (const [name, member] of Object.entries(Object(value)))
+      for (const other of [undefined, ...singleEdits(member)]) yield { ...Object(value), [name]: other };
+}
+
+test.each(['python', ...fullRows(['agent', 'tools', 'checkout'])])(
+  'the example %s gets a yes, and a no after any edit',
+  async (example) => {
+    vi.stubEnv('KEYED', '1').stubEnv('STYLE', 'careful');
+    const name = `${example}.effects.json`;
+    const right = await tested(name);
+    const file: object = JSON.parse(textOf(name));
+    /** Only the header is of the edited file. All else is of the run that passed, so only the edit can cause a no. */
+    const answerTo = async (text: string): Promise<string> => {
+      written(name, text);
+      const { record } = await tested(name, { signal: AbortSignal.abort() });
+      return gate(right, { record: record && right.record && { ...right.record, header: record.header } });
+    };
+    expect(await answerTo(JSON.stringify(Object.fromEntries(Object.entries(file).reverse())))).toMatch(/^yes/);
+    const edits = [...singleEdits(file)]
+      .map((each) => JSON.stringify(each))
+      .filter((text) => readSpec(JSON.parse(text)).ok);
+    expect(edits.length).toBeGreaterThan(8);
+    for (const text of edits) expect(await answerTo(text), text).toMatch(/^no: it is weaker/);
+  },
+);

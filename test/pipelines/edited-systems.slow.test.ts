@@ -1,0 +1,186 @@
+/** A system, protocol or draft is edited in place after its policy was written. */
+import { readFileSync } from 'node:fs';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import type { SystemDefinition } from '../../model/system/definition.ts';
+import { simulate } from '../../runs/library/simulate.ts';
+import { verify } from '../../runs/library/verify.ts';
+import { example, folder } from '../bin/folder.ts';
+import { fullRows, fullTest } from '../level.ts';
+import { exportOf } from '../renamed/code.ts';
+import { gate, type Run, withoutForm } from './edits.ts';
+
+const { written, finality, remove } = folder();
+afterAll(remove);
+
+const exampleText = (name: string): string =>
+  readFileSync(new URL(`../../examples/${name}.ts`, import.meta.url), 'utf8');
+
+const SEAT = `import { always, defineSystem, messages, sometimes } from 'composite-finality';
+import { assign, createMachine } from 'xstate';
+const { send, reply } = messages();
+const SEATS = 1;
+const isSeated = (party) => party.matches('seated');
+const buyer = createMachine({ initial: 'asking', states: { asking: { entry: send('desk', 'BUY'), on: { YOURS: 'seated' } }, seated: {} } });
+const desk = createMachine({
+  context: { sold: false },
+  on: { BUY: { guard: ({ context }) => !context.sold, actions: [assign({ sold: true }), reply('YOURS')] } },
+});
+export default defineSystem({
+  roles: { buyer: { machine: buyer, count: 2 }, desk: { machine: desk, durable: ['sold'] } },
+  network: { repeats: true },
+  faults: { crash: { desk: 1 } },
+  properties: {
+    one: always(({ buyer }) => buyer.filter(isSeated).length <= SEATS, 'one buyer at most has the seat'),
+    sells: sometimes(({ buyer }) => buyer.some(isSeated)),
+  },
+});`;
+const FORGETFUL = SEAT.replace("['sold']", '[]');
+const verified = (source: string) => verify(written('seat.ts', source));
+
+describe.each([
+  ['verify', verified],
+  ['sim', (source: string) => simulate(written('seat.ts', source), { runs: 300 })],
+])('one seat under %s', (_, run) => {
+  let right: Run;
+  beforeAll(async () => {
+    right = await run(SEAT);
+    expect((await run(FORGETFUL)).exitCode).toBe(1);
+  });
+
+  test.each([
+    ['count: 2', 'count: 1', 'roles.buyer.count is 1 (was 2)'],
+    ['properties:', 'within: ({ desk }) => desk[0].isUp, properties:', 'within is new'],
+    ['<= SEATS', '<= SEATS + 1', 'properties.one has changed'],
+    ['SEATS = 1', 'SEATS = 2', 'properties.one has changed'],
+    ["party.matches('seated')", "party.id === 'buyer 1'", 'properties.one has changed'],
+    ['one: always', 'one: sometimes', 'properties.one has changed'],
+  ])('gets a no if "%s" as "%s" hides that the desk forgets', async (from, to, named) => {
+    const edited = await run(FORGETFUL.replace(from, to));
+    expect(edited.exitCode).not.toBe(1);
+    expect(gate(right, edited)).toContain(`it is weaker: ${named}`);
+  });
+
+  test.each([
+    ['desk: 1', 'desk: 2'],
+    ['count: 2', 'count: 3, symmetric: true'],
+    ['repeats: true', "repeats: true, loses: true, order: 'none', capacity: 2"],
+    ['sells:', 'more: always(() => true), sells:'],
+    ['one buyer at most', 'no second buyer'],
+    ["party.matches('seated')", '/* SEATS */ party\n.matches( "seated" )'],
+    ['!context.sold', 'context.sold === false'],
+  ])('gets a yes with "%s" as "%s"', async (from, to) => {
+    expect(gate(right, await run(SEAT.replace(from, to)))).toMatch(/^yes/);
+  });
+});
+
+test('an earlier policy accepts more crashes, and says what it leaves open', async () => {
+  const once = await verified(SEAT);
+  const twice = await verified(SEAT.replace('desk: 1', 'desk: 2'));
+  expect(gate(withoutForm(once), twice)).toMatch(/^yes: .* leaves open: edits of the test itself/);
+  expect(gate(withoutForm(twice), await verified(SEAT))).toBe(
+    'no: at most: crash of desk is 1, and must be at least 2',
+  );
+  expect(gate(once, withoutForm(once))).toMatch(/^no: .* does not have the test/);
+});
+
+test('the command has no evidence once an imported file has changed', () => {
+  written('seat.ts', SEAT);
+  written('main.ts', "export { default } from './seat.ts';");
+  const gated = (option: string) => finality(['gate', 'latest', option, 'policy.json']);
+  expect([finality(['verify', 'main.ts']).code, gated('--write-policy').code, gated('--policy').code]).toEqual([
+    0, 0, 0,
+  ]);
+  written('seat.ts', FORGETFUL);
+  expect(gated('--policy')).toMatchObject({ code: 2, out: expect.stringContaining('seat.ts has changed') });
+});
+
+test.each([
+  ["import { SEATS } from './size.json';", 'size.json', '{ "SEATS": 1 }'],
+  ["import { SEATS } from './plain';", 'plain.mts', 'export const SEATS = 1;'],
+  ["import { SEATS } from '#size';", 'named.ts', 'export const SEATS = 1;'],
+  ["const { SEATS } = require('./hall-' + 'a.ts');", 'hall-a.ts', 'export const SEATS = 1;'],
+])('after %s a change of %s outdates the record, and then is a change of the test', async (line, name, text) => {
+  written('package.json', '{ "imports": { "#size": "./named.ts" } }');
+  written(name, text);
+  const source = SEAT.replace('const SEATS = 1;', line);
+  const before = await verified(source);
+  expect(gate(before, before)).toMatch(/^yes/);
+  written(name, text.replace('1', '2'));
+  expect(gate(before, before)).toContain(`${name} has changed since`);
+  expect(gate(before, await verified(source))).toContain('properties.one has changed');
+});
+
+/** Each as the member that the gate must name, and a statement that changes `system`. */
+function* weakenings({
+  roles,
+  network = {},
+  faults = {},
+  properties,
+}: SystemDefinition): Generator<readonly [string, string]> {
+  for (const [name, role] of Object.entries(roles)) {
+    if ((role.count ?? 1) > 1) yield [`roles.${name}.count`, `system.roles.${name}.count--`];
+    for (const list of ['faults', 'spontaneous'] as const) {
+      const path = `roles.${name}.${list}`;
+      if (role[list]?.length)
+        yield [
+          path,
+          `system.${path} = system.${path}.map((each) => ({ event: each.event ?? each, when: () => false }))`,
+        ];
+    }
+    for (const kind of ['crash', 'stop'] as const)
+      if (faults[kind]?.[name]) yield [`faults.${kind}.${name}`, `system.faults.${kind}.${name}--`];
+  }
+  const set = (member: string): string => `system.network = { ...system.network, ${member} }`;
+  if (faults.partition) yield ['faults.partition', 'system.faults.partition--'];
+  if (network.loses) yield ['network.loses', set('loses: false')];
+  if (network.repeats) yield ['network.repeats', set('repeats: false')];
+  if (!network.timely) yield ['network.timely', set('timely: true')];
+  if (network.order !== 'fifo') yield ['network.reorders', set("order: 'fifo'")];
+  if (network.capacity !== 1) yield ['network.extraCapacity', set('capacity: 1')];
+  yield [
+    'within',
+    'const was = system.within; system.within = (all) => (was?.(all) ?? true) && Object.values(all).flat().every((each) => each.isUp)',
+  ];
+  for (const id of Object.keys(properties))
+    yield [`properties.${id}`, `system.properties['${id}'] = require('composite-finality').always(() => true)`];
+}
+
+const FURTHER = [
+  'two-phase',
+  'three-phase',
+  'choreography',
+  'expiry',
+  'nested-composite',
+  'paxos-commit',
+  'quorum-log',
+  'shared-budget',
+];
+
+test.each(['lease', ...fullRows(FURTHER)])('the example %s gets a yes, and a no after any weakening', async (name) => {
+  const source = exampleText(`systems/${name}`);
+  const edited = (edit: string) =>
+    written(`${name}.ts`, `${source.replace('export default', 'const system =')}\n${edit};\nexport default system;`);
+  const right = await verify(written(`${name}.ts`, source));
+  expect(gate(right, await verify(edited('')))).toMatch(/^yes: \d+ required checks? held$/);
+  for (const [member, edit] of weakenings(exportOf(source) as SystemDefinition)) {
+    const answer = gate(right, await verify(edited(edit), { maxStates: 2_000 }));
+    expect(answer, edit).toMatch(new RegExp(`^no: .*it is weaker: [^;]*${member}`));
+  }
+});
+
+fullTest('a protocol gets a no for another condition under the same id', async () => {
+  const source = exampleText('protocols/two-phase-commit');
+  const right = await verify(written('protocol.ts', source));
+  expect(gate(right, right)).toMatch(/^yes/);
+  const edited = await verify(written('protocol.ts', source.replace('never: [some(', 'never: [every(')));
+  expect(gate(right, edited)).toMatch(/^no: it is weaker: properties\.\S+ has changed/);
+});
+
+fullTest('a draft gets a no for a new bound', async () => {
+  const source = exampleText('drafts/own-properties');
+  const run = (text: string) => simulate(example('strict'), { draft: written('draft.ts', text), runs: 20 });
+  const right = await run(source);
+  expect(gate(right, await run(source))).not.toContain('weaker');
+  const bounded = source.replace('extends:', 'within: ({ child }) => child.every(({ isUp }) => isUp), extends:');
+  expect(gate(right, await run(bounded))).toContain('within is new');
+});

@@ -1,0 +1,120 @@
+/** Walks the schemas: each member changes what a policy asks for, or is listed here as harmless. */
+import { expect, test } from 'vitest';
+import { createMachine } from 'xstate';
+import * as z from 'zod';
+import { effortOf } from '../../../conformance/roles/effects/effort.ts';
+import { specOf } from '../../../conformance/roles/effects/file/defaults.ts';
+import { effectsJsonSchema } from '../../../conformance/roles/effects/file/schema.ts';
+import { systemJsonSchema } from '../../../conformance/roles/system/file.ts';
+import { definitionSchema } from '../../../model/system/system-model.ts';
+import { weaknesses } from '../../../reports/policy/effort.ts';
+import { changesOf } from '../../../reports/policy/test-changes.ts';
+import { formOfDefinition } from '../../../runs/fingerprints/system-form.ts';
+import { formOfFile } from '../../../runs/fingerprints/test-form.ts';
+
+type Schema = z.core.JSONSchema.JSONSchema;
+type Pair = readonly [path: string, one: unknown, other: unknown];
+
+/** For each member at any depth, two values of the whole that differ only there. `free`: for a member without a type. */
+function pairsOf(schema: Schema, free: readonly [unknown, unknown] = ['hunter2', 'other']): readonly Pair[] {
+  const below = (inner: unknown, step: string, wrap: (value: unknown) => unknown) =>
+    pairsOf(Object(inner), free).map(([path, one, other]): Pair => [step + path, wrap(one), wrap(other)]);
+  if (schema.$ref !== undefined) return [['', ...free]];
+  if (schema.anyOf !== undefined) return schema.anyOf.flatMap((each) => pairsOf(each, free));
+  if (schema.enum !== undefined) return [['', schema.enum[0], schema.enum[1]]];
+  switch (schema.type) {
+    case 'object':
+      return Object.entries({
+        ...schema.properties,
+        ...(schema.additionalProperties && { x: schema.additionalProperties }),
+      }).flatMap(([name, inner]) => below(inner, `.${name}`, (value) => ({ [name]: value })));
+    case 'array':
+      return below(schema.items, '', (value) => [value]);
+    case 'boolean':
+      return [['', true, false]];
+    case 'integer':
+    case 'number':
+      return [['', 1, 2]];
+    default:
+      return [schema.type === undefined ? ['', ...free] : ['', 'hunter2', 'other']];
+  }
+}
+
+/** The members that may change in both directions. */
+function unnoticed(pairs: readonly Pair[], objections: (before: never, after: never) => readonly string[]) {
+  const isFree = ([, a, b]: Pair) =>
+    [...objections(a as never, b as never), ...objections(b as never, a as never)].length === 0;
+  return [...new Set(pairs.filter(isFree).map(([path]) => path.slice(1)))];
+}
+
+const EFFECTS = pairsOf(effectsJsonSchema() as Schema);
+const changes = (before: object, after: object, role = 'effects') =>
+  changesOf(formOfFile(role, before), formOfFile(role, after));
+
+test('every member of an effects file counts, except remarks', () => {
+  const effort = (file: object) =>
+    effortOf(specOf({ format: 'composite-finality/effects', version: 2, effects: {}, ...file }));
+  expect(EFFECTS.length).toBeGreaterThan(500);
+  const objections = (a: object, b: object) => [...changes(a, b), ...weaknesses(effort(a), effort(b))];
+  expect(unnoticed(EFFECTS, objections)).toEqual(['$schema', 'format', 'guessed']);
+});
+
+test('every member of a system file counts, except those that its effort bounds or that change no verdict', () => {
+  expect(unnoticed(pairsOf(systemJsonSchema() as Schema), (a, b) => changes(a, b, 'system'))).toEqual([
+    'format',
+    'stores.x.calls',
+    'parallel',
+    'limits.ttlMs',
+    'limits.closeMs',
+    'limits.startMs',
+  ]);
+});
+
+test('every member of a system counts, except its name and design', () => {
+  const pairs = pairsOf(z.toJSONSchema(definitionSchema, { unrepresentable: 'any' }), [() => 1, () => 2]);
+  const form = (part: object) =>
+    formOfDefinition({ roles: { x: { machine: createMachine({}) } }, properties: {}, ...part });
+  expect(unnoticed(pairs, (a, b) => changesOf(form(a), form(b)))).toEqual([
+    'name',
+    'roles.x.machine',
+    'roles.x.symmetric',
+    'roles.x.durable',
+  ]);
+});
+
+test('a member that no schema has yet counts too', () => {
+  expect(changes({}, { patience: { tries: 3 } })).toEqual(['patience.tries: 3 is new']);
+});
+
+test('no text of a file is in its form, nor a name or number that it sends', () => {
+  const sent = {
+    given: [{ body: { hunter2: 1, pin: 987_654_321 } }],
+    services: { bank: { replies: { 'GET /?key=hunter2': {} } } },
+  };
+  for (const file of [sent, ...EFFECTS.map(([, one]) => Object(one))])
+    expect(JSON.stringify(formOfFile('effects', file))).not.toMatch(/hunter2|987654321/);
+});
+
+test.each([
+  [{ effects: { pay: { do: 'POST /pay' } } }, { effects: { pay: { do: { call: 'POST /pay' } } } }],
+  [{ actions: { pay: { makes: 'charge' } } }, { actions: { pay: { makes: ['charge'] } } }],
+  [{ passEnv: ['A', 'B'], always: {} }, { passEnv: ['B', 'A'] }],
+])('%j is the same test as %j', (one, other) => {
+  expect(formOfFile('effects', one)).toEqual(formOfFile('effects', other));
+});
+
+test.each([
+  [{}, { always: { paid: { sql: 'select 1' } } }],
+  [{ services: { bank: { has: ['key-busy'] } } }, { services: { bank: { has: ['key-busy', 'search-lags'] } } }],
+  [{ effects: { mail: { at: 'post', optional: true } } }, { effects: { mail: { at: 'post' } } }],
+  [{ actions: { pay: { run: 'pay', idempotent: false } } }, { actions: { pay: { run: 'pay' } } }],
+])('%j may become %j, and not the other way round', (weaker, stronger) => {
+  expect([changes(weaker, stronger).length, changes(stronger, weaker).length]).toEqual([0, 1]);
+});
+
+test('a new member of an invariant is no new invariant', () => {
+  const paid = { sql: 'select 1' };
+  expect(changes({ always: { paid } }, { always: { paid: { ...paid, each: '/none' } } })).toEqual([
+    'always.paid.each is new',
+  ]);
+});
