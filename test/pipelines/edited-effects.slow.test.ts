@@ -1,5 +1,6 @@
 /** An effects file is edited in place after its policy was written. */
-import { cpSync, readFileSync, symlinkSync } from 'node:fs';
+
+import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, afterEach, expect, test, vi } from 'vitest';
@@ -7,6 +8,7 @@ import { readSpec } from '../../conformance/roles/effects/file/read.ts';
 import { runConformance } from '../../runs/library/conformance.ts';
 import { type EffectsOptions, testEffects } from '../../runs/library/effects.ts';
 import { folder } from '../bin/folder.ts';
+import { copyRepaired } from '../examples/repaired.ts';
 import { fullRows, fullTest } from '../level.ts';
 import { gate } from './edits.ts';
 
@@ -17,7 +19,7 @@ afterEach(() => vi.unstubAllEnvs());
 const pathOf = (name: string): string => fileURLToPath(new URL(name, import.meta.url));
 for (const source of ['edited', '../conformance/busy', '../../examples/effects'])
   cpSync(pathOf(source), path, { recursive: true, filter: (name) => !name.endsWith('node_modules') });
-symlinkSync(pathOf('../../node_modules'), join(path, 'node_modules'));
+copyRepaired(path);
 
 const textOf = (name: string): string => readFileSync(join(path, name), 'utf8');
 const edit = (name: string, from: string | RegExp, to: string) => written(name, textOf(name).replace(from, to));
@@ -70,10 +72,10 @@ function* singleEdits(value: unknown): Generator<unknown> {
       for (const other of [undefined, ...singleEdits(member)]) yield { ...Object(value), [name]: other };
 }
 
-test.each(['python', ...fullRows(['agent', 'tools', 'checkout'])])(
+test.each(['payout', ...fullRows(['shop', 'python'])])(
   'the example %s gets a yes, and a no after any edit',
   async (example) => {
-    vi.stubEnv('KEYED', '1').stubEnv('STYLE', 'careful');
+    vi.stubEnv('KEYED', '1');
     const name = `${example}.effects.json`;
     const right = await tested(name);
     const file: object = JSON.parse(textOf(name));

@@ -1,21 +1,18 @@
 /** Right programs pass on a busy machine. BUSY_ROUNDS says how often each is tested. */
+
 import { type ChildProcess, spawn } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
 import { folder } from '../../bin/folder.ts';
+import { copyRepaired } from '../../examples/repaired.ts';
 
 const ROUNDS = Array.from({ length: Number(process.env.BUSY_ROUNDS ?? 20) }, (_, index) => index + 1);
 const pathOf = (name: string): string => fileURLToPath(new URL(name, import.meta.url));
 const HOOKS = ['sink', `hooks:${pathOf('files.effects.json')}`];
-const effects = (name: string) => [
-  'effects',
-  pathOf(`../../../examples/effects/${name}.effects.json`),
-  '--depth',
-  '1',
-  '--yes-sandbox',
-];
+const effects = (name: string) => ['effects', `${name}.effects.json`, '--depth', '1', '--yes-sandbox'];
 
-const { finality, remove } = folder();
+const { path, finality, remove } = folder();
+copyRepaired(path);
 afterAll(remove);
 afterEach(() => vi.unstubAllEnvs());
 
@@ -43,12 +40,9 @@ describe('beside eight busy loops', () => {
   describe.each(ROUNDS)('round %i', () => {
     test.each([
       ['hooks whose books are files', HOOKS],
-      ['a script in Python', effects('python')],
-      ['a checkout on the SDK of Stripe', effects('checkout')],
-      ['an MCP server', effects('tools')],
-    ])('%s', (_, args) => {
-      vi.stubEnv('KEYED', '1').stubEnv('STYLE', 'careful');
-      expectPass(...args);
-    });
+      ['the job of the tutorial', effects('payout')],
+      ['the shop of the tutorial', effects('shop')],
+      ['the system of the demonstration', ['system', pathOf('../../../examples/demo/node.system.json'), '--runs', '0']],
+    ])('%s', (_, args) => expectPass(...args));
   });
 });
