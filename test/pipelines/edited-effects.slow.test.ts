@@ -82,7 +82,7 @@ test.each(['payout', ...fullRows(['shop', 'python'])])(
     /** Only the header is of the edited file. All else is of the run that passed, so only the edit can cause a no. */
     const answerTo = async (text: string): Promise<string> => {
       written(name, text);
-      const { record } = await tested(name, { signal: AbortSignal.abort() });
+      const { record } = await tested(name, { signal: AbortSignal.abort(), sources: [join(path, name)] });
       return gate(right, { record: record && right.record && { ...right.record, header: record.header } });
     };
     expect(await answerTo(JSON.stringify(Object.fromEntries(Object.entries(file).reverse())))).toMatch(/^yes/);

@@ -163,6 +163,8 @@ test.each(['lease', ...fullRows(FURTHER)])('the example %s gets a yes, and a no 
   const right = await verify(written(`${name}.ts`, source));
   expect(gate(right, await verify(edited('')))).toMatch(/^yes: \d+ required checks? held$/);
   for (const [member, edit] of weakenings(exportOf(source) as SystemDefinition)) {
+    /** Its delegator names each task, so one task fewer is refused before there is a gate. */
+    if (name === 'shared-budget' && member === 'roles.task.count') continue;
     const answer = gate(right, await verify(edited(edit), { maxStates: 2_000 }));
     expect(answer, edit).toMatch(new RegExp(`^no: .*it is weaker: [^;]*${member}`));
   }

@@ -2,7 +2,7 @@
 
 import { reason } from '../../../properties/results/reasons/index.ts';
 import { preciseTime, sleep } from '../../process/clock.ts';
-import { CouldNotRun, Unanswered } from '../../process/could-not-run.ts';
+import { CouldNotRun, NotJudged, Unanswered } from '../../process/could-not-run.ts';
 import { DEADLINE_GRACE_MS } from './call-rules.ts';
 import { LATE_BY, LATEST_MS } from './effects.ts';
 import { LONGEST_PAUSE_MS } from './ends.ts';
@@ -20,6 +20,11 @@ const START_AGAIN_MS = 500;
 const FURTHER_POLLS = 8;
 /** In real time, a generated schedule waits for a deadline that is no further away. */
 const NEAR_MS = 3_000;
+/**
+ * Of one saga. An orchestrator that calls without end is never silent and keeps the virtual clock from moving, and its
+ * deadline may be months away.
+ */
+const MAX_CALLS = { afterFailure: 1_000, otherwise: 50_000 } as const;
 
 export interface WaitingOptions {
   readonly trial: SagaTrial;
@@ -197,6 +202,9 @@ export class Waiting {
         'it goes on after its deadline, and hands nothing to a person',
         stoppedReason(saga, trial.sagas) ?? lateReason(saga.history),
       );
+      this.giveUp(saga, false);
+    } else if (ledger.calls > MAX_CALLS[trial.hasFailed ? 'afterFailure' : 'otherwise']) {
+      if (!trial.hasFailed) throw new NotJudged(`it has made ${MAX_CALLS.otherwise} calls for one saga, and goes on`);
       this.giveUp(saga, false);
     } else if (this.isSilent) {
       if (saga.outcome !== undefined)
