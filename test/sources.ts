@@ -94,7 +94,8 @@ export function cycleThrough(source: Source, all: readonly Source[]): readonly s
 }
 
 /** What of a role runs in production, outside of any suite. Anyone may import it. */
-const SHIPPED = /^conformance\/roles\/(log\/stores\/(open-log|reach)|sink\/(reference\/index|hooks\/(open|file)))\.ts$/;
+const SHIPPED =
+  /^conformance\/roles\/(effects\/file\/exact-json|log\/stores\/(open-log|reach|sqlite-file)|sink\/(reference\/index|hooks\/(open|file)))\.ts$/;
 
 /** An effects file may describe the hooks of a sink, so they use its reader and its mock. The list of rules reads each role's. */
 export const isLent = (to: string, { path }: Source): boolean =>

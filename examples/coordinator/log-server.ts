@@ -1,14 +1,18 @@
 /** A decision log as an HTTP server, in the form in which sinks call one (docs/adapter.md). See README.md. */
 import { parseArgs } from 'node:util';
 import { identityOf, openDecisionLog } from 'composite-finality/log';
-import { type Members, type Plain, RpcError, serve, warn } from './rpc.ts';
+import { type Members, optionsBy, type Plain, RpcError, serve, warn } from './rpc.ts';
 
-const { values } = parseArgs({ options: { store: { type: 'string' }, port: { type: 'string', default: '0' } } });
+const USAGE = 'log-server --store sqlite:FILE|postgres://…|etcd://HOST:PORT [--port PORT]';
+const { values } = optionsBy(USAGE, () =>
+  parseArgs({ options: { store: { type: 'string' }, port: { type: 'string', default: '0' } } }),
+);
 const log = await openDecisionLog(values.store ?? '').catch((error: Error) => {
   warn(`--store: ${error.message}`);
   process.exit(2);
 });
 
+/** Each read and write of `log` throws if the store has another one by then. */
 const registerId = await identityOf(log);
 
 async function handle(method: string, { compositeId, compositeDigest, value, writer, role }: Members): Promise<object> {

@@ -15,17 +15,20 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { type Composite, Coordinator, type Join, logOver, type Ports } from 'composite-finality/coordinator';
 import type { DecisionLog } from 'composite-finality/log';
-import { call, type Members, RpcError, serve, warn } from './rpc.ts';
+import { call, type Members, optionsBy, RpcError, serve, warn } from './rpc.ts';
 
-const { values } = parseArgs({
-  options: {
-    data: { type: 'string', default: process.env.FINALITY_DATA_DIR ?? '' },
-    log: { type: 'string', default: '' },
-    sink: { type: 'string', multiple: true, default: [] },
-    ped: { type: 'string' },
-    port: { type: 'string', default: '0' },
-  },
-});
+const USAGE = 'coordinator --data FOLDER --log URL --sink ID=URL [--sink …] [--ped URL] [--port PORT]';
+const { values } = optionsBy(USAGE, () =>
+  parseArgs({
+    options: {
+      data: { type: 'string', default: process.env.FINALITY_DATA_DIR ?? '' },
+      log: { type: 'string', default: '' },
+      sink: { type: 'string', multiple: true, default: [] },
+      ped: { type: 'string' },
+      port: { type: 'string', default: '0' },
+    },
+  }),
+);
 const { data, log: logUrl, ped } = values;
 const sinks = new Map(values.sink.map((each) => [each.split('=', 1)[0], each.slice(each.indexOf('=') + 1)]));
 if (
@@ -86,6 +89,7 @@ const coordinator = new Coordinator({
   log: logUrl.startsWith('http') ? logOver((method, params) => call(logUrl, method, params)) : logInStore(),
   call: route,
   alert: (alert) => warn(`ALERT ${JSON.stringify(alert)}`),
+  warn: (error) => warn(`trying again after: ${Object(error).message}`),
   compensates: ped !== undefined,
   clock: { now: Date.now, until },
   store,

@@ -10,6 +10,20 @@ const MAX_BYTES = 1 << 20;
 
 export const warn = (line: string): void => void process.stderr.write(`${line}\n`);
 
+/** What `read` makes of the command line. `--help` and a wrong option print the usage, and end the process. */
+export function optionsBy<Options>(usage: string, read: () => Options): Options {
+  if (process.argv.includes('--help') || process.argv.includes('-h')) {
+    process.stdout.write(`usage: ${usage}\n`);
+    process.exit(0);
+  }
+  try {
+    return read();
+  } catch (error) {
+    warn(`error: ${Object(error).message}\nusage: ${usage}`);
+    process.exit(2);
+  }
+}
+
 export class RpcError extends Error {
   readonly code: number;
 
@@ -70,6 +84,10 @@ export function answering(handle: Handle, plain?: Plain): RequestListener {
 
 /** Listens on loopback, and prints its URL as the first line. */
 export function listen(port: number, listener: RequestListener): void {
+  if (!Number.isInteger(port) || port < 0 || port > 65_535) {
+    warn('error: --port is a number from 0 to 65535');
+    process.exit(2);
+  }
   const server = createServer(listener).once('error', ({ message }) => {
     warn(`error: ${message}; give another --port`);
     process.exit(1);

@@ -5,6 +5,7 @@
 import { type IncomingMessage, type RequestListener, STATUS_CODES } from 'node:http';
 import { ERROR_CODES, isDefinite, type RpcError } from '../../conformance/contract/errors.ts';
 import { MAXIMUM_LINE } from '../../conformance/process/wire/lines.ts';
+import { losesDigits } from '../../conformance/roles/effects/file/exact-json.ts';
 import { type Callers, mayCall, recognising } from './callers.ts';
 
 type Members = Readonly<Record<string, unknown>>;
@@ -32,6 +33,7 @@ const problem = (status: number, detail: string, members: object = {}, headers: 
   headers: { 'content-type': 'application/problem+json', ...headers },
 });
 
+const ROUNDED = 'act: a number has more digits than its digest can keep (RFC 8785); write it as a text';
 const SOON = { 'retry-after': '1' };
 const HOLD = { type: 'urn:composite-finality:EF-048', title: 'DECISION_LOG_UNREACHABLE', kind: 'indefinite' };
 
@@ -120,6 +122,8 @@ export function listenerFor({ handle, isServing, callers, report }: Served): Req
       return inForm({ error: { code: ERROR_CODES.invalidRequest, message: 'a request has a method' } });
     if (caller !== undefined && !mayCall(caller, method))
       return refuse(request, problem(403, `the ${caller} may not call ${method}`));
+    if (method === 'sink.stage' && losesDigits(UTF_8.decode(bytes), path === '/' ? ['params', 'act'] : ['act']))
+      return inForm({ error: { code: ERROR_CODES.invalidParams, message: ROUNDED } });
     return inForm(await call(method, params));
   }
 

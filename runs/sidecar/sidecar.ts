@@ -55,7 +55,7 @@ const readFile: OpenOptions['readFile'] = async (path) => {
 
 /** Neither file is ever quoted: both hold secrets. */
 function fileOf<T>(path: string, schema: z.ZodType<T>): T {
-  const text = bytesOf(path).toString();
+  const text = new TextDecoder().decode(bytesOf(path));
   let value: unknown;
   try {
     value = JSON.parse(text);

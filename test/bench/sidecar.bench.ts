@@ -2,6 +2,7 @@
  * `npm run bench:sidecar`: children that the built sidecar closes in a second with its journal in PostgreSQL, against a
  * third of the bare commits that the same server makes. A child is staged, prepared and committed over HTTP, and costs
  * two calls of hooks and two reads of the log, also over HTTP. Callers, hooks and log share this process.
+ * With `-- sqlite` the journal is in SQLite.
  */
 import pg from 'pg';
 import type { IssuedChild } from '../../conformance/played/issuer.ts';
@@ -42,7 +43,9 @@ async function bareCommits(url: string, connections: number): Promise<number> {
 const [servers, site, issue] = [new Servers(), await new Site().open(), ped()];
 try {
   const url = (await servers.running(await servers.postgres())).url.replace(/^postgres:/, '');
-  const sidecar = await site.start(`--journal ${url} --quiet`).listening();
+  const sidecar = await site
+    .start(`--journal ${process.argv[2] === 'sqlite' ? 'sqlite:journal' : url} --quiet`)
+    .listening();
   const children = Array.from({ length: WARMING + CHILDREN }, () => issue());
   const close = async () => {
     const child = children.pop() as IssuedChild;

@@ -14,7 +14,7 @@ test('an integer of an answer keeps its digits in a path, a text and a body', ()
 
 test('what JavaScript writes loses no digit, and is read beside a long integer as JavaScript reads it', () => {
   const law = fc.property(fc.json(), (text) => {
-    expect(losesDigits(text)).toBe(false);
+    expect(losesDigits(text, [])).toBe(false);
     expect(jsonText(jsonIn(`[9007199254740993,${text}]`))).toBe(`[9007199254740993,${text}]`);
   });
   fc.assert(law, { seed: 53 });
@@ -23,5 +23,5 @@ test('what JavaScript writes loses no digit, and is read beside a long integer a
 test('a number loses digits if its value changes, not its spelling', () => {
   const changed = ['9007199254740993', '-9007199254740993.0', '1.123456789012345678', '1e-400', '1e400'];
   const same = ['12.50', '0.0', '0e5', '1E21', '100000000000000000000', '0.10000000000000001', '"\\"9007199254740993"'];
-  expect([...changed, ...same].filter(losesDigits)).toEqual(changed);
+  expect([...changed, ...same].filter((text) => losesDigits(text, []))).toEqual(changed);
 });

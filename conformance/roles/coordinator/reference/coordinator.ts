@@ -12,7 +12,14 @@ export type * from './ports.ts';
 
 const RETRY_MS = 1_000;
 const FINAL: readonly CompositeState[] = ['EFFECTUATED', 'ABORTED', 'STALLED', 'CONTAINED'];
+/** Any other state was saved after the log had said COMMIT, which a log that has lost its data must not take back. */
+const UNCOMMITTED: readonly CompositeState[] = ['NON_EFFECTIVE', 'ABORTED'];
 const PARTIAL_COMMIT = { reasonCode: 'EF-047' };
+/** Answers that no sink may give after this decision. Asking again will not mend them. */
+const CONTRADICTIONS: Readonly<Record<string, readonly string[]>> = {
+  'sink.commit': ['RELEASED', 'NEVER_PREPARED'],
+  'sink.abort': ['POSTING', 'EFFECTUATED', 'CANNOT_POST'],
+};
 
 export const registerOf = ({ compositeId, compositeDigest }: Register): Register => ({ compositeId, compositeDigest });
 export const preparing = ({ composite }: Join): Child[] => composite.children.filter(({ prepare }) => prepare);
@@ -20,6 +27,7 @@ export const preparing = ({ composite }: Join): Child[] => composite.children.fi
 export class Coordinator {
   readonly ports: Ports;
   private readonly joins = new Map<string, Join>();
+  private readonly contradictions = new Set<string>();
 
   constructor(ports: Ports) {
     this.ports = ports;
@@ -123,6 +131,7 @@ export class Coordinator {
   ): Promise<{ readonly value: Decision; readonly reason: string | undefined }> {
     let reason = given;
     return this.retry(async () => {
+      if (!UNCOMMITTED.includes(join.outcome.state)) return { value: 'COMMIT', reason };
       if (reason === undefined && !(await this.isCurrent(join))) reason = 'EF-041';
       return { value: await this.write(join, reason === undefined ? 'COMMIT' : 'ABORT'), reason };
     });
@@ -155,10 +164,12 @@ export class Coordinator {
     if (join.outcome.state === 'NON_EFFECTIVE') this.report(join, 'COMMIT_DECIDED');
     const required = join.composite.children.filter((child) => child.required);
     const last = required.filter(({ prepare }) => !prepare);
+    const first = required.filter(({ prepare }) => prepare);
     const posted = await this.post(join, preparing(join));
-    if (posted.length === preparing(join).length) posted.push(...(await this.post(join, last)));
+    const hasPosted = (child: Child): boolean => posted.includes(child);
+    if (first.every(hasPosted)) posted.push(...(await this.post(join, last)));
     if (posted.length === 0) return this.report(join, 'STALLED', PARTIAL_COMMIT);
-    if (posted.length < required.length) return this.compensate(join, posted);
+    if (!required.every(hasPosted)) return this.compensate(join, posted);
     this.report(join, 'EFFECTUATED', { consume: 'CONSUMED' });
     await this.attemptOptional(join);
   }
@@ -198,6 +209,13 @@ export class Coordinator {
     this.ports.alert({ ...registerOf(composite), reasonCode, message });
   }
 
+  /** One alert in a life. */
+  contradicted(join: Join, message: string): void {
+    const key = `${this.keyOf(join.composite)} ${message}`;
+    if (!this.contradictions.has(key)) this.alert(join, 'DECISION_CONTRADICTED', message);
+    this.contradictions.add(key);
+  }
+
   /** CEF-COO-27: the sink's own receipt is the evidence of an effect, so it is kept. */
   hasEffect({ receipts }: Join, { decision, receipt }: Answer): boolean {
     if (decision !== 'EFFECTUATED') return false;
@@ -210,6 +228,8 @@ export class Coordinator {
   drive(method: string, join: Join, child: Child, ends: readonly string[]): Promise<Answer> {
     return this.retry(async () => {
       const answer = await this.ask(method, join, child);
+      if (CONTRADICTIONS[method]?.includes(answer.decision ?? ''))
+        this.contradicted(join, `${child.childId} answers ${method} with ${answer.decision}`);
       if (!ends.includes(answer.decision ?? '')) throw new Error(`${child.childId} is ${answer.decision}`);
       return answer;
     });
@@ -234,7 +254,8 @@ export class Coordinator {
     for (;;) {
       try {
         return await work();
-      } catch {
+      } catch (error) {
+        this.ports.warn?.(error);
         await clock.until(clock.now() + RETRY_MS);
       }
     }

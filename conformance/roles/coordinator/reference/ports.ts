@@ -49,6 +49,8 @@ export interface Ports {
   /** `sink.*` at the sink `params.sinkId`, and `ped.*`. It rejects on every error. */
   call(method: string, params: Members): Promise<Answer>;
   alert(params: Register & { readonly reasonCode: string; readonly message: string }): void;
+  /** Told of each error after which the coordinator tries again. */
+  warn?(error: unknown): void;
   /** Whether `ped.issue` and `sink.compensate` can be called. */
   readonly compensates: boolean;
   /** In ms. `until` resolves once the clock shows that time. */

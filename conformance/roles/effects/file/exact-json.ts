@@ -20,15 +20,17 @@ export class Digits {
 
 export const hasLongInteger = (text: string): boolean => /(?<![\w."])\d{16}/.test(text);
 
-/** As `JSON.parse`, with {@link Digits}. */
-export const parseExactly = (text: string, revive?: (name: string, value: unknown) => unknown): unknown =>
+type Reviver = (name: string, value: unknown) => unknown;
+
+const parseKeeping = (text: string, isKept: (digits: string) => boolean, revive?: Reviver): unknown =>
   parse(text, revive, {
-    parseNumber: (digits) =>
-      isInteger(digits) && digits.length > 15 && String(Number(digits)) !== digits
-        ? new Digits(digits)
-        : Number(digits),
+    parseNumber: (digits) => (isKept(digits) ? new Digits(digits) : Number(digits)),
     onDuplicateKey: ({ newValue }) => newValue,
   });
+
+/** As `JSON.parse`, with {@link Digits}. */
+export const parseExactly = (text: string, revive?: Reviver): unknown =>
+  parseKeeping(text, (digits) => isInteger(digits) && digits.length > 15 && String(Number(digits)) !== digits, revive);
 
 const isDigits = (value: unknown): boolean => value instanceof Digits;
 const hasDigits = (value: unknown): boolean =>
@@ -47,8 +49,8 @@ function isRounded(digits: string): boolean {
   return !Number.isFinite(value) || spellings.every((each) => compareNumber(digits, each) !== 0);
 }
 
-/** Whether `JSON.parse` changes the value of a number in this JSON text. */
-export const losesDigits = (text: string): boolean =>
-  (text.match(/"[^"\\]*(?:\\.[^"\\]*)*"|\d[\d.eE+-]*/g) ?? []).some(
-    (token) => !token.startsWith('"') && isRounded(token),
-  );
+/** Whether `JSON.parse` changes the value of a number within this member of a JSON text. */
+export function losesDigits(text: string, member: readonly string[]): boolean {
+  if (!/(?<![\w."])([\d.]{16}|[\d.]+[eE][+-]?\d{3,}\b)/.test(text)) return false;
+  return hasDigits(member.reduce((value, name) => Object(value)[name], parseKeeping(text, isRounded)));
+}

@@ -23,6 +23,12 @@ const SYNCHRONOUS: Setting = {
 const SCHEMA =
   'CREATE TABLE IF NOT EXISTS decisions (id TEXT, digest TEXT, value TEXT, writer TEXT, PRIMARY KEY (id, digest))';
 
+/** Earlier releases cut a name at its NUL, so the decision of such a composite may be stored under another name. */
+function withoutNul({ compositeId, compositeDigest }: Register): string[] {
+  if (!`${compositeId}${compositeDigest}`.includes('\0')) return [compositeId, compositeDigest];
+  throw new Error('the name of this register has a NUL character, which a log in SQLite cannot keep');
+}
+
 export async function openSqlite(
   file: string,
   mistake: string | undefined,
@@ -38,13 +44,13 @@ export async function openSqlite(
   const [reading, writing] = [db.prepare(sql.read), db.prepare(sql.write)];
   return {
     lasting: {
-      async read({ compositeId, compositeDigest }) {
-        const row = reading.get([compositeId, compositeDigest]);
+      async read(register) {
+        const row = reading.get(withoutNul(register));
         checkInPlace();
         return readIn(row);
       },
-      async write({ compositeId, compositeDigest }, { value, writer }, identity = '') {
-        const { changes } = writing.run([compositeId, compositeDigest, value, writer, identity]);
+      async write(register, { value, writer }, identity = '') {
+        const { changes } = writing.run([...withoutNul(register), value, writer, identity]);
         checkInPlace();
         return changes === 1;
       },

@@ -223,7 +223,7 @@ export function bind(
   const binding: Binding = {
     routes: [binder.route(first, key), ...later.map((route) => binder.route(route, key))],
     idAt: first.id ?? '/id',
-    refusal: (typeof effect.refusal === 'object' ? effect.refusal.status : effect.refusal) ?? 402,
+    refusal: typeof effect.refusal === 'object' ? undefined : (effect.refusal ?? 402),
     listing: { each, count, state, held, stands, gone },
     where: binder.where(list),
     notFound: isItem || list.absent === 404 ? 'absent' : 'unknown',

@@ -35,8 +35,8 @@ export interface Binding {
   readonly routes: readonly [BoundRoute, ...BoundRoute[]];
   /** Where the first answer has the id. */
   readonly idAt: string;
-  /** The status by which the API declines for good. */
-  readonly refusal: number;
+  /** The status by which the API declines for good, if a status alone says that. */
+  readonly refusal: number | undefined;
   readonly listing: Listing;
   /** What the items of one order have, by JSON pointer. Undefined: its key, anywhere. */
   readonly where: Members | undefined;

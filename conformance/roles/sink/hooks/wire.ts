@@ -5,7 +5,7 @@ import * as http from 'node:http';
 import { text } from 'node:stream/consumers';
 import { excerpt } from '../../../../model/excerpt.ts';
 import { timeoutSignal } from '../../../process/clock.ts';
-import { leavesOf } from '../../effects/file/values.ts';
+import { fieldOf, leavesOf } from '../../effects/file/values.ts';
 import { type HookCall, type HookName, OUTCOMES, type Outcome } from '../reference/hooks.ts';
 
 export interface Heard {
@@ -36,10 +36,17 @@ export function keyOf({ reservationId, idempotencyKey }: HookCall): string {
   return /^[0-9a-f]{32}$/.test(id) ? id : createHash('sha256').update(id).digest('hex').slice(0, 32);
 }
 
+/** The members "to.iban" and to: { iban } have one name. Only the nested one gets it, so that no field comes twice. */
+function fieldsOf(act: HookCall['act']): readonly (readonly [string, unknown])[] {
+  const fields = new Map<string, unknown>();
+  for (const [name, value] of leavesOf(act, 'act')) fields.set(name, fields.has(name) ? fieldOf({ act }, name) : value);
+  return [...fields].filter(([, value]) => value !== undefined && typeof value !== 'object');
+}
+
 export function formOf(call: HookCall): string {
   const { reservationReference: reference, holdMs, compositeId, childId, handleId, act } = call;
   const fields = { key: keyOf(call), reference, seconds: Math.ceil(holdMs / 1000), compositeId, childId, handleId };
-  const all = [...Object.entries({ ...fields, act: JSON.stringify(act) }), ...leavesOf(act, 'act')];
+  const all = [...Object.entries({ ...fields, act: JSON.stringify(act) }), ...fieldsOf(act)];
   return String(new URLSearchParams(all.map(([name, value]): [string, string] => [name, String(value)])));
 }
 

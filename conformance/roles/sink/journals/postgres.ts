@@ -7,6 +7,8 @@ import { connectToPostgres } from '../../log/stores/reach.ts';
 import type { JournalStore, Row } from '../reference/options.ts';
 import { IN_USE } from './sole-writer.ts';
 
+type Store = Required<Omit<JournalStore, 'signOfLoss'>>;
+
 const TIMEOUT_MS = 30_000;
 const HEARTBEAT_MS = 5_000;
 const LOCK_NOT_AVAILABLE = '55P03';
@@ -25,11 +27,32 @@ export async function openPostgresJournal(url: string): Promise<JournalStore> {
   try {
     await client.query(SESSION);
     await lock(client, `"${table}"`, `"${table}_live"`);
-    return storeIn(client, `"${table}"`);
+    const [{ server_encoding: encoding }] = (await client.query('SHOW server_encoding')).rows;
+    if (encoding === 'UTF8' || encoding === 'SQL_ASCII') return storeIn(client, `"${table}"`);
+    const { rows: unescaped } = await client.query<Row>(
+      `SELECT key, value, live AS "isLive" FROM "${table}" WHERE key ~ '[^ -~]'`,
+    );
+    return await inAscii(storeIn(client, `"${table}"`), unescaped);
   } catch (error) {
     await client.end();
     throw Object(error).code === LOCK_NOT_AVAILABLE ? new Error(IN_USE) : error;
   }
+}
+
+const escaped = (json: string): string =>
+  json.replace(/[^ -~]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`);
+
+/** For a database that lacks some characters: JSON can spell them all in ASCII. `unescaped`: rows of an earlier release. */
+async function inAscii(store: Store, unescaped: readonly Row[]): Promise<JournalStore> {
+  const stored = (row: Row): Row => ({ ...row, key: escaped(row.key), value: row.value && escaped(row.value) });
+  const found = (row: Row): Row => ({ ...row, key: JSON.stringify(JSON.parse(row.key)) });
+  await store.write(unescaped.flatMap((row) => [{ ...row, value: null }, stored(row)]));
+  return {
+    ...store,
+    load: async (which) => (await store.load(which)).map(found),
+    read: async (keys) => (await store.read(keys.map(escaped))).map(found),
+    write: (rows) => store.write(rows.map(stored)),
+  };
 }
 
 /** The lock is named by the table's own number, so it is the same by whatever URL or role the table is reached. */
@@ -42,7 +65,7 @@ async function lock(client: Client, table: string, index: string): Promise<void>
   await client.query('RESET lock_timeout');
 }
 
-function storeIn(client: Client, table: string): JournalStore {
+function storeIn(client: Client, table: string): Store {
   const SELECT = `SELECT key, value, live AS "isLive" FROM ${table}`;
   const WRITE = `WITH given AS (SELECT * FROM json_to_recordset($1) AS (key text, value text, "isLive" boolean)),
     removed AS (DELETE FROM ${table} WHERE key = ANY (ARRAY(SELECT key FROM given WHERE value IS NULL)))

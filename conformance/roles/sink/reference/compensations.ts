@@ -33,11 +33,13 @@ export class Compensations extends Part<Ports & { readonly effects: Effects }> {
 
   /** Nothing is awaited between the look at the effect and the intent, so two compensations cannot both pass. */
   async admit(message: Presented, original: Child): Promise<Answer> {
-    const { journal, handles, effects } = this.sink;
+    const { journal, handles, effects, losses } = this.sink;
     const [code, handleId, effect] = [handles.verify(message), handleIdOf(message), journal.get(original)];
     if (code === 'EF-081') throw notNow(code, 'the consume store is down', true);
+    if (losses.areSuspected && (code !== 'ok' || effect === undefined) && handles.isGenuine(message))
+      return losses.doubt(message);
     if (code !== 'ok') return rejected(code);
-    if (journal.consumed.has(handleId)) return rejected('EF-040');
+    if (journal.consumed.has(handleId) || !journal.claim(handleId, message)) return rejected('EF-040');
     if (effect !== undefined && isPosting(effect)) throw notNow('NOT_NOW', 'the effect is not confirmed yet', true);
     if (effect?.state !== 'EFFECTUATED' || effect.reversedBy !== undefined) {
       journal.consume(handleId);

@@ -14,7 +14,8 @@ export class Effects extends Part<Ports> {
   /** A repeated attempt looks for the effect first, because the provider may have forgotten the key by now. */
   async post(before: Entry): Promise<void> {
     const entry = this.recordIntent(before);
-    const earlier = before.state === 'POSTING' ? await this.findEarlier(entry) : undefined;
+    const mayRepeat = before.state === 'POSTING' || this.sink.losses.areSuspected;
+    const earlier = mayRepeat ? await this.findEarlier(entry) : undefined;
     if (earlier === undefined) await this.send(entry);
     else await this.record(entry, earlier);
   }

@@ -24,6 +24,10 @@ export class Handles extends Part<{ readonly outside: Outside; readonly journal:
   keys: readonly VerificationKey[] = [];
   consumeStore: 'up' | 'down' = 'up';
 
+  get generation(): number {
+    return this.sink.journal.counters.get('generation') ?? 1;
+  }
+
   verify(presented: Presented): Verification {
     return verifyHandle(presented.handle, this.expected(presented), this.keys).verification;
   }
@@ -32,7 +36,7 @@ export class Handles extends Part<{ readonly outside: Outside; readonly journal:
     const { compositeId, compositeDigest, childId } = presented;
     const act = this.liveAct(presented) as JsonValue | undefined;
     const bound = { act, sinkId: this.sink.outside.sinkId, compositeId, compositeDigest, childId };
-    const current = { at: this.sink.clock.now(), generation: this.sink.journal.counters.get('generation') ?? 1 };
+    const current = { at: this.sink.clock.now(), generation: this.generation };
     return { ...bound, ...current, revoked: this.isRevoked(handleIdOf(presented)), consumeStore: this.consumeStore };
   }
 

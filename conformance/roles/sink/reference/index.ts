@@ -60,6 +60,7 @@ async function opened<K extends Kit>(options: OwnOptions, create: () => Promise<
     kit.clock.retryMs = options.retryMs ?? kit.clock.retryMs;
     await kit.open();
     await kit.journal.rows.durable();
+    await kit.losses.tellAtStart();
     return kit;
   } catch (error) {
     await options.journal?.close?.();
@@ -76,6 +77,7 @@ export async function createSink(options: SinkOptions): Promise<Sink> {
     const log = await reachLog(options.log, options.timeoutMs ?? TIMEOUT_MS);
     const made = new Kit({ ...outsideOf(options, log, options.alert), isLogAnObject: typeof options.log !== 'string' });
     made.handles.keys = keys;
+    made.losses.commitProvesPromise = true;
     made.clock.source = options.clock ?? MACHINE_CLOCK;
     return made;
   });

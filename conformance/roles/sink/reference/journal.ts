@@ -42,6 +42,13 @@ export interface OwedRelease extends Reservation {
 /** What a message or a timer is about. */
 export type Subject = Child & { readonly compositeDigest?: string; readonly handleId?: string };
 
+interface About {
+  readonly version: number;
+  readonly sinkId: string;
+  /** Absent in a journal of a release that kept none. */
+  readonly hasClaims?: true;
+}
+
 const FORMAT = { format: 'composite-finality/sink-journal', version: 1 } as const;
 
 /** Promised, and the decision is not known yet. */
@@ -59,7 +66,7 @@ const never = () => false;
 
 export class Journal extends Part<{ readonly outside: { readonly store: JournalStore; readonly sinkId: string } }> {
   readonly rows: Rows = new Rows(this.sink);
-  private readonly about = this.rows.table<{ readonly version: number; readonly sinkId: string }>('about', always);
+  private readonly about = this.rows.table<About>('about', always);
   /** By child: the pending act. */
   readonly staged = this.rows.table<object>('staged', never);
   readonly entries = this.rows.table<Entry>('entries', (entry) => entry.state === 'RESERVING' || isReserved(entry));
@@ -70,6 +77,8 @@ export class Journal extends Part<{ readonly outside: { readonly store: JournalS
   /** By id: the handles that can never prepare again. */
   readonly consumed = this.rows.table<true>('consumed', never);
   readonly revoked = this.rows.table<true>('revoked', never);
+  /** By id of a handle: the child that has used it. The id is the key of a post, so no second child may. */
+  private readonly claims = this.rows.table<string>('claims', never);
   /** `generation`: the current one. `reservations`: how many were made, so that no two get one name. */
   readonly counters = this.rows.table<number>('counters', always);
   /** By child: the names of the releases that it may owe. */
@@ -79,14 +88,18 @@ export class Journal extends Part<{ readonly outside: { readonly store: JournalS
   async load(): Promise<void> {
     const { sinkId } = this.sink.outside;
     await this.rows.load();
-    const about = this.about.get('journal') ?? { ...FORMAT, sinkId };
+    const about: About = this.about.get('journal') ?? { ...FORMAT, sinkId };
     if (about.version !== FORMAT.version)
       throw new Error(
         `the journal has version ${about.version}, and this release reads version ${FORMAT.version}: upgrade composite-finality`,
       );
     if (about.sinkId !== sinkId)
       throw new Error(`the journal is that of the sink "${about.sinkId}", not of "${sinkId}": give each sink its own`);
-    if (!this.about.has('journal')) this.about.set('journal', about);
+    if (about.hasClaims !== true) {
+      const entries = this.about.has('journal') ? await this.rows.everyValue(this.entries) : [];
+      for (const entry of entries) this.claims.set(entry.handleId, this.keyOf(entry));
+      this.about.set('journal', { ...about, hasClaims: true });
+    }
     for (const owed of this.owed.values()) this.noteOwed(owed);
   }
 
@@ -100,6 +113,8 @@ export class Journal extends Part<{ readonly outside: { readonly store: JournalS
       if (handleId !== undefined)
         places.push([this.staged.name, key], [this.consumed.name, handleId], [this.revoked.name, handleId]);
     }
+    if (subject.handleId !== undefined && subject.handleId !== this.entries.get(key)?.handleId)
+      places.push([this.claims.name, subject.handleId]);
     return this.rows.using(places, work);
   }
 
@@ -124,6 +139,12 @@ export class Journal extends Part<{ readonly outside: { readonly store: JournalS
   /** False if there was no record. */
   remove(child: Child): boolean {
     return this.entries.delete(this.keyOf(child));
+  }
+
+  /** False if another child has used a handle with this id. */
+  claim(handleId: string, child: Child): boolean {
+    if (!this.claims.has(handleId)) this.claims.set(handleId, this.keyOf(child));
+    return this.claims.get(handleId) === this.keyOf(child);
   }
 
   consume(handleId: string): void {

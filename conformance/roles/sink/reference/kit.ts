@@ -10,6 +10,7 @@ import { Effects, type ProviderEvent } from './effects.ts';
 import { Handles, handleIdOf, type Presented } from './handles.ts';
 import { type Child, type Entry, Journal } from './journal.ts';
 import { LogClient } from './log-client.ts';
+import { Losses } from './losses.ts';
 import { Messages } from './messages.ts';
 import { Mitigation } from './mitigation.ts';
 import type { Outside, Sink } from './options.ts';
@@ -36,6 +37,7 @@ export class Kit implements Sink {
   readonly journal: Journal = new Journal(this);
   readonly handles: Handles = new Handles(this);
   readonly log: LogClient = new LogClient(this);
+  readonly losses: Losses = new Losses(this);
   readonly provider: Provider = new Provider(this);
   readonly clock: Clock = new Clock();
   readonly reservations: Reservations = new Reservations(this);
@@ -79,7 +81,8 @@ export class Kit implements Sink {
 
   /** What was never promised is undone, a post is due at once, and a promise keeps its timer (CEF-PRE-08). */
   async recover(entry: Entry): Promise<void> {
-    if (entry.state === 'RESERVING') await this.prepare.undo(entry);
+    if (entry.state === 'RESERVING')
+      await (this.losses.areSuspected ? this.prepare.abandon(entry) : this.prepare.undo(entry));
     else if (entry.state === 'POSTING') this.journal.put({ ...entry, retryAt: this.clock.now() });
   }
 
@@ -107,7 +110,7 @@ export class Kit implements Sink {
     const { journal, prepare, messages, mitigation, canReserve } = this;
     /** The act of a compensation must never reach `reserve` or `post`. */
     const isOfAChild = method === 'sink.prepare' || method === 'sink.commit';
-    if (isOfAChild && this.canReverse && originalOf(params) !== undefined) return rejected('EF-040');
+    if (isOfAChild && originalOf(params) !== undefined) return rejected('EF-040');
     switch (method) {
       case 'initialize':
         return this.greeting();
@@ -172,6 +175,11 @@ export class Kit implements Sink {
 
   /** A revocation stops later prepares; it does not end a promise (CEF-PRE-10). */
   async revoke({ handleId, generation }: SinkParams<'sink.revoke'>): Promise<object> {
+    if (handleId === undefined && generation === undefined)
+      throw new Refusal({
+        code: ERROR_CODES.invalidParams,
+        message: 'nothing is revoked: give handleId or generation',
+      });
     if (handleId !== undefined) this.journal.revoked.set(handleId, true);
     if (generation !== undefined) this.journal.counters.set('generation', generation);
     return {};

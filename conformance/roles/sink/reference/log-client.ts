@@ -1,5 +1,5 @@
 /** The sink's view of the decision log. An answer that cannot be trusted counts as no answer (CEF-TIM-07). */
-import type { Register } from '../../../contract/decision-log.ts';
+import { type Register, valueIn } from '../../../contract/decision-log.ts';
 import { type Journal, registerKey } from './journal.ts';
 import type { Outside } from './options.ts';
 import { Part } from './part.ts';
@@ -27,16 +27,24 @@ export class LogClient extends Part<{ readonly outside: Outside; readonly journa
   }
 
   valueIn(register: Register, answer: LogAnswer | Error): Heard {
-    if (answer instanceof Error || !this.isSameRegister(register, answer.registerId)) return 'unreachable';
-    const { value, retiredValue } = answer;
-    if (value === 'RETIRED')
-      return retiredValue === 'COMMIT' || retiredValue === 'ABORT' ? retiredValue : 'unreachable';
-    return value === 'EMPTY' || value === 'COMMIT' || value === 'ABORT' ? value : 'unreachable';
+    if (answer instanceof Error) return 'unreachable';
+    if (this.isSameRegister(register, answer.registerId))
+      return valueIn(answer) ?? this.distrust(register, 'its value is none of EMPTY, COMMIT and ABORT');
+    return typeof answer.registerId === 'string'
+      ? this.distrust(register, 'its registerId has changed, so the log was emptied or replaced')
+      : this.distrust(register, 'it has no registerId: a text that changes if the log ever loses its data');
+  }
+
+  private distrust({ compositeId }: Register, why: string): 'unreachable' {
+    this.sink.outside.warn('an answer of the log cannot be used', new Error(why), { compositeId });
+    return 'unreachable';
   }
 
   /** A register that is still EMPTY after a write has not answered the question. */
   valueAfterCas(register: Register, answer: LogAnswer | Error): Heard {
-    if (answer instanceof Error || (answer.outcome !== 'won' && answer.outcome !== 'refused')) return 'unreachable';
+    if (answer instanceof Error) return 'unreachable';
+    if (answer.outcome !== 'won' && answer.outcome !== 'refused')
+      return this.distrust(register, 'its outcome is neither won nor refused');
     const value = this.valueIn(register, answer);
     return value === 'EMPTY' ? 'unreachable' : value;
   }

@@ -17,11 +17,12 @@ export class Mitigation extends Part<Ports & { readonly effects: Effects; readon
   }
 
   async commit(message: Presented): Promise<Answer> {
-    const { journal, handles, effects, messages } = this.sink;
+    const { journal, handles, effects, messages, losses } = this.sink;
     const entry = journal.get(message);
     if (entry === undefined) {
       const code = handles.verify(message);
-      return code === 'ok' ? this.send(message) : rejected(code);
+      if (code === 'ok') return journal.claim(handleIdOf(message), message) ? this.send(message) : rejected('EF-040');
+      return losses.areSuspected && handles.isGenuine(message) ? losses.doubt(message) : rejected(code);
     }
     if (entry.handleId !== handleIdOf(message)) return rejected('EF-040');
     if (isPosting(entry)) await effects.post(entry);

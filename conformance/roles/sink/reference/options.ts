@@ -21,6 +21,8 @@ export interface JournalStore {
   write(rows: readonly Row[]): Promise<void>;
   /** Resolves if the store finds between two calls that it is not the writer any more. */
   readonly lost?: Promise<Error>;
+  /** Why rows may be missing, if the store has found a sign of that when it was opened. */
+  readonly signOfLoss?: string;
   close?(): Promise<void>;
 }
 
@@ -31,8 +33,9 @@ export interface SinkClock {
   at(time: number, fire: () => void): () => void;
 }
 
-/** An operator must look at a composite: `reasonCode` is EF-048 (HOLD) or CANNOT_POST. */
+/** An operator must look at a composite: `reasonCode` is EF-048 (HOLD), CANNOT_POST or JOURNAL_LOSS. */
 export interface Alert {
+  /** Empty if it is about the whole journal. */
   readonly compositeId: string;
   readonly reasonCode: string;
   readonly message: string;

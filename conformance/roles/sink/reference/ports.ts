@@ -3,6 +3,7 @@ import type { Clock } from './clock.ts';
 import type { Handles } from './handles.ts';
 import type { Journal } from './journal.ts';
 import type { LogClient } from './log-client.ts';
+import type { Losses } from './losses.ts';
 import type { Outside } from './options.ts';
 import type { Provider } from './provider.ts';
 
@@ -12,5 +13,6 @@ export interface Ports {
   readonly journal: Journal;
   readonly handles: Handles;
   readonly log: LogClient;
+  readonly losses: Losses;
   readonly provider: Provider;
 }

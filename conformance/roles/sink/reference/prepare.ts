@@ -44,7 +44,8 @@ export class Prepare extends Part<Ports & { readonly reservations: Reservations 
     const { journal, handles, reservations, outside } = this.sink;
     const handleId = handleIdOf(request);
     if (code !== 'ok') return rejected(code);
-    if (journal.consumed.has(handleId) || this.isTaken(request)) return rejected('EF-040');
+    if (journal.consumed.has(handleId) || this.isTaken(request) || !journal.claim(handleId, request))
+      return rejected('EF-040');
     const reservationId = reservations.newId({ ...request, handleId });
     const entry = newEntry(request, handles.liveAct(request) as object, reservationId, request.ttlMs + outside.graceMs);
     return this.reserve(journal.put(entry));
@@ -58,19 +59,21 @@ export class Prepare extends Part<Ports & { readonly reservations: Reservations 
 
   /** The log is read after the reservation, so that no decision can fall between the read and the promise (AMB-04). */
   async reserve(intent: Entry): Promise<Answer> {
+    const { generation } = this.sink.handles;
     const { outcome, reference } = await this.sink.provider.reserve(intent);
     const entry = reference === '' ? intent : { ...intent, reservationReference: reference };
     if (outcome !== 'done') return this.withoutReservation(entry, outcome);
     const heard = await this.sink.log.read(entry);
     if (heard === 'unreachable') throw notNow('LOG_UNREACHABLE', 'the log cannot be reached', await this.undo(entry));
+    if (heard === 'COMMIT' && this.sink.losses.commitProvesPromise) return this.afterCommit(entry);
     if (heard !== 'EMPTY') return this.tooLate(entry);
-    if (!this.wasRevokedMeanwhile(entry)) return this.promise(entry);
+    if (!this.wasRevokedMeanwhile(entry, generation)) return this.promise(entry);
     await this.undo(entry);
     return rejected('EF-041');
   }
 
-  wasRevokedMeanwhile(entry: Entry): boolean {
-    return this.sink.handles.isRevoked(entry.handleId);
+  wasRevokedMeanwhile(entry: Entry, generation: number): boolean {
+    return this.sink.handles.isRevoked(entry.handleId) || this.sink.handles.generation !== generation;
   }
 
   async promise(entry: Entry): Promise<Answer> {
@@ -89,6 +92,18 @@ export class Prepare extends Part<Ports & { readonly reservations: Reservations 
     return rejected('LATE_PREPARE');
   }
 
+  /**
+   * It may repeat a promise that the journal has lost, so the handle is not used up: its commit must not be rejected. A
+   * journal that has lost its count may also have named the very reservation of that promise, which must stand.
+   */
+  async afterCommit(entry: Entry): Promise<Answer> {
+    const { losses } = this.sink;
+    if (losses.areSuspected) return this.abandon(entry).then(() => losses.doubt(entry));
+    await losses.tellOf(entry);
+    await this.undo(entry);
+    return rejected('LATE_PREPARE');
+  }
+
   /** A reservation whose answer was lost may exist, so it is released before the sink says that there is none. */
   async withoutReservation(entry: Entry, reserved: Exclude<Told<'reserve'>['outcome'], 'done'>): Promise<Answer> {
     const { journal } = this.sink;
@@ -97,6 +112,12 @@ export class Prepare extends Part<Ports & { readonly reservations: Reservations 
     journal.remove(entry);
     if (reserved === 'refused') return rejected('ACT_REFUSED');
     throw notNow('NOT_NOW', 'the provider does not reserve now', isDefinite);
+  }
+
+  /** Its promise may be among the lost records, so its reservation is left to an operator. */
+  async abandon(entry: Entry): Promise<void> {
+    await this.sink.losses.tellOf(entry);
+    this.sink.journal.remove(entry);
   }
 
   /** Forgets a child that was never promised and owes its release, in one write. True if nothing stays reserved. */

@@ -1,0 +1,40 @@
+/** A journal that may have lost records. Its silence about a child is then no answer: the child may have been paid. */
+import { raise } from './alerts.ts';
+import { notNow } from './answers.ts';
+import type { Child } from './journal.ts';
+import type { Outside } from './options.ts';
+import { Part } from './part.ts';
+
+const JOURNAL_LOSS = 'JOURNAL_LOSS';
+
+export class Losses extends Part<{ readonly outside: Outside }> {
+  /** A real coordinator writes COMMIT only after this sink's promise. The harness also writes it without one. */
+  commitProvesPromise = false;
+  private readonly told = new Set<string>();
+
+  get areSuspected(): boolean {
+    return this.sink.outside.store.signOfLoss !== undefined;
+  }
+
+  async tellAtStart(): Promise<void> {
+    const { signOfLoss } = this.sink.outside.store;
+    if (signOfLoss !== undefined) await this.tell('', `the journal may have lost records: ${signOfLoss}`);
+  }
+
+  tellOf({ compositeId, childId }: Child): Promise<void> {
+    return this.tell(compositeId, `the journal may have lost the child ${childId}: look it up at the provider`);
+  }
+
+  /** In place of an answer. */
+  async doubt(child: Child): Promise<never> {
+    await this.tellOf(child);
+    throw notNow(JOURNAL_LOSS, 'the journal may have lost this child; an operator must settle it', false);
+  }
+
+  /** Once in a life. */
+  private async tell(compositeId: string, message: string): Promise<void> {
+    const key = JSON.stringify([compositeId, message]);
+    if (this.told.has(key)) return;
+    if (await raise(this.sink.outside, { compositeId, reasonCode: JOURNAL_LOSS, message })) this.told.add(key);
+  }
+}
