@@ -26,6 +26,7 @@ export type {
   ConformanceResult,
   FailureSummary,
   MutantResult,
+  ProofResult,
   ReplayResult,
   VerificationResult,
 } from './properties/results/result.ts';
@@ -60,6 +61,7 @@ export { type DoctorOptions, doctor } from './runs/library/doctor.ts';
 export { type EffectsOptions, type EffectsTested, testEffects } from './runs/library/effects.ts';
 export type { DraftInput, Input } from './runs/library/given.ts';
 export type { Outcome, RunOptions } from './runs/library/outcome.ts';
+export { type Proof, type ProveOptions, prove } from './runs/library/prove.ts';
 export { type Replayed, type ReplayOptions, replay } from './runs/library/replay.ts';
 export { type Simulated, type SimulateOptions, simulate, traceOfRun } from './runs/library/simulate.ts';
 export type { RoleName, TargetInput } from './runs/library/target.ts';

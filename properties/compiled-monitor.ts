@@ -80,6 +80,11 @@ export class CompiledMonitor {
     return row === ABSENT ? this.fill(whole, child, own, source) : row;
   }
 
+  /** The states that these numbers stand for. */
+  statesOf(whole: number, child: number): readonly [whole: unknown, child: unknown] {
+    return [this.wholes.states[whole], this.children.states[child]];
+  }
+
   private fill(whole: number, child: number, own: number, source: Letter): number {
     const wholeState = this.wholes.states[whole];
     const childState = this.children.states[child];

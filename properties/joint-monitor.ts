@@ -203,6 +203,12 @@ export class JointMonitor {
     }
   }
 
+  /** The states of one monitor in these tuples. It must not have been violated. */
+  statesOf(index: number, whole: number, child: number): readonly [whole: unknown, child: unknown] {
+    const monitor = this.monitors[index] as CompiledMonitor;
+    return monitor.statesOf(this.wholes.load(whole)[index] as number, this.children.load(child)[index] as number);
+  }
+
   /** Of the last step. */
   get effect(): Effect {
     return this.effects[this.effectNumber] as Effect;

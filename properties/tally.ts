@@ -81,7 +81,9 @@ export function givenUp({ cannot, untried }: Tally): number {
   return cannot + (cannot > 0 ? untried : 0);
 }
 
-const cannot = ({ end }: ChildFacts): number => (end === 'refused' || end === 'unable' || end === 'lost' ? 1 : 0);
+export const cannotPost = ({ end }: ChildFacts): boolean => end === 'refused' || end === 'unable' || end === 'lost';
+
+const cannot = (child: ChildFacts): number => (cannotPost(child) ? 1 : 0);
 const posted = ({ end }: ChildFacts): number => (end === 'posted' ? 1 : 0);
 const open = (child: ChildFacts): number => (isPromised(child) ? 1 : 0);
 const claimed = ({ end }: ChildFacts): number => (end === 'claimed' ? 1 : 0);

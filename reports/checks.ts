@@ -18,6 +18,7 @@ import type { Check, Conclusion } from './check.ts';
 import { conformanceChecks } from './conformance-checks.ts';
 import { comparisonChecks, findingsChecks, matrixChecks } from './draft-checks.ts';
 import { evidenceOfFailure, evidenceOfFinding, evidenceOfReplay, evidenceOfTrace } from './evidence.ts';
+import { lostProofChecks, proofChecks } from './proof-checks.ts';
 import { exploredWhy, killVerdict, mutantVerdict, propertyWhy, replayVerdict } from './reasons.ts';
 import type { Report } from './report.ts';
 
@@ -69,9 +70,16 @@ function newChecksOf(report: Report): readonly Check[] {
     case 'conformance':
       return conformanceChecks(report.result);
     case 'comparison':
-      return comparisonChecks(report.result);
+      return [...comparisonChecks(report.result), ...lostProofChecks(report.result)];
     case 'matrix':
       return matrixChecks(report.result);
+    case 'proof':
+      return orNothing(
+        'properties',
+        report.result.draft,
+        'the draft claims nothing that can be proved',
+        proofChecks(report.result),
+      );
     case 'findings':
       return findingsChecks(report.result);
   }

@@ -31,6 +31,7 @@ export { mainText } from './text/main.ts';
 export { mutationMatrixText } from './text/mutation-matrix.ts';
 export { mutationTableText } from './text/mutation-table.ts';
 export { partJson, partText } from './text/part.ts';
+export { proofText } from './text/proof.ts';
 export { missingText, type QueuedCampaign, queueJson, queueText } from './text/queued.ts';
 export { recordedText, replayText } from './text/replay.ts';
 export { traceText } from './text/trace.ts';

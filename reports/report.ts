@@ -9,6 +9,7 @@ import {
   lintResultSchema,
   mainResultSchema,
   mutationTableResultSchema,
+  proofResultSchema,
   replayResultSchema,
   verificationResultSchema,
 } from '../properties/results/result.ts';
@@ -26,6 +27,7 @@ export const RESULT_SCHEMAS = {
   comparison: comparisonResultSchema,
   matrix: mutationMatrixResultSchema,
   findings: findingsResultSchema,
+  proof: proofResultSchema,
 } as const;
 
 export type Results = { readonly [Kind in keyof typeof RESULT_SCHEMAS]: Plain<(typeof RESULT_SCHEMAS)[Kind]> };

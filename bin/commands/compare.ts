@@ -14,7 +14,12 @@ import { headerOf, OpenRun } from '../../runs/store/open-run.ts';
 import { refuseOverwriting } from '../../runs/store/results.ts';
 import type { ComparisonOptions } from '../../sims/authors/compared-scenes.ts';
 import { compareDrafts, compareFamilyDrafts } from '../../sims/authors/comparison.ts';
+import { losingProofs } from '../../sims/proof/lost-proofs.ts';
+import type { Provable } from '../../sims/proof/proving.ts';
 import { writtenIn } from '../../sims/run/plan.ts';
+import { plainAct } from '../../sims/systems/composite/explored/scene.ts';
+import { defaultFaults } from '../../sims/systems/composite/proved/faults.ts';
+import { provableComposite } from '../../sims/systems/composite/proved/provable.ts';
 import { CompositeSystem } from '../../sims/systems/composite/system.ts';
 import type { JobRunner } from '../../sims/workers/jobs.ts';
 import { type Reporting, typed, withReporting, withWorkers } from '../options/shared-options.ts';
@@ -30,13 +35,20 @@ interface CompareOptions extends Reporting, WorkerOptions {
   readonly maxStates: string;
 }
 
+const MAX_STATES = 200_000;
+const MAX_VIEWS = 1_000_000;
+
 export function compareCommand(): Command {
   const command = new Command('compare')
     .argument('<a>', 'the baseline, a draft or your own system: a name, a file, or a file in git (my-draft.ts@HEAD~1)')
     .argument('<b>', 'the changed one')
     .option('--children <n>', 'required children of a composite; 2 by default')
     .option('--on <file>', 'for drafts of the gate or of sagas: your task or workflow, instead of one of each kind')
-    .option('--max-states <n>', 'states to search for each kind of fault; an unfinished search is reported', '200000');
+    .option(
+      '--max-states <n>',
+      'states to search for each kind of fault; an unfinished search is reported',
+      String(MAX_STATES),
+    );
   return withReporting(withWorkers(command))
     .addHelpText(
       'after',
@@ -44,6 +56,7 @@ export function compareCommand(): Command {
 Both drafts are model-checked in several settings, each with one kind of fault. A counterexample is a shortest one, and is
 shown beside what the other draft does with it. CLOSE and TB need a clock, so 4,000 seeded runs of each draft judge them.
 \`finality draft init my-draft.ts --extends reference\` writes a draft to edit; docs/authors.md has an example.
+Unless --max-states is lowered, it also says which proofs of A are lost in B; \`finality prove\` makes that an exit code.
 Two systems of your own are verified whole, each under its own faults. A property that B lacks is not judged.
 
 Exit codes: 0 B has no new violation and no shorter one; 1 it has; 2 nothing was found, but not every schedule was
@@ -65,6 +78,8 @@ interface Comparison {
   /** What the record says was asked. */
   readonly drafts: readonly object[];
   readonly plan: object;
+  /** Absent unless `prove` accepts both. */
+  readonly provables?: readonly [Provable, Provable] | undefined;
   readonly search: (runner: JobRunner, options: ComparisonOptions) => Promise<ComparisonResult | undefined>;
 }
 
@@ -77,15 +92,18 @@ function comparisonOf(a: string, b: string, children: number, options: CompareOp
     const withCharts = (draft: Draft, name: string) =>
       isOpen && draft.open === undefined && draft.written !== undefined ? draftFrom(name, undefined, true) : draft;
     const drafts = [withCharts(read[0], a), withCharts(read[1], b)] as const;
+    const provable = (draft: Draft): Provable => provableComposite(draft, plainAct(1), defaultFaults(draft, 'atomic'));
     return {
+      provables: read.some(({ written }) => written?.isOpen) ? undefined : [provable(read[0]), provable(read[1])],
       drafts: drafts.map((draft) => ({ draft: draft.name, written: writtenIn(new CompositeSystem(draft)) })),
       plan: { children },
       search: (runner, how) => compareDrafts(runner, drafts, how),
     };
   }
   refuseIdle(options, 'drafts of the gate or of sagas', (option) => option === 'children');
-  const { drafts, settings } = families;
+  const { drafts, settings, provables } = families;
   return {
+    provables,
     drafts: drafts.map((draft) => ({
       draft: draft.name,
       written: writtenIn({ sent: draft.written ? draft : draft.name }),
@@ -103,23 +121,31 @@ async function compare(a: string, b: string, options: CompareOptions, given: Par
   const systems = comparedSystems(a, b, given);
   if (systems !== undefined)
     return compareSystems(systems, given.maxStates === undefined ? undefined : mostStates, options);
-  const { drafts, plan, search } = comparisonOf(a, b, children, options);
+  const { drafts, plan, search, provables } = comparisonOf(a, b, children, options);
   const files = [
     ...[b, a].flatMap((draft) => filesOfOptions({ draft })),
     ...(options.on === undefined ? [] : [options.on]),
   ];
   const run = new OpenRun(headerOf('comparison', files, { drafts, ...plan, mostStates }), options);
   const started = performance.now();
-  const result = await withRunner(workers, ({ runner, stop, show }) =>
-    search(runner, {
+  const result = await withRunner(workers, async ({ runner, stop, show }) => {
+    const compared = await search(runner, {
       children,
       mostStates,
       stop,
       pause: setImmediate,
       idle: (text) => note(`note: ${text}`),
       progress: (done, of) => show(`${done} of ${of} searches`),
-    }),
-  );
+    });
+    if (compared === undefined || provables === undefined || mostStates < MAX_STATES) return compared;
+    show('proofs');
+    const slices = losingProofs(...provables, MAX_VIEWS);
+    for (let slice = slices.next(); !stop(); slice = slices.next()) {
+      if (slice.done === true) return { ...compared, lostProofs: slice.value };
+      await setImmediate();
+    }
+    return undefined;
+  });
   if (result === undefined) {
     note('interrupted: two drafts can be compared only once both have been seen');
     return EXIT.interrupted;

@@ -7,7 +7,7 @@ import { SAGA_FAMILY } from '../../model/saga/draft.ts';
 import { usageError } from '../../runs/input-error.ts';
 import { isDraftFile } from '../../runs/inputs/drafts/draft-file.ts';
 import { familyDraftFrom, familyFrom } from '../../runs/inputs/drafts/family-draft.ts';
-import { taskExample } from '../../runs/inputs/examples.ts';
+import { EVERY_KIND_OF_TASK } from '../../runs/inputs/examples.ts';
 import { delegationFrom, isSaga, isTask, sagaFrom } from '../../runs/inputs/subject.ts';
 import type { NamedSetting } from '../../sims/authors/compared-scenes.ts';
 import {
@@ -16,12 +16,13 @@ import {
   settingsOfWorkflow,
   usualSagaSettings,
 } from '../../sims/authors/family-settings.ts';
-
-const TASKS = ['purchase', 'price-list', 'report-upload', 'transfers', 'hotel'] as const;
+import type { Provable } from '../../sims/proof/proving.ts';
+import { provableGate } from '../../sims/systems/delegation/provable.ts';
 
 interface Compared {
   readonly drafts: readonly [FamilyDraft, FamilyDraft];
   readonly settings: readonly NamedSetting[];
+  readonly provables?: readonly [Provable, Provable];
 }
 
 /** A file is run only if neither a name nor the document tells the family. */
@@ -42,8 +43,13 @@ export function comparedFamilies(a: string, b: string, on: string | undefined): 
   const draftsFor = (acts: readonly unknown[]) =>
     [familyDraftFrom(family, a, acts), familyDraftFrom(family, b, acts)] as const;
   if (family.kind === 'delegated task') {
-    const tasks = (on === undefined ? TASKS.map(taskExample) : [on]).map((file) => delegationFrom(file));
-    return { drafts: draftsFor(tasks), settings: tasks.flatMap(settingsOfTask) };
+    const tasks = (on === undefined ? EVERY_KIND_OF_TASK : [on]).map((file) => delegationFrom(file));
+    const drafts = [familyDraftFrom(GATE_FAMILY, a, tasks), familyDraftFrom(GATE_FAMILY, b, tasks)] as const;
+    return {
+      drafts,
+      settings: tasks.flatMap(settingsOfTask),
+      provables: [provableGate(drafts[0], tasks), provableGate(drafts[1], tasks)],
+    };
   }
   if (on === undefined) return { drafts: draftsFor([EVERY_KIND_OF_STEP]), settings: usualSagaSettings() };
   const plan = sagaFrom(on, { name: b }, {});

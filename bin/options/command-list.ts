@@ -82,6 +82,11 @@ export const COMMANDS: Readonly<Record<string, Listed>> = {
     description: 'model-check every schedule, up to a bound',
     load: async () => (await import('../commands/verify.ts')).verifyCommand(),
   },
+  prove: {
+    task: DRAFT,
+    description: 'prove a draft for any number of children and faults',
+    load: async () => (await import('../commands/prove.ts')).proveCommand(),
+  },
   draft: {
     task: DRAFT,
     description: 'write a file of changed rules (a draft), or show its changes',

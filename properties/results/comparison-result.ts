@@ -52,6 +52,9 @@ export const tellingScheduleSchema = z.object({
 });
 export type TellingSchedule = Plain<typeof tellingScheduleSchema>;
 
+const lostProofSchema = z.object({ property: z.string(), why: z.string() });
+export type LostProof = Plain<typeof lostProofSchema>;
+
 export const comparisonResultSchema = z.object({
   drafts: z.tuple([z.string(), z.string()]),
   children: z.int().describe('0 unless the drafts are of composites.'),
@@ -66,5 +69,9 @@ export const comparisonResultSchema = z.object({
   ),
   properties: z.array(comparedPropertySchema),
   schedules: z.array(tellingScheduleSchema),
+  lostProofs: z
+    .array(lostProofSchema)
+    .optional()
+    .describe('What is proved of the first draft and not of the second. Absent if no proof was attempted.'),
 });
 export type ComparisonResult = Plain<typeof comparisonResultSchema>;

@@ -11,5 +11,6 @@ export * from './failure.ts';
 export * from './lint-result.ts';
 export * from './main-result.ts';
 export * from './mutation-result.ts';
+export * from './proof-result.ts';
 export * from './replay-result.ts';
 export * from './verification-result.ts';

@@ -49,6 +49,8 @@ function effortOfPlan(record: RunRecord): Effort {
       return effortOfCampaign(plan, record);
     case 'verification':
       return effortOfExploration(plan);
+    case 'proof':
+      return tidy(plan.effort ?? {});
     default:
       return {};
   }

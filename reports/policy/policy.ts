@@ -61,6 +61,7 @@ const TELLING: Readonly<Record<RunRecord['header']['kind'], { readonly facts: Re
   conformance: { facts: /^(target|role|requirements|profile|level)$/, atLeast: /^(suite|random schedules)$/ },
   comparison: { facts: /^(draft|compared with)$/, atLeast: /^(children|settings)$/ },
   matrix: { facts: /^draft$/, atLeast: /^(mutations|controls)$/ },
+  proof: { facts: /^(draft|for)$/, atLeast: /^$/ },
   findings: { facts: /^$/, atLeast: /^findings$/ },
   command: { facts: /^$/, atLeast: /^$/ },
 };

@@ -1,4 +1,5 @@
 /** The facts of a run, taken from its result. A reader needs them to understand the checks. */
+import { proofCaveat } from '../proof-checks.ts';
 import type { Report } from '../report.ts';
 import type { Named } from './record.ts';
 
@@ -62,6 +63,18 @@ export function aboutOf(report: Report): readonly Named[] {
         named('edges', edges),
         named('depth', depth),
         named('explored', bounded ?? 'every schedule within these bounds'),
+      ];
+    }
+    case 'proof': {
+      const { draft, subject, settings, assumptions, invariant } = report.result;
+      const caveat = proofCaveat(report.result);
+      return [
+        named('draft', draft),
+        named('for', subject),
+        ...(caveat === undefined ? [] : [named('but', caveat)]),
+        ...settings.map(({ name, views }) => named(`views with ${name}`, views)),
+        named('assumed', assumptions.join(' ')),
+        ...invariant.map(({ given, states }) => named(`invariant: ${given}`, states.join(', '))),
       ];
     }
     case 'conformance': {

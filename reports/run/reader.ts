@@ -32,6 +32,7 @@ export const KINDS = [
   'comparison',
   'matrix',
   'findings',
+  'proof',
   'command',
 ] as const;
 

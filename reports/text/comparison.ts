@@ -50,6 +50,7 @@ export function comparisonText(result: ComparisonResult, paint: Paint): string {
       LABEL_WIDTH,
       settings.length === 1 ? settings.flatMap(({ name }) => wrapped(oneLine(name))) : [],
     ),
+    ...labelled('Proofs', LABEL_WIDTH, proofLines(result)),
     ...labelled('Hidden', LABEL_WIDTH, hiddenLines(properties, first, children > 0)),
     ...labelled('Incomplete', LABEL_WIDTH, incompleteLines(settings)),
     ...labelled('States', LABEL_WIDTH, [`${states[0]} and ${states[1]}`]),
@@ -57,6 +58,15 @@ export function comparisonText(result: ComparisonResult, paint: Paint): string {
       `${second} breaks ${namesOf(changed.filter(isWorse))}; it repairs ${namesOf(changed.filter(isRepair))}${unknown}`,
     ),
   ].join('\n');
+}
+
+function proofLines({ lostProofs, drafts }: ComparisonResult): readonly string[] {
+  if (lostProofs === undefined) return [];
+  if (lostProofs.length === 0) return ['none is lost'];
+  const names = lostProofs.map(({ property }) => property).join(', ');
+  return wrapped(
+    `LOST: ${names}. Only ${drafts[0]} has them for any size and any number of faults; finality prove says why.`,
+  );
 }
 
 const isRepair = ({ change }: ComparedProperty): boolean => change === 'repaired';

@@ -23,13 +23,19 @@ export interface Frame {
   readonly checks: readonly Check[];
   /** The most important first: without --verbose only those are printed that fit. */
   readonly facts: readonly Fact[];
+  /** The facts are the result, so none is held back. */
+  readonly hasAllFacts?: boolean;
   /** Only under --verbose. */
   readonly details?: readonly string[];
   /** What the verdict does not cover, added to its line. */
   readonly beside?: string | undefined;
 }
 
-export function framed({ checks, facts, details = [], beside }: Frame, paint: Paint, isVerbose: boolean): string {
+export function framed(
+  { checks, facts, hasAllFacts = false, details = [], beside }: Frame,
+  paint: Paint,
+  isVerbose: boolean,
+): string {
   return [
     ...causeLines(causesOf(checks), paint, isVerbose),
     ...(isVerbose && details.length > 0 ? [...details, ''] : []),
@@ -39,7 +45,7 @@ export function framed({ checks, facts, details = [], beside }: Frame, paint: Pa
       paint,
       isVerbose,
     ),
-    ...factLines(facts, paint, isVerbose),
+    ...factLines(facts, paint, isVerbose || hasAllFacts),
     lastLine(checks, paint, beside),
   ].join('\n');
 }

@@ -7,6 +7,9 @@ export { packaged };
 export const STRICT_EXAMPLE = packaged('examples/invoice-strict.composite.json');
 /** A delegated task of `examples/a2a`. */
 export const taskExample = (name: Example): string => packaged(`examples/a2a/${name}.task.json`);
+export const EVERY_KIND_OF_TASK: readonly string[] = (
+  ['purchase', 'price-list', 'report-upload', 'transfers', 'hotel'] as const
+).map(taskExample);
 /** A workflow of `examples/workflows`. */
 export const workflowExample = (name: WorkflowExample): string => packaged(`examples/workflows/${name}.workflow.json`);
 

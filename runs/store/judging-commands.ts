@@ -4,6 +4,7 @@ import type { RunHeader } from '../../reports/index.ts';
 export const JUDGING_COMMANDS: Readonly<Record<string, RunHeader['kind'] | null>> = {
   sim: 'campaign',
   verify: 'verification',
+  prove: 'proof',
   test: 'conformance',
   replay: 'replay',
   check: 'trace',

@@ -15,7 +15,7 @@ export interface Lasso {
 }
 
 /** Steps of a coordinator that only A7 requires. */
-const BY_A7: ReadonlySet<string> = new Set([
+export const BY_A7: ReadonlySet<string> = new Set([
   'the coordinator starts',
   'the coordinator starts, second',
   'the coordinator restarts',

@@ -40,6 +40,8 @@ export interface Observer {
   /** The observation before the first step. */
   readonly prologue: number;
   step(whole: number, child: number, letter: number): Heard;
+  /** What the monitor with this bit remembers. */
+  statesOf?(bit: number, whole: number, child: number): readonly [whole: unknown, child: unknown];
   /** `head`: which coordinator speaks, if one does. */
   said(speaker: Speaker, head: number, observation: ObservationBody, ofChild: boolean): number;
   /** The letter for a child of this group. */

@@ -33,7 +33,9 @@ interface Delivery {
   readonly name: string;
 }
 
-const HEADS = ['coordinator', 'second coordinator'] as const;
+export const firesAt = (timer: string, party: string): string => `${timer} fires at ${party}`;
+export const STRAY_LANDS = 'of a caller that is gone takes effect';
+export const HEADS = ['coordinator', 'second coordinator'] as const;
 const sayAccess = (access: LogAccess): string => (access.operation === 'read' ? 'read' : `CAS ${access.value}`);
 
 /** Whether the machine ignores an event that may come up now. */
@@ -65,7 +67,7 @@ export class Stimuli {
         const stopped = reactions.accesses.withTimers(before, side, timers & ~bit);
         const fired = reactions.say(stopped, false, (observer) => observer.fired(reactions.sideSeen(side), index));
         steps.push({
-          name: `${name} fires at the ${this.nameOf(which)}`,
+          name: firesAt(name, `the ${this.nameOf(which)}`),
           results: reactions.reacts(fired, side, event),
         });
       }
@@ -73,7 +75,7 @@ export class Stimuli {
     }
     for (const [index, stray] of whole.strays.entries()) {
       const { access } = reactions.accesses.pending.value(stray);
-      const name = `${sayAccess(access)} of a caller that is gone takes effect`;
+      const name = `${sayAccess(access)} ${STRAY_LANDS}`;
       steps.push({ name, results: reactions.accesses.takesEffectAlone(start, index) });
     }
     for (const each of reactions.assembly.spontaneous) {
@@ -91,17 +93,13 @@ export class Stimuli {
     const { reactions } = this;
     const { assembly, child } = reactions;
     const { tuple } = before;
-    const steps: Step[] = [];
+    const steps = this.arrivalsAtChild(before);
     if (!tuple.down) {
-      for (const message of reactions.toChild.messagesOf(tuple.toChild)) {
-        for (const event of reactions.hearings(message, tuple.kind, tuple.revoked))
-          steps.push(...this.deliver(before, event));
-      }
       for (const { bit, index, name, event } of this.firing(tuple.timers, child)) {
         const fired = reactions.say(reactions.accesses.withTimers(before, 1, tuple.timers & ~bit), true, (observer) =>
           observer.fired(1, index),
         );
-        steps.push({ name: `${name} fires at child`, results: reactions.reacts(fired, 1, event) });
+        steps.push({ name: firesAt(name, 'child'), results: reactions.reacts(fired, 1, event) });
       }
       if (tuple.pending !== 0) steps.push(...this.access(before, 1, tuple.pending, 'child'));
     }
@@ -109,8 +107,34 @@ export class Stimuli {
       const fired = reactions.say(reactions.accesses.withTimers(before, 1, tuple.timers & ~bit), true, (observer) =>
         observer.fired(1, index),
       );
-      steps.push({ name: `${name} fires at leg`, results: [reactions.legReacts(fired, 0, event)] });
+      steps.push({ name: firesAt(name, 'leg'), results: [reactions.legReacts(fired, 0, event)] });
     }
+    steps.push(...this.arrivalsAtLeg(before));
+    for (const each of assembly.spontaneous) {
+      if (each.at === 'head' || each.at === 'log') continue;
+      const at = this.allowed(before, each);
+      if (at !== undefined) steps.push(...this.aboutChild(at, each));
+    }
+    return [...steps, ...this.losses(before)];
+  }
+
+  arrivalsAtChild(before: At): Step[] {
+    const { reactions } = this;
+    const { tuple } = before;
+    const steps: Step[] = [];
+    if (tuple.down) return steps;
+    for (const message of reactions.toChild.messagesOf(tuple.toChild)) {
+      for (const event of reactions.hearings(message, tuple.kind, tuple.revoked))
+        steps.push(...this.deliver(before, event));
+    }
+    return steps;
+  }
+
+  arrivalsAtLeg(before: At): Step[] {
+    const { reactions } = this;
+    const { assembly } = reactions;
+    const { tuple } = before;
+    const steps: Step[] = [];
     for (const message of reactions.toLeg.messagesOf(tuple.toLeg)) {
       const deliveries = remembered(this.legDeliveries, message, () =>
         assembly
@@ -125,12 +149,7 @@ export class Stimuli {
         }
       }
     }
-    for (const each of assembly.spontaneous) {
-      if (each.at === 'head' || each.at === 'log') continue;
-      const at = this.allowed(before, each);
-      if (at !== undefined) steps.push(...this.aboutChild(at, each));
-    }
-    return [...steps, ...this.losses(before)];
+    return steps;
   }
 
   /** A lost message does not arrive until it is sent again. */

@@ -1,7 +1,8 @@
 /**
  * `npm run bench:explore [-- --runs N] [--rows a,b]`: the explorer beside Spin on M1 with 5 children, in alternating runs, without
  * reductions (`plain`) and with each tool's default ones (`reduced`), and M1 with 8 children (`eight`). The open engine
- * beside Spin, without reductions: TwoPhase with 8 managers (`two-phase`) and Paxos Commit (`paxos`). Prints a line of JSON a row.
+ * beside Spin, without reductions: TwoPhase with 8 managers (`two-phase`) and Paxos Commit (`paxos`). `prove` has the commands
+ * `prove --allow usual` and `prove` beside `verify`. Prints a line of JSON a row.
  * Each of our runs is a process of its own, so that nothing is warm; filling the tables is included, and of Spin only the
  * verifier's own run counts. Never run as a test.
  */
@@ -101,5 +102,7 @@ function figuresOf(name: string): object {
 
 if (values.one !== undefined) process.stdout.write(JSON.stringify(measure(rowOf(values.one))));
 else
-  for (const name of values.rows?.split(',') ?? Object.keys(ROWS))
-    process.stdout.write(`${JSON.stringify(figuresOf(name))}\n`);
+  for (const name of values.rows?.split(',') ?? [...Object.keys(ROWS), 'prove'])
+    process.stdout.write(
+      `${JSON.stringify(name === 'prove' ? (await import('./proof-figures.ts')).proofFigures(runs, median) : figuresOf(name))}\n`,
+    );

@@ -31,6 +31,7 @@ const RUNS: readonly (readonly [command: string, code: number, says: RegExp])[] 
   ['lint STRICT --events lint.ndjson', 0, /no finding|held|accepted/i],
   ['sim PROTOCOL --runs 1 --workers 1', 2, /inconclusive/],
   ['verify PROTOCOL --children 2', 0, /held/],
+  ['prove --allow none', 0, /Proved +T1/],
   ['draft init my-draft.ts', 0, /my-draft\.ts/],
   ['compare reference refrence', 64, /refrence/],
   ['mutate --only M-02 --workers 1', 0, /M-02/],

@@ -290,7 +290,7 @@ export const anyConformance = fc.record({
 });
 
 /** Of a composite, a sink or a document; `draft-checks.test.ts` has those of drafts. */
-export type AnyReport = Exclude<Report, { readonly kind: 'comparison' | 'matrix' | 'findings' }>;
+export type AnyReport = Exclude<Report, { readonly kind: 'comparison' | 'matrix' | 'findings' | 'proof' }>;
 
 export const anyReport: fc.Arbitrary<AnyReport> = fc.oneof(
   anyMain.map((result) => ({ kind: 'main', result }) as const),

@@ -17,9 +17,11 @@ import { SECOND } from '../engine-letters.ts';
 import type { CompositeBounds } from './bounds.ts';
 import { compositeObserver } from './observer.ts';
 
-const REQUIRED: readonly Group[] = ['preparing', 'unprepared'];
+export const REQUIRED: readonly Group[] = ['preparing', 'unprepared'];
 /** COMMIT is proven once enough children have promised (AMB-05, AMB-20). */
 const ENOUGH = 'enough have promised';
+export const promiseTags = ({ written }: Draft): readonly string[] =>
+  written === undefined ? ['promised'] : ['promised', NOTHING_TO_POST];
 
 const type = (name: string, more: object = {}): EventObject => ({ type: name, ...more }) as EventObject;
 
@@ -66,7 +68,7 @@ export function compositeRules(draft: Draft, act: Act, bounds: CompositeBounds):
         name: ENOUGH,
         counts: [
           {
-            tags: draft.written === undefined ? ['promised'] : ['promised', NOTHING_TO_POST],
+            tags: promiseTags(draft),
             from: leastOf(joinRule, children.filter((group) => group === 'preparing').length),
             to: children.length,
             over: ['preparing'],

@@ -14,6 +14,10 @@ export interface Setting {
   readonly when?: (draft: Draft) => boolean;
 }
 
+/** Whether the decision of one composite can reach the children of another. */
+export const mixesComposites = ({ rules }: Draft): boolean =>
+  rules.cdlKey === 'id' || rules.decisionFor === 'whatever_is_pending';
+
 const lost = { lostReplies: 'of writes' } as const;
 
 export const SETTINGS: readonly Setting[] = [
@@ -35,7 +39,7 @@ export const SETTINGS: readonly Setting[] = [
   {
     name: 'another list under the same id',
     bounds: { composites: 2 },
-    when: ({ rules }) => rules.cdlKey === 'id' || rules.decisionFor === 'whatever_is_pending',
+    when: mixesComposites,
   },
   { name: 'two acts of a rogue', bounds: { rogueActs: 2 }, when: ({ rules }) => rules.coordinator === 'rogue' },
 ];

@@ -1,0 +1,48 @@
+/** `finality prove`: the properties of a draft, for any number of children and faults. */
+import { Command, Option } from 'commander';
+import { MAX_VIEWS, type ProveOptions, prove } from '../../runs/library/prove.ts';
+import { type Reporting, typed, withReporting } from '../options/shared-options.ts';
+import { runAndShow } from '../output/conclude.ts';
+
+export function proveCommand(): Command {
+  const command = new Command('prove')
+    .argument('[file]', 'a composite document, for its profile and join rule, or a delegated task (*.task.json)')
+    .option(
+      '--draft <name>',
+      'reference, published or gate-reference, then +switch=value or +M-nn; or a file',
+      'reference',
+    )
+    .option('--allow <list>', 'only these faults, named as for verify; each strikes any number of times')
+    .addOption(
+      new Option('--log-access <how>', 'an access to the log is one step, or three: request, effect and reply').choices(
+        ['atomic', 'split'],
+      ),
+    )
+    .option('--max-views <n>', 'give up an invariant that has more views', MAX_VIEWS)
+    .option('--despite-lint', 'go on if the lint refuses the document');
+  return withReporting(command)
+    .addHelpText(
+      'after',
+      `
+It finds an invariant of the draft's machines, and a second checker confirms it. A property is proved; or violated, with a
+counterexample from a bounded search; or not proved, with the view that stands in the way. Properties that count children
+or need a clock are left to \`finality verify\`. docs/proof.md says why a proof is sound, and what it trusts.
+
+Without --allow and --log-access, a property has to be proved three times: under all faults together, under the usual ones
+with a second coordinator, and under the usual ones with split accesses to the log.
+
+Exit codes: 0 proved; 1 a property is violated; 2 one is not proved; 64 usage; 65 bad input; 70 internal error;
+130 interrupted.
+
+Examples:
+  finality prove
+  finality prove --allow usual --draft ./my-draft.ts       # a quick first look
+  finality prove --draft reference+M-17                    # the timer that releases
+  finality prove --draft reference+coordinator=rogue       # Theorem 1 needs no honest coordinator
+  finality prove --draft gate-reference                    # the delegation gate's rule of release`,
+    )
+    .action(async (document: string | undefined) => {
+      const options = typed<ProveOptions & Reporting>(command);
+      await runAndShow(options, (own) => prove({ ...options, ...own, ...(document !== undefined && { document }) }));
+    });
+}

@@ -1,0 +1,31 @@
+/** The result of `finality prove`. */
+import * as z from 'zod';
+import { failureSummarySchema } from './failure.ts';
+import { type Plain, propertyIdSchema } from './plain.ts';
+
+const provedPropertySchema = z.object({
+  property: propertyIdSchema,
+  rule: z.string(),
+  required: z.boolean().describe('The draft claims it and a proof is attempted, so it decides the exit code.'),
+  verdict: z.enum(['proved', 'violated', 'not proved', 'left to verify', 'not claimed']),
+  remark: z.string().nullable(),
+  view: z.string().nullable().describe('If it is not proved: the view that stands in the way. It may be unreachable.'),
+});
+export type ProvedProperty = Plain<typeof provedPropertySchema>;
+
+export const proofResultSchema = z.object({
+  draft: z.string(),
+  subject: z.string().describe('The acts that the proof is about.'),
+  assumptions: z.array(z.string()),
+  settings: z
+    .array(z.object({ name: z.string(), views: z.int() }))
+    .describe(
+      'Sets of faults that strike together, each any number of times, with the size of their confirmed invariants.',
+    ),
+  invariant: z
+    .array(z.object({ given: z.string(), states: z.array(z.string()) }))
+    .describe('A summary of the views: the states in which a party can be.'),
+  properties: z.array(provedPropertySchema),
+  failures: z.array(failureSummarySchema),
+});
+export type ProofResult = Plain<typeof proofResultSchema>;

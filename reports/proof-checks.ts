@@ -1,0 +1,64 @@
+/** The checks of a proof. */
+import type { ComparisonResult, ProofResult, ProvedProperty } from '../properties/results/result.ts';
+import type { Check } from './check.ts';
+import { evidenceOfFailure } from './evidence.ts';
+
+export function proofChecks({ draft, subject, properties, failures }: ProofResult): readonly Check[] {
+  return properties.map((each): Check => {
+    const own = failures.filter(({ property }) => property === each.property);
+    return {
+      suite: 'properties',
+      subject: draft,
+      name: `${each.property} of every act`,
+      required: each.required,
+      ...verdictOf(
+        each,
+        subject,
+        own.flatMap(({ seen }) => seen),
+      ),
+      shows: own.map(evidenceOfFailure),
+    };
+  });
+}
+
+function verdictOf(
+  { verdict, remark, view }: ProvedProperty,
+  subject: string,
+  seen: readonly string[],
+): Pick<Check, 'verdict' | 'why'> {
+  switch (verdict) {
+    case 'proved':
+      return { verdict: 'held', why: `proved for ${subject}${remark === null ? '' : `; ${remark}`}` };
+    case 'violated':
+      return { verdict: 'violated', why: `violated: ${seen.join('; ')}` };
+    case 'not proved':
+      return {
+        verdict: 'not judged',
+        why: `not proved, and no counterexample was found: ${remark}${view === null ? '' : `: ${view}`}`,
+      };
+    case 'left to verify':
+    case 'not claimed':
+      return { verdict: 'not judged', why: remark ?? 'left to finality verify' };
+  }
+}
+
+/** A lost proof is no violation, so it does not decide a comparison. */
+export const lostProofChecks = ({ drafts, lostProofs = [] }: ComparisonResult): readonly Check[] =>
+  lostProofs.map(({ property, why }) => ({
+    suite: 'properties',
+    subject: drafts[1],
+    name: `${property} keeps its proof`,
+    required: false,
+    verdict: 'not judged',
+    why,
+    shows: [],
+  }));
+
+/** What a reader would wrongly conclude from a pass. */
+export function proofCaveat({ properties }: ProofResult): string | undefined {
+  const verdictOn = (id: string): string | undefined => properties.find(({ property }) => property === id)?.verdict;
+  if (verdictOn('T1') === 'not claimed') return 'Theorem 1 is neither claimed by this draft nor proved';
+  if (verdictOn('T1') === 'proved' && verdictOn('NoSplit') !== 'proved')
+    return 'Theorem 1 does not exclude a split act (AMB-05): NoSplit is not proved';
+  return undefined;
+}

@@ -1,0 +1,49 @@
+/** A proof as text: what is proved, under which assumptions, and its invariant. */
+import type { ProofResult, ProvedProperty } from '../../properties/results/result.ts';
+import { counted } from '../characters.ts';
+import { checksOf } from '../checks.ts';
+import type { Paint } from '../paint.ts';
+import { proofCaveat } from '../proof-checks.ts';
+import { type Fact, framed } from './conclusion.ts';
+import { indented, wrapped } from './layout.ts';
+
+const MEANINGS: Readonly<Record<string, string>> = { T1: 'T1 (Theorem 1)', T2: 'T2 (Theorem 2, closure)' };
+
+export function proofText(result: ProofResult, paint: Paint, isVerbose = false): string {
+  const { draft, subject, settings, assumptions, invariant, properties } = result;
+  const listed = (label: string, wanted: ProvedProperty['verdict']): readonly Fact[] => {
+    const ids = properties
+      .filter(({ verdict }) => verdict === wanted)
+      .map(({ property }) => (Object.hasOwn(MEANINGS, property) ? MEANINGS[property] : property));
+    return ids.length === 0 ? [] : [[label, ids.join(', ')]];
+  };
+  const remarked = properties.filter(({ verdict, remark }) => verdict === 'proved' && remark !== null);
+  const facts: readonly Fact[] = [
+    ['Subject', `the draft ${draft}, for ${subject}`],
+    ...settings.map(
+      ({ name, views }): Fact => ['Faults', `${name}, each any number of times (${counted(views, 'view')} checked)`],
+    ),
+    ...assumptions.map((text): Fact => ['Assumed', text]),
+    ...invariant.map(({ given, states }): Fact => ['Invariant', `${given}: ${states.join(', ')}`]),
+    ...listed('Proved', 'proved'),
+    ...[...new Set(remarked.map(({ remark }) => remark))].map(
+      (remark): Fact => [
+        'Proved',
+        `${remarked
+          .filter((each) => each.remark === remark)
+          .map(({ property }) => property)
+          .join(', ')}: ${remark}`,
+      ],
+    ),
+    ...listed('Violated', 'violated'),
+    ...listed('Not proved', 'not proved'),
+    ...listed('Not claimed', 'not claimed'),
+    ...listed('Left to verify', 'left to verify'),
+  ];
+  const details = [
+    paint.bold('Properties'),
+    ...indented(properties.flatMap(({ property, verdict, rule }) => wrapped(`${property}, ${verdict}: ${rule}`))),
+  ];
+  const checks = checksOf({ kind: 'proof', result });
+  return framed({ checks, facts, hasAllFacts: true, details, beside: proofCaveat(result) }, paint, isVerbose);
+}

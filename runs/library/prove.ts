@@ -1,0 +1,118 @@
+/** Proves the properties of a draft for any number of children and faults. */
+import { GATE_FAMILY } from '../../model/delegation/draft.ts';
+import type { ProofResult } from '../../properties/results/result.ts';
+import { proofText } from '../../reports/index.ts';
+import type { FoundTrace } from '../../sims/explorer/verified.ts';
+import { type Provable, proving } from '../../sims/proof/proving.ts';
+import { plainAct } from '../../sims/systems/composite/explored/scene.ts';
+import { defaultFaults, eachUpTo, faultNames, faultsText } from '../../sims/systems/composite/proved/faults.ts';
+import { provableComposite } from '../../sims/systems/composite/proved/provable.ts';
+import { provableGate } from '../../sims/systems/delegation/provable.ts';
+import { usageError } from '../input-error.ts';
+import { compositeFrom } from '../inputs/composite-file.ts';
+import { type Count, choiceFrom, draftFrom, integerFrom } from '../inputs/documents.ts';
+import { familyFrom } from '../inputs/drafts/family-draft.ts';
+import { EVERY_KIND_OF_TASK, STRICT_EXAMPLE } from '../inputs/examples.ts';
+import { boundsFrom } from '../inputs/exploration.ts';
+import { delegationFrom, delegationSystemFrom, isProtocolFile, isSaga, isTask } from '../inputs/subject.ts';
+import { notice } from '../notices.ts';
+import { headerOf } from '../store/open-run.ts';
+import { refuseOverwriting, saveTraces } from '../store/results.ts';
+import { type DraftInput, type Given, given, type Input, refuseIdle } from './given.ts';
+import { finish, type Outcome, openRun, type RunOptions } from './outcome.ts';
+import { inSlices } from './work.ts';
+
+export interface ProveOptions extends RunOptions {
+  readonly draft?: DraftInput;
+  /** A composite, for its profile and join rule, or a delegated task. */
+  readonly document?: Input;
+  /** The faults, joined by commas, or `none`. Each strikes any number of times. */
+  readonly allow?: string;
+  readonly logAccess?: 'atomic' | 'split';
+  readonly maxViews?: Count;
+  readonly despiteLint?: boolean;
+}
+
+export interface Proof extends Outcome<ProofResult> {
+  /** The counterexample of each violation: `check` takes its lines. */
+  readonly traces: readonly FoundTrace[];
+}
+
+export const MAX_VIEWS = '2000000';
+
+/** `faults`: what a policy holds later runs to. */
+interface Asked {
+  readonly provable: Provable;
+  readonly faults: readonly string[];
+}
+
+export async function prove(options: ProveOptions = {}): Promise<Proof> {
+  if (typeof options !== 'object' || options instanceof URL)
+    throw usageError('prove takes options: write prove({ draft, document })');
+  const asked = given(options.document ?? STRICT_EXAMPLE, options);
+  const mostViews = integerFrom('--max-views', options.maxViews ?? MAX_VIEWS, 1, 100_000_000);
+  refuseOverwriting(asked.file, options);
+  const { provable, faults } = askedOf(asked, options);
+  const files = options.document === undefined ? asked.files.slice(1) : asked.files;
+  const plan = { draft: provable.system.name, subject: provable.subject, effort: { with: faults } };
+  const run = openRun(headerOf('proof', files, plan), options);
+  const { value, seconds } = await inSlices(
+    proving(provable, mostViews),
+    ({ phase = 'search for a counterexample', states }) => `${phase}: ${states} so far`,
+    options,
+  );
+  const { result, traces } = value;
+  notice(`${result.settings.reduce((sum, { views }) => sum + views, 0)} views in ${seconds.toFixed(1)} s`);
+  if (run.isStored) saveTraces(traces);
+  const report = { kind: 'proof', result, interrupted: options.signal?.aborted === true } as const;
+  return { ...finish(run, report, (paint, isVerbose) => proofText(result, paint, isVerbose), options), traces };
+}
+
+function refuse(what: string, why: string): never {
+  throw usageError(`${what} cannot be proved: ${why}. finality verify checks it up to a bound`);
+}
+
+function askedOf(asked: Given, options: ProveOptions): Asked {
+  const { file, draft, inline } = asked;
+  if (isProtocolFile(file))
+    refuse(
+      `${file}: a system of one's own`,
+      'a proof needs children that meet only through the coordinator and the log (a draft goes after --draft)',
+    );
+  const family = familyFrom(draft, inline.definition);
+  if (isSaga(file, draft) || (family !== undefined && family !== GATE_FAMILY))
+    refuse('a saga', 'its steps are not interchangeable');
+  if (family === undefined && !isTask(file, draft)) return ofComposite(asked, options);
+  refuseIdle(options, 'a delegated task', (option) => ['allow', 'logAccess', 'despiteLint'].includes(option));
+  const tasks = (options.document === undefined ? EVERY_KIND_OF_TASK : [file]).map((each) =>
+    delegationFrom(each, inline.document),
+  );
+  const provable = provableGate(delegationSystemFrom(draft, tasks, inline.definition).draft, tasks);
+  return { provable, faults: provable.settings.map(({ name }) => name) };
+}
+
+function ofComposite({ file, draft: name, inline }: Given, options: ProveOptions): Asked {
+  const read = draftFrom(name, inline.definition);
+  if (read.written?.isOpen === true)
+    refuse(
+      `${name}: a draft with roles, with data or with messages between children`,
+      'a view holds only the coordinator, the log and one child, each as a finite table',
+    );
+  const { act, draft } =
+    options.document === undefined
+      ? { act: plainAct(1), draft: read }
+      : compositeFrom(file, read, { ...options, inline });
+  const { allow } = options;
+  const logAccess =
+    options.logAccess === undefined ? undefined : choiceFrom('--log-access', options.logAccess, ['atomic', 'split']);
+  if (/=([2-9]|1\d)/.test(allow ?? ''))
+    notice(`note: --allow ${allow}: in a proof each fault strikes any number of times`);
+  const faults =
+    allow === undefined
+      ? defaultFaults(draft, logAccess)
+      : [eachUpTo(boundsFrom({ allow, composites: 1, logAccess: logAccess ?? 'atomic' }, draft), 1)];
+  return {
+    provable: provableComposite(draft, act, faults),
+    faults: faults.flatMap((bounds, index) => (index === 0 ? faultNames(bounds) : [faultsText(bounds)])),
+  };
+}

@@ -1,0 +1,259 @@
+/**
+ * The model that a proof is about: the explorer's own steps, taken apart so that each reads as little of a view as it can.
+ * Budgets are never used up. The fixpoint and the checker both trust this file; a test holds it against the concrete search.
+ */
+import type { Group } from '../../model/outputs.ts';
+import { Memo } from '../../properties/int-tables.ts';
+import { type At, ROLES } from '../explorer/at.ts';
+import { BY_A7 } from '../explorer/liveness.ts';
+import { Interned, keyOfTuple, keyOfWhole, remembered, type Tuple, type Whole } from '../explorer/parties.ts';
+import type { Reactions } from '../explorer/reactions.ts';
+import { Rows } from '../explorer/rows.ts';
+import { firesAt, HEADS, isIgnored, STRAY_LANDS, type Step, type Stimuli } from '../explorer/stimuli.ts';
+import type { Carrier, Problem, Remembered, View } from './problem.ts';
+
+/** The parts of a view after a step, with the messages that it has sent. Only the parts that the step reads mean something. */
+export interface Move extends View {
+  readonly name: string;
+  /** As `WHEN` of a row. */
+  readonly when: number;
+  /** What the legs of all children have to carry out; 0: nothing. */
+  readonly orders: number;
+  /** One bit for each monitor that it violates, or cannot judge. */
+  readonly broken: number;
+  readonly exercised: number;
+  /** It can happen after faults have ended. */
+  readonly isCalm: boolean;
+  /** Fairness owes this action while it stays possible. No message is owed, since it may have been lost. */
+  readonly owed: 'always' | 'until started' | 'never';
+  /** The firings of the timers that it starts. A timer that is started anew is not owed its firing. */
+  readonly armed: readonly string[];
+}
+
+/** The model does something that views cannot follow. */
+export class BeyondViews extends Error {}
+
+const NONE: readonly string[] = [];
+
+export class Moves {
+  readonly problem: Problem;
+  readonly reactions: Reactions;
+  readonly initial: readonly View[];
+  /** In the order in which a head gets them. `fact`: the index of its condition. */
+  readonly folds: readonly { readonly fact: number; readonly event: number }[];
+  readonly heads = new Interned<Whole['heads']>((heads, ints) => {
+    for (const { state, timers, pending } of heads) ints.add(state).add(timers).add(pending);
+    return ints;
+  });
+  readonly shared = new Interned<Whole>(keyOfWhole);
+  readonly locals = new Interned<Tuple>(keyOfTuple);
+  private readonly programs = new Interned<readonly number[]>((items, ints) => ints.addAll(items));
+  private readonly stimuli: Stimuli;
+  private readonly first: Whole;
+  private readonly childMoves = new Memo<readonly Move[]>();
+  private readonly arrivals = new Memo<readonly Move[]>();
+  private readonly wholeMoves = new Memo<readonly Move[]>();
+  private readonly carried = new Memo<Move>();
+  private readonly names = new Map<string, string>();
+  private readonly unheard = new Map<number, boolean>();
+  private readonly timers = new Map<number, readonly string[]>();
+
+  constructor(problem: Problem) {
+    const { assembly, monitors, ghost } = problem;
+    const own = new Rows(assembly(ghost === undefined ? monitors : [...monitors, ghost]));
+    this.problem = problem;
+    this.reactions = own.reactions;
+    this.stimuli = own.stimuli;
+    this.first = own.wholeOf(own.initialWhole);
+    this.folds = own.assembly.folds.map(({ fact, event }) => ({
+      fact: own.facts.number(fact),
+      event: own.reactions.head.event(event),
+    }));
+    this.programs.number([]);
+    this.initial = own.initialTuples.map((tuple) => this.viewOf(this.first, own.tupleOf(tuple)));
+  }
+
+  /** Accesses whose callers are gone become a set. */
+  viewOf({ heads, composites, operator, strays: all, logDown }: Whole, tuple: Tuple): View {
+    const { kind, legs, child, toChild, toLeg, timers, pending, down, revoked, memory } = tuple;
+    const strays = all.length < 2 ? all : [...new Set(all)];
+    return {
+      heads: this.heads.number(heads),
+      shared: this.shared.number({
+        heads: this.first.heads,
+        composites,
+        operator,
+        strays,
+        used: this.first.used,
+        logDown,
+      }),
+      local: this.locals.number({ kind, legs, child, toChild: 0, toLeg: 0, timers, pending, down, revoked, memory }),
+      toChild,
+      toLeg,
+    };
+  }
+
+  /** The moves of a view's child and of its legs. They neither read nor change the heads. */
+  ofChild({ shared, local, toChild, toLeg }: View): readonly (readonly Move[])[] {
+    const { stimuli } = this;
+    const lists = [
+      this.childMoves.of(shared, local, 0, () => this.movesOf(stimuli.ofChild(this.at(shared, local)), true)),
+    ];
+    /** Positive: the bit of a message to the child. Negative: of one to its leg. */
+    const arrive = (bit: number): void => {
+      const moves = this.arrivals.of(shared, local, bit, () => {
+        const tuple = { ...this.locals.value(local), toChild: Math.max(0, bit), toLeg: Math.max(0, -bit) };
+        const at = this.reactions.start(this.shared.value(shared), tuple);
+        return this.movesOf(bit > 0 ? stimuli.arrivalsAtChild(at) : stimuli.arrivalsAtLeg(at), false);
+      });
+      if (moves.length > 0) lists.push(moves);
+    };
+    for (let rest = toChild; rest !== 0; rest &= rest - 1) arrive(rest & -rest);
+    for (let rest = toLeg; rest !== 0; rest &= rest - 1) arrive(-(rest & -rest));
+    return lists;
+  }
+
+  /** The moves of the heads and of the log. A stray access that lands may have been the last of its kind, or not. */
+  ofWhole({ heads, shared }: View): readonly Move[] {
+    return this.wholeMoves.of(heads, shared, 0, () => {
+      const at = this.at(shared, 0, heads);
+      const { strays } = at.whole;
+      const again = strays.map((stray, index): Step => {
+        const twice = { ...at, whole: { ...at.whole, strays: strays.toSpliced(index, 0, stray) } };
+        return {
+          name: 'one of several stray accesses takes effect',
+          results: this.reactions.accesses.takesEffectAlone(twice, index),
+        };
+      });
+      const steps = this.stimuli.ofWhole(at);
+      const isStray = ({ name }: Step): boolean => name.endsWith(STRAY_LANDS);
+      return [
+        ...this.movesOf(
+          steps.filter((step) => !isStray(step)),
+          true,
+        ),
+        ...this.movesOf([...steps.filter(isStray), ...again], false),
+      ];
+    });
+  }
+
+  /** What a head does on the fold with this index. Empty if it ignores the fold. */
+  ofFold({ heads, shared }: View, head: number, fold: number): readonly Move[] {
+    const { reactions } = this;
+    const event = this.folds[fold]?.event as number;
+    if (isIgnored(reactions.head, this.heads.value(heads)[head]?.state as number, event)) return [];
+    return this.wholeMoves.of(heads, shared, 1 + 2 * fold + head, () => {
+      const name = `the coordinator gets ${reactions.head.events[event]?.type}`;
+      return this.movesOf([{ name, results: reactions.folds(this.at(shared, 0, heads), head, event) }], false);
+    });
+  }
+
+  /** One child's part in the orders of a move. The order of the children must not matter. */
+  carryOut(orders: number, shared: number, local: number): Move {
+    return this.carried.of(orders, shared, local, () => {
+      let at = this.at(shared, local);
+      for (const item of this.programs.value(orders)) {
+        if (item >= 0 && !this.reactions.isFor(item, at.tuple.kind)) continue;
+        const before = at.whole;
+        at = this.reactions.carriesOut(at, item);
+        if (item >= 0 && at.whole !== before && at.violated === 0n)
+          throw new BeyondViews('a leg that carries out an order observes something about the whole composite');
+      }
+      return this.moveOf({ name: '', results: [] }, at, false);
+    });
+  }
+
+  is(local: number, head: number, { over, tags, lacks }: Carrier): boolean {
+    const { child, legs } = this.locals.value(local);
+    const carried = [this.reactions.child.tags[child], this.reactions.leg.tags[legs[head] as number]];
+    return (
+      over.includes(this.groupOf(local)) &&
+      tags.some((tag) => carried.some((own) => own?.has(tag))) !== (lacks === true)
+    );
+  }
+
+  groupOf(local: number): Group {
+    return this.reactions.groupOf(this.locals.value(local));
+  }
+
+  remembered({ shared, local }: View): Remembered {
+    const memory = this.shared.value(shared).composites[0]?.memory as number;
+    const states = this.reactions.assembly.observer?.statesOf?.(
+      this.problem.monitors.length,
+      memory,
+      this.locals.value(local).memory,
+    );
+    if (states === undefined) throw new RangeError('the observer does not tell what it remembers');
+    return [...states, this.groupOf(local)];
+  }
+
+  /** The view shows that a coordinator owes nothing any more. */
+  isStarted({ shared, local }: View): boolean {
+    const { log, child } = this.reactions;
+    if (this.problem.goal?.owesStart !== true) return true;
+    if (this.shared.value(shared).composites[0]?.log !== log.initial) return true;
+    return child.tags[this.locals.value(local).child]?.has('promised') === true;
+  }
+
+  private at(shared: number, local: number, heads?: number): At {
+    const whole = this.shared.value(shared);
+    return this.reactions.start(
+      heads === undefined ? whole : { ...whole, heads: this.heads.value(heads) },
+      this.locals.value(local),
+    );
+  }
+
+  private movesOf(steps: readonly Step[], mayBeOwed: boolean): readonly Move[] {
+    return steps.flatMap((step) => {
+      const { results, fault, name } = step;
+      const isSure = results.some(({ when }) => results.some((other) => other.when + when === 0));
+      /** An order may start a leg's timer anew. */
+      const isOwed = mayBeOwed && isSure && fault !== true && !name.endsWith(firesAt('', 'leg'));
+      return results.map((at) => this.moveOf(step, at, isOwed));
+    });
+  }
+
+  private moveOf({ name, fault }: Step, at: At, isOwed: boolean): Move {
+    const { heads, shared, local, toChild, toLeg } = this.viewOf(at.whole, at.tuple);
+    let armed = NONE;
+    for (const took of at.took) {
+      const more = this.armedBy(took);
+      if (more.length > 0) armed = armed.length === 0 ? more : [...armed, ...more];
+    }
+    return {
+      heads,
+      shared,
+      local,
+      toChild,
+      toLeg,
+      name: remembered(this.names, name, () => name),
+      when: at.when,
+      orders: at.program.length === 0 ? 0 : this.programs.number(at.program),
+      broken: Number(at.violated) | Number(at.unjudged),
+      exercised: Number(at.exercised),
+      isCalm: fault !== true && !at.said.some(({ letter }) => this.isUnheard(letter)),
+      owed: !isOwed ? 'never' : BY_A7.has(name) ? 'until started' : 'always',
+      armed,
+    };
+  }
+
+  private isUnheard(letter: number): boolean {
+    return remembered(this.unheard, letter, () => {
+      const heard = this.reactions.assembly.observer?.observation(letter, 0, undefined, 0);
+      return heard?.type === 'log.answered' && heard.outcome === 'unknown';
+    });
+  }
+
+  /** A row does not tell which head took it, so it counts for both. */
+  private armedBy(took: number): readonly string[] {
+    return remembered(this.timers, took, () => {
+      const role = ROLES[took % ROLES.length];
+      if (role !== 'head' && role !== 'child') return NONE;
+      const parties = role === 'head' ? HEADS.map((name) => `the ${name}`) : ['child'];
+      const outputs = this.reactions[role].outputs[Math.floor(took / ROLES.length)] ?? [];
+      return outputs.flatMap((output) =>
+        output.type === 'arm' ? parties.map((party) => firesAt(output.timer, party)) : [],
+      );
+    });
+  }
+}

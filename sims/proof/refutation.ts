@@ -1,0 +1,52 @@
+/** Looks for counterexamples to what is not proved. A view may be unreachable, so only the concrete search shows a violation. */
+import type { Property } from '../../properties/property.ts';
+import type { Searchable } from '../explorer/assembly.ts';
+import { closing } from '../explorer/closure.ts';
+import { BOUNDLESS } from '../explorer/explored.ts';
+import type { Fairness } from '../explorer/liveness.ts';
+import type { Slices } from '../explorer/slices.ts';
+import { failuresOfClosure, shortestWays } from '../explorer/verification.ts';
+import { failureOf } from '../explorer/verified.ts';
+
+export interface BoundedSearch {
+  /** Its bounds, as options of `finality verify`. */
+  readonly name: string;
+  readonly searched: Searchable;
+  /** Absent if closure is not claimed within these bounds. */
+  readonly fairness?: Fairness;
+}
+
+export type Counterexample = ReturnType<typeof failureOf>;
+
+const OPTIONS = { ...BOUNDLESS, symmetry: true, deadMessages: true, mostStates: 60_000 };
+const MOST_GRAPH_STATES = 20_000;
+
+/** For each property, the shortest counterexample of the first round of searches that has one. */
+export function* refuting(
+  system: Parameters<typeof failureOf>[0],
+  properties: readonly Property[],
+  rounds: readonly (readonly BoundedSearch[])[],
+): Slices<ReadonlyMap<string, Counterexample>> {
+  const found = new Map<string, Counterexample>();
+  for (const round of rounds) {
+    const safety = properties.filter(({ id, kind }) => kind === 'safety' && !found.has(id));
+    for (const { name, searched, fairness } of round) {
+      if ((yield { phase: name, states: 0, waiting: 0, depth: 0, bytes: 0 }) === true) return found;
+      const ways = yield* shortestWays(
+        searched,
+        safety,
+        safety.map(({ id }) => id),
+        OPTIONS,
+      );
+      const failures = ways.map(([property, way]) => failureOf(system, searched.setting, property, way, []));
+      for (const end of properties.filter(
+        ({ id, kind }) => kind === 'liveness' && fairness !== undefined && !found.has(id),
+      ))
+        failures.push(...failuresOfClosure(system, end, yield* closing([searched], end, MOST_GRAPH_STATES, fairness)));
+      for (const { summary, trace } of failures)
+        if (summary.steps < (found.get(summary.property)?.summary.steps ?? Infinity))
+          found.set(summary.property, { summary: { ...summary, scenario: `every schedule with ${name}` }, trace });
+    }
+  }
+  return found;
+}

@@ -1,0 +1,56 @@
+/** The faults of a proof. They are bounds in which every budget is 0 or 1, and 1 stands for any number. */
+import type { Draft } from '../../../../model/composite/draft.ts';
+import { allowedFrom, allowedText, boundFrom } from '../explored/allowances.ts';
+import { CALM, type CompositeBounds } from '../explored/bounds.ts';
+import { EXPLORED } from '../mishaps.ts';
+
+export const BUDGETS = EXPLORED.filter(({ bound }) => bound.kind === 'number').map(({ bound }) => bound.limits);
+
+/** The same faults, each with this budget. */
+export const eachUpTo = (bounds: CompositeBounds, most: number): CompositeBounds => ({
+  ...bounds,
+  ...Object.fromEntries(BUDGETS.filter((name) => bounds[name] !== 0).map((name) => [name, most])),
+});
+
+/** A second coordinator squares the number of views, so it is no part of this. */
+const EVERY_FAULT: CompositeBounds = Object.assign({ ...CALM }, ...EXPLORED.map((row) => boundFrom(row, undefined)), {
+  secondCoordinator: false,
+});
+
+const usual = allowedFrom('usual');
+export const USUAL: CompositeBounds = { ...CALM, ...(usual.ok && usual.value) };
+
+export function defaultFaults({ rules }: Draft, logAccess?: CompositeBounds['logAccess']): readonly CompositeBounds[] {
+  const all: readonly CompositeBounds[] =
+    logAccess === undefined
+      ? [EVERY_FAULT, { ...USUAL, secondCoordinator: true }, { ...USUAL, logAccess: 'split' }]
+      : [{ ...EVERY_FAULT, logAccess }];
+  return all.map((bounds) => ({ ...bounds, rogueActs: Number(rules.coordinator === 'rogue') }));
+}
+
+/** Without the faults that others include: no message has to arrive, and an outage is a series of accesses that find no log. */
+export const forViews = (bounds: CompositeBounds): CompositeBounds => ({
+  ...bounds,
+  losses: 0,
+  logOutages: 0,
+  unreachable: bounds.unreachable || bounds.logOutages > 0,
+});
+
+export const faultNames = (bounds: CompositeBounds): readonly string[] => [
+  ...allowedText(bounds)
+    .split(',')
+    .filter((name) => name !== 'none'),
+  ...(bounds.logAccess === 'split' ? ['split accesses to the log'] : []),
+];
+
+export function faultsText(bounds: CompositeBounds): string {
+  const names = faultNames(bounds);
+  const sets = [
+    ['all faults', faultNames({ ...EVERY_FAULT, rogueActs: 0 })],
+    ['the usual faults', faultNames(USUAL)],
+  ] as const;
+  const set = sets.find(([, members]) => members.every((name) => names.includes(name)));
+  return (
+    (set === undefined ? names : [set[0], ...names.filter((name) => !set[1].includes(name))]).join(' + ') || 'no fault'
+  );
+}

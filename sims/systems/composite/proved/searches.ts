@@ -1,0 +1,68 @@
+/** The bounded searches for a counterexample, in rounds of growing size. None has a fault that the proof leaves out. */
+import type { Draft } from '../../../../model/composite/draft.ts';
+import { FAIR } from '../../../explorer/closure.ts';
+import type { BoundedSearch } from '../../../proof/refutation.ts';
+import { type Act, resized, withChildren } from '../act.ts';
+import { boundOptions } from '../explored/allowances.ts';
+import { CALM, type CompositeBounds } from '../explored/bounds.ts';
+import { boundsOfSetting, searchableComposite } from '../explored/scene.ts';
+import { mixesComposites, SETTINGS } from '../explored/settings.ts';
+import { eachUpTo, USUAL } from './faults.ts';
+
+const NAMES = Object.keys(CALM) as readonly (keyof CompositeBounds)[];
+
+/** `act` has children of every kind. */
+export function searchesFor(
+  draft: Draft,
+  act: Act,
+  faults: readonly CompositeBounds[],
+): readonly (readonly BoundedSearch[])[] {
+  const fairness = { ...FAIR, A7: draft.switches.A7 !== 'off' };
+  const seen = new Set<string>();
+  const searches = (children: number, all: readonly CompositeBounds[], hasOptional = false): readonly BoundedSearch[] =>
+    all.flatMap((bounds) => {
+      const name = [
+        `--children ${children}`,
+        ...boundOptions(bounds),
+        ...(hasOptional ? ['and an optional child'] : []),
+      ].join(' ');
+      if (seen.has(name)) return [];
+      seen.add(name);
+      const sized = resized(act, children);
+      const searched = searchableComposite(
+        draft,
+        withChildren(sized, (index) => hasOptional || sized.children[index]?.required === true),
+        bounds,
+      );
+      return [{ name, searched, ...(bounds.stops === 0 && bounds.composites === 1 && { fairness }) }];
+    });
+  /** In each set of faults, those of the wanted kinds. */
+  const allowedOf = (wanted: CompositeBounds): readonly CompositeBounds[] =>
+    faults.map((allowed) => ({
+      ...CALM,
+      ...Object.fromEntries(NAMES.filter((name) => wanted[name] !== CALM[name]).map((name) => [name, allowed[name]])),
+      rogueActs: 2 * allowed.rogueActs,
+    }));
+  const calm = allowedOf(CALM);
+  const oneKind = [
+    ...SETTINGS.map(boundsOfSetting),
+    ...NAMES.flatMap((name) => faults.map((allowed) => ({ ...CALM, [name]: allowed[name] }))),
+  ].flatMap(allowedOf);
+  const few = Math.max(1, Object.keys(draft.written?.starts ?? {}).length);
+  const counts = (draft.written?.folds ?? []).flatMap(({ quantifier }) =>
+    'count' in quantifier && quantifier.count < MOST_CHILDREN ? [quantifier.count + 1] : [],
+  );
+  return [
+    searches(2, [...calm, ...(mixesComposites(draft) ? [{ ...CALM, composites: 2 } as const] : [])]),
+    [...searches(2, oneKind), ...searches(few, calm, true)],
+    [...searches(2, allowedOf(USUAL)), ...searches(few, faults)],
+    ...[3, 4, ...counts].map((children) => searches(children, allowedOf({ ...CALM, refusals: true }))),
+    searches(
+      2,
+      oneKind.map((bounds) => eachUpTo(bounds, MOST_FAULTS)),
+    ),
+  ];
+}
+
+const MOST_CHILDREN = 8;
+const MOST_FAULTS = 5;

@@ -1,0 +1,40 @@
+/** The gate's rule of release, for any number of crashes and retries. A task has one record, so a view is a whole state. */
+import type { DelegationDraft } from '../../../model/delegation/draft.ts';
+import type { Summary } from '../../proof/attempt.ts';
+import type { Provable } from '../../proof/proving.ts';
+import { statePaths } from '../../proof/view-words.ts';
+import { DELEGATION_BOUNDS } from './bounds.ts';
+import type { Delegation } from './delegation.ts';
+import { DelegationSystem } from './system.ts';
+import { SAFETY, searchableTask } from './verification.ts';
+
+const RELEASE = SAFETY.filter(({ id }) => ['GATE-RELEASE', 'GATE-TIMEOUT', 'GATE-LEAK'].includes(id));
+
+const summarize: Summary = (moves, { local }) => {
+  const paths = statePaths(moves.reactions.child, moves.locals.value(local).child).map((path) => path.split('.'));
+  const stateOf = (region: string): string => paths.find(([name]) => name === region)?.at(-1) ?? 'absent';
+  return [`budget ${stateOf('budget')}, the obligation`, stateOf('obligation')];
+};
+
+export function provableGate(draft: DelegationDraft, tasks: readonly Delegation[]): Provable {
+  const searches = tasks.map((task) => ({
+    name: `all faults of the task ${task.taskId}`,
+    searched: searchableTask(draft, task, DELEGATION_BOUNDS),
+  }));
+  return {
+    system: { ...new DelegationSystem(draft), ...draft },
+    subject: 'a delegated task with any number of crashes and retries',
+    assumptions: [
+      'The delegator and the organization follow their machines, and crash only between two steps.',
+      'A timer may fire at any moment. A message may be late, repeated or lost. Forged evidence has a flaw that can be seen.',
+    ],
+    settings: searches.map(({ name, searched: { assembly } }) => ({
+      name,
+      problems: [{ assembly, conditions: [], isAlone: true, monitors: RELEASE, claims: [] }],
+    })),
+    unclaimed: () => null,
+    own: [],
+    summarize,
+    searches: searches.map((search) => [search]),
+  };
+}

@@ -1,0 +1,32 @@
+/** The row `prove` of `npm run bench:explore`: processor time and memory of whole commands, in alternating runs. */
+import { spawnSync } from 'node:child_process';
+import { folder } from '../bin/folder.ts';
+import { COMMAND } from '../command.ts';
+
+const TELLS_USAGE = `data:text/javascript,process.on('exit', () => console.error(JSON.stringify(process.resourceUsage())))`;
+
+function measured(line: string) {
+  const { path, remove } = folder();
+  const { status, stderr } = spawnSync(process.execPath, ['--import', TELLS_USAGE, ...COMMAND, ...line.split(' ')], {
+    cwd: path,
+    encoding: 'utf8',
+  });
+  remove();
+  if (status !== 0) throw new Error(stderr);
+  const usage: NodeJS.ResourceUsage = JSON.parse(stderr.trimEnd().split('\n').at(-1) ?? '');
+  return { seconds: (usage.userCPUTime + usage.systemCPUTime) / 1e6, mebibytes: usage.maxRSS / 1024 };
+}
+
+export function proofFigures(runs: number, median: (all: readonly number[]) => number): object {
+  const rounds = Array.from({ length: runs }, () => ({
+    verify: measured('verify'),
+    usual: measured('prove --allow usual'),
+    default: measured('prove'),
+  }));
+  const figures = (which: keyof (typeof rounds)[number]) => ({
+    processorSeconds: median(rounds.map((round) => round[which].seconds)),
+    ratio: median(rounds.map((round) => round[which].seconds / round.verify.seconds)),
+    mebibytes: median(rounds.map((round) => round[which].mebibytes)),
+  });
+  return { row: 'prove', runs, verify: figures('verify'), usual: figures('usual'), default: figures('default') };
+}

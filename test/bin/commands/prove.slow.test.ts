@@ -1,0 +1,119 @@
+/** `finality prove` as its users meet it. */
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { afterAll, expect, test } from 'vitest';
+import { type ProofResult, prove } from '../../../index.ts';
+import { RUN_FORMATS } from '../../../reports/index.ts';
+import { byLevel, fullRows, fullTest } from '../../level.ts';
+import { folder } from '../folder.ts';
+
+const { finality, remove } = folder();
+afterAll(remove);
+const run = (line: string, ...more: string[]) => finality([...line.split(' '), ...more]);
+const file = (path: string) => fileURLToPath(new URL(`../../../${path}`, import.meta.url));
+const unbounded = (name: string) => file(`test/drafts/unbounded/${name}.ts`);
+/** `.ci/full` runs the default. */
+const only = (faults: string) => byLevel({ run: ['--allow', faults], full: [] });
+const having = ({ properties }: ProofResult, wanted: string) =>
+  properties.filter(({ verdict }) => verdict === wanted).map(({ property }) => property);
+
+test('the reference is proved, and every format has its record', () => {
+  const { code, out } = run('prove --json --events proof', ...only('usual'));
+  const result: ProofResult = JSON.parse(out);
+  expect(code).toBe(0);
+  expect(having(result, 'left to verify')).toEqual([
+    'REDRIVE',
+    'RCPT',
+    'EXTRA',
+    'CAUSE',
+    'COVER',
+    'ANSWER',
+    'CLOSE',
+    'TB',
+  ]);
+  expect(having(result, 'proved')).toHaveLength(result.properties.length - 8);
+  const where = (state: string) =>
+    result.invariant.filter(({ states }) => states.includes(state)).map(({ given }) => given);
+  expect(where('RELEASED')).toEqual(['log ABORT, a required child']);
+  expect(where('EFFECTUATED')).toEqual(['log COMMIT, a required child', 'log COMMIT, an optional child']);
+  for (const format of RUN_FORMATS) expect(run('report proof --format', format), format).toMatchObject({ code: 0 });
+  expect(run('report proof --format html').out).toContain('invariant: log COMMIT');
+});
+
+test('a policy requires the proof, and notices one with fewer faults', () => {
+  const own = folder();
+  const gate = () => own.finality('gate .finality/runs --policy policy.json'.split(' '));
+  own.finality('prove --allow child-crash,refusal'.split(' '));
+  own.finality('gate .finality/runs --write-policy policy.json'.split(' '));
+  expect(gate()).toMatchObject({ code: 0 });
+  rmSync(join(own.path, '.finality'), { recursive: true });
+  own.finality('prove --allow refusal'.split(' '));
+  expect(gate()).toMatchObject({ code: 1, out: expect.stringContaining('child-crash') });
+  own.remove();
+});
+
+test.each([
+  ['reference+M-17', 'none', 'NO-TIMEOUT-RELEASE'],
+  ...fullRows([
+    [unbounded('third-crash'), 'child-crash', 'T1'],
+    ['published', 'usual', 'T1'],
+    ['reference+M-14', 'usual', 'T1'],
+    [unbounded('three-votes'), 'none', 'NoSplit'],
+    ['gate-reference+M-62', '', 'GATE-LEAK'],
+  ]),
+])('%s is violated, with a counterexample that replays', (draft, faults, id) => {
+  const { code, out } = run('prove --json --draft', draft, ...only(faults));
+  const failure = (JSON.parse(out) as ProofResult).failures.find(({ property }) => property === id);
+  expect([code, failure?.property]).toEqual([1, id]);
+  expect(run(failure?.replay.replace('finality ', '') ?? '')).toMatchObject({
+    code: 1,
+    out: expect.stringContaining(id),
+  });
+});
+
+for (const name of ['third-crash', 'three-votes'])
+  fullTest(`the default search of verify passes ${name}`, () => {
+    expect(run('verify --draft', unbounded(name))).toMatchObject({ code: 0 });
+  });
+
+fullTest('compare says that a proof is lost where its searches see nothing', () => {
+  const { out } = run('compare reference', unbounded('three-votes'));
+  expect(out).toMatch(/Proofs +LOST: .*NoSplit/);
+  expect(out).toContain('breaks nothing that was seen');
+});
+
+test('Theorem 1 needs no honest coordinator, and the verdict says that it allows a split', () => {
+  const { code, out } = run('prove --draft reference+coordinator=rogue', ...only('none'));
+  expect([code, out]).toEqual([0, expect.stringMatching(/Proved +T1 .*\nheld: [^\n]*does not exclude a split act/s)]);
+});
+
+test("the gate's rule of release is proved", async () => {
+  const { ok, result } = await prove({
+    draft: 'gate-reference',
+    ...byLevel({ run: { document: file('examples/a2a/hotel.task.json') }, full: {} }),
+  });
+  expect([ok, having(result, 'proved')]).toEqual([true, ['GATE-LEAK', 'GATE-RELEASE', 'GATE-TIMEOUT']]);
+});
+
+fullTest('a timer that repeats start anew gives no closure', () => {
+  const result = JSON.parse(run('prove --json --allow coordinator-crash --draft', unbounded('timer-put-off')).out);
+  expect([...having(result, 'not proved'), ...having(result, 'violated')]).toEqual(['T2']);
+});
+
+test('a limit or an interruption is neither a proof nor a violation', async () => {
+  const limited = await prove({ allow: 'none', maxViews: 10 });
+  expect([limited.exitCode, having(limited.result, 'proved'), limited.result.failures]).toEqual([2, [], []]);
+  const stopped = await prove({ signal: AbortSignal.abort() });
+  expect([stopped.exitCode, having(stopped.result, 'proved')]).toEqual([130, []]);
+});
+
+test.each([
+  [['--draft', file('examples/drafts/quorum-log.ts')], 'a draft with roles'],
+  [[file('examples/systems/two-phase.ts')], "a system of one's own cannot be proved"],
+  [['--draft', 'saga-reference'], 'a saga cannot be proved'],
+  [['--allow', 'crash'], 'there is no "crash"'],
+])('%j is refused with the reason', (words, reason) => {
+  const { code, err } = run('prove', ...words);
+  expect([code, err.replace(/\s+/g, ' ')]).toEqual([64, expect.stringContaining(reason)]);
+});

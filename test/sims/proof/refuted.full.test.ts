@@ -1,0 +1,100 @@
+/** Nothing is proved that seeded runs or the bounded search refute, and Theorem 1 is proved of the right drafts. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { type Draft, REFERENCE } from '../../../model/composite/draft.ts';
+import { BUILT, MACHINES } from '../../../model/composite/machines.ts';
+import { MUTATIONS } from '../../../model/composite/mutations.ts';
+import { SWITCH_NAMES, SWITCHES } from '../../../model/composite/switches.ts';
+import { GATE_FAMILY } from '../../../model/delegation/draft.ts';
+import { DELEGATION_MUTATIONS } from '../../../model/delegation/mutations.ts';
+import { omissionsOf } from '../../../model/machine/omissions.ts';
+import { UNCOUNTED } from '../../../properties/composite/uncounted.ts';
+import { property } from '../../../properties/registry.ts';
+import { orThrow } from '../../../runs/input-error.ts';
+import { taskExample } from '../../../runs/inputs/examples.ts';
+import { delegationFrom } from '../../../runs/inputs/subject.ts';
+import { closing } from '../../../sims/explorer/closure.ts';
+import { BOUNDLESS } from '../../../sims/explorer/explored.ts';
+import { Rows } from '../../../sims/explorer/rows.ts';
+import { exploring } from '../../../sims/explorer/search.ts';
+import { finished } from '../../../sims/explorer/slices.ts';
+import { Campaign } from '../../../sims/run/campaign.ts';
+import { plainAct, searchableComposite } from '../../../sims/systems/composite/explored/scene.ts';
+import { defaultFaults } from '../../../sims/systems/composite/proved/faults.ts';
+import { provableComposite } from '../../../sims/systems/composite/proved/provable.ts';
+import { isRequired } from '../../../sims/systems/composite/required.ts';
+import { provableGate } from '../../../sims/systems/delegation/provable.ts';
+import { DELEGATION_SCENARIOS } from '../../../sims/systems/delegation/scenario.ts';
+import { DelegationSystem } from '../../../sims/systems/delegation/system.ts';
+import { draftOf, simulated } from '../../drafts/verdicts.ts';
+import { allowing, named, provedAmong } from './proofs.ts';
+
+const provedOf = (draft: Draft, ids: readonly string[]) =>
+  provedAmong(provableComposite(draft, plainAct(1), defaultFaults(draft)), ids);
+
+function refutedOf(draft: Draft): readonly string[] {
+  const searched = (children: number) => searchableComposite(draft, plainAct(children), allowing('usual,refusal'));
+  const safety = ['T1', 'NoSplit', ...UNCOUNTED.flat()].map(property).filter((each) => isRequired(each, draft));
+  const { violated } = finished(
+    exploring(new Rows(searched(2).assembly(safety), { deadMessages: true }), {
+      ...BOUNDLESS,
+      symmetry: true,
+      mostStates: 5_000,
+    }),
+  );
+  const staysOpen =
+    isRequired(property('T2'), draft) &&
+    finished(closing([searched(1)], property('T2'), 10_000)).verdict === 'violated';
+  return [...simulated(draft, 1_000).violated, ...violated.map(({ id }) => id), ...(staysOpen ? ['T2'] : [])];
+}
+
+test.each([
+  'published',
+  ...MUTATIONS.map(({ id }) => `reference+${id}`),
+  ...SWITCH_NAMES.flatMap((name) =>
+    SWITCHES[name].values
+      .filter((value) => value !== REFERENCE.switches[name])
+      .map((value) => `reference+${name}=${value}`),
+  ),
+  ...MACHINES.flatMap((kind) =>
+    omissionsOf(BUILT[kind](REFERENCE.rules).machine).map(({ name }) => `reference+omit=${kind}.${name}`),
+  ),
+])('%s', (name) => {
+  const draft = named(name);
+  expect(provedOf(draft, refutedOf(draft))).toEqual([]);
+});
+
+test.each(DELEGATION_MUTATIONS)('gate-reference+$id', ({ id, example = 'purchase' }) => {
+  const [draft, act] = [orThrow(id, GATE_FAMILY.parse(`gate-reference+${id}`)), delegationFrom(taskExample(example))];
+  const system = new DelegationSystem(draft);
+  const { failing } = new Campaign(system, { act, scenarios: DELEGATION_SCENARIOS, seed: '1' }).block(0, 3_000, false);
+  expect(
+    provedAmong(
+      provableGate(draft, [act]),
+      failing.map((each) => each.property),
+    ),
+  ).toEqual([]);
+});
+
+const FILES = ['blind', 'changes', 'given', 'model-written', 'unbounded', '../../examples/drafts']
+  .flatMap((folder) =>
+    readdirSync(new URL(`../../drafts/${folder}`, import.meta.url)).map((name) => `${folder}/${name}`),
+  )
+  .filter(
+    (file) =>
+      /\.(ts|mjs)$/.test(file) &&
+      /extends: '(reference|published)/.test(readFileSync(new URL(`../../drafts/${file}`, import.meta.url), 'utf8')),
+  );
+
+test('draft files', () => {
+  const right: Record<string, boolean> = {};
+  for (const file of FILES) {
+    const { open: _, ...draft } = draftOf(...(file.split(/\.(?=\w+$)/) as [string, string]));
+    if (draft.written?.isOpen) continue;
+    const refuted = refutedOf(draft);
+    expect.soft(provedOf(draft, refuted), file).toEqual([]);
+    if (refuted.length === 0 && !file.startsWith('unbounded'))
+      right[file + isRequired(property('T1'), draft)] = provedOf(draft, ['T1']).length === 1;
+  }
+  expect(right).toMatchInlineSnapshot();
+});
