@@ -73,7 +73,9 @@ export class EffectsPlayer {
     if (this.options.signal?.aborted === true) return undefined;
     const job = this.free.pop() ?? (await this.job());
     try {
-      return await ((part.root && this.reuse?.play(job, part, part.root, isRepeat)) ?? job.playFresh(part));
+      const lackedRights = this.databases?.lacksRights;
+      const run = await ((part.root && this.reuse?.play(job, part, part.root, isRepeat)) ?? job.playFresh(part));
+      return lackedRights === this.databases?.lacksRights ? run : await job.playFresh(part);
     } finally {
       this.free.push(job);
     }

@@ -1,7 +1,10 @@
 /** The database of one deployment: a copy of its own of the template. */
+import { once } from 'node:events';
+import type { Socket } from 'node:net';
+import { connect as connectSecurely } from 'node:tls';
 import { CouldNotRun } from '../../../process/could-not-run.ts';
 import { asText, filledText, type Values } from '../file/values.ts';
-import type { Link } from './engine.ts';
+import type { Guard, Link } from './engine.ts';
 import type { DatabaseServer } from './server.ts';
 import { Snapshot } from './snapshot.ts';
 import { isCompound, kindOf, nameOf, type Routines, shapeOf, type Tables, tablesOf } from './statements.ts';
@@ -24,10 +27,14 @@ export class Database extends Store {
   private readonly server: DatabaseServer;
   private readonly options: DatabaseOptions;
   private link: Promise<Link> | undefined;
+  /** For the queries of the file, which have no more rights than the program. */
+  private reader: Promise<{ readonly link: Link; readonly user: string }> | undefined;
+  private readonly lackedRights: boolean;
   private readonly links: Promise<Link>[] = [];
   private snapshot: Promise<Snapshot | undefined> | undefined;
   /** Read at the first statement that is tested, since a program may run its migrations when it starts. */
   private routines: Promise<Routines> | undefined;
+  private refusal: string | undefined;
   private name = '';
   private copy: string | undefined;
 
@@ -35,6 +42,11 @@ export class Database extends Store {
     super(options.isPruned);
     this.server = server;
     this.options = options;
+    this.lackedRights = server.lacksRights;
+  }
+
+  get warnings(): readonly string[] {
+    return [...(this.server.tenancy?.warnings ?? [])];
   }
 
   async keep(): Promise<void> {
@@ -48,17 +60,30 @@ export class Database extends Store {
   }
 
   async restore(): Promise<boolean> {
+    if (this.lackedRights !== this.server.lacksRights) return false;
     return (await (await this.snapshot)?.restore().catch(() => false)) ?? false;
   }
 
   /** The rows of a query of the file, as JSON. It does not go through the port. */
   async query(name: string, sql: string, values: Values): Promise<{ readonly text: string; readonly json: unknown }> {
     const escaped: Values = (each) => asText(values(each)) && this.server.engine.escaped(asText(values(each)) ?? '');
+    const [guard, statement] = [this.guard(), filledText(sql, escaped)];
     try {
-      const text = JSON.stringify(await (await this.linked()).rows(filledText(sql, escaped)));
+      const login = this.server.login();
+      this.reader ??= login.then(async ({ user }) => ({
+        user,
+        link: await (guard ? this.newLink(login) : this.linked()),
+      }));
+      const { link, user } = await this.reader;
+      guard?.loggedIn(user);
+      const refusal = guard?.refusalOf(statement);
+      if (refusal !== undefined) throw new Error(refusal);
+      const text = JSON.stringify(await link.rows(statement));
       return { text, json: JSON.parse(text) };
     } catch (error) {
-      throw new CouldNotRun('adapter', `the query of ${name} failed: ${Object(error).message}`);
+      const { errno, code, message } = Object(error);
+      guard?.failed(String(errno ?? code), message);
+      throw new CouldNotRun('adapter', `the query of ${name} failed: ${message}`);
     }
   }
 
@@ -77,25 +102,40 @@ export class Database extends Store {
     return this.link;
   }
 
-  private newLink(): Promise<Link> {
-    const link = this.server.account().then((account) => this.server.engine.connect(account, this.name));
+  /** A script that sets up may go on after a refusal, as `psql` does. What is under test is not judged after one. */
+  private guard(): Guard | undefined {
+    return this.server.tenancy?.guard(this.name, (why) => {
+      this.refusal = why;
+      if (this.host?.isTrying) this.host.refuse(new CouldNotRun('adapter', why));
+      else this.server.tenancy?.warnings.add(why);
+    });
+  }
+
+  private newLink(login = this.server.account()): Promise<Link> {
+    const link = login.then((account) => this.server.engine.connect(account, this.name));
     this.links.push(link);
     return link;
   }
 
   protected async begin(host: Host): Promise<void> {
     const { server } = this;
-    const account = await server.account();
-    const port = await this.listen(host.site, account.address, (near, far) =>
+    const { address, tls } = await server.account();
+    const secured = async (near: Socket, socket: Socket) => {
+      await server.engine.askForTls(near, socket);
+      const far = connectSecurely({ ...tls, socket }).on('error', () => {});
+      return once(far, 'secureConnect').then(() => far);
+    };
+    const port = await this.listen(host.site, address, async (near, far) =>
       server.engine.pass({
         near,
-        far,
+        far: tls === undefined ? far : await secured(near, far),
         database: this.name,
+        guard: this.guard(),
         deal: (statement) => this.deal(statement, near, (run) => this.named(run.scrubbed(statement.text))),
       }),
     );
-    const use = (name: string) => {
-      const { user, password } = account;
+    const use = async (name: string) => {
+      const { user, password } = await server.login();
       const who = [user, password]
         .filter((part) => part !== '')
         .map(encodeURIComponent)
@@ -107,18 +147,28 @@ export class Database extends Store {
     };
     this.copy = await server.copy(async (template) => {
       const { setup } = host.spec.database ?? {};
-      use(template);
-      if (setup !== undefined) await host.helper('setup of the database', setup, undefined, SETUP_PATIENCE);
+      await use(template);
+      try {
+        if (setup !== undefined) await host.helper('setup of the database', setup, undefined, SETUP_PATIENCE);
+      } catch (error) {
+        if (this.refusal === undefined || !(error instanceof CouldNotRun)) throw error;
+        throw new CouldNotRun(error.fault, `${this.refusal}. Then ${error.message}`);
+      }
+      await this.drained();
       this.hangUp();
     });
-    use(this.copy);
+    await use(this.copy);
   }
 
   private async named(text: string): Promise<Named> {
     this.routines ??= this.linked()
       .then((link) => link.rows(this.server.engine.routines))
       .then((rows) => new Set(rows.map(({ name }) => String(name).toLowerCase())));
-    const routines = await this.routines;
+    const routines = await this.routines.catch((error: unknown) => {
+      this.routines = undefined;
+      this.unreachable(error);
+      throw error;
+    });
     const shape = shapeOf(text, this.server.written.kind);
     const [label, kind] = [nameOf(shape), kindOf(shape, routines)];
     if (kind === 'read' || kind === 'write') this.tables.set(label, tablesOf(shape, kind));

@@ -1,11 +1,13 @@
 /** A kind of database: how its server is started and administered, and how its wire is read. */
 import type { Socket } from 'node:net';
+import type { ConnectionOptions } from 'node:tls';
 import type { Process } from '../../../process/launch/process.ts';
 
 export interface Account {
   readonly address: { readonly path: string } | { readonly host: string; readonly port: number };
   readonly user: string;
   readonly password: string;
+  readonly tls?: ConnectionOptions;
 }
 
 /** A connection of the harness itself. */
@@ -27,12 +29,22 @@ export interface Statement {
   conflict?(isCommit: boolean): Promise<unknown>;
 }
 
+/** Watches one connection to a server that has other databases. */
+export interface Guard {
+  loggedIn(user: string): void;
+  /** Why the statement must not reach the server, without quotes; undefined if it may. */
+  refusalOf(text: string): string | undefined;
+  /** Told of each error that the server answers. */
+  failed(code: string, message: string): void;
+}
+
 /** One connection of the program: `near` leads to it, and `far` to the server. */
 export interface Passage {
   readonly near: Socket;
   readonly far: Socket;
   /** The only database that it may open. */
   readonly database: string;
+  readonly guard?: Guard | undefined;
   deal(statement: Statement): Promise<unknown>;
 }
 
@@ -55,6 +67,24 @@ export interface Engine {
   /** Ends the server at once, but lets it give back what it has from the system. */
   readonly stopSignal: NodeJS.Signals;
   connect(account: Account, database: string | undefined): Promise<Link>;
+  /** The socket that a path in a URL stands for. */
+  socketAt(path: string, port: number): string;
+  /** Takes a new connection to the point where TLS begins. */
+  askForTls(near: Socket, far: Socket): Promise<void>;
+  /** The queries for the `name` of each database and of each login. */
+  readonly databases: string;
+  readonly logins: string;
+  /** The statement by which a connection says that names with this prefix are in use, and the query that then finds a row. */
+  claim(prefix: string): string;
+  claims(prefix: string): string;
+  /** It has rights only on the databases that are made for it. Their names begin with its own. */
+  addLogin(admin: Link, login: Account): Promise<void>;
+  dropLogin(admin: Link, user: string): Promise<void>;
+  /** The codes of the errors for a missing right. */
+  readonly denials: readonly string[];
+  /** The statement that makes an empty database. */
+  creation(name: string, owner: string | undefined): string;
+  /** `account` has filled the template. */
   copy(admin: Link, template: string, name: string, account: Account): Promise<void>;
   /** A checksum of the rows of each table, by its quoted name. */
   checksums(link: Link): Promise<ReadonlyMap<string, string>>;
@@ -70,35 +100,4 @@ export interface Engine {
   /** A text as it stands between single quotes. */
   escaped(text: string): string;
   pass(passage: Passage): void;
-}
-
-/** Calls `take` with each whole message. `sizeOf` gives the length of the next, or undefined if its head is not there yet. */
-export function onMessages(
-  socket: Socket,
-  sizeOf: (bytes: Buffer) => number | undefined,
-  take: (message: Buffer) => void,
-): void {
-  let parts: Buffer[] = [];
-  let [have, need] = [0, 1];
-  socket.on('data', (part: Buffer) => {
-    parts.push(part);
-    have += part.length;
-    if (have < need) return;
-    let bytes = parts.length === 1 ? part : Buffer.concat(parts);
-    for (need = sizeOf(bytes) ?? bytes.length + 1; need <= bytes.length; need = sizeOf(bytes) ?? bytes.length + 1) {
-      if (need < 1) return void socket.destroy();
-      take(bytes.subarray(0, need));
-      bytes = bytes.subarray(need);
-    }
-    [parts, have] = [bytes.length === 0 ? [] : [bytes], bytes.length];
-  });
-}
-
-/** What is written in one turn of the event loop leaves in one piece. */
-export function writeSoon(socket: Socket, bytes: Buffer): void {
-  if (socket.writableCorked === 0) {
-    socket.cork();
-    process.nextTick(() => socket.uncork());
-  }
-  socket.write(bytes);
 }

@@ -3,17 +3,20 @@
  * packet of its answer says that it is carried out, and the rest of the answer needs no reading. If it may have several
  * results, a ping shows when the last is through, and whether a transaction is open then.
  */
-import { onMessages, type Passage, writeSoon } from './engine.ts';
+import type { Socket } from 'node:net';
+import type { Passage } from './engine.ts';
+import { nextBytes, onMessages, Relay } from './relay.ts';
 
 const [QUIT, INIT_DB, QUERY, PREPARE, EXECUTE, LONG_DATA, CLOSE] = [0x01, 0x02, 0x03, 0x16, 0x17, 0x18, 0x19];
 /** MariaDB executes a batch by a command of its own. */
 const [PING, RESET, EXECUTE_BATCH] = [0x0e, 0x1f, 0xfa];
+const CHANGE_USER = 0x11;
 const UNANSWERED = [QUIT, LONG_DATA, CLOSE];
 const [OK, SEND_FILE, ERROR] = [0x00, 0xfb, 0xff];
 const [IN_TRANSACTION, AUTOCOMMIT, MORE_RESULTS] = [1, 2, 8];
-const WITH_DATABASE = 0x08;
+const [WITH_DATABASE, WITH_TLS] = [0x08, 0x0800];
 /** Capabilities that would hide the statements: compression and TLS; and zstd and query attributes. */
-const [HIDING_LOW, HIDING_HIGH] = [0x0020 | 0x0800, 0x0400 | 0x0800];
+const [HIDING_LOW, HIDING_HIGH] = [0x0020 | WITH_TLS, 0x0400 | 0x0800];
 const MAX_BODY = 0xffffff;
 /** The id by which a client of MariaDB executes the statement that it has just prepared. */
 const LATEST = 0xffffffff;
@@ -43,37 +46,70 @@ function withoutHiding(greeting: Buffer): Buffer {
 }
 
 /** Whichever database the program asks for, it gets its copy. */
-function loginFor(database: string, login: Buffer): Buffer {
+function loginFor(database: string, login: Buffer, isTls: boolean): Buffer {
   const proof = login.indexOf(0, 36) + 1;
   const from = afterNumber(login, proof) + (login[proof] === 252 ? login.readUInt16LE(proof + 1) : (login[proof] ?? 0));
   const flags = login[4] ?? 0;
   const to = (flags & WITH_DATABASE) === 0 ? from : login.indexOf(0, from) + 1;
   const { 7: high = 0 } = login;
-  const head = [flags | WITH_DATABASE, login[5] ?? 0, login[6] ?? 0, high & ~(HIDING_HIGH >> 8)];
-  return packet(1, head, login.subarray(8, from), `${database}\0`, login.subarray(to));
+  const head = [
+    flags | WITH_DATABASE,
+    (login[5] ?? 0) | (isTls ? WITH_TLS >> 8 : 0),
+    login[6] ?? 0,
+    high & ~(HIDING_HIGH >> 8),
+  ];
+  return packet(isTls ? 2 : 1, head, login.subarray(8, from), `${database}\0`, login.subarray(to));
 }
 
-export function passMysql({ near, far, database, deal }: Passage): void {
+function changeFor(database: string, change: Buffer): Buffer {
+  const proof = change.indexOf(0, 5) + 1;
+  const from = proof + 1 + (change[proof] ?? 0);
+  return packet(0, change.subarray(4, from), database, change.subarray(change.indexOf(0, from)));
+}
+
+const textAt = (bytes: Buffer, at: number): string => bytes.toString('utf8', at, bytes.indexOf(0, at));
+const renumbered = (message: Buffer, by: number): Buffer => packet((message[3] ?? 0) + by, message.subarray(4));
+
+/** The request for TLS is the head of the program's login, so the program is greeted here. */
+export async function askForTls(near: Socket, far: Socket): Promise<void> {
+  const next = async (socket: Socket) => {
+    const head = await nextBytes(socket, 4);
+    return Buffer.concat([head, await nextBytes(socket, head.readUIntLE(0, 3))]);
+  };
+  near.write(withoutHiding(await next(far)));
+  const login = await next(near);
+  near.unshift(login);
+  far.write(packet(1, loginFor('', login, true).subarray(4, 36)));
+}
+
+export function passMysql({ near, far, database, guard, deal }: Passage): void {
   const prepared = new Map<number, string>();
-  let [isGreeted, isLoggedIn, isMuted, status] = [false, false, false, AUTOCOMMIT];
+  const isTls = 'encrypted' in far;
+  let [isGreeted, isLoggedIn, isMuted, status] = [isTls, false, false, AUTOCOMMIT];
+  /** Until the login is through, the server has counted one packet more than the program: the request for TLS. */
+  let isShifted = isTls;
+  let [isSendingFile, hasAsked] = [false, false];
   let isPinging = false;
   let awaited: ((first: Buffer | undefined) => void) | undefined;
-  let queue: Promise<unknown> = Promise.resolve();
-  const inTurn = (work: () => unknown) => {
-    queue = queue.then(() => far.destroyed || work()).catch(() => near.destroy());
-  };
+  const relay = new Relay(near, far);
   const exchange = (bytes: Buffer) =>
     new Promise<Buffer | undefined>((done) => {
       if (far.destroyed) return done(undefined);
       awaited = done;
-      far.write(bytes);
+      relay.toServer(bytes);
     });
   far.on('close', () => awaited?.(undefined));
 
   onMessages(far, sizeOf, (message) => {
+    if (isShifted) {
+      isShifted = message[4] !== OK;
+      return relay.toProgram(renumbered(message, -1));
+    }
+    if (message[4] === ERROR && message[7] === 0x23 && hasAsked)
+      guard?.failed(String(message.readUInt16LE(5)), message.toString('utf8', 13));
     /** The numbers of packets begin anew after 255, so a row may have the 1 too. */
     const isFirst = message[3] === 1 && (!isPinging || (message[4] === OK && message.length === 11));
-    if (!isMuted && !(isPinging && isFirst)) writeSoon(near, isGreeted ? message : withoutHiding(message));
+    if (!isMuted && !(isPinging && isFirst)) relay.toProgram(isGreeted ? message : withoutHiding(message));
     isGreeted = true;
     if (!isFirst) return;
     awaited?.(message);
@@ -86,6 +122,7 @@ export function passMysql({ near, far, database, deal }: Passage): void {
     if (first === undefined) return 'the connection closed';
     if (first[4] === ERROR && first.readUInt16LE(5) === DEADLOCK) status &= ~IN_TRANSACTION;
     if (first[4] === ERROR) return `error ${first.readUInt16LE(5)}`;
+    isSendingFile = first[4] === SEND_FILE;
     if (first[4] === OK) status = statusIn(first);
     if (first[4] === OK ? (status & MORE_RESULTS) !== 0 : first[4] !== SEND_FILE && /;\s*\S|\bcall\b/i.test(text)) {
       isPinging = true;
@@ -98,11 +135,26 @@ export function passMysql({ near, far, database, deal }: Passage): void {
     await send(packet(0, [QUERY], 'rollback'), false);
     isMuted = false;
     const code = [DEADLOCK & 0xff, DEADLOCK >> 8];
-    near.write(packet(1, [ERROR, ...code], '#40001Deadlock found when trying to get lock; try restarting transaction'));
+    relay.toProgram(
+      packet(1, [ERROR, ...code], '#40001Deadlock found when trying to get lock; try restarting transaction'),
+    );
   };
   const carryOut = async (message: Buffer) => {
     const command = message[4] ?? 0;
-    if (message[3] !== 0 || UNANSWERED.includes(command) || message.length > MAX_BODY) return far.write(message);
+    if (isSendingFile || message[3] !== 0 || UNANSWERED.includes(command)) {
+      isSendingFile &&= message.length > 4;
+      return relay.toServer(isShifted && message[3] !== 0 ? renumbered(message, 1) : message);
+    }
+    hasAsked = command !== CHANGE_USER;
+    const refusal = [QUERY, PREPARE].includes(command) ? guard?.refusalOf(message.toString('utf8', 5)) : undefined;
+    if (message.length - 4 === MAX_BODY) return refusal === undefined ? relay.toServer(message) : far.destroy();
+    if (refusal !== undefined)
+      return send(packet(0, [QUERY], `signal sqlstate '42000' set message_text = '${refusal}'`), true);
+    if (command === CHANGE_USER) {
+      guard?.loggedIn(textAt(message, 5));
+      status = AUTOCOMMIT;
+      return exchange(changeFor(database, message));
+    }
     if (command === RESET) return send(message, true);
     if ([QUERY, EXECUTE, EXECUTE_BATCH].includes(command)) {
       const text = command === QUERY ? message.toString('utf8', 5) : (prepared.get(message.readUInt32LE(5)) ?? '');
@@ -122,7 +174,11 @@ export function passMysql({ near, far, database, deal }: Passage): void {
   };
 
   onMessages(near, sizeOf, (message) => {
-    inTurn(isLoggedIn ? () => carryOut(message) : () => far.write(loginFor(database, message)));
+    if (!isLoggedIn) guard?.loggedIn(textAt(message, 36));
+    relay.inTurn(
+      message.length,
+      isLoggedIn ? () => carryOut(message) : () => relay.toServer(loginFor(database, message, isTls)),
+    );
     isLoggedIn = true;
   });
 }

@@ -2,29 +2,19 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { CouldNotRun } from '../../../process/could-not-run.ts';
-import type { Engine, Link } from './engine.ts';
-import { passMysql } from './mysql-wire.ts';
+import type { Engine } from './engine.ts';
+import { copyDatabase, copyRows, quoted, UNCHECKED } from './mysql-copy.ts';
+import { askForTls, passMysql } from './mysql-wire.ts';
+import { START_MS } from './premises.ts';
 
 /** Nothing of it needs to survive a crash of the server. */
 const SETTINGS = ['--innodb-flush-log-at-trx-commit=0', '--innodb-log-file-size=8M', '--innodb-buffer-pool-size=32M'];
 
-const UNCHECKED = "set foreign_key_checks = 0, sql_mode = 'NO_AUTO_VALUE_ON_ZERO'";
+/** A busy machine must not cost the program a connection. */
+const PATIENCE = ['--connect-timeout=600', '--max-connections=400'];
 
-const quoted = (name: unknown): string => `\`${String(name).replaceAll('`', '``')}\``;
-
-/** What a database has, in the order in which it can be made. Triggers come after the rows, which must not fire them. */
-const objectsIn = (database: string): string => `
-  select 1 as turn, if(table_type = 'VIEW', 'view', 'table') as kind, table_name as name
-    from information_schema.tables where table_schema = '${database}'
-  union all select 0, routine_type, routine_name from information_schema.routines where routine_schema = '${database}'
-  union all select 2, 'trigger', trigger_name from information_schema.triggers where trigger_schema = '${database}'
-  order by turn, kind`;
-
-async function copyRows(link: Link, from: string, to: string): Promise<void> {
-  const columns = await link.rows(`show columns from ${to}`);
-  const stored = columns.filter(({ Extra }) => !/VIRTUAL|STORED/.test(String(Extra))).map(({ Field }) => quoted(Field));
-  await link.rows(`insert into ${to} (${stored}) select ${stored} from ${from}`);
-}
+/** An anonymous login at localhost would outrank one for any host. */
+const loginsOf = (user: string): readonly string[] => [`${user}@'%'`, `${user}@localhost`];
 
 export const MYSQL: Engine = {
   scheme: 'mysql',
@@ -36,17 +26,22 @@ export const MYSQL: Engine = {
     writeFileSync(first, `alter user root@localhost identified by '${password}';\n`);
     await run('mariadb-install-db', [...common, '--auth-root-authentication-method=normal', '--skip-test-db']);
     const own = [`--socket=${path}`, '--skip-networking', `--init-file=${first}`, '--character-set-server=utf8mb4'];
-    return { server: start('mariadbd', [...common, ...own]), account: { address: { path }, user: 'root', password } };
+    return {
+      server: start('mariadbd', [...common, ...own, ...PATIENCE]),
+      account: { address: { path }, user: 'root', password },
+    };
   },
   stopSignal: 'SIGKILL',
-  async connect({ address, user, password }, database) {
+  async connect({ address, user, password, tls }, database) {
     const { createConnection } = await import('mysql2/promise').catch(() =>
       Promise.reject(
         new CouldNotRun('adapter', 'a database of the kind mysql needs the package mysql2: npm install mysql2'),
       ),
     );
     const where = 'path' in address ? { socketPath: address.path } : address;
-    const connection = await createConnection({ ...where, user, password, ...(database && { database }) });
+    const ssl = tls && { ssl: { ...Object(tls), verifyIdentity: tls.checkServerIdentity === undefined } };
+    const login = { user, password, ...(database && { database }) };
+    const connection = await createConnection({ ...where, ...login, ...ssl, connectTimeout: START_MS });
     connection.on('error', () => {});
     return {
       async rows(sql) {
@@ -56,22 +51,28 @@ export const MYSQL: Engine = {
       close: async () => connection.destroy(),
     };
   },
-  /** There are no templates, so each object is made again. The connection is in a database of the harness from here on. */
-  async copy(admin, template, name) {
-    await admin.rows(`create database ${name}`);
-    await admin.rows(UNCHECKED);
-    for (const { kind, name: object } of await admin.rows(objectsIn(template))) {
-      await admin.rows(`use ${template}`);
-      const [shown = {}] = await admin.rows(`show create ${kind} ${quoted(object)}`);
-      const [, text] = Object.entries(shown).find(([column]) => /^(Create |SQL Original)/.test(column)) ?? [];
-      await admin.rows(`use ${name}`);
-      await admin.rows(String(text).replaceAll(template, name));
-      if (kind === 'table') await copyRows(admin, `${template}.${quoted(object)}`, quoted(object));
+  socketAt: (path) => path,
+  askForTls,
+  databases: "select schema_name as name from information_schema.schemata where schema_name <> 'information_schema'",
+  logins: 'select user as name from mysql.user',
+  claim: (prefix) => `select get_lock('${prefix}', 0)`,
+  claims: (prefix) => `select 1 from information_schema.processlist
+    where is_used_lock('${prefix}') or db like '${prefix}%'`,
+  async addLogin(admin, { user, password }) {
+    for (const login of loginsOf(user)) {
+      await admin.rows(`create user ${login} identified by '${password}'`);
+      await admin.rows(`grant all on ${quoted(`${user}_%`.replaceAll('_', '\\_'))}.* to ${login}`);
     }
-    await admin.rows(`use ${template}`);
+  },
+  dropLogin: async (admin, user) => void (await admin.rows(`drop user if exists ${loginsOf(user)}`)),
+  denials: ['1044', '1045', '1142', '1143', '1227', '1370', '1419'],
+  creation: (name) => `create database ${name}`,
+  async copy(_, template, name, account) {
+    const link = await MYSQL.connect(account, template);
+    await copyDatabase(link, template, name).finally(() => link.close());
   },
   async checksums(link) {
-    const listed = await link.rows("show full tables where table_type = 'BASE TABLE'");
+    const listed = await link.rows("show full tables where table_type in ('BASE TABLE', 'SYSTEM VERSIONED')");
     const tables = listed.map((row) => quoted(Object.values(row)[0]));
     const rows = tables.length === 0 ? [] : await link.rows(`checksum table ${tables}`);
     return new Map(tables.map((table, turn) => [table, String(rows[turn]?.Checksum)]));

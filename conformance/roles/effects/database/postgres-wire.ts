@@ -2,10 +2,14 @@
  * Passes a connection to PostgreSQL through. A statement is a Query or an Execute. The next one is sent only when the server
  * has answered, also in a pipeline, so each answer belongs to one statement, and the state of the transaction is known.
  */
-import { setTimeout as pause } from 'node:timers/promises';
-import { onMessages, type Passage, writeSoon } from './engine.ts';
 
-const ASKS_FOR_ENCRYPTION = [80877103, 80877104];
+import type { Socket } from 'node:net';
+import { setTimeout as pause } from 'node:timers/promises';
+import type { Passage } from './engine.ts';
+import { nextBytes, onMessages, Relay } from './relay.ts';
+
+const ASKS_FOR_TLS = 80877103;
+const ASKS_FOR_ENCRYPTION = [ASKS_FOR_TLS, 80877104];
 const CANCEL = 80877102;
 /** The answers that the program gets. A COPY cannot be carried out until it has been asked for its data, so that is never lost. */
 const HEARD = { all: /./, lost: /[12G]/, notifications: /A/, outcome: /[AEZ]/, beforeCommit: /[^Z]/ };
@@ -15,7 +19,11 @@ const RAISE =
   "DO $$ BEGIN RAISE serialization_failure USING MESSAGE = 'could not serialize access due to concurrent update'; END $$";
 
 const typeOf = (message: Buffer): string => String.fromCharCode(message[0] ?? 0);
-const textsIn = (message: Buffer): readonly string[] => message.toString('utf8', 5).split('\0');
+const textsIn = (message: Buffer): readonly string[] => message.toString('utf8', 5).split('\0', 8);
+const fieldIn = (error: Buffer, type: string): string =>
+  textsIn(error)
+    .find((field) => field.startsWith(type))
+    ?.slice(1) ?? '';
 const typedSize = (bytes: Buffer): number | undefined => (bytes.length < 5 ? undefined : bytes.readInt32BE(1) + 1);
 
 function framed(type: string, body: Buffer): Buffer {
@@ -34,9 +42,30 @@ const execution = (sql: string): Buffer =>
     framed('E', Buffer.alloc(5)),
   ]);
 
+export async function askForTls(_near: Socket, far: Socket): Promise<void> {
+  far.write(framed('', Buffer.from(ASKS_FOR_TLS.toString(16).padStart(8, '0'), 'hex')));
+  if (String(await nextBytes(far, 1)) !== 'S') throw new Error('the server has no TLS');
+}
+
+/** The program has no TLS, so it cannot bind its login to the channel. */
+const withoutBinding = (offer: Buffer): Buffer =>
+  framed('R', Buffer.from(offer.toString('latin1', 5).replace('SCRAM-SHA-256-PLUS\0', ''), 'latin1'));
+
+/** A Query or a Parse as it is, or with a statement that only fails. */
+function guarded(message: Buffer, guard: Passage['guard']): Buffer {
+  const type = typeOf(message);
+  if (guard === undefined || !'QP'.includes(type)) return message;
+  const [first = '', second = ''] = textsIn(message);
+  const refusal = guard.refusalOf(type === 'Q' ? first : second);
+  if (refusal === undefined) return message;
+  const sql = `DO $$ BEGIN RAISE '${refusal}'; END $$`;
+  return type === 'Q' ? query(sql) : framed('P', Buffer.from(`${first}\0${sql}\0\0\0`));
+}
+
 /** Whichever database the program asks for, it gets its copy. */
-function startupFor(database: string, startup: Buffer): Buffer {
+function startupFor(database: string, startup: Buffer, guard: Passage['guard']): Buffer {
   const words = startup.toString('utf8', 8, startup.length - 2).split('\0');
+  guard?.loggedIn(words.findLast((_, index) => index % 2 === 1 && words[index - 1] === 'user') ?? '');
   const others = words.filter((_, index) => words[index - (index % 2)] !== 'database');
   const parameters = Buffer.from(`${[...others, 'database', database].join('\0')}\0\0`);
   return framed('', Buffer.concat([startup.subarray(4, 8), parameters]));
@@ -73,7 +102,7 @@ function blockAfter(block: Block, text: string, said: string): Block {
   return block === 'none' ? 'implicit' : block;
 }
 
-export function passPostgres({ near, far, database, deal }: Passage): void {
+export function passPostgres({ near, far, database, guard, deal }: Passage): void {
   const prepared = new Map<string, string>();
   const portals = new Map<string, string>();
   let [isStarted, isCopying, key] = [false, false, ''];
@@ -83,16 +112,21 @@ export function passPostgres({ near, far, database, deal }: Passage): void {
   let batch: Buffer[] = [];
   let executed: string | undefined;
   let awaited: Awaited | undefined;
-  let queue: Promise<unknown> = Promise.resolve();
-  const inTurn = (work: () => unknown) => {
-    queue = queue.then(() => far.destroyed || work()).catch(() => near.destroy());
+  /** The data of a COPY that the program has sent before the server asked for it. */
+  const early = new Set<Buffer>();
+  let needsData = false;
+  const relay = new Relay(near, far, () => needsData && early.size === 0);
+  const sendData = (message: Buffer) => {
+    early.delete(message);
+    needsData &&= typeOf(message) === 'd';
+    relay.toServer(message);
   };
   const exchange = (messages: readonly Buffer[], heard = HEARD.all) =>
     new Promise<string>((done) => {
       holding.delete(key);
       if (far.destroyed) return done('the connection had closed');
       awaited = { heard, last: messages.at(-1) === FLUSH ? EXECUTED : READY, said: 'done', done };
-      far.write(Buffer.concat(messages));
+      relay.toServer(Buffer.concat(messages));
     });
   far.on('close', () => {
     holding.delete(key);
@@ -101,17 +135,17 @@ export function passPostgres({ near, far, database, deal }: Passage): void {
 
   onMessages(far, typedSize, (message) => {
     const type = typeOf(message);
-    if (awaited?.heard.test(type) !== false) writeSoon(near, message);
+    if ('GE'.includes(type)) needsData = type === 'G';
+    if (type === 'G') for (const data of early) if (needsData) sendData(data);
+    if (type === 'E') guard?.failed(fieldIn(message, 'C'), fieldIn(message, 'M'));
+    if (awaited?.heard.test(type) !== false) relay.toProgram(type === 'R' ? withoutBinding(message) : message);
     if (type === 'K') key = message.toString('hex', 5);
     if (type === 'G') isCopying = true;
     if (type === 'E') isSkipping = true;
     if (type === 'Z') [block, isSkipping] = [message[5] === 0x49 ? 'none' : 'explicit', false];
     if (awaited === undefined) return;
     if (type === 'C') awaited.said = textsIn(message)[0] ?? '';
-    if (type === 'E')
-      awaited.said = `error ${textsIn(message)
-        .find((field) => field.startsWith('C'))
-        ?.slice(1)}`;
+    if (type === 'E') awaited.said = `error ${fieldIn(message, 'C')}`;
     if (!awaited.last.includes(type)) return;
     awaited.done(awaited.said);
     [awaited, isCopying] = [undefined, false];
@@ -121,8 +155,8 @@ export function passPostgres({ near, far, database, deal }: Passage): void {
     const code = message.length < 8 ? 0 : message.readInt32BE(4);
     if (ASKS_FOR_ENCRYPTION.includes(code)) return void near.write('N');
     isStarted = true;
-    if (code === CANCEL) void cancelInOrder(far, message);
-    else far.write(startupFor(database, message));
+    if (code === CANCEL) relay.inTurn(0, () => cancelInOrder(far, message));
+    else far.write(startupFor(database, message, guard));
   };
   /** The commit comes with the Sync. A Query has none, so it is put into a block. */
   const sendHeld = async (messages: readonly Buffer[], beforeCommit: () => Promise<void>) => {
@@ -141,7 +175,8 @@ export function passPostgres({ near, far, database, deal }: Passage): void {
         return carryOut([...messages.slice(0, -1), FLUSH], text).then(() => carryOut([SYNC], undefined));
       text = 'commit of the pipeline';
     }
-    if (text === undefined || isSkipping) return isFlushed ? far.write(Buffer.concat(messages)) : exchange(messages);
+    if (text === undefined || isSkipping)
+      return isFlushed ? relay.toServer(Buffer.concat(messages)) : exchange(messages);
     const statement = text;
     if (!far.destroyed) holding.add(key);
     return deal({
@@ -162,16 +197,22 @@ export function passPostgres({ near, far, database, deal }: Passage): void {
   const endBatch = (last: Buffer) => {
     const [messages, text] = [[...batch, last], executed];
     [batch, executed] = [[], undefined];
-    inTurn(() => carryOut(messages, text));
+    const bytes = messages.reduce((sum, { length }) => sum + length, 0);
+    relay.inTurn(bytes, () => carryOut(messages, text));
   };
 
   const sizeOf = (bytes: Buffer) =>
     isStarted ? typedSize(bytes) : bytes.length < 4 ? undefined : bytes.readInt32BE(0);
-  onMessages(near, sizeOf, (message) => {
-    if (!isStarted) return begin(message);
-    const type = typeOf(message);
-    /** The data of a COPY belongs to the statement that is open. A client may send it before the server has asked. */
-    if ('dcf'.includes(type) || (type === 'S' && isCopying && awaited?.last === READY)) return void far.write(message);
+  onMessages(near, sizeOf, (sent) => {
+    if (!isStarted) return begin(sent);
+    const [type, message] = [typeOf(sent), guarded(sent, guard)];
+    /** The data of a COPY belongs to the statement that is open. */
+    if (type === 'S' && isCopying && awaited?.last === READY) return relay.toServer(message);
+    if ('dcf'.includes(type)) {
+      if (needsData) return sendData(message);
+      early.add(message);
+      return relay.inTurn(0, () => early.has(message) && sendData(message));
+    }
     if (executed !== undefined && 'PBEQF'.includes(type)) endBatch(FLUSH);
     const [first = '', second = ''] = 'QPBE'.includes(type) ? textsIn(message) : [];
     if (type === 'P') prepared.set(first, second);
@@ -179,6 +220,6 @@ export function passPostgres({ near, far, database, deal }: Passage): void {
     if (type === 'E' || type === 'Q') executed = type === 'Q' ? first : (portals.get(first) ?? first);
     if ('PBDEC'.includes(type)) batch.push(message);
     else if ('SHQF'.includes(type)) endBatch(type === 'S' ? SYNC : type === 'H' ? FLUSH : message);
-    else inTurn(() => far.write(message));
+    else relay.inTurn(message.length, () => relay.toServer(message));
   });
 }

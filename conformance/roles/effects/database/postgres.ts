@@ -1,9 +1,10 @@
 /** PostgreSQL, from version 13. */
 import { readdirSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname, extname, join } from 'node:path';
 import { attempt } from '../../../process/launch/tree.ts';
-import type { Engine } from './engine.ts';
-import { passPostgres } from './postgres-wire.ts';
+import type { Engine, Link } from './engine.ts';
+import { askForTls, passPostgres } from './postgres-wire.ts';
+import { START_MS } from './premises.ts';
 
 const DEBIAN = '/usr/lib/postgresql';
 const PORT = 5432;
@@ -20,6 +21,34 @@ const SETTINGS = [
 const TABLES = `select format('%I.%I', nspname, relname) as name from pg_class join pg_namespace n on n.oid = relnamespace
   where relkind = 'r' and nspname !~ '^(pg_|information_schema$)' order by 1`;
 
+/** The statements that repeat the settings which `where` selects, for what the expression `target` names. No literal can hold a list. */
+const settings = (target: string, where: string): string => `
+  select case when name ~ '^(search_path|temp_tablespaces|.*_preload_libraries)$'
+    then format('select set_config(%L, %L, true); alter %s set %1$I from current', name, value, ${target})
+    else format('alter %s set %I to %L', ${target}, name, value) end as sql
+  from pg_db_role_setting, unnest(setconfig) setting, split_part(setting, '=', 1) name, substr(setting, length(name) + 2) value
+  where ${where}`;
+
+/** The queries for the statements that make a copy. A template hands on only what is inside it. */
+function copying(template: string, name: string): readonly string[] {
+  const row = `(select * from pg_database where datname = '${template}') d`;
+  const role = `case when setrole <> 0 then format('role %s in ', setrole::regrole) end`;
+  return [
+    `select unnest(array[
+      format('create database ${name} template ${template} owner %s connection limit %s', datdba::regrole, datconnlimit),
+      'comment on database ${name} is ' || quote_literal(shobj_description(oid, 'pg_database')),
+      case when datacl is not null then format('revoke all on database ${name} from public, %s', datdba::regrole) end
+    ]) as sql from ${row}`,
+    `select format('grant %s on database ${name} to %s %s', privilege_type, coalesce(nullif(grantee, 0)::regrole::text, 'public'),
+      case when is_grantable then 'with grant option' end) as sql from ${row}, aclexplode(datacl)`,
+    settings(`concat(${role}, 'database ${name}')`, `setdatabase = (select oid from ${row})`),
+  ];
+}
+
+async function runEach(admin: Link, query: string): Promise<void> {
+  for (const { sql } of await admin.rows(query)) if (sql !== null) await admin.rows(String(sql));
+}
+
 export const POSTGRES: Engine = {
   scheme: 'postgresql',
   port: PORT,
@@ -33,19 +62,35 @@ export const POSTGRES: Engine = {
     const access = ['--username=postgres', '--auth=scram-sha-256', `--pwfile=${secret}`];
     await run('initdb', ['-D', data, ...access, '--no-sync', '--encoding=UTF8', '--locale=C']);
     const server = start('postgres', ['-D', data, '-k', folder, ...SETTINGS.flatMap((each) => ['-c', each])]);
-    return { server, account: { address: { path: join(folder, `.s.PGSQL.${PORT}`) }, user: 'postgres', password } };
+    return { server, account: { address: { path: POSTGRES.socketAt(folder, PORT) }, user: 'postgres', password } };
   },
   stopSignal: 'SIGQUIT',
-  async connect({ address, user, password }, database = 'postgres') {
+  async connect({ address, user, password, tls }, database = 'postgres') {
     const { default: pg } = await import('pg');
-    const where = 'path' in address ? { host: dirname(address.path), port: PORT } : address;
-    const client = new pg.Client({ ...where, user, password, database, ssl: false, connectionTimeoutMillis: 30_000 });
+    const where =
+      'path' in address ? { host: dirname(address.path), port: Number(extname(address.path).slice(1)) } : address;
+    const login = { user, password, database, ssl: tls !== undefined && { ...tls } };
+    const client = new pg.Client({ ...where, ...login, connectionTimeoutMillis: START_MS });
     await client.on('error', () => {}).connect();
     /** Several statements in one text give several results. */
     return { rows: async (sql) => [await client.query(sql)].flat().at(-1)?.rows ?? [], close: () => client.end() };
   },
+  socketAt: (folder, port) => join(folder, `.s.PGSQL.${port}`),
+  askForTls,
+  databases: 'select datname as name from pg_database',
+  logins: 'select rolname as name from pg_roles',
+  claim: (prefix) => `set application_name = ${prefix}`,
+  claims: (prefix) => `select from pg_stat_activity
+    where application_name = '${prefix}' or (datname like '${prefix}%' and usename is not null)`,
+  async addLogin(admin, { user, password }) {
+    await admin.rows(`create role ${user} login password '${password}'; grant ${user} to current_user`);
+    await runEach(admin, settings(`'role ${user}'`, 'setdatabase = 0 and pg_get_userbyid(setrole) = session_user'));
+  },
+  dropLogin: async (admin, user) => void (await admin.rows(`drop role if exists ${user}`)),
+  denials: ['42501'],
+  creation: (name, owner) => `create database ${name} owner ${owner ?? 'default'}`,
   async copy(admin, template, name) {
-    await admin.rows(`create database ${name} template ${template}`);
+    for (const query of copying(template, name)) await runEach(admin, query);
   },
   async checksums(link) {
     const tables = (await link.rows(TABLES)).map(({ name }) => String(name));

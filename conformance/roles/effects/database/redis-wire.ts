@@ -3,7 +3,7 @@
  * one command. A transaction is one statement at its EXEC, since nothing of it happens before.
  */
 import type { Socket } from 'node:net';
-import { onMessages, writeSoon } from './engine.ts';
+import { onMessages, Relay } from './relay.ts';
 
 /** A command and its arguments. The command is in capitals. */
 export type Words = readonly string[];
@@ -25,33 +25,35 @@ export interface RedisPassage {
   arrived(words: Words): void;
 }
 
-/** Where the value that begins at `start` ends; undefined if that has not come yet. Its strings are added to `texts`. */
-function endOf(bytes: Buffer, start: number, texts?: string[]): number | undefined {
-  let at = start;
-  for (let open = 1; open > 0; open--) {
-    const lineEnd = bytes.indexOf('\n', at);
-    if (lineEnd < 0) return undefined;
-    const [type, count] = [String.fromCharCode(bytes[at] ?? 0), Number(bytes.toString('latin1', at + 1, lineEnd))];
-    at = lineEnd + 1;
-    if (!(count >= 0)) continue;
-    if ('*~>'.includes(type)) open += count;
-    if ('%|'.includes(type)) open += 2 * count + Number(type === '|');
-    if (!'$=!'.includes(type)) continue;
-    texts?.push(bytes.toString('latin1', at, at + count));
-    at += count + 2;
-  }
-  return at;
+const typeOf = (part: Buffer): string => String.fromCharCode(part[0] ?? 0);
+const countIn = (part: Buffer): number => Number(part.toString('latin1', 1, part.indexOf(0x0a)));
+
+function sizeOfPart(bytes: Buffer): number | undefined {
+  const line = bytes.indexOf(0x0a) + 1;
+  if (line === 0) return undefined;
+  return '$=!'.includes(typeOf(bytes)) && countIn(bytes) >= 0 ? line + countIn(bytes) + 2 : line;
+}
+
+/** Calls `take` with each part of a value as it comes: a line, or a string with its length. */
+export function onParts(socket: Socket, take: (part: Buffer, isLast: boolean) => void): void {
+  let open = 0;
+  onMessages(socket, sizeOfPart, (part) => {
+    const type = typeOf(part);
+    open = Math.max(0, open - 1);
+    if ('*~>'.includes(type) && countIn(part) > 0) open += countIn(part);
+    if ('%|'.includes(type) && countIn(part) >= 0) open += 2 * countIn(part) + Number(type === '|');
+    take(part, open === 0);
+  });
 }
 
 /** A command is an array of strings, or a plain line. */
-export function wordsIn(message: Buffer): Words {
-  const words: string[] = [];
-  if (message[0] === 0x2a) endOf(message, 0, words);
-  else words.push(...message.toString('latin1').trim().split(/\s+/));
-  return [words[0]?.toUpperCase() ?? '', ...words.slice(1)];
+export function wordsIn([head = Buffer.alloc(0), ...strings]: readonly Buffer[]): Words {
+  const [command = '', ...rest] =
+    typeOf(head) === '*'
+      ? strings.map((part) => part.toString('latin1', part.indexOf(0x0a) + 1, part.length - 2))
+      : head.toString('latin1').trim().split(/\s+/);
+  return [command.toUpperCase(), ...rest];
 }
-
-export const sizeOf = (bytes: Buffer): number | undefined => endOf(bytes, 0);
 
 export const encoded = (words: Words): Buffer =>
   Buffer.from(`*${words.length}\r\n${words.map((word) => `$${word.length}\r\n${word}\r\n`).join('')}`, 'latin1');
@@ -59,25 +61,30 @@ export const encoded = (words: Words): Buffer =>
 const SUBSCRIBES = /^[PS]?(UN)?SUBSCRIBE$/;
 /** After these, answers and commands do not come in pairs. */
 const STREAMS = /^(MONITOR|CLIENT REPLY)\b/i;
+/** Such a command must not take an item for a program that has left. */
+const BLOCKS = /^(B[LRZ]|XREAD|WAIT)/;
 
 export function passRedis({ near, far, deal, arrived }: RedisPassage): void {
   let [isResp3, isPlain] = [false, false];
   let queued: Words[] | undefined;
   let awaited: { readonly isHeard: boolean; done(line: string): void } | undefined;
-  let queue: Promise<unknown> = Promise.resolve();
+  let [mayBlock, firstLine, parts] = [false, '', [] as Buffer[]];
+  const relay = new Relay(near, far, () => mayBlock && awaited !== undefined);
   const exchange = (bytes: Buffer, isHeard: boolean) =>
     new Promise<string>((done) => {
       if (far.destroyed) return done('');
       awaited = { isHeard, done };
-      far.write(bytes);
+      relay.toServer(bytes);
     });
   far.on('close', () => awaited?.done(''));
 
-  onMessages(far, sizeOf, (message) => {
-    const isPush = message[0] === 0x3e;
-    if (isPush || awaited?.isHeard !== false) writeSoon(near, message);
-    if (isPush) return;
-    awaited?.done(message.toString('latin1', 0, message.indexOf('\r')));
+  onParts(far, (part, isLast) => {
+    const line = firstLine || part.toString('latin1', 0, part.indexOf('\r'));
+    const isPush = line.startsWith('>');
+    firstLine = isLast ? '' : line;
+    if (isPush || awaited?.isHeard !== false) relay.toProgram(part);
+    if (isPush || !isLast) return;
+    awaited?.done(line);
     awaited = undefined;
   });
 
@@ -85,7 +92,8 @@ export function passRedis({ near, far, deal, arrived }: RedisPassage): void {
     const [command = '', argument] = words;
     /** In RESP3 a subscription is answered by pushes, and the connection still takes other commands. */
     isPlain ||= (SUBSCRIBES.test(command) && !isResp3) || STREAMS.test(`${command} ${argument}`);
-    if (isPlain || command === '' || SUBSCRIBES.test(command)) return void far.write(message);
+    if (isPlain || command === '' || SUBSCRIBES.test(command)) return relay.toServer(message);
+    mayBlock = queued === undefined && BLOCKS.test(command);
     if (command === 'MULTI') queued ??= [];
     queued?.push(words);
     const commands = queued ?? [words];
@@ -99,9 +107,12 @@ export function passRedis({ near, far, deal, arrived }: RedisPassage): void {
         ask: (own) => exchange(encoded(own), false),
       });
   };
-  onMessages(near, sizeOf, (message) => {
-    const words = wordsIn(message);
+  onParts(near, (part, isLast) => {
+    parts.push(part);
+    if (!isLast) return;
+    const [message, words] = [Buffer.concat(parts), wordsIn(parts)];
+    parts = [];
     arrived(words);
-    queue = queue.then(() => (far.destroyed ? undefined : carryOut(message, words))).catch(() => near.destroy());
+    relay.inTurn(message.length, () => carryOut(message, words));
   });
 }

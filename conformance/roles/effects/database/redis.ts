@@ -38,6 +38,7 @@ export class Redis extends Store {
   }
 
   async restore(): Promise<boolean> {
+    await this.drained();
     this.holders.clear();
     return (await this.kept) === true && this.carriesOut(['DEBUG', 'RELOAD', 'NOSAVE']);
   }
@@ -62,7 +63,8 @@ export class Redis extends Store {
         'harness',
         `Redis, which must be of version 7 or later, did not start: ${lastWords(server)}`,
       );
-    const port = await this.listen(site, { path: this.path }, (near, far) => {
+    const port = await this.listen(site, { path: this.path }, async (near, far) => {
+      await this.drained(near);
       const arrived = (words: Words) => {
         if (this.busy.has(near) && kindOfCommands([words]) !== 'upkeep') this.busy.set(near, true);
       };

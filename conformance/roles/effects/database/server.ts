@@ -8,6 +8,8 @@ import type { Account, Engine, Link } from './engine.ts';
 import { MYSQL } from './mysql.ts';
 import { POSTGRES } from './postgres.ts';
 import { lastWords, premisesIn, START_MS } from './premises.ts';
+import { serverIn } from './server-url.ts';
+import { prefixOf, Tenancy } from './tenancy.ts';
 
 const ENGINES: Readonly<Record<DatabaseKind, Engine>> = { postgres: POSTGRES, mysql: MYSQL };
 
@@ -21,13 +23,16 @@ const failure = (what: string, error: unknown): CouldNotRun =>
 export class DatabaseServer {
   readonly engine: Engine;
   readonly written: WrittenDatabase;
+  /** Undefined on a server of the harness, which has nothing to guard. */
+  readonly tenancy: Tenancy | undefined;
   private readonly parent: string;
-  private readonly prefix = `finality_${randomBytes(6).toString('hex')}`;
+  private readonly prefix = prefixOf(randomBytes(6).toString('hex'));
   private readonly made = new Set<string>();
   private readonly processes: Process[] = [];
   private copies = 0;
   private opened: Promise<{ readonly account: Account; readonly admin: Link }> | undefined;
-  private template: Promise<string> | undefined;
+  /** By `lacksRights` at the time when each was begun. */
+  private readonly templates = new Map<boolean, Promise<string>>();
   private turn: Promise<unknown> = Promise.resolve();
 
   /** `parent`: the folder of the search, whose janitor also ends the server. */
@@ -35,6 +40,18 @@ export class DatabaseServer {
     this.written = written;
     this.parent = parent;
     this.engine = ENGINES[written.kind];
+    this.tenancy = written.server === undefined ? undefined : new Tenancy(this.engine, written.kind, this.prefix);
+  }
+
+  /** Once this turns true, what was begun before has to be done again. */
+  get lacksRights(): boolean {
+    return this.tenancy?.lacksRights === true;
+  }
+
+  /** What the program and the queries of the file log in with. */
+  async login(): Promise<Account> {
+    const account = await this.account();
+    return this.tenancy?.login ?? account;
   }
 
   async account(): Promise<Account> {
@@ -46,13 +63,17 @@ export class DatabaseServer {
 
   /** Makes a database, and returns its name. The first call has the template filled by `seed`. */
   async copy(seed: (template: string) => Promise<void>): Promise<string> {
-    const account = await this.account();
-    this.template ??= this.make((admin, name) => admin.rows(`create database ${name}`)).then(async (name) => {
+    await this.account();
+    const { engine, tenancy, templates, lacksRights } = this;
+    const seeded = async () => {
+      const name = await this.make((admin, each) => admin.rows(engine.creation(each, tenancy?.login?.user)));
       await seed(name).catch((error: unknown) => Promise.reject(failure('the setup of the database was ended', error)));
       return name;
-    });
-    const template = await this.template;
-    return this.make((admin, name) => this.engine.copy(admin, template, name, account));
+    };
+    const making = templates.get(lacksRights) ?? seeded();
+    templates.set(lacksRights, making);
+    const template = await making;
+    return this.make(async (admin, name) => engine.copy(admin, template, name, await this.login()));
   }
 
   /** What cannot be dropped costs no verdict. */
@@ -62,6 +83,8 @@ export class DatabaseServer {
 
   async close(): Promise<void> {
     if (this.processes.length === 0) for (const name of [...this.made]) await this.drop(name);
+    if (this.tenancy && this.opened)
+      await this.inTurn((admin) => this.engine.dropLogin(admin, this.prefix)).catch(() => {});
     for (const each of this.processes.filter(({ exit }) => exit === undefined)) {
       each.signal(this.engine.stopSignal);
       await within(each.exited, STOP_MS);
@@ -77,7 +100,7 @@ export class DatabaseServer {
   }
 
   private async make(create: (admin: Link, name: string) => Promise<unknown>): Promise<string> {
-    const name = `${this.prefix}_${this.copies++}`;
+    const name = `${this.prefix}_${++this.copies}`;
     this.made.add(name);
     await this.inTurn((admin) => create(admin, name)).catch((error: unknown) =>
       Promise.reject(failure('no database could be made', error)),
@@ -86,15 +109,19 @@ export class DatabaseServer {
   }
 
   private async open(): Promise<{ readonly account: Account; readonly admin: Link }> {
-    const { engine, written } = this;
+    const { engine, written, tenancy } = this;
     if (written.server !== undefined) {
       const variable = written.server.slice('env:'.length);
-      const text = process.env[variable] ?? '';
-      if (!URL.canParse(text)) throw new CouldNotRun('adapter', `${variable} has no URL of a database server`);
-      const { hostname, port, username, password, pathname } = new URL(text);
-      const address = { host: hostname.replace(/^\[|\]$/g, ''), port: Number(port || engine.port) };
-      const account = { address, user: decodeURIComponent(username), password: decodeURIComponent(password) };
-      return { account, admin: await engine.connect(account, decodeURIComponent(pathname.slice(1)) || undefined) };
+      const { accounts, database, unused } = serverIn(variable, engine);
+      if (unused.length > 0)
+        tenancy?.warnings.add(`these parameters of ${variable} had no effect: ${unused.join(', ')}`);
+      for (const account of accounts) {
+        const connecting = engine.connect(account, database);
+        const admin = await (account === accounts.at(-1) ? connecting : connecting.catch(() => undefined));
+        if (admin === undefined) continue;
+        await tenancy?.begin(admin, account).catch((error) => admin.close().then(() => Promise.reject(error)));
+        return { account, admin };
+      }
     }
     const { server, account } = await engine.start(premisesIn(this.parent, engine.folders(), this.processes));
     let admin: Link | undefined;

@@ -4,7 +4,7 @@ import type { DatabaseKind } from '../file/flow-schema.ts';
 
 const MAX_NAME = 72;
 /** A quoted name, a comment, or a value. The two dialects quote differently. */
-const TOKEN: Readonly<Record<DatabaseKind, RegExp>> = {
+export const TOKEN: Readonly<Record<DatabaseKind, RegExp>> = {
   postgres:
     /("[^"]*")|--.*|\/\*[\s\S]*?\*\/|(\bE'[^'\\]*(?:(?:''|\\[\s\S])[^'\\]*)*'|(?:'[^']*')+|\$\d+|\$(\w*)\$[\s\S]*?\$\3\$|\b\d+(?:\.\d+)?\b)/gi,
   mysql:

@@ -1,5 +1,6 @@
 /** What a database and Redis have in common: a port of the harness, which records each statement and gives it the fault that is due. */
 import { type AddressInfo, connect, type Server, type Socket } from 'node:net';
+import { CouldNotRun } from '../../../process/could-not-run.ts';
 import type { FaultName } from '../../../search/faults.ts';
 import type { Point } from '../../../search/tree.ts';
 import type { STORES } from '../file/flow-schema.ts';
@@ -26,6 +27,7 @@ export interface Host {
   mayBePoll(call: string): void;
   faultAt<Name extends FaultName>(call: string, faults: readonly Name[]): Name | undefined;
   record(event: Event): void;
+  refuse(error: CouldNotRun): void;
   disturbed(ms: number): void;
   kill(): Promise<void>;
 }
@@ -47,7 +49,8 @@ export abstract class Store {
   protected readonly parts = new Map<string, unknown>();
   /** Statements get only the faults that can make a difference. */
   private readonly isPruned: boolean;
-  private readonly sockets = new Set<Socket>();
+  /** The socket to the server for each socket to the program. */
+  private readonly sockets = new Map<Socket, Socket>();
   private opening: Promise<void> | undefined;
   private listener: Server | undefined;
 
@@ -88,23 +91,39 @@ export abstract class Store {
   }
 
   /** Returns the port. `near` leads to the program, and `far` to the server. */
-  protected async listen(site: Site, address: Account['address'], pass: (near: Socket, far: Socket) => void) {
+  protected async listen(site: Site, address: Account['address'], pass: (near: Socket, far: Socket) => Promise<void>) {
     this.listener = (await site.network.listen(0)).unref().on('connection', (near) => {
       const far = connect(address);
+      near.allowHalfOpen = true;
+      this.sockets.set(near, far);
       for (const socket of [near, far]) {
-        this.sockets.add(socket);
         socket.setNoDelay().on('error', () => {});
-        socket.on('close', () => this.sockets.delete(socket));
+        socket.on('close', () => near.destroyed && far.destroyed && this.sockets.delete(near));
       }
-      near.on('close', () => far.destroy());
-      far.on('close', () => near.destroySoon());
-      pass(near, far);
+      const fail = (error: unknown) => {
+        if (near.readable) this.unreachable(error);
+        this.hangUp([near]);
+      };
+      far.once('error', fail).once('connect', () => pass(near, far.off('error', fail)).catch(fail));
     });
     return (this.listener.address() as AddressInfo).port;
   }
 
-  protected hangUp(): void {
-    for (const socket of this.sockets) socket.destroy();
+  /** The program is not to blame for what follows. */
+  protected unreachable(error: unknown): void {
+    this.host?.refuse(new CouldNotRun('harness', `the ${this.member} cannot be reached: ${Object(error).message}`));
+  }
+
+  /** Waits until the server has dealt with all that came on connections which the program has closed, of those `before` one. */
+  protected async drained(before?: Socket): Promise<void> {
+    for (const [near, far] of [...this.sockets]) {
+      if (near === before) return;
+      if (!near.readable && !far.destroyed) await new Promise((done) => far.once('close', done));
+    }
+  }
+
+  protected hangUp(all: Iterable<Socket> = this.sockets.keys()): void {
+    for (const near of all) this.sockets.get(near.destroy())?.destroy();
   }
 
   /** Returns its event, unless it is not recorded. `named` is called only for one that is. */
@@ -142,7 +161,7 @@ export abstract class Store {
     const said = await statement.send(fault === null, isHeld ? () => host.meet(commit.call, commit.label) : undefined);
     event.reply = fault === null ? said : `${member === 'redis' ? 'Redis' : 'the database'} had answered ${said}`;
     if (fault === 'kill-after' && host.life === life) await host.kill();
-    if (fault !== null) near.destroy();
+    if (fault !== null) this.hangUp([near]);
     return event;
   }
 }

@@ -182,7 +182,8 @@ export class Stage implements Host {
   readonly scrubbed = (text: string): string =>
     text
       .replaceAll(this.deployment.dir, '{dir}')
-      .replace(/finality_[\da-f]{12}_\d+/g, '{database.name}')
+      .replace(/finality_[\da-f]{20}_\d+/g, '{database.name}')
+      .replace(/finality_[\da-f]{20}/g, '{database.user}')
       .replaceAll(`_${this.nonce}`, '')
       .replaceAll(this.nonce, '1')
       .replace(/(?<=127\.0\.0\.1:)\d+/g, 'PORT');

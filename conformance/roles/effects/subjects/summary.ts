@@ -90,6 +90,12 @@ export function summaryOf(
       ? ['writes after the last answer got no faults: they get them only beside a "worker" or a change at a provider']
       : []),
   ];
+  const oddities = [
+    ...warnings,
+    ...spared,
+    ...found.filter(isExcused).map(() => UNKNOWABLE),
+    ...(unanswered === undefined ? [] : [unread]),
+  ];
   const isLate = callsIn(stage.events).some(({ fault }) => fault === 'late');
   return {
     points: stage.injector.points.map((point, index) => ({
@@ -113,17 +119,9 @@ export function summaryOf(
       .slice(0, 16),
     harms,
     blame: problem?.fault ?? null,
-    warnings:
-      harms.length > 0
-        ? []
-        : [
-            ...new Set([
-              ...warnings,
-              ...spared,
-              ...found.filter(isExcused).map(() => UNKNOWABLE),
-              ...(unanswered === undefined ? [] : [unread]),
-            ]),
-          ].map(stage.scrubbed),
+    warnings: [...new Set([...(stage.database?.warnings ?? []), ...(harms.length > 0 ? [] : oddities)])].map(
+      stage.scrubbed,
+    ),
     story: harms.length > 0 ? [...storyOf(shown, stage.scrubbed)] : [],
     orders,
   };

@@ -1,0 +1,105 @@
+/**
+ * The harness as a guest on the user's server. The program gets a login that has rights on the copies alone. Where that cannot be had
+ * or is not enough, it gets the user's login, and the text of each statement is checked.
+ */
+import { createHash, randomBytes } from 'node:crypto';
+import type { DatabaseKind } from '../file/flow-schema.ts';
+import type { Account, Engine, Guard, Link } from './engine.ts';
+import { trespassIn } from './trespass.ts';
+
+/** It ends with a checksum, so no name that somebody else has chosen is taken for one of the harness. */
+export const prefixOf = (random: string): string =>
+  `finality_${random}${createHash('sha256').update(`finality ${random}`).digest('hex').slice(0, 8)}`;
+
+const namesBy = async (link: Link, sql: string): Promise<string[]> =>
+  (await link.rows(sql)).map(({ name }) => String(name));
+
+export class Tenancy {
+  readonly warnings = new Set<string>();
+  /** The harness's login was denied something, so what was set up or played with it is void. */
+  lacksRights = false;
+  /** The harness's login, for as long as the program is given it. */
+  login: Account | undefined;
+  private readonly engine: Engine;
+  private readonly kind: DatabaseKind;
+  private readonly prefix: string;
+  private others: readonly string[] = [];
+  /** Those of the others that every login may change, as MariaDB's `test`. */
+  private open: readonly string[] = [];
+
+  constructor(engine: Engine, kind: DatabaseKind, prefix: string) {
+    [this.engine, this.kind, this.prefix] = [engine, kind, prefix];
+  }
+
+  async begin(admin: Link, account: Account): Promise<void> {
+    const { engine, prefix } = this;
+    await admin.rows(engine.claim(prefix));
+    this.others = await namesBy(admin, engine.databases);
+    await this.removeLeftovers(admin);
+    /** With every class of character that a server's policy may ask for. */
+    const login = { ...account, user: prefix, password: `${randomBytes(16).toString('hex')}-Zz9` };
+    const trial = `${prefix}_0`;
+    try {
+      await engine.addLogin(admin, login);
+      await admin.rows(engine.creation(trial, prefix));
+      const link = await engine.connect(login, trial);
+      const seen = await namesBy(link, engine.databases).finally(() => link.close());
+      this.open = this.kind === 'mysql' ? seen.filter((name) => name !== trial) : [];
+      this.login = login;
+    } catch (error) {
+      this.weaken(`the harness could not have a login of its own (${Object(error).message})`);
+    }
+    await engine.drop(admin, trial).catch(() => {});
+  }
+
+  /** For one connection to `database`. `refused` is told of each statement that reaches further. */
+  guard(database: string, refused: (why: string) => void): Guard {
+    let [isOwn, latest] = [false, ''];
+    const refuse = (reached: string) => {
+      const why = `a statement was refused, since it reaches ${reached}`;
+      refused(`${why}: leave that out, or name the copy, which is {database.name}`);
+      return why;
+    };
+    return {
+      loggedIn: (user) => {
+        isOwn = user === this.prefix;
+        if (!isOwn && this.login !== undefined) this.weaken('a connection did not log in as {database.user}');
+      },
+      refusalOf: (text) => {
+        latest = text;
+        if (isOwn && !this.open.some((name) => text.includes(name))) return undefined;
+        const reached = trespassIn(text, this.kind, database, isOwn ? this.open : this.others);
+        return reached && refuse(reached);
+      },
+      failed: (code, message) => {
+        if (!isOwn || !this.engine.denials.includes(code)) return;
+        /** The server knows the name also if the statement has computed it. */
+        const [, named = database] =
+          /(?:database ['"]?|(?:table|routine) [`'](?=[^.]+\.))([^'"`.]+)/.exec(message) ?? [];
+        const reached =
+          named === database ? trespassIn(latest, this.kind, database, this.others) : `the database ${named}`;
+        if (reached !== undefined) return void refuse(reached);
+        if (!this.lacksRights) this.weaken(`rights on the copy were not enough (${message})`);
+        this.lacksRights = true;
+      },
+    };
+  }
+
+  private weaken(why: string): void {
+    this.login = undefined;
+    this.warnings.add(
+      `the guard of your other databases was weaker, since ${why}. The program had your rights, and only statements that name another database were refused`,
+    );
+  }
+
+  /** A search claims its prefix before it makes anything, and the server ends the claim with the connection. */
+  private async removeLeftovers(admin: Link): Promise<void> {
+    const { engine, others } = this;
+    const logins = await namesBy(admin, engine.logins).catch(() => []);
+    for (const [turn, name] of [...others, ...logins].entries()) {
+      const [, prefix, random = ''] = /^(finality_([\da-f]{12})[\da-f]{8})(_\d+)?$/.exec(name) ?? [];
+      if (prefix !== prefixOf(random) || (await admin.rows(engine.claims(prefix))).length > 0) continue;
+      await (turn < others.length ? engine.drop(admin, name) : engine.dropLogin(admin, name)).catch(() => {});
+    }
+  }
+}
