@@ -3,8 +3,7 @@
  * reports are kept as artifacts and shown on pages of a CI system, which hides secrets only in its own log.
  */
 import { decoded } from '../model/lenient.ts';
-
-const HIDDEN = '***';
+import { HEADER_OPTION, HIDDEN, patternOf, SHORT, secretsOfHeader } from '../model/secret-forms.ts';
 
 /** `PWD` is the working directory, and `pass` a verdict: only with something before them are they passwords. */
 const NAME =
@@ -47,11 +46,6 @@ const ABOUT_A_SECRET = /_(?:ur[il]|endpoint|host|file|path|dir|sock|header|field
 const RANDOM = /^(?![./~])(?=.*\d)(?=.*[A-Za-z])(?:\S*[A-Za-z\d+=]{20}\S*|[\dA-Fa-f]{8}-[\dA-Fa-f-]{27})$/;
 /** A variable that is set before a command. */
 const ASSIGNMENT = /(?<=^|[\s:])([A-Z_][A-Z\d_]*)=(?:"([^"]*)"|'([^']*)'|([^\s"';&|$]+))/g;
-/** A header in a command, as curl takes it. */
-const HEADER_OPTION = /(?<=\s(?:-H|--header)[\s=]*(["']))[\w-]+:.*?(?=\1)/g;
-
-/** A shorter value is part of many unrelated words, so it is hidden only as a word of its own. */
-const SHORT = 6;
 
 /** Members that hold the harness's own words. A secret that equals one, such as `failed`, must not change a result. */
 const OWN_WORDS = new Set(
@@ -165,15 +159,6 @@ const secretsOfLogin = ({ user, password }: Login): readonly string[] => [
   btoaOf(`${decoded(user)}:${decoded(password)}`),
 ];
 
-/** The value, the token after its scheme, each part of a list such as a cookie, and the login behind `Basic`. */
-function secretsOfHeader(line: string): readonly string[] {
-  const value = line.replace(/^[\w-]+:/, '').trim();
-  const token = value.replace(/^[A-Za-z][\w-]*\s+/, '');
-  const parts = token.split(/[;,]\s*/).map((part) => part.replace(/^[\w.-]+=(?=[^=])/, '').replace(/^"(.*)"$/, '$1'));
-  const login = /^basic\s/i.test(value) ? Buffer.from(token, 'base64').toString() : '';
-  return [value, token, ...parts, login, login.slice(login.indexOf(':') + 1)];
-}
-
 /** What the patterns would hide, as it may stand alone in an error message. Logins are found by `loginsIn`. */
 const secretsIn = (text: string): readonly string[] =>
   PATTERNS.slice(1).flatMap((pattern) =>
@@ -198,42 +183,6 @@ function isSecret(name: string, value: string): boolean {
 function formsOf(value: string): readonly string[] {
   const parts = value.split(/[\s,"]+|\\n/).filter((part) => part.length >= 16 && !part.includes('://'));
   return [value, ...parts, ...(value.length < SHORT ? [] : [btoaOf(value), btoaOf(`${value}:`)])];
-}
-
-function patternOf(secret: string): RegExp {
-  const body = (text: string): string => [...text].map(spellingsOf).join('');
-  if (secret.length < SHORT)
-    return new RegExp(`(?<=^|[^\\w.-]|%[\\dA-Fa-f]{2}|\\\\[nrt]|\\s-p)${body(secret)}(?![\\w-]|\\.\\w)`, 'g');
-  /** A password such as `postgres` is also the scheme, the user and the database of a URL, which must stay. */
-  if (/^[a-z]{1,10}$/.test(secret)) return new RegExp(`(?<!/)${body(secret)}(?![a-z:]*://)`, 'g');
-  /** A message that is cut off may end within a token. */
-  const start = /^[\w+=.~-]{12}(?=[\w+/=.~-]{8,}$)/.exec(secret)?.[0];
-  return new RegExp(start === undefined ? body(secret) : `${body(start)}[\\w+/=.~%\\\\-]*`, 'g');
-}
-
-const ENTITIES: Readonly<Record<string, string>> = {
-  '&': '&amp;',
-  '<': '&lt;',
-  '>': '&gt;',
-  '"': '&quot;',
-  ' ': '\\+',
-};
-
-/** One character as it is, or as URLs, JSON (also nested), HTML and shells escape it. */
-function spellingsOf(character: string): string {
-  if (/[A-Za-z\d]/.test(character)) return character;
-  const hex = (value: number, width: number): string => value.toString(16).padStart(width, '0');
-  const eitherCase = (digits: string): string => digits.replace(/[a-f]/g, (each) => `[${each}${each.toUpperCase()}]`);
-  const units = character.split('').map((unit) => hex(unit.charCodeAt(0), 4));
-  const point = character.codePointAt(0) ?? 0;
-  const spellings = [
-    `\\\\{0,3}${units.map((unit) => `\\u${unit}`).join('')}`,
-    [...Buffer.from(character)].map((byte) => `%(?:25)?${eitherCase(hex(byte, 2))}`).join(''),
-    units.map((unit) => `\\\\{1,4}u${eitherCase(unit)}`).join(''),
-    `&#(?:0*${point}|x${eitherCase(hex(point, 2))});`,
-    ENTITIES[character] ?? (character === "'" ? `'\\\\''` : []),
-  ];
-  return `(?:${spellings.flat().join('|')})`;
 }
 
 const btoaOf = (text: string): string => Buffer.from(text).toString('base64').replace(/=+$/, '');

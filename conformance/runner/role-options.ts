@@ -12,6 +12,7 @@ const FLAGS = {
   order: '--order',
   headers: '--header',
   cardKey: '--card-key',
+  allowOrigin: '--allow-origin',
 } as const;
 type Option = keyof typeof FLAGS;
 

@@ -12,6 +12,7 @@ const VALUED = [
   'failoverCmd',
   'order',
   'cardKey',
+  'allowOrigin',
 ] as const;
 
 export type TargetOptions = { readonly [name in (typeof VALUED)[number]]?: string } & {

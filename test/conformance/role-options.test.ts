@@ -11,6 +11,7 @@ test.each([
   ['probe', ['log', 'builtin:reference'], ['sink', 'stdio:sink']],
   ['order', ['sink', URL], ['agent', URL]],
   ['headers', ['saga', URL], ['agent', URL]],
+  ['allowOrigin', ['agent', 'builtin:reference'], ['agent', URL]],
   ['cardKey', ['agent', 'builtin:reference'], ['agent', URL]],
   ['standby', ['saga', URL], ['log', 'rediss://127.0.0.1']],
   ['failover', ['log', 'stdio:log'], ['log', 'postgres:postgres://127.0.0.1']],

@@ -3,6 +3,10 @@
 export const shellWord = (text: string): string =>
   /^[\w:./@=-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`;
 
+/** Begins the names of the variables that hold the values of a command. They are assigned before it. */
+export const VALUE = 'finality_value_';
+const ASSIGNED = new RegExp(`^(${VALUE}\\d+=('[^']*'|\\\\'|[^';\\\\])*; )+`);
+
 const QUOTED = /\\.|'[^']*'|"(?:\\.|[^"\\])*"/gs;
 const REDIRECTION = /\d*[<>]&[\d-]|&>>?/g;
 
@@ -12,6 +16,8 @@ const REDIRECTION = /\d*[<>]&[\d-]|&>>?/g;
  * the end.
  */
 export function asOneProcess(command: string): string {
+  const [values] = ASSIGNED.exec(command) ?? [];
+  if (values !== undefined) return values + asOneProcess(command.slice(values.length));
   if (/[;&|\n]/.test(command.trim().replace(QUOTED, '').replace(REDIRECTION, ''))) return command;
   if (/^\s*exec\s/.test(command)) return command;
   return /^\s*[a-z_]\w*=/i.test(command) ? `exec env ${command}` : `exec ${command}`;

@@ -60,6 +60,8 @@ export interface Service {
   readonly headers: Readonly<Record<string, string>>;
   /** What it is told to do, in words; absent without --order. */
   readonly order?: string;
+  /** Where its card may send requests, besides the origin of `url`. */
+  readonly origins?: readonly string[];
   /** What delegators verify its card with; absent without --card-key. */
   readonly cardKey?: KeyObject;
   /** A command that looks at the real system behind it, unless the run names another. */

@@ -25,9 +25,19 @@ export function agentTarget(
       return refused('--header', 'it is no header', `write it as 'Authorization: Bearer …'`);
     headers[header] = value;
   }
+  const allowed = commands.allowOrigin?.split(/\s*,\s*/) ?? [];
+  const bad = allowed.find((each) => !/^https?:\/\//.test(each) || !URL.canParse(each));
+  if (bad !== undefined) return refused('--allow-origin', `"${bad}" is no origin`, 'write it as https://HOST:PORT');
+  const origins = allowed.map((each) => new URL(each).origin);
   const { order } = commands;
   const key = commands.cardKey === undefined ? undefined : readCardKey(commands.cardKey);
   if (key?.ok === false) return key;
-  const service = { url: name, headers, ...(key && { cardKey: key.value }), ...(order === undefined ? {} : { order }) };
+  const service = {
+    url: name,
+    headers,
+    origins,
+    ...(key && { cardKey: key.value }),
+    ...(order === undefined ? {} : { order }),
+  };
   return parsed(serviceTarget(name, service, new CommandedServer(at, commands, null)));
 }

@@ -17,6 +17,7 @@ import { type Check, type Identity, Trial, type TrialOptions } from '../../trial
 import { A2aClient, type SeenTask } from './a2a-client.ts';
 import { type Card, cardUrl, readCard } from './card.ts';
 import { CALL_MS, type EFFECTS_PROBE, type SeenEffect } from './effects-probe.ts';
+import { allowedUrl } from './origin.ts';
 import type { Shared } from './shared.ts';
 import { Story } from './story.ts';
 
@@ -146,7 +147,8 @@ export class AgentTrial extends Trial {
     const card = await this.document(this.cardAt).catch((error: unknown) => {
       throw new CouldNotRun('target', `no card can be read: ${reasonOf(error)}`);
     });
-    this.read = readCard(card);
+    const { address, ...rest } = readCard(card);
+    this.read = { ...rest, address: { ...address, url: allowedUrl(address.url, this.service) } };
     return this.read;
   }
 

@@ -12,6 +12,7 @@ import { PROBE_METHODS } from '../../contract/probe-methods.ts';
 import { type Algorithm, agreedAlgorithm, NAMED_KEYS } from '../../played/keys.ts';
 import { sleep, wallTime } from '../../process/clock.ts';
 import { CouldNotRun } from '../../process/could-not-run.ts';
+import { filledCommand } from '../../process/launch/filled-command.ts';
 import { killStrays } from '../../process/launch/process.ts';
 import { asOneProcess, shellWord } from '../../process/launch/shell.ts';
 import { ProbeProcess } from '../../process/probe-process.ts';
@@ -268,7 +269,7 @@ export class Deployment {
     const { dataDir } = this.member(name).options;
     const command = asOneProcess(filled(probe, { data: dataDir, ...(await this.linked(probe)) }));
     if (this.isOver) throw new CannotStart('the run is over');
-    const inFolder = `cd ${shellWord(this.folder)} && ${command}`;
+    const inFolder = `cd ${shellWord(this.folder)} || exit 126; ${command}`;
     const patienceMs = Math.max(this.options.patienceMs, this.file.limits.startMs);
     const reader = await ProbeProcess.start(PROBE_METHODS, inFolder, dataDir, patienceMs);
     this.probes.push(reader);
@@ -312,4 +313,4 @@ function forCaller(answer: Answer, written: unknown): Answer {
 }
 
 const filled = (command: string, values: Members): string =>
-  withBuiltin(command.replace(PLACEHOLDER, (_, name: string) => shellWord(String(values[name]))));
+  filledCommand(withBuiltin(command), PLACEHOLDER, (name) => values[name]);

@@ -1,23 +1,39 @@
 /** Commands of Redis: how they are framed on the wire, and their names and kinds as fault points. */
+import { Socket } from 'node:net';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { answerOf, kindOfCommands, shapeOfCommand } from '../../../conformance/roles/effects/database/commands.ts';
-import { encoded, sizeOf, wordsIn } from '../../../conformance/roles/effects/database/redis-wire.ts';
+import { encoded, onParts, wordsIn } from '../../../conformance/roles/effects/database/redis-wire.ts';
+
+/** The parts of each whole message in these pieces. */
+function messagesIn(...pieces: readonly Buffer[]): readonly Buffer[][] {
+  const [socket, messages] = [new Socket(), [[]] as Buffer[][]];
+  onParts(socket, (part, isLast) => {
+    messages.at(-1)?.push(part);
+    if (isLast) messages.push([]);
+  });
+  for (const piece of pieces) socket.emit('data', piece);
+  return messages.slice(0, -1);
+}
 
 it('a command is read back as it was written, and no part of it is taken for a whole one', () => {
   const word = fc.uint8Array({ maxLength: 20 }).map((bytes) => Buffer.from(bytes).toString('latin1'));
   const law = fc.property(fc.array(fc.oneof(word, fc.constant('\r\n*1\r\n'))), fc.nat(), (words, cut) => {
     const bytes = encoded(['SET', ...words]);
-    expect(wordsIn(bytes)).toEqual(['SET', ...words]);
-    expect(sizeOf(Buffer.concat([bytes, bytes]))).toBe(bytes.length);
-    expect(sizeOf(bytes.subarray(0, cut % bytes.length)) ?? Infinity).toBeGreaterThan(cut % bytes.length);
+    const [head, tail] = [bytes.subarray(0, cut % bytes.length), bytes.subarray(cut % bytes.length)];
+    expect(messagesIn(head, Buffer.concat([tail, bytes])).map(wordsIn)).toEqual(Array(2).fill(['SET', ...words]));
+    expect(messagesIn(head)).toEqual([]);
   });
   fc.assert(law, { seed: 1 });
 });
 
 it.each(['_', '$-1', '*-1', ':3', '*0', '%1\r\n+a\r\n~2\r\n#t\r\n,1.5', '|1\r\n+a\r\n:1\r\n=5\r\ntxt:a', 'GET 7'])(
   '%j is one message',
-  (text) => expect(sizeOf(Buffer.from(`${text}\r\n+OK\r\n`))).toBe(text.length + 2),
+  (text) =>
+    expect(messagesIn(Buffer.from(`${text}\r\n+OK\r\n`)).map((parts) => parts.join(''))).toEqual([
+      `${text}\r\n`,
+      '+OK\r\n',
+    ]),
 );
 
 it.each([
@@ -30,7 +46,7 @@ it.each([
   ['brpop jobs 0', 'BRPOP jobs', 'upkeep'],
   ['bitop and a b', 'BITOP and', 'write'],
 ])('%s is named %s, and is a %s', (line, name, kind) => {
-  const words = wordsIn(Buffer.from(line));
+  const words = wordsIn([Buffer.from(line)]);
   expect([shapeOfCommand(words, (text) => text), kindOfCommands([words])]).toEqual([name, kind]);
 });
 

@@ -3,7 +3,7 @@ import type { Socket } from 'node:net';
 import { PassThrough } from 'node:stream';
 import { fc, test } from '@fast-check/vitest';
 import { expect, it } from 'vitest';
-import { onMessages } from '../../../conformance/roles/effects/database/engine.ts';
+import { onMessages } from '../../../conformance/roles/effects/database/relay.ts';
 import {
   faultsAt,
   isCompound,

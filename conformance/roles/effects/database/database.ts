@@ -136,6 +136,8 @@ export class Database extends Store {
     );
     const use = async (name: string) => {
       const { user, password } = await server.login();
+      /** A password such as `postgres` is the user's, and is hidden with the URL that has it. */
+      if (!/^[a-z]*$/.test(password)) host.deployment.credentials.add(password);
       const who = [user, password]
         .filter((part) => part !== '')
         .map(encodeURIComponent)

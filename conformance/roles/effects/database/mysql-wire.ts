@@ -1,7 +1,7 @@
 /**
  * Passes a connection in the protocol of MySQL through. A statement is a query, or the execution of a prepared one. The first
  * packet of its answer says that it is carried out, and the rest of the answer needs no reading. If it may have several
- * results, a ping shows when the last is through, and whether a transaction is open then.
+ * results, they are followed to the last, which says whether a transaction is open then.
  */
 import type { Socket } from 'node:net';
 import type { Passage } from './engine.ts';
@@ -9,18 +9,18 @@ import { nextBytes, onMessages, Relay } from './relay.ts';
 
 const [QUIT, INIT_DB, QUERY, PREPARE, EXECUTE, LONG_DATA, CLOSE] = [0x01, 0x02, 0x03, 0x16, 0x17, 0x18, 0x19];
 /** MariaDB executes a batch by a command of its own. */
-const [PING, RESET, EXECUTE_BATCH] = [0x0e, 0x1f, 0xfa];
+const [RESET, EXECUTE_BATCH] = [0x1f, 0xfa];
 const CHANGE_USER = 0x11;
 const UNANSWERED = [QUIT, LONG_DATA, CLOSE];
-const [OK, SEND_FILE, ERROR] = [0x00, 0xfb, 0xff];
-const [IN_TRANSACTION, AUTOCOMMIT, MORE_RESULTS] = [1, 2, 8];
+const [OK, SEND_FILE, END, ERROR] = [0x00, 0xfb, 0xfe, 0xff];
+const [IN_TRANSACTION, AUTOCOMMIT, MORE_RESULTS, HAS_CURSOR] = [1, 2, 8, 64];
 const [WITH_DATABASE, WITH_TLS] = [0x08, 0x0800];
 /** Capabilities that would hide the statements: compression and TLS; and zstd and query attributes. */
 const [HIDING_LOW, HIDING_HIGH] = [0x0020 | WITH_TLS, 0x0400 | 0x0800];
 const MAX_BODY = 0xffffff;
 /** The id by which a client of MariaDB executes the statement that it has just prepared. */
 const LATEST = 0xffffffff;
-const DEADLOCK = 1213;
+const [DEADLOCK, PROGRESS] = [1213, 0xffff];
 /** These commit the transaction that is open. */
 const COMMITS = /^\s*(set\b[^;]*\bautocommit\s*=\s*(1|on|true)\b|begin\s*;?$|start transaction|(un)?lock tables?\b)/i;
 
@@ -89,13 +89,19 @@ export function passMysql({ near, far, database, guard, deal }: Passage): void {
   /** Until the login is through, the server has counted one packet more than the program: the request for TLS. */
   let isShifted = isTls;
   let [isSendingFile, hasAsked] = [false, false];
-  let isPinging = false;
-  let awaited: ((first: Buffer | undefined) => void) | undefined;
+  let awaited: ((message: Buffer | undefined) => void) | undefined;
   const relay = new Relay(near, far);
-  const exchange = (bytes: Buffer) =>
+  /** Resolves with the first packet of the answer, once one has come that `isLast`. */
+  const exchange = (bytes: Buffer, isLast = (_: Buffer) => true) =>
     new Promise<Buffer | undefined>((done) => {
       if (far.destroyed) return done(undefined);
-      awaited = done;
+      let first: Buffer | undefined;
+      awaited = (message) => {
+        if (message?.[3] === 1) first ??= message;
+        if (message !== undefined && (first === undefined || !isLast(message))) return;
+        awaited = undefined;
+        done(first);
+      };
       relay.toServer(bytes);
     });
   far.on('close', () => awaited?.(undefined));
@@ -107,28 +113,37 @@ export function passMysql({ near, far, database, guard, deal }: Passage): void {
     }
     if (message[4] === ERROR && message[7] === 0x23 && hasAsked)
       guard?.failed(String(message.readUInt16LE(5)), message.toString('utf8', 13));
-    /** The numbers of packets begin anew after 255, so a row may have the 1 too. */
-    const isFirst = message[3] === 1 && (!isPinging || (message[4] === OK && message.length === 11));
-    if (!isMuted && !(isPinging && isFirst)) relay.toProgram(isGreeted ? message : withoutHiding(message));
+    if (!isMuted) relay.toProgram(isGreeted ? message : withoutHiding(message));
     isGreeted = true;
-    if (!isFirst) return;
     awaited?.(message);
-    awaited = undefined;
   });
 
+  /** Takes the packets of an answer, notes the status, and says when no more need be awaited. */
+  const following = (mayHaveSeveral: boolean) => {
+    let part: 'head' | 'columns' | 'rows' = 'head';
+    let wasFull = false;
+    return (message: Buffer): boolean => {
+      /** A full packet and the next are pieces of one row. An end in the old form follows both the columns and the rows. */
+      const [isFull, isOldEnd] = [message.length - 4 === MAX_BODY, message.length === 9];
+      const type = wasFull || isFull ? undefined : message[4];
+      wasFull = isFull;
+      if (type === ERROR && message.readUInt16LE(5) === DEADLOCK) status &= ~IN_TRANSACTION;
+      if (type === ERROR) return message.readUInt16LE(5) !== PROGRESS;
+      if (part === 'head' && type !== OK) {
+        [part, isSendingFile] = ['columns', type === SEND_FILE];
+        return isSendingFile || !mayHaveSeveral;
+      }
+      if (part !== 'head' && type !== END) return false;
+      status = isOldEnd ? message.readUInt16LE(7) : statusIn(message);
+      part = part === 'columns' && isOldEnd && (status & HAS_CURSOR) === 0 ? 'rows' : 'head';
+      return part === 'head' && (status & MORE_RESULTS) === 0;
+    };
+  };
   const send = async (bytes: Buffer, isHeard: boolean, text = ''): Promise<string> => {
     isMuted = !isHeard;
-    const first = await exchange(bytes);
+    const first = await exchange(bytes, following(/;\s*\S|\bcall\b/i.test(text)));
     if (first === undefined) return 'the connection closed';
-    if (first[4] === ERROR && first.readUInt16LE(5) === DEADLOCK) status &= ~IN_TRANSACTION;
     if (first[4] === ERROR) return `error ${first.readUInt16LE(5)}`;
-    isSendingFile = first[4] === SEND_FILE;
-    if (first[4] === OK) status = statusIn(first);
-    if (first[4] === OK ? (status & MORE_RESULTS) !== 0 : first[4] !== SEND_FILE && /;\s*\S|\bcall\b/i.test(text)) {
-      isPinging = true;
-      const pong = await exchange(packet(0, [PING]));
-      [isPinging, status] = [false, pong === undefined ? status : statusIn(pong)];
-    }
     return first[4] === OK ? `OK${(first[5] ?? 0) < 251 ? ` ${first[5]}` : ''}` : 'rows';
   };
   const conflict = async () => {

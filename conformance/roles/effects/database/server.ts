@@ -51,7 +51,7 @@ export class DatabaseServer {
   /** What the program and the queries of the file log in with. */
   async login(): Promise<Account> {
     const account = await this.account();
-    return this.tenancy?.login ?? account;
+    return this.tenancy?.loginFor(account) ?? account;
   }
 
   async account(): Promise<Account> {
@@ -82,9 +82,7 @@ export class DatabaseServer {
   }
 
   async close(): Promise<void> {
-    if (this.processes.length === 0) for (const name of [...this.made]) await this.drop(name);
-    if (this.tenancy && this.opened)
-      await this.inTurn((admin) => this.engine.dropLogin(admin, this.prefix)).catch(() => {});
+    if (this.opened && this.tenancy) await this.inTurn(async (admin) => this.tenancy?.end(admin)).catch(() => {});
     for (const each of this.processes.filter(({ exit }) => exit === undefined)) {
       each.signal(this.engine.stopSignal);
       await within(each.exited, STOP_MS);

@@ -15,6 +15,7 @@ import { faultsAt, type Kind } from './statements.ts';
 export interface Host {
   readonly spec: Spec;
   readonly site: Site;
+  readonly deployment: { readonly credentials: { add(secret: string): void } };
   readonly lookups: Lookups;
   readonly root: { readonly points: readonly Point[] } | undefined;
   readonly life: number;
@@ -111,7 +112,7 @@ export abstract class Store {
 
   /** The program is not to blame for what follows. */
   protected unreachable(error: unknown): void {
-    this.host?.refuse(new CouldNotRun('harness', `the ${this.member} cannot be reached: ${Object(error).message}`));
+    this.host?.refuse(new CouldNotRun('adapter', `the ${this.member} cannot be reached: ${Object(error).message}`));
   }
 
   /** Waits until the server has dealt with all that came on connections which the program has closed, of those `before` one. */

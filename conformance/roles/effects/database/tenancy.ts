@@ -3,6 +3,7 @@
  * or is not enough, it gets the user's login, and the text of each statement is checked.
  */
 import { createHash, randomBytes } from 'node:crypto';
+import { CouldNotRun } from '../../../process/could-not-run.ts';
 import type { DatabaseKind } from '../file/flow-schema.ts';
 import type { Account, Engine, Guard, Link } from './engine.ts';
 import { trespassIn } from './trespass.ts';
@@ -20,6 +21,8 @@ export class Tenancy {
   lacksRights = false;
   /** The harness's login, for as long as the program is given it. */
   login: Account | undefined;
+  /** A database that a statement has tried to reach, although its text does not show that. */
+  private hiddenName: string | undefined;
   private readonly engine: Engine;
   private readonly kind: DatabaseKind;
   private readonly prefix: string;
@@ -52,6 +55,23 @@ export class Tenancy {
     await engine.drop(admin, trial).catch(() => {});
   }
 
+  /** In MySQL the program may have made further databases under the prefix. */
+  async end(admin: Link): Promise<void> {
+    const { engine, prefix } = this;
+    for (const name of await namesBy(admin, engine.databases))
+      if (new RegExp(`^${prefix}_\\w+$`).test(name)) await engine.drop(admin, name).catch(() => {});
+    await engine.dropLogin(admin, prefix);
+  }
+
+  /** The login of the harness, or else `users`. */
+  loginFor(users: Account): Account {
+    if (this.login !== undefined || this.hiddenName === undefined) return this.login ?? users;
+    throw new CouldNotRun(
+      'adapter',
+      `rights on the copy are not enough, and with yours a statement that computes its name would reach the database ${this.hiddenName}: remove that statement, or "server"`,
+    );
+  }
+
   /** For one connection to `database`. `refused` is told of each statement that reaches further. */
   guard(database: string, refused: (why: string) => void): Guard {
     let [isOwn, latest] = [false, ''];
@@ -76,9 +96,9 @@ export class Tenancy {
         /** The server knows the name also if the statement has computed it. */
         const [, named = database] =
           /(?:database ['"]?|(?:table|routine) [`'](?=[^.]+\.))([^'"`.]+)/.exec(message) ?? [];
-        const reached =
-          named === database ? trespassIn(latest, this.kind, database, this.others) : `the database ${named}`;
-        if (reached !== undefined) return void refuse(reached);
+        const shown = trespassIn(latest, this.kind, database, this.others);
+        if (shown === undefined && named !== database) this.hiddenName = named;
+        if (shown !== undefined || named !== database) return void refuse(shown ?? `the database ${named}`);
         if (!this.lacksRights) this.weaken(`rights on the copy were not enough (${message})`);
         this.lacksRights = true;
       },
@@ -97,7 +117,7 @@ export class Tenancy {
     const { engine, others } = this;
     const logins = await namesBy(admin, engine.logins).catch(() => []);
     for (const [turn, name] of [...others, ...logins].entries()) {
-      const [, prefix, random = ''] = /^(finality_([\da-f]{12})[\da-f]{8})(_\d+)?$/.exec(name) ?? [];
+      const [, prefix, random = ''] = /^(finality_([\da-f]{12})[\da-f]{8})(_\w+)?$/.exec(name) ?? [];
       if (prefix !== prefixOf(random) || (await admin.rows(engine.claims(prefix))).length > 0) continue;
       await (turn < others.length ? engine.drop(admin, name) : engine.dropLogin(admin, name)).catch(() => {});
     }

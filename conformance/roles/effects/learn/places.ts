@@ -4,9 +4,10 @@ import type { Answer } from '../subjects/client.ts';
 import { valueAt } from '../subjects/customer.ts';
 
 /** A text is found by the segment of a path before it, or else by what stands before it back to the last digit. */
-function patternsIn(whole: string, text: string): readonly string[] {
+function patternsIn(whole: string, text: string, secrets: readonly string[]): readonly string[] {
   return whole.split(text, 8).flatMap((before, index, parts) => {
-    const [tail, after] = [before.slice(-40), parts[index + 1]?.slice(0, 1).trim()];
+    const open = secrets.reduce((now, secret) => now.split(secret).at(-1) ?? '', before);
+    const [tail, after] = [open.slice(-40), parts[index + 1]?.slice(0, 1).trim()];
     const lead = (/\/[A-Za-z_-]+\/$/.exec(tail) ?? /[^\d\n<*{}]*$/.exec(tail))?.[0];
     return after === undefined ? [] : `${lead}*${after}`;
   });
@@ -15,10 +16,13 @@ function patternsIn(whole: string, text: string): readonly string[] {
 /** Every value of every later request is looked up here, so the answer is read only once. */
 export class Places {
   private readonly answer: Answer;
+  private readonly secrets: readonly string[];
   private readonly leaves = new Map<string, string[]>();
   private readonly headers: readonly (readonly [name: string, lines: string])[];
 
-  constructor(answer: Answer) {
+  /** No pattern has a part of the `secrets` in it. */
+  constructor(answer: Answer, secrets: readonly string[] = []) {
+    this.secrets = secrets;
     this.answer = answer;
     for (const [name, value] of leavesOf(answer.json))
       this.leaves.set(String(value), [
@@ -35,9 +39,10 @@ export class Places {
     const { answer } = this;
     const mayBePart = isTelling || /\d/.test(text);
     const inHeaders = (mayBePart ? this.headers : []).flatMap(([name, lines]) =>
-      patternsIn(lines, text).map((pattern) => `header:${name} ${pattern}`.replace(/ \*$/, '')),
+      patternsIn(lines, text, this.secrets).map((pattern) => `header:${name} ${pattern}`.replace(/ \*$/, '')),
     );
-    const inText = isTelling || (mayBePart && answer.json === undefined) ? patternsIn(answer.text, text) : [];
+    const inText =
+      isTelling || (mayBePart && answer.json === undefined) ? patternsIn(answer.text, text, this.secrets) : [];
     return [...(this.leaves.get(text) ?? []), ...inHeaders, ...inText.map((pattern) => `text:${pattern}`)].filter(
       (source) => String(valueAt(source, answer)) === text,
     );

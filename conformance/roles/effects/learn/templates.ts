@@ -10,6 +10,7 @@ import { isObject, jsonIn, pointedAt } from '../file/values.ts';
 import type { RawRequest } from '../provider/request.ts';
 import type { Answer } from '../subjects/client.ts';
 import { type Exchange, type Recording, someOf } from './exchange.ts';
+import { credentialsIn, isHarmless, isLogin, PASSWORD } from './logins.ts';
 import { Places } from './places.ts';
 import { freeName, LOGS_IN, lastWord, nounOf, REGISTERS, RETURNS } from './words.ts';
 
@@ -54,16 +55,15 @@ export type OwnNames = (typeof OWN_NAMES)[number];
 
 const ORDER = /^(order|cart|basket|ref|invoice|booking|payment|wallet|account|request|event|id)$|reference$/;
 const PERSON = /^(user|username|customer|login|identifier)$|e.?mail/;
-const PASSWORD = /pass(w|phrase|code|$)|pwd/i;
 const SECRET =
-  /token|secret|auth(?!or\b)|jwt|[cx]srf|nonce|session|credential|access|key$|otp|cv[cv]|security|iban|card.?n|^pin$/i;
+  /token|secret|auth(?!or\b)|jwt|[cx]srf|nonce|session|credential|access|key$|otp|cv[cv]|security|iban|card.?n|^pin.?(code|n)|^pin$/i;
 const SIGNATURE = /signature|hmac|digest|checksum|dpop|(^|[_-])(sig|mac)$/i;
 const DIGEST = /(^|[ =:])([\da-f]{40}|[\da-f]{64}|[\da-f]{128}|[\w+/]{43}=)$|signature=/i;
 const ID = /(^|[_.-])(id|code|number|slug|ref|reference)s?$|(Id|ID|Code|Number|Ref|Reference)s?$/;
 const UUID = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i;
 /** A long run of letters and digits, the number of a card, or a secret inside a URL or a text. */
 const HIDDEN =
-  /(?=[a-z]{0,19}\d)(?=\d{0,19}[a-z])[a-z\d]{20}|^(\d ?){15,19}$|eyJ[\w-]{8}|_(live|test)_|(token|secret|password|key)"?[=:]|:\/\/[^/]*@/i;
+  /(?=[a-z]{0,19}\d)(?=\d{0,19}[a-z])[a-z\d]{20}|^(\d[ -]?){15,19}$|eyJ[\w-]{8}|_(live|test)_|(token|secret|password|key)"?[=:]|:\/\/[^/]*@/i;
 /** The headers that a browser, a tracer or the harness's own client sets. */
 const AUTOMATIC =
   /^(:|sec-|accept-|content-(length|encoding)|if-(none|modified)|proxy-|x-(b3|forwarded|amzn-trace|datadog|request-id|correlation)|(host|connection|cookie|referer|user-agent|cache-control|pragma|priority|dnt|te|expect|keep-alive|transfer-encoding|upgrade-insecure-requests|traceparent|tracestate|sentry-trace|baggage|postman-token)$)/;
@@ -106,7 +106,7 @@ class Generalizer {
   private readonly values: Value[] = [];
   /** What the client has sent as it is. An answer that has it only echoes it. */
   private readonly literals = new Set<string>();
-  private readonly cookies: ReadonlySet<string>;
+  private readonly credentials: readonly string[];
   private readonly order: string | undefined;
   private readonly ownNames: OwnNames;
   private readonly server: NonNullable<EffectsFile['serve']>;
@@ -114,7 +114,14 @@ class Generalizer {
   /** The origins whose values each have a placeholder of their own. */
   private readonly apart: readonly string[];
   /** Of the request that is being turned. */
-  private now = { word: '', hasPassword: false, uses: new Set<Value>(), flaws: [] as string[], hasKey: false };
+  private now = {
+    word: '',
+    isLogin: false,
+    hasPassword: false,
+    uses: new Set<Value>(),
+    flaws: [] as string[],
+    hasKey: false,
+  };
 
   constructor(
     { exchanges, order }: Recording,
@@ -124,54 +131,51 @@ class Generalizer {
   ) {
     [this.order, this.ownNames, this.server, this.apart] = [order, own, serve, apart];
     this.named = Object.keys(actions);
-    this.cookies = new Set(
-      exchanges.flatMap(({ request }) => request.headers.cookie?.match(/(?<==)[^;]{6,}/g) ?? []).map(decoded),
-    );
+    this.credentials = credentialsIn(exchanges);
     const failed = exchanges.map((exchange) => this.add(exchange)).filter((word) => word !== undefined);
     if (failed.length > 0)
       this.notes.push(`left out (${failed.length}): writes that got no success: ${someOf(failed)}`);
   }
 
   /** Returns the word of a write that has failed. */
-  private add({ request, answer, isFirst, hasEffect = false }: Exchange): string | undefined {
+  private add(exchange: Exchange): string | undefined {
+    const { request, answer, isFirst, hasEffect = false } = exchange;
     const { method, url, headers } = request;
     const [path = '', search = ''] = url.split(/\?(.*)/s);
     const json = jsonIn(request.body.toString());
     const query = pointedAt(json, '/query');
     const field = typeof query === 'string' ? /^[^{]*\{\s*(?:\w+\s*:\s*)?(\w+)/.exec(query)?.[1] : undefined;
     const writes = field === undefined ? !/^(GET|HEAD|OPTIONS)$/.test(method) : /^\s*mutation\b/m.test(String(query));
-    const plain = path.split('/').filter((each) => !isTelling(each) && !this.values.some(({ text }) => text === each));
+    const taken = [...this.values.map(({ text }) => text), ...this.credentials];
+    const plain = path.split(/;[^/]*|\//).filter((each) => !isTelling(each) && !taken.includes(each));
     const word = field ?? wordOf(method, lastWord(plain.join('/').replace(/\.\w+$/, '')), json);
     const isNamed = writes && this.named.includes(word);
     const isWrite = writes || RETURNS.test(word);
     const hasErrors = field !== undefined && pointedAt(answer.json, '/errors/0') !== undefined;
     if ((answer.status ?? 500) >= 400 || answer.status === 307 || answer.status === 308 || hasErrors)
       return isWrite ? word : undefined;
-    this.now = {
-      word,
-      hasPassword: /passw|pwd/i.test(request.body.toString()),
-      uses: new Set(),
-      flaws: [],
-      hasKey: false,
-    };
+    const logsIn = isLogin(exchange, word, writes, this.credentials);
+    const hasPassword = /passw|pwd|\bpw\b/i.test(request.body.toString());
+    this.now = { word, isLogin: logsIn, hasPassword, uses: new Set(), flaws: [], hasKey: false };
     const encoded = (value: unknown) =>
       String(value).replace(/\{[\w.-]+\}|[^\w@:,]/gu, (part) => (/^\{./.test(part) ? part : encodeURIComponent(part)));
-    const segments = path.split('/').map((each, index, all) => {
-      const template = /^(v\d+|oauth2)$/.test(each) ? each : this.scalar(decoded(each), `/${all[index - 1]}`);
+    const segments = path.split(/(\/|;[\w.-]+=)/).map((each, index, all) => {
+      const name = all[index - 1] === '/' ? `/${all[index - 2]}` : String(all[index - 1]).slice(1, -1);
+      const template = index % 2 === 1 || /^(v\d+|oauth2)$/.test(each) ? each : this.scalar(decoded(each), name);
       return template === decoded(each) ? each : encoded(template);
     });
     const pairs = [...new URLSearchParams(search)].map(
       ([name, value]) => `${encoded(name)}=${encoded(this.scalar(value, name))}`,
     );
-    const call = `${method} ${segments.join('/')}${pairs.length === 0 ? '' : `?${pairs.join('&')}`}`;
+    const call = `${method} ${segments.join('')}${pairs.length === 0 ? '' : `?${pairs.join('&')}`}`;
     const written = {
       call,
       ...(field === undefined ? this.payloadOf(request, json) : this.graphqlOf(String(query), json)),
       ...this.headersOf(request),
     };
-    const isLogin = LOGS_IN.test(word) && this.all.some((each) => isDeepStrictEqual(each.written, written));
+    const isAgain = LOGS_IN.test(word) && this.all.some((each) => isDeepStrictEqual(each.written, written));
     const isNew =
-      isFirst === true || isLogin || (headers.cookie === undefined && answer.headers?.['set-cookie'] !== undefined);
+      isFirst === true || isAgain || (headers.cookie === undefined && answer.headers?.['set-cookie'] !== undefined);
     const session = (this.all.at(-1)?.session ?? 0) + Number(isNew);
     this.all.push({
       ...this.now,
@@ -180,7 +184,7 @@ class Generalizer {
       isNamed,
       hasEffect,
       answer,
-      places: new Places(answer),
+      places: new Places(answer, this.credentials),
       session,
       gives: [],
     });
@@ -201,9 +205,13 @@ class Generalizer {
   private graphqlOf(query: string, json: unknown): Template['written'] {
     const variables = this.tree(pointedAt(json, '/variables') ?? undefined, '');
     const spaced = query.replace(/\{(\w+)\}/g, '{ $1 }');
+    let field = '';
     const text = spaced.replace(
-      /(\w+)(\s*:\s*"?)((?<=")(?:\\.|[^"\\])*|\d+\b)/g,
-      (_, name: string, colon: string, value: string) => `${name}${colon}${this.scalar(value, name)}`,
+      /(\w+)\s*:|("{3}|")((?:\\.|[^\\])*?)\2|(?<=:\s*)\d+\b/g,
+      (whole, name, quote = '', value = whole) => {
+        field = name ?? field;
+        return name === undefined ? `${quote}${this.scalar(value, field)}${quote}` : whole;
+      },
     );
     return text === spaced
       ? { graphql: query, body: variables }
@@ -232,7 +240,7 @@ class Generalizer {
   /** What looks like an id here, and is from no answer, may be a key. If it differs between requests, the client has computed it. */
   private headerOf(name: string, value: string): string {
     const [, scheme = '', rest = ''] = /^((?:Bearer|Basic|Token) )?(.*)$/is.exec(value) ?? [];
-    const plain = String(this.scalar(rest, name));
+    const plain = String(this.scalar(rest, name, this.now.isLogin && !/version|agent|requested-with/.test(name)));
     const template =
       plain === rest && isTelling(rest) && !/version|agent/.test(name) ? this.use(this.secret(rest, name)) : plain;
     const before = this.all.findLast(({ written }) => written.headers?.[name])?.written.headers?.[name];
@@ -254,11 +262,11 @@ class Generalizer {
 
   private tree(value: unknown, path: string): unknown {
     if (Array.isArray(value)) return value.map((each) => this.tree(each, path));
-    if (typeof value === 'string' || typeof value === 'number')
-      return this.scalar(
-        value,
-        path.replace(/.*[.[](?=\w)|\]$/g, '').replace(/^number$/, path.includes('card') ? 'card_number' : 'number'),
-      );
+    if (typeof value === 'string' || typeof value === 'number') {
+      const names = path.split(/[.[\]]+/).filter(Boolean);
+      const field = names.findLast((name) => PASSWORD.test(name)) ?? names.at(-1) ?? '';
+      return this.scalar(value, field === 'number' && path.includes('card') ? 'card_number' : field);
+    }
     if (!isObject(value)) return value;
     const members = Object.entries(value).map(
       ([name, each]) => [name, `${path}.${name}`.replace(/^\./, ''), each] as const,
@@ -271,7 +279,7 @@ class Generalizer {
   }
 
   /** The `field` of a segment of the path is a slash and the segment before it. */
-  private scalar(value: string | number, field: string): string | number {
+  private scalar(value: string | number, field: string, isOfLogin = this.now.isLogin): string | number {
     const text = String(value);
     if (text === '') return text;
     const isName = field.startsWith('/') || ID.test(field) || ORDER.test(nounOf(field));
@@ -288,7 +296,10 @@ class Generalizer {
     const rest = parts.reduce((now, each) => now.replaceAll(each.text, () => this.use(each)), text);
     if (SIGNATURE.test(field)) this.now.flaws.push(`its ${field} looks like a signature`);
     const isNamed = !field.startsWith('/') && [SECRET, PASSWORD, SIGNATURE].some((words) => words.test(field));
-    if (isNamed || HIDDEN.test(rest.replace(/[\w"]*[=:]\{/g, '')) || this.cookies.has(text))
+    const isCredential =
+      (isOfLogin && !field.startsWith('/') && !isHarmless(field, text)) ||
+      this.credentials.some((each) => rest.includes(each));
+    if (isNamed || isCredential || HIDDEN.test(rest.replace(/[\w"]*[=:]\{/g, '')))
       return this.use(this.secret(text, field));
     this.literals.add(text);
     return parts.length === 0 ? value : rest;

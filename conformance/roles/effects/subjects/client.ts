@@ -138,6 +138,8 @@ export class HttpPort {
       ...(filled(Object.fromEntries(fixed), stage.values) as object),
       ...headers,
     };
+    const { credentials } = stage.deployment;
+    credentials.addRequest(path, all, stage.spec.key);
     return () => {
       const sent = request({
         method,
@@ -158,6 +160,7 @@ export class HttpPort {
           });
           response.on('error', () => resolve(silence));
           const { statusCode: status = null, headers: got } = response;
+          credentials.addCookies(got['set-cookie']);
           response.on('end', () => resolve({ status, headers: got, location: got.location, text, json: jsonIn(text) }));
         });
       });

@@ -8,6 +8,7 @@ import type { RawRequest } from '../provider/request.ts';
 import { removeFolder } from '../sandbox/janitor.ts';
 import type { Program } from '../sandbox/program.ts';
 import type { Site } from '../sandbox/site.ts';
+import { Credentials } from './credentials.ts';
 
 export class Deployment {
   readonly site: Site;
@@ -15,6 +16,7 @@ export class Deployment {
   readonly database: Database | undefined;
   /** Redis and the database, if the file has them. The setup of the database may need both. */
   readonly stores: readonly Store[];
+  readonly credentials = new Credentials();
   readonly programs: Program[] = [];
   /** The latest start of the program under test. */
   victim: Program | undefined;

@@ -1,9 +1,9 @@
 /** How a command of the file is started: with its placeholders filled, in its folder, and led to the harness. */
 import { resolve } from 'node:path';
+import { filledCommand } from '../../../process/launch/filled-command.ts';
 import type { Launch } from '../../../process/launch/process.ts';
-import { shellWord } from '../../../process/launch/shell.ts';
 import type { Spec } from '../file/spec.ts';
-import { filledText, type Values } from '../file/values.ts';
+import { filledText, PLACEHOLDER, type Values } from '../file/values.ts';
 import { environmentOf } from '../sandbox/environment.ts';
 import { announceTag } from '../sandbox/janitor.ts';
 import type { Deployment } from './deployment.ts';
@@ -27,9 +27,9 @@ export function launchOf(setting: Setting, command: string, own: Variables, valu
     name,
     filledText(text, valuesOf(text)),
   ]);
-  const word = (name: string) => (values(name) === undefined ? undefined : shellWord(String(values(name))));
+  setting.deployment.credentials.addCommand(filledText(command, values));
   return {
-    command: filledText(command, word),
+    command: filledCommand(command, PLACEHOLDER, values),
     cwd: resolve(here, filledText(spec.cwd ?? '.', setting.values)),
     env: environmentOf(spec, site, here, dir, Object.fromEntries(variables)),
     dataDir: dir,

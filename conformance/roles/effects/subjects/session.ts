@@ -177,13 +177,10 @@ export class Session {
         ? []
         : [[name, filledText(text, values).replace(/[^\t -~\x80-\xff]/gu, encodeURIComponent)]],
     );
-    return {
-      route,
-      values,
-      key,
-      headers: Object.fromEntries(headers),
-      payload: variation.payload ?? payloadOf(route, values),
-    };
+    const payload = variation.payload ?? payloadOf(route, values);
+    const kept = keptNamesOf(this.stage.spec).map((name) => ({ [name]: values(name) }));
+    this.stage.deployment.credentials.addFields([payload, kept]);
+    return { route, values, key, headers: Object.fromEntries(headers), payload };
   }
 
   /** The names in a part of the file that some answer gives, and that this customer has not got. */

@@ -115,6 +115,7 @@ export class Stage implements Host {
       request: (service, raw, response) => {
         watcher?.request(service, raw, this.order);
         deployment.notice(raw);
+        deployment.credentials.addCall(raw);
         this.provider.receive(service, raw, response);
       },
       unknownHost: (name) => {

@@ -53,6 +53,8 @@ export function summaryOf(
     sparedFrom = Infinity,
   }: Judged,
 ): Run {
+  const hidden = stage.deployment.credentials.hiding();
+  const scrubbed = (text: string) => stage.scrubbed(hidden(text));
   const [unanswered] = stage.provider.unknownReads;
   const names = stage.lookups.all;
   const unread = `the program read ${unanswered}: add it as "read" or "list" of an effect, or to the "routes" of the service`;
@@ -67,9 +69,9 @@ export function summaryOf(
     .filter((harm, index, all) => all.findIndex((other) => labelOf(other) === labelOf(harm)) === index)
     .sort((a, b) => RULES.indexOf(a.rule) - RULES.indexOf(b.rule))
     .map((harm) => {
-      const facts = Object.entries(harm.reason.facts).map(([name, fact]) => [name, stage.scrubbed(String(fact))]);
+      const facts = Object.entries(harm.reason.facts).map(([name, fact]) => [name, scrubbed(String(fact))]);
       const reason = { ...harm.reason, facts: Object.fromEntries(facts) };
-      return { ...harm, harm: stage.scrubbed(harm.harm), cause: stage.scrubbed(harm.cause), reason };
+      return { ...harm, harm: scrubbed(harm.harm), cause: scrubbed(harm.cause), reason };
     });
   const broken = harms.map(labelOf);
   const tries = stage.events.map((event) => [
@@ -110,8 +112,8 @@ export function summaryOf(
     hasBackground: callsIn(stage.events).some(({ phase }) => phase === 'background'),
     answers: stage.isFaultless ? usualAnswersIn(stage.events) : [],
     tables: stage.schedule.length === 0 ? Object.fromEntries(stage.database?.tables ?? []) : {},
-    names: { ...names, missed: names.missed.map((miss) => ({ ...miss, text: stage.scrubbed(miss.text) })) },
-    unjudged: problem === undefined ? null : stage.scrubbed(problem.message),
+    names: { ...names, missed: names.missed.map((miss) => ({ ...miss, text: scrubbed(miss.text) })) },
+    unjudged: problem === undefined ? null : scrubbed(problem.message),
     ending,
     history: createHash('sha256')
       .update(JSON.stringify([tries, ending, isLate]))
@@ -119,10 +121,8 @@ export function summaryOf(
       .slice(0, 16),
     harms,
     blame: problem?.fault ?? null,
-    warnings: [...new Set([...(stage.database?.warnings ?? []), ...(harms.length > 0 ? [] : oddities)])].map(
-      stage.scrubbed,
-    ),
-    story: harms.length > 0 ? [...storyOf(shown, stage.scrubbed)] : [],
+    warnings: [...new Set([...(stage.database?.warnings ?? []), ...(harms.length > 0 ? [] : oddities)])].map(scrubbed),
+    story: harms.length > 0 ? [...storyOf(shown, scrubbed)] : [],
     orders,
   };
 }

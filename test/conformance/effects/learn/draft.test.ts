@@ -290,3 +290,53 @@ it.each([
   const call = { to: 'psp', text: '{"pspReference":"p1","status":"received"}' } as CallEvent;
   expect(relayedSigns(json, [call], [{ name: 'psp', preset: 'adyen', effects: [] }])).toEqual(signs);
 });
+
+describe('secrets by origin', () => {
+  const pay = entry('POST /pay', { headers: { Authorization: 'Bearer Canary-token' } });
+  const draftOf = async (...entries: readonly object[]) => {
+    const draft = await learnt(har(...entries));
+    expect(draft).toHaveProperty('actions.pay');
+    expect(JSON.stringify(draft)).not.toMatch(/Canary|4111/i);
+    return draft;
+  };
+
+  it('a login keeps only its user, however its other values are named and nested', async () => {
+    const credentials = [{ type: 'password', value: 'Canary-d' }];
+    const body = {
+      user: 'ann',
+      pw: 'Canary-a',
+      pass1: 'Canary-b',
+      password: { first: 'Canary-c' },
+      credentials,
+      pinCode: 4111,
+    };
+    const draft = await draftOf(entry('POST /login?hint=Canary', { body, headers: { 'X-Word': 'Canary!' } }), pay);
+    expect(draft).toHaveProperty('given.0.body', expect.objectContaining({ user: 'ann', pw: '{env.CLIENT_PW}' }));
+  });
+
+  it.each<[string, Parts]>([
+    ['a new cookie', { got: { 'Set-Cookie': 'sid=Canary-cookie; Path=/' } }],
+    ['a token that is then sent', { answer: { ausweis: 'Canary-token' } }],
+  ])('a request of any name is a login if it gets %s', async (_, parts) => {
+    const draft = await draftOf(entry('POST /anmelden', { body: 'kennwort=Canary', ...parts }), pay);
+    expect(JSON.stringify(draft)).toContain('{env.CLIENT_KENNWORT}');
+  });
+
+  it('a first item in the cart is no login', async () => {
+    const cart = entry('POST /cart/add', { body: { sku: 'tea' }, got: { 'Set-Cookie': 'sid=Canary-cookie' } });
+    expect(JSON.stringify(await draftOf(cart, pay))).toContain('"sku":"tea"');
+  });
+
+  it('a cookie is secret in a path and inside a text, and so is the number of a card', async () => {
+    const body = { cc: '4111-1111-1111-1111', note: 'from CanaryTwo on' };
+    const draft = await draftOf(
+      entry('POST /pay;jsessionid=CanaryOne', { body, headers: { Cookie: 'a=CanaryOne; b=CanaryTwo' } }),
+    );
+    expect(draft).toHaveProperty('actions.pay.call', 'POST /pay;jsessionid={env.CLIENT_JSESSIONID}');
+  });
+
+  it('a login in the text of a GraphQL query has none either', async () => {
+    const query = 'mutation { login(user: "ann", word: "Canary", codes: ["Canary-a", "Canary-b"]) { id } }';
+    await draftOf(entry('POST /graphql', { body: { query } }), pay);
+  });
+});

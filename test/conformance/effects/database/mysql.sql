@@ -1,0 +1,23 @@
+create function early(a char(1)) returns int return 1;
+alter database character set latin1 collate latin1_bin comment 'the shop''s';
+create sequence z_numbers start with 100;
+create table wallets (id int auto_increment primary key, number int default nextval(z_numbers), twice int as (id * 2),
+  hidden int invisible default 1, note text charset utf8mb4, at timestamp default now());
+insert into wallets (note, hidden) values ('é😀', 5), (null, 6), ('gone', 7);
+delete from wallets where id = 3;
+create table `a``credit` (wallet int references wallets (id), cents smallint);
+insert into `a``credit` values (1, 900);
+create table prices (cents int) with system versioning;
+insert into prices values (1);
+update prices set cents = 2;
+create view m_all as select id, early('é') as one from wallets;
+create view a_some as select id from m_all;
+create view z_some as select id from a_some;
+create procedure credit() insert into `a``credit` values (1, 90000);
+create trigger a_second before insert on wallets for each row set new.note = 'é';
+create trigger z_first before insert on wallets for each row precedes a_second set new.note = 'z';
+set time_zone = '+09:00', sql_mode = 'ANSI_QUOTES,PIPES_AS_CONCAT';
+create event nightly on schedule every 1 day starts '2037-01-01' do delete from "wallets";
+set names latin1;
+create function joined() returns text return 'é' || 'b';
+create view latin as select 'é' as letter;

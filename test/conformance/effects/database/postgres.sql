@@ -1,0 +1,16 @@
+create schema "Odd, one";
+create table credits (id int generated always as identity primary key, note text, twice int generated always as (id * 2) stored);
+insert into credits (note) values ('é😀'), (null);
+create view notes as select note from credits;
+create materialized view total as select count(*) from notes;
+create function noted() returns trigger language plpgsql as 'begin new.note = ''x''; return new; end';
+create trigger noted before insert on credits for each row execute function noted();
+alter database :DBNAME set default_transaction_isolation = serializable;
+alter database :DBNAME set search_path = "$user", "Odd, one", public;
+alter database :DBNAME set datestyle = 'German, DMY';
+alter database :DBNAME set app.motto = 'it''s a=b';
+alter database :DBNAME connection limit 50;
+alter role postgres in database :DBNAME set timezone = 'Asia/Tokyo';
+comment on database :DBNAME is 'the shop''s';
+revoke temporary on database :DBNAME from public;
+grant create on database :DBNAME to pg_monitor with grant option;

@@ -1,0 +1,97 @@
+/** A value reaches a command as exactly that text. The real shells are the judges. */
+import { execFileSync, spawnSync } from 'node:child_process';
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import fc from 'fast-check';
+import { afterAll, describe, expect, it } from 'vitest';
+import { filledCommand } from '../../../conformance/process/launch/filled-command.ts';
+import { asOneProcess } from '../../../conformance/process/launch/shell.ts';
+import { PLACEHOLDER } from '../../../conformance/roles/effects/file/values.ts';
+import { byLevel } from '../../level.ts';
+
+const cwd = mkdtempSync(join(tmpdir(), 'filled-test-'));
+writeFileSync(join(cwd, 'a'), '');
+afterAll(() => rmSync(cwd, { recursive: true }));
+
+const filled = (command: string, value: string): string =>
+  asOneProcess(filledCommand(command, PLACEHOLDER, (name) => (name === 'v' ? value : undefined)));
+
+const PIECES = [
+  ...' \t\n\'"\\$`*?#;&|<>()~!=a1é😀',
+  '$(touch marker)',
+  '`touch marker`',
+  '$HOME',
+  '{v}',
+  '$&',
+  'EOF',
+  '\nEOF\n',
+  '\nFINALITY_END\n',
+];
+const values = fc.array(fc.constantFrom(...PIECES), { maxLength: 6 }).map((pieces) => pieces.join(''));
+const PARTS = [
+  '{v}',
+  "'{v}'",
+  '"{v}"',
+  `"it's {v}"`,
+  `'say "{v}"'`,
+  "\\'",
+  '\\"',
+  'a#',
+  "'\\{v}'",
+  '"\\{v}"',
+  '\\{v}',
+  "'$(x'",
+  `\${none:-{v}}`,
+  `"\${none:-{v}}"`,
+];
+
+const { script } = fc.letrec<{ script: string; command: string; word: string }>((tie) => ({
+  word: fc.oneof(
+    { maxDepth: 2 },
+    fc.array(fc.constantFrom(...PARTS), { minLength: 1, maxLength: 3 }).map((parts) => parts.join('')),
+    fc.constant('"`printf \'[%s]\' {v} \'{v}\' \\"{v}\\"`"'),
+    tie('command').map((command) => `"$( ${command}\nprintf .)"`),
+  ),
+  command: fc
+    .tuple(tie('word'), tie('word'))
+    .chain(([a, b]) =>
+      fc.constantFrom(
+        `printf '[%s]' ${a} ${b}`,
+        `(x=${a}; printf '[%s]' "$x") # it's {v}`,
+        `case a in a) printf '[%s]' ${a};; esac`,
+        `printf '[%s]' $((1 << 2)) ${a}`,
+        `cat <<EOF\nit's "{v}" $(printf '[%s]' '{v}' {v})\n{v}\nEOF`,
+        `cat <<'EOF'; cat <<-"E F"\n$HOME \` \\{v} '\n{v}\nEOF\n\t{v}\n\tE F`,
+      ),
+    ),
+  script: fc.array(tie('command'), { minLength: 1, maxLength: 3 }).map((commands) => commands.join('\n')),
+}));
+
+describe.each(['/bin/sh', 'bash'])('in %s', (shell) => {
+  const printed = (command: string): string => execFileSync(shell, ['-c', command], { cwd, encoding: 'utf8' });
+
+  it('a command does with any value what it does with a plain word', () => {
+    const law = fc.property(script, values, (command, value) => {
+      expect(printed(filled(command, value))).toBe(
+        printed(command.replaceAll('{v}', 'WORD')).replaceAll('WORD', () => value),
+      );
+      expect(readdirSync(cwd)).toEqual(['a']);
+    });
+    fc.assert(law, { seed: 1, numRuns: byLevel({ run: 60, full: 1_000 }) });
+  }, 300_000);
+
+  it('a plain word does not join the syntax beside it', () => {
+    expect(printed(filled('x=a; echo $x{v} $(({v} + 1)) {v}>&1', '2'))).toBe('a2 3 2\n');
+  });
+
+  it('the program still takes the place of the shell', () => {
+    const { pid, stdout } = spawnSync(shell, ['-c', filled(`A={v} sh -c 'echo $$ "$A"'`, "it's; so")]);
+    expect(String(stdout)).toBe(`${pid} it's; so\n`);
+  });
+});
+
+it('refuses what cannot be text', () => {
+  expect(() => filled('echo {v}', 'a\0')).toThrow('{v} has a NUL');
+  expect(() => filled('echo $(({v}))', 'a[$(touch marker)]')).toThrow('no whole number');
+});
