@@ -1,6 +1,5 @@
 /** The Redis of one deployment: an empty server of its own, which lives as long as the deployment does. */
 import { once } from 'node:events';
-import { existsSync } from 'node:fs';
 import { connect, type Socket } from 'node:net';
 import { dirname, join } from 'node:path';
 import { CouldNotRun } from '../../../process/could-not-run.ts';
@@ -58,7 +57,7 @@ export class Redis extends Store {
     const { folder, start } = premisesIn(dirname(site.folder), [], this.processes);
     this.path = join(folder, 'socket');
     const server = start('redis-server', ['--unixsocket', this.path, ...SETTINGS]);
-    if (!(await server.ready(async () => existsSync(this.path), START_MS)))
+    if (!(await server.ready(() => this.carriesOut(['SELECT', '0']), START_MS)))
       throw new CouldNotRun(
         'harness',
         `Redis, which must be of version 7 or later, did not start: ${lastWords(server)}`,

@@ -1,9 +1,10 @@
 /** Hooks by the name of their target. The sidecar and the suite both reach them through `connect`. */
 import { dirname, resolve } from 'node:path';
 import { CannotStart, unlessEnded } from '../../../process/could-not-run.ts';
+import { filledCommand } from '../../../process/launch/filled-command.ts';
 import type { Launch } from '../../../process/launch/process.ts';
 import { moduleAt } from '../../../process/targets/module.ts';
-import { filledText } from '../../effects/file/values.ts';
+import { filledText, PLACEHOLDER } from '../../effects/file/values.ts';
 import type { HookCall, HookName, Hooks } from '../reference/hooks.ts';
 import type { Binding } from './binding.ts';
 import { Program } from './program.ts';
@@ -104,7 +105,12 @@ function surroundings({ where, file }: Source, setting: Setting, command: string
     ...urls.filter(([, name]) => name !== '').map(([, name, is]) => [name, is]),
     [typeof server?.port === 'string' ? server.port.slice('env:'.length) : 'PORT', told.PORT],
   ];
-  return { ...setting, command: fill(command), cwd: resolve(here, fill(cwd)), env: Object.fromEntries(variables) };
+  return {
+    ...setting,
+    command: filledCommand(command, PLACEHOLDER, (name) => Reflect.get(values, name)),
+    cwd: resolve(here, fill(cwd)),
+    env: Object.fromEntries(variables),
+  };
 }
 
 /** A module exports `createHooks(setting)`. A kill forgets what that has made. */
