@@ -84,6 +84,11 @@ export const POSTGRES: Engine = {
     where application_name = '${prefix}' or (datname like '${prefix}%' and usename is not null)`,
   async addLogin(admin, { user, password }) {
     await admin.rows(`create role ${user} login password '${password}'; grant ${user} to current_user`);
+    /** In the copy it sees the rows that the user sees, and has the user's settings. */
+    await runEach(
+      admin,
+      `select 'alter role ${user} bypassrls' as sql from pg_roles where rolname = session_user and (rolsuper or rolbypassrls)`,
+    );
     await runEach(admin, settings(`'role ${user}'`, 'setdatabase = 0 and pg_get_userbyid(setrole) = session_user'));
   },
   dropLogin: async (admin, user) => void (await admin.rows(`drop role if exists ${user}`)),

@@ -16,7 +16,7 @@ const NAMES: Readonly<Record<DatabaseKind, RegExp>> = {
 /** These act on the whole server, or by a connection that does not pass the harness. */
 const SERVER_WIDE: Readonly<Record<DatabaseKind, RegExp>> = {
   postgres:
-    /\b(alter system|database \S+ rename|(drop|reassign) owned|dblink\w*(?= ?\()|create (server|subscription)|(?<=\bcopy\b[^;]{0,999})(to|from) program|(update|delete from|into) (pg_catalog\.)?pg_(database|authid|db_role_setting)|pg_terminate_backend(?=[^;]*datname ?(?![^;]*current_database)))\b/,
+    /\b(alter system|database \S+ rename|(drop|reassign) owned|dblink\w*(?= ?\()|create (server|subscription)|copy(?=[^;]{0,999} (to|from) program\b)|(update|delete from|into) (pg_catalog\.)?pg_(database|authid|db_role_setting)|pg_terminate_backend(?=[^;]*datname ?(?![^;]*current_database)))\b/,
   mysql: /\bset (global|persist) \w+|@@global\.\w+(?= ?:?=)|(?<=(^|;) ?)shutdown\b/,
 };
 const TABLE_FOLLOWS = /\b(into|from|\w*join|(?<!key )update|insert|ignore|delayed|\w+_priority|using|for)[ (]*$/;

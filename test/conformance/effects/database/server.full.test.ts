@@ -82,10 +82,28 @@ describe.each(KINDS)('on %s', (kind) => {
     expect(ending[0], text).toBe(2);
   });
 
+  if (kind === 'postgres')
+    it('row security hides no more from the login than from the user', async () => {
+      const { ending, text } = await harmless(
+        `${TABLE} alter table credits enable row level security, force row level security;`,
+      );
+      expect(ending, text).toEqual([0, 'by login']);
+    });
+
   it('a user who can make no login gets the weaker guard', async () => {
     users.run(clerk(users.password), 'shop');
     const { ending, text } = await harmless(harms, users.url('shop', 'clerk'));
     expect(ending, text).toEqual([0, 'by text']);
+  });
+
+  it('a user who is no superuser, but can make a login, gets the strong guard', async () => {
+    const rights = {
+      postgres: `create role chief login createdb createrole password '${users.password}'`,
+      mysql: `create user chief identified by '${users.password}'; grant create user on *.* to chief; grant all on \`%\`.* to chief with grant option`,
+    };
+    users.run(rights[kind], 'shop');
+    const { ending, text } = await harmless(harms + computed, users.url('shop', 'chief'));
+    expect(ending, text).toEqual([0, 'by login']);
   });
 
   const harm = kind === 'mysql' ? "insert into shop.credits values ('d')" : 'alter database shop set work_mem = 99';

@@ -28,6 +28,7 @@ const REFUSED = {
     "select dblink_exec('dbname=shop', 'truncate credits')",
     "select pg_terminate_backend(pid) from pg_stat_activity where datname = 'shop'",
     'drop owned by boss',
+    "copy a to program 'dropdb shop'",
     'alter system set fsync = off',
   ],
 };
