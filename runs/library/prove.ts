@@ -8,6 +8,7 @@ import { plainAct } from '../../sims/systems/composite/explored/scene.ts';
 import { defaultFaults, eachUpTo, faultNames, faultsText } from '../../sims/systems/composite/proved/faults.ts';
 import { provableComposite } from '../../sims/systems/composite/proved/provable.ts';
 import { provableGate } from '../../sims/systems/delegation/provable.ts';
+import { formOfDraft } from '../fingerprints/system-form.ts';
 import { usageError } from '../input-error.ts';
 import { compositeFrom } from '../inputs/composite-file.ts';
 import { type Count, choiceFrom, draftFrom, integerFrom } from '../inputs/documents.ts';
@@ -40,10 +41,11 @@ export interface Proof extends Outcome<ProofResult> {
 
 export const MAX_VIEWS = '2000000';
 
-/** `faults`: what a policy holds later runs to. */
+/** `faults` and `test`: what a policy holds later runs to. */
 interface Asked {
   readonly provable: Provable;
   readonly faults: readonly string[];
+  readonly test?: ReturnType<typeof formOfDraft>;
 }
 
 export async function prove(options: ProveOptions = {}): Promise<Proof> {
@@ -52,10 +54,10 @@ export async function prove(options: ProveOptions = {}): Promise<Proof> {
   const asked = given(options.document ?? STRICT_EXAMPLE, options);
   const mostViews = integerFrom('--max-views', options.maxViews ?? MAX_VIEWS, 1, 100_000_000);
   refuseOverwriting(asked.file, options);
-  const { provable, faults } = askedOf(asked, options);
+  const { provable, faults, test } = askedOf(asked, options);
   const files = options.document === undefined ? asked.files.slice(1) : asked.files;
   const plan = { draft: provable.system.name, subject: provable.subject, effort: { with: faults } };
-  const run = openRun(headerOf('proof', files, plan), options);
+  const run = openRun({ ...headerOf('proof', files, plan), test }, options);
   const { value, seconds } = await inSlices(
     proving(provable, mostViews),
     ({ phase = 'search for a counterexample', states }) => `${phase}: ${states} so far`,
@@ -112,6 +114,7 @@ function ofComposite({ file, draft: name, inline }: Given, options: ProveOptions
       ? defaultFaults(draft, logAccess)
       : [eachUpTo(boundsFrom({ allow, composites: 1, logAccess: logAccess ?? 'atomic' }, draft), 1)];
   return {
+    test: formOfDraft(draft),
     provable: provableComposite(draft, act, faults),
     faults: faults.flatMap((bounds, index) => (index === 0 ? faultNames(bounds) : [faultsText(bounds)])),
   };
