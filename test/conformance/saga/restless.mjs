@@ -23,5 +23,6 @@ const methods = {
 
 for await (const line of createInterface(process.stdin)) {
   const { id, method, params } = JSON.parse(line);
-  console.log(JSON.stringify({ jsonrpc: '2.0', id, result: (await methods[method]?.(params)) ?? {} }));
+  const result = (await methods[method]?.(params)) ?? {};
+  process.stdout.write(`${JSON.stringify({ jsonrpc: '2.0', id, result })}\n`);
 }
