@@ -33,6 +33,22 @@ async function setUp(db: Database.Database, schema: string): Promise<void> {
   }
 }
 
+/**
+ * Takes the lock first. The library does not reset a statement that has found the file locked, and later reads would
+ * then miss what others write.
+ */
+export function inTransaction<T>(db: Database.Database, write: () => T): T {
+  db.exec('BEGIN IMMEDIATE');
+  try {
+    const result = write();
+    db.exec('COMMIT');
+    return result;
+  } catch (error) {
+    if (db.inTransaction) db.exec('ROLLBACK');
+    throw error;
+  }
+}
+
 /** `schema`: statements that may be repeated. */
 export async function openSqliteFile(path: string, schema: string): Promise<SqliteFile> {
   const { default: Sqlite } = await import('libsql');

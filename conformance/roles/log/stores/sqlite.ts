@@ -2,7 +2,7 @@
 
 import type { Decision } from '../../../../model/names.ts';
 import type { DecisionLog, Register, Setting } from '../../../contract/decision-log.ts';
-import { openSqliteFile } from './sqlite-file.ts';
+import { inTransaction, openSqliteFile } from './sqlite-file.ts';
 import { type Lasting, lastingSql, readIn } from './store.ts';
 
 export const SQLITE_MISTAKES: Readonly<Record<string, string>> = {
@@ -50,7 +50,7 @@ export async function openSqlite(
         return readIn(row);
       },
       async write(register, { value, writer }, identity = '') {
-        const { changes } = writing.run([...withoutNul(register), value, writer, identity]);
+        const { changes } = inTransaction(db, () => writing.run([...withoutNul(register), value, writer, identity]));
         checkInPlace();
         return changes === 1;
       },

@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 import * as http from 'node:http';
 import { text } from 'node:stream/consumers';
 import { excerpt } from '../../../../model/excerpt.ts';
-import { timeoutSignal } from '../../../process/clock.ts';
+import { afterWaiting } from '../../../process/clock.ts';
 import { fieldOf, leavesOf } from '../../effects/file/values.ts';
 import { type HookCall, type HookName, OUTCOMES, type Outcome } from '../reference/hooks.ts';
 
@@ -83,7 +83,9 @@ export function answerIn(line: string): (Heard & { readonly id: number }) | unde
 
 /** Whatever is not one of the hook's own answers, in time, is `unknown`. */
 export async function hear(send: Transport, hook: HookName, call: HookCall, timeoutMs: number): Promise<Heard> {
-  const signal = timeoutSignal(timeoutMs);
+  const timeout = new AbortController();
+  const { signal } = timeout;
+  const cancel = afterWaiting(timeoutMs, () => timeout.abort());
   try {
     const heard = await send(hook, call, signal);
     if (OUTCOMES[hook].some((each) => each === heard.outcome)) return heard;
@@ -93,5 +95,7 @@ export async function hear(send: Transport, hook: HookName, call: HookCall, time
       outcome: 'unknown',
       why: signal.aborted ? `no answer in ${timeoutMs} ms` : String(Object(error).message ?? error),
     };
+  } finally {
+    cancel();
   }
 }

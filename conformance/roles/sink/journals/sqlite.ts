@@ -2,7 +2,7 @@
 import { mkdirSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { setImmediate as breathe } from 'node:timers/promises';
-import { createdFile, openSqliteFile, type SqliteFile } from '../../log/stores/sqlite-file.ts';
+import { createdFile, inTransaction, openSqliteFile, type SqliteFile } from '../../log/stores/sqlite-file.ts';
 import type { JournalStore, Row } from '../reference/options.ts';
 import { becomeSoleWriter } from './sole-writer.ts';
 
@@ -67,16 +67,12 @@ function storeIn({ db, checkInPlace, close }: SqliteFile, unlock: () => void): J
         .map(rowOf),
     read: async (keys) => JSON.parse(Object(read.get([JSON.stringify(keys)])).found).map(rowOf),
     async write(rows) {
-      db.exec('BEGIN IMMEDIATE');
-      try {
+      inTransaction(db, () => {
         for (const { key, value, isLive } of rows) {
           if (value === null) remove.run([key]);
           else put.run([key, value, Number(isLive)]);
         }
-        db.exec('COMMIT');
-      } finally {
-        if (db.inTransaction) db.exec('ROLLBACK');
-      }
+      });
       checkInPlace();
       rowsInWal += rows.length;
       if (rowsInWal >= ROWS_PER_CHECKPOINT) {
