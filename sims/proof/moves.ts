@@ -6,6 +6,7 @@ import type { Group } from '../../model/outputs.ts';
 import { Memo } from '../../properties/int-tables.ts';
 import { type At, ROLES } from '../explorer/at.ts';
 import { BY_A7 } from '../explorer/liveness.ts';
+import { suffers } from '../explorer/mishaps.ts';
 import { Interned, keyOfTuple, keyOfWhole, remembered, type Tuple, type Whole } from '../explorer/parties.ts';
 import type { Reactions } from '../explorer/reactions.ts';
 import { Rows } from '../explorer/rows.ts';
@@ -125,7 +126,11 @@ export class Moves {
           results: this.reactions.accesses.takesEffectAlone(twice, index),
         };
       });
-      const steps = this.stimuli.ofWhole(at);
+      /** A search leaves out a restart that the log does not feel, but monitors see it in a simulated run. */
+      const unfelt = this.reactions.assembly.spontaneous
+        .filter(({ effect }) => effect === 'log crash')
+        .map((each): Step => ({ name: each.name, results: [suffers(this.reactions, at, 0, each)], fault: true }));
+      const steps = [...this.stimuli.ofWhole(at), ...unfelt];
       const isStray = ({ name }: Step): boolean => name.endsWith(STRAY_LANDS);
       return [
         ...this.movesOf(
