@@ -1,13 +1,15 @@
 /** Ctrl-C, and what else asks a command to end. */
 import { EXIT } from '../../runs/exit-code.ts';
 import { interruptedBy } from '../../runs/interrupt.ts';
-import { endUnfinished, SIGNALS } from './watchdog.ts';
+import { allowBusyFor, endUnfinished, SIGNALS } from './watchdog.ts';
 
 /** For ending in good order, unless a person waits for that. Docker kills after 10 s. */
 const GRACE_MS = 5_000;
+const BUSY_MS = 3_000;
 
 /** `first`: called once, to end in good order. A second signal ends the process at once. Returns a function that stops listening. */
 export function onInterrupt(first: () => void): () => void {
+  allowBusyFor(BUSY_MS);
   let isAsked = false;
   const hear = (signal: NodeJS.Signals) => {
     interruptedBy(signal);

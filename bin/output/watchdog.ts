@@ -11,8 +11,10 @@ import { note } from './terminal.ts';
 
 export const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
-/** The main thread is asked so often. After so many questions without an answer it is interrupted, or else killed. */
-const WATCH = { everyMs: 250, interruptAt: 10, killAt: 20 } as const;
+/** The main thread is asked so often, and killed if it is still there so long after it was interrupted. */
+const WATCH = { everyMs: 250, dyingMs: 2_000 } as const;
+/** How long it may be busy after a signal. A queue's worker or a server first ends the work that it has begun. */
+let patienceMs = 9_000;
 const STUCK = 'finality:stuck';
 
 /**
@@ -20,8 +22,9 @@ const STUCK = 'finality:stuck';
  * the listeners of `exit` still remove processes and folders. A person who presses Ctrl-C once waits for the result.
  */
 const THREAD = `
-const { parentPort, workerData: { everyMs, interruptAt, killAt, signals } } = require('node:worker_threads');
+const { parentPort, workerData: { everyMs, patienceMs, dyingMs, signals } } = require('node:worker_threads');
 const { Signal } = require('internal/test/binding').internalBinding('signal_wrap');
+const interruptAt = Math.ceil(patienceMs / everyMs), killAt = interruptAt + dyingMs / everyMs;
 let heard = 0, unanswered = 0, asking;
 parentPort.on('message', () => (unanswered = 0));
 function ask() {
@@ -41,6 +44,11 @@ for (const [name, number] of signals) {
   signal.start(number);
 }`;
 
+/** For a command that can drop its work. Call it before listening. */
+export function allowBusyFor(ms: number): void {
+  patienceMs = ms;
+}
+
 export function endUnfinished(): never {
   note('interrupted: the work did not stop in time, so there is no result');
   /** Node.js would say that it waits for a debugger. */
@@ -55,7 +63,7 @@ function startThread(): void {
     env: {},
     execArgv: ['--expose-internals', '--no-warnings'],
     resourceLimits: { codeRangeSizeMb: 4 },
-    workerData: { ...WATCH, signals: SIGNALS.map((name) => [name, signals[name]]) },
+    workerData: { ...WATCH, patienceMs, signals: SIGNALS.map((name) => [name, signals[name]]) },
   });
   thread.on('message', () => thread.postMessage('yes'));
   /** Without the thread, a signal still takes effect between two pieces of work. */

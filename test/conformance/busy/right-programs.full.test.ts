@@ -8,7 +8,14 @@ import { copyRepaired } from '../../examples/repaired.ts';
 
 const ROUNDS = Array.from({ length: Number(process.env.BUSY_ROUNDS ?? 20) }, (_, index) => index + 1);
 const pathOf = (name: string): string => fileURLToPath(new URL(name, import.meta.url));
-const HOOKS = ['sink', `hooks:${pathOf('files.effects.json')}`];
+const HOOKS = [
+  'sink',
+  `hooks:${pathOf('files.effects.json')}`,
+  '--case',
+  'hooks-plain',
+  'hooks-repeats',
+  'hooks-side-by-side',
+];
 const effects = (name: string) => ['effects', `${name}.effects.json`, '--depth', '1', '--yes-sandbox'];
 
 const { path, finality, remove } = folder();
@@ -23,7 +30,7 @@ function expectPass(...args: readonly string[]): void {
 
 test('hooks pass although the harness stands still around each command', () => {
   vi.stubEnv('NODE_OPTIONS', `--require "${pathOf('stalls.cjs')}"`);
-  expectPass(...HOOKS, '--jobs', '2', '--case', 'hooks-plain', 'hooks-repeats', 'hooks-side-by-side');
+  expectPass(...HOOKS, '--jobs', '2');
 });
 
 describe('beside eight busy loops', () => {
@@ -42,7 +49,10 @@ describe('beside eight busy loops', () => {
       ['hooks whose books are files', HOOKS],
       ['the job of the tutorial', effects('payout')],
       ['the shop of the tutorial', effects('shop')],
-      ['the system of the demonstration', ['system', pathOf('../../../examples/demo/node.system.json'), '--runs', '0']],
+      [
+        'the system of the demonstration',
+        ['system', pathOf('../../../examples/demo/node.system.json'), '--case', 'coordinator-dies-after-commit'],
+      ],
     ])('%s', (_, args) => expectPass(...args));
   });
 });
