@@ -56,7 +56,7 @@ export function shownSystem({ name, model, definition }: Made): ShownSystem {
       ]),
     ),
     '',
-    `Messages arrive ${order === 'fifo' ? 'in order on each link' : 'in any order'}, ${loses ? 'may be' : 'are never'} lost, and ${repeats ? 'may be' : 'are never'} repeated. Timers ${timely ? 'are never early' : 'fire at any moment'}.`,
+    `Messages arrive ${order === 'fifo' ? 'in order on each link' : 'in any order'}, ${loses ? 'may be' : 'are never'} lost, and ${repeats ? 'may be' : 'are never'} repeated. Timers ${model.time ? `fire when due, with a drift of ${model.time.drift}, and a message takes up to ${model.time.latency} ms` : timely ? 'are never early' : 'fire at any moment'}.`,
     '',
     `Faults: ${faults.map(({ name, times }) => `${name} (${times === undefined ? 'any number of times' : `at most ${times}`})`).join(', ') || 'none'}.`,
     ...(data.isBounded ? ['', 'States outside `within` are left out.'] : []),

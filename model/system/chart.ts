@@ -79,11 +79,13 @@ export class Chart {
   readonly raises: readonly string[];
   /** The source of the actions that decide at run time what they do. */
   readonly computed: readonly string[];
+  readonly paths: readonly string[];
   private readonly actions: readonly BuiltIn[];
 
   constructor(machine: AnyStateMachine) {
     this.machine = machine;
     this.nodes = nodesOf(machine.root);
+    this.paths = this.nodes.map(({ path }) => path.join('.'));
     this.tags = new Set(this.nodes.flatMap(({ tags }) => tags));
     for (const node of this.nodes)
       for (const event of node.transitions.keys()) if (!event.startsWith('xstate.')) this.handlers.set(event, node);
@@ -96,6 +98,12 @@ export class Chart {
     this.raises = raised.flatMap((event) => nameOf(event) ?? []).filter((type) => !type.startsWith('xstate.'));
     this.computed = [...this.actions.map(({ collect }) => collect), ...raised].flatMap((each) =>
       typeof each === 'function' ? [String(each)] : [],
+    );
+  }
+
+  mayCancel(timer: string): boolean {
+    return this.actions.some(
+      ({ sendId, collect }) => sendId === timer || typeof sendId === 'function' || /cancel/.test(String(collect)),
     );
   }
 
@@ -114,7 +122,6 @@ export class Chart {
           ];
     const timers = this.actions.flatMap(({ id }) => id ?? []);
     const [first] = this.nodes.flatMap((node) => [
-      ...(node.invoke.length > 0 ? [`${pathOf(node)} invokes an actor: make that a role, and send it messages`] : []),
       ...Object.keys(node.config).flatMap((member) => {
         const meant = MEMBERS.includes(member) ? undefined : misspeltName(member, MEMBERS);
         return meant === undefined ? [] : [`${pathOf(node)} has "${member}", which XState ignores: write "${meant}"`];
@@ -141,7 +148,7 @@ export class Chart {
 }
 
 // biome-ignore format: lists of names
-const MEMBERS = ['id', 'initial', 'type', 'history', 'states', 'on', 'entry', 'exit', 'onDone', 'after', 'always', 'meta', 'output', 'tags', 'description', 'target', 'context', 'types', 'version', 'schemas', 'options'];
+const MEMBERS = ['id', 'initial', 'type', 'history', 'states', 'on', 'entry', 'exit', 'onDone', 'after', 'always', 'meta', 'output', 'tags', 'description', 'target', 'context', 'types', 'version', 'schemas', 'options', 'invoke'];
 // biome-ignore format: lists of names
 const OF_TRANSITIONS = ['target', 'guard', 'actions', 'reenter', 'description', 'meta', 'source', 'event', 'eventType', 'delay', 'toJSON'];
 

@@ -6,23 +6,25 @@ export class NotData extends Error {}
 
 const isPlain = (value: object): boolean => [Object.prototype, null].includes(Object.getPrototypeOf(value));
 
+/** Sealed values whose order counts. */
+const ORDERED = new WeakSet<object>();
+
 /** Equal data, and only that, has equal text. It is also how schedules show data. */
-export function dataText(value: unknown): string {
+export function dataText(value: unknown, keepsOrder = false): string {
   if (typeof value === 'string') return JSON.stringify(value);
   if (typeof value === 'bigint') return `${value}n`;
   if (typeof value === 'function' || typeof value === 'symbol') throw new NotData(`a ${typeof value}`);
   if (typeof value !== 'object' || value === null) return String(value);
-  if (Array.isArray(value)) return `[${value.map(dataText).join(', ')}]`;
-  if (value instanceof Set) return `Set{${[...value].map(dataText).sort().join(', ')}}`;
-  if (value instanceof Map) {
-    const entries = [...value].map(([key, each]) => `${dataText(key)}: ${dataText(each)}`);
-    return `Map{${entries.sort().join(', ')}}`;
-  }
+  const textOf = (each: unknown): string => dataText(each, keepsOrder);
+  const listed = (items: string[]): string =>
+    `{${(keepsOrder || ORDERED.has(value) ? items : items.sort()).join(', ')}}`;
+  if (Array.isArray(value)) return `[${value.map(textOf).join(', ')}]`;
+  if (value instanceof Set) return `Set${listed([...value].map(textOf))}`;
+  if (value instanceof Map) return `Map${listed([...value].map(([key, each]) => `${textOf(key)}: ${textOf(each)}`))}`;
   if (!isPlain(value)) throw new NotData(`a ${value.constructor?.name ?? 'class instance'}`);
-  const fields = Object.entries(value).map(
-    ([key, each]) => `${/^\w+$/.test(key) ? key : JSON.stringify(key)}: ${dataText(each)}`,
+  return listed(
+    Object.entries(value).map(([key, each]) => `${/^\w+$/.test(key) ? key : JSON.stringify(key)}: ${textOf(each)}`),
   );
-  return `{${fields.sort().join(', ')}}`;
 }
 
 /** A copy in which every string and key that is in `names` is replaced. */
@@ -45,19 +47,50 @@ const NO_CHANGES = Object.fromEntries(
   ['add', 'set', 'delete', 'clear'].map((method) => [method, { value: refuseChange }]),
 );
 
-/**
- * A copy that cannot be changed, since many states share it. Sets, Maps and keys are sorted, so that equal data is also
- * walked through in the same order.
- */
-export function sealed<Value>(value: Value): Value {
+type Arrange = <Item>(items: Item[], keyOf: (item: Item) => unknown) => Item[];
+
+function arranged<Value>(value: Value, arrange: Arrange | undefined): Value {
   if (typeof value !== 'object' || value === null) return value;
-  if (Array.isArray(value)) return Object.freeze(value.map(sealed)) as Value;
-  const entries = (pairs: Iterable<readonly [unknown, unknown]>): (readonly [unknown, unknown])[] =>
-    sortedBy([...pairs], ([key]) => key).map(([key, each]) => [sealed(key), sealed(each)]);
-  if (value instanceof Set)
-    return Object.defineProperties(new Set(sortedBy([...value], (each) => each).map(sealed)), NO_CHANGES) as Value;
-  if (value instanceof Map) return Object.defineProperties(new Map(entries(value)), NO_CHANGES) as Value;
-  return Object.freeze(Object.fromEntries(entries(Object.entries(value))));
+  const copy = (each: unknown): unknown => arranged(each, arrange);
+  if (Array.isArray(value)) return Object.freeze(value.map(copy)) as Value;
+  const given = value instanceof Set || value instanceof Map ? [...value.entries()] : Object.entries(value);
+  const entries = (arrange?.(given, ([key]) => key) ?? given).map(([key, each]) => [copy(key), copy(each)] as const);
+  const made =
+    value instanceof Set || value instanceof Map
+      ? Object.defineProperties(
+          value instanceof Set ? new Set(entries.map(([key]) => key)) : new Map(entries),
+          NO_CHANGES,
+        )
+      : Object.freeze(Object.fromEntries(entries));
+  if (arrange === undefined) ORDERED.add(made);
+  return made;
+}
+
+/**
+ * A copy that cannot be changed, since many states share it. Unless their order counts, Sets, Maps and keys are sorted, so
+ * that equal data is also walked through in the same order.
+ */
+export const sealed = <Value>(value: Value, keepsOrder = false): Value =>
+  arranged(value, keepsOrder ? undefined : sortedBy);
+
+/** The same fields with their Sets, Maps and keys rotated, and for an odd variant reversed. */
+export function reorderedFields<Fields extends object>(fields: Fields, variant: number): Fields {
+  const arrange: Arrange = (items) => {
+    const turned = items.map((item, index) => items[(index + (variant >> 1)) % items.length] ?? item);
+    return variant % 2 === 0 ? turned : turned.reverse();
+  };
+  return Object.fromEntries(Object.entries(fields).map(([name, value]) => [name, arranged(value, arrange)])) as Fields;
+}
+
+/** How many variants are worth trying: all orders of up to three items, and each item of a larger Set or Map at each place. */
+export function otherOrders(fields: object): number {
+  const of = (value: unknown): number => {
+    if (typeof value !== 'object' || value === null) return 0;
+    const isCollection = value instanceof Set || value instanceof Map;
+    const size = isCollection ? value.size : Array.isArray(value) ? 0 : Math.min(3, Object.keys(value).length);
+    return Math.max(size > 2 ? 2 * size - 1 : size - 1, otherOrders(isCollection ? [...value] : value));
+  };
+  return Math.max(0, ...Object.values(fields).map(of));
 }
 
 function sortedBy<Item>(items: Item[], keyOf: (item: Item) => unknown): Item[] {

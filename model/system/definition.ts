@@ -32,6 +32,14 @@ export interface RoleDefinition<Machine extends AnyStateMachine = AnyStateMachin
   readonly symmetric?: boolean;
   /** What survives a crash: these fields of the context, `$state` for the state, or `true` for all. Absent: nothing. */
   readonly durable?: true | readonly ((keyof ContextFrom<Machine> & string) | '$state')[];
+  /** False: it may crash between any two actions of a step. True: a step is one transaction, with an outbox for its messages. */
+  readonly atomic?: boolean;
+  /** A message for which the state has no transition is dropped, or waits for a state that has one. */
+  readonly unhandled?: 'drop' | 'wait';
+  /** How invoked promises may end, by `src`, `id` or state. Absent: without an output, or with some error. */
+  readonly invokes?: Readonly<
+    Record<string, { readonly outputs?: readonly unknown[]; readonly errors?: readonly unknown[] }>
+  >;
   /** Events that happen by themselves. One that stays possible does happen. */
   readonly spontaneous?: readonly Happens<EventFromLogic<Machine>, State>[];
   /** Events that may happen, and never have to. */
@@ -44,6 +52,7 @@ export type SystemProperty<State = never> = {
   readonly kind: 'always' | 'sometimes' | 'leadsTo';
   readonly from?: (state: State) => boolean;
   readonly rule?: string;
+  readonly within?: number;
 };
 
 export interface SystemDefinition<Roles extends Machines = Machines> {
@@ -61,6 +70,10 @@ export interface SystemDefinition<Roles extends Machines = Machines> {
     /** In `verify` a sender waits at so many equal messages in flight (default 2), or so many on a FIFO link (4). */
     readonly capacity?: number;
   };
+  /** A message takes from 0 to `latency` ms, and a timer is short or long by up to the share `drift`. Absent: any delays. */
+  readonly time?: { readonly latency: number; readonly drift?: number };
+  /** Sets, Maps and keys keep the order in which they were filled. Absent: they do if the first steps show that it matters. */
+  readonly ordered?: true;
   /** How often each may strike in one run. A party restarts after a `crash`, and stays down after a `stop`. */
   readonly faults?: {
     readonly crash?: { readonly [Role in keyof NoInfer<Roles>]?: number };
@@ -82,13 +95,15 @@ const ANYWHERE = (): boolean => true;
 
 function property<State>(
   holds: Holds<State>,
-  said: Pick<SystemProperty<State>, 'kind' | 'from'>,
+  said: Pick<SystemProperty<State>, 'kind' | 'from' | 'within'>,
   rule: string | undefined,
 ): SystemProperty<State> {
   if (typeof holds !== 'function') throw new TypeError(`${said.kind}() takes a function first, and then its rule`);
   const made = Object.assign((state: State) => holds(state), said, rule === undefined ? {} : { rule });
   /** The author's own functions, by which a policy knows the property. */
-  return Object.defineProperty(made, 'conditions', { value: [said.from, holds].filter((each) => each !== ANYWHERE) });
+  return Object.defineProperty(made, 'conditions', {
+    value: [said.from, holds, ...[said.within ?? []].flat()].filter((each) => each !== ANYWHERE),
+  });
 }
 
 /** It holds in every state. `rule` says so in a sentence, for reports. */
@@ -101,12 +116,31 @@ export function sometimes<State>(holds: Holds<State>, rule?: string): SystemProp
   return property(holds, { kind: 'sometimes' }, rule);
 }
 
+/** Under `time`: after at most so many ms, whatever faults strike. */
+interface Deadline {
+  readonly within?: number;
+}
+
 /** Whenever `from` holds, `to` holds then or later, once faults have ended. */
-export function leadsTo<State>(from: Holds<State>, to: Holds<State>, rule?: string): SystemProperty<State> {
-  return property(to, { kind: 'leadsTo', from }, rule);
+export function leadsTo<State>(
+  from: Holds<State>,
+  to: Holds<State>,
+  rule?: string | Deadline,
+  deadline: Deadline = {},
+): SystemProperty<State> {
+  if (typeof rule === 'object') return leadsTo(from, to, undefined, rule);
+  const { within } = deadline;
+  const isDeadline = Object.keys(deadline).join() === 'within' && Number.isSafeInteger(within) && Number(within) >= 0;
+  if (typeof rule === 'number' || (!isDeadline && JSON.stringify(deadline) !== '{}'))
+    throw new TypeError('the deadline of leadsTo() is { within: 1200 }, in whole ms');
+  return property(to, { kind: 'leadsTo', from, ...(within !== undefined && { within }) }, rule);
 }
 
 /** From every state it comes to hold, once faults have ended. */
-export function eventually<State>(holds: Holds<State>, rule?: string): SystemProperty<State> {
-  return leadsTo<State>(ANYWHERE, holds, rule);
+export function eventually<State>(
+  holds: Holds<State>,
+  rule?: string | Deadline,
+  deadline?: Deadline,
+): SystemProperty<State> {
+  return leadsTo(ANYWHERE, holds, rule, deadline);
 }

@@ -1,112 +1,123 @@
-/** An XState machine as the behaviour of one party: its `after` and delayed `raise` are timers, and `send` emits messages. */
-import { type AnyActorScope, type AnyMachineSnapshot, type AnyStateMachine, createActor, createMachine } from 'xstate';
+/** An XState machine as the behaviour of one party. */
+import type { AnyMachineSnapshot } from 'xstate';
 import { placeOfKey } from '../machine/statechart.ts';
 import { nearestText } from '../nearest-name.ts';
-import { type Chart, namedTransitions, nodesOf, pathOf, RESTART } from './chart.ts';
-import { dataText, eventText, NotData, renamed, sealed } from './data.ts';
-import type { Sending } from './messages.ts';
+import { AFTER, isPlainAction, type MachineParty, outputsOf, prefixesOf } from './action-outputs.ts';
+import { actionOf, namedTransitions, nodesOf, pathOf, RESTART } from './chart.ts';
+import { dataText, eventText, NotData, otherOrders, renamed, reorderedFields, sealed } from './data.ts';
+import { endedBy } from './invocations.ts';
 import {
   type Behaviour,
+  OrderMatters,
   type PartyEvent,
   type PartyOutput,
   type Reaction,
   type StateView,
   SystemRefused,
 } from './model.ts';
-
-export interface MachineParty {
-  readonly id: string;
-  readonly chart: Chart;
-  readonly input: unknown;
-  readonly durable: true | readonly string[];
-  /** The ids behind an address; throws if there is none, or if they never hear the message. */
-  readonly addressees: (address: string, message: string) => readonly string[];
-}
+import { ABANDONED, INVOKED, PlayedMachine, type PlayedStep } from './played-machine.ts';
 
 type Timer = Extract<PartyOutput, { type: 'arm' }>;
 
-interface State {
-  readonly snapshot: AnyMachineSnapshot;
-  readonly key: string;
+interface Running {
   /** The timers that its active states have started with `after`. */
   readonly timers: readonly Timer[];
+  /** The actors whose promises have not ended. */
+  readonly invoked: readonly string[];
+  /** Its entry actions are still to come, so that a crash can fall between them. */
+  readonly isUnstarted?: true;
 }
 
-interface Executed {
-  readonly type: string;
-  readonly info: unknown;
-  readonly params: {
-    readonly event?: PartyEvent;
-    readonly id?: string;
-    readonly delay?: number;
-    readonly sendId?: string;
-  };
-  readonly exec?: (info: unknown, params: unknown) => void;
-}
-
-interface Microstep {
+interface State extends Running {
   readonly snapshot: AnyMachineSnapshot;
-  readonly _transitions: readonly unknown[];
+  readonly key: string;
+  /** In how many other orders its context is tried. */
+  readonly orders: number;
+  reordered?: readonly StateView['context'][];
 }
 
-/** Transitions without an event that follow each other; more are taken for a loop. */
-const MAX_MICROSTEPS = 1000;
 /** A reaction is computed again to see that it is the same: the first ones several times, and a sample of the others. */
 const REPEATS = { first: 100, times: 8, thenEvery: 16 };
-const AFTER = 'xstate.after.';
+const IDLE: Running = { timers: [], invoked: [] };
+const UNSTARTED: Running = { ...IDLE, isUnstarted: true };
+const BEGINS: Timer = { type: 'arm', timer: 'its start', ms: 0, event: { type: 'xstate.init' } };
 
 export class MachineBehaviour implements Behaviour<State> {
   private readonly party: MachineParty;
-  private readonly machine: AnyStateMachine;
-  private readonly scope: AnyActorScope;
-  private executed: Executed[] = [];
+  private readonly played: PlayedMachine;
+  private readonly known = new Map<string, State>();
+  private readonly events = new WeakMap<PartyEvent, { readonly given: PartyEvent; readonly orders: number }>();
   private first: Reaction<State> | undefined;
   private computed = 0;
-  /** Ids of states, and transitions. */
-  private readonly reached = new Set<unknown>();
 
   constructor(party: MachineParty) {
     this.party = party;
-    this.machine = this.remade({});
-    const self = createActor(createMachine({}));
-    const ignore = (): void => {};
-    const inert = { defer: ignore, logger: ignore, stopChild: ignore, emit: ignore, id: party.id, sessionId: '' };
-    const actionExecutor = (action: unknown): void => void this.executed.push(action as Executed);
-    const _sendInspectionEvent = ({ snapshot, _transitions }: Microstep): void => {
-      for (const node of snapshot._nodes) this.reached.add(node.id);
-      for (const transition of _transitions) this.reached.add(transition);
-    };
-    const system = { ...self.system, _sendInspectionEvent };
-    this.scope = { ...inert, self, system, actionExecutor } as unknown as AnyActorScope;
+    this.played = new PlayedMachine(party.chart.machine, party.id, party.input, party.atomic === false);
+    party.seen.reached.push(this.played.reached);
   }
 
   start(): Reaction<State> {
-    this.first ??= this.checked(undefined, 'its start', () => this.begun(this.machine));
-    return this.first as Reaction<State>;
+    if (this.first !== undefined) return this.first;
+    const { played } = this;
+    this.first = this.checked(undefined, 'its start', () => this.reactionOf(IDLE, played.begin())) as Reaction<State>;
+    if (this.party.atomic === true) return this.first;
+    const { snapshot } = this.first.state;
+    const state = this.stateOf({ ...snapshot, context: { ...snapshot.context, ...played.firstContext } }, UNSTARTED);
+    if (this.react(state, BEGINS.event)?.torn !== undefined) this.first = { state, outputs: [BEGINS] };
+    return this.first;
   }
 
   react(state: State, event: PartyEvent): Reaction<State> | undefined {
-    return this.checked(state, event, () => this.taken(state, event));
+    const known = this.events.get(event) ?? { given: strict(event, event.type), orders: this.ordersOf(event) };
+    this.events.set(event, known);
+    const compute = (from: State, variant = 0): Reaction<State> | undefined => {
+      if (from.isUnstarted)
+        return event.type === BEGINS.event.type ? this.stepped(from, event, IDLE, this.played.begin()) : undefined;
+      const step = this.taken(from, variant === 0 ? known.given : strict(reorderedFields(event, variant), event.type));
+      const ended = endedBy(event);
+      const running = ended === undefined ? from : { ...from, invoked: from.invoked.filter((each) => each !== ended) };
+      return step && this.stepped(from, event, running, step);
+    };
+    return this.checked(state, event, compute, known.orders);
+  }
+
+  /** A transition takes a message, unless it leaves that to `enqueueActions`, which then changes and sends nothing. */
+  defers(state: State, event: PartyEvent): boolean {
+    if (state.isUnstarted || !this.party.waits) return state.isUnstarted === true;
+    const { machine } = this.played;
+    const reaction = this.react(state, event);
+    if (state.snapshot.status !== 'active') return false;
+    if (reaction !== undefined && (reaction.state.key !== state.key || reaction.outputs.length > 0)) return false;
+    const isComputed = (action: unknown): boolean => actionOf(machine, action)?.collect !== undefined;
+    return machine
+      .getTransitionData(state.snapshot, event)
+      .every(({ actions }) => actions.length > 0 && actions.every(isComputed));
   }
 
   crash(state: State): Reaction<State> {
-    const { durable } = this.party;
-    if (durable === true) return { state, outputs: [] };
-    const fresh = this.start().state;
-    const kept = Object.entries(state.snapshot.context).filter(([field]) => durable.includes(field));
-    const context = { ...fresh.snapshot.context, ...Object.fromEntries(kept) };
-    const { snapshot, timers } = this.keepsState ? state : fresh;
-    return { state: this.stateOf({ ...snapshot, context }, timers), outputs: [] };
+    if (this.party.durable === true) return { state, outputs: [] };
+    const fresh = (this.first as Reaction<State>).state;
+    const kept = this.keepsState ? state : fresh;
+    const context = { ...fresh.snapshot.context, ...this.durableOf(state) };
+    return { state: this.stateOf({ ...kept.snapshot, context }, kept), outputs: [] };
   }
 
   /** A machine that has lost its state starts anew, with what is left of its context. Then it gets RESTART. */
   restart(state: State): Reaction<State> {
-    return this.checked(state, RESTART, () => {
-      const back = this.keepsState
-        ? { state, outputs: state.timers }
-        : this.begun(this.remade({ context: state.snapshot.context }));
-      const told = this.taken(back.state, { type: RESTART });
-      return told === undefined ? back : { state: told.state, outputs: [...back.outputs, ...told.outputs] };
+    const { played } = this;
+    return this.checked(state, RESTART, (from) => {
+      const resumes = this.keepsState && from.isUnstarted !== true;
+      const context = { ...from.snapshot.context, ...played.firstContext, ...this.durableOf(from) };
+      const back = resumes ? { snapshot: from.snapshot, actions: [] } : played.begin(this.guarded(context));
+      const { snapshot, actions } = this.taken(
+        { ...IDLE, snapshot: back.snapshot },
+        strict({ type: RESTART }, RESTART),
+      ) ?? { ...back, actions: [] };
+      const reaction = this.stepped(from, { type: RESTART }, resumes ? from : IDLE, {
+        snapshot,
+        actions: [...back.actions, ...actions],
+      });
+      return resumes ? { ...reaction, outputs: [...from.timers, ...reaction.outputs] } : reaction;
     }) as Reaction<State>;
   }
 
@@ -114,40 +125,49 @@ export class MachineBehaviour implements Behaviour<State> {
     return key;
   }
 
-  renamed({ snapshot, timers }: State, names: ReadonlyMap<string, string>): State {
-    return this.stateOf({ ...snapshot, context: renamed(snapshot.context, names) }, timers);
+  renamed(state: State, names: ReadonlyMap<string, string>): State {
+    return this.stateOf({ ...state.snapshot, context: renamed(state.snapshot.context, names) }, state);
   }
 
   coverage(): ReturnType<NonNullable<Behaviour['coverage']>> {
-    const nodes = nodesOf(this.machine.root);
+    const nodes = nodesOf(this.played.machine.root);
     const states = nodes.slice(1).filter(({ type }) => type !== 'history');
     return {
-      states: new Map(states.map((node) => [pathOf(node), this.reached.has(node.id)])),
+      states: new Map(states.map((node) => [pathOf(node), this.played.reached.has(node.id)])),
       transitions: new Map(
-        nodes.flatMap(namedTransitions).map(({ name, transition }) => [name, this.reached.has(transition)]),
+        nodes.flatMap(namedTransitions).map(({ name, transition }) => [name, this.played.reached.has(transition)]),
       ),
     };
   }
 
   /** A tag or state that the machine lacks would make a condition false or true for ever, so it is refused. */
-  view({ snapshot }: State): StateView {
-    const { chart, id } = this.party;
+  view(state: State): StateView {
+    const { snapshot, orders } = state;
+    const { chart, seen, id } = this.party;
     const refuse = (what: string, name: string, known: Iterable<string>): never => {
       throw new TypeError(`${id} has no ${what} "${name}": ${nearestText(name, known)}`);
     };
-    const paths = chart.nodes.map(({ path }) => path.join('.'));
+    const { paths } = chart;
     const answers = new Map<unknown, boolean>();
     return {
       name: placeOfKey(JSON.stringify([snapshot.value])).replace(/^$/, 'running'),
       value: snapshot.value,
       context: snapshot.context,
-      hasTag: (tag) => snapshot.tags.has(tag) || (!chart.tags.has(tag) && refuse('tag', tag, chart.tags)),
+      ...(orders > 0 && { reordered: () => this.reordered(state) }),
+      hasTag: (tag) => {
+        seen.asked.add(`the tag ${tag}`);
+        return snapshot.tags.has(tag) || (!chart.tags.has(tag) && refuse('tag', tag, chart.tags));
+      },
       matches: (value) => {
         const known = answers.get(value);
         if (known !== undefined) return known;
-        for (const path of placeOfKey(JSON.stringify([value])).split(' and '))
-          if (!paths.some((each) => `.${each}`.endsWith(`.${path}`) && (each === path || typeof value !== 'string')))
-            refuse('state', path, paths);
+        for (const path of placeOfKey(JSON.stringify([value])).split(' and ')) {
+          const meant = paths.filter(
+            (each) => `.${each}`.endsWith(`.${path}`) && (each === path || typeof value !== 'string'),
+          );
+          if (meant.length === 0) refuse('state', path, paths);
+          if (meant.length === 1) seen.asked.add(`the state ${meant[0]}`);
+        }
         const answer = snapshot.matches(value as never);
         if (typeof value === 'string') answers.set(value, answer);
         return answer;
@@ -159,109 +179,143 @@ export class MachineBehaviour implements Behaviour<State> {
     return this.party.durable === true || this.party.durable.includes('$state');
   }
 
-  private remade(change: object): AnyStateMachine {
-    const { config, implementations } = this.party.chart.machine;
-    const options = { maxIterations: MAX_MICROSTEPS };
-    return createMachine({ ...config, ...change, options } as never, implementations as never);
+  private durableOf({ snapshot }: State): object {
+    const { durable } = this.party;
+    return Object.fromEntries(
+      Object.entries(snapshot.context).filter(([field]) => durable === true || durable.includes(field)),
+    );
   }
 
-  private begun(machine: AnyStateMachine): Reaction<State> {
-    this.executed = [];
-    const snapshot = machine.getInitialSnapshot(this.scope, this.party.input) as AnyMachineSnapshot;
-    if (snapshot.status === 'error') throw snapshot.error;
-    const { value, context, _nodes } = snapshot;
-    for (const node of _nodes) this.reached.add(node.id);
-    return this.reactionOf(machine === this.machine ? snapshot : this.machine.resolveState({ value, context }), []);
+  private taken({ snapshot, invoked }: Pick<State, 'snapshot' | 'invoked'>, event: PartyEvent): PlayedStep | undefined {
+    const ended = endedBy(event);
+    if (snapshot.status !== 'active' || (ended !== undefined && !invoked.includes(ended))) return undefined;
+    const step = this.played.take(snapshot, event);
+    return step.snapshot === snapshot && step.actions.length === 0 && ended === undefined ? undefined : step;
   }
 
-  private taken({ snapshot, timers }: State, event: PartyEvent): Reaction<State> | undefined {
-    if (snapshot.status !== 'active') return undefined;
-    this.executed = [];
-    const next = this.machine.transition(snapshot, strict(event, event.type), this.scope) as AnyMachineSnapshot;
-    if (next === snapshot && this.executed.length === 0) return undefined;
-    return this.reactionOf(next, timers);
+  /** With what a crash inside the step leaves. A durable state is saved before all actions, or after them. */
+  private stepped(from: State, event: PartyEvent, running: Running, step: PlayedStep): Reaction<State> {
+    const { atomic, seen } = this.party;
+    const reaction = this.reactionOf(running, step);
+    if (atomic === true) return reaction;
+    const sends = reaction.outputs.filter(({ type }) => type === 'send');
+    if (atomic === undefined) {
+      if (sends.length === 0 || seen.writesAndSends !== undefined) return reaction;
+      const saved = (state: State): string =>
+        dataText([this.durableOf(state), this.keepsState && state.snapshot.value]);
+      if (saved(from) !== saved(reaction.state))
+        seen.writesAndSends = from.isUnstarted ? 'its start' : `${event.type} in ${this.view(from).name}`;
+      return reaction;
+    }
+    const torn = new Map<string, Reaction<State>>();
+    for (const { context, outputs } of prefixesOf(from.snapshot.context, step.actions, this.party))
+      for (const saved of [from, reaction.state]) {
+        const left = { state: this.crash(this.stateOf({ ...saved.snapshot, context }, saved)).state, outputs };
+        torn.set(textOf(left), left);
+      }
+    /** These are crashes between two steps. */
+    torn.delete(textOf(this.crash(from)));
+    torn.delete(textOf({ ...this.crash(reaction.state), outputs: sends }));
+    return torn.size === 0 ? reaction : { ...reaction, torn: [...torn.values()] };
   }
 
-  private reactionOf(snapshot: AnyMachineSnapshot, running: readonly Timer[]): Reaction<State> {
-    const outputs = this.executed.flatMap((action) => this.outputsOf(action));
-    let timers = running;
+  private reactionOf({ timers, invoked }: Running, { snapshot, actions }: PlayedStep): Reaction<State> {
+    const outputs: PartyOutput[] = [];
+    for (const action of actions) {
+      const { type, params } = action;
+      if (type === INVOKED && invoked.includes(params.id as string))
+        throw new TypeError(`XState starts the promise ${params.id} while it runs: leave its state first`);
+      if (type === ABANDONED) invoked = invoked.filter((id) => id !== params.id);
+      if (type === INVOKED) invoked = [...invoked, params.id as string];
+      if (isPlainAction(action)) this.party.seen.plainActions.add(type);
+      outputs.push(...outputsOf(action, this.party));
+    }
     for (const output of outputs) {
       if (output.type !== 'arm' && output.type !== 'disarm') continue;
       timers = timers.filter(({ timer }) => timer !== output.timer);
       if (output.type === 'arm' && output.event.type.startsWith(AFTER)) timers = [...timers, output];
     }
-    return { state: this.stateOf(snapshot, timers), outputs };
+    const abandons = actions.flatMap(({ type, params }) => (type === ABANDONED ? (params.id as string) : []));
+    return { state: this.stateOf(snapshot, { timers, invoked }), outputs, abandons };
   }
 
-  private outputsOf({ type, params, info, exec }: Executed): readonly PartyOutput[] {
-    const { id, addressees } = this.party;
-    switch (type) {
-      case 'xstate.emit': {
-        const emitted = params.event as unknown as Sending;
-        if (emitted.type !== 'send') throw new TypeError(`nothing listens to emit(${emitted.type}): use send()`);
-        const event = { ...emitted.event, from: id };
-        dataText(event);
-        const ids = emitted.to.flatMap((address) => addressees(address, event.type));
-        return ids.map((to) => ({ type: 'send', to, event: sealed(event) }));
-      }
-      case 'xstate.raise': {
-        const { event = { type: '' }, delay } = params;
-        if (delay === undefined) return [];
-        if (!(delay >= 0 && delay < Number.POSITIVE_INFINITY)) throw new TypeError(`${delay} is no length of a timer`);
-        const timer = this.timerName(params.id ?? eventText(event));
-        return [{ type: 'arm', timer, ms: Math.round(delay), event: sealed(event) }];
-      }
-      case 'xstate.cancel':
-        return [{ type: 'disarm', timer: this.timerName(params.sendId ?? '') }];
-      case 'xstate.log':
-        return [];
-      default:
-        if (exec === undefined || type.startsWith('xstate.'))
-          throw new TypeError(`the action ${type} cannot be played`);
-        exec(info, params);
-        return [];
-    }
-  }
-
-  /** `xstate.after.500.(machine).waiting` as `500 ms of waiting`. */
-  private timerName(id: string): string {
-    if (!id.startsWith(AFTER)) return id;
-    const owner = this.party.chart.nodes.find((node) => node.after.some(({ eventType }) => eventType === id));
-    const delay = owner?.after.find(({ eventType }) => eventType === id)?.delay;
-    const length = typeof delay === 'number' ? `${delay} ms` : String(delay);
-    return owner === undefined || owner.path.length === 0 ? length : `${length} of ${owner.path.join('.')}`;
-  }
-
-  private stateOf(given: AnyMachineSnapshot, timers: readonly Timer[]): State {
+  private stateOf(given: AnyMachineSnapshot, { timers, invoked, isUnstarted }: Running): State {
+    const { keepsOrder, seen } = this.party;
     const history = Object.entries(given.historyValue as Record<string, readonly { readonly id: string }[]>);
-    const more = history.length + timers.length === 0 ? '' : moreOf(history, timers);
-    const key = `${dataText(given.value)} ${dataText(given.context)}${more}`;
+    const marks = [...invoked, ...(isUnstarted ? ['unstarted'] : []), ...(given.status === 'error' ? ['failed'] : [])];
+    const more = history.length + timers.length + marks.length === 0 ? '' : moreOf(history, timers, marks);
+    const key = `${dataText(given.value)} ${dataText(given.context, keepsOrder)}${more}`;
+    const known = this.known.get(key);
+    if (known !== undefined) return known;
     const fields = this.first?.state.snapshot.context ?? given.context;
     const added = Object.keys(given.context).find((field) => !(field in fields));
     if (added !== undefined)
       throw new TypeError(
         `"${added}" is assigned, and the first context lacks it: ${nearestText(added, Object.keys(fields))}`,
       );
-    const context = strict(sealed(given.context), `the context of ${this.party.id}`);
-    return { snapshot: { ...given, context }, key, timers };
+    for (const node of given._nodes) seen.rested.add(node.id);
+    const context = Object.fromEntries(
+      Object.entries(given.context).map(([field, value]) => [field, sealed(value, keepsOrder)]),
+    );
+    const snapshot = { ...given, context: this.guarded(context) };
+    const state = {
+      snapshot,
+      key,
+      timers,
+      invoked,
+      orders: this.ordersOf(context),
+      ...(isUnstarted && { isUnstarted }),
+    };
+    this.known.set(key, state);
+    return state;
   }
 
-  /** Computes a reaction, sees that it is deterministic, and names the place of whatever goes wrong. */
-  private checked(
-    state: State | undefined,
+  private guarded<Context extends object>(context: Context): Context {
+    return strict(Object.freeze(context), `the context of ${this.party.id}`);
+  }
+
+  private reordered(state: State): readonly StateView['context'][] {
+    state.reordered ??= Array.from({ length: state.orders }, (_, index) =>
+      this.guarded(reorderedFields(state.snapshot.context, index + 1)),
+    );
+    return state.reordered;
+  }
+
+  private ordersOf(fields: object): number {
+    return this.party.keepsOrder ? 0 : otherOrders(fields);
+  }
+
+  /**
+   * Computes a reaction, sees that it is deterministic and the same for other orders of its Sets and keys, and names the
+   * place of whatever goes wrong.
+   */
+  private checked<From extends State | undefined>(
+    state: From,
     event: PartyEvent | string,
-    compute: () => Reaction<State> | undefined,
+    compute: (state: From, variant?: number) => Reaction<State> | undefined,
+    ordersOfEvent = 0,
   ): Reaction<State> | undefined {
-    const textOf = (each?: Reaction<State>): string =>
-      each === undefined ? '' : each.state.key + dataText(each.outputs);
     const isEarly = ++this.computed <= REPEATS.first;
-    let problem = 'it does something else each time: leave out chance, the clock and variables outside the context';
+    let problem: string | undefined;
     try {
-      const reaction = compute();
-      let repeats = isEarly ? REPEATS.times : Number(this.computed % REPEATS.thenEvery === 0);
-      const text = repeats > 0 && textOf(reaction);
-      while (repeats > 0 && textOf(compute()) === text) repeats--;
-      if (repeats === 0) return reaction;
+      const reaction = compute(state);
+      const repeats = isEarly ? REPEATS.times : Number(this.computed % REPEATS.thenEvery === 0);
+      if (repeats + ordersOfEvent + (state?.orders ?? 0) === 0) return reaction;
+      const text = textOf(reaction);
+      const differs = (times: number, again: (variant: number) => Reaction<State> | undefined): boolean =>
+        Array.from({ length: times }).some((_, index) => textOf(again(index + 1)) !== text);
+      const reordered = (variant: number): From =>
+        state && {
+          ...state,
+          snapshot: { ...state.snapshot, context: this.reordered(state)[variant - 1] },
+        };
+      if (differs(repeats, () => compute(state)))
+        problem = 'it does something else each time: leave out chance, the clock and variables outside the context';
+      else if (
+        !differs(state?.orders ?? 0, (variant) => compute(reordered(variant))) &&
+        !differs(ordersOfEvent, (variant) => compute(state, variant))
+      )
+        return reaction;
     } catch (error) {
       const message = error instanceof Error ? error.message : String(error);
       problem =
@@ -271,12 +325,30 @@ export class MachineBehaviour implements Behaviour<State> {
     }
     const place = state === undefined ? '' : ` in ${this.view(state).name} ${dataText(state.snapshot.context)}`;
     const on = typeof event === 'string' ? event : eventText(event);
-    throw new SystemRefused(`${this.party.id}${place}, on ${on}: ${problem}`);
+    const where = `${this.party.id}${place}, on ${on}`;
+    throw problem === undefined ? new OrderMatters(where) : new SystemRefused(`${where}: ${problem}`);
   }
 }
 
-const moreOf = (history: readonly [string, readonly { readonly id: string }[]][], timers: readonly Timer[]): string =>
-  dataText([new Map(history.map(([id, nodes]) => [id, nodes.map((node) => node.id)])), new Set(timers)]);
+/** The order of messages counts only for one receiver. */
+function textOf(reaction: Reaction<State> | undefined): string {
+  if (reaction === undefined) return '';
+  const to = (output: PartyOutput): string =>
+    output.type === 'send' ? output.to : 'timer' in output ? ` ${output.timer}` : '';
+  return (
+    reaction.state.key + dataText(reaction.outputs.toSorted((a, b) => Number(to(a) > to(b)) - Number(to(a) < to(b))))
+  );
+}
+
+const moreOf = (
+  history: readonly [string, readonly { readonly id: string }[]][],
+  timers: readonly Timer[],
+  marks: readonly string[],
+): string =>
+  dataText([
+    new Map(history.map(([id, nodes]) => [id, nodes.map((node) => node.id)])),
+    new Set([...timers.map(({ again: _, ...timer }) => timer), ...marks]),
+  ]);
 
 /** A field that is misspelt would be undefined, and make a guard or a property false or true for ever. */
 const strict = <Data extends object>(data: Data, name: string): Data =>
@@ -284,6 +356,10 @@ const strict = <Data extends object>(data: Data, name: string): Data =>
     get(target, field): unknown {
       if (field in target || typeof field === 'symbol' || MAY_BE_ABSENT.includes(field))
         return Reflect.get(target, field);
+      if (field === 'output' && 'actorId' in target)
+        throw new TypeError(
+          'the output of a promise is read: list what it may give, in `invokes: { NAME: { outputs: […] } }` of the role',
+        );
       const nearest = nearestText(field, Object.keys(target));
       throw new TypeError(`${name} has no field "${field}": ${nearest}; if it may be absent, ask with \`in\` first`);
     },

@@ -76,7 +76,10 @@ function send(to: string | ((given: Given) => Addressees), message: string, data
     throw new TypeError("a message is given by its type and its data: send('role', 'TYPE', data), reply('TYPE', data)");
   const action = emit((given: Given): Sending => {
     const addressees = (typeof to === 'function' ? to(given) : to) ?? [];
-    const event = { ...(typeof data === 'function' ? data(given) : data), type: message };
+    const fields = { ...(typeof data === 'function' ? data(given) : data) };
+    /** A whole message that is passed on gets a new sender. */
+    if ('type' in fields && fields.from === given.event.from) delete fields.from;
+    const event = { ...fields, type: message };
     return { type: 'send', to: typeof addressees === 'string' ? [addressees] : [...addressees], event };
   });
   const sends: Sends = { message, to: typeof to === 'string' ? to : undefined };

@@ -20,6 +20,12 @@ export interface Said {
   readonly body: ObservationBody;
 }
 
+/**
+ * For a timer of an XState machine, what a second start does while it runs. `stacks`: both fire. `refused`: `cancel` would reach
+ * only one. Such timers fire in the order of their lengths if one step starts them.
+ */
+export type Again = 'stacks' | 'refused';
+
 export type PartyOutput =
   /** `isCall`: the receiver reacts within this step, before the next output; a party that is down misses it. */
   | { readonly type: 'send'; readonly to: string; readonly event: PartyEvent; readonly isCall?: true }
@@ -30,6 +36,7 @@ export type PartyOutput =
       readonly ms: number;
       readonly event: PartyEvent;
       readonly resumes?: true;
+      readonly again?: Again;
     }
   | { readonly type: 'disarm'; readonly timer: string }
   | ({ readonly type: 'observe' } & Said);
@@ -37,6 +44,10 @@ export type PartyOutput =
 export interface Reaction<State> {
   readonly state: State;
   readonly outputs: readonly PartyOutput[];
+  /** The invoked promises for which it has stopped waiting. */
+  readonly abandons?: readonly string[];
+  /** What a crash inside the step may leave, with the messages that have gone out. */
+  readonly torn?: readonly Reaction<State>[];
 }
 
 /** What conditions and schedules see of a state. */
@@ -47,6 +58,8 @@ export interface StateView {
   readonly context: Readonly<Record<string, unknown>>;
   /** For a party that keeps track of its own crashes. */
   readonly isDown?: boolean;
+  /** The context in other orders of its Sets and keys, if it stands for such. */
+  readonly reordered?: () => readonly StateView['context'][];
   hasTag(tag: string): boolean;
   matches(state: unknown): boolean;
 }
@@ -56,6 +69,8 @@ export interface Behaviour<State = unknown> {
   start(): Reaction<State>;
   /** Undefined if the state does not take the event. */
   react(state: State, event: PartyEvent): Reaction<State> | undefined;
+  /** Whether a message waits for another state. Absent: none does. */
+  defers?(state: State, event: PartyEvent): boolean;
   /** What is left after a crash, which also ends all timers. Absent: the state stays. */
   crash?(state: State): Reaction<State>;
   restart?(state: State): Reaction<State>;
@@ -102,6 +117,8 @@ export interface Happening {
   readonly when?: Condition;
   /** In a simulated run: the ms that an event waits once it is possible. */
   readonly after?: number;
+  /** The invoked promise that it ends. A promise has to end, but in no particular way, and not before any timer. */
+  readonly ends?: string;
 }
 
 export interface Fault {
@@ -118,6 +135,8 @@ export interface Network {
   readonly timely: boolean;
   /** A search lets a sender wait at so many equal messages in flight, or so many on a FIFO link. */
   readonly capacity: number;
+  /** The user has not chosen the capacity, so no verdict may rest on it. */
+  readonly isCapacityAssumed?: boolean;
   /** How often the parties may be split into two sides. */
   readonly partitions: number;
 }
@@ -126,13 +145,19 @@ export const usualCapacity = (order: Network['order']): number => (order === 'fi
 
 export type Claim = { readonly id: string; readonly rule: string } & (
   | { readonly kind: 'always' | 'sometimes'; readonly holds: Condition }
-  | { readonly kind: 'leadsTo'; readonly from: Condition; readonly holds: Condition }
+  | { readonly kind: 'leadsTo'; readonly from: Condition; readonly holds: Condition; readonly within?: number }
 );
 
 /** Parties that can change places together: a child and its leg. `child`: as in `Said`. */
 export interface Member {
   readonly parties: readonly string[];
   readonly child?: number;
+}
+
+/** A message takes from 0 to `latency` ms, and a timer is short or long by up to the share `drift`. */
+export interface Time {
+  readonly latency: number;
+  readonly drift: number;
 }
 
 export interface Model {
@@ -148,6 +173,14 @@ export interface Model {
   readonly symmetric: readonly (readonly Member[])[];
   /** Timers that a campaign must see fire. */
   readonly countedTimers?: readonly string[];
+  /** Absent: nothing is assumed of delays. */
+  readonly time?: Time;
+  /** A new model of the same definition, with or without the order of Sets and keys. */
+  readonly remade?: (keepsOrder: boolean) => Model;
+  /** What the steps so far have shown that a verdict does not cover. */
+  readonly warnings?: () => readonly string[];
+  /** Why a condition cannot see what it asks for, going by the steps so far. */
+  readonly blindSpot?: () => string | undefined;
 }
 
 /** The author's mistake, found while the system runs. The message names role, state and event, and what to do. */
@@ -155,3 +188,12 @@ export class SystemRefused extends MachineRefused {}
 
 /** A party has more states, or there are more messages, than a system within its bounds is taken to have. */
 export class GrowsWithoutEnd extends SystemRefused {}
+
+/** States that differ only in the order of a Set, a Map or keys were taken for one, and some code tells them apart. */
+export class OrderMatters extends SystemRefused {
+  constructor(where: string) {
+    super(
+      `${where}: this depends on the order of a Set, a Map or keys: sort them there, or give the system \`ordered: true\``,
+    );
+  }
+}

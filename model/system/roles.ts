@@ -1,9 +1,11 @@
 /** The parties of roles that are XState machines, and what happens to them by itself. Every name in them is checked. */
 import { isHandledBy } from '../machine/dead-handlers.ts';
 import { misspeltName, nearestText } from '../nearest-name.ts';
+import type { MachineParty } from './action-outputs.ts';
 import { Chart, pathOf, RESTART } from './chart.ts';
-import { eventText, sealed } from './data.ts';
+import { dataText, eventText, sealed } from './data.ts';
 import type { RoleDefinition, SystemDefinition } from './definition.ts';
+import { endingsOf } from './invocations.ts';
 import { MachineBehaviour } from './machine-behaviour.ts';
 import {
   type Condition,
@@ -14,8 +16,10 @@ import {
   type PartyEvent,
   SystemRefused,
 } from './model.ts';
+import { Sightings } from './sightings.ts';
 
 export interface Cast {
+  readonly sightings: readonly Sightings[];
   readonly parties: readonly Party[];
   readonly happenings: readonly Happening[];
   /** Those of `Surroundings.faults`, then those of the roles. */
@@ -31,6 +35,7 @@ export interface Surroundings {
   readonly faults?: readonly Fault[];
   /** A mutant lacks a piece on purpose, so its handlers and messages need not fit together. */
   readonly isMutant?: boolean;
+  readonly keepsOrder?: boolean;
 }
 
 type Roles = Readonly<Record<string, RoleDefinition>>;
@@ -40,10 +45,11 @@ export const idsOf = (role: string, { count }: Pick<RoleDefinition, 'count'>): r
 
 /** Throws `SystemRefused`. */
 export function castOf(roles: Roles, surroundings: Surroundings = {}): Cast {
-  const { crashes = {}, others = {}, isMutant = false } = surroundings;
+  const { crashes = {}, others = {}, isMutant = false, keepsOrder = false } = surroundings;
   const charts = new Map(Object.entries(roles).map(([role, { machine }]) => [role, new Chart(machine)]));
   const book = new AddressBook(roles, others, isMutant ? new Map() : charts);
   const faults = [...(surroundings.faults ?? [])];
+  const sightings: Sightings[] = [];
   const parties: Party[] = [];
   const happenings: Happening[] = [];
   for (const kind of ['crash', 'stop'] as const)
@@ -55,37 +61,65 @@ export function castOf(roles: Roles, surroundings: Surroundings = {}): Cast {
     const defect = chart.defect() ?? (isMutant ? undefined : strayName(role, definition, charts, book));
     if (defect !== undefined) throw new SystemRefused(`${role}: ${defect}`);
     const fault = (name: string, times?: number): number => faults.push({ name, ...(times && { times }) }) - 1;
+    const listed = [...(definition.spontaneous ?? []), ...(definition.faults ?? [])].map(
+      (each) => happeningOf(each).name,
+    );
+    /** A name leaves out the field `from`, unless that is all that tells two events apart. */
+    const happening = (given: object): ReturnType<typeof happeningOf> => {
+      const { name, what, ...rest } = happeningOf(given, keepsOrder);
+      const isAmbiguous = 'from' in what && listed.indexOf(name) !== listed.lastIndexOf(name);
+      return { ...rest, what, name: isAmbiguous ? `${name} from ${dataText(what.from)}` : name };
+    };
     const own: readonly Omit<Happening, 'party'>[] = [
-      ...(definition.spontaneous ?? []).map(happeningOf),
-      ...(definition.faults ?? [])
-        .map(happeningOf)
-        .map((each) => ({ ...each, fault: fault(`${each.name} at ${role}`) })),
+      ...(definition.spontaneous ?? []).map(happening),
+      ...(definition.faults ?? []).map(happening).map((each) => ({ ...each, fault: fault(`${each.name} at ${role}`) })),
       ...(['crash', 'stop'] as const).flatMap((what) => {
         const times = crashes[what]?.[role] ?? 0;
         return times === 0 ? [] : [{ name: what, what, fault: fault(`${what} of ${role}`, times) }];
       }),
+      ...endingsOf(role, definition, chart.nodes).map(({ name, actor, event, isError }) => ({
+        name,
+        what: sealed(event, keepsOrder),
+        ends: actor,
+        ...(isError && { fault: fault(`${name} at ${role}`) }),
+      })),
     ];
+    const seen = new Sightings(role, chart.nodes);
+    sightings.push(seen);
+    const atomic = own.some(({ what }) => what === 'crash' || (what === 'stop' && definition.atomic === false))
+      ? definition.atomic
+      : true;
     for (const [index, id] of idsOf(role, definition).entries()) {
-      parties.push({ id, role, behaviour: behaviourOf(id, index, definition, chart, book) });
+      parties.push({
+        id,
+        role,
+        behaviour: behaviourOf({ id, chart, seen, atomic, keepsOrder }, index, definition, book),
+      });
       happenings.push(...own.map((each) => ({ ...each, party: id })));
     }
   }
   const symmetric = Object.entries(roles)
-    .filter(([, { symmetric, count = 1 }]) => symmetric === true && count > 1)
+    .filter(([, { symmetric, count = 1 }]) => symmetric === true && count > 1 && !keepsOrder)
     .map(([role, definition]) => idsOf(role, definition).map((id) => ({ parties: [id] })));
-  return { parties, happenings, faults, symmetric };
+  return { sightings, parties, happenings, faults, symmetric };
 }
 
 function behaviourOf(
-  id: string,
+  party: Pick<MachineParty, 'id' | 'chart' | 'seen' | 'atomic' | 'keepsOrder'>,
   index: number,
   role: RoleDefinition,
-  chart: Chart,
   book: AddressBook,
 ): MachineBehaviour {
-  const { input, durable = [] } = role;
+  const { id } = party;
+  const { input, durable = [], unhandled } = role;
   const addressees = (address: string, message: string): readonly string[] => book.addressees(address, message, id);
-  const behaviour = new MachineBehaviour({ id, chart, input: input?.(index, id), durable, addressees });
+  const behaviour = new MachineBehaviour({
+    ...party,
+    waits: unhandled === 'wait',
+    input: input?.(index, id),
+    durable,
+    addressees,
+  });
   const fields = [...Object.keys(behaviour.view(behaviour.start().state).context), '$state'];
   const unknown = durable === true ? undefined : durable.find((field) => !fields.includes(field));
   if (unknown === undefined) return behaviour;
@@ -94,9 +128,12 @@ function behaviourOf(
   );
 }
 
-function happeningOf(given: object): Pick<Happening, 'name' | 'when'> & { readonly what: PartyEvent } {
+function happeningOf(
+  given: object,
+  keepsOrder = false,
+): Pick<Happening, 'name' | 'when'> & { readonly what: PartyEvent } {
   const { event, when } = ('type' in given ? { event: given } : given) as { event: PartyEvent; when?: Condition };
-  return { name: eventText(event), what: sealed(event), ...(when && { when }) };
+  return { name: eventText(event), what: sealed(event, keepsOrder), ...(when && { when }) };
 }
 
 class AddressBook {

@@ -4,8 +4,9 @@ import * as z from 'zod';
 import { type Parsed, parsed, refused } from '../input.ts';
 import { refusedWith } from '../json/schema-problems.ts';
 import { nearestText } from '../nearest-name.ts';
+import { dataText } from './data.ts';
 import type { SystemDefinition, SystemProperty } from './definition.ts';
-import { type Claim, type Condition, type Model, SystemRefused, usualCapacity } from './model.ts';
+import { type Claim, type Condition, type Model, OrderMatters, SystemRefused, usualCapacity } from './model.ts';
 import { castOf } from './roles.ts';
 
 const MAX_PARTIES = 32;
@@ -24,6 +25,13 @@ const event = z.looseObject({ type: z.string().min(1) });
 const happenings = z.array(
   z.union([event, members({ event, when: callable })], "this must be { type: 'NAME' } or { event, when }"),
 );
+const data = z.unknown().refine((value) => {
+  try {
+    return dataText(value) !== '';
+  } catch {
+    return false;
+  }
+}, "this must be plain data: write an error as { message: '…' }");
 const times = z.int().min(0).max(100);
 
 export const rolesSchema = z.record(
@@ -34,6 +42,11 @@ export const rolesSchema = z.record(
     input: callable.optional(),
     symmetric: z.boolean().optional(),
     durable: z.union([z.literal(true), z.array(z.string())], 'this must be true, or a list of fields').optional(),
+    atomic: z.boolean().optional(),
+    unhandled: z.enum(['drop', 'wait']).optional(),
+    invokes: z
+      .record(z.string(), members({ outputs: z.array(data).min(1).optional(), errors: z.array(data).optional() }))
+      .optional(),
     spontaneous: happenings.optional(),
     faults: happenings.optional(),
   }),
@@ -62,6 +75,8 @@ export const definitionSchema = members({
     stop: z.record(z.string(), times).optional(),
     partition: times.optional(),
   }).optional(),
+  time: members({ latency: z.int().min(0), drift: z.number().min(0).lt(1).multipleOf(0.000001).optional() }).optional(),
+  ordered: z.literal(true).optional(),
   within: callable.optional(),
   properties: claimsSchema.refine((all) => Object.keys(all).length > 0, 'a system needs a property'),
 });
@@ -79,27 +94,53 @@ export function readSystem(value: unknown): Parsed<SystemDefinition> {
 
 /** `name`: used if the definition has none. */
 export function systemModel(definition: SystemDefinition, name: string, isMutant = false): Parsed<Model> {
-  const { roles, network = {}, faults = {}, within, properties } = definition;
+  const { roles, network = {}, faults = {}, time, ordered, within, properties } = definition;
   const { order = 'none', loses = false, repeats = false, timely = false } = network;
   const capacity = network.capacity ?? usualCapacity(order);
+  if (time !== undefined && timely)
+    return refused('/network/timely', '`time` says already when a timer fires', 'leave `timely` out');
   try {
-    const cast = castOf(roles, { crashes: faults, isMutant });
+    const { sightings, ...cast } = castOf(roles, { crashes: faults, isMutant, keepsOrder: ordered === true });
     const { length } = cast.parties;
     if (length === 0 || length > MAX_PARTIES)
       return refused('/roles', `there are ${length} parties`, `give from 1 to ${MAX_PARTIES}`);
     if (length === 1 && (faults.partition ?? 0) > 0)
       return refused('/faults/partition', 'one party cannot be partitioned', 'leave it out');
+    const source = Object.values(properties)
+      .flatMap((each) => Object(each).conditions)
+      .join();
     return parsed({
       name: definition.name ?? name,
       ...cast,
-      network: { order, loses, repeats, timely, capacity, partitions: faults.partition ?? 0 },
+      network: {
+        order,
+        loses,
+        repeats,
+        timely,
+        capacity,
+        isCapacityAssumed: network.capacity === undefined,
+        partitions: faults.partition ?? 0,
+      },
       ...(within && { within: within as unknown as Condition }),
-      claims: claimsOf(properties),
+      claims: claimsOf(properties, time !== undefined),
+      ...(time && { time: { latency: time.latency, drift: time.drift ?? 0 } }),
+      ...(ordered !== true && {
+        remade: (keepsOrder) => remade({ ...definition, ...(keepsOrder && { ordered: true }) }, name, isMutant),
+      }),
+      warnings: () => sightings.flatMap((each) => each.warnings()),
+      ...(!isMutant && { blindSpot: () => sightings.flatMap((each) => each.blindSpots(source))[0] }),
     });
   } catch (error) {
+    if (error instanceof OrderMatters) return systemModel({ ...definition, ordered: true }, name, isMutant);
     if (error instanceof SystemRefused) return refused('', error.message, REMEDY);
     throw error;
   }
+}
+
+function remade(definition: SystemDefinition, name: string, isMutant: boolean): Model {
+  const model = systemModel(definition, name, isMutant);
+  if (model.ok) return model.value;
+  throw new SystemRefused(model.problems[0]?.reason ?? '');
 }
 
 const RULES = {
@@ -108,9 +149,23 @@ const RULES = {
   leadsTo: 'comes to hold, once faults have ended',
 } as const;
 
-export function claimsOf(properties: Readonly<Record<string, SystemProperty>>): readonly Claim[] {
+export function claimsOf(properties: Readonly<Record<string, SystemProperty>>, hasTime = false): readonly Claim[] {
   return Object.entries(properties).map(([id, property]) => {
-    const { kind, from, rule = `"${id}" ${RULES[kind]}` } = property;
-    return { id, rule, kind, holds: property, ...(from && { from }) } as unknown as Claim;
+    const {
+      kind,
+      from,
+      within,
+      rule = `"${id}" ${within === undefined ? RULES[kind] : `comes to hold within ${within} ms`}`,
+    } = property;
+    if (within !== undefined && !hasTime)
+      throw new SystemRefused(`${id} has a deadline, which needs a system with \`time: { latency }\``);
+    return {
+      id,
+      rule,
+      kind,
+      holds: property,
+      ...(from && { from }),
+      ...(within !== undefined && { within }),
+    } as unknown as Claim;
   });
 }

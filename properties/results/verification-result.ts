@@ -54,5 +54,7 @@ export const verificationResultSchema = z.object({
   closure: z.string().nullable().describe('How it was judged whether the act always closes; null if it was not.'),
   coverage: z.array(machineCoverageSchema),
   failures: z.array(failureSummarySchema),
+  cutBy: z.array(z.string()).optional().describe('The bounds that have left out some steps.'),
+  warnings: z.array(z.string()).optional().describe('What the machines do that the verdict does not cover.'),
 });
 export type VerificationResult = Plain<typeof verificationResultSchema>;

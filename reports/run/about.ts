@@ -63,6 +63,7 @@ export function aboutOf(report: Report): readonly Named[] {
         named('edges', edges),
         named('depth', depth),
         named('explored', bounded ?? 'every schedule within these bounds'),
+        ...(report.result.warnings ?? []).map((warning, index) => named(`warning ${index + 1}`, warning)),
       ];
     }
     case 'proof': {

@@ -18,8 +18,16 @@ export function verificationText(result: VerificationResult, paint: Paint, isVer
     ...indented(coverageTable(result.coverage, paint)),
   ];
   const checks = checksOf({ kind: 'verification', result });
-  const beside = result.closure === null ? 'whether it always closes was not judged' : undefined;
-  return framed({ checks, facts: factsOf(result), details, beside }, paint, isVerbose);
+  const limits = [
+    ...(result.closure === null ? ['whether it always closes was not judged'] : []),
+    ...(result.cutBy === undefined ? [] : [`some steps were cut by ${result.cutBy.join(' and ')}`]),
+  ];
+  const beside = limits.join('; ') || undefined;
+  return framed(
+    { checks, facts: factsOf(result), hasAllFacts: result.warnings !== undefined, details, beside },
+    paint,
+    isVerbose,
+  );
 }
 
 function factsOf(result: VerificationResult): readonly Fact[] {
@@ -37,6 +45,7 @@ function factsOf(result: VerificationResult): readonly Fact[] {
     ...unclaimedFacts(result.properties),
     ['Closure', result.closure ?? 'not judged'],
     ['Reductions', reductions.join(', ') || 'none'],
+    ...(result.warnings ?? []).map((warning): Fact => ['Warning', warning]),
   ];
 }
 

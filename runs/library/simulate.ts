@@ -2,6 +2,7 @@
 
 import type { CampaignResult } from '../../properties/results/result.ts';
 import { campaignText, earlyFailureText, PLAIN } from '../../reports/index.ts';
+import { OpenSystem } from '../../sims/open/system.ts';
 import { journaled } from '../../sims/run/block-journal.ts';
 import { type FailingRun, scenarioOf } from '../../sims/run/campaign.ts';
 import { SeededChoices } from '../../sims/run/choices.ts';
@@ -149,6 +150,10 @@ export async function runCampaign(
     });
   });
   if (idle !== undefined && !interrupted) notice(`note: ${idle}`);
+  const { model } = system instanceof OpenSystem ? system.compiled : {};
+  for (const warning of model?.warnings?.() ?? []) notice(`warning: ${warning}`);
+  const blindSpot = found.length === 0 ? model?.blindSpot?.() : undefined;
+  if (blindSpot !== undefined) notice(`warning: in these runs ${blindSpot}`);
   if (interrupted) notice(`interrupted: what is printed covers ${result.runs} of ${result.requested} runs`);
   const report = { kind: 'campaign', result, interrupted } as const;
   const failures = found.map(({ failure }) => failure);

@@ -12,7 +12,7 @@ import type { SavedWalk } from '../explorer/saved-walk.ts';
 import type { Slices } from '../explorer/slices.ts';
 import type { Verified } from '../explorer/verified.ts';
 import { walkAgain } from '../open/replayed-walk.ts';
-import { Space } from '../open/space.ts';
+import { optionsOf, Space } from '../open/space.ts';
 import type { OpenSystem } from '../open/system.ts';
 import { type OpenVerificationOptions, verifyingOpen } from '../open/verification.ts';
 import { possibleAt } from '../open/walk.ts';
@@ -94,7 +94,7 @@ function telling(id: string, falls: 0 | 1, { result, walks }: Verified, other: O
 
 /** What a system does with the schedule of another one, up to the first step that it cannot take. */
 function linesOn(system: OpenSystem, { schedule, setting, property }: SavedWalk): readonly string[] {
-  const space = new Space(system.compiled, { isExact: setting.isExact === true, symmetry: false });
+  const space = new Space(system.compiled, optionsOf(setting));
   const { walk } = walkAgain(space, schedule);
   const stuck = schedule.findIndex(({ step }, index) => walk.steps[index]?.step.name !== step);
   const trace = walk.trace.slice(0, walk.steps[stuck]?.from);

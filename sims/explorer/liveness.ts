@@ -1,11 +1,14 @@
 import { componentsOf } from './components.ts';
 import { type Edge, type Graph, wayTo } from './graph.ts';
+import { firesAt } from './stimuli.ts';
 import type { Successor } from './successors.ts';
 
 export interface Fairness {
   readonly A5: boolean;
   readonly A6: boolean;
   readonly A7: boolean;
+  /** From some moment on only the child's timers fire: the other side has fallen silent. */
+  readonly isAlone?: true;
 }
 
 export interface Lasso {
@@ -62,7 +65,7 @@ export class Liveness {
   lasso(fairness: Fairness): Lasso | undefined {
     const { edges, states } = this.graph;
     const isIn = (state: number) => this.closed[state] === 0 && !(fairness.A6 && this.isLogDown(state));
-    const stays = ({ step }: Edge) => !step.fault && !(fairness.A6 && this.isUnheard(step));
+    const stays = ({ step }: Edge) => isLeft(step, fairness) && !(fairness.A6 && this.isUnheard(step));
     const next = (state: number) => (edges[state] as readonly Edge[]).filter(stays).map(({ to }) => to);
     const components = componentsOf(states.length, next, isIn);
     /** States are numbered breadth first, so the smallest number is the nearest. */
@@ -89,11 +92,15 @@ export class Liveness {
       const possible = new Set<string>();
       for (const edge of this.graph.edges[state] as readonly Edge[]) {
         const { step, to } = edge;
-        if (step.fault || (BY_A7.has(step.name) && !decides)) continue;
+        if (!isLeft(step, fairness) || (BY_A7.has(step.name) && !decides)) continue;
         if (!fairness.A6 && step.name === 'the log is reachable again') continue;
         const action = actionOf(step);
         possible.add(action);
-        if (stays(edge) && inside.has(to)) taken.add(action);
+        if (!stays(edge) || !inside.has(to)) continue;
+        taken.add(action);
+        /** A timer that is started anew is not owed its firing. One coordinator starts none of the other's. */
+        for (const name of step.armed)
+          if (isOfSecond(name) === isOfSecond(step.name)) taken.add(actionOf({ ...step, name }));
       }
       everywhere = everywhere === undefined ? possible : common(everywhere, possible);
     }
@@ -145,6 +152,11 @@ export class Liveness {
     });
   }
 }
+
+const isLeft = ({ fault, name }: Successor, { isAlone }: Fairness): boolean =>
+  !fault && (isAlone !== true || name.endsWith(firesAt('', 'child')));
+
+const isOfSecond = (name: string): boolean => /\bsecond( coordinator| composite|$)/.test(name);
 
 const common = (a: ReadonlySet<string>, b: ReadonlySet<string>): Set<string> =>
   new Set([...a].filter((each) => b.has(each)));

@@ -6,7 +6,7 @@ import { type EventObject, eventKey } from '../../model/machine/setup.ts';
 import type { MachineTable } from '../../model/machine/table.ts';
 import type { LogAccess, Message } from '../../model/outputs.ts';
 import type { Spontaneous } from './assembly.ts';
-import { type At, about, changed, conditionOf, headOf, partOf, sideOfHead } from './at.ts';
+import { type At, about, changed, conditionOf, headOf, partOf, ROLES, sideOfHead } from './at.ts';
 import type { Link } from './link.ts';
 import { suffers } from './mishaps.ts';
 import type { Side } from './observer.ts';
@@ -35,7 +35,8 @@ interface Delivery {
 
 export const firesAt = (timer: string, party: string): string => `${timer} fires at ${party}`;
 export const STRAY_LANDS = 'of a caller that is gone takes effect';
-export const HEADS = ['coordinator', 'second coordinator'] as const;
+const NO_NAMES: readonly string[] = [];
+const HEADS = ['coordinator', 'second coordinator'] as const;
 const sayAccess = (access: LogAccess): string => (access.operation === 'read' ? 'read' : `CAS ${access.value}`);
 
 /** Whether the machine ignores an event that may come up now. */
@@ -48,6 +49,7 @@ export class Stimuli {
   /** By object, because links and `hearings` return the same ones every time. */
   private readonly legDeliveries = new Map<Message, readonly Delivery[]>();
   private readonly childDeliveries = new Map<EventObject, Delivery>();
+  private readonly armed = new Map<number, readonly string[]>();
   private readonly timers = new Map<MachineTable, readonly Firing[]>();
 
   constructor(reactions: Reactions) {
@@ -150,6 +152,24 @@ export class Stimuli {
       }
     }
     return steps;
+  }
+
+  /** The firings of the timers that a step starts anew. A row does not tell which head took it. */
+  armedIn({ took }: At): readonly string[] {
+    let armed = NO_NAMES;
+    for (const row of took) {
+      const more = remembered(this.armed, row, () => {
+        const role = ROLES[row % ROLES.length];
+        if (role !== 'head' && role !== 'child' && role !== 'leg') return NO_NAMES;
+        const parties = role === 'head' ? HEADS.map((_, head) => `the ${this.nameOf(head)}`) : [role];
+        const outputs = this.reactions[role].outputs[Math.floor(row / ROLES.length)] ?? [];
+        return outputs.flatMap((output) =>
+          output.type === 'arm' && output.mode === 'start' ? parties.map((party) => firesAt(output.timer, party)) : [],
+        );
+      });
+      if (more.length > 0) armed = armed.length === 0 ? more : [...armed, ...more];
+    }
+    return armed;
   }
 
   /** A lost message does not arrive until it is sent again. */

@@ -26,6 +26,8 @@ export interface Successor {
   readonly fault: boolean;
   /** One bit per property of the observer that the step violates. */
   readonly violated: PropertySet;
+  /** The firings of the timers that the party of the step starts anew. */
+  readonly armed: readonly string[];
 }
 
 interface Partial {
@@ -41,6 +43,7 @@ interface Partial {
 interface Part {
   readonly name: string;
   readonly fault: boolean;
+  readonly armed: readonly string[];
   readonly when: number;
   readonly whole: number;
   readonly tuple: number;
@@ -72,10 +75,10 @@ export class Successors {
       const child = place === 0 ? null : place - 1;
       for (const part of this.stepsAt(state[0] as number, state[Math.max(1, place)] as number, place)) {
         if (part.when !== 0 && !holds(part.when, facts)) continue;
-        const { name, fault } = part;
+        const { name, fault, armed } = part;
         const begun = applied(start, place, part);
         for (const { state: next, said, violated } of this.goOn(begun, part.program, 0))
-          found.push({ name, child, said, next, fault, violated });
+          found.push({ name, child, said, next, fault, violated, armed });
       }
     }
     return found;
@@ -141,6 +144,7 @@ export class Successors {
     return {
       name,
       fault,
+      armed: this.rows.stimuli.armedIn(at),
       when: at.when,
       whole: this.rows.numberOf(at.whole),
       tuple: place === 0 ? 0 : this.rows.tupleAfter(at),

@@ -7,7 +7,7 @@ import type { ExploredProperty, VerificationResult } from '../../properties/resu
 import type { PropertyVerdict } from '../../properties/results/verdict.ts';
 import type { NamedDraft } from '../run/trace-lines.ts';
 import type { Searchable } from './assembly.ts';
-import { type Closure, closing, closureWords, openEnds } from './closure.ts';
+import { type Closure, closing, closureWords, FAIR, openEnds } from './closure.ts';
 import { narrated, type Way, wayOf } from './counterexample.ts';
 import { coverageOf } from './coverage.ts';
 import { BOUNDLESS, type Explored, type SearchOptions } from './explored.ts';
@@ -31,6 +31,8 @@ export interface Verifiable {
   /** Where those are judged, and the same in words. */
   readonly closure: { readonly settings: readonly Searchable[]; readonly where: string; readonly mostStates: number };
   readonly fairness?: Fairness;
+  /** A safety property that also asks for an end, which the child's own timers must bring about. */
+  readonly alone?: { readonly property: Property; readonly settings: readonly Searchable[] };
   /** Why a property that has not come up is not required; null if it is. */
   readonly excuse: (property: Property) => string | null;
 }
@@ -51,6 +53,11 @@ export function* verifyingAssembly(verifiable: Verifiable, limits: Limits & Part
   const ends = new Map<Property, Closure>();
   for (const property of interrupted ? [] : verifiable.ends)
     ends.set(property, yield* closing(closure.settings, property, closure.mostStates, verifiable.fairness));
+  const { alone } = verifiable;
+  if (alone !== undefined && !interrupted && !fallen.includes(alone.property.id)) {
+    const end = yield* closing(alone.settings, alone.property, closure.mostStates, { ...FAIR, isAlone: true });
+    if (end.verdict === 'violated' || end.verdict === 'not judged') ends.set(alone.property, end);
+  }
   /** A search looks at steps, so it does not see a property that the initial states violate. */
   const { observer } = rows.assembly;
   const initially = observer?.step(0, 0, observer.prologue).violated ?? NO_PROPERTIES;

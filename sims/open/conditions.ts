@@ -1,11 +1,13 @@
 /** The conditions of a model, each computed once for the states of the roles that it reads. */
 import { nearestText } from '../../model/nearest-name.ts';
-import { type Condition, type PartyView, SystemRefused, type World } from '../../model/system/model.ts';
+import { type Condition, OrderMatters, type PartyView, SystemRefused, type World } from '../../model/system/model.ts';
 import { ABSENT, IntLists, IntMap } from '../../properties/int-tables.ts';
 import type { Tables } from './tables.ts';
 
 /** When a condition has kept so many answers, it forgets them. */
 const MAX_ANSWERS = 1 << 21;
+/** The answers that are computed again with Sets and keys in other orders. */
+const ORDER_TESTS = { first: 2_000, thenEvery: 16 };
 
 /** Per party: twice its state, plus 1 if it is down. */
 export type Standings = Int32Array;
@@ -23,6 +25,7 @@ export class CachedCondition {
   private lists = new IntLists();
   private answers = new IntMap();
   private kept = 0;
+  private standIn: PartyView | undefined;
   private standings: Standings = new Int32Array(0);
 
   constructor(tables: Tables, name: string, condition: Condition, onAnswer?: CachedCondition['onAnswer']) {
@@ -51,11 +54,25 @@ export class CachedCondition {
   private learn(standings: Standings): boolean {
     const { read } = this;
     const answer = this.compute(standings);
+    if (this.kept < ORDER_TESTS.first || this.kept % ORDER_TESTS.thenEvery === 0) this.testOrders(standings, answer);
     this.onAnswer?.(this, standings, answer);
     if (read !== this.read || ++this.kept >= MAX_ANSWERS)
       [this.answers, this.lists, this.kept] = [new IntMap(), new IntLists(), 0];
     this.recall(standings, Number(answer));
     return answer;
+  }
+
+  /** One party at a time, since all may agree in each order. */
+  private testOrders(standings: Standings, answer: boolean): void {
+    for (const party of this.read) {
+      const view = this.tables.view(party, standings[party] as number);
+      for (const context of view.reordered?.() ?? []) {
+        this.standIn = { ...view, context };
+        const other = this.compute(standings);
+        this.standIn = undefined;
+        if (other !== answer) throw new OrderMatters(this.name);
+      }
+    }
   }
 
   compute(standings: Standings): boolean {
@@ -111,7 +128,11 @@ export class CachedCondition {
 
   private viewsOf(parties: readonly number[]): readonly PartyView[] {
     if (!this.read.includes(parties[0] as number)) this.read = [...this.read, ...parties].sort((a, b) => a - b);
-    return parties.map((party) => this.tables.view(party, this.standings[party] as number));
+    return parties.map((party) =>
+      this.standIn?.id === this.tables.idOf(party)
+        ? this.standIn
+        : this.tables.view(party, this.standings[party] as number),
+    );
   }
 }
 
@@ -122,6 +143,8 @@ export interface CachedClaim {
   readonly place: number;
   readonly holds: CachedCondition;
   readonly from: CachedCondition | undefined;
+  /** Its deadline in ms. */
+  readonly within: number | undefined;
 }
 
 /** All conditions of a model. */
@@ -143,6 +166,7 @@ export class Conditions {
     this.claims = claims.map((claim, index) => ({
       id: claim.id,
       kind: claim.kind,
+      within: claim.kind === 'leadsTo' ? claim.within : undefined,
       place: monitors + index,
       holds: cached(`the property ${claim.id}`, claim.holds),
       from: claim.kind === 'leadsTo' ? cached(`the property ${claim.id}`, claim.from) : undefined,

@@ -55,8 +55,13 @@ export function walkAlongLasso(walk: Walk, search: Search, { stem, cycle }: Lass
 /** Up to the violation of `property`, or whole. */
 export function timelineOfWalk({ properties, judgement }: OpenSystem, walk: Walk, property?: Property): Timeline {
   const at = walk.violations.find((each) => each.property === property?.id)?.at ?? walk.trace.length - 1;
-  const cut = walk.trace.slice(0, at + 1);
-  const timeline = violationTimeline(cut, { properties, judgement, clock: 'steps', property });
+  const cut = walk.traceTo(at);
+  const timeline = violationTimeline(cut, {
+    properties,
+    judgement,
+    clock: walk.space.clocks === undefined ? 'steps' : 'ms',
+    property,
+  });
   const events = timeline.events.map((event, index) => ({ ...event, at: cut[index]?.at ?? 0 }));
   return { ...timeline, events, ...(property === undefined && { witnesses: [] }) };
 }
@@ -66,8 +71,9 @@ export function counterexampleOf(system: OpenSystem, walk: Walk, property: Prope
   const at = walk.violations.find((each) => each.property === property.id)?.at;
   if (at === undefined) throw new RangeError(`the schedule that was found does not violate ${property.id}`);
   const length = registrySteps(walk.trace.slice(0, at + 1)).length;
-  const found = failureOf(system, {}, property, { steps: [], trace: walk.trace, at, length }, []);
+  const found = failureOf(system, {}, property, { steps: [], trace: walk.traceTo(at), at, length }, []);
   const { id } = found.summary;
+  const { isExact, capacity, compiled } = walk.space;
   const steps = walk.steps.filter(({ from }) => from <= at).length;
   return {
     trace: found.trace,
@@ -82,7 +88,7 @@ export function counterexampleOf(system: OpenSystem, walk: Walk, property: Prope
       draft: system.name,
       property: property.id,
       steps: length,
-      setting: { engine: 'open', isExact: walk.space.isExact },
+      setting: { engine: 'open', isExact, ...(capacity !== compiled.model.network.capacity && { capacity }) },
       schedule: walk.taken().slice(0, steps),
     },
   };

@@ -3,6 +3,7 @@
 import type { Observation } from '../../model/observation.ts';
 import { sentence } from '../../properties/sentences.ts';
 import type { Step } from './moves.ts';
+import { unstamped } from './narration.ts';
 import type { OpenPlaces } from './places.ts';
 import { possibleAt, Walk } from './walk.ts';
 
@@ -33,7 +34,7 @@ export function followedRun(
     loseAll();
   };
   let shown = walk.trace.filter((line) => !isViolation(line)).length;
-  for (const line of trace.filter((each) => !isViolation(each))) {
+  for (const line of trace.filter((each) => !isViolation(each)).map(unstamped)) {
     if (isOfNetwork(line)) due.push(sentence(line));
     else if (shown > 0) shown--;
     else {
@@ -42,14 +43,19 @@ export function followedRun(
         return own !== undefined && sentence(own) === sentence(line);
       });
       const copy = fitting.find(({ step, lines }) => step.kind === 'repeat' && isDue(lines[0]));
-      const taken = copy ?? fitting.find(({ step }) => step.kind !== 'repeat');
+      const first = fitting.find(({ step }) => step.kind !== 'repeat');
+      /** Under `time` a copy comes after its message, and has no deadline. */
+      const taken = places.space.clocks === undefined ? (copy ?? first) : (first ?? copy);
       const isIgnored = line.isIgnored === true;
-      const repeat = taken === undefined || !isIgnored ? -1 : due.indexOf(repeatText(places, taken.step));
+      const repeat =
+        taken === undefined || !isIgnored || places.space.clocks !== undefined
+          ? -1
+          : due.indexOf(repeatText(places, taken.step));
       /** A copy that is ignored changes nothing, and the message stays. */
       if (repeat >= 0) due.splice(repeat, 1);
       else if (taken !== undefined) {
         walk.take(taken.step);
-        settle(copy?.lines[0]);
+        if (taken === copy) settle(copy.lines[0]);
         shown = taken.lines.filter((each) => !isOfNetwork(each)).length - 1;
       } else if (!isIgnored) return { walk, stray: line };
     }

@@ -7,19 +7,33 @@ import { BY_FAULT, BY_ITSELF, BY_MESSAGE, FOR_GOOD, sidesText } from './narratio
 import { DOWN, type NodeParts, type Nodes, STOPPED, UP } from './nodes.ts';
 import { ARM, CALL, CRASH, DISARM, Numbered, type Op, RESTART, type Row, type Tables } from './tables.ts';
 
-export const KINDS = ['deliver', 'repeat', 'lose', 'timer', 'happening', 'restart', 'partition'] as const;
+export const KINDS = [
+  'deliver',
+  'repeat',
+  'lose',
+  'timer',
+  'happening',
+  'restart',
+  'partition',
+  'torn',
+  'late',
+] as const;
 type Kind = (typeof KINDS)[number];
 
 /** A step by its meaning, whatever the state. Saved schedules keep its name, and fairness is owed to it. */
 export interface Step {
   readonly number: number;
   readonly kind: Kind;
-  /** The message, timer, happening or party; of a partition the parties that are apart, or 0 if it heals. */
+  /** The message, timer, happening, party or claim; of a partition the parties that are apart, or 0 if it heals. */
   readonly what: number;
   readonly party: number;
   readonly name: string;
   /** It never has to happen. */
   readonly isFault: boolean;
+  /** Of `torn`: the step inside which the party crashes. */
+  readonly base?: Step;
+  /** As in `Happening`. */
+  readonly ends?: string | undefined;
 }
 
 /** A party's reaction in a node: the node after its change of state, and the outputs that are still to be carried out. */
@@ -27,6 +41,10 @@ export interface Outcome {
   readonly row: Row | undefined;
   readonly node: number;
   readonly ops: readonly Op[];
+  /** If it starts a timer beside equal ones: how many of those run. */
+  readonly crowd?: number;
+  /** If the party can crash inside it: the node without what the step has used up. */
+  readonly before?: NodeParts | undefined;
 }
 
 export interface Move {
@@ -41,7 +59,22 @@ export interface Move {
   /** Computed when the move is first possible; null if the party does not take the event. */
   outcome: Outcome | null | undefined;
   readonly compute: () => Outcome | null;
+  /** Of `tornOf`. */
+  torn?: readonly Move[];
 }
+
+interface Own extends Pick<Happening, 'what'> {
+  readonly index: number;
+  readonly fault: number;
+  event: number | undefined;
+}
+
+const downed = (parts: NodeParts, isForGood: boolean): NodeParts => ({
+  ...parts,
+  timers: [],
+  order: [],
+  ...(isForGood ? { status: STOPPED, inbox: [], echoes: [] } : { status: DOWN }),
+});
 
 export class Moves {
   readonly steps = new Numbered<Step>();
@@ -50,6 +83,8 @@ export class Moves {
   private readonly conditions: Conditions;
   private readonly isExact: boolean;
   private readonly known: readonly (readonly Move[] | undefined)[][];
+  /** By party, each with the number of its event. */
+  private readonly happenings: readonly (readonly Own[])[];
   private readonly calls = new Memo<Outcome>();
   private readonly stepNumbers = new Memo<Step>();
 
@@ -58,6 +93,11 @@ export class Moves {
     this.nodes = nodes;
     this.conditions = conditions;
     this.isExact = isExact;
+    this.happenings = tables.parties.map(({ id }) =>
+      tables.model.happenings.flatMap(({ party, what, fault = -1 }, index) =>
+        party === id ? { index, what, fault, event: undefined } : [],
+      ),
+    );
     this.known = tables.parties.map(() => []);
   }
 
@@ -79,14 +119,48 @@ export class Moves {
         kind === 'happening'
           ? this.tables.model.happenings[what]?.fault !== undefined
           : kind === 'lose' || kind === 'repeat' || (kind === 'partition' && what !== 0);
-      const step = { number: this.steps.all.length, kind, what, party, name: this.nameOf(kind, what), isFault };
+      const ends = kind === 'happening' ? this.tables.model.happenings[what]?.ends : undefined;
+      const step = { number: this.steps.all.length, kind, what, party, name: this.nameOf(kind, what), isFault, ends };
       return this.steps.at(this.steps.number(`${kind} ${what}`, () => step));
     });
+  }
+
+  /** The ways in which the party may crash or stop inside a move. */
+  tornOf(move: Move, { row, before }: Outcome): readonly Move[] {
+    const { step: base, by } = move;
+    const { party } = base;
+    move.torn ??= (this.happenings[party] ?? []).flatMap(({ what, fault }) =>
+      (typeof what === 'string' ? (row?.torn ?? []) : []).map((torn, index): Move => {
+        const name = `${base.name}, and a ${what} inside it (${index + 1})`;
+        const made = (): Step => ({
+          number: this.steps.all.length,
+          kind: 'torn',
+          what: index,
+          party,
+          name,
+          isFault: true,
+          base,
+        });
+        const node = this.nodes.number(party, { ...downed(before as NodeParts, what === 'stop'), state: torn.next });
+        const outcome = { row: torn, node, ops: torn.ops };
+        return {
+          step: this.steps.at(this.steps.number(`${base.number} ${name}`, made)),
+          from: -1,
+          when: undefined,
+          fault,
+          by,
+          outcome,
+          compute: () => outcome,
+        };
+      }),
+    );
+    return move.torn;
   }
 
   private nameOf(kind: Kind, what: number): string {
     const { tables } = this;
     if (kind === 'partition') return what === 0 ? 'the partition heals' : `partition: ${sidesText(tables, what)}`;
+    if (kind === 'late') return `the deadline of ${tables.model.claims[what]?.id} passes`;
     if (kind === 'restart') return `restart: ${tables.idOf(what)}`;
     if (kind === 'timer')
       return `timer ${tables.timers.at(what).name} fires at ${tables.idOf(tables.timers.at(what).party)}`;
@@ -105,7 +179,7 @@ export class Moves {
       when: more.when,
       fault: more.fault ?? -1,
       by,
-      outcome: undefined,
+      outcome: more.outcome,
       compute,
     });
     const network = this.ofMessages(party, node).map(({ step, from, compute }) =>
@@ -116,17 +190,29 @@ export class Moves {
       const restart = (): Outcome => this.outcome(party, { ...parts, status: UP }, RESTART);
       return [move(this.step('restart', party, party), BY_ITSELF, restart), ...network];
     }
-    const happenings = tables.model.happenings.flatMap((happening, index) => {
-      if (happening.party !== tables.idOf(party)) return [];
-      const { fault = -1, what } = happening;
-      const by = what === 'stop' ? FOR_GOOD : fault < 0 ? BY_ITSELF : BY_FAULT;
-      const more = { when: this.conditions.when[index], fault };
-      const made = move(this.step('happening', index, party), by, () => this.happened(party, parts, what), more);
+    const happenings: Move[] = [];
+    for (const own of this.happenings[party] ?? []) {
+      const { index, fault, what } = own;
+      const when = this.conditions.when[index];
       /** Most events are ignored in most states, and need not be asked for again. */
-      return more.when === undefined && typeof what !== 'string' && made.compute() === null ? [] : [made];
-    });
-    const timers = parts.timers.map((timer) => {
-      const left = { ...parts, timers: parts.timers.filter((each) => each !== timer) };
+      const outcome = when === undefined && typeof what !== 'string' ? this.happened(party, parts, own) : undefined;
+      if (outcome === null) continue;
+      const by = what === 'stop' ? FOR_GOOD : fault < 0 ? BY_ITSELF : BY_FAULT;
+      happenings.push(
+        move(this.step('happening', index, party), by, () => this.happened(party, parts, own), {
+          when,
+          fault,
+          outcome,
+        }),
+      );
+    }
+    const timers = parts.timers.flatMap((timer, index) => {
+      if (parts.timers[index - 1] === timer || parts.order.some(([, second]) => second === timer)) return [];
+      const left = {
+        ...parts,
+        timers: parts.timers.toSpliced(index, 1),
+        order: parts.order.filter(([first]) => first !== timer),
+      };
       return move(this.step('timer', timer, party), timer, () =>
         this.outcome(party, left, tables.timers.at(timer).event),
       );
@@ -134,10 +220,10 @@ export class Moves {
     return [...network, ...happenings, ...timers];
   }
 
-  private happened(party: number, parts: NodeParts, what: Happening['what']): Outcome | null {
-    if (what === 'crash') return this.outcome(party, { ...parts, status: DOWN, timers: [] }, CRASH);
-    if (what === 'stop') return this.outcome(party, { ...parts, status: STOPPED, timers: [], inbox: [] }, CRASH);
-    const event = this.tables.event(what);
+  private happened(party: number, parts: NodeParts, own: Own): Outcome | null {
+    if (typeof own.what === 'string') return this.outcome(party, downed(parts, own.what === 'stop'), CRASH);
+    own.event ??= this.tables.event(own.what);
+    const { event } = own;
     return this.tables.row(party, parts.state, event).isIgnored ? null : this.outcome(party, parts, event);
   }
 
@@ -148,7 +234,14 @@ export class Moves {
     const parts = nodes.at(party, node);
     const { inbox, status, state } = parts;
     const stays = !isExact && repeats && order === 'none';
-    return inbox.flatMap((message, index) => {
+    const leavesEcho = repeats && tables.model.time !== undefined;
+    const canArrive = (event: number): boolean => status === UP && !tables.defers(party, state, event);
+    const echoes = parts.echoes.flatMap((message) => {
+      const { from, event } = tables.messages.at(message);
+      if (!canArrive(event) || tables.row(party, state, event).isIgnored) return [];
+      return { step: this.step('repeat', message, party), from, compute: () => this.outcome(party, parts, event) };
+    });
+    const arrivals = inbox.flatMap((message, index) => {
       const { from, event } = tables.messages.at(message);
       const before = inbox[index - 1];
       if (before !== undefined && (order === 'fifo' ? tables.messages.at(before).from === from : before === message))
@@ -158,15 +251,20 @@ export class Moves {
         { step: this.step(kind, message, party), from: kind === 'lose' ? -1 : from, compute },
       ];
       const lost = (): Outcome => ({ row: undefined, node: nodes.number(party, without()), ops: [] });
-      const isTaken = status === UP && !tables.row(party, state, event).isIgnored;
+      const isTaken = canArrive(event) && !tables.row(party, state, event).isIgnored;
       const kept = (): Outcome => this.outcome(party, parts, event);
+      const isKept = (echo: number): boolean =>
+        order === 'fifo' ? tables.messages.at(echo).from !== from : echo !== message;
+      const arrived = (): NodeParts =>
+        leavesEcho ? { ...without(), echoes: [...parts.echoes.filter(isKept), message] } : without();
       if (stays) return isTaken ? made('deliver', kept) : [];
       return [
-        ...(status === UP ? made('deliver', () => this.outcome(party, without(), event)) : []),
-        ...(repeats && isTaken ? made('repeat', kept) : []),
+        ...(canArrive(event) ? made('deliver', () => this.outcome(party, arrived(), event)) : []),
+        ...(repeats && !leavesEcho && isTaken ? made('repeat', kept) : []),
         ...(loses && (isExact || order === 'fifo') ? made('lose', lost) : []),
       ];
     });
+    return [...arrivals, ...echoes];
   }
 
   /** Timers are set at once, up to the first call, which may come back to this party. */
@@ -179,6 +277,16 @@ export class Moves {
       if (isOwn) node = this.nodes.withTimer(node, op);
       else ops.push(op);
     }
-    return { row, node, ops };
+    const beside = (timer: number): number =>
+      this.tables.timers.at(timer).again === 'stacks' ? parts.timers.filter((each) => each === timer).length : 0;
+    if (row.order.length > 0) {
+      const { timers, order } = this.nodes.at(party, node);
+      const added = row.order.filter(
+        ([first, second]) => timers.includes(first) && timers.includes(second) && beside(second) === 0,
+      );
+      node = this.nodes.changed(party, node, { order: [...order, ...added] });
+    }
+    const crowd = row.ops.reduce((most, { kind, what }) => (kind === ARM ? Math.max(most, beside(what)) : most), 0);
+    return { row, node, ops, crowd, before: row.torn.length > 0 ? parts : undefined };
   }
 }

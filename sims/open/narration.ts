@@ -71,7 +71,8 @@ export class Narration {
   trace({ letters, times, causes }: Recorder, end = letters.length): readonly Observation[] {
     return letters
       .slice(0, end)
-      .map((line, seq) => this.observation(line, seq, times[seq] as number, causes[seq] as number));
+      .map((line, seq) => this.observation(line, seq, times[seq] as number, causes[seq] as number))
+      .map((line) => (this.tables.model.time === undefined ? line : stamped(line, line.at ?? 0)));
   }
 
   observation(line: number, seq: number, at: number, cause: number): Observation {
@@ -101,8 +102,10 @@ export class Narration {
       [...(after.name === before.name ? [] : [`now ${after.name}`]), ...changes].join(', '),
       ...this.sendsOf(row),
     ].filter((each) => each !== '');
-    const [step, lead] = this.leadOf(row, by);
-    const isDown = row.event === CRASH;
+    const [kind, begun] = this.leadOf(row, by);
+    const [step, lead] =
+      row.number < 0 ? (['crash', `${begun}, and CRASHES inside that step`] as const) : [kind, begun];
+    const isDown = step === 'crash';
     return this.line(row.party, {
       step,
       text: follows.length === 0 ? lead : `${lead}: ${follows.join('; ')}`,
@@ -113,12 +116,19 @@ export class Narration {
     });
   }
 
-  private leadOf({ event: number, isIgnored }: Row, by: number): readonly [Stepped['step'], string] {
+  private leadOf({ party, event: number, isIgnored }: Row, by: number): readonly [Stepped['step'], string] {
     if (number === START) return ['start', 'starts'];
     if (number === CRASH) return ['crash', by === FOR_GOOD ? 'CRASHES for good' : 'CRASHES'];
     if (number === RESTART) return ['restart', 'restarts'];
+    if (this.tables.events.at(number).type === 'xstate.init') return ['start', 'starts'];
     if (by >= 0) return ['timer', `times out (${this.tables.timers.at(by).name})`];
     const event = this.tables.events.at(number);
+    const { happenings } = this.tables.model;
+    const ending = happenings.find(
+      ({ party: id, what, ends }) =>
+        ends !== undefined && id === this.tables.idOf(party) && dataText(what) === dataText(event),
+    );
+    if (ending !== undefined) return [by === BY_FAULT ? 'fault' : 'event', `learns that ${ending.name}`];
     if (by !== BY_MESSAGE) return [by === BY_FAULT ? 'fault' : 'event', `takes ${eventText(event)}`];
     const from = typeof event.from === 'string' ? ` from ${event.from}` : '';
     return ['message', `${isIgnored ? 'ignores' : 'receives'} ${eventText(event)}${from}`];
@@ -153,3 +163,14 @@ export function sidesText({ parties }: Tables, apart: number): string {
       .join(', ');
   return `${side(0)} | ${side(1)}`;
 }
+
+/** A line of a system with `time`, which says when it happened. */
+export const stamped = (line: Observation, ms: number): Observation =>
+  line.type === 'stepped'
+    ? { ...line, at: Math.round(ms), text: `${line.text.slice(0, MAX_TEXT - 32)} [${ms} ms]` }
+    : line;
+
+export const unstamped = (line: Observation): Observation =>
+  line.type === 'stepped' ? { ...line, text: line.text.replace(/ \[[\d.]+ ms]$/, '') } : line;
+
+export const lateText = ({ within, id }: CachedClaim): string => `${within} ms have passed, and ${id} is still owed`;

@@ -106,7 +106,7 @@ export class PackedSteps {
       if (isPlain && move.outcome === undefined) move.outcome = move.compute();
       const { outcome, fault } = move;
       if (outcome === null || outcome === undefined) continue;
-      isPlain &&= outcome.ops.every(({ kind }) => kind === SEND);
+      isPlain &&= !outcome.crowd && outcome.before === undefined && outcome.ops.every(({ kind }) => kind === SEND);
       (code[0] as number)++;
       code.push(outcome.node, budgets[fault] ?? -1, model.faults[fault]?.times ?? 0, outcome.ops.length);
       for (const { what } of isPlain ? outcome.ops : []) code.push(messages.at(what).to, what);

@@ -20,7 +20,7 @@ import {
 import type { Lasso } from './liveness.ts';
 import type { Step } from './moves.ts';
 import { Search, type SearchOptions } from './search.ts';
-import { Space } from './space.ts';
+import { optionsOf, Space } from './space.ts';
 import type { OpenSystem } from './system.ts';
 import { type Possible, possibleAt, Walk } from './walk.ts';
 
@@ -37,9 +37,9 @@ export class OpenPlaces {
   readonly system: OpenSystem;
   readonly space: Space;
 
-  constructor(system: OpenSystem, isExact = true) {
+  constructor(system: OpenSystem, setting: SavedWalk['setting'] = { isExact: true }) {
     this.system = system;
-    this.space = new Space(system.compiled, { isExact, symmetry: false });
+    this.space = new Space(system.compiled, optionsOf(setting));
   }
 
   /** Undefined if one of the steps is not possible. */

@@ -11,7 +11,7 @@ import { finished } from '../explorer/slices.ts';
 import { observationLine } from '../run/failure.ts';
 import { counterexampleOf, isBreach, lassoAfter, violatedBy, walkAlongLasso, walkToBreach } from './counterexamples.ts';
 import { Search } from './search.ts';
-import { Space } from './space.ts';
+import { optionsOf, Space } from './space.ts';
 import type { OpenSystem } from './system.ts';
 import { possibleAt, Walk } from './walk.ts';
 
@@ -39,7 +39,7 @@ export function replayedOpenWalk(
   saved: SavedWalk,
 ): { readonly result: ReplayResult; readonly trace: readonly Observation[] } {
   const recorded = system.properties.find(({ id }) => id === saved.property) as Property;
-  const space = new Space(system.compiled, { isExact: saved.setting.isExact === true, symmetry: false });
+  const space = new Space(system.compiled, optionsOf(saved.setting));
   const { walk } = walkAgain(space, saved.schedule);
   const violated = () => violatedBy(system, walk).toSorted((a, b) => Number(b === recorded) - Number(a === recorded));
   const isKnown = violated().includes(recorded) || goOn(system, walk, recorded);
@@ -81,7 +81,7 @@ function goOn(system: OpenSystem, walk: Walk, recorded: Property): boolean {
   const limits = { mostStates: MAX_STATES_AFTERWARDS, mostBytes: Number.POSITIVE_INFINITY };
   const search = finished(new Search(space, { ...limits, calmFrom: state, keepsEdges: isLiveness }).run());
   const place = system.properties.indexOf(recorded);
-  if (isLiveness) {
+  if (isLiveness && !search.found.has(place)) {
     const lasso = lassoAfter(walk, search, place);
     if (lasso !== undefined) return walkAlongLasso(walk, search, lasso, place) === walk;
   }

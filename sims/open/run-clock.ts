@@ -1,4 +1,5 @@
 /** The clock of a simulated run, its queue, and the draws that make things late. */
+import type { Time } from '../../model/system/model.ts';
 import { type Choices, MENU } from '../run/choices.ts';
 import { EventQueue } from '../run/event-queue.ts';
 import { Counters } from '../system.ts';
@@ -15,13 +16,15 @@ export class RunClock {
   taken = 0;
   choices: Choices = { pick: () => 0 };
   private readonly scenario: OpenScenario;
+  private readonly time: Time | undefined;
   private counters = new Counters(0);
   /** How far the clock has jumped ahead of the queue. */
   private skipped = 0;
   /** Of the timers of this run. */
   private longest = 0;
 
-  constructor(scenario: OpenScenario) {
+  constructor(scenario: OpenScenario, time: Time | undefined) {
+    this.time = time;
     this.scenario = scenario;
   }
 
@@ -65,7 +68,7 @@ export class RunClock {
    */
   overtakes(site: number, wait: number): boolean {
     this.longest = Math.max(this.longest, wait);
-    return this.scenario.whereEnabled === true && this.strikes(site, 'delay');
+    return this.scenario.whereEnabled === true && this.time === undefined && this.strikes(site, 'delay');
   }
 
   waitUntil(due: number): void {
@@ -76,6 +79,29 @@ export class RunClock {
   late(site: number): number {
     const { delays } = this.scenario;
     return this.strikes(site, 'delay') ? (delays[this.choices.pick(site, delays.length)] as number) : 0;
+  }
+
+  /** How long a message takes; `usual` says so without `time`. */
+  latency(site: number, usual: () => number): number {
+    return this.time === undefined ? usual() : this.between(site, 0, this.time.latency);
+  }
+
+  /** How long a timer takes. */
+  length(site: number, ms: number): number {
+    const off = Math.floor((ms * Math.round((this.time?.drift ?? 0) * 1e6)) / 1e6);
+    return off === 0 ? ms : this.between(site, ms - off, ms + off);
+  }
+
+  /** Under `time`, for what may come at any moment: a wait on the scale of the latency or of the timers. */
+  whenever(site: number): number {
+    const unit = this.choices.pick(site, 2) === 0 ? (this.time?.latency ?? 0) : this.longest;
+    return this.between(site, 0, Math.max(2, unit * (1 + this.choices.pick(site, 2))));
+  }
+
+  /** Most failures lie at one of the ends. */
+  private between(site: number, least: number, most: number): number {
+    const sixteenths = [8, 0, 16][this.choices.pick(site, 4)] ?? this.choices.pick(site, 17);
+    return least + Math.round(((most - least) * sixteenths) / 16);
   }
 
   /** How long a crash or a partition lasts: one of the delays or, as often, longer than several timers. */

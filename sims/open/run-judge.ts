@@ -5,6 +5,7 @@ import { RunVerdicts } from '../run/run-verdicts.ts';
 import type { Counters } from '../system.ts';
 import type { CompiledModel } from './compiled.ts';
 import type { CachedClaim, Standings } from './conditions.ts';
+import { lateText } from './narration.ts';
 
 /** Of a claim in a run. `OWED`: the first condition of a `leadsTo` has held, and the second not since. */
 const [UNTRIED, TRIED, OWED] = [0, 1, 2];
@@ -13,6 +14,8 @@ export class RunJudge extends RunVerdicts {
   private readonly compiled: CompiledModel;
   private readonly memory: Int32Array;
   private readonly progress: Uint8Array;
+  /** Per claim with a deadline: since when it is owed. */
+  private readonly since: number[] = [];
 
   constructor(compiled: CompiledModel) {
     super(compiled.properties.length);
@@ -50,8 +53,20 @@ export class RunJudge extends RunVerdicts {
         if (this.violatedAt[claim.place] === -1 && !claim.holds.holds(standings)) this.breach(claim, standings, at);
       } else if (claim.from === undefined) {
         if (progress[index] === UNTRIED && claim.holds.holds(standings)) progress[index] = TRIED;
-      } else if (progress[index] === OWED || claim.from.holds(standings))
+      } else if (progress[index] === OWED || claim.from.holds(standings)) {
+        if (progress[index] !== OWED) this.since[index] = at;
         progress[index] = claim.holds.holds(standings) ? TRIED : OWED;
+      }
+    }
+  }
+
+  /** Time has gone on to `at` in these standings. */
+  wait(standings: Standings, at: number): void {
+    for (const [index, claim] of this.compiled.conditions.claims.entries()) {
+      const due = (this.since[index] ?? 0) + (claim.within ?? Infinity);
+      if (this.progress[index] !== OWED || at <= due) continue;
+      if (this.violatedAt[claim.place] === -1) this.breach(claim, standings, due + 1, lateText(claim));
+      this.progress[index] = TRIED;
     }
   }
 
@@ -67,7 +82,8 @@ export class RunJudge extends RunVerdicts {
       if (this.progress[index] === TRIED) this.count('exercised', claim.place);
       if (this.progress[index] !== OWED || how === 'outside') continue;
       if (how === 'cut') this.count('unjudged', claim.place);
-      else this.breach(claim, standings, at, `Nothing more happens, and ${claim.id} is still owed`);
+      else if (this.violatedAt[claim.place] === -1)
+        this.breach(claim, standings, at, `Nothing more happens, and ${claim.id} is still owed`);
     }
   }
 

@@ -1,6 +1,7 @@
 /** Breadth-first search of a space, so the first way to a violation is a shortest one. */
 
 import { GrowsWithoutEnd } from '../../model/system/model.ts';
+import { IntLists } from '../../properties/int-tables.ts';
 import { indexesIn, NO_PROPERTIES, type PropertySet } from '../../properties/property-set.ts';
 import type { Ended } from '../explorer/explored.ts';
 import type { Slices } from '../explorer/slices.ts';
@@ -50,6 +51,8 @@ export class Search {
   changingEdges = 0;
   /** Steps that were left out by `within` or for lack of room. */
   cuts = 0;
+  /** Those for lack of room, once it has ended. */
+  full = 0;
   depth = 0;
   /** The states before this one have been expanded. */
   expanded = 0;
@@ -64,6 +67,9 @@ export class Search {
   private sources: Int32Array = new Int32Array(BATCH * 2);
   private places: Int32Array = new Int32Array(BATCH * 2);
   private numbers: Int32Array = new Int32Array(BATCH * 2);
+  /** Under `time`: the states without their zones, and the largest zones of each. */
+  private readonly untimed = new IntLists();
+  private readonly zones: (readonly number[])[] = [];
   private violated = NO_PROPERTIES;
   /** The claims about single states that are not settled yet. */
   private watched: readonly CachedClaim[];
@@ -114,16 +120,17 @@ export class Search {
       else if (batch % SLICE === 0) {
         const nodes = space.nodes.all.reduce((sum, { length }) => sum + length, 0);
         const { depth, bytes } = this;
-        if (bytes * 2 + nodes * NODE_BYTES > options.mostBytes) this.ended = 'memory';
+        if (bytes * 2 + nodes * NODE_BYTES + (space.clocks?.bytes ?? 0) * 2 > options.mostBytes) this.ended = 'memory';
         else if ((yield { states: size, waiting: size - this.expanded, depth, bytes }) === true)
           this.ended = 'interrupted';
       }
       if (this.ended !== 'complete') break;
     }
+    this.full = space.full;
     return this;
   }
 
-  private get isWrong(): boolean {
+  get isWrong(): boolean {
     return (this.violated & (this.options.ample?.among ?? NO_PROPERTIES)) !== NO_PROPERTIES;
   }
 
@@ -184,7 +191,7 @@ export class Search {
     for (let each = 0; each < count; each++) {
       if (isCalm && (steps[each] as Step).isFault) results[each] = CUT;
       if (results[each] === CUT) this.cuts++;
-      if (results[each] !== CHANGED) continue;
+      if (results[each] !== CHANGED || this.isCovered(states, each * width)) continue;
       symmetry?.sort(states, each * width);
       places[changed++] = each;
     }
@@ -206,6 +213,18 @@ export class Search {
     if (this.options.keepsEdges === true) this.keepEdges(firstState);
     this.edges += count;
     this.changingEdges += changed;
+  }
+
+  /** Whether the same state was found with a zone that includes this one. That keeps what is reached, but not the cycles. */
+  private isCovered(states: Int32Array, at: number): boolean {
+    const { clocks, zone, width } = this.space;
+    if (clocks === undefined || this.options.keepsEdges === true) return false;
+    for (let slot = 0; slot < width; slot++) if (slot !== zone) this.untimed.add(states[at + slot] as number);
+    const [number, own] = [this.untimed.number(), states[at + zone] as number];
+    const known = this.zones[number] ?? [];
+    if (known.some((each) => clocks.covers(each, own))) return true;
+    this.zones[number] = [own, ...known.filter((each) => !clocks.covers(own, each))];
+    return false;
   }
 
   private keepEdges(firstState: number): void {

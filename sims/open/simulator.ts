@@ -11,6 +11,8 @@ import { FaultCountdowns, NETWORK_FAULTS } from './faults.ts';
 import { BY_FAULT, BY_ITSELF, BY_MESSAGE, FOR_GOOD, SILENCE } from './narration.ts';
 import { LATENCY, RunClock } from './run-clock.ts';
 import { RunJudge } from './run-judge.ts';
+import { RunNetwork } from './run-network.ts';
+import { RunTimers } from './run-timers.ts';
 import type { OpenScenario } from './scenario.ts';
 import { ARM, CALL, CRASH, DISARM, RESTART, SEND, START, type Tables } from './tables.ts';
 
@@ -23,6 +25,7 @@ const SPREAD = 15;
 const [MESSAGE, EVENT, TIMER, FAULT, COMES_BACK, HEALS] = [0, 1, 2, 3, 4, 5];
 
 interface Possible extends Pick<Happening, 'name' | 'what'> {
+  readonly isEnding: boolean;
   readonly party: number;
   readonly event: number;
   readonly when: CachedCondition | undefined;
@@ -53,18 +56,12 @@ export class OpenSimulator implements Simulation {
   private readonly eventsDue: Float64Array;
   /** Per fault of the model, and last for partitions: how often it has struck. */
   private readonly struck: Int32Array;
-  /** Per slot of a timer: which of its starts counts, 0 while it is off; and when it is due, -1 before its first start. */
-  private readonly armed: number[] = [];
-  private readonly timersDue: number[] = [];
-  /** With FIFO order, the messages on each link and their causes. An entry of the queue then stands for the oldest. */
-  private readonly links = new Map<number, number[]>();
-  /** Messages that wait for a restart or the end of a partition, and their causes. */
-  private held: number[] = [];
+  private readonly timers: RunTimers;
+  private readonly network: RunNetwork;
   /** One bit for each party that is cut off from the first. */
   private apart = 0;
   /** Messages and events in the queue. */
   private underway = 0;
-  private starts = 0;
   private cause = -1;
   private isOutside = false;
 
@@ -73,7 +70,8 @@ export class OpenSimulator implements Simulation {
     this.compiled = compiled;
     this.tables = tables;
     this.scenario = scenario;
-    this.clock = new RunClock(scenario);
+    this.clock = new RunClock(scenario, model.time);
+    this.timers = new RunTimers(tables);
     this.judge = new RunJudge(compiled);
     this.violatedAt = this.judge.violatedAt;
     this.counters = new Counters(compiled.properties.length);
@@ -81,10 +79,27 @@ export class OpenSimulator implements Simulation {
     const network = this.partitions.length > 0 ? ['the network'] : [];
     this.sites = [...model.parties.flatMap(({ id }) => [id, `to ${id}`]), ...network];
     this.standings = new Int32Array(model.parties.length);
+    this.network = new RunNetwork(tables, this.standings, (entry, cause) =>
+      this.push(
+        this.clock.latency(tables.messages.at(entry).to * 2 + 1, () => LATENCY),
+        MESSAGE,
+        entry,
+        cause,
+      ),
+    );
     const possible = model.happenings
-      .map(({ name, party, what, after = SOON, fault = -1 }, index): Possible => {
+      .map(({ name, party, what, ends, after = SOON, fault = -1 }, index): Possible => {
         const event = typeof what === 'string' ? CRASH : tables.event(what);
-        return { name, what, party: tables.party(party), event, when: conditions.when[index], after, fault };
+        return {
+          name,
+          what,
+          party: tables.party(party),
+          event,
+          when: conditions.when[index],
+          after,
+          fault,
+          isEnding: ends !== undefined,
+        };
       })
       .sort((a, b) => a.party - b.party);
     this.events = possible.filter(({ fault }) => fault < 0);
@@ -103,10 +118,12 @@ export class OpenSimulator implements Simulation {
     for (let slot = clock.pop(); slot >= 0 && !this.isOutside; slot = clock.pop()) {
       isCut = clock.taken >= this.scenario.maximumEvents || !(clock.isInFaultWindow || judge.isWaiting);
       if (isCut) break;
+      if (this.tables.model.time !== undefined) judge.wait(this.standings, clock.now);
       const before = clock.taken;
       this.cause = queue.cause[slot] as number;
-      this.dispatch(queue.kind[slot] as number, queue.a[slot] as number, queue.b[slot] as number);
+      this.dispatch(queue.kind[slot] as number, queue.a[slot] as number);
       if (clock.taken > before) this.lookAndStrike();
+      this.network.wake();
       this.expect();
     }
     this.narrator?.stimulus(clock.now, 'end of run');
@@ -126,11 +143,11 @@ export class OpenSimulator implements Simulation {
     const { clock, tables } = this;
     clock.reset(choices, this.counters);
     this.judge.reset(this.recorder, this.counters);
-    for (const list of [this.standings, this.struck, this.armed]) list.fill(0);
-    for (const list of [this.eventsDue, this.timersDue]) list.fill(-1);
-    if (this.links.size > 0) this.links.clear();
-    this.held.length = 0;
-    this.apart = this.underway = this.starts = 0;
+    for (const list of [this.standings, this.struck]) list.fill(0);
+    this.eventsDue.fill(-1);
+    this.timers.reset();
+    this.network.reset();
+    this.apart = this.underway = 0;
     this.cause = -1;
     this.isOutside = false;
     this.narrator?.stimulus(0, 'the protocol begins');
@@ -175,9 +192,14 @@ export class OpenSimulator implements Simulation {
     for (let index = 0; index < events.length && !this.isOutside; index++) {
       const event = events[index] as Possible;
       if (eventsDue[index] !== -1 || !this.canHappen(event)) continue;
-      const { after, party } = event;
-      eventsDue[index] = clock.now + after;
-      this.push((after > SOON && clock.overtakes(party * 2, after) ? 0 : after) + clock.late(party * 2), EVENT, index);
+      const { after, party, isEnding } = event;
+      const isTimed = this.tables.model.time !== undefined;
+      eventsDue[index] = isTimed ? 0 : clock.now + after;
+      const wait = isTimed
+        ? clock.whenever(party * 2)
+        : (after > SOON && clock.overtakes(party * 2, after) ? 0 : after) + clock.late(party * 2);
+      /** The outputs of a promise race with each other. */
+      this.push(wait + (isEnding ? clock.choices.pick(party * 2, 8) : 0), EVENT, index);
     }
   }
 
@@ -190,15 +212,15 @@ export class OpenSimulator implements Simulation {
     );
   }
 
-  private push(after: number, kind: number, a: number, b = 0, cause = this.judge.seen - 1): void {
+  private push(after: number, kind: number, a: number, cause = this.judge.seen - 1): void {
     if (kind <= EVENT) this.underway++;
-    this.clock.push(after, kind, a, b, cause);
+    this.clock.push(after, kind, a, 0, cause);
   }
 
-  private dispatch(kind: number, a: number, b: number): void {
+  private dispatch(kind: number, a: number): void {
     if (kind <= EVENT) this.underway--;
     if (kind === MESSAGE) this.arrive(a);
-    else if (kind === TIMER) this.fire(a, b);
+    else if (kind === TIMER) this.fire(a);
     else if (kind === HEALS) this.heal();
     else if (kind === COMES_BACK) this.restart(a);
     else {
@@ -218,9 +240,12 @@ export class OpenSimulator implements Simulation {
     if (fault >= 0) this.strike(fault, NETWORK_FAULTS.length + fault);
     this.narrator?.stimulus(this.clock.now, `${name}: ${this.tables.idOf(party)}`);
     this.step(party, event, what === 'stop' ? FOR_GOOD : fault < 0 ? BY_ITSELF : BY_FAULT);
-    if (event !== CRASH) return;
+    if (event === CRASH) this.goDown(party, what);
+  }
+
+  private goDown(party: number, what: Possible['what']): void {
     (this.standings[party] as number) |= 1;
-    for (const timer of this.tables.timers.all) if (timer.party === party) this.setTimer(timer.slot, 0);
+    for (const timer of this.tables.timers.all) if (timer.party === party) this.timers.stop(timer.slot);
     if (what === 'crash') this.push(this.clock.outage(party * 2), COMES_BACK, party);
   }
 
@@ -228,12 +253,23 @@ export class OpenSimulator implements Simulation {
     (this.standings[party] as number) &= ~1;
     this.narrator?.stimulus(this.clock.now, `restart: ${this.tables.idOf(party)}`);
     this.step(party, RESTART, BY_ITSELF);
-    this.release();
+    this.network.release();
   }
 
   private step(party: number, event: number, by: number): void {
     const { tables, standings } = this;
-    const row = tables.row(party, (standings[party] as number) >> 1, event);
+    const whole = tables.row(party, (standings[party] as number) >> 1, event);
+    const crash =
+      whole.torn.length === 0
+        ? undefined
+        : this.faults.find(
+            (each) =>
+              each.party === party &&
+              each.event === CRASH &&
+              this.canHappen(each) &&
+              this.clock.strikes(party * 2, 'mishap'),
+          );
+    const row = (crash && whole.torn[this.clock.choices.pick(party * 2, whole.torn.length)]) ?? whole;
     this.say(this.compiled.narration.step(row, by));
     if (row.isIgnored) return;
     this.clock.taken++;
@@ -241,44 +277,44 @@ export class OpenSimulator implements Simulation {
     for (const { kind, what } of row.ops) {
       if (kind === SEND) this.send(what);
       else if (kind === ARM) this.arm(what);
-      else if (kind === DISARM) this.setTimer(tables.timers.at(what).slot, 0);
+      else if (kind === DISARM) this.timers.stop(tables.timers.at(what).slot);
       else if (kind !== CALL) this.say(what);
       else {
         const call = tables.messages.at(what);
         if (((standings[call.to] as number) & 1) === 0) this.step(call.to, call.event, BY_MESSAGE);
       }
     }
-  }
-
-  private setTimer(slot: number, start: number): void {
-    while (this.armed.length <= slot) this.timersDue[this.armed.push(0) - 1] = -1;
-    this.armed[slot] = start;
+    if (row.order.length > 0) this.timers.keep(row.order);
+    if (crash === undefined) return;
+    this.strike(crash.fault, NETWORK_FAULTS.length + crash.fault);
+    this.goDown(party, crash.what);
   }
 
   private arm(timer: number): void {
-    const { clock, timersDue } = this;
-    const { party, slot, ms, resumes } = this.tables.timers.at(timer);
-    this.setTimer(slot, ++this.starts);
-    if (!resumes || timersDue[slot] === -1) timersDue[slot] = clock.now + ms;
-    const wait = Math.max(0, (timersDue[slot] as number) - clock.now);
+    const { clock } = this;
+    const { party, ms } = this.tables.timers.at(timer);
     const cause = this.isNarrated(party) ? this.cause : this.judge.seen - 1;
-    this.push(clock.overtakes(party * 2, wait) ? clock.late(party * 2) : wait, TIMER, timer, this.starts, cause);
+    const { due, number } = this.timers.start(timer, clock.now + clock.length(party * 2, ms), cause);
+    const wait = Math.max(0, due - clock.now);
+    this.push(clock.overtakes(party * 2, wait) ? clock.late(party * 2) : wait, TIMER, number, cause);
   }
 
-  private fire(timer: number, start: number): void {
+  private fire(start: number): void {
     const { tables, clock } = this;
-    const { party, slot, name, event } = tables.timers.at(timer);
-    const { network, faults, countedTimers } = tables.model;
-    if (this.armed[slot] !== start) return;
-    if (network.timely && this.underway > 0) {
-      this.push(LATENCY, TIMER, timer, start, this.cause);
-      return;
-    }
-    this.armed[slot] = 0;
+    const { network, faults, countedTimers, time } = tables.model;
+    const started = this.timers.next(start);
+    if (started === undefined) return;
+    const isHeld = network.timely && this.underway > 0;
+    if (isHeld || started.number !== start) this.push(isHeld ? LATENCY : 0, TIMER, start, this.cause);
+    if (isHeld) return;
+    const { timer } = started;
+    const { party, name, event } = tables.timers.at(timer);
+    started.isRunning = false;
+    this.cause = started.cause;
     const counted = countedTimers?.indexOf(name) ?? -1;
     if (counted >= 0 && !tables.row(party, (this.standings[party] as number) >> 1, event).isIgnored)
       this.counters.strike(NETWORK_FAULTS.length + faults.length + counted);
-    clock.waitUntil(this.timersDue[slot] as number);
+    if (time === undefined) clock.waitUntil(started.due);
     this.narrator?.stimulus(clock.now, `timer ${name} fires at ${tables.idOf(party)}`);
     this.step(party, event, timer);
   }
@@ -287,33 +323,35 @@ export class OpenSimulator implements Simulation {
 
   private send(message: number): void {
     const { clock } = this;
-    const { loses, repeats } = this.tables.model.network;
+    const { network, time } = this.tables.model;
+    const { loses, repeats } = network;
     const { from, to } = this.tables.messages.at(message);
     const site = to * 2 + 1;
     const sent = this.isNarrated(from) ? this.cause : undefined;
     if (loses && clock.strikes(site, 'loss')) this.say(this.compiled.narration.networkFault(message, 'lost'));
     else {
-      this.post(message, LATENCY + clock.late(site), sent);
+      this.post(
+        message,
+        clock.latency(site, () => LATENCY + clock.late(site)),
+        sent,
+      );
       const { whereEnabled } = this.scenario;
       for (let copy = 2; repeats && (copy === 2 || whereEnabled) && clock.strikes(site, 'duplication'); copy++) {
         this.say(this.compiled.narration.networkFault(message, 'repeated'));
-        this.post(message, LATENCY * copy + clock.late(site), sent);
+        const isUnbounded = time !== undefined && network.order === 'none';
+        this.post(
+          message,
+          isUnbounded ? clock.whenever(site) : clock.latency(site, () => LATENCY * copy + clock.late(site)),
+          sent,
+        );
       }
     }
     this.cause = sent ?? this.cause;
   }
 
   private post(message: number, after: number, cause = this.judge.seen - 1): void {
-    this.linkOf(message)?.push(message, cause);
-    this.push(after, MESSAGE, message, 0, cause);
-  }
-
-  private linkOf(message: number): number[] | undefined {
-    if (this.tables.model.network.order !== 'fifo') return undefined;
-    const { from, to } = this.tables.messages.at(message);
-    const link = from * this.standings.length + to;
-    if (!this.links.has(link)) this.links.set(link, []);
-    return this.links.get(link);
+    this.network.linkOf(message)?.push(message, cause);
+    this.push(after, MESSAGE, message, cause);
   }
 
   private arrive(entry: number): void {
@@ -321,10 +359,11 @@ export class OpenSimulator implements Simulation {
     const { from, to } = tables.messages.at(entry);
     const isBlocked = ((((this.apart >>> from) ^ (this.apart >>> to)) | (this.standings[to] as number)) & 1) === 1;
     if (isBlocked && !(tables.model.network.loses && clock.choices.pick(to * 2 + 1, 2) === 1)) {
-      this.held.push(entry, this.cause);
+      this.network.hold(entry, this.cause);
       return;
     }
-    const link = this.linkOf(entry);
+    if (!isBlocked && this.network.defers(entry, this.cause)) return;
+    const link = this.network.linkOf(entry);
     const message = link?.shift() ?? entry;
     this.cause = link?.shift() ?? this.cause;
     const { event } = tables.messages.at(message);
@@ -346,19 +385,13 @@ export class OpenSimulator implements Simulation {
   private heal(): void {
     this.apart = 0;
     this.tellPartition();
-    this.release();
+    this.network.release();
   }
 
   private tellPartition(): void {
     this.narrator?.stimulus(this.clock.now, this.apart === 0 ? 'the partition heals' : 'a partition begins');
     this.cause = -1;
     this.say(this.compiled.narration.partition(this.apart));
-  }
-
-  private release(): void {
-    const { held } = this;
-    this.held = [];
-    for (let at = 0; at < held.length; at += 2) this.push(LATENCY, MESSAGE, held[at] as number, 0, held[at + 1]);
   }
 
   private strike(budget: number, counter: number): void {

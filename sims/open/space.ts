@@ -1,18 +1,19 @@
 /**
- * The state space of a model, without time. A state is a vector: a node for each party, how often each limited fault has
- * struck, the partitions, and the memory of the monitors.
+ * The state space of a model. A state is a vector: a node for each party, how often each limited fault has
+ * struck, the partitions, the zone of its clocks under `time`, and the memory of the monitors.
  */
 import type { Effect } from '../../properties/joint-monitor.ts';
-import { NO_PROPERTIES, type PropertySet } from '../../properties/property-set.ts';
+import { NO_PROPERTIES, type PropertySet, propertySet } from '../../properties/property-set.ts';
 import { grown } from '../explorer/state-store.ts';
 import type { CompiledModel } from './compiled.ts';
-import { Conditions, type Standings } from './conditions.ts';
+import { type CachedClaim, Conditions, type Standings } from './conditions.ts';
 import { Monitors } from './monitors.ts';
 import { type Move, Moves, type Outcome, type Step } from './moves.ts';
-import { BY_ITSELF, BY_MESSAGE, SILENCE } from './narration.ts';
+import { BY_ITSELF, BY_MESSAGE, lateText, SILENCE } from './narration.ts';
 import { Nodes, UP } from './nodes.ts';
 import { Symmetry } from './symmetry.ts';
-import { CALL, type Op, SAY, SEND, START, type Tables } from './tables.ts';
+import { CALL, type Op, type Row, SAY, SEND, START, type Tables } from './tables.ts';
+import { Clocks } from './time/clocks.ts';
 
 export interface SpaceOptions {
   /**
@@ -21,7 +22,16 @@ export interface SpaceOptions {
    */
   readonly isExact: boolean;
   readonly symmetry: boolean;
+  /** In place of the network's. */
+  readonly capacity?: number | undefined;
 }
+
+/** The options under which a saved schedule was found. */
+export const optionsOf = ({ isExact, capacity }: Readonly<Record<string, unknown>>): SpaceOptions => ({
+  isExact: isExact === true,
+  symmetry: false,
+  capacity: Number.isInteger(capacity) ? Number(capacity) : undefined,
+});
 
 /** What a step leads to. `CUT`: it is possible, but leaves `within` or exceeds the capacity of the network. */
 export const [CHANGED, SAME, CUT] = [0, 1, 2];
@@ -30,6 +40,7 @@ export const [CHANGED, SAME, CUT] = [0, 1, 2];
 export interface Witness {
   line(line: number, effect: Effect | undefined): void;
   sent(message: number): void;
+  took?(row: Row): void;
 }
 
 export class Space {
@@ -53,6 +64,16 @@ export class Space {
   unjudged = NO_PROPERTIES;
   /** Steps that waited for room in the network. */
   full = 0;
+  /** Messages that a lossy network has dropped for lack of room. */
+  dropped = 0;
+  /** Under `time`: a timer whose message found no room among those on their way, which then had less than their latency. */
+  stalled: Step | undefined;
+  /** Neither `within` nor the capacity cuts a step. */
+  ignoresBounds = false;
+  readonly capacity: number;
+  readonly clocks: Clocks | undefined;
+  /** The place of the zone in a state, or -1. */
+  readonly zone: number;
   witness: Witness | undefined;
 
   private readonly tables: Tables;
@@ -72,27 +93,34 @@ export class Space {
   /** Of the step that is being taken. */
   private source: Int32Array;
   private isWaiting = false;
+  private isCrowded = false;
   private broken = NO_PROPERTIES;
 
-  constructor(compiled: CompiledModel, { isExact: isAsked, symmetry }: SpaceOptions) {
+  constructor(
+    compiled: CompiledModel,
+    { isExact: isAsked, symmetry, capacity = compiled.model.network.capacity }: SpaceOptions,
+  ) {
     const { tables, model, judging } = compiled;
     const { order, loses, repeats, timely, partitions } = model.network;
-    const isExact = isAsked || timely;
-    const isSet = order === 'none' && repeats && (loses || !isExact);
+    const { time } = model;
+    const isExact = isAsked || timely || time !== undefined;
+    const isSet = order === 'none' && repeats && (loses || !isExact) && time === undefined;
+    this.capacity = capacity;
     this.compiled = compiled;
     this.tables = tables;
     this.isExact = isExact;
     this.impliesLoss = loses && order === 'none' && !isExact;
     this.isBounded = !isSet;
     this.parties = model.parties.length;
-    this.nodes = new Nodes(tables, isSet);
+    this.nodes = new Nodes(tables, isSet, capacity);
     this.monitors = new Monitors(tables, judging);
     let width = this.parties;
     this.budgets = model.faults.map(({ times }) => (times === undefined ? -1 : width++));
     this.splits = isExact && partitions > 0 ? width++ : -1;
+    this.zone = time === undefined ? -1 : width++;
     this.memory = width;
     this.width = width + this.monitors.width;
-    const isSymmetric = symmetry && model.symmetric.length > 0;
+    const isSymmetric = symmetry && model.symmetric.length > 0 && time === undefined;
     const mirror = isSymmetric ? new Symmetry(tables, this.nodes, this.monitors.width > 0 ? width + 1 : -1) : undefined;
     this.symmetry = mirror;
     const splits = this.splits < 0 ? [] : compiled.partitions();
@@ -101,6 +129,7 @@ export class Space {
     this.partitions = isMoved ? [...splits, ...splits.map((apart) => apart ^ (-1 >>> (32 - this.parties)))] : splits;
     this.conditions = new Conditions(tables, judging.properties.length, mirror?.testCondition.bind(mirror));
     this.moves = new Moves(tables, this.nodes, this.conditions, isExact);
+    this.clocks = time && new Clocks(tables, this.nodes, this.conditions.claims, time);
     this.states = new Int32Array(this.width * 64);
     this.source = new Int32Array(this.width);
     this.now = new Int32Array(this.parties);
@@ -114,6 +143,7 @@ export class Space {
     for (const said of this.compiled.judging.prologue) this.say(at, this.tables.saying(said));
     for (let party = 0; party < this.parties; party++)
       this.apply(at, party, this.moves.call(party, this.states[at + party] as number, START), BY_ITSELF);
+    this.advance(at, undefined, undefined);
     return { state: this.states.slice(at, at + this.width), violated: this.broken };
   }
 
@@ -131,13 +161,17 @@ export class Space {
     return line === undefined ? undefined : this.monitors.step(state.slice(), this.memory, line);
   }
 
-  sentBy(state: Int32Array, step: Step): readonly number[] {
-    const sent: number[] = [];
-    this.witness = { line: () => {}, sent: (message) => void sent.push(message) };
+  /** The messages that a step sends, the reactions in it, and whether it waits for room. */
+  effectsOf(
+    state: Int32Array,
+    step: Step,
+  ): { readonly sent: readonly number[]; readonly rows: readonly Row[]; readonly isBlocked: boolean } {
+    const [sent, rows]: [number[], Row[]] = [[], []];
+    this.witness = { line: () => {}, sent: (message) => void sent.push(message), took: (row) => void rows.push(row) };
     this.count = 0;
     this.expand(state, step);
     this.witness = undefined;
-    return sent;
+    return { sent, rows, isBlocked: this.isWaiting };
   }
 
   /** Adds the successors of a state; with `only`, that of this step. */
@@ -146,6 +180,7 @@ export class Space {
     this.standingsOf(state, 0, this.now);
     const isUrgent = this.expandParties(state, only, timely ? 'others' : 'all');
     if (timely && !isUrgent) this.expandParties(state, only, 'timers');
+    if (this.clocks !== undefined) this.expandDeadlines(state, only, this.clocks);
     if (this.splits < 0) return;
     const splits = state[this.splits] as number;
     for (const apart of (splits & 1) === 1 ? [0] : splits >> 1 < partitions ? this.partitions : []) {
@@ -160,9 +195,21 @@ export class Space {
     }
   }
 
+  private expandDeadlines(state: Int32Array, only: Step | undefined, clocks: Clocks): void {
+    for (const index of clocks.deadlines) {
+      const step = this.moves.step('late', index, -1);
+      if ((only !== undefined && step !== only) || !clocks.allows(state[this.zone] as number, step)) continue;
+      const at = this.open(state);
+      const claim = this.conditions.claims[index] as CachedClaim;
+      this.broken = propertySet([claim.place]);
+      this.witness?.line(this.compiled.narration.violation(claim, this.now, lateText(claim)), undefined);
+      this.close(at, step);
+    }
+  }
+
   /** Returns whether a message can arrive or an event is about to happen. */
   private expandParties(state: Int32Array, only: Step | undefined, which: 'all' | 'others' | 'timers'): boolean {
-    const { nodes, budgets } = this;
+    const { nodes } = this;
     const isSplit = this.splits >= 0 && ((state[this.splits] as number) & 1) === 1;
     let isUrgent = false;
     for (let party = 0; party < this.parties; party++) {
@@ -173,25 +220,42 @@ export class Space {
         const { step, from, fault, when } = move;
         if (which !== 'all' && (step.kind === 'timer') !== (which === 'timers')) continue;
         if (isSplit && from >= 0 && nodes.at(from, state[from] as number).side !== nodes.at(party, node).side) continue;
-        const budget = fault < 0 ? -1 : (budgets[fault] as number);
-        if (budget >= 0 && state[budget] === this.tables.model.faults[fault]?.times) continue;
-        if (when !== undefined && !when.holds(this.now)) continue;
+        if (this.isSpent(state, fault) || (when !== undefined && !when.holds(this.now))) continue;
+        if (this.clocks?.allows(state[this.zone] as number, step) === false) continue;
         if (move.outcome === undefined) move.outcome = move.compute();
         if (move.outcome === null) continue;
-        isUrgent ||= !step.isFault && step.kind !== 'restart';
-        if (only !== undefined && step !== only) continue;
-        const at = this.open(state);
-        if (budget >= 0) (this.states[at + budget] as number)++;
-        if (step.kind === 'repeat' || step.kind === 'lose')
-          this.witness?.line(
-            this.compiled.narration.networkFault(step.what, step.kind === 'lose' ? 'lost' : 'repeated'),
-            undefined,
-          );
-        this.apply(at, party, move.outcome, move.by);
-        this.close(at, step);
+        isUrgent ||= !step.isFault && step.kind !== 'restart' && step.ends === undefined;
+        if (only === undefined || step === only) this.take(state, move);
+        if (move.outcome.before === undefined) continue;
+        for (const torn of this.moves.tornOf(move, move.outcome))
+          if (!this.isSpent(state, torn.fault) && (only === undefined || torn.step === only)) this.take(state, torn);
       }
     }
     return isUrgent;
+  }
+
+  private isSpent(state: Int32Array, fault: number): boolean {
+    const budget = fault < 0 ? -1 : (this.budgets[fault] as number);
+    return budget >= 0 && state[budget] === this.tables.model.faults[fault]?.times;
+  }
+
+  private take(state: Int32Array, { step, fault, outcome, by }: Move): void {
+    const at = this.open(state);
+    const budget = fault < 0 ? -1 : (this.budgets[fault] as number);
+    if (budget >= 0) (this.states[at + budget] as number)++;
+    const { kind, what } = step.base ?? step;
+    if (kind === 'repeat' || kind === 'lose')
+      this.witness?.line(this.compiled.narration.networkFault(what, kind === 'lose' ? 'lost' : 'repeated'), undefined);
+    this.apply(at, step.party, outcome as Outcome, by);
+    this.close(at, step, outcome?.row);
+  }
+
+  /** Sets the zone of a successor. */
+  private advance(at: number, step: Step | undefined, row: Row | undefined): void {
+    const { clocks, states, zone } = this;
+    if (clocks === undefined) return;
+    if (this.isCrowded && step?.kind === 'timer') this.stalled ??= step;
+    states[at + zone] = clocks.after(states[at + zone] as number, step, row, states, at, this.standingsOf(states, at));
   }
 
   /** Begins a successor as a copy of the state, and returns its place. */
@@ -202,28 +266,33 @@ export class Space {
     const { states } = this;
     for (let slot = 0; slot < width; slot++) states[at + slot] = state[slot] as number;
     this.source = state;
-    this.isWaiting = false;
+    this.isWaiting = this.isCrowded = false;
     this.broken = NO_PROPERTIES;
     return at;
   }
 
-  private close(at: number, step: Step): void {
+  private close(at: number, step: Step, row?: Row): void {
+    this.advance(at, step, row);
     const { states, source, width, count } = this;
     let same = 0;
     while (same < width && states[at + same] === source[same]) same++;
     if (this.isWaiting) this.full++;
-    const { within } = this.conditions;
+    const within = this.ignoresBounds ? undefined : this.conditions.within;
     const isCut = this.isWaiting || (same < width && within?.holds(this.standingsOf(states, at)) === false);
     this.steps[count] = step;
     this.results[count] = isCut ? CUT : same === width ? SAME : CHANGED;
-    if (this.monitors.width > 0) this.violated[count] = isCut ? NO_PROPERTIES : this.broken;
+    if (this.monitors.width > 0 || this.zone >= 0) this.violated[count] = isCut ? NO_PROPERTIES : this.broken;
     this.count = count + 1;
   }
 
-  private apply(at: number, party: number, { row, node, ops }: Outcome, by: number): void {
+  private apply(at: number, party: number, { row, node, ops, crowd = 0 }: Outcome, by: number): void {
     const { states, nodes } = this;
     states[at + party] = node;
-    if (this.witness !== undefined && row !== undefined) this.say(at, this.compiled.narration.step(row, by));
+    if (crowd >= this.capacity && !this.ignoresBounds) this.isWaiting = this.isCrowded = true;
+    if (this.witness !== undefined && row !== undefined) {
+      this.witness.took?.(row);
+      this.say(at, this.compiled.narration.step(row, by));
+    }
     for (let index = 0; index < ops.length; index++) {
       const op = ops[index] as Op;
       if (op.kind === SAY) this.say(at, op.what);
@@ -240,10 +309,17 @@ export class Space {
   private send(to: number, node: number, message: number): number {
     const { nodes } = this;
     this.witness?.sent(message);
-    if (!this.isBounded || !nodes.isFull(this.source[to] as number, message) || !nodes.isFull(node, message))
+    if (
+      !this.isBounded ||
+      this.ignoresBounds ||
+      !nodes.isFull(this.source[to] as number, message) ||
+      !nodes.isFull(node, message)
+    )
       return nodes.withMessage(node, message);
     const { order, loses } = this.tables.model.network;
     if (order === 'fifo' || !loses) this.isWaiting = true;
+    else this.dropped++;
+    this.isCrowded ||= this.clocks?.isTravelling(this.source[this.zone] as number, message) === true;
     return node;
   }
 

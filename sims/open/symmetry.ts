@@ -236,6 +236,7 @@ export class Symmetry {
       state: this.stateImage(swap, party, state),
       inbox: inbox.map((message) => this.messageImage(swap, message)),
       timers: timers.map((timer) => this.timerImage(swap, timer)),
+      order: rest.order.map(([first, second]) => [this.timerImage(swap, first), this.timerImage(swap, second)]),
     });
     return this.nodeImages.set(swap, party, node, image);
   }

@@ -5,8 +5,9 @@ import { REFERENCE_SWITCHES } from '../../model/composite/switches.ts';
 import { type Parsed, refused } from '../../model/input.ts';
 import type { Observation } from '../../model/observation.ts';
 import type { SystemDefinition } from '../../model/system/definition.ts';
-import type { Model } from '../../model/system/model.ts';
+import { type Model, OrderMatters, SystemRefused } from '../../model/system/model.ts';
 import { type Judgement, judgementFor, type Property } from '../../properties/property.ts';
+import { finished } from '../explorer/slices.ts';
 import { keepInThread } from '../run/in-thread.ts';
 import type { SystemKind } from '../run/kind.ts';
 import { PlainSystem } from '../run/plain-system.ts';
@@ -16,11 +17,13 @@ import { CompiledModel } from './compiled.ts';
 import { campaignFaults } from './faults.ts';
 import type { Judging } from './judging.ts';
 import { type OpenScenario, openScenarioSchema } from './scenario.ts';
+import { Search } from './search.ts';
 import { OpenSimulator } from './simulator.ts';
+import { Space } from './space.ts';
 
 const FAILURE_FILE = { format: 'composite-finality/open-failure', version: 1 } as const;
 
-const NO_MONITORS: Judging = {
+export const NO_MONITORS: Judging = {
   properties: [],
   judgement: judgementFor(REFERENCE_SWITCHES),
   children: [],
@@ -37,6 +40,22 @@ export interface OpenSource {
   /** What the model was made of, if that is a system of one's own. */
   readonly definition?: SystemDefinition;
   readonly judging?: Judging;
+}
+
+/** States that are searched beforehand, to see whether the order of Sets and keys matters. */
+const PROBED_STATES = 500;
+
+function inItsOrder(model: Model): Model {
+  if (model.remade === undefined) return model;
+  try {
+    const space = new Space(new CompiledModel(model.remade(false), NO_MONITORS), { isExact: false, symmetry: false });
+    finished(new Search(space, { mostStates: PROBED_STATES, mostBytes: Infinity }).run());
+  } catch (error) {
+    if (error instanceof OrderMatters) return model.remade(true);
+    /** The run itself comes to any other mistake, or to a violation before it. */
+    if (!(error instanceof SystemRefused)) throw error;
+  }
+  return model;
 }
 
 export class OpenSystem extends PlainSystem<object, OpenScenario> implements System<object, OpenScenario> {
@@ -56,7 +75,7 @@ export class OpenSystem extends PlainSystem<object, OpenScenario> implements Sys
     this.definition = definition;
     this.sent = { name, digest };
     this.replayedUnder = name;
-    this.compiled = new CompiledModel(model, judging);
+    this.compiled = new CompiledModel(inItsOrder(model), judging);
     this.properties = this.compiled.properties;
     this.judgement = judging.judgement;
     keepInThread(this);

@@ -4,6 +4,7 @@
  */
 import { dataText, eventText } from '../../model/system/data.ts';
 import {
+  type Again,
   GrowsWithoutEnd,
   type Model,
   type Party,
@@ -27,6 +28,10 @@ export interface Op {
   readonly what: number;
 }
 
+export type Pair = readonly [first: number, second: number];
+
+const NONE: readonly never[] = [];
+
 export interface Row {
   readonly number: number;
   readonly party: number;
@@ -35,6 +40,13 @@ export interface Row {
   readonly next: number;
   readonly isIgnored: boolean;
   readonly ops: readonly Op[];
+  /** The timers that count from this step, even if they ran before. */
+  readonly restarts: readonly number[];
+  /** Pairs of timers that it starts, of which the first is shorter. */
+  readonly order: readonly Pair[];
+  readonly abandons: readonly string[];
+  /** The same step if the party crashes inside it. These have negative numbers. */
+  readonly torn: readonly Row[];
 }
 
 export interface Message {
@@ -43,7 +55,7 @@ export interface Message {
   readonly event: number;
 }
 
-/** A timer as it is started. All that have one name at one party share a `slot`, and one of them runs at most. */
+/** A timer as it is started. All that have one name at one party share a `slot`, and one of them runs at most, unless they stack. */
 export interface Timer {
   readonly party: number;
   readonly name: string;
@@ -51,6 +63,7 @@ export interface Timer {
   readonly ms: number;
   readonly event: number;
   readonly resumes: boolean;
+  readonly again?: Again | undefined;
 }
 
 /** Of the states of one party, and of all events. More are taken for data that grows without end. */
@@ -86,6 +99,8 @@ export class Tables {
   /** In the order in which they were computed. */
   readonly rows: Row[] = [];
   private readonly places = new IntMap();
+  private readonly deferred = new IntMap();
+  private tornRows = 0;
   private readonly views: readonly (PartyView | undefined)[][];
   private readonly ids: ReadonlyMap<string, number>;
 
@@ -118,9 +133,17 @@ export class Tables {
     return this.messages.number(`${from} ${to} ${event}`, () => ({ from, to, event }));
   }
 
-  timer({ party, name, ms, event, resumes }: Omit<Timer, 'slot'>): number {
+  timer({ party, name, ms, event, resumes, again }: Omit<Timer, 'slot'>): number {
     const slot = this.slots.number(`${party} ${name}`, () => name);
-    return this.timers.number(`${slot} ${ms} ${event} ${resumes}`, () => ({ party, name, slot, ms, event, resumes }));
+    return this.timers.number(`${slot} ${ms} ${event} ${resumes}`, () => ({
+      party,
+      name,
+      slot,
+      ms,
+      event,
+      resumes,
+      again,
+    }));
   }
 
   state(party: number, state: unknown): number {
@@ -131,6 +154,22 @@ export class Tables {
   row(party: number, state: number, event: number): Row {
     const place = this.places.get(party, state, event);
     return place === ABSENT ? this.fill(party, state, event) : (this.rows[place] as Row);
+  }
+
+  /** Whether a message waits for another state. */
+  defers(party: number, state: number, event: number): boolean {
+    const known = this.deferred.get(party, state, event);
+    if (known !== ABSENT) return known === 1;
+    const waits = this.parties[party]?.behaviour.defers?.(this.states[party]?.at(state), this.events.at(event));
+    return this.deferred.set(party, state, event, Number(waits === true)) === 1;
+  }
+
+  /** For a timer that is started while it runs. */
+  startsAgain({ party, name, again }: Timer): void {
+    if (again !== 'refused') return;
+    throw new SystemRefused(
+      `${this.idOf(party)} starts the timer "${name}" while it runs. XState then fires both, and cancel() stops only the last: cancel it first, or leave its state`,
+    );
   }
 
   /** `standing`: twice the state, plus 1 if the party is down. */
@@ -151,18 +190,54 @@ export class Tables {
   }
 
   private fill(party: number, state: number, event: number): Row {
-    const reaction = this.reaction(party, state, event);
+    const row = this.rowOf(this.rows.length, party, state, event, this.reaction(party, state, event));
+    this.places.set(party, state, event, this.rows.push(row) - 1);
+    return row;
+  }
+
+  private rowOf(
+    number: number,
+    party: number,
+    state: number,
+    event: number,
+    reaction: Reaction<unknown> | undefined,
+  ): Row {
     const next = reaction === undefined ? state : this.state(party, reaction.state);
-    const ops = (reaction?.outputs ?? []).map((output) => this.opOf(party, output));
+    const ops = reaction?.outputs.length ? reaction.outputs.map((output) => this.opOf(party, output)) : NONE;
     if (next >= MAX_VALUES || this.events.all.length >= MAX_VALUES) {
       const what = next >= MAX_VALUES ? 'states' : 'different messages';
       throw new GrowsWithoutEnd(
         `${this.idOf(party)} in ${this.stateText(party, state)}, on ${eventText(this.events.at(event))}: there are more than ${MAX_VALUES} ${what}, and they still grow; bound them with a guard, or with \`within\``,
       );
     }
-    const row = { number: this.rows.length, party, state, event, next, isIgnored: reaction === undefined, ops };
-    this.places.set(party, state, event, this.rows.push(row) - 1);
-    return row;
+    const [restarts, order] = ops.some(({ kind }) => kind === ARM) ? this.startedBy(ops) : [NONE, NONE];
+    const torn = reaction?.torn?.map((each) => this.rowOf(-++this.tornRows, party, state, event, each)) ?? NONE;
+    const abandons = reaction?.abandons?.length ? reaction.abandons : NONE;
+    return {
+      number,
+      party,
+      state,
+      event,
+      next,
+      isIgnored: reaction === undefined,
+      ops,
+      restarts,
+      order,
+      abandons,
+      torn,
+    };
+  }
+
+  private startedBy(ops: readonly Op[]): readonly [Row['restarts'], Row['order']] {
+    const timer = (number: number): Timer => this.timers.at(number);
+    const started = [...new Set(ops.flatMap(({ kind, what }) => (kind === ARM ? what : [])))];
+    const ordered = started.filter((each) => timer(each).again !== undefined);
+    return [
+      started.filter((each) => !timer(each).resumes && timer(each).again !== 'stacks'),
+      ordered.flatMap((first) =>
+        ordered.flatMap((second): Pair[] => (timer(first).ms < timer(second).ms ? [[first, second]] : [])),
+      ),
+    ];
   }
 
   private reaction(party: number, number: number, event: number): Reaction<unknown> | undefined {
@@ -181,8 +256,8 @@ export class Tables {
           what: this.message(party, this.party(output.to), this.event(output.event)),
         };
       case 'arm': {
-        const { timer: name, ms, event, resumes = false } = output;
-        return { kind: ARM, what: this.timer({ party, name, ms, event: this.event(event), resumes }) };
+        const { timer: name, ms, event, resumes = false, again } = output;
+        return { kind: ARM, what: this.timer({ party, name, ms, event: this.event(event), resumes, again }) };
       }
       case 'disarm':
         return { kind: DISARM, what: this.timer({ party, name: output.timer, ms: 0, event: START, resumes: false }) };

@@ -1,6 +1,6 @@
 /** Every schedule of a model: one search for safety, and one that keeps its graph for liveness. */
 
-import { SystemRefused } from '../../model/system/model.ts';
+import { GrowsWithoutEnd, SystemRefused } from '../../model/system/model.ts';
 import type { Property } from '../../properties/property.ts';
 import { hasProperty, propertySet } from '../../properties/property-set.ts';
 import type { ExploredProperty, MachineCoverage, VerificationResult } from '../../properties/results/result.ts';
@@ -14,6 +14,7 @@ import {
   walkAlongLasso,
   walkToBreach,
 } from './counterexamples.ts';
+import { isCutOff, lacksRoom, standstillIn } from './hidden.ts';
 import { type Owed, owedIn } from './liveness.ts';
 import { type Limits, Search } from './search.ts';
 import { Space } from './space.ts';
@@ -26,6 +27,8 @@ export interface OpenVerificationOptions extends Limits {
   readonly liveness?: boolean;
   /** Once something is violated, the search ends at so many states. */
   readonly ample?: number;
+  /** In place of the network's. */
+  readonly capacity?: number;
 }
 
 const AMPLE_STATES = 1_000_000;
@@ -36,32 +39,135 @@ interface Judged extends Pick<ExploredProperty, 'verdict' | 'excuse'> {
   readonly counterexample?: Counterexample;
 }
 
-/** In slices; sending `true` back interrupts it, and then the result is what was found so far. */
-export function* verifyingOpen(system: OpenSystem, options: OpenVerificationOptions): Slices<Verified> {
+const MAX_CAPACITY = 64;
+/** Of each search with more than the assumed capacity. It only looks for violations. */
+const ROOMIER_STATES = 30_000;
+
+interface Searched {
+  readonly search: Search;
+  readonly ends: Liveness | undefined;
+  readonly verdicts: readonly Judged[];
+  readonly interrupted: boolean;
+  /** Whether the capacity has cut something. */
+  readonly isFull: boolean;
+  /** Why time cannot go on somewhere. */
+  readonly standstill: string | undefined;
+}
+
+const isFull = ({ full, dropped }: Space): boolean => full + dropped > 0;
+
+function* searching(system: OpenSystem, options: OpenVerificationOptions): Slices<Searched> {
   const { compiled, properties } = system;
-  const space = new Space(compiled, { isExact: false, symmetry: options.symmetry });
+  const { network, time } = compiled.model;
+  const space = new Space(compiled, { ...options, isExact: false });
   if (space.conditions.within?.holds(space.standingsOf(space.start().state)) === false)
     throw new SystemRefused('`within` does not hold in the first state, so there is nothing to explore');
   const isJudged = (each: Property): boolean => system.unjudged(each, 'search') === undefined;
   const among = propertySet(properties.flatMap((each, place) => (system.counts(each) ? place : [])));
   const ample = { states: options.ample ?? AMPLE_STATES, among };
   const search = yield* new Search(space, { ...limitsOf(options), ample }).run();
-  const lively = properties.filter((each) => each.kind === 'liveness' && isJudged(each));
-  const isAsked = lively.length > 0 && options.liveness !== false && search.ended === 'complete';
-  const ends = isAsked ? yield* livenessOf(system, lively, options) : undefined;
-  const verdicts = properties.map((property, place): Judged => {
-    if (!isJudged(property)) return { verdict: 'not judged', excuse: system.unjudged(property, 'search') ?? null };
-    if (property.kind === 'safety') return safetyOf(system, search, place);
-    return ends?.verdicts.get(property) ?? { verdict: 'not judged', excuse: 'liveness was left out' };
-  });
+  const isComplete = search.ended === 'complete';
+  if (
+    isComplete &&
+    space.stalled !== undefined &&
+    network.isCapacityAssumed &&
+    space.capacity < MAX_CAPACITY &&
+    !search.isWrong
+  )
+    return yield* searching(system, { ...options, capacity: space.capacity * 2 });
+  /** A deadline is missed by a step, unless a bound keeps that from coming. */
+  const isOfSteps = (place: number): boolean =>
+    properties[place]?.kind === 'safety' ||
+    (space.conditions.claims.some((each) => each.place === place && each.within !== undefined) &&
+      (search.cuts === 0 || search.found.has(place)));
+  const lively = properties.filter((each, place) => !isOfSteps(place) && isJudged(each) && options.liveness !== false);
+  const hasInstants =
+    time?.latency === 0 || compiled.tables.timers.all.some(({ ms, again }) => ms === 0 && again !== undefined);
+  const mayStandStill = time === undefined ? network.timely : hasInstants || space.full > 0;
+  const ends =
+    isComplete && (lively.length > 0 || mayStandStill)
+      ? yield* livenessOf(system, lively, options, mayStandStill)
+      : undefined;
+  return {
+    search,
+    ends,
+    verdicts: properties.map((property, place): Judged => {
+      if (!isJudged(property)) return { verdict: 'not judged', excuse: system.unjudged(property, 'search') ?? null };
+      if (isOfSteps(place)) return safetyOf(system, search, place);
+      return ends?.verdicts.get(property) ?? { verdict: 'not judged', excuse: 'liveness was left out' };
+    }),
+    interrupted: search.ended === 'interrupted' || ends?.isInterrupted === true,
+    isFull: isFull(space) || ends?.isFull === true,
+    standstill: space.stalled === undefined ? ends?.standstill : lacksRoom(space.stalled),
+  };
+}
+
+/** With what larger capacities show: a violation, or the goal of a `sometimes`. */
+function* withMoreRoom(system: OpenSystem, first: Searched, options: OpenVerificationOptions): Slices<Searched> {
+  const { capacity: assumed, compiled } = first.search.space;
+  let { verdicts } = first;
+  let last = first;
+  if (compiled.model.network.isCapacityAssumed !== true || first.search.ended !== 'complete') return first;
+  for (const capacity of [2 * assumed, 4 * assumed, MAX_CAPACITY]) {
+    if (!last.isFull || last.interrupted || verdicts.some(({ counterexample }) => counterexample !== undefined)) break;
+    try {
+      last = yield* searching(system, {
+        ...options,
+        capacity,
+        mostStates: Math.min(options.mostStates, ROOMIER_STATES),
+      });
+    } catch (error) {
+      if (error instanceof GrowsWithoutEnd) break;
+      throw error;
+    }
+    verdicts = last.verdicts.map((now, place) => {
+      const before = verdicts[place] as Judged;
+      const isNews = now.counterexample !== undefined || (before.verdict !== 'held' && now.verdict === 'held');
+      return isNews ? { ...now, excuse: `with a capacity of ${capacity}` } : before;
+    });
+  }
+  return { ...first, verdicts, interrupted: last.interrupted };
+}
+
+/** In slices; sending `true` back interrupts it, and then the result is what was found so far. */
+export function* verifyingOpen(system: OpenSystem, options: OpenVerificationOptions): Slices<Verified> {
+  const {
+    properties,
+    compiled: { model },
+  } = system;
+  const first = yield* searching(system, options);
+  const { search, ends, standstill } = first;
+  const { space } = search;
+  const bounds = boundsOf(first);
+  const cutBy = bounds.flatMap(({ name }) =>
+    name === 'capacity' || (name === 'within' && search.cuts > search.full) ? name : [],
+  );
+  const { verdicts: all, interrupted } = yield* withMoreRoom(system, first, options);
+  const verdicts = all.map(
+    (each): Judged =>
+      standstill === undefined || each.counterexample !== undefined
+        ? each
+        : { verdict: 'not judged', excuse: standstill },
+  );
+  const blindSpot = search.ended === 'complete' && !search.isWrong ? model.blindSpot?.() : undefined;
+  if (blindSpot !== undefined) throw new SystemRefused(blindSpot);
+  const warnings = model.warnings?.() ?? [];
+  const isLively = properties.some((each) => each.kind === 'liveness' && system.unjudged(each, 'search') === undefined);
+  const byDeadlines =
+    model.time !== undefined && model.claims.every((each) => each.kind !== 'leadsTo' || each.within !== undefined);
   const found = verdicts.flatMap(({ counterexample }) => counterexample ?? []);
   const result: VerificationResult = {
     draft: system.name,
     composite: system.nameOf(),
-    bounds: boundsOf(search),
-    reductions: space.symmetry === undefined ? [] : ['symmetry'],
+    bounds,
+    reductions:
+      space.clocks !== undefined
+        ? ['zones that others include; no symmetry under time']
+        : space.symmetry === undefined
+          ? []
+          : ['symmetry'],
     order: 'breadth first',
-    bounded: boundedBecause({ ended: search.ended, states: search.visited.size }, options),
+    bounded: boundedBecause({ ended: search.ended, states: search.visited.size }, options) ?? standstill ?? null,
     states: search.visited.size,
     edges: search.edges,
     changingEdges: search.changingEdges,
@@ -72,13 +178,22 @@ export function* verifyingOpen(system: OpenSystem, options: OpenVerificationOpti
       const required = system.counts(property);
       return { property: property.id, required, excuse: system.excuse(property) ?? excuse, verdict };
     }),
-    closure: ends?.words ?? (lively.length === 0 ? 'no property asks for it' : null),
+    closure: ends?.verdicts.size
+      ? ends.words
+      : !isLively
+        ? 'no property asks for it'
+        : byDeadlines
+          ? 'by deadlines'
+          : null,
     coverage: coverageOf(system),
     failures: found.map(({ summary }) => summary),
+    ...(cutBy.length > 0 && { cutBy }),
+    ...(warnings.length > 0 && { warnings }),
   };
-  const interrupted = search.ended === 'interrupted' || ends?.isInterrupted === true;
   return { result, traces: found.map(({ trace }) => trace), walks: found.map(({ saved }) => saved), interrupted };
 }
+
+const NEVER_ARISES: Judged = { verdict: 'not exercised', excuse: 'its first condition never holds' };
 
 const limitsOf = ({ mostStates, mostBytes }: Limits): Limits => ({ mostStates, mostBytes });
 
@@ -96,13 +211,14 @@ function safetyOf(system: OpenSystem, search: Search, place: number): Judged {
     return { verdict: 'violated', excuse: null, counterexample };
   }
   if (ended !== 'complete' || hasProperty(space.unjudged, place)) return { verdict: 'not judged', excuse: null };
+  if (claim?.within !== undefined && space.clocks?.arisen.has(place) !== true) return NEVER_ARISES;
   return {
     verdict: claim !== undefined || hasProperty(space.exercised, place) ? 'held' : 'not exercised',
     excuse: null,
   };
 }
 
-interface Liveness {
+interface Liveness extends Pick<Searched, 'isFull' | 'standstill'> {
   readonly verdicts: ReadonlyMap<Property, Judged>;
   readonly words: string;
   readonly isInterrupted: boolean;
@@ -112,11 +228,12 @@ function* livenessOf(
   system: OpenSystem,
   lively: readonly Property[],
   options: OpenVerificationOptions,
+  mayStandStill: boolean,
 ): Slices<Liveness> {
   const { order, loses, repeats } = system.compiled.model.network;
   /** A message that is owed once and may be repeated must not stay for ever, or all its repeats would be owed too. */
   const isExact = order === 'none' && repeats && !loses;
-  const space = new Space(system.compiled, { isExact, symmetry: options.symmetry });
+  const space = new Space(system.compiled, { ...options, isExact });
   const limits = { ...limitsOf(options), mostStates: Math.min(options.mostStates, MAX_GRAPH_STATES) };
   const slices = new Search(space, { ...limits, keepsEdges: true }).run();
   const graph = yield* reporting(slices, (progress) => ({ ...progress, phase: 'liveness' }));
@@ -124,31 +241,45 @@ function* livenessOf(
   const owed = lively.map((property) => owedIn(graph, obligationOf(space, placeOf(property))));
   const isInterrupted = graph.ended === 'interrupted';
   const isDoubtful = space.symmetry !== undefined && owed.some(({ hasCycles }) => hasCycles);
-  if (isDoubtful && !isInterrupted) return yield* livenessOf(system, lively, { ...options, symmetry: false });
+  if (isDoubtful && !isInterrupted)
+    return yield* livenessOf(system, lively, { ...options, symmetry: false }, mayStandStill);
   const bounded = boundedBecause({ ended: graph.ended, states: graph.visited.size }, limits);
   const remedy = isExact ? '; a network that repeats and never loses has by far the largest graph' : '';
-  const judged = (property: Property, { lasso, hasArisen }: Owed): Judged => {
+  const judged = (property: Property, { lasso, hasArisen, owers }: Owed): Judged => {
     if (lasso !== undefined && !isDoubtful) {
       const walk = walkAlongLasso(new Walk(space), graph, lasso, placeOf(property));
       return { verdict: 'violated', excuse: null, counterexample: counterexampleOf(system, walk, property) };
     }
     if (bounded !== null)
       return { verdict: 'not judged', excuse: `not violated so far, and its graph is incomplete: ${bounded}${remedy}` };
-    return hasArisen
-      ? { verdict: 'held', excuse: null }
-      : { verdict: 'not exercised', excuse: 'its first condition never holds' };
+    if (
+      graph.cuts > 0 &&
+      system.compiled.monitors.width === 0 &&
+      isCutOff(graph, owers, obligationOf(space, placeOf(property)))
+    )
+      return {
+        verdict: 'not judged',
+        excuse: `${graph.cuts > graph.full ? '`within`' : 'the capacity'} cuts every way to its goal from a state that owes it: raise that bound, or let the machine itself give up`,
+      };
+    return hasArisen ? { verdict: 'held', excuse: null } : NEVER_ARISES;
   };
   const cut = graph.cuts === 0 ? '' : '; schedules that leave the bounds are not followed';
   return {
     verdicts: new Map(lively.map((property, index) => [property, judged(property, owed[index] as Owed)])),
     words: `on ${graph.visited.size} states, with weak fairness and finitely many faults${cut}`,
     isInterrupted,
+    isFull: isFull(space),
+    standstill: !mayStandStill
+      ? undefined
+      : bounded === null
+        ? standstillIn(graph)
+        : `whether every timer can fire is not known: ${bounded}`,
   };
 }
 
-function boundsOf({ space, cuts }: Search): VerificationResult['bounds'] {
-  const { network, faults, within, parties } = space.compiled.model;
-  const { order, loses, repeats, timely, partitions, capacity } = network;
+function boundsOf({ search: { space, cuts, full }, isFull: hasCut }: Searched): VerificationResult['bounds'] {
+  const { network, faults, within, parties, time } = space.compiled.model;
+  const { order, loses, repeats, timely, partitions } = network;
   const times = (count: number | undefined): string =>
     count === undefined ? 'any number of times' : `at most ${count}`;
   const links = [
@@ -158,12 +289,26 @@ function boundsOf({ space, cuts }: Search): VerificationResult['bounds'] {
   ];
   const cutOff = parties.length > MAX_HOSTS_FOR_ALL_SPLITS ? ', each cutting off one party' : '';
   return [
-    { name: 'messages', value: links.join(' or ') },
-    { name: 'timers', value: timely ? 'never early' : 'at any moment' },
+    { name: 'messages', value: `${links.join(' or ')}${time ? `, within ${time.latency} ms` : ''}` },
+    {
+      name: 'timers',
+      value: time
+        ? `when due${time.drift > 0 ? `, with a drift of ${time.drift}` : ''}`
+        : timely
+          ? 'never early'
+          : 'at any moment',
+    },
     ...faults.map((fault) => ({ name: fault.name, value: times(fault.times) })),
     ...(partitions > 0 ? [{ name: 'partitions', value: `${times(partitions)}${cutOff}` }] : []),
-    ...(within === undefined ? [] : [{ name: 'within', value: `leaves out ${cuts - space.full} steps` }]),
-    ...(space.full === 0 ? [] : [{ name: 'capacity', value: `${capacity} makes a sender wait` }]),
+    ...(within === undefined ? [] : [{ name: 'within', value: `leaves out ${cuts - full} steps` }]),
+    ...(hasCut
+      ? [
+          {
+            name: 'capacity',
+            value: `${space.capacity} ${full === 0 && space.dropped > 0 ? 'drops a message' : 'makes a sender wait'}`,
+          },
+        ]
+      : []),
   ];
 }
 

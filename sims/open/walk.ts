@@ -6,8 +6,11 @@ import type { PropertyId } from '../../properties/property.ts';
 import type { TakenStep } from '../explorer/saved-walk.ts';
 import type { CachedClaim } from './conditions.ts';
 import type { Step } from './moves.ts';
+import { stamped } from './narration.ts';
 import type { Search } from './search.ts';
 import { CHANGED, CUT, type Space } from './space.ts';
+import type { Row } from './tables.ts';
+import type { ClockedStep } from './time/clocks.ts';
 
 export interface Possible {
   readonly step: Step;
@@ -44,6 +47,8 @@ export class Walk {
   private readonly sentAt = new Map<number, number>();
   /** The lines that have sent what was delivered, each with its message. */
   private readonly delivered = new Set<string>();
+  private readonly clocked: ClockedStep[] = [];
+  private row: Row | undefined;
   private cause = -1;
 
   constructor(space: Space) {
@@ -54,8 +59,11 @@ export class Walk {
 
   take(step: Step): void {
     const { space } = this;
-    const isOfMessage = step.kind === 'deliver' || step.kind === 'repeat' || step.kind === 'lose';
-    this.cause = isOfMessage ? (this.sentAt.get(step.what) ?? -1) : -1;
+    const { kind, what } = step.base ?? step;
+    const before = this.state[space.zone] as number;
+    const isOfMessage = kind === 'deliver' || kind === 'repeat' || kind === 'lose';
+    this.row = undefined;
+    this.cause = isOfMessage ? (this.sentAt.get(what) ?? -1) : -1;
     const taken = { step, from: this.trace.length, to: this.trace.length };
     this.steps.push(taken);
     const delivery = `${step.what} ${this.cause}`;
@@ -71,7 +79,21 @@ export class Walk {
       return space.states.slice(0, space.width);
     });
     taken.to = this.trace.length;
+    this.clocked.push({ step, row: this.row, before, after: this.state[space.zone] as number });
+    if (kind === 'late') this.violate(space.conditions.claims[what]?.place as number);
     this.look();
+  }
+
+  /** Under `time`: the ms of the first steps. */
+  times(steps = this.steps.length): readonly number[] | undefined {
+    return this.space.clocks?.timesOf(this.clocked.slice(0, steps));
+  }
+
+  /** The trace up to this line, under `time` with the time of each step. */
+  traceTo(last: number): readonly Observation[] {
+    const lines = this.trace.slice(0, last + 1);
+    const times = this.times(lines.at(-1)?.at);
+    return times === undefined ? lines : lines.map((line) => stamped(line, times[(line.at ?? 0) - 1] ?? 0));
   }
 
   /** Follows states of a search. With symmetry each is a renaming of the real one, so the swaps are undone. */
@@ -113,7 +135,9 @@ export class Walk {
       for (const message of new Set(nodes.at(party, this.state[party] as number).inbox)) {
         this.cause = this.sentAt.get(message) ?? -1;
         const arrives = steps.some(({ kind, what }) => kind === 'deliver' && what === message);
-        if (!arrives && !this.delivered.has(`${message} ${this.cause}`))
+        const { state } = nodes.at(party, this.state[party] as number);
+        const waits = compiled.tables.defers(party, state, compiled.tables.messages.at(message).event);
+        if (!arrives && !waits && !this.delivered.has(`${message} ${this.cause}`))
           this.add(compiled.narration.networkFault(message, 'lost'));
       }
   }
@@ -153,6 +177,9 @@ export class Walk {
         if (isStart) this.cause = -1;
         this.add(line);
         for (const place of effect?.violated ?? []) this.violate(place);
+      },
+      took: (row) => {
+        this.row = row;
       },
       sent: (message) => void this.sentAt.set(message, this.cause),
     };

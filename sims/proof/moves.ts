@@ -4,13 +4,13 @@
  */
 import type { Group } from '../../model/outputs.ts';
 import { Memo } from '../../properties/int-tables.ts';
-import { type At, ROLES } from '../explorer/at.ts';
+import { type At, sideOfHead } from '../explorer/at.ts';
 import { BY_A7 } from '../explorer/liveness.ts';
 import { suffers } from '../explorer/mishaps.ts';
 import { Interned, keyOfTuple, keyOfWhole, remembered, type Tuple, type Whole } from '../explorer/parties.ts';
 import type { Reactions } from '../explorer/reactions.ts';
 import { Rows } from '../explorer/rows.ts';
-import { firesAt, HEADS, isIgnored, STRAY_LANDS, type Step, type Stimuli } from '../explorer/stimuli.ts';
+import { firesAt, isIgnored, STRAY_LANDS, type Step, type Stimuli } from '../explorer/stimuli.ts';
 import type { Carrier, Problem, Remembered, View } from './problem.ts';
 
 /** The parts of a view after a step, with the messages that it has sent. Only the parts that the step reads mean something. */
@@ -34,8 +34,6 @@ export interface Move extends View {
 /** The model does something that views cannot follow. */
 export class BeyondViews extends Error {}
 
-const NONE: readonly string[] = [];
-
 export class Moves {
   readonly problem: Problem;
   readonly reactions: Reactions;
@@ -57,7 +55,6 @@ export class Moves {
   private readonly carried = new Memo<Move>();
   private readonly names = new Map<string, string>();
   private readonly unheard = new Map<number, boolean>();
-  private readonly timers = new Map<number, readonly string[]>();
 
   constructor(problem: Problem) {
     const { assembly, monitors, ghost } = problem;
@@ -126,11 +123,7 @@ export class Moves {
           results: this.reactions.accesses.takesEffectAlone(twice, index),
         };
       });
-      /** A search leaves out a restart that the log does not feel, but monitors see it in a simulated run. */
-      const unfelt = this.reactions.assembly.spontaneous
-        .filter(({ effect }) => effect === 'log crash')
-        .map((each): Step => ({ name: each.name, results: [suffers(this.reactions, at, 0, each)], fault: true }));
-      const steps = [...this.stimuli.ofWhole(at), ...unfelt];
+      const steps = [...this.stimuli.ofWhole(at), ...this.unfeltCrashes(at)];
       const isStray = ({ name }: Step): boolean => name.endsWith(STRAY_LANDS);
       return [
         ...this.movesOf(
@@ -200,6 +193,24 @@ export class Moves {
     return child.tags[this.locals.value(local).child]?.has('promised') === true;
   }
 
+  /** A search leaves out a crash that the machine ignores. In a simulated run monitors see it, and it ends a head's timers. */
+  private unfeltCrashes(at: At): readonly Step[] {
+    const { reactions } = this;
+    return reactions.assembly.spontaneous.flatMap((each) => {
+      const { name, effect, event } = each;
+      const step = (head: number): Step => ({
+        name,
+        results: [suffers(reactions, at, sideOfHead(head), each)],
+        fault: true,
+      });
+      if (effect === 'log crash') return step(0);
+      if (effect !== 'crash' || each.at !== 'head' || event === undefined) return [];
+      return at.whole.heads.flatMap(({ state }, head) =>
+        isIgnored(reactions.head, state, reactions.head.event(event)) ? step(head) : [],
+      );
+    });
+  }
+
   private at(shared: number, local: number, heads?: number): At {
     const whole = this.shared.value(shared);
     return this.reactions.start(
@@ -220,11 +231,6 @@ export class Moves {
 
   private moveOf({ name, fault }: Step, at: At, isOwed: boolean): Move {
     const { heads, shared, local, toChild, toLeg } = this.viewOf(at.whole, at.tuple);
-    let armed = NONE;
-    for (const took of at.took) {
-      const more = this.armedBy(took);
-      if (more.length > 0) armed = armed.length === 0 ? more : [...armed, ...more];
-    }
     return {
       heads,
       shared,
@@ -238,27 +244,14 @@ export class Moves {
       exercised: Number(at.exercised),
       isCalm: fault !== true && !at.said.some(({ letter }) => this.isUnheard(letter)),
       owed: !isOwed ? 'never' : BY_A7.has(name) ? 'until started' : 'always',
-      armed,
+      armed: this.stimuli.armedIn(at),
     };
   }
 
   private isUnheard(letter: number): boolean {
     return remembered(this.unheard, letter, () => {
       const heard = this.reactions.assembly.observer?.observation(letter, 0, undefined, 0);
-      return heard?.type === 'log.answered' && heard.outcome === 'unknown';
-    });
-  }
-
-  /** A row does not tell which head took it, so it counts for both. */
-  private armedBy(took: number): readonly string[] {
-    return remembered(this.timers, took, () => {
-      const role = ROLES[took % ROLES.length];
-      if (role !== 'head' && role !== 'child') return NONE;
-      const parties = role === 'head' ? HEADS.map((name) => `the ${name}`) : ['child'];
-      const outputs = this.reactions[role].outputs[Math.floor(took / ROLES.length)] ?? [];
-      return outputs.flatMap((output) =>
-        output.type === 'arm' ? parties.map((party) => firesAt(output.timer, party)) : [],
-      );
+      return this.problem.goal?.owesAnswers === true && heard?.type === 'log.answered' && heard.outcome === 'unknown';
     });
   }
 }

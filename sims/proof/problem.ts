@@ -41,8 +41,8 @@ export interface Problem {
   /** A monitor that only remembers, for `claims` and `goal`. */
   readonly ghost?: Property;
   readonly claims: readonly Claim[];
-  /** It must come to hold for good once faults have ended. It does not hold while the log is empty. `owesStart`: A7. */
-  readonly goal?: Claim & { readonly owesStart: boolean };
+  /** It must come to hold for good once faults have ended. It does not hold while the log is empty. The rest: A7, and A6 for each party. */
+  readonly goal?: Claim & { readonly owesStart: boolean; readonly owesAnswers: boolean };
 }
 
 /** The whole with one child, in the numbers of `Moves`. */

@@ -42,7 +42,7 @@ export function openedFailure(value: unknown, named: Named): Parsed<OpenedFailur
     const origin = (parted: number | undefined): string =>
       `This is the failure ${saved.id}.${parted === undefined ? '' : ` From step ${parted} on it goes another way than it is in the file.`}`;
     if ('open' in read.value) {
-      const places = new OpenPlaces(read.value.open, saved.setting.isExact === true);
+      const places = new OpenPlaces(read.value.open, saved.setting);
       const { walk, parted } = openWalkAgain(places.space, saved.schedule);
       return parsed({ exploration: openExploration(places), taken: places.numbersOf(walk), origin: origin(parted) });
     }

@@ -1,6 +1,7 @@
 /** Every schedule of a delegated task up to a bound, judged by every property; in the words of any exploration. */
 
 import type { DelegationDraft } from '../../../model/delegation/draft.ts';
+import { GATE_ALERT } from '../../../properties/delegation/alert.ts';
 import { DELEGATION_PROPERTIES } from '../../../properties/registry.ts';
 import type { Searchable } from '../../explorer/assembly.ts';
 import type { ClosureScope } from '../../explorer/closure.ts';
@@ -63,6 +64,12 @@ export function verifyingDelegation(
     searched: searchableTask(draft, delegation, bounds),
     safety: SAFETY,
     ends: closure === 'left out' ? [] : LIVENESS,
+    ...(closure !== 'left out' && {
+      alone: {
+        property: GATE_ALERT,
+        settings: SMALL.slice(1, 2).map((each) => searchableTask(draft, delegation, each)),
+      },
+    }),
     closure: {
       settings: within.map((each) => searchableTask(draft, delegation, each)),
       where: closure === 'small' ? 'with one kind of mishap at a time' : 'within the same bounds',

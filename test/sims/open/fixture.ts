@@ -1,6 +1,8 @@
 /** Systems for tests, and what the two halves of the open engine say of them. */
 
 import type { SystemDefinition } from '../../../model/system/definition.ts';
+import { messages } from '../../../model/system/messages.ts';
+import type { World } from '../../../model/system/model.ts';
 import { readSystem, systemModel } from '../../../model/system/system-model.ts';
 import { finished } from '../../../sims/explorer/slices.ts';
 import { OPEN_SCENARIOS } from '../../../sims/open/scenario.ts';
@@ -29,3 +31,9 @@ export function simulated(definition: object, runs = 600): readonly string[] {
   const { violations } = new Campaign(system, { act: {}, scenarios: OPEN_SCENARIOS, seed: '1' }).block(0, runs, false);
   return system.properties.filter((_, place) => (violations[place] ?? 0) > 0).map(({ id }) => id);
 }
+
+/** For machines without types. */
+export const { send } = messages() as unknown as { send: (...given: unknown[]) => never };
+
+export const isIn = (role: string, state: string) => (world: World) =>
+  world[role]?.every((each) => each.matches(state)) === true;

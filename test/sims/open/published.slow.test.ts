@@ -14,6 +14,7 @@ import { replayedOpenWalk } from '../../../sims/open/replayed-walk.ts';
 import { fullTest } from '../../level.ts';
 import { simulated, systemOf, verdictsOf, verified } from './fixture.ts';
 import { PAXOS_TWIN, type Twin, twoPhaseTwin } from './models/index.ts';
+import { ABD, PAXOS, register } from './models/registers.ts';
 
 const PLAIN = { symmetry: false, liveness: false };
 
@@ -55,4 +56,11 @@ describe.each([
     expect(walks.map((saved) => replayedOpenWalk(systemOf(wrong), saved).result.verdict)).toEqual(['STILL FAILS']);
     expect(simulated(wrong, 20_000)).toEqual([broken]);
   });
+});
+
+test.each([
+  ['ABD with two servers', 544, register(ABD, 2)],
+  ['Paxos with three servers', 16_668, register(PAXOS, 3)],
+])('%s is linearizable, with the %i states that Stateright counts', (_, states, system) => {
+  expect(verified(system).result).toMatchObject({ states, properties: [{ verdict: 'held' }, { verdict: 'held' }] });
 });

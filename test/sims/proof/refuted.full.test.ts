@@ -1,7 +1,7 @@
 /** Nothing is proved that seeded runs or the bounded search refute, and Theorem 1 is proved of the right drafts. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { type Draft, REFERENCE } from '../../../model/composite/draft.ts';
+import { type Draft, parseDraft, REFERENCE } from '../../../model/composite/draft.ts';
 import { BUILT, MACHINES } from '../../../model/composite/machines.ts';
 import { MUTATIONS } from '../../../model/composite/mutations.ts';
 import { SWITCH_NAMES, SWITCHES } from '../../../model/composite/switches.ts';
@@ -54,7 +54,8 @@ test.each([
   ...SWITCH_NAMES.flatMap((name) =>
     SWITCHES[name].values
       .filter((value) => value !== REFERENCE.switches[name])
-      .map((value) => `reference+${name}=${value}`),
+      .map((value) => `reference+${name}=${value}`)
+      .filter((draft) => parseDraft(draft).ok),
   ),
   ...MACHINES.flatMap((kind) =>
     omissionsOf(BUILT[kind](REFERENCE.rules).machine).map(({ name }) => `reference+omit=${kind}.${name}`),

@@ -56,7 +56,11 @@ export function problemsOf(draft: Draft, act: Act, bounds: CompositeBounds): rea
           {
             ...under({ ...bounds, stops: 0 }),
             ghost: GHOST,
-            goal: { ...claim('T2'), owesStart: draft.switches.A7 !== 'off' },
+            goal: {
+              ...claim('T2'),
+              owesAnswers: draft.switches.A6_scope !== 'global',
+              owesStart: draft.switches.A7 !== 'off',
+            },
           },
         ]
       : []),

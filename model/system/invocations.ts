@@ -1,0 +1,78 @@
+/** An invoked promise is never run. It ends with an output or an error that its role declares, as an event of the party. */
+import type { AnyStateMachine, AnyStateNode } from 'xstate';
+import { nearestText } from '../nearest-name.ts';
+import { dataText } from './data.ts';
+import type { RoleDefinition } from './definition.ts';
+import { type PartyEvent, SystemRefused } from './model.ts';
+
+export interface Ending {
+  readonly name: string;
+  /** XState's id of the actor. */
+  readonly actor: string;
+  readonly event: PartyEvent;
+  readonly isError: boolean;
+}
+
+const ANY_ERROR = { name: 'Error', message: 'it failed' };
+
+/** Only the logic of `fromPromise` is done once it hears that its promise has resolved. */
+function isPromise(logic: unknown): boolean {
+  try {
+    return Object(logic).transition({ status: 'active' }, { type: 'xstate.promise.resolve' }, {}).status === 'done';
+  } catch {
+    return false;
+  }
+}
+
+/** A promise is called by its `id`, by its name in `setup()`, or by the state that invokes it. Throws `SystemRefused`. */
+export function endingsOf(
+  role: string,
+  { machine, invokes = {} }: RoleDefinition<AnyStateMachine>,
+  nodes: readonly AnyStateNode[],
+): readonly Ending[] {
+  const known: string[] = [];
+  const endings = nodes.flatMap((node) =>
+    node.invoke.flatMap(({ id: actor }, index) => {
+      const { id, src, onSnapshot } = Object([node.config.invoke].flat()[index]);
+      const place = node.path.join('.') || 'the machine';
+      const names: readonly string[] = [id, src, place].filter((each) => typeof each === 'string');
+      const declared = names.find((each) => Object.hasOwn(invokes, each));
+      const logic = typeof src === 'string' ? machine.implementations.actors[src] : src;
+      if (logic === undefined && declared === undefined)
+        throw new SystemRefused(
+          `${role}: ${place} invokes "${src}", which neither setup() nor \`invokes\` has: ${nearestText(src, Object.keys(machine.implementations.actors))}`,
+        );
+      if (logic !== undefined && !isPromise(logic))
+        throw new SystemRefused(
+          `${role}: ${place} invokes an actor that is no promise: make that a role, and send it messages`,
+        );
+      if (onSnapshot !== undefined) throw new SystemRefused(`${role}: ${place} has onSnapshot: use onDone and onError`);
+      known.push(...names);
+      const { outputs, errors = [ANY_ERROR] } = declared === undefined ? {} : (invokes[declared] ?? {});
+      const label = `${names.length > 1 ? names[0] : 'the promise'}${node.invoke.length > 1 ? ` #${index + 1}` : ''} of ${place}`;
+      const ending = (kind: 'done' | 'error', how: string, data: object): Ending => ({
+        name: `${label} ${how}`,
+        actor,
+        event: { type: `xstate.${kind}.actor.${actor}`, actorId: actor, ...data },
+        isError: kind === 'error',
+      });
+      return [
+        ...(outputs?.map((output) => ending('done', `gives ${dataText(output)}`, { output })) ?? [
+          ending('done', 'is done', {}),
+        ]),
+        ...errors.map((error) =>
+          ending('error', error === ANY_ERROR ? 'fails' : `fails with ${dataText(error)}`, { error }),
+        ),
+      ];
+    }),
+  );
+  const stray = Object.keys(invokes).find((name) => !known.includes(name));
+  if (stray === undefined) return endings;
+  throw new SystemRefused(
+    `${role}: \`invokes\` names "${stray}", which no state invokes: ${nearestText(stray, known)}`,
+  );
+}
+
+/** The actor whose end this event is. */
+export const endedBy = (event: PartyEvent): string | undefined =>
+  'actorId' in event && event.type.startsWith('xstate.') ? String(event.actorId) : undefined;

@@ -1,0 +1,117 @@
+/** XState's own transitions without an actor: nothing is executed or invoked, and every action is written down. */
+import { type AnyActorScope, type AnyMachineSnapshot, type AnyStateMachine, createActor, createMachine } from 'xstate';
+import { nodesOf, transitionsOf } from './chart.ts';
+import type { PartyEvent } from './model.ts';
+
+/** An action in the order of its step: one of XState's, a plain one, or one of the three below. */
+export interface Played {
+  readonly type: string;
+  readonly params: {
+    readonly event?: PartyEvent;
+    readonly id?: string;
+    readonly delay?: number;
+    readonly sendId?: string;
+    readonly context?: object;
+  };
+  readonly exec?: unknown;
+}
+
+export const [INVOKED, ABANDONED, ASSIGNED] = ['xstate.invoked', 'xstate.abandoned', 'xstate.assign'];
+
+export interface PlayedStep {
+  readonly snapshot: AnyMachineSnapshot;
+  readonly actions: readonly Played[];
+}
+
+interface Microstep {
+  readonly snapshot: AnyMachineSnapshot;
+  readonly _transitions: readonly unknown[];
+}
+
+type Resolve = (...given: readonly unknown[]) => readonly [AnyMachineSnapshot, unknown, (readonly unknown[])?];
+
+/** Transitions without an event that follow each other; more are taken for a loop. */
+const MAX_MICROSTEPS = 1000;
+
+export class PlayedMachine {
+  readonly machine: AnyStateMachine;
+  /** Ids of states, and transitions. */
+  readonly reached = new Set<unknown>();
+  /** Before any entry action. */
+  readonly firstContext: object;
+  private readonly scope: AnyActorScope;
+  private readonly input: unknown;
+  private actions: Played[] = [];
+
+  /** `seesAssigns`: each `assign` is written down too, with the context after it. */
+  constructor({ config, implementations }: AnyStateMachine, id: string, input: unknown, seesAssigns: boolean) {
+    const watched = (action: unknown): unknown => (seesAssigns ? this.watched(action) : action);
+    const actions = Object.fromEntries(
+      Object.entries(implementations.actions).map(([name, each]) => [name, watched(each)]),
+    );
+    this.machine = createMachine(
+      { ...config, options: { maxIterations: MAX_MICROSTEPS } } as never,
+      { ...implementations, actions } as never,
+    );
+    for (const node of nodesOf(this.machine.root)) {
+      const marks = (type: string): readonly Played[] =>
+        node.invoke.map((actor) => ({ type, params: { id: actor.id } }));
+      Object.assign(node, {
+        entry: [...node.entry.map(watched), ...marks(INVOKED)],
+        exit: [...node.exit.map(watched), ...marks(ABANDONED)],
+      });
+      Object.defineProperty(node, 'invoke', { value: [] });
+      for (const transition of [...transitionsOf(node), ...(node.type === 'compound' ? [node.initial] : [])])
+        Object.assign(transition, { actions: transition.actions.map(watched) });
+    }
+    const self = createActor(createMachine({}));
+    const ignore = (): void => {};
+    const inert = { defer: ignore, logger: ignore, stopChild: ignore, emit: ignore, id, sessionId: '' };
+    const actionExecutor = (action: Played): void => void this.actions.push(action);
+    const _sendInspectionEvent = ({ snapshot, _transitions }: Microstep): void => {
+      for (const node of snapshot._nodes) this.reached.add(node.id);
+      for (const transition of _transitions) this.reached.add(transition).add(Object(transition).source.id);
+    };
+    this.scope = {
+      ...inert,
+      self,
+      system: { ...self.system, _sendInspectionEvent },
+      actionExecutor,
+    } as unknown as AnyActorScope;
+    this.input = input;
+    this.firstContext = createMachine({ context: config.context } as never).getInitialSnapshot(
+      this.scope as never,
+      input,
+    ).context;
+  }
+
+  /** `context`: in place of the machine's own. */
+  begin(context?: object): PlayedStep {
+    const { machine } = this;
+    const own = machine.config;
+    this.actions = [];
+    if (context !== undefined) machine.config = { ...own, context };
+    const snapshot = machine.getInitialSnapshot(this.scope, this.input) as AnyMachineSnapshot;
+    machine.config = own;
+    if (snapshot.status === 'error') throw snapshot.error;
+    for (const node of snapshot._nodes) this.reached.add(node.id);
+    return { snapshot, actions: this.actions };
+  }
+
+  take(before: AnyMachineSnapshot, event: PartyEvent): PlayedStep {
+    this.actions = [];
+    const snapshot = this.machine.transition(before, event, this.scope) as AnyMachineSnapshot;
+    return { snapshot, actions: this.actions };
+  }
+
+  private watched(action: unknown): unknown {
+    const { resolve, type } = Object(action) as { readonly resolve?: Resolve; readonly type?: string };
+    if (typeof action !== 'function' || resolve === undefined) return action;
+    const told: Resolve = (...given) => {
+      const [snapshot, params, enqueued] = resolve(...given);
+      if (type === ASSIGNED) this.actions.push({ type, params: { context: snapshot.context } });
+      return [snapshot, params, (enqueued ?? []).map((each) => this.watched(each))];
+    };
+    return Object.assign(() => {}, action, { resolve: told });
+  }
+}

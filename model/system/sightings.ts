@@ -1,0 +1,46 @@
+/** What the parties of one role have come upon so far, and a verdict does not cover. */
+import type { AnyStateNode } from 'xstate';
+
+export class Sightings {
+  readonly plainActions = new Set<string>();
+  /** The first step that has both written something durable and sent. */
+  writesAndSends: string | undefined;
+  /** The ids of the states that each party has entered, and of those in which a step has ended. */
+  readonly reached: ReadonlySet<unknown>[] = [];
+  readonly rested = new Set<string>();
+  /** `the state a.b` and `the tag c`, if a condition has asked for them. */
+  readonly asked = new Set<string>();
+  private readonly role: string;
+  private readonly nodes: readonly AnyStateNode[];
+
+  constructor(role: string, nodes: readonly AnyStateNode[]) {
+    this.role = role;
+    this.nodes = nodes;
+  }
+
+  warnings(): readonly string[] {
+    const { role, plainActions, writesAndSends } = this;
+    const skipped = `${role} has plain actions, which were not run: ${[...plainActions].sort().join(', ')}`;
+    const whole = `${role} writes and sends in one step (${writesAndSends}), and no crash fell between the two: say \`atomic: false\` to try that, or \`atomic: true\` if it has an outbox`;
+    return [...(plainActions.size === 0 ? [] : [skipped]), ...(writesAndSends === undefined ? [] : [whole])];
+  }
+
+  /** What conditions ask for, although steps have only passed through it. `source`: their code, for what they compare `value` with. */
+  blindSpots(source: string): readonly string[] {
+    const namesOf = ({ path, tags }: AnyStateNode): readonly string[] => [
+      `the state ${path.join('.')}`,
+      ...tags.map((tag) => `the tag ${tag}`),
+    ];
+    const seen = this.nodes.filter(({ id }) => this.rested.has(id)).flatMap(namesOf);
+    const words = /\bvalue\b/.test(source) ? source.split(/["'`]/) : [];
+    return this.nodes
+      .filter(({ id }) => !this.rested.has(id) && this.reached.some((ids) => ids.has(id)))
+      .flatMap((node) =>
+        namesOf(node).filter((name) => !seen.includes(name) && (this.asked.has(name) || words.includes(node.key))),
+      )
+      .map(
+        (name) =>
+          `a condition asks for ${name} of ${this.role}, which steps only pass through, so it never sees it: let that state assign a field, and ask for the field`,
+      );
+  }
+}

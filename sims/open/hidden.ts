@@ -1,0 +1,87 @@
+/** What the bounds of a search hide, going by its graph: timers that can never fire, and goals that lie only beyond the bounds. */
+import { SystemRefused } from '../../model/system/model.ts';
+import { Graph } from './graph.ts';
+import type { Obligation } from './liveness.ts';
+import type { Step } from './moves.ts';
+import type { Search } from './search.ts';
+import type { Space } from './space.ts';
+import { possibleAt } from './walk.ts';
+
+/** States beyond the bounds in which a goal is looked for: from one dead end, and from all. */
+const BEYOND = { each: 5_000, all: 100_000 };
+
+/** Why time cannot go on somewhere. It would stand still in a component that only a fault leaves. */
+export function standstillIn(search: Search): string | undefined {
+  const graph = new Graph(search);
+  const { space, visited, labels, edges: count } = search;
+  const { clocks } = space;
+  const possible = new Set(labels.subarray(0, count));
+  for (const states of graph.deadEnds(Array.from({ length: search.expanded }, (_, state) => state))) {
+    const edges = states.flatMap((state) =>
+      graph
+        .edges(state)
+        .filter(graph.isCalm)
+        .map((edge) => ({ state, step: graph.step(edge), isCut: graph.target(edge) < 0 })),
+    );
+    const taken = new Set(edges.flatMap(({ step, isCut }) => (isCut ? [] : step)));
+    const cuts = edges.filter(({ isCut }) => isCut);
+    if (clocks === undefined) {
+      if (edges.some(({ step }) => step.kind === 'timer') || states.some((state) => graph.timers(state).length === 0))
+        continue;
+      const starved = graph
+        .timers(states[0] as number)
+        .find(({ number }) => cuts.length === 0 || !possible.has(number));
+      if (starved !== undefined)
+        return `\`timely\` holds back for ever that ${starved.name}, since "${edges[0]?.step.name}" can always come first: make that a fault, or use \`time\``;
+      continue;
+    }
+    const isDue = (step: Step): boolean => (step.kind === 'timer' || step.kind === 'deliver') && !taken.has(step);
+    const blocked = cuts.find(
+      ({ state, step }) => isDue(step) && space.effectsOf(visited.state(state), step).isBlocked,
+    );
+    if (blocked !== undefined) return lacksRoom(blocked.step);
+    if (cuts.length === 0 && states.every((state) => clocks.isInstant(visited.state(state)[space.zone] as number)))
+      return `time cannot go on, since "${edges[0]?.step.name}" repeats for ever in no time: give it a delay`;
+  }
+  return undefined;
+}
+
+export const lacksRoom = ({ name }: Step): string =>
+  `time cannot go on, since "${name}" is due and waits for room: raise \`network.capacity\`, or send less`;
+
+/** Whether the bounds cut every way to the goal: from all states that owe it, or from one that does not get there beyond them either. */
+export function isCutOff(search: Search, owing: readonly number[], { isMet }: Obligation): boolean {
+  const graph = new Graph(search);
+  const inside = new Set(owing);
+  const leaves = (edge: number): boolean => graph.target(edge) >= 0 && !inside.has(graph.target(edge));
+  if (owing.length > 0 && !owing.some((state) => graph.edges(state).some(leaves))) return true;
+  let budget = BEYOND.all;
+  for (const [state = 0] of graph.deadEnds(owing)) {
+    const cost = statesToGoal(search.space, search.visited.state(state), isMet);
+    if (cost === undefined) return true;
+    budget -= cost;
+    if (budget < 0) break;
+  }
+  return false;
+}
+
+/** Breadth first, without faults and bounds. */
+function statesToGoal(space: Space, from: Int32Array, isMet: Obligation['isMet']): number | undefined {
+  const seen = new Map([[from.join(), from]]);
+  space.ignoresBounds = true;
+  try {
+    for (const state of seen.values())
+      for (const { step, next } of seen.size > BEYOND.each ? [] : possibleAt(space, state)) {
+        if (step.isFault) continue;
+        if (isMet(next)) return seen.size;
+        seen.set(next.join(), next);
+      }
+    return undefined;
+  } catch (error) {
+    /** A machine need not work beyond its bounds. */
+    if (error instanceof SystemRefused) return seen.size;
+    throw error;
+  } finally {
+    space.ignoresBounds = false;
+  }
+}
