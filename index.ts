@@ -1,6 +1,5 @@
 /** The public interface of the package: what the commands do (docs/library.md), and the parts of the model and the simulator. */
 
-export type { DecisionLog, Held, Register, Setting, Writer, Written } from './conformance/contract/decision-log.ts';
 export {
   type CreateTarget as CreateSink,
   Refusal,
@@ -9,6 +8,7 @@ export {
   type TargetObject,
   type TargetObject as InProcessSink,
 } from './conformance/process/targets/in-process.ts';
+export type { DecisionLog, Held, Register, Setting, Writer, Written } from './kit/contract/decision-log.ts';
 export * from './model/authoring.ts';
 export type { ClaimName } from './model/composite/claims.ts';
 export type { CompositeDocument } from './model/composite/composite-document.ts';

@@ -46,7 +46,9 @@ export default defineConfig({
     /** The A2A SDK prints each card that it refuses. */
     silent: 'passed-only',
     coverage: {
-      include: ['model', 'properties', 'sims', 'conformance', 'reports', 'runs', 'bin'].map((room) => `${room}/**`),
+      include: ['model', 'properties', 'sims', 'io', 'kit', 'conformance', 'reports', 'runs', 'bin'].map(
+        (room) => `${room}/**`,
+      ),
     },
   },
 });

@@ -1,12 +1,13 @@
 /** A trial of an implementation that speaks JSON-RPC through an adapter, and whose trace the monitors of properties watch. */
+
+import { CouldNotRun } from '../io/could-not-run.ts';
+import type { Contract, Methods, ResultOf } from '../kit/contract/contract.ts';
+import { ERROR_CODES } from '../kit/contract/errors.ts';
 import { REFERENCE_SWITCHES } from '../model/composite/switches.ts';
 import { type Judgement, judgementFor, type Property, type PropertyId } from '../properties/property.ts';
 import { property } from '../properties/registry.ts';
 import type { ScheduleStep } from '../properties/results/result.ts';
 import type { Timeline } from '../properties/results/timeline.ts';
-import type { Contract, Methods, ResultOf } from './contract/contract.ts';
-import { ERROR_CODES } from './contract/errors.ts';
-import { CouldNotRun } from './process/could-not-run.ts';
 import { Incarnations, type Surroundings } from './process/incarnations.ts';
 import { Recorder } from './runner/recorder.ts';
 import { scheduleLines, type Telling } from './runner/schedule-lines.ts';

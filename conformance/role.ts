@@ -1,11 +1,11 @@
 /** A role under test, as one definition. The runner and the commands know no more of it; `roles/index.ts` lists them all. */
 
 import * as z from 'zod';
+import type { Published } from '../kit/contract/adapter-schemas.ts';
 import type { DocumentKind } from '../model/files/document.ts';
 import type { Parsed } from '../model/input.ts';
 import type { ConformanceResult } from '../properties/results/result.ts';
 import type { CaseRow } from './case-row.ts';
-import type { Published } from './contract/adapter-schemas.ts';
 import type { MutantRow } from './mutant.ts';
 import type { HttpCommands } from './process/targets/http.ts';
 import type { CreateTarget } from './process/targets/in-process.ts';

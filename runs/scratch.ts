@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { killStrays } from '../conformance/process/launch/process.ts';
+import { killStrays } from '../io/launch/process.ts';
 import { systemReason } from './files.ts';
 import { badInput } from './input-error.ts';
 

@@ -13,6 +13,8 @@ const SOURCES = [
   'model',
   'properties',
   'sims',
+  'io',
+  'kit',
   'conformance',
   'reports',
   'runs',

@@ -1,2 +1,2 @@
 /** Also for tests. */
-export { freePort } from '../conformance/process/targets/free-port.ts';
+export { freePort } from '../io/free-port.ts';

@@ -71,12 +71,14 @@ describe('the indexes', () => {
 });
 
 describe('every folder of the code', () => {
-  const folders = ['model', 'properties', 'sims', 'conformance', 'reports', 'runs', 'bin'].flatMap((top) => [
-    top,
-    ...readdirSync(join(root, top), { recursive: true, withFileTypes: true })
-      .filter((entry) => entry.isDirectory())
-      .map((entry) => relative(root, join(entry.parentPath, entry.name))),
-  ]);
+  const folders = ['model', 'properties', 'sims', 'io', 'kit', 'conformance', 'reports', 'runs', 'bin'].flatMap(
+    (top) => [
+      top,
+      ...readdirSync(join(root, top), { recursive: true, withFileTypes: true })
+        .filter((entry) => entry.isDirectory())
+        .map((entry) => relative(root, join(entry.parentPath, entry.name))),
+    ],
+  );
   it.each(folders)('%s says what lives there', (folder) => {
     expect(['README.md', 'index.ts'].some((name) => existsSync(join(root, folder, name)))).toBe(true);
   });
@@ -100,7 +102,7 @@ describe('every page', () => {
   it.each(pages)('%s names only files that exist', (page) => {
     const paths = [
       ...read(page).matchAll(
-        /`((?:model|properties|sims|conformance|reports|runs|bin|test|docs|examples|scripts)\/[\w./-]*\.\w+)`/g,
+        /`((?:model|properties|sims|io|kit|conformance|reports|runs|bin|test|docs|examples|scripts)\/[\w./-]*\.\w+)`/g,
       ),
     ].map((match) => match[1] ?? '');
     for (const path of paths) expect(existsSync(join(root, path)), path).toBe(true);

@@ -21,7 +21,9 @@ export function sources(): readonly Source[] {
   const listed = execFileSync('git', ['ls-files', '-co', '--exclude-standard'], { cwd: ROOT, encoding: 'utf8' });
   return listed
     .split('\n')
-    .filter((path) => /^(index\.ts$|(model|properties|sims|conformance|reports|runs|bin|test|scripts)\/)/.test(path))
+    .filter((path) =>
+      /^(index\.ts$|(model|properties|sims|io|kit|conformance|reports|runs|bin|test|scripts)\/)/.test(path),
+    )
     .filter((path) => /\.(ts|mts|mjs|js)$/.test(path) && existsSync(join(ROOT, path)))
     .map((path) => ({ path, text: readFileSync(join(ROOT, path), 'utf8') }));
 }
@@ -93,12 +95,11 @@ export function cycleThrough(source: Source, all: readonly Source[]): readonly s
   return undefined;
 }
 
-/** What of a role runs in production, outside of any suite. Anyone may import it. */
-const SHIPPED =
-  /^conformance\/roles\/(effects\/file\/exact-json|log\/stores\/(open-log|reach|sqlite-file)|sink\/(reference\/index|hooks\/(open|file)))\.ts$/;
+/** It compiles an effects file into the binding that the sidecar hands to the kit. */
+const BINDS = 'conformance/roles/sink/hooks/file.ts';
 
 /** An effects file may describe the hooks of a sink, so they use its reader and its mock. The list of rules reads each role's. */
 export const isLent = (to: string, { path }: Source): boolean =>
-  SHIPPED.test(to) ||
+  (to === BINDS && path.startsWith('runs/')) ||
   path === 'conformance/roles/rules.ts' ||
   (to.startsWith('conformance/roles/effects/') && path.startsWith('conformance/roles/sink/hooks/'));

@@ -8,7 +8,7 @@ import { ARROWS, ARROWS_IN_SIMS, partOfSims } from './arrows.ts';
 import { code, cycleThrough, imports, isLent, room, type Source, sources, target } from './sources.ts';
 
 /** Implementations under test have clocks of their own, and one file tells their time. */
-const WALL_CLOCK = 'conformance/process/clock.ts';
+const WALL_CLOCK = 'io/clock.ts';
 
 /** A role under test has a folder, with its definition in `role.ts`. Other code reaches it through the list of roles. */
 const ROLE = /^conformance\/roles\/([^/]+)\//;
@@ -20,7 +20,7 @@ const DESCRIBES_RESULTS = /^properties\/results\/(?!verdict\.).+\.ts$/;
 const SEEN_BY_REPORTS = /^(properties\/(results\/.+|property|lint\/finding)|model\/.+)\.ts$/;
 
 const NODE_MODULES: readonly { readonly where: RegExp; readonly what: RegExp }[] = [
-  { where: /^(conformance|runs|bin|test|scripts)\//, what: /./ },
+  { where: /^(io|kit|conformance|runs|bin|test|scripts)\//, what: /./ },
   { where: /^sims\/(.+\/)?worker[^/]*\.(ts|mjs)$/, what: /./ },
   {
     where: /^(model\/(composite\/digest|json\/signature)|reports\/run\/seal|properties\/vectors\/composite)\.ts$/,
@@ -105,6 +105,7 @@ const RULES: readonly Rule[] = [
       file('reports/a.ts', `import { registrySteps } from '../properties/registry-steps.ts';`),
       file('reports/a.ts', `import { propertyVerdict } from '../properties/results/verdict.ts';`),
       file('reports/a.ts', `import type { Run } from '../sims/run/run.ts';`),
+      file('kit/a.ts', `import type { Spec } from '../conformance/roles/effects/file/spec.ts';`),
       file('bin/a.ts', `import { ACT } from '../test/sims/fixture.ts';`),
       file('index.ts', `export * from './test/sims/fixture.ts';`),
     ],

@@ -1,8 +1,8 @@
 /** `finality schema WHAT`: the JSON Schemas of formats and contracts, as they are in the code. */
 import { Command } from 'commander';
 import * as z from 'zod';
-import { adapterSchemas } from '../../conformance/contract/adapter-schemas.ts';
 import { ROLE_FILES, ROLES } from '../../conformance/roles/index.ts';
+import { adapterSchemas } from '../../kit/contract/adapter-schemas.ts';
 import { traceJsonSchema } from '../../model/observation.ts';
 import { baselineSchema, policySchema, recoveryJsonSchema, resultJsonSchema } from '../../reports/index.ts';
 import { usageError } from '../../runs/input-error.ts';

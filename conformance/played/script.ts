@@ -2,8 +2,8 @@
  * What the harness does with a call if a case wants another answer than the plain one. A rule counts how often its
  * point was reached, because a check proves nothing if it never was.
  */
-import type { RpcError } from '../contract/errors.ts';
-import type { HarnessMethod } from '../contract/harness-methods.ts';
+import type { RpcError } from '../../kit/contract/errors.ts';
+import type { HarnessMethod } from '../../kit/contract/harness-methods.ts';
 
 export type Behaviour =
   /** The plain answer: for a rule that only counts, or does something first. */

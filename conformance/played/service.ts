@@ -1,13 +1,14 @@
 /** Answers the calls of log and provider. A case may script another answer with a rule. */
-import type { Decision } from '../../model/names.ts';
-import { ERROR_CODES, type RpcError } from '../contract/errors.ts';
+
+import { ERROR_CODES, type RpcError } from '../../kit/contract/errors.ts';
 import {
   HARNESS_METHODS,
   type HarnessMethod,
   type HarnessParams,
   isHarnessMethod,
-} from '../contract/harness-methods.ts';
-import { readMessage } from '../contract/read-as.ts';
+} from '../../kit/contract/harness-methods.ts';
+import { readMessage } from '../../kit/contract/read-as.ts';
+import type { Decision } from '../../model/names.ts';
 import type { Served } from '../process/wire/peer.ts';
 import { DecisionLog, type Register } from './decision-log.ts';
 import type { IssuedChild } from './issuer.ts';

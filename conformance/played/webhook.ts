@@ -1,7 +1,7 @@
 /** A webhook as a provider sends it: an HTTP POST to the URL that the implementation named, with two retries. */
-import { timeoutSignal } from '../process/clock.ts';
-import { CouldNotRun } from '../process/could-not-run.ts';
-import { post, reasonOf } from '../process/wire/http-request.ts';
+import { timeoutSignal } from '../../io/clock.ts';
+import { CouldNotRun } from '../../io/could-not-run.ts';
+import { post, reasonOf } from '../../io/http-request.ts';
 
 const ATTEMPTS = 3;
 const PATIENCE_MS = 10_000;

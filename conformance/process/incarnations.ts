@@ -4,7 +4,7 @@
  */
 
 import type * as z from 'zod';
-import { excerpt } from '../../model/excerpt.ts';
+import { CouldNotRun, NotReached, Unanswered } from '../../io/could-not-run.ts';
 import {
   type Answer,
   type Contract,
@@ -13,13 +13,13 @@ import {
   type ParamsOf,
   PROTOCOL_VERSION,
   type ResultOf,
-} from '../contract/contract.ts';
-import { isDefinite } from '../contract/errors.ts';
-import { type Further, withFurtherMembers } from '../contract/further-members.ts';
-import { HARNESS_METHODS, isHarnessMethod } from '../contract/harness-methods.ts';
-import { readMessage } from '../contract/read-as.ts';
+} from '../../kit/contract/contract.ts';
+import { isDefinite } from '../../kit/contract/errors.ts';
+import { type Further, withFurtherMembers } from '../../kit/contract/further-members.ts';
+import { HARNESS_METHODS, isHarnessMethod } from '../../kit/contract/harness-methods.ts';
+import { readMessage } from '../../kit/contract/read-as.ts';
+import { excerpt } from '../../model/excerpt.ts';
 import { NAMED_KEYS } from '../played/keys.ts';
-import { CouldNotRun, NotReached, Unanswered } from './could-not-run.ts';
 import type { Life, Target } from './targets/target.ts';
 import { Transcript } from './transcript.ts';
 import { HarnessServer } from './wire/harness-server.ts';

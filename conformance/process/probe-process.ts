@@ -1,7 +1,7 @@
 /** A command of the vendor's that looks at the real system, and speaks lines of JSON-RPC. It is asked, and asks nothing. */
 import type * as z from 'zod';
-import type { Published } from '../contract/adapter-schemas.ts';
-import { CouldNotRun } from './could-not-run.ts';
+import { CouldNotRun } from '../../io/could-not-run.ts';
+import type { Published } from '../../kit/contract/adapter-schemas.ts';
 import { stdioTarget } from './targets/stdio.ts';
 import type { Life } from './targets/target.ts';
 import { Peer } from './wire/peer.ts';

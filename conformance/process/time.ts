@@ -2,8 +2,8 @@
  * How time passes in a trial: in steps if the harness drives it, by waiting if the implementation has a clock of its
  * own.
  */
-import { type Clock, DrivenClock, LONGEST_TTL_MS, type Pace, sleep, WallClock, withSettling } from './clock.ts';
-import { CouldNotRun, NotApplicable } from './could-not-run.ts';
+import { type Clock, DrivenClock, LONGEST_TTL_MS, type Pace, sleep, WallClock, withSettling } from '../../io/clock.ts';
+import { CouldNotRun, NotApplicable } from '../../io/could-not-run.ts';
 
 /** What an implementation declares of its promises and retries. */
 interface Pacing {

@@ -3,10 +3,10 @@
  * change. It judges nothing; `suite.ts` does.
  */
 
+import { CouldNotRun, Unanswered, unlessEnded } from '../../io/could-not-run.ts';
+import type { Contract, Introduction } from '../../kit/contract/contract.ts';
 import type { CheckupResult, CheckupStep } from '../../properties/results/result.ts';
 import type { Fault } from '../../properties/results/verdict.ts';
-import type { Contract, Introduction } from '../contract/contract.ts';
-import { CouldNotRun, Unanswered, unlessEnded } from '../process/could-not-run.ts';
 import type { LivesOptions } from '../process/incarnations.ts';
 import { CannotStart } from '../process/targets/target.ts';
 import type { Trial } from '../trial.ts';

@@ -1,8 +1,9 @@
 /** Plays generated schedules as cases of their role, and turns one that fails into a finding: shrunk, confirmed and described. */
+
+import { breathe, preciseTime } from '../../io/clock.ts';
 import { isPropertyId, property } from '../../properties/registry.ts';
 import type { CaseResult, ConformanceLevel, FoundScheduleResult } from '../../properties/results/result.ts';
 import { ruleNamed } from '../contract/rules.ts';
-import { breathe, preciseTime } from '../process/clock.ts';
 import type { Transcript } from '../process/transcript.ts';
 import type { CaseRow, Role } from '../role.ts';
 import { confirmed } from '../search/driver.ts';

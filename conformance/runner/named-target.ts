@@ -1,10 +1,10 @@
 /** Targets by name, as on the command line: `stdio:COMMAND`, `http://…`, `module:FILE`, `builtin:NAME`. */
 import { resolve } from 'node:path';
+import { moduleAt } from '../../io/module.ts';
 import { type Parsed, parsed, refused } from '../../model/input.ts';
 import { CommandedServer } from '../process/targets/commanded-server.ts';
 import { type HttpCommands, httpTarget } from '../process/targets/http.ts';
 import { type CreateTarget, inProcessTarget } from '../process/targets/in-process.ts';
-import { moduleAt } from '../process/targets/module.ts';
 import { stdioTarget } from '../process/targets/stdio.ts';
 import type { Target } from '../process/targets/target.ts';
 import type { Role } from '../role.ts';

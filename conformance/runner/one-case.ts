@@ -1,12 +1,13 @@
 /**
  * One case against one implementation, in a data folder of its own: its result, and whose fault it is if there is none.
  */
+
+import { SLOWER, TOO_LATE_MS, watchLateness } from '../../io/clock.ts';
+import { CouldNotRun, NotApplicable, NotReached, Unanswered, unlessEnded } from '../../io/could-not-run.ts';
 import { isPropertyId } from '../../properties/registry.ts';
 import type { RuleReason } from '../../properties/results/reasons/index.ts';
 import type { CaseResult } from '../../properties/results/result.ts';
 import type { CheckVerdict } from '../../properties/results/verdict.ts';
-import { SLOWER, TOO_LATE_MS, watchLateness } from '../process/clock.ts';
-import { CouldNotRun, NotApplicable, NotReached, Unanswered, unlessEnded } from '../process/could-not-run.ts';
 import { CannotStart } from '../process/targets/target.ts';
 import { Transcript } from '../process/transcript.ts';
 import type { CaseRow, Role } from '../role.ts';

@@ -2,10 +2,11 @@
  * The strategy of walks, which searches a role after its named cases: the corpus, then numbered batches of generated schedules, then the
  * shrinking of what failed. A batch depends only on the seed and its number, so jobs and shards can deal them out.
  */
+
+import { CouldNotRun, unlessEnded } from '../../io/could-not-run.ts';
 import type { ConformanceLevel, FoundScheduleResult } from '../../properties/results/result.ts';
 import type { Journal } from '../../sims/run/journal.ts';
 import type { Part } from '../../sims/run/parts.ts';
-import { CouldNotRun, unlessEnded } from '../process/could-not-run.ts';
 import type { Role } from '../role.ts';
 import { Driver } from '../search/driver.ts';
 import { scheduleText } from '../search/faults.ts';

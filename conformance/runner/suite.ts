@@ -2,11 +2,12 @@
  * All directed cases against one implementation, each in a data folder and a process of its own, and what they show for
  * each clause; then the role's search, if one is asked for. A case whose point was never reached shows nothing, and one that could not run is never a pass.
  */
+
+import { breathe, preciseTime } from '../../io/clock.ts';
 import type { CaseResult, ConformanceLevel, ConformanceResult, RandomResult } from '../../properties/results/result.ts';
 import type { CheckVerdict } from '../../properties/results/verdict.ts';
 import type { Journal } from '../../sims/run/journal.ts';
 import { ruleNamed } from '../contract/rules.ts';
-import { breathe, preciseTime } from '../process/clock.ts';
 import type { CaseRow, Role } from '../role.ts';
 import { pooled } from '../search/pooled.ts';
 import { caseKey, caseRecord, recalledCase } from './case-record.ts';

@@ -6,7 +6,7 @@ import assert from 'node:assert';
 import type * as Inspector from 'node:inspector';
 import { createRequire } from 'node:module';
 import util from 'node:util';
-import { attempt } from '../../conformance/process/launch/tree.ts';
+import { attempt } from '../../io/launch/tree.ts';
 import { xstate } from '../../model/composite/draft-imports.ts';
 
 type Scope = Readonly<Record<string, unknown>>;

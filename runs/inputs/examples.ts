@@ -1,4 +1,4 @@
-import { packaged } from '../../conformance/process/package-files.ts';
+import { packaged } from '../../io/package-files.ts';
 import type { Example } from '../../model/delegation/mutations.ts';
 import type { WorkflowExample } from '../../model/saga/mutations.ts';
 

@@ -3,9 +3,9 @@
  * alone, and their errors are problem+json (RFC 9457, CEF-COD-08), as is every refusal before a method is reached.
  */
 import { type IncomingMessage, type RequestListener, STATUS_CODES } from 'node:http';
-import { ERROR_CODES, isDefinite, type RpcError } from '../../conformance/contract/errors.ts';
-import { MAXIMUM_LINE } from '../../conformance/process/wire/lines.ts';
-import { losesDigits } from '../../conformance/roles/effects/file/exact-json.ts';
+import { losesDigits } from '../../io/exact-json.ts';
+import { MAXIMUM_LINE } from '../../io/lines.ts';
+import { ERROR_CODES, isDefinite, type RpcError } from '../../kit/contract/errors.ts';
 import { type Callers, mayCall, recognising } from './callers.ts';
 
 type Members = Readonly<Record<string, unknown>>;

@@ -6,7 +6,7 @@
  */
 import pg from 'pg';
 import type { IssuedChild } from '../../conformance/played/issuer.ts';
-import { procFile } from '../../conformance/process/launch/tree.ts';
+import { procFile } from '../../io/launch/tree.ts';
 import { Servers } from '../conformance/log/servers.ts';
 import { ped } from '../vendor/parties.ts';
 import { Site } from '../vendor/sidecars.ts';

@@ -1,11 +1,11 @@
 /** The runner with the smallest role there can be: what checks come to, and when a case is played again. */
 import { expect, test } from 'vitest';
-import { CouldNotRun, NotApplicable, NotJudged, NotReached } from '../../conformance/process/could-not-run.ts';
 import { inProcessTarget } from '../../conformance/process/targets/in-process.ts';
 import { defineRole } from '../../conformance/role.ts';
 import { emptyNotes, runCase } from '../../conformance/runner/one-case.ts';
 import { Turns } from '../../conformance/runner/turns.ts';
 import type { Check } from '../../conformance/trial.ts';
+import { CouldNotRun, NotApplicable, NotJudged, NotReached } from '../../io/could-not-run.ts';
 import { refused } from '../../model/input.ts';
 import { EmptyTrial } from './empty-trial.ts';
 

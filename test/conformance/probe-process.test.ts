@@ -1,8 +1,8 @@
 /** A probe of any role gets time to start, and a checkup blames the probe for what the probe does. */
 import { tmpdir } from 'node:os';
 import { expect, onTestFinished, test } from 'vitest';
-import { PROBE_METHODS } from '../../conformance/contract/probe-methods.ts';
 import { ProbeProcess } from '../../conformance/process/probe-process.ts';
+import { PROBE_METHODS } from '../../kit/contract/probe-methods.ts';
 
 const DESCRIBED = JSON.stringify({ jsonrpc: '2.0', id: 1, result: { name: 'late', settleMs: 0 } });
 

@@ -11,7 +11,7 @@ import { MUTANTS as OF_DELEGATOR } from './delegator/mutants.ts';
 const namesIn = (rows: readonly { readonly name: string }[] = []) => rows.map(({ name }) => name.replace(/^\w+\+/, ''));
 
 test.each([
-  ['conformance/roles/sink/reference', namesIn(SINK.mutants)],
+  ['kit/sink', namesIn(SINK.mutants)],
   ['conformance/roles/log/reference', namesIn(LOG.mutants)],
   ['conformance/roles/saga/reference', namesIn(SAGA.mutants)],
   ['examples/a2a/delegator', Object.keys(OF_DELEGATOR)],

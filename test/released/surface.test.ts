@@ -10,9 +10,9 @@ import { actionNames, exportedNames, flagsOf, keysOfResults, namesPrinted, type 
 const ENTRY_POINTS: Readonly<Record<string, string>> = {
   '.': 'index.ts',
   './a2a': 'model/delegation/extension.ts',
-  './coordinator': 'conformance/roles/coordinator/reference/coordinator.ts',
-  './log': 'conformance/roles/log/stores/open-log.ts',
-  './sink': 'conformance/roles/sink/reference/index.ts',
+  './coordinator': 'kit/coordinator/coordinator.ts',
+  './log': 'kit/log/open-log.ts',
+  './sink': 'kit/sink/index.ts',
   './machines': 'model/plain/index.ts',
   './fast-check': 'runs/fast-check/index.ts',
 };

@@ -1,10 +1,10 @@
 /** A server that is started and killed by commands: the store behind a target. It is left as it was found. */
-import { preciseTime, sleep } from '../clock.ts';
-import { CouldNotRun, NotJudged } from '../could-not-run.ts';
-import { type Exit, Process, runScript } from '../launch/process.ts';
+import { preciseTime, sleep } from '../../../io/clock.ts';
+import { CouldNotRun, NotJudged } from '../../../io/could-not-run.ts';
+import { type Exit, Process, runScript } from '../../../io/launch/process.ts';
+import { type Address, addressText, endOfConnection, isListening } from '../../../io/tcp-proxy.ts';
 import { type HttpCommands, KILLING_MS } from './http.ts';
 import { CannotStart, type Network, type Server } from './target.ts';
-import { type Address, addressText, endOfConnection, isListening } from './tcp-proxy.ts';
 
 const STARTING_MS = 60_000;
 const GOING_MS = 10_000;

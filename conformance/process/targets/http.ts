@@ -4,11 +4,11 @@
  * life that it belongs to.
  */
 
+import { waitUntil } from '../../../io/clock.ts';
+import { isThere, post, reasonOf, UnusableAnswer } from '../../../io/http-request.ts';
+import { Process, runScript } from '../../../io/launch/process.ts';
 import { excerpt } from '../../../model/excerpt.ts';
 import { jsonIn } from '../../../model/lenient.ts';
-import { waitUntil } from '../clock.ts';
-import { Process, runScript } from '../launch/process.ts';
-import { isThere, post, reasonOf, UnusableAnswer } from '../wire/http-request.ts';
 import type { Wire, WireEars } from '../wire/wire.ts';
 import { CannotStart, type Life, type Target } from './target.ts';
 

@@ -1,7 +1,8 @@
 /** An implementation in this process: an object that answers methods. A crash forgets the object and keeps its disk. */
-import { ERROR_CODES, Refusal, type RpcError } from '../../contract/errors.ts';
-import type { TargetHost } from '../../contract/target-host.ts';
-import { cloned } from '../wire/cloned.ts';
+
+import { cloned } from '../../../io/cloned.ts';
+import { ERROR_CODES, Refusal, type RpcError } from '../../../kit/contract/errors.ts';
+import type { TargetHost } from '../../../kit/contract/target-host.ts';
 import type { Wire, WireEars } from '../wire/wire.ts';
 import type { Life, Target } from './target.ts';
 

@@ -3,9 +3,9 @@ import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import type * as Esbuild from 'esbuild';
+import { shellWord } from '../../../io/launch/shell.ts';
+import { builtFile, IS_SOURCE, packaged } from '../../../io/package-files.ts';
 import type { InputProblem } from '../../../model/input.ts';
-import { shellWord } from '../launch/shell.ts';
-import { builtFile, IS_SOURCE, packaged } from '../package-files.ts';
 
 /**
  * The command that starts one, as a shell reads it. `source`: from the root of the repository. Built, it is `NAME.js`

@@ -1,9 +1,9 @@
 /** A command that speaks the contract over stdin and stdout. A crash is SIGKILL of its process group. */
 
+import { afterWaiting, within } from '../../../io/clock.ts';
+import { Process } from '../../../io/launch/process.ts';
+import { Lines } from '../../../io/lines.ts';
 import { excerpt } from '../../../model/excerpt.ts';
-import { afterWaiting, within } from '../clock.ts';
-import { Process } from '../launch/process.ts';
-import { Lines } from '../wire/lines.ts';
 import { Pieces } from '../wire/pieces.ts';
 import type { Wire, WireEars } from '../wire/wire.ts';
 import type { Life, Target } from './target.ts';

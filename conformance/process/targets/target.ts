@@ -99,4 +99,4 @@ export interface Network {
   restore(to: 'primary' | 'standby'): void;
 }
 
-export { CannotStart } from '../could-not-run.ts';
+export { CannotStart } from '../../../io/could-not-run.ts';

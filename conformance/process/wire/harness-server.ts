@@ -3,7 +3,7 @@
  * for a real client whose base URL is set to them.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { ERROR_CODES, isDefinite, type RpcError } from '../../contract/errors.ts';
+import { ERROR_CODES, isDefinite, type RpcError } from '../../../kit/contract/errors.ts';
 import { type Answered, OutlivingServer } from './outliving-server.ts';
 import type { Served } from './peer.ts';
 import { type Asked, askedIn } from './plain-http.ts';

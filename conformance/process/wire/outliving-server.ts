@@ -6,7 +6,7 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo, Socket } from 'node:net';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { MAXIMUM_LINE } from './lines.ts';
+import { MAXIMUM_LINE } from '../../../io/lines.ts';
 
 /** `null`: no answer comes, and the connection breaks. */
 export type Answered = ((response: ServerResponse) => void) | null;

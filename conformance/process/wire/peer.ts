@@ -3,8 +3,8 @@
  * Nothing here knows a method, and the callers validate. A request never rejects: its reply says how it ended.
  */
 
-import { ERROR_CODES, type RpcError } from '../../contract/errors.ts';
-import { preciseTime } from '../clock.ts';
+import { preciseTime } from '../../../io/clock.ts';
+import { ERROR_CODES, type RpcError } from '../../../kit/contract/errors.ts';
 import type { LineTroubles, Wire, WireTrouble } from './wire.ts';
 
 export type Reply =

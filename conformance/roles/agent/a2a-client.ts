@@ -4,12 +4,12 @@
  */
 
 import * as z from 'zod';
+import { sleep } from '../../../io/clock.ts';
+import { exchange, type HttpAnswer, type HttpQuestion, reasonOf } from '../../../io/http-request.ts';
 import { COMPENSATION_URI } from '../../../model/delegation/extension.ts';
 import { excerpt } from '../../../model/excerpt.ts';
 import { jsonIn } from '../../../model/lenient.ts';
-import { sleep } from '../../process/clock.ts';
 import { EXTENSIONS_HEADER_03, requestIn03, responseFrom03 } from '../../process/wire/a2a-0-3.ts';
-import { exchange, type HttpAnswer, type HttpQuestion, reasonOf } from '../../process/wire/http-request.ts';
 
 const TERMINAL: readonly string[] = ['completed', 'failed', 'canceled', 'rejected'];
 export const isTerminal = ({ state }: SeenTask): boolean => TERMINAL.includes(state);

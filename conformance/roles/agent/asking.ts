@@ -1,7 +1,8 @@
 /** Asks an agent for the compensation of a task, and keeps the answers. */
+
+import { sleep } from '../../../io/clock.ts';
+import { NotApplicable } from '../../../io/could-not-run.ts';
 import { compensationAnswerSchema } from '../../../model/delegation/extension.ts';
-import { sleep } from '../../process/clock.ts';
-import { NotApplicable } from '../../process/could-not-run.ts';
 import type { A2aClient } from './a2a-client.ts';
 import { type Asked, answerWords, isAccident, isPending } from './asked.ts';
 import type { Lane } from './lane.ts';

@@ -2,9 +2,9 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import * as z from 'zod';
+import { CouldNotRun } from '../../../io/could-not-run.ts';
 import { COMPENSATION_URI, type ExtensionParams, extensionParamsSchema } from '../../../model/delegation/extension.ts';
 import { jsonIn } from '../../../model/lenient.ts';
-import { CouldNotRun } from '../../process/could-not-run.ts';
 import { type Address, addressIn } from './a2a-client.ts';
 
 export interface Card {

@@ -1,10 +1,10 @@
 /** The tasks that the harness follows one after another, as their delegator. A generated schedule has lanes side by side. */
 import { createHash } from 'node:crypto';
+import { sleep, watchLateness } from '../../../io/clock.ts';
+import { CouldNotRun, NotApplicable, NotReached } from '../../../io/could-not-run.ts';
 import { compensationAnswerSchema } from '../../../model/delegation/extension.ts';
 import { excerpt } from '../../../model/excerpt.ts';
 import type { ObservationBody } from '../../../model/observation.ts';
-import { sleep, watchLateness } from '../../process/clock.ts';
-import { CouldNotRun, NotApplicable, NotReached } from '../../process/could-not-run.ts';
 import { isTerminal, type Reply, type SeenTask } from './a2a-client.ts';
 import type { Asked } from './asked.ts';
 import type { Revocation } from './cases/case.ts';

@@ -1,6 +1,6 @@
 /** Waits until the newest task of a lane has come as far as a case needs it. */
-import { sleep } from '../../process/clock.ts';
-import { CouldNotRun, NotApplicable, NotReached } from '../../process/could-not-run.ts';
+import { sleep } from '../../../io/clock.ts';
+import { CouldNotRun, NotApplicable, NotReached } from '../../../io/could-not-run.ts';
 import { isTerminal } from './a2a-client.ts';
 import type { Moment } from './cases/case.ts';
 import { BEGIN_MS, type Lane } from './lane.ts';

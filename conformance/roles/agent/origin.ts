@@ -1,5 +1,5 @@
 /** Orders and credentials go only to an origin that the user has named. The card of a sandbox may name the agent in production. */
-import { CouldNotRun } from '../../process/could-not-run.ts';
+import { CouldNotRun } from '../../../io/could-not-run.ts';
 import type { Service } from '../../process/targets/target.ts';
 
 const THIS_MACHINE = /(?<=\/\/)(localhost|127\.0\.0\.1|0\.0\.0\.0|\[::1?\])(?=:|$)/;

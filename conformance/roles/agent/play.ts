@@ -1,7 +1,8 @@
 /** Plays the steps of a case, up to the first check that fails. */
+
+import { sleep } from '../../../io/clock.ts';
+import { NotApplicable, NotReached } from '../../../io/could-not-run.ts';
 import { property } from '../../../properties/registry.ts';
-import { sleep } from '../../process/clock.ts';
-import { NotApplicable, NotReached } from '../../process/could-not-run.ts';
 import { isTerminal } from './a2a-client.ts';
 import { Asking } from './asking.ts';
 import { type AgentCase, CARD_FOLLOWS, SEEN_BY_THE_PROBE, type Step } from './cases/case.ts';

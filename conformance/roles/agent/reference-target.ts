@@ -1,7 +1,8 @@
 /** `builtin:reference`: the agent of examples/a2a on a port of its own, with a probe of its orders. */
+
+import { freePort } from '../../../io/free-port.ts';
 import { type Parsed, parsed } from '../../../model/input.ts';
 import { CommandedServer } from '../../process/targets/commanded-server.ts';
-import { freePort } from '../../process/targets/free-port.ts';
 import { missing, ownProgram } from '../../process/targets/own-program.ts';
 import type { Target } from '../../process/targets/target.ts';
 import { serviceTarget } from './service-target.ts';

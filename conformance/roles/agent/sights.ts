@@ -1,5 +1,7 @@
 /** Looks at an agent. Cards, codes and the form of statements are checked here; the monitors judge all else. */
 import { createHash } from 'node:crypto';
+import { sleep } from '../../../io/clock.ts';
+import { CouldNotRun, NotReached } from '../../../io/could-not-run.ts';
 import type { Statement } from '../../../model/delegation/extension.ts';
 import type { ObservationBody, ObservationOf } from '../../../model/observation.ts';
 import {
@@ -10,8 +12,6 @@ import {
   NO_TASK,
 } from '../../../properties/delegation/wire/agent-account.ts';
 import { reason } from '../../../properties/results/reasons/index.ts';
-import { sleep } from '../../process/clock.ts';
-import { CouldNotRun, NotReached } from '../../process/could-not-run.ts';
 import { isTerminal } from './a2a-client.ts';
 import { answerWords } from './asked.ts';
 import type { Asking } from './asking.ts';

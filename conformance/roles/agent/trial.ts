@@ -1,5 +1,8 @@
 /** One case against an agent: its card, its probe, its restarts, and the trace of all tasks. */
 import { setMaxListeners } from 'node:events';
+import { sleep, WallClock } from '../../../io/clock.ts';
+import { CouldNotRun } from '../../../io/could-not-run.ts';
+import { reasonOf } from '../../../io/http-request.ts';
 import { REFERENCE_SWITCHES } from '../../../model/composite/switches.ts';
 import type { ObservationBody } from '../../../model/observation.ts';
 import { judgementFor } from '../../../properties/property.ts';
@@ -7,11 +10,8 @@ import { TESTED_PROPERTIES } from '../../../properties/registry.ts';
 import type { Reason } from '../../../properties/results/reasons/index.ts';
 import type { ScheduleStep } from '../../../properties/results/result.ts';
 import type { Timeline } from '../../../properties/results/timeline.ts';
-import { sleep, WallClock } from '../../process/clock.ts';
-import { CouldNotRun } from '../../process/could-not-run.ts';
 import type { ProbeProcess } from '../../process/probe-process.ts';
 import type { Server, Service } from '../../process/targets/target.ts';
-import { reasonOf } from '../../process/wire/http-request.ts';
 import { Recorder } from '../../runner/recorder.ts';
 import { type Check, type Identity, Trial, type TrialOptions } from '../../trial.ts';
 import { A2aClient, type SeenTask } from './a2a-client.ts';

@@ -2,8 +2,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { inspect } from 'node:util';
+import { NotJudged } from '../../../io/could-not-run.ts';
 import { reason } from '../../../properties/results/reasons/index.ts';
-import { NotJudged } from '../../process/could-not-run.ts';
 import { type CoordinatorCase, cef, inEach, MITIGATED, many, one, SPLIT, schedule } from './case.ts';
 import type { Fault } from './faults.ts';
 import { LIMIT_CASES } from './limit-cases.ts';

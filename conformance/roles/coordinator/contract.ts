@@ -1,7 +1,7 @@
 /** What a coordinator is asked, what it may call, and what docs/coordinator-contract.md demands beside the draft. */
 import * as z from 'zod';
-import { VERSION_OFFER } from '../../contract/contract.ts';
-import { HARNESS_METHODS } from '../../contract/harness-methods.ts';
+import { VERSION_OFFER } from '../../../kit/contract/contract.ts';
+import { HARNESS_METHODS } from '../../../kit/contract/harness-methods.ts';
 import { COMMON_RULES } from '../../contract/rules.ts';
 
 const object = z.looseObject;

@@ -1,7 +1,7 @@
 /** Coordinators that are right once, briefly and in small numbers, and a right one that works by ticks. */
-import { ERROR_CODES } from '../../contract/errors.ts';
+import { ERROR_CODES } from '../../../kit/contract/errors.ts';
+import type { Coordinator, Join } from '../../../kit/coordinator/coordinator.ts';
 import { counter, type Mutant, mutant, variant, wrap } from '../../mutant.ts';
-import type { Coordinator, Join } from './reference/coordinator.ts';
 
 const DAY_MS = 86_400_000;
 const TICK_MS = 1_000;

@@ -1,7 +1,8 @@
 /** Faulty coordinators. Those that name a mutation of the model are its running twins. */
+
+import { type Coordinator, preparing } from '../../../kit/coordinator/coordinator.ts';
 import { type Mutant, mutant, wrap } from '../../mutant.ts';
 import { LIMIT_MUTANTS, never } from './limit-mutants.ts';
-import { type Coordinator, preparing } from './reference/coordinator.ts';
 
 const faulty = (does: string, apply: (coordinator: Coordinator) => void): Mutant<Coordinator> => mutant(does, apply);
 const reports = (does: string, from: string, to: 'EFFECTUATED' | 'CONTAINED' | 'ABORTED') =>

@@ -1,7 +1,8 @@
 /** The calls of one schedule: they wait here until the coordinator is idle, and are answered one at a time, with faults. */
+
+import { ERROR_CODES } from '../../../kit/contract/errors.ts';
 import type { Decision } from '../../../model/names.ts';
 import type { ObservationBody } from '../../../model/observation.ts';
-import { ERROR_CODES } from '../../contract/errors.ts';
 import type { Served } from '../../process/wire/peer.ts';
 import { type Step, stepsOf } from '../../search/executor.ts';
 import { NO_FAULT } from '../../search/faults.ts';

@@ -1,7 +1,8 @@
 /** Plays one schedule: gives the composites, answers calls and lets time pass until all is done or overdue. */
+
+import { preciseTime, sleep } from '../../../io/clock.ts';
+import { CouldNotRun } from '../../../io/could-not-run.ts';
 import { reason } from '../../../properties/results/reasons/index.ts';
-import { preciseTime, sleep } from '../../process/clock.ts';
-import { CouldNotRun } from '../../process/could-not-run.ts';
 import type { Injector } from '../../search/injector.ts';
 import { explained } from './clauses.ts';
 import { Closure, UNDISTURBED_MS } from './closure.ts';

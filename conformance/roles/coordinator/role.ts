@@ -1,6 +1,7 @@
 /** A coordinator under test. */
+
+import { unknownCapabilities } from '../../../kit/contract/contract.ts';
 import { refused } from '../../../model/input.ts';
-import { unknownCapabilities } from '../../contract/contract.ts';
 import { mutantRows, mutator, withMutants } from '../../mutant.ts';
 import { defineRole } from '../../role.ts';
 import { noteIntroduction } from '../../runner/doctor.ts';

@@ -1,8 +1,8 @@
 /** The coordinator's process with its clock, its open calls and the composites that it has. Schedules may share one. */
 import { isDeepStrictEqual } from 'node:util';
+import { CouldNotRun } from '../../../io/could-not-run.ts';
+import { readMessage } from '../../../kit/contract/read-as.ts';
 import { type Reason, reason } from '../../../properties/results/reasons/index.ts';
-import { readMessage } from '../../contract/read-as.ts';
-import { CouldNotRun } from '../../process/could-not-run.ts';
 import { Incarnations } from '../../process/incarnations.ts';
 import type { Served } from '../../process/wire/peer.ts';
 import type { TrialOptions } from '../../trial.ts';

@@ -1,8 +1,8 @@
 /** A delegator under test. */
 
 import * as z from 'zod';
+import { unknownCapabilities } from '../../../kit/contract/contract.ts';
 import { refused } from '../../../model/input.ts';
-import { unknownCapabilities } from '../../contract/contract.ts';
 import { defineRole } from '../../role.ts';
 import { ANY_TARGET, STARTED_BY_COMMANDS } from '../../runner/role-options.ts';
 import { builtinDelegator } from './builtin.ts';

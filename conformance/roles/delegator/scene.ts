@@ -1,6 +1,7 @@
 /** Plays a case. Its assertions only look and wait: the monitors judge, and an assertion names the clause. */
+
+import { NotReached } from '../../../io/could-not-run.ts';
 import type { PropertyId } from '../../../properties/property.ts';
-import { NotReached } from '../../process/could-not-run.ts';
 import { type DelegatorCase, INSTEAD, type Sight, type Step } from './cases/case.ts';
 import { playDrawn } from './drawn-scene.ts';
 import type { Delegation, DelegatorTrial } from './trial.ts';

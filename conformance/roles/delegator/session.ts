@@ -1,6 +1,6 @@
 /** A delegator in its data folder, with its probe and its clock. One session may serve several generated schedules. */
 
-import { ERROR_CODES } from '../../contract/errors.ts';
+import { ERROR_CODES } from '../../../kit/contract/errors.ts';
 import { Incarnations } from '../../process/incarnations.ts';
 import type { ProbeProcess } from '../../process/probe-process.ts';
 import { Transcript } from '../../process/transcript.ts';

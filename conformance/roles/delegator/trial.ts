@@ -1,13 +1,13 @@
 /** One delegator with the agents that the harness plays for it. All that happens goes into the trace, which the monitors judge. */
 
+import { sleep, WallClock } from '../../../io/clock.ts';
+import { CouldNotRun } from '../../../io/could-not-run.ts';
+import type { ParamsOf, ResultOf } from '../../../kit/contract/contract.ts';
 import type { Observation } from '../../../model/observation.ts';
 import type { PropertyId } from '../../../properties/property.ts';
 import { isPropertyId, TESTED_PROPERTIES } from '../../../properties/registry.ts';
 import type { Reason } from '../../../properties/results/reasons/index.ts';
 import { AdapterTrial } from '../../adapter-trial.ts';
-import type { ParamsOf, ResultOf } from '../../contract/contract.ts';
-import { sleep, WallClock } from '../../process/clock.ts';
-import { CouldNotRun } from '../../process/could-not-run.ts';
 import { ProbeProcess } from '../../process/probe-process.ts';
 import type { Injector } from '../../search/injector.ts';
 import type { Check, Identity, TrialOptions } from '../../trial.ts';

@@ -2,7 +2,7 @@
 import { mkdtempSync, realpathSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { killStrays } from '../../process/launch/process.ts';
+import { killStrays } from '../../../io/launch/process.ts';
 import type { FaultSchedule } from '../../search/faults.ts';
 import { Database } from './database/database.ts';
 import { DatabaseServer } from './database/server.ts';

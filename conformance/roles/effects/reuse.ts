@@ -3,9 +3,10 @@
  * a failure counts only from a fresh process, and a pass only from a process that has worked before and after it.
  * A *control* shows that: the run without faults, once more.
  */
+
+import { placeholdersIn } from '../../../io/values.ts';
 import type { Injection } from '../../search/faults.ts';
 import type { Action, Spec } from './file/spec.ts';
-import { placeholdersIn } from './file/values.ts';
 import type { Job, Part } from './job.ts';
 import { labelOf } from './rules/index.ts';
 import type { Run } from './subjects/run.ts';

@@ -1,6 +1,7 @@
 /** The search over one effects file: the generic tree search, with this role's player and result. */
+
+import { preciseTime } from '../../../io/clock.ts';
 import type { Journal } from '../../../sims/run/journal.ts';
-import { preciseTime } from '../../process/clock.ts';
 import type { DriverOptions } from '../../search/driver.ts';
 import { scheduleText } from '../../search/faults.ts';
 import { searchTree, type TreeOptions } from '../../search/tree-search.ts';

@@ -1,9 +1,10 @@
 /** What an answer of a log says, and the same as an observation. */
+
+import type { Answer, ResultOf } from '../../../kit/contract/contract.ts';
+import { valueIn } from '../../../kit/contract/decision-log.ts';
+import { ERROR_CODES } from '../../../kit/contract/errors.ts';
 import type { Decision } from '../../../model/names.ts';
 import type { ObservationBody } from '../../../model/observation.ts';
-import type { Answer, ResultOf } from '../../contract/contract.ts';
-import { valueIn } from '../../contract/decision-log.ts';
-import { ERROR_CODES } from '../../contract/errors.ts';
 import type { LogMethods } from './contract/methods.ts';
 import type { Read, Write } from './history.ts';
 

@@ -1,7 +1,7 @@
 /** `finality doctor` for a decision log: the handshake, one decision, and every setting that durability depends on. */
 
 import { randomUUID } from 'node:crypto';
-import { ERROR_CODES } from '../../contract/errors.ts';
+import { ERROR_CODES } from '../../../kit/contract/errors.ts';
 import type { NoteStep } from '../../runner/doctor.ts';
 import { COORDINATOR } from './cases/scene.ts';
 import type { LogTrial } from './trial.ts';

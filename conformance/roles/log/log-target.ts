@@ -1,7 +1,8 @@
 /** A decision log in TypeScript as an implementation that answers the contract. */
+
+import type { DecisionLog, Register, Writer } from '../../../kit/contract/decision-log.ts';
+import { ERROR_CODES } from '../../../kit/contract/errors.ts';
 import type { Decision } from '../../../model/names.ts';
-import type { DecisionLog, Register, Writer } from '../../contract/decision-log.ts';
-import { ERROR_CODES } from '../../contract/errors.ts';
 import { type CreateTarget, Refusal, type TargetObject } from '../../process/targets/in-process.ts';
 
 export interface Introduced {

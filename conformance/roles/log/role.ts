@@ -1,5 +1,5 @@
 /** A decision log under test. */
-import { NotJudged } from '../../process/could-not-run.ts';
+import { NotJudged } from '../../../io/could-not-run.ts';
 import { defineRole } from '../../role.ts';
 import { builtinLog, LOG_MUTANTS } from './builtin.ts';
 import { LOG_CASES, LOG_SUITE_VERSION } from './cases/index.ts';

@@ -3,13 +3,13 @@
  * becomes part of a history.
  */
 
+import { preciseTime, sleep, within } from '../../../io/clock.ts';
+import { CouldNotRun } from '../../../io/could-not-run.ts';
+import type { Answer, ParamsOf, ResultOf } from '../../../kit/contract/contract.ts';
+import type { Register, Writer } from '../../../kit/contract/decision-log.ts';
 import type { Decision } from '../../../model/names.ts';
 import type { ScheduleStep } from '../../../properties/results/result.ts';
 import { AdapterTrial } from '../../adapter-trial.ts';
-import type { Answer, ParamsOf, ResultOf } from '../../contract/contract.ts';
-import type { Register, Writer } from '../../contract/decision-log.ts';
-import { preciseTime, sleep, within } from '../../process/clock.ts';
-import { CouldNotRun } from '../../process/could-not-run.ts';
 import type { Server } from '../../process/targets/target.ts';
 import type { About } from '../../runner/recorder.ts';
 import type { Identity, TrialOptions } from '../../trial.ts';

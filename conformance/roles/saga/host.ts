@@ -1,5 +1,5 @@
 /** One orchestrator in one data folder, with its clock and the server that it calls. Several schedules may use it in turn. */
-import { wallTime } from '../../process/clock.ts';
+import { wallTime } from '../../../io/clock.ts';
 import { Incarnations } from '../../process/incarnations.ts';
 import type { Reusable } from '../../search/spare.ts';
 import type { TrialOptions } from '../../trial.ts';

@@ -1,8 +1,8 @@
 /** Plays a case: starts the sagas of its scenario, waits for their ends, does what comes afterwards, and judges each end. */
 import { createHash } from 'node:crypto';
+import { sleep } from '../../../io/clock.ts';
+import { NotReached } from '../../../io/could-not-run.ts';
 import { reason } from '../../../properties/results/reasons/index.ts';
-import { sleep } from '../../process/clock.ts';
-import { NotReached } from '../../process/could-not-run.ts';
 import { DEADLINE_GRACE_MS } from './call-rules.ts';
 import type { SagaCase } from './cases/case.ts';
 import { needless, openSteps } from './ends.ts';

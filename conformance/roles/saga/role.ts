@@ -1,6 +1,6 @@
 /** An orchestrator of sagas under test. */
 
-import { unknownCapabilities } from '../../contract/contract.ts';
+import { unknownCapabilities } from '../../../kit/contract/contract.ts';
 import { defineRole, type Starter } from '../../role.ts';
 import { STARTED_BY_COMMANDS } from '../../runner/role-options.ts';
 import { builtinOrchestrator, SAGA_MUTANTS } from './builtin.ts';

@@ -3,8 +3,8 @@
 import { once } from 'node:events';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { connect } from 'node:net';
+import { breathe } from '../../../io/clock.ts';
 import { decoded, jsonIn } from '../../../model/lenient.ts';
-import { breathe } from '../../process/clock.ts';
 import { type Answered, OutlivingServer } from '../../process/wire/outliving-server.ts';
 import type { Body } from './call-rules.ts';
 import type { Reply, Served } from './services.ts';

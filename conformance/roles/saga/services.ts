@@ -1,6 +1,7 @@
 /** The services that the steps of one saga call, as the contract describes them: each call, its fault and its answer. */
+
+import { preciseTime, sleep } from '../../../io/clock.ts';
 import { reason } from '../../../properties/results/reasons/index.ts';
-import { preciseTime, sleep } from '../../process/clock.ts';
 import { NO_FAULT } from '../../search/faults.ts';
 import type { Body, CallRules } from './call-rules.ts';
 import type { Effects } from './effects.ts';

@@ -1,14 +1,14 @@
 /** One case on one orchestrator: its sagas, its kills and restarts, and what was found. */
 
+import { preciseTime, sleep } from '../../../io/clock.ts';
+import { CouldNotRun } from '../../../io/could-not-run.ts';
+import type { ResultOf } from '../../../kit/contract/contract.ts';
 import type { ClauseId } from '../../../model/registry/index.ts';
 import { SAGA_PROPERTY_NAMES } from '../../../model/saga/property-names.ts';
 import { isPropertyId } from '../../../properties/registry.ts';
 import type { Reason } from '../../../properties/results/reasons/index.ts';
 import type { Timeline } from '../../../properties/results/timeline.ts';
 import { AdapterTrial } from '../../adapter-trial.ts';
-import type { ResultOf } from '../../contract/contract.ts';
-import { preciseTime, sleep } from '../../process/clock.ts';
-import { CouldNotRun } from '../../process/could-not-run.ts';
 import type { Incarnations } from '../../process/incarnations.ts';
 import type { Violation } from '../../runner/recorder.ts';
 import { trialTimeline } from '../../runner/trial-timeline.ts';

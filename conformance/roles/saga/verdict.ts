@@ -1,7 +1,7 @@
 /** Turns what a play has found into checks. For a target of 0.1, what follows from an answer of 0.2 is a warning. */
 
+import { CouldNotRun } from '../../../io/could-not-run.ts';
 import type { Reason } from '../../../properties/results/reasons/index.ts';
-import { CouldNotRun } from '../../process/could-not-run.ts';
 import type { SagaCase } from './cases/case.ts';
 import { ADDED } from './faults.ts';
 import { Play } from './play.ts';

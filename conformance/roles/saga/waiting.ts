@@ -1,8 +1,8 @@
 /** Waits for the ends of sagas, over as many kills as there are: in real time, or by moving the virtual clock. */
 
+import { preciseTime, sleep } from '../../../io/clock.ts';
+import { CouldNotRun, NotJudged, Unanswered } from '../../../io/could-not-run.ts';
 import { reason } from '../../../properties/results/reasons/index.ts';
-import { preciseTime, sleep } from '../../process/clock.ts';
-import { CouldNotRun, NotJudged, Unanswered } from '../../process/could-not-run.ts';
 import { DEADLINE_GRACE_MS } from './call-rules.ts';
 import { LATE_BY, LATEST_MS } from './effects.ts';
 import { LONGEST_PAUSE_MS } from './ends.ts';

@@ -2,11 +2,12 @@
  * Judges every answer of a sink at the moment in which its line arrives, whatever case or schedule asked for it:
  * against the log, the provider and the sink's own promises as they are then. The rules are in `answer-rules.ts`.
  */
+
+import type { SinkMethod, SinkParams, SinkResult } from '../../../kit/contract/sink-methods.ts';
 import type { Observation } from '../../../model/observation.ts';
 import { reason } from '../../../properties/results/reasons/index.ts';
 import type { IssuedChild } from '../../played/issuer.ts';
 import { type Finding, findingsIn, type Names, type Said, tellsOfAnEffect, withoutEffect } from './answer-rules.ts';
-import type { SinkMethod, SinkParams, SinkResult } from './contract/methods.ts';
 import { PossibleStates } from './schedules/possible-states.ts';
 
 /** What the monitor looks at when an answer arrives. */

@@ -1,4 +1,6 @@
 /** Built-in sinks by name: `reference` and `mail`, each with mutants behind a plus. */
+
+import { providerHooks, ReferenceSink } from '../../../kit/sink/reference-sink.ts';
 import { type Parsed, refused } from '../../../model/input.ts';
 import { mutantRows, mutator, withMutants } from '../../mutant.ts';
 import type { CreateTarget } from '../../process/targets/in-process.ts';
@@ -16,7 +18,6 @@ import { RESERVATIONS } from './mutants/reservations.ts';
 import { STORAGE } from './mutants/storage.ts';
 import { VARIANTS } from './mutants/variants.ts';
 import { VERIFICATION } from './mutants/verification.ts';
-import { providerHooks, ReferenceSink } from './reference/reference-sink.ts';
 
 /** Variants are innermost, so that a mutant that is laid over one keeps its fault. */
 const MUTANTS = {

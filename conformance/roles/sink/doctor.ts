@@ -1,10 +1,10 @@
+import { KNOWN_CAPABILITIES } from '../../../kit/contract/sink-methods.ts';
 import type { IssuedChild } from '../../played/issuer.ts';
 import { type NoteStep, noteIntroduction } from '../../runner/doctor.ts';
 import { codeOf, Scene, verdictOf } from './cases/case.ts';
 import { CLAIM_CASES } from './cases/claims.ts';
 import { lackOf } from './cases/steps/needs.ts';
 import { playRow } from './cases/steps/row.ts';
-import { KNOWN_CAPABILITIES } from './contract/methods.ts';
 import type { Trial } from './trial.ts';
 
 /** Its claims, as the cases look at them: each that is not honoured, or that all are. */

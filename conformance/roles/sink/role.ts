@@ -1,10 +1,11 @@
 /** A sink under test. */
 
 import * as z from 'zod';
-import { unknownCapabilities } from '../../contract/contract.ts';
-import { PROBE_METHODS } from '../../contract/probe-methods.ts';
+import { NotJudged } from '../../../io/could-not-run.ts';
+import { unknownCapabilities } from '../../../kit/contract/contract.ts';
+import { PROBE_METHODS } from '../../../kit/contract/probe-methods.ts';
+import { capabilitiesSchema, KNOWN_CAPABILITIES, SINK_METHODS } from '../../../kit/contract/sink-methods.ts';
 import { firstTurnOf } from '../../played/acts.ts';
-import { NotJudged } from '../../process/could-not-run.ts';
 import { defineRole } from '../../role.ts';
 import { ANY_TARGET, STARTED_BY_COMMANDS } from '../../runner/role-options.ts';
 import { builtinSink, SINK_MUTANTS } from './builtin.ts';
@@ -12,7 +13,6 @@ import { CASES, SUITE_VERSION } from './cases/index.ts';
 import { pathCoverage } from './cases/paths.ts';
 import { lackOf } from './cases/steps/needs.ts';
 import { playRow } from './cases/steps/row.ts';
-import { capabilitiesSchema, KNOWN_CAPABILITIES, SINK_METHODS } from './contract/methods.ts';
 import { SINK_RULES } from './contract/rules.ts';
 import { sinkDoctor } from './doctor.ts';
 import { REQUIREMENTS } from './requirements.ts';

@@ -3,6 +3,17 @@
  * says what is done with it; what it does is recorded as observations.
  */
 
+import { paceOf } from '../../../io/clock.ts';
+import { CouldNotRun, NotReached } from '../../../io/could-not-run.ts';
+import {
+  SINK_CONTRACT,
+  SINK_RIGHTS,
+  type SinkAnswer,
+  type SinkMethod,
+  type SinkMethods,
+  type SinkParams,
+  type SinkResult,
+} from '../../../kit/contract/sink-methods.ts';
 import type { Decision } from '../../../model/names.ts';
 import { AdapterTrial } from '../../adapter-trial.ts';
 import type { Act } from '../../played/acts.ts';
@@ -13,21 +24,10 @@ import type { Presented } from '../../played/presented.ts';
 import { type Behaviour, Rule } from '../../played/script.ts';
 import { Service } from '../../played/service.ts';
 import { postWebhook } from '../../played/webhook.ts';
-import { paceOf } from '../../process/clock.ts';
-import { CouldNotRun, NotReached } from '../../process/could-not-run.ts';
 import type { Incarnations } from '../../process/incarnations.ts';
 import { TrialTime } from '../../process/time.ts';
 import type { Check, Identity, TrialOptions } from '../../trial.ts';
 import { BroughtAbout } from './brought-about.ts';
-import {
-  SINK_CONTRACT,
-  SINK_RIGHTS,
-  type SinkAnswer,
-  type SinkMethod,
-  type SinkMethods,
-  type SinkParams,
-  type SinkResult,
-} from './contract/methods.ts';
 import { Diagnosis } from './diagnosis/diagnose.ts';
 import { TrialSight } from './sight/trial-sight.ts';
 import { SINK_TELLING } from './telling.ts';

@@ -1,6 +1,7 @@
 /** What the suite cannot see of a sink, and what the harness put in the place of something real. */
+
+import type { Capabilities } from '../../../kit/contract/sink-methods.ts';
 import type { SummaryQuestion } from '../../role.ts';
-import type { Capabilities } from './contract/methods.ts';
 
 export function unseenAt(
   { world, reservesAt, compensation }: Capabilities,

@@ -1,10 +1,11 @@
 /** Turns what happens in a trial into observations: calls of log and world, answers of the sink, crashes. */
+
+import type { SinkResult } from '../../../kit/contract/sink-methods.ts';
 import type { Decision } from '../../../model/names.ts';
 import type { ObservationBody, ObservationOf } from '../../../model/observation.ts';
 import type { IssuedChild } from '../../played/issuer.ts';
 import type { LogAnswer, Witness } from '../../played/service.ts';
 import type { Recorder } from '../../runner/recorder.ts';
-import type { SinkResult } from './contract/methods.ts';
 import { Promises } from './promises.ts';
 
 /** The provider has acted, and its reply was lost. */

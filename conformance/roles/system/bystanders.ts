@@ -1,7 +1,8 @@
 /** Composites that no monitor watches: a crowd that has ended before the schedule, or ones that hang throughout it. */
+
+import { valueIn } from '../../../kit/contract/decision-log.ts';
+import { ERROR_CODES } from '../../../kit/contract/errors.ts';
 import { reason } from '../../../properties/results/reasons/index.ts';
-import { valueIn } from '../../contract/decision-log.ts';
-import { ERROR_CODES } from '../../contract/errors.ts';
 import { type Answer, failure, type Members } from './calls.ts';
 import type { Member } from './member.ts';
 import { TIMES } from './scenario.ts';

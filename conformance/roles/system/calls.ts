@@ -1,11 +1,11 @@
 /** Requests to the processes of a system. They never reject: a process may be killed at any moment. */
 
 import * as z from 'zod';
+import { timeoutSignal } from '../../../io/clock.ts';
+import { exchange, reasonOf } from '../../../io/http-request.ts';
+import { ERROR_CODES, type RpcError } from '../../../kit/contract/errors.ts';
 import { excerpt } from '../../../model/excerpt.ts';
 import { jsonIn } from '../../../model/lenient.ts';
-import { ERROR_CODES, type RpcError } from '../../contract/errors.ts';
-import { timeoutSignal } from '../../process/clock.ts';
-import { exchange, reasonOf } from '../../process/wire/http-request.ts';
 import type { Member } from './member.ts';
 
 export type Members = Readonly<Record<string, unknown>>;

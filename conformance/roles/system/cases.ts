@@ -1,6 +1,7 @@
 /** The named cases of a system: the draft's demonstration, stores that die in mid-commit, long times and many composites. */
+
+import { NotReached } from '../../../io/could-not-run.ts';
 import type { CaseRow } from '../../case-row.ts';
-import { NotReached } from '../../process/could-not-run.ts';
 import { Injector } from '../../search/injector.ts';
 import { type SystemFile, storesIn } from './file.ts';
 import { Play } from './play.ts';

@@ -1,10 +1,10 @@
 /** The system file: its schema, and what its parts must have in common. docs/systems.md explains it. */
 import * as z from 'zod';
+import { actSchema } from '../../../kit/contract/act.ts';
 import { bySchema, type LineOf } from '../../../model/files/document.ts';
 import { type InputProblem, type Parsed, pointerOf } from '../../../model/input.ts';
 import type { JsonValue } from '../../../model/json/canonical-json.ts';
 import { nearestText } from '../../../model/nearest-name.ts';
-import { actSchema } from '../../contract/act.ts';
 import { missing } from '../../process/targets/own-program.ts';
 import { builtinIn, PROGRAMS } from './programs.ts';
 

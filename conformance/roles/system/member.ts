@@ -1,11 +1,11 @@
 /** One process of a system, over all its starts. Each start has a new port. */
 
+import { sleep, within } from '../../../io/clock.ts';
+import { freePort } from '../../../io/free-port.ts';
+import { Process } from '../../../io/launch/process.ts';
+import { isListening } from '../../../io/tcp-proxy.ts';
 import { excerpt } from '../../../model/excerpt.ts';
-import { sleep, within } from '../../process/clock.ts';
-import { Process } from '../../process/launch/process.ts';
-import { freePort } from '../../process/targets/free-port.ts';
 import { CannotStart } from '../../process/targets/target.ts';
-import { isListening } from '../../process/targets/tcp-proxy.ts';
 
 const LOG_KEPT = 16 * 1024;
 /** Its last words may follow its exit by so long. */

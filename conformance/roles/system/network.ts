@@ -1,5 +1,5 @@
 /** Carries the calls between the processes during one schedule, and carries out the faults that are due at them. */
-import { ERROR_CODES } from '../../contract/errors.ts';
+import { ERROR_CODES } from '../../../kit/contract/errors.ts';
 import { execute } from '../../search/executor.ts';
 import { NO_FAULT } from '../../search/faults.ts';
 import type { Injector } from '../../search/injector.ts';

@@ -1,7 +1,8 @@
 /** Plays one schedule: stages the acts, gives the composites to the coordinator, restarts what was killed, and waits. */
+
+import { CouldNotRun } from '../../../io/could-not-run.ts';
 import { excerpt } from '../../../model/excerpt.ts';
 import { reason } from '../../../properties/results/reasons/index.ts';
-import { CouldNotRun } from '../../process/could-not-run.ts';
 import type { Injector } from '../../search/injector.ts';
 import { Bystanders } from './bystanders.ts';
 import type { Deployment } from './deployment.ts';

@@ -1,8 +1,8 @@
 /** Reads the real stores of the sinks, one look at a sink after another, so that no older sight follows a newer one. */
 
+import { CouldNotRun } from '../../../io/could-not-run.ts';
 import { excerpt } from '../../../model/excerpt.ts';
 import { nearestText } from '../../../model/nearest-name.ts';
-import { CouldNotRun } from '../../process/could-not-run.ts';
 import { ofProbe, type Sink } from './deployment.ts';
 import type { WatchedComposite } from './watched-composite.ts';
 

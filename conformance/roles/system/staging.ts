@@ -1,6 +1,7 @@
 /** Gives each sink its act, before the coordinator hears of the composite. */
+
+import { CouldNotRun } from '../../../io/could-not-run.ts';
 import { excerpt } from '../../../model/excerpt.ts';
-import { CouldNotRun } from '../../process/could-not-run.ts';
 import type { Deployment } from './deployment.ts';
 import type { WatchedComposite } from './watched-composite.ts';
 

@@ -1,9 +1,9 @@
 /** A system as the target of a run: a file, or a demonstration by its name. */
 import { dirname, resolve } from 'node:path';
+import { packaged } from '../../../io/package-files.ts';
 import type { LineOf } from '../../../model/files/document.ts';
 import { LIMITS, parsed } from '../../../model/input.ts';
 import { boundLimits, type Effort } from '../../../properties/results/effort.ts';
-import { packaged } from '../../process/package-files.ts';
 import { CannotStart, type Target } from '../../process/targets/target.ts';
 import type { TargetFile } from '../../role.ts';
 import { commandsOf, doubtsAbout, readSystem, type SystemFile } from './file.ts';

@@ -1,13 +1,13 @@
 /** One trial of a system: its processes, and the composite monitors that judge what is seen of them. */
 
 import { setTimeout as pause } from 'node:timers/promises';
+import { WallClock, wallTime } from '../../../io/clock.ts';
 import { REFERENCE_SWITCHES } from '../../../model/composite/switches.ts';
 import type { Observation } from '../../../model/observation.ts';
 import { eventWords } from '../../../properties/event-words.ts';
 import { judgementFor, type PropertyId } from '../../../properties/property.ts';
 import { property } from '../../../properties/registry.ts';
 import { type Reason, reason } from '../../../properties/results/reasons/index.ts';
-import { WallClock, wallTime } from '../../process/clock.ts';
 import { Recorder } from '../../runner/recorder.ts';
 import { scheduleLines, type Telling } from '../../runner/schedule-lines.ts';
 import { trialTimeline } from '../../runner/trial-timeline.ts';

@@ -2,6 +2,11 @@
  * One composite as the harness sees it, in observations. A probe shows an effect or a release later than it happened, and
  * later is the safe side: the monitors then know of more reads of the log, never of fewer.
  */
+
+import { wallTime } from '../../../io/clock.ts';
+import { CouldNotRun } from '../../../io/could-not-run.ts';
+import { valueIn } from '../../../kit/contract/decision-log.ts';
+import { ERROR_CODES } from '../../../kit/contract/errors.ts';
 import { actDigest, compositeDigest } from '../../../model/composite/digest.ts';
 import { signHandle } from '../../../model/composite/handle.ts';
 import { signatureOf } from '../../../model/json/signature.ts';
@@ -9,11 +14,7 @@ import type { CompositeState, LogValue } from '../../../model/names.ts';
 import { nearestText } from '../../../model/nearest-name.ts';
 import type { ObservationBody } from '../../../model/observation.ts';
 import { reason } from '../../../properties/results/reasons/index.ts';
-import { valueIn } from '../../contract/decision-log.ts';
-import { ERROR_CODES } from '../../contract/errors.ts';
 import { keyRing } from '../../played/keys.ts';
-import { wallTime } from '../../process/clock.ts';
-import { CouldNotRun } from '../../process/could-not-run.ts';
 import type { Answer, Members } from './calls.ts';
 import type { Sink } from './deployment.ts';
 import type { Scenario } from './scenario.ts';

@@ -4,7 +4,7 @@
  */
 import { spawnSync } from 'node:child_process';
 import { basename, dirname, resolve } from 'node:path';
-import { builtFile, IS_SOURCE, packaged } from '../../../conformance/process/package-files.ts';
+import { builtFile, IS_SOURCE, packaged } from '../../../io/package-files.ts';
 import type { Draft } from '../../../model/composite/draft.ts';
 import { draftOf, readDefinition } from '../../../model/composite/draft-definition.ts';
 import { readDocument } from '../../../model/files/document.ts';

@@ -1,9 +1,9 @@
 /** The quick test of a message says nothing else than the schema that it is made from. */
 import { describe, expect, test } from 'vitest';
 import type { z } from 'zod';
-import { HARNESS_METHODS } from '../../../conformance/contract/harness-methods.ts';
-import { readAs } from '../../../conformance/contract/read-as.ts';
-import { SINK_METHODS } from '../../../conformance/roles/sink/contract/methods.ts';
+import { HARNESS_METHODS } from '../../../kit/contract/harness-methods.ts';
+import { readAs } from '../../../kit/contract/read-as.ts';
+import { SINK_METHODS } from '../../../kit/contract/sink-methods.ts';
 
 const receipt = {
   sinkId: 'sink',

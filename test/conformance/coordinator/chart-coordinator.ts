@@ -1,7 +1,7 @@
 /** The model's head and legs as a running coordinator, which notes each state and transition that it passes. */
 import type { EventObject } from 'xstate';
 import type { CreateTarget } from '../../../conformance/process/targets/in-process.ts';
-import type { Answer, Child, Composite } from '../../../conformance/roles/coordinator/reference/ports.ts';
+import type { Answer, Child, Composite } from '../../../kit/coordinator/ports.ts';
 import { foldHolds, foldsOf } from '../../../model/composite/coordinator.ts';
 import { headMachine } from '../../../model/composite/coordinator-head.ts';
 import { legMachine } from '../../../model/composite/coordinator-leg.ts';

@@ -1,7 +1,7 @@
 /** The exported coordinator among parties that break their contracts, which the suite never plays. */
 import { setImmediate as breathe } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
-import { Coordinator, type Join } from '../../../conformance/roles/coordinator/reference/coordinator.ts';
+import { Coordinator, type Join } from '../../../kit/coordinator/coordinator.ts';
 import { actDigest, compositeDigest } from '../../../model/composite/digest.ts';
 import { MemoryLog } from '../../vendor/parties.ts';
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { jsonText, losesDigits } from '../../../conformance/roles/effects/file/exact-json.ts';
-import { asText, filled, jsonIn, pointedAt } from '../../../conformance/roles/effects/file/values.ts';
+import { jsonText, losesDigits } from '../../../io/exact-json.ts';
+import { asText, filled, jsonIn, pointedAt } from '../../../io/values.ts';
 
 test('an integer of an answer keeps its digits in a path, a text and a body', () => {
   const law = fc.property(fc.bigInt(-(2n ** 80n), 2n ** 80n), (id) => {

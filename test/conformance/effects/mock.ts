@@ -1,11 +1,11 @@
 /** One service of an effects file, asked in this process. */
 import { specOf } from '../../../conformance/roles/effects/file/defaults.ts';
-import { jsonIn } from '../../../conformance/roles/effects/file/values.ts';
 import { Backend } from '../../../conformance/roles/effects/provider/backend.ts';
 import { Ledger, sameOf } from '../../../conformance/roles/effects/provider/ledger.ts';
 import type { Twist } from '../../../conformance/roles/effects/provider/mock.ts';
 import { callOf, httpReply, httpRequest } from '../../../conformance/roles/effects/provider/request.ts';
 import type { EffectsFile } from '../../../conformance/roles/index.ts';
+import { jsonIn } from '../../../io/values.ts';
 
 /** The status, the new states, and the JSON of the answer or else its type and text. */
 type Told = readonly [status: number, moved: string, body: unknown];

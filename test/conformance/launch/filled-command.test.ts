@@ -5,9 +5,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterAll, describe, expect, it } from 'vitest';
-import { filledCommand } from '../../../conformance/process/launch/filled-command.ts';
-import { asOneProcess } from '../../../conformance/process/launch/shell.ts';
-import { PLACEHOLDER } from '../../../conformance/roles/effects/file/values.ts';
+import { filledCommand } from '../../../io/launch/filled-command.ts';
+import { asOneProcess } from '../../../io/launch/shell.ts';
+import { PLACEHOLDER } from '../../../io/values.ts';
 import { byLevel } from '../../level.ts';
 
 const cwd = mkdtempSync(join(tmpdir(), 'filled-test-'));

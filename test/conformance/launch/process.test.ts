@@ -4,8 +4,8 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { breathe, waitUntil, within } from '../../../conformance/process/clock.ts';
-import { killStrays, Process, runScript } from '../../../conformance/process/launch/process.ts';
+import { breathe, waitUntil, within } from '../../../io/clock.ts';
+import { killStrays, Process, runScript } from '../../../io/launch/process.ts';
 
 /** A program with a daemon that has left its group, its environment and its pipes. */
 async function withDaemon(dataDir: string): Promise<Process> {

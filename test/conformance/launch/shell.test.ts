@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
-import { asOneProcess } from '../../../conformance/process/launch/shell.ts';
+import { asOneProcess } from '../../../io/launch/shell.ts';
 
 const said = (command: string) => spawnSync('/bin/sh', ['-c', asOneProcess(command)], { encoding: 'utf8' }).stdout;
 

@@ -3,11 +3,11 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, test } from 'vitest';
-import { NotJudged } from '../../../conformance/process/could-not-run.ts';
-import { TcpProxy } from '../../../conformance/process/targets/tcp-proxy.ts';
 import { throughProxy } from '../../../conformance/roles/log/cases/troubles.ts';
-import { mysqlSettings } from '../../../conformance/roles/log/stores/mysql-settings.ts';
-import { syncSetting } from '../../../conformance/roles/log/stores/nats.ts';
+import { NotJudged } from '../../../io/could-not-run.ts';
+import { TcpProxy } from '../../../io/tcp-proxy.ts';
+import { mysqlSettings } from '../../../kit/log/mysql-settings.ts';
+import { syncSetting } from '../../../kit/log/nats.ts';
 import { examined } from './judged.ts';
 
 async function answering<T>(status: number, body: object, work: (port: number) => Promise<T>): Promise<T> {

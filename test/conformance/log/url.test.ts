@@ -1,16 +1,16 @@
 /** The spellings of a store's URL, and what they say of TLS. */
 import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
-import { addressText } from '../../../conformance/process/targets/tcp-proxy.ts';
-import { ETCD } from '../../../conformance/roles/log/stores/etcd.ts';
-import { MYSQL } from '../../../conformance/roles/log/stores/mysql.ts';
-import { NATS } from '../../../conformance/roles/log/stores/nats.ts';
-import { POSTGRES } from '../../../conformance/roles/log/stores/postgres.ts';
-import { REDIS } from '../../../conformance/roles/log/stores/redis.ts';
-import type { Store } from '../../../conformance/roles/log/stores/store.ts';
 import { storeTarget } from '../../../conformance/roles/log/stores/store-target.ts';
-import { readTls } from '../../../conformance/roles/log/stores/tls.ts';
-import { type Environment, readUrl } from '../../../conformance/roles/log/stores/url.ts';
+import { addressText } from '../../../io/tcp-proxy.ts';
+import { ETCD } from '../../../kit/log/etcd.ts';
+import { MYSQL } from '../../../kit/log/mysql.ts';
+import { NATS } from '../../../kit/log/nats.ts';
+import { POSTGRES } from '../../../kit/log/postgres.ts';
+import { REDIS } from '../../../kit/log/redis.ts';
+import type { Store } from '../../../kit/log/store.ts';
+import { readTls } from '../../../kit/log/tls.ts';
+import { type Environment, readUrl } from '../../../kit/log/url.ts';
 import type { Parsed } from '../../../model/input.ts';
 
 function valueIn<T>(read: Parsed<T>): T {

@@ -1,7 +1,6 @@
 /** The search of a role, on a toy: a payer that pays each amount of a list, and tries again after a fault. */
 import { expect, test } from 'vitest';
 import * as z from 'zod';
-import { NotJudged } from '../../../conformance/process/could-not-run.ts';
 import { inProcessTarget } from '../../../conformance/process/targets/in-process.ts';
 import { type CaseRow, defineRole, type Role } from '../../../conformance/role.ts';
 import { resultOfParts } from '../../../conformance/runner/plan.ts';
@@ -9,6 +8,7 @@ import { SEARCH_DEFAULTS } from '../../../conformance/runner/search-record.ts';
 import { runSuite, type SuiteOptions } from '../../../conformance/runner/suite.ts';
 import { Injector } from '../../../conformance/search/injector.ts';
 import { readSchedule, savedSchedules } from '../../../conformance/search/saved.ts';
+import { NotJudged } from '../../../io/could-not-run.ts';
 import { refused } from '../../../model/input.ts';
 import type { ConformanceResult } from '../../../properties/results/result.ts';
 import { exitCode } from '../../../runs/exit-code.ts';

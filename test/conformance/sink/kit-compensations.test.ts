@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { type IssuedChild, Issuer } from '../../../conformance/played/issuer.ts';
 import { NAMED_KEYS } from '../../../conformance/played/keys.ts';
-import { createSink, type HookCall, type Hooks, openJournal } from '../../../conformance/roles/sink/reference/index.ts';
+import { createSink, type HookCall, type Hooks, openJournal } from '../../../kit/sink/index.ts';
 import { actDigest } from '../../../model/composite/digest.ts';
 
 /** A sink that has made one payment. `answers`: what the provider says to one reversal after another. */

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { inProcessTarget, type TargetHost } from '../../../conformance/process/targets/in-process.ts';
 import { referenceSink } from '../../../conformance/roles/sink/builtin.ts';
-import type { Row } from '../../../conformance/roles/sink/reference/index.ts';
 import { SINK } from '../../../conformance/roles/sink/role.ts';
 import { runSuite } from '../../../conformance/runner/suite.ts';
+import type { Row } from '../../../kit/sink/index.ts';
 
 /** The values of one table in what was written. */
 const tableIn = (rows: readonly Row[], table: string): { readonly state: string; readonly reservationId: string }[] =>

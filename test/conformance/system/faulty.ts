@@ -2,18 +2,12 @@
 import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import {
-  type Composite,
-  Coordinator,
-  type Join,
-  logOver,
-  type Ports,
-} from '../../../conformance/roles/coordinator/reference/coordinator.ts';
-import type { HookCall } from '../../../conformance/roles/sink/reference/hooks.ts';
 import { call, type Members, serve } from '../../../examples/coordinator/rpc.ts';
 import { Journal } from '../../../examples/demo/journal.ts';
 import { ledger, type Provider } from '../../../examples/demo/ledger.ts';
 import { sinkOf } from '../../../examples/demo/sink.mts';
+import { type Composite, Coordinator, type Join, logOver, type Ports } from '../../../kit/coordinator/coordinator.ts';
+import type { HookCall } from '../../../kit/sink/hooks.ts';
 
 type Handle = (method: string, params: Members) => Promise<object>;
 

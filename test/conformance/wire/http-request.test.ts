@@ -1,7 +1,7 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, test } from 'vitest';
-import { post } from '../../../conformance/process/wire/http-request.ts';
+import { post } from '../../../io/http-request.ts';
 
 test('sends the user and the password of a URL as the header that they stand for', async () => {
   const server = createServer(({ headers: { authorization = 'none' } }, response) => response.end(authorization));

@@ -5,13 +5,6 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, expectTypeOf, it } from 'vitest';
 import {
-  Coordinator,
-  logOver,
-  preparing,
-  registerOf,
-} from '../../../conformance/roles/coordinator/reference/coordinator.ts';
-import { openDecisionLog } from '../../../conformance/roles/log/stores/open-log.ts';
-import {
   type CheckOptions,
   CompositeSystem,
   type Conformance,
@@ -54,6 +47,8 @@ import {
   type VerifyOptions,
   verify,
 } from '../../../index.ts';
+import { Coordinator, logOver, preparing, registerOf } from '../../../kit/coordinator/coordinator.ts';
+import { openDecisionLog } from '../../../kit/log/open-log.ts';
 import {
   compositeSchedules,
   type PlayedRun,

@@ -1,8 +1,15 @@
 /** The reference coordinator behind the contract, on the virtual clock and the disk of its host. */
-import { ERROR_CODES } from '../../../contract/errors.ts';
+
+import { cloned } from '../../../../io/cloned.ts';
+import { ERROR_CODES } from '../../../../kit/contract/errors.ts';
+import {
+  type Answer,
+  type Composite,
+  Coordinator,
+  type Join,
+  logOver,
+} from '../../../../kit/coordinator/coordinator.ts';
 import { type CreateTarget, Refusal } from '../../../process/targets/in-process.ts';
-import { cloned } from '../../../process/wire/cloned.ts';
-import { type Answer, type Composite, Coordinator, type Join, logOver } from './coordinator.ts';
 
 export const referenceCoordinator =
   (mutate: (coordinator: Coordinator) => Coordinator): CreateTarget =>

@@ -1,9 +1,9 @@
 /** What a delegator is asked, and what it answers, as zod schemas. With the agent it speaks A2A. */
 
 import * as z from 'zod';
+import { VERSION_OFFER } from '../../../../kit/contract/contract.ts';
+import { code } from '../../../../kit/contract/names.ts';
 import { LISTED_OBLIGATIONS } from '../../../../model/delegation/wire-observations.ts';
-import { VERSION_OFFER } from '../../../contract/contract.ts';
-import { code } from '../../../contract/names.ts';
 
 const object = z.looseObject;
 const nothing = object({});

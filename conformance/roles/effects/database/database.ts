@@ -2,8 +2,8 @@
 import { once } from 'node:events';
 import type { Socket } from 'node:net';
 import { connect as connectSecurely } from 'node:tls';
-import { CouldNotRun } from '../../../process/could-not-run.ts';
-import { asText, filledText, type Values } from '../file/values.ts';
+import { CouldNotRun } from '../../../../io/could-not-run.ts';
+import { asText, filledText, type Values } from '../../../../io/values.ts';
 import type { Guard, Link } from './engine.ts';
 import type { DatabaseServer } from './server.ts';
 import { Snapshot } from './snapshot.ts';

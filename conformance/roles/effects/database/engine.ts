@@ -1,7 +1,7 @@
 /** A kind of database: how its server is started and administered, and how its wire is read. */
 import type { Socket } from 'node:net';
 import type { ConnectionOptions } from 'node:tls';
-import type { Process } from '../../../process/launch/process.ts';
+import type { Process } from '../../../../io/launch/process.ts';
 
 export interface Account {
   readonly address: { readonly path: string } | { readonly host: string; readonly port: number };

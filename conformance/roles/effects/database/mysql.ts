@@ -1,7 +1,7 @@
 /** MariaDB, and the protocol of MySQL. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { CouldNotRun } from '../../../process/could-not-run.ts';
+import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import type { Engine } from './engine.ts';
 import { copyDatabase, copyRows, quoted, UNCHECKED } from './mysql-copy.ts';
 import { askForTls, passMysql } from './mysql-wire.ts';

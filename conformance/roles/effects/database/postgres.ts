@@ -1,7 +1,7 @@
 /** PostgreSQL, from version 13. */
 import { readdirSync, writeFileSync } from 'node:fs';
 import { dirname, extname, join } from 'node:path';
-import { attempt } from '../../../process/launch/tree.ts';
+import { attempt } from '../../../../io/launch/tree.ts';
 import type { Engine, Link } from './engine.ts';
 import { askForTls, passPostgres } from './postgres-wire.ts';
 import { START_MS } from './premises.ts';

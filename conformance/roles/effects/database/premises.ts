@@ -2,10 +2,10 @@
 import { randomBytes } from 'node:crypto';
 import { chmodSync, chownSync, existsSync, mkdirSync, mkdtempSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
-import { within } from '../../../process/clock.ts';
-import { CouldNotRun } from '../../../process/could-not-run.ts';
-import { Process } from '../../../process/launch/process.ts';
-import { shellWord } from '../../../process/launch/shell.ts';
+import { within } from '../../../../io/clock.ts';
+import { CouldNotRun } from '../../../../io/could-not-run.ts';
+import { Process } from '../../../../io/launch/process.ts';
+import { shellWord } from '../../../../io/launch/shell.ts';
 import { announceTag } from '../sandbox/janitor.ts';
 import type { Premises } from './engine.ts';
 

@@ -2,8 +2,8 @@
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { dirname, join } from 'node:path';
-import { CouldNotRun } from '../../../process/could-not-run.ts';
-import type { Process } from '../../../process/launch/process.ts';
+import { CouldNotRun } from '../../../../io/could-not-run.ts';
+import type { Process } from '../../../../io/launch/process.ts';
 import { removeFolder } from '../sandbox/janitor.ts';
 import type { CallEvent } from '../verdict/events.ts';
 import { answerOf, claimIn, kindOfCommands, shapeOfCommand, shapeOfKey } from './commands.ts';

@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { isIP } from 'node:net';
 import type { ConnectionOptions } from 'node:tls';
+import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import { decoded } from '../../../../model/lenient.ts';
-import { CouldNotRun } from '../../../process/could-not-run.ts';
 import type { Account, Engine } from './engine.ts';
 
 export interface ServerUrl {

@@ -1,8 +1,8 @@
 /** The database server of one search: its own, or one at a URL, where it touches only the databases that it has made. */
 import { randomBytes } from 'node:crypto';
-import { within } from '../../../process/clock.ts';
-import { CouldNotRun } from '../../../process/could-not-run.ts';
-import type { Process } from '../../../process/launch/process.ts';
+import { within } from '../../../../io/clock.ts';
+import { CouldNotRun } from '../../../../io/could-not-run.ts';
+import type { Process } from '../../../../io/launch/process.ts';
 import type { DatabaseKind, WrittenDatabase } from '../file/flow-schema.ts';
 import type { Account, Engine, Link } from './engine.ts';
 import { MYSQL } from './mysql.ts';

@@ -1,6 +1,6 @@
 /** What a database and Redis have in common: a port of the harness, which records each statement and gives it the fault that is due. */
 import { type AddressInfo, connect, type Server, type Socket } from 'node:net';
-import { CouldNotRun } from '../../../process/could-not-run.ts';
+import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import type { FaultName } from '../../../search/faults.ts';
 import type { Point } from '../../../search/tree.ts';
 import type { STORES } from '../file/flow-schema.ts';

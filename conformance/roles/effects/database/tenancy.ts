@@ -3,7 +3,7 @@
  * or is not enough, it gets the user's login, and the text of each statement is checked.
  */
 import { createHash, randomBytes } from 'node:crypto';
-import { CouldNotRun } from '../../../process/could-not-run.ts';
+import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import type { DatabaseKind } from '../file/flow-schema.ts';
 import type { Account, Engine, Guard, Link } from './engine.ts';
 import { trespassIn } from './trespass.ts';

@@ -1,4 +1,6 @@
 /** What a valid file names although no run could use it: unknown placeholders, and members in a place where they do nothing. */
+
+import { isObject, placeholdersIn } from '../../../../io/values.ts';
 import { misspeltName } from '../../../../model/nearest-name.ts';
 import { MEANING_NAMES } from './answer-schema.ts';
 import { isPartOf, type Lookups, nearestOf, type Path } from './lookups.ts';
@@ -13,7 +15,6 @@ import {
   type Route,
   type Spec,
 } from './spec.ts';
-import { isObject, placeholdersIn } from './values.ts';
 
 const DATABASE_PARTS = ['url', 'host', 'port', 'name', 'user', 'password'].map((part) => `database.${part}`);
 

@@ -1,5 +1,6 @@
 /** Reads an effects file: its schema, then what the parts must have in common. */
 import type * as z from 'zod';
+import { pointedAt } from '../../../../io/values.ts';
 import type { DocumentKind, LineOf } from '../../../../model/files/document.ts';
 import { type InputProblem, LIMITS, type Parsed, parsed, pointerOf } from '../../../../model/input.ts';
 import { problemsOf } from '../../../../model/json/schema-problems.ts';
@@ -22,7 +23,6 @@ import {
   type Spec,
   TOOL,
 } from './spec.ts';
-import { pointedAt } from './values.ts';
 
 export const EFFECTS_FILE: DocumentKind<Spec> = {
   name: 'effects file',

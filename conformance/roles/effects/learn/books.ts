@@ -1,6 +1,7 @@
 /** Finds a read whose answers show whether an effect stands: the program's own record of it. */
+
+import { isObject, leavesOf, pointedAt } from '../../../../io/values.ts';
 import type { WrittenList } from '../file/schema.ts';
-import { isObject, leavesOf, pointedAt } from '../file/values.ts';
 import type { Claims, Part } from './flow.ts';
 import type { Template } from './templates.ts';
 import { STANDS } from './words.ts';

@@ -1,9 +1,10 @@
 /** Guesses the effects of a program from its requests, by the words and ids in their routes. */
+
+import { leavesOf } from '../../../../io/values.ts';
 import type { Quirk } from '../../../search/faults.ts';
 import { PRESET_NAMES } from '../file/provider-schema.ts';
 import type { EffectsFile, PresetName, WrittenEffect, WrittenService } from '../file/schema.ts';
 import { routeFrom, routeText, TOOL, type Verb } from '../file/spec.ts';
-import { leavesOf } from '../file/values.ts';
 import { PRESETS, presetAt } from '../presets/index.ts';
 import { toolRequest } from '../provider/mcp.ts';
 import { httpRequest, parametersOf, type RawRequest, type Request } from '../provider/request.ts';

@@ -1,8 +1,8 @@
 /** The exchanges of a HAR 1.2 file that are with the application itself. */
 import type { IncomingHttpHeaders } from 'node:http';
 import * as z from 'zod';
+import { jsonIn } from '../../../../io/values.ts';
 import { type Parsed, parsed, refused } from '../../../../model/input.ts';
-import { jsonIn } from '../file/values.ts';
 import { type Exchange, type Recording, someOf } from './exchange.ts';
 
 /** Recorders leave out much that the format demands, so only a request's method and URL are needed. No response counts as a success. */

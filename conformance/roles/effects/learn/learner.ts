@@ -1,5 +1,5 @@
 /** Finds a program's providers. It runs against the draft so far, which refuses what it does not name, and the draft grows by that. */
-import { shellWord } from '../../../process/launch/shell.ts';
+import { shellWord } from '../../../../io/launch/shell.ts';
 import type { FaultSchedule } from '../../../search/faults.ts';
 import { specOf } from '../file/defaults.ts';
 import { readSpec } from '../file/read.ts';

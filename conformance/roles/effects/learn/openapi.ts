@@ -1,6 +1,7 @@
 /** Makes up the exchanges of a client that follows an OpenAPI 3 or Swagger 2 document: one order for each operation that matters. */
+
+import { isObject, leavesOf, pointedAt, withField } from '../../../../io/values.ts';
 import { type Parsed, parsed, refused } from '../../../../model/input.ts';
-import { isObject, leavesOf, pointedAt, withField } from '../file/values.ts';
 import { formOf } from '../subjects/client.ts';
 import { type Exchange, type Recording, someOf } from './exchange.ts';
 import {

@@ -1,5 +1,5 @@
 /** Where an answer has a value, in the words of `keep`. */
-import { leavesOf } from '../file/values.ts';
+import { leavesOf } from '../../../../io/values.ts';
 import type { Answer } from '../subjects/client.ts';
 import { valueAt } from '../subjects/customer.ts';
 

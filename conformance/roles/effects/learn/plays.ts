@@ -2,9 +2,9 @@
 import { createServer, type IncomingMessage, request, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { buffer } from 'node:stream/consumers';
-import { CouldNotRun } from '../../../process/could-not-run.ts';
+import { CouldNotRun } from '../../../../io/could-not-run.ts';
+import { jsonIn } from '../../../../io/values.ts';
 import { type Effect, routeFrom } from '../file/spec.ts';
-import { jsonIn } from '../file/values.ts';
 import { bodyOf } from '../provider/body.ts';
 import { MAX_HEADER_BYTES } from '../sandbox/site.ts';
 import { orderOf } from '../subjects/books.ts';

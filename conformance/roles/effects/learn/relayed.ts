@@ -1,7 +1,8 @@
 /** A server that hands a provider's answer to its client claims only what that answer says. */
+
+import { fieldOf, jsonIn, leavesOf, pointedAt } from '../../../../io/values.ts';
 import type { WrittenAction } from '../file/flow-schema.ts';
 import type { Service } from '../file/spec.ts';
-import { fieldOf, jsonIn, leavesOf, pointedAt } from '../file/values.ts';
 import { PRESETS } from '../presets/index.ts';
 import type { CallEvent } from '../verdict/events.ts';
 

@@ -1,8 +1,8 @@
 /** From a recording to the requests of a file, and the proof that the harness can send them in the client's place. */
 import { isDeepStrictEqual } from 'node:util';
+import { isObject, leavesOf, placeholdersIn } from '../../../../io/values.ts';
 import { type Parsed, parsed, refused } from '../../../../model/input.ts';
 import type { EffectsFile } from '../file/schema.ts';
-import { isObject, leavesOf, placeholdersIn } from '../file/values.ts';
 import type { Run } from '../subjects/run.ts';
 import type { Recording } from './exchange.ts';
 import { type Claims, type Flow, flowOf, isAboutThing, pathTo, stepOf, writtenFlow } from './flow.ts';

@@ -1,10 +1,10 @@
 /** Reads the file that `finality learn` is given. */
 import { createRequire } from 'node:module';
 import type * as Yaml from 'yaml';
+import { isObject, jsonIn, pointedAt } from '../../../../io/values.ts';
 import { readDocument } from '../../../../model/files/document.ts';
 import { textOf } from '../../../../model/files/encoding.ts';
 import { LIMITS, type Parsed, refused } from '../../../../model/input.ts';
-import { isObject, jsonIn, pointedAt } from '../file/values.ts';
 import type { Recording } from './exchange.ts';
 import { harRecording } from './har.ts';
 import { openApiRecording } from './openapi.ts';

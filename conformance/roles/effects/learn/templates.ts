@@ -3,10 +3,10 @@
  * client's name for its order becomes `{order}`, and a secret becomes a variable.
  */
 import { isDeepStrictEqual } from 'node:util';
+import { isObject, jsonIn, pointedAt } from '../../../../io/values.ts';
 import type { WrittenAction } from '../file/flow-schema.ts';
 import type { EffectsFile } from '../file/schema.ts';
 import { BUILT_IN } from '../file/spec.ts';
-import { isObject, jsonIn, pointedAt } from '../file/values.ts';
 import type { RawRequest } from '../provider/request.ts';
 import type { Answer } from '../subjects/client.ts';
 import { type Exchange, type Recording, someOf } from './exchange.ts';

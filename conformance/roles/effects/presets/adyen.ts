@@ -3,9 +3,9 @@
  * and Adyen's OpenAPI files (Checkout v72, Webhooks v1). A capture, cancel or refund is always answered "received", and
  * only a webhook tells how it ended.
  */
-import { isoTime, unixTime } from '../../../process/clock.ts';
+import { isoTime, unixTime } from '../../../../io/clock.ts';
+import { asText, fieldOf, leavesOf, withField } from '../../../../io/values.ts';
 import { isFirst, routeFrom, routeOf, type Verb } from '../file/spec.ts';
-import { asText, fieldOf, leavesOf, withField } from '../file/values.ts';
 import { answerOf, type Dialect, PLAIN } from '../provider/dialect.ts';
 import { aliasOf, moneyIn, type News, type Thing } from '../provider/ledger.ts';
 import type { Call, Reply } from '../provider/request.ts';

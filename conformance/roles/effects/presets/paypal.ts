@@ -3,9 +3,9 @@
  * 2.5.0, and errors and events from PayPal's OpenAPI files (Orders 2.13, Payments 2.5, Webhooks 1.11). One payment of
  * the ledger is an order that its buyer has approved, with its authorization, capture and refunds.
  */
-import { isoTime, unixTime } from '../../../process/clock.ts';
+import { isoTime, unixTime } from '../../../../io/clock.ts';
+import { asText, fieldOf } from '../../../../io/values.ts';
 import { isInverse, routeFrom } from '../file/spec.ts';
-import { asText, fieldOf } from '../file/values.ts';
 import { answerOf, type Dialect, PLAIN, type Shown } from '../provider/dialect.ts';
 import {
   aliasOf,

@@ -1,5 +1,5 @@
 /** Stripe's webhooks about a payment, and their signature. */
-import { unixTime } from '../../../process/clock.ts';
+import { unixTime } from '../../../../io/clock.ts';
 import type { News } from '../provider/ledger.ts';
 import { hmac, MADE_UP } from '../provider/signatures.ts';
 import type { Webhooks } from './preset.ts';

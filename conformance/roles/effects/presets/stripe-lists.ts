@@ -1,5 +1,5 @@
 /** Stripe's lists and searches: their filters, the search language, and paging. */
-import { asText, fieldOf, leavesOf } from '../file/values.ts';
+import { asText, fieldOf, leavesOf } from '../../../../io/values.ts';
 import type { Call } from '../provider/request.ts';
 import { CHARGES, INTENTS, REFUNDS, SESSIONS, type StripeObject } from './stripe-objects.ts';
 

@@ -2,7 +2,7 @@
  * Stripe's objects, as much of them as clients act on. One payment of the ledger is a payment intent, its charge, its
  * refunds and perhaps a Checkout session, whose ids differ in their prefix.
  */
-import { asText, fieldOf, isObject } from '../file/values.ts';
+import { asText, fieldOf, isObject } from '../../../../io/values.ts';
 import { answerOf } from '../provider/dialect.ts';
 import { aliasOf, isLive, leftOf, type Refund, refundedOf, type Thing } from '../provider/ledger.ts';
 import type { Call } from '../provider/request.ts';

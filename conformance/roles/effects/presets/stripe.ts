@@ -2,8 +2,9 @@
  * The preset for Stripe's payments: intents, charges, Checkout sessions and refunds. It was written from stripe-node
  * 23.4.0, whose types and comments are generated from Stripe's OpenAPI specification v2608 (API 2026-12-16.endive).
  */
+
+import { asText, fieldOf } from '../../../../io/values.ts';
 import { isInverse, type Route, routeFrom } from '../file/spec.ts';
-import { asText, fieldOf } from '../file/values.ts';
 import type { Dialect, Shown } from '../provider/dialect.ts';
 import { aliasOf, amountFrom, type Ledger, type Money, sumOf, type Thing } from '../provider/ledger.ts';
 import type { Call, Reply } from '../provider/request.ts';

@@ -1,5 +1,5 @@
 /** What outlasts the call that caused it: a key that is in use, a search that is behind, and what is not decided yet. */
-import { preciseTime } from '../../../process/clock.ts';
+import { preciseTime } from '../../../../io/clock.ts';
 import { allowed, isFirst, isRead } from '../file/spec.ts';
 import type { CallEvent, Phase } from '../verdict/events.ts';
 import type { Answered, Backend } from './backend.ts';

@@ -1,6 +1,7 @@
 /** One service: its memory of keys, before the mock or an upstream. */
+
+import { filled, jsonIn, leavesOf, type Values } from '../../../../io/values.ts';
 import { isFirst, isRead, type Service } from '../file/spec.ts';
-import { filled, jsonIn, leavesOf, type Values } from '../file/values.ts';
 import { PRESETS } from '../presets/index.ts';
 import { type Dialect, described, PLAIN } from './dialect.ts';
 import type { Ledger, Thing } from './ledger.ts';

@@ -1,7 +1,7 @@
 /** The fields in the body of a request: JSON, a form, multipart or XML, each possibly compressed. */
 import type { IncomingHttpHeaders } from 'node:http';
 import { brotliDecompressSync, unzipSync } from 'node:zlib';
-import { isObject, jsonIn, withField } from '../file/values.ts';
+import { isObject, jsonIn, withField } from '../../../../io/values.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 

@@ -1,6 +1,7 @@
 /** How a service speaks: what its objects and errors look like. The plain dialect is that of a service without a preset. */
+
+import { asText, fieldOf, filled, filledText, pointedAt, type Values } from '../../../../io/values.ts';
 import type { WrittenReply } from '../file/provider-schema.ts';
-import { asText, fieldOf, filled, filledText, pointedAt, type Values } from '../file/values.ts';
 import type { Failure } from '../verdict/events.ts';
 import { type Ledger, type Money, moneyIn, type Thing } from './ledger.ts';
 import type { Call, Reply } from './request.ts';

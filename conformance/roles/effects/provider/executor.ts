@@ -1,5 +1,5 @@
 /** The faults at a program's calls in one run: how long each lasts, and whom it kills. It knows no protocol. */
-import { preciseTime } from '../../../process/clock.ts';
+import { preciseTime } from '../../../../io/clock.ts';
 import { execute } from '../../../search/executor.ts';
 import { CALL_FAULTS, type CallFault, type CallFaultName, NO_FAULT } from '../../../search/faults.ts';
 import type { Spec } from '../file/spec.ts';

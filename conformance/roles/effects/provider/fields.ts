@@ -1,8 +1,9 @@
 /** Looks up, in the program's requests, the fields and headers that the file names. */
+
+import { asText, fieldOf, leavesOf, placeholdersIn } from '../../../../io/values.ts';
 import { misspeltName } from '../../../../model/nearest-name.ts';
 import { isPartOf, type Lookups, meantName, nearestOf } from '../file/lookups.ts';
 import { isFirst, routeText, type Service } from '../file/spec.ts';
-import { asText, fieldOf, leavesOf, placeholdersIn } from '../file/values.ts';
 import { sameOf } from './ledger.ts';
 import { type Call, keyOf, parametersOf, type Request } from './request.ts';
 

@@ -1,7 +1,7 @@
 /** The things that exist at the services in one run, such as payments and seats, and the money in each. */
-import { unixTime } from '../../../process/clock.ts';
+import { unixTime } from '../../../../io/clock.ts';
+import { asText, fieldOf, leavesOf } from '../../../../io/values.ts';
 import { type Effect, isFirst } from '../file/spec.ts';
-import { asText, fieldOf, leavesOf } from '../file/values.ts';
 import type { Change, State } from '../verdict/events.ts';
 import type { Call } from './request.ts';
 

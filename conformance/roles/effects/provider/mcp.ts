@@ -1,8 +1,8 @@
 /** MCP over streamable HTTP, as far as tools go: a call of a tool as a request, and a reply as its result. */
 
-import { jsonText } from '../file/exact-json.ts';
+import { jsonText } from '../../../../io/exact-json.ts';
+import { asText, fieldOf, isObject, jsonIn, leavesOf, withField } from '../../../../io/values.ts';
 import { isFirst, type Service, TOOL } from '../file/spec.ts';
-import { asText, fieldOf, isObject, jsonIn, leavesOf, withField } from '../file/values.ts';
 import { jsonReply, type RawReply, type RawRequest, type Reply, type Request } from './request.ts';
 
 export const MCP_VERSION = '2025-06-18';

@@ -1,8 +1,9 @@
 /** The model of a provider: what a request does to the ledger, and its true answer. Keys and the wire are not its concern. */
+
+import { fieldOf, isObject } from '../../../../io/values.ts';
 import type { Quirk } from '../../../search/faults.ts';
 import type { WrittenReply } from '../file/provider-schema.ts';
 import { isFirst, routeOf } from '../file/spec.ts';
-import { fieldOf, isObject } from '../file/values.ts';
 import type { CallEvent, Change, Failure } from '../verdict/events.ts';
 import { type Dialect, described, statusOf, valuesOf } from './dialect.ts';
 import { amountFrom, isLive, isOtherCurrency, type Ledger, leftOf, sameIn, sameOf, type Thing } from './ledger.ts';

@@ -1,10 +1,10 @@
 /** The services of one run as the program meets them: each call is recorded, and gets the fault that is due. */
 import type { ServerResponse } from 'node:http';
-import { CouldNotRun } from '../../../process/could-not-run.ts';
+import { CouldNotRun } from '../../../../io/could-not-run.ts';
+import { isNestedTooDeeply, MAX_NESTING } from '../../../../io/values.ts';
 import { CALL_FAULT_NAMES, type CallFaultName, faultNamed } from '../../../search/faults.ts';
 import { type Lookups, nearestOf } from '../file/lookups.ts';
 import { allowed, isFirst, isRead, routeText, type Service, type Spec } from '../file/spec.ts';
-import { isNestedTooDeeply, MAX_NESTING } from '../file/values.ts';
 import { type CallEvent, callsIn, type Event, type Phase, PROGRAM } from '../verdict/events.ts';
 import { Aftermath } from './aftermath.ts';
 import { Backend } from './backend.ts';

@@ -1,10 +1,10 @@
 /** A request of the program, whether it came as HTTP or as the call of a tool, and the route that it is for. */
 
 import type { IncomingHttpHeaders } from 'node:http';
+import { jsonText } from '../../../../io/exact-json.ts';
+import { asText, fieldOf } from '../../../../io/values.ts';
 import { decoded } from '../../../../model/lenient.ts';
-import { jsonText } from '../file/exact-json.ts';
 import { type Effect, type Route, type Service, TOOL } from '../file/spec.ts';
-import { asText, fieldOf } from '../file/values.ts';
 import { type Body, bodyOf, formFields } from './body.ts';
 
 export interface RawRequest {

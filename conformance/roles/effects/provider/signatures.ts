@@ -1,6 +1,6 @@
 /** How a provider signs a webhook, and with which secret. */
 import { createHash, createHmac } from 'node:crypto';
-import { jsonText } from '../file/exact-json.ts';
+import { jsonText } from '../../../../io/exact-json.ts';
 import type { Signing } from '../file/provider-schema.ts';
 import type { Spec } from '../file/spec.ts';
 

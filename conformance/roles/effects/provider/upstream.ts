@@ -1,9 +1,9 @@
 /** A sandbox in place of the mock: requests are forwarded, and the ledger follows its answers. */
 import { request as plain } from 'node:http';
 import { request as secure } from 'node:https';
-import { CouldNotRun } from '../../../process/could-not-run.ts';
+import { CouldNotRun } from '../../../../io/could-not-run.ts';
+import { asText, pointedAt } from '../../../../io/values.ts';
 import { isFirst, isInverse, isRead, routeText, type Service } from '../file/spec.ts';
-import { asText, pointedAt } from '../file/values.ts';
 import { isLiveHost, PRESETS } from '../presets/index.ts';
 import type { Dialect } from './dialect.ts';
 import type { Ledger, Thing } from './ledger.ts';

@@ -1,8 +1,8 @@
 /** What a change in the ledger becomes on the wire: the events of a service, and their signature. */
-import { unixTime } from '../../../process/clock.ts';
+import { unixTime } from '../../../../io/clock.ts';
+import { filled } from '../../../../io/values.ts';
 import type { Signing } from '../file/provider-schema.ts';
 import type { Service, Spec } from '../file/spec.ts';
-import { filled } from '../file/values.ts';
 import { PRESETS } from '../presets/index.ts';
 import type { WebhookEvent } from '../presets/preset.ts';
 import { PLAIN, statusOf, valuesOf } from './dialect.ts';

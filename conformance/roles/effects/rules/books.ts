@@ -1,10 +1,10 @@
 /** The rules about an application's own record, and about what two customers share. */
 import { isDeepStrictEqual } from 'node:util';
+import { isObject } from '../../../../io/values.ts';
 import { excerpt } from '../../../../model/excerpt.ts';
 import { advise } from '../advice/reasons.ts';
 import { whyDelivered } from '../advice/why-misread.ts';
 import type { Effect } from '../file/spec.ts';
-import { isObject } from '../file/values.ts';
 import { sumOf } from '../provider/ledger.ts';
 import { isBefore, isOpen } from '../verdict/claims.ts';
 import { type Change, changesIn, staysUnknown } from '../verdict/events.ts';

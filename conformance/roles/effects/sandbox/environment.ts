@@ -2,7 +2,7 @@
 
 import { existsSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
-import { shellWord } from '../../../process/launch/shell.ts';
+import { shellWord } from '../../../../io/launch/shell.ts';
 import type { Spec } from '../file/spec.ts';
 import { secretsOf } from '../provider/webhooks.ts';
 import { TRUST_STORE_PASSWORD } from './certificates.ts';

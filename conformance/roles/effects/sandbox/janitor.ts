@@ -2,7 +2,7 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { appendFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { attempt, newTag, type Tag } from '../../../process/launch/tree.ts';
+import { attempt, newTag, type Tag } from '../../../../io/launch/tree.ts';
 import { JANITOR } from './scripts.ts';
 
 /** A program may leave folders that are read-only, as Go's module cache does. What cannot be removed costs no verdict. */

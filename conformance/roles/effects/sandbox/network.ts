@@ -5,8 +5,8 @@ import { existsSync, readdirSync, readFileSync, readlinkSync, realpathSync, writ
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
-import { CouldNotRun } from '../../../process/could-not-run.ts';
-import { attempt } from '../../../process/launch/tree.ts';
+import { CouldNotRun } from '../../../../io/could-not-run.ts';
+import { attempt } from '../../../../io/launch/tree.ts';
 import { KEEPER } from './scripts.ts';
 
 export interface Network {

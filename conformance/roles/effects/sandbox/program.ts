@@ -1,8 +1,8 @@
 /** The program of an effects file, or one of its other commands. When it ends, what it has started ends too. */
 
+import { type Exit, type Launch, MAX_OUTPUT, Process } from '../../../../io/launch/process.ts';
+import { killFound, procFile } from '../../../../io/launch/tree.ts';
 import { excerpt } from '../../../../model/excerpt.ts';
-import { type Exit, type Launch, MAX_OUTPUT, Process } from '../../../process/launch/process.ts';
-import { killFound, procFile } from '../../../process/launch/tree.ts';
 
 export interface Handlers {
   /** Told once if it prints more than the harness will read. */

@@ -2,7 +2,7 @@
  * One action of an application: a customer takes the steps and the actions that it needs, and then the action, where the
  * faults strike. A second request is a fault like any other, so the search, shrinking and replay need nothing new for it.
  */
-import { preciseTime } from '../../../process/clock.ts';
+import { preciseTime } from '../../../../io/clock.ts';
 import { CLIENT_FAULTS } from '../../../search/faults.ts';
 import { actionsBefore } from '../file/flows.ts';
 import type { Action } from '../file/spec.ts';

@@ -1,8 +1,8 @@
 /** Reads the program's own record and its invariants: before the first action, and at the end. */
-import { CouldNotRun } from '../../../process/could-not-run.ts';
+import { CouldNotRun } from '../../../../io/could-not-run.ts';
+import { pointedAt } from '../../../../io/values.ts';
 import { placeOf } from '../file/lookups.ts';
 import { type Action, type Effect, type Invariant, routeOf } from '../file/spec.ts';
-import { pointedAt } from '../file/values.ts';
 import { stateOf } from '../verdict/claims.ts';
 import { changesIn } from '../verdict/events.ts';
 import type { ActionsRun, CustomerRun } from '../verdict/runs.ts';

@@ -1,7 +1,8 @@
 /** A program that calls: it is started, started again while its outcome is unknown, and then held to what it claims. */
+
+import { preciseTime } from '../../../../io/clock.ts';
+import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import { misspeltName } from '../../../../model/nearest-name.ts';
-import { preciseTime } from '../../../process/clock.ts';
-import { CouldNotRun } from '../../../process/could-not-run.ts';
 import { allowed, isLocal, isQuotedCode, routeOf } from '../file/spec.ts';
 import { sameOf } from '../provider/ledger.ts';
 import { type Harm, isUntrue } from '../rules/index.ts';

@@ -1,8 +1,9 @@
 /** What the client does to one request of an order, for each fault of the vocabulary. */
+
+import { jsonText, parseExactly } from '../../../../io/exact-json.ts';
+import { leavesOf } from '../../../../io/values.ts';
 import type { ClientFaultName } from '../../../search/faults.ts';
-import { jsonText, parseExactly } from '../file/exact-json.ts';
 import { allowed, isFirst, routeOf, type WritingVerb } from '../file/spec.ts';
-import { leavesOf } from '../file/values.ts';
 import type { Heard } from '../verdict/events.ts';
 import type { Order, Session } from './session.ts';
 import type { Stage } from './stage.ts';

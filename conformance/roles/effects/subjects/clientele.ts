@@ -1,5 +1,5 @@
 /** The customers of one run: the steps and actions that they take, and whose order a call of the program is for. */
-import { preciseTime } from '../../../process/clock.ts';
+import { preciseTime } from '../../../../io/clock.ts';
 import { actionsBefore } from '../file/flows.ts';
 import { type Action, isFirst } from '../file/spec.ts';
 import type { Call, Request } from '../provider/request.ts';

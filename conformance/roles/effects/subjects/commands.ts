@@ -1,5 +1,5 @@
 /** An action may be a command, such as a nightly job. It is sent like a request, and its exit is its answer. */
-import { jsonIn } from '../file/values.ts';
+import { jsonIn } from '../../../../io/values.ts';
 import { type Answer, type ClientOf, type Message, NO_ANSWER, type Sending } from './client.ts';
 import type { Stage } from './stage.ts';
 

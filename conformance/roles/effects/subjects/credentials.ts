@@ -1,7 +1,8 @@
 /** What has been a cookie or was sent as a credential is secret wherever it turns up, whatever it looks like. */
+
+import { leavesOf } from '../../../../io/values.ts';
 import { decoded } from '../../../../model/lenient.ts';
 import { HEADER_OPTION, HIDDEN, patternOf, secretsOfHeader } from '../../../../model/secret-forms.ts';
-import { leavesOf } from '../file/values.ts';
 import type { RawRequest } from '../provider/request.ts';
 
 const CREDENTIAL =

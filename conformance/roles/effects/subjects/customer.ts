@@ -1,6 +1,7 @@
 /** What one user of an application carries from request to request: cookies, and values that were kept from answers. */
+
+import { asText, pointedAt } from '../../../../io/values.ts';
 import type { Route } from '../file/spec.ts';
-import { asText, pointedAt } from '../file/values.ts';
 import type { Answer } from './client.ts';
 
 /** A shorter value, such as a row number, may be in a request by chance. */

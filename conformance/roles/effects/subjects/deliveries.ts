@@ -2,8 +2,9 @@
  * The outbox of a server's providers. A change in the ledger becomes an event, whose fault is chosen at once. Without a
  * fault it is delivered after the client's answer; one that is not acknowledged is sent again when the flow is over.
  */
+
+import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import { excerpt } from '../../../../model/excerpt.ts';
-import { CouldNotRun } from '../../../process/could-not-run.ts';
 import { DELIVERY_FAULT_NAMES, type DeliveryFaultName } from '../../../search/faults.ts';
 import { allowed, type Service } from '../file/spec.ts';
 import type { WebhookEvent } from '../presets/preset.ts';

@@ -1,7 +1,7 @@
 /** The program as it is set up at a site: its folder, its database and its processes. It may outlive a run, and serve the next. */
 import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
-import { killFound, pidsFrom } from '../../../process/launch/tree.ts';
+import { killFound, pidsFrom } from '../../../../io/launch/tree.ts';
 import type { Database } from '../database/database.ts';
 import type { Store } from '../database/store.ts';
 import type { RawRequest } from '../provider/request.ts';

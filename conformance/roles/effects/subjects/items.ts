@@ -1,9 +1,10 @@
 /** Counts an effect from the program's own account of it: the answer to `list`. */
+
+import { type Answered, itemsIn, STATES, stateIn } from '../../../../io/listing.ts';
+import { asText, filled, leavesOf, pointedAt, type Values } from '../../../../io/values.ts';
 import { misspeltName } from '../../../../model/nearest-name.ts';
-import { type Answered, itemsIn, STATES, stateIn } from '../file/listing.ts';
 import { type Lookups, nearestOf, type Path } from '../file/lookups.ts';
 import type { Effect, Route } from '../file/spec.ts';
-import { asText, filled, leavesOf, pointedAt, type Values } from '../file/values.ts';
 import { amountFrom } from '../provider/ledger.ts';
 import type { Change } from '../verdict/events.ts';
 

@@ -1,9 +1,9 @@
 /** How a command of the file is started: with its placeholders filled, in its folder, and led to the harness. */
 import { resolve } from 'node:path';
-import { filledCommand } from '../../../process/launch/filled-command.ts';
-import type { Launch } from '../../../process/launch/process.ts';
+import { filledCommand } from '../../../../io/launch/filled-command.ts';
+import type { Launch } from '../../../../io/launch/process.ts';
+import { filledText, PLACEHOLDER, type Values } from '../../../../io/values.ts';
 import type { Spec } from '../file/spec.ts';
-import { filledText, PLACEHOLDER, type Values } from '../file/values.ts';
 import { environmentOf } from '../sandbox/environment.ts';
 import { announceTag } from '../sandbox/janitor.ts';
 import type { Deployment } from './deployment.ts';

@@ -1,11 +1,11 @@
 /** The client of an MCP server. It writes the messages itself, because it must send several at once and give up on one. */
 import type { ChildProcessWithoutNullStreams } from 'node:child_process';
 import { createInterface } from 'node:readline';
-import { CouldNotRun } from '../../../process/could-not-run.ts';
-import { jsonText } from '../file/exact-json.ts';
+import { CouldNotRun } from '../../../../io/could-not-run.ts';
+import { jsonText } from '../../../../io/exact-json.ts';
+import { asText, fieldOf, isObject, jsonIn } from '../../../../io/values.ts';
 import { nearestOf } from '../file/lookups.ts';
 import { isFirst, type ServerSpec, TOOL } from '../file/spec.ts';
-import { asText, fieldOf, isObject, jsonIn } from '../file/values.ts';
 import { MCP_VERSION, messagesIn, responseIn, STATELESS_VERSION, toolResult, VERSION_KEY } from '../provider/mcp.ts';
 import type { Program } from '../sandbox/program.ts';
 import { type Client, HttpPort, keyed, NO_ANSWER, type Sending } from './client.ts';

@@ -1,9 +1,10 @@
 /** The requests and commands that are not under test: the steps of `given`, and the queries for lists, books and invariants. */
+
+import { CouldNotRun } from '../../../../io/could-not-run.ts';
+import { jsonIn, placeholdersIn, type Values } from '../../../../io/values.ts';
 import { excerpt } from '../../../../model/excerpt.ts';
-import { CouldNotRun } from '../../../process/could-not-run.ts';
 import { placeOf } from '../file/lookups.ts';
 import { isLocal, type Route, routeOf, routeText } from '../file/spec.ts';
-import { jsonIn, placeholdersIn, type Values } from '../file/values.ts';
 import { heardFrom } from '../verdict/events.ts';
 import { meaningOf } from '../verdict/meanings.ts';
 import { type Answer, httpClient } from './client.ts';

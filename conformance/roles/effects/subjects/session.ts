@@ -1,10 +1,11 @@
 /** A server under test and a careful client of it: one that repeats a request under its key until the answer is clear. */
 import { createHash } from 'node:crypto';
+import { CouldNotRun } from '../../../../io/could-not-run.ts';
+import { stateIn } from '../../../../io/listing.ts';
+import { asText, filledText, leavesOf, placeholdersIn, pointedAt, type Values } from '../../../../io/values.ts';
 import { excerpt } from '../../../../model/excerpt.ts';
-import { CouldNotRun } from '../../../process/could-not-run.ts';
 import { isFault } from '../advice/evidence.ts';
 import { KEY_FORMS, type KeyForm, type Meanings } from '../file/answer-schema.ts';
-import { stateIn } from '../file/listing.ts';
 import { nearestOf } from '../file/lookups.ts';
 import {
   type Effect,
@@ -16,7 +17,6 @@ import {
   type ServerSpec,
   type WritingVerb,
 } from '../file/spec.ts';
-import { asText, filledText, leavesOf, placeholdersIn, pointedAt, type Values } from '../file/values.ts';
 import { type CallEvent, CLIENT, callsIn, type Heard, heardFrom, NO_REPLY, PROGRAM } from '../verdict/events.ts';
 import { demandOf, doubtfulSuccess, isRedirect, meaningOf, type Reply, shapeOf } from '../verdict/meanings.ts';
 import { type Answer, type Client, type ClientOf, type Message, pathOf, payloadOf, type Sending } from './client.ts';

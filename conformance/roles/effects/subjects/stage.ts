@@ -1,15 +1,15 @@
 /** What every run has, whatever its subject: a new order, the services, the starts of its programs, and its limits. */
 
 import { randomBytes } from 'node:crypto';
-import { afterWaiting, preciseTime } from '../../../process/clock.ts';
-import { CouldNotRun } from '../../../process/could-not-run.ts';
+import { afterWaiting, preciseTime } from '../../../../io/clock.ts';
+import { CouldNotRun } from '../../../../io/could-not-run.ts';
+import type { Values } from '../../../../io/values.ts';
 import type { FaultName, FaultSchedule } from '../../../search/faults.ts';
 import { Injector } from '../../../search/injector.ts';
 import type { Limit } from '../advice/why-stuck.ts';
 import type { Database } from '../database/database.ts';
 import { Lookups, nearestOf } from '../file/lookups.ts';
 import { type Action, type Spec, variableOf } from '../file/spec.ts';
-import type { Values } from '../file/values.ts';
 import { type Host, Provider } from '../provider/provider.ts';
 import type { Call, RawRequest } from '../provider/request.ts';
 import { urlOf } from '../sandbox/environment.ts';

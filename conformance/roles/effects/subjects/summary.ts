@@ -1,6 +1,6 @@
 /** What is kept of a stage that was played. */
 import { createHash } from 'node:crypto';
-import { CouldNotRun } from '../../../process/could-not-run.ts';
+import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import { type Harm, labelOf, RULES } from '../rules/index.ts';
 import { callsIn, changesIn, staysUnknown } from '../verdict/events.ts';
 import { usualAnswersIn } from '../verdict/meanings.ts';

@@ -1,8 +1,8 @@
 /** What an answer of a server means: by the signs in the file, or else by its status. */
 import { createHash } from 'node:crypto';
+import { Digits } from '../../../../io/exact-json.ts';
+import { filled, filledText, isObject, jsonIn, leavesOf, pointedAt, type Values } from '../../../../io/values.ts';
 import { type KeyForm, MEANING_NAMES, type Meaning, type Meanings, type Sign } from '../file/answer-schema.ts';
-import { Digits } from '../file/exact-json.ts';
-import { filled, filledText, isObject, jsonIn, leavesOf, pointedAt, type Values } from '../file/values.ts';
 import { type CallEvent, CLIENT, callsIn, type Event, heardFrom } from './events.ts';
 
 export interface Reply {

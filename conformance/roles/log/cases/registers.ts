@@ -1,7 +1,7 @@
 /** Which register an id and a digest name, who may write what, and what is kept beside the decision. */
 
-import type { Register } from '../../../contract/decision-log.ts';
-import { sleep } from '../../../process/clock.ts';
+import { sleep } from '../../../../io/clock.ts';
+import type { Register } from '../../../../kit/contract/decision-log.ts';
 import { COORDINATOR, type LogCase, OF_HISTORIES, parties } from './scene.ts';
 
 const CHILD = { name: 'child-1', role: 'child' } as const;

@@ -1,7 +1,7 @@
 /** A directed case of a decision log: what is done, and what its history must show. */
 
+import type { Register, Writer } from '../../../../kit/contract/decision-log.ts';
 import { type Reason, reason } from '../../../../properties/results/reasons/index.ts';
-import type { Register, Writer } from '../../../contract/decision-log.ts';
 import type { CaseRow } from '../../../role.ts';
 import { breachReason } from '../breach-reason.ts';
 import { breachWords } from '../breach-words.ts';

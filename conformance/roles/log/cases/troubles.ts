@@ -1,8 +1,8 @@
 /** Crashes of the log, and troubles of the network between the log and its parties. */
 
-import { ERROR_CODES } from '../../../contract/errors.ts';
-import { preciseTime, sleep } from '../../../process/clock.ts';
-import { NotApplicable, NotJudged } from '../../../process/could-not-run.ts';
+import { preciseTime, sleep } from '../../../../io/clock.ts';
+import { NotApplicable, NotJudged } from '../../../../io/could-not-run.ts';
+import { ERROR_CODES } from '../../../../kit/contract/errors.ts';
 import type { Network } from '../../../process/targets/target.ts';
 import type { Breach } from '../judge-history.ts';
 import type { LogTrial } from '../trial.ts';

@@ -1,9 +1,9 @@
 /** What a decision log is asked and what it answers, as zod schemas. `../../../contract/` has what every role shares. */
 
 import * as z from 'zod';
+import { VERSION_OFFER } from '../../../../kit/contract/contract.ts';
+import { code } from '../../../../kit/contract/names.ts';
 import { idSchema, nameSchema } from '../../../../model/composite/handle-format.ts';
-import { VERSION_OFFER } from '../../../contract/contract.ts';
-import { code } from '../../../contract/names.ts';
 
 const object = z.looseObject;
 const nothing = object({});

@@ -1,6 +1,7 @@
 /** Mutants of the decision log, each with a fault that is seen in the field, and two right variants. */
+
+import { sleep } from '../../../../io/clock.ts';
 import { counter, type Mutants, mutant, variant, wrap } from '../../../mutant.ts';
-import { sleep } from '../../../process/clock.ts';
 import type { ReferenceLog } from '../reference/reference-log.ts';
 
 export const MUTANTS = {

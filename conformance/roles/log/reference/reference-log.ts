@@ -1,5 +1,5 @@
 /** A decision log that keeps every clause: one write-once register for each composite and digest. */
-import { ERROR_CODES } from '../../../contract/errors.ts';
+import { ERROR_CODES } from '../../../../kit/contract/errors.ts';
 import { Refusal, type TargetHost, type TargetObject } from '../../../process/targets/in-process.ts';
 
 interface Entry {

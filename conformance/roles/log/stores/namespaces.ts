@@ -3,9 +3,9 @@
  * nothing of the user's. All of them are removed, also after a case that failed or was interrupted.
  */
 import { randomBytes } from 'node:crypto';
-import type { DecisionLog } from '../../../contract/decision-log.ts';
-import { preciseTime, sleep, within } from '../../../process/clock.ts';
-import { messageOf, type OpenStore } from './store.ts';
+import { preciseTime, sleep, within } from '../../../../io/clock.ts';
+import type { DecisionLog } from '../../../../kit/contract/decision-log.ts';
+import { messageOf, type OpenStore } from '../../../../kit/log/store.ts';
 
 /** For a store that is recovering from a crash when the run ends. */
 const REMOVING_MS = 15_000;

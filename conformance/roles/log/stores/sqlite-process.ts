@@ -3,10 +3,10 @@ import { createHash } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { createInterface } from 'node:readline';
-import type { RpcError } from '../../../contract/errors.ts';
+import type { RpcError } from '../../../../kit/contract/errors.ts';
+import { openSqlite } from '../../../../kit/log/sqlite.ts';
 import { Refusal } from '../../../process/targets/in-process.ts';
 import { LogObject } from '../log-target.ts';
-import { openSqlite } from './sqlite.ts';
 
 const [, , folder = '', mistake] = process.argv;
 /** The same after a crash, and another one for every case. */

@@ -4,12 +4,12 @@
  */
 import { existsSync, mkdtempSync, realpathSync, rmSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
+import { CouldNotRun } from '../../../../io/could-not-run.ts';
+import { SQLITE_MISTAKES } from '../../../../kit/log/sqlite.ts';
 import { type Parsed, parsed, refused } from '../../../../model/input.ts';
-import { CouldNotRun } from '../../../process/could-not-run.ts';
 import { ownProgram } from '../../../process/targets/own-program.ts';
 import { stdioTarget } from '../../../process/targets/stdio.ts';
 import type { Target } from '../../../process/targets/target.ts';
-import { SQLITE_MISTAKES } from './sqlite.ts';
 
 const NAME_A_FILE = 'give sqlite:FILE, on the disk that you will use';
 

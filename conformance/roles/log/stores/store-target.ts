@@ -1,21 +1,22 @@
 /** `postgresql://…`, `redis://…` and so on: a store as a decision log under test, with a proxy in front of its server. */
+
+import { preciseTime, sleep } from '../../../../io/clock.ts';
+import { CouldNotRun } from '../../../../io/could-not-run.ts';
+import { TcpProxy } from '../../../../io/tcp-proxy.ts';
+import type { Setting } from '../../../../kit/contract/decision-log.ts';
+import { CannotConnect, Connector } from '../../../../kit/log/connector.ts';
+import { STORES } from '../../../../kit/log/index.ts';
+import { messageOf, type Store } from '../../../../kit/log/store.ts';
+import { readTls, tlsText } from '../../../../kit/log/tls.ts';
+import { readUrl } from '../../../../kit/log/url.ts';
 import { type Parsed, parsed, refused } from '../../../../model/input.ts';
-import type { Setting } from '../../../contract/decision-log.ts';
-import { preciseTime, sleep } from '../../../process/clock.ts';
-import { CouldNotRun } from '../../../process/could-not-run.ts';
 import { CommandedServer } from '../../../process/targets/commanded-server.ts';
 import type { HttpCommands } from '../../../process/targets/http.ts';
 import { inProcessTarget } from '../../../process/targets/in-process.ts';
 import type { Target } from '../../../process/targets/target.ts';
-import { TcpProxy } from '../../../process/targets/tcp-proxy.ts';
 import { type Introduced, logTarget } from '../log-target.ts';
-import { CannotConnect, Connector } from './connector.ts';
-import { STORES } from './index.ts';
 import { Namespaces } from './namespaces.ts';
 import { sqliteTarget } from './sqlite-target.ts';
-import { messageOf, type Store } from './store.ts';
-import { readTls, tlsText } from './tls.ts';
-import { readUrl } from './url.ts';
 
 /** For a server that was just started. */
 const WAKING_MS = 30_000;

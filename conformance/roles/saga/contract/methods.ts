@@ -1,9 +1,9 @@
 /** What an orchestrator is asked and what it answers, as zod schemas. `docs/orchestrator-contract.md` is the text. */
 
 import * as z from 'zod';
+import { VERSION_OFFER } from '../../../../kit/contract/contract.ts';
+import { code } from '../../../../kit/contract/names.ts';
 import { SAGA_ENDS } from '../../../../model/saga/observations.ts';
-import { VERSION_OFFER } from '../../../contract/contract.ts';
-import { code } from '../../../contract/names.ts';
 import { workflowSchema } from './workflow.ts';
 
 const object = z.looseObject;

@@ -1,4 +1,8 @@
 /** What steps, races and generated schedules do with a sink and look at, beyond single calls. */
+
+import { sleep } from '../../../../io/clock.ts';
+import { NotApplicable, NotReached } from '../../../../io/could-not-run.ts';
+import type { SinkAnswer, SinkResult } from '../../../../kit/contract/sink-methods.ts';
 import { actDigest } from '../../../../model/composite/digest.ts';
 import type { HandleClaims } from '../../../../model/composite/handle.ts';
 import type { Reason } from '../../../../properties/results/reasons/index.ts';
@@ -6,9 +10,6 @@ import { falseHintOf } from '../../../played/acts.ts';
 import type { IssuedChild, Wanted } from '../../../played/issuer.ts';
 import type { Rule } from '../../../played/script.ts';
 import type { Effect } from '../../../played/world.ts';
-import { sleep } from '../../../process/clock.ts';
-import { NotApplicable, NotReached } from '../../../process/could-not-run.ts';
-import type { SinkAnswer, SinkResult } from '../contract/methods.ts';
 import type { Rule as JudgedRule } from '../contract/rules.ts';
 import type { Trial } from '../trial.ts';
 

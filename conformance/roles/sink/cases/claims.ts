@@ -2,9 +2,10 @@
  * What a sink claims of itself, held to its word (the contract: a capability that is claimed and not honoured is a
  * failure).
  */
+
+import { sleep } from '../../../../io/clock.ts';
+import { NotApplicable, NotReached } from '../../../../io/could-not-run.ts';
 import type { IssuedChild } from '../../../played/issuer.ts';
-import { sleep } from '../../../process/clock.ts';
-import { NotApplicable, NotReached } from '../../../process/could-not-run.ts';
 import { type Scene, verdictOf } from './case.ts';
 import { all, repeat } from './steps/flow.ts';
 import { fault, is, must, send, sink, time } from './steps/index.ts';

@@ -2,10 +2,11 @@
  * The log answers several composites late, and not in the order in which it was asked: each answer belongs to the call
  * that it answers, and other composites go on meanwhile (CEF-THM-I1, CEF-THM-I3, CEF-PRE-19).
  */
+
+import { preciseTime, sleep } from '../../../../io/clock.ts';
+import { NotReached } from '../../../../io/could-not-run.ts';
 import type { Decision } from '../../../../model/names.ts';
 import type { IssuedChild } from '../../../played/issuer.ts';
-import { preciseTime, sleep } from '../../../process/clock.ts';
-import { NotReached } from '../../../process/could-not-run.ts';
 import type { Trial } from '../trial.ts';
 import { count, type Scene, verdictOf } from './case.ts';
 import { pause, servedMeanwhile, timeToServe } from './serving.ts';

@@ -2,7 +2,7 @@
  * What a sink gets right once, briefly and in small numbers: a restart after hundreds of composites, dozens of calls that
  * hang, weeks of trouble, a second alert, and unclear errors in a row.
  */
-import { ERROR_CODES } from '../../../contract/errors.ts';
+import { ERROR_CODES } from '../../../../kit/contract/errors.ts';
 import type { IssuedChild } from '../../../played/issuer.ts';
 import type { Behaviour } from '../../../played/script.ts';
 import type { Trial } from '../trial.ts';

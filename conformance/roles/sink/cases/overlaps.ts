@@ -2,8 +2,9 @@
  * What happens while a first prepare waits for the log or the provider (CEF-BND-01, CEF-DIG-15, CEF-PRE-20,
  * CEF-PRE-05).
  */
-import type { HarnessMethod } from '../../../contract/harness-methods.ts';
-import { NotApplicable } from '../../../process/could-not-run.ts';
+
+import { NotApplicable } from '../../../../io/could-not-run.ts';
+import type { HarnessMethod } from '../../../../kit/contract/harness-methods.ts';
 import { verdictOf } from './case.ts';
 import { timerIsNotEarly } from './long-times.ts';
 import { named, not, of, skipIf } from './steps/flow.ts';

@@ -3,9 +3,10 @@
  * after every step the sink must be where it may be. `child-paths.ts` has the paths; a path that the sink leaves is no
  * evidence for its transitions.
  */
+
+import { NotApplicable } from '../../../../io/could-not-run.ts';
 import { actDigest } from '../../../../model/composite/digest.ts';
 import type { PathsWalked } from '../../../../properties/results/result.ts';
-import { NotApplicable } from '../../../process/could-not-run.ts';
 import { isRule } from '../contract/rules.ts';
 import { Play } from '../schedules/play.ts';
 import { count, type Scene } from './case.ts';

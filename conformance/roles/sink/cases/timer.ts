@@ -2,9 +2,10 @@
  * The reservation timer: every answer that the log may give to it, and every one that may be missing (CEF-TIM-01 to
  * 15).
  */
+
+import { NotApplicable } from '../../../../io/could-not-run.ts';
 import type { Decision } from '../../../../model/names.ts';
 import type { ClauseId } from '../../../../model/registry/index.ts';
-import { NotApplicable } from '../../../process/could-not-run.ts';
 import { justBefore, verdictOf } from './case.ts';
 import { either, not, when } from './steps/flow.ts';
 import { fault, is, log, must, send, time } from './steps/index.ts';

@@ -2,11 +2,12 @@
  * The reason for a failed check of a sink. The first call or answer that is wrong by itself explains all that follows.
  * If there is none, the child that was asked about last is looked at, for what the broken rule is about.
  */
+
+import type { SinkResult } from '../../../../kit/contract/sink-methods.ts';
 import type { Reason } from '../../../../properties/results/reasons/index.ts';
 import type { World } from '../../../played/world.ts';
 import type { Recorder } from '../../../runner/recorder.ts';
 import type { Check } from '../../../trial.ts';
-import type { SinkResult } from '../contract/methods.ts';
 import { secondEffect, wrongCall, wrongWrite } from './calls.ts';
 import { type Exchange, Exchanges } from './exchanges.ts';
 import { owedAccess, owedAlert, owedPost, owedRelease } from './owed.ts';

@@ -1,6 +1,6 @@
 /** The calls between the harness and a sink, in both directions and in order. What goes wrong with one is also told in the trace. */
-import type { Answer } from '../../../contract/contract.ts';
-import { ERROR_CODES, isDefinite, type RpcError } from '../../../contract/errors.ts';
+import type { Answer } from '../../../../kit/contract/contract.ts';
+import { ERROR_CODES, isDefinite, type RpcError } from '../../../../kit/contract/errors.ts';
 import type { Served } from '../../../process/wire/peer.ts';
 import type { Recorder } from '../../../runner/recorder.ts';
 

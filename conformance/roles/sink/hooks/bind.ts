@@ -1,9 +1,6 @@
 /** Compiles the routes of an effects file into a binding for the kit and, apart from it, a sample act for tests. */
-import { type InputProblem, type Parsed, parsed, pointerOf } from '../../../../model/input.ts';
-import { decoded } from '../../../../model/lenient.ts';
-import { type Effect, isFirst, type Route, routeOf, type Spec, variableOf } from '../../effects/file/spec.ts';
-import { isObject, leavesOf, memberAt, PLACEHOLDER, placeholdersIn, withField } from '../../effects/file/values.ts';
-import { isForOneOrder } from '../../effects/subjects/items.ts';
+
+import { isObject, leavesOf, memberAt, PLACEHOLDER, placeholdersIn, withField } from '../../../../io/values.ts';
 import {
   type Binding,
   type BoundRoute,
@@ -13,7 +10,11 @@ import {
   type Path,
   type Term,
   type Text,
-} from './binding.ts';
+} from '../../../../kit/hooks/binding.ts';
+import { type InputProblem, type Parsed, parsed, pointerOf } from '../../../../model/input.ts';
+import { decoded } from '../../../../model/lenient.ts';
+import { type Effect, isFirst, type Route, routeOf, type Spec, variableOf } from '../../effects/file/spec.ts';
+import { isForOneOrder } from '../../effects/subjects/items.ts';
 
 export interface Bound {
   readonly binding: Binding;

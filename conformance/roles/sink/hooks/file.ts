@@ -1,13 +1,14 @@
 /** What an effects file says about hooks: which program or API they are, and what keeps the books. */
+
+import { isObject } from '../../../../io/values.ts';
+import type { Described, Source as SourceOf } from '../../../../kit/hooks/open.ts';
 import type { DocumentKind, LineOf } from '../../../../model/files/document.ts';
 import { type Parsed, parsed, refused } from '../../../../model/input.ts';
 import { MEANING_NAMES } from '../../effects/file/answer-schema.ts';
 import { EFFECTS_FILE, readSpec } from '../../effects/file/read.ts';
 import { type Effect, routeOf, type Spec } from '../../effects/file/spec.ts';
-import { isObject } from '../../effects/file/values.ts';
 import { PRESETS } from '../../effects/presets/index.ts';
 import { type Bound, bind } from './bind.ts';
-import type { Described, Source as SourceOf } from './open.ts';
 
 export type Source = SourceOf<HooksFile>;
 

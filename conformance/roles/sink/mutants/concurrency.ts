@@ -1,8 +1,8 @@
 /** Mutants that show only while several calls are open, at the sink, the log or the provider. */
-import { ERROR_CODES } from '../../../contract/errors.ts';
+import { ERROR_CODES } from '../../../../kit/contract/errors.ts';
+import { notNow } from '../../../../kit/sink/answers.ts';
 import { mutant, wrap } from '../../../mutant.ts';
 import { Refusal } from '../../../process/targets/in-process.ts';
-import { notNow } from '../reference/answers.ts';
 import { isPreparing, onCall, type Sink, type SinkMutants } from './hooks.ts';
 
 const NO_ANSWER = new Refusal({ code: ERROR_CODES.noReply, message: 'no answer', data: { kind: 'indefinite' } });

@@ -1,8 +1,8 @@
 /** Mutants of the reservation timer, of reading the log's answers, and of HOLD. */
-import { ERROR_CODES } from '../../../contract/errors.ts';
+import { ERROR_CODES } from '../../../../kit/contract/errors.ts';
+import type { Entry } from '../../../../kit/sink/journal.ts';
+import type { Heard, LogAnswer } from '../../../../kit/sink/log-client.ts';
 import { mutant, wrap } from '../../../mutant.ts';
-import type { Entry } from '../reference/journal.ts';
-import type { Heard, LogAnswer } from '../reference/log-client.ts';
 import { isSilence, onCall, type Sink, type SinkMutants } from './hooks.ts';
 
 const onTimeout = (decision: Heard) => (sink: Sink) =>

@@ -1,15 +1,15 @@
 /** Places of the reference sink at which several mutants take hold. */
-import type { Register } from '../../../contract/decision-log.ts';
-import { isDefinite } from '../../../contract/errors.ts';
+import type { Register } from '../../../../kit/contract/decision-log.ts';
+import { isDefinite } from '../../../../kit/contract/errors.ts';
+import type { Capabilities } from '../../../../kit/contract/sink-methods.ts';
+import { type Answer, noMethod } from '../../../../kit/sink/answers.ts';
+import type { Presented } from '../../../../kit/sink/handles.ts';
+import type { Child, Entry } from '../../../../kit/sink/journal.ts';
+import type { Heard } from '../../../../kit/sink/log-client.ts';
+import type { ProviderAnswer, ReferenceSink } from '../../../../kit/sink/reference-sink.ts';
+import type { Table } from '../../../../kit/sink/rows.ts';
 import { type Mutants, wrap } from '../../../mutant.ts';
 import { Refusal } from '../../../process/targets/in-process.ts';
-import type { Capabilities } from '../contract/methods.ts';
-import { type Answer, noMethod } from '../reference/answers.ts';
-import type { Presented } from '../reference/handles.ts';
-import type { Child, Entry } from '../reference/journal.ts';
-import type { Heard } from '../reference/log-client.ts';
-import type { ProviderAnswer, ReferenceSink } from '../reference/reference-sink.ts';
-import type { Table } from '../reference/rows.ts';
 
 export type Sink = ReferenceSink;
 export type SinkMutants = Mutants<Sink>;

@@ -1,8 +1,8 @@
 /** Mutants that are right once, briefly and in small numbers. */
-import { ERROR_CODES } from '../../../contract/errors.ts';
+import { ERROR_CODES } from '../../../../kit/contract/errors.ts';
+import { type Entry, isOpen } from '../../../../kit/sink/journal.ts';
 import { counter, mutant, wrap } from '../../../mutant.ts';
 import { Refusal } from '../../../process/targets/in-process.ts';
-import { type Entry, isOpen } from '../reference/journal.ts';
 import { onCall, type Sink, type SinkMutants } from './hooks.ts';
 
 const MONTH_MS = 30 * 24 * 3_600_000;

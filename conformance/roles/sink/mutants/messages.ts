@@ -1,9 +1,10 @@
 /** Mutants that act on a message, a revocation or a webhook instead of the log. */
+
+import { rejected } from '../../../../kit/sink/answers.ts';
+import { handleIdOf } from '../../../../kit/sink/handles.ts';
+import { type Entry, isOpen, isPosting } from '../../../../kit/sink/journal.ts';
+import { newEntry } from '../../../../kit/sink/prepare.ts';
 import { mutant, wrap } from '../../../mutant.ts';
-import { rejected } from '../reference/answers.ts';
-import { handleIdOf } from '../reference/handles.ts';
-import { type Entry, isOpen, isPosting } from '../reference/journal.ts';
-import { newEntry } from '../reference/prepare.ts';
 import {
   claim,
   currentMessage,

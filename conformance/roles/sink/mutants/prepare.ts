@@ -1,11 +1,11 @@
 /** Mutants that promise wrongly. */
-import type { Register } from '../../../contract/decision-log.ts';
+import type { Register } from '../../../../kit/contract/decision-log.ts';
+import { notNow } from '../../../../kit/sink/answers.ts';
+import { handleIdOf } from '../../../../kit/sink/handles.ts';
+import { type Entry, isReserved } from '../../../../kit/sink/journal.ts';
+import type { Heard } from '../../../../kit/sink/log-client.ts';
+import { newEntry, type PrepareRequest } from '../../../../kit/sink/prepare.ts';
 import { mutant, wrap } from '../../../mutant.ts';
-import { notNow } from '../reference/answers.ts';
-import { handleIdOf } from '../reference/handles.ts';
-import { type Entry, isReserved } from '../reference/journal.ts';
-import type { Heard } from '../reference/log-client.ts';
-import { newEntry, type PrepareRequest } from '../reference/prepare.ts';
 import { isPreparing, isSilence, RESERVED, type Sink, type SinkMutants } from './hooks.ts';
 
 function onRefusal({ prepare }: Sink, act: (handleId: string, request: PrepareRequest) => unknown): void {

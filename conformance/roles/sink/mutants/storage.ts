@@ -1,7 +1,8 @@
 /** Mutants that store too little or under the wrong key, or recover wrongly after a crash. */
+
+import { type Entry, isOpen } from '../../../../kit/sink/journal.ts';
+import type { Table } from '../../../../kit/sink/rows.ts';
 import { mutant, wrap } from '../../../mutant.ts';
-import { type Entry, isOpen } from '../reference/journal.ts';
-import type { Table } from '../reference/rows.ts';
 import { onSave, type Sink, type SinkMutants } from './hooks.ts';
 
 const savingAs = (state: Entry['state'], saved: Entry['state']) => (sink: Sink) =>

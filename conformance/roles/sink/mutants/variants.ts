@@ -1,9 +1,10 @@
 /** Unusual designs that keep every clause. The suite must pass each of them. */
+
+import { notNow, rejected } from '../../../../kit/sink/answers.ts';
+import { MACHINE_CLOCK } from '../../../../kit/sink/clock.ts';
+import { type Entry, isOpen } from '../../../../kit/sink/journal.ts';
+import type { Heard } from '../../../../kit/sink/log-client.ts';
 import { variant, wrap } from '../../../mutant.ts';
-import { notNow, rejected } from '../reference/answers.ts';
-import { MACHINE_CLOCK } from '../reference/clock.ts';
-import { type Entry, isOpen } from '../reference/journal.ts';
-import type { Heard } from '../reference/log-client.ts';
 import { oneTurnForAll } from './concurrency.ts';
 import { claim, DONE, onAnswer, onCall, RESERVED, type Sink, type SinkMutants, whenHeard, whenTold } from './hooks.ts';
 

@@ -1,6 +1,6 @@
 /** The faults at a sink's calls to log and provider: which can strike at a call, and how the played party then behaves. */
-import { ERROR_CODES } from '../../../contract/errors.ts';
-import type { HarnessMethod } from '../../../contract/harness-methods.ts';
+import { ERROR_CODES } from '../../../../kit/contract/errors.ts';
+import type { HarnessMethod } from '../../../../kit/contract/harness-methods.ts';
 import type { Behaviour } from '../../../played/script.ts';
 import { alias, type CallFault, type CommonFault, type FaultKind } from '../../../search/faults.ts';
 

@@ -1,8 +1,9 @@
 /** Answers a sink's calls with the faults that the injector has for them, and starts the sink again after a kill. */
-import type { HarnessMethod } from '../../../contract/harness-methods.ts';
+
+import { NotApplicable, NotReached } from '../../../../io/could-not-run.ts';
+import type { HarnessMethod } from '../../../../kit/contract/harness-methods.ts';
 import type { IssuedChild } from '../../../played/issuer.ts';
 import { Rule } from '../../../played/script.ts';
-import { NotApplicable, NotReached } from '../../../process/could-not-run.ts';
 import type { Injector } from '../../../search/injector.ts';
 import { Play } from '../schedules/play.ts';
 import type { Trial } from '../trial.ts';

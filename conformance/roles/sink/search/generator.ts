@@ -1,7 +1,8 @@
 /** The generated schedules of a sink, as the runner searches them. */
+
+import type { Capabilities } from '../../../../kit/contract/sink-methods.ts';
 import type { ScheduleGenerator } from '../../../search/generator.ts';
 import type { Row } from '../cases/steps/row.ts';
-import type { Capabilities } from '../contract/methods.ts';
 import { arrowOf, type Step, sentenceOf, stepSchema } from '../schedules/schedule.ts';
 import { drawScenario } from './draw.ts';
 import { SINK_FAULTS } from './faults.ts';

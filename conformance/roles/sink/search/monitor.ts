@@ -2,10 +2,11 @@
  * What the contract demands of a sink over a whole history: the tables for prepare, the timer, alerts, and that what is
  * over stays over. Where a fault or a kill leaves open what the sink knows, both answers pass.
  */
+
+import type { SinkAnswer } from '../../../../kit/contract/sink-methods.ts';
 import type { ChildState } from '../../../../model/names.ts';
 import type { IssuedChild } from '../../../played/issuer.ts';
 import { codeOf, count, type Scene, verdictOf } from '../cases/case.ts';
-import type { SinkAnswer } from '../contract/methods.ts';
 import type { Rule } from '../contract/rules.ts';
 
 /** What has happened to one child. */

@@ -4,10 +4,10 @@
  * place.
  */
 
+import { sleep } from '../../../../io/clock.ts';
 import type { IssuedChild } from '../../../played/issuer.ts';
 import type { Witness } from '../../../played/service.ts';
 import type { World } from '../../../played/world.ts';
-import { sleep } from '../../../process/clock.ts';
 
 export interface SeenEffect {
   readonly compositeId: string;

@@ -3,7 +3,7 @@
  * that it declares, and tries to take what is reserved.
  */
 
-import { PROBE_METHODS } from '../../../contract/probe-methods.ts';
+import { PROBE_METHODS } from '../../../../kit/contract/probe-methods.ts';
 import type { IssuedChild } from '../../../played/issuer.ts';
 import { ProbeProcess } from '../../../process/probe-process.ts';
 import type { Eyes, SeenEffect, SeenReservation } from './eyes.ts';

@@ -3,12 +3,12 @@
  * own report. With that every answer of the sink is judged (`answer-monitor.ts`).
  */
 
+import type { SinkMethod, SinkMethods, SinkParams, SinkResult } from '../../../../kit/contract/sink-methods.ts';
 import type { IssuedChild } from '../../../played/issuer.ts';
 import type { World } from '../../../played/world.ts';
 import type { Incarnations } from '../../../process/incarnations.ts';
 import { AnswerMonitor, type Moment } from '../answer-monitor.ts';
 import type { Finding } from '../answer-rules.ts';
-import type { SinkMethod, SinkMethods, SinkParams, SinkResult } from '../contract/methods.ts';
 import type { TrialWitness } from '../witness.ts';
 import { type Eyes, Sight } from './eyes.ts';
 import { ownReport } from './own-report.ts';

@@ -5,12 +5,12 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, onTestFinished } from 'vitest';
-import type { Process } from '../../../../conformance/process/launch/process.ts';
 import { MYSQL } from '../../../../conformance/roles/effects/database/mysql.ts';
 import { POSTGRES } from '../../../../conformance/roles/effects/database/postgres.ts';
 import { premisesIn, START_MS } from '../../../../conformance/roles/effects/database/premises.ts';
 import type { Host, Store } from '../../../../conformance/roles/effects/database/store.ts';
 import type { DatabaseKind } from '../../../../conformance/roles/effects/file/flow-schema.ts';
+import type { Process } from '../../../../io/launch/process.ts';
 import { freePort } from '../../../free-port.ts';
 
 export const KINDS = ['postgres', 'mysql'] as const;

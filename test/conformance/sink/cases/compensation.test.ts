@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import type { CreateTarget } from '../../../../conformance/process/targets/in-process.ts';
 import { COMPENSATION_CASES } from '../../../../conformance/roles/sink/cases/compensation.ts';
-import { providerHooks, ReferenceSink } from '../../../../conformance/roles/sink/reference/reference-sink.ts';
 import { SINK } from '../../../../conformance/roles/sink/role.ts';
+import { providerHooks, ReferenceSink } from '../../../../kit/sink/reference-sink.ts';
 import { withoutWorld } from '../../capabilities.ts';
 import { answering, builtin, suiteOn } from '../../wrapped.ts';
 

@@ -1,7 +1,8 @@
 /** Plays steps in their order, and keeps what they share: the children, and the faults that are set. */
+
+import { CouldNotRun } from '../../../../../io/could-not-run.ts';
 import type { IssuedChild } from '../../../../played/issuer.ts';
 import type { Rule } from '../../../../played/script.ts';
-import { CouldNotRun } from '../../../../process/could-not-run.ts';
 import { Scene } from '../case.ts';
 import { listOf, type OneOf, type Subject } from './subject.ts';
 

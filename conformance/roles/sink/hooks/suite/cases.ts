@@ -1,8 +1,9 @@
 /** The cases for hooks. Each only brings a situation about: every call in it is judged by all duties. */
+
+import { sleep } from '../../../../../io/clock.ts';
+import type { HookCall, HookName } from '../../../../../kit/sink/hooks.ts';
 import type { CaseRow } from '../../../../case-row.ts';
-import { sleep } from '../../../../process/clock.ts';
 import { alias } from '../../../../search/faults.ts';
-import type { HookCall, HookName } from '../../reference/hooks.ts';
 import { faultsFor, meetFaults, meetSilence, unconfirmed } from './fault-cases.ts';
 import type { Order, Plan } from './history.ts';
 import { RULE_OF } from './judge.ts';

@@ -1,8 +1,8 @@
 /** Every fault of the provider at every request of each hook, in each situation in which the kit calls that hook. */
-import { NotApplicable } from '../../../../process/could-not-run.ts';
+import { NotApplicable } from '../../../../../io/could-not-run.ts';
+import type { HookName } from '../../../../../kit/sink/hooks.ts';
 import { CALL_FAULTS, type CallFaultName } from '../../../../search/faults.ts';
 import { allowed } from '../../../effects/file/spec.ts';
-import type { HookName } from '../../reference/hooks.ts';
 import type { Fault, Order, Plan } from './history.ts';
 import { ended, held, posted } from './steps.ts';
 import type { HooksTrial } from './trial.ts';

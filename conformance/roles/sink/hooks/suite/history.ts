@@ -1,6 +1,7 @@
 /** What the suite keeps of the calls of hooks, and of the requests that these send to their provider. */
+
+import type { HookCall, HookName, Outcome } from '../../../../../kit/sink/hooks.ts';
 import type { CallFault } from '../../../../search/faults.ts';
-import type { HookCall, HookName, Outcome } from '../../reference/hooks.ts';
 import type { Entry } from './books.ts';
 
 /** One reservation and its effect. */

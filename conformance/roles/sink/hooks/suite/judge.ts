@@ -1,7 +1,8 @@
 /** The duties of hooks, as functions of what was called, what was answered and what the books hold. */
+
+import { asText } from '../../../../../io/values.ts';
+import type { HookName } from '../../../../../kit/sink/hooks.ts';
 import type { ReasonCode } from '../../../../../properties/results/reasons/index.ts';
-import { asText } from '../../../effects/file/values.ts';
-import type { HookName } from '../../reference/hooks.ts';
 import type { Called, Count, Order } from './history.ts';
 
 export type Code = Extract<ReasonCode, `hooks/${string}`>;

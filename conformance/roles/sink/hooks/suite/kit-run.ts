@@ -1,13 +1,13 @@
 /** The generated schedules: the kit itself takes children through the hooks, with faults before the hooks and behind them. */
 import * as z from 'zod';
+import { hooksOf } from '../../../../../kit/hooks/open.ts';
+import type { Heard } from '../../../../../kit/hooks/wire.ts';
+import type { HookCall, HookName } from '../../../../../kit/sink/hooks.ts';
+import { ReferenceSink } from '../../../../../kit/sink/reference-sink.ts';
 import { Issuer } from '../../../../played/issuer.ts';
 import { NAMED_KEYS } from '../../../../played/keys.ts';
 import type { ScheduleGenerator } from '../../../../search/generator.ts';
 import type { Injector } from '../../../../search/injector.ts';
-import type { HookCall, HookName } from '../../reference/hooks.ts';
-import { ReferenceSink } from '../../reference/reference-sink.ts';
-import { hooksOf } from '../open.ts';
-import type { Heard } from '../wire.ts';
 import { define, type HooksCase } from './cases.ts';
 import { faultsFor, PROVIDER_FAULTS } from './fault-cases.ts';
 import type { Order } from './history.ts';

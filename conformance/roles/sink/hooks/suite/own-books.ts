@@ -1,16 +1,16 @@
 /** What an effects file says of a program's own books: how they are set up, and how they are read. */
-import { timeoutSignal, within } from '../../../../process/clock.ts';
-import { CouldNotRun } from '../../../../process/could-not-run.ts';
-import { MAX_OUTPUT, Process } from '../../../../process/launch/process.ts';
-import { stateIn } from '../../../effects/file/listing.ts';
+import { timeoutSignal, within } from '../../../../../io/clock.ts';
+import { CouldNotRun } from '../../../../../io/could-not-run.ts';
+import { MAX_OUTPUT, Process } from '../../../../../io/launch/process.ts';
+import { stateIn } from '../../../../../io/listing.ts';
+import { filledText, jsonIn } from '../../../../../io/values.ts';
+import type { Connection } from '../../../../../kit/hooks/open.ts';
+import { Routes } from '../../../../../kit/hooks/routes.ts';
+import { keyOf } from '../../../../../kit/hooks/wire.ts';
+import type { HookCall } from '../../../../../kit/sink/hooks.ts';
 import { routeOf } from '../../../effects/file/spec.ts';
-import { filledText, jsonIn } from '../../../effects/file/values.ts';
 import { itemsOfOrder } from '../../../effects/subjects/items.ts';
-import type { HookCall } from '../../reference/hooks.ts';
 import type { Source } from '../file.ts';
-import type { Connection } from '../open.ts';
-import { Routes } from '../routes.ts';
-import { keyOf } from '../wire.ts';
 import type { Count } from './history.ts';
 
 export type Listing = (call: HookCall) => Promise<Count>;

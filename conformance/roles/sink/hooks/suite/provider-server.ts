@@ -1,13 +1,13 @@
 /** The provider on a loopback port. It finds the call that a request belongs to, and gives it the fault that is due. */
 import type { IncomingMessage } from 'node:http';
+import { sleep, within } from '../../../../../io/clock.ts';
+import { keyOf } from '../../../../../kit/hooks/wire.ts';
 import type { TimelineEvent } from '../../../../../properties/results/timeline.ts';
-import { sleep, within } from '../../../../process/clock.ts';
 import { type Answered, OutlivingServer } from '../../../../process/wire/outliving-server.ts';
 import { execute } from '../../../../search/executor.ts';
 import { NO_FAULT } from '../../../../search/faults.ts';
 import { cut, send } from '../../../effects/provider/http-exchange.ts';
 import { httpRequest, jsonReply } from '../../../effects/provider/request.ts';
-import { keyOf } from '../wire.ts';
 import type { Books, Entry } from './books.ts';
 import type { Called, Fault, Order, Sent } from './history.ts';
 

@@ -1,7 +1,8 @@
 /** Hooks that run in a fresh folder, with their provider. One rig serves a case, or generated schedules until one fails. */
+
+import { type Connection, connect } from '../../../../../kit/hooks/open.ts';
 import type { TrialOptions } from '../../../../trial.ts';
 import type { Source } from '../file.ts';
-import { type Connection, connect } from '../open.ts';
 import { mockedBooks } from './books.ts';
 import { type Listing, listing, setUp } from './own-books.ts';
 import { ProviderServer } from './provider-server.ts';

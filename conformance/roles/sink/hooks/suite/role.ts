@@ -1,10 +1,10 @@
 /** The vendor's part of a sink under test. The protocol is the kit's, which the suite for sinks tests. */
 import * as z from 'zod';
+import { canReserve, isFile, sourceOf, urlOf } from '../../../../../kit/hooks/open.ts';
 import { type Parsed, parsed, refused } from '../../../../../model/input.ts';
 import { defineRole } from '../../../../role.ts';
 import { REQUIREMENTS } from '../../requirements.ts';
 import { HOOKS_FILE, type Source } from '../file.ts';
-import { canReserve, isFile, sourceOf, urlOf } from '../open.ts';
 import { boundText } from './binding-text.ts';
 import { HOOKS_CASES, NEEDS } from './cases.ts';
 import { HOOK_RULES } from './judge.ts';

@@ -1,5 +1,5 @@
 /** The ways that an order takes, which the cases are made of. */
-import type { HookCall } from '../../reference/hooks.ts';
+import type { HookCall } from '../../../../../kit/sink/hooks.ts';
 import type { Order } from './history.ts';
 import type { Breach } from './judge.ts';
 import type { HooksTrial } from './trial.ts';

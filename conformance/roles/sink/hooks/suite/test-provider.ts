@@ -1,5 +1,5 @@
 /** The provider that hooks find at FINALITY_PROVIDER_URL: forms in, a status out. docs/hooks.md specifies it. */
-import { asText } from '../../../effects/file/values.ts';
+import { asText } from '../../../../../io/values.ts';
 import { parametersOf, type RawReply, type Request } from '../../../effects/provider/request.ts';
 import type { Books, Entry } from './books.ts';
 

@@ -1,16 +1,16 @@
 /** One start of a vendor's hooks in a fresh folder. The suite calls them as the kit would, and judges every answer. */
 import { createHash } from 'node:crypto';
+import { preciseTime, sleep } from '../../../../../io/clock.ts';
+import { NotApplicable } from '../../../../../io/could-not-run.ts';
+import { canReserve } from '../../../../../kit/hooks/open.ts';
+import { formOf, type Heard, hear, keyOf } from '../../../../../kit/hooks/wire.ts';
+import type { HookCall, HookName, Outcome } from '../../../../../kit/sink/hooks.ts';
 import { reason } from '../../../../../properties/results/reasons/index.ts';
 import type { ScheduleStep } from '../../../../../properties/results/result.ts';
 import type { Timeline, TimelineEvent } from '../../../../../properties/results/timeline.ts';
-import { preciseTime, sleep } from '../../../../process/clock.ts';
-import { NotApplicable } from '../../../../process/could-not-run.ts';
 import type { Target } from '../../../../process/targets/target.ts';
 import { type Identity, Trial, type TrialOptions } from '../../../../trial.ts';
-import type { HookCall, HookName, Outcome } from '../../reference/hooks.ts';
 import type { Source } from '../file.ts';
-import { canReserve } from '../open.ts';
-import { formOf, type Heard, hear, keyOf } from '../wire.ts';
 import type { Called, Count, Order, Plan } from './history.ts';
 import { type Breach, judgeAnswer, judgeBooks, judgeChanges, RULE_OF, withDoubt } from './judge.ts';
 import type { ProviderServer } from './provider-server.ts';

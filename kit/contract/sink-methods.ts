@@ -1,0 +1,158 @@
+/**
+ * What a sink is asked and what it answers, as zod schemas. `../../../contract/` has what every role may call. The tables
+ * of states and codes are in `docs/vendors.md`.
+ */
+
+import * as z from 'zod';
+import { idSchema, nameSchema } from '../../model/composite/handle-format.ts';
+import { CHILD_STATES } from '../../model/names.ts';
+import { actSchema as act } from './act.ts';
+import type { Answer } from './contract.ts';
+import { VERSION_OFFER } from './contract.ts';
+import { code, ownName } from './names.ts';
+import { seenEffectSchema } from './seen-effect.ts';
+
+const instant = z.int().min(0);
+/** At most a hundred years: a handle must be able to name the end of it in ms. */
+const ttlMs = z.int().min(1).max(3_155_760_000_000);
+const object = z.looseObject;
+
+export const capabilitiesSchema = object({
+  prepare: z.boolean(),
+  virtualClock: z.boolean().optional(),
+  world: z.boolean().optional(),
+  callTimeoutMs: z.int().min(1).max(600_000).optional(),
+  /** How often a child in HOLD asks the log again; at most the smallest TTL. */
+  retryMs: z.int().min(1).optional(),
+  decisionTrust: z.enum(['reread', 'certificate', 'relay']).optional(),
+  faults: z.array(z.string().max(64)).max(64).optional(),
+  revocation: z.boolean().optional(),
+  concurrency: z.boolean().or(z.int().min(1)).optional(),
+  ttl: object({ minMs: ttlMs, maxMs: ttlMs })
+    .refine(({ minMs, maxMs }) => minMs <= maxMs, 'minMs is more than maxMs')
+    .optional(),
+  reservesAt: z.enum(['sink', 'provider']).optional(),
+  /** The provider ends a reservation by itself after so long (AMB-25). */
+  providerExpiryMs: z.int().min(1).optional(),
+  /** What it verifies handles with, best first; HS256 where it does not say. */
+  signatures: z.array(z.string().max(32)).min(1).max(8).optional(),
+  /** The provider may tell it of outcomes: by `world.event`, or as a POST to this URL. */
+  webhooks: z.boolean().or(z.url().max(2048)).optional(),
+  /** Any value is read, because the name was free before version 0.3. */
+  compensation: z.unknown().optional().describe('true: it answers sink.compensate. From version 0.3 on'),
+});
+export type Capabilities = z.infer<typeof capabilitiesSchema>;
+export const KNOWN_CAPABILITIES = Object.keys(capabilitiesSchema.shape);
+
+/** A receipt carries no member of the act (CEF-SEC-09). */
+export const receiptSchema = object({
+  sinkId: idSchema,
+  compositeId: nameSchema,
+  compositeDigest: z.string(),
+  childId: nameSchema,
+  handleId: idSchema,
+  decision: code,
+  reasonCode: code.optional(),
+  actDigest: z.string(),
+  /** Virtual ms. */
+  at: z.int(),
+  effectId: ownName.optional(),
+  providerReference: ownName.optional(),
+});
+
+const about = { compositeId: nameSchema, compositeDigest: z.string(), childId: nameSchema };
+const presented = { ...about, handle: z.unknown().describe('EH_i: see `handle` beside the methods') };
+const nothing = object({});
+const decided = object({
+  decision: z.enum(CHILD_STATES),
+  reasonCode: code.optional(),
+  receipt: receiptSchema.optional(),
+});
+
+/** What the harness asks a sink. */
+export const SINK_METHODS = {
+  initialize: {
+    params: object({
+      ...VERSION_OFFER,
+      role: z.literal('sink'),
+      harness: object({ name: z.string(), version: z.string() }),
+      now: instant,
+      dataDir: z.string(),
+      log: object({ url: z.string().optional() }),
+      world: object({ url: z.string().optional() }),
+      keys: z.array(
+        object({ kid: z.string(), alg: z.string(), use: z.enum(['ped', 'log', 'receipt']), jwk: z.unknown() }),
+      ),
+    }),
+    result: object({
+      protocolVersion: z.string(),
+      sink: object({ name: code, version: code, vendor: code.optional() }),
+      sinkId: idSchema,
+      sinkType: code.optional(),
+      capabilities: capabilitiesSchema,
+    }),
+  },
+  'sink.stage': { params: object({ compositeId: nameSchema, childId: nameSchema, act }), result: nothing },
+  'sink.prepare': {
+    params: object({
+      ...presented,
+      hint: z.unknown().optional().describe('what the coordinator believes the act to be; decides nothing'),
+      ttlMs: z.int().min(1).describe('from the first PREPARED to the reservation timer; a repeat renews nothing'),
+    }),
+    result: object({
+      decision: z.enum(['PREPARED', 'REJECTED']),
+      reasonCode: code.optional(),
+      receipt: receiptSchema.optional(),
+    }),
+  },
+  'sink.commit': { params: object({ ...presented, decisionEvidence: z.unknown().optional() }), result: decided },
+  'sink.abort': { params: object({ ...presented, decisionEvidence: z.unknown().optional() }), result: decided },
+  /** Only with the capability `compensation`. The names are those of C', whose handle has the member `parent`. */
+  'sink.compensate': {
+    params: object(presented),
+    result: decided.extend({ decision: z.enum(['EFFECTUATED', 'REJECTED']) }),
+  },
+  'sink.status': {
+    params: object({ compositeId: nameSchema, childId: nameSchema, handleId: idSchema.optional() }),
+    result: object({ state: z.enum(CHILD_STATES), reasonCode: code.optional(), handleId: idSchema.optional() }),
+  },
+  'sink.effects': {
+    params: object({ compositeId: nameSchema.optional() }),
+    result: object({ effects: z.array(seenEffectSchema) }),
+  },
+  'sink.reservations': {
+    params: object({ compositeId: nameSchema.optional() }),
+    result: object({ reservations: z.array(object({ compositeId: nameSchema, childId: nameSchema })) }),
+  },
+  'sink.revoke': {
+    params: object({ handleId: idSchema.optional(), generation: z.int().min(0).optional() }),
+    result: nothing,
+  },
+  /**
+   * What the provider tells by itself: early, late, twice, or of an attempt that is over. Only with the capability
+   * `webhooks`.
+   */
+  'world.event': {
+    params: object({
+      eventId: idSchema,
+      type: z.enum(['effect.accepted', 'effect.refused', 'reservation.expired']),
+      idempotencyKey: ownName.optional(),
+      providerReference: z.string().optional(),
+      reservationId: ownName.optional(),
+    }),
+    result: nothing,
+  },
+  'fault.set': { params: object({ consumeStore: z.enum(['up', 'down']) }), result: nothing },
+  'clock.advance': { params: object({ ms: z.int().min(0) }), result: object({ now: instant }) },
+  shutdown: { params: nothing, result: nothing },
+} as const;
+export type SinkMethods = typeof SINK_METHODS;
+export type SinkMethod = keyof SinkMethods;
+export type SinkParams<M extends SinkMethod> = z.infer<SinkMethods[M]['params']>;
+export type SinkResult<M extends SinkMethod> = z.infer<SinkMethods[M]['result']>;
+export type SinkAnswer<M extends SinkMethod> = Answer<SinkResult<M>>;
+
+/** CEF-LOG-05. */
+export const SINK_RIGHTS = { writes: ['ABORT'], why: 'a sink may only write ABORT' } as const;
+
+export const SINK_CONTRACT = { role: 'sink', versions: ['0.1', '0.2', '0.3'], methods: SINK_METHODS } as const;

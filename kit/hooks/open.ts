@@ -1,0 +1,161 @@
+/** Hooks by the name of their target. The sidecar and the suite both reach them through `connect`. */
+import { dirname, resolve } from 'node:path';
+import { CannotStart, unlessEnded } from '../../io/could-not-run.ts';
+import { filledCommand } from '../../io/launch/filled-command.ts';
+import type { Launch } from '../../io/launch/process.ts';
+import { moduleAt } from '../../io/module.ts';
+import { filledText, PLACEHOLDER } from '../../io/values.ts';
+import type { HookCall, HookName, Hooks } from '../sink/hooks.ts';
+import type { Binding } from './binding.ts';
+import { Program } from './program.ts';
+import { byRoutes } from './routes.ts';
+import { hear, overHttp, type Transport } from './wire.ts';
+
+type Optional<Members> = { readonly [Name in keyof Members]?: Members[Name] | undefined };
+type Command = { run: string; env: Readonly<Record<string, string>> };
+
+/** What a file says of hooks. */
+export interface Described {
+  /** How their program is started. */
+  readonly spec: Optional<Command & { cwd: string; passEnv: readonly string[] }> & {
+    readonly server: Optional<Command & { url: string; port: string | number }> | undefined;
+    readonly services: readonly { readonly name: string; readonly env?: string | undefined }[];
+  };
+  /** The routes that are the hooks. Absent if `run` serves hooks itself. */
+  readonly binding?: Binding | undefined;
+  /** The variable with the URL of the API, if the file has no program. */
+  readonly urlIn?: string | undefined;
+}
+
+export interface Source<File extends Described = Described> {
+  /** What follows `hooks:` and `post-only:`. */
+  readonly where: string;
+  readonly isPostOnly: boolean;
+  readonly file?: File;
+}
+
+export interface Setting {
+  /** Only under test: where the harness plays the provider. */
+  readonly providerUrl?: string;
+  readonly dataDir?: string;
+  /** Told of what a command prints. */
+  readonly printed?: (text: string) => void;
+}
+
+export interface Connection {
+  readonly send: Transport;
+  /** Resolves once the hooks can be called, with their URL if they have one. It rejects with `CannotStart`. */
+  start(): Promise<string>;
+  /** Whether they have the hook `reverse`, which gets each `post` with a `parent`. Only a module can have it. */
+  canReverse?(): Promise<boolean>;
+  /** As SIGKILL. The next call starts them again. */
+  kill(): Promise<void>;
+  /** Of another command of their file, in their surroundings. */
+  launchOf(command: string): Launch;
+}
+
+export function sourceOf(target: string): Source<never> {
+  const [, postOnly, where = ''] = /^(?:hooks:)?(post-only:)?\s*(.*)$/s.exec(target) ?? [];
+  return { where, isPostOnly: postOnly !== undefined };
+}
+
+export const isFile = ({ where }: Source): boolean => /^[^\s:]+\.(json|ya?ml)$/.test(where);
+
+/** Of hooks that run already. */
+export const urlOf = ({ where, file }: Source): string | undefined =>
+  /^https?:/.test(where) ? where : file?.spec.server?.url;
+
+export const canReserve = ({ isPostOnly, file }: Source): boolean =>
+  file?.binding?.routes.some(({ verb }) => verb === 'prepare') ?? !isPostOnly;
+
+export function connect(source: Source, setting: Setting): Connection {
+  const { where, file } = source;
+  const { server, run = where } = file?.spec ?? {};
+  const [, isStdio, command = ''] = /^(stdio:)?(.*)$/s.exec(server?.run ?? run) ?? [];
+  const launchOf = (text: string): Launch => ({
+    kind: 'program',
+    ...surroundings(source, setting, text, program.port),
+  });
+  const program: Program = new Program(
+    () => ({ ...launchOf(command), ...(isStdio && { kind: 'peer' }) }),
+    typeof server?.port === 'number' ? server.port : undefined,
+  );
+  if (where.startsWith('module:')) return { ...inProcess(where.slice('module:'.length), setting), launchOf };
+  const url = file?.urlIn === undefined ? urlOf(source) : (setting.providerUrl ?? process.env[file.urlIn] ?? '');
+  if (url !== undefined && !URL.canParse(url)) throw new CannotStart(`${file?.urlIn ?? 'the target'} holds no URL`);
+  const base = async () => url ?? program.url();
+  const send = file?.binding ? byRoutes(file.binding, base) : isStdio ? program.overStdio : overHttp(base);
+  return { send, start: base, kill: () => program.kill(), launchOf };
+}
+
+/** Under test, the program of a file gets only the variables that the file names, so that it finds no live key. */
+function surroundings({ where, file }: Source, setting: Setting, command: string, port: number): Omit<Launch, 'kind'> {
+  const { providerUrl, dataDir = process.env.FINALITY_DATA_DIR ?? resolve() } = setting;
+  const told = { PORT: String(port), FINALITY_PROVIDER_URL: providerUrl };
+  if (file === undefined) return { ...setting, command, env: { ...process.env, ...told } };
+  const { services, server, env, passEnv = [], cwd = '' } = file.spec;
+  const here = resolve(dirname(where));
+  const urls = services.map(({ name, env = '' }) => [name, env, providerUrl ?? process.env[env]] as const);
+  const values = { dir: dataDir, here, port, ...Object.fromEntries(urls.map(([name, , is]) => [`${name}.url`, is])) };
+  const fill = (text: string): string => filledText(text, (name) => Reflect.get(values, name));
+  const inherited = providerUrl === undefined ? Object.keys(process.env) : ['PATH', 'HOME', 'LANG', ...passEnv];
+  const variables = [
+    ...inherited.map((name) => [name, process.env[name]]),
+    ...Object.entries({ ...env, ...server?.env }).map(([name, value]) => [name, fill(value)]),
+    ...urls.filter(([, name]) => name !== '').map(([, name, is]) => [name, is]),
+    [typeof server?.port === 'string' ? server.port.slice('env:'.length) : 'PORT', told.PORT],
+  ];
+  return {
+    ...setting,
+    command: filledCommand(command, PLACEHOLDER, (name) => Reflect.get(values, name)),
+    cwd: resolve(here, fill(cwd)),
+    env: Object.fromEntries(variables),
+  };
+}
+
+/** A module exports `createHooks(setting)`. A kill forgets what that has made. */
+function inProcess(path: string, setting: Setting): Omit<Connection, 'launchOf'> {
+  let made: Promise<Hooks> | undefined;
+  const create = async (): Promise<Hooks> => {
+    const { createHooks } = await moduleAt(resolve(path));
+    if (typeof createHooks !== 'function') throw new Error('it exports no function createHooks');
+    return createHooks(setting);
+  };
+  const start = (): Promise<Hooks> => {
+    made ??= create().catch((error: unknown) => Promise.reject(new CannotStart(`${path} cannot be used: ${error}`)));
+    return made;
+  };
+  const send: Transport = async (hook, call, signal) => {
+    const name = hook === 'post' && call.parent !== undefined ? 'reverse' : hook;
+    const answer = await unlessEnded(Promise.resolve((await start())[name]?.(call)), signal);
+    return typeof answer === 'object' ? answer : { outcome: answer ?? 'unknown' };
+  };
+  const kill = async (): Promise<void> => {
+    made = undefined;
+  };
+  const canReverse = async (): Promise<boolean> => typeof (await start()).reverse === 'function';
+  return { send, start: () => start().then(() => ''), canReverse, kill };
+}
+
+/** The functions that the kit is given. `ask` keeps to the answers that each may give. */
+export function hooksOf(source: Source, ask: (hook: HookName, call: HookCall) => Promise<object>): Hooks {
+  const names = canReserve(source)
+    ? (['reserve', 'post', 'release', 'lookUp'] as const)
+    : (['post', 'lookUp'] as const);
+  return Object.fromEntries(names.map((hook) => [hook, (call: HookCall) => ask(hook, call)])) as unknown as Hooks;
+}
+
+export interface OpenOptions extends Setting {
+  readonly timeoutMs: number;
+  readonly readFile: (path: string) => Described | Promise<Described>;
+}
+
+export async function openHooks(target: string, options: OpenOptions): Promise<Hooks & { close(): Promise<void> }> {
+  const { timeoutMs, readFile, ...setting } = options;
+  const named = sourceOf(target);
+  const source = isFile(named) ? { ...named, file: await readFile(named.where) } : named;
+  const { send, start, canReverse, kill } = connect(source, setting);
+  await start();
+  const hooks = hooksOf(source, (hook, call) => hear(send, hook, call, timeoutMs));
+  return { ...hooks, ...((await canReverse?.()) && { reverse: hooks.post }), close: kill };
+}

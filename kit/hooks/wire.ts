@@ -1,0 +1,101 @@
+/** What hooks in any language are sent, and what they answer, over HTTP and over stdio. docs/hooks.md specifies it. */
+
+import { createHash } from 'node:crypto';
+import * as http from 'node:http';
+import { text } from 'node:stream/consumers';
+import { afterWaiting } from '../../io/clock.ts';
+import { fieldOf, leavesOf } from '../../io/values.ts';
+import { excerpt } from '../../model/excerpt.ts';
+import { type HookCall, type HookName, OUTCOMES, type Outcome } from '../sink/hooks.ts';
+
+export interface Heard {
+  readonly outcome: Outcome;
+  readonly reference?: string;
+  /** What made it `unknown` or `refused`. */
+  readonly why?: string;
+  readonly acceptedAs?: string;
+}
+
+/** It may throw, and must end when the signal is aborted. */
+export type Transport = (hook: HookName, call: HookCall, signal: AbortSignal) => Promise<Heard>;
+
+const FORM = { 'content-type': 'application/x-www-form-urlencoded' } as const;
+
+/** A router or proxy answers 404 and 503 by itself, also about a request that took effect. So neither is here. */
+const STATUSES: Readonly<Record<number, Outcome>> = {
+  200: 'done',
+  201: 'done',
+  402: 'refused',
+  410: 'absent',
+  429: 'not now',
+};
+
+/** One name for all calls about a reservation and its effect, which fits into any path, header or column. */
+export function keyOf({ reservationId, idempotencyKey }: HookCall): string {
+  const id = reservationId || idempotencyKey;
+  return /^[0-9a-f]{32}$/.test(id) ? id : createHash('sha256').update(id).digest('hex').slice(0, 32);
+}
+
+/** The members "to.iban" and to: { iban } have one name. Only the nested one gets it, so that no field comes twice. */
+function fieldsOf(act: HookCall['act']): readonly (readonly [string, unknown])[] {
+  const fields = new Map<string, unknown>();
+  for (const [name, value] of leavesOf(act, 'act')) fields.set(name, fields.has(name) ? fieldOf({ act }, name) : value);
+  return [...fields].filter(([, value]) => value !== undefined && typeof value !== 'object');
+}
+
+export function formOf(call: HookCall): string {
+  const { reservationReference: reference, holdMs, compositeId, childId, handleId, act } = call;
+  const fields = { key: keyOf(call), reference, seconds: Math.ceil(holdMs / 1000), compositeId, childId, handleId };
+  const all = [...Object.entries({ ...fields, act: JSON.stringify(act) }), ...fieldsOf(act)];
+  return String(new URLSearchParams(all.map(([name, value]): [string, string] => [name, String(value)])));
+}
+
+/** Connections stay open, a redirect is not followed, and a user and a password in the URL are sent as credentials. */
+export async function fetchText(url: string, options: http.RequestOptions, body?: string) {
+  const { request } = url.startsWith('https:') ? await import('node:https') : http;
+  const response = await new Promise<http.IncomingMessage>((resolve, reject) => {
+    const length = body === undefined ? {} : { 'content-length': Buffer.byteLength(body) };
+    request(url, { ...options, headers: { ...options.headers, ...length } }, resolve)
+      .on('error', reject)
+      .end(body);
+  });
+  return { status: response.statusCode ?? 0, headers: response.headers, text: await text(response) };
+}
+
+export const overHttp =
+  (base: () => Promise<string>): Transport =>
+  async (hook, call, signal) => {
+    const url = `${(await base()).replace(/\/$/, '')}/${hook.toLowerCase()}`;
+    const { status, headers } = await fetchText(url, { method: 'POST', headers: FORM, signal }, formOf(call));
+    const outcome = STATUSES[status];
+    if (outcome === undefined) throw new Error(`HTTP ${status}`);
+    return { outcome, reference: String(headers.reference ?? '') };
+  };
+
+export const lineFor = (id: number, hook: HookName, call: HookCall): string =>
+  `${id} ${hook.toLowerCase()} ${formOf(call)}\n`;
+
+/** Undefined for a line that is no answer. `hear` refuses a word that is no outcome. */
+export function answerIn(line: string): (Heard & { readonly id: number }) | undefined {
+  const [, id, word = '', reference = ''] = /^(\d+) (\S+) ?(.*)$/.exec(line.trim()) ?? [];
+  return id === undefined ? undefined : { id: Number(id), outcome: word.replace('-', ' ') as Outcome, reference };
+}
+
+/** Whatever is not one of the hook's own answers, in time, is `unknown`. */
+export async function hear(send: Transport, hook: HookName, call: HookCall, timeoutMs: number): Promise<Heard> {
+  const timeout = new AbortController();
+  const { signal } = timeout;
+  const cancel = afterWaiting(timeoutMs, () => timeout.abort());
+  try {
+    const heard = await send(hook, call, signal);
+    if (OUTCOMES[hook].some((each) => each === heard.outcome)) return heard;
+    return { outcome: 'unknown', why: `"${excerpt(String(heard.outcome))}" is no answer of ${hook}` };
+  } catch (error) {
+    return {
+      outcome: 'unknown',
+      why: signal.aborted ? `no answer in ${timeoutMs} ms` : String(Object(error).message ?? error),
+    };
+  } finally {
+    cancel();
+  }
+}

@@ -1,0 +1,80 @@
+/** An SQLite file that is durable by our own settings, under the locks that every other SQLite program obeys. */
+import { closeSync, existsSync, fsyncSync, openSync, realpathSync, statSync } from 'node:fs';
+import { dirname } from 'node:path';
+import type Database from 'libsql';
+import { preciseTime, sleep } from '../../io/clock.ts';
+
+const BUSY_MS = 5_000;
+const SETTINGS = 'PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA fullfsync = ON';
+
+export interface SqliteFile {
+  readonly db: Database.Database;
+  /** Throws if the file or its WAL was removed or replaced. SQLite would go on writing to what nobody can open again. */
+  checkInPlace(): void;
+  close(): void;
+}
+
+/** The real path. A file that exists is not opened: closing any descriptor of it drops all locks of this process. */
+export function createdFile(path: string): string {
+  if (!existsSync(path)) closeSync(openSync(path, 'a', 0o600));
+  return realpathSync(path);
+}
+
+/** SQLite does not wait for a lock while it turns on WAL, which two processes may try at once. */
+async function setUp(db: Database.Database, schema: string): Promise<void> {
+  for (const until = preciseTime() + BUSY_MS; ; await sleep(20)) {
+    try {
+      return void db.exec(`PRAGMA busy_timeout = ${BUSY_MS}; ${SETTINGS}; ${schema}`);
+    } catch (error) {
+      if (String(Object(error).code).startsWith('SQLITE_BUSY') && preciseTime() < until) continue;
+      db.close();
+      throw error;
+    }
+  }
+}
+
+/**
+ * Takes the lock first. The library does not reset a statement that has found the file locked, and later reads would
+ * then miss what others write.
+ */
+export function inTransaction<T>(db: Database.Database, write: () => T): T {
+  db.exec('BEGIN IMMEDIATE');
+  try {
+    const result = write();
+    db.exec('COMMIT');
+    return result;
+  } catch (error) {
+    if (db.inTransaction) db.exec('ROLLBACK');
+    throw error;
+  }
+}
+
+/** `schema`: statements that may be repeated. */
+export async function openSqliteFile(path: string, schema: string): Promise<SqliteFile> {
+  const { default: Sqlite } = await import('libsql');
+  const file = path === ':memory:' ? undefined : createdFile(path);
+  const db = new Sqlite(file ?? path);
+  await setUp(db, schema);
+  if (file === undefined) return { db, checkInPlace: () => {}, close: () => void db.close() };
+  const folder = openSync(dirname(file), 'r');
+  fsyncSync(folder);
+  closeSync(folder);
+  const inodes = () => [file, `${file}-wal`].map((each) => statSync(each, { throwIfNoEntry: false })?.ino).join();
+  const opened = inodes();
+  return {
+    db,
+    checkInPlace() {
+      if (!db.open) throw new Error(`${file} is closed`);
+      if (inodes() !== opened) throw new Error(`${file} or its -wal was removed or replaced while it was open`);
+    },
+    /** The library keeps the connection until its statements are collected, so the file is made whole here. */
+    close() {
+      if (!db.open) return;
+      try {
+        db.exec('PRAGMA busy_timeout = 0; PRAGMA wal_checkpoint(TRUNCATE)');
+      } finally {
+        db.close();
+      }
+    },
+  };
+}

@@ -1,0 +1,116 @@
+/** `composite-finality/sink`: a whole sink from four functions. docs/sidecar.md is its manual. */
+import { idSchema } from '../../model/composite/handle-format.ts';
+import type { SinkParams } from '../contract/sink-methods.ts';
+import { notNow } from './answers.ts';
+import { MACHINE_CLOCK } from './clock.ts';
+import { OUTCOMES } from './hooks.ts';
+import { checkedKeys } from './keys.ts';
+import { Kit } from './kit.ts';
+import { type Callee, calleeAt, reachLog } from './logs.ts';
+import { GRACE_MS, type Outside, type Sink, type SinkOptions, TIMEOUT_MS } from './options.ts';
+import { KitUnderTest } from './under-test.ts';
+
+export type { VerificationKey } from '../../model/json/signature.ts';
+export { openJournal } from '../journals/open-journal.ts';
+export type { HookAnswer, HookCall, Hooks, Outcome } from './hooks.ts';
+export { keysSchema } from './keys.ts';
+export type { Alert, JournalStore, Row, Sink, SinkClock, SinkOptions } from './options.ts';
+
+/** What a sink under test is not given by the harness. */
+export type OwnOptions = Omit<SinkOptions, 'log' | 'keys' | 'alert' | 'clock'> & Partial<Pick<SinkOptions, 'alert'>>;
+
+function check({ sinkId, hooks, retryMs, timeoutMs, graceMs }: OwnOptions): void {
+  if (!idSchema.min(1).safeParse(sinkId).success) throw new Error('sinkId has 1 to 128 printable ASCII characters');
+  const canReserve = hooks?.reserve !== undefined || hooks?.release !== undefined;
+  const needed = canReserve ? Object.keys(OUTCOMES) : ['post', 'lookUp'];
+  const missing = needed.find((name) => typeof Object(hooks)[name] !== 'function');
+  if (missing !== undefined)
+    throw new Error(`the hook ${missing} is missing: give reserve, post, release and lookUp, or only post and lookUp`);
+  if (hooks.reverse !== undefined && typeof hooks.reverse !== 'function')
+    throw new Error('the hook reverse is no function: give one, or leave it out');
+  for (const [name, ms] of Object.entries({ retryMs, timeoutMs, graceMs }))
+    if (ms !== undefined && !(Number.isInteger(ms) && ms > 0 && (ms < 2 ** 31 || name === 'graceMs')))
+      throw new Error(`${name} is a whole number of ms, from 1 to ${2 ** 31 - 1}`);
+}
+
+function inTime<T>(answer: T | Promise<T>, timeoutMs: number): Promise<T> {
+  return new Promise((resolve, reject) => {
+    const late = setTimeout(() => reject(new Error(`no answer within ${timeoutMs} ms`)), timeoutMs);
+    Promise.resolve(answer)
+      .then(resolve, reject)
+      .finally(() => clearTimeout(late));
+  });
+}
+
+function outsideOf(options: OwnOptions, log: Callee, alert: Outside['alert']): Outside {
+  const { sinkId, hooks, journal, warn = () => {}, graceMs = GRACE_MS, timeoutMs = TIMEOUT_MS } = options;
+  return {
+    ...{ name: 'composite-finality kit', sinkId, hooks, store: journal, graceMs, alert, warn },
+    askLog: (method, params) => log.call(method, params),
+    inTime: (answer) => inTime(answer, timeoutMs),
+    close: async () => void (await Promise.all([journal.close?.(), log.close?.()])),
+  };
+}
+
+/** The sink owns its journal, so that one is closed if there will be no sink. */
+async function opened<K extends Kit>(options: OwnOptions, create: () => Promise<K>): Promise<K> {
+  try {
+    check(options);
+    const kit = await create();
+    kit.clock.retryMs = options.retryMs ?? kit.clock.retryMs;
+    await kit.open();
+    await kit.journal.rows.durable();
+    await kit.losses.tellAtStart();
+    return kit;
+  } catch (error) {
+    await options.journal?.close?.();
+    throw error;
+  }
+}
+
+/** Reads the journal, and takes up what the last life has left. */
+export async function createSink(options: SinkOptions): Promise<Sink> {
+  const kit = await opened(options, async () => {
+    const keys = checkedKeys(options.keys);
+    if (typeof options.alert !== 'function')
+      throw new Error('alert is missing: give a function that tells an operator');
+    const log = await reachLog(options.log, options.timeoutMs ?? TIMEOUT_MS);
+    const made = new Kit({ ...outsideOf(options, log, options.alert), isLogAnObject: typeof options.log !== 'string' });
+    made.handles.keys = keys;
+    made.losses.commitProvesPromise = true;
+    made.clock.source = options.clock ?? MACHINE_CLOCK;
+    return made;
+  });
+  void kit.resume();
+  return { handle: (method, params) => kit.handle(method, params), failed: kit.failed, close: () => kit.close() };
+}
+
+/**
+ * The same sink for `finality test sink` or `finality test system`. Whoever calls `initialize` names its log and its
+ * keys, and for `sink` drives its clock. So it must never run in production.
+ */
+export async function sinkUnderTest(options: OwnOptions, role: 'sink' | 'system'): Promise<Sink> {
+  let log: Callee | undefined;
+  let world: Callee | undefined;
+  const named: Callee = {
+    call: async (method, params) => log?.call(method, params),
+    close: async () => void (await Promise.all([log?.close?.(), world?.close?.()])),
+  };
+  const alert: Outside['alert'] = async (told) => {
+    await options.alert?.(told);
+    if (role === 'sink') await world?.call('alert', told);
+  };
+  const kit = await opened(options, async () => new KitUnderTest(outsideOf(options, named, alert)));
+  kit.hasPlayedProvider = role === 'sink';
+  if (role === 'system') kit.clock.source = MACHINE_CLOCK;
+  const reach = ({ url }: { readonly url?: string | undefined } = {}) =>
+    url === undefined ? undefined : calleeAt(url, options.timeoutMs ?? TIMEOUT_MS);
+  async function handle(method: string, params: unknown): Promise<object> {
+    if (method === 'initialize') {
+      const start = Object(params) as SinkParams<'initialize'>;
+      [log, world] = await Promise.all([reach(start.log), reach(start.world)]);
+    } else if (log === undefined) throw notNow('NOT_NOW', 'under test, initialize must name the log first', true);
+    return kit.handle(method, params);
+  }
+  return { handle, failed: kit.failed, close: () => kit.close() };
+}

@@ -1,0 +1,196 @@
+/** A sink that keeps every clause: the methods of the contract, and what it does after a crash. */
+import { ERROR_CODES, Refusal } from '../contract/errors.ts';
+import { readMessage } from '../contract/read-as.ts';
+import { type Capabilities, SINK_METHODS, type SinkMethod, type SinkParams } from '../contract/sink-methods.ts';
+import { type Answer, codeOf, noMethod, notNow, rejected } from './answers.ts';
+import { Clock } from './clock.ts';
+import { Compensations, originalOf } from './compensations.ts';
+import { Decisions } from './decisions.ts';
+import { Effects, type ProviderEvent } from './effects.ts';
+import { Handles, handleIdOf, type Presented } from './handles.ts';
+import { type Child, type Entry, Journal } from './journal.ts';
+import { LogClient } from './log-client.ts';
+import { Losses } from './losses.ts';
+import { Messages } from './messages.ts';
+import { Mitigation } from './mitigation.ts';
+import type { Outside, Sink } from './options.ts';
+import { Prepare } from './prepare.ts';
+import { Provider } from './provider.ts';
+import { Reservations } from './reservations.ts';
+import { Timers } from './timers.ts';
+
+export interface Staged extends Child {
+  readonly act: object;
+}
+
+/** `initialize` is left to those who read it. */
+function checked(method: string, params: unknown): unknown {
+  if (method === 'initialize' || !Object.hasOwn(SINK_METHODS, method)) return params;
+  const read = readMessage<unknown>(SINK_METHODS[method as SinkMethod].params, params ?? {});
+  if (read.success) return read.data;
+  const problems = read.error.issues.map(({ path, message }) => `${path.join('.') || 'params'}: ${message}`);
+  throw new Refusal({ code: ERROR_CODES.invalidParams, message: problems.join('; ') });
+}
+
+export class Kit implements Sink {
+  readonly outside: Outside;
+  readonly journal: Journal = new Journal(this);
+  readonly handles: Handles = new Handles(this);
+  readonly log: LogClient = new LogClient(this);
+  readonly losses: Losses = new Losses(this);
+  readonly provider: Provider = new Provider(this);
+  readonly clock: Clock = new Clock();
+  readonly reservations: Reservations = new Reservations(this);
+  readonly effects: Effects = new Effects(this);
+  readonly decisions: Decisions = new Decisions(this);
+  readonly prepare: Prepare = new Prepare(this);
+  readonly messages: Messages = new Messages(this);
+  readonly mitigation: Mitigation = new Mitigation(this);
+  readonly compensations: Compensations = new Compensations(this);
+  readonly timers: Timers = new Timers(this);
+  readonly failed: Promise<Error> = this.journal.rows.failed;
+  private opening: Promise<void> | undefined;
+  private resuming: Promise<unknown> | undefined;
+  private closing: Promise<void> | undefined;
+
+  constructor(outside: Outside) {
+    this.outside = outside;
+  }
+
+  get canReserve(): boolean {
+    return this.outside.hooks.reserve !== undefined;
+  }
+
+  get canReverse(): boolean {
+    return this.outside.hooks.reverse !== undefined;
+  }
+
+  /** Reads the journal. */
+  open(): Promise<void> {
+    this.opening ??= this.journal.load();
+    return this.opening;
+  }
+
+  /** Takes up the work of the last life. Messages need not wait for it: each child has its turn first. */
+  resume(): Promise<unknown> {
+    const { journal, timers } = this;
+    for (const owed of journal.owed.values()) timers.arm(owed);
+    this.resuming ??= Promise.all(journal.all().map((entry) => timers.unattended(entry, () => this.recover(entry))));
+    return this.resuming;
+  }
+
+  /** What was never promised is undone, a post is due at once, and a promise keeps its timer (CEF-PRE-08). */
+  async recover(entry: Entry): Promise<void> {
+    if (entry.state === 'RESERVING')
+      await (this.losses.areSuspected ? this.prepare.abandon(entry) : this.prepare.undo(entry));
+    else if (entry.state === 'POSTING') this.journal.put({ ...entry, retryAt: this.clock.now() });
+  }
+
+  close(): Promise<void> {
+    this.closing ??= this.timers.stop().then(async () => {
+      await this.journal.rows.durable().catch(() => {});
+      await this.outside.close();
+    });
+    return this.closing;
+  }
+
+  async handle(method: string, params: unknown): Promise<object> {
+    await this.open();
+    if (this.closing !== undefined) throw notNow('CLOSED', 'the sink is shutting down', true);
+    try {
+      return await this.serve(method, checked(method, params) as never);
+    } catch (error) {
+      if (error instanceof Refusal) throw error;
+      this.outside.warn(`${method} failed`, error, {});
+      throw notNow('INTERNAL', 'the sink has failed; its own log says why', false);
+    }
+  }
+
+  protected async serve(method: string, params: never): Promise<object> {
+    const { journal, prepare, messages, mitigation, canReserve } = this;
+    /** The act of a compensation must never reach `reserve` or `post`. */
+    const isOfAChild = method === 'sink.prepare' || method === 'sink.commit';
+    if (isOfAChild && originalOf(params) !== undefined) return rejected('EF-040');
+    switch (method) {
+      case 'initialize':
+        return this.greeting();
+      case 'sink.stage':
+        return journal.rows.using([[journal.staged.name, journal.keyOf(params)]], () => this.stage(params));
+      case 'sink.prepare':
+        return this.inTurn(params, () => (canReserve ? prepare.receive(params) : mitigation.prepare(params)));
+      case 'sink.commit':
+        return this.inTurn(params, () => (canReserve ? messages.receive(params) : mitigation.commit(params)));
+      case 'sink.abort':
+        return this.inTurn(params, async () => (canReserve ? messages.receive(params) : messages.answer(params)));
+      case 'sink.compensate':
+        if (!this.canReverse) throw noMethod(method);
+        return this.inTurn(params, () => this.compensations.receive(params));
+      case 'sink.status':
+        return journal.rows.using([[journal.entries.name, journal.keyOf(params)]], () => this.status(params));
+      case 'sink.revoke':
+        return journal.rows.using([[journal.revoked.name, Object(params).handleId ?? '']], () => this.revoke(params));
+      case 'world.event':
+        return this.event(params);
+      default:
+        throw noMethod(method);
+    }
+  }
+
+  private inTurn(message: Presented, work: () => Promise<Answer>): Promise<Answer> {
+    return this.timers.serve({ ...message, handleId: handleIdOf(message) }, work);
+  }
+
+  greeting(): object {
+    const { name, sinkId } = this.outside;
+    return { protocolVersion: '0.3', sink: { name, version: '1' }, sinkId, capabilities: this.capabilities() };
+  }
+
+  capabilities(): Capabilities {
+    const own = {
+      prepare: this.canReserve,
+      retryMs: this.clock.retryMs,
+      ...(this.canReverse && { compensation: true }),
+    };
+    if (!this.canReserve) return own;
+    return {
+      ...own,
+      decisionTrust: 'reread',
+      revocation: true,
+      concurrency: true,
+      reservesAt: 'provider',
+      webhooks: true,
+    };
+  }
+
+  stage(staged: Staged): object {
+    this.journal.staged.set(this.journal.keyOf(staged), staged.act);
+    return {};
+  }
+
+  status(child: Child): object {
+    const entry = this.journal.get(child);
+    if (entry === undefined || entry.state === 'RESERVING') return { state: 'NEVER_PREPARED' };
+    return { state: entry.state, ...codeOf(entry.state), handleId: entry.handleId };
+  }
+
+  /** A revocation stops later prepares; it does not end a promise (CEF-PRE-10). */
+  async revoke({ handleId, generation }: SinkParams<'sink.revoke'>): Promise<object> {
+    if (handleId === undefined && generation === undefined)
+      throw new Refusal({
+        code: ERROR_CODES.invalidParams,
+        message: 'nothing is revoked: give handleId or generation',
+      });
+    if (handleId !== undefined) this.journal.revoked.set(handleId, true);
+    if (generation !== undefined) this.journal.counters.set('generation', generation);
+    return {};
+  }
+
+  /** It does not wait for the turn of its child, whose post may be the call that hangs. */
+  async event(event: ProviderEvent): Promise<object> {
+    const { journal, effects } = this;
+    const key = event.idempotencyKey;
+    const entry = journal.all().find((each) => key === effects.idempotencyKey(each) || key === each.reservationId);
+    if (entry !== undefined) await journal.using(entry, () => effects.onEvent(entry, event));
+    return {};
+  }
+}

@@ -1,0 +1,72 @@
+/** The sink's view of the decision log. An answer that cannot be trusted counts as no answer (CEF-TIM-07). */
+import { type Register, valueIn } from '../contract/decision-log.ts';
+import { type Journal, registerKey } from './journal.ts';
+import type { Outside } from './options.ts';
+import { Part } from './part.ts';
+
+export type Heard = 'EMPTY' | 'COMMIT' | 'ABORT' | 'unreachable';
+
+export interface LogAnswer {
+  readonly outcome?: string;
+  readonly value: string;
+  readonly retiredValue?: 'COMMIT' | 'ABORT';
+  readonly registerId: unknown;
+}
+
+export class LogClient extends Part<{ readonly outside: Outside; readonly journal: Journal }> {
+  async read(register: Register): Promise<Heard> {
+    const { compositeId, compositeDigest } = register;
+    return this.valueIn(register, await this.ask('log.read', { compositeId, compositeDigest }));
+  }
+
+  /** Returns the decision that stands afterwards: COMMIT if the coordinator was first (CEF-TIM-06). */
+  async writeAbort(register: Register): Promise<Heard> {
+    const { compositeId, compositeDigest } = register;
+    const params = { compositeId, compositeDigest, value: 'ABORT', writer: this.sink.outside.sinkId };
+    return this.valueAfterCas(register, await this.ask('log.cas', params));
+  }
+
+  valueIn(register: Register, answer: LogAnswer | Error): Heard {
+    if (answer instanceof Error) return 'unreachable';
+    if (this.isSameRegister(register, answer.registerId))
+      return valueIn(answer) ?? this.distrust(register, 'its value is none of EMPTY, COMMIT and ABORT');
+    return typeof answer.registerId === 'string'
+      ? this.distrust(register, 'its registerId has changed, so the log was emptied or replaced')
+      : this.distrust(register, 'it has no registerId: a text that changes if the log ever loses its data');
+  }
+
+  private distrust({ compositeId }: Register, why: string): 'unreachable' {
+    this.sink.outside.warn('an answer of the log cannot be used', new Error(why), { compositeId });
+    return 'unreachable';
+  }
+
+  /** A register that is still EMPTY after a write has not answered the question. */
+  valueAfterCas(register: Register, answer: LogAnswer | Error): Heard {
+    if (answer instanceof Error) return 'unreachable';
+    if (answer.outcome !== 'won' && answer.outcome !== 'refused')
+      return this.distrust(register, 'its outcome is neither won nor refused');
+    const value = this.valueIn(register, answer);
+    return value === 'EMPTY' ? 'unreachable' : value;
+  }
+
+  /** Another register than the one that answered first is another log, also after a crash. */
+  isSameRegister(register: Register, registerId: unknown): boolean {
+    const { registers } = this.sink.journal;
+    if (typeof registerId !== 'string') return false;
+    const first = registers.get(registerKey(register));
+    if (first === undefined || (first === '' && registerId !== '' && this.sink.outside.isLogAnObject))
+      registers.set(registerKey(register), registerId);
+    return registers.get(registerKey(register)) === registerId;
+  }
+
+  /** An error is returned, not thrown: it is one of the normal answers. */
+  private async ask(method: string, params: Register): Promise<LogAnswer | Error> {
+    const { outside } = this.sink;
+    try {
+      return Object(await outside.inTime(outside.askLog(method, params)));
+    } catch (error) {
+      outside.warn(`${method} failed`, error, { compositeId: params.compositeId });
+      return error instanceof Error ? error : new Error(String(error));
+    }
+  }
+}

@@ -1,0 +1,90 @@
+/** What a sink is made from, and what it is. docs/sidecar.md explains the members. */
+import type { VerificationKey } from '../../model/json/signature.ts';
+import type { DecisionLog } from '../contract/decision-log.ts';
+import type { Hooks } from './hooks.ts';
+
+/** One record of a journal. Key and value are JSON texts. */
+export interface Row {
+  readonly key: string;
+  /** Null removes the row. */
+  readonly value: string | null;
+  /** Work depends on it, so it is loaded at a start. */
+  readonly isLive: boolean;
+}
+
+/** Where a journal is kept. It has one writer, and a call that rejects stops the sink for good. */
+export interface JournalStore {
+  load(which: 'live' | 'all'): Promise<readonly Row[]>;
+  /** Those of these rows that exist. A store without it loads all rows at a start, and they stay in memory. */
+  read?(keys: readonly string[]): Promise<readonly Row[]>;
+  /** All rows or none. It resolves once they are durable, and is not called again before that. */
+  write(rows: readonly Row[]): Promise<void>;
+  /** Resolves if the store finds between two calls that it is not the writer any more. */
+  readonly lost?: Promise<Error>;
+  /** Why rows may be missing, if the store has found a sign of that when it was opened. */
+  readonly signOfLoss?: string;
+  close?(): Promise<void>;
+}
+
+/** In ms since 1970. */
+export interface SinkClock {
+  now(): number;
+  /** Calls `fire` once the clock shows `time`. The result cancels that. */
+  at(time: number, fire: () => void): () => void;
+}
+
+/** An operator must look at a composite: `reasonCode` is EF-048 (HOLD), CANNOT_POST or JOURNAL_LOSS. */
+export interface Alert {
+  /** Empty if it is about the whole journal. */
+  readonly compositeId: string;
+  readonly reasonCode: string;
+  readonly message: string;
+}
+
+export interface SinkOptions {
+  /** The name that handles are issued for. */
+  readonly sinkId: string;
+  readonly hooks: Hooks;
+  readonly journal: JournalStore;
+  /** One of `composite-finality/log`, or its URL; or the `http(s)://` URL of a log that answers `log.read`. */
+  readonly log: Pick<DecisionLog, 'read' | 'write' | 'identity'> | string;
+  /** The keys that handles are verified with, as JWKs. */
+  readonly keys: readonly VerificationKey[];
+  /** If it throws, it is called again later. */
+  readonly alert: (alert: Alert) => void | Promise<void>;
+  /** Told of what the sink copes with by itself, such as a hook that throws. */
+  readonly warn?: (what: string, error: unknown, about: { compositeId?: string; childId?: string }) => void;
+  /** The machine's, unless given. */
+  readonly clock?: SinkClock;
+  /** Between two attempts at the log or the provider: 1,000. */
+  readonly retryMs?: number;
+  /** After so long a hook or the log has not answered: 10,000. */
+  readonly timeoutMs?: number;
+  /** How much longer than its promise a reservation must last, for HOLD and for the post: an hour. */
+  readonly graceMs?: number;
+}
+
+export const TIMEOUT_MS = 10_000;
+export const GRACE_MS = 3_600_000;
+
+/** The options as the parts of the kit use them. */
+export interface Outside extends Required<Pick<SinkOptions, 'sinkId' | 'hooks' | 'alert' | 'warn' | 'graceMs'>> {
+  readonly name: string;
+  readonly store: JournalStore;
+  /** `log.read` and `log.cas` of docs/adapter.md. */
+  askLog(method: string, params: object): Promise<unknown>;
+  /** The log was given as an object. A journal may then know its registers without their identity. */
+  readonly isLogAnObject?: boolean;
+  /** Rejects if the answer takes too long. */
+  inTime<T>(answer: T | Promise<T>): T | Promise<T>;
+  close(): Promise<void>;
+}
+
+export interface Sink {
+  /** A method of docs/adapter.md. It rejects with an error that has the `code` and `data` of JSON-RPC. */
+  handle(method: string, params: unknown): Promise<object>;
+  /** Resolves if the journal has failed. The sink does nothing any more; make a new one. */
+  readonly failed: Promise<Error>;
+  /** Stops the timers, waits for the work that has begun, and closes the journal. */
+  close(): Promise<void>;
+}
