@@ -5,7 +5,7 @@ import { filledCommand } from '../../io/launch/filled-command.ts';
 import type { Launch } from '../../io/launch/process.ts';
 import { moduleAt } from '../../io/module.ts';
 import { filledText, PLACEHOLDER } from '../../io/values.ts';
-import type { HookCall, HookName, Hooks } from '../sink/hooks.ts';
+import { type HookCall, type HookName, type Hooks, hookFor } from '../sink/hooks.ts';
 import type { Binding } from './binding.ts';
 import { Program } from './program.ts';
 import { byRoutes } from './routes.ts';
@@ -28,9 +28,11 @@ export interface Described {
 }
 
 export interface Source<File extends Described = Described> {
-  /** What follows `hooks:` and `post-only:`. */
+  /** What follows `hooks:`, `post-only:` and `reversible:`. */
   readonly where: string;
   readonly isPostOnly: boolean;
+  /** Declared, and never found by a trial: hooks without `reverse` may take any name for that of another hook. */
+  readonly isReversible?: boolean;
   readonly file?: File;
 }
 
@@ -46,8 +48,8 @@ export interface Connection {
   readonly send: Transport;
   /** Resolves once the hooks can be called, with their URL if they have one. It rejects with `CannotStart`. */
   start(): Promise<string>;
-  /** Whether they have the hook `reverse`, which gets each `post` with a `parent`. Only a module can have it. */
-  canReverse?(): Promise<boolean>;
+  /** Whether they have the hook `reverse`, which gets each `post` with a `parent`. */
+  canReverse(): Promise<boolean>;
   /** As SIGKILL. The next call starts them again. */
   kill(): Promise<void>;
   /** Of another command of their file, in their surroundings. */
@@ -55,8 +57,8 @@ export interface Connection {
 }
 
 export function sourceOf(target: string): Source<never> {
-  const [, postOnly, where = ''] = /^(?:hooks:)?(post-only:)?\s*(.*)$/s.exec(target) ?? [];
-  return { where, isPostOnly: postOnly !== undefined };
+  const [, kinds = '', where = ''] = /^(?:hooks:)?((?:post-only:|reversible:)*)\s*(.*)$/s.exec(target) ?? [];
+  return { where, isPostOnly: kinds.includes('post-only:'), isReversible: kinds.includes('reversible:') };
 }
 
 export const isFile = ({ where }: Source): boolean => /^[^\s:]+\.(json|ya?ml)$/.test(where);
@@ -69,7 +71,9 @@ export const canReserve = ({ isPostOnly, file }: Source): boolean =>
   file?.binding?.routes.some(({ verb }) => verb === 'prepare') ?? !isPostOnly;
 
 export function connect(source: Source, setting: Setting): Connection {
-  const { where, file } = source;
+  const { where, file, isReversible = false } = source;
+  if (isReversible && file?.binding)
+    throw new CannotStart('routes have no hook reverse: leave out "reversible:", or write hooks');
   const { server, run = where } = file?.spec ?? {};
   const [, isStdio, command = ''] = /^(stdio:)?(.*)$/s.exec(server?.run ?? run) ?? [];
   const launchOf = (text: string): Launch => ({
@@ -85,7 +89,7 @@ export function connect(source: Source, setting: Setting): Connection {
   if (url !== undefined && !URL.canParse(url)) throw new CannotStart(`${file?.urlIn ?? 'the target'} holds no URL`);
   const base = async () => url ?? program.url();
   const send = file?.binding ? byRoutes(file.binding, base) : isStdio ? program.overStdio : overHttp(base);
-  return { send, start: base, kill: () => program.kill(), launchOf };
+  return { send, start: base, canReverse: async () => isReversible, kill: () => program.kill(), launchOf };
 }
 
 /** Under test, the program of a file gets only the variables that the file names, so that it finds no live key. */
@@ -126,8 +130,7 @@ function inProcess(path: string, setting: Setting): Omit<Connection, 'launchOf'>
     return made;
   };
   const send: Transport = async (hook, call, signal) => {
-    const name = hook === 'post' && call.parent !== undefined ? 'reverse' : hook;
-    const answer = await unlessEnded(Promise.resolve((await start())[name]?.(call)), signal);
+    const answer = await unlessEnded(Promise.resolve((await start())[hookFor(hook, call)]?.(call)), signal);
     return typeof answer === 'object' ? answer : { outcome: answer ?? 'unknown' };
   };
   const kill = async (): Promise<void> => {
@@ -157,5 +160,5 @@ export async function openHooks(target: string, options: OpenOptions): Promise<H
   const { send, start, canReverse, kill } = connect(source, setting);
   await start();
   const hooks = hooksOf(source, (hook, call) => hear(send, hook, call, timeoutMs));
-  return { ...hooks, ...((await canReverse?.()) && { reverse: hooks.post }), close: kill };
+  return { ...hooks, ...((await canReverse()) && { reverse: hooks.post }), close: kill };
 }

@@ -6,7 +6,7 @@ import { text } from 'node:stream/consumers';
 import { afterWaiting } from '../../io/clock.ts';
 import { fieldOf, leavesOf } from '../../io/values.ts';
 import { excerpt } from '../../model/excerpt.ts';
-import { type HookCall, type HookName, OUTCOMES, type Outcome } from '../sink/hooks.ts';
+import { type HookCall, type HookName, hookFor, OUTCOMES, type Outcome } from '../sink/hooks.ts';
 
 export interface Heard {
   readonly outcome: Outcome;
@@ -31,7 +31,7 @@ const STATUSES: Readonly<Record<number, Outcome>> = {
 };
 
 /** One name for all calls about a reservation and its effect, which fits into any path, header or column. */
-export function keyOf({ reservationId, idempotencyKey }: HookCall): string {
+export function keyOf({ reservationId, idempotencyKey }: Pick<HookCall, 'reservationId' | 'idempotencyKey'>): string {
   const id = reservationId || idempotencyKey;
   return /^[0-9a-f]{32}$/.test(id) ? id : createHash('sha256').update(id).digest('hex').slice(0, 32);
 }
@@ -43,10 +43,16 @@ function fieldsOf(act: HookCall['act']): readonly (readonly [string, unknown])[]
   return [...fields].filter(([, value]) => value !== undefined && typeof value !== 'object');
 }
 
+/** `parentKey` is the `key` under which these hooks have made the effect. */
+function parentOf({ parent, parentKey = '', parentReference = '', parentReservationId = '' }: HookCall): object {
+  const names = { reservationId: parentReservationId, idempotencyKey: parentKey };
+  return parent === undefined ? {} : { parent, parentKey: keyOf(names), parentReference };
+}
+
 export function formOf(call: HookCall): string {
   const { reservationReference: reference, holdMs, compositeId, childId, handleId, act } = call;
   const fields = { key: keyOf(call), reference, seconds: Math.ceil(holdMs / 1000), compositeId, childId, handleId };
-  const all = [...Object.entries({ ...fields, act: JSON.stringify(act) }), ...fieldsOf(act)];
+  const all = [...Object.entries({ ...fields, ...parentOf(call), act: JSON.stringify(act) }), ...fieldsOf(act)];
   return String(new URLSearchParams(all.map(([name, value]): [string, string] => [name, String(value)])));
 }
 
@@ -65,7 +71,7 @@ export async function fetchText(url: string, options: http.RequestOptions, body?
 export const overHttp =
   (base: () => Promise<string>): Transport =>
   async (hook, call, signal) => {
-    const url = `${(await base()).replace(/\/$/, '')}/${hook.toLowerCase()}`;
+    const url = `${(await base()).replace(/\/$/, '')}/${hookFor(hook, call).toLowerCase()}`;
     const { status, headers } = await fetchText(url, { method: 'POST', headers: FORM, signal }, formOf(call));
     const outcome = STATUSES[status];
     if (outcome === undefined) throw new Error(`HTTP ${status}`);
@@ -73,7 +79,7 @@ export const overHttp =
   };
 
 export const lineFor = (id: number, hook: HookName, call: HookCall): string =>
-  `${id} ${hook.toLowerCase()} ${formOf(call)}\n`;
+  `${id} ${hookFor(hook, call).toLowerCase()} ${formOf(call)}\n`;
 
 /** Undefined for a line that is no answer. `hear` refuses a word that is no outcome. */
 export function answerIn(line: string): (Heard & { readonly id: number }) | undefined {

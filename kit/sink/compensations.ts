@@ -46,8 +46,9 @@ export class Compensations extends Part<Ports & { readonly effects: Effects }> {
       return rejected(effect?.reversedBy === undefined ? 'NO_EFFECT' : 'ALREADY_REVERSED');
     }
     journal.put({ ...effect, reversedBy: handleId });
-    const { compositeId: parent, effectId } = effect;
-    const reversed = { parent, parentKey: effects.idempotencyKey(effect), parentReference: effectId ?? '' };
+    const { compositeId: parent, effectId, reservationId: parentReservationId } = effect;
+    const parentKey = effects.idempotencyKey(effect);
+    const reversed = { parent, parentKey, parentReference: effectId ?? '', parentReservationId };
     await effects.post({ ...newEntry({ ...message, ttlMs: 0 }, handles.liveAct(message) ?? {}, '', 0), ...reversed });
     return this.answer(message, original);
   }

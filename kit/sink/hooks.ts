@@ -20,6 +20,8 @@ export interface HookCall {
   readonly parent?: string;
   readonly parentKey?: string;
   readonly parentReference?: string;
+  /** With them: the `reservationId` of that post. */
+  readonly parentReservationId?: string;
   /** What an earlier `post` or `lookUp` with this key gave under that name. */
   readonly acceptedAs?: string | undefined;
   /** What is to be done, as it was staged and approved. */
@@ -71,6 +73,10 @@ export interface Hooks {
 }
 
 export type HookName = Exclude<keyof Hooks, 'reverse'>;
+
+/** The post of a compensation goes to `reverse`. */
+export const hookFor = (name: HookName, { parent }: Pick<HookCall, 'parent'>): keyof Hooks =>
+  name === 'post' && parent !== undefined ? 'reverse' : name;
 
 /** The answers that each hook may give. */
 export const OUTCOMES = {

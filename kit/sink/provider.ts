@@ -1,5 +1,5 @@
 /** Calls the vendor's hooks, and only once the journal holds what has led to the call. */
-import { type HookName, OUTCOMES, type Outcome } from './hooks.ts';
+import { type HookName, hookFor, OUTCOMES, type Outcome } from './hooks.ts';
 import type { Journal, Reservation } from './journal.ts';
 import type { Outside } from './options.ts';
 import { Part } from './part.ts';
@@ -57,13 +57,13 @@ export class Provider extends Part<{ readonly outside: Outside; readonly journal
     const { outside, journal } = this.sink;
     const { reservationId, reservationReference, holdMs, compositeId, childId, handleId } = about;
     const names = { idempotencyKey: key, reservationId, reservationReference, compositeId, childId, handleId };
-    const { parent, parentKey = '', parentReference = '', acceptedAs } = about;
-    const hook = name === 'post' && parent !== undefined ? 'reverse' : name;
+    const { parent, parentKey = '', parentReference = '', parentReservationId = '', acceptedAs } = about;
+    const hook = hookFor(name, about);
     await journal.rows.durable();
     try {
       const call = {
         ...names,
-        ...(parent !== undefined && { parent, parentKey, parentReference }),
+        ...(parent !== undefined && { parent, parentKey, parentReference, parentReservationId }),
         ...(acceptedAs !== undefined && { acceptedAs }),
         holdMs,
         act: JSON.parse(JSON.stringify(about.act)),

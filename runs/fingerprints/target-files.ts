@@ -45,7 +45,7 @@ export function filesOfTarget(target: string, start = ''): TargetFiles {
       return { files: withMentioned(files), isKnown: files.length > 0 };
     }
     case 'hooks': {
-      const where = rest.replace(/^post-only:/, '');
+      const where = rest.replace(/^(post-only:|reversible:)+/, '');
       return filesOfTarget(/^(stdio|module|https?):/.test(where) ? where : `stdio:${where}`);
     }
     case 'stdio':
