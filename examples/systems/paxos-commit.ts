@@ -101,11 +101,11 @@ const leader = setup({
 });
 
 const votes = { spontaneous: [{ type: 'PREPARE' }], faults: [{ type: 'REFUSE' }] } as const;
-export const paxosCommit = (quorum: number) =>
+export const paxosCommit = (quorum: number, acceptors = 3) =>
   defineSystem({
     roles: {
       manager: { machine: manager, count: 2, input: (_, id) => id, ...votes },
-      acceptor: { machine: acceptor, count: 3, symmetric: true },
+      acceptor: { machine: acceptor, count: acceptors, symmetric: true },
       leader: {
         machine: leader,
         count: 2,

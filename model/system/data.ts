@@ -22,9 +22,27 @@ export function dataText(value: unknown, keepsOrder = false): string {
   if (value instanceof Set) return `Set${listed([...value].map(textOf))}`;
   if (value instanceof Map) return `Map${listed([...value].map(([key, each]) => `${textOf(key)}: ${textOf(each)}`))}`;
   if (!isPlain(value)) throw new NotData(`a ${value.constructor?.name ?? 'class instance'}`);
-  return listed(
-    Object.entries(value).map(([key, each]) => `${/^\w+$/.test(key) ? key : JSON.stringify(key)}: ${textOf(each)}`),
-  );
+  let text = '';
+  for (const [key, label] of labelsOf(Object.keys(value), keepsOrder || ORDERED.has(value)))
+    text += `${text === '' ? '' : ', '}${label}${textOf(Reflect.get(value, key))}`;
+  return `{${text}}`;
+}
+
+type Labels = readonly (readonly [key: string, label: string])[];
+
+/** Most objects have the keys of the one before. */
+let last: { readonly keys: readonly string[]; readonly given: Labels; readonly sorted: Labels } = {
+  keys: [],
+  given: [],
+  sorted: [],
+};
+
+function labelsOf(keys: readonly string[], keepsOrder: boolean): Labels {
+  if (keys.length !== last.keys.length || keys.some((key, index) => key !== last.keys[index])) {
+    const given = keys.map((key) => [key, `${/^\w+$/.test(key) ? key : JSON.stringify(key)}: `] as const);
+    last = { keys, given, sorted: given.toSorted(([, a], [, b]) => (a < b ? -1 : 1)) };
+  }
+  return keepsOrder ? last.given : last.sorted;
 }
 
 /** A copy in which every string and key that is in `names` is replaced. */

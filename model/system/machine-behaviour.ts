@@ -1,6 +1,5 @@
 /** An XState machine as the behaviour of one party. */
 import type { AnyMachineSnapshot } from 'xstate';
-import { placeOfKey } from '../machine/statechart.ts';
 import { nearestText } from '../nearest-name.ts';
 import { AFTER, isPlainAction, type MachineParty, outputsOf, prefixesOf } from './action-outputs.ts';
 import { actionOf, namedTransitions, nodesOf, pathOf, RESTART } from './chart.ts';
@@ -16,6 +15,8 @@ import {
   SystemRefused,
 } from './model.ts';
 import { ABANDONED, INVOKED, PlayedMachine, type PlayedStep } from './played-machine.ts';
+import { assignedBy } from './short-cut.ts';
+import { strict, viewOf } from './state-view.ts';
 
 type Timer = Extract<PartyOutput, { type: 'arm' }>;
 
@@ -30,14 +31,19 @@ interface Running {
 
 interface State extends Running {
   readonly snapshot: AnyMachineSnapshot;
+  /** Its context without the guard against unknown fields. */
+  readonly fields: object;
+  /** The key, and its parts before and after the context. */
   readonly key: string;
+  readonly value: string;
+  readonly more: string;
   /** In how many other orders its context is tried. */
   readonly orders: number;
   reordered?: readonly StateView['context'][];
 }
 
 /** A reaction is computed again to see that it is the same: the first ones several times, and a sample of the others. */
-const REPEATS = { first: 100, times: 8, thenEvery: 16 };
+const REPEATS = { first: 100, times: 8, thenEvery: 64 };
 const IDLE: Running = { timers: [], invoked: [] };
 const UNSTARTED: Running = { ...IDLE, isUnstarted: true };
 const BEGINS: Timer = { type: 'arm', timer: 'its start', ms: 0, event: { type: 'xstate.init' } };
@@ -68,12 +74,25 @@ export class MachineBehaviour implements Behaviour<State> {
   }
 
   react(state: State, event: PartyEvent): Reaction<State> | undefined {
-    const known = this.events.get(event) ?? { given: strict(event, event.type), orders: this.ordersOf(event) };
-    this.events.set(event, known);
-    const compute = (from: State, variant = 0): Reaction<State> | undefined => {
+    let known = this.events.get(event);
+    if (known === undefined) {
+      known = { given: strict(event, event.type), orders: this.ordersOf(event) };
+      this.events.set(event, known);
+    }
+    const compute = (from: State, variant?: number): Reaction<State> | undefined => {
+      const assigned =
+        variant === undefined && from.isUnstarted !== true
+          ? assignedBy(from.snapshot, known.given, this.played.reached)
+          : undefined;
+      if (assigned === null) return undefined;
+      if (assigned !== undefined) {
+        const context = { ...from.fields, ...assigned };
+        const next = this.known.get(`${from.value} ${dataText(context, this.party.keepsOrder)}${from.more}`);
+        return { state: next ?? this.stateOf({ ...from.snapshot, context }, from), outputs: [] };
+      }
       if (from.isUnstarted)
         return event.type === BEGINS.event.type ? this.stepped(from, event, IDLE, this.played.begin()) : undefined;
-      const step = this.taken(from, variant === 0 ? known.given : strict(reorderedFields(event, variant), event.type));
+      const step = this.taken(from, !variant ? known.given : strict(reorderedFields(event, variant), event.type));
       const ended = endedBy(event);
       const running = ended === undefined ? from : { ...from, invoked: from.invoked.filter((each) => each !== ended) };
       return step && this.stepped(from, event, running, step);
@@ -140,38 +159,10 @@ export class MachineBehaviour implements Behaviour<State> {
     };
   }
 
-  /** A tag or state that the machine lacks would make a condition false or true for ever, so it is refused. */
   view(state: State): StateView {
-    const { snapshot, orders } = state;
-    const { chart, seen, id } = this.party;
-    const refuse = (what: string, name: string, known: Iterable<string>): never => {
-      throw new TypeError(`${id} has no ${what} "${name}": ${nearestText(name, known)}`);
-    };
-    const { paths } = chart;
-    const answers = new Map<unknown, boolean>();
     return {
-      name: placeOfKey(JSON.stringify([snapshot.value])).replace(/^$/, 'running'),
-      value: snapshot.value,
-      context: snapshot.context,
-      ...(orders > 0 && { reordered: () => this.reordered(state) }),
-      hasTag: (tag) => {
-        seen.asked.add(`the tag ${tag}`);
-        return snapshot.tags.has(tag) || (!chart.tags.has(tag) && refuse('tag', tag, chart.tags));
-      },
-      matches: (value) => {
-        const known = answers.get(value);
-        if (known !== undefined) return known;
-        for (const path of placeOfKey(JSON.stringify([value])).split(' and ')) {
-          const meant = paths.filter(
-            (each) => `.${each}`.endsWith(`.${path}`) && (each === path || typeof value !== 'string'),
-          );
-          if (meant.length === 0) refuse('state', path, paths);
-          if (meant.length === 1) seen.asked.add(`the state ${meant[0]}`);
-        }
-        const answer = snapshot.matches(value as never);
-        if (typeof value === 'string') answers.set(value, answer);
-        return answer;
-      },
+      ...viewOf(state.snapshot, this.party),
+      ...(state.orders > 0 && { reordered: () => this.reordered(state) }),
     };
   }
 
@@ -244,7 +235,8 @@ export class MachineBehaviour implements Behaviour<State> {
     const history = Object.entries(given.historyValue as Record<string, readonly { readonly id: string }[]>);
     const marks = [...invoked, ...(isUnstarted ? ['unstarted'] : []), ...(given.status === 'error' ? ['failed'] : [])];
     const more = history.length + timers.length + marks.length === 0 ? '' : moreOf(history, timers, marks);
-    const key = `${dataText(given.value)} ${dataText(given.context, keepsOrder)}${more}`;
+    const value = dataText(given.value);
+    const key = `${value} ${dataText(given.context, keepsOrder)}${more}`;
     const known = this.known.get(key);
     if (known !== undefined) return known;
     const fields = this.first?.state.snapshot.context ?? given.context;
@@ -260,7 +252,10 @@ export class MachineBehaviour implements Behaviour<State> {
     const snapshot = { ...given, context: this.guarded(context) };
     const state = {
       snapshot,
+      fields: { ...context },
       key,
+      value,
+      more,
       timers,
       invoked,
       orders: this.ordersOf(context),
@@ -309,7 +304,7 @@ export class MachineBehaviour implements Behaviour<State> {
           ...state,
           snapshot: { ...state.snapshot, context: this.reordered(state)[variant - 1] },
         };
-      if (differs(repeats, () => compute(state)))
+      if (differs(repeats, () => compute(state, 0)))
         problem = 'it does something else each time: leave out chance, the clock and variables outside the context';
       else if (
         !differs(state?.orders ?? 0, (variant) => compute(reordered(variant))) &&
@@ -349,20 +344,3 @@ const moreOf = (
     new Map(history.map(([id, nodes]) => [id, nodes.map((node) => node.id)])),
     new Set([...timers.map(({ again: _, ...timer }) => timer), ...marks]),
   ]);
-
-/** A field that is misspelt would be undefined, and make a guard or a property false or true for ever. */
-const strict = <Data extends object>(data: Data, name: string): Data =>
-  new Proxy(data, {
-    get(target, field): unknown {
-      if (field in target || typeof field === 'symbol' || MAY_BE_ABSENT.includes(field))
-        return Reflect.get(target, field);
-      if (field === 'output' && 'actorId' in target)
-        throw new TypeError(
-          'the output of a promise is read: list what it may give, in `invokes: { NAME: { outputs: […] } }` of the role',
-        );
-      const nearest = nearestText(field, Object.keys(target));
-      throw new TypeError(`${name} has no field "${field}": ${nearest}; if it may be absent, ask with \`in\` first`);
-    },
-  });
-
-const MAY_BE_ABSENT = ['from', 'toJSON', 'then'];

@@ -104,6 +104,7 @@ export class Search {
   /** In slices; sending `true` back interrupts it. */
   *run(): Slices<this> {
     const { space, visited, options } = this;
+    const { full } = space;
     const begun = space.start();
     const first = (options.calmFrom ?? options.from ?? begun.state).slice();
     for (const place of indexesIn(begun.violated)) this.note(place, { state: 0 });
@@ -126,7 +127,7 @@ export class Search {
       }
       if (this.ended !== 'complete') break;
     }
-    this.full = space.full;
+    this.full = space.full - full;
     return this;
   }
 

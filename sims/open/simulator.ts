@@ -1,37 +1,25 @@
 /** The open engine in time. A run is a function of the model, the scenario and the choices, and of nothing else. */
 import { eventText } from '../../model/system/data.ts';
-import type { Happening } from '../../model/system/model.ts';
 import type { Choices } from '../run/choices.ts';
 import type { Recorder } from '../run/recorder.ts';
 import type { Standing } from '../run/standing.ts';
 import { Counters, type RunOutcome, type Simulation } from '../system.ts';
 import type { CompiledModel } from './compiled.ts';
-import type { CachedCondition } from './conditions.ts';
 import { FaultCountdowns, NETWORK_FAULTS } from './faults.ts';
 import { BY_FAULT, BY_ITSELF, BY_MESSAGE, FOR_GOOD, SILENCE } from './narration.ts';
 import { LATENCY, RunClock } from './run-clock.ts';
+import { type Possible, possibleIn, SOON } from './run-happenings.ts';
 import { RunJudge } from './run-judge.ts';
 import { RunNetwork } from './run-network.ts';
 import { RunTimers } from './run-timers.ts';
 import type { OpenScenario } from './scenario.ts';
 import { ARM, CALL, CRASH, DISARM, RESTART, SEND, START, type Tables } from './tables.ts';
 
-/** How soon something happens by itself if the model does not say, in ms. */
-const SOON = 20;
 /** Without `whereEnabled`: eighths of the time within which a fault comes. */
 const SPREAD = 15;
 
 /** The kinds of entries in the queue. */
 const [MESSAGE, EVENT, TIMER, FAULT, COMES_BACK, HEALS] = [0, 1, 2, 3, 4, 5];
-
-interface Possible extends Pick<Happening, 'name' | 'what'> {
-  readonly isEnding: boolean;
-  readonly party: number;
-  readonly event: number;
-  readonly when: CachedCondition | undefined;
-  readonly after: number;
-  readonly fault: number;
-}
 
 export class OpenSimulator implements Simulation {
   /** Two for each party: its own, and that of the messages to it. Then the network's, if it has partitions. */
@@ -66,7 +54,7 @@ export class OpenSimulator implements Simulation {
   private isOutside = false;
 
   constructor(compiled: CompiledModel, scenario: OpenScenario) {
-    const { model, tables, conditions } = compiled;
+    const { model, tables } = compiled;
     this.compiled = compiled;
     this.tables = tables;
     this.scenario = scenario;
@@ -87,21 +75,7 @@ export class OpenSimulator implements Simulation {
         cause,
       ),
     );
-    const possible = model.happenings
-      .map(({ name, party, what, ends, after = SOON, fault = -1 }, index): Possible => {
-        const event = typeof what === 'string' ? CRASH : tables.event(what);
-        return {
-          name,
-          what,
-          party: tables.party(party),
-          event,
-          when: conditions.when[index],
-          after,
-          fault,
-          isEnding: ends !== undefined,
-        };
-      })
-      .sort((a, b) => a.party - b.party);
+    const possible = possibleIn(compiled);
     this.events = possible.filter(({ fault }) => fault < 0);
     this.faults = possible.filter(({ fault }) => fault >= 0);
     this.eventsDue = new Float64Array(this.events.length);

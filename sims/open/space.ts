@@ -254,7 +254,7 @@ export class Space {
   private advance(at: number, step: Step | undefined, row: Row | undefined): void {
     const { clocks, states, zone } = this;
     if (clocks === undefined) return;
-    if (this.isCrowded && step?.kind === 'timer') this.stalled ??= step;
+    if (this.isCrowded && step?.kind === 'timer' && clocks.outruns(step.what, this.capacity)) this.stalled ??= step;
     states[at + zone] = clocks.after(states[at + zone] as number, step, row, states, at, this.standingsOf(states, at));
   }
 
@@ -288,7 +288,7 @@ export class Space {
   private apply(at: number, party: number, { row, node, ops, crowd = 0 }: Outcome, by: number): void {
     const { states, nodes } = this;
     states[at + party] = node;
-    if (crowd >= this.capacity && !this.ignoresBounds) this.isWaiting = this.isCrowded = true;
+    if (crowd >= this.capacity && !this.ignoresBounds) this.isWaiting = true;
     if (this.witness !== undefined && row !== undefined) {
       this.witness.took?.(row);
       this.say(at, this.compiled.narration.step(row, by));

@@ -40,7 +40,7 @@ interface Judged extends Pick<ExploredProperty, 'verdict' | 'excuse'> {
 }
 
 const MAX_CAPACITY = 64;
-/** Of each search with more than the assumed capacity. It only looks for violations. */
+/** Of each search with more than the assumed capacity. It only looks for violations. A zone with a clock for each message costs ten times as much. */
 const ROOMIER_STATES = 30_000;
 
 interface Searched {
@@ -86,7 +86,7 @@ function* searching(system: OpenSystem, options: OpenVerificationOptions): Slice
   const mayStandStill = time === undefined ? network.timely : hasInstants || space.full > 0;
   const ends =
     isComplete && (lively.length > 0 || mayStandStill)
-      ? yield* livenessOf(system, lively, options, mayStandStill)
+      ? yield* livenessOf(system, lively, options, mayStandStill, space)
       : undefined;
   return {
     search,
@@ -114,7 +114,10 @@ function* withMoreRoom(system: OpenSystem, first: Searched, options: OpenVerific
       last = yield* searching(system, {
         ...options,
         capacity,
-        mostStates: Math.min(options.mostStates, ROOMIER_STATES),
+        mostStates: Math.min(
+          options.mostStates,
+          compiled.model.time === undefined ? ROOMIER_STATES : ROOMIER_STATES / 10,
+        ),
       });
     } catch (error) {
       if (error instanceof GrowsWithoutEnd) break;
@@ -229,11 +232,15 @@ function* livenessOf(
   lively: readonly Property[],
   options: OpenVerificationOptions,
   mayStandStill: boolean,
+  searched?: Space,
 ): Slices<Liveness> {
   const { order, loses, repeats } = system.compiled.model.network;
   /** A message that is owed once and may be repeated must not stay for ever, or all its repeats would be owed too. */
   const isExact = order === 'none' && repeats && !loses;
-  const space = new Space(system.compiled, { ...options, isExact });
+  const space =
+    searched !== undefined && (searched.isExact || !isExact)
+      ? searched
+      : new Space(system.compiled, { ...options, isExact });
   const limits = { ...limitsOf(options), mostStates: Math.min(options.mostStates, MAX_GRAPH_STATES) };
   const slices = new Search(space, { ...limits, keepsEdges: true }).run();
   const graph = yield* reporting(slices, (progress) => ({ ...progress, phase: 'liveness' }));

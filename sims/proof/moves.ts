@@ -4,7 +4,7 @@
  */
 import type { Group } from '../../model/outputs.ts';
 import { Memo } from '../../properties/int-tables.ts';
-import { type At, sideOfHead } from '../explorer/at.ts';
+import { type At, partOf, sideOfHead } from '../explorer/at.ts';
 import { BY_A7 } from '../explorer/liveness.ts';
 import { suffers } from '../explorer/mishaps.ts';
 import { Interned, keyOfTuple, keyOfWhole, remembered, type Tuple, type Whole } from '../explorer/parties.ts';
@@ -123,7 +123,7 @@ export class Moves {
           results: this.reactions.accesses.takesEffectAlone(twice, index),
         };
       });
-      const steps = [...this.stimuli.ofWhole(at), ...this.unfeltCrashes(at)];
+      const steps = [...this.stimuli.ofWhole(at), ...this.unfeltCrashes(at), this.ending(at)];
       const isStray = ({ name }: Step): boolean => name.endsWith(STRAY_LANDS);
       return [
         ...this.movesOf(
@@ -209,6 +209,12 @@ export class Moves {
         isIgnored(reactions.head, state, reactions.head.event(event)) ? step(head) : [],
       );
     });
+  }
+
+  /** Some monitors also judge the end of a run, which may come at any moment. */
+  private ending(at: At): Step {
+    const end = this.reactions.assembly.observer?.ended(partOf(at).memory, { A7: true, up: true });
+    return { name: 'the run ends', results: [{ ...at, violated: end?.violated ?? at.violated }], fault: true };
   }
 
   private at(shared: number, local: number, heads?: number): At {

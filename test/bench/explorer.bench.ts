@@ -15,7 +15,7 @@ import { explore } from '../../sims/explorer/search.ts';
 import { m1 } from '../sims/explorer/models/m1.ts';
 import { type SpinCount, spinOn } from '../sims/explorer/models/spin.ts';
 import { verified } from '../sims/open/fixture.ts';
-import { PAXOS_TWIN, type Twin, twoPhaseTwin } from '../sims/open/models/index.ts';
+import { paxosTwin, type Twin, twoPhaseTwin } from '../sims/open/models/index.ts';
 
 interface Row {
   readonly search: () => { readonly states: number; readonly bytes: number };
@@ -44,7 +44,7 @@ const ROWS: Readonly<Record<string, Row>> = {
   reduced: { search: tuned(5, true, true), spin: () => spinOn(5, true) },
   eight: { search: tuned(8, true, false) },
   'two-phase': open(twoPhaseTwin(8)),
-  paxos: open(PAXOS_TWIN),
+  paxos: open(paxosTwin(4)),
 };
 
 function rowOf(name: string): Row {

@@ -125,6 +125,11 @@ export class Clocks {
     return this.all.at(number).clocks.some((clock) => this.rangeOf(clock)[1] === 0);
   }
 
+  /** Whether a timer can fire so often within one latency. If not, a crowd of its messages is only the backlog of a fault. */
+  outruns(timer: number, times: number): boolean {
+    return this.rangeOf(3 * timer + TIMER)[0] * times <= this.time.latency * this.scale;
+  }
+
   /** Whether a message like this one is on its way, and not just waiting. */
   isTravelling(number: number, message: number): boolean {
     const { messages, model } = this.tables;

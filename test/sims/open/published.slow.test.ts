@@ -13,7 +13,7 @@ import hasty from '../../../examples/systems/two-phase-hasty.ts';
 import { replayedOpenWalk } from '../../../sims/open/replayed-walk.ts';
 import { fullTest } from '../../level.ts';
 import { simulated, systemOf, verdictsOf, verified } from './fixture.ts';
-import { PAXOS_TWIN, type Twin, twoPhaseTwin } from './models/index.ts';
+import { paxosTwin, type Twin, twoPhaseTwin } from './models/index.ts';
 import { ABD, PAXOS, register } from './models/registers.ts';
 
 const PLAIN = { symmetry: false, liveness: false };
@@ -31,7 +31,7 @@ test.each([
 });
 
 test('Spin counts the same states and steps of TwoPhase', () => expectSpinAgrees(twoPhaseTwin(6)));
-fullTest('Spin counts the same states and steps of Paxos Commit', () => expectSpinAgrees(PAXOS_TWIN));
+fullTest('Spin counts the same states and steps of Paxos Commit', () => expectSpinAgrees(paxosTwin(3)));
 
 describe.each([
   { name: 'two-phase commit needs every vote', right: twoPhase(3), wrong: hasty, broken: 'agree' },

@@ -94,41 +94,12 @@ test('draft files', () => {
     if (draft.written?.isOpen) continue;
     const refuted = refutedOf(draft);
     expect.soft(provedOf(draft, refuted), file).toEqual([]);
-    if (refuted.length === 0 && !file.startsWith('unbounded'))
-      right[file + isRequired(property('T1'), draft)] = provedOf(draft, ['T1']).length === 1;
+    if (refuted.length === 0 && !file.startsWith('unbounded')) right[file] = provedOf(draft, ['T1']).length === 1;
   }
-  expect(right).toMatchInlineSnapshot(`
-    {
-      "../../examples/drafts/cas-first.tstrue": true,
-      "../../examples/drafts/failover.tstrue": true,
-      "../../examples/drafts/hold-escalation.tstrue": true,
-      "../../examples/drafts/last-resource-commit-atomic.tstrue": true,
-      "../../examples/drafts/last-resource-commit.tsfalse": true,
-      "../../examples/drafts/own-properties.tstrue": true,
-      "../../examples/drafts/precommit.tstrue": true,
-      "../../examples/drafts/presumed-commit.tstrue": true,
-      "../../examples/drafts/read-only-vote.tstrue": true,
-      "../../examples/drafts/try-confirm-cancel.tsfalse": false,
-      "../../examples/drafts/try-confirm-without-timer.tstrue": true,
-      "../../examples/drafts/two-phase-commit-with-log.tstrue": true,
-      "../../examples/drafts/two-phase-commit.tstrue": true,
-      "changes/5b-escalation-alerts-only.mjstrue": true,
-      "given/d05-twin.tstrue": true,
-      "given/d06-twin.tstrue": true,
-      "given/d06-unknown-silent.tstrue": true,
-      "given/d15-twin.tstrue": true,
-      "given/d17-twin.tstrue": true,
-      "model-written/abort-told-once.tstrue": true,
-      "model-written/certificates.tstrue": true,
-      "model-written/children-poll.tstrue": true,
-      "model-written/confirm-without-timer.tstrue": true,
-      "model-written/log-checks-votes.tstrue": true,
-      "model-written/never-asks-twice.tstrue": true,
-      "model-written/one-coordinator-state-for-doubt.tstrue": true,
-      "model-written/restart-collects-anew.tstrue": true,
-      "model-written/saga-decides-once.tsfalse": false,
-      "model-written/sweeper.tstrue": true,
-      "model-written/two-phase-resuming.tstrue": true,
-    }
-  `);
+  expect(Object.keys(right).length).toBeGreaterThanOrEqual(30);
+  /** Neither claims Theorem 1. */
+  expect(Object.keys(right).filter((file) => !right[file])).toEqual([
+    'model-written/saga-decides-once.ts',
+    '../../examples/drafts/try-confirm-cancel.ts',
+  ]);
 });

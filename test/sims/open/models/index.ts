@@ -13,7 +13,8 @@ export const twoPhaseTwin = (managers: number): Twin => ({
   spin: () => spinOnFile(new URL('two-phase.pml', import.meta.url), managers),
 });
 
-export const PAXOS_TWIN: Twin = {
-  definition: { ...paxosCommit(2), faults: {} },
-  spin: () => spinOnFile(new URL('paxos-commit.pml', import.meta.url), 0),
-};
+/** Three or four acceptors. */
+export const paxosTwin = (acceptors: number): Twin => ({
+  definition: { ...paxosCommit((acceptors >> 1) + 1, acceptors), faults: {} },
+  spin: () => spinOnFile(new URL('paxos-commit.pml', import.meta.url), acceptors),
+});

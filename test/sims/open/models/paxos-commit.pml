@@ -1,4 +1,4 @@
-/* examples/systems/paxos-commit.ts without crashes, state for state: 2 managers, 3 acceptors, 2 ballots. Messages stay for ever. */
+/* examples/systems/paxos-commit.ts without crashes, state for state: 2 managers, N acceptors (3 or 4), 2 ballots. Messages stay for ever. */
 #define NONE 0
 #define YES 1
 #define NO 2
@@ -13,14 +13,14 @@
 
 byte manager[2], vote[2], decision[2];
 /* Per acceptor; its votes are at 2 * acceptor + manager. */
-byte ballot[3], accepted[6], joinedWith[6];
+byte ballot[N], accepted[2 * N], joinedWith[2 * N];
 /* Messages of acceptors, one bit each, and which of them the leaders have heard. */
 byte joined, accepted0[2], accepted1, heard0[2], heard1;
 byte second, proposal[2];
 
-#define QUORUM(bits) ((bits & 1) + ((bits >> 1) & 1) + ((bits >> 2) & 1) >= 2)
+#define QUORUM(bits) ((bits & 1) + ((bits >> 1) & 1) + ((bits >> 2) & 1) + ((bits >> 3) & 1) > N / 2)
 #define REPORTED(a, m) (((heard1 >> a) & 1) && joinedWith[2 * a + m] == YES)
-#define PROPOSED(m) (REPORTED(0, m) || REPORTED(1, m) || REPORTED(2, m) -> YES : NO)
+#define PROPOSED(m) (REPORTED(0, m) || REPORTED(1, m) || REPORTED(2, m) || REPORTED((N - 1), m) -> YES : NO)
 #define AGREE assert(manager[0] + manager[1] != COMMITTED + ABORTED)
 #define ME (1 << _pid)
 
@@ -34,7 +34,7 @@ inline learn(m) {
   if :: decision[0] != NONE -> heard0[0] = 0; heard0[1] = 0 :: else fi
 }
 
-active [3] proctype Acceptor() {
+active [N] proctype Acceptor() {
 end: do
   :: d_step { ballot[_pid] == 0 && vote[0] != NONE && !(accepted0[0] & ME) -> accepted[2 * _pid] = vote[0]; accepted0[0] = accepted0[0] | ME }
   :: d_step { ballot[_pid] == 0 && vote[1] != NONE && !(accepted0[1] & ME) -> accepted[2 * _pid + 1] = vote[1]; accepted0[1] = accepted0[1] | ME }
@@ -58,7 +58,7 @@ end: do
   od
 }
 
-#define M (_pid - 3)
+#define M (_pid - N)
 active [2] proctype Manager() {
 end: do
   :: d_step { manager[M] == WORKING -> manager[M] = PREPARED; vote[M] = YES }

@@ -86,7 +86,8 @@ function machineOf({ states, beside, history }: Drawn['roles']['left'], other: s
   const { a, b, c, first, inner } = JSON.parse(JSON.stringify(states));
   /** The plain action makes every transition one that takes its message. */
   for (const { on } of [a, b, c, first, inner])
-    for (const each of Object.values(on)) Object(each).actions.push('plain');
+    for (const each of Object.values(on))
+      if (Object(each).actions.join() !== 'count') Object(each).actions.push('plain');
   const nested = {
     first,
     inner: { ...inner, id: 'inner' },
@@ -111,8 +112,7 @@ function machineOf({ states, beside, history }: Drawn['roles']['left'], other: s
   return createMachine(
     {
       context: { n: 0, fuel, seen: new Set(), first: '' },
-      type: 'parallel',
-      states: { main, ...(beside && { side }) },
+      ...(beside ? { type: 'parallel', states: { main, side } } : main),
     } as never,
     {
       actions: actionsFor(other),

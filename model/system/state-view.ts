@@ -1,0 +1,55 @@
+/** What a user's code sees of a machine. A name that it does not have is an error. */
+import type { AnyMachineSnapshot } from 'xstate';
+import { placeOfKey } from '../machine/statechart.ts';
+import { nearestText } from '../nearest-name.ts';
+import type { MachineParty } from './action-outputs.ts';
+import type { StateView } from './model.ts';
+
+/** A tag or state that the machine lacks would make a condition false or true for ever, so it is refused. */
+export function viewOf(snapshot: AnyMachineSnapshot, { chart, seen, id }: MachineParty): StateView {
+  const refuse = (what: string, name: string, known: Iterable<string>): never => {
+    throw new TypeError(`${id} has no ${what} "${name}": ${nearestText(name, known)}`);
+  };
+  const { paths } = chart;
+  const answers = new Map<unknown, boolean>();
+  return {
+    name: placeOfKey(JSON.stringify([snapshot.value])).replace(/^$/, 'running'),
+    value: snapshot.value,
+    context: snapshot.context,
+    hasTag: (tag) => {
+      seen.asked.add(`the tag ${tag}`);
+      return snapshot.tags.has(tag) || (!chart.tags.has(tag) && refuse('tag', tag, chart.tags));
+    },
+    matches: (value) => {
+      const known = answers.get(value);
+      if (known !== undefined) return known;
+      for (const path of placeOfKey(JSON.stringify([value])).split(' and ')) {
+        const meant = paths.filter(
+          (each) => `.${each}`.endsWith(`.${path}`) && (each === path || typeof value !== 'string'),
+        );
+        if (meant.length === 0) refuse('state', path, paths);
+        if (meant.length === 1) seen.asked.add(`the state ${meant[0]}`);
+      }
+      const answer = snapshot.matches(value as never);
+      if (typeof value === 'string') answers.set(value, answer);
+      return answer;
+    },
+  };
+}
+
+/** A field that is misspelt would be undefined, and make a guard or a property false or true for ever. */
+export const strict = <Data extends object>(data: Data, name: string): Data =>
+  new Proxy(data, {
+    get(target, field): unknown {
+      if (field in target || typeof field === 'symbol' || MAY_BE_ABSENT.includes(field))
+        return Reflect.get(target, field);
+      if (field === 'output' && 'actorId' in target)
+        throw new TypeError(
+          'the output of a promise is read: list what it may give, in `invokes: { NAME: { outputs: […] } }` of the role',
+        );
+      const nearest = nearestText(field, Object.keys(target));
+      throw new TypeError(`${name} has no field "${field}": ${nearest}; if it may be absent, ask with \`in\` first`);
+    },
+  });
+
+const MAY_BE_ABSENT = ['from', 'toJSON', 'then'];
