@@ -25,6 +25,10 @@ export const AFTER = 'xstate.after.';
 
 export const isPlainAction = ({ type, exec }: Played): boolean => exec !== undefined && !type.startsWith('xstate.');
 
+/** In the source of a plain action: it writes to the context, or sends its own actor an event. */
+const STEERS =
+  /\bself\.send\(|(\+\+|--|delete )context\.|\bcontext\.[\w.[\]]+(\s*(\+\+|--|[-+*|&?]{0,2}=(?![=>]))|\.(push|pop|shift|splice|add|set|delete|clear)\()/;
+
 export function outputsOf(action: Played, { id, chart, addressees, keepsOrder }: MachineParty): readonly PartyOutput[] {
   const { type, params } = action;
   switch (type) {
@@ -57,6 +61,10 @@ export function outputsOf(action: Played, { id, chart, addressees, keepsOrder }:
     case ASSIGNED:
       return [];
     default:
+      if (isPlainAction(action) && STEERS.test(String(action.exec)))
+        throw new TypeError(
+          `the plain action ${type} changes its own machine, and is not run: use assign() or raise()`,
+        );
       if (isPlainAction(action)) return [];
       throw new TypeError(`the action ${type} cannot be played`);
   }

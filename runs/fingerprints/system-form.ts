@@ -38,6 +38,7 @@ function ofRole(name: string, role: RoleDefinition): object {
     ...role,
     count,
     input: named(idsOf(name, role), (id, index) => [`${index + 1}`, input?.(index, id)]),
+    invokes: named(Object.entries(role.invokes ?? {}), (entry) => entry),
     spontaneous: named(spontaneous, byType),
     faults: named(faults, byType),
   };
