@@ -74,6 +74,8 @@ export interface Engine {
   /** The queries for the `name` of each database and of each login. */
   readonly databases: string;
   readonly logins: string;
+  /** The same for the logins that have rights beyond the databases of the harness. */
+  readonly loginsInUse: string;
   /** The statement by which a connection says that names with this prefix are in use, and the query that then finds a row. */
   claim(prefix: string): string;
   claims(prefix: string): string;

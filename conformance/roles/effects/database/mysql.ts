@@ -55,6 +55,10 @@ export const MYSQL: Engine = {
   askForTls,
   databases: "select schema_name as name from information_schema.schemata where schema_name <> 'information_schema'",
   logins: 'select user as name from mysql.user',
+  loginsInUse: `select substring_index(substr(grantee, 2), '''@', 1) as name from (
+    select grantee, '' as db from information_schema.user_privileges where privilege_type <> 'USAGE'
+    union select grantee, table_schema from information_schema.schema_privileges
+    union select grantee, table_schema from information_schema.table_privileges) rights where db not like 'finality%'`,
   claim: (prefix) => `select get_lock('${prefix}', 0)`,
   claims: (prefix) => `select 1 from information_schema.processlist
     where is_used_lock('${prefix}') or db like '${prefix}%'`,

@@ -79,6 +79,9 @@ export const POSTGRES: Engine = {
   askForTls,
   databases: 'select datname as name from pg_database',
   logins: 'select rolname as name from pg_roles',
+  loginsInUse: `select rolname as name from pg_roles r where rolsuper or rolname = session_user or exists (
+    select from (select distinct refobjid from pg_shdepend join pg_database d on d.oid in (dbid, objid) where datname !~ '^finality_') used
+    where pg_has_role(r.oid, refobjid, 'member'))`,
   claim: (prefix) => `set application_name = ${prefix}`,
   claims: (prefix) => `select from pg_stat_activity
     where application_name = '${prefix}' or (datname like '${prefix}%' and usename is not null)`,

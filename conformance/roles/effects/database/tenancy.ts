@@ -6,7 +6,7 @@ import { createHash, randomBytes } from 'node:crypto';
 import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import type { DatabaseKind } from '../file/flow-schema.ts';
 import type { Account, Engine, Guard, Link } from './engine.ts';
-import { trespassIn } from './trespass.ts';
+import { CATALOG, trespassIn } from './trespass.ts';
 
 /** It ends with a checksum, so no name that somebody else has chosen is taken for one of the harness. */
 export const prefixOf = (random: string): string =>
@@ -27,6 +27,7 @@ export class Tenancy {
   private readonly kind: DatabaseKind;
   private readonly prefix: string;
   private others: readonly string[] = [];
+  private logins: readonly string[] = [];
   /** Those of the others that every login may change, as MariaDB's `test`. */
   private open: readonly string[] = [];
 
@@ -39,6 +40,7 @@ export class Tenancy {
     await admin.rows(engine.claim(prefix));
     this.others = await namesBy(admin, engine.databases);
     await this.removeLeftovers(admin);
+    this.logins = await namesBy(admin, engine.loginsInUse).catch(() => [account.user]);
     /** With every class of character that a server's policy may ask for. */
     const login = { ...account, user: prefix, password: `${randomBytes(16).toString('hex')}-Zz9` };
     const trial = `${prefix}_0`;
@@ -77,7 +79,9 @@ export class Tenancy {
     let [isOwn, latest] = [false, ''];
     const refuse = (reached: string) => {
       const why = `a statement was refused, since it reaches ${reached}`;
-      refused(`${why}: leave that out, or name the copy, which is {database.name}`);
+      refused(
+        `${why}: leave that out, or name ${reached.startsWith('the login') ? 'a login for tests alone' : 'the copy, which is {database.name}'}`,
+      );
       return why;
     };
     return {
@@ -88,7 +92,7 @@ export class Tenancy {
       refusalOf: (text) => {
         latest = text;
         if (isOwn && !this.open.some((name) => text.includes(name))) return undefined;
-        const reached = trespassIn(text, this.kind, database, isOwn ? this.open : this.others);
+        const reached = trespassIn(text, this.kind, database, isOwn ? this.open : this.others, this.logins);
         return reached && refuse(reached);
       },
       failed: (code, message) => {
@@ -96,9 +100,10 @@ export class Tenancy {
         /** The server knows the name also if the statement has computed it. */
         const [, named = database] =
           /(?:database ['"]?|(?:table|routine) [`'](?=[^.]+\.))([^'"`.]+)/.exec(message) ?? [];
-        const shown = trespassIn(latest, this.kind, database, this.others);
-        if (shown === undefined && named !== database) this.hiddenName = named;
-        if (shown !== undefined || named !== database) return void refuse(shown ?? `the database ${named}`);
+        const shown = trespassIn(latest, this.kind, database, this.others, this.logins);
+        const isBeyond = named !== database && !(CATALOG.test(named) && message.startsWith('SELECT'));
+        if (shown === undefined && isBeyond) this.hiddenName = named;
+        if (shown !== undefined || isBeyond) return void refuse(shown ?? `the database ${named}`);
         if (!this.lacksRights) this.weaken(`rights on the copy were not enough (${message})`);
         this.lacksRights = true;
       },

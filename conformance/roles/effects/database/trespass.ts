@@ -7,7 +7,10 @@ const DYNAMIC = /\b(execute|prepare)\b|(^|;) ?(do|set ?@\w+|create (or replace )
 const IF = '(?: if(?: not)? exists)?';
 /** The first group is the name of a database. */
 const NAMES: Readonly<Record<DatabaseKind, RegExp>> = {
-  postgres: new RegExp(`\\b(?:create|alter|drop|on|in) database${IF} (?![=.])((?:[^\\s;,]+ ?, ?)*[^\\s;]*)`, 'g'),
+  postgres: new RegExp(
+    `\\b(?:create|alter|drop|(?:comment|(?:grant|revoke) [a-z ,]{1,80}) on|alter (?:role|user) \\S+ in) database${IF} (?![=.])((?:[^\\s;,]+ ?, ?)*[^\\s;]*)`,
+    'g',
+  ),
   mysql: new RegExp(
     `(?:\\b(?:create|replace|alter|drop) (?:database|schema)${IF}|(?:^|;) ?use) (?!(?:default|character|charset|collate|comment)[ =])([^\\s;]*)`,
     'g',
@@ -19,6 +22,11 @@ const SERVER_WIDE: Readonly<Record<DatabaseKind, RegExp>> = {
     /\b(alter system|database \S+ rename|(drop|reassign) owned|dblink\w*(?= ?\()|create (server|subscription)|copy(?=[^;]{0,999} (to|from) program\b)|(update|delete from|into) (pg_catalog\.)?pg_(database|authid|db_role_setting)|pg_terminate_backend(?=[^;]*datname ?(?![^;]*current_database)))\b/,
   mysql: /\bset (global|persist) \w+|@@global\.\w+(?= ?:?=)|(?<=(^|;) ?)shutdown\b/,
 };
+/** The rest of such a statement names a login that loses its password, settings or rights in every database. */
+const CHANGES_LOGIN =
+  /\b(?:(?:alter|drop|rename|replace) (?:user|role) (?!\S+ in database)|set password for |revoke (?:(?! on (?!\*\.\*))[^;]){1,200} from |grant [^;]{1,200} to (?=[^;]*identified))(?:if exists )?([^;]*)/g;
+/** The server's own databases, which drivers and tools for migrations read. */
+export const CATALOG = /^(mysql|sys|(information|performance)_schema)$/;
 const TABLE_FOLLOWS = /\b(into|from|\w*join|(?<!key )update|insert|ignore|delayed|\w+_priority|using|for)[ (]*$/;
 const IN_LIST_OF_TABLES = /\b((?<!key )update|from|delete)\b((?!\b(set|where|select|by)\b).)*,[ (]*$/;
 
@@ -40,7 +48,7 @@ function wordsOf(text: string, kind: DatabaseKind, withStrings: boolean): string
 /** `shop.id` is a column if the statement has a table `shop`, and if no table can stand there. */
 function isQualifiedBy(database: string, statement: string): boolean {
   if (!statement.includes(`${database}.`)) return false;
-  if (/^(mysql|sys|\w+_schema)$/.test(database) && /^ ?(select|show)\b/.test(statement)) return false;
+  if (CATALOG.test(database) && /^ ?(select|show)\b/.test(statement)) return false;
   const name = database.replace(/[^\w]/g, '\\$&');
   const table = new RegExp(
     `^ ?(?=select|insert|update|delete|with).*\\b(from|join|update|into|as) (\\w+ )?${name}( |$)`,
@@ -52,15 +60,21 @@ function isQualifiedBy(database: string, statement: string): boolean {
   });
 }
 
-/** What the statement reaches, in a few words; undefined if it stays in `own`. `others`: the databases of the server. */
+/** What the statement reaches, in a few words; undefined if it stays in `own`. `others`: the databases of the server, and `logins`: their users. */
 export function trespassIn(
   text: string,
   kind: DatabaseKind,
   own: string,
   others: readonly string[],
+  logins: readonly string[] = [],
 ): string | undefined {
   const code = wordsOf(text, kind, false);
   const words = DYNAMIC.test(code) ? wordsOf(text, kind, true) : code;
+  /** MySQL has the name of a login as a string. */
+  const changes = words.search(CHANGES_LOGIN) < 0 ? [] : [...wordsOf(text, kind, true).matchAll(CHANGES_LOGIN)];
+  const changed = changes.flatMap(([, rest = '']) => rest.match(/(?<=^|, ?)[\w.-]+/g) ?? []);
+  const login = [...logins, 'current_user'].find((name) => changed.includes(name.toLowerCase()));
+  if (login !== undefined) return `the login ${login}, which other databases use`;
   const isOwn = (name: string) => name === own || (/^(%[is]|\|\|)$/.test(name) && words.includes('current_database'));
   const other =
     [...words.matchAll(NAMES[kind])].map(([, name = '']) => name).find((name) => !isOwn(name)) ??

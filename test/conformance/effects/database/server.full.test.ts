@@ -90,6 +90,22 @@ describe.each(KINDS)('on %s', (kind) => {
       expect(ending, text).toEqual([0, 'by login']);
     });
 
+  if (kind === 'mysql')
+    it('a program may read the catalog', async () => {
+      const run = `${send(`select 1 from mysql.time_zone; ${credit}`)} || exit 75`;
+      const { ending, text } = await harmless('', users.url(), { run });
+      expect(ending, text).toEqual([0, 'by text']);
+    });
+
+  it('a setup may make its own login again, but not change one that another database uses', async () => {
+    users.run('create user tester; create user app; grant select on credits to app', 'shop');
+    const rename = kind === 'mysql' ? 'rename user app to gone;' : 'alter user app rename to gone;';
+    const { ending, text } = await harmless(`drop user tester; create user tester; ${rename}`);
+    expect(ending, text).toEqual([0, 'by text']);
+    expect(text.match(/reaches the login \w+/g)).toEqual(['reaches the login app']);
+    users.run('revoke select on credits from app', 'shop');
+  });
+
   it('a user who can make no login gets the weaker guard', async () => {
     users.run(clerk(users.password), 'shop');
     const { ending, text } = await harmless(harms, users.url('shop', 'clerk'));

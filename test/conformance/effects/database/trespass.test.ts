@@ -18,6 +18,9 @@ const REFUSED = {
     "set @s = 'delete from shop.credits'",
     "set @s = concat('drop database ', @name)",
     'delete from mysql.user',
+    "drop user if exists tester, 'app'@'%'",
+    "grant all on copy.* to 'app'@'%' identified by 'x'",
+    'revoke all on *.* from app',
     'set global read_only = 1',
   ],
   postgres: [
@@ -28,6 +31,9 @@ const REFUSED = {
     "select dblink_exec('dbname=shop', 'truncate credits')",
     "select pg_terminate_backend(pid) from pg_stat_activity where datname = 'shop'",
     'drop owned by boss',
+    "alter role app password 'test'",
+    'alter role tester in database shop set a.b = 1',
+    'revoke staff from app',
     "copy a to program 'dropdb shop'",
     'alter system set fsync = off',
   ],
@@ -45,6 +51,10 @@ const PASSED = {
   postgres: [
     'create table shop.credits ()',
     'drop schema shop',
+    "do $$ begin raise 'not found in database for %', 1; raise 'error on database write'; end $$",
+    "alter role tester password 'app'",
+    'alter role app in database copy set a.b = 1',
+    'revoke all on credits from app',
     'alter database copy set a.b = 1',
     "do $$ begin execute format('alter database %I set a.b = 1', current_database()); end $$",
     'select * from program',
@@ -52,6 +62,6 @@ const PASSED = {
 };
 
 it.each(['mysql', 'postgres'] as const)('in %s it refuses what reaches beyond the copy, and only that', (kind) => {
-  const isRefused = (sql: string) => trespassIn(sql, kind, 'copy', ['shop', 'mysql']) !== undefined;
+  const isRefused = (sql: string) => trespassIn(sql, kind, 'copy', ['shop', 'mysql'], ['app']) !== undefined;
   expect([...REFUSED[kind], ...PASSED[kind]].filter(isRefused)).toEqual(REFUSED[kind]);
 });
