@@ -13,6 +13,9 @@ const HERE_DOCUMENT = /^<<(-?)[ \t]*((?:'[^']*'|"[^"]*"|\\.|[^\s;&|<>()`\0])+)/;
 const TOKEN = /^(\\?\0\d+\0|\\.|\$\(\(|\$\(|<<<|.)/s;
 const END = 'FINALITY_END';
 const CLOSERS: Readonly<Record<string, string>> = { '$((': '))', '$(': ')', '(': ')', '`': '`', '"': '"', "'": "'" };
+/** A word that a second shell reads as its script: after `sh -c` or `su -c`, and a quoted one after `eval` or `ssh`. */
+const SCRIPT =
+  /(?<![\w.-])(?:(?:(?:ba|da|[akz])?sh(?: +-[\w-]+(?: pipefail)?)*|su(?: +[\w-]+)*) +-[a-z]*c[a-z]*\s+|(?:eval|ssh(?: +[^\s;&|'"]+)+)(?<! -[a-zA-Z]) +(?=['"]))((?:'[^']*'|"(?:\\.|[^"\\])*"|\\.|[^\s;&|<>()`'"\\])+)/gs;
 
 /** The first group of `placeholder` is its name. One that `values` does not know stays as it is. */
 export function filledCommand(command: string, placeholder: RegExp, values: (name: string) => unknown): string {
@@ -24,10 +27,41 @@ export function filledCommand(command: string, placeholder: RegExp, values: (nam
       throw new CouldNotRun('target', `${whole} has a NUL character, which no command can be given`);
     return `\0${texts.push(String(value)) - 1}\0`;
   });
+  quoteForSecondShells(marked, texts);
   if (texts.every((text) => shellWord(text) === text && !TOUCHY.test(marked)))
     return marked.replace(MARK, (_, turn: string) => texts[Number(turn)] ?? '');
-  return texts.map((text, turn) => `${VALUE}${turn}=${shellWord(text)}; `).join('') + withVariables(marked, texts, []);
+  return (
+    texts.map((text, turn) => `${VALUE}${turn}=${shellWord(text)}; `).join('') +
+    withValues(marked, (turn, inside) => reference(turn, texts[turn] ?? '', inside), [])
+  );
 }
+
+/** No variable reaches a shell in a container or on another machine, so the text itself is quoted for its place in the script. */
+function quoteForSecondShells(marked: string, texts: string[]): void {
+  for (const [, word = ''] of marked.matchAll(SCRIPT)) {
+    const script = word.replace(
+      /\\(.)|'([^']*)'|"((?:\\.|[^"\\])*)"/gs,
+      (_, escaped, single, double) => escaped ?? single ?? double.replace(/\\(["\\$`])|\$\([^)]*\)|`[^`]*`/g, '$1'),
+    );
+    /** A value that is the whole script is meant as one. */
+    if (/^\0\d+\0$/.test(script)) continue;
+    quoteForSecondShells(script, texts);
+    const quote: Writer = (turn, inside = '') => {
+      const [text = '', mark] = [texts[turn], /['"]/.test(inside) ? inside : ''];
+      if (shellWord(text) === text) return '';
+      if (/<<|`|\$\(\(|[\\$]\0|\$\{[^}]*\0/.test(script))
+        throw new CouldNotRun(
+          'target',
+          `a value cannot stay text in the script of a second shell: give it apart, as in sh -c 'echo "$1"' sh {name}`,
+        );
+      texts[turn] = mark + shellWord(text) + mark;
+      return '';
+    };
+    withValues(script, quote, []);
+  }
+}
+
+type Writer = (turn: number, inside: string | undefined) => string;
 
 /** `inside`: what closes the innermost construct. `${x+"$x"}` is one word both inside double quotes and outside. */
 function reference(turn: number, text: string, inside: string | undefined): string {
@@ -39,7 +73,7 @@ function reference(turn: number, text: string, inside: string | undefined): stri
 }
 
 /** `open`: what closes each construct that is open. */
-function withVariables(marked: string, texts: readonly string[], open: string[]): string {
+function withValues(marked: string, write: Writer, open: string[]): string {
   const documents: { readonly end: RegExp; readonly isQuoted: boolean }[] = [];
   let [done, rest, isNewWord] = ['', marked, true];
   const pass = (read: string, written = read) => {
@@ -52,7 +86,7 @@ function withVariables(marked: string, texts: readonly string[], open: string[])
     const [document, dash, word = ''] = (isCode && HERE_DOCUMENT.exec(rest)) || [];
     if (token.includes('\0')) {
       const turn = Number(token.replace(/\D/g, ''));
-      pass(token, (token[0] === '\\' && !isCode ? '\\\\' : '') + reference(turn, texts[turn] ?? '', inside));
+      pass(token, (token[0] === '\\' && !isCode ? '\\\\' : '') + write(turn, inside));
     } else if (document !== undefined) {
       const name = word.replace(/['"\\]/g, '').replace(/\W/g, '\\$&');
       documents.push({ end: new RegExp(`(?<=^|\n)${dash && '\t*'}${name}(?=\n|$)|$`), isQuoted: /['"\\]/.test(word) });
@@ -63,7 +97,7 @@ function withVariables(marked: string, texts: readonly string[], open: string[])
       const body = rest.slice(0, index + 1);
       /** A quoted document expands nothing, so it becomes one that is not quoted, with its own text escaped. */
       const expanding = isQuoted ? body.replace(/[\\$`]/g, '\\$&') : body;
-      pass(body + last, withVariables(expanding, texts, [END]) + (last && END));
+      pass(body + last, withValues(expanding, write, [END]) + (last && END));
       documents.shift();
     } else if (isCode && token === '#' && isNewWord) pass(rest.split(inside === '`' ? /[\n`]/ : '\n', 1)[0] ?? '', '');
     else if (isCode && isNewWord && /^case\s/.test(rest)) {

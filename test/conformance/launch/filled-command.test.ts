@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterAll, describe, expect, it } from 'vitest';
 import { filledCommand } from '../../../io/launch/filled-command.ts';
-import { asOneProcess } from '../../../io/launch/shell.ts';
+import { asOneProcess, shellWord } from '../../../io/launch/shell.ts';
 import { PLACEHOLDER } from '../../../io/values.ts';
 import { byLevel } from '../../level.ts';
 
@@ -81,6 +81,22 @@ describe.each(['/bin/sh', 'bash'])('in %s', (shell) => {
     fc.assert(law, { seed: 1, numRuns: byLevel({ run: 60, full: 1_000 }) });
   }, 300_000);
 
+  it('a value stays text in the script of a second shell', () => {
+    const inner = `printf '[%s]' {v} 'a {v}' "it's {v}" "$(printf %s. {v})"`;
+    const inDouble = (text: string) => `"${text.replace(/["\\$]/g, '\\$&')}"`;
+    const command = [
+      `sh -c ${inDouble(inner)}`,
+      `env -i /bin/bash --norc -eo pipefail -c ${shellWord(inner)}`,
+      `eval ${inDouble(`sh -ec ${shellWord(inner)}`)}`,
+      `sh -c 'printf %s "$1"' sh {v}`,
+    ].join('\n');
+    const plain = printed(command.replaceAll('{v}', 'WORD'));
+    const law = fc.property(values, (value) => {
+      expect(printed(filled(command, value))).toBe(plain.replaceAll('WORD', () => value));
+    });
+    fc.assert(law, { seed: 1, numRuns: byLevel({ run: 30, full: 500 }) });
+  }, 300_000);
+
   it('a plain word does not join the syntax beside it', () => {
     expect(printed(filled('x=a; echo $x{v} $(({v} + 1)) {v}>&1', '2'))).toBe('a2 3 2\n');
   });
@@ -93,5 +109,6 @@ describe.each(['/bin/sh', 'bash'])('in %s', (shell) => {
 
 it('refuses what cannot be text', () => {
   expect(() => filled('echo {v}', 'a\0')).toThrow('{v} has a NUL');
+  expect(() => filled("sh -c 'echo `echo {v}`'", 'a b')).toThrow('give it apart');
   expect(() => filled('echo $(({v}))', 'a[$(touch marker)]')).toThrow('no whole number');
 });
