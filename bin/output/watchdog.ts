@@ -77,7 +77,12 @@ export function watchSignals(): void {
   process.on('newListener', (event: string | symbol) => {
     if (isWatching || !isSignal(event)) return;
     isWatching = true;
-    startThread();
+    try {
+      startThread();
+    } catch {
+      /** Node.js may forbid a thread, or its options. */
+      return;
+    }
     /** The thread keeps every signal from ending the process, also one that nobody else listens to any more. */
     for (const name of SIGNALS)
       process.prependListener(name, () => process.listenerCount(name) === 1 && process.exit(EXIT.interrupted));

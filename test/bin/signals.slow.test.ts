@@ -1,5 +1,5 @@
 /** A command ends on SIGTERM, whatever the code of its user does. In each of these that code never returns. */
-import { spawn } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -10,8 +10,8 @@ import { folder } from './folder.ts';
 const { path, written, remove } = folder();
 afterAll(remove);
 
-/** It goes on signalling, because a command needs a moment before it can be interrupted. */
-const HANG = `const hang = () => { for (;;) { process.kill(process.pid, 'SIGTERM'); for (const until = Date.now() + 500; Date.now() < until; ); } };`;
+/** Until the command listens, a signal ends it anyway. After that it needs a moment, so this goes on signalling. */
+const HANG = `const hang = () => { if (process.listenerCount('SIGTERM') === 0) return false; for (;;) { process.kill(process.pid, 'SIGTERM'); for (const until = Date.now() + 500; Date.now() < until; ); } };`;
 
 const counter = (guard: string, holds: string): string => `
 import { always, defineSystem } from 'composite-finality';
@@ -43,4 +43,22 @@ test.concurrent.for([
   expect(said.join('')).toMatch(/interrupted: .* no result\n$/);
   expect(code).toBe(130);
   expect(readdirSync(TMPDIR).filter((name) => name.startsWith('finality-'))).toEqual([]);
+});
+
+test.for([
+  ['refuses the options of the thread', "['--no-such-option']"],
+  ['hides its inner binding', '[]'],
+])('a command works if Node.js %s', ([, execArgv], { expect }) => {
+  const preload = `const threads = require('node:worker_threads');
+    threads.Worker = class extends threads.Worker {
+      constructor(code, options) { super(code, options?.workerData?.signals ? { ...options, execArgv: ${execArgv} } : options); }
+    };`;
+  const args = [
+    '-r',
+    written('threads.cjs', preload),
+    ...COMMAND,
+    'verify',
+    written('right.ts', counter('n < 3', 'true')),
+  ];
+  expect(spawnSync(process.execPath, args, { cwd: path }).status).toBe(0);
 });
