@@ -7,6 +7,8 @@ export const PASSWORD = /pass(w|phrase|code|\d*$)|pwd|(^|[_-])pw\d*$/i;
 /** Who logs in, how, and where to go next. */
 const HARMLESS_FIELD =
   /^(user|login|identifier|(user|first|last|full|display)?.?name|e.?mail(.?address)?|(grant.?|response.?)?type|scope|role|remember.*|locale|lang(uage)?|next|(redirect|return).?(to|ur[il])?|submit|commit|action|method|jsonrpc)$/i;
+/** The later steps of a login. */
+const PROVES = /(^|[/_-])(o?auth2?|[2m]fa|t?otp|two.?factor|sso)([/_-]|$)/i;
 const SHOPS = new RegExp(`${MAKES.source}|cart|basket|order|item`, 'i');
 
 export const isHarmless = (field: string, text: string): boolean =>
@@ -26,8 +28,17 @@ export function credentialsIn(exchanges: readonly Exchange[]): readonly string[]
   return [...new Set(values.flatMap((each) => [each, decoded(each)]))].filter(({ length }) => length >= 6);
 }
 
-/** By its name, by a password, or by what it gets: a new cookie, or a token that is then sent. A first purchase may get those too. */
-export function isLogin(exchange: Exchange, word: string, isWrite: boolean, tokens: readonly string[]): boolean {
+/**
+ * By its name, by a password, or by what it gets: a new cookie, or a token that is then sent. A first purchase may get those too.
+ * A cookie that is renewed counts only at the first write, since some servers renew it at each.
+ */
+export function isLogin(
+  exchange: Exchange,
+  word: string,
+  isWrite: boolean,
+  tokens: readonly string[],
+  isFirstWrite: boolean,
+): boolean {
   const { request, answer, hasEffect } = exchange;
   const [path = '', search] = request.url.split('?');
   if (hasEffect === true || (SHOPS.test(word) && !LOGS_IN.test(word)) || /checkout.sessions?$/i.test(path))
@@ -39,10 +50,12 @@ export function isLogin(exchange: Exchange, word: string, isWrite: boolean, toke
   )
     return true;
   const sent = JSON.stringify(request.headers);
-  const getsCookie = cookiesSetBy(exchange).some((pair) => !sent.includes(pair.replace(/=.*/, '=')));
+  const getsCookie = cookiesSetBy(exchange).some(
+    (pair) => !sent.includes(isFirstWrite ? pair : pair.replace(/=.*/, '=')),
+  );
   return (
     isWrite &&
     !SHOPS.test(path) &&
-    (getsCookie || tokens.some((each) => answer.text.includes(each) && !sent.includes(each)))
+    (getsCookie || PROVES.test(path) || tokens.some((each) => answer.text.includes(each) && !sent.includes(each)))
   );
 }

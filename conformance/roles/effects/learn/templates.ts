@@ -154,7 +154,7 @@ class Generalizer {
     const hasErrors = field !== undefined && pointedAt(answer.json, '/errors/0') !== undefined;
     if ((answer.status ?? 500) >= 400 || answer.status === 307 || answer.status === 308 || hasErrors)
       return isWrite ? word : undefined;
-    const logsIn = isLogin(exchange, word, writes, this.credentials);
+    const logsIn = isLogin(exchange, word, writes, this.credentials, !this.all.some((each) => each.isWrite));
     const hasPassword = /passw|pwd|\bpw\b/i.test(request.body.toString());
     this.now = { word, isLogin: logsIn, hasPassword, uses: new Set(), flaws: [], hasKey: false };
     const encoded = (value: unknown) =>

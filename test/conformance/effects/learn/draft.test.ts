@@ -316,10 +316,15 @@ describe('secrets by origin', () => {
 
   it.each<[string, Parts]>([
     ['a new cookie', { got: { 'Set-Cookie': 'sid=Canary-cookie; Path=/' } }],
+    ['its cookie renewed', { headers: { Cookie: 'sid=Canary-old' }, got: { 'Set-Cookie': 'sid=Canary-new' } }],
     ['a token that is then sent', { answer: { ausweis: 'Canary-token' } }],
   ])('a request of any name is a login if it gets %s', async (_, parts) => {
     const draft = await draftOf(entry('POST /anmelden', { body: 'kennwort=Canary', ...parts }), pay);
     expect(JSON.stringify(draft)).toContain('{env.CLIENT_KENNWORT}');
+  });
+
+  it.each(['/2fa/verify', '/auth/factors/challenge'])('%s is a step of a login', async (path) => {
+    await draftOf(entry(`POST ${path}`, { body: { code: 'Canary' } }), pay);
   });
 
   it('a first item in the cart is no login', async () => {
