@@ -7,15 +7,19 @@ const isMore = (was: Value, is: Value): boolean => Number(is ?? 0) >= Number(was
 const isLess = (was: Value, is: Value): boolean => isMore(is, was);
 
 const STRONGER: readonly (readonly [paths: RegExp, isStronger: (was: Value, is: Value) => boolean])[] = [
-  [pathsLike('roles.*.count', 'faults', 'network.(loses|repeats|reorders|extraCapacity)', 'losesMessages'), isMore],
+  [pathsLike('faults', 'network.(loses|repeats|reorders|extraCapacity)', 'losesMessages'), isMore],
   [pathsLike('network.timely', 'effects.*.optional'), isLess],
   [pathsLike('(effects|actions).*.idempotent'), (was, is) => was === false || is === true],
   [pathsLike('effects.*.harmlessHold'), (was, is) => was === true || is === false],
   [pathsLike('within'), (_, is) => is === undefined],
 ];
 
-/** A whole new one of these only adds a check or a fault. A new action or role may also hide what another one does. */
-const MAY_BE_ADDED = pathsLike('(always|books|properties|mishaps).*', 'services.*.has.*', 'roles.*.(faults|input).*');
+/** A whole new one of these only adds a check or a fault. A new action, role or party may also hide what another one does. */
+const MAY_BE_ADDED = pathsLike(
+  '(always|books|invariants|properties|mishaps).*',
+  'services.*.has.*',
+  'roles.*.faults.*',
+);
 
 /** One phrase for each difference that may make the test weaker. */
 export function changesOf(asked: TestForm, done: TestForm): readonly string[] {

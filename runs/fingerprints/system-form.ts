@@ -1,7 +1,9 @@
 /** The normal form of the test in a system, a protocol or a draft: all but the design, which is what is tested. */
 
 import type { Draft } from '../../model/composite/draft.ts';
+import type { FamilyDraft } from '../../model/family/family.ts';
 import type { ClosedProtocol } from '../../model/protocol/closed-protocol.ts';
+import type { SagaPlan } from '../../model/saga/plan.ts';
 import type { RoleDefinition, SystemDefinition } from '../../model/system/definition.ts';
 import { usualCapacity } from '../../model/system/model.ts';
 import { idsOf } from '../../model/system/roles.ts';
@@ -9,15 +11,13 @@ import { SCENARIO_LIMITS } from '../../properties/results/effort.ts';
 import { pathsLike, type TestForm } from '../../properties/results/test-form.ts';
 import { OpenSystem } from '../../sims/open/system.ts';
 import type { ReadPlan } from '../../sims/run/plan.ts';
-import { OpenCompositeSystem } from '../../sims/systems/composite/open/system.ts';
-import { CompositeSystem } from '../../sims/systems/composite/system.ts';
 import { ProtocolSystem } from '../../sims/systems/protocol/system.ts';
 import { isDocumentName } from '../files.ts';
 import { meaningOf } from './closure.ts';
 import { formOf, shortDigest } from './test-form.ts';
 
-/** The design, names, and a symmetry that the engine tests. The number of participants is a fact of the run. */
-const LEFT_OUT = pathsLike('(name|names|charts|pieces|participants)', 'roles.*.(machine|durable|symmetric)');
+/** The design, names, and a symmetry that the engine tests. */
+const LEFT_OUT = pathsLike('(name|names|charts|pieces)', 'roles.*.(machine|durable|symmetric)');
 
 const digestOf = (value: unknown): string => shortDigest(meaningOf(value));
 
@@ -37,6 +37,7 @@ function ofRole(name: string, role: RoleDefinition): object {
   return {
     ...role,
     count,
+    invokes: named(Object.entries(role.invokes ?? {}), (entry) => entry),
     input: named(idsOf(name, role), (id, index) => [`${index + 1}`, input?.(index, id)]),
     invokes: named(Object.entries(role.invokes ?? {}), (entry) => entry),
     spontaneous: named(spontaneous, byType),
@@ -66,24 +67,33 @@ function formOfProtocol(protocol: ClosedProtocol): TestForm {
   return formOf({ ...protocol, events, mishaps, properties }, LEFT_OUT);
 }
 
-/** Undefined if its name says all. The judges read its switches, and its claims are the checks of the run. */
-export function formOfDraft({ written, open }: Draft): TestForm | undefined {
-  if (written === undefined) return undefined;
+/**
+ * The document is the test of a draft of one's own, whose switches the judges read. Under a draft whose name says all, the document is
+ * what is tested, and only its invariants count.
+ */
+export function formOfDraft(draft: Draft | FamilyDraft, document?: unknown): TestForm | undefined {
+  const { invariants: all, ...rest }: Partial<SagaPlan> = Object(document);
+  const invariants =
+    all &&
+    formOf({
+      invariants: named(all, (each) => [[...each.stands, 'without', ...each.without].join(' ').slice(0, 128), each]),
+    });
+  const { written } = draft;
+  if (written === undefined) return invariants;
+  const open = 'open' in draft ? draft.open : {};
   const own = formOfDefinition({ roles: {}, properties: {}, ...open } as SystemDefinition, true);
-  return { ...formOf({ 'extends or switches': written.from }), ...own };
+  return { ...formOf({ 'extends or switches': written.from, document: rest }), ...invariants, ...own };
 }
 
-export function formOfSystem(system: object): TestForm | undefined {
+export function formOfSystem(system: object, document?: unknown): TestForm | undefined {
   if (system instanceof ProtocolSystem) return formOfProtocol(system.sent.protocol);
   if (system instanceof OpenSystem) return system.definition && formOfDefinition(system.definition);
-  return system instanceof CompositeSystem || system instanceof OpenCompositeSystem
-    ? formOfDraft(system.draft)
-    : undefined;
+  return 'draft' in system ? formOfDraft(system.draft as Draft | FamilyDraft, document) : undefined;
 }
 
 /** Of a scenario file, all but the faults and limits that the effort of a campaign bounds. */
 export function formOfCampaign({ system, plan }: ReadPlan, faults = ''): TestForm | undefined {
-  if (!isDocumentName(faults)) return formOfSystem(system);
+  if (!isDocumentName(faults)) return formOfSystem(system, plan.act);
   const bounded = pathsLike(`scenario.(faults|${SCENARIO_LIMITS.join('|')})`);
-  return { ...formOfSystem(system), ...formOf({ scenario: plan.scenarios }, bounded) };
+  return { ...formOfSystem(system, plan.act), ...formOf({ scenario: plan.scenarios }, bounded) };
 }

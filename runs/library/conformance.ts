@@ -9,6 +9,7 @@ import { type NamedSchedule, savedSchedules } from '../../conformance/search/sav
 import type { ConformanceResult } from '../../properties/results/result.ts';
 import { FAILURES } from '../files.ts';
 import { hasNoProgram, NO_PROGRAM } from '../fingerprints/absent-program.ts';
+import { formOfScripts } from '../fingerprints/script-form.ts';
 import { formOfFile } from '../fingerprints/test-form.ts';
 import { usageError } from '../input-error.ts';
 import { workflowDocumentFrom } from '../inputs/workflow-file.ts';
@@ -52,7 +53,12 @@ export async function runConformance(
   let opened: OpenRun | undefined;
   const open = (target?: Target): OpenRun => {
     const written = target?.written ?? (workflow && { workflow });
-    const test = written && formOfFile(role.name, written);
+    const ofFile = written && {
+      ...formOfFile(role.name, written),
+      ...formOfScripts(written, role.file?.of(name)?.path),
+    };
+    const { probe, startCmd: run = name } = options;
+    const test = probe === undefined ? ofFile : { ...ofFile, ...formOfScripts({ probe, run }) };
     opened ??= openTest({ ...header(target?.effort), test }, options, `${shown} is still the same ${role.name}`);
     return opened;
   };

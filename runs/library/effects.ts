@@ -12,6 +12,7 @@ import { bySchema } from '../../model/files/document.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
 import { EXIT } from '../exit.ts';
 import { asked, digestOfAll, filesOfOptions } from '../fingerprints/asked-files.ts';
+import { formOfScripts } from '../fingerprints/script-form.ts';
 import { filesOfFile, nameOfFile } from '../fingerprints/target-files.ts';
 import { formOfFile } from '../fingerprints/test-form.ts';
 import { InputError, orThrow, usageError } from '../input-error.ts';
@@ -81,7 +82,7 @@ export async function testEffects(file: string | URL, options: EffectsOptions = 
   /** As it is written: what a client has sent may differ from run to run. */
   const { written = {} } = spec.client === undefined ? spec : fileFrom(path, EFFECTS.file);
   const run = openTest(
-    { ...header, test: formOfFile(EFFECTS.name, written) },
+    { ...header, test: { ...formOfFile(EFFECTS.name, written), ...formOfScripts(written, path) } },
     options,
     'the program is still the same',
   );

@@ -181,7 +181,7 @@ function compositeSearch(options: Settings, { mostStates, mostBytes }: Limits): 
     mostBytes,
   };
   const plan = { draft: draft.name, act, bounds, settings };
-  const test = formOfDraft(draft);
+  const test = formOfDraft(draft, act);
   if (draft.open === undefined) return { plan, test, slices: verifying(draft, act, bounds, settings) };
   if (bounds.composites === 2 || options.without !== undefined)
     throw usageError('a draft with roles or properties of its own takes neither --composites 2 nor --without');
@@ -195,7 +195,7 @@ function taskSearch({ file, draft: name, inline, liveness, closure }: Settings, 
   const delegation = delegationFrom(file, inline.document);
   const { draft } = delegationSystemFrom(name, [delegation], inline.definition);
   const slices = verifyingDelegation(draft, delegation, DELEGATION_BOUNDS, settings);
-  return { plan: { draft: draft.name, delegation, settings }, slices };
+  return { plan: { draft: draft.name, delegation, settings }, test: formOfDraft(draft, delegation), slices };
 }
 
 function sagaSearch(options: Settings, limits: Limits): Search {
@@ -203,7 +203,11 @@ function sagaSearch(options: Settings, limits: Limits): Search {
   const bounds = sagaBoundsOf(options.allow);
   const plan = sagaUnder(options.file, options);
   const { draft } = sagaSystemFrom(options.draft, [plan], options.inline.definition);
-  return { plan: { draft: draft.name, plan, bounds, settings }, slices: verifyingSaga(draft, plan, bounds, settings) };
+  return {
+    plan: { draft: draft.name, plan, bounds, settings },
+    test: formOfDraft(draft, plan),
+    slices: verifyingSaga(draft, plan, bounds, settings),
+  };
 }
 
 function openSearch(system: OpenSystem, { symmetry, closure }: Settings, limits: Limits): Search {

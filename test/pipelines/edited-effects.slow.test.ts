@@ -40,6 +40,31 @@ test('a till that has lost its key gets a no, whatever its file then excuses', a
   }
 });
 
+test('the script that reads the books is a part of the test, and the program is not', async () => {
+  const effects = { pay: { list: { run: 'sh books.sh {dir}/{order}' } } };
+  const file = { format: 'composite-finality/effects', version: 2, run: 'sh pay.sh {dir}/{order}', effects };
+  written('pay.effects.json', JSON.stringify(file));
+  const run = (pay: string, books: string) => {
+    written('pay.sh', pay);
+    written('books.sh', `cat "$1" | ${books}`);
+    return tested('pay.effects.json', { sources: [join(path, 'pay.sh')] });
+  };
+  const right = await run('echo paid > "$1"', 'wc -l');
+  expect(gate(right, await run('echo done > "$1"', 'wc -l'))).not.toContain('weaker');
+  expect(gate(right, await run('echo paid >> "$1"', 'uniq | wc -l'))).toContain(
+    "effects.pay.list.run's script has changed",
+  );
+});
+
+test('the script of a probe is a part of the test', async () => {
+  const run = (text: string) =>
+    runConformance('sink', 'builtin:reference', {
+      probe: `sh ${written('probe.sh', text)}`,
+      signal: AbortSignal.abort(),
+    });
+  expect(gate(await run('cat'), await run('uniq'))).toContain("probe's script has changed");
+});
+
 fullTest('a wallet that has lost its lock gets a no if its file keeps the actions apart', async () => {
   const name = 'wallet.effects.yaml';
   const right = await tested(name);

@@ -62,7 +62,7 @@ describe.each([
 
   test.each([
     ['desk: 1', 'desk: 2'],
-    ['count: 2', 'count: 3, symmetric: true'],
+    ['count: 2', 'count: 2, symmetric: true'],
     ['repeats: true', "repeats: true, loses: true, order: 'none', capacity: 2"],
     ['sells:', 'more: always(() => true), sells:'],
     ['one buyer at most', 'no second buyer'],
@@ -70,6 +70,48 @@ describe.each([
     ['!context.sold', 'context.sold === false'],
   ])('gets a yes with "%s" as "%s"', async (from, to) => {
     expect(gate(right, await run(SEAT.replace(from, to)))).toMatch(/^yes/);
+  });
+});
+
+test('a later deadline of a property gets a no', async () => {
+  const timed = (ms: number) =>
+    verified(
+      SEAT.replace('always,', 'always, eventually,').replace(
+        'properties: {',
+        `time: { latency: 1 }, properties: { soon: eventually(() => true, { within: ${ms} }),`,
+      ),
+    );
+  expect(gate(await timed(5), await timed(9))).toContain('properties.soon has changed');
+});
+
+test('more parties get a no, since a wrong majority may be right for them', async () => {
+  expect(gate(await verified(SEAT), await verified(SEAT.replace('count: 2', 'count: 3')))).toMatch(/^no: .*count is 3/);
+});
+
+describe.each([
+  ['verify', (file: string, draft: string) => verify(file, { draft, maxStates: 200, closure: false })],
+  ['sim', (file: string, draft: string) => simulate(file, { draft, runs: 5 })],
+])('a document under %s', (_, run) => {
+  const WORKFLOW = 'workflows/order-payment-shipment.workflow.json';
+  test.each([
+    [
+      'an invariant',
+      WORKFLOW,
+      '',
+      /("without": \[\s*)"order"/,
+      '$1"order", "shipment"',
+      /weaker: invariants.payment without order is gone/,
+    ],
+    ['the design', WORKFLOW, '', '"stop"', '"go on"', /^(?!.*weaker)/],
+    ...fullRows([
+      ['the test of a saga draft', WORKFLOW, 'saga-drafts/deadline', '"stop"', '"go on"', /weaker: document/],
+      ['the test of a gate draft', 'a2a/hotel.task.json', 'gate-drafts/patience', 'true', 'false', /weaker: document/],
+    ] as const),
+  ] as const)('after an edit of %s', async (_what, name, own, from, to, answer) => {
+    const text = readFileSync(new URL(`../../examples/${name}`, import.meta.url), 'utf8');
+    const draft = own === '' ? 'reference' : written('draft.ts', exampleText(own));
+    const before = await run(written('document.json', text), draft);
+    expect(gate(before, await run(written('document.json', text.replace(from, to)), draft))).toMatch(answer);
   });
 });
 

@@ -5,7 +5,7 @@ import { injectionSchema } from '../../search/faults.ts';
 
 export const ROLE = 'effects';
 /** It rises with every change of what is tried or judged. */
-export const SUITE = '0.3';
+export const SUITE = '0.4';
 
 const text = z.string().max(4_096);
 
