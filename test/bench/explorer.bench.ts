@@ -2,13 +2,15 @@
  * `npm run bench:explore [-- --runs N] [--rows a,b]`: the explorer beside Spin on M1 with 5 children, in alternating runs, without
  * reductions (`plain`) and with each tool's default ones (`reduced`), and M1 with 8 children (`eight`). The open engine
  * beside Spin, without reductions: TwoPhase with 8 managers (`two-phase`) and Paxos Commit (`paxos`). `prove` has the commands
- * `prove --allow usual` and `prove` beside `verify`. Prints a line of JSON a row.
+ * `prove --allow usual` and `prove` beside `verify`; `ewd840` has `verify` beside that of `--release FOLDER`; `fischer` has five
+ * processes under `time`. Prints a line of JSON a row.
  * Each of our runs is a process of its own, so that nothing is warm; filling the tables is included, and of Spin only the
  * verifier's own run counts. Never run as a test.
  */
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
+import { fischer } from '../../examples/systems/fischer.ts';
 import { BOUNDLESS, LARGE_LEVEL } from '../../sims/explorer/explored.ts';
 import { Rows } from '../../sims/explorer/rows.ts';
 import { explore } from '../../sims/explorer/search.ts';
@@ -44,6 +46,7 @@ const ROWS: Readonly<Record<string, Row>> = {
   reduced: { search: tuned(5, true, true), spin: () => spinOn(5, true) },
   eight: { search: tuned(8, true, false) },
   'two-phase': open(twoPhaseTwin(8)),
+  fischer: { search: () => verified(fischer(5, 10, 21)).result },
   paxos: open(paxosTwin(4)),
 };
 
@@ -72,7 +75,12 @@ const median = (all: readonly number[]): number =>
   Number((all.toSorted((a, b) => a - b)[all.length >> 1] ?? Number.NaN).toPrecision(3));
 
 const { values } = parseArgs({
-  options: { one: { type: 'string' }, rows: { type: 'string' }, runs: { type: 'string', default: '5' } },
+  options: {
+    release: { type: 'string' },
+    one: { type: 'string' },
+    rows: { type: 'string' },
+    runs: { type: 'string', default: '5' },
+  },
 });
 const runs = Number(values.runs);
 if (!Number.isInteger(runs) || runs < 1) throw new Error(`--runs ${values.runs}: give a whole number from 1`);
@@ -100,9 +108,17 @@ function figuresOf(name: string): object {
   };
 }
 
+/** These run the built command. */
+const OF_COMMANDS: Readonly<Record<string, 'proofFigures' | 'ewdFigures'>> = {
+  prove: 'proofFigures',
+  ewd840: 'ewdFigures',
+};
+
 if (values.one !== undefined) process.stdout.write(JSON.stringify(measure(rowOf(values.one))));
 else
-  for (const name of values.rows?.split(',') ?? [...Object.keys(ROWS), 'prove'])
-    process.stdout.write(
-      `${JSON.stringify(name === 'prove' ? (await import('./proof-figures.ts')).proofFigures(runs, median) : figuresOf(name))}\n`,
-    );
+  for (const name of values.rows?.split(',') ?? Object.keys({ ...ROWS, ...OF_COMMANDS })) {
+    const own = OF_COMMANDS[name];
+    const figures =
+      own === undefined ? figuresOf(name) : (await import('./command-figures.ts'))[own](runs, median, values.release);
+    process.stdout.write(`${JSON.stringify(figures)}\n`);
+  }

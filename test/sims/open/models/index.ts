@@ -13,8 +13,8 @@ export const twoPhaseTwin = (managers: number): Twin => ({
   spin: () => spinOnFile(new URL('two-phase.pml', import.meta.url), managers),
 });
 
-/** Three or four acceptors. */
+/** A quorum of two among three acceptors, or of four among four: three among four has too many states for a benchmark. */
 export const paxosTwin = (acceptors: number): Twin => ({
-  definition: { ...paxosCommit((acceptors >> 1) + 1, acceptors), faults: {} },
+  definition: { ...paxosCommit(2 * acceptors - 4, acceptors), faults: {} },
   spin: () => spinOnFile(new URL('paxos-commit.pml', import.meta.url), acceptors),
 });

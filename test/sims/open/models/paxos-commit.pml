@@ -18,7 +18,7 @@ byte ballot[N], accepted[2 * N], joinedWith[2 * N];
 byte joined, accepted0[2], accepted1, heard0[2], heard1;
 byte second, proposal[2];
 
-#define QUORUM(bits) ((bits & 1) + ((bits >> 1) & 1) + ((bits >> 2) & 1) + ((bits >> 3) & 1) > N / 2)
+#define QUORUM(bits) ((bits & 1) + ((bits >> 1) & 1) + ((bits >> 2) & 1) + ((bits >> 3) & 1) >= 2 * N - 4)
 #define REPORTED(a, m) (((heard1 >> a) & 1) && joinedWith[2 * a + m] == YES)
 #define PROPOSED(m) (REPORTED(0, m) || REPORTED(1, m) || REPORTED(2, m) || REPORTED((N - 1), m) -> YES : NO)
 #define AGREE assert(manager[0] + manager[1] != COMMITTED + ABORTED)

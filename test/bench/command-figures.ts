@@ -1,13 +1,14 @@
-/** The row `prove` of `npm run bench:explore`: processor time and memory of whole commands, in alternating runs. */
+/** Rows of `npm run bench:explore`: processor time and memory of whole commands, in alternating runs. */
 import { spawnSync } from 'node:child_process';
+import { resolve } from 'node:path';
 import { folder } from '../bin/folder.ts';
 import { COMMAND } from '../command.ts';
 
 const TELLS_USAGE = `data:text/javascript,process.on('exit', () => console.error(JSON.stringify(process.resourceUsage())))`;
 
-function measured(line: string) {
+function measured(line: string, command: string = COMMAND[0]) {
   const { path, remove } = folder();
-  const { status, stderr } = spawnSync(process.execPath, ['--import', TELLS_USAGE, ...COMMAND, ...line.split(' ')], {
+  const { status, stderr } = spawnSync(process.execPath, ['--import', TELLS_USAGE, command, ...line.split(' ')], {
     cwd: path,
     encoding: 'utf8',
   });
@@ -29,4 +30,19 @@ export function proofFigures(runs: number, median: (all: readonly number[]) => n
     mebibytes: median(rounds.map((round) => round[which].mebibytes)),
   });
   return { row: 'prove', runs, verify: figures('verify'), usual: figures('usual'), default: figures('default') };
+}
+
+/** `release`: a built checkout to compare with. */
+export function ewdFigures(runs: number, median: (all: readonly number[]) => number, release?: string): object {
+  const line = `verify ${resolve('test/sims/open/models/ewd840.mjs')}`;
+  const rounds = Array.from({ length: runs }, () => ({
+    ours: measured(line).seconds,
+    theirs: release === undefined ? Number.NaN : measured(line, resolve(release, 'dist/bin/finality.js')).seconds,
+  }));
+  return {
+    row: 'ewd840',
+    runs,
+    processorSeconds: median(rounds.map(({ ours }) => ours)),
+    ratio: median(rounds.map(({ ours, theirs }) => ours / theirs)),
+  };
 }
