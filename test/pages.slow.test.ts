@@ -20,6 +20,7 @@ const NOT_RUN: readonly (readonly [page: string, start: string, reason: string])
     '',
     'needs hooks and a decision log, and runs until it is stopped; test/vendor/sidecar.slow.test.ts has both',
   ],
+  ['docs/operating.md', '', 'needs the package and free ports; test/vendor/operating.slow.test.ts runs it with both'],
   ['docs/systems.md', 'finality doctor', 'needs a system; test/conformance/system has files for ours'],
   ['docs/a2a.md', 'npm pkg', 'installs packages, which are there already'],
   ['docs/a2a-agents.md', 'finality doctor', 'needs an agent; docs/a2a.md runs the same commands with one of ours'],

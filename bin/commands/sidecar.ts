@@ -26,6 +26,7 @@ export function sidecarCommand(): Command {
     .argument('<hooks>', 'a command, stdio:COMMAND, http(s)://…, module:FILE or an effects file')
     .requiredOption('--sink-id <id>', 'the name that handles are issued for')
     .addOption(journal.env('FINALITY_SIDECAR_JOURNAL'))
+    .option('--restored', 'the journal comes from a backup, and may lack its latest records')
     .addOption(log.env('FINALITY_SIDECAR_LOG'))
     .option('--keys <file>', 'the keys that handles are verified with, as a JWK set')
     .option('--callers <file>', 'the tokens of the coordinator and of your service')

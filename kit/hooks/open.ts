@@ -9,6 +9,7 @@ import { type HookCall, type HookName, type Hooks, hookFor } from '../sink/hooks
 import type { Binding } from './binding.ts';
 import { Program } from './program.ts';
 import { byRoutes } from './routes.ts';
+import { withWatchdog } from './watchdog.ts';
 import { hear, overHttp, type Transport } from './wire.ts';
 
 type Optional<Members> = { readonly [Name in keyof Members]?: Members[Name] | undefined };
@@ -46,6 +47,8 @@ export interface Setting {
 
 export interface Connection {
   readonly send: Transport;
+  /** They run in a process that `start` makes. */
+  readonly isCommand?: boolean;
   /** Resolves once the hooks can be called, with their URL if they have one. It rejects with `CannotStart`. */
   start(): Promise<string>;
   /** Whether they have the hook `reverse`, which gets each `post` with a `parent`. */
@@ -89,7 +92,14 @@ export function connect(source: Source, setting: Setting): Connection {
   if (url !== undefined && !URL.canParse(url)) throw new CannotStart(`${file?.urlIn ?? 'the target'} holds no URL`);
   const base = async () => url ?? program.url();
   const send = file?.binding ? byRoutes(file.binding, base) : isStdio ? program.overStdio : overHttp(base);
-  return { send, start: base, canReverse: async () => isReversible, kill: () => program.kill(), launchOf };
+  return {
+    send,
+    isCommand: url === undefined,
+    start: base,
+    canReverse: async () => isReversible,
+    kill: () => program.kill(),
+    launchOf,
+  };
 }
 
 /** Under test, the program of a file gets only the variables that the file names, so that it finds no live key. */
@@ -150,15 +160,22 @@ export function hooksOf(source: Source, ask: (hook: HookName, call: HookCall) =>
 
 export interface OpenOptions extends Setting {
   readonly timeoutMs: number;
+  /** Told before a wedged command is killed. */
+  readonly wedged?: (why: string) => void;
   readonly readFile: (path: string) => Described | Promise<Described>;
 }
 
 export async function openHooks(target: string, options: OpenOptions): Promise<Hooks & { close(): Promise<void> }> {
-  const { timeoutMs, readFile, ...setting } = options;
+  const { timeoutMs, readFile, wedged, ...setting } = options;
   const named = sourceOf(target);
   const source = isFile(named) ? { ...named, file: await readFile(named.where) } : named;
-  const { send, start, canReverse, kill } = connect(source, setting);
+  const { send, start, canReverse, kill, isCommand } = connect(source, setting);
   await start();
-  const hooks = hooksOf(source, (hook, call) => hear(send, hook, call, timeoutMs));
+  const restart = (why: string): Promise<void> => {
+    wedged?.(why);
+    return kill();
+  };
+  const watched = isCommand ? withWatchdog(send, restart) : send;
+  const hooks = hooksOf(source, (hook, call) => hear(watched, hook, call, timeoutMs));
   return { ...hooks, ...((await canReverse()) && { reverse: hooks.post }), close: kill };
 }

@@ -4,16 +4,18 @@ import type { Entry } from './journal.ts';
 import { Part } from './part.ts';
 import type { Ports } from './ports.ts';
 import type { Posted } from './provider.ts';
+import type { Unposted } from './unposted.ts';
 
 export interface ProviderEvent {
   readonly type: string;
   readonly idempotencyKey?: string;
 }
 
-export class Effects extends Part<Ports> {
+export class Effects extends Part<Ports & { readonly unposted: Unposted }> {
   /** A repeated attempt looks for the effect first, because the provider may have forgotten the key by now. */
   async post(before: Entry): Promise<void> {
     const entry = this.recordIntent(before);
+    this.sink.unposted.watch(entry);
     const mayRepeat = before.state === 'POSTING' || this.sink.losses.areSuspected;
     const earlier = mayRepeat ? await this.findEarlier(entry) : undefined;
     if (earlier === undefined) await this.send(entry);
@@ -22,7 +24,9 @@ export class Effects extends Part<Ports> {
 
   /** The journal says POSTING before the provider is asked. */
   recordIntent(entry: Entry): Entry {
-    return this.sink.journal.put({ ...entry, state: 'POSTING', attempts: entry.attempts + 1, retryAt: null });
+    const { journal, clock } = this.sink;
+    const postingSince = Math.min(entry.postingSince ?? Infinity, clock.now());
+    return journal.put({ ...entry, state: 'POSTING', postingSince, attempts: entry.attempts + 1, retryAt: null });
   }
 
   /** One key stands for all attempts. */
@@ -42,8 +46,9 @@ export class Effects extends Part<Ports> {
   async record(entry: Entry, posted: Posted): Promise<void> {
     const { journal, clock } = this.sink;
     if (journal.get(entry)?.state === 'EFFECTUATED') return;
+    const { postingSince: _, ...over } = entry;
     if (posted.kind === 'accepted')
-      journal.put({ ...entry, state: 'EFFECTUATED', effectId: posted.reference, retryAt: null });
+      journal.put({ ...over, state: 'EFFECTUATED', effectId: posted.reference, retryAt: null });
     else if (posted.kind === 'refused') await this.cannotPost(entry);
     else
       journal.put({
@@ -52,6 +57,7 @@ export class Effects extends Part<Ports> {
         retryAt: clock.nextRetry(),
         acceptedAs: posted.acceptedAs ?? entry.acceptedAs,
       });
+    if (journal.get(entry)?.state !== 'POSTING') this.sink.unposted.forget(entry);
   }
 
   /** The composite is committed and this effect will never exist, so an operator must know (CEF-THM-A4). */

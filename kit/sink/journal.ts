@@ -28,6 +28,8 @@ export interface Entry extends Reservation {
   readonly retryAt: number | null;
   readonly alerted: boolean;
   readonly attempts: number;
+  /** When the first post began. An earlier release did not keep it. */
+  readonly postingSince?: number;
   readonly effectId: string | null;
   /** The handle of the compensation that has reversed its effect, or still may. */
   readonly reversedBy?: string;

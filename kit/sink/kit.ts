@@ -13,11 +13,13 @@ import { LogClient } from './log-client.ts';
 import { Losses } from './losses.ts';
 import { Messages } from './messages.ts';
 import { Mitigation } from './mitigation.ts';
+import { openChildren } from './open-children.ts';
 import type { Outside, Sink } from './options.ts';
 import { Prepare } from './prepare.ts';
 import { Provider } from './provider.ts';
 import { Reservations } from './reservations.ts';
 import { Timers } from './timers.ts';
+import { Unposted } from './unposted.ts';
 
 export interface Staged extends Child {
   readonly act: object;
@@ -42,6 +44,7 @@ export class Kit implements Sink {
   readonly clock: Clock = new Clock();
   readonly reservations: Reservations = new Reservations(this);
   readonly effects: Effects = new Effects(this);
+  readonly unposted: Unposted = new Unposted(this);
   readonly decisions: Decisions = new Decisions(this);
   readonly prepare: Prepare = new Prepare(this);
   readonly messages: Messages = new Messages(this);
@@ -127,6 +130,8 @@ export class Kit implements Sink {
         return this.inTurn(params, () => this.compensations.receive(params));
       case 'sink.status':
         return journal.rows.using([[journal.entries.name, journal.keyOf(params)]], () => this.status(params));
+      case 'sink.list':
+        return journal.rows.using([], () => ({ children: openChildren(journal) }));
       case 'sink.revoke':
         return journal.rows.using([[journal.revoked.name, Object(params).handleId ?? '']], () => this.revoke(params));
       case 'world.event':

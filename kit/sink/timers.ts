@@ -5,6 +5,7 @@ import type { Child, Entry, Subject } from './journal.ts';
 import { Part } from './part.ts';
 import type { Ports } from './ports.ts';
 import type { Reservations } from './reservations.ts';
+import type { Unposted } from './unposted.ts';
 
 interface Timer {
   readonly child: Child;
@@ -21,7 +22,7 @@ const answered = (): Promise<void> => new Promise((resolve) => process.nextTick(
 
 type Phases = { readonly decisions: Decisions; readonly effects: Effects; readonly reservations: Reservations };
 
-export class Timers extends Part<Ports & Phases> {
+export class Timers extends Part<Ports & Phases & { readonly unposted: Unposted }> {
   private readonly turns = new Map<string, Promise<unknown>>();
   /** By child: what cancels its timer on a clock that runs by itself. */
   private readonly armed = new Map<string, () => void>();
@@ -68,6 +69,7 @@ export class Timers extends Part<Ports & Phases> {
   /** No timer fires any more. Resolves once all work is over, in a turn or outside of one. */
   async stop(): Promise<void> {
     this.isStopped = true;
+    this.sink.unposted.stop();
     for (const cancel of this.armed.values()) cancel();
     while (this.turns.size > 0) await Promise.allSettled(this.turns.values());
     await this.sink.journal.rows.idle();

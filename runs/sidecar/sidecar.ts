@@ -17,6 +17,7 @@ import { listenerFor, type Report } from './server.ts';
 export interface SidecarOptions {
   readonly sinkId: string;
   readonly journal?: string;
+  readonly restored?: boolean;
   readonly log?: string;
   /** Files. */
   readonly keys?: string;
@@ -121,11 +122,18 @@ export async function startSidecar(target: string, options: SidecarOptions, writ
 
   async function openSink(journal: kit.JournalStore, providerUrl?: string): Promise<kit.Sink> {
     const printed = (text: string) => write('info', 'the hooks printed', { text: conceal(text.trimEnd()) });
-    const hooks = await openHooks(target, { timeoutMs, printed, readFile, ...(providerUrl && { providerUrl }) });
+    const wedged = (why: string) => write('warn', 'the hooks are restarted', { error: why });
+    const hooks = await openHooks(target, {
+      timeoutMs,
+      printed,
+      wedged,
+      readFile,
+      ...(providerUrl && { providerUrl }),
+    });
     opened.unshift(hooks.close);
     const own: kit.OwnOptions & Pick<kit.SinkOptions, 'alert'> = {
       ...{ sinkId, hooks, timeoutMs, retryMs: options.retry, graceMs: options.grace },
-      journal,
+      journal: options.restored ? { ...journal, signOfLoss: 'it was restored from a backup' } : journal,
       alert: ({ message, ...about }) => write('error', message, { alert: true, ...about }),
       warn: (what, error, about) => write('warn', what, { ...about, error: conceal(messageOf(error)) }),
     };

@@ -11,6 +11,7 @@ const ENTRY_POINTS: Readonly<Record<string, string>> = {
   '.': 'index.ts',
   './a2a': 'model/delegation/extension.ts',
   './coordinator': 'kit/coordinator/coordinator.ts',
+  './issuer': 'kit/issuer/issuer.ts',
   './log': 'kit/log/open-log.ts',
   './sink': 'kit/sink/index.ts',
   './machines': 'model/plain/index.ts',
