@@ -37,7 +37,6 @@ function ofRole(name: string, role: RoleDefinition): object {
   return {
     ...role,
     count,
-    invokes: named(Object.entries(role.invokes ?? {}), (entry) => entry),
     input: named(idsOf(name, role), (id, index) => [`${index + 1}`, input?.(index, id)]),
     invokes: named(Object.entries(role.invokes ?? {}), (entry) => entry),
     spontaneous: named(spontaneous, byType),
