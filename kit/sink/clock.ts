@@ -41,6 +41,11 @@ export class Clock {
     return this.source !== undefined && retryAt > this.nextRetry() ? 0 : retryAt;
   }
 
+  /** A wait of `ms` until `time` has no more than that left, even if the clock was set back. */
+  endOfWait(time: number, ms: number): number {
+    return this.source === undefined ? time : Math.min(time, this.now() + ms);
+  }
+
   nextRetry(): number {
     return this.now() + this.retryMs;
   }

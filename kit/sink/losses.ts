@@ -1,4 +1,5 @@
 /** A journal that may have lost records. Its silence about a child is then no answer: the child may have been paid. */
+import { randomUUID } from 'node:crypto';
 import { raise } from './alerts.ts';
 import { notNow } from './answers.ts';
 import type { Child } from './journal.ts';
@@ -14,6 +15,11 @@ export class Losses extends Part<{ readonly outside: Outside }> {
 
   get areSuspected(): boolean {
     return this.sink.outside.store.signOfLoss !== undefined;
+  }
+
+  /** For the name of a reservation. A count that was lost would name, and then release, that of a lost promise. */
+  salt(): string {
+    return this.areSuspected ? `-${randomUUID().slice(-12)}` : '';
   }
 
   async tellAtStart(): Promise<void> {

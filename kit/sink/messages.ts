@@ -25,9 +25,12 @@ export class Messages extends Part<Ports & { readonly decisions: Decisions; read
   /** A genuine handle that never prepared is consumed once the log has decided (AMB-06); a forged one is not. */
   async withoutPromise(message: Presented): Promise<Answer> {
     const { journal, handles, log, losses } = this.sink;
-    if (journal.consumed.has(handleIdOf(message)) || !handles.isGenuine(message)) return rejected('EF-040');
+    /** After a loss, a repeated prepare may have used up the handle of a promise. */
+    const isUsedUp = journal.consumed.has(handleIdOf(message)) && !losses.areSuspected;
+    if (isUsedUp || !handles.isGenuine(message)) return rejected('EF-040');
     const heard = await log.read(message);
     if (heard === 'COMMIT' && losses.commitProvesPromise) return losses.doubt(message);
+    if (heard === 'unreachable' && losses.areSuspected) return losses.doubt(message);
     if (losses.areSuspected) await losses.tellOf(message);
     return heard === 'COMMIT' || heard === 'ABORT' ? this.tooLate(message) : { decision: 'NEVER_PREPARED' };
   }

@@ -21,6 +21,13 @@ export function newEntry(request: PrepareRequest, act: object, reservationId: st
 
 export class Prepare extends Part<Ports & { readonly reservations: Reservations }> {
   receive(request: PrepareRequest): Promise<Answer> {
+    const { losses, journal, handles, log } = this.sink;
+    const mayBeLost = losses.areSuspected && journal.get(request) === undefined && handles.isGenuine(request);
+    if (!mayBeLost) return this.verify(request);
+    return log.read(request).then((heard) => (heard === 'COMMIT' ? losses.doubt(request) : this.verify(request)));
+  }
+
+  verify(request: PrepareRequest): Promise<Answer> {
     const code = this.sink.handles.verify(request);
     return this.isRepeat(request, code) ? this.repeat(request) : this.admit(request, code);
   }
@@ -48,7 +55,7 @@ export class Prepare extends Part<Ports & { readonly reservations: Reservations 
       return rejected('EF-040');
     const reservationId = reservations.newId({ ...request, handleId });
     const entry = newEntry(request, handles.liveAct(request) as object, reservationId, request.ttlMs + outside.graceMs);
-    return this.reserve(journal.put(entry));
+    return this.reserve(journal.put(entry), Object(request.handle).expiresAt);
   }
 
   /** A child has one live handle (CEF-DIG-15). */
@@ -58,8 +65,8 @@ export class Prepare extends Part<Ports & { readonly reservations: Reservations 
   }
 
   /** The log is read after the reservation, so that no decision can fall between the read and the promise (AMB-04). */
-  async reserve(intent: Entry): Promise<Answer> {
-    const { generation } = this.sink.handles;
+  async reserve(intent: Entry, expiresAt = Infinity): Promise<Answer> {
+    const [{ generation }, began] = [this.sink.handles, this.sink.clock.now()];
     const { outcome, reference } = await this.sink.provider.reserve(intent);
     const entry = reference === '' ? intent : { ...intent, reservationReference: reference };
     if (outcome !== 'done') return this.withoutReservation(entry, outcome);
@@ -67,13 +74,18 @@ export class Prepare extends Part<Ports & { readonly reservations: Reservations 
     if (heard === 'unreachable') throw notNow('LOG_UNREACHABLE', 'the log cannot be reached', await this.undo(entry));
     if (heard === 'COMMIT' && this.sink.losses.commitProvesPromise) return this.afterCommit(entry);
     if (heard !== 'EMPTY') return this.tooLate(entry);
-    if (!this.wasRevokedMeanwhile(entry, generation)) return this.promise(entry);
+    if (!this.wasRevokedMeanwhile(entry, generation) && !this.hasExpiredSince(began, expiresAt))
+      return this.promise(entry);
     await this.undo(entry);
     return rejected('EF-041');
   }
 
   wasRevokedMeanwhile(entry: Entry, generation: number): boolean {
     return this.sink.handles.isRevoked(entry.handleId) || this.sink.handles.generation !== generation;
+  }
+
+  hasExpiredSince(time: number, expiresAt: number): boolean {
+    return time < expiresAt && expiresAt <= this.sink.clock.now();
   }
 
   async promise(entry: Entry): Promise<Answer> {
@@ -92,16 +104,12 @@ export class Prepare extends Part<Ports & { readonly reservations: Reservations 
     return rejected('LATE_PREPARE');
   }
 
-  /**
-   * It may repeat a promise that the journal has lost, so the handle is not used up: its commit must not be rejected. A
-   * journal that has lost its count may also have named the very reservation of that promise, which must stand.
-   */
+  /** It may repeat a promise that the journal has lost, so the handle is not used up: its commit must not be rejected. */
   async afterCommit(entry: Entry): Promise<Answer> {
     const { losses } = this.sink;
-    if (losses.areSuspected) return this.abandon(entry).then(() => losses.doubt(entry));
     await losses.tellOf(entry);
     await this.undo(entry);
-    return rejected('LATE_PREPARE');
+    return losses.areSuspected ? losses.doubt(entry) : rejected('LATE_PREPARE');
   }
 
   /** A reservation whose answer was lost may exist, so it is released before the sink says that there is none. */

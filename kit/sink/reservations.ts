@@ -9,7 +9,7 @@ export class Reservations extends Part<Ports> {
     const { counters } = this.sink.journal;
     const number = (counters.get('reservations') ?? 0) + 1;
     counters.set('reservations', number);
-    return `reservation ${number} of ${handleId}`;
+    return `reservation ${number}${this.sink.losses.salt()} of ${handleId}`;
   }
 
   /** True if the provider has confirmed the release at the first attempt. */

@@ -12,9 +12,9 @@ interface Timer {
   readonly at: number;
 }
 
-function dueAt({ state, deadline, retryAt }: Entry, clock: Ports['clock']): number {
+function dueAt({ state, deadline, ttlMs, retryAt }: Entry, clock: Ports['clock']): number {
   if (retryAt !== null) return clock.dueTime(retryAt);
-  return state === 'PREPARED' ? deadline : Infinity;
+  return state === 'PREPARED' ? clock.endOfWait(deadline, ttlMs) : Infinity;
 }
 
 /** The answer of one turn leaves before the next turn acts, or it would tell of a state that is over. */
@@ -101,7 +101,11 @@ export class Timers extends Part<Ports & Phases & { readonly unposted: Unposted 
     return this.unattended(child, async () => {
       await reservations.retryDue(child);
       const entry = journal.get(child);
-      if (entry === undefined || dueAt(entry, clock) > clock.now()) return;
+      if (entry === undefined) return;
+      const at = dueAt(entry, clock);
+      /** Its deadline lies further ahead than it was to wait, so the timer is believed and not the clock. */
+      const hasWaited = entry.state === 'PREPARED' && entry.retryAt === null && at < entry.deadline;
+      if (at > clock.now() && !hasWaited) return;
       await (entry.state === 'POSTING' ? effects.post(entry) : decisions.timerFires(entry));
     });
   }
