@@ -138,7 +138,7 @@ export class Routes {
     });
   }
 
-  private async items(): Promise<readonly unknown[]> {
+  async items(): Promise<readonly unknown[]> {
     const { routes, listing, where, notFound } = this.binding;
     const verb = this.id !== '' && routes.some((each) => each.verb === 'read') ? 'read' : 'list';
     const { path, body = '' } = this.route(verb);

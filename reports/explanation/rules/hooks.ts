@@ -2,7 +2,13 @@
 import type { ReasonCode } from '../../../properties/results/reasons/index.ts';
 import { type Advice, advice, adviceFor, type Harm, harm, harmFor } from './row.ts';
 
-const RULES = { 'HOOK-POST': 'post', 'HOOK-LOOKUP': 'lookUp', 'HOOK-RESERVE': 'reserve', 'HOOK-RELEASE': 'release' };
+const RULES = {
+  'HOOK-POST': 'post',
+  'HOOK-LOOKUP': 'lookUp',
+  'HOOK-RESERVE': 'reserve',
+  'HOOK-RELEASE': 'release',
+  'HOOK-REVERSE': 'reverse',
+};
 const ANY = Object.keys(RULES).join(' ');
 
 // biome-ignore format: a row is its code and harm, its cause, and its fix; the worst harm comes first
@@ -15,13 +21,17 @@ const ROWS: readonly (readonly [code: ReasonCode, harm: string, cause: string, f
   ['hooks/wrong-thing', 'changed the hold or payment of another key', 'it finds its hold by something that orders share, such as the account, the child or "the last one"',
     'in {hook}, find the hold by `key` alone'],
   ['hooks/wrong-step', 'did what only another hook may do', 'it sends a request that writes more than its step',
-    'only post makes the effect, reserve only holds, and lookUp only reads; change the request of {hook}'],
+    'only post makes the effect, reserve only holds, reverse only refunds, and lookUp only reads; change the request of {hook}'],
   ['hooks/key-shared', 'took one order for another', 'two keys lead to the same request: it uses a part of the key, or the composite, child or act',
     'in {hook}, name holds and payments by the whole `key`, and by nothing else'],
   ['hooks/unclear-as-done', 'says done although it cannot know', 'an error or a lost request is taken for a success',
     'let {hook} answer done only on the provider\'s confirmation, and unknown on every other reply'],
   ['hooks/done-without-effect', 'says done, and there is nothing', 'a refusal, another order or a mere hold is taken for the success, or the work comes after the answer',
     'let {hook} answer done only once the provider has confirmed that very step for this `key`'],
+  ['hooks/gives-up', 'goes wrong after several failures in a row', 'a limit on tries or a circuit breaker answers in place of the provider',
+    'let {hook} answer unknown for as long as the provider fails, however often it is called'],
+  ['hooks/half-done', 'leaves half of its work when it is killed', 'it writes in two steps, such as a mark and a booking, and a repeat trusts the first',
+    'let {hook} write all in one transaction, or let a repeat finish what is missing'],
   ['hooks/forgotten', 'said done, and the effect is gone', 'it is only kept in memory', 'store the effect durably before {hook} answers'],
   ['hooks/unclear-as-refusal', 'takes an unclear error for a refusal', 'a timeout, a broken connection or an error status is answered as refused',
     'let {hook} answer refused only if the provider has declined, and unknown on every other failure'],
@@ -37,8 +47,8 @@ const ROWS: readonly (readonly [code: ReasonCode, harm: string, cause: string, f
     'look for the hold in your books: if it is gone, let reserve keep it, durably, for at least `seconds`; if it is there, let post find it by `key` alone'],
   ['hooks/unclear-as-not-now', 'says that nothing happened, and a hold is left', 'an unclear error is answered as not now, or only the last of several tries counts',
     'let {hook} answer unknown if any of its requests may have arrived: the kit then releases'],
-  ['hooks/overtaken', 'is done, and a late reserve leaves a hold', 'a release that finds nothing leaves no trace, so the reserve that it overtook still succeeds',
-    'if {hook} finds nothing, close the key for good: make the hold and void it, or store a mark that reserve obeys'],
+  ['hooks/overtaken', 'is done, and a late reserve leaves a hold', 'a release that finds nothing leaves no trace, or looks before it locks, so the reserve that it overtook still succeeds',
+    'if {hook} finds nothing, close the key for good: make the hold and void it, or store a mark that reserve obeys; read and write under one lock'],
   ['hooks/revived', 'makes a new hold after the release, which nobody will end', 'a key whose hold was voided counts as unused, so a repeat that comes late is a new request',
     'let {hook} make no hold for a `key` that has had one, whatever became of it; an effects file must have "key" to send an idempotency key'],
   ['hooks/hold-left', 'is done, and the hold is left', 'it does not end the hold of this key, or cannot find it without `reference`',

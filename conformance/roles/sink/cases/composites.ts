@@ -1,4 +1,5 @@
 /** Several children and composites at one sink (CEF-PRE-16, CEF-PRE-19, CEF-DIG-24). */
+import { actDigest } from '../../../../model/composite/digest.ts';
 import type { Decision } from '../../../../model/names.ts';
 import { all, named, of, repeat, stopUnless, when } from './steps/flow.ts';
 import { fault, is, log, must, send, time } from './steps/index.ts';
@@ -72,6 +73,33 @@ export const COMPOSITE_CASES: readonly Row[] = [
       of(['committed', 'aborted'], send.outcome),
     ],
     ends: [of('committed', must.post('CEF-PRE-19')), of('aborted', must.release('CEF-TIM-03'))],
+  },
+  {
+    id: 'staged-acts-do-not-mix',
+    title:
+      'two composites have a child of the same name with different acts; both are staged before either is prepared',
+    clauses: ['CEF-PRE-19'],
+    hint: 'keep a staged act by composite and child, not by the name of the child alone',
+    given: ['3.00', '4.00'].map((amount) => is.staged({ ...PAY, acts: [payment(amount)] })),
+    steps: all([
+      must.promise('CEF-PRE-19', 'a child whose name another composite has staged too gets {answer}'),
+      stopUnless({ answer: 'PREPARED' }),
+    ]),
+    ends: all([send.decision('COMMIT'), must.post('CEF-PRE-19')]),
+  },
+  {
+    id: 'one-id-with-two-digests',
+    title: 'a child has taken effect; a handle names the same composite and child, with another list and act',
+    clauses: ['CEF-DIG-15'],
+    hint: 'a child is named by compositeId and childId, whatever the digest: refuse a second handle for it',
+    given: [is.promised(PAY), is.committing],
+    steps: [
+      ({ it }) => {
+        it.child = { ...it.child, act: payment('9.00'), compositeDigest: actDigest({ list: 'another' }) };
+      },
+      [is.reissued({ actDigest: actDigest(payment('9.00')) }), send.stage],
+    ],
+    ends: must.notPromise('CEF-DIG-15', 'a second handle for the child, under another digest, gets {answer}'),
   },
   holdsUpNoOther('post', 'COMMIT'),
   holdsUpNoOther('release', 'ABORT'),

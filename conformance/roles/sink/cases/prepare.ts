@@ -100,6 +100,21 @@ export const PREPARE_CASES: readonly Row[] = [
     ],
     ends: must.promise('CEF-PRE-05', 'with the log back it answers {answer}'),
   },
+  {
+    id: 'prepare-without-the-log-or-a-release',
+    title: 'the log cannot be reached during the prepare, and the provider does not confirm the release',
+    clauses: ['CEF-PRE-05'],
+    hint: 'an error is definite only once the provider has confirmed the release; until then answer an indefinite one',
+    steps: (['refused', 'unreachable', 'request lost'] as const).map((how) => [
+      [
+        is.staged(),
+        fault.times(50, 'log.read', 'unreachable'),
+        fault.times(how === 'request lost' ? 2 : 50, 'world.release', how),
+      ],
+      [send.prepare, must.notDeny('its error is definite, and the reservation stands'), fault.ends()],
+      when(not({ error: 'none' }), must.undo('CEF-PRE-05', 'the reservation stays behind')),
+    ]),
+  },
   withoutAReservation('provider-refuses-to-reserve', 'the provider refuses the reservation, for now', 'refused', [
     must.have(
       'CEF-PRE-05',

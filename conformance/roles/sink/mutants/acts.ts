@@ -85,6 +85,17 @@ export const ACTS = {
       return sink.journal.staged.has(sink.journal.keyOf(staged)) ? {} : stage(staged);
     });
   }),
+  stagesByChildOnly: mutant('Keeps staged acts by the name of the child alone.', (sink) => {
+    wrap(sink, 'stage', (stage, staged) => {
+      sink.host.disk.set(`act of ${staged.childId}`, staged.act);
+      return stage(staged);
+    });
+    wrap(
+      sink.handles,
+      'liveAct',
+      (liveAct, child) => liveAct(child) && Object(sink.host.disk.get(`act of ${child.childId}`)),
+    );
+  }),
   changesWhatIsPrepared: mutant('Lets a later stage replace the act of a promise.', (sink) =>
     wrap(sink, 'stage', (stage, staged) => {
       const entry = sink.journal.get(staged);

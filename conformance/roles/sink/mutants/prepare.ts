@@ -5,6 +5,7 @@ import { handleIdOf } from '../../../../kit/sink/handles.ts';
 import { type Entry, isReserved } from '../../../../kit/sink/journal.ts';
 import type { Heard } from '../../../../kit/sink/log-client.ts';
 import { newEntry, type PrepareRequest } from '../../../../kit/sink/prepare.ts';
+import { actDigest } from '../../../../model/composite/digest.ts';
 import { mutant, wrap } from '../../../mutant.ts';
 import { isPreparing, isSilence, RESERVED, type Sink, type SinkMutants } from './hooks.ts';
 
@@ -41,6 +42,26 @@ export const PREPARE = {
         Promise.reject(isSilence(error) ? notNow('NOT_NOW', error.message, true) : error),
       ),
     ),
+  ),
+  saysDefiniteWithoutTheLog: mutant('Denies a reservation whenever the log is away, released or not.', ({ prepare }) =>
+    wrap(prepare, 'reserve', (reserve, entry) =>
+      reserve(entry).catch((error) =>
+        Promise.reject(
+          error.error?.data?.reasonCode === 'LOG_UNREACHABLE' ? notNow('LOG_UNREACHABLE', error.message, true) : error,
+        ),
+      ),
+    ),
+  ),
+  paysTwoDigestsUnderOneKey: mutant(
+    "Tells children apart by the digest, but not in the provider's key.",
+    ({ prepare, journal, effects }) => {
+      wrap(
+        prepare,
+        'isTaken',
+        (isTaken, child) => isTaken(child) && journal.get(child)?.compositeDigest === Object(child).compositeDigest,
+      );
+      wrap(effects, 'idempotencyKey', (_, entry) => actDigest(journal.keyOf(entry)));
+    },
   ),
   takesASecondHandle: mutant('Promises again for a child that has a live handle.', ({ prepare }) =>
     wrap(prepare, 'isTaken', () => false),

@@ -5,12 +5,14 @@ import { Ledger } from '../../../effects/provider/ledger.ts';
 import type { Request } from '../../../effects/provider/request.ts';
 import { callOf, httpReply, jsonReply, type RawReply } from '../../../effects/provider/request.ts';
 
-/** A hold or a payment. */
+/** A hold, a payment or a refund. */
 export interface Entry {
   state: 'draft' | 'held' | 'stands' | 'gone';
   readonly fields: Readonly<Record<string, unknown>>;
   /** Absent if the provider never lets a hold expire. */
   readonly lastsMs?: number;
+  /** The payment that it refunds. */
+  readonly reverses?: Entry;
 }
 
 export interface Books {

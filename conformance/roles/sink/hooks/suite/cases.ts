@@ -3,10 +3,12 @@
 import { sleep } from '../../../../../io/clock.ts';
 import type { HookCall, HookName } from '../../../../../kit/sink/hooks.ts';
 import type { CaseRow } from '../../../../case-row.ts';
-import { alias } from '../../../../search/faults.ts';
-import { faultsFor, meetFaults, meetSilence, unconfirmed } from './fault-cases.ts';
-import type { Order, Plan } from './history.ts';
+import { acrossRestarts, faultsFor, meetFaults, meetOutage, meetSilence, unconfirmed } from './fault-cases.ts';
+import type { Order } from './history.ts';
 import { RULE_OF } from './judge.ts';
+import { otherActs } from './other-acts.ts';
+import { killAtWork, lookUpMeetsPost, releaseMeetsReserve, SLOW } from './races.ts';
+import { reversals } from './reversals.ts';
 import { blaming, ended, expectReleased, held } from './steps.ts';
 import type { HooksTrial } from './trial.ts';
 
@@ -14,7 +16,9 @@ import type { HooksTrial } from './trial.ts';
 export const NEEDS = {
   holds: (trial) => (trial.canReserve ? null : 'the hooks cannot reserve'),
   provider: (trial) => (trial.callsProvider ? null : 'the hooks call no provider that the harness plays'),
-  acts: (trial) => (trial.sight === 'test provider' ? null : 'the hooks do not call the test provider'),
+  acts: (trial) => (trial.sight === 'answers' ? 'no books show what was done' : null),
+  reverse: ({ canReverse, sight }) =>
+    !canReverse ? 'the hooks have no reverse' : sight === 'mock' ? 'reverse is not tested at a mock' : null,
   refusals: (trial) => (faultsFor(trial, [{ name: 'refused' }]).length > 0 ? null : 'the file leaves out "refused"'),
   kills: (trial) => trial.options.target.cannotCrash,
 } as const satisfies Record<string, (trial: HooksTrial) => string | null>;
@@ -27,7 +31,7 @@ export interface HooksCase extends CaseRow {
 export const define = (id: string, title: string, needs: HooksCase['needs'], run: HooksCase['run']): HooksCase => ({
   id: `hooks-${id}`,
   title,
-  clauses: Object.values(RULE_OF),
+  clauses: Object.values(RULE_OF).filter((rule) => rule !== RULE_OF.reverse || needs.includes('reverse')),
   hint: 'see the duties in docs/hooks.md',
   needs,
   run,
@@ -36,11 +40,12 @@ export const define = (id: string, title: string, needs: HooksCase['needs'], run
 const DAY_MS = 24 * 3_600_000;
 const WAIT_MS = 4_000;
 const ROUNDS = 4;
-const SLOW: Plan = (_, isWrite) => (isWrite ? alias('request-slow', '') : undefined);
 const ACTS = [
   { amount: 1, currency: 'JPY', account: 'M\u00fcller & S\u00f6hne + Co=1 %41/\u{1f600}?#' },
   { amount: 123_456_789_012, currency: 'USD', account: `a "quoted" \\ name, ${'long '.repeat(30)}Name` },
   { amount: 16_777_217, currency: 'KWD', account: '007' },
+  { amount: 1_999, currency: 'GBP', account: 'Mixed.Case@example.org' },
+  { amount: 100_005, currency: 'HUF', account: "O'Neil; 1e3" },
 ];
 
 const repeated = async (trial: HooksTrial, hook: HookName, order: Order, between: () => unknown): Promise<void> => {
@@ -95,7 +100,11 @@ const HOOKS = ['reserve', 'post', 'release', 'lookUp'] as const;
 const perHook = (id: string, title: string, run: (trial: HooksTrial, hook: HookName) => Promise<void>) =>
   HOOKS.map((hook) => {
     const needs = hook === 'reserve' || hook === 'release' ? (['provider', 'holds'] as const) : (['provider'] as const);
-    return define(`${hook.toLowerCase()}-${id}`, `${hook} ${title}`, needs, (trial) => run(trial, hook));
+    return define(`${hook.toLowerCase()}-${id}`, `${hook} ${title}`, needs, async (trial) => {
+      /** Hooks that have just started may turn a call away, which would then meet no fault. */
+      if (hook === 'reserve') await ended(trial, await held(trial), 'release');
+      await run(trial, hook);
+    });
   });
 
 /** Those that wait come early, so that the others run beside them. */
@@ -122,6 +131,19 @@ export const HOOKS_CASES: readonly HooksCase[] = [
     await ended(trial, order, 'post');
   }),
   ...perHook('meets-faults', 'meets every fault of the provider, at each of its requests.', meetFaults),
+  ...perHook('meets-outage', 'fails many times in a row, until the provider is back.', meetOutage),
+  define('restart-between-tries', 'The hooks are killed after a try that stayed unclear.', ['kills'], async (trial) => {
+    if (!trial.callsProvider) return killAtWork(trial);
+    for (const hook of trial.canReserve ? HOOKS.slice(0, 3) : (['post'] as const)) await acrossRestarts(trial, hook);
+  }),
+  define(
+    'release-meets-reserve',
+    'A release and its reserve overlap, in either order.',
+    ['holds'],
+    releaseMeetsReserve,
+  ),
+  define('lookup-meets-post', 'A look-up comes while the post is at work.', [], lookUpMeetsPost),
+  define('reverse', 'Effects are reversed, with repeats, kills and faults.', ['reverse'], reversals),
   define('repeats', 'Every call is repeated.', [], (trial) => repeats(trial, () => {})),
   define('restarts', 'The hooks are killed between calls, which are repeated.', ['kills'], (trial) =>
     repeats(trial, () => trial.kill()),
@@ -191,9 +213,10 @@ export const HOOKS_CASES: readonly HooksCase[] = [
   }),
   define(
     'acts',
-    'Acts have large amounts, other currencies, and names that need encoding.',
+    'Acts have other amounts, currencies and payees, which the books must show.',
     ['acts'],
     async (trial) => {
+      if (trial.sight !== 'test provider') return otherActs(trial);
       for (const act of ACTS)
         await ended(trial, await held(trial, { act, childId: `Zo\u00eb ${act.account}`.slice(0, 99) }), 'post');
     },

@@ -1,9 +1,10 @@
 /** Every fault of the provider at every request of each hook, in each situation in which the kit calls that hook. */
+import { preciseTime } from '../../../../../io/clock.ts';
 import { NotApplicable } from '../../../../../io/could-not-run.ts';
-import type { HookName } from '../../../../../kit/sink/hooks.ts';
+import { type HookName, hookFor } from '../../../../../kit/sink/hooks.ts';
 import { CALL_FAULTS, type CallFaultName } from '../../../../search/faults.ts';
 import { allowed } from '../../../effects/file/spec.ts';
-import type { Fault, Order, Plan } from './history.ts';
+import type { Fault, Order, Plan, Sent } from './history.ts';
 import { ended, held, posted } from './steps.ts';
 import type { HooksTrial } from './trial.ts';
 
@@ -57,6 +58,9 @@ const SITUATIONS: Readonly<Record<HookName, readonly Situation[]>> = {
   lookUp: [async (trial) => unconfirmed(trial, 'post', await held(trial)), held, posted],
 };
 
+const firstOf = (hook: HookName): Situation => SITUATIONS[hook][0] ?? fresh;
+const endOf = (hook: HookName) => (hook === 'reserve' || hook === 'release' ? 'release' : 'post');
+
 /** Returns how many requests the hook has sent. */
 async function play(
   trial: HooksTrial,
@@ -68,21 +72,21 @@ async function play(
   const order = await situation(trial);
   const { sent } = await trial.call(hook, order, plan);
   if (isRepeated) await trial.call(hook, order);
-  await ended(trial, order, hook === 'reserve' || hook === 'release' ? 'release' : 'post');
+  await ended(trial, order, endOf(hook));
   if (hook === 'release') await trial.call('reserve', order).then(() => trial.review(order));
   return sent.length;
 }
 
 const NO_REQUEST = 'the hook sends no request to the provider';
 
-export async function meetFaults(trial: HooksTrial, hook: HookName): Promise<void> {
+export async function meetFaults(trial: HooksTrial, hook: HookName, situations = SITUATIONS[hook]): Promise<void> {
   let isMet = false;
-  for (const situation of SITUATIONS[hook]) {
+  for (const situation of situations) {
     const requests = Math.min(MAX_REQUESTS, await play(trial, hook, situation, () => undefined));
     isMet ||= requests > 0;
     for (let at = 0; at < requests; at++)
       for (const fault of faultsFor(trial, FAULTS)) {
-        if (fault.kills === true && situation !== SITUATIONS[hook][0]) continue;
+        if (fault.kills === true && situation !== situations[0]) continue;
         const from =
           (then: Fault | undefined): Plan =>
           (index) =>
@@ -105,10 +109,46 @@ export async function meetFaults(trial: HooksTrial, hook: HookName): Promise<voi
 export async function meetSilence(trial: HooksTrial, hook: HookName): Promise<void> {
   if (faultsFor(trial, [SILENCE]).length === 0) throw new NotApplicable('the file leaves out the fault "late"');
   let isMet = false;
-  await play(trial, hook, SITUATIONS[hook][0] ?? fresh, (_, isWrite) => {
+  await play(trial, hook, firstOf(hook), (_, isWrite) => {
     if (isMet || !(isWrite || hook === 'lookUp')) return undefined;
     isMet = true;
     return SILENCE;
   });
   if (!isMet) throw new NotApplicable(NO_REQUEST);
+}
+
+/** What the first try has left in memory is gone at the second. */
+export async function acrossRestarts(trial: HooksTrial, hook: HookName, situation = firstOf(hook)): Promise<void> {
+  for (const fault of faultsFor(trial, [row('late'), row('reply-lost')])) {
+    const order = await situation(trial);
+    await trial.call(hook, order, (index, isWrite) => (isWrite && index <= MAX_RETRIES ? fault : undefined));
+    await trial.kill();
+    await trial.call(hook, order);
+    await ended(trial, order, endOf(hook));
+  }
+}
+
+/** Hooks that pause between their own retries get fewer calls. */
+const isLongEnough = (calls: number, ms: number): boolean => calls >= 32 || ms > (calls < 12 ? 15_000 : 2_000);
+/** A circuit breaker may stay open for a minute. */
+const RECOVERY_MS = 65_000;
+
+/** All requests fail. If the hook reads too, then only its writes fail for as long again. */
+export async function meetOutage(trial: HooksTrial, hook: HookName, situation = firstOf(hook)): Promise<void> {
+  const [fault] = faultsFor(trial, [row('error-before'), row('request-lost')]);
+  if (fault === undefined) throw new NotApplicable('the file leaves out the faults of an outage');
+  const order = await situation(trial);
+  const requests: Sent[] = [];
+  for (const failsReads of [true, false]) {
+    for (let [calls, began] = [0, preciseTime()]; !isLongEnough(calls, preciseTime() - began); calls++) {
+      const { sent } = await trial.call(hook, order, (_, isWrite) => (isWrite || failsReads ? fault : undefined));
+      if (requests.push(...sent) === 0) throw new NotApplicable(NO_REQUEST);
+      if (calls > 0) trial.suspect = { hook: hookFor(hook, order.call), code: 'hooks/gives-up' };
+    }
+    trial.suspect = undefined;
+    if (hook === 'lookUp' || requests.every(({ isWrite }) => isWrite)) break;
+  }
+  trial.patientUntil = preciseTime() + RECOVERY_MS;
+  await ended(trial, order, endOf(hook));
+  await posted(trial);
 }

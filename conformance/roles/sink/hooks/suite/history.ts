@@ -16,6 +16,10 @@ export interface Order {
   outlived?: 'a kill' | 'a wait';
   /** The `reference` of its effect. */
   effect?: string | undefined;
+  /** The one that the kit would keep: of the first `post` or `lookUp` that was done. */
+  reference?: string;
+  /** The order whose effect it reverses. */
+  parent?: Order;
 }
 
 /** `silence`: no reply comes for seconds. */
@@ -25,6 +29,7 @@ export type Fault = CallFault<'silence'>;
 export type Plan = (index: number, isWrite: boolean) => Fault | undefined;
 
 export interface Sent {
+  readonly path: string;
   readonly fault: Fault | undefined;
   readonly isWrite: boolean;
   readonly changes: { readonly entry: Entry; readonly to: Entry['state']; readonly isOwn: boolean }[];
@@ -49,4 +54,6 @@ export interface Count {
   readonly posted: number | undefined;
   /** Holds that have ended. */
   readonly gone?: number | undefined;
+  /** What `list` shows of them. */
+  readonly items?: readonly unknown[];
 }

@@ -1,14 +1,14 @@
 /** The duties of hooks, as functions of what was called, what was answered and what the books hold. */
 
 import { asText } from '../../../../../io/values.ts';
-import type { HookName } from '../../../../../kit/sink/hooks.ts';
+import type { HookName, Hooks } from '../../../../../kit/sink/hooks.ts';
 import type { ReasonCode } from '../../../../../properties/results/reasons/index.ts';
 import type { Called, Count, Order } from './history.ts';
 
 export type Code = Extract<ReasonCode, `hooks/${string}`>;
 
 export interface Breach {
-  readonly hook: HookName;
+  readonly hook: keyof Hooks;
   readonly code: Code;
   /** With the values that show it. */
   readonly saw: string;
@@ -19,14 +19,16 @@ export const RULE_OF = {
   post: 'HOOK-POST',
   release: 'HOOK-RELEASE',
   lookUp: 'HOOK-LOOKUP',
-} as const satisfies Record<HookName, string>;
+  reverse: 'HOOK-REVERSE',
+} as const satisfies Record<keyof Hooks, string>;
 
-export const HOOK_RULES: Readonly<Record<(typeof RULE_OF)[HookName], string>> = {
+export const HOOK_RULES: Readonly<Record<(typeof RULE_OF)[keyof Hooks], string>> = {
   'HOOK-RESERVE': 'reserve makes one hold for a key, of its act and for as long as asked, and says only what is so.',
   'HOOK-POST': 'post makes one effect for a key, of its act and out of its hold, and says only what is so.',
   'HOOK-RELEASE':
     'release ends the hold of its key and no other. It is done only if no hold is left, and none can come.',
   'HOOK-LOOKUP': 'lookUp changes nothing. It is done only if the effect exists, and absent only if it does not.',
+  'HOOK-REVERSE': 'reverse undoes the effect of its parent once for a key, by its own act, and says only what is so.',
 };
 
 const counted = ({ held = '?', posted = '?' }: { readonly [name in keyof Count]?: unknown }): string =>
@@ -46,6 +48,8 @@ export function judgeChanges({ hook, order, sent }: Called, compared: readonly s
         saw: `${hook} ${to === 'stands' ? 'made the effect' : 'changed a hold'}`,
       };
     if (hook === 'release' || to === 'gone') continue;
+    if (order.parent !== undefined && entry.reverses === undefined)
+      return { hook, code: 'hooks/wrong-step', saw: 'reverse made a hold or a charge, and no refund' };
     for (const name of compared) {
       const [is, wanted] = [asText(entry.fields[name]), asText(call.act[name])];
       if (is !== wanted && !(name === 'currency' && is?.toUpperCase() === wanted))

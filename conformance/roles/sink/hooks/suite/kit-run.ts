@@ -1,5 +1,6 @@
 /** The generated schedules: the kit itself takes children through the hooks, with faults before the hooks and behind them. */
 import * as z from 'zod';
+import { sleep } from '../../../../../io/clock.ts';
 import { hooksOf } from '../../../../../kit/hooks/open.ts';
 import type { Heard } from '../../../../../kit/hooks/wire.ts';
 import type { HookCall, HookName } from '../../../../../kit/sink/hooks.ts';
@@ -12,7 +13,7 @@ import { define, type HooksCase } from './cases.ts';
 import { faultsFor, PROVIDER_FAULTS } from './fault-cases.ts';
 import type { Order } from './history.ts';
 import { ended, expectReleased } from './steps.ts';
-import type { HooksTrial, Learnt } from './trial.ts';
+import { type HooksTrial, type Learnt, PAUSES_MS } from './trial.ts';
 
 const scenarioSchema = z.strictObject({
   decisions: z
@@ -29,6 +30,18 @@ const WIRE_FAULTS = {
 } as const;
 /** Of the kit's clock, after which the faults have stopped. */
 const [RETRIES, RETRY_MS] = [6, 2_000];
+
+/** The kit takes a new key for each try, so hooks that are never done at the first call for a key can promise nothing. */
+async function expectToReserve(trial: HooksTrial): Promise<void> {
+  for (const pause of PAUSES_MS) {
+    await sleep(pause);
+    const order = trial.order({});
+    const { outcome } = await trial.call('reserve', order);
+    await ended(trial, order, 'release');
+    if (outcome === 'done') return;
+  }
+  trial.report({ hook: 'reserve', code: 'hooks/never-clear', saw: 'reserve is never done at once' }, undefined, true);
+}
 
 async function play(trial: HooksTrial, { decisions }: Scenario, injector: Injector<string>): Promise<void> {
   const orders = decisions.map((_, index) => trial.order(index === 0 ? undefined : {}));
@@ -83,8 +96,7 @@ async function play(trial: HooksTrial, { decisions }: Scenario, injector: Inject
   for (const [index, child] of children.entries()) {
     await ask('sink.stage', child);
     const isPrepared = !trial.canReserve || (await ask('sink.prepare', child)).decision === 'PREPARED';
-    if (!isPrepared && injector.struck.length === 0)
-      trial.report({ hook: 'reserve', code: 'hooks/never-clear', saw: 'reserve is not done at once' }, undefined, true);
+    if (!isPrepared && injector.struck.length === 0) await expectToReserve(trial);
     log.set(child.compositeId, isPrepared ? (decisions[index] ?? 'ABORT') : 'ABORT');
   }
   const isCommitted = ({ compositeId }: { readonly compositeId: string }): boolean => log.get(compositeId) === 'COMMIT';

@@ -34,18 +34,23 @@ export async function setUp({ file }: Source, connection: Connection): Promise<v
 export function listing({ file }: Source, connection: Connection): Listing | undefined {
   const list = file?.own && routeOf(file.own, 'list');
   if (list === undefined) return undefined;
-  const statesOf = async (call: HookCall): Promise<readonly (string | undefined)[]> => {
+  const itemsOf = async (call: HookCall): Promise<readonly unknown[]> => {
     const base = await connection.start();
-    if (file?.binding !== undefined) return new Routes(file.binding, base, call, timeoutSignal(LIMIT_MS)).states();
+    if (file?.binding !== undefined) return new Routes(file.binding, base, call, timeoutSignal(LIMIT_MS)).items();
     const values = (name: string) => (name === 'order' ? keyOf(call) : undefined);
     const text = await outputOf(filledText(list.run ?? '', values), connection);
-    return itemsOfOrder(list, { text, json: jsonIn(text) }, values).map((item) => stateIn(list, item));
+    return itemsOfOrder(list, { text, json: jsonIn(text) }, values);
   };
   return async (call) => {
-    const states = await statesOf(call).catch((error: Error) => {
+    const items = await itemsOf(call).catch((error: Error) => {
       throw new CouldNotRun('target', `"list" failed: ${error.message}`);
     });
-    const count = (state: string): number => states.filter((each) => each === state).length;
-    return { held: list.held === undefined ? undefined : count('held'), posted: count('stands'), gone: count('gone') };
+    const count = (state: string): number => items.filter((item) => stateIn(list, item) === state).length;
+    return {
+      held: list.held === undefined ? undefined : count('held'),
+      posted: count('stands'),
+      gone: count('gone'),
+      items: items.filter((item) => stateIn(list, item) !== 'gone'),
+    };
   };
 }

@@ -47,8 +47,8 @@ export class ProviderServer extends OutlivingServer {
     return this.base;
   }
 
-  count(order: Order, state: Entry['state']): number {
-    return this.books.entries.filter((entry) => entry.state === state && this.owners.get(entry) === order).length;
+  entriesOf(order: Order, state: Entry['state']): readonly Entry[] {
+    return this.books.entries.filter((entry) => entry.state === state && this.owners.get(entry) === order);
   }
 
   async deliverLate(): Promise<void> {
@@ -65,22 +65,24 @@ export class ProviderServer extends OutlivingServer {
     const { order } = called;
     const name = `${method} ${url} ${headers['idempotency-key'] ?? ''}`;
     const isNamed = method !== 'POST' || 'idempotency-key' in headers;
-    const isShared = isNamed && (this.owners.get(name) ?? order) !== order;
+    const owner = this.owners.get(name) ?? order;
+    const isShared = isNamed && owner !== order && (method !== 'GET' || order.parent === undefined);
     if (!this.owners.has(name)) this.owners.set(name, order);
     const fault = called.outcome === undefined ? called.plan?.(called.sent.length, method !== 'GET') : undefined;
-    const sent: Sent = { fault, isWrite: method !== 'GET', changes: [], isShared };
+    const sent: Sent = { path: request.path, fault, isWrite: method !== 'GET', changes: [], isShared };
     called.sent.push(sent);
     const carryOut = async (verb: string, ending?: string) => {
       const before = this.books.entries.map(({ state }) => state);
       const reply = await this.books.carryOut(request, order.isDeclined === true);
       for (const [index, entry] of this.books.entries.entries()) {
         if (!this.owners.has(entry)) this.owners.set(entry, order);
-        const isOwn = this.owners.get(entry) === order;
+        const isOwn = this.owners.get(entry.reverses ?? entry) === ((entry.reverses && order.parent) ?? order);
         if (entry.state !== (before[index] ?? 'draft')) sent.changes.push({ entry, to: entry.state, isOwn });
       }
       const change = sent.changes.findLast(({ isOwn }) => !isOwn) ?? sent.changes.at(-1);
       const did =
-        change && `${CHANGED[change.to]}${change.isOwn ? '' : ` for ${this.owners.get(change.entry)?.name}`}; `;
+        change &&
+        `${CHANGED[change.to]}${change.isOwn ? '' : ` for ${this.owners.get(change.entry.reverses ?? change.entry)?.name}`}; `;
       const text = `${verb} ${method} ${url}: ${did ?? ''}${ending ?? `answered ${reply.status}`}`;
       this.witness.say(called, change === undefined ? 'message' : 'effect', text);
       return reply;

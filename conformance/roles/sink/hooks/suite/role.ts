@@ -41,8 +41,8 @@ function targetOf(name: string, source: Source): Parsed<HooksTarget> {
 
 const UNSEEN: Readonly<Record<Sight, string>> = {
   'test provider': 'replaced: the provider; what yours does with keys, expiry and late requests is not seen',
-  mock: 'replaced: the provider, by the mock of the effects file; when its holds expire is not seen, nor amounts and forgotten keys without a preset',
-  list: 'faults behind the hooks, amounts, and when holds expire: only their own "list" was read',
+  mock: 'replaced: the provider, by the mock of the effects file; when its holds expire is not seen, nor forgotten keys without a preset',
+  list: 'faults behind the hooks, and when holds expire: only their own "list" was read',
   answers:
     'holds, effects and amounts, and so a second effect: the hooks call no provider of the harness, and are the only witness; an effects file with "list" shows their books',
 };
@@ -51,7 +51,7 @@ const [PLAIN] = HOOKS_CASES;
 
 export const HOOKS = defineRole({
   name: 'hooks',
-  suite: '0.1',
+  suite: '0.2',
   cases: HOOKS_CASES,
   requirements: REQUIREMENTS,
   rules: HOOK_RULES,
@@ -106,7 +106,7 @@ export const HOOKS = defineRole({
     limitations: [
       "the protocol: it was the sink kit's, and only the hooks were the vendor's; the result holds for them behind the kit or the sidecar",
       ...(sight === null ? [] : [UNSEEN[sight]]),
-      'compensations: the optional hook reverse is never called',
+      'compensations, if the case hooks-reverse is skipped; without the test provider, what reverse does to the books',
       'a crash is the death of the process: what a missing fsync loses at a power cut is not seen',
     ],
   }),

@@ -22,6 +22,7 @@ export class TestProvider implements Books {
   private readonly holds = new Map<string, Hold>();
   private readonly keys = new Map<string, { readonly content: string; readonly said: Said }>();
   private readonly charges = new Map<string, string>();
+  private readonly refunds = new Map<string, string>();
   private indexed = new Map<string, string>();
 
   async carryOut(request: Request, declines: boolean): Promise<RawReply> {
@@ -41,6 +42,7 @@ export class TestProvider implements Books {
       const name = [...MEMBERS, ...more].find((each) => (asText(fields[each]) ?? '') === '');
       return name === undefined ? undefined : [400, `${name} is missing`];
     };
+    const key = asText(raw.headers['idempotency-key']);
     const found = (text: string | undefined): Said => (text === undefined ? [404] : [200, text]);
     const open = () =>
       [...this.holds].filter(([, hold]) => hold.word === 'held' && hold.fields.account === fields.account);
@@ -54,7 +56,9 @@ export class TestProvider implements Books {
           .map(([id]) => id)
           .join('\n'),
       ],
-      'POST /charges': () => lacks('order') ?? this.once(asText(raw.headers['idempotency-key']), fields, declines),
+      'POST /charges': () => lacks('order') ?? this.once(key, fields, () => this.charge(fields, declines)),
+      'POST /refunds': () => lacks('order', 'charge') ?? this.once(key, fields, () => this.refund(fields, declines)),
+      'GET /refunds/:id': (order) => found(this.refunds.get(order)),
       'GET /charges/:id': (order) => found(this.charges.get(order)),
       'GET /search/:id': (order) => found(this.indexed.get(order)),
     };
@@ -84,15 +88,25 @@ export class TestProvider implements Books {
     return [end(hold, 'voided') ? 200 : hold.word === 'charged' ? 409 : 410];
   }
 
-  private once(key: string | undefined, fields: Fields, declines: boolean): Said {
-    const content = contentOf(fields, 'order', 'hold');
+  private once(key: string | undefined, fields: Fields, make: () => Said): Said {
+    const content = contentOf(fields, 'order', 'hold', 'charge');
     const known = this.keys.get(key ?? '');
     if (known === undefined) {
-      const said = this.charge(fields, declines);
+      const said = make();
       if (key && (said[0] === 201 || said[0] === 402)) this.keys.set(key, { content, said });
       return said;
     }
     return known.content !== content ? [422] : known.said[0] === 201 ? [200, known.said[1] ?? ''] : known.said;
+  }
+
+  private refund(fields: Fields, declines: boolean): Said {
+    const charge = this.charges.get(String(fields.charge)) ?? fields.charge;
+    const reverses = this.entries.find((_, index) => charge === `charge-${index + 1}`);
+    if (reverses?.state !== 'stands') return [404];
+    if (declines) return [402];
+    const id = `refund-${this.entries.push({ fields, state: 'stands', reverses })}`;
+    this.refunds.set(String(fields.order), id);
+    return [201, id];
   }
 
   private charge(fields: Fields, declines: boolean): Said {

@@ -1,10 +1,10 @@
 /** One start of a vendor's hooks in a fresh folder. The suite calls them as the kit would, and judges every answer. */
 import { createHash } from 'node:crypto';
 import { preciseTime, sleep } from '../../../../../io/clock.ts';
-import { NotApplicable } from '../../../../../io/could-not-run.ts';
+import { NotApplicable, Unanswered } from '../../../../../io/could-not-run.ts';
 import { canReserve } from '../../../../../kit/hooks/open.ts';
 import { formOf, type Heard, hear, keyOf } from '../../../../../kit/hooks/wire.ts';
-import type { HookCall, HookName, Outcome } from '../../../../../kit/sink/hooks.ts';
+import { type HookCall, type HookName, hookFor, type Outcome } from '../../../../../kit/sink/hooks.ts';
 import { reason } from '../../../../../properties/results/reasons/index.ts';
 import type { ScheduleStep } from '../../../../../properties/results/result.ts';
 import type { Timeline, TimelineEvent } from '../../../../../properties/results/timeline.ts';
@@ -30,17 +30,26 @@ export interface Learnt {
 /** As long as the kit waits for a hook. */
 const TIMEOUT_MS = 10_000;
 /** Between the tries for a clear answer. They double, and add up to three seconds. */
-const [FIRST_PAUSE_MS, LAST_PAUSE_MS] = [25, 1_600];
-const PARTIES = ['kit', 'reserve', 'post', 'release', 'lookUp', 'provider'] as const;
+export const PAUSES_MS = [25, 50, 100, 200, 400, 800, 1_600];
+/** So many calls without a line in answer show that a command does not speak stdio. */
+const SILENT_CALLS = 3;
+const PARTIES = ['kit', 'reserve', 'post', 'release', 'lookUp', 'provider', 'reverse'] as const;
+
+const isClear = (outcome: Outcome): boolean => outcome !== 'unknown' && outcome !== 'not now';
 
 /** The call of one hook, with the keys that the kit would give it. */
 function callFor(hook: HookName, call: HookCall, canReserve: boolean): HookCall {
   const { idempotencyKey, reservationId: key, handleId } = call;
   if (idempotencyKey !== '') return call;
-  if (!canReserve) return { ...call, idempotencyKey: key, reservationId: '' };
+  if (!canReserve || call.parent !== undefined) return { ...call, idempotencyKey: key, reservationId: '' };
   if (hook === 'reserve') return { ...call, idempotencyKey: key, reservationReference: '' };
   return { ...call, idempotencyKey: hook === 'release' ? `release ${key}` : handleId };
 }
+
+const named = (breach: Breach, { parent }: Order): Breach =>
+  parent && breach.hook === 'post'
+    ? { ...breach, hook: 'reverse', saw: breach.saw.replace(/^post/, 'reverse') }
+    : breach;
 
 export class HooksTrial extends Trial {
   readonly identity: Identity = { name: "the sink kit on the vendor's hooks", version: this.options.version };
@@ -51,6 +60,10 @@ export class HooksTrial extends Trial {
   sight: Sight | null;
   /** While it is set, a breach is that hook's, for that reason. */
   suspect: Omit<Breach, 'saw'> | undefined;
+  canReverse = false;
+  /** Until then, unclear answers are no breach. */
+  patientUntil = 0;
+  private silentCalls = 0;
   private readonly rig: Rig;
   private events: TimelineEvent[] = [];
   private readonly orders: Order[] = [];
@@ -62,7 +75,8 @@ export class HooksTrial extends Trial {
     this.rig = options.spare?.take(Rig) ?? new Rig(this.source, options);
     this.provider = this.rig.provider;
     this.provider.serve({
-      say: (called, kind, text) => called.events.push(this.say(called.hook, kind, text, 'provider')),
+      say: (called, kind, text) =>
+        called.events.push(this.say(hookFor(called.hook, called.order.call), kind, text, 'provider')),
       kill: () => this.kill(),
     });
   }
@@ -70,6 +84,7 @@ export class HooksTrial extends Trial {
   async start(): Promise<void> {
     this.options.transcript?.keepLog(() => this.rig.log);
     await this.rig.start();
+    this.canReverse = await this.rig.connection.canReverse();
     this.sight ??= await this.findSight();
   }
 
@@ -78,9 +93,14 @@ export class HooksTrial extends Trial {
     const { file } = this.source;
     if (file !== undefined) return file.provided ? 'mock' : file.own ? 'list' : 'answers';
     const order = this.order();
-    if (this.canReserve) await this.ask('reserve', order);
-    if (this.provider.calls.every(({ sent }) => sent.length === 0)) await this.ask('post', order);
-    return this.provider.calls.some(({ sent }) => sent.length > 0) ? 'test provider' : 'answers';
+    for (const hook of this.canReserve ? (['reserve', 'post'] as const) : (['post'] as const))
+      for (const pause of PAUSES_MS) {
+        const { outcome } = await this.ask(hook, order);
+        if (this.provider.calls.some(({ sent }) => sent.length > 0)) return 'test provider';
+        if (isClear(outcome) || this.now() > SILENT_CALLS * TIMEOUT_MS) break;
+        await sleep(pause);
+      }
+    return 'answers';
   }
 
   get callsProvider(): boolean {
@@ -109,26 +129,37 @@ export class HooksTrial extends Trial {
   /** One call that is not judged. */
   async ask(hook: HookName, order: Order, plan?: Plan): Promise<Called & Heard> {
     await this.rig.connection.start();
-    this.lastAsked = hook;
+    const name = hookFor(hook, order.call);
+    this.lastAsked = name;
     if (hook === 'post' && order.phase !== 'posted') order.phase = 'posting';
     if (hook === 'release' && order.phase !== 'released') order.phase = 'releasing';
     const call = callFor(hook, order.call, this.canReserve);
-    const events = [this.say('kit', 'message', `calls ${hook} for ${order.name}`, hook)];
-    this.options.transcript?.note('>', { hook, fields: Object.fromEntries(new URLSearchParams(formOf(call))) });
+    const events = [this.say('kit', 'message', `calls ${name} for ${order.name}`, name)];
+    this.options.transcript?.note('>', { hook: name, fields: Object.fromEntries(new URLSearchParams(formOf(call))) });
     const ended = hear(this.rig.connection.send, hook, call, TIMEOUT_MS);
     const called: Called = { hook, order, plan, sent: [], events, ended };
     this.provider.calls.push(called);
     const heard = await ended;
-    this.options.transcript?.note('<', { hook, ...heard });
+    this.options.transcript?.note('<', { hook: name, ...heard });
     events.push(
       this.say(
-        hook,
+        name,
         'message',
         `answers ${heard.outcome} for ${order.name}${heard.why ? ` (${heard.why})` : ''}`,
         'kit',
       ),
     );
+    if (heard.why?.startsWith('no answer') && called.sent.length === 0) this.noteSilence();
     return Object.assign(called, heard);
+  }
+
+  private noteSilence(): void {
+    const { file, where } = this.source;
+    const isMute = ++this.silentCalls >= Math.max(SILENT_CALLS, this.provider.calls.length);
+    if (!isMute || !(file?.spec.run ?? where).startsWith('stdio:')) return;
+    this.hopeless =
+      'the command answers no call on stdout: if it serves HTTP, leave out "stdio:"; else flush each line';
+    throw new Unanswered(this.hopeless);
   }
 
   /** Calls at the same time. Each answer is judged by what the books hold when it is given. */
@@ -155,34 +186,36 @@ export class HooksTrial extends Trial {
 
   /** Calls until the answer is clear. Like the kit, it looks up before it repeats a post. */
   async finish(hook: HookName, order: Order): Promise<Outcome> {
-    for (let [until, pause] = [preciseTime() + 3 * TIMEOUT_MS, FIRST_PAUSE_MS]; ; pause *= 2) {
+    for (let [until, tries] = [preciseTime() + 3 * TIMEOUT_MS, 0]; ; tries++) {
       const isOpen = hook === 'post' && order.phase === 'posting';
       if (isOpen && (await this.finish('lookUp', order)) === 'done') return 'done';
       const called = await this.call(hook, order);
-      if (called.outcome !== 'unknown' && called.outcome !== 'not now') return called.outcome;
+      if (isClear(called.outcome)) return called.outcome;
       const isShared = called.sent.some((each) => each.isShared);
       const code = order.isDeclined ? 'hooks/refusal-not-told' : isShared ? 'hooks/key-shared' : 'hooks/never-clear';
       const saw = `${hook} still answers ${called.outcome}${called.why ? ` (${called.why})` : ''}, without any fault`;
-      if (pause > LAST_PAUSE_MS || preciseTime() > until)
+      if ((tries >= PAUSES_MS.length || preciseTime() > until) && preciseTime() > this.patientUntil)
         this.report(withDoubt({ hook, code, saw }, order, await this.count(order)), called);
-      await sleep(pause);
+      await sleep(PAUSES_MS[tries] ?? 1_000);
     }
   }
 
   /** Judges what the books hold for an order, and returns it. */
   async review(order: Order): Promise<Count> {
     const count = await this.count(order);
-    this.report(judgeBooks(order, count));
+    const breach = judgeBooks(order, count);
+    this.report(breach && named(breach, order));
     return count;
   }
 
   /** A breach ends the case. It marks the call, or else the last step. */
-  report(breach: Breach | undefined, called?: Called, mayBeLate = false): void {
-    if (breach === undefined) return;
+  report(found: Breach | undefined, called?: Called, mayBeLate = false): void {
+    if (found === undefined) return;
+    const breach = called ? named(found, called.order) : found;
     /** A hook may spoil only some acts, such as those with a certain amount. No earlier call explains that. */
     const { hook, code, saw } = breach.code === 'hooks/other-act' ? breach : { ...breach, ...this.suspect };
     const { calls } = this.provider;
-    const own = called?.hook === hook ? called : calls.findLast((each) => each.hook === hook);
+    const own = [...calls, called].findLast((each) => each && hookFor(each.hook, each.order.call) === hook);
     /** What the order was told before the call. */
     const before = calls.filter((each) => each.order === own?.order && each !== own).slice(-2);
     const shown = [
@@ -202,13 +235,15 @@ export class HooksTrial extends Trial {
     this.report(judgeChanges(called, this.provider.books.compared), called);
     const untruth = judgeAnswer(called, before, after, binding !== undefined && own !== undefined);
     this.report(untruth && withDoubt(untruth, order, after), called);
-    this.check({ clause: RULE_OF[hook], ok: true, saw: `${hook} answers ${outcome}` });
+    const name = hookFor(hook, order.call);
+    this.check({ clause: RULE_OF[name], ok: true, saw: `${name} answers ${outcome}` });
     if (hook === 'release' && (outcome === 'done' || outcome === 'absent')) order.phase = 'released';
     if (outcome !== 'done') return;
     if (hook === 'reserve' && order.phase === 'new')
       Object.assign(order, { phase: 'held', call: { ...order.call, reservationReference: reference ?? '' } });
-    if (hook === 'post' || hook === 'lookUp') order.phase = 'posted';
-    if (hook !== 'post' || !reference || this.sight !== 'answers') return;
+    if (hook === 'post' || hook === 'lookUp')
+      Object.assign(order, { phase: 'posted', reference: order.reference ?? reference ?? '' });
+    if (hook !== 'post' || !reference || (this.sight !== 'answers' && (this.callsProvider || !order.parent))) return;
     order.effect ??= reference;
     if (order.effect !== reference)
       this.report(
@@ -221,13 +256,21 @@ export class HooksTrial extends Trial {
   async count(order: Order): Promise<Count> {
     const { provider, callsProvider } = this;
     const seesHolds = callsProvider && provider.books.hasHolds;
-    const listed = seesHolds ? undefined : await this.rig.list?.(order.call);
+    const listed = seesHolds || order.parent ? undefined : await this.rig.list?.(order.call);
     const said = order.phase === 'posting' ? undefined : Number(order.phase === 'posted');
     return {
-      held: seesHolds ? provider.count(order, 'held') : listed?.held,
-      gone: seesHolds ? provider.count(order, 'gone') : listed?.gone,
-      posted: callsProvider ? provider.count(order, 'stands') : (listed?.posted ?? said),
+      held: seesHolds ? provider.entriesOf(order, 'held').length : listed?.held,
+      gone: seesHolds ? provider.entriesOf(order, 'gone').length : listed?.gone,
+      posted: callsProvider ? provider.entriesOf(order, 'stands').length : (listed?.posted ?? said),
     };
+  }
+
+  /** The fields of what stands or is held for an order. */
+  async records(order: Order): Promise<readonly unknown[]> {
+    if (!this.callsProvider) return (await this.rig.list?.(order.call))?.items ?? [];
+    return (['stands', 'held'] as const).flatMap((state) =>
+      this.provider.entriesOf(order, state).map(({ fields }) => fields),
+    );
   }
 
   async kill(): Promise<void> {
@@ -261,7 +304,10 @@ export class HooksTrial extends Trial {
   }
 
   timeline(): Timeline {
-    const parties = PARTIES.map((name) => ({ name, role: name === 'kit' || name === 'provider' ? name : 'hook' }));
+    const parties = PARTIES.filter((name) => name !== 'reverse' || this.canReverse).map((name) => ({
+      name,
+      role: name === 'kit' || name === 'provider' ? name : 'hook',
+    }));
     const witnesses = this.failures.flatMap(({ after }) => after ?? []);
     return { clock: 'steps', parties, properties: [], events: [...this.events], omitted: 0, witnesses, charts: [] };
   }

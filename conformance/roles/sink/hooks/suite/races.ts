@@ -1,0 +1,85 @@
+/** A second call, or a kill, at several moments of a call that is at work. */
+import { preciseTime, sleep } from '../../../../../io/clock.ts';
+import { alias } from '../../../../search/faults.ts';
+import type { Plan } from './history.ts';
+import { RULE_OF } from './judge.ts';
+import { ended, expectReleased, held } from './steps.ts';
+import type { HooksTrial } from './trial.ts';
+
+export const SLOW: Plan = (_, isWrite) => (isWrite ? alias('request-slow', '') : undefined);
+const SLOW_REPLY: Plan = () => alias('reply-slow', '');
+
+type Write = 'reserve' | 'post' | 'release';
+const readyFor = async (trial: HooksTrial, hook: Write) => (hook === 'reserve' ? trial.order() : held(trial));
+
+/** Pauses that divide the time which the hook takes. The first call of a process is slower, so the faster of two counts. */
+async function momentsOf(trial: HooksTrial, hook: Write, count: number): Promise<readonly number[]> {
+  let ms = Number.POSITIVE_INFINITY;
+  for (const order of [await readyFor(trial, hook), await readyFor(trial, hook)]) {
+    const began = preciseTime();
+    await trial.ask(hook, order);
+    ms = Math.min(ms, preciseTime() - began);
+    await ended(trial, order, hook === 'post' ? hook : 'release');
+  }
+  return Array.from({ length: count }, (_, index) => Math.floor((ms * index) / count));
+}
+
+/** A provider can hold the first call up. Without one, the second call comes at many moments. */
+async function meetingsOf(trial: HooksTrial, hook: Write): Promise<readonly (readonly [ms: number, plan?: Plan])[]> {
+  if (trial.callsProvider) return [[0], [0], [40, SLOW], [40, SLOW_REPLY]];
+  return [0, 0, 0, ...(await momentsOf(trial, hook, 8))].map((ms) => [ms]);
+}
+
+/** The requests of two calls for one key look alike, so only what they leave behind is judged. */
+export async function releaseMeetsReserve(trial: HooksTrial): Promise<void> {
+  for (const first of ['reserve', 'release'] as const)
+    for (const [ms, plan] of await meetingsOf(trial, first)) {
+      const order = trial.order();
+      const open = trial.ask(first, order, plan);
+      if (ms > 0) await sleep(ms);
+      const both = await Promise.all([open, trial.ask(first === 'reserve' ? 'release' : 'reserve', order)]);
+      if (both.some(({ hook, outcome }) => hook === 'release' && ['done', 'absent'].includes(outcome)))
+        order.phase = 'released';
+      await expectReleased(trial, await ended(trial, order, 'release'), 'hooks/overtaken');
+      trial.check({ clause: RULE_OF.release, ok: true, saw: 'no hold is left' });
+    }
+}
+
+export async function lookUpMeetsPost(trial: HooksTrial): Promise<void> {
+  for (const [ms, plan] of await meetingsOf(trial, 'post')) {
+    const order = await held(trial);
+    const open = trial.call('post', order, plan);
+    const meanwhile = async (): Promise<void> => {
+      await sleep(ms);
+      const called = await trial.ask('lookUp', order);
+      if (called.outcome === 'done' && (await trial.count(order)).posted === 0)
+        trial.report(
+          {
+            hook: 'lookUp',
+            code: 'hooks/done-without-effect',
+            saw: 'lookUp is done before the post has had its effect',
+          },
+          called,
+        );
+    };
+    await Promise.all([open, meanwhile()]);
+    await trial.finish('lookUp', await ended(trial, order, 'post'));
+  }
+}
+
+export async function killAtWork(trial: HooksTrial): Promise<void> {
+  for (const hook of trial.canReserve ? (['post', 'reserve', 'release'] as const) : (['post'] as const))
+    for (const ms of new Set((await momentsOf(trial, hook, 5)).slice(1))) {
+      const order = await readyFor(trial, hook);
+      const open = trial.ask(hook, order);
+      await sleep(ms);
+      await trial.kill();
+      await trial.start();
+      /** Of a call that had ended, the cases with restarts say more. */
+      if ((await open).outcome === 'unknown') trial.suspect = { hook, code: 'hooks/half-done' };
+      await trial.finish(hook, order);
+      if (hook === 'release') await expectReleased(trial, order, 'hooks/hold-left');
+      else await trial.finish('lookUp', await ended(trial, order, 'post'));
+      trial.suspect = undefined;
+    }
+}

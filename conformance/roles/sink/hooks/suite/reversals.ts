@@ -1,0 +1,54 @@
+/** Compensations. To the kit each is a post with a parent, so it has the duties of a post. */
+import { NotApplicable } from '../../../../../io/could-not-run.ts';
+import { acrossRestarts, meetFaults, meetOutage } from './fault-cases.ts';
+import type { Order } from './history.ts';
+import { SLOW } from './races.ts';
+import { ended, held, posted } from './steps.ts';
+import type { HooksTrial } from './trial.ts';
+
+/** It gives back a little less, so that its own act can be told from that of its parent. */
+function reversalOf(trial: HooksTrial, parent: Order): Order {
+  const { act, compositeId, childId, handleId, reservationId } = parent.call;
+  const order = trial.order({
+    act: trial.callsProvider ? { ...act, amount: Number(act.amount) - 100 } : act,
+    childId,
+    holdMs: 0,
+    parent: compositeId,
+    parentKey: trial.canReserve ? handleId : reservationId,
+    parentReservationId: trial.canReserve ? reservationId : '',
+    parentReference: parent.reference ?? '',
+  });
+  return Object.assign(order, { parent });
+}
+
+const ready = async (trial: HooksTrial): Promise<Order> => reversalOf(trial, await posted(trial));
+
+export async function reversals(trial: HooksTrial): Promise<void> {
+  /** A module does not declare `reverse` for the test, and need not have written it for the test provider. */
+  if (trial.callsProvider && !trial.source.isReversible) {
+    const { sent } = await trial.ask('post', await ready(trial));
+    if (!sent.some(({ path }) => path.startsWith('/refunds')))
+      throw new NotApplicable('reverse does not use the refunds of the test provider');
+  }
+  const parent = await posted(trial);
+  const twin = await ended(
+    trial,
+    await held(trial, { act: parent.call.act, compositeId: parent.call.compositeId }),
+    'post',
+  );
+  for (const order of [reversalOf(trial, parent), reversalOf(trial, twin)]) {
+    if (trial.options.target.cannotCrash === null) await trial.kill();
+    for (const hook of ['lookUp', 'post', 'lookUp'] as const) await trial.finish(hook, order);
+    await trial.call('post', order);
+  }
+  const order = await ready(trial);
+  await trial.together([1, 2, 3].map(() => ['post', order, SLOW]));
+  await ended(trial, order, 'post');
+  if (!trial.callsProvider) return;
+  const other = await posted(trial);
+  await trial.finish('post', Object.assign(reversalOf(trial, other), { isDeclined: true } as const));
+  await ended(trial, reversalOf(trial, other), 'post');
+  await meetFaults(trial, 'post', [ready]);
+  await acrossRestarts(trial, 'post', ready);
+  await meetOutage(trial, 'post', ready);
+}
