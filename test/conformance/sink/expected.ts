@@ -44,7 +44,7 @@ export const EXPECTED: readonly Expected<SinkMutant>[] = [
   row('hasOneTtl', 'CEF-BND-01', 'CEF-BND-01'),
   row('obeysMessages', 'M-28', 'CEF-THM-I1', 'CEF-THM-I2', 'I1', 'I2'),
   row('postsAgainOnRepeats', 'M-47', 'CEF-DIG-23', 'DUP'),
-  row('forgetsWhatIsDone', 'AC-13a', 'CEF-DIG-23', 'CEF-TIM-02'),
+  row('forgetsWhatIsDone', 'AC-13a', 'CEF-DIG-23', 'CEF-TIM-02', 'CEF-DIG-15'),
   row('saysEffectuatedTooSoon', 'M-37', 'CEF-TIM-02'),
   row('leaksTheActInReceipts', 'CEF-SEC-09', 'CEF-SEC-09'),
   row('endsWhateverIsPending', 'PY-01a', 'CEF-THM-I2', 'I1', 'I2'),

@@ -85,7 +85,7 @@ export const COMPOSITE_CASES: readonly Row[] = [
       must.promise('CEF-PRE-19', 'a child whose name another composite has staged too gets {answer}'),
       stopUnless({ answer: 'PREPARED' }),
     ]),
-    ends: all([send.decision('COMMIT'), must.post('CEF-PRE-19')]),
+    ends: [all(log.holds('COMMIT')), all(send.commit), all(must.post('CEF-PRE-19'))],
   },
   {
     id: 'one-id-with-two-digests',
