@@ -1,6 +1,7 @@
 /** What the tests leave out, and the tables of faulty delegators, agents and orchestrators. `npm run pages:faults` writes the page. */
 import { expect, test } from 'vitest';
 import BLIND_HOOKS from '../vendor/blind/expected.json' with { type: 'json' };
+import REPORTED_HOOKS from '../vendor/blind/model-written/expected.json' with { type: 'json' };
 import { EXPECTED as AGENT_MUTANTS } from './agent/expected.ts';
 import { EXPECTED as DELEGATOR_MUTANTS } from './delegator/expected.ts';
 import type { Expected } from './kills.ts';
@@ -24,6 +25,7 @@ test('the list of what is left out names only faults that exist', () => {
     ...BATCHES.flatMap(({ name, faulty }) => faulty.map(({ variant }) => `${name}/${variant}`)),
     ...PROGRAMS.filter(({ right }) => !right).map(({ batch, name }) => `${batch}/${name}`),
     ...SINK_BATCHES.flatMap((batch) => faultsOf(batch).map(({ name }) => `sink/${batch}/${name}`)),
+    ...REPORTED_HOOKS.map(({ name }) => `hooks/reported/${name}`),
     ...BLIND_HOOKS.map(({ name }) => `hooks/blind/${name}`),
     ...searched.flatMap(([role, rows]) => rows.map(({ mutant }) => `${role}/${SEARCH_ALONE}/${mutant}`)),
   ];

@@ -10,7 +10,8 @@ export const SLOW: Plan = (_, isWrite) => (isWrite ? alias('request-slow', '') :
 const SLOW_REPLY: Plan = () => alias('reply-slow', '');
 
 type Write = 'reserve' | 'post' | 'release';
-const readyFor = async (trial: HooksTrial, hook: Write) => (hook === 'reserve' ? trial.order() : held(trial));
+const readyFor = async (trial: HooksTrial, hook: Write, beside?: object) =>
+  hook === 'reserve' ? trial.order(beside) : held(trial, beside);
 
 /** Pauses that divide the time which the hook takes. The first call of a process is slower, so the faster of two counts. */
 async function momentsOf(trial: HooksTrial, hook: Write, count: number): Promise<readonly number[]> {
@@ -67,19 +68,29 @@ export async function lookUpMeetsPost(trial: HooksTrial): Promise<void> {
   }
 }
 
+/** So many calls begin one after the other, so that a kill finds each at another step, also if it comes a little late. */
+const CROWD = 8;
+
 export async function killAtWork(trial: HooksTrial): Promise<void> {
-  for (const hook of trial.canReserve ? (['post', 'reserve', 'release'] as const) : (['post'] as const))
-    for (const ms of new Set((await momentsOf(trial, hook, 5)).slice(1))) {
-      const order = await readyFor(trial, hook);
-      const open = trial.ask(hook, order);
-      await sleep(ms);
+  for (const hook of trial.canReserve ? (['post', 'reserve', 'release'] as const) : (['post'] as const)) {
+    const moments = await momentsOf(trial, hook, CROWD);
+    for (const pace of [0, 0.5, 1]) {
+      const orders = [await readyFor(trial, hook)];
+      while (orders.length < CROWD) orders.push(await readyFor(trial, hook, {}));
+      const begun = orders.map((_, index) => sleep(pace * (moments[index] ?? 0)));
+      const open = orders.map(async (order, index) => Promise.resolve(begun[index]).then(() => trial.ask(hook, order)));
+      await Promise.all(begun);
+      await (pace === 0 ? Promise.race(open) : sleep(1));
       await trial.kill();
       await trial.start();
-      /** Of a call that had ended, the cases with restarts say more. */
-      if ((await open).outcome === 'unknown') trial.suspect = { hook, code: 'hooks/half-done' };
-      await trial.finish(hook, order);
-      if (hook === 'release') await expectReleased(trial, order, 'hooks/hold-left');
-      else await trial.finish('lookUp', await ended(trial, order, 'post'));
-      trial.suspect = undefined;
+      for (const { order, outcome } of await Promise.all(open)) {
+        /** Of a call that had ended, the cases with restarts say more. */
+        if (outcome === 'unknown') trial.suspect = { hook, code: 'hooks/half-done' };
+        await trial.finish(hook, order);
+        if (hook === 'release') await expectReleased(trial, order, 'hooks/hold-left');
+        else await trial.finish('lookUp', await ended(trial, order, 'post'));
+        trial.suspect = undefined;
+      }
     }
+  }
 }
