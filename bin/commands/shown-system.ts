@@ -13,12 +13,12 @@ export interface ShownSystem {
 
 export function shownSystem({ name, model, definition }: Made): ShownSystem {
   const written = Object.entries<RoleDefinition>(definition.roles);
-  const roles = written.map(([role, { count = 1, symmetric = false, durable = [] }]) => {
+  const roles = written.map(([role, { count = 1, symmetric = false, durable = [], atomic, unhandled }]) => {
     const own = model.happenings.filter(({ party }) => party === model.parties.find((each) => each.role === role)?.id);
     const spontaneous = own.flatMap(({ name, fault, when }) =>
       fault === undefined ? `${name}${when ? ' (when …)' : ''}` : [],
     );
-    return { role, count, symmetric, durable, spontaneous };
+    return { role, count, symmetric, durable, spontaneous, atomic, unhandled };
   });
   const contextOf = (role: string): object => {
     const behaviour = model.parties.find((each) => each.role === role)?.behaviour;
@@ -30,9 +30,15 @@ export function shownSystem({ name, model, definition }: Made): ShownSystem {
     draft: name,
     roles,
     network: model.network,
+    time: model.time,
     faults,
     isBounded: model.within !== undefined,
-    properties: model.claims.map(({ id, kind, rule }) => ({ id, kind, rule })),
+    properties: model.claims.map(({ id, kind, rule }) => ({
+      id,
+      kind,
+      rule,
+      within: definition.properties[id]?.within,
+    })),
     charts: Object.fromEntries(written.map(([role, { machine }]) => [role, machineMermaid(machine)])),
     definitions: Object.fromEntries(
       written.map(([role, { machine }]) => [role, machineDefinition(machine, contextOf(role))]),
@@ -48,9 +54,9 @@ export function shownSystem({ name, model, definition }: Made): ShownSystem {
     `# ${name}`,
     ...table(
       ['role', 'parties', 'durable', 'spontaneous'],
-      roles.map(({ role, count, symmetric, durable, spontaneous }) => [
+      roles.map(({ role, count, symmetric, durable, spontaneous, atomic, unhandled }) => [
         role,
-        `${count}${symmetric ? ', symmetric' : ''}`,
+        `${count}${symmetric ? ', symmetric' : ''}${atomic === false ? ', not atomic' : ''}${unhandled === 'wait' ? ', messages wait' : ''}`,
         durable === true ? 'everything' : durable.join(', ') || 'nothing',
         spontaneous.join(', '),
       ]),
@@ -62,7 +68,11 @@ export function shownSystem({ name, model, definition }: Made): ShownSystem {
     ...(data.isBounded ? ['', 'States outside `within` are left out.'] : []),
     ...table(
       ['property', 'kind', 'rule'],
-      data.properties.map(({ id, kind, rule }) => [id, kind, rule]),
+      data.properties.map(({ id, kind, rule, within }) => [
+        id,
+        within === undefined ? kind : `${kind} within ${within} ms`,
+        rule,
+      ]),
     ),
     ...Object.entries(data.charts).flatMap(([role, chart]) => ['', `## ${role}`, '', '```mermaid', chart, '```']),
   ].join('\n');

@@ -24,6 +24,8 @@ export interface OpenDefinition<Roles extends RoleMachines = Record<never, never
     readonly crash?: { readonly [Role in keyof NoInfer<Roles>]?: number };
     readonly stop?: { readonly [Role in keyof NoInfer<Roles>]?: number };
   };
+  /** The Sets, Maps and keys of the file's roles keep the order in which they were filled. */
+  readonly ordered?: true;
   /** States outside it are left out. */
   readonly within?: (state: NoInfer<DraftState<Roles>>) => boolean;
   /** Judged beside the composite's own. */
@@ -42,6 +44,7 @@ const schema = z.looseObject({
     calls: z.array(z.string()).optional(),
   }).optional(),
   faults: members({ crash: times, stop: times }).optional(),
+  ordered: z.literal(true).optional(),
   within: z.custom((value) => typeof value === 'function', 'this must be a function').optional(),
   properties: claimsSchema.optional(),
 });

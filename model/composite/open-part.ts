@@ -26,6 +26,7 @@ export interface OpenPart {
   readonly properties: Readonly<Record<string, SystemProperty>>;
   readonly network?: DraftNetwork | undefined;
   readonly faults?: Omit<NonNullable<SystemDefinition['faults']>, 'partition'> | undefined;
+  readonly ordered?: true;
   readonly within?: SystemDefinition['within'] | undefined;
 }
 

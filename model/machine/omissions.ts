@@ -31,7 +31,7 @@ interface Transition {
   readonly target?: unknown;
   readonly actions?: unknown;
 }
-type Node = NewState & { readonly after?: Readonly<Record<string, unknown>> };
+type Node = NewState & { readonly after?: Readonly<Record<string, unknown>>; readonly invoke?: unknown };
 
 const actionOf = (value: unknown): Action => (typeof value === 'string' ? { type: value } : (value as Action));
 const transitionOf = (value: unknown): Transition =>
@@ -67,6 +67,12 @@ export function omissionsOf({ config, isOwn }: Charted): readonly Omission[] {
         at: ['after', ms],
       })),
       ...(node.onDone === undefined ? [] : [{ event: 'done', branches: node.onDone, at: ['onDone'] }]),
+      ...listOf(node.invoke).flatMap((actor, index) =>
+        ['onDone', 'onError'].flatMap((event) => {
+          const branches: unknown = Object(actor)[event];
+          return branches === undefined ? [] : { event, branches, at: ['invoke', index, event] };
+        }),
+      ),
     ];
     return [
       ...unitsOf(node.entry).map(({ name, index, count }) => named(`entry/${name}`, ['entry', index], count)),
@@ -256,13 +262,14 @@ function normalized(config: Record<string, unknown>, at: readonly (string | numb
   let holder: Holder = config;
   /** A state may be called `on` or `exit`, so the names of states are passed over. */
   const member = at.findIndex((key, index) => index % 2 === 0 && key !== 'states');
-  const transitions = at[member] === 'on' || at[member] === 'after' ? member + 1 : member;
+  const transitions =
+    at[member] === 'on' || at[member] === 'after' ? member + 1 : at[member] === 'invoke' ? member + 2 : member;
   for (const [index, key] of at.entries()) {
     const isActions = index === member ? key === 'entry' || key === 'exit' : index > transitions && key === 'actions';
     const isTransitions = index === transitions && !isActions;
     const record = holder as Record<string | number, unknown>;
     if (isTransitions) record[key] = listOf(record[key]).map((each) => ({ ...transitionOf(each) }));
-    if (isActions) record[key] = [...listOf(record[key])];
+    if (isActions || (index === member && key === 'invoke')) record[key] = [...listOf(record[key])];
     if (index === at.length - 1) return holder;
     holder = record[key] as Holder;
   }

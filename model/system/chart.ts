@@ -20,9 +20,10 @@ export const transitionsOf = (node: AnyStateNode): readonly AnyTransitionDefinit
 
 export const pathOf = ({ path }: AnyStateNode): string => path.join('.') || 'every state';
 
-/** `ACCEPT`, `after 500`, `always` or `done` */
+/** `ACCEPT`, `after 500`, `always`, `done` or `error` */
 export function triggerOf({ eventType, ...rest }: AnyTransitionDefinition): string {
   if ('delay' in rest) return `after ${rest.delay}`;
+  if (eventType.startsWith('xstate.error')) return 'error';
   return eventType === '' ? 'always' : eventType.startsWith('xstate.done') ? 'done' : eventType;
 }
 

@@ -76,7 +76,8 @@ class Drawing {
     const doings = (['entry', 'exit'] as const).flatMap((when) =>
       this.doing(node[when]) === '' ? [] : when + this.doing(node[when]),
     );
-    return [`${node.parent === undefined ? 'in every state' : node.key}${kind}`, ...doings];
+    const promises = node.invoke.map(({ src }) => `invoke ${String(src).replace(/^xstate\..*/, 'a promise')}`);
+    return [`${node.parent === undefined ? 'in every state' : node.key}${kind}`, ...doings, ...promises];
   }
 
   /** The machine itself is a box only if it does something. */

@@ -54,6 +54,7 @@ export class MachineBehaviour implements Behaviour<State> {
   private readonly known = new Map<string, State>();
   private readonly events = new WeakMap<PartyEvent, { readonly given: PartyEvent; readonly orders: number }>();
   private first: Reaction<State> | undefined;
+  private started: State | undefined;
   private computed = 0;
 
   constructor(party: MachineParty) {
@@ -67,7 +68,8 @@ export class MachineBehaviour implements Behaviour<State> {
     const { played } = this;
     this.first = this.checked(undefined, 'its start', () => this.reactionOf(IDLE, played.begin())) as Reaction<State>;
     if (this.party.atomic === true) return this.first;
-    const { snapshot } = this.first.state;
+    this.started = this.first.state;
+    const { snapshot } = this.started;
     const state = this.stateOf({ ...snapshot, context: { ...snapshot.context, ...played.firstContext } }, UNSTARTED);
     if (this.react(state, BEGINS.event)?.torn !== undefined) this.first = { state, outputs: [BEGINS] };
     return this.first;
@@ -163,6 +165,7 @@ export class MachineBehaviour implements Behaviour<State> {
     return {
       ...viewOf(state.snapshot, this.party),
       ...(state.orders > 0 && { reordered: () => this.reordered(state) }),
+      ...(state.isUnstarted && { started: () => this.view(this.started as State) }),
     };
   }
 

@@ -60,6 +60,8 @@ export interface StateView {
   readonly isDown?: boolean;
   /** The context in other orders of its Sets and keys, if it stands for such. */
   readonly reordered?: () => readonly StateView['context'][];
+  /** While its start is still to come: what conditions see instead, unless it is down. */
+  readonly started?: () => StateView;
   hasTag(tag: string): boolean;
   matches(state: unknown): boolean;
 }
@@ -179,8 +181,8 @@ export interface Model {
   readonly remade?: (keepsOrder: boolean) => Model;
   /** What the steps so far have shown that a verdict does not cover. */
   readonly warnings?: () => readonly string[];
-  /** Why a condition cannot see what it asks for, going by the steps so far. */
-  readonly blindSpot?: () => string | undefined;
+  /** Why a condition cannot see what it asks for, going by the steps so far. `isPartial`: there may be other steps. */
+  readonly blindSpot?: (isPartial?: boolean) => string | undefined;
 }
 
 /** The author's mistake, found while the system runs. The message names role, state and event, and what to do. */
@@ -193,7 +195,7 @@ export class GrowsWithoutEnd extends SystemRefused {}
 export class OrderMatters extends SystemRefused {
   constructor(where: string) {
     super(
-      `${where}: this depends on the order of a Set, a Map or keys: sort them there, or give the system \`ordered: true\``,
+      `${where}: this depends on the order of a Set, a Map or keys: sort them there, or give the system or draft \`ordered: true\``,
     );
   }
 }

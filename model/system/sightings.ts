@@ -1,5 +1,19 @@
 /** What the parties of one role have come upon so far, and a verdict does not cover. */
 import type { AnyStateNode } from 'xstate';
+import type { Model } from './model.ts';
+
+export function caveatsOf(
+  all: readonly Sightings[],
+  properties: object,
+): Required<Pick<Model, 'warnings' | 'blindSpot'>> {
+  const source = Object.values(properties)
+    .flatMap((each) => Object(each).conditions)
+    .join();
+  return {
+    warnings: () => all.flatMap((each) => each.warnings()),
+    blindSpot: (isPartial = false) => all.flatMap((each) => each.blindSpots(source, isPartial))[0],
+  };
+}
 
 export class Sightings {
   readonly plainActions = new Set<string>();
@@ -26,12 +40,16 @@ export class Sightings {
   }
 
   /** What conditions ask for, although steps have only passed through it. `source`: their code, for what they compare `value` with. */
-  blindSpots(source: string): readonly string[] {
+  blindSpots(source: string, isPartial: boolean): readonly string[] {
+    /** If only some schedules were seen, a step may yet end in any state that can be stayed in. */
+    const rests = ({ id, always = [] }: AnyStateNode): boolean =>
+      this.rested.has(id) ||
+      (isPartial && !always.some(({ guard, target }) => guard === undefined && target !== undefined));
     const namesOf = ({ path, tags }: AnyStateNode): readonly string[] => [
       `the state ${path.join('.')}`,
       ...tags.map((tag) => `the tag ${tag}`),
     ];
-    const seen = this.nodes.filter(({ id }) => this.rested.has(id)).flatMap(namesOf);
+    const seen = this.nodes.filter(rests).flatMap(namesOf);
     const words = /\bvalue\b/.test(source) ? source.split(/["'`]/) : [];
     return this.nodes
       .filter(({ id }) => !this.rested.has(id) && this.reached.some((ids) => ids.has(id)))

@@ -8,6 +8,7 @@ import { dataText } from './data.ts';
 import type { SystemDefinition, SystemProperty } from './definition.ts';
 import { type Claim, type Condition, type Model, OrderMatters, SystemRefused, usualCapacity } from './model.ts';
 import { castOf } from './roles.ts';
+import { caveatsOf } from './sightings.ts';
 
 const MAX_PARTIES = 32;
 
@@ -106,9 +107,7 @@ export function systemModel(definition: SystemDefinition, name: string, isMutant
       return refused('/roles', `there are ${length} parties`, `give from 1 to ${MAX_PARTIES}`);
     if (length === 1 && (faults.partition ?? 0) > 0)
       return refused('/faults/partition', 'one party cannot be partitioned', 'leave it out');
-    const source = Object.values(properties)
-      .flatMap((each) => Object(each).conditions)
-      .join();
+    const { warnings, blindSpot } = caveatsOf(sightings, properties);
     return parsed({
       name: definition.name ?? name,
       ...cast,
@@ -127,8 +126,8 @@ export function systemModel(definition: SystemDefinition, name: string, isMutant
       ...(ordered !== true && {
         remade: (keepsOrder) => remade({ ...definition, ...(keepsOrder && { ordered: true }) }, name, isMutant),
       }),
-      warnings: () => sightings.flatMap((each) => each.warnings()),
-      ...(!isMutant && { blindSpot: () => sightings.flatMap((each) => each.blindSpots(source))[0] }),
+      warnings,
+      ...(!isMutant && { blindSpot }),
     });
   } catch (error) {
     if (error instanceof OrderMatters) return systemModel({ ...definition, ordered: true }, name, isMutant);

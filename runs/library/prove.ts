@@ -45,7 +45,7 @@ export const MAX_VIEWS = '2000000';
 interface Asked {
   readonly provable: Provable;
   readonly faults: readonly string[];
-  readonly test?: ReturnType<typeof formOfDraft>;
+  readonly test: ReturnType<typeof formOfDraft>;
 }
 
 export async function prove(options: ProveOptions = {}): Promise<Proof> {
@@ -89,8 +89,10 @@ function askedOf(asked: Given, options: ProveOptions): Asked {
   const tasks = (options.document === undefined ? EVERY_KIND_OF_TASK : [file]).map((each) =>
     delegationFrom(each, inline.document),
   );
-  const provable = provableGate(delegationSystemFrom(draft, tasks, inline.definition).draft, tasks);
-  return { provable, faults: provable.settings.map(({ name }) => name) };
+  const gate = delegationSystemFrom(draft, tasks, inline.definition).draft;
+  const provable = provableGate(gate, tasks);
+  const test = formOfDraft(gate, options.document === undefined ? undefined : tasks[0]);
+  return { provable, test, faults: provable.settings.map(({ name }) => name) };
 }
 
 function ofComposite({ file, draft: name, inline }: Given, options: ProveOptions): Asked {
@@ -114,7 +116,7 @@ function ofComposite({ file, draft: name, inline }: Given, options: ProveOptions
       ? defaultFaults(draft, logAccess)
       : [eachUpTo(boundsFrom({ allow, composites: 1, logAccess: logAccess ?? 'atomic' }, draft), 1)];
   return {
-    test: formOfDraft(draft),
+    test: formOfDraft(draft, options.document === undefined ? undefined : act),
     provable: provableComposite(draft, act, faults),
     faults: faults.flatMap((bounds, index) => (index === 0 ? faultNames(bounds) : [faultsText(bounds)])),
   };

@@ -1,5 +1,6 @@
 /** A campaign: many seeded runs of one document or protocol, judged by every property. */
 
+import { SystemRefused } from '../../model/system/model.ts';
 import type { CampaignResult } from '../../properties/results/result.ts';
 import { campaignText, earlyFailureText, PLAIN } from '../../reports/index.ts';
 import { OpenSystem } from '../../sims/open/system.ts';
@@ -153,6 +154,8 @@ export async function runCampaign(
   const { model } = system instanceof OpenSystem ? system.compiled : {};
   for (const warning of model?.warnings?.() ?? []) notice(`warning: ${warning}`);
   const blindSpot = found.length === 0 ? model?.blindSpot?.() : undefined;
+  const certain = blindSpot && model?.blindSpot?.(true);
+  if (certain !== undefined) throw new SystemRefused(certain);
   if (blindSpot !== undefined) notice(`warning: in these runs ${blindSpot}`);
   if (interrupted) notice(`interrupted: what is printed covers ${result.runs} of ${result.requested} runs`);
   const report = { kind: 'campaign', result, interrupted } as const;

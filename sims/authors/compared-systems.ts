@@ -11,6 +11,7 @@ import { scheduleOf } from '../../properties/sentences.ts';
 import type { SavedWalk } from '../explorer/saved-walk.ts';
 import type { Slices } from '../explorer/slices.ts';
 import type { Verified } from '../explorer/verified.ts';
+import { withoutStamp } from '../open/narration.ts';
 import { walkAgain } from '../open/replayed-walk.ts';
 import { optionsOf, Space } from '../open/space.ts';
 import type { OpenSystem } from '../open/system.ts';
@@ -86,7 +87,7 @@ function telling(id: string, falls: 0 | 1, { result, walks }: Verified, other: O
   const isApart = end !== undefined && end !== failure.schedule.at(-1)?.text;
   const schedule = [...failure.schedule, ...(isApart ? [{ text: end, from: 'engine', to: null }] : [])];
   const lines = linesOn(other, saved);
-  const common = schedule.findIndex(({ text }, index) => text !== lines[index]);
+  const common = schedule.findIndex(({ text }, index) => withoutStamp(text) !== lines[index]);
   const parting = common < 0 ? null : { common, instead: lines.slice(common) };
   const setting = boundsText(result);
   return [{ property: id, rule, clauses, falls, setting, schedule, parting, ...(timeline && { timeline }) }];

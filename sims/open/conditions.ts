@@ -65,7 +65,7 @@ export class CachedCondition {
   /** One party at a time, since all may agree in each order. */
   private testOrders(standings: Standings, answer: boolean): void {
     for (const party of this.read) {
-      const view = this.tables.view(party, standings[party] as number);
+      const view = this.viewOf(party, standings);
       for (const context of view.reordered?.() ?? []) {
         this.standIn = { ...view, context };
         const other = this.compute(standings);
@@ -126,12 +126,15 @@ export class CachedCondition {
     return answer === ABSENT ? answers.get(a, b, c) : answers.set(a, b, c, answer);
   }
 
+  private viewOf(party: number, standings: Standings): PartyView {
+    const view = this.tables.view(party, standings[party] as number);
+    return view.isUp && view.started !== undefined ? { ...view.started(), id: view.id, isUp: true } : view;
+  }
+
   private viewsOf(parties: readonly number[]): readonly PartyView[] {
     if (!this.read.includes(parties[0] as number)) this.read = [...this.read, ...parties].sort((a, b) => a - b);
     return parties.map((party) =>
-      this.standIn?.id === this.tables.idOf(party)
-        ? this.standIn
-        : this.tables.view(party, this.standings[party] as number),
+      this.standIn?.id === this.tables.idOf(party) ? this.standIn : this.viewOf(party, this.standings),
     );
   }
 }

@@ -34,8 +34,12 @@ export function followedRun(
     loseAll();
   };
   let shown = walk.trace.filter((line) => !isViolation(line)).length;
-  for (const line of trace.filter((each) => !isViolation(each)).map(unstamped)) {
-    if (isOfNetwork(line)) due.push(sentence(line));
+  for (const line of trace.map(unstamped)) {
+    if (isViolation(line)) {
+      /** A deadline is missed by a step of its own. */
+      const late = choices().find(({ step, lines }) => step.kind === 'late' && lines[0]?.violates === line.violates);
+      if (late !== undefined) walk.take(late.step);
+    } else if (isOfNetwork(line)) due.push(sentence(line));
     else if (shown > 0) shown--;
     else {
       const fitting = choices().filter(({ step, lines }) => {

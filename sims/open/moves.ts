@@ -1,5 +1,5 @@
 /** What may happen to one party in one node, computed once for the node. */
-import { eventText } from '../../model/system/data.ts';
+import { eventText, sealed } from '../../model/system/data.ts';
 import type { Happening } from '../../model/system/model.ts';
 import { Memo } from '../../properties/int-tables.ts';
 import type { CachedCondition, Conditions } from './conditions.ts';
@@ -155,6 +155,14 @@ export class Moves {
       }),
     );
     return move.torn;
+  }
+
+  /** The name that a step has if the order of Sets and keys does not count. */
+  sortedName({ kind, what, name }: Step): string {
+    const { events, messages } = this.tables;
+    if (kind !== 'deliver' && kind !== 'repeat' && kind !== 'lose') return name;
+    const event = events.at(messages.at(what).event);
+    return name.replace(eventText(event), () => eventText(sealed(event)));
   }
 
   private nameOf(kind: Kind, what: number): string {

@@ -170,7 +170,9 @@ export const stamped = (line: Observation, ms: number): Observation =>
     ? { ...line, at: Math.round(ms), text: `${line.text.slice(0, MAX_TEXT - 32)} [${ms} ms]` }
     : line;
 
+export const withoutStamp = (text: string): string => text.replace(/ \[[\d.]+ ms]$/, '');
+
 export const unstamped = (line: Observation): Observation =>
-  line.type === 'stepped' ? { ...line, text: line.text.replace(/ \[[\d.]+ ms]$/, '') } : line;
+  line.type === 'stepped' ? { ...line, text: withoutStamp(line.text) } : line;
 
 export const lateText = ({ within, id }: CachedClaim): string => `${within} ms have passed, and ${id} is still owed`;

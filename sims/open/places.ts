@@ -164,7 +164,9 @@ export class OpenPlaces {
     const { space, system } = this;
     const { lines, broken } = this.preview(state, step);
     const standings = space.standingsOf(next);
-    const untrue = space.conditions.claims.filter(({ kind, holds }) => kind === 'always' && !holds.holds(standings));
+    const untrue = space.conditions.claims.filter(({ kind, holds }, index) =>
+      kind === 'always' ? !holds.holds(standings) : step.kind === 'late' && step.what === index,
+    );
     const violates = [...broken, ...untrue.map(({ place }) => place)].map(
       (place) => system.properties[place] as Property,
     );

@@ -27,7 +27,9 @@ export function walkAgain(space: Space, schedule: readonly TakenStep[]): WalkedA
   const walk = new Walk(space);
   let parted: number | undefined;
   for (const [index, { step: name, shows }] of schedule.entries()) {
-    const step = possibleAt(space, walk.state).find((each) => each.step.name === name)?.step;
+    const steps = possibleAt(space, walk.state).map(({ step }) => step);
+    const step =
+      steps.find((each) => each.name === name) ?? steps.find((each) => space.moves.sortedName(each) === name);
     if (step !== undefined) walk.take(step);
     if (parted === undefined && (step === undefined || walk.taken().at(-1)?.shows !== shows)) parted = index + 1;
   }

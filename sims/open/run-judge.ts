@@ -17,6 +17,9 @@ export class RunJudge extends RunVerdicts {
   /** Per claim with a deadline: since when it is owed. */
   private readonly since: number[] = [];
 
+  /** The claims with a deadline that have been kept since faults ended. What they owe when a run is cut is not due yet. */
+  private readonly kept = new Set<number>();
+
   constructor(compiled: CompiledModel) {
     super(compiled.properties.length);
     this.compiled = compiled;
@@ -34,6 +37,7 @@ export class RunJudge extends RunVerdicts {
     this.compiled.monitors.trim();
     this.memory.fill(0);
     this.progress.fill(UNTRIED);
+    if (this.kept.size > 0) this.kept.clear();
   }
 
   hear(line: number, at: number, cause: number): void {
@@ -60,9 +64,10 @@ export class RunJudge extends RunVerdicts {
     }
   }
 
-  /** Time has gone on to `at` in these standings. */
-  wait(standings: Standings, at: number): void {
+  /** Time has gone on to `at` in these standings. `isCalm`: faults have ended. */
+  wait(standings: Standings, at: number, isCalm: boolean): void {
     for (const [index, claim] of this.compiled.conditions.claims.entries()) {
+      if (isCalm && claim.within !== undefined && this.progress[index] === TRIED) this.kept.add(index);
       const due = (this.since[index] ?? 0) + (claim.within ?? Infinity);
       if (this.progress[index] !== OWED || at <= due) continue;
       if (this.violatedAt[claim.place] === -1) this.breach(claim, standings, due + 1, lateText(claim));
@@ -81,7 +86,7 @@ export class RunJudge extends RunVerdicts {
     for (const [index, claim] of conditions.claims.entries()) {
       if (this.progress[index] === TRIED) this.count('exercised', claim.place);
       if (this.progress[index] !== OWED || how === 'outside') continue;
-      if (how === 'cut') this.count('unjudged', claim.place);
+      if (how === 'cut') this.count(this.kept.has(index) ? 'exercised' : 'unjudged', claim.place);
       else if (this.violatedAt[claim.place] === -1)
         this.breach(claim, standings, at, `Nothing more happens, and ${claim.id} is still owed`);
     }

@@ -92,7 +92,7 @@ export class OpenSimulator implements Simulation {
     for (let slot = clock.pop(); slot >= 0 && !this.isOutside; slot = clock.pop()) {
       isCut = clock.taken >= this.scenario.maximumEvents || !(clock.isInFaultWindow || judge.isWaiting);
       if (isCut) break;
-      if (this.tables.model.time !== undefined) judge.wait(this.standings, clock.now);
+      if (this.tables.model.time !== undefined) judge.wait(this.standings, clock.now, !clock.isInFaultWindow);
       const before = clock.taken;
       this.cause = queue.cause[slot] as number;
       this.dispatch(queue.kind[slot] as number, queue.a[slot] as number);

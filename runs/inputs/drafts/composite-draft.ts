@@ -55,7 +55,16 @@ export function closedDraft(
 ): ClosedDraft | OpenDraft | { readonly problems: readonly InputProblem[] } {
   const read = readDefinition(value);
   if (!read.ok) return read;
-  const { machines: changes = {}, roles = {}, properties = {}, network, faults, within, ...definition } = read.value;
+  const {
+    machines: changes = {},
+    roles = {},
+    properties = {},
+    network,
+    faults,
+    ordered,
+    within,
+    ...definition
+  } = read.value;
   const without = draftOf(definition, {}, path, more);
   if (!without.ok) return without;
   const { rules } = without.value;
@@ -65,7 +74,7 @@ export function closedDraft(
   );
   const hasRoles = isAddressing || Object.keys(roles).length > 0;
   const ids = Object.keys(properties);
-  const idle = Object.entries({ network, faults }).find(([, said]) => said !== undefined && !hasRoles)?.[0];
+  const idle = Object.entries({ network, faults, ordered }).find(([, said]) => said !== undefined && !hasRoles)?.[0];
   if (idle !== undefined)
     throw new NameRefused(
       idle,
@@ -77,7 +86,7 @@ export function closedDraft(
     throw new NameRefused(taken, `the composite has a property ${taken} already`, 'give yours another name');
   const isOpen = hasRoles || ids.length > 0 || within !== undefined;
   if (isOpen && digest === undefined) return { isOpenDraft: true };
-  const open = { charts, roles, properties, network, faults, within } as OpenPart;
+  const open = { charts, roles, properties, network, faults, within, ...(ordered && { ordered }) } as OpenPart;
   const folds = foldsOfDefinition(definition);
   const surroundings = { rules, folds, say, readsTag: (tag: string) => isOpen && !isSlipOfTag(tag) };
   const isTuned = !hasRoles && within === undefined;

@@ -175,3 +175,29 @@ describe('draft show', () => {
     expect(definitions.coordinator.context).toEqual({ needed: 3, prepared: [] });
   });
 });
+
+describe('a periodic system with deadlines and a promise', () => {
+  const timed = readFileSync(new URL('../../sims/open/timed-charge.mjs', import.meta.url), 'utf8');
+  here.written('timed.mjs', timed);
+  here.written('late.mjs', timed.replace('shop(50)', 'shop(49)'));
+
+  it('passes sim, although every run ends while one of them is open', () => {
+    expect(run('sim timed.mjs --runs 6')).toMatchObject({ code: 0 });
+    const id = /ends-\w+/.exec(run('sim late.mjs --runs 3 --html late.html').out)?.[0];
+    expect(readFileSync(join(here.path, 'late.html'), 'utf8')).toContain('49 ms have passed');
+    expect(run(`replay ${id} --draft timed.mjs`).out).toContain('FIXED');
+  });
+
+  it('parts from another at the first step that differs', () => {
+    here.written('slow.mjs', timed.replace('within: 100', 'within: 99'));
+    expect(JSON.parse(run('compare timed.mjs slow.mjs --json').out).schedules[0].parting.common).toBe(1);
+  });
+
+  it('has the ends of the promise as pieces and in its chart', () => {
+    const { rows } = JSON.parse(run('mutate timed.mjs --json').out) as MutationMatrixResult;
+    expect(
+      rows.filter(({ mutation }) => mutation.includes('.on')).map((row) => `${row.mutation} ${row.outcome}`),
+    ).toEqual(['shop.charging.onDone survived', 'shop.charging.onDone/guard survived', 'shop.charging.onError killed']);
+    expect(run('draft show timed.mjs').out).toMatch(/within 50 ms.*invoke charge.* : error\n/s);
+  });
+});

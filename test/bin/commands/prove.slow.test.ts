@@ -1,5 +1,5 @@
 /** `finality prove` as its users meet it. */
-import { rmSync } from 'node:fs';
+import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
@@ -51,6 +51,22 @@ test('a policy requires the proof, and notices one with fewer faults', () => {
   own.finality('prove --allow refusal'.split(' '));
   expect(gate()).toMatchObject({ code: 1, out: expect.stringContaining('child-crash') });
   own.remove();
+});
+
+test.each([
+  ['reference', 'child', 'invoice-strict.composite.json', ['--allow', 'none']],
+  ['gate-reference', 'delegator', 'a2a/hotel.task.json', []],
+])('a policy holds a file that extends %s to its switches and its document', (base, role, document, more) => {
+  const own = folder();
+  own.written(
+    'draft.mjs',
+    `export default { extends: '${base}', machines: { ${role}: ({ redraw }) => redraw(() => {}) } };`,
+  );
+  own.finality(['prove', file(`examples/${document}`), '--draft', 'draft.mjs', ...more]);
+  own.finality('gate .finality/runs --write-policy policy.json'.split(' '));
+  const policy = readFileSync(join(own.path, 'policy.json'), 'utf8');
+  own.remove();
+  for (const member of ['"extends or switches"', '"document.']) expect(policy).toContain(member);
 });
 
 test.each([

@@ -2,7 +2,8 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test, vi } from 'vitest';
 import { assign, cancel, createMachine, fromCallback, fromPromise, raise } from 'xstate';
-import { always, eventually, sometimes, verify } from '../../../index.ts';
+import { always, eventually, simulate, sometimes, verify } from '../../../index.ts';
+import type { World } from '../../../model/system/model.ts';
 import { taskExample } from '../../../runs/inputs/examples.ts';
 import { replayedOpenWalk } from '../../../sims/open/replayed-walk.ts';
 import { fullTest } from '../../level.ts';
@@ -166,4 +167,41 @@ describe('an invoked promise', () => {
     expect(() => verified(shop({ chrage: {} }))).toThrow('"chrage"');
     expect(() => verified(shop({}, fromCallback(run)))).toThrow('no promise');
   });
+});
+
+test('seeded runs refuse a condition on a state in which no step can end', async () => {
+  await expect(simulate(await pitfall('passing-state'), { runs: 5 })).rejects.toThrow('only pass through');
+});
+
+test('a condition sees no running party before its entry actions', () => {
+  const machine = createMachine({
+    context: { epoch: 0 },
+    entry: [assign({ epoch: 1 }), send('a', 'HI')],
+    on: { HI: {} },
+  });
+  const system = {
+    roles: { a: { machine, count: 2, symmetric: true, durable: ['epoch'], atomic: false } },
+    faults: { crash: { a: 1 } },
+    properties: { set: always(({ a = [] }: World) => a.every(({ isUp, context }) => !isUp || context.epoch === 1)) },
+  };
+  expect([verdictsOf(system), simulated(system, 30)]).toEqual([{ set: 'held' }, []]);
+});
+
+test('a schedule that was saved with sorted keys replays where their order counts', () => {
+  const machine = createMachine({
+    initial: 'new',
+    states: {
+      new: { entry: send('a', 'HI', { data: { z: 1, k: 2 } }), on: { HI: 'told' } },
+      told: { on: { BREAK: 'broken' } },
+      broken: {},
+    },
+  });
+  const system = {
+    roles: { a: { machine, faults: [{ type: 'BREAK' }] } },
+    properties: { whole: always((world: World) => !isIn('a', 'broken')(world)) },
+  };
+  const ordered = systemOf({ ...system, ordered: true });
+  expect(verified(system).walks?.map((walk) => replayedOpenWalk(ordered, walk).result.verdict)).toEqual([
+    'STILL FAILS',
+  ]);
 });

@@ -50,9 +50,14 @@ export class AddedRoles {
   }
 
   /** `faults`: those that are numbered already. */
-  cast(faults: readonly Fault[], mayCrash: boolean): Cast {
+  cast(faults: readonly Fault[], mayCrash: boolean, keepsOrder: boolean): Cast {
+    for (const [role, { atomic, unhandled }] of Object.entries(this.roles))
+      if ((atomic === false || unhandled === 'wait') && (role === LOG_CLIENT || this.open?.network?.calls?.length))
+        throw new SystemRefused(
+          `${role}: a call is part of its caller's step, so it can neither wait nor be cut by a crash: leave out \`${atomic === false ? 'atomic' : 'unhandled'}\`${role === LOG_CLIENT ? '' : ' or `network.calls`'}`,
+        );
     const others = { ...this.builtIn, ...(LOG_CLIENT in this.roles && { [CALLER]: [CALLER] }) };
-    const cast = castOf(this.roles, { crashes: mayCrash ? this.open?.faults : {}, others, faults });
+    const cast = castOf(this.roles, { crashes: mayCrash ? this.open?.faults : {}, others, faults, keepsOrder });
     const parties = cast.parties.map((party): Party => {
       const caller =
         party.role === LOG_CLIENT ? this.callers[this.ids[LOG_CLIENT]?.indexOf(party.id) ?? -1] : undefined;
@@ -80,7 +85,7 @@ export class AddedRoles {
       return call(caller, { type: ANSWER, value: String(output.event.value) });
     };
     const wired = (reaction: Reaction<unknown> | undefined) =>
-      reaction && { state: reaction.state, outputs: reaction.outputs.map(outputOf) };
+      reaction && { ...reaction, outputs: reaction.outputs.map(outputOf) };
     const restart = (state: unknown): Reaction<unknown> => wired(inner.restart?.(state)) ?? { state, outputs: [] };
     const react = (state: unknown, event: PartyEvent): Reaction<unknown> | undefined => {
       if (caller === undefined || event.from !== undefined) return wired(inner.react(state, event));
@@ -94,6 +99,7 @@ export class AddedRoles {
       react,
       restart,
       crash: (state) => inner.crash?.(state) ?? { state, outputs: [] },
+      defers: (state, event) => inner.defers?.(state, event) === true,
       key: (state) => inner.key(state),
       view: (state) => inner.view(state),
       renamed: (state, names) => inner.renamed?.(state, names) ?? state,

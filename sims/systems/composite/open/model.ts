@@ -9,6 +9,7 @@ import type { EventObject } from '../../../../model/machine/setup.ts';
 import { type Group, LOG_REPLIES, type LogAccess, type Message } from '../../../../model/outputs.ts';
 import type { Claim, Condition, Model, Party, PartyView, Said, World } from '../../../../model/system/model.ts';
 import { usualCapacity } from '../../../../model/system/model.ts';
+import { caveatsOf } from '../../../../model/system/sightings.ts';
 import { claimsOf } from '../../../../model/system/system-model.ts';
 import { judgementFor, type Property } from '../../../../properties/property.ts';
 import type { Caller, Kind } from '../../../explorer/assembly.ts';
@@ -16,7 +17,7 @@ import type { Judging } from '../../../open/judging.ts';
 import { type Act, groupOf } from '../act.ts';
 import { SECOND } from '../engine-letters.ts';
 import { compositeRules } from '../explored/assembly.ts';
-import type { CompositeBounds } from '../explored/bounds.ts';
+import { CALM, type CompositeBounds } from '../explored/bounds.ts';
 import { isLeftOut, isRequired, whyNotClaimed } from '../required.ts';
 import { MAIN_SCENARIOS, type Scenario } from '../scenario.ts';
 import { timingOf } from '../simulator/timing.ts';
@@ -103,7 +104,7 @@ class Composition {
     this.happenings = new Happenings(this.assembly, { soon: timing.base, outage: 3 * timing.retry }, isEnough);
   }
 
-  model(): Model {
+  model(keepsOrder = this.draft.open?.ordered === true): Model {
     const { draft, assembly, happenings, heads, children, setting } = this;
     const { open } = draft;
     const parties: readonly Party[] = [
@@ -138,7 +139,8 @@ class Composition {
           { type: '$mark', mark: 'gone' },
           { fault: 'coordinator gone', when: isStarted },
         );
-    const cast = this.added.cast(happenings.faults, setting.ownFaults ?? true);
+    const cast = this.added.cast(happenings.faults, setting.ownFaults ?? true, keepsOrder);
+    const { warnings, blindSpot } = caveatsOf(cast.sightings, open?.properties ?? {});
     const { order = 'none', loses = true, repeats = true, capacity = usualCapacity(order) } = open?.network ?? {};
     return {
       name: setting.act.compositeId,
@@ -149,6 +151,15 @@ class Composition {
       ...(open?.within !== undefined && { within: open.within as unknown as Condition }),
       claims: claimsOf(open?.properties ?? {}).map(excused),
       symmetric: [...(open === undefined ? this.alikeChildren() : []), ...cast.symmetric],
+      warnings,
+      /** A search has only some of the faults. */
+      blindSpot: () => blindSpot(true),
+      /** Without faults, the few states that are probed reach further. */
+      ...(cast.parties.length > 0 &&
+        !keepsOrder && {
+          remade: (isKept) =>
+            new Composition(draft, isKept ? setting : { ...setting, bounds: CALM, ownFaults: false }).model(isKept),
+        }),
     };
   }
 

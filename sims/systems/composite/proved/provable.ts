@@ -94,6 +94,9 @@ export function provableComposite(draft: Draft, like: Act, faults: readonly Comp
     assumptions: [
       'Each party follows its machine, and crashes only between two steps.',
       'A timer may fire at any moment. A message may be late, repeated or lost, but not made up.',
+      ...(draft.switches.profile === 'mitigation_nocdl'
+        ? ['T1 and NoSplit say nothing once an operator has acted by hand.']
+        : []),
       `T2 also needs that faults end, no child is stopped by law (A4), children restart and timers fire (A5), ${draft.switches.A7 === 'off' ? 'and the log answers (A6)' : 'the log answers (A6), and a coordinator runs until a child has promised (A7)'}.`,
     ],
     settings: faults.map((bounds) => ({ name: faultsText(bounds), problems: problemsOf(draft, act, bounds) })),

@@ -19,7 +19,10 @@ import { ASSETS } from '../../../reports/html/assets.ts';
 const made = (system: object) => ownSystemFrom('inline-system.ts', system) as OpenSystem;
 const right = twoPhase(3);
 const lossy = { ...right, network: { loses: true, repeats: true } };
-const WRONG = { hasty: twoPhase(3, 2), lossy, unfenced, partitioned, inMemory };
+const example = (path: string) => import(new URL(`../../../sims/open/${path}.mjs`, import.meta.url).href);
+const late = (await example('timed-charge')).shop(49);
+const torn = (await example('pitfalls/send-then-write')).default;
+const WRONG = { hasty: twoPhase(3, 2), lossy, unfenced, partitioned, inMemory, late, torn };
 const server = new ExplorationServer({ port: 0, assets: ASSETS, named: systemNamed });
 let address = '';
 beforeAll(async () => {
@@ -49,6 +52,13 @@ describe('a system', () => {
     expect((await replay(failure, { draft: right })).result.verdict).toBe('FIXED');
   });
 
+  it('marks the step that misses a deadline', () => {
+    const next = new OpenPlaces(made(late)).at([])?.next ?? [];
+    expect(next.filter(({ violates }) => violates.includes('ends'))).toMatchObject([
+      { step: 'the deadline of ends passes' },
+    ]);
+  });
+
   it('has a card for each party, with its state and context, and no violation ahead if it is right', async () => {
     const first = await page(served(right));
     expect(first.match(/class="party"/g)).toHaveLength(4);
@@ -59,7 +69,10 @@ describe('a system', () => {
 
 describe('a failure opens at its violation', () => {
   it.each(Object.entries(WRONG))('of sim and of verify: %s', async (_, system) => {
-    const found = [await simulate(system, { runs: 2_000, workers: 1 }), await verify(system, { maxStates: 30_000 })];
+    const found = [
+      await simulate(system, { runs: system === late ? 3 : 2_000, workers: 1 }),
+      await verify(system, { maxStates: 30_000 }),
+    ];
     for (const { failures } of found) {
       expect(failures.length).toBeGreaterThan(0);
       for (const failure of failures) {
