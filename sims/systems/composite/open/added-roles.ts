@@ -51,13 +51,18 @@ export class AddedRoles {
 
   /** `faults`: those that are numbered already. */
   cast(faults: readonly Fault[], mayCrash: boolean, keepsOrder: boolean): Cast {
-    for (const [role, { atomic, unhandled }] of Object.entries(this.roles))
-      if ((atomic === false || unhandled === 'wait') && (role === LOG_CLIENT || this.open?.network?.calls?.length))
+    const roles = { ...this.roles };
+    for (const [role, own] of Object.entries(this.roles)) {
+      if (role !== LOG_CLIENT && !this.open?.network?.calls?.length) continue;
+      const { atomic = true, unhandled } = own;
+      roles[role] = { ...own, atomic };
+      if (atomic === false || unhandled === 'wait')
         throw new SystemRefused(
           `${role}: a call is part of its caller's step, so it can neither wait nor be cut by a crash: leave out \`${atomic === false ? 'atomic' : 'unhandled'}\`${role === LOG_CLIENT ? '' : ' or `network.calls`'}`,
         );
+    }
     const others = { ...this.builtIn, ...(LOG_CLIENT in this.roles && { [CALLER]: [CALLER] }) };
-    const cast = castOf(this.roles, { crashes: mayCrash ? this.open?.faults : {}, others, faults, keepsOrder });
+    const cast = castOf(roles, { crashes: mayCrash ? this.open?.faults : {}, others, faults, keepsOrder });
     const parties = cast.parties.map((party): Party => {
       const caller =
         party.role === LOG_CLIENT ? this.callers[this.ids[LOG_CLIENT]?.indexOf(party.id) ?? -1] : undefined;

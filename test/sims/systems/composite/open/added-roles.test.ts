@@ -45,3 +45,8 @@ test('a call that would wait is refused, and so is a condition on a passing stat
   await expect(asDraft({ ...waiting, network: { calls: ['a'] } })).rejects.toThrow('can neither wait');
   await expect(asDraft(await pitfall('passing-state'))).rejects.toThrow('only pass through');
 });
+
+test('`atomic: false` is not advised where it is refused', async () => {
+  const { default: draft } = await import('../../../../../examples/drafts/quorum-log.ts');
+  expect((await asDraft(draft)).warnings).toBeUndefined();
+});
