@@ -236,8 +236,8 @@ export class Coordinator {
   }
 
   async ask(method: string, join: Join, child: Child): Promise<Answer> {
-    const { childId, sinkId, handle, ttlMs } = child;
-    const params = { ...registerOf(join.composite), childId, sinkId, handle };
+    const { childId, sinkId, handle, ttlMs, prepare } = child;
+    const params = { ...registerOf(join.composite), childId, sinkId, handle, ...(!prepare && { prepare: false }) };
     const answer = await this.ports.call(method, method === 'sink.prepare' ? { ...params, ttlMs } : params);
     if (!this.isAbout(join, child, answer)) throw new Error(`the answer of ${childId} is about something else`);
     return answer;

@@ -13,6 +13,8 @@ export interface Presented extends Child {
   readonly compositeDigest: string;
   readonly handle: unknown;
   readonly hint?: unknown;
+  /** False: the coordinator has asked for no promise, so none can be lost. */
+  readonly prepare?: unknown;
 }
 
 export const handleIdOf = ({ handle }: Presented): string => {

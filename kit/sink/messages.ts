@@ -29,7 +29,7 @@ export class Messages extends Part<Ports & { readonly decisions: Decisions; read
     const isUsedUp = journal.consumed.has(handleIdOf(message)) && !losses.areSuspected;
     if (isUsedUp || !handles.isGenuine(message)) return rejected('EF-040');
     const heard = await log.read(message);
-    if (heard === 'COMMIT' && losses.commitProvesPromise) return losses.doubt(message);
+    if (heard === 'COMMIT' && losses.commitProvesPromise && message.prepare !== false) return losses.doubt(message);
     if (heard === 'unreachable' && losses.areSuspected) return losses.doubt(message);
     if (losses.areSuspected) await losses.tellOf(message);
     return heard === 'COMMIT' || heard === 'ABORT' ? this.tooLate(message) : { decision: 'NEVER_PREPARED' };
