@@ -4,7 +4,7 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { Listing } from '../../io/listing.ts';
-import { isObject, memberAt } from '../../io/values.ts';
+import { asText, isObject, memberAt } from '../../io/values.ts';
 
 export type Path = readonly string[];
 
@@ -126,6 +126,15 @@ function pathOf({ path }: BoundRoute, sources: Sources): string {
   throw new Unfit('a value in the path is empty, or only dots');
 }
 
+/** An API may prefer the query to the body, so a literal there must agree with the act's member of that name. */
+function checkQuery({ path }: BoundRoute, sources: Sources): void {
+  const [, query] = textOf(path, sources, () => '\0').split('?');
+  for (const [name, value] of new URLSearchParams(query)) {
+    const member = name.replaceAll(']', '').split(/[.[]/);
+    if (!value.includes('\0') && (asText(memberAt(sources.act, member)) ?? value) !== value) throw clash(member);
+  }
+}
+
 export interface Request {
   readonly path: string;
   readonly headers: Readonly<Record<string, string>>;
@@ -135,6 +144,7 @@ export interface Request {
 /** Throws {@link Unfit}. */
 export function requestOf(route: BoundRoute, sources: Sources): Request {
   const { verb, body, isForm } = route;
+  if (['do', 'prepare', 'commit'].includes(verb)) checkQuery(route, sources);
   const content = body && (verb === 'do' || verb === 'prepare' ? overAct(body, sources, []) : evaluate(body, sources));
   const type = isForm ? 'application/x-www-form-urlencoded' : 'application/json';
   const headers = route.headers.map(([name, term]) => [name, textOf([term], sources, String)] as const);

@@ -2,12 +2,13 @@
  * The routes of an existing API as hooks. A status alone proves little, so every answer is read from the state that the
  * API shows afterwards.
  */
-import { type Answered, itemsIn, stateIn } from '../../io/listing.ts';
+import { type Answered, itemsIn, stateIn, UnreadableList } from '../../io/listing.ts';
 import { asText, fieldOf, jsonIn, pointedAt } from '../../io/values.ts';
 import type { HookCall, HookName } from '../sink/hooks.ts';
 import { type Binding, type BoundRoute, evaluate, requestOf, type Sources, sourcesOf, Unfit } from './binding.ts';
 import { fetchText, type Heard, keyOf, type Transport } from './wire.ts';
 
+const SEE_OTHER = 303;
 const isNamed = (state: string): boolean => ['held', 'stands', 'gone'].includes(state);
 const isGone = (state: string): boolean => state === 'gone';
 const unclear = (states: readonly string[], before = ''): Heard => ({
@@ -24,6 +25,9 @@ export function byRoutes(binding: Binding, base: () => Promise<string>): Transpo
     const call = { ...given, acceptedAs: given.acceptedAs ?? accepted.get(key) };
     const routes = new Routes(binding, await base(), call, signal);
     const heard = await routes.answer(hook).catch((error: Error): Heard => {
+      /** Its message quotes the answer, which may have acts and secrets. */
+      if (error instanceof UnreadableList)
+        return { outcome: 'unknown', why: 'the answer to "list" has no JSON at "each"' };
       if (routes.acceptedAs === undefined) throw error;
       return { outcome: 'unknown', why: error.message };
     });
@@ -37,7 +41,7 @@ export function byRoutes(binding: Binding, base: () => Promise<string>): Transpo
 
 /** One call of a hook. */
 export class Routes {
-  /** Once the API has answered the first request with a 2xx: its id, which may be empty. */
+  /** Once the API has answered the first request with a 2xx or 303: its id, which may be empty. */
   acceptedAs: string | undefined;
   private readonly binding: Binding;
   private readonly base: string;
@@ -88,17 +92,25 @@ export class Routes {
       if (error instanceof Unfit && isUnfit && this.acceptedAs === undefined) return [];
       throw error;
     });
-    if (isUnfit && states.length === 0) return { outcome: 'absent' };
+    if (isUnfit && states.length === 0) return this.releaseUnlisted();
     if (states.length === 0 || !states.every(isNamed)) {
       const isRefused = this.isRefusal(await this.begin());
       states = await this.states();
-      if (isRefused && states.length === 0) return { outcome: 'absent' };
+      if (isRefused && states.length === 0) return this.releaseUnlisted();
     }
     if (states.includes('held')) {
       await this.request('abort');
       states = await this.states();
     }
     return states.length > 0 && states.every(isGone) ? { outcome: 'done' } : unclear(states);
+  }
+
+  /** A hold that the API has accepted may only have left the page, so it is ended by its id. */
+  private async releaseUnlisted(): Promise<Heard> {
+    if (this.acceptedAs === undefined) return { outcome: 'absent' };
+    const { status } = await this.request('abort');
+    const isOver = status < 300 || status === 409 || status === 410 || this.isRefusal(status);
+    return isOver ? { outcome: 'absent' } : unclear([], `HTTP ${status} at "abort", and `);
   }
 
   /** Nothing but its own word for it refuses a commit: that gives up a payment which the others count on. */
@@ -122,7 +134,7 @@ export class Routes {
 
   private async begin(): Promise<number> {
     const { status, json } = await this.request(this.first.verb);
-    if (status >= 300) return status;
+    if (status >= 300 && status !== SEE_OTHER) return status;
     this.id ||= asText(pointedAt(json, this.binding.idAt)) ?? '';
     this.acceptedAs = this.id;
     return status;

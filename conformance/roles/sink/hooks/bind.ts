@@ -36,6 +36,9 @@ const isNumeric = (value: unknown): boolean =>
   typeof value === 'number' || /^([A-Z]{3} ?|\p{Sc})?-?\d[\d.,]*( ?[A-Z]{3})?$/u.test(String(value));
 const isFlag = (value: unknown): boolean => value === null || typeof value === 'boolean';
 const isNote = (path: Path): boolean => path.slice(0, -1).includes('metadata');
+/** It stands by itself, unlike those of "{amount}.00" and "2026-{order}". */
+const FREE_NUMBER = /(^|[\s:=>"'(\p{Sc}])\d[\d.]*($|[\s,;&<"')}])/u;
+const wordsIn = (text: unknown): string => ` ${`${text}`.replace(/[^\p{L}\d_]+/gu, ' ').trim()} `;
 const constant = (value: unknown): Term => ({ from: 'constant', value });
 const pathOf = ({ path }: Route): string => path.replace(/(?<=\/):(\w+)|(?<==):(id|order)\b/g, '{$1$2}');
 
@@ -45,6 +48,7 @@ class Binder {
   private readonly sampled: Path[] = [];
   /** The places of `bind` that have named a literal. */
   private readonly used = new Set<string>();
+  private readonly texts: (readonly [route: Route, pointer: string, template: string])[] = [];
   private readonly spec: Spec;
   private readonly effect: Effect;
 
@@ -80,6 +84,23 @@ class Binder {
     if (list.where === undefined) return isForOneOrder(list) ? [] : undefined;
     const rule: Rule = (literal, [pointer = '']) => this.laterRule(list)(literal, pointer.split('/').slice(1));
     return Object.entries(list.where).map(([pointer, is]) => [pointer, this.term(list, ['where', pointer], is, rule)]);
+  }
+
+  /** Headers, and the text around placeholders, once all samples are known. A short sample may be there by chance. */
+  checkTexts(): void {
+    const samples = leavesOf(this.sample).filter(([, each]) => !isFlag(each) && wordsIn(each).trim().length > 2);
+    const reason = 'This text would be sent for every act, and may hold a sample.';
+    for (const [route, pointer, template] of this.texts) {
+      const words = wordsIn(template.replace(PLACEHOLDER, ' '));
+      const [name] = samples.find(([, each]) => words.includes(wordsIn(each))) ?? [];
+      const remedy = `Write its member of the act, as in {${name ?? 'amount'}}, or add "bind": { "${pointer}": "constant" } to "${route.verb}".`;
+      if (name !== undefined || FREE_NUMBER.test(template)) this.refuse(route, pointer, reason, remedy);
+    }
+    for (const [header, text] of Object.entries(this.spec.server?.headers ?? {})) {
+      const [name] = samples.find(([, each]) => `${each}` === text) ?? [];
+      const remedy = `Write {${name}}, or {env.NAME} if it is the same for every act.`;
+      if (name !== undefined) this.problems.push({ pointer: pointerOf(['serve', 'headers', header]), reason, remedy });
+    }
   }
 
   checkBind(route: Route): void {
@@ -142,6 +163,8 @@ class Binder {
       ]);
       return { from: Array.isArray(template) ? 'list' : 'object', members };
     }
+    if (route.bind?.[pointer] === 'constant') this.used.add(route.verb + pointer);
+    else if (!isNote(path)) this.texts.push([route, pointer, String(template)]);
     const parts = this.text(String(template));
     return parts.length === 1 && typeof parts[0] === 'object' ? parts[0] : { from: 'text', parts };
   }
@@ -230,6 +253,7 @@ export function bind(
     notFound: isItem || list.absent === 404 ? 'absent' : 'unknown',
   };
   for (const route of [first, ...later]) binder.checkBind(route);
+  binder.checkTexts();
   const { problems, sample } = binder;
   return problems.length > 0 ? { ok: false, problems } : parsed({ binding, sample });
 }
