@@ -41,7 +41,13 @@ export const MYSQL: Engine = {
     const where = 'path' in address ? { socketPath: address.path } : address;
     const ssl = tls && { ssl: { ...Object(tls), verifyIdentity: tls.checkServerIdentity === undefined } };
     const login = { user, password, ...(database && { database }) };
-    const connection = await createConnection({ ...where, ...login, ...ssl, connectTimeout: START_MS });
+    const connection = await createConnection({
+      ...where,
+      ...login,
+      ...ssl,
+      connectTimeout: START_MS,
+      supportBigNumbers: true,
+    });
     connection.on('error', () => {});
     return {
       async rows(sql) {

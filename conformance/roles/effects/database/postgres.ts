@@ -2,6 +2,7 @@
 import { readdirSync, writeFileSync } from 'node:fs';
 import { dirname, extname, join } from 'node:path';
 import { attempt } from '../../../../io/launch/tree.ts';
+import { jsonIn } from '../../../../io/values.ts';
 import type { Engine, Link } from './engine.ts';
 import { askForTls, passPostgres } from './postgres-wire.ts';
 import { START_MS } from './premises.ts';
@@ -71,6 +72,7 @@ export const POSTGRES: Engine = {
       'path' in address ? { host: dirname(address.path), port: Number(extname(address.path).slice(1)) } : address;
     const login = { user, password, database, ssl: tls !== undefined && { ...tls } };
     const client = new pg.Client({ ...where, ...login, connectionTimeoutMillis: START_MS });
+    for (const type of [pg.types.builtins.JSON, pg.types.builtins.JSONB]) client.setTypeParser(type, jsonIn);
     await client.on('error', () => {}).connect();
     /** Several statements in one text give several results. */
     return { rows: async (sql) => [await client.query(sql)].flat().at(-1)?.rows ?? [], close: () => client.end() };

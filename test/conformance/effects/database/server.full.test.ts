@@ -210,3 +210,10 @@ describe.each(KINDS)('on %s', (kind) => {
     expect((await users.leftovers()).sort()).toEqual(before.sort());
   });
 });
+
+it.each([
+  ['mysql', 'select 1000000000000000001 as id, count(*) as n'],
+  ['postgres', `select '1000000000000000001'::jsonb as id, '1'::json as n`],
+] as const)('a long integer from %s keeps its digits', async (kind, query) => {
+  expect(JSON.stringify(await SERVERS[kind].rows(query))).toBe('[{"id":"1000000000000000001","n":1}]');
+});
