@@ -36,7 +36,15 @@ export function walkAgain(space: Space, schedule: readonly TakenStep[]): WalkedA
   return { walk, parted };
 }
 
-export function replayedOpenWalk(
+export function replayedOpenWalk(system: OpenSystem, saved: SavedWalk): ReturnType<typeof replayed> {
+  try {
+    return replayed(system, saved);
+  } catch (error) {
+    return replayed(system.inOrderAfter(error), saved);
+  }
+}
+
+function replayed(
   system: OpenSystem,
   saved: SavedWalk,
 ): { readonly result: ReplayResult; readonly trace: readonly Observation[] } {

@@ -81,6 +81,13 @@ export class OpenSystem extends PlainSystem<object, OpenScenario> implements Sys
     keepInThread(this);
   }
 
+  /** The same system with the order of Sets and keys, if that is what the error asks for. Any other error is thrown. */
+  inOrderAfter(error: unknown): OpenSystem {
+    const { model, judging } = this.compiled;
+    if (!(error instanceof OrderMatters) || model.remade === undefined) throw error;
+    return new OpenSystem({ ...this.sent, model: model.remade(true), judging });
+  }
+
   /** Why a violation of a monitor's property does not count. */
   excuse(property: Property): string | undefined {
     const { judging } = this.compiled;

@@ -134,6 +134,14 @@ function* withMoreRoom(system: OpenSystem, first: Searched, options: OpenVerific
 
 /** In slices; sending `true` back interrupts it, and then the result is what was found so far. */
 export function* verifyingOpen(system: OpenSystem, options: OpenVerificationOptions): Slices<Verified> {
+  try {
+    return yield* verifying(system, options);
+  } catch (error) {
+    return yield* verifying(system.inOrderAfter(error), options);
+  }
+}
+
+function* verifying(system: OpenSystem, options: OpenVerificationOptions): Slices<Verified> {
   const {
     properties,
     compiled: { model },

@@ -54,6 +54,27 @@ test.each([
   expect(() => verified(system)).toThrow(why);
 });
 
+test('an order that matters only late is kept too', async () => {
+  const { roles, ...rest } = await pitfall('set-order');
+  const tick = {
+    guard: ({ context }: { context: { n: number } }) => context.n < 40,
+    actions: assign(({ context }) => ({ n: context.n + 1 })),
+  };
+  const when = (world: World) => world.clock?.[0]?.context.n === 40;
+  const clock = {
+    machine: createMachine({ context: { n: 0 }, on: { TICK: tick as never } }),
+    spontaneous: [{ type: 'TICK' }],
+  };
+  const system = {
+    ...rest,
+    roles: { ...roles, clock, replica: { ...roles.replica, spontaneous: [{ event: { type: 'CLOSE' }, when }] } },
+  };
+  expect(systemOf(system).compiled.model.remade, 'the first states do not show it').toBeDefined();
+  expect(verified(system).walks?.map((walk) => replayedOpenWalk(systemOf(system), walk).result.verdict)).toEqual([
+    'STILL FAILS',
+  ]);
+});
+
 test('a plain action is named, and not run', async () => {
   const printed = vi.spyOn(process.stderr, 'write');
   expect(verified(await pitfall('plain-action-runs')).result.warnings).toEqual([
