@@ -1,5 +1,5 @@
 /**
- * Acts that differ from the sample in one member, for books whose fields the suite does not know. A first order shows
+ * Acts that differ from the sample in one value, for books whose fields the suite does not know. A first order shows
  * which members these books keep. The hooks may turn another act down, but not carry out something else for it.
  */
 import { NotApplicable } from '../../../../../io/could-not-run.ts';
@@ -8,6 +8,8 @@ import { posted } from './steps.ts';
 import type { HooksTrial } from './trial.ts';
 
 const PAYEE = /(^|[._])to$|account|payee|recipient|beneficiary|destination|iban|customer/i;
+/** Books may repeat the amount of the act beside the one that has moved. */
+const MOVED = /(captured|received|charged|paid|settled)[^.]*$/i;
 const lastOf = (name: string): string | undefined => name.split('.').at(-1);
 const isSame = (one: unknown, other: unknown): boolean =>
   String(one).toLowerCase() === String(other).toLowerCase() || Number(String(one)) === Number(String(other));
@@ -21,9 +23,10 @@ function othersFor(name: string, value: unknown): readonly unknown[] {
   return PAYEE.test(name) || /^[\d.]+$/.test(value) ? [value.slice(0, -1) + (value.endsWith('7') ? 3 : 7)] : [];
 }
 
-function replaced(value: unknown, name: string, other: unknown, at = 'act'): unknown {
-  if (!isObject(value)) return at === name ? other : value;
-  const members = Object.entries(value).map(([key, inner]) => [key, replaced(inner, name, other, `${at}.${key}`)]);
+/** Equal members change together, since the books do not say which of them they show. */
+function replaced(value: unknown, old: unknown, other: unknown): unknown {
+  if (!isObject(value)) return value === old ? other : value;
+  const members = Object.entries(value).map(([key, inner]) => [key, replaced(inner, old, other)]);
   return Array.isArray(value) ? members.map(([, inner]) => inner) : Object.fromEntries(members);
 }
 
@@ -37,7 +40,7 @@ export async function otherActs(trial: HooksTrial): Promise<void> {
       kept.find(([at, is]) => isSame(is, value) && (lastOf(at) === lastOf(name) || String(is).length > 3)) ?? [];
     for (const other of place === undefined ? [] : othersFor(name, value)) {
       const order = trial.order();
-      order.call = { ...order.call, act: Object(replaced(first.call.act, name, other)) };
+      order.call = { ...order.call, act: Object(replaced(first.call.act, value, other)) };
       for (const hook of trial.canReserve ? (['reserve', 'post'] as const) : (['post'] as const)) {
         const called = await trial.ask(hook, order);
         if (called.outcome !== 'done') break;
@@ -50,9 +53,10 @@ export async function otherActs(trial: HooksTrial): Promise<void> {
         /** A hold may not have the member yet. */
         if (is === undefined || (hook === 'reserve' && !isSame(is, value))) continue;
         isCompared = true;
-        if (![...got.values()].some((each) => isSame(each, other)))
+        const [, stale] = [...got].find(([at, each]) => MOVED.test(at) && each === value && `${each}`.length > 2) ?? [];
+        if (stale !== undefined || ![...got.values()].some((each) => isSame(each, other)))
           trial.report(
-            { hook, code: 'hooks/other-act', saw: `${name} is "${other}", and the books have "${is}"` },
+            { hook, code: 'hooks/other-act', saw: `${name} is "${other}", and the books have "${stale ?? is}"` },
             called,
           );
       }
