@@ -214,6 +214,7 @@ export class MachineBehaviour implements Behaviour<State> {
   }
 
   private reactionOf({ timers, invoked }: Running, { snapshot, actions }: PlayedStep): Reaction<State> {
+    if (snapshot.status === 'error') return { state: this.stateOf(snapshot, IDLE), outputs: [], fails: true };
     const outputs: PartyOutput[] = [];
     for (const action of actions) {
       const { type, params } = action;

@@ -46,6 +46,8 @@ export interface Reaction<State> {
   readonly outputs: readonly PartyOutput[];
   /** The invoked promises for which it has stopped waiting. */
   readonly abandons?: readonly string[];
+  /** The machine stops with an error, which ends all its timers. */
+  readonly fails?: true;
   /** What a crash inside the step may leave, with the messages that have gone out. */
   readonly torn?: readonly Reaction<State>[];
 }

@@ -278,7 +278,10 @@ export class Moves {
   /** Timers are set at once, up to the first call, which may come back to this party. */
   private outcome(party: number, parts: NodeParts, event: number): Outcome {
     const row = this.tables.row(party, parts.state, event);
-    let node = this.nodes.number(party, { ...parts, state: row.next });
+    let node = this.nodes.number(party, {
+      ...(row.fails ? { ...parts, timers: [], order: [] } : parts),
+      state: row.next,
+    });
     const ops: Op[] = [];
     for (const op of row.ops) {
       const isOwn = (op.kind === ARM || op.kind === DISARM) && !ops.some(({ kind }) => kind === CALL);

@@ -56,6 +56,10 @@ export class RunTimers {
     for (const each of this.slots[slot] ?? []) each.isRunning = false;
   }
 
+  stopAll(party: number): void {
+    for (const timer of this.tables.timers.all) if (timer.party === party) this.stop(timer.slot);
+  }
+
   /** What fires when this start comes up: itself, or one that has to come before it. Undefined if it was stopped. */
   next(number: number): Started | undefined {
     const started = this.all[number] as Started;

@@ -219,7 +219,7 @@ export class OpenSimulator implements Simulation {
 
   private goDown(party: number, what: Possible['what']): void {
     (this.standings[party] as number) |= 1;
-    for (const timer of this.tables.timers.all) if (timer.party === party) this.timers.stop(timer.slot);
+    this.timers.stopAll(party);
     if (what === 'crash') this.push(this.clock.outage(party * 2), COMES_BACK, party);
   }
 
@@ -258,6 +258,7 @@ export class OpenSimulator implements Simulation {
         if (((standings[call.to] as number) & 1) === 0) this.step(call.to, call.event, BY_MESSAGE);
       }
     }
+    if (row.fails) this.timers.stopAll(party);
     if (row.order.length > 0) this.timers.keep(row.order);
     if (crash === undefined) return;
     this.strike(crash.fault, NETWORK_FAULTS.length + crash.fault);

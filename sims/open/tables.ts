@@ -44,6 +44,7 @@ export interface Row {
   readonly restarts: readonly number[];
   /** Pairs of timers that it starts, of which the first is shorter. */
   readonly order: readonly Pair[];
+  readonly fails: boolean;
   readonly abandons: readonly string[];
   /** The same step if the party crashes inside it. These have negative numbers. */
   readonly torn: readonly Row[];
@@ -225,6 +226,7 @@ export class Tables {
       order,
       abandons,
       torn,
+      fails: reaction?.fails === true,
     };
   }
 

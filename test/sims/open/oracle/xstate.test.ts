@@ -34,12 +34,6 @@ function nameOf({ compiled: { tables, model } }: Space, { kind, party, what }: S
   return kind === 'late' ? kind : `${kind} ${tables.idOf(party)} ${plain(about())}`;
 }
 
-/** A machine that has failed has no timers left in XState, and ignores them here. */
-const isOfFailed = (space: Space, state: Int32Array, { kind, party }: Step): boolean =>
-  kind === 'timer' &&
-  Object(space.compiled.tables.states[party]?.at(space.nodes.at(party, state[party] as number).state)).snapshot
-    .status === 'error';
-
 async function follows(space: Space, actors: Actors, choices: readonly number[]): Promise<void> {
   const walk = new Walk(space);
   for (const choice of choices) {
@@ -48,10 +42,7 @@ async function follows(space: Space, actors: Actors, choices: readonly number[])
     const next = possible[choice % (possible.length + 1)];
     if (next === undefined) while (actors.tick() && actors.clock.now() % 3 !== 0);
     else {
-      const find = () => possibleAt(space, walk.state).find(({ step }) => nameOf(space, step) === next.name);
-      const silent = () => possibleAt(space, walk.state).find(({ step }) => isOfFailed(space, walk.state, step));
-      for (let first = silent(); first !== undefined && find() === undefined; first = silent()) walk.take(first.step);
-      const ours = find();
+      const ours = possibleAt(space, walk.state).find(({ step }) => nameOf(space, step) === next.name);
       if (ours === undefined) throw new Error(`the engine lacks the step ${next.name}`);
       walk.take(ours.step);
       await actors.take(next);
@@ -65,15 +56,13 @@ async function plays(space: Space, actors: Actors, choices: readonly number[]): 
     const possible = possibleAt(space, walk.state);
     const step = possible[choice % possible.length]?.step;
     if (step === undefined) return [];
-    const isSilent = isOfFailed(space, walk.state, step);
     walk.take(step);
-    return { name: nameOf(space, step), isSilent, seen: seenIn(space, walk.state) };
+    return { name: nameOf(space, step), seen: seenIn(space, walk.state) };
   });
   const times = walk.times() ?? [];
-  for (const [index, { name, seen, isSilent }] of taken.entries()) {
+  for (const [index, { name, seen }] of taken.entries()) {
     while (actors.clock.now() < (times[index] as number))
       expect(actors.tick(), `time passes before ${name}`).toBe(true);
-    if (isSilent) continue;
     const theirs = actors.possible().find((each) => each.name === name);
     if (theirs === undefined) throw new Error(`the actors lack the step ${name}`);
     await actors.take(theirs);
@@ -108,11 +97,13 @@ test.each(Array.from({ length: byLevel({ run: 1, full: 100 }) }, (_, seed) => se
             judged++;
           } catch (error) {
             if (!REFUSALS.test(String(error))) throw error;
+            /** A refused system does not count among the 200. */
+            fc.pre(false);
           }
         },
       ),
-      { numRuns: 200, seed, endOnFailure: true },
+      { numRuns: 200, maxSkipsPerRun: 1, seed, endOnFailure: true },
     );
-    expect(judged).toBeGreaterThan(150);
+    expect(judged).toBe(200);
   },
 );
