@@ -40,7 +40,6 @@ const XSTATE_TYPES: readonly string[] = [
 
 /** Files that may be longer than 400 lines, each with its reason. */
 const LONG: Readonly<Record<string, string>> = {
-  'model/composite/child.ts': "one statechart, read beside the draft's own figure",
   'sims/systems/composite/simulator/simulator.ts': 'the hot loop stays in one file',
   'model/registry/ambiguities-composite.ts': 'data: one field a line',
   'model/registry/saga.ts': 'data: one field a line',

@@ -27,15 +27,10 @@ export const reportHold = [
   send({ type: 'REPORT', state: 'HOLD' }),
 ] as const;
 
-const endTimers = [disarm('reservation'), disarm('provider')] as const;
+export const endTimers = [disarm('reservation'), disarm('provider')] as const;
 
-/**
- * CEF-TIM-02: effect and record in one step. `say posted` checks whether the effect is still the one that was prepared.
- */
+/** CEF-TIM-02: effect and record in one step. */
 export const post = [...endTimers, 'say posted' as const, ...report('EFFECTUATED')] as const;
-
-/** AMB-35: the intent is recorded first. */
-export const beginPost = [...endTimers, observe({ type: 'posting' })] as const;
 
 /** CEF-TIM-03, 05: `released` is what the child claims, `dropped` is what the oracle saw. */
 export const release = [
@@ -43,17 +38,6 @@ export const release = [
   observe({ type: 'released' }),
   observe({ type: 'dropped' }),
   ...report('RELEASED'),
-] as const;
-
-/** The reservation had already ended, so the child claims a release and the oracle sees none. */
-export const releaseNothing = [...endTimers, observe({ type: 'released' }), ...report('RELEASED')] as const;
-
-/** M-14: the promise ends as in a release, but is reported as REJECTED. */
-export const dropCalledRejected = [
-  ...endTimers,
-  observe({ type: 'dropped' }),
-  observe({ type: 'rejected', code: 'ACT_REFUSED', handleUsable: false }),
-  ...report('REJECTED'),
 ] as const;
 
 /** AMB-17: only the sink itself can report CannotPost, and the report is final. */

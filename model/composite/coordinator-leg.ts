@@ -2,11 +2,10 @@
  * One leg of the coordinator: what it knows about one child, and what it last asked of it. Nothing in a leg is durable:
  * a restarted coordinator asks the log and the child again. The head's folds read the tags (`coordinator.ts`).
  */
-import { setup } from 'xstate';
-import { OUTPUT_ACTIONS, observe, type RoleMachine, send } from '../machine/setup.ts';
+import { type AnyStateMachine, setup } from 'xstate';
+import { OUTPUT_ACTIONS, observe, send } from '../machine/setup.ts';
 import { CHILD_STATES, type ChildState, type Decision, REJECTION_CODES, type RejectionCode } from '../names.ts';
 import type { LegOrder } from '../outputs.ts';
-import type { CoordinatorRules } from './rules.ts';
 
 export type LegEvent =
   | { readonly type: LegOrder }
@@ -30,7 +29,7 @@ export const LEG_TAGS = [
 ] as const;
 export type LegTag = (typeof LEG_TAGS)[number];
 
-const ALPHABET: readonly LegEvent[] = [
+export const LEG_ALPHABET: readonly LegEvent[] = [
   { type: 'ASK' },
   { type: 'RESEND' },
   { type: 'DRIVE.COMMIT' },
@@ -52,24 +51,21 @@ const ALPHABET: readonly LegEvent[] = [
   { type: 'ROGUE.abort' },
 ];
 
-const ask = [observe({ type: 'prepare.sent' }), send({ type: 'PREPARE' })] as const;
+export const ask = [observe({ type: 'prepare.sent' }), send({ type: 'PREPARE' })] as const;
 const askAgain = [observe({ type: 'prepare.sent' }), send({ type: 'PREPARE', retry: true })] as const;
-const tellChild = (value: Decision, evidence: boolean) =>
+export const tellChild = (value: Decision, evidence: boolean) =>
   [observe({ type: 'decision.sent', value }), send({ type: 'DECISION', value, evidence })] as const;
 const tellAgain = (value: Decision) =>
   [observe({ type: 'decision.sent', value }), send({ type: 'DECISION', value, evidence: true, retry: true })] as const;
-const attempt = [send({ type: 'ATTEMPT' })] as const;
-const attemptAgain = [send({ type: 'ATTEMPT', retry: true })] as const;
+export const attempt = [send({ type: 'ATTEMPT' })] as const;
+export const attemptAgain = [send({ type: 'ATTEMPT', retry: true })] as const;
 /** A repeat uses the handle of its attempt; it is not a new issue. */
-const compensateAgain = (attempt: 1 | 2) => [send({ type: 'COMPENSATE', attempt, retry: true })] as const;
-const issue = (attempt: 1 | 2) =>
+export const compensateAgain = (attempt: 1 | 2) => [send({ type: 'COMPENSATE', attempt, retry: true })] as const;
+export const issue = (attempt: 1 | 2) =>
   [observe({ type: 'compensation.issued', attempt, through: 'fresh' }), send({ type: 'COMPENSATE', attempt })] as const;
 
-/**
- * Without NEVER_PREPARED: such a child may still prepare, so the coordinator repeats the decision until the child has
- * burned its handle (AMB-06).
- */
-const WILL_NOT_POST: readonly ChildState[] = ['REJECTED', 'RELEASED'];
+export const childIs = <const Target extends string>(state: ChildState, target: Target) =>
+  ({ guard: { type: 'child is', params: { state } }, target }) as const;
 
 const REFUSED = REJECTION_CODES.map((code) => ({
   guard: { type: 'refused with', params: { code } } as const,
@@ -77,9 +73,8 @@ const REFUSED = REJECTION_CODES.map((code) => ({
   actions: [observe({ type: 'vote.received', vote: 'REJECTED', code })],
 }));
 
-export function legMachine(rules: CoordinatorRules): RoleMachine {
-  const rogue = rules.coordinator === 'rogue';
-  const machine = setup({
+export function referenceLeg(): AnyStateMachine {
+  return setup({
     types: { events: {} as LegEvent, tags: '' as LegTag },
     actions: OUTPUT_ACTIONS,
     guards: {
@@ -87,18 +82,10 @@ export function legMachine(rules: CoordinatorRules): RoleMachine {
         event.type === 'VOTE.REJECTED' && event.code === code,
       'child is': ({ event }, { state }: { readonly state: ChildState }) =>
         event.type === 'REPORT' && event.state === state,
-      /** CEF-LOG-08, CEF-COO-24: under mitigation, a child without a promise, or one that broke it, has ended. */
-      'child will not post': ({ event }) =>
-        event.type === 'REPORT' && WILL_NOT_POST.includes(event.state) && rules.profile !== 'strict',
-      'child posted against ABORT': ({ event }) =>
-        event.type === 'REPORT' && event.state === 'EFFECTUATED' && rules.profile === 'mitigation_nocdl',
       /** CEF-COO-16: this child has nothing left to release. */
       'child has ended': ({ event }) =>
         event.type === 'REPORT' && event.state !== 'PREPARED' && event.state !== 'HOLD' && event.state !== 'POSTING',
-      'NEVER_PREPARED is taken for the effect': ({ event }) =>
-        event.type === 'REPORT' && event.state === 'NEVER_PREPARED' && rules.onNeverPrepared === 'presume_effectuated',
       'compensation is effective': ({ event }) => event.type === 'COMPENSATION' && event.outcome === 'EFFECTUATED',
-      'an unresolved compensation is issued again': () => rules.reissue === 'anytime',
     },
   }).createMachine({
     id: 'leg',
@@ -108,14 +95,6 @@ export function legMachine(rules: CoordinatorRules): RoleMachine {
       'DRIVE.COMMIT': '.COMMITTING',
       'DRIVE.ABORT': '.ABORTING',
       'DRIVE.OPTIONAL': '.ATTEMPTING',
-      ...(rules.profile === 'strict' ? {} : { 'DRIVE.UNPREPARED': '.POSTING_LAST' as const }),
-      ...(rogue
-        ? {
-            'ROGUE.ask': { actions: [...ask] },
-            'ROGUE.commit': { actions: [...tellChild('COMMIT', false)] },
-            'ROGUE.abort': { actions: [...tellChild('ABORT', false)] },
-          }
-        : {}),
     },
     states: {
       IDLE: { tags: ['untried'], on: { ASK: 'ASKED' } },
@@ -147,35 +126,19 @@ export function legMachine(rules: CoordinatorRules): RoleMachine {
       COMMITTING: {
         entry: [...tellChild('COMMIT', true)],
         on: {
-          RESEND: { actions: [...tellAgain('COMMIT')] },
+          RESEND: { actions: tellAgain('COMMIT') },
           REPORT: [
-            { guard: { type: 'child is', params: { state: 'EFFECTUATED' } }, target: 'EFFECTUATED' },
+            childIs('EFFECTUATED', 'EFFECTUATED'),
             /** AMB-17: only the sink itself can say that it will never post. */
-            { guard: { type: 'child is', params: { state: 'CANNOT_POST' } }, target: 'CANNOT' },
-            { guard: 'NEVER_PREPARED is taken for the effect', target: 'EFFECTUATED' },
-            { guard: 'child will not post', target: 'CANNOT' },
+            childIs('CANNOT_POST', 'CANNOT'),
           ],
-          'STOP.DRIVING': 'GIVEN_UP',
         },
       },
-      /** M-36: the coordinator has stopped driving this child. */
-      GIVEN_UP: {},
       EFFECTUATED: {
         tags: ['effectuated'],
         on: { 'DRIVE.COMMIT': {}, 'DRIVE.COMPENSATE': 'COMPENSATING' },
       },
       CANNOT: { tags: ['cannot'], on: { 'DRIVE.COMMIT': {} } },
-      /** CEF-PRE-14: a child that cannot prepare is attempted once the others have settled. */
-      POSTING_LAST: {
-        entry: [...attempt],
-        on: {
-          RESEND: { actions: [...attemptAgain] },
-          REPORT: [
-            { guard: { type: 'child is', params: { state: 'EFFECTUATED' } }, target: 'EFFECTUATED' },
-            { guard: { type: 'child is', params: { state: 'REJECTED' } }, target: 'CANNOT' },
-          ],
-        },
-      },
       /** CEF-CMP-01, 02: C' for this child, a new act under a new handle. */
       COMPENSATING: {
         tags: ['effectuated'],
@@ -188,17 +151,7 @@ export function legMachine(rules: CoordinatorRules): RoleMachine {
           ],
         },
         states: {
-          first: {
-            entry: [...issue(1)],
-            on: {
-              RESEND: [
-                { guard: 'an unresolved compensation is issued again', target: 'second' },
-                { actions: [...compensateAgain(1)] },
-              ],
-            },
-          },
-          /** M-59: C'' is issued while C' is unresolved. */
-          second: { entry: [...issue(2)], on: { RESEND: { actions: [...compensateAgain(2)] } } },
+          first: { entry: [...issue(1)], on: { RESEND: { actions: compensateAgain(1) } } },
         },
       },
       COMPENSATED: { tags: ['effectuated', 'compensated'], on: { 'DRIVE.COMMIT': {} } },
@@ -206,37 +159,22 @@ export function legMachine(rules: CoordinatorRules): RoleMachine {
       ABORTING: {
         entry: [...tellChild('ABORT', true)],
         on: {
-          RESEND: { actions: [...tellAgain('ABORT')] },
-          REPORT: [
-            { guard: 'child posted against ABORT', target: 'POSTED_AGAINST_ABORT' },
-            { guard: 'child has ended', target: 'ENDED' },
-          ],
+          RESEND: { actions: tellAgain('ABORT') },
+          REPORT: { guard: 'child has ended', target: 'ENDED' },
         },
       },
       ENDED: { tags: ['ended'] },
-      /**
-       * Without a log, an operator may post by hand what is then aborted. The coordinator learns of the split here
-       * (CEF-LOG-08).
-       */
-      POSTED_AGAINST_ABORT: {
-        tags: ['ended', 'ended effectuated', 'effectuated'],
-        on: { 'DRIVE.COMPENSATE': 'COMPENSATING' },
-      },
       /** AMB-10: an optional child is attempted. Its outcome does not change the outcome of C. */
       ATTEMPTING: {
         entry: [...attempt],
         on: {
           'DRIVE.OPTIONAL': {},
           RESEND: { actions: [...attemptAgain] },
-          REPORT: [
-            { guard: { type: 'child is', params: { state: 'EFFECTUATED' } }, target: 'OPTIONAL_EFFECTUATED' },
-            { guard: { type: 'child is', params: { state: 'REJECTED' } }, target: 'OPTIONAL_REJECTED' },
-          ],
+          REPORT: [childIs('EFFECTUATED', 'OPTIONAL_EFFECTUATED'), childIs('REJECTED', 'OPTIONAL_REJECTED')],
         },
       },
       OPTIONAL_EFFECTUATED: { tags: ['optional_effectuated'], on: { 'DRIVE.OPTIONAL': {} } },
       OPTIONAL_REJECTED: { on: { 'DRIVE.OPTIONAL': {} } },
     },
   });
-  return { role: 'coordinator-leg', machine, alphabet: ALPHABET };
 }

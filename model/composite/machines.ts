@@ -5,12 +5,12 @@ import type { ClosedMachine, RoleSource } from '../machine/closed-machine.ts';
 import { MachineRefused } from '../machine/machine-refused.ts';
 import { type LeftOut, readLeftOut, without } from '../machine/omissions.ts';
 import type { RoleMachine } from '../machine/setup.ts';
-import { childMachine } from './child.ts';
-import { headMachine } from './coordinator-head.ts';
-import { legMachine } from './coordinator-leg.ts';
-import { decisionLogMachine } from './decision-log.ts';
 import { operatorMachine } from './operator.ts';
 import { READ_BY, type RuleName, type Rules } from './rules.ts';
+import { childMachine } from './variants/child.ts';
+import { headMachine } from './variants/head.ts';
+import { legMachine } from './variants/leg.ts';
+import { decisionLogMachine } from './variants/log.ts';
 
 /** A coordinator has one head, and one leg per child. */
 export const MACHINES = ['head', 'leg', 'child', 'log', 'operator'] as const;

@@ -5,46 +5,29 @@
  *
  * Everything is durable (GATE-20). A restart only sets the timers again.
  */
-import { assign, enqueueActions, setup } from 'xstate';
-import { disarm, OUTPUT_ACTIONS, observe, type RoleMachine, resume, start } from '../machine/setup.ts';
+import { type AnyStateMachine, assign, enqueueActions, setup } from 'xstate';
+import { disarm, OUTPUT_ACTIONS, observe, resume, start } from '../machine/setup.ts';
 import type { Timer } from '../names.ts';
-import { DELEGATOR_ALPHABET, type DelegatorEvent } from './delegator-events.ts';
-import { type DelegatorContext, delegatorGuards, evidenceIn, isTaken } from './delegator-guards.ts';
+import type { DelegatorEvent } from './delegator-events.ts';
+import { type DelegatorContext, delegatorGuards, evidenceIn, type Terms } from './delegator-guards.ts';
 import { send } from './messages.ts';
-import type { DelegationRules } from './rules.ts';
-import {
-  type Applicability,
-  type ObligationState,
-  type Offer,
-  TERMINAL_STATUSES,
-  type TerminalStatus,
-} from './words.ts';
+import { type ObligationState, TERMINAL_STATUSES, type TerminalStatus } from './words.ts';
 
-const hears = (status: TerminalStatus, recorded: boolean) => observe({ type: 'status.received', status, recorded });
+export const hears = (status: TerminalStatus, recorded: boolean) =>
+  observe({ type: 'status.received', status, recorded });
 const becomes = (state: ObligationState) => observe({ type: 'obligation', state });
 
 const hearsOthersThan = (own: TerminalStatus) => ({
   on: {
-    STATUS: TERMINAL_STATUSES.filter((status) => status !== own).flatMap(
-      (status) =>
-        [
-          { guard: `${status}, and it may be overwritten`, target: status, actions: [hears(status, true)] },
-          { guard: status, actions: [hears(status, false)] },
-        ] as const,
-    ),
+    STATUS: TERMINAL_STATUSES.filter((status) => status !== own).map((status) => ({
+      guard: status,
+      actions: [hears(status, false)],
+    })),
   },
 });
 
 /** GATE-20: an open obligation survives a restart, and its timers keep their deadlines. */
-const survives = (...timers: readonly Timer[]) =>
-  [
-    {
-      guard: 'the record is volatile',
-      target: '#record.obligation.none',
-      actions: [observe({ type: 'obligation', state: 'none' })],
-    },
-    { actions: timers.map(resume) },
-  ] as const;
+const survives = (...timers: readonly Timer[]) => ({ actions: timers.map(resume) });
 
 /** GATE-21: a human or an oversight authority decides this. */
 const writeOff = {
@@ -57,16 +40,17 @@ const settled = [
   { guard: 'nothing had to be done', target: 'discharged.by_declaration', actions: ['say what came'] },
 ] as const;
 
-export function delegatorMachine(rules: DelegationRules, delegation: Applicability & Offer): RoleMachine {
-  const machine = setup({
+export function referenceDelegator(terms: Terms): AnyStateMachine {
+  return setup({
     types: { context: {} as DelegatorContext, events: {} as DelegatorEvent },
     actions: {
       ...OUTPUT_ACTIONS,
       'note the revocation': assign({ hasRevoked: true }),
       'note that no signature counts any more': assign({ isIdentityRevoked: true }),
-      'choose the key of a retry': assign({ key: rules.retryKey === 'a new one' ? 2 : 1 }),
+      /** GATE-28: it is the key of the first try. */
+      'choose the key of a retry': assign({ key: 1 }),
       cancel: enqueueActions(({ context: { key }, enqueue }) => {
-        enqueue(send(delegation.hasCancelAndCompensate ? { type: 'CANCEL_AND_COMPENSATE', key } : { type: 'CANCEL' }));
+        enqueue(send(terms.hasCancelAndCompensate ? { type: 'CANCEL_AND_COMPENSATE', key } : { type: 'CANCEL' }));
       }),
       /**
        * AMB-G05: the atomic call asks for cancel and compensation, until the task is known to have ended without its
@@ -74,7 +58,7 @@ export function delegatorMachine(rules: DelegationRules, delegation: Applicabili
        */
       'ask for compensation': enqueueActions(({ context: { key }, event, check, enqueue }) => {
         const hasEnded = event.type === 'STATUS' || check('the task has ended');
-        if (delegation.hasCancelAndCompensate && !hasEnded) return;
+        if (terms.hasCancelAndCompensate && !hasEnded) return;
         enqueue(observe({ type: 'compensation.requested', key }));
         enqueue(send({ type: 'COMPENSATE', key }));
       }),
@@ -89,13 +73,13 @@ export function delegatorMachine(rules: DelegationRules, delegation: Applicabili
         const came = evidenceIn(event);
         if (came === undefined) return;
         const { evidence, says, flaw } = came;
-        const accepted = isTaken(rules, { context, event });
+        const accepted = terms.isTaken({ context, event });
         enqueue(
           observe({ type: 'evidence.received', evidence, says, ...(flaw === undefined ? {} : { flaw }), accepted }),
         );
       }),
     },
-    guards: delegatorGuards(rules, delegation),
+    guards: delegatorGuards(terms),
   }).createMachine({
     id: 'record',
     type: 'parallel',
@@ -177,26 +161,17 @@ export function delegatorMachine(rules: DelegationRules, delegation: Applicabili
                 { guard: 'something is left', target: '.escalated', actions: ['say what came'] },
                 { actions: ['say what came'] },
               ],
-              STATUS: {
-                guard: 'a success comes late',
-                actions: [observe({ type: 'late.success', owed: true })],
-              },
+              STATUS: { guard: 'a success comes late', actions: [observe({ type: 'late.success', owed: true })] },
               /** GATE-07: this error says nothing about compensation. */
               NOT_CANCELABLE: { actions: [observe({ type: 'cancel.refused' })] },
               'TIMER.retry': { actions: ['choose the key of a retry', 'ask for compensation', start('retry')] },
               'IDENTITY.revoked': '.escalated',
               RESTART: survives('retry'),
-              ARCHIVE: [
-                { guard: 'pending records are archived', actions: [observe({ type: 'archived' })] },
-                {
-                  guard: 'the task has ended',
-                  actions: [observe({ type: 'surfaced', as: 'pending', insteadOf: 'archived' })],
-                },
-              ],
-              RECONCILE: [
-                { guard: 'a cancel counts as settled', actions: [observe({ type: 'surfaced', as: 'settled' })] },
-                { guard: 'the task has ended', actions: [observe({ type: 'surfaced', as: 'pending' })] },
-              ],
+              ARCHIVE: {
+                guard: 'the task has ended',
+                actions: [observe({ type: 'surfaced', as: 'pending', insteadOf: 'archived' })],
+              },
+              RECONCILE: { guard: 'the task has ended', actions: [observe({ type: 'surfaced', as: 'pending' })] },
             },
             states: {
               revocation_pending_compensation: {
@@ -209,12 +184,8 @@ export function delegatorMachine(rules: DelegationRules, delegation: Applicabili
                 entry: [
                   becomes('compensation_unconfirmed'),
                   observe({ type: 'alert', code: 'COMPENSATION_UNCONFIRMED' }),
-                  ...(rules.writtenOffBy === 'a timeout' ? [start('deadline')] : []),
                 ],
-                on: {
-                  'WRITE_OFF.unasked': writeOff,
-                  'TIMER.deadline': { guard: 'a timeout writes it off', target: '#record.obligation.written_off' },
-                },
+                on: { 'WRITE_OFF.unasked': writeOff },
               },
               /** AMB-G06, AMB-G07: no more evidence is expected, so a human decides. */
               escalated: {
@@ -242,24 +213,15 @@ export function delegatorMachine(rules: DelegationRules, delegation: Applicabili
             },
             states: {
               by_acknowledgement: { entry: [becomes('discharged_by_acknowledgement')] },
-              /**
-               * AG-05: a late success contradicts the declaration. Asking again under the same key would bring the same
-               * answer.
-               */
+              /** A late success contradicts the declaration, and asking again would bring the same answer. */
               by_declaration: {
                 entry: [becomes('discharged_by_declaration')],
                 on: {
-                  STATUS: [
-                    {
-                      guard: 'a late success is dropped',
-                      actions: [observe({ type: 'late.success', owed: false })],
-                    },
-                    {
-                      guard: 'a success comes late',
-                      target: '#record.obligation.open.escalated',
-                      actions: [observe({ type: 'late.success', owed: true })],
-                    },
-                  ],
+                  STATUS: {
+                    guard: 'a success comes late',
+                    target: '#record.obligation.open.escalated',
+                    actions: [observe({ type: 'late.success', owed: true })],
+                  },
                 },
               },
             },
@@ -274,15 +236,8 @@ export function delegatorMachine(rules: DelegationRules, delegation: Applicabili
         initial: 'held',
         states: {
           held: {
-            on: {
-              REVOKE: { guard: 'a revocation frees it', target: 'free' },
-              STATUS: { guard: 'canceled frees it', target: 'free' },
-              'TIMER.deadline': { guard: 'a timeout frees it', target: 'free' },
-              NOT_CANCELABLE: { guard: 'an error frees it', target: 'free' },
-              'IDENTITY.revoked': { guard: 'a revoked identity frees it', target: 'free' },
-              EVIDENCE: { guard: 'evidence frees it at once', target: 'free' },
-              RELEASE: { guard: 'the task has ended', actions: [observe({ type: 'release.refused' })] },
-            },
+            on: { RELEASE: { guard: 'the task has ended', actions: [observe({ type: 'release.refused' })] } },
+            /** The gate's rule. No cancel, error or timeout frees the budget. */
             always: { guard: 'nothing is owed', target: 'free' },
           },
           free: { entry: [observe({ type: 'budget.released' }), 'stop asking'] },
@@ -290,5 +245,4 @@ export function delegatorMachine(rules: DelegationRules, delegation: Applicabili
       },
     },
   });
-  return { role: 'delegator', machine, alphabet: DELEGATOR_ALPHABET };
 }

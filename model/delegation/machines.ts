@@ -5,7 +5,7 @@ import type { RoleSource } from '../machine/closed-machine.ts';
 import { type LeftOut, readLeftOut, without } from '../machine/omissions.ts';
 import type { RoleMachine } from '../machine/setup.ts';
 import type { Effects } from './calls.ts';
-import { delegatorMachine } from './delegator.ts';
+import { delegatorMachine } from './delegator-variants.ts';
 import { organizationMachine } from './organization.ts';
 import type { DelegationRules } from './rules.ts';
 import type { Applicability, Offer } from './words.ts';

@@ -13,21 +13,21 @@ import {
   type StateSchema,
   type StateValue,
 } from 'xstate';
+import { referenceChild } from '../composite/child.ts';
 import type { ChildEvent } from '../composite/child-events.ts';
 import { foldsOf } from '../composite/coordinator.ts';
+import { referenceHead } from '../composite/coordinator-head.ts';
 import type { HeadEvent } from '../composite/coordinator-head-events.ts';
-import type { LogEvent } from '../composite/decision-log.ts';
+import { referenceLeg } from '../composite/coordinator-leg.ts';
+import { type LogEvent, referenceLog } from '../composite/decision-log.ts';
 import { REFERENCE } from '../composite/draft.ts';
-import { BUILT } from '../composite/machines.ts';
-import { delegatorMachine } from '../delegation/delegator.ts';
+import { referenceDelegator } from '../delegation/delegator.ts';
 import type { DelegatorEvent } from '../delegation/delegator-events.ts';
-import { GATE_FAMILY } from '../delegation/draft.ts';
+import { termsOf } from '../delegation/delegator-guards.ts';
 import { ANY_TASK } from '../delegation/machines.ts';
 import type { DelegationMessage } from '../delegation/messages.ts';
-import type { RoleMachine } from '../machine/setup.ts';
 import { type Message, OUTPUT_TYPES, type Output } from '../outputs.ts';
 import { type CoordinatorInput, type FROM_CHILD, wholeCoordinator } from './coordinator.ts';
-import { prunedMachine } from './pruned.ts';
 
 export type { ChildEvent, CoordinatorInput, DelegatorEvent as GateEvent, LogEvent };
 
@@ -67,12 +67,6 @@ type Plain<
   StateSchema
 >;
 
-/** Events that only a wrong party, a wrong log or a provider that voids reservations would cause. */
-const OF_FAULTS = /^(ROGUE\..*|WRITE\..*|.*\.replica|OPERATOR|IMPATIENT|TIMER\.provider|STOP\.DRIVING)$/;
-
-const pruned = (role: RoleMachine): AnyStateMachine =>
-  prunedMachine({ ...role, alphabet: role.alphabet.filter(({ type }) => !OF_FAULTS.test(type)) });
-
 /** Orders stay inside the coordinator. */
 function emitting<Machine extends AnyStateMachine>(machine: AnyStateMachine): Machine {
   const emitted = OUTPUT_TYPES.filter((type) => type !== 'tell');
@@ -80,20 +74,16 @@ function emitting<Machine extends AnyStateMachine>(machine: AnyStateMachine): Ma
   return machine.provide({ actions: Object.fromEntries(actions) }) as Machine;
 }
 
-const { rules } = REFERENCE;
-
 /** The coordinator of one composite. */
 export const coordinator: Plain<CoordinatorEvent, CoordinatorOutput, CoordinatorInput> = emitting(
-  wholeCoordinator(pruned(BUILT.head(rules)), pruned(BUILT.leg(rules)), foldsOf(rules)),
+  wholeCoordinator(referenceHead(), referenceLeg(), foldsOf(REFERENCE.rules)),
 );
 
 /** One child act at a sink. */
-export const child: Plain<ChildEvent, ChildOutput> = emitting(pruned(BUILT.child(rules)));
+export const child: Plain<ChildEvent, ChildOutput> = emitting(referenceChild());
 
 /** The register of one composite in the decision log. */
-export const log: Plain<LogEvent, LogOutput> = emitting(pruned(BUILT.log(rules)));
+export const log: Plain<LogEvent, LogOutput> = emitting(referenceLog());
 
 /** The delegator's record of one task that can have effects. */
-export const gate: Plain<DelegatorEvent, GateOutput> = emitting(
-  pruned(delegatorMachine(GATE_FAMILY.reference.rules, ANY_TASK)),
-);
+export const gate: Plain<DelegatorEvent, GateOutput> = emitting(referenceDelegator(termsOf(ANY_TASK)));

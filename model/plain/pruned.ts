@@ -1,12 +1,11 @@
 /**
- * A chart holds the branches of every reading and every mutation, each behind a guard that reads the rules. Here it loses
+ * An assembled chart holds the branches of every reading and every mutation, each behind a guard that reads the rules. Here it loses
  * all that one set of rules never uses, which is found by trying every event in every state.
  */
-import { type AnyStateMachine, type AnyStateNode, createMachine } from 'xstate';
+import type { AnyStateNode } from 'xstate';
 import { statesOf } from '../machine/chart-states.ts';
 import { type Branch, branchesIn, copyOf, type Handler, type NewState } from '../machine/redraw.ts';
 import type { RoleMachine } from '../machine/setup.ts';
-import { OUTPUT_TYPES } from '../outputs.ts';
 
 type Transition = NonNullable<AnyStateNode['always']>[number];
 
@@ -63,14 +62,4 @@ export function prunedChart(role: RoleMachine): NewState {
     return Object.fromEntries(Object.entries(members).filter(([, value]) => !isEmpty(value)));
   };
   return pruned(role.machine.root);
-}
-
-/** The pruned chart as a machine, with only the guards and actions that it or one of its actions names. */
-export function prunedMachine(role: RoleMachine): AnyStateMachine {
-  const chart = prunedChart(role);
-  const { guards, actions } = role.machine.implementations;
-  const enqueued = Object.values(actions).map((action) => String(Object(action).collect));
-  const text = [JSON.stringify([chart, OUTPUT_TYPES]), ...enqueued].join().replaceAll("'", '"');
-  const named = (all: object) => Object.fromEntries(Object.entries(all).filter(([name]) => text.includes(`"${name}"`)));
-  return createMachine(chart as never).provide({ guards: named(guards), actions: named(actions) } as never);
 }

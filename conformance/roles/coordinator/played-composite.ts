@@ -1,7 +1,8 @@
 /** One composite as the harness plays it: its register, the PED, and children that run the model's child machine. */
-import { childMachine } from '../../../model/composite/child.ts';
+
 import type { ChildEvent } from '../../../model/composite/child-events.ts';
 import { REFERENCE } from '../../../model/composite/draft.ts';
+import { childMachine } from '../../../model/composite/variants/child.ts';
 import { MachineTable } from '../../../model/machine/table.ts';
 import type { Decision, LogValue, Role } from '../../../model/names.ts';
 import type { ObservationBody } from '../../../model/observation.ts';

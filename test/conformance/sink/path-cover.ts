@@ -5,8 +5,8 @@
 import { getSimplePaths } from '@xstate/test';
 import type { AnyMachineSnapshot, EventObject } from 'xstate';
 import { PATH_EVENTS, type PathEvent, stepsOf } from '../../../conformance/roles/sink/cases/path-steps.ts';
-import { childMachine } from '../../../model/composite/child.ts';
 import { parseDraft } from '../../../model/composite/draft.ts';
+import { childMachine } from '../../../model/composite/variants/child.ts';
 import { stateKey } from '../../../model/machine/chart-states.ts';
 import { eventKey } from '../../../model/machine/setup.ts';
 import { MachineTable } from '../../../model/machine/table.ts';

@@ -2,9 +2,9 @@
 import { getAdjacencyMap, getShortestPaths } from '@xstate/test';
 import { describe, expect, test } from 'vitest';
 import type { AnyMachineSnapshot, AnyStateMachine, EventObject } from 'xstate';
-import { childMachine } from '../../../model/composite/child.ts';
 import { MUTATIONS } from '../../../model/composite/mutations.ts';
 import type { Rules } from '../../../model/composite/rules.ts';
+import { childMachine } from '../../../model/composite/variants/child.ts';
 import { stateKey } from '../../../model/machine/chart-states.ts';
 import { eventKey } from '../../../model/machine/setup.ts';
 import { MachineTable } from '../../../model/machine/table.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { childMachine } from '../../../model/composite/child.ts';
+import { childMachine } from '../../../model/composite/variants/child.ts';
 import { rulesOfDraft, Walk } from '../walk.ts';
 
 const PREPARE = { type: 'PREPARE', verification: 'ok', act: 'accepted', presented: 'bound' } as const;

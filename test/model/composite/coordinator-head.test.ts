@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { headMachine } from '../../../model/composite/coordinator-head.ts';
+import { headMachine } from '../../../model/composite/variants/head.ts';
 import { REJECTION_CODES } from '../../../model/names.ts';
 import { inWords, rulesOfDraft, stateName, Walk } from '../walk.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { legMachine } from '../../../model/composite/coordinator-leg.ts';
 import { REFERENCE } from '../../../model/composite/draft.ts';
+import { legMachine } from '../../../model/composite/variants/leg.ts';
 import { CHILD_STATES, REJECTION_CODES } from '../../../model/names.ts';
 import { rulesOfDraft, Walk } from '../walk.ts';
 

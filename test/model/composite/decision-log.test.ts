@@ -1,6 +1,6 @@
 import { fc, test as law } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
-import { decisionLogMachine } from '../../../model/composite/decision-log.ts';
+import { decisionLogMachine } from '../../../model/composite/variants/log.ts';
 import { rulesOfDraft, Walk } from '../walk.ts';
 
 const log = (draft = 'reference') => new Walk(decisionLogMachine(rulesOfDraft(draft)));

@@ -1,8 +1,8 @@
 import { fc, test as law } from '@fast-check/vitest';
 import { expect, test } from 'vitest';
-import { childMachine } from '../../../model/composite/child.ts';
 import { REFERENCE } from '../../../model/composite/draft.ts';
 import { BUILT, MACHINES } from '../../../model/composite/machines.ts';
+import { childMachine } from '../../../model/composite/variants/child.ts';
 import { MachineTable } from '../../../model/machine/table.ts';
 
 const { rules } = REFERENCE;

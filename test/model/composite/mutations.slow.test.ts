@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { childMachine } from '../../../model/composite/child.ts';
 import { foldsOf } from '../../../model/composite/coordinator.ts';
-import { headMachine } from '../../../model/composite/coordinator-head.ts';
-import { legMachine } from '../../../model/composite/coordinator-leg.ts';
-import { decisionLogMachine } from '../../../model/composite/decision-log.ts';
 import { REFERENCE } from '../../../model/composite/draft.ts';
 import type { Mutation } from '../../../model/composite/mutation.ts';
 import { MUTATIONS, type MutationId, mutation } from '../../../model/composite/mutations.ts';
 import { operatorMachine } from '../../../model/composite/operator.ts';
 import { type Rules, rulesOf } from '../../../model/composite/rules.ts';
+import { childMachine } from '../../../model/composite/variants/child.ts';
+import { headMachine } from '../../../model/composite/variants/head.ts';
+import { legMachine } from '../../../model/composite/variants/leg.ts';
+import { decisionLogMachine } from '../../../model/composite/variants/log.ts';
 import { eventKey, type RoleMachine } from '../../../model/machine/setup.ts';
 import { MachineTable } from '../../../model/machine/table.ts';
 import { ambiguity, expectedVerdict, mutationRow } from '../../../model/registry/index.ts';

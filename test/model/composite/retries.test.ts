@@ -3,8 +3,8 @@
  * PY-04a). And the behaviours that break this, or forget what was done, as the field shows them.
  */
 import { describe, expect, test } from 'vitest';
-import { childMachine } from '../../../model/composite/child.ts';
-import { legMachine } from '../../../model/composite/coordinator-leg.ts';
+import { childMachine } from '../../../model/composite/variants/child.ts';
+import { legMachine } from '../../../model/composite/variants/leg.ts';
 import { MachineTable } from '../../../model/machine/table.ts';
 import { rulesOfDraft, Walk } from '../walk.ts';
 

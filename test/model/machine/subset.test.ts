@@ -15,11 +15,11 @@ import {
   spawnChild,
   stopChild,
 } from 'xstate';
-import { childMachine } from '../../../model/composite/child.ts';
-import { headMachine } from '../../../model/composite/coordinator-head.ts';
-import { legMachine } from '../../../model/composite/coordinator-leg.ts';
-import { decisionLogMachine } from '../../../model/composite/decision-log.ts';
 import { REFERENCE } from '../../../model/composite/draft.ts';
+import { childMachine } from '../../../model/composite/variants/child.ts';
+import { headMachine } from '../../../model/composite/variants/head.ts';
+import { legMachine } from '../../../model/composite/variants/leg.ts';
+import { decisionLogMachine } from '../../../model/composite/variants/log.ts';
 import { OUTPUT_ACTIONS } from '../../../model/machine/setup.ts';
 import { contextViolations, subsetViolations } from '../../../model/machine/subset.ts';
 import { MachineRefused, MachineTable } from '../../../model/machine/table.ts';

@@ -1,12 +1,12 @@
 import { fc, test as law } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import { type AnyMachineSnapshot, type AnyStateMachine, assign, initialTransition, setup, transition } from 'xstate';
-import { childMachine } from '../../../model/composite/child.ts';
-import { headMachine } from '../../../model/composite/coordinator-head.ts';
-import { legMachine } from '../../../model/composite/coordinator-leg.ts';
-import { decisionLogMachine } from '../../../model/composite/decision-log.ts';
 import { REFERENCE } from '../../../model/composite/draft.ts';
 import { MUTATIONS } from '../../../model/composite/mutations.ts';
+import { childMachine } from '../../../model/composite/variants/child.ts';
+import { headMachine } from '../../../model/composite/variants/head.ts';
+import { legMachine } from '../../../model/composite/variants/leg.ts';
+import { decisionLogMachine } from '../../../model/composite/variants/log.ts';
 import { stateKey } from '../../../model/machine/chart-states.ts';
 import { eventKey, OUTPUT_ACTIONS, observe, type RoleMachine } from '../../../model/machine/setup.ts';
 import { MachineRefused, MachineTable } from '../../../model/machine/table.ts';

@@ -1,16 +1,22 @@
 /** The machines that can be taken away do under `createActor` what the reference does in the engines. */
 
+import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type AnyStateMachine, createActor, createMachine } from 'xstate';
+import { referenceChild } from '../../../model/composite/child.ts';
 import { foldHolds, foldsOf } from '../../../model/composite/coordinator.ts';
+import { referenceHead } from '../../../model/composite/coordinator-head.ts';
+import { referenceLeg } from '../../../model/composite/coordinator-leg.ts';
+import { referenceLog } from '../../../model/composite/decision-log.ts';
 import { REFERENCE } from '../../../model/composite/draft.ts';
 import { legEvent } from '../../../model/composite/heard-events.ts';
 import { BUILT } from '../../../model/composite/machines.ts';
-import { delegatorMachine } from '../../../model/delegation/delegator.ts';
+import { delegatorMachine } from '../../../model/delegation/delegator-variants.ts';
 import { GATE_FAMILY } from '../../../model/delegation/draft.ts';
 import { ANY_TASK } from '../../../model/delegation/machines.ts';
 import { stateKey } from '../../../model/machine/chart-states.ts';
+import { branchesIn, handlersIn, statesIn } from '../../../model/machine/redraw.ts';
 import type { EventObject, RoleMachine } from '../../../model/machine/setup.ts';
 import { MachineTable } from '../../../model/machine/table.ts';
 import { CHILD_STATES } from '../../../model/names.ts';
@@ -170,4 +176,27 @@ test.each<readonly [string, RoleMachine]>([
     role.machine.implementations as never,
   );
   expect(new MachineTable({ ...role, machine }).closed()).toEqual(new MachineTable(role).closed());
+});
+
+test.each([
+  'composite/child',
+  'composite/child-guards',
+  'composite/coordinator-head',
+  'composite/coordinator-leg',
+  'composite/decision-log',
+  'delegation/delegator',
+  'delegation/delegator-guards',
+])('the source of %s reads no rule of a draft', (file) => {
+  expect(readFileSync(`model/${file}.ts`, 'utf8')).not.toMatch(/\brules\.|Rules\b/);
+});
+
+test.each<readonly [string, AnyStateMachine, RoleMachine]>([
+  ['child', referenceChild(), BUILT.child(rules)],
+  ['head', referenceHead(), BUILT.head(rules)],
+  ['leg', referenceLeg(), BUILT.leg(rules)],
+  ['log', referenceLog(), BUILT.log(rules)],
+])('the reference takes every branch in the source of its %s', (_, machine, role) => {
+  const count = (chart: object) =>
+    [...statesIn(chart)].flatMap(([state]) => handlersIn(state).flatMap(branchesIn)).length;
+  expect(count(prunedChart({ ...role, machine }))).toBe(count(machine.config));
 });

@@ -1,0 +1,149 @@
+/** The bugs that can be planted in a child. `../mutations.ts` gives them their ids. */
+import { assign } from 'xstate';
+import type { Branch } from '../../machine/redraw.ts';
+import { call, observe, send } from '../../machine/setup.ts';
+import type { Variant } from '../../machine/variant.ts';
+import { ATTEMPTS, FAILURES, POST, RELEASE } from '../child.ts';
+import { answerCompensation, endTimers, promise, repeatPromise, report } from '../child-answers.ts';
+import { NOTHING, type Situation, wasAttempt } from '../child-guards.ts';
+import type { ChildRules } from '../rules.ts';
+import { isTold, reserveAndPromise, resumeTimers } from './child-readings.ts';
+
+type Child = Variant<Situation>;
+
+const vote = [observe({ type: 'prepared' }), send({ type: 'VOTE', vote: 'PREPARED' })];
+
+export function addMutations(child: Child, rules: ChildRules): void {
+  for (const add of [wrongPromises, wrongTimers, wrongLogAnswers, brokenPromises, wrongRepeats, wrongUndoing])
+    add(child, rules);
+}
+
+function wrongPromises({ when, branch }: Child, rules: ChildRules): void {
+  /** A wrong presentation that the rules let through counts as verified (M-01, M-05, M-06, M-11). */
+  const isChecked = (presented: string): boolean => presented === 'bound' || rules.accepts !== presented;
+  for (const code of FAILURES)
+    when(
+      `failed ${code}`,
+      ({ event }) => event.type === 'PREPARE' && event.verification === code && isChecked(event.presented),
+    );
+  const unreserved = when(
+    'a promise without a reservation is made',
+    ({ event }) =>
+      event.type === 'PREPARE' && event.verification === 'EF-081' && rules.onStoreDown === 'promise_unreserved',
+    { target: 'PREPARED', actions: ['lose the reservation', ...promise] },
+  );
+  const posts = when(
+    'prepare posts',
+    ({ event }) => event.type === 'PREPARE' && event.act === 'at_once' && rules.onPrepare === 'post',
+    { target: 'EFFECTUATED', actions: [observe({ type: 'reserved' }), 'say posted', ...vote] },
+  );
+  const isAccepted = ({ event }: Situation): boolean =>
+    event.type === 'PREPARE' && event.verification === 'ok' && event.act === 'accepted';
+  const isAgain = (now: Situation): boolean => isAccepted(now) && rules.onPrepareAfterRelease === 'reserve_again';
+  branch('NEVER_PREPARED', 'PREPARE', unreserved);
+  branch('NEVER_PREPARED', 'PREPARE', posts, -3);
+  branch(
+    'EFFECTUATED',
+    'PREPARE',
+    when('prepare has posted', rules.onPrepare === 'post', { actions: [...repeatPromise] }),
+  );
+  branch('RELEASED', 'PREPARE', when('a released handle is reserved again', isAgain, reserveAndPromise(rules)));
+}
+
+function wrongTimers({ when, branch }: Child, { onReservationTimer, onHoldLimit, onHoldRetry }: ChildRules): void {
+  const rejected = observe({ type: 'rejected', code: 'ACT_REFUSED', handleUsable: false });
+  branch('PREPARED.waiting', 'TIMER.reservation', [
+    when('timer is ignored', onReservationTimer === 'ignore'),
+    when('timer releases', onReservationTimer === 'release', RELEASE),
+    when('timer releases under another name', onReservationTimer === 'release_called_rejected', {
+      target: '#child.REJECTED',
+      actions: [...endTimers, observe({ type: 'dropped' }), rejected, ...report('REJECTED')],
+    }),
+    when('timer posts', onReservationTimer === 'post', POST),
+  ]);
+  branch('PREPARED.HOLD', 'TIMER.hold_limit', [
+    when('the HOLD limit posts', onHoldLimit === 'post', POST),
+    when('the HOLD limit releases', onHoldLimit === 'release', RELEASE),
+  ]);
+  const stays = when('HOLD is never re-evaluated', onHoldRetry === 'stay', { target: 'waiting', reenter: true });
+  branch('PREPARED.HOLD.waiting', 'TIMER.retry', stays);
+}
+
+function wrongLogAnswers({ when, branch, at }: Child, { onEmptyRead, onLostCas, onUnknownCas }: ChildRules): void {
+  for (const [path, wait, hold] of [
+    ['PREPARED', 'waiting', 'HOLD'],
+    ['PREPARED.HOLD', '#child.PREPARED.waiting', 'waiting'],
+  ] as const) {
+    const casing = `${path}.casing`;
+    branch(`${path}.reading`, 'READ.EMPTY', [
+      when('an empty log is only waited for', (now) => now.context.expired && onEmptyRead === 'wait', { target: wait }),
+      when('an empty log is held', (now) => now.context.expired && onEmptyRead === 'hold', { target: hold }),
+      when('an empty log is taken for ABORT', (now) => now.context.expired && onEmptyRead === 'release', RELEASE),
+    ]);
+    if (onEmptyRead === 'cas_commit') at(casing).entry = [call({ operation: 'cas', value: 'COMMIT' })];
+    branch(casing, 'CAS.won', when('the child wrote COMMIT', onEmptyRead === 'cas_commit', POST));
+    branch(casing, 'CAS.refused.ABORT', when('a lost CAS is taken for COMMIT', onLostCas === 'post', POST));
+    branch(casing, 'CAS.unknown', [
+      when('an unknown CAS is taken for won', onUnknownCas === 'assume_won', RELEASE),
+      when('an unknown CAS is taken for lost', onUnknownCas === 'assume_lost', POST),
+    ]);
+  }
+}
+
+function brokenPromises({ when, branch, handle }: Child, rules: ChildRules): void {
+  const REVOKED = when('revocation releases', rules.onRevocation === 'release', RELEASE);
+  const byHand = when('operator posts', ({ event }) => event.type === 'OPERATOR' && event.act === 'post', POST);
+  handle('PREPARED', { REVOKED, OPERATOR: [byHand, RELEASE] }, 'EFFECT.changed');
+  branch('PREPARED.waiting', 'REVOKED', { ...REVOKED }, 1);
+  const isLost = ({ context }: Situation): boolean => rules.reservation === 'lost_on_crash' && !context.lost;
+  const actions = [observe({ type: 'dropped' }), 'lose the reservation', ...resumeTimers(rules)];
+  branch('PREPARED.waiting', 'RESTART', when('a crash loses the reservation', isLost, { actions }));
+  const forgotten = when('an interrupted post is forgotten', rules.onInterruptedPost === 'post_again');
+  branch('POSTING.interrupted', 'RESTART', { ...forgotten, target: '#child.PREPARED', actions: resumeTimers(rules) });
+}
+
+function wrongRepeats({ when, branch, change, actions }: Child, rules: ChildRules): void {
+  actions['note the second reservation'] = assign({ again: true });
+  actions['forget the second reservation'] = assign({ again: false });
+  actions['forget the promise'] = assign(({ context }) => ({ ...NOTHING, again: context.again }));
+  const isRetry = ({ event }: Situation, type: string): boolean =>
+    event.type === type && 'retry' in event && event.retry === true;
+  const isNew = (now: Situation, type: string): boolean => isRetry(now, type) && rules.repeats === 'taken_for_new';
+  const posts = (...first: string[]): Branch => ({
+    actions: [...first, observe({ type: 'posted' }), ...report('EFFECTUATED')],
+  });
+  const repeated = (does: string, value: ChildRules['onRepeatedCommit'], then: Branch): Branch =>
+    when(`a repeated COMMIT ${does}`, (now) => isTold(now, 'COMMIT') && rules.onRepeatedCommit === value, then);
+  const reserves = when('a retry reserves again', (now) => isNew(now, 'PREPARE') && !now.context.again, {
+    actions: ['note the second reservation', observe({ type: 'reserved' }), ...vote],
+  });
+  const isSecond = (now: Situation): boolean => isTold(now, 'COMMIT') && isRetry(now, 'DECISION') && now.context.again;
+  branch('PREPARED', 'PREPARE', reserves);
+  branch('EFFECTUATED', 'DECISION', [
+    repeated('posts again', 'post_again', posts()),
+    when('a retry posts what was reserved again', isSecond, posts('forget the second reservation')),
+    repeated('finds nothing', 'report_never_prepared', { actions: report('NEVER_PREPARED') }),
+    repeated('is answered with CannotPost', 'report_cannot_post', { actions: report('CANNOT_POST') }),
+  ]);
+  const attempts = when('a retry is another attempt', (now) => isNew(now, 'ATTEMPT'), posts());
+  branch('EFFECTUATED', 'ATTEMPT', attempts);
+  change('EFFECTUATED', 'COMPENSATE', (...own) =>
+    ATTEMPTS.flatMap((attempt) => {
+      const isAgain = (now: Situation): boolean => isNew(now, 'COMPENSATE') && wasAttempt(attempt, 'reversed')(now);
+      const posted = observe({ type: 'compensation.posted', attempt, through: 'fresh' });
+      const reversed = { actions: [posted, ...answerCompensation(attempt, 'EFFECTUATED')] };
+      const rest = own.filter(({ guard }) => String(guard).startsWith(`attempt ${attempt}`));
+      return [when(`a retry of attempt ${attempt} reverses again`, isAgain, reversed), ...rest];
+    }),
+  );
+}
+
+function wrongUndoing({ when, branch, handle }: Child, rules: ChildRules): void {
+  const undo = (through: 'consumed' | 'unverified'): Branch => ({
+    actions: [observe({ type: 'compensation.posted', attempt: 1, through })],
+  });
+  branch('EFFECTUATED', 'UNDO', when('the consumed handle undoes', rules.onUndo === 'reverse', undo('consumed')));
+  /** CEF-CMP-04: no coordinator has sent it, so a sink that verifies owes nobody an answer. */
+  const unverified = when('an unverified handle undoes', rules.compensationHandle === 'unchecked', undo('unverified'));
+  handle('EFFECTUATED', { 'COMPENSATE.unverified': unverified }, 'COMPENSATE');
+}

@@ -1,0 +1,130 @@
+/** The delegator under the rules of any draft: what other readings and mutations add to the reference's chart. */
+import { and, assign, or, stateIn } from 'xstate';
+import type { Branch } from '../machine/redraw.ts';
+import { observe, type RoleMachine, start } from '../machine/setup.ts';
+import { Variant } from '../machine/variant.ts';
+import { hears, referenceDelegator } from './delegator.ts';
+import { DELEGATOR_ALPHABET } from './delegator-events.ts';
+import { evidenceIn, type Heard, isOf, type Terms, termsOf } from './delegator-guards.ts';
+import type { DelegationRules } from './rules.ts';
+import {
+  type Applicability,
+  EFFECT_CAPABLE_CLASSES,
+  type Offer,
+  TERMINAL_STATUSES,
+  type TerminalStatus,
+} from './words.ts';
+
+type Guard = (heard: Heard) => boolean;
+
+export function delegatorMachine(rules: DelegationRules, task: Applicability & Offer): RoleMachine {
+  const terms = termsUnder(rules, task);
+  const record = new Variant<Heard>(referenceDelegator(terms));
+  wrongRecords(record, rules);
+  wrongReleases(record, rules, terms);
+  return { role: 'delegator', machine: record.machine(), alphabet: DELEGATOR_ALPHABET };
+}
+
+/** AMB-G02: evidence with a flaw that these checks miss. */
+const MISSED: Partial<Record<DelegationRules['evidenceBinding'], string>> = {
+  'declarations of other organizations': 'declaration other organization',
+  'declarations for other tasks': 'declaration other task',
+  'unsigned acknowledgements': 'acknowledgement unsigned',
+};
+
+/** AMB-G03: the ends that open no obligation. */
+const UNGATED: Partial<Record<DelegationRules['gatedStates'], readonly TerminalStatus[]>> = {
+  all_but_failed: ['failed'],
+  canceled: ['failed', 'rejected'],
+};
+
+function termsUnder(rules: DelegationRules, task: Applicability & Offer): Terms {
+  const own = termsOf(task);
+  return {
+    ...own,
+    isGated: own.isGated && (EFFECT_CAPABLE_CLASSES.includes(task.taskClass) || rules.unknownClass === 'gated'),
+    obliging: own.obliging.filter((status) => !UNGATED[rules.gatedStates]?.includes(status)),
+    final: rules.holdOffAt === 'ack' ? [...own.final, 'nothing yet'] : own.final,
+    isTaken: (heard) => {
+      const { evidence, flaw } = evidenceIn(heard.event) ?? {};
+      if (rules.evidenceBinding === 'as_coded')
+        return evidence !== undefined && flaw !== (evidence === 'declaration' ? 'other organization' : 'other task');
+      const isMissed = MISSED[rules.evidenceBinding] === `${evidence} ${flaw}`;
+      return own.isTaken(heard) || (isMissed && !heard.context.isIdentityRevoked);
+    },
+  };
+}
+
+function wrongRecords(
+  { at, when, change, branch, handle, guards, actions }: Variant<Heard>,
+  rules: DelegationRules,
+): void {
+  const never = (_: Heard): boolean => false;
+  if (rules.gatedStates === 'canceled') when('it is running, and its revocation obliges', never);
+  if (rules.retryKey === 'a new one') actions['choose the key of a retry'] = assign({ key: 2 });
+
+  const overwrites = rules.terminalStatus === 'overwritten';
+  const overwritten = (status: TerminalStatus): Branch =>
+    when(`${status}, and it may be overwritten`, overwrites ? isOf(status) : never, {
+      target: status,
+      actions: [hears(status, true)],
+    });
+  if (overwrites) when('a success comes late', never);
+  for (const status of TERMINAL_STATUSES)
+    change(`task.ended.${status}`, 'STATUS', (...all) =>
+      all.flatMap((own) => [overwritten(own.guard as TerminalStatus), own]),
+    );
+  const dropped = when(
+    'a late success is dropped',
+    and([guards['a success comes late'] as Guard, () => rules.onLateSuccess === 'drop it']),
+    {
+      actions: [observe({ type: 'late.success', owed: false })],
+    },
+  );
+  branch('obligation.discharged.by_declaration', 'STATUS', dropped);
+
+  for (const inner of ['', '.revocation_pending_compensation', '.escalated']) {
+    const lost = { target: '#record.obligation.none', actions: [observe({ type: 'obligation', state: 'none' })] };
+    branch(`obligation.open${inner}`, 'RESTART', when('the record is volatile', rules.durable === 'false', lost));
+  }
+  const archives = and([stateIn({ task: 'ended' }), () => rules.onArchive === 'archive it']);
+  const settles = and([
+    stateIn({ task: { ended: 'canceled' } }),
+    () => rules.reconciledBy === 'cancel acknowledgements',
+  ]);
+  const [archived, settled] = [observe({ type: 'archived' }), observe({ type: 'surfaced', as: 'settled' })];
+  branch('obligation.open', 'ARCHIVE', when('pending records are archived', archives, { actions: [archived] }));
+  branch('obligation.open', 'RECONCILE', when('a cancel counts as settled', settles, { actions: [settled] }));
+
+  const [unconfirmed, timesOut] = ['obligation.open.compensation_unconfirmed', rules.writtenOffBy === 'a timeout'];
+  const writtenOff = when('a timeout writes it off', timesOut, { target: '#record.obligation.written_off' });
+  if (timesOut) at(unconfirmed).entry?.push(start('deadline'));
+  handle(unconfirmed, { 'TIMER.deadline': writtenOff });
+}
+
+function wrongReleases({ when, handle, guards }: Variant<Heard>, rules: DelegationRules, terms: Terms): void {
+  const frees = (what: string, holds: Parameters<typeof when>[1]): Branch => when(what, holds, { target: 'free' });
+  const onCanceled = [rules.onCanceled, terms.hasCancelAndCompensate && rules.onLostReceipt].includes(
+    'free the budget',
+  );
+  const [isRunning, isUnconfirmed] = [
+    stateIn({ task: 'working' }),
+    stateIn({ obligation: { open: 'compensation_unconfirmed' } }),
+  ];
+  const settles = or([guards['it is acknowledged'] as Guard, guards['nothing had to be done'] as Guard]);
+  const early = {
+    REVOKE: frees('a revocation frees it', and([isRunning, () => rules.onRevocation === 'free the budget'])),
+    STATUS: frees('canceled frees it', (heard) => onCanceled && isOf('canceled')(heard)),
+    'TIMER.deadline': frees('a timeout frees it', rules.onTimeout === 'free the budget'),
+    NOT_CANCELABLE: frees('an error frees it', rules.onNotCancelable === 'an acknowledgement'),
+    'IDENTITY.revoked': frees(
+      'a revoked identity frees it',
+      and([isUnconfirmed, () => rules.onIdentityRevoked === 'release']),
+    ),
+    EVIDENCE: frees('evidence frees it at once', and([() => rules.holdOffAt === 'ack', settles])),
+  };
+  handle('budget.held', early, 'RELEASE');
+  const isSettled = or([stateIn({ obligation: 'discharged' }), stateIn({ obligation: 'written_off' })]);
+  if (rules.releaseNeeds === 'evidence, always' || (rules.releaseNeeds === 'evidence, if gated' && terms.isGated))
+    when('nothing is owed', and([stateIn({ task: 'ended' }), isSettled]));
+}
