@@ -43,7 +43,7 @@ export function checksOf(report: Report): readonly Check[] {
 function newChecksOf(report: Report): readonly Check[] {
   switch (report.kind) {
     case 'main': {
-      const { lint, campaign, mutants } = report.result;
+      const { lint, campaign, mutants, proofs = [] } = report.result;
       return [
         ...orNothing(
           'lint',
@@ -53,6 +53,8 @@ function newChecksOf(report: Report): readonly Check[] {
         ),
         ...campaignChecks(campaign),
         ...orNothing('mutations', campaign.draft, 'no mutation was tried', mutants.map(mutantCheck)),
+        /** Scripts read the count of checks, so a proof counts only where it fails. */
+        ...proofs.flatMap(proofChecks).filter(({ verdict }) => verdict !== 'held'),
       ];
     }
     case 'campaign':

@@ -6,10 +6,11 @@ import { execFileSync } from 'node:child_process';
 import { chmodSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'esbuild';
+import { pruneDeclarations } from './prune-declarations.mjs';
 
 const [folder = 'dist', ...asked] = process.argv.slice(2);
 const isForTests = asked.includes('--command');
-const { dependencies, peerDependencies } = JSON.parse(readFileSync('package.json', 'utf8'));
+const { dependencies, peerDependencies, exports } = JSON.parse(readFileSync('package.json', 'utf8'));
 const BUNDLED = ['lossless-json', 'xstate', 'zod'];
 
 rmSync(folder, { recursive: true, force: true });
@@ -17,6 +18,7 @@ if (!isForTests) {
   const compile = ['node_modules/typescript/bin/tsc', '-p', 'tsconfig.build.json', '--outDir', folder];
   execFileSync(process.execPath, compile, { stdio: 'inherit' });
   rmSync(join(folder, 'bin'), { recursive: true });
+  pruneDeclarations(folder, exports);
 }
 const options = {
   bundle: true,

@@ -5,6 +5,7 @@ import { writeFileSync } from 'node:fs';
 import { commandsPage } from './commands-page.ts';
 import { coveragePage } from './coverage-page.ts';
 import { explorationPage } from './exploration-page.ts';
+import { machinePictures } from './machine-pictures.ts';
 import { publishedSchemas } from './published-schemas.ts';
 import { traceLinesPage } from './trace-lines-page.ts';
 
@@ -15,3 +16,4 @@ writeFileSync(docs('generated/commands.md'), commandsPage());
 writeFileSync(docs('generated/coverage.md'), coveragePage());
 writeFileSync(docs('generated/trace-lines.md'), traceLinesPage());
 writeFileSync(docs('generated/exploration.md'), explorationPage());
+for (const [name, picture] of await machinePictures()) writeFileSync(docs(name), picture);

@@ -1,7 +1,4 @@
-/**
- * The main job (`npm start`): the strict example holds over a fixed list of scenarios, its mail version is refused, and
- * every mutation of the list is caught by the property that the registry names.
- */
+/** The main job (`npm start`): the draft's claims by simulation and by proof, the gate's rule, and mutations that must be caught. */
 
 import { basename } from 'node:path';
 import { Command } from 'commander';
@@ -14,7 +11,8 @@ import type { MainResult, MutantResult } from '../../properties/results/result.t
 import { mainText } from '../../reports/index.ts';
 import { strictExample } from '../../runs/inputs/composite-file.ts';
 import { documentFrom, integerFrom } from '../../runs/inputs/documents.ts';
-import { MAIL_EXAMPLE, STRICT_EXAMPLE } from '../../runs/inputs/examples.ts';
+import { MAIL_EXAMPLE, STRICT_EXAMPLE, taskExample } from '../../runs/inputs/examples.ts';
+import { proofOf } from '../../runs/library/prove.ts';
 import { type WorkerOptions, workersFrom } from '../../runs/library/work.ts';
 import { headerOf, OpenRun } from '../../runs/store/open-run.ts';
 import { freshSeed, MOST_RUNS, refuseOverwriting, saveFailures } from '../../runs/store/results.ts';
@@ -29,7 +27,7 @@ import { conclude } from '../output/conclude.ts';
 import { withRunner } from '../output/runner.ts';
 import { note, paint } from '../output/terminal.ts';
 
-/** How often a property must be exercised over the main job's list to count as held (decisions, "Exercised"). */
+/** How often a property must be exercised over the main job's list to count as held. */
 export const MAIN_MINIMUM = 1_000;
 /** Each mutant must be caught within this many runs. */
 export const MUTANT_RUNS = 100_000;
@@ -47,7 +45,7 @@ export function mainCommand(): Command {
     .addHelpText(
       'after',
       `
-Exit codes: 0 everything held and every mutation was caught; 1 a violation, a surviving mutation, or a wrong lint verdict;
+Exit codes: 0 everything passed and every mutation was caught; 1 a violation, a surviving mutation, or a wrong lint verdict;
 2 inconclusive (not exercised, not judged); 65 bad input; 70 our own fault; 130 interrupted.
 
 Examples:
@@ -70,7 +68,7 @@ async function main(options: MainOptions): Promise<number> {
   const plan: CompositePlan = { act, scenarios: MAIN_SCENARIOS, seed };
 
   const run = new OpenRun(headerOf('main', [named(STRICT_EXAMPLE)], { ...plan, runs }), options);
-  const { searched, hunted, interrupted } = await withRunner(
+  const { searched, hunted, proofs, interrupted } = await withRunner(
     workers,
     async ({ runner: pool, stop, show, campaign }) => {
       const runner = journaled(pool, run);
@@ -80,7 +78,13 @@ async function main(options: MainOptions): Promise<number> {
         progress: campaign('reference'),
       });
       const hunted = stop() ? [] : await hunt(runner, plan, show, stop);
-      return { searched, hunted, interrupted: stop() };
+      const proofs = stop()
+        ? []
+        : [
+            await proofOf(['T1', 'T2', 'NO-TIMEOUT-RELEASE'], { allow: 'usual' }),
+            await proofOf(['GATE-RELEASE'], { document: taskExample('purchase') }),
+          ];
+      return { searched, hunted, proofs, interrupted: stop() };
     },
   );
   const result: MainResult = {
@@ -90,6 +94,7 @@ async function main(options: MainOptions): Promise<number> {
     ],
     campaign: searched.result,
     mutants: hunted.map((each) => each.result),
+    proofs,
   };
   if (interrupted) note(`interrupted: what is printed covers ${searched.result.runs} of ${runs} runs`);
   const code = conclude(

@@ -1,22 +1,73 @@
-/** The main job as text: the documents, the campaign, the mutations. */
+/** The main job as text: if all has passed, for a newcomer; else as every report of failures. */
 import type { MainResult } from '../../properties/results/result.ts';
-import { checksOf, isRefused } from '../checks.ts';
+import { grouped } from '../characters.ts';
+import { checksOf, conclusionOf, isRefused } from '../checks.ts';
 import type { Paint } from '../paint.ts';
 import { campaignFacts, campaignLines } from './campaign.ts';
-import { type Fact, framed } from './conclusion.ts';
-import { indented } from './layout.ts';
+import { conclusionLines, type Fact, framed } from './conclusion.ts';
+import { indented, labelled, wrapped } from './layout.ts';
 import { lintLines } from './lint.ts';
 import { mutantLines } from './mutants.ts';
 
 export function mainText(result: MainResult, paint: Paint, isVerbose = false): string {
-  const { lint, campaign, mutants } = result;
+  const { lint, campaign, mutants, proofs = [] } = result;
   const facts: readonly Fact[] = [
     ...campaignFacts(campaign),
+    ...proofs.map(
+      ({ properties }): Fact => ['Proofs', properties.map((each) => `${each.property} ${each.verdict}`).join(', ')],
+    ),
     ['Documents', lint.map((each) => `${each.file} is ${isRefused(each) ? 'refused' : 'accepted'}`).join(', ')],
     ['Mutations', mutants.map(({ mutation, outcome, property }) => `${mutation} ${outcome} (${property})`).join(', ')],
   ];
   const checks = checksOf({ kind: 'main', result });
+  if (!isVerbose && conclusionOf(checks) === 'held')
+    return [...story(result, paint), ...conclusionLines(checks, paint)].join('\n');
   return framed({ checks, facts, details: mainLines(result, paint) }, paint, isVerbose);
+}
+
+const CLAIMS = [
+  ['T1', 'Theorem 1: no child posts while another has lost the reservation that it promised.'],
+  ['T2', 'Closure: once the faults end, either all children post or none does.'],
+  ['NO-TIMEOUT-RELEASE', 'No release on a timeout: a timer only asks the log, and the answer decides.'],
+  ['GATE-RELEASE', "The gate's rule: a canceled task keeps its budget until it is compensated or written off."],
+] as const;
+
+function story({ campaign, mutants, proofs = [] }: MainResult, paint: Paint): readonly string[] {
+  const say = (label: string, text: string): readonly string[] => labelled(label, 8, wrapped(text, 96));
+  const claims = CLAIMS.map(([id, claim]) => {
+    const verdicts = [campaign, ...proofs].flatMap(
+      ({ properties }) => properties.find((each) => each.property === id)?.verdict ?? [],
+    );
+    return `  ${paint.green(verdicts.join(', ').replace('held', 'passed').padEnd(16))}${claim}`;
+  });
+  const struck = (...names: readonly string[]): string =>
+    grouped((campaign.faults ?? []).reduce((sum, { name, count }) => sum + (names.includes(name) ? count : 0), 0));
+  const faults = `${struck('child-crash', 'coordinator-crash')} crashes, ${struck('partition')} partitions, ${struck('log-outage')} outages of the log, ${struck('loss')} lost messages`;
+  const { schedule = [], replay = '' } = mutants.find(({ mutation }) => mutation === 'M-14')?.failure ?? {};
+  return [
+    'One act has three children: pay, book, notify. Each reserves its part and promises to keep it. A write-once',
+    'log takes COMMIT or ABORT. Then each child posts its part, which makes it real, or releases it.',
+    '',
+    ...claims,
+    '',
+    ...say(
+      'passed',
+      `in ${grouped(campaign.runs)} simulated runs from seed ${campaign.seed}, with ${faults}, and other faults`,
+    ),
+    ...say(
+      'proved',
+      'of the same XState machines, for any number of children, crashes, outages of the log and lost messages, with timers that fire at any moment; of the gate, for one purchase',
+    ),
+    '',
+    paint.bold(`All ${mutants.length} planted bugs were caught. In this one a timer releases without asking the log:`),
+    ...schedule.flatMap(({ text }, index) => say(`  ${index + 1}`, text)),
+    ...say('', 'The act is split: one part is real, and another can never follow.'),
+    '',
+    'Next, in a clone with "npm run -s finality --" for "finality":',
+    ...say('', `${replay} (that run again, with every step)`),
+    ...say('', 'finality main --verbose (each check that the last line counts; "held" means that all passed)'),
+    ...say('', 'finality --help (test a program or a protocol of your own)'),
+  ];
 }
 
 function mainLines({ lint, campaign, mutants }: MainResult, paint: Paint): readonly string[] {
@@ -25,7 +76,7 @@ function mainLines({ lint, campaign, mutants }: MainResult, paint: Paint): reado
     ...lint.flatMap((each) => {
       const [title = '', ...findings] = lintLines(each, paint);
       const expected = isRefused(each) === (each.expected === 'refused');
-      const remark = expected ? paint.green('held, as expected') : paint.red(`violated, should be ${each.expected}`);
+      const remark = expected ? paint.green('as expected') : paint.red(`violated, should be ${each.expected}`);
       return indented([`${title}: ${remark}`, ...findings]);
     }),
     '',

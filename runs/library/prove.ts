@@ -3,7 +3,7 @@ import { GATE_FAMILY } from '../../model/delegation/draft.ts';
 import type { ProofResult } from '../../properties/results/result.ts';
 import { proofText } from '../../reports/index.ts';
 import type { FoundTrace } from '../../sims/explorer/verified.ts';
-import { type Provable, proving } from '../../sims/proof/proving.ts';
+import { narrowed, type Provable, proving } from '../../sims/proof/proving.ts';
 import { plainAct } from '../../sims/systems/composite/explored/scene.ts';
 import { defaultFaults, eachUpTo, faultNames, faultsText } from '../../sims/systems/composite/proved/faults.ts';
 import { provableComposite } from '../../sims/systems/composite/proved/provable.ts';
@@ -68,6 +68,13 @@ export async function prove(options: ProveOptions = {}): Promise<Proof> {
   if (run.isStored) saveTraces(traces);
   const report = { kind: 'proof', result, interrupted: options.signal?.aborted === true } as const;
   return { ...finish(run, report, (paint, isVerbose) => proofText(result, paint, isVerbose), options), traces };
+}
+
+/** Only these properties, and without a record. */
+export async function proofOf(ids: readonly string[], options: ProveOptions): Promise<ProofResult> {
+  const { provable } = askedOf(given(options.document ?? STRICT_EXAMPLE, options), options);
+  const { value } = await inSlices(proving(narrowed(provable, ids), Number(MAX_VIEWS)), () => 'proving', options);
+  return value.result;
 }
 
 function refuse(what: string, why: string): never {
