@@ -176,6 +176,12 @@ export class Database extends Store {
     if (kind === 'read' || kind === 'write') this.tables.set(label, tablesOf(shape, kind));
     const commit = `commit of ${label}`;
     const isHeld = isCompound(shape, routines);
-    return { call: `sql(${label})`, label, kind, ...(isHeld && { commit: { call: `sql(${commit})`, label: commit } }) };
+    return {
+      call: `sql(${label})`,
+      label,
+      kind,
+      tables: this.tables.get(label)?.names ?? [],
+      ...(isHeld && { commit: { call: `sql(${commit})`, label: commit } }),
+    };
   }
 }

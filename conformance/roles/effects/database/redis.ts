@@ -91,8 +91,9 @@ export class Redis extends Store {
     };
     this.busy.set(near, false);
     const event = await this.deal({ text, isInTransaction: false, send: sent }, near, ({ scrubbed }) => {
-      const label = nameOf(commands.map((words) => shapeOfCommand(words, scrubbed)).join('; '));
-      return { call: `redis(${label})`, label, kind };
+      const shapes = commands.map((words) => shapeOfCommand(words, scrubbed));
+      const label = nameOf(shapes.join('; '));
+      return { call: `redis(${label})`, label, kind, tables: shapes.flatMap((shape) => shape.split(' ')[1] ?? []) };
     });
     const key = claimIn(commands[0] ?? []);
     if (event !== undefined && key !== undefined && this.isLock(key)) await this.watchLock(key, event, ask);

@@ -1,5 +1,6 @@
 /** What a database and Redis have in common: a port of the harness, which records each statement and gives it the fault that is due. */
 import { type AddressInfo, connect, type Server, type Socket } from 'node:net';
+import { preciseTime } from '../../../../io/clock.ts';
 import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import type { FaultName } from '../../../search/faults.ts';
 import type { Point } from '../../../search/tree.ts';
@@ -38,6 +39,7 @@ export interface Named {
   readonly call: string;
   readonly label: string;
   readonly kind: Kind;
+  readonly tables: readonly string[];
   /** Outside a transaction, a rival can also meet it between its work and its commit. */
   readonly commit?: Pick<Named, 'call' | 'label'>;
 }
@@ -135,7 +137,8 @@ export abstract class Store {
     const isIgnored = spec[member]?.ignore?.some((part) => statement.text.includes(part)) === true;
     if (host.isTrying && isIgnored) host.lookups.find([member]);
     if (isIgnored || (!host.isTrying && phase === undefined)) return void (await statement.send(true));
-    const { call, label, kind, commit } = await named(host);
+    const sentAt = preciseTime();
+    const { call, label, kind, tables, commit } = await named(host);
     if (host.isTrying && kind !== 'upkeep') host.lookups.find([member]);
     for (const each of [call, commit?.call ?? []].flat()) host.mayBePoll(each);
     if (kind !== 'upkeep') await host.meet(call, label);
@@ -147,6 +150,8 @@ export abstract class Store {
       from: PROGRAM,
       to: member,
       isStatement: true,
+      sentAt,
+      access: { kind, tables, connection: near.remotePort, isInTransaction: statement.isInTransaction },
       label,
       life,
       phase,
@@ -160,6 +165,7 @@ export abstract class Store {
     if (fault === 'serialization-failure') return void (await statement.conflict?.(kind === 'commit'));
     const isHeld = commit !== undefined && fault === null && !statement.isInTransaction;
     const said = await statement.send(fault === null, isHeld ? () => host.meet(commit.call, commit.label) : undefined);
+    event.endedAt = preciseTime();
     event.reply = fault === null ? said : `${member === 'redis' ? 'Redis' : 'the database'} had answered ${said}`;
     if (fault === 'kill-after' && host.life === life) await host.kill();
     if (fault !== null) this.hangUp([near]);

@@ -1,5 +1,6 @@
 /** A call over HTTP, as the executor of faults needs it. It completes the call's event with what the caller gets. */
 import type { ServerResponse } from 'node:http';
+import { preciseTime } from '../../../../io/clock.ts';
 import { type CallEvent, HUNG_UP, heardFrom } from '../verdict/events.ts';
 import type { Backend } from './backend.ts';
 import type { Connection } from './executor.ts';
@@ -14,20 +15,24 @@ export interface Wire {
   readonly backend: Backend;
   readonly raw: RawRequest;
   readonly response: ServerResponse;
+  readonly sentAt: number;
 }
 
 export function httpExchange(
-  { backend, raw, response }: Wire,
+  { backend, raw, response, sentAt }: Wire,
   event: CallEvent,
   carryOut: (how: Parameters<Connection['carryOut']>[0]) => Promise<Reply>,
 ): Connection {
+  event.sentAt = sentAt;
   /** A request that has not been carried out has no true answer but this. */
   let truth = errorOf(503, 'unavailable');
   return {
     async carryOut(how) {
+      if (how !== 'late') event.doneAt = preciseTime();
       truth = await carryOut(how);
     },
     answer(what) {
+      event.endedAt = preciseTime();
       if (what === 'none') return void response.destroy();
       if (response.destroyed) {
         event.reply = HUNG_UP;

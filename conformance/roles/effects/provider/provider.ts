@@ -1,5 +1,6 @@
 /** The services of one run as the program meets them: each call is recorded, and gets the fault that is due. */
 import type { ServerResponse } from 'node:http';
+import { preciseTime } from '../../../../io/clock.ts';
 import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import { isNestedTooDeeply, MAX_NESTING } from '../../../../io/values.ts';
 import { CALL_FAULT_NAMES, type CallFaultName, faultNamed } from '../../../search/faults.ts';
@@ -88,7 +89,7 @@ export class Provider {
       this.host.flooded();
       return;
     }
-    this.track(this.answer({ backend, raw, response }), () => response.destroy());
+    this.track(this.answer({ backend, raw, response, sentAt: preciseTime() }), () => response.destroy());
   }
 
   /** During the work, each call that writes waits at the gate before it takes effect. */

@@ -184,5 +184,8 @@ export const CLIENT_ACTS: Readonly<Record<ServiceFault, ClientAct>> = {
       if ((await isIntact()) && session.mayRepeat(order, verb)) await session.once(order, verb);
     }),
   },
-  'kill-during': { applies: canKill, act: (step) => during(step, () => step.stage.kill()) },
+  'kill-during': {
+    applies: canKill,
+    act: (step) => during(step, () => step.stage.kill()).then(() => step.stage.until(step.stage.provider.idle())),
+  },
 };

@@ -3,6 +3,7 @@
  * fault it is delivered after the client's answer; one that is not acknowledged is sent again when the flow is over.
  */
 
+import { preciseTime } from '../../../../io/clock.ts';
 import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import { excerpt } from '../../../../model/excerpt.ts';
 import { DELIVERY_FAULT_NAMES, type DeliveryFaultName } from '../../../search/faults.ts';
@@ -221,6 +222,7 @@ export class Deliveries implements Outbox {
       stage.record(event);
       stage.watch(`the ${label}`);
       const { status, text } = await send().answer;
+      event.endedAt = preciseTime();
       if (status === null) return false;
       event.heard = heardFrom(status);
       event.reply =

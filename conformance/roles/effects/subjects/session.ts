@@ -1,5 +1,6 @@
 /** A server under test and a careful client of it: one that repeats a request under its key until the answer is clear. */
 import { createHash } from 'node:crypto';
+import { preciseTime } from '../../../../io/clock.ts';
 import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import { stateIn } from '../../../../io/listing.ts';
 import { asText, filledText, leavesOf, placeholdersIn, pointedAt, type Values } from '../../../../io/values.ts';
@@ -220,12 +221,14 @@ export class Session {
         isReplay: false,
         heard: 'unknown',
         reply: NO_REPLY,
+        isVaried: variation !== undefined,
       };
       stage.record(event);
       stage.watch(`the request ${routeText(message.route)}`);
       sendAlong();
       const { answer, hangUp } = send();
       const heard = answer.then((reply) => {
+        event.endedAt = preciseTime();
         stage.provider.endOutages();
         return this.received(order, verb, event, reply, variation === undefined);
       });

@@ -334,6 +334,7 @@ export class Stage implements Host {
   }
 
   record(event: Event): void {
+    event.at = preciseTime();
     this.log.push(event);
   }
 

@@ -1,5 +1,6 @@
 /** What a run records. The verdict and its explanation are pure functions of these events. */
 import type { FaultName } from '../../../search/faults.ts';
+import type { Kind } from '../database/statements.ts';
 import type { Verb } from '../file/spec.ts';
 
 /** Why the mock turns a request away. */
@@ -37,9 +38,29 @@ export interface Change {
 /** What a caller can conclude from a reply. `busy`: not now; `unknown`: it may or may not have happened. */
 export type Heard = 'ok' | 'refused' | 'busy' | 'unknown';
 
-/** Recorded when the request arrives, and completed when it is answered. */
-export interface CallEvent {
+interface Timed {
+  /** When it was recorded. Only the order of such times counts. What a verdict adds at the end has none. */
+  at?: number;
+}
+
+/** Recorded when the request is let through, and completed when it is answered. */
+export interface CallEvent extends Timed {
   readonly type: 'call';
+  /** When the program sent it. It may have been held since. */
+  sentAt?: number;
+  /** When a provider carried it out. */
+  doneAt?: number;
+  /** When its answer passed the harness, or its connection broke. */
+  endedAt?: number;
+  /** Of a statement. `tables`: for Redis, its keys. */
+  readonly access?: {
+    readonly kind: Kind;
+    readonly tables: readonly string[];
+    readonly connection: number | undefined;
+    readonly isInTransaction: boolean;
+  };
+  /** A request with another key or payload than the order's usual one. */
+  readonly isVaried?: boolean;
   readonly from: string;
   readonly to: string;
   /** Method and path. */
@@ -82,16 +103,18 @@ export interface CallEvent {
   readonly isQuoted?: boolean;
 }
 
-export type Event =
-  | CallEvent
-  /** A request that was on its way has arrived, or one that was pending is decided. */
-  | { readonly type: 'late'; readonly call: CallEvent; readonly changes: readonly Change[] }
-  | {
-      readonly type: 'note';
-      readonly kind: 'crash' | 'restart' | 'other';
-      readonly party: string;
-      readonly text: string;
-    };
+export type Event = Timed &
+  (
+    | CallEvent
+    /** A request that was on its way has arrived, or one that was pending is decided. */
+    | { readonly type: 'late'; readonly call: CallEvent; readonly changes: readonly Change[] }
+    | {
+        readonly type: 'note';
+        readonly kind: 'crash' | 'restart' | 'other';
+        readonly party: string;
+        readonly text: string;
+      }
+  );
 
 export const PROGRAM = 'program';
 export const CLIENT = 'client';
