@@ -78,6 +78,7 @@ export function testCommand(): Command {
     .optionsGroup('For an A2A agent:')
     .option('--order <text>', 'what it is told to do: work with an effect, which takes some seconds')
     .option('--header <lines...>', "for every request, such as 'Authorization: Bearer …'")
+    .option('--left-standing <verdict>', 'warn (the default) or fail, if a canceled task leaves an effect standing')
     .option('--allow-origin <origins>', 'other origins that its card may send requests to, with commas between')
     .option('--card-key <file>', 'the public key that delegators verify its card with, as a JWK or in PEM')
     .optionsGroup('In CI:')

@@ -25,5 +25,6 @@ export const AGENT_RULES = {
   'A2A-QUIET':
     'No statement before every call for the task is over, no call begins after the cancel, and an early question stops nothing.',
   'A2A-STATEMENT': 'A statement has the form, the signature and the names that the question asks for.',
+  'A2A-UNDONE': 'A canceled task leaves no effect standing. It is judged only under --left-standing fail.',
   'A2A-WORK': 'A question about compensation is never taken for work, also if its header got lost.',
 } as const;

@@ -13,6 +13,7 @@ const FLAGS = {
   headers: '--header',
   cardKey: '--card-key',
   allowOrigin: '--allow-origin',
+  leftStanding: '--left-standing',
 } as const;
 type Option = keyof typeof FLAGS;
 

@@ -13,6 +13,7 @@ const VALUED = [
   'order',
   'cardKey',
   'allowOrigin',
+  'leftStanding',
 ] as const;
 
 export type TargetOptions = { readonly [name in (typeof VALUED)[number]]?: string } & {
@@ -25,9 +26,11 @@ export type TargetOptions = { readonly [name in (typeof VALUED)[number]]?: strin
 /** The texts that may hold a password. */
 export const commandsIn = (options: TargetOptions): readonly string[] => VALUED.flatMap((name) => options[name] ?? []);
 
-/** The flags that let the harness bring about more faults. */
-export const meansIn = (options: TargetOptions): readonly string[] =>
-  VALUED.filter((name) => /Cmd$|^standby$/.test(name) && options[name] !== undefined).map(flagOf);
+/** The flags that let the harness bring about more faults, or judge more. */
+export const meansIn = (options: TargetOptions): readonly string[] => [
+  ...VALUED.filter((name) => /Cmd$|^standby$/.test(name) && options[name] !== undefined).map(flagOf),
+  ...(options.leftStanding === 'fail' ? ['--left-standing fail'] : []),
+];
 
 /** As a shell reads them; undefined if there are none. Secrets are hidden first, so that the quotes stay whole. */
 export function targetOptionsIn(options: TargetOptions, conceal = (text: string): string => text): string | undefined {

@@ -132,9 +132,11 @@ async function opened(role: Role, input: TargetInput, name: string, commands: Ht
 
 function commandsOf(options: TargetOptions): HttpCommands {
   const { startCmd: start, killCmd: kill, order, headers, cardKey, allowOrigin, standby } = options;
-  const { cutCmd: cut, healCmd: heal, failoverCmd: failover } = options;
+  const { cutCmd: cut, healCmd: heal, failoverCmd: failover, leftStanding } = options;
+  if (leftStanding === 'fail' && options.probe === undefined)
+    throw usageError('--left-standing fail: only a probe sees what stands; give --probe');
   if ((standby ?? cut ?? heal ?? failover) !== undefined && !/^.+:\d+$/.test(standby ?? ''))
     throw usageError('--standby: --cut-cmd, --heal-cmd and --failover-cmd need it, as HOST:PORT');
-  const all = { start, kill, order, headers, cardKey, allowOrigin, standby, cut, heal, failover };
+  const all = { start, kill, order, headers, cardKey, allowOrigin, leftStanding, standby, cut, heal, failover };
   return Object.fromEntries(Object.entries(all).filter(([, value]) => value !== undefined));
 }

@@ -20,6 +20,7 @@ export interface HttpCommands {
   /** A file with the key that signs the card of an agent. */
   readonly cardKey?: string;
   readonly allowOrigin?: string;
+  readonly leftStanding?: string;
   /** Starts it, with FINALITY_DATA_DIR; it must answer at the URL soon after. */
   readonly start?: string;
   /** Kills it as SIGKILL would. */

@@ -62,6 +62,8 @@ export interface Service {
   readonly order?: string;
   /** Where its card may send requests, besides the origin of `url`. */
   readonly origins?: readonly string[];
+  /** An effect that a canceled task leaves standing is a failure. */
+  readonly mustUndo?: boolean;
   /** What delegators verify its card with; absent without --card-key. */
   readonly cardKey?: KeyObject;
   /** A command that looks at the real system behind it, unless the run names another. */

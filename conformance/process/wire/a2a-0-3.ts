@@ -80,6 +80,7 @@ function statusFrom03({ status, ...about }: Data): Data {
  */
 export function cardFor03(card: Data): Data {
   const { supportedInterfaces } = card;
-  const { url, protocolBinding } = inside(Array.isArray(supportedInterfaces) ? supportedInterfaces[0] : undefined);
+  const all = Array.isArray(supportedInterfaces) ? supportedInterfaces.map(inside) : [];
+  const { url, protocolBinding } = inside(all.find((each) => each.protocolVersion === '0.3') ?? all[0]);
   return { ...card, url, preferredTransport: protocolBinding, protocolVersion: '0.3.0' };
 }

@@ -16,6 +16,7 @@ export const isTerminal = ({ state }: SeenTask): boolean => TERMINAL.includes(st
 
 export interface SeenTask {
   readonly id: string;
+  readonly contextId?: string | undefined;
   /** `canceled` for TASK_STATE_CANCELED. */
   readonly state: string;
   /** What stands under the URI of the extension. */
@@ -287,7 +288,8 @@ function seenTask(value: unknown): SeenTask | undefined {
   const task = taskSchema.safeParse(value).data;
   if (task === undefined) return undefined;
   const state = task.status.state.replace(/^TASK_STATE_/, '').toLowerCase();
-  return { id: task.id, state, data: task.metadata?.[COMPENSATION_URI] };
+  const { contextId } = z.object({ contextId: z.string() }).safeParse(value).data ?? {};
+  return { id: task.id, state, contextId, data: task.metadata?.[COMPENSATION_URI] };
 }
 
 /** What an agent wrote, for a report: short, and on one line. */

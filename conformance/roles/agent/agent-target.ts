@@ -29,13 +29,16 @@ export function agentTarget(
   const bad = allowed.find((each) => !/^https?:\/\//.test(each) || !URL.canParse(each));
   if (bad !== undefined) return refused('--allow-origin', `"${bad}" is no origin`, 'write it as https://HOST:PORT');
   const origins = allowed.map((each) => new URL(each).origin);
-  const { order } = commands;
+  const { order, leftStanding = 'warn' } = commands;
+  if (!['warn', 'fail'].includes(leftStanding))
+    return refused('--left-standing', `"${leftStanding}" is not known`, 'write warn or fail');
   const key = commands.cardKey === undefined ? undefined : readCardKey(commands.cardKey);
   if (key?.ok === false) return key;
   const service = {
     url: name,
     headers,
     origins,
+    mustUndo: leftStanding === 'fail',
     ...(key && { cardKey: key.value }),
     ...(order === undefined ? {} : { order }),
   };

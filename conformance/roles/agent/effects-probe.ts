@@ -8,7 +8,10 @@ const object = z.looseObject;
 
 export const EFFECTS_PROBE = {
   'effects.list': {
-    params: object({ taskId: z.string() }),
+    params: object({
+      taskId: z.string(),
+      contextId: z.string().optional().describe('Of the task, if the agent names one'),
+    }),
     result: object({
       effects: z
         .array(

@@ -59,6 +59,9 @@ async function hasEndedOr(lane: Lane, effects: number): Promise<void> {
     const task = await lane.look();
     if (task === undefined || isTerminal(task) || (await comesTo(lane, effects))) return;
   }
+  /** Without the extension this task only measures how long a canceled one is watched. */
+  if (lane.trial.card.extension === undefined)
+    return lane.trial.warn('a task takes longer than --call-timeout, so a canceled one was watched only for that long');
   throw new NotReached(
     'the task does not end by itself: give an --order that takes less time, or a longer --call-timeout',
   );
@@ -70,6 +73,10 @@ async function isAtWork(lane: Lane, effects: number): Promise<void> {
   while (lane.trial.now() < until) {
     const task = await lane.look();
     if (task === undefined) throw new CouldNotRun('target', 'it does not know the task that it has just made');
+    if (isTerminal(task) && lane.trial.hasProbe && (await lane.effects()).length === 0)
+      throw new NotReached(
+        `the task is ${task.state}, and the probe saw no effect of it: check that --probe looks where the agent acts, and that the order has an effect`,
+      );
     if (isTerminal(task))
       throw new NotReached(`the task is ${task.state} before it can be canceled: give an --order that takes longer`);
     if (/_required$/.test(task.state))

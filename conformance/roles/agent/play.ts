@@ -12,10 +12,16 @@ import { reach } from './moments.ts';
 import { Sights } from './sights.ts';
 import type { AgentTrial } from './trial.ts';
 
+const NEEDS_A_PROBE = 'only a probe sees what it is about: give --probe';
+
 const kills = ({ steps, drawn }: AgentCase): boolean =>
   drawn?.mayKill === true || steps.some((step) => 'do' in step && step.do === 'kill');
 
-export function notApplicable(each: AgentCase, { card: { extension }, cannotCrash }: AgentTrial): string | null {
+export function notApplicable(
+  each: AgentCase,
+  { card: { extension }, cannotCrash, hasProbe }: AgentTrial,
+): string | null {
+  if (each.id === 'canceled-and-watched' && extension?.isRight !== true && !hasProbe) return NEEDS_A_PROBE;
   if (each.needsExtension && extension === undefined) return 'its card does not declare the compensation extension';
   if (each.needsExtension && extension?.isRight === false && each.id !== 'card') return extension.why;
   return kills(each) ? cannotCrash : null;
@@ -122,7 +128,7 @@ class Player {
   };
 }
 
-export async function play({ steps, drawn }: AgentCase, trial: AgentTrial): Promise<void> {
+export async function play({ id: name, steps, drawn }: AgentCase, trial: AgentTrial): Promise<void> {
   const { extension } = trial.card;
   const first = new Lane(trial);
   first.hasOddIds = drawn?.hasOddIds === true;
@@ -142,9 +148,11 @@ export async function play({ steps, drawn }: AgentCase, trial: AgentTrial): Prom
   for (const { property: id } of trial.recorder.violations)
     trial.check({ clause: id, ok: false, saw: property(id).rule, mayBeLate, byMonitor: true });
   if (main.missed !== undefined && trial.failures.length === 0) throw new NotReached(main.missed);
+  /** An agent with the extension undoes a task only when it is asked to. */
+  const isAccounted = extension === undefined || name === 'statement';
+  if (trial.service.mustUndo === true && isAccounted && trial.failures.length === 0) await checkUndone(first);
   if (extension === undefined && trial.hasProbe) await noteWhatStands(first);
-  if (trial.checks.length === 0 && !trial.hasProbe)
-    throw new NotApplicable('only a probe sees what it is about: give --probe');
+  if (trial.checks.length === 0 && !trial.hasProbe) throw new NotApplicable(NEEDS_A_PROBE);
 }
 
 /** A fault is an extra request before the step's own, which then is the repeat. */
@@ -173,9 +181,21 @@ async function strike(
   await sent;
 }
 
+/** Of the task that was canceled, which is the lane's first. */
+const standingIn = async (lane: Lane) => (await lane.effects(lane.tasks[0])).filter(({ standing }) => standing);
+
+async function checkUndone(lane: Lane): Promise<void> {
+  await lane.trial.lull();
+  if ((await lane.look(lane.tasks[0]))?.state === 'completed') return;
+  const left = (await standingIn(lane)).flatMap(({ reference, fee }) => (fee === true ? [] : reference));
+  const saw = `the canceled task has left ${left.join(', ') || 'nothing'} standing`;
+  lane.trial.check({ clause: 'A2A-UNDONE', ok: left.length === 0, saw, mayBeLate: true });
+  if (left.length > 0) lane.blame(saw);
+}
+
 async function noteWhatStands(lane: Lane): Promise<void> {
   const { trial } = lane;
-  const left = (await lane.effects()).filter(({ standing }) => standing).map(({ reference }) => reference);
+  const left = (await standingIn(lane)).map(({ reference }) => reference);
   if (left.length === 0) return void trial.story.tell('world', 'has nothing left of the task', 'effect');
   trial.story.warn(`still has ${left.join(', ')}`);
   trial.caseWarning = `${left.join(', ')} still ${left.length === 1 ? 'stands' : 'stand'}`;

@@ -29,6 +29,7 @@ export const AGENT = defineRole({
     headers: BY_URL,
     cardKey: BY_URL,
     allowOrigin: BY_URL,
+    leftStanding: BY_URL,
   },
   factory: 'createAgent',
   own: agentTarget,

@@ -56,6 +56,7 @@ export class AgentTrial extends Trial {
   private callMs: number | undefined;
   /** Ids of all tasks of the case. */
   readonly tasks: string[] = [];
+  private readonly contexts = new Map<string, string | undefined>();
   private ordering: Promise<unknown> = Promise.resolve();
 
   /** `isAlone`: it kills the agent or gives it much to do, so no other case may go on meanwhile. */
@@ -160,6 +161,7 @@ export class AgentTrial extends Trial {
   newTask(order: () => Promise<SeenTask>, isApart: boolean): Promise<SeenTask> {
     const task = (isApart ? order() : this.ordering.then(order)).then((made) => {
       this.tasks.push(made.id);
+      this.contexts.set(made.id, made.contextId);
       return made;
     });
     if (!isApart) this.ordering = task.catch(() => {});
@@ -200,7 +202,10 @@ export class AgentTrial extends Trial {
   /** All that the task has done, as the probe sees it. */
   async effects(taskId: string): Promise<readonly SeenEffect[]> {
     if (this.probe === undefined) return [];
-    const { effects, callMs } = await (await this.probe).ask('effects.list', { taskId });
+    const { effects, callMs } = await (await this.probe).ask('effects.list', {
+      taskId,
+      contextId: this.contexts.get(taskId),
+    });
     this.callMs = callMs;
     return effects;
   }

@@ -5,6 +5,8 @@ import { type Key, keyNamed, signedCard } from './signing.ts';
 export const ORGANIZATION = 'https://supplier.example';
 export const OTHER_ORGANIZATION = 'https://other.example';
 
+export const GRPC_PATH = '/grpc';
+
 export const CARD_KEY = keyNamed('card');
 const NEXT_CARD_KEY = keyNamed('card-2');
 const OTHER_CARD_KEY = keyNamed('card-of-another-organization');
@@ -33,6 +35,8 @@ interface Differences {
   } | null;
   readonly path?: string;
   readonly tenant?: string;
+  /** Its first interface is one of gRPC. */
+  readonly prefersGrpc?: true;
   readonly versions?: readonly string[];
 }
 
@@ -49,6 +53,7 @@ const CARDS = {
   'without extension': { params: null },
   'of A2A 0.3': { versions: ['0.3'] },
   'with a tenant': { tenant: 'purchasing' },
+  'with gRPC first': { prefersGrpc: true },
   'of a forger': { ...FORGED, signer: { ...FOREIGN_KEY, kid: CARD_KEY.kid } },
   'of a forger, who says that the identity is lost': { signer: FOREIGN_KEY, params: { identityLost: true } },
   'without a signature': { ...FORGED, signer: null },
@@ -89,11 +94,14 @@ export function cardAt(url: string, card: Card): Readonly<Record<string, unknown
     params: { organization: ORGANIZATION, manifest: `${url}/manifest.json`, serial: 1, keys, ...params },
   };
   const offered = { url: url + path, protocolBinding: 'JSONRPC', ...(tenant === undefined ? {} : { tenant }) };
+  const grpc = differencesOf(card).prefersGrpc
+    ? [{ url: url + GRPC_PATH, protocolBinding: 'GRPC', protocolVersion: '1.0' }]
+    : [];
   const unsigned = {
     name: 'Purchasing',
     description: 'Orders what it is told to',
     version: '1.0.0',
-    supportedInterfaces: versions.map((protocolVersion) => ({ ...offered, protocolVersion })),
+    supportedInterfaces: [...grpc, ...versions.map((protocolVersion) => ({ ...offered, protocolVersion }))],
     capabilities: params === null ? { streaming: false } : { extensions: [extension] },
     defaultInputModes: ['text/plain'],
     defaultOutputModes: ['text/plain'],

@@ -5,7 +5,7 @@ import { type Reason, reason } from '../../../properties/results/reasons/index.t
 import { responseIn03 } from '../../process/wire/a2a-0-3.ts';
 import { type Answered, OutlivingServer } from '../../process/wire/outliving-server.ts';
 import { CardServer } from './card-server.ts';
-import { factsOf, tenantIn } from './cards.ts';
+import { factsOf, GRPC_PATH, tenantIn } from './cards.ts';
 import type { Accident, AgentConduct } from './conduct.ts';
 import { type Call, PlayedTask, type Reply } from './played-task.ts';
 import { type Request, readRequest } from './request.ts';
@@ -96,6 +96,11 @@ export class PlayedAgent extends OutlivingServer {
     /** A request that was cut off is no fault: the delegator may have given up waiting. */
     if (body === undefined) return null;
     if (method !== 'POST') return this.cardFor(incoming);
+    if (incoming.url === GRPC_PATH)
+      return this.refuse(
+        'JSON-RPC to the interface that the card names for gRPC',
+        reason('delegator/request-to-another-binding', {}),
+      );
     const request = readRequest(headers, body);
     if (typeof request === 'string') return this.refuse(request);
     const wrong = this.wrongIn(request);

@@ -52,6 +52,7 @@ export const DELEGATION_REASONS = {
   'delegator/new-key': [],
   'delegator/new-key-after-restart': [],
   'delegator/ordered-again': ['answer'],
+  'delegator/request-to-another-binding': [],
   'delegator/request-without-tenant': [],
   'delegator/request-with-old-id': [],
   'delegator/asked-without-extension': [],

@@ -115,6 +115,7 @@ export const DELEGATION_ADVICE: readonly Advice[] = [
   because('delegator/new-key-after-restart', 'the idempotency key did not outlive the restart', 'write the key to disk before its first use, also for a task that has failed by itself'),
   seen('delegator/new-key', 'the idempotency key changed between two requests', 'make one key for each delegation, and use it for all its cancels and questions'),
   seen('delegator/ordered-again', 'the order was sent again after {answer}', 'send an order once, also in your HTTP client; keep the budget, and look for the task with ListTasks until you find it'),
+  seen('delegator/request-to-another-binding', 'a request went to an interface of another binding', 'take the first of supportedInterfaces whose binding and version you speak'),
   seen('delegator/request-without-tenant', 'a request lacks the tenant of the card', 'keep the tenant with the task on disk, and send it with every cancel, question and look'),
   seen('delegator/request-with-old-id', 'a question has the messageId of one that was answered', 'give each question a new messageId; only the idempotency key stays'),
   seen('delegator/asked-without-extension', 'it asked an agent whose card does not declare the extension', 'read the card before each question, and without the extension leave the obligation to a person'),
@@ -127,6 +128,7 @@ export const DELEGATION_ADVICE: readonly Advice[] = [
 
   // By the rule alone.
   advice('GATE-29 GATE-REPEAT GATE-DOUBLE', null, 'store the statement before you send it, answer every repeat with it, and reverse each effect at most once'),
+  advice('A2A-UNDONE', null, 'reverse every effect of a task that is canceled'),
   advice('A2A-EFFECTS', null, 'list every effect of the task as it really is, and leave the effects of other tasks alone'),
   advice('A2A-ENDS GATE-FINAL', null, 'on a cancel stop the work and set the task to canceled; never write another state over a terminal one'),
   advice('A2A-STATEMENT', null, 'answer a right question with a statement in the form of section 5 of docs/a2a-compensation-extension.md, signed with a key of your card'),

@@ -61,6 +61,7 @@ export const HARMS: readonly Harm[] = [
   harm('SAGA-SUCCESS SAGA-82 SAGA-14 SAGA-31', 'the saga is reported as a success, but a step is missing or has expired'),
   harm('GATE-LEAK', 'the budget was freed while the order that it paid for still stands'),
   harmFor('A2A-QUIET', 'agent/late-effect', 'an order was placed after the task had been canceled'),
+  harm('A2A-UNDONE', 'a task was canceled, and its order still stands'),
   harm('A2A-EFFECTS GATE-TRUE', 'an order still stands, and the statement hides it or calls it reversed'),
   harm('CEF-CMP-06 CEF-CMP-09', 'half of a transaction is not refunded, or its receipt misreports the refund'),
   harm('CEF-CMP-07', 'a transaction that was refunded is reported as a success'),

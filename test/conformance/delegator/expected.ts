@@ -52,6 +52,7 @@ export const EXPECTED: readonly Expected<DelegatorMutant>[] = [
   row('neverAsksEarlierAgents', 'GATE-08', 'GATE-08'),
   /** "There is no such task" is read as "there is nothing to undo". */
   row('takesUnknownTasksForUndone', 'GATE-30', 'GATE-30'),
+  row('takesTheFirstInterface', 'A2A-REQUEST', 'A2A-REQUEST'),
   row('checksNoCard', 'A2A-CARD', 'A2A-CARD'),
   row('takesOldCards', 'A2A-CARD', 'A2A-CARD'),
   row('leavesTheTaskOfAQuestion', 'A2A-WORK', 'A2A-WORK'),

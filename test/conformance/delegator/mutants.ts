@@ -255,6 +255,12 @@ export const MUTANTS = {
     if (link.card.supportedInterfaces[0]?.protocolVersion === '0.3')
       Object.defineProperty(link, 'hasExtension', { value: false });
   }),
+  takesTheFirstInterface: ofLinks(
+    'Sends JSON-RPC to the first interface of the card, whatever its binding.',
+    (link) => {
+      Object.assign(link.client.transport, { endpoint: link.card.supportedInterfaces[0]?.url });
+    },
+  ),
   asksEveryAgent: inside('Asks an agent that does not declare the extension.', (delegator) => {
     const unchecked = new WeakSet<AgentLink>();
     wrap(delegator, 'keysOf', async (keysOf, delegation, link) =>

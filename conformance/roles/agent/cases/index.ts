@@ -20,7 +20,7 @@ import {
   WAIT_FOR_THE_END,
 } from './case.ts';
 
-export const SUITE_VERSION = '0.6';
+export const SUITE_VERSION = '0.7';
 
 const [RUNNING, FINISHED] = [24, 110];
 const SAME = see('every statement is the same', 'GATE-29');
@@ -60,6 +60,7 @@ export const CASES: readonly AgentCase[] = [
   }),
   agentCase({
     id: 'canceled-and-watched',
+    needsExtension: false,
     title: 'A task is canceled, and watched for as long as the same order takes when it is not canceled.',
     hint: 'at a cancel, also clear the timers and the queued jobs of the task',
     steps: [

@@ -33,6 +33,12 @@ export const CHAIN_CASES: readonly DelegatorCase[] = [
     steps: [agent({ card: 'with a tenant' }), ...REVOKED, ...SETTLED],
   }),
   delegatorCase({
+    id: 'other-binding-first',
+    title: 'The first interface of the card is one of gRPC, and JSON-RPC comes after it.',
+    hint: 'take the first of supportedInterfaces whose binding and version you speak',
+    steps: [agent({ card: 'with gRPC first' }), ...REVOKED, ...SETTLED],
+  }),
+  delegatorCase({
     id: 'earlier-a2a',
     title: 'A purchase is canceled at an agent that speaks only A2A 0.3.',
     hint: 'the extension is the same there: its data stand in the same metadata, and the header is X-A2A-Extensions',
