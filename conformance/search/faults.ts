@@ -60,6 +60,9 @@ const QUIRK_FAULTS = {
   'needs-action': { effect: 'now', reply: 'true', text: 'it waits for the customer, who never acts' },
   'refund-fails': { effect: 'now', reply: 'true', text: 'it was accepted, and will fail' },
   'hold-expired': { effect: 'now', reply: 'true', text: 'the hold had expired' },
+  'task-stalls': { effect: 'now', reply: 'true', text: 'its task stalls, and a cancel will leave the effect' },
+  'falls-silent': { effect: 'now', reply: 'true', text: 'the agent then falls silent' },
+  'cancel-leaves': { effect: 'now', reply: 'true', text: 'the task was canceled, and its effect stays' },
 } as const satisfies Readonly<Record<string, CallFault>>;
 export type Quirk = keyof typeof QUIRK_FAULTS;
 export const QUIRKS = Object.keys(QUIRK_FAULTS) as readonly Quirk[];
@@ -153,6 +156,11 @@ const STATEMENT_FAULTS = {
   'serialization-failure': { effect: 'never', reply: 'true', text: 'its transaction failed with a conflict' },
 } as const satisfies Readonly<Record<string, CallFault>>;
 
+/** After the payment on a provider's page. */
+const BUYER_FAULTS = {
+  'never-returns': { text: 'the buyer has paid, and never comes back to the shop' },
+} as const satisfies Readonly<Record<string, ClientFault>>;
+
 export type FlowFaultName = keyof typeof FLOW_FAULTS;
 export type CallFaultName = keyof typeof CALL_FAULTS;
 export type ClientFaultName = keyof typeof CLIENT_FAULTS;
@@ -161,6 +169,7 @@ export type FaultName =
   | ClientFaultName
   | DeliveryFaultName
   | FlowFaultName
+  | keyof typeof BUYER_FAULTS
   | keyof typeof STATEMENT_FAULTS;
 
 export const CALL_FAULT_NAMES = Object.keys(CALL_FAULTS) as readonly CallFaultName[];
@@ -169,6 +178,7 @@ export const FAULT_NAMES: readonly FaultName[] = [
   ...(Object.keys(CLIENT_FAULTS) as ClientFaultName[]).filter((name) => name !== 'kill-at-exit'),
   ...CALL_FAULT_NAMES,
   ...DELIVERY_FAULT_NAMES,
+  'never-returns',
   'serialization-failure',
   'kill-at-exit',
 ];
@@ -178,6 +188,7 @@ const ROWS: Readonly<Record<FaultName, Partial<CallFault> & ClientFault>> = {
   ...DELIVERY_FAULTS,
   ...CLIENT_FAULTS,
   ...FLOW_FAULTS,
+  ...BUYER_FAULTS,
   ...STATEMENT_FAULTS,
 };
 export const faultNamed = (name: FaultName): (typeof ROWS)[FaultName] => ROWS[name];

@@ -11,6 +11,7 @@ const STRONGER: readonly (readonly [paths: RegExp, isStronger: (was: Value, is: 
   [pathsLike('network.timely', 'effects.*.optional'), isLess],
   [pathsLike('(effects|actions).*.idempotent'), (was, is) => was === false || is === true],
   [pathsLike('effects.*.harmlessHold'), (was, is) => was === true || is === false],
+  [pathsLike('actions.*.leaves'), (was) => was === undefined],
   [pathsLike('within'), (_, is) => is === undefined],
 ];
 

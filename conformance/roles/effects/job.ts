@@ -10,6 +10,7 @@ import type { Run } from './subjects/run.ts';
 import { Stage, type StageOptions } from './subjects/stage.ts';
 import type { Subject } from './subjects/subject.ts';
 import { summaryOf } from './subjects/summary.ts';
+import { reportBlindSpots } from './verdict/blind-spots.ts';
 
 /** What one run is to play. */
 export type Part = Pick<StageOptions, 'schedule' | 'root' | 'action' | 'beside' | 'isHurried'>;
@@ -85,6 +86,7 @@ export class Job {
 /** The names that need no call to be missed. Each effect at a service is missed until a call is for it. */
 function lookUpFile({ spec, lookups }: Stage): void {
   reportIdleNames(spec, lookups);
+  reportBlindSpots(spec, lookups);
   for (const { name } of spec.effects.filter(({ at }) => at !== undefined))
     lookups.miss(['effects', name], `no call was for ${name}`, false);
   for (const [index, name] of (spec.passEnv ?? []).entries()) {

@@ -9,13 +9,13 @@ import { mock } from './mock.ts';
 describe('PayPal', () => {
   const order = (intent: string) => ({ intent, purchase_units: [{ amount: { currency_code: 'EUR', value: '9.00' } }] });
   const issue = (name: string) => [422, '', { details: [{ issue: name }] }];
-  const ORDER = '/v2/checkout/orders/order_n_1';
+  const ORDER = '/v2/checkout/orders/NORDER1';
 
   it('has no effect until an order is captured, which it is once', async () => {
     const ask = mock({}, { preset: 'paypal' });
     expect(await ask('POST /v2/checkout/orders', order('CAPTURE'))).toMatchObject([201, '', { status: 'CREATED' }]);
     expect(await ask(`POST ${ORDER}/capture`, '', 'a', 'refused')).toMatchObject(issue('INSTRUMENT_DECLINED'));
-    const captures = [{ id: 'capture_n_1', status: 'COMPLETED', amount: { value: '9.00' } }];
+    const captures = [{ id: 'NCAPT1', status: 'COMPLETED', amount: { value: '9.00' } }];
     expect(await ask(`POST ${ORDER}/capture`, '', 'b')).toMatchObject([
       201,
       'stands',
@@ -33,10 +33,7 @@ describe('PayPal', () => {
 
   it('captures a part of an authorization, and refunds no more than that', async () => {
     const ask = mock({}, { preset: 'paypal' });
-    const [authorization, refund] = [
-      '/v2/payments/authorizations/auth_n_1',
-      'POST /v2/payments/captures/capture_n_1/refund',
-    ];
+    const [authorization, refund] = ['/v2/payments/authorizations/NAUTH1', 'POST /v2/payments/captures/NCAPT1/refund'];
     await ask('POST /v2/checkout/orders', order('AUTHORIZE'));
     expect(await ask(`POST ${ORDER}/authorize`)).toMatchObject([201, 'held', {}]);
     expect(await ask(`POST ${authorization}/capture`, { amount: { value: '7.10' } })).toMatchObject([
@@ -46,14 +43,14 @@ describe('PayPal', () => {
     ]);
     expect(await ask(`POST ${authorization}/void`)).toMatchObject(issue('PREVIOUSLY_CAPTURED'));
     expect(await ask(refund, { amount: { value: '9.00' } })).toMatchObject(issue('REFUND_AMOUNT_EXCEEDED'));
-    expect(await ask('POST /v2/payments/captures/order_n_1/refund')).toMatchObject([404, '', {}]);
+    expect(await ask('POST /v2/payments/captures/NORDER1/refund')).toMatchObject([404, '', {}]);
     expect(await ask(refund)).toMatchObject([201, 'gone', { status: 'COMPLETED', amount: { value: '7.10' } }]);
   });
 
   it('answers a known key with the latest state', async () => {
     const ask = mock({}, { preset: 'paypal' }, undefined, true);
     const shown = (status: string) => ({ purchase_units: [{ payments: { captures: [{ status }] } }] });
-    const refund = (key: string) => ask('POST /v2/payments/captures/capture_n_1/refund', { amount: { value: 1 } }, key);
+    const refund = (key: string) => ask('POST /v2/payments/captures/NCAPT1/refund', { amount: { value: 1 } }, key);
     await ask('POST /v2/checkout/orders', order('CAPTURE'));
     expect(await ask(`POST ${ORDER}/capture`, '', 'k', 'pending')).toMatchObject([201, '', shown('PENDING')]);
     expect(await ask(`POST ${ORDER}/capture`, '', 'k')).toMatchObject([200, '', shown('COMPLETED')]);
@@ -73,7 +70,7 @@ describe('PayPal', () => {
 
   it('has the errors of an authorization, and voids it with no body', async () => {
     const ask = mock({}, { preset: 'paypal' }, undefined, true);
-    const capture = 'POST /v2/payments/authorizations/auth_n_1/capture';
+    const capture = 'POST /v2/payments/authorizations/NAUTH1/capture';
     await ask('POST /v2/checkout/orders', order('AUTHORIZE'));
     expect(await ask(`POST ${ORDER}/authorize`, '', 'a', 'refused')).toMatchObject(issue('TRANSACTION_REFUSED'));
     await ask(`POST ${ORDER}/authorize`, '', 'b', 'pending-fails');
@@ -83,7 +80,7 @@ describe('PayPal', () => {
     expect(await ask(capture, { amount: { currency_code: 'USD', value: '1.00' } })).toMatchObject(
       issue('AUTH_CAPTURE_CURRENCY_MISMATCH'),
     );
-    expect(await ask('POST /v2/payments/authorizations/auth_n_1/void')).toEqual([204, 'gone', 'application/json ']);
+    expect(await ask('POST /v2/payments/authorizations/NAUTH1/void')).toEqual([204, 'gone', 'application/json ']);
   });
 
   it('tells of a refund with its own invoice and a link to its capture, and not with its order', async () => {
@@ -92,14 +89,14 @@ describe('PayPal', () => {
     const ask = mock({}, { preset: 'paypal' }, tell);
     await ask('POST /v2/checkout/orders', order('CAPTURE'));
     await ask(`POST ${ORDER}/capture`);
-    await ask('POST /v2/payments/captures/capture_n_1/refund', { invoice_id: 'r7' });
-    const links = [{ rel: 'up', href: expect.stringMatching(/\/captures\/capture_n_1$/) }];
+    await ask('POST /v2/payments/captures/NCAPT1/refund', { invoice_id: 'r7' });
+    const links = [{ rel: 'up', href: expect.stringMatching(/\/captures\/NCAPT1$/) }];
     expect(told).toMatchObject([
       { resource_type: 'checkout-order' },
-      { resource_type: 'capture', resource: { supplementary_data: { related_ids: { order_id: 'order_n_1' } } } },
+      { resource_type: 'capture', resource: { supplementary_data: { related_ids: { order_id: 'NORDER1' } } } },
       { resource_type: 'refund', resource: { invoice_id: 'r7', links } },
     ]);
-    expect(JSON.stringify(told[2])).not.toContain('order_n_1');
+    expect(JSON.stringify(told[2])).not.toContain('NORDER1');
   });
 
   it('names the buyer of an order that is approved', async () => {
@@ -113,7 +110,7 @@ describe('PayPal', () => {
     [undefined, []],
     [
       ['CHECKOUT.ORDER.APPROVED'],
-      [{ resource_type: 'checkout-order', resource: { id: 'order_n_1', status: 'APPROVED' } }],
+      [{ resource_type: 'checkout-order', resource: { id: 'NORDER1', status: 'APPROVED' } }],
     ],
   ])('tells of an approval only if the file lists that event: %j', async (events, expected) => {
     const told: unknown[] = [];

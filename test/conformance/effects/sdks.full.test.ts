@@ -1,4 +1,7 @@
 /** The presets, and providers that a file describes, through the official SDKs. Those with a fixed host run only contained. */
+import { spawnSync } from 'node:child_process';
+import { readFileSync, symlinkSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { installed } from '../../installed.ts';
 import { CAN_CONTAIN, failedIn, HEAD, only, PROGRAMS, tester } from './tested.ts';
@@ -11,7 +14,7 @@ const PACKAGES = [
   '@aws-sdk/client-ses@3.1179.0',
 ];
 
-const { tested } = tester();
+const { tested, written, folder } = tester();
 let SDKS = '';
 beforeAll(() => {
   SDKS = installed(`sdks-${PACKAGES.map((each) => each.replace(/.*@/, '')).join('-')}`, PACKAGES);
@@ -49,6 +52,34 @@ describe.each(PRESETS.filter(([, host]) => CAN_CONTAIN || host.endsWith('.test')
     });
   },
 );
+
+it("Stripe's answers have the types that its SDK declares", async () => {
+  const OUT = `${folder}/answers.mts`;
+  const services = { stripe: { preset: 'stripe', env: 'STRIPE_URL' } };
+  await tested({
+    ...HEAD,
+    cwd: PROGRAMS,
+    run: 'node sdk-types.mjs',
+    env: { SDKS, OUT },
+    services,
+    effects: { pay: { at: 'stripe' } },
+    ...only(),
+  });
+  symlinkSync(`${SDKS}/node_modules`, `${folder}/node_modules`);
+  const compiler = [
+    resolve('node_modules/typescript/bin/tsc'),
+    '--noEmit',
+    '--strict',
+    '--skipLibCheck',
+    '--module',
+    'nodenext',
+  ];
+  const errorsIn = (file: string) =>
+    spawnSync(process.execPath, [...compiler, file], { cwd: folder, encoding: 'utf8' }).stdout;
+  expect(errorsIn(OUT)).toBe('');
+  const untyped = readFileSync(OUT, 'utf8').replace('"enabled":true', '"enabled":"true"');
+  expect(errorsIn(written(untyped, 'untyped.mts'))).toContain('boolean');
+});
 
 const sale = (status: string) =>
   `<transaction><id>{id}</id><status>${status}</status><order-id>{request.transaction.order_id}</order-id></transaction>`;

@@ -39,6 +39,10 @@ const CATALOG =
   /^(select|with)\b(?!.*\b(insert|update|delete)\b).*\b(from|join) [("`]*(pg_(catalog|type|class|attribute|index)|information_schema)\b/i;
 /** A select may call a function that writes, unless it begins with a table. */
 const READ = /^select .*? from [\w."`]+(?![\w."`]| ?\()/i;
+/** What makes a statement that begins with `with` more than a read. */
+const WRITING = /\b(into|(?<!(for|key) )update|delete)\b|\bfrom [\w."`]+ ?\(/i;
+const isRead = (part: string): boolean =>
+  READ.test(WRITING.test(part) ? part : part.replace(/^with .*?(?=\bselect )/i, ''));
 /** The functions of the server itself that change something. */
 const ACTING = /\b(pg_(try_)?advisory\w+|(get|release)_lock|nextval|setval|pg_notify) ?\(/i;
 
@@ -53,7 +57,7 @@ export function kindOf(shape: string, routines: Routines = new Set()): Kind {
   const isActing = ACTING.test(shape) || callsRoutine(shape, routines);
   const parts = partsOf(shape).filter((part) => !UPKEEP.test(part) && !CATALOG.test(part));
   if (parts.some((part) => /^(commit|end)\b/i.test(part))) return 'commit';
-  return isActing || !parts.every((part) => READ.test(part)) ? 'write' : parts.length === 0 ? 'upkeep' : 'read';
+  return isActing || !parts.every(isRead) ? 'write' : parts.length === 0 ? 'upkeep' : 'read';
 }
 
 /** Whether a write may check and act in one, as `insert … where not exists` does. A procedure may commit, so it is left out. */
@@ -76,12 +80,17 @@ const NAMED = {
     'gi',
   ),
 };
+/** In MySQL an update or a delete may write to every table that it joins. */
+const JOINED = /(?:^|[;)] ?)(?:update (.*?) set |delete (?!from ).*? from (.*?)(?: where |$))/gi;
 const LOCKING = /\bfor (no key |key )?(update|share)\b|\block in share mode\b/i;
 
 /** A read that takes a lock counts as a write. A column may be taken for a table, which only keeps a fault. */
 export function tablesOf(shape: string, kind: 'read' | 'write'): Tables {
   const text = kind === 'read' ? shape.slice(shape.search(/ from /i)) : shape;
-  const names = [...text.matchAll(NAMED[kind])].map(([, name = '']) => name.replace(/.*\.|["`]/g, '').toLowerCase());
+  const joined = [...shape.matchAll(JOINED)].map(([, updated, deleted]) => `from ${updated ?? deleted}`).join(' ');
+  const names = [...text.matchAll(NAMED[kind]), ...joined.matchAll(NAMED.read)].map(([, name = '']) =>
+    name.replace(/.*\.|["`]/g, '').toLowerCase(),
+  );
   return { isRead: kind === 'read' && !LOCKING.test(shape), names: [...new Set(names)] };
 }
 

@@ -16,6 +16,7 @@ import { faultsAt, type Kind } from './statements.ts';
 export interface Host {
   readonly spec: Spec;
   readonly site: Site;
+  readonly schedule: readonly { readonly at: string; readonly fault: FaultName }[];
   readonly deployment: { readonly credentials: { add(secret: string): void } };
   readonly lookups: Lookups;
   readonly root: { readonly points: readonly Point[] } | undefined;
@@ -142,7 +143,14 @@ export abstract class Store {
     if (host.isTrying && kind !== 'upkeep') host.lookups.find([member]);
     for (const each of [call, commit?.call ?? []].flat()) host.mayBePoll(each);
     if (kind !== 'upkeep') await host.meet(call, label);
-    const faults = allowed(faultsAt(kind, statement.isInTransaction, this.isPruned), spec);
+    const usual = faultsAt(kind, statement.isInTransaction, this.isPruned);
+    /** A stored failure may name a fault that pruning leaves out. */
+    const isAsked = (name: FaultName) =>
+      host.schedule.some(({ at, fault }) => fault === name && at.includes(`${call}#`));
+    const faults = allowed(
+      [...new Set([...usual, ...faultsAt(kind, statement.isInTransaction, false).filter(isAsked)])],
+      spec,
+    );
     const fault = (kind === 'upkeep' || near.destroyed ? undefined : host.faultAt(call, faults)) ?? null;
     const about = { effect: null, verb: null, subject: '', key: null, changes: [], isReplay: false };
     const event: CallEvent = {

@@ -32,6 +32,7 @@ const action = z.strictObject({
   holds: names.describe('The effects that are held once it is done.'),
   makes: names.describe('The effects that stand once it is done.'),
   undoes: names.describe('The effects that are gone once it is done.'),
+  leaves: names.describe('The effects that it leaves as they are.'),
   atMost: z.literal([0, 1]).optional().describe('1: only one of two customers may succeed. 0: it must be refused.'),
   amount: z.number().positive().optional().describe('What it holds, takes or gives back at the provider.'),
   idempotent: z.boolean().optional().describe('Whether a client may repeat it.'),

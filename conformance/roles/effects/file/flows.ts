@@ -40,6 +40,7 @@ export function flowsOf(file: EffectsFile): Pick<Spec, 'given' | 'actions' | 'bo
         { ...routeFrom('do', { ...action, amount: undefined }), ...(action.run && { method: 'runs', path: name }) },
       ],
       after: [action.after ?? []].flat(),
+      leaves: [action.leaves ?? []].flat(),
       claims: claimsOf(name, action, file),
       atMost: action.atMost,
       sum: action.amount,
@@ -184,6 +185,10 @@ export function checkFlows(spec: Spec, problem: Problem): void {
     const here = ['actions', action.name];
     for (const name of action.after) known(name, actions, [...here, 'after']);
     for (const name of action.claims.keys()) known(name, [...effects, ...books], here);
+    for (const name of action.leaves ?? []) {
+      known(name, [...effects, ...books], [...here, 'leaves']);
+      problem(action.claims.has(name), [...here, 'leaves'], `This action also changes ${name}.`, 'Say one of the two.');
+    }
     const isCircular = actionsBefore(action, spec).includes(action);
     problem(isCircular, [...here, 'after'], 'This action comes after itself.', 'Remove one "after" of the circle.');
     const isCounted = effects.some(({ name, amount }) => amount !== undefined && action.claims.has(name));

@@ -1,4 +1,5 @@
 /** What the description of a provider must have beyond its schema. */
+import { PRESETS } from '../presets/index.ts';
 import { eventTypesOf, signingOf } from '../provider/webhooks.ts';
 import type { Problem } from '../subjects/subject.ts';
 import { nearestOf } from './lookups.ts';
@@ -29,10 +30,15 @@ export function checkProvider(service: Service, spec: Spec, problem: Problem): v
       key === undefined && ['error-stored', 'key-busy', 'key-forgotten'].includes(fault),
       'give the service a "key"',
     );
+    const isOfAgents = PRESETS.a2a.has.includes(fault);
+    lacks(isOfAgents && service.preset !== 'a2a', 'write "preset": "a2a"');
+    lacks(!isOfAgents && service.preset === 'a2a', 'describe the agent without a preset');
     lacks(fault === 'search-lags' && !routes.some(({ lags }) => lags === true), 'give a "list" "lags": true');
     lacks(fault === 'refund-fails' && !isRouted('undo'), 'give an effect an "undo" that is not "unchecked"');
     lacks(fault === 'hold-expired' && !isRouted('commit'), 'give an effect a "commit"');
   }
+  for (const member of service.preset === 'a2a' ? (['webhook', 'upstream'] as const) : [])
+    problem(service[member] !== undefined, [...at, member], `The preset a2a has no "${member}".`, 'Remove it.');
   for (const effect of effects) checkMoney(effect, problem);
   checkWebhook(service, spec, problem);
 }

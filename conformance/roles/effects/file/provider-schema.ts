@@ -3,7 +3,8 @@ import * as z from 'zod';
 import { QUIRKS } from '../../../search/faults.ts';
 import { call, pointer } from './parts.ts';
 
-export const PRESET_NAMES = ['stripe', 'paypal', 'adyen'] as const;
+export const PAYMENT_PRESETS = ['stripe', 'paypal', 'adyen'] as const;
+export const PRESET_NAMES = [...PAYMENT_PRESETS, 'a2a'] as const;
 
 const field = z.string().min(1).max(256);
 const word = z.string().optional();
@@ -36,7 +37,7 @@ export type WrittenReply = z.infer<typeof reply>;
 
 export const signing = z.strictObject({
   signature: z
-    .enum(['hmac', 'standard', ...PRESET_NAMES])
+    .enum(['hmac', 'standard', ...PAYMENT_PRESETS])
     .optional()
     .describe("By default the preset's, or else hmac."),
   secret: z

@@ -40,6 +40,7 @@ export interface Action extends Effect, Pick<WrittenAction, 'atMost' | 'retry' |
   /** Its `amount`. That of an effect is the name of a field. */
   readonly sum?: number | undefined;
   readonly after: readonly string[];
+  readonly leaves?: readonly string[];
   /** The state that each effect has once the action is done. */
   readonly claims: ReadonlyMap<string, 'held' | 'stands' | 'gone'>;
 }

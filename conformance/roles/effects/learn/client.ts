@@ -64,4 +64,8 @@ export async function withClientPlayed(spec: Spec, place: Place): Promise<Parsed
 
 /** A server's error may quote what it was sent. */
 export const withoutValues = (text: string, secrets: Readonly<Record<string, string>>): string =>
-  Object.values(secrets).reduce((now, secret) => now.replaceAll(secret, '***'), text);
+  Object.values(secrets).reduce((now, secret) => now.replaceAll(placesOf(secret), '***'), text);
+
+/** A few letters are in every sentence, so they count only where a value stands: in quotes, in a path, or after `=` or `:`. */
+const placesOf = (secret: string): string | RegExp =>
+  /^[a-z]{1,3}$/i.test(secret) ? new RegExp(`(?<=["'=:/])${secret}\\b`, 'g') : secret;

@@ -132,9 +132,15 @@ export function claimsByWords({ actions }: Flow, effect: string | undefined): Cl
   );
   const maker = makers[0] ?? actions.findLast((part) => !undoes(part)) ?? actions[0];
   const later = actions.filter(({ after }) => maker !== undefined && after.includes(maker));
-  const commit = later.find(({ name }) => COMMITS.test(name));
+  const commits = later.filter(({ name }) => COMMITS.test(name));
+  /** What is confirmed and then captured is only held until the capture. */
+  const commit =
+    commits.find(({ name }) => /capture/i.test(name)) ??
+    commits.find(({ name }) => !/confirm/i.test(name)) ??
+    commits[0];
   const stateAfter = (part: Part): State | undefined => {
     if (part === maker || part === commit) return part === (commit ?? maker) ? 'stands' : 'held';
+    if (commits.includes(part) && commit?.after.includes(part)) return 'held';
     return later.includes(part) && undoes(part) ? 'gone' : undefined;
   };
   return new Map(

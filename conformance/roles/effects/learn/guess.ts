@@ -2,7 +2,7 @@
 
 import { leavesOf } from '../../../../io/values.ts';
 import type { Quirk } from '../../../search/faults.ts';
-import { PRESET_NAMES } from '../file/provider-schema.ts';
+import { PAYMENT_PRESETS } from '../file/provider-schema.ts';
 import type { EffectsFile, PresetName, WrittenEffect, WrittenService } from '../file/schema.ts';
 import { routeFrom, routeText, TOOL, type Verb } from '../file/spec.ts';
 import { PRESETS, presetAt } from '../presets/index.ts';
@@ -36,7 +36,7 @@ function presetFor(at: string, request: Request): PresetName | undefined {
     const fixed = Object.keys(replies).map((call) => routeFrom('read', call));
     return [...routes, ...further, ...fixed].some((route) => parametersOf(route, request) !== undefined);
   };
-  return presetAt(request.path) ?? PRESET_NAMES.find((name) => at.includes(name) && fits(name));
+  return presetAt(request.path) ?? PAYMENT_PRESETS.find((name) => at.includes(name) && fits(name));
 }
 
 /** A server needs no `same`, since the request that causes a call says which order it is for. It needs amounts, for partial refunds. */

@@ -11,6 +11,7 @@ const pairs = z.array(z.object({ name: text, value: text })).catch([]);
 const payload = z.object({ mimeType: text, text, encoding: text, params: pairs }).optional().catch(undefined);
 
 const entrySchema = z.object({
+  startedDateTime: text.transform(Date.parse),
   request: z.object({ method: z.string(), url: z.url({ protocol: /^https?$/ }), headers: pairs, postData: payload }),
   response: z
     .object({ status: z.number(), headers: pairs, content: payload })
@@ -72,6 +73,9 @@ function exchangeOf(entry: Entry): Exchange {
 
 export function harRecording(all: readonly unknown[], wanted: string | undefined): Parsed<Recording> {
   const entries = all.flatMap((entry) => entrySchema.safeParse(entry).data ?? []);
+  /** The format leaves the sorting to the reader. */
+  if (entries.every(({ startedDateTime }) => Number.isFinite(startedDateTime)))
+    entries.sort((a, b) => a.startedDateTime - b.startedDateTime);
   const host = wanted ?? hostOf(entries);
   const others = entries.map((entry) => urlOf(entry).host).filter((each) => each !== host);
   const own = entries.filter((entry) => urlOf(entry).host === host);

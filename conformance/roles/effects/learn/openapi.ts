@@ -1,9 +1,10 @@
 /** Makes up the exchanges of a client that follows an OpenAPI 3 or Swagger 2 document: one order for each operation that matters. */
 
-import { isObject, leavesOf, pointedAt, withField } from '../../../../io/values.ts';
+import { filledText, isObject, leavesOf, pointedAt, withField } from '../../../../io/values.ts';
 import { type Parsed, parsed, refused } from '../../../../model/input.ts';
 import { formOf } from '../subjects/client.ts';
 import { type Exchange, type Recording, someOf } from './exchange.ts';
+import { AMOUNT, numberFor, textFor } from './leaves.ts';
 import {
   ABORTS,
   COMMITS,
@@ -23,6 +24,8 @@ type Node = Readonly<Record<string, unknown>>;
 interface Operation {
   readonly method: string;
   readonly path: string;
+  /** The path of its server. */
+  readonly base: string;
   readonly node: Node;
   readonly parameters: readonly Node[];
 }
@@ -30,22 +33,26 @@ interface Operation {
 const MAX_ACTIONS = 6;
 const MAX_DEPTH = 5;
 const MAX_MEMBERS = 40;
-const BY_FORMAT: Node = {
-  email: 'ann@example.test',
-  uri: 'https://example.test/',
-  date: '2030-01-01',
-  'date-time': '2030-01-01T12:00:00Z',
-};
+/** Of one sample. Schemas that refer to each other have more paths than anybody can follow. */
+const MAX_OBJECTS = 100;
 
 const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
 const parentOf = (path: string): string => path.replace(/\/[^/]*\/?$/, '');
 const shapeOf = (path: string): string => path.replace(/\{[^}]*\}/g, '{}').replace(/\/$/, '');
 const has = (words: RegExp) => (operation: Operation) => words.test(lastWord(operation.path));
 
+/** The servers of an operation replace those of its path, and those the document's. */
+function baseOf(document: Node, ...inner: readonly Node[]): string {
+  const [server] = [...inner, document].flatMap(({ servers }) => listOf(servers));
+  const url = String(document.basePath ?? pointedAt(server, '/url') ?? '');
+  const whole = filledText(url, (name) => pointedAt(server, `/variables/${name}/default`));
+  return /^(?:[^/]*\/\/[^/]*)?(\/[^{?]*?)\/?$/.exec(whole)?.[1]?.replace(/^\/$|^\/\/.*/, '') ?? '';
+}
+
 export function openApiRecording(document: Node): Parsed<Recording> {
   const api = new Api(document);
   const writes = api.operations.filter(({ method, path }) => method !== 'GET' && !WEBHOOK.test(path));
-  const open = writes.filter((each) => !has(LOGS_IN)(each));
+  const open = writes.filter((each) => !api.logsIn(each));
   if (open.length === 0)
     return refused(
       '/paths',
@@ -63,7 +70,7 @@ export function openApiRecording(document: Node): Parsed<Recording> {
   const left = writes.filter((each) => !api.sent.has(each)).map(({ method, path }) => `${method} ${path}`);
   return parsed({
     exchanges: api.exchanges,
-    hooks: api.operations.filter(({ path }) => WEBHOOK.test(path)).map(({ path }) => `${api.base}${path}`),
+    hooks: api.operations.filter(({ path }) => WEBHOOK.test(path)).map(({ base, path }) => `${base}${path}`),
     notes: [
       "the values and the order of the requests are made up from the document's examples and schemas",
       ...(left.length === 0 ? [] : [`left out (${left.length}): ${someOf(left)}`]),
@@ -74,35 +81,46 @@ export function openApiRecording(document: Node): Parsed<Recording> {
 
 class Api {
   readonly operations: readonly Operation[];
-  readonly base: string;
   readonly exchanges: Exchange[] = [];
   readonly sent = new Set<Operation>();
   readonly unresolved: string[] = [];
   private readonly document: Node;
   /** The ids of the present order, by the operation that has made each. */
   private readonly ids = new Map<Operation, string>();
+  /** The last amount of the present order. */
+  private amount: unknown = Infinity;
+  /** The schemas of the objects in the present sample. */
+  private readonly expanded: Node[] = [];
   private orderBegins = 0;
   private token = 'made-up-token';
 
   constructor(document: Node) {
     this.document = document;
-    const base = String(document.basePath ?? pointedAt(document, '/servers/0/url') ?? '');
-    this.base = /^(?:[^/]*\/\/[^/]*)?(\/[^{?]*?)\/?$/.exec(base)?.[1]?.replace(/^\/$|^\/\/.*/, '') ?? '';
     this.operations = Object.entries(this.node(document.paths)).flatMap(([path, written]) => {
       const item = path.startsWith('/') ? this.node(written) : {};
       return ['post', 'put', 'patch', 'delete', 'get']
         .filter((method) => isObject(item[method]))
         .map((method) => {
           const node = this.node(item[method]);
-          const parameters = [item, node].flatMap((each) => listOf(each.parameters)).map((each) => this.node(each));
-          return { method: method.toUpperCase(), path, node, parameters };
+          const all = [item, node].flatMap((each) => listOf(each.parameters)).map((each) => this.node(each));
+          const parameters = [...new Map(all.map((each) => [`${each.in} ${each.name}`, each])).values()];
+          return { method: method.toUpperCase(), path, base: baseOf(document, node, item), node, parameters };
         });
     });
   }
 
+  /** `/auth` may also authorize a card, and `/sessions` begin a checkout. */
+  logsIn(operation: Operation): boolean {
+    if (!has(LOGS_IN)(operation)) return false;
+    const fields = leavesOf(this.sample(this.bodyOf(operation)[1], '', true))
+      .map(([name]) => name)
+      .join();
+    return /passw|secret/i.test(fields) || !(AMOUNT.test(fields) || /card|iban|\bpan\b/i.test(fields));
+  }
+
   logIn(): void {
     const posts = this.operations.filter(({ method, path }) => method === 'POST' && !path.includes('{'));
-    const login = posts.filter((each) => !MAKES.test(each.path)).find(has(LOGS_IN));
+    const login = posts.filter((each) => !MAKES.test(each.path)).find((each) => this.logsIn(each));
     if (login === undefined) return;
     for (const operation of [posts.find(has(REGISTERS)), login]) if (operation !== undefined) this.send(operation);
   }
@@ -110,6 +128,7 @@ class Api {
   /** What an operation undoes or commits is made first, by an operation on the same thing. Then that thing is read. */
   order(operation: Operation): void {
     this.ids.clear();
+    this.amount = Infinity;
     this.orderBegins = this.exchanges.length;
     const isLater = has(UNDOES)(operation) || has(COMMITS)(operation);
     const thingOf = ({ path }: Operation) =>
@@ -155,7 +174,7 @@ class Api {
 
   /** Returns the id of what it makes. */
   private send(operation: Operation): string {
-    const { method, path, node, parameters } = operation;
+    const { method, base, path, node, parameters } = operation;
     const id = `made-up-${this.exchanges.length}-${this.ids.size}`;
     this.ids.set(operation, id);
     this.sent.add(operation);
@@ -171,23 +190,46 @@ class Api {
       const parameter = parameters.find((each) => each.name === name) ?? { name };
       return this.idIn(path.slice(0, at)) ?? encodeURIComponent(exampleOf(parameter));
     });
-    const [type, media] = this.mediaOf(node.requestBody ?? parameters.find((each) => each.in === 'body'));
+    const [type, media] = this.bodyOf(operation);
     const fields = given('formData');
     const json =
-      fields.length > 0 ? Object.fromEntries(fields) : media && this.linked(this.sample(media, '', true), operation);
+      fields.length > 0
+        ? Object.fromEntries(fields)
+        : media && this.bounded(this.linked(this.sample(media, '', true), operation), operation);
     const isForm = fields.length > 0 || /form/.test(type);
     const body = json === undefined ? '' : isForm ? String(formOf(json)) : JSON.stringify(json);
+    const sentIn = (place: string) => [
+      ...given(place),
+      ...(this.logsIn(operation) ? [] : this.credentialsOf(node, place)),
+    ];
     const headers = {
-      ...Object.fromEntries([...given('header'), ...(has(LOGS_IN)(operation) ? [] : this.credentialsOf(node))]),
+      ...Object.fromEntries(sentIn('header')),
       'content-type': isForm ? 'application/x-www-form-urlencoded' : 'application/json',
     };
-    const url = `${this.base}${filledPath}?${new URLSearchParams(given('query'))}`.replace(/\?$/, '');
+    const url = `${base}${filledPath}?${new URLSearchParams(Object.fromEntries(sentIn('query')))}`.replace(/\?$/, '');
     this.exchanges.push({
       request: { method, url, headers, body: Buffer.from(body) },
       answer: this.answerOf(operation, id),
       isFirst: this.exchanges.length === this.orderBegins,
     });
     return id;
+  }
+
+  /** The examples of two operations know nothing of each other, but a capture or a refund is for no more than was paid. */
+  private bounded(json: unknown, operation: Operation): unknown {
+    const [name, value] =
+      leavesOf(json).find(
+        ([each, is]) => AMOUNT.test(each) && !/\b\d+\b/.test(each) && is !== true && Number(is) > 0,
+      ) ?? [];
+    if (name === undefined) return json;
+    if ([UNDOES, COMMITS, ABORTS].some((words) => has(words)(operation)) && Number(value) > Number(this.amount))
+      return withField(json, name.split('.'), typeof value === 'string' ? String(this.amount) : Number(this.amount));
+    this.amount = value;
+    return json;
+  }
+
+  private bodyOf({ node, parameters }: Operation): readonly [type: string, media: Node | undefined] {
+    return this.mediaOf(node.requestBody ?? parameters.find((each) => each.in === 'body'));
   }
 
   /** A member such as `cartId` names a thing that another operation makes. */
@@ -221,7 +263,8 @@ class Api {
     const names = leavesOf(sample)
       .map(([name]) => name)
       .sort((a, b) => a.split('.').length - b.split('.').length);
-    const isLogin = has(LOGS_IN)(operation);
+    const isLogin = this.logsIn(operation);
+    if (isLogin && code === '204') return { status: 204, json: undefined, text: '' };
     const wanted = isLogin ? [/access/i, /token|jwt/i] : [/^id$/, /^[^.]*(id|reference)$/i, /\.id$/];
     const name =
       names.find((each) => parameter?.endsWith(each.toLowerCase())) ??
@@ -232,13 +275,18 @@ class Api {
     return { status: Number(code) || 200, json, text: JSON.stringify(json) ?? '' };
   }
 
-  private credentialsOf({ security = this.document.security }: Node): readonly (readonly [string, string])[] {
+  private credentialsOf(
+    { security = this.document.security }: Node,
+    wanted: string,
+  ): readonly (readonly [string, string])[] {
     const schemes = this.node(
       this.document.securityDefinitions ?? pointedAt(this.document, '/components/securitySchemes'),
     );
     return Object.keys(this.node(listOf(security)[0])).flatMap((each) => {
       const { type, scheme, name, in: place } = this.node(schemes[each]);
-      if (type === 'apiKey') return place === 'header' ? [[String(name).toLowerCase(), this.token] as const] : [];
+      if (wanted !== (type === 'apiKey' ? place : 'header')) return [];
+      if (type === 'apiKey')
+        return [[place === 'header' ? String(name).toLowerCase() : String(name), this.token] as const];
       return [
         ['authorization', /^basic$/i.test(String(scheme ?? type)) ? 'Basic made-up-login' : `Bearer ${this.token}`],
       ];
@@ -256,6 +304,7 @@ class Api {
   /** A value for a schema, a parameter or a media type. A request has only the members that it must have, if it names any. */
   private sample(written: unknown, name: string, isRequest: boolean, above: readonly Node[] = []): unknown {
     const node = this.node(written);
+    if (above.length === 0) this.expanded.length = 0;
     if (
       written === undefined ||
       above.includes(node) ||
@@ -276,27 +325,34 @@ class Api {
     const type = [node.type].flat().find((each) => each !== 'null');
     const required = listOf(node.required);
     if (node.properties !== undefined || node.allOf !== undefined) {
+      if (this.expanded.push(node) > MAX_OBJECTS) return undefined;
+      /** Further down, a kind of object that the sample has already is left out where it may be. */
+      const isSpare = (member: string, each: unknown) =>
+        above.some(({ properties }) => properties) &&
+        !required.includes(member) &&
+        this.expanded.includes(this.node(each));
       const members = Object.entries(this.node(node.properties))
         .filter(
           ([member, each]) =>
             !isRequest || (this.node(each).readOnly !== true && (required.length === 0 || required.includes(member))),
         )
         .slice(0, isRequest ? MAX_MEMBERS : undefined)
-        .map(([member, each]) => [member, inner(each, member)]);
+        .map(([member, each]) => [member, isSpare(member, each) ? undefined : inner(each, member)]);
       const parts = listOf(node.allOf).map((each) => inner(each));
       return parts.find((each) => !isObject(each)) ?? Object.assign({}, ...parts, Object.fromEntries(members));
     }
     const choice = node.schema ?? listOf(node.oneOf ?? node.anyOf)[0];
     if (choice !== undefined) return inner(choice);
-    if (type === 'array') return [inner(node.items)].filter((each) => each !== undefined);
-    if (type === 'integer' || type === 'number')
-      return Math.max(Number(node.minimum) || 0, /amount|price|cents/i.test(name) ? 900 : 1);
+    if (type === 'array') {
+      const item = inner(node.items);
+      return item === undefined && above.filter(({ properties }) => properties).length > 1
+        ? undefined
+        : [item].filter((each) => each !== undefined);
+    }
+    if (type === 'integer' || type === 'number') return numberFor(node, name);
     if (type === 'object' || type === 'boolean') return type === 'object' ? {} : false;
     if (node.format === 'uuid') return `00000000-0000-4000-8000-${String(this.exchanges.length).padStart(12, '0')}`;
-    return (
-      pointedAt(BY_FORMAT, `/${/mail/i.test(name) ? 'email' : node.format}`) ??
-      (/currency/i.test(name) ? 'EUR' : `${name}-1`)
-    );
+    return textFor(node, name);
   }
 
   /** Follows local references. Whatever is no object counts as an empty one. */

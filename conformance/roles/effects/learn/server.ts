@@ -1,6 +1,6 @@
 /** Drafts the file of a server, from a recording or from a client that is watched. */
 import { type Parsed, parsed, refused } from '../../../../model/input.ts';
-import { PRESET_NAMES } from '../file/provider-schema.ts';
+import { PAYMENT_PRESETS } from '../file/provider-schema.ts';
 import { type EffectsFile, FORMAT } from '../file/schema.ts';
 import { bookOf } from './books.ts';
 import { withoutValues } from './client.ts';
@@ -125,7 +125,7 @@ export async function learnServer(options: ServerOptions): Promise<Parsed<Effect
       },
     );
   if (isRun) {
-    const names = [...Object.keys(learner.providers.services), ...PRESET_NAMES];
+    const names = [...Object.keys(learner.providers.services), ...PAYMENT_PRESETS];
     const why = await lookForHook(['', '/api'], [...(options.recording?.hooks ?? []), ...usualHooks(names)]);
     if (!isUp && !/tried to reach|does not name/.test(`${why}`))
       return refused(

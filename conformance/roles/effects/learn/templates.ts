@@ -12,7 +12,7 @@ import type { Answer } from '../subjects/client.ts';
 import { type Exchange, type Recording, someOf } from './exchange.ts';
 import { credentialsIn, isHarmless, isLogin, PASSWORD } from './logins.ts';
 import { Places } from './places.ts';
-import { freeName, LOGS_IN, lastWord, nounOf, REGISTERS, RETURNS } from './words.ts';
+import { freeName, LOGS_IN, lastWord, nounOf, REGISTERS, RETURNS, ROW_ID, WARES } from './words.ts';
 
 export interface Template {
   readonly written: Pick<WrittenAction, 'call' | 'body' | 'form' | 'graphql' | 'headers' | 'unknown'>;
@@ -196,8 +196,7 @@ class Generalizer {
     const pairs = /urlencoded/.test(headers['content-type'] ?? '') ? [...new URLSearchParams(body.toString())] : [];
     const form = Object.fromEntries(pairs);
     if (pairs.length === 0) this.now.flaws.push('its body is neither JSON nor a URL-encoded form');
-    else if (Object.keys(form).length < pairs.length || pairs.some(([name]) => name.includes('.')))
-      this.now.flaws.push('its form has a field twice, or one with a dot in its name');
+    else if (Object.keys(form).length < pairs.length) this.now.flaws.push('its form has a field twice');
     return { form: Object(this.tree(form, '')) };
   }
 
@@ -296,10 +295,11 @@ class Generalizer {
     const rest = parts.reduce((now, each) => now.replaceAll(each.text, () => this.use(each)), text);
     if (SIGNATURE.test(field)) this.now.flaws.push(`its ${field} looks like a signature`);
     const isNamed = !field.startsWith('/') && [SECRET, PASSWORD, SIGNATURE].some((words) => words.test(field));
+    const isRowId = ROW_ID.test(text) && (ID.test(field) || WARES.test(field));
     const isCredential =
       (isOfLogin && !field.startsWith('/') && !isHarmless(field, text)) ||
       this.credentials.some((each) => rest.includes(each));
-    if (isNamed || isCredential || HIDDEN.test(rest.replace(/[\w"]*[=:]\{/g, '')))
+    if (isNamed || isCredential || (!isRowId && HIDDEN.test(rest.replace(/[\w"]*[=:]\{/g, ''))))
       return this.use(this.secret(text, field));
     this.literals.add(text);
     return parts.length === 0 ? value : rest;

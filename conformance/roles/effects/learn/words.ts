@@ -18,6 +18,10 @@ export const REGISTERS = /register|sign.?up|^(create)?(users?|customers?|account
 export const RETURNS = /^(success|return|callback|complete)$/i;
 export const WEBHOOK = /hook|\bipn\b/i;
 
+export const WARES = /product|item|sku|variant|categor/i;
+/** The ids that databases make: an ObjectId, a ULID or a CUID. */
+export const ROW_ID = /^([\da-f]{24}|[0-7][\dA-HJKMNP-TV-Z]{25}|c[\da-z]{24})$/;
+
 /** The words for the state of an effect that stands. */
 export const STANDS = /^(paid|succe|captured|charged|complete|confirmed|settled|booked|reserved|done|true)/i;
 

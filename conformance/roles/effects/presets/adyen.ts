@@ -40,7 +40,19 @@ function object(call: Call, thing: Thing, isRejected = false): object {
   const { merchantAccount, reference, amount = amountOf(thing), returnUrl } = call.fields;
   if (isSession(call)) {
     const expiresAt = isoTime(thing.created + 3_600);
-    return { id: thing.id, sessionData: 'made-up', amount, expiresAt, merchantAccount, reference, returnUrl };
+    const { mode = 'embedded' } = call.fields;
+    const page = mode === 'hosted' && { url: `https://checkout.adyen.test/${thing.id}` };
+    return {
+      id: thing.id,
+      sessionData: 'made-up',
+      mode,
+      ...page,
+      amount,
+      expiresAt,
+      merchantAccount,
+      reference,
+      returnUrl,
+    };
   }
   if (!isFirst(verb)) {
     const pspReference = referenceOf(verb, thing, isRejected);
@@ -93,6 +105,7 @@ const DIALECT: Dialect = {
   begins,
   mayDecline: (call) => isFirst(call.route.verb) && !isSession(call),
   awaitsCustomer: isSession,
+  lacks: ({ fields }) => (Number(fields.captureDelayHours) > 0 ? 'a capture after captureDelayHours' : undefined),
   isReleasedByUndo: isReversal,
   forbids: (_, { state, detail }) => state === 'draft' && detail === 'failed',
   object,

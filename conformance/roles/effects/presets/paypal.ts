@@ -8,7 +8,6 @@ import { asText, fieldOf } from '../../../../io/values.ts';
 import { isInverse, routeFrom } from '../file/spec.ts';
 import { answerOf, type Dialect, PLAIN, type Shown } from '../provider/dialect.ts';
 import {
-  aliasOf,
   isOtherCurrency,
   type Money,
   moneyIn,
@@ -31,6 +30,10 @@ const MONEY = { amount: 'amount.value', currency: 'amount.currency_code' };
 const isAt = ({ route }: Call, path: string): boolean => route.path.startsWith(path);
 const unitOf = (value: unknown): unknown => fieldOf(value, 'purchase_units.0');
 const moneyOf = (value: unknown): Money => moneyIn(unitOf(value) ?? value, MONEY);
+
+/** The ids of one payment differ in one word. */
+const aliasOf = ({ id }: Thing, kind: 'auth' | 'capture'): string =>
+  id.replace('ORDER', kind === 'auth' ? 'AUTH' : 'CAPT');
 
 /** What the objects under an order have in common. An amount has as many decimals as the order's. */
 function part(thing: Thing, id: string, status: string, amount = thing.money.amount ?? 0): object {
@@ -78,10 +81,16 @@ const BUYER = {
 const BUYER_ID = 'MADEUPBUYER23';
 
 function order(call: Call, thing: Thing, isApproved = call.id !== undefined): object {
-  const open = thing.detail === 'action' ? 'PAYER_ACTION_REQUIRED' : isApproved ? 'APPROVED' : 'CREATED';
+  const hasWallet = fieldOf(thing.fields, 'payment_source.paypal') !== undefined;
+  const open =
+    thing.detail === 'action' || (hasWallet && !isApproved)
+      ? 'PAYER_ACTION_REQUIRED'
+      : isApproved
+        ? 'APPROVED'
+        : 'CREATED';
   const buyer = {
     payer: { ...BUYER, payer_id: BUYER_ID },
-    ...(thing.fields.payment_source === undefined && {
+    ...((hasWallet || thing.fields.payment_source === undefined) && {
       payment_source: { paypal: { ...BUYER, account_id: BUYER_ID } },
     }),
   };
@@ -95,7 +104,13 @@ function order(call: Call, thing: Thing, isApproved = call.id !== undefined): ob
     ...(unitOf(thing.fields) as object),
     ...(isTried(thing) ? { payments } : {}),
   };
-  const links = [{ rel: 'approve', method: 'GET', href: `https://www.paypal.test/checkoutnow?token=${thing.id}` }];
+  const links = [
+    {
+      rel: hasWallet ? 'payer-action' : 'approve',
+      method: 'GET',
+      href: `https://www.paypal.test/checkoutnow?token=${thing.id}`,
+    },
+  ];
   return {
     id: thing.id,
     intent: thing.fields.intent,
@@ -193,6 +208,12 @@ const DIALECT: Dialect = {
   acceptsRepeats: false,
   replaysLatest: true,
   idPrefix: () => 'order',
+  spelled: (id) =>
+    id
+      .replace(/^order_(.*)_/, '$1order')
+      .replace(/^re_(.*)ORDER(\d+)_/, '$1back$2n')
+      .toUpperCase(),
+  lacks: ({ fields }) => (fieldOf(fields, 'purchase_units.1') === undefined ? undefined : 'several purchase units'),
   target: (call, ledger) => ledger.of(call).find((thing) => idsAt(call, thing).includes(call.id ?? '')),
   money: ({ fields }) => moneyOf(fields),
   begins,

@@ -3,11 +3,12 @@ import type { Quirk } from '../../../search/faults.ts';
 import type { Effect, Route } from '../file/spec.ts';
 import type { Dialect } from '../provider/dialect.ts';
 import type { News } from '../provider/ledger.ts';
+import type { RawRequest } from '../provider/request.ts';
 import type { Scheme } from '../provider/signatures.ts';
 
 export interface Preset {
   /** Where its requests have their idempotency key. */
-  readonly key: string;
+  readonly key?: string;
   readonly dialect: Dialect;
   /** The faults that it has whatever the file says. */
   readonly has: readonly Quirk[];
@@ -24,7 +25,7 @@ export interface Preset {
   /** Where the form of a key does not tell: the hosts that take only live keys. */
   readonly liveHost?: RegExp;
   /** Routes without an effect, and the JSON for a request's fields. */
-  readonly replies?: Readonly<Record<string, (fields: Readonly<Record<string, unknown>>) => unknown>>;
+  readonly replies?: Readonly<Record<string, (fields: Readonly<Record<string, unknown>>, raw: RawRequest) => unknown>>;
   /** The requests that make it the hooks of a sink. Its `list` may lag, so a known id is looked up by `read`. */
   readonly hooks?: { readonly routes: readonly Route[] };
 }

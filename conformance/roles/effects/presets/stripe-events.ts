@@ -45,6 +45,12 @@ function objectOf(type: string, { thing }: News): StripeObject | undefined {
   return isMadeAt(thing, SESSIONS) && type.endsWith('.completed') === hasIntent(thing) ? session(thing) : undefined;
 }
 
+/** Typed SDKs refuse an event of another version than their own, which they name in each request. */
+function envelopeOf({ thing, call = thing.call }: News): object {
+  const api_version = call.request.raw.headers['stripe-version'] ?? '2026-12-16.endive';
+  return { api_version, pending_webhooks: 1, request: { id: null, idempotency_key: null } };
+}
+
 export const STRIPE_WEBHOOKS: Webhooks = {
   variable: 'STRIPE_WEBHOOK_SECRET',
   types: ROWS.map(([, type]) => type),
@@ -54,7 +60,20 @@ export const STRIPE_WEBHOOKS: Webhooks = {
       const created = unixTime();
       return object === undefined
         ? []
-        : [{ type, json: { id: newId(), object: 'event', type, created, livemode: false, data: { object } } }];
+        : [
+            {
+              type,
+              json: {
+                id: newId(),
+                object: 'event',
+                type,
+                ...envelopeOf(news),
+                created,
+                livemode: false,
+                data: { object },
+              },
+            },
+          ];
     }),
   scheme: {
     madeUp: MADE_UP,

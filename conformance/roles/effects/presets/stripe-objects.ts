@@ -37,16 +37,30 @@ const DECLINE = {
   message: 'Your card was declined.',
 };
 
+const INTEGERS =
+  /^((\w+_)?(amount|count)|(start|end)_date|expires_(at|after_\w+)|(max|min)imum(_length)?|payments_per_period|quantity|unit_cost)$/;
+const BOOLEANS = /^(enabled|optional|allow_promotion_codes|off_session|capture|(request|require)_\w+)$/;
+
+/** A form has only texts, and an object the types of the specification. An empty text unsets a member. */
+function typed(value: unknown, name = ''): unknown {
+  if (name === 'metadata') return isObject(value) ? value : {};
+  if (isObject(value)) {
+    if (name !== '' && Object.hasOwn(value, '0')) return itemsOf(value).map((each) => typed(each));
+    const members = Object.entries(value).filter(([member]) => member !== 'line_items');
+    return Object.fromEntries(members.map(([member, each]) => [member, typed(each, member)]));
+  }
+  if (INTEGERS.test(name) && /^-?\d+$/.test(String(value))) return Number(value);
+  if (BOOLEANS.test(name) && /^(true|false)$/i.test(String(value))) return isTrue(value);
+  return value === '' ? null : value;
+}
+
 /** What every object repeats of the requests. A session passes on only its `payment_intent_data`. */
 function common(thing: Thing, isSession = false): StripeObject {
   const own = isMadeAt(thing, SESSIONS) && !isSession ? thing.fields.payment_intent_data : thing.fields;
-  const { confirm: _, expand: __, line_items: ___, payment_intent_data: ____, ...fields } = isObject(own) ? own : {};
+  const { confirm: _, expand: __, payment_intent_data: ___, ...fields } = isObject(own) ? own : {};
   const { customer = null } = thing.fields;
-  const lists = isObject(fields.payment_method_types)
-    ? { payment_method_types: itemsOf(fields.payment_method_types) }
-    : {};
   const currency = thing.money.currency?.toLowerCase();
-  return { metadata: {}, ...fields, ...lists, customer, currency, created: thing.created, livemode: false };
+  return { metadata: {}, ...(typed(fields) as object), customer, currency, created: thing.created, livemode: false };
 }
 
 /** An intent that was refunded has still succeeded. */
@@ -108,7 +122,7 @@ export function refund(thing: Thing, { id, amount = 0, state, call: { fields } }
     charge: aliasOf(thing, 'ch'),
     created: thing.created,
     currency: thing.money.currency?.toLowerCase(),
-    metadata: fields.metadata ?? {},
+    metadata: typed(fields.metadata, 'metadata'),
     payment_intent: hasIntent(thing) ? aliasOf(thing, 'pi') : null,
     reason: fields.reason ?? null,
   };
@@ -150,8 +164,7 @@ export function other({ effect }: Call, thing: Thing): StripeObject {
   const open = detail === 'action' ? 'requires_action' : detail;
   const status = state === 'gone' ? 'canceled' : (open ?? 'succeeded');
   return {
-    ...fields,
-    ...(fields.amount === undefined ? {} : { amount: Number(fields.amount) }),
+    ...(typed(fields) as object),
     id: thing.id,
     ...(effect.routes.some(({ path }) => path === REFUNDS) ? { object: 'refund' } : {}),
     status,

@@ -211,6 +211,12 @@ function shown(call: Call, { json }: Reply): Shown {
   return { ...told, state: state === 'stands' && member('captured') === false ? 'held' : state };
 }
 
+function lacks({ route, fields }: Call): string | undefined {
+  if (route.path === SESSIONS && (fields.mode === 'subscription' || fields.mode === 'setup'))
+    return `a Checkout session for a ${fields.mode}`;
+  return isTrue(fields.final_capture ?? true) ? undefined : 'several captures of one payment';
+}
+
 const DIALECT: Dialect = {
   acceptsRepeats: false,
   keepsDeclined: true,
@@ -220,6 +226,7 @@ const DIALECT: Dialect = {
     return isAt(call, CHARGES) ? 'ch' : isAt(call, SESSIONS) ? 'cs' : 'pi';
   },
   target,
+  lacks,
   money,
   begins,
   awaitsCustomer: (call) =>

@@ -23,8 +23,9 @@ interface Spell {
 export class Aftermath {
   private readonly run: Course;
   private readonly pages: Pages;
-  /** By service and key, or by the thing that a search does not show. */
+  /** By service and key, by the id of a task that stalls, or by the thing that a search does not show. */
   private readonly spells = new Map<string | Thing, Spell>();
+  private readonly stalled: Thing[] = [];
   private readonly open = new Set<Undecided>();
 
   constructor(run: Course, pages: Pages) {
@@ -42,8 +43,13 @@ export class Aftermath {
         ? ([...this.spells.keys()].filter((each) => typeof each === 'object' && each.effect === effect) as Thing[])
         : [];
     for (const thing of unlisted) thing.isUnlisted = this.lasts(thing);
+    if (isRead(verb)) for (const { id, task } of this.stalled) if (task?.isStalled) task.isStalled = this.lasts(id);
     const answered = await backend.carryOut(call, fault === 'refused' || isQuirk(fault) ? fault : undefined);
     const { thing, decide } = answered;
+    if (fault === 'task-stalls' && thing !== undefined) {
+      this.stalled.push(thing);
+      this.spells.set(thing.id, { tries: 0 });
+    }
     if (fault === 'key-busy') this.spells.set(`${to} ${key}`, { tries: 0 });
     /** After a stored error a search is the only way to learn the outcome, so there it lags too. */
     const isBehind =

@@ -1,7 +1,7 @@
 /** One service: its memory of keys, before the mock or an upstream. */
 
-import { filled, jsonIn, leavesOf, type Values } from '../../../../io/values.ts';
-import { isFirst, isRead, type Service } from '../file/spec.ts';
+import { fieldOf, filled, jsonIn, leavesOf, type Values } from '../../../../io/values.ts';
+import { isFirst, isRead, routeText, type Service } from '../file/spec.ts';
 import { PRESETS } from '../presets/index.ts';
 import { type Dialect, described, PLAIN } from './dialect.ts';
 import type { Ledger, Thing } from './ledger.ts';
@@ -57,6 +57,16 @@ export class Backend {
     );
   }
 
+  /** A sandbox knows all, and a file that writes the reply itself has said what happens. */
+  whyUnmodelled(call: Call): string | undefined {
+    const { preset, upstream } = this.service;
+    const what = (upstream ?? call.route.reply) === undefined ? this.dialect.lacks?.(call) : undefined;
+    return (
+      what &&
+      `the preset ${preset} does not model ${what}: describe ${routeText(call.route)} in the file, with its "reply"`
+    );
+  }
+
   canDecline(call: Call): boolean {
     return (
       (isFirst(call.route.verb) || call.route.verb === 'commit') &&
@@ -74,7 +84,9 @@ export class Backend {
         return { ...this.mock.fails('key_reused', call), isReplay: false };
       const { thing, failure, caveat } = known.carried;
       const isLatest = this.dialect.replaysLatest === true && failure === undefined && thing !== undefined;
-      const reply = isLatest ? this.mock.success(known.call, thing, true) : known.carried.reply;
+      const reply = isLatest
+        ? this.mock.success(this.dialect.ignoresPayload ? call : known.call, thing, true)
+        : known.carried.reply;
       return { reply, failure, caveat, changes: [], isReplay: true };
     }
     let carried = await this.decided(call, twist);
@@ -97,6 +109,8 @@ export class Backend {
       const parameters = parametersOf({ method, path }, request);
       if (parameters === undefined) continue;
       const values: Values = (name) => {
+        if (name.startsWith('request.'))
+          return fieldOf({ ...request.fields, ...parameters }, name.slice('request.'.length));
         const effect = effects.find((each) => each.balance !== undefined && name === `${each.name}.balance`);
         return effect && this.ledger.balance(effect, [request.fields, parameters]);
       };
@@ -105,7 +119,10 @@ export class Backend {
         reply: () =>
           described(
             replies[route],
-            { status: 200, json: route in routes ? filled(routes[route], values) : own[route]?.(request.fields) },
+            {
+              status: 200,
+              json: route in routes ? filled(routes[route], values) : own[route]?.(request.fields, request.raw),
+            },
             values,
           ),
       };

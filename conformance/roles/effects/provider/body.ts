@@ -1,6 +1,8 @@
 /** The fields in the body of a request: JSON, a form, multipart or XML, each possibly compressed. */
 import type { IncomingHttpHeaders } from 'node:http';
+import { createRequire } from 'node:module';
 import { brotliDecompressSync, unzipSync } from 'node:zlib';
+import type * as Xml from 'fast-xml-parser';
 import { isObject, jsonIn, withField } from '../../../../io/values.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -17,23 +19,16 @@ const MAX_FIELDS = 1_000;
 const MAX_DEPTH = 16;
 const LIMIT = { maxOutputLength: 64 * 2 ** 20 };
 
-type Entry = readonly [path: readonly string[], value: string];
-
-const fieldsFrom = (entries: readonly Entry[]): Fields =>
-  entries
-    .slice(0, MAX_FIELDS)
-    .reduce<unknown>((fields, [path, value]) => withField(fields, path.slice(0, MAX_DEPTH), value), {}) as Fields;
-
-/** `metadata[order]` is the field `metadata.order`, and each `expand[]` is the next item of `expand`. */
-function namedFields(pairs: readonly (readonly [name: string, value: string])[]): Fields {
-  const counts = new Map<string, number>();
-  return fieldsFrom(
-    pairs.map(([name, value]) => {
-      const index = counts.get(name) ?? 0;
-      counts.set(name, index + 1);
-      return [name.replace(/\[\]$/, `[${index}]`).replaceAll(']', '').split('['), value];
-    }),
-  );
+/** `metadata[order]` is the field `metadata.order`. A name that ends in `[]` or comes more than once is a list. */
+function namedFields(all: readonly (readonly [name: string, value: string])[]): Fields {
+  const pairs = all.slice(0, MAX_FIELDS);
+  return pairs.reduce<unknown>((fields, pair) => {
+    const [name, value] = pair;
+    const alike = pairs.filter(([other]) => other === name);
+    const index = name.endsWith('[]') || alike.length > 1 ? [String(alike.indexOf(pair))] : [];
+    const path = [...name.replace(/\[\]$|\]/g, '').split('['), ...index];
+    return withField(fields, path.slice(0, MAX_DEPTH), value);
+  }, {}) as Fields;
 }
 
 export const formFields = (text: string): Fields => namedFields([...new URLSearchParams(text)]);
@@ -50,23 +45,18 @@ function partFields(text: string, boundary: string): Fields {
   return namedFields(parts);
 }
 
-const ENTITIES: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"', apos: "'" };
-
-/** `<sale><amount>9</amount></sale>` has the field `sale.amount`. Attributes and the prefixes of namespaces are left out. */
-function xmlFields(text: string): Fields {
-  const path: string[] = [];
-  const entries: Entry[] = [];
-  for (const [, closes, name = '', rest = '', content = ''] of text.matchAll(
-    /<(\/?)([\w.:-]+)((?:[\s/][^<>]*)?)>([^<]*)/g,
-  )) {
-    if (closes === '/') path.pop();
-    else if (!rest.endsWith('/')) {
-      path.push(name.replace(/.*:/, ''));
-      const value = content.trim().replace(/&(amp|lt|gt|quot|apos);/g, (_, entity: string) => ENTITIES[entity] ?? '');
-      if (value !== '') entries.push([path.slice(0, MAX_DEPTH), value]);
-    }
+/** `<sale><amount>9</amount></sale>` has the field `sale.amount`. Attributes, empty elements and prefixes are left out. */
+function xmlBody(text: string): Body {
+  const { XMLParser }: typeof Xml = createRequire(import.meta.url)('fast-xml-parser');
+  const parser = new XMLParser({ parseTagValue: false, htmlEntities: true, removeNSPrefix: true, ignorePiTags: true });
+  try {
+    return {
+      text,
+      fields: JSON.parse(JSON.stringify(parser.parse(text), (_, each) => (each === '' ? undefined : each))),
+    };
+  } catch {
+    return { text, fields: {}, unread: 'cannot be read as XML' };
   }
-  return fieldsFrom(entries);
 }
 
 /** Undefined if it is damaged, too large, or packed in an unknown way. */
@@ -90,7 +80,7 @@ export function bodyOf(headers: IncomingHttpHeaders, bytes: Buffer): Body {
   if (isObject(json)) return { text, fields: json };
   const boundary = /^multipart\/.*boundary="?([^";]+)/i.exec(headers['content-type'] ?? '')?.[1];
   if (boundary !== undefined) return { text, fields: partFields(text, boundary) };
-  if (text.trimStart().startsWith('<')) return { text, fields: xmlFields(text) };
+  if (text.trimStart().startsWith('<')) return xmlBody(text);
   if (/^[^\s=&]+=/.test(text)) return { text, fields: formFields(text) };
   return { text, fields: {}, ...(text === '' ? {} : { unread: 'is neither JSON, a form, multipart nor XML' }) };
 }

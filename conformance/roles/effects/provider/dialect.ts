@@ -26,6 +26,12 @@ export interface Dialect {
   /** A known key gets the thing as it is at the repeat, and not as it was. */
   readonly replaysLatest?: true;
   idPrefix(call: Call): string;
+  /** An id of the ledger in the provider's own alphabet. */
+  spelled?(id: string): string;
+  /** What the request asks for that the mock does not model, if anything. */
+  lacks?(call: Call): string | undefined;
+  /** Moves the task of a thing on. False if the request then does nothing to its effect. */
+  progress?(call: Call, thing: Thing, fault: string | undefined): boolean;
   target(call: Call, ledger: Ledger): Thing | undefined;
   money(call: Call): Money;
   /** The state that a first request with these fields leads to. */
@@ -60,10 +66,15 @@ const STATUS: Readonly<Record<Failure, number>> = {
   internal: 500,
 };
 
-/** The placeholders of an answer. */
-export function valuesOf({ id, subject, fields }: Pick<Thing, 'id' | 'subject' | 'fields'>, status: string): Values {
+/** The placeholders of an answer. A field that the answered request lacks is from those that made the thing. */
+export function valuesOf(
+  { id, subject, fields }: Pick<Thing, 'id' | 'subject' | 'fields'>,
+  status: string,
+  answered?: Call,
+): Values {
   const own = { id, status, order: subject };
-  return (name) => (name.startsWith('request.') ? fieldOf(fields, name.slice('request.'.length)) : fieldOf(own, name));
+  const field = (name: string) => fieldOf(answered?.request.fields, name) ?? fieldOf(fields, name);
+  return (name) => (name.startsWith('request.') ? field(name.slice('request.'.length)) : fieldOf(own, name));
 }
 
 /** The members that the file adds to every answer about a thing. */

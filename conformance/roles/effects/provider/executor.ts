@@ -59,8 +59,7 @@ export class Executor {
     const outage = this.outages.get(place);
     const lasts = outage !== undefined && ++outage.tries <= limits.outageTries && preciseTime() < outage.until;
     const due = this.run.faultAt(call, lasts ? [] : faults);
-    if (due !== undefined && rowOf(due).lasts === true)
-      this.outages.set(place, { fault: due, until: preciseTime() + limits.outageMs, tries: 1 });
+    if (due !== undefined && rowOf(due).lasts === true) this.beginOutage(call, order, due);
     const fault = (lasts ? outage.fault : due) ?? null;
     if (fault !== null) this.run.disturbed(isSlow(rowOf(fault)) ? limits.slowMs : 0);
     return fault;
@@ -76,6 +75,10 @@ export class Executor {
       kill: () => run.life === life && run.kill(),
       answer: ({ reply }) => connection.answer(reply),
     });
+  }
+
+  beginOutage(call: string, order: string, fault: CallFaultName): void {
+    this.outages.set(`${call} ${order}`, { fault, until: preciseTime() + this.run.spec.limits.outageMs, tries: 1 });
   }
 
   endOutages(): void {

@@ -30,6 +30,11 @@ export function lookUpFields(service: Service, call: Call, isBatch: boolean, loo
   const { effect, route, request, fields } = call;
   const here = ['effects', effect.name];
   lookups.find(here);
+  if (service.preset === 'a2a') {
+    const text = `the program never canceled ${effect.name}, so what it does after "canceled" is not seen: give it a deadline within limits.outageMs and limits.outageTries`;
+    if (route.verb === 'undo') lookups.find([...here, 'undo']);
+    else lookups.miss([...here, 'undo'], text, false);
+  }
   const lacks = (name: string) => `no request for ${effect.name} had "${name}"`;
   const needed = [
     [[route.verb, 'by'], route.by],
@@ -64,7 +69,8 @@ export function lookUpFields(service: Service, call: Call, isBatch: boolean, loo
 }
 
 /** A request that does not meet a `when` counts for another route, so a slip there changes what is counted. */
-export function lookUpConditions({ effects }: Service, request: Request, lookups: Lookups): void {
+export function lookUpConditions({ effects, preset }: Service, request: Request, lookups: Lookups): void {
+  if (preset === 'a2a') return;
   for (const effect of effects)
     for (const route of effect.routes) {
       const parameters = route.when && parametersOf(route, request);

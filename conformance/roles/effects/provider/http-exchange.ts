@@ -42,9 +42,13 @@ export function httpExchange(
       const { status } = reply;
       if (what === 'cut') return cut(response, backend.encoded(raw, reply));
       const isResult = backend.service.mcp === true && status < 500;
-      const isRefusal = status === 409 ? event.failure !== 'key_in_use' : event.failure === 'declined';
+      const isRefusal =
+        status === 409
+          ? event.failure !== 'key_in_use'
+          : event.failure === 'declined' || (reply.gist !== undefined && event.failure !== undefined);
       event.heard = what === 'true' && isRefusal ? 'refused' : heardFrom(status);
-      if (what === 'true') event.reply = `answered ${isResult ? (status < 300 ? 'ok' : 'with an error') : status}`;
+      if (what === 'true')
+        event.reply = `answered ${isResult ? (status < 300 ? 'ok' : 'with an error') : (reply.gist ?? status)}`;
       const encoded = backend.encoded(raw, reply);
       if (what === 'true') event.text = encoded.body.toString();
       send(response, encoded);

@@ -43,6 +43,7 @@ export class Mock {
     const thing = dialect.target(call, ledger);
     if (verb === 'undo' && unchecked === true) return this.credit(call, thing);
     if (thing === undefined) return this.fails('not_found', call);
+    if (dialect.progress?.(call, thing, twist) === false) return this.ok(call, thing);
     if (verb === 'read') return this.ok(call, call.route.updates === true ? this.update(call, thing) : thing);
     if (twist === 'hold-expired') {
       thing.detail = 'expired';
@@ -78,13 +79,15 @@ export class Mock {
 
   success(call: Call, thing: Thing, isReplay = false): Reply {
     const status = this.dialect.successStatus?.(call, isReplay) ?? call.route.status ?? 200;
-    return this.written(call.route.reply, { status, json: this.dialect.object(call, thing) }, call, thing);
+    const gist = thing.task && { gist: `"${thing.task.state}"` };
+    return this.written(call.route.reply, { status, json: this.dialect.object(call, thing), ...gist }, call, thing);
   }
 
   /** A provider that answers a failure like a success tells of it by a webhook. */
   private told(call: Call, carried: Carried): Carried {
     const { failure, reply, thing } = carried;
     if (failure === undefined || reply.status > 299 || thing === undefined || isFirst(call.route.verb)) return carried;
+    if (reply.gist !== undefined) return carried;
     this.ledger.tell({ what: 'rejected', thing, call });
     return { ...carried, caveat: 'undecided' };
   }
@@ -115,7 +118,8 @@ export class Mock {
 
   private made(call: Call): Thing {
     const { ledger, dialect } = this;
-    return this.update(call, this.known(call) ?? ledger.add(call, call.id ?? ledger.newId(dialect.idPrefix(call))));
+    const newId = () => (dialect.spelled ?? String)(ledger.newId(dialect.idPrefix(call)));
+    return this.update(call, this.known(call) ?? ledger.add(call, call.id ?? newId()));
   }
 
   private update(call: Call, thing: Thing): Thing {
@@ -131,6 +135,7 @@ export class Mock {
 
   private begin(call: Call, twist: Twist): Carried {
     const thing = this.made(call);
+    this.dialect.progress?.(call, thing, twist);
     const move = () => this.ledger.move(thing, this.dialect.begins(call, thing.fields), thing.money.amount);
     if (twist !== 'needs-action' && !this.dialect.awaitsCustomer(call)) return this.advance(call, thing, twist, move);
     thing.detail = twist === 'needs-action' ? 'action' : 'customer';
@@ -198,7 +203,7 @@ export class Mock {
   }
 
   private refundId({ id, refunds }: Thing): string {
-    return `re_${id.replace(/^[a-z]+_/, '')}_${refunds.length + 1}`;
+    return (this.dialect.spelled ?? String)(`re_${id.replace(/^[a-z]+_/, '')}_${refunds.length + 1}`);
   }
 
   private repeated(call: Call, thing: Thing): Carried {
@@ -216,7 +221,7 @@ export class Mock {
   /** A refusal is about no thing, and may still have an id. */
   private written(written: WrittenReply | number | undefined, usual: Reply, call: Call, thing?: Thing): Reply {
     if (written === undefined) return usual;
-    if (thing !== undefined) return described(written, usual, valuesOf(thing, statusOf(call, thing)));
+    if (thing !== undefined) return described(written, usual, valuesOf(thing, statusOf(call, thing), call));
     const about = {
       id: this.ledger.newId('declined'),
       subject: this.ledger.subjectOf(call) ?? '',

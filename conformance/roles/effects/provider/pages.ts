@@ -32,6 +32,8 @@ const isNamedBy = ({ thing: { id } }: Page, { shown = '' }: CallEvent): boolean 
     .slice(1)
     .some((rest) => !/^\d/.test(rest));
 
+const isOpen = ({ thing }: Page): boolean => thing.detail === 'customer';
+
 export class Pages {
   private readonly run: PagesRun;
   private readonly pages: Page[] = [];
@@ -70,6 +72,33 @@ export class Pages {
     this.pay((page) => !page.isPutOff && this.isAnswered(page) && !this.isPassedOver(page));
   }
 
+  /** The page of a step is paid by the time that an action which makes its effect asks for it. */
+  lookedUp(thing: Thing | undefined): void {
+    const isAwaited = ({ event }: Page) => this.askersOf(event).some((each) => this.isMaker(each, event));
+    this.pay((page) => page.thing === thing && this.isOfStep(page) && isAwaited(page));
+  }
+
+  get isUnpaidAfterStep(): boolean {
+    return this.pages.some((page) => this.isOfStep(page) && this.pagesLike(page).every(isOpen));
+  }
+
+  /** The payments that customers have made on a page, and that are still there. */
+  get paid(): readonly Thing[] {
+    return this.pages.map(({ thing }) => thing).filter(isLive);
+  }
+
+  get warnings(): readonly string[] {
+    return this.pages.flatMap((page) => {
+      const { effect } = page.thing;
+      if (this.isOfStep(page) && isLive(page.thing))
+        return `the page for ${effect} is made by a step, so a buyer who never returns is not tried: write that step as an action`;
+      const isShown = isOpen(page) && this.isAnswered(page) && !this.isPassedOver(page);
+      return isShown && this.pagesLike(page).some(({ thing }) => isLive(thing))
+        ? `a paid order has a second payment page open for ${effect}, on which its buyer can pay again`
+        : [];
+    });
+  }
+
   /** A program without a client shows its pages itself. */
   payFor(effect: string): void {
     this.pay(({ thing }) => thing.effect === effect);
@@ -91,6 +120,15 @@ export class Pages {
     return named.length > 0 && !named.includes(page);
   }
 
+  private isOfStep({ askers }: Page): boolean {
+    return askers.length === 0 && this.run.spec.actions.length > 0;
+  }
+
+  private isMaker(request: CallEvent, call: CallEvent): boolean {
+    const state = this.run.spec.actions.find(({ name }) => name === request.effect)?.claims.get(call.effect ?? '');
+    return state === 'stands' || state === 'held';
+  }
+
   private pagesLike({ thing: { effect, subject } }: Page): readonly Page[] {
     return this.pages.filter(({ thing }) => thing.effect === effect && thing.subject === subject);
   }
@@ -103,10 +141,7 @@ export class Pages {
   private askersOf(call: CallEvent): readonly CallEvent[] {
     const requests = this.requestsFor(call);
     const open = requests.filter(({ reply }) => reply === NO_REPLY);
-    const makers = open.filter(({ effect }) => {
-      const state = this.run.spec.actions.find(({ name }) => name === effect)?.claims.get(call.effect ?? '');
-      return state === 'stands' || state === 'held';
-    });
+    const makers = open.filter((each) => this.isMaker(each, call));
     return [makers, open].find(({ length }) => length > 0) ?? requests.slice(-1);
   }
 

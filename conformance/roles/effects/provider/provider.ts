@@ -140,7 +140,7 @@ export class Provider {
     const call = callOf(service, request);
     if (call !== undefined) return this.answerCall(wire, call);
     const named = backend.fixedReply(request);
-    const what = `${routeText(request)} at ${service.name}, which the file does not name${nearestOf(routeText(request), routesOf(service))}`;
+    const what = `${labelOf(service, request)} at ${service.name}, which the file does not name${nearestOf(routeText(request), routesOf(service))}`;
     const unknown = errorOf(501, `the effects file does not name ${routeText(request)}`);
     if (named === undefined && !['GET', 'HEAD', 'OPTIONS'].includes(request.method)) {
       send(response, backend.encoded(raw, unknown));
@@ -166,10 +166,11 @@ export class Provider {
       spec.server === undefined &&
       callsIn(events).some((each) => each.effect === effect.name && isFirst(each.verb));
     lookUpFields(backend.service, call, isBatch, lookups);
-    const unread = whyUnread(backend.service, call);
+    const unread = whyUnread(backend.service, call) ?? backend.whyUnmodelled(call);
     if (unread !== undefined) throw new CouldNotRun('adapter', unread);
     await this.host.meet(`${effect.name}.${route.verb}`, routeText(request));
     this.pages.letCustomersPay();
+    if (route.verb === 'read') this.pages.lookedUp(backend.target(call));
     const canDecline = backend.canDecline(call);
     const kinds = isRead(route.verb)
       ? READ_FAULTS
@@ -196,6 +197,9 @@ export class Provider {
       allowed(kinds, this.host.spec, effect),
       about,
     );
+    if (event.fault === 'falls-silent')
+      for (const { verb } of effect.routes)
+        this.executor.beginOutage(`${effect.name}.${verb}`, subject, 'request-lost');
     if (!isRead(route.verb)) await this.gate?.();
     const exchange = httpExchange(wire, event, async (how) => {
       /** The mock changes the ledger before the first `await`. */
@@ -231,7 +235,7 @@ export class Provider {
       type: 'call',
       from: PROGRAM,
       to: service.name,
-      label: routeText(request),
+      label: labelOf(service, request),
       life,
       phase,
       otherKey: otherKeyIn(service, request),
@@ -243,6 +247,10 @@ export class Provider {
     return event;
   }
 }
+
+/** All calls to an agent have one path. */
+const labelOf = ({ preset }: Service, request: Request): string =>
+  preset === 'a2a' && typeof request.fields.method === 'string' ? request.fields.method : routeText(request);
 
 const routesOf = ({ effects, routes, replies }: Service): readonly string[] => [
   ...effects.flatMap((effect) => effect.routes.map(routeText)),

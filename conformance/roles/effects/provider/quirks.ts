@@ -1,6 +1,7 @@
 /** The faults that only some providers have: at which calls each of them is tried. */
 import { type FaultName, QUIRKS, type Quirk } from '../../../search/faults.ts';
 import { allowed, isFirst, type Spec } from '../file/spec.ts';
+import { returnsAtOnce } from '../presets/a2a.ts';
 import { PRESETS } from '../presets/index.ts';
 import type { Backend } from './backend.ts';
 import type { Call } from './request.ts';
@@ -37,6 +38,9 @@ const PLACES: Readonly<Record<Quirk, Place>> = {
   pending: { fits: canWait },
   'pending-fails': { fits: canWait },
   'needs-action': { fits: (call, backend) => takesEffect(call, backend) && !isHarmless(call) },
+  'task-stalls': { fits: returnsAtOnce },
+  'falls-silent': { fits: returnsAtOnce },
+  'cancel-leaves': { fits: ({ route }) => route.verb === 'undo' },
   'refund-fails': { fits: ({ route }) => route.verb === 'undo' && route.unchecked !== true },
   'hold-expired': { fits: ({ route }) => route.verb === 'commit' },
 };

@@ -35,6 +35,8 @@ export interface Reply {
   /** In place of the JSON. */
   readonly text?: string | undefined;
   readonly headers?: IncomingHttpHeaders;
+  /** What it says, for a report, if its status does not tell. */
+  readonly gist?: string;
   /** What an upstream sent: it is passed on as it is. */
   readonly raw?: RawReply;
 }
@@ -71,6 +73,9 @@ export function httpReply({ status, json, text, headers, raw }: Reply): RawReply
   };
 }
 
+/** A colon begins a parameter only at the start of a segment: in `{id}:refund` it is text. */
+const PARAMETER = /((?<=^|\/):\w+|\{\w+\})/g;
+
 /** The parameters of the path, or undefined if the request is not for this route. */
 export function parametersOf(
   route: Pick<Route, 'method' | 'path'>,
@@ -84,14 +89,18 @@ export function parametersOf(
   const parameters: [string, string][] = [];
   for (const [index, segment] of wanted.entries()) {
     const value = given[index] ?? '';
-    const name = /^(?::(\w+)|\{(\w+)\})$/.exec(segment)?.slice(1).join('');
-    if (name !== undefined) parameters.push([name, decoded(value)]);
-    else if (segment !== value) return undefined;
+    const names = segment.match(PARAMETER) ?? [];
+    const parts = segment
+      .split(PARAMETER)
+      .map((part, at) => (at % 2 === 1 ? '(.*)' : decoded(part).replace(/\W/g, '\\$&')));
+    const found = new RegExp(`^${parts.join('')}$`, 's').exec(decoded(value));
+    if (found === null) return undefined;
+    for (const [at, name] of names.entries()) parameters.push([name.replace(/\W/g, ''), found[at + 1] ?? '']);
   }
   return Object.fromEntries(parameters);
 }
 
-/** Of several routes that fit, the one with a condition wins, then the one with the fewest parameters. */
+/** Of several routes that fit, the one with a condition wins, then the one with the fewest segments that fit anything. */
 export function callOf({ effects }: Service, request: Request): Call | undefined {
   const fitting = effects.flatMap((effect) =>
     effect.routes.flatMap((route) => {
@@ -101,7 +110,8 @@ export function callOf({ effects }: Service, request: Request): Call | undefined
         ([name, is]) => asText(fieldOf(fields, name)) === asText(is),
       );
       if (parameters === undefined || !isMet) return [];
-      const rank = Object.keys(parameters).length - (route.when === undefined ? 0 : 100);
+      const open = route.path.split(/[/?]/).filter((each) => each !== '' && each.replace(PARAMETER, '') === '');
+      const rank = open.length + Object.keys(parameters).length - (route.when === undefined ? 0 : 100);
       const id = route.by === undefined ? parameters.id : (asText(fieldOf(fields, route.by)) ?? '');
       return [{ rank, call: { request, effect, route, fields, id } }];
     }),

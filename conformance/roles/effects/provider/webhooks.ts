@@ -34,7 +34,10 @@ function schemeOf({ signature = 'hmac' }: Signing): Scheme {
   return signature === 'hmac' ? PLAIN_HMAC : signature === 'standard' ? STANDARD : PRESETS[signature].webhooks.scheme;
 }
 
-export const signingOf = ({ preset, webhook }: Service): Signing => ({ signature: preset, ...webhook });
+export const signingOf = ({ preset, webhook }: Service): Signing => ({
+  signature: preset === 'a2a' ? undefined : preset,
+  ...webhook,
+});
 
 export function signed(spec: Spec, signing: Signing | undefined, json: unknown): Signed {
   if (signing === undefined || json === undefined) return { json, headers: {} };

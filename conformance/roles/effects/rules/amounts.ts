@@ -2,6 +2,7 @@
 import { advise } from '../advice/reasons.ts';
 import type { Effect, Spec } from '../file/spec.ts';
 import { isOtherCurrency, type Money, sumOf } from '../provider/ledger.ts';
+import { isSilentOn } from '../verdict/claims.ts';
 import { type Change, changesIn } from '../verdict/events.ts';
 import type { ActionsRun, Attempt, CustomerRun } from '../verdict/runs.ts';
 import type { Breach, RuleRecord } from './rule.ts';
@@ -62,7 +63,7 @@ function otherSumIn(
       };
   }
   const [undos, back] = [leadingTo('gone'), sumOf(changes.filter(isReturn).map(({ amount }) => amount))];
-  const isSilent = own.some((each) => each.effect.claims.size === 0);
+  const isSilent = own.some((each) => isSilentOn(effect.name, each.effect));
   if (!areSums(undos) || isSilent || sumsOf(undos).includes(back)) return undefined;
   return { harm: `${back} of ${effect.name} was given back, and ${said(undos)}`, ...advice };
 }

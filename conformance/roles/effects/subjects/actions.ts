@@ -80,6 +80,7 @@ export class ActionRun implements Play {
       await session.up();
       const scope = (await this.prepared()) ? { name: `${this.tested.effect.name}/` } : null;
       if (scope !== null) await stage.under(scope, () => this.underFaults());
+      await stage.under(scope, () => this.clientele.letBuyersReturn());
       await stage.under(scope, () => this.afterAnswers());
       await stage.settle();
       await this.awaitRepair();

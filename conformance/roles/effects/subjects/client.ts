@@ -5,7 +5,7 @@ import { connect, isIP, type Socket } from 'node:net';
 import { connect as connectSecurely } from 'node:tls';
 import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import { jsonText } from '../../../../io/exact-json.ts';
-import { filled, filledText, jsonIn, leavesOf, placeholdersIn, type Values, withField } from '../../../../io/values.ts';
+import { filled, filledText, isObject, jsonIn, placeholdersIn, type Values, withField } from '../../../../io/values.ts';
 import { keptNamesOf, type Route, type ServerSpec } from '../file/spec.ts';
 import { signed } from '../provider/webhooks.ts';
 import type { Program } from '../sandbox/program.ts';
@@ -54,11 +54,13 @@ export type ClientOf = (stage: Stage, server: ServerSpec) => Client;
 export const payloadOf = (route: Route, values: Values): unknown =>
   filled(route.with ?? route.form ?? route.body, values);
 
+function pairsOf(value: unknown, name: string): [string, string][] {
+  if (!isObject(value)) return value === undefined || value === null ? [] : [[name, String(value)]];
+  return Object.entries(value).flatMap(([key, inner]) => pairsOf(inner, name === '' ? key : `${name}[${key}]`));
+}
+
 /** As browsers send it, and with nested members as `metadata[order]`. */
-export const formOf = (fields: unknown): URLSearchParams =>
-  new URLSearchParams(
-    leavesOf(fields).map(([name, value]): [string, string] => [name.replace(/\.([^.]+)/g, '[$1]'), String(value)]),
-  );
+export const formOf = (fields: unknown): URLSearchParams => new URLSearchParams(pairsOf(fields, ''));
 
 /** The message's payload and headers, with its key where the file wants it. */
 export function keyed(
@@ -199,9 +201,15 @@ export class HttpPort {
   }
 }
 
-export function pathOf({ route, values }: Message): string {
+export function pathOf({ route, values }: Pick<Message, 'route' | 'values'>): string {
   const encoded: Values = (name) => (values(name) === undefined ? undefined : encodeURIComponent(String(values(name))));
   return filledText(route.path.replace(/(?<=[/=]):(id|order)\b/g, '{$1}'), encoded);
+}
+
+/** With the path of the server's URL. A tool or a command has none. */
+export function sentPathOf({ url }: ServerSpec, message: Pick<Message, 'route' | 'values'>): string | undefined {
+  const base = url === undefined ? '' : new URL(url).pathname.replace(/\/$/, '');
+  return message.route.call === undefined ? undefined : `${base}${pathOf(message)}`;
 }
 
 export function httpClient(stage: Stage, server: ServerSpec): Client {

@@ -1,7 +1,7 @@
 /** The customers of one run: the steps and actions that they take, and whose order a call of the program is for. */
 import { preciseTime } from '../../../../io/clock.ts';
 import { actionsBefore } from '../file/flows.ts';
-import { type Action, isFirst } from '../file/spec.ts';
+import { type Action, allowed, isFirst } from '../file/spec.ts';
 import type { Call, Request } from '../provider/request.ts';
 import { isOpen } from '../verdict/claims.ts';
 import { CLIENT, changesIn } from '../verdict/events.ts';
@@ -129,6 +129,39 @@ export class Clientele {
     if (attempt.effect.retry !== undefined && isOpen(attempt) && attempt.isPending !== true)
       await this.retryUnlessBooked(attempt);
     attempt.ended ??= preciseTime();
+  }
+
+  /** Without a webhook, a shop learns of a payment by a later action that makes the same effect: its return page. */
+  async letBuyersReturn(): Promise<void> {
+    const { stage } = this;
+    const { spec } = stage;
+    stage.provider.pages.letCustomersPay();
+    for (const { effect, subject, state, call } of stage.provider.pages.paid) {
+      const buyer = this.customers.find(({ name }) => name === subject);
+      const isTold = spec.services.some(({ name, webhook }) => name === call.effect.at && webhook !== undefined);
+      if (buyer === undefined || isTold) continue;
+      const back = spec.actions.find(
+        (each) =>
+          each.claims.get(effect) === state &&
+          each.atMost !== 0 &&
+          each.after.length > 0 &&
+          !this.hasSent(buyer, each) &&
+          actionsBefore(each, spec).every((before) => this.hasSent(buyer, before)),
+      );
+      if (back === undefined) continue;
+      if (stage.faultAt(back.name, allowed(['never-returns'], spec, back)) !== undefined)
+        stage.note('other', `injects never-returns: the buyer has paid, and never sends ${back.name}`, CLIENT);
+      else
+        await stage.under(null, async () => {
+          if (await isPossible(this.takeSteps(buyer, back))) await this.takeAhead(buyer, back, 'in time');
+        });
+    }
+  }
+
+  private hasSent(customer: Customer, action: Action): boolean {
+    return this.attempts.some(
+      (each) => each.customer === customer && each.effect === action && each.began !== undefined,
+    );
   }
 
   private hasAttempt(customer: Customer, action: Action): boolean {

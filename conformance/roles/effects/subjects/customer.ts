@@ -1,11 +1,15 @@
 /** What one user of an application carries from request to request: cookies, and values that were kept from answers. */
 
+import { createRequire } from 'node:module';
+import type * as Cookies from 'tough-cookie';
 import { asText, pointedAt } from '../../../../io/values.ts';
 import type { Route } from '../file/spec.ts';
 import type { Answer } from './client.ts';
 
 /** A shorter value, such as a row number, may be in a request by chance. */
 const TELLING_LENGTH = 6;
+/** Under test a program has neither its real name nor TLS, so every cookie counts as one of this site. */
+const SITE = 'https://localhost';
 
 export function valueAt(source: string, { json, text, headers = {} }: Answer): unknown {
   if (source.startsWith('/')) return pointedAt(json, source);
@@ -29,7 +33,7 @@ export class Customer {
   /** The name of the customer's order. */
   readonly name: string;
   private readonly kept = new Map<string, unknown>();
-  private readonly cookies = new Map<string, string>();
+  private jar: Cookies.CookieJar | undefined;
   private readonly staff: Customer | undefined;
 
   /** The values that `staff` has kept are known to this customer too. */
@@ -47,7 +51,12 @@ export class Customer {
   }
 
   get cookie(): string | undefined {
-    return [...this.cookies].map((pair) => pair.join('=')).join('; ') || undefined;
+    return this.cookieAt(undefined);
+  }
+
+  /** Without a path: all that have not expired. */
+  cookieAt(path: string | undefined): string | undefined {
+    return this.jar?.getCookieStringSync(`${SITE}${path ?? ''}`, { allPaths: path === undefined }) || undefined;
   }
 
   /** Whether a call to a provider has something that only this customer has. */
@@ -58,9 +67,10 @@ export class Customer {
 
   takeCookies({ headers }: Answer): void {
     for (const line of headers?.['set-cookie'] ?? []) {
-      const [, name = '', value = ''] = /^\s*([^=;]*)=([^;]*)/.exec(line) ?? [];
-      if (value === '' || /;\s*max-age=(0|-)/i.test(line)) this.cookies.delete(name);
-      else this.cookies.set(name, value);
+      const { Cookie, CookieJar }: typeof Cookies = createRequire(import.meta.url)('tough-cookie');
+      const cookie = Cookie.parse(line, { loose: true });
+      this.jar ??= new CookieJar(undefined, { prefixSecurity: 'unsafe-disabled' });
+      if (cookie !== undefined) this.jar.setCookieSync(Object.assign(cookie, { domain: null }), SITE);
     }
   }
 

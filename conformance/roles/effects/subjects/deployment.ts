@@ -18,6 +18,8 @@ export class Deployment {
   readonly stores: readonly Store[];
   readonly credentials = new Credentials();
   readonly programs: Program[] = [];
+  /** Those that should run until the harness ends them. */
+  readonly lasting = new Map<Program, 'server' | 'worker'>();
   /** The latest start of the program under test. */
   victim: Program | undefined;
   /** The latest start of a server's worker. */
@@ -39,6 +41,16 @@ export class Deployment {
   get isServing(): boolean {
     const isUp = (program: Program | undefined) => program?.isKilled === false && program.process.exit === undefined;
     return !this.isMixed && isUp(this.victim) && (this.worker === undefined || isUp(this.worker));
+  }
+
+  /** A sentence for each that has ended by itself since this was last asked. */
+  takeDeaths(): readonly string[] {
+    const dead = [...this.lasting].filter(([{ isKilled, process }]) => !isKilled && process.exit !== undefined);
+    for (const [program] of dead) this.lasting.delete(program);
+    return dead.map(
+      ([{ process, said }, name]) =>
+        `the ${name} died by itself, which ends all its open work: it ${process.exit?.text} (${said || 'it printed nothing'})`,
+    );
   }
 
   async keep(): Promise<void> {
@@ -63,7 +75,7 @@ export class Deployment {
     const mix = () => {
       this.isMixed = true;
     };
-    this.nonces.push(nonce);
+    this.nonces.push(nonce, nonce.toUpperCase());
     this.site.visitor = {
       request: (_, { method }, response) => {
         if (method !== 'GET') mix();

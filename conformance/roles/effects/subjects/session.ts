@@ -20,7 +20,16 @@ import {
 } from '../file/spec.ts';
 import { type CallEvent, CLIENT, callsIn, type Heard, heardFrom, NO_REPLY, PROGRAM } from '../verdict/events.ts';
 import { demandOf, doubtfulSuccess, isRedirect, meaningOf, type Reply, shapeOf } from '../verdict/meanings.ts';
-import { type Answer, type Client, type ClientOf, type Message, pathOf, payloadOf, type Sending } from './client.ts';
+import {
+  type Answer,
+  type Client,
+  type ClientOf,
+  type Message,
+  pathOf,
+  payloadOf,
+  type Sending,
+  sentPathOf,
+} from './client.ts';
 import type { Customer } from './customer.ts';
 import { Deliveries } from './deliveries.ts';
 import { Halted, type Stage } from './stage.ts';
@@ -128,6 +137,7 @@ export class Session {
     const { deployment, spec } = stage;
     if (spec.worker !== undefined && deployment.worker?.isKilled !== false)
       deployment.worker = stage.start(spec.worker, this.server.env ?? {}, stage.values);
+    if (deployment.worker !== undefined) deployment.lasting.set(deployment.worker, 'worker');
   }
 
   /** A worker that has crashed is started again with its server. */
@@ -172,7 +182,7 @@ export class Session {
     const common: Readonly<Record<string, string | undefined>> =
       customer === undefined || order.effect.at !== undefined
         ? {}
-        : { cookie: customer.cookie, ...this.server.headers };
+        : { cookie: customer.cookieAt(sentPathOf(this.server, { route, values })), ...this.server.headers };
     const headers = Object.entries({ ...common, ...route.headers }).flatMap(([name, text]) =>
       text === undefined || this.lacksIn(text, order).length > 0
         ? []

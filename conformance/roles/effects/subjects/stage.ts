@@ -185,6 +185,7 @@ export class Stage implements Host {
       .replaceAll(this.deployment.dir, '{dir}')
       .replace(/finality_[\da-f]{20}_\d+/g, '{database.name}')
       .replace(/finality_[\da-f]{20}/g, '{database.user}')
+      .replace(new RegExp(`${this.nonce.toUpperCase()}(?=[A-Z]{4,5}\\d)`, 'g'), '')
       .replaceAll(`_${this.nonce}`, '')
       .replaceAll(this.nonce, '1')
       .replace(/(?<=127\.0\.0\.1:)\d+/g, 'PORT');
@@ -242,6 +243,8 @@ export class Stage implements Host {
     if (this.state.life++ > 0) this.note('restart', 'is started again');
     this.provider.endOutages();
     this.deployment.victim = this.start(command, own, this.values, linger);
+    const { server, worker } = this.spec;
+    if (server ?? worker) this.deployment.lasting.set(this.deployment.victim, server ? 'server' : 'worker');
     return this.deployment.victim;
   }
 

@@ -40,6 +40,12 @@ function explained({ problem, victim, isFaultless, spec }: Stage): CouldNotRun |
   return new CouldNotRun(problem.fault, `${problem.message}. The server has on stderr: ${error}`);
 }
 
+function unpaidIn({ isFaultless, provider }: Stage, found: readonly Harm[]): CouldNotRun | undefined {
+  if (!isFaultless || found.length === 0 || !provider.pages.isUnpaidAfterStep) return undefined;
+  const why = 'the payment page that a step of "given" has made stays unpaid: write that step as an action';
+  return new CouldNotRun('adapter', `${found[0]?.harm}, but ${why}`);
+}
+
 /** A harm is not held against a program that was refused something or got a wrong answer to a read. */
 export function summaryOf(
   stage: Stage,
@@ -62,6 +68,7 @@ export function summaryOf(
     distrustIn(stage, found) ??
     unreadinessIn(stage) ??
     explained(stage) ??
+    unpaidIn(stage, found) ??
     (unanswered !== undefined && found.length > 0 ? new CouldNotRun('adapter', unread) : undefined);
   const isExcused = ({ rule }: Harm) => rule === 'EFFECT-ENDS' && staysUnknown(stage.events);
   const harms = (problem === undefined ? found : [])
@@ -93,6 +100,8 @@ export function summaryOf(
       : []),
   ];
   const oddities = [
+    ...stage.deployment.takeDeaths(),
+    ...stage.provider.pages.warnings,
     ...warnings,
     ...spared,
     ...found.filter(isExcused).map(() => UNKNOWABLE),

@@ -6,6 +6,10 @@ import type { Attempt } from './runs.ts';
 export const isOpen = ({ heard }: Attempt): boolean => heard.do !== 'ok' && heard.do !== 'refused';
 export const isBefore = (first: Attempt, second: Attempt): boolean => (first.ended ?? Infinity) <= (second.began ?? 0);
 
+/** An action that claims nothing may do anything to an effect, unless it `leaves` that. */
+export const isSilentOn = (effect: string, { claims, leaves = [] }: Attempt['effect']): boolean =>
+  claims.size === 0 && !leaves.includes(effect);
+
 export function stateOf(changes: readonly Change[]): State {
   const { held, stands } = countsOf(changes);
   return stands > 0 ? 'stands' : held > 0 ? 'held' : 'gone';
@@ -22,7 +26,7 @@ export function claimOf(effect: string, opening: State, told: readonly Attempt[]
   const successes = about.filter(({ heard }) => heard.do === 'ok');
   const isSilent = attempts.some(
     (attempt) =>
-      attempt.effect.claims.size === 0 &&
+      isSilentOn(effect, attempt.effect) &&
       attempt.heard.do !== 'refused' &&
       successes.every((each) => each.isAgain || !isBefore(attempt, each)),
   );

@@ -3,6 +3,7 @@ import { type Context, Evidence } from '../advice/evidence.ts';
 import { whyMet } from '../advice/why-met.ts';
 import { type Effect, routeOf } from '../file/spec.ts';
 import { type Harm, harmsBy, isUntrue, RULE, RULES } from '../rules/index.ts';
+import { leftAt } from './blind-spots.ts';
 import { claimOf, isOpen, stateOf } from './claims.ts';
 import { harmsIn } from './diagnosis.ts';
 import { type Change, callsIn, changesIn, type Event, PROGRAM } from './events.ts';
@@ -37,7 +38,10 @@ export function judgeActions(run: ActionsRun): ActionsVerdict {
     consequences,
     untrue: first !== undefined && isUntrue(first) && harmed !== undefined ? [harmed] : [],
     warnings: [
-      ...unclear.map(({ effect }) => `${effect.name} got no clear answer, so its client cannot learn the outcome`),
+      ...unclear.map(
+        ({ effect, name }) =>
+          `${effect.name} got no clear answer, so its client cannot learn the outcome${leftAt(run.spec.effects, run.events, name)}`,
+      ),
       ...(run.isAmbiguous ? [UNNAMED] : []),
     ],
     notes:

@@ -3,6 +3,7 @@ import { faultNamed } from '../../../search/faults.ts';
 import { type Context, Evidence } from '../advice/evidence.ts';
 import { type Effect, routeOf, type Service } from '../file/spec.ts';
 import { type Harm, harmsBy } from '../rules/index.ts';
+import { leftAt } from './blind-spots.ts';
 import { harmsIn } from './diagnosis.ts';
 import { type Change, CLIENT, callsIn, changesIn, type Event, type Heard, PROGRAM, staysUnknown } from './events.ts';
 import { type Claim, counted, countsOf } from './monitors.ts';
@@ -64,7 +65,7 @@ export function judgeOrder(played: OrderRun): OrderVerdict {
       ...(unclear === undefined
         ? []
         : [
-            `${requestOf(unclear[0], effect)} got no clear answer in any retry, so its client cannot learn the outcome`,
+            `${requestOf(unclear[0], effect)} got no clear answer in any retry, so its client cannot learn the outcome${leftAt(run.providers, run.events, name)}`,
           ]),
       ...(isRefusedRepeat
         ? [`${requestOf(last?.verb, effect)} had succeeded, and its repeat gets an error, not the first result`]

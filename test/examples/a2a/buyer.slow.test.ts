@@ -1,0 +1,31 @@
+/** The two clients on the official SDK, before the preset a2a. */
+import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { expect, it } from 'vitest';
+import { parse } from 'yaml';
+import { failedIn, only, tester } from '../../conformance/effects/tested.ts';
+import { byLevel } from '../../level.ts';
+
+const cwd = fileURLToPath(new URL('../../../examples/a2a/buyer', import.meta.url));
+const written = readFileSync(`${cwd}/buyer.effects.yaml`, 'utf8');
+const { tested } = tester();
+const buyer = (CLIENT: string) => ({ ...parse(written), cwd, passEnv: [], env: { CLIENT } });
+
+it('needs a file of at most 15 lines', () => {
+  expect(written.split('\n').length).toBeLessThanOrEqual(15);
+});
+
+it.each(['task-stalls', 'falls-silent'] as const)(
+  'under %s the client that frees its budget leaves an order',
+  async (fault) => {
+    const { result, text } = await tested({ ...buyer('trusting'), ...only(fault) });
+    expect(failedIn(result), text).toEqual(['SAGA-LEAK.order']);
+  },
+);
+
+it('the client that keeps it holds', async () => {
+  const faults = byLevel({ run: only('task-stalls', 'falls-silent'), full: {} });
+  const { exitCode, text } = await tested({ ...buyer('careful'), ...faults });
+  expect(exitCode, text).toBe(0);
+  expect(text).not.toContain('never canceled');
+});
