@@ -26,3 +26,6 @@ const COLOUR: Readonly<Record<PropertyVerdict, 'green' | 'red' | 'yellow'>> = {
 export function verdictBrush(verdict: PropertyVerdict, paint: Paint): Brush {
   return paint[COLOUR[verdict]];
 }
+
+/** In text, "held" is said of a reservation. Only JSON and the last line, which scripts read, say it of a pass. */
+export const verdictText = (verdict: string): string => (verdict === 'held' ? 'passed' : verdict);

@@ -31,6 +31,7 @@ const NODE_MODULES: readonly { readonly where: RegExp; readonly what: RegExp }[]
 
 /** Files outside the model that may name a type of XState: where a table's events are looked up. */
 const XSTATE_TYPES: readonly string[] = [
+  'scripts/machine-pictures.ts',
   'sims/systems/composite/compiled-draft.ts',
   'sims/explorer/assembly.ts',
   'sims/explorer/rows.ts',

@@ -113,7 +113,7 @@ function collectCommand(): Command {
     .addHelpText(
       'after',
       `
-Exit codes: 0 every required property held; 1 violated; 2 inconclusive, or a block is open or was given up: then nothing is
+Exit codes: 0 every required property passed; 1 violated; 2 inconclusive, or a block is open or was given up: then nothing is
 judged, and what is missing is said; 3 the database cannot be used; 64 usage; 65 no such campaign, or of another release.
 
 Examples:

@@ -31,7 +31,7 @@ A property counts if the trace exercised it, and if its assumptions hold. One tr
 property that was not exercised counts only if --require names it. With --trust relay, I1, I2 and NO-TIMEOUT-RELEASE do
 not count.
 
-Exit codes: 0 everything that counts held; 1 violated; 2 inconclusive: nothing was exercised, something could not be
+Exit codes: 0 everything that counts passed; 1 violated; 2 inconclusive: nothing was exercised, something could not be
 judged (the report says which line would allow it), a name is unknown, or a property named by --require was not exercised;
 64 usage; 65 bad input.
 

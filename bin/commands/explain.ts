@@ -119,6 +119,8 @@ export function explain(text: string): Explanation | undefined {
     ];
     return { id, lines, data: mutated };
   }
+  const own = [...DELEGATION_MUTATIONS, ...SAGA_MUTATIONS].find((each) => each.id === id);
+  if (own !== undefined) return { id, lines: [`${id}: ${own.title}`, runWith(id)], data: own };
   const benign = control(id);
   if (benign === undefined) return undefined;
   return {

@@ -43,7 +43,7 @@ A workflow takes saga-reference and saga-published, and the scenarios refusals, 
 A system or protocol of your own (.ts) takes the scenarios calm, mishaps and bad-network.
 Names for --faults: finality list scenarios, finality list faults. Mutations for --draft: finality list mutations.
 
-Exit codes: 0 every required property held; 1 a property is violated, or the lint refuses the document; 2 inconclusive: a
+Exit codes: 0 every required property passed; 1 a property is violated, or the lint refuses the document; 2 inconclusive: a
 required property was not exercised or not judged; 64 usage; 65 bad input; 70 internal error; 130 interrupted.
 
 Examples:

@@ -39,7 +39,7 @@ export function verifyCommand(): Command {
 ${ALLOWANCE_HELP}
 
 The search is complete if it saw every reachable state. If it had to stop earlier, the result says why, and no property counts
-as held. For every violated property the shortest schedule is printed, and kept as a trace under .finality/failures for
+as passed. For every violated property the shortest schedule is printed, and kept as a trace under .finality/failures for
 \`finality check\`. A message may arrive at any later time, any number of times, or never.
 
 The search cannot judge ANSWER, CLOSE and TB, nor what the bounds leave no room for. Seeded runs judge these, and the result
@@ -52,7 +52,7 @@ Whether an act always closes (T2) is judged in small composites of one or two ch
 A workflow has other names: ${SAGA_MISHAPS.join(', ')}.
 Its errors and bounces are searched only if they are named. Its messages may be late, repeated or lost in any case.
 
-Exit codes: 0 complete, and every required property held; 1 a property is violated, or the lint refuses the document;
+Exit codes: 0 complete, and every required property passed; 1 a property is violated, or the lint refuses the document;
 2 not complete, or a required property was not exercised; 64 usage; 65 bad input; 70 internal error; 130 interrupted: what
 was seen is printed.
 

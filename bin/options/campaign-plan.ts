@@ -17,7 +17,7 @@ export function withPlanOptions(command: Command): Command {
       DEFAULTS.faults,
     )
     .option('--draft <name>', DRAFT, 'reference')
-    .option('--minimum <n>', 'a property counts as held only if the runs exercised it this often', DEFAULTS.minimum)
+    .option('--minimum <n>', 'a property counts as passed only if the runs exercised it this often', DEFAULTS.minimum)
     .option('--despite-lint', 'go on if the lint refuses the document')
     .option('--corpus <folder>', 'first replay the failure files in this folder; each must pass now');
 }

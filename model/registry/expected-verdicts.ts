@@ -60,7 +60,7 @@ export const EXPECTED_VERDICTS: readonly ExpectedVerdict[] = [
     id: 'M-09',
     judgedBy: 'simulator',
     caughtBy: [kill('DURA'), kill('NoSplit', 7)],
-    note: 'a reservation lost in a crash is a drop (decisions, rule 3), so T1 and I2 see it too',
+    note: 'a reservation lost in a crash is a drop, so T1 and I2 see it too',
   },
   {
     id: 'M-10',
@@ -101,7 +101,7 @@ export const EXPECTED_VERDICTS: readonly ExpectedVerdict[] = [
     id: 'M-23',
     judgedBy: 'simulator',
     caughtBy: [kill('NoSplit', 4)],
-    note: 'I3 only with late_prepare=accept (decisions, rule 5), so it is not expected here',
+    note: 'I3 only with late_prepare=accept, so it is not expected here',
   },
   {
     id: 'M-24',
@@ -139,7 +139,7 @@ export const EXPECTED_VERDICTS: readonly ExpectedVerdict[] = [
     id: 'M-30',
     judgedBy: 'simulator',
     caughtBy: [kill('NoSplit', 5)],
-    note: 'I3 only with late_prepare=accept (decisions, rule 5), so it is not expected here',
+    note: 'I3 only with late_prepare=accept, so it is not expected here',
   },
   {
     id: 'M-31',

@@ -1,5 +1,5 @@
 /**
- * NO-TIMEOUT-RELEASE: a timeout is never evidence (decisions, rule 6). Without a log to read, a message of the
+ * NO-TIMEOUT-RELEASE: a timeout is never evidence. Without a log to read, a message of the
  * coordinator or an act of an operator must come first (CEF-LOG-08, CEF-OPS-03).
  */
 import type { Observation } from '../../model/observation.ts';

@@ -1,5 +1,5 @@
 /**
- * The state of a child's promise, and how a promise is lost (decisions, rule 3). `dropped` is the oracle's fact. A loss
+ * The state of a child's promise, and how a promise is lost. `dropped` is the oracle's fact. A loss
  * also follows if the child burns a promised handle, reserves again, treats it as never prepared, or refuses COMMIT.
  * `released` is only the child's claim.
  */

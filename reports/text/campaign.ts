@@ -2,7 +2,7 @@
 import type { CampaignResult, PropertyResult, WitnessCount } from '../../properties/results/result.ts';
 import { counted, grouped, oneLine } from '../characters.ts';
 import { checksOf } from '../checks.ts';
-import { type Paint, verdictBrush } from '../paint.ts';
+import { type Paint, verdictBrush, verdictText } from '../paint.ts';
 import { type Cell, type Column, table } from '../table.ts';
 import { type Fact, framed } from './conclusion.ts';
 import { indented } from './layout.ts';
@@ -15,7 +15,7 @@ export function campaignText(result: CampaignResult, paint: Paint, isVerbose = f
 export function campaignLines(result: CampaignResult, paint: Paint): readonly string[] {
   const { properties, witnesses, faults = [], minimum } = result;
   return [
-    `${paint.bold('Properties')} ${paint.dim(`(held: never violated, and exercised at least ${counted(Math.max(1, minimum), 'time')})`)}`,
+    `${paint.bold('Properties')} ${paint.dim(`(passed: never violated, and exercised at least ${counted(Math.max(1, minimum), 'time')})`)}`,
     ...indented(propertyTable(properties, paint)),
     ...(witnesses.length === 0
       ? []
@@ -29,7 +29,7 @@ export function campaignFacts(result: CampaignResult): readonly Fact[] {
   const failing = corpus.filter(({ failure }) => failure !== null).length;
   const kept: Fact = ['Corpus', `${counted(corpus.length, 'schedule')} that failed once, ${failing} of them again`];
   return [
-    ['Subject', `${composite} under the draft ${draft}`],
+    ['Subject', `${composite}, with the rules of ${draft}`],
     ['Runs', `${grouped(runs)} (${grouped(distinct)} distinct) of seed ${seed}, ${counted(events, 'event')}`],
     ...(corpus.length === 0 ? [] : [kept]),
     ['Scenarios', scenarios.join(', ')],
@@ -46,7 +46,7 @@ export function unclaimedFacts(
 }
 
 export function verdictCell(verdict: PropertyResult['verdict'], paint: Paint): Cell {
-  return { text: verdict, brush: verdictBrush(verdict, paint) };
+  return { text: verdictText(verdict), brush: verdictBrush(verdict, paint) };
 }
 
 /** If the draft states its claims, a property that judges none of them is left out. */

@@ -6,7 +6,7 @@ import type {
   TellingSchedule,
 } from '../../properties/results/result.ts';
 import { counted, grouped, oneLine } from '../characters.ts';
-import type { Paint } from '../paint.ts';
+import { type Paint, verdictText } from '../paint.ts';
 import { type Cell, table } from '../table.ts';
 import { indented, labelled, packed, wrapped } from './layout.ts';
 
@@ -108,10 +108,10 @@ function incompleteLines(settings: ComparisonResult['settings']): readonly strin
 }
 
 function said({ verdict, claimed, steps, upTo, runs, why }: ComparedVerdict): string {
-  if (why !== undefined) return `${verdict}: ${oneLine(why)}`;
+  if (why !== undefined) return `${verdictText(verdict)}: ${oneLine(why)}`;
   const found = steps === null ? undefined : `violated in ${counted(steps, 'step', 'steps')}`;
-  const whole = runs === null ? verdict : `${verdict} in ${grouped(runs)} runs`;
-  const bounded = upTo === null ? whole : `held for ${counted(upTo, 'step', 'steps')}`;
+  const whole = `${verdictText(verdict)}${runs === null ? '' : ` in ${grouped(runs)} runs`}`;
+  const bounded = upTo === null ? whole : `passed for ${counted(upTo, 'step', 'steps')}`;
   return `${found ?? bounded}${claimed ? '' : ' (not claimed)'}`;
 }
 

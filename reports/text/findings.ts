@@ -1,6 +1,8 @@
 /** `docs/generated/findings.md`: defects of the draft for its authors, each with a command that reproduces it. */
+
 import type { FindingResult, FindingsResult, NeighboursResult } from '../../properties/results/findings.ts';
 import { counted, grouped } from '../characters.ts';
+import { verdictText } from '../paint.ts';
 
 type Bounds = FindingResult['bounds'];
 
@@ -32,7 +34,7 @@ function summary({ ambiguity, draft, schedules, missing, repair, withoutA7 }: Fi
     ...missing.map((id) => `${id} **not seen**`),
   ];
   const change = repair.change.map((each) => `\`${each}\``).join(', ');
-  return `| ${[ambiguity, `\`${draft}\``, falls.join(', '), change, repair.verdict].join(' | ')} |`;
+  return `| ${[ambiguity, `\`${draft}\``, falls.join(', '), change, verdictText(repair.verdict)].join(' | ')} |`;
 }
 
 function section(finding: FindingResult): readonly string[] {
@@ -41,7 +43,7 @@ function section(finding: FindingResult): readonly string[] {
     changed === null ? (isPrinted ? 'printed' : 'allowed by the text') : `allowed by the text: ${changed}`;
   const change = repair.change.map((each) => `\`${each}\``).join(', ');
   const outcome = {
-    held: `held, over every schedule (${counted(repair.states, 'state')})`,
+    held: `passed, over every schedule (${counted(repair.states, 'state')})`,
     violated: '**violated**',
     'not judged': '**not judged**: not every schedule was seen',
   }[repair.verdict];

@@ -2,7 +2,7 @@
 import type { MainResult } from '../../properties/results/result.ts';
 import { grouped } from '../characters.ts';
 import { checksOf, conclusionOf, isRefused } from '../checks.ts';
-import type { Paint } from '../paint.ts';
+import { type Paint, verdictText } from '../paint.ts';
 import { campaignFacts, campaignLines } from './campaign.ts';
 import { conclusionLines, type Fact, framed } from './conclusion.ts';
 import { indented, labelled, wrapped } from './layout.ts';
@@ -17,12 +17,12 @@ export function mainText(result: MainResult, paint: Paint, isVerbose = false): s
       ({ properties }): Fact => ['Proofs', properties.map((each) => `${each.property} ${each.verdict}`).join(', ')],
     ),
     ['Documents', lint.map((each) => `${each.file} is ${isRefused(each) ? 'refused' : 'accepted'}`).join(', ')],
-    ['Mutations', mutants.map(({ mutation, outcome, property }) => `${mutation} ${outcome} (${property})`).join(', ')],
+    ['Mutations', mutants.map(({ mutation, outcome, title }) => `${mutation} (${title}) ${outcome}`).join('; ')],
   ];
   const checks = checksOf({ kind: 'main', result });
   if (!isVerbose && conclusionOf(checks) === 'held')
     return [...story(result, paint), ...conclusionLines(checks, paint)].join('\n');
-  return framed({ checks, facts, details: mainLines(result, paint) }, paint, isVerbose);
+  return framed({ checks, facts, hasAllFacts: true, details: mainLines(result, paint) }, paint, isVerbose);
 }
 
 const CLAIMS = [
@@ -38,7 +38,7 @@ function story({ campaign, mutants, proofs = [] }: MainResult, paint: Paint): re
     const verdicts = [campaign, ...proofs].flatMap(
       ({ properties }) => properties.find((each) => each.property === id)?.verdict ?? [],
     );
-    return `  ${paint.green(verdicts.join(', ').replace('held', 'passed').padEnd(16))}${claim}`;
+    return `  ${paint.green(verdicts.map(verdictText).join(', ').padEnd(16))}${claim}`;
   });
   const struck = (...names: readonly string[]): string =>
     grouped((campaign.faults ?? []).reduce((sum, { name, count }) => sum + (names.includes(name) ? count : 0), 0));

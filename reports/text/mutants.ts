@@ -31,7 +31,7 @@ export function mutantLines(mutants: readonly MutantResult[], paint: Paint): rea
     mutant.failure === null ? '' : mutant.cleanWithoutMutation ? 'yes' : 'no',
   ]);
   return [
-    `${paint.bold('Mutations')} ${paint.dim('(a caught one counts as held, a surviving one as violated)')}`,
+    `${paint.bold('Mutations')} ${paint.dim('(a caught one counts as passed, a surviving one as violated)')}`,
     ...indented(table(COLUMNS, rows, paint)),
     ...mutants.flatMap((mutant) => explained(mutant, paint)),
   ];

@@ -31,7 +31,7 @@ export function mutationTableText(result: MutationTableResult, paint: Paint): st
     ),
   );
   const lines = [
-    `${paint.bold('Mutations')} ${paint.dim('(a caught one counts as held, a surviving one as violated)')}`,
+    `${paint.bold('Mutations')} ${paint.dim('(a caught one counts as passed, a surviving one as violated)')}`,
     ...indented([
       oneLine(`${composite}, seed ${seed}, at most ${counted(limit, 'run')} each over ${scenarios.join(', ')}`),
     ]),

@@ -3,7 +3,7 @@ import type { TraceResult } from '../../properties/results/trace-result.ts';
 import type { PropertyVerdict } from '../../properties/results/verdict.ts';
 import { counted, grouped } from '../characters.ts';
 import { checksOf } from '../checks.ts';
-import { type Paint, verdictBrush } from '../paint.ts';
+import { type Paint, verdictBrush, verdictText } from '../paint.ts';
 import { type Cell, type Column, table } from '../table.ts';
 import { propertyTable, unclaimedFacts } from './campaign.ts';
 import { type Fact, framed } from './conclusion.ts';
@@ -46,7 +46,7 @@ function countTable({ composites, others }: TraceResult, paint: Paint): readonly
   }
   const columns: readonly Column[] = [
     { title: 'property' },
-    ...VERDICTS.map((title) => ({ title, align: 'right' }) as const),
+    ...VERDICTS.map((each) => ({ title: verdictText(each), align: 'right' }) as const),
   ];
   const rows = [...counts].map(([row, verdicts]): readonly Cell[] => [
     row,

@@ -11,7 +11,7 @@ import { indented } from './layout.ts';
 
 export function verificationText(result: VerificationResult, paint: Paint, isVerbose = false): string {
   const details = [
-    `${paint.bold('Properties')} ${paint.dim('(held: no schedule violates it, and some schedule could have)')}`,
+    `${paint.bold('Properties')} ${paint.dim('(passed: no schedule violates it, and some schedule could have)')}`,
     ...indented(propertyTable(result, paint)),
     '',
     `${paint.bold('Machines')} ${paint.dim('(how much of each these bounds reach)')}`,
@@ -35,7 +35,7 @@ function factsOf(result: VerificationResult): readonly Fact[] {
   const subject = children === undefined ? composite : `${composite}, ${counted(children, 'child', 'children')},`;
   const size = `depth ${grouped(result.depth)}, ${grouped(Math.ceil(result.bytes / 2 ** 20))} MiB`;
   return [
-    ['Subject', `${subject} under the draft ${draft}`],
+    ['Subject', `${subject}, with the rules of ${draft}`],
     ['Search', `${order}, ${bounded === null ? 'complete' : `bounded: ${bounded}`}`],
     [
       'States',

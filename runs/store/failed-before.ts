@@ -19,7 +19,7 @@ export function failedBefore(role: Role, target: string): readonly string[] {
     );
     const cases = role.cases.flatMap(({ id }) => (open.has(id) ? [id] : []));
     if (cases.length > 0) return cases;
-    throw usageError('--only-failed: every case of the last run held; run all of them again without it');
+    throw usageError('--only-failed: every case of the last run passed; run all of them again without it');
   }
   throw usageError(`--only-failed: no run against ${target} is kept here`);
 }

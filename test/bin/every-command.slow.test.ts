@@ -46,6 +46,7 @@ const RUNS: readonly (readonly [command: string, code: number, says: RegExp])[] 
   ['explore nowhere.composite.json', 65, /no such file/],
   ['check JOURNAL --verbose', 0, /SAGA/],
   ['saga JOURNAL --at 2026-12-21T03:00:00Z', 1, /needs a person/],
+  ['explain AG-05', 0, /gate-reference\+AG-05/],
   ['explain M-20', 0, /M-20/],
   ['explain SAGA-DOUBLE.charge', 0, /^SAGA-DOUBLE: /],
   ['list', 0, /mutants +built-in programs/],

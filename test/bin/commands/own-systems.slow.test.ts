@@ -56,7 +56,7 @@ describe('compare', () => {
   it('shows the schedule that breaks a property, and where the other system parts', () => {
     const { code, out } = run('compare right.ts hasty.ts');
     expect(code).toBe(1);
-    expect(out).toMatch(/agree +held +violated in 7 steps +BROKEN/);
+    expect(out).toMatch(/agree +passed +violated in 7 steps +BROKEN/);
     expect(out).toMatch(/5 +coordinator takes DECIDE.* does not take the step "DECIDE: coordinator"/);
   });
 
@@ -72,7 +72,7 @@ describe('compare', () => {
   it('fails if liveness is lost, or something that could happen', () => {
     const { code, out } = run('compare right.ts right.ts+omit=manager.COMMIT');
     expect(code).toBe(1);
-    expect(out).toMatch(/commits +held +violated: it holds in no state of any schedule +BROKEN/);
+    expect(out).toMatch(/commits +passed +violated: it holds in no state of any schedule +BROKEN/);
     expect(out).toContain('Nothing more happens, and ends is still owed');
   });
 
