@@ -41,6 +41,7 @@ async function program(asked: string | undefined): Promise<Command> {
     })
     /** `command-line.ts` knows `finality help sim`. */
     .helpCommand(false)
+    .addHelpOption(new Option('-h, --help').hideHelp())
     .showHelpAfterError('(add --help for usage and examples)')
     .addHelpText(
       'after',

@@ -94,8 +94,8 @@ describe('a tutorial', () => {
 });
 
 describe('the README', () => {
-  it('begins with a double charge that its command really prints', () => {
-    const [commands, printed] = blocksOf('README.md');
+  it('shows a double charge that its command really prints', () => {
+    const [, , commands, printed] = blocksOf('README.md');
     const [install, command = ''] = commands?.text.split('\n') ?? [];
     const text = `${command.replace('npm run -s finality --', 'finality')}\n`;
     const { output = '' } = runBlocks([{ info: 'sh', text, follows: false }]).ran[0] ?? {};
