@@ -134,7 +134,7 @@ export const COMMANDS: Readonly<Record<string, Listed>> = {
   },
   main: {
     task: GATE,
-    description: 'check the draft's claims, and catch planted bugs (npm start)',
+    description: 'check the claims, and catch planted bugs (npm start)',
     load: async () => (await import('../commands/main.ts')).mainCommand(),
   },
   replay: {
