@@ -1,4 +1,4 @@
-# The command with Node.js and Python 3, for sinks that need no more than that: `docker run -v "$PWD:/repository" finality test sink …`.
+# The command with Node.js, Python 3 and a C compiler for `clock`, for sinks that need no more than that: `docker run -v "$PWD:/repository" finality test sink …`.
 FROM node:22-bookworm-slim AS build
 WORKDIR /build
 COPY package.json package-lock.json .npmrc ./
@@ -8,7 +8,7 @@ RUN npm pack --pack-destination /packed
 
 FROM node:22-bookworm-slim
 RUN apt-get update \
-  && apt-get install -y --no-install-recommends python3 git \
+  && apt-get install -y --no-install-recommends python3 git gcc libc6-dev \
   && rm -rf /var/lib/apt/lists/*
 COPY --from=build /packed /packed
 RUN npm install --global --no-audit --no-fund /packed/*.tgz && rm -r /packed

@@ -3,7 +3,7 @@
 // it starts as threads and processes. `--command`: build only the command and the built-in sink, which takes a second,
 // for tests that start them.
 import { execFileSync } from 'node:child_process';
-import { chmodSync, readFileSync, rmSync } from 'node:fs';
+import { chmodSync, cpSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'esbuild';
 import { pruneDeclarations } from './prune-declarations.mjs';
@@ -61,6 +61,7 @@ await build({
 /** Style and script of the pages that are reports. */
 const page = JSON.parse(readFileSync('reports/html/browser/bundle.json', 'utf8'));
 await build({ ...page, outdir: join(folder, 'bin', 'page') });
+cpSync('conformance/roles/effects/clock/library', join(folder, 'bin', 'clock'), { recursive: true });
 if (isForTests)
   await build({
     ...options,

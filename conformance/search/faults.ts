@@ -125,6 +125,7 @@ export const CLIENT_FAULTS = {
   'other-payload': { text: 'the key is used again with another payload' },
   'new-key': { text: 'the request is repeated under a new key' },
   'repeat-late': { text: 'the first request arrives again after the last one' },
+  overtaken: { text: 'the request is held on its way, and arrives after its undo was answered' },
   'hang-up': { text: 'the client gives up on the request, and repeats it' },
   restart: { kills, inPairs, text: 'the program is killed after its answer, and the request is repeated' },
   'kill-during': { kills, text: 'the program is killed during the request, and the request is repeated' },
@@ -161,6 +162,9 @@ const BUYER_FAULTS = {
   'never-returns': { text: 'the buyer has paid, and never comes back to the shop' },
 } as const satisfies Readonly<Record<string, ClientFault>>;
 
+/** The name of its point says what waits meanwhile. */
+const TIME_FAULTS = { 'time-passes': { text: 'time passed' } } as const satisfies Readonly<Record<string, FaultKind>>;
+
 export type FlowFaultName = keyof typeof FLOW_FAULTS;
 export type CallFaultName = keyof typeof CALL_FAULTS;
 export type ClientFaultName = keyof typeof CLIENT_FAULTS;
@@ -170,12 +174,14 @@ export type FaultName =
   | DeliveryFaultName
   | FlowFaultName
   | keyof typeof BUYER_FAULTS
+  | keyof typeof TIME_FAULTS
   | keyof typeof STATEMENT_FAULTS;
 
 export const CALL_FAULT_NAMES = Object.keys(CALL_FAULTS) as readonly CallFaultName[];
 export const FAULT_NAMES: readonly FaultName[] = [
   ...(Object.keys(FLOW_FAULTS) as FlowFaultName[]),
   ...(Object.keys(CLIENT_FAULTS) as ClientFaultName[]).filter((name) => name !== 'kill-at-exit'),
+  'time-passes',
   ...CALL_FAULT_NAMES,
   ...DELIVERY_FAULT_NAMES,
   'never-returns',
@@ -190,6 +196,7 @@ const ROWS: Readonly<Record<FaultName, Partial<CallFault> & ClientFault>> = {
   ...FLOW_FAULTS,
   ...BUYER_FAULTS,
   ...STATEMENT_FAULTS,
+  ...TIME_FAULTS,
 };
 export const faultNamed = (name: FaultName): (typeof ROWS)[FaultName] => ROWS[name];
 
@@ -198,12 +205,14 @@ export const faultNameSchema = z.enum(FAULT_NAMES);
 export const injectionSchema = z.strictObject({
   at: z.string().max(1_024).describe('The call, and after # which time it is made, counted from 1.'),
   fault: faultNameSchema,
+  ms: z.int().min(1).optional().describe('Of time-passes: how much.'),
 });
 
 /** `Name`: a role with a generator has fault names of its own. */
 export interface Injection<Name extends string = FaultName> {
   readonly at: string;
   readonly fault: Name;
+  readonly ms?: number | undefined;
 }
 export type FaultSchedule<Name extends string = FaultName> = readonly Injection<Name>[];
 

@@ -50,7 +50,7 @@ const REMARKS = ['\\$schema', 'format', 'guessed'];
 const LEFT_OUT: Readonly<Record<string, RegExp>> = {
   effects: pathsLike(
     ...REMARKS,
-    '(limits|without|allOrNone)',
+    '(limits|without|allOrNone|clock)',
     '(effects|actions).*.without',
     'effects.*.atLeastOnce',
     '(database|redis).ignore',

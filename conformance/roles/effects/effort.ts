@@ -1,5 +1,6 @@
 /** What an effects file says about how hard its runs try, for the gate. */
 import { boundLimits, type Effort } from '../../../properties/results/effort.ts';
+import { msOf } from './clock/lengths.ts';
 import type { Spec } from './file/spec.ts';
 
 export function effortOf({
@@ -14,6 +15,8 @@ export function effortOf({
   always,
   database,
   redis,
+  clock,
+  written,
 }: Spec): Effort {
   const ofEffects = [...effects, ...actions].flatMap(({ name, without: own = [] }) =>
     own.map((fault) => `${name}: ${fault}`),
@@ -21,9 +24,16 @@ export function effortOf({
   const repeated = effects.flatMap(({ name, atLeastOnce }) => (atLeastOnce === true ? [`doubles of ${name}`] : []));
   const ignored = [...(database?.ignore ?? []), ...(redis?.ignore ?? [])].map((text) => `statements with ${text}`);
   const isRunning = server?.url !== undefined;
+  const holdMs = clock === undefined ? {} : { holdMs: Math.min(msOf(clock), written?.limits?.holdMs ?? Infinity) };
+  const { atLeast, atMost } = boundLimits<Record<string, number>>(
+    { ...limits, ...holdMs },
+    { harder: ['outageTries', 'outageMs', 'slowMs', 'settleMs', 'holdMs'], laxer: ['runMs', 'calls'] },
+  );
   return {
-    ...boundLimits(limits, { harder: ['outageTries', 'outageMs', 'slowMs', 'settleMs'], laxer: ['runMs', 'calls'] }),
+    atLeast: { ...atLeast, ...(clock && { 'clock in seconds': msOf(clock) / 1000 }) },
+    atMost,
     with: [
+      ...(clock === undefined ? [] : ['a clock']),
       ...allOrNone.map((name) => `${name} in allOrNone`),
       ...actions.map(({ name }) => `the action ${name}`),
       ...(database === undefined ? [] : ['faults at statements']),

@@ -1,5 +1,6 @@
 /** One of the jobs of a search: a site, and the deployment that its last run has left there. */
 import { misspeltName } from '../../../model/nearest-name.ts';
+import type { Followers } from './clock/followers.ts';
 import type { Database } from './database/database.ts';
 import { Redis } from './database/redis.ts';
 import { reportIdleNames } from './file/idle-names.ts';
@@ -7,13 +8,14 @@ import type { Site } from './sandbox/site.ts';
 import { Deployment } from './subjects/deployment.ts';
 import { SUBJECTS } from './subjects/index.ts';
 import type { Run } from './subjects/run.ts';
-import { Stage, type StageOptions } from './subjects/stage.ts';
+import { Stage } from './subjects/stage.ts';
+import type { StageOptions } from './subjects/stage-options.ts';
 import type { Subject } from './subjects/subject.ts';
 import { summaryOf } from './subjects/summary.ts';
 import { reportBlindSpots } from './verdict/blind-spots.ts';
 
 /** What one run is to play. */
-export type Part = Pick<StageOptions, 'schedule' | 'root' | 'action' | 'beside' | 'isHurried'>;
+export type Part = Pick<StageOptions, 'schedule' | 'root' | 'action' | 'beside' | 'isHurried' | 'isFine'>;
 
 export interface JobOptions extends Pick<StageOptions, 'spec' | 'here' | 'watcher'> {
   readonly site: Site;
@@ -23,6 +25,8 @@ export interface JobOptions extends Pick<StageOptions, 'spec' | 'here' | 'watche
   /** In place of the play of the file's subject. */
   readonly open?: Subject['open'] | undefined;
   newDatabase(): Database | undefined;
+  /** Those of the job's clock, unless it runs without one. */
+  followers(): Followers | undefined;
 }
 
 export class Job {
@@ -43,14 +47,26 @@ export class Job {
   async playFresh(part: Part): Promise<Run | undefined> {
     const { site, spec, newDatabase } = this.options;
     await this.clear();
-    this.deployment = new Deployment(site, newDatabase(), spec.redis && new Redis());
+    const followers = this.options.followers();
+    followers?.clock.reset();
+    this.deployment = new Deployment(
+      site,
+      newDatabase(),
+      spec.redis && new Redis(followers?.clock.environment),
+      followers,
+    );
     return this.play(this.deployment, part);
   }
 
   /** In the process of the last run. Undefined if that cannot be had, or if work of an earlier run has got into this one. */
   async playAgain(part: Part): Promise<Run | undefined> {
     const { deployment } = this;
-    if (deployment?.isServing !== true || !(await deployment.restore())) return undefined;
+    if (
+      deployment?.isServing !== true ||
+      deployment.followers !== this.options.followers() ||
+      !(await deployment.restore())
+    )
+      return undefined;
     const run = await this.play(deployment, part);
     return deployment.isMixed ? undefined : run;
   }

@@ -4,6 +4,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { killStrays } from '../../../io/launch/process.ts';
 import type { FaultSchedule } from '../../search/faults.ts';
+import { Followers } from './clock/followers.ts';
+import { Jumps } from './clock/jumps.ts';
+import { SharedClock } from './clock/shared-clock.ts';
 import { Database } from './database/database.ts';
 import { DatabaseServer } from './database/server.ts';
 import type { Spec } from './file/spec.ts';
@@ -13,7 +16,7 @@ import { playRoot } from './root.ts';
 import { removeFolder, startJanitor } from './sandbox/janitor.ts';
 import { Site } from './sandbox/site.ts';
 import type { Run } from './subjects/run.ts';
-import type { Watcher } from './subjects/stage.ts';
+import type { Watcher } from './subjects/stage-options.ts';
 
 export interface PlayerOptions extends Pick<JobOptions, 'open'> {
   readonly spec: Spec;
@@ -30,52 +33,80 @@ export interface PlayerOptions extends Pick<JobOptions, 'open'> {
   readonly watcher?: Watcher;
 }
 
+function outsiderOf({ database, server, services, allow = [] }: Spec): string | undefined {
+  const sandbox = services.find(({ upstream, run }) => upstream !== undefined && run === undefined);
+  const outsider =
+    (database?.server && 'your own database server') ??
+    (server?.url && 'a server that is running already') ??
+    (sandbox && `the upstream of ${sandbox.name}`) ??
+    (allow.length > 0 ? `the server at ${allow[0]} ("allow")` : undefined);
+  return outsider && `${outsider} does not follow the clock: only what the harness starts does`;
+}
+
 export class EffectsPlayer {
   private readonly options: PlayerOptions;
   private readonly folder = realpathSync(mkdtempSync(join(tmpdir(), 'finality-')));
   private readonly dismissJanitor = startJanitor(this.folder);
   private readonly sites: Site[] = [];
   private readonly free: Job[] = [];
-  private readonly databases: DatabaseServer | undefined;
+  /** Under a clock each job has a server of its own. */
+  private readonly databases: DatabaseServer[] = [];
+  private readonly clocks: Followers[] = [];
+  private readonly jumps = new Jumps();
+  /** Why the clock of the file cannot be had, as far as that is known without playing. */
+  private unclocked: string | undefined;
   private readonly reuse: Reuse | undefined;
 
   constructor(options: PlayerOptions) {
     const { spec, mayReuse = false } = options;
     this.options = options;
-    this.databases = spec.database && new DatabaseServer(spec.database, this.folder);
+    this.unclocked = spec.clock && outsiderOf(spec);
     this.reuse = mayReuse && isReused(spec) ? new Reuse(spec) : undefined;
     /** For a process that ends before its search does. */
     process.once('exit', this.removeAll);
   }
 
-  /** Undefined if the search was ended first. */
+  /** Undefined if the search was ended first. Once a process is seen to ignore the clock, all is played without one. */
   readonly play = async (
     schedule: FaultSchedule,
     root: Run | undefined,
     isRepeat = false,
   ): Promise<Run | undefined> => {
     const { spec, jobs = 1 } = this.options;
-    if (root === undefined && schedule.length === 0)
-      return playRoot(spec, jobs, (part) => this.playPart(part, isRepeat));
+    const play = (part: Part) =>
+      this.jumps.play(part.schedule, (timed, isFine) =>
+        this.playPart({ ...part, schedule: timed, isFine }, isRepeat || isFine),
+      );
     const action = spec.actions.find(({ name }) => schedule[0]?.at.startsWith(`${name}/`)) ?? spec.actions[0];
-    return this.playPart({ schedule, root, action }, isRepeat);
+    this.unclocked ??= root?.unclocked;
+    const unclocked = this.whyUnclocked();
+    const run = await (root === undefined && schedule.length === 0
+      ? playRoot(spec, jobs, play)
+      : play({ schedule, root, action }));
+    if (unclocked !== undefined) return run && { ...run, unclocked };
+    return this.whyUnclocked() === undefined ? run : this.play(schedule, root, isRepeat);
   };
 
   async close(): Promise<void> {
     await Promise.all(this.free.map((job) => job.clear()));
-    await this.databases?.close();
+    await Promise.all(this.databases.map((server) => server.close()));
+    for (const { clock } of this.clocks) clock.close();
     await Promise.all(this.sites.map((site) => site.close()));
     process.removeListener('exit', this.removeAll);
     this.removeAll();
+  }
+
+  private whyUnclocked(): string | undefined {
+    return this.unclocked ?? this.clocks.find(({ whyNot }) => whyNot !== undefined)?.whyNot;
   }
 
   private async playPart(part: Part, isRepeat: boolean): Promise<Run | undefined> {
     if (this.options.signal?.aborted === true) return undefined;
     const job = this.free.pop() ?? (await this.job());
     try {
-      const lackedRights = this.databases?.lacksRights;
+      const lackedRights = this.databases[0]?.lacksRights;
       const run = await ((part.root && this.reuse?.play(job, part, part.root, isRepeat)) ?? job.playFresh(part));
-      return lackedRights === this.databases?.lacksRights ? run : await job.playFresh(part);
+      return lackedRights === this.databases[0]?.lacksRights ? run : await job.playFresh(part);
     } finally {
       this.free.push(job);
     }
@@ -87,8 +118,19 @@ export class EffectsPlayer {
     this.sites.push(site);
     await site.open(isContained);
     const isKeeping = this.reuse !== undefined;
-    const newDatabase = () => this.databases && new Database(this.databases, { isPruned, isKeeping });
-    return new Job({ spec, here, watcher, signal, open, site, isKeeping, newDatabase });
+    const own =
+      spec.clock === undefined || this.whyUnclocked() ? undefined : new Followers(new SharedClock(this.folder));
+    if (own !== undefined) this.clocks.push(own);
+    const followers = () => {
+      if (this.whyUnclocked() === undefined) return own;
+      own?.clock.reset();
+      return undefined;
+    };
+    if (spec.database !== undefined && (own !== undefined || this.databases.length === 0))
+      this.databases.push(new DatabaseServer(spec.database, this.folder, followers()?.clock.environment));
+    const server = this.databases.at(-1);
+    const newDatabase = () => server && new Database(server, { isPruned, isKeeping });
+    return new Job({ spec, here, watcher, signal, open, site, isKeeping, newDatabase, followers });
   }
 
   private readonly removeAll = (): void => {

@@ -7,6 +7,7 @@ import { scheduleText } from '../../search/faults.ts';
 import { isReached, type Node } from '../../search/tree.ts';
 import type { Level, TreeFailure, TreeResult } from '../../search/tree-search.ts';
 import { followsFrom } from './advice/reasons.ts';
+import { withJump } from './clock/jumps.ts';
 import { type Miss, missedIn } from './file/lookups.ts';
 import { type EffectsPlan, ROLE, type SavedFailure } from './plan.ts';
 import { labelOf, RULE, RULES, type Rule } from './rules/index.ts';
@@ -56,7 +57,9 @@ export function resultOf(plan: EffectsPlan, { levels, failures }: TreeResult<Run
   );
   const misnamed = missed[0]?.isDecisive === true ? notJudged(missed[0].text) : undefined;
   const played = levels.map((level) => coverageOf(level, levels[0]?.nodes[0], plan, stop));
-  const gap = played.slice(0, 2).find(({ verdict }) => verdict === 'could not run') ?? misnamed;
+  const unclocked = nodes.find(({ run }) => run.unclocked !== undefined)?.run.unclocked;
+  const timeless = unclocked === undefined ? undefined : notJudged(`played without "clock", since ${unclocked}`);
+  const gap = played.slice(0, 2).find(({ verdict }) => verdict === 'could not run') ?? misnamed ?? timeless;
   const coverage = levels.map((level, index) => {
     const id = plan.only === null || level.faults === 0 ? (LEVELS[level.faults] ?? '') : 'replay';
     const title = `Every planned schedule with ${level.faults} ${level.faults === 1 ? 'fault' : 'faults'} is played and judged.`;
@@ -103,7 +106,11 @@ export function resultOf(plan: EffectsPlan, { levels, failures }: TreeResult<Run
           : null,
     level: 'MUST',
     clauses: clausesOf(rows, judged, (id) => ({ level: 'MUST', statement: statementOf(id as Rule) })),
-    cases: [...judged, ...coverage],
+    cases: [
+      ...judged,
+      ...coverage,
+      ...(timeless === undefined ? [] : [plain('clock', 'Time passes for every process.', timeless)]),
+    ],
     coverage: { paths: [0, 0], states: [0, 0], transitions: [0, 0] },
     random: null,
     oddities: [...missed.map(({ text }) => text), ...warningsOf(nodes)],
@@ -136,7 +143,7 @@ export function resultOf(plan: EffectsPlan, { levels, failures }: TreeResult<Run
         version: 1,
         target: plan.target,
         breaks: run.broken,
-        steps: [...schedule],
+        steps: [...withJump(schedule, run.time?.jumpMs)],
       },
     })),
   };

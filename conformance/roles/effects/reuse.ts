@@ -14,7 +14,9 @@ import type { Run } from './subjects/run.ts';
 /** So many tries may be in vain, beyond one for each that was not, before every schedule starts a process of its own. */
 const PATIENCE = 4;
 
-export function isReused({ version, serve, env, cwd, setup, worker, database, given, actions, always }: Spec): boolean {
+export function isReused(spec: Spec): boolean {
+  const { version, serve, env, cwd, setup, worker, database, given, actions, always } = spec;
+  if (spec.services.some(({ run }) => run !== undefined)) return false;
   const names = (part: unknown) => placeholdersIn(JSON.stringify(part));
   const isBound = names([serve?.run, serve?.env, env, cwd, setup, worker]).some((name) =>
     /^(order|schedule)$/.test(name),

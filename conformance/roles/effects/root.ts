@@ -73,6 +73,7 @@ function joined(runs: readonly Run[]): Run | undefined {
       shapes: runs.map(shapeOf),
       hasBackground: runs.some(({ hasBackground }) => hasBackground),
       tables: Object.assign({}, ...runs.map(({ tables }) => tables)),
+      commandMs: Object.assign({}, ...runs.map(({ commandMs }) => commandMs)),
       answers: runs.flatMap(({ answers }) => answers),
       warnings: runs.flatMap(({ warnings }) => warnings),
       names: { found: runs.flatMap(({ names }) => names.found), missed: runs.flatMap(({ names }) => names.missed) },

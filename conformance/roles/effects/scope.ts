@@ -1,7 +1,10 @@
 /** What an effects file lets the harness judge, and what it does not. */
+
+import { lengthText, msOf } from './clock/lengths.ts';
 import { effortOf } from './effort.ts';
 import { type Effect, routeOf, routeText, type Spec } from './file/spec.ts';
 import type { EffectsPlan } from './plan.ts';
+import { longestHoldOf, patienceOf } from './provider/lifetimes.ts';
 import { isReused } from './reuse.ts';
 import { labelOf, RULE, RULES, type Rule } from './rules/index.ts';
 import { SUBJECTS } from './subjects/index.ts';
@@ -77,6 +80,15 @@ function limitationsOf(spec: Spec, isContained: boolean): string[] {
     [(spec.database?.ignore ?? spec.redis?.ignore) !== undefined, 'faults at the statements that the file ignores'],
     [spec.actions.length > 1, 'three requests that meet'],
     [isReused(spec), 'faults that need a process which has served nobody yet: "serve": { "fresh": true }'],
+    [spec.clock === undefined, 'timeouts, leases and expiry: no time passed, since the file has no "clock"'],
+    [
+      spec.clock !== undefined,
+      `timers of more than ${spec.clock}, clocks that differ, and faults at statements that a timer sends`,
+    ],
+    [
+      spec.clock !== undefined,
+      `a call that waits for more than ${lengthText(longestHoldOf(spec))}, and a client's repeat after ${lengthText(Math.min(patienceOf(spec), msOf(spec.clock ?? '1s')))}`,
+    ],
     [isRunning, 'kills: the server was running already'],
     [mocked.length > 0, `whether the real ${mocked.join(', ')} ${mocked.length === 1 ? 'is' : 'are'} like the mock`],
     [
@@ -88,7 +100,7 @@ function limitationsOf(spec: Spec, isContained: boolean): string[] {
       `writes that the file does not count, ${(spec.database ?? spec.redis) ? '' : 'crashes between two calls, '}and fsync`,
     ],
     [
-      spec.server !== undefined || spec.worker !== undefined,
+      spec.clock === undefined && (spec.server ?? spec.worker) !== undefined,
       `what the program does after a pause of more than ${spec.limits.settleMs} ms: "limits": { "settleMs": … }`,
     ],
     [

@@ -19,6 +19,8 @@ export interface DatabaseOptions {
 
 /** The migrations of a real application take minutes, and a request that hangs should not be given as long. */
 const SETUP_PATIENCE = 10;
+/** It ends a transaction and outlasts a crash, as a commit does. */
+const PREPARE = /\bprepare\s+transaction\b/i;
 
 export class Database extends Store {
   readonly member = 'database';
@@ -36,6 +38,7 @@ export class Database extends Store {
   private routines: Promise<Routines> | undefined;
   private refusal: string | undefined;
   private name = '';
+  private mayPrepare = false;
   private copy: string | undefined;
 
   constructor(server: DatabaseServer, options: DatabaseOptions) {
@@ -60,7 +63,7 @@ export class Database extends Store {
   }
 
   async restore(): Promise<boolean> {
-    if (this.lackedRights !== this.server.lacksRights) return false;
+    if (this.lackedRights !== this.server.lacksRights || (await this.hasPrepared())) return false;
     return (await (await this.snapshot)?.restore().catch(() => false)) ?? false;
   }
 
@@ -87,14 +90,26 @@ export class Database extends Store {
     }
   }
 
+  async hasPrepared(): Promise<boolean> {
+    return (await this.prepared()).length > 0;
+  }
+
   async isBlocked(): Promise<boolean> {
     return this.server.engine.isBlocked(await this.linked(), this.name).catch(() => false);
   }
 
   override async close(): Promise<void> {
     await super.close();
+    /** They would keep the database from being dropped. */
+    for (const name of await this.prepared().catch(() => []))
+      await (await this.linked()).rows(`rollback prepared '${this.server.engine.escaped(name)}'`).catch(() => {});
     if (this.copy !== undefined) await this.server.drop(this.copy);
     for (const opened of this.links) await opened.then((link) => link.close()).catch(() => {});
+  }
+
+  private async prepared(): Promise<readonly string[]> {
+    const query = 'select gid from pg_prepared_xacts where database = current_database()';
+    return this.mayPrepare ? (await (await this.linked()).rows(query)).map(({ gid }) => String(gid)) : [];
   }
 
   private linked(): Promise<Link> {
@@ -131,7 +146,10 @@ export class Database extends Store {
         far: tls === undefined ? far : await secured(near, far),
         database: this.name,
         guard: this.guard(),
-        deal: (statement) => this.deal(statement, near, (run) => this.named(run.scrubbed(statement.text))),
+        deal: (statement) => {
+          this.mayPrepare ||= server.written.kind === 'postgres' && PREPARE.test(statement.text);
+          return this.deal(statement, near, (run) => this.named(run.scrubbed(statement.text)));
+        },
       }),
     );
     const use = async (name: string) => {
@@ -172,7 +190,7 @@ export class Database extends Store {
       throw error;
     });
     const shape = shapeOf(text, this.server.written.kind);
-    const [label, kind] = [nameOf(shape), kindOf(shape, routines)];
+    const [label, kind] = [nameOf(shape), PREPARE.test(shape) ? 'commit' : kindOf(shape, routines)] as const;
     if (kind === 'read' || kind === 'write') this.tables.set(label, tablesOf(shape, kind));
     const commit = `commit of ${label}`;
     const isHeld = isCompound(shape, routines);

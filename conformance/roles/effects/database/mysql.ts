@@ -10,8 +10,12 @@ import { START_MS } from './premises.ts';
 /** Nothing of it needs to survive a crash of the server. */
 const SETTINGS = ['--innodb-flush-log-at-trx-commit=0', '--innodb-log-file-size=8M', '--innodb-buffer-pool-size=32M'];
 
-/** A busy machine must not cost the program a connection. */
-const PATIENCE = ['--connect-timeout=600', '--max-connections=400'];
+/** Neither a busy machine nor a jump of the clock must cost the program or the harness a connection. */
+const PATIENCE = [
+  '--connect-timeout=600',
+  ...['wait', 'net-read', 'net-write'].map((name) => `--${name}-timeout=31536000`),
+  '--max-connections=400',
+];
 
 /** An anonymous login at localhost would outrank one for any host. */
 const loginsOf = (user: string): readonly string[] => [`${user}@'%'`, `${user}@localhost`];

@@ -98,7 +98,7 @@ type Block = 'none' | 'implicit' | 'explicit';
 
 function blockAfter(block: Block, text: string, said: string): Block {
   if (/^(BEGIN|START)/.test(said)) return 'explicit';
-  if (/^(COMMIT|ROLLBACK)/.test(said) && !/\b(to|and chain)\b/i.test(text)) return 'none';
+  if (/^(COMMIT|ROLLBACK|PREPARE TRANSACTION)/.test(said) && !/\b(to|and chain)\b/i.test(text)) return 'none';
   return block === 'none' ? 'implicit' : block;
 }
 

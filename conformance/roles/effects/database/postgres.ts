@@ -16,6 +16,8 @@ const SETTINGS = [
   'full_page_writes=off',
   'autovacuum=off',
   'max_connections=400',
+  'max_prepared_transactions=100',
+  'checkpoint_timeout=1d',
   'dynamic_shared_memory_type=mmap',
 ];
 

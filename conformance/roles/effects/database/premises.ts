@@ -13,8 +13,13 @@ import type { Premises } from './engine.ts';
 const NOBODY = 65_534;
 export const START_MS = 120_000;
 
-/** `parent`: the folder of the search, whose janitor also ends the server. `further`: where to look besides the PATH. */
-export function premisesIn(parent: string, further: readonly string[], processes: Process[]): Premises {
+/** `parent`: the folder of the search, whose janitor also ends the server. `further`: where to look besides the PATH. `clock`: its variables. */
+export function premisesIn(
+  parent: string,
+  further: readonly string[],
+  processes: Process[],
+  clock: object = {},
+): Premises {
   const site = mkdtempSync(join(parent, 'site-'));
   const folder = join(site, 'db');
   const user = process.getuid?.() === 0 ? NOBODY : undefined;
@@ -24,12 +29,12 @@ export function premisesIn(parent: string, further: readonly string[], processes
     chownSync(folder, user, user);
   }
   const folders = [...(process.env.PATH ?? '').split(delimiter), ...further];
-  const start: Premises['start'] = (program, words) => {
+  const start = (program: string, words: readonly string[], variables = clock) => {
     const path = folders.map((each) => join(each, program)).find((each) => existsSync(each));
     const remedy = program.startsWith('redis') ? '' : ', or give the database a "server"';
     if (path === undefined) throw new CouldNotRun('adapter', `${program} is not installed: install it${remedy}`);
     const command = [path, ...words].map(shellWord).join(' ');
-    const env = { PATH: process.env.PATH, HOME: folder, TMPDIR: folder };
+    const env = { PATH: process.env.PATH, HOME: folder, TMPDIR: folder, ...variables };
     const started = new Process({
       command,
       kind: 'program',
@@ -43,7 +48,7 @@ export function premisesIn(parent: string, further: readonly string[], processes
     return started;
   };
   const run: Premises['run'] = async (program, words) => {
-    const started = start(program, words);
+    const started = start(program, words, {});
     if ((await within(started.exited, START_MS))?.code !== 0)
       throw new CouldNotRun('harness', `${program} failed: ${lastWords(started)}`);
   };

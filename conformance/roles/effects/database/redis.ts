@@ -27,8 +27,11 @@ export class Redis extends Store {
   private path = '';
   private kept: Promise<boolean> | undefined;
 
-  constructor() {
+  private readonly clock: object | undefined;
+
+  constructor(clock?: object) {
     super(true);
+    this.clock = clock;
   }
 
   async keep(): Promise<void> {
@@ -54,7 +57,7 @@ export class Redis extends Store {
   }
 
   protected async begin({ site }: Host): Promise<void> {
-    const { folder, start } = premisesIn(dirname(site.folder), [], this.processes);
+    const { folder, start } = premisesIn(dirname(site.folder), [], this.processes, this.clock);
     this.path = join(folder, 'socket');
     const server = start('redis-server', ['--unixsocket', this.path, ...SETTINGS]);
     if (!(await server.ready(() => this.carriesOut(['SELECT', '0']), START_MS)))

@@ -12,6 +12,7 @@ export class Relay {
   private queue: Promise<unknown> = Promise.resolve();
   private backlog = 0;
   private hasLeft = false;
+  private isBatching = false;
 
   /** `isWatched`: the server is in a wait that ends when the program leaves, so it must hear of that out of turn. */
   constructor(near: Socket, far: Socket, isWatched = () => false) {
@@ -48,7 +49,11 @@ export class Relay {
     const { near } = this;
     if (near.writableCorked === 0) {
       near.cork();
-      process.nextTick(() => near.uncork());
+      this.isBatching = true;
+      process.nextTick(() => {
+        this.isBatching = false;
+        near.uncork();
+      });
     }
     if (near.writable) near.write(bytes);
     this.adjust();
@@ -59,7 +64,9 @@ export class Relay {
     /** A program may write a whole pipeline before it reads an answer. To stop both ways would stop it for good. */
     const isAhead = far.writableNeedDrain || (this.backlog > MAX_BACKLOG && !near.writableNeedDrain);
     near[isAhead ? 'pause' : 'resume']();
-    far[near.writableNeedDrain ? 'pause' : 'resume']();
+    /** A reply that is held back while time passes must still be read to its end. */
+    const isHeld = near.writableCorked > Number(this.isBatching);
+    far[near.writableNeedDrain && !isHeld ? 'pause' : 'resume']();
     if (this.hasLeft && far.writable && this.isWatched()) far.end();
   };
 }

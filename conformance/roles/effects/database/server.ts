@@ -29,6 +29,7 @@ export class DatabaseServer {
   private readonly prefix = prefixOf(randomBytes(6).toString('hex'));
   private readonly made = new Set<string>();
   private readonly processes: Process[] = [];
+  private readonly clock: object | undefined;
   private copies = 0;
   private opened: Promise<{ readonly account: Account; readonly admin: Link }> | undefined;
   /** By `lacksRights` at the time when each was begun. */
@@ -36,7 +37,8 @@ export class DatabaseServer {
   private turn: Promise<unknown> = Promise.resolve();
 
   /** `parent`: the folder of the search, whose janitor also ends the server. */
-  constructor(written: WrittenDatabase, parent: string) {
+  constructor(written: WrittenDatabase, parent: string, clock?: object) {
+    this.clock = clock;
     this.written = written;
     this.parent = parent;
     this.engine = ENGINES[written.kind];
@@ -121,7 +123,9 @@ export class DatabaseServer {
         return { account, admin };
       }
     }
-    const { server, account } = await engine.start(premisesIn(this.parent, engine.folders(), this.processes));
+    const { server, account } = await engine.start(
+      premisesIn(this.parent, engine.folders(), this.processes, this.clock),
+    );
     let admin: Link | undefined;
     await server.ready(async () => {
       admin = await engine.connect(account, undefined).catch(() => undefined);

@@ -4,6 +4,7 @@ import { preciseTime } from '../../../../io/clock.ts';
 import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import type { FaultName } from '../../../search/faults.ts';
 import type { Point } from '../../../search/tree.ts';
+import { type Time, WAITS } from '../clock/time.ts';
 import type { STORES } from '../file/flow-schema.ts';
 import type { Lookups } from '../file/lookups.ts';
 import { allowed, type Spec } from '../file/spec.ts';
@@ -21,12 +22,13 @@ export interface Host {
   readonly lookups: Lookups;
   readonly root: { readonly points: readonly Point[] } | undefined;
   readonly life: number;
+  readonly time: Time | undefined;
   readonly phase: Phase | undefined;
   /** Faults are being tried. */
   readonly isTrying: boolean;
   scrubbed(text: string): string;
   helper(name: string, command: string, values: undefined, patience: number): Promise<string>;
-  meet(call: string, label: string): Promise<void>;
+  meet(call: string, label: string, isGone: () => boolean): Promise<void>;
   mayBePoll(call: string): void;
   faultAt<Name extends FaultName>(call: string, faults: readonly Name[]): Name | undefined;
   record(event: Event): void;
@@ -142,7 +144,11 @@ export abstract class Store {
     const { call, label, kind, tables, commit } = await named(host);
     if (host.isTrying && kind !== 'upkeep') host.lookups.find([member]);
     for (const each of [call, commit?.call ?? []].flat()) host.mayBePoll(each);
-    if (kind !== 'upkeep') await host.meet(call, label);
+    const isGone = () => !near.readable;
+    if (kind !== 'upkeep') await host.meet(call, label, isGone);
+    const isDurable = faultsAt(kind, statement.isInTransaction, true).includes('kill-after');
+    const wait = kind === 'upkeep' ? undefined : host.time?.at(call, isDurable ? WAITS : ['a slow request']);
+    if (wait === 'a slow request') await host.time?.hold(label, isGone);
     const usual = faultsAt(kind, statement.isInTransaction, this.isPruned);
     /** A stored failure may name a fault that pruning leaves out. */
     const isAsked = (name: FaultName) =>
@@ -172,9 +178,15 @@ export abstract class Store {
     if (fault !== null) host.disturbed(0);
     if (fault === 'serialization-failure') return void (await statement.conflict?.(kind === 'commit'));
     const isHeld = commit !== undefined && fault === null && !statement.isInTransaction;
-    const said = await statement.send(fault === null, isHeld ? () => host.meet(commit.call, commit.label) : undefined);
+    if (wait === 'a slow reply') near.cork();
+    const said = await statement.send(
+      fault === null && wait !== 'downtime',
+      isHeld ? () => host.meet(commit.call, commit.label, isGone) : undefined,
+    );
     event.endedAt = preciseTime();
     event.reply = fault === null ? said : `${member === 'redis' ? 'Redis' : 'the database'} had answered ${said}`;
+    if (wait === 'a slow reply') await host.time?.hold(`the reply to ${label}`, isGone).finally(() => near.uncork());
+    if (wait === 'downtime') await host.time?.crash(() => this.hangUp([near]));
     if (fault === 'kill-after' && host.life === life) await host.kill();
     if (fault !== null) this.hangUp([near]);
     return event;

@@ -77,14 +77,16 @@ export function specOf(file: EffectsFile): Spec {
     return {
       ...(preset === undefined ? {} : { preset, key: PRESETS[preset].key }),
       mcp: routes.some(({ method }) => method === TOOL),
+      ...(written.run === undefined ? {} : { upstream: 'http://localhost' }),
       ...written,
       ...(written.host === undefined ? {} : { host: written.host.toLowerCase() }),
       name,
       effects: own,
     };
   });
-  const kind = SUBJECT_KINDS.find((each) => file[each] !== undefined) ?? 'run';
-  const program = file[kind];
+  const kind = SUBJECT_KINDS.find((each) => file[each] !== undefined) ?? (file.actions ? 'serve' : 'run');
+  /** Actions that are commands need no server. */
+  const program = file[kind] ?? (file.actions && {});
   const server = typeof program === 'object' ? program : undefined;
   const urls = STORES.flatMap((name) => (file[name]?.env === undefined ? [] : [[file[name].env, `{${name}.url}`]]));
   return {

@@ -86,7 +86,7 @@ function checkStores(spec: Spec, problem: Problem): void {
       'Rename it.',
     );
     problem(
-      !JSON.stringify([spec[spec.kind], spec.worker, spec.env]).includes(`{${store}.`),
+      !JSON.stringify([spec[spec.kind], spec.worker, spec.env, spec.actions]).includes(`{${store}.`),
       [store],
       `Nothing leads the program to this ${store}.`,
       `Add "env" (a variable for its URL), or write {${store}.port} in a variable.`,

@@ -1,6 +1,7 @@
 /** The kinds of values that an effects file is made of. */
 import * as z from 'zod';
 import { faultNameSchema } from '../../../search/faults.ts';
+import { LENGTH, LONGEST, msOf } from '../clock/lengths.ts';
 
 export const matching = (pattern: RegExp, message: string, remedy: string) =>
   z
@@ -40,6 +41,14 @@ export const headers = z.record(
     params: { remedy: 'Remove line breaks, and encode what is not Latin-1.' },
   }),
 );
+export const length = matching(
+  LENGTH,
+  'This is no length of time',
+  'Write a number and s, m, h or d, as in "2d".',
+).refine((each) => !(msOf(each) > LONGEST), {
+  message: 'This is more than 100 days',
+  params: { remedy: 'Write "100d" or less.' },
+});
 export const environment = z.record(variable, text);
 export const members = z.record(z.string(), z.unknown());
 export const words = z.array(z.union([z.string(), z.number(), z.boolean(), z.null()]));

@@ -1,7 +1,7 @@
 /** The members of an effects file that describe a provider. docs/providers.md explains them. */
 import * as z from 'zod';
 import { QUIRKS } from '../../../search/faults.ts';
-import { call, pointer } from './parts.ts';
+import { call, command, length, pointer } from './parts.ts';
 
 export const PAYMENT_PRESETS = ['stripe', 'paypal', 'adyen'] as const;
 export const PRESET_NAMES = [...PAYMENT_PRESETS, 'a2a'] as const;
@@ -107,11 +107,18 @@ export const PROVIDER_EFFECT = {
     .optional()
     .describe('What each order may draw on. Every effect takes its amount from it.'),
   customer: z.boolean().optional().describe('The first request only prepares a page, on which the customer pays.'),
+  fenced: z.boolean().optional().describe('An undo that comes first succeeds, and the request after it is refused.'),
   harmlessHold: z.boolean().optional().describe('A hold reserves nothing, and may be left over.'),
 };
 
 export const PROVIDER_SERVICE = {
   webhook: webhook.optional(),
+  run: command.optional().describe('Starts a server on {port} for each schedule, which answers in place of the mock.'),
+  expires: z
+    .strictObject({ key: length, hold: length, page: length })
+    .partial()
+    .optional()
+    .describe('Under "clock": when it forgets a key, releases a hold, and closes a payment page.'),
   port: z.int().min(1).max(65_535).optional().describe('The port on localhost at which a contained program calls it.'),
   has: z.array(z.enum(QUIRKS)).optional().describe('Faults that only some providers have, and this one does.'),
   replies: z.record(z.string(), reply).optional().describe('Like `routes`, with whole replies.'),

@@ -90,7 +90,7 @@ function checkSubject(spec: Spec, problem: Problem): void {
   const kinds = SUBJECT_KINDS.filter((kind) => spec[kind] !== undefined);
   const known = SUBJECT_KINDS.map((kind) => `"${kind}" (${SUBJECTS[kind].description})`);
   problem(
-    kinds.length !== 1,
+    kinds.length !== 1 && !(kinds.length === 0 && hasOnlyCommands(spec)),
     kinds.slice(1, 2),
     kinds.length === 0 ? 'The file names no program.' : 'The file names two programs.',
     `Keep one of ${known.slice(0, -1).join(', ')} and ${known.at(-1)}.`,
@@ -102,18 +102,31 @@ function checkSubject(spec: Spec, problem: Problem): void {
     ...spec.actions.filter(({ atMost }) => atMost !== undefined),
   ];
   problem(counted.length === 0, ['effects'], 'There is no effect to count.', 'Name one; see docs/effects.md.');
-  const [kind] = kinds;
-  if (kind === undefined) return;
+  problem(
+    spec.clock !== undefined && spec.version === 1,
+    ['clock'],
+    'Version 1 has no "clock".',
+    'Write "version": 2.',
+  );
+  const isHoldIdle = spec.clock === undefined && 'holdMs' in spec.limits;
+  problem(isHoldIdle, ['limits', 'holdMs'], 'No time passes.', 'Add "clock", or remove it.');
+  const { kind } = spec;
+  if (kinds.length === 0 && !hasOnlyCommands(spec)) return;
   const { idle, check } = SUBJECTS[kind];
   for (const [member, remedy] of Object.entries(idle))
     problem(
       spec[member as keyof Spec] !== undefined,
       [member],
-      `"${member}" would do nothing beside "${kind}".`,
+      `"${member}" would do nothing beside "${kinds[0] ?? 'actions'}".`,
       remedy,
     );
-  check(spec, problem);
+  if (kinds.length > 0) check(spec, problem);
 }
+
+const hasOnlyCommands = (spec: Spec): boolean =>
+  spec.actions.length > 0 &&
+  spec.services.every(({ webhook }) => webhook === undefined) &&
+  flowPartsOf(spec).every(({ at, routes }) => at !== undefined || routes.every(isLocal));
 
 function checkPayloads(spec: Spec, problem: Problem): void {
   for (const { name, place, routes } of [...spec.effects, ...flowPartsOf(spec)])
@@ -127,7 +140,9 @@ function checkPayloads(spec: Spec, problem: Problem): void {
 function checkService(service: Service, spec: Spec, problem: Problem): void {
   const { name, env, host, port, command, upstream } = service;
   const at = ['services', name];
-  const isMentioned = JSON.stringify([spec[spec.kind], spec.worker, spec.setup, spec.env]).includes(`{${name}.url}`);
+  const isMentioned = JSON.stringify([spec[spec.kind], spec.worker, spec.setup, spec.env, spec.actions]).includes(
+    `{${name}.url}`,
+  );
   problem(
     env === undefined && host === undefined && command === undefined && port === undefined && !isMentioned,
     at,
@@ -158,6 +173,10 @@ function checkService(service: Service, spec: Spec, problem: Problem): void {
     'Give each port one use.',
   );
   problem(upstream !== undefined && !URL.canParse(upstream), [...at, 'upstream'], 'This is no URL.', 'Correct it.');
+  const { run, upstream: named, expires } = spec.written?.services?.[name] ?? {};
+  problem(run !== undefined && named !== undefined, at, 'It has "run" and "upstream".', 'Keep one of them.');
+  problem(run?.includes('{port}') === false, [...at, 'run'], 'Nothing says where it listens.', 'Write {port} in it.');
+  problem(expires !== undefined && spec.clock === undefined, [...at, 'expires'], 'No time passes.', 'Add "clock".');
   checkProvider(service, spec, problem);
 }
 

@@ -8,6 +8,7 @@ import {
   environment,
   headers,
   key,
+  length,
   matching,
   members,
   name,
@@ -143,6 +144,9 @@ export const effectsFileSchema = z.strictObject({
   worker: command.optional().describe('Runs beside the program, and kills hit it.'),
   setup: command.optional().describe('Runs before each schedule.'),
   recover: command.optional().describe('Runs after each schedule, without faults, before the verdict.'),
+  clock: length
+    .optional()
+    .describe('How much time passes for the program, such as "2d": more than its longest timeout.'),
   cwd: text.optional(),
   env: environment.optional(),
   passEnv: z.array(variable).optional().describe('Variables that the program inherits.'),
@@ -180,6 +184,7 @@ export const effectsFileSchema = z.strictObject({
       outageMs: z.int().min(1).max(3_600_000).optional(),
       slowMs: z.int().min(1).max(3_600_000).optional(),
       lateMs: z.int().min(0).max(3_600_000).optional(),
+      holdMs: z.int().min(1_000).optional(),
       rivalMs: z.int().min(1).max(3_600_000).optional(),
       repairMs: z.int().min(0).max(3_600_000).optional(),
       settleMs: z.int().min(0).max(3_600_000).optional(),

@@ -3,7 +3,7 @@
  * and Adyen's OpenAPI files (Checkout v72, Webhooks v1). A capture, cancel or refund is always answered "received", and
  * only a webhook tells how it ended.
  */
-import { isoTime, unixTime } from '../../../../io/clock.ts';
+import { isoTime } from '../../../../io/clock.ts';
 import { asText, fieldOf, leavesOf, withField } from '../../../../io/values.ts';
 import { isFirst, routeFrom, routeOf, type Verb } from '../file/spec.ts';
 import { answerOf, type Dialect, PLAIN } from '../provider/dialect.ts';
@@ -150,7 +150,7 @@ const events: Preset['webhooks']['events'] = (news) => {
     additionalData: additionalDataOf(news),
     amount: amountOf(thing, what === 'rejected' ? moneyIn(call?.fields, MONEY).amount : moved),
     eventCode: type,
-    eventDate: isoTime(unixTime()),
+    eventDate: isoTime(news.at ?? news.thing.created),
     merchantAccountCode: thing.fields.merchantAccount,
     merchantReference: thing.fields.reference,
     paymentMethod: methodOf(thing).brand ?? methodOf(thing).type,

@@ -3,7 +3,7 @@
  * 2.5.0, and errors and events from PayPal's OpenAPI files (Orders 2.13, Payments 2.5, Webhooks 1.11). One payment of
  * the ledger is an order that its buyer has approved, with its authorization, capture and refunds.
  */
-import { isoTime, unixTime } from '../../../../io/clock.ts';
+import { isoTime } from '../../../../io/clock.ts';
 import { asText, fieldOf } from '../../../../io/values.ts';
 import { isInverse, routeFrom } from '../file/spec.ts';
 import { answerOf, type Dialect, PLAIN, type Shown } from '../provider/dialect.ts';
@@ -277,12 +277,17 @@ export const PAYPAL: Preset = {
     variable: 'PAYPAL_WEBHOOK_ID',
     types: Object.values(EVENTS).map(([type]) => type),
     onlyIfListed: [APPROVED],
-    events({ what, thing }, newId) {
+    events({ what, thing, at = thing.created }, newId) {
       const [type, resource] = EVENTS[what] ?? [];
       if (type === undefined) return [];
       const resource_type =
         type === APPROVED ? 'checkout-order' : resource === refund ? 'refund' : type.split('.')[1]?.toLowerCase();
-      const about = { create_time: isoTime(unixTime()), event_type: type, resource_type, resource_version: '2.0' };
+      const about = {
+        create_time: isoTime(at),
+        event_type: type,
+        resource_type,
+        resource_version: '2.0',
+      };
       return [{ type, json: { id: newId(), ...about, resource: resource?.(thing) } }];
     },
     scheme: {

@@ -1,5 +1,4 @@
 /** Stripe's webhooks about a payment, and their signature. */
-import { unixTime } from '../../../../io/clock.ts';
 import type { News } from '../provider/ledger.ts';
 import { hmac, MADE_UP } from '../provider/signatures.ts';
 import type { Webhooks } from './preset.ts';
@@ -57,7 +56,7 @@ export const STRIPE_WEBHOOKS: Webhooks = {
   events: (news, newId) =>
     ROWS.flatMap(([what, type]) => {
       const object = what === news.what ? objectOf(type, news) : undefined;
-      const created = unixTime();
+      const created = news.at ?? news.thing.created;
       return object === undefined
         ? []
         : [

@@ -1,5 +1,4 @@
 /** What outlasts the call that caused it: a key that is in use, a search that is behind, and what is not decided yet. */
-import { preciseTime } from '../../../../io/clock.ts';
 import { allowed, isFirst, isRead } from '../file/spec.ts';
 import type { CallEvent, Phase } from '../verdict/events.ts';
 import type { Answered, Backend } from './backend.ts';
@@ -12,6 +11,7 @@ import type { Call } from './request.ts';
 export interface Course extends PagesRun {
   readonly phase: Phase | undefined;
   disturbed(ms: number): void;
+  now(): number;
 }
 
 /** Like an outage, but it waits for the program: it begins with the first call that meets it. */
@@ -86,8 +86,8 @@ export class Aftermath {
     const { spec, phase } = this.run;
     const spell = this.spells.get(place);
     if (spell === undefined || phase === 'recover') return false;
-    spell.until ??= preciseTime() + spec.limits.outageMs;
-    const lasts = ++spell.tries <= spec.limits.outageTries && preciseTime() < spell.until;
+    spell.until ??= this.run.now() + spec.limits.outageMs;
+    const lasts = ++spell.tries <= spec.limits.outageTries && this.run.now() < spell.until;
     if (lasts) this.run.disturbed(0);
     return lasts;
   }

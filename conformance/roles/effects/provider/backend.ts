@@ -1,10 +1,12 @@
 /** One service: its memory of keys, before the mock or an upstream. */
 
+import type { Socket } from 'node:net';
 import { fieldOf, filled, jsonIn, leavesOf, type Values } from '../../../../io/values.ts';
 import { isFirst, isRead, routeText, type Service } from '../file/spec.ts';
 import { PRESETS } from '../presets/index.ts';
 import { type Dialect, described, PLAIN } from './dialect.ts';
 import type { Ledger, Thing } from './ledger.ts';
+import { lifetimeOf } from './lifetimes.ts';
 import { protocolReply, responseIn, toolReply, toolResult } from './mcp.ts';
 import { type Carried, Mock, type Twist } from './mock.ts';
 import {
@@ -28,9 +30,11 @@ export class Backend {
   readonly service: Service;
   readonly dialect: Dialect;
   readonly mock: Mock;
+  /** Of an upstream that the harness has started. */
+  connect: (() => Promise<Socket>) | undefined;
   private readonly ledger: Ledger;
   private readonly signal: AbortSignal;
-  private readonly stored = new Map<string, { readonly call: Call; readonly carried: Carried }>();
+  private readonly stored = new Map<string, { readonly call: Call; readonly carried: Carried; readonly at: number }>();
   /** What a refusal has left. An upstream does not know of it, so the mock answers for it. */
   private readonly declined = new Set<Thing | undefined>();
 
@@ -44,6 +48,12 @@ export class Backend {
 
   keyOf({ request, route }: Call): string | null {
     return isRead(route.verb) ? null : keyOf(this.service.key, request);
+  }
+
+  /** Returns the keys that have had their time. */
+  forgetKeys(): readonly string[] {
+    const since = this.ledger.now() - lifetimeOf(this.service, 'key');
+    return [...this.stored].flatMap(([key, { at }]) => (at <= since && this.stored.delete(key) ? key : []));
   }
 
   target(call: Call): Thing | undefined {
@@ -95,7 +105,7 @@ export class Backend {
     if (isBroken)
       carried = { ...carried, ...this.mock.fails('internal', call), changes: carried.changes, thing: carried.thing };
     const isRefusal = twist === 'refused' || (this.dialect.storesErrors === true && carried.failure === 'wrong_state');
-    if (key !== null && (isSuccess || isRefusal)) this.stored.set(key, { call, carried });
+    if (key !== null && (isSuccess || isRefusal)) this.stored.set(key, { call, carried, at: this.ledger.now() });
     if (twist === 'key-forgotten') this.stored.clear();
     return { ...carried, isReplay: known !== undefined && isSuccess && carried.changes.length === 0 };
   }
@@ -139,7 +149,7 @@ export class Backend {
   async protocol(raw: RawRequest): Promise<RawReply> {
     const { upstream } = this.service;
     if (upstream === undefined || raw.method === 'GET') return protocolReply(this.service, raw);
-    return forwarded(upstream, raw, this.signal);
+    return forwarded(upstream, raw, this.signal, this.connect);
   }
 
   encoded(raw: RawRequest, reply: Reply): RawReply {
@@ -159,7 +169,7 @@ export class Backend {
   }
 
   private async forward(upstream: string, request: RawRequest): Promise<Reply> {
-    const raw = await forwarded(upstream, request, this.signal);
+    const raw = await forwarded(upstream, request, this.signal, this.connect);
     const text = raw.body.toString();
     if (this.service.mcp !== true || raw.status !== 200) return { status: raw.status, json: jsonIn(text), text, raw };
     return { ...toolResult(responseIn(text)), raw };

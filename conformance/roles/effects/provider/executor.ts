@@ -1,5 +1,4 @@
 /** The faults at a program's calls in one run: how long each lasts, and whom it kills. It knows no protocol. */
-import { preciseTime } from '../../../../io/clock.ts';
 import { execute } from '../../../search/executor.ts';
 import { CALL_FAULTS, type CallFault, type CallFaultName, NO_FAULT } from '../../../search/faults.ts';
 import type { Spec } from '../file/spec.ts';
@@ -24,6 +23,8 @@ export interface Conditions {
   /** A fault is at work for so long from now. */
   disturbed(ms: number): void;
   kill(): Promise<void>;
+  /** On the program's clock, in ms since 1970. */
+  now(): number;
   /** Resolves after the time, or when the run is over. */
   pause(ms: number): Promise<void>;
 }
@@ -57,7 +58,7 @@ export class Executor {
     const { limits } = this.run.spec;
     const place = `${call} ${order}`;
     const outage = this.outages.get(place);
-    const lasts = outage !== undefined && ++outage.tries <= limits.outageTries && preciseTime() < outage.until;
+    const lasts = outage !== undefined && ++outage.tries <= limits.outageTries && this.run.now() < outage.until;
     const due = this.run.faultAt(call, lasts ? [] : faults);
     if (due !== undefined && rowOf(due).lasts === true) this.beginOutage(call, order, due);
     const fault = (lasts ? outage.fault : due) ?? null;
@@ -78,7 +79,7 @@ export class Executor {
   }
 
   beginOutage(call: string, order: string, fault: CallFaultName): void {
-    this.outages.set(`${call} ${order}`, { fault, until: preciseTime() + this.run.spec.limits.outageMs, tries: 1 });
+    this.outages.set(`${call} ${order}`, { fault, until: this.run.now() + this.run.spec.limits.outageMs, tries: 1 });
   }
 
   endOutages(): void {

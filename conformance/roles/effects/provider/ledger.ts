@@ -1,5 +1,5 @@
 /** The things that exist at the services in one run, such as payments and seats, and the money in each. */
-import { unixTime } from '../../../../io/clock.ts';
+import { wallTime } from '../../../../io/clock.ts';
 import { asText, fieldOf, leavesOf } from '../../../../io/values.ts';
 import { type Effect, isFirst } from '../file/spec.ts';
 import type { Change, State } from '../verdict/events.ts';
@@ -55,6 +55,8 @@ export interface News {
   readonly thing: Thing;
   /** Of what is rejected, aborted or undone: the request. */
   readonly call?: Call;
+  /** In seconds since 1970. */
+  readonly at?: number;
 }
 
 /** Amounts may be decimals, whose sums binary numbers miss by a little. */
@@ -91,7 +93,9 @@ export const isOtherCurrency = (one: Money, other: Money): boolean =>
   one.currency.toLowerCase() !== other.currency.toLowerCase();
 
 export class Ledger {
-  private readonly things: Thing[] = [];
+  /** On the program's clock, in ms since 1970. */
+  now = wallTime;
+  readonly things: Thing[] = [];
   private ids = 0;
   private readonly nonce: string;
   /** What a request is for; undefined if it does not say. */
@@ -125,7 +129,7 @@ export class Ledger {
       money: {},
       refunds: [],
       aliases: [],
-      created: unixTime(),
+      created: Math.floor(this.now() / 1000),
     };
     this.things.push(thing);
     return thing;

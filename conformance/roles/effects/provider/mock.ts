@@ -3,7 +3,7 @@
 import { fieldOf, isObject } from '../../../../io/values.ts';
 import type { Quirk } from '../../../search/faults.ts';
 import type { WrittenReply } from '../file/provider-schema.ts';
-import { isFirst, routeOf } from '../file/spec.ts';
+import { isFirst, isInverse, routeOf } from '../file/spec.ts';
 import type { CallEvent, Change, Failure } from '../verdict/events.ts';
 import { type Dialect, described, statusOf, valuesOf } from './dialect.ts';
 import { amountFrom, isLive, isOtherCurrency, type Ledger, leftOf, sameIn, sameOf, type Thing } from './ledger.ts';
@@ -38,6 +38,8 @@ export class Mock {
     }
     if (twist === 'refused') return this.decline(call);
     const obstacle = this.obstacleTo(call);
+    if (obstacle?.failure === 'not_found' && isInverse(verb) && call.effect.fenced === true)
+      return this.ok(call, Object.assign(this.made(call), { state: 'gone' }));
     if (obstacle !== undefined) return this.told(call, obstacle);
     if (isFirst(verb)) return this.begin(call, twist);
     const thing = dialect.target(call, ledger);
@@ -100,6 +102,10 @@ export class Mock {
     if (known !== undefined && (isLive(known) || known.detail === 'pending')) return this.repeated(call, known);
     if (call.id !== undefined && !dialect.acceptsRepeats && known?.state !== 'draft')
       return this.fails(known === undefined ? 'not_found' : 'wrong_state', call, known);
+    const isFence = (thing: Thing) =>
+      thing.state === 'gone' &&
+      (known ? thing === known : call.id === undefined && sameIn(call, thing) === sameOf(call));
+    if (effect.fenced === true && ledger.of(call).some(isFence)) return this.fails('wrong_state', call);
     const isTwin = (thing: Thing) =>
       (isLive(thing) || thing.detail === 'pending') && sameIn(call, thing) === sameOf(call);
     const twin = effect.unique === true ? ledger.of(call).find(isTwin) : undefined;

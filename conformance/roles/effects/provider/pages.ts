@@ -38,13 +38,15 @@ export class Pages {
   private readonly run: PagesRun;
   private readonly pages: Page[] = [];
   private isPuttingOff = false;
+  /** The customer takes time, so all pages wait for `payLate`. */
+  isSlow = false;
 
   constructor(run: PagesRun) {
     this.run = run;
   }
 
   add(page: Undecided): void {
-    this.pages.push({ ...page, askers: this.askersOf(page.event), isPutOff: this.isPuttingOff });
+    this.pages.push({ ...page, askers: this.askersOf(page.event), isPutOff: this.isPuttingOff || this.isSlow });
   }
 
   /** Nobody pays on the pages that the work makes, until `payLate`. False if it has made none. */
@@ -64,6 +66,7 @@ export class Pages {
   }
 
   payLate(): void {
+    this.isSlow = false;
     for (const page of this.pages) page.isPutOff = false;
     this.letCustomersPay();
   }

@@ -4,15 +4,17 @@ import { preciseTime } from '../../../../io/clock.ts';
 import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import { isNestedTooDeeply, MAX_NESTING } from '../../../../io/values.ts';
 import { CALL_FAULT_NAMES, type CallFaultName, faultNamed } from '../../../search/faults.ts';
+import { type Time, WAITS, type Wait } from '../clock/time.ts';
 import { type Lookups, nearestOf } from '../file/lookups.ts';
-import { allowed, isFirst, isRead, routeText, type Service, type Spec } from '../file/spec.ts';
+import { allowed, type Effect, isFirst, isRead, routeText, type Service, type Spec } from '../file/spec.ts';
 import { type CallEvent, callsIn, type Event, type Phase, PROGRAM } from '../verdict/events.ts';
 import { Aftermath } from './aftermath.ts';
 import { Backend } from './backend.ts';
 import { type Conditions, Executor } from './executor.ts';
 import { lookUpConditions, lookUpFields, otherKeyIn, whyUnread } from './fields.ts';
 import { errorOf, httpExchange, send, type Wire } from './http-exchange.ts';
-import { Ledger, type News } from './ledger.ts';
+import { Ledger, type News, type Thing } from './ledger.ts';
+import { endOf } from './lifetimes.ts';
 import { toolRequest } from './mcp.ts';
 import { Pages } from './pages.ts';
 import { isQuirk, quirksAt } from './quirks.ts';
@@ -22,6 +24,8 @@ import { type Call, callOf, httpRequest, type RawRequest, type Request } from '.
 export interface Host extends Conditions {
   readonly spec: Spec;
   readonly nonce: string;
+  readonly time: Time | undefined;
+  readonly deployment: { readonly offset: number; readonly upstreams: ReadonlyMap<string, Backend['connect']> };
   readonly events: readonly Event[];
   readonly phase: Phase | undefined;
   readonly isFaultless: boolean;
@@ -29,7 +33,7 @@ export interface Host extends Conditions {
   record(event: Event): void;
   subjectOf(call: Call): string | undefined;
   /** Holds a call while another request runs. */
-  meet(call: string, label: string): Promise<void>;
+  meet(call: string, label: string, isGone: () => boolean): Promise<void>;
   mayBePoll(call: string): void;
   /** The run cannot be judged. */
   refuse(error: CouldNotRun): void;
@@ -65,6 +69,11 @@ export class Provider {
   private readonly aftermath: Aftermath;
   private readonly open = new Set<Promise<void>>();
   private calls = 0;
+  /** The machine's time at the first news. */
+  private epoch: number | undefined;
+  /** The first request for each thing. */
+  private readonly origins = new WeakMap<Call, CallEvent>();
+  private readonly forgotten = new Set<string>();
 
   constructor(host: Host) {
     this.host = host;
@@ -75,20 +84,47 @@ export class Provider {
       host.nonce,
       (call) => host.subjectOf(call),
       /** A buyer approves only after the answer has led there, so that news cannot overtake it. */
-      (news) => this.outbox?.post(news, this.isInCall && news.what !== 'approved'),
+      (news) => this.outbox?.post({ ...news, at: this.stamp() }, this.isInCall && news.what !== 'approved'),
     );
+    this.ledger.now = () => host.now();
     this.backends = new Map(host.spec.services.map((each) => [each.name, new Backend(each, this.ledger, host.signal)]));
+  }
+
+  get openCalls(): number {
+    return this.open.size;
+  }
+
+  /** In how many ms a hold or a page ends. */
+  get nextExpiry(): number {
+    return Math.min(...this.ledger.things.map((thing) => this.timeLeft(thing)));
+  }
+
+  /** Told of each step of the clock. A page without a preset ends as `failed`. */
+  expire(): void {
+    const { ledger, host } = this;
+    for (const [name, backend] of this.backends)
+      for (const key of backend.forgetKeys()) this.forgotten.add(`${name} ${key}`);
+    for (const thing of ledger.things.filter((each) => this.timeLeft(each) <= 0)) {
+      const [call, party = ''] = [this.origins.get(thing.call), thing.call.effect.at];
+      const hasFailed = thing.state === 'draft' && this.backends.get(party)?.service.preset === undefined;
+      host.record({ type: 'note', kind: 'other', party, text: `lets ${thing.effect} ${thing.id} expire` });
+      thing.detail = hasFailed ? 'failed' : 'expired';
+      if (hasFailed) ledger.tell({ what: 'failed', thing });
+      const changes = hasFailed ? [] : ledger.move(thing, 'gone');
+      if (call !== undefined) host.record({ type: 'late', call, changes });
+    }
   }
 
   receive(service: string, raw: RawRequest, response: ServerResponse): void {
     const backend = this.backends.get(service);
     /** A program that polls must not reach the limit only because the harness waits for it. */
-    if (this.host.phase !== 'background' || raw.method !== 'GET') this.calls++;
+    if (!this.host.time?.isPassing && (this.host.phase !== 'background' || raw.method !== 'GET')) this.calls++;
     if (backend === undefined || this.calls > this.host.spec.limits.calls) {
       response.destroy();
       this.host.flooded();
       return;
     }
+    backend.connect = this.host.deployment.upstreams.get(service);
     this.track(this.answer({ backend, raw, response, sentAt: preciseTime() }), () => response.destroy());
   }
 
@@ -117,6 +153,39 @@ export class Provider {
     await this.idle();
     this.aftermath.passTime();
     await this.outbox?.drain();
+  }
+
+  /** Only the clock moves the time of events, so whether two have the same second does not depend on the machine. */
+  private stamp(): number {
+    const { offset } = this.host.deployment;
+    this.epoch ??= 1000 * Math.floor(this.host.now() / 1000) - offset;
+    return Math.floor((this.epoch + offset) / 1000);
+  }
+
+  private timeLeft(thing: Thing): number {
+    const backend = this.backends.get(thing.call.effect.at ?? '');
+    return backend === undefined ? Infinity : endOf(backend.service, thing) - this.host.now();
+  }
+
+  /**
+   * Lets a rival meet a call, and time pass before it arrives. Returns what is awaited between its effect and its answer, or
+   * nothing if its caller has given up, and the file says that no request comes `late`.
+   */
+  private async hold({ response }: Wire, name: string, label: string, waits: readonly Wait[], effect?: Effect) {
+    const { time, spec } = this.host;
+    const isGone = () => response.destroyed;
+    const jumped = time?.jumpMs;
+    /** The clock must count this call among the open ones, which it is after its first `await`. */
+    if (time !== undefined) await Promise.resolve();
+    await this.host.meet(name, label, isGone);
+    const wait = time?.at(name, waits, effect);
+    if (wait === 'a slow request') await time?.hold(label, isGone);
+    if (wait === 'a slow customer') this.pages.isSlow = true;
+    if (jumped !== time?.jumpMs && isGone() && allowed(['late'], spec, effect).length === 0) return undefined;
+    return async () => {
+      if (wait === 'a slow reply') await time?.hold(`the reply to ${label}`, isGone);
+      if (wait === 'downtime') await time?.crash(() => response.destroy());
+    };
   }
 
   private track(work: Promise<void>, failed?: () => void): void {
@@ -150,10 +219,13 @@ export class Provider {
       );
     }
     if (named === undefined && service.upstream === undefined) this.unknownReads.add(what);
-    if (named !== undefined) await this.host.meet(`${service.name} ${named.route}`, routeText(request));
+    const waited =
+      named &&
+      (await this.hold(wire, `${service.name} ${named.route}`, routeText(request), ['a slow request', 'a slow reply']));
+    if (named !== undefined && waited === undefined) return;
     const faults = named === undefined ? [] : allowed(READ_FAULTS, this.host.spec);
     const event = this.record(backend, request, `${service.name} ${named?.route ?? 'other'}`, faults);
-    const reply = () => backend.passed(raw, named?.reply() ?? unknown);
+    const reply = () => backend.passed(raw, named?.reply() ?? unknown).finally(waited);
     return this.executor.execute(event.fault, event.life, httpExchange(wire, event, reply));
   }
 
@@ -168,7 +240,13 @@ export class Provider {
     lookUpFields(backend.service, call, isBatch, lookups);
     const unread = whyUnread(backend.service, call) ?? backend.whyUnmodelled(call);
     if (unread !== undefined) throw new CouldNotRun('adapter', unread);
-    await this.host.meet(`${effect.name}.${route.verb}`, routeText(request));
+    const isPage = isFirst(route.verb) && backend.dialect.awaitsCustomer(call);
+    const waits: Wait[] = isRead(route.verb) ? ['a slow reply'] : [...WAITS];
+    if (isPage && spec.actions.length > 0) waits.push('a slow customer');
+    const waited = await this.hold(wire, `${effect.name}.${route.verb}`, routeText(request), waits, effect);
+    if (waited === undefined) return;
+    if (this.forgotten.delete(`${effect.at} ${backend.keyOf(call)}`))
+      this.host.record({ type: 'note', kind: 'other', party: effect.at ?? '', text: 'has forgotten the key by now' });
     this.pages.letCustomersPay();
     if (route.verb === 'read') this.pages.lookedUp(backend.target(call));
     const canDecline = backend.canDecline(call);
@@ -182,7 +260,6 @@ export class Provider {
       (isFirst(route.verb) && call.id === undefined ? undefined : backend.target(call)?.subject) ??
       this.host.subjectOf(call) ??
       '';
-    const isPage = isFirst(route.verb) && backend.dialect.awaitsCustomer(call);
     const about = {
       effect: effect.name,
       verb: route.verb,
@@ -200,6 +277,7 @@ export class Provider {
     if (event.fault === 'falls-silent')
       for (const { verb } of effect.routes)
         this.executor.beginOutage(`${effect.name}.${verb}`, subject, 'request-lost');
+    this.origins.set(call, event);
     if (!isRead(route.verb)) await this.gate?.();
     const exchange = httpExchange(wire, event, async (how) => {
       /** The mock changes the ledger before the first `await`. */
@@ -210,6 +288,7 @@ export class Provider {
       if (how === 'late') this.host.record({ type: 'late', call: event, changes });
       else Object.assign(event, { changes, isReplay, failure, caveat });
       await this.outbox?.beforeAnswer();
+      await waited();
       return reply;
     });
     return this.executor.execute(event.fault, event.life, exchange);
@@ -228,7 +307,8 @@ export class Provider {
     },
   ): Recorded {
     const { life, phase } = this.host;
-    if (this.host.spec.actions.length > 0 && (about.verb === null || isRead(about.verb))) this.host.mayBePoll(name);
+    if ((this.host.spec.actions.length > 0 || this.host.time) && (about.verb === null || isRead(about.verb)))
+      this.host.mayBePoll(name);
     const fault = this.executor.faultFor(name, about.subject, faults);
     const unanswered = { changes: [], isReplay: false, heard: 'unknown', reply: '' } as const;
     const event: Recorded = {

@@ -1,6 +1,7 @@
 /** A sandbox in place of the mock: requests are forwarded, and the ledger follows its answers. */
 import { request as plain } from 'node:http';
 import { request as secure } from 'node:https';
+import type { Socket } from 'node:net';
 import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import { asText, pointedAt } from '../../../../io/values.ts';
 import { isFirst, isInverse, isRead, routeText, type Service } from '../file/spec.ts';
@@ -21,7 +22,12 @@ function hasLiveKey({ headers: { authorization = '' }, url }: RawRequest): boole
   return [authorization, basic, url].some((text) => Object.values(PRESETS).some(({ liveKey }) => liveKey?.test(text)));
 }
 
-export async function forwarded(upstream: string, raw: RawRequest, signal: AbortSignal): Promise<RawReply> {
+export async function forwarded(
+  upstream: string,
+  raw: RawRequest,
+  signal: AbortSignal,
+  connect?: () => Promise<Socket>,
+): Promise<RawReply> {
   if (hasLiveKey(raw)) throw new CouldNotRun('target', 'a request carried a live key, and was not forwarded');
   const base = new URL(upstream);
   const live = [base.hostname, raw.headers.host ?? ''].find(isLiveHost);
@@ -30,8 +36,10 @@ export async function forwarded(upstream: string, raw: RawRequest, signal: Abort
   const path = `${base.pathname.replace(/\/$/, '')}${raw.url}`;
   const headers = { ...forwardable(raw.headers), 'content-length': raw.body.length };
   const send = base.protocol === 'https:' ? secure : plain;
+  const socket = await connect?.();
+  const way = socket === undefined ? { agent: false } : { createConnection: () => socket };
   return new Promise<RawReply>((resolve, reject) => {
-    const sent = send(base, { method: raw.method, path, headers, agent: false, signal }, (response) => {
+    const sent = send(base, { method: raw.method, path, headers, ...way, signal }, (response) => {
       const parts: Buffer[] = [];
       response.on('data', (part: Buffer) => parts.push(part)).on('error', reject);
       response.on('end', () =>

@@ -1,5 +1,5 @@
 /** What a change in the ledger becomes on the wire: the events of a service, and their signature. */
-import { unixTime } from '../../../../io/clock.ts';
+import { wallTime } from '../../../../io/clock.ts';
 import { filled } from '../../../../io/values.ts';
 import type { Signing } from '../file/provider-schema.ts';
 import type { Service, Spec } from '../file/spec.ts';
@@ -39,10 +39,10 @@ export const signingOf = ({ preset, webhook }: Service): Signing => ({
   ...webhook,
 });
 
-export function signed(spec: Spec, signing: Signing | undefined, json: unknown): Signed {
+export function signed(spec: Spec, signing: Signing | undefined, json: unknown, now = wallTime()): Signed {
   if (signing === undefined || json === undefined) return { json, headers: {} };
   const scheme = schemeOf(signing);
-  return scheme.sign(json, secretOf(spec, signing, scheme), unixTime(), signing);
+  return scheme.sign(json, secretOf(spec, signing, scheme), Math.floor(now / 1000), signing);
 }
 
 /** The variables in which the program gets its secrets. */

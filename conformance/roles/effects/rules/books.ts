@@ -99,6 +99,7 @@ export const INVARIANT: RuleRecord = {
 
 /** Whether its customer may have given back what this success had got, by the time of the other one. */
 const isGivenBack = (won: Attempt, other: Attempt, attempts: readonly Attempt[]): boolean =>
+  (won.mayLapse === true && ([...won.effect.claims.values()].includes('held') || won.isUnpaid === true)) ||
   attempts.some(
     (each) =>
       each.name === won.name &&

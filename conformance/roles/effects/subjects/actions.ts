@@ -3,9 +3,12 @@
  * faults strike. A second request is a fault like any other, so the search, shrinking and replay need nothing new for it.
  */
 import { preciseTime } from '../../../../io/clock.ts';
-import { CLIENT_FAULTS } from '../../../search/faults.ts';
+import { CLIENT_FAULTS, type FaultName } from '../../../search/faults.ts';
+import { jobsOf } from '../clock/jobs.ts';
+import { SOON_MS } from '../clock/time.ts';
 import { actionsBefore } from '../file/flows.ts';
 import type { Action } from '../file/spec.ts';
+import { patienceOf } from '../provider/lifetimes.ts';
 import type { Call } from '../provider/request.ts';
 import { isUntrue } from '../rules/index.ts';
 import { CLIENT, callsIn, PROGRAM } from '../verdict/events.ts';
@@ -21,8 +24,8 @@ import { isRequest, type Meeting, mayRepeat, type Partner, partnersOf, pointOf }
 import type { Judged, Play } from './play.ts';
 import { Session } from './session.ts';
 import type { Stage } from './stage.ts';
+import { awaitRival, letTimePass } from './waiting.ts';
 
-const POLL_MS = 10;
 const IDLE_RIVAL =
   'a rival could not begin, as if the program had one worker, one connection or a lock in memory, so races between two of its processes are not seen';
 const COPY_OF: Partial<Record<Partner['kind'], string>> = { copy: 'the request', webhook: 'the webhook' };
@@ -47,6 +50,10 @@ export class ActionRun implements Play {
   private acceptedOtherPayload = false;
   /** The rival made no call while the first request was held. */
   private isRivalIdle = false;
+  /** The schedule lets time pass before the partner is sent. */
+  private readonly isTimed: boolean;
+  /** The partner's customer comes only after that time, and before the tested request. */
+  private readonly isLatecomer: boolean;
 
   constructor(stage: Stage, clientOf: ClientOf, action: Action) {
     const isNamed = (each: Partner) =>
@@ -59,19 +66,23 @@ export class ActionRun implements Play {
     this.tested = this.clientele.attempt(this.clientele.first, action);
     this.partners = partnersOf(action, stage.spec, stage.root);
     this.partner = this.partners.find((each) => each.kind !== 'webhook' && isNamed(each));
+    const timed = stage.schedule.find(({ fault }) => fault === 'time-passes')?.at.replace(/#\d+$/, '');
+    this.isTimed = this.partners.some((each) => timed?.endsWith(pointOf('', each)));
+    this.isLatecomer = this.partner !== undefined && timed === `${action.name}/${pointOf('request', this.partner)}`;
   }
 
   subjectOf(call: Call): string {
     return this.clientele.subjectOf(call);
   }
 
-  meet(call: string, label: string): Promise<void> | undefined {
+  meet(call: string, label: string, isGone?: () => boolean): Promise<void> | undefined {
     if (this.met !== undefined || this.fault !== null || this.tested.began === undefined) return undefined;
     if (this.stage.beside !== undefined && this.second === undefined && !this.partner?.isLate) return undefined;
     /** A retry meets the same rivals as its first try. */
     if (this.stage.injector.struck.length > 0 && this.offered.has(call)) return undefined;
     this.offered.add(call);
-    return this.due(call, 'rival', label) ? this.rival(label) : undefined;
+    if (!this.due(call, 'rival', label)) return undefined;
+    return this.isTimed ? this.lateRival(call, label, isGone) : this.rival(label);
   }
 
   async played(): Promise<Judged> {
@@ -82,8 +93,9 @@ export class ActionRun implements Play {
       if (scope !== null) await stage.under(scope, () => this.underFaults());
       await stage.under(scope, () => this.clientele.letBuyersReturn());
       await stage.under(scope, () => this.afterAnswers());
+      if (stage.time !== undefined) await stage.under(scope, () => this.awaitTimers());
       await stage.settle();
-      await this.awaitRepair();
+      if (stage.time === undefined) await this.awaitRepair();
       await stage.recover();
       return await this.judged();
     } catch (error) {
@@ -100,7 +112,7 @@ export class ActionRun implements Play {
     if (partner?.isLate && actionsBefore(tested.effect, this.stage.spec).includes(partner.action))
       return isPossible(clientele.reach(first, tested.effect, partner.action));
     if (!(await clientele.reach(first, tested.effect))) return false;
-    if (partner === undefined || partner.kind === 'payment' || customer === undefined) return true;
+    if (partner === undefined || partner.kind === 'payment' || customer === undefined || this.isLatecomer) return true;
     if (partner.kind === 'copy') this.second = tested;
     else if (partner.kind === 'next' || (await clientele.reach(customer, partner.action))) {
       if (partner.isLate) await clientele.takeAhead(customer, partner.action, 'late');
@@ -111,21 +123,50 @@ export class ActionRun implements Play {
 
   private canMeet(partner: Partner): boolean {
     const { tested, session } = this;
+    if (this.stage.time?.isTooLateToRepeat && this.isRepeat(partner)) return false;
     if (partner.kind === 'webhook') return session.deliveries.isOpen;
     if (partner.kind === 'payment') return this.stage.provider.pages.hasUnpaid;
     if (partner.kind === 'next') return tested.heard.do === 'ok' || tested.isPending === true;
     return partner !== this.partner || !partner.isLate || session.deliveries.hasWithheld;
   }
 
+  private isRepeat({ kind, action }: Partner): boolean {
+    return (
+      kind === 'copy' ||
+      (kind === 'own' && [this.tested.effect, ...actionsBefore(this.tested.effect, this.stage.spec)].includes(action))
+    );
+  }
+
+  /** Jobs run anyway while time passes. Before the tested request, time matters only if something has come before. */
+  private faultsFor(partner: Partner, fault: Meeting): readonly FaultName[] {
+    const { effect } = this.tested;
+    const isOffered = partner.faults.includes(fault);
+    const isJob = jobsOf(this.stage.spec).some(({ name }) => name === partner.name);
+    const isTimed = isOffered
+      ? !isJob && (fault !== 'together' || effect.after.length > 0)
+      : partner.kind === 'copy' && fault === 'followed';
+    return [...(isOffered ? [fault] : []), ...((isTimed && this.stage.time?.faults(effect)) || [])];
+  }
+
+  private get longestJump(): number {
+    return this.partner !== undefined && this.isRepeat(this.partner) ? patienceOf(this.stage.spec) : Infinity;
+  }
+
+  private async pause(): Promise<void> {
+    await this.stage.time?.jump('lets the customer wait', this.longestJump, {
+      afterStep: this.session.deliveries.tend,
+    });
+  }
+
   /** Offers a point to each partner that can meet the action in this way. A run has at most one meeting. */
   private due(place: string, fault: Meeting, label = ''): boolean {
     if (this.met !== undefined) return false;
     const partner = this.partners
-      .filter((each) => each.faults.includes(fault) && this.canMeet(each))
-      .find((each) => this.stage.faultAt(pointOf(place, each), [fault]) !== undefined);
+      .filter((each) => this.faultsFor(each, fault).length > 0 && this.canMeet(each))
+      .find((each) => this.stage.faultAt(pointOf(place, each), this.faultsFor(each, fault)) !== undefined);
     if (partner === undefined) return false;
     this.met = {
-      fault,
+      fault: this.isLatecomer ? 'followed' : fault,
       request: this.tested.effect.name,
       partner: partner.name,
       makes: [...partner.action.claims].flatMap(([effect, state]) =>
@@ -135,12 +176,18 @@ export class ActionRun implements Play {
       label,
     };
     const how = { followed: 'after it', together: 'at the same moment', rival: `while it holds ${label}` }[fault];
-    this.stage.note('other', `injects ${fault}: it sends ${partner.name} ${how}`, CLIENT);
+    if (!this.isTimed) this.stage.note('other', `injects ${fault}: it sends ${partner.name} ${how}`, CLIENT);
     return true;
   }
 
   private async underFaults(): Promise<void> {
     const { stage, session, clientele, tested, second } = this;
+    if (
+      tested.effect.after.length + stage.spec.given.length > 0 &&
+      stage.time?.at('request', ['a pause'], tested.effect)
+    )
+      await this.pause();
+    if (this.isLatecomer && this.due('request', 'together')) await this.latecomer();
     if (!clientele.begin(tested)) return;
     const step: Step = {
       stage,
@@ -148,6 +195,7 @@ export class ActionRun implements Play {
       order: tested,
       verb: 'do',
       first: 'do',
+      undo: clientele.overtaking(tested),
       acceptedOtherPayload: () => {
         this.acceptedOtherPayload = true;
       },
@@ -170,11 +218,47 @@ export class ActionRun implements Play {
     await clientele.carryOut(tested);
     /** A rival may also have met the handler of a webhook. */
     await this.secondSent;
-    if (second?.began !== undefined) await clientele.carryOut(second);
+    if (stage.provider.pages.isSlow) await this.pause().then(() => stage.provider.pages.payLate());
+    if (second?.began !== undefined && (second !== tested || this.met !== undefined)) await clientele.carryOut(second);
     else if (this.due('answer', 'followed')) {
+      if (this.isTimed) await this.pause();
+      if (second === tested) await session.once(tested, 'do');
       if (second !== undefined) await clientele.carryOut(second);
       else if (this.partner?.kind === 'payment') stage.provider.pages.payLate();
     }
+  }
+
+  /** What the first customer holds may expire, and go to the partner. */
+  private async latecomer(): Promise<void> {
+    const { clientele, partner } = this;
+    const customer = clientele.customers[partner?.kind === 'other customer' ? 1 : 0];
+    await this.pause();
+    if (!partner || !customer || !(await isPossible(clientele.reach(customer, partner.action)))) return;
+    this.second = clientele.attempt(customer, partner.action);
+    await clientele.carryOut(this.second);
+  }
+
+  /** What the rival leaves gets old too, for a job that reads past an open transaction. */
+  private async lateRival(call: string, label: string, isGone?: () => boolean): Promise<void> {
+    const { time, spec } = this.stage;
+    const isTwice = call.startsWith('sql(') && (jobsOf(spec).length > 0 || spec.worker !== undefined);
+    const most = isTwice ? patienceOf(spec) / 2 : this.longestJump;
+    await time?.hold(label, isGone, most);
+    await this.rival(label);
+    if (isTwice) await time?.hold(label, isGone, most);
+  }
+
+  /** A hold may expire in the end, if it was there before. */
+  private async awaitTimers(): Promise<void> {
+    const { stage, clientele } = this;
+    const holds = clientele.attempts.filter(({ effect }) => [...effect.claims.values()].includes('held'));
+    const isSound = holds.length > 0 && (await stage.under(null, () => this.verdict())).harms.length === 0;
+    for (const each of holds) each.mayLapse ||= isSound;
+    const [points, { sparedFrom }] = [stage.injector.points.length, this];
+    await letTimePass(stage, this.session.deliveries.tend);
+    const hasWritten = stage.injector.points.slice(points).some(({ call }) => !/\/(sql|redis)\(/.test(call));
+    await stage.under(null, () => this.afterAnswers());
+    this.sparedFrom = hasWritten ? undefined : sparedFrom;
   }
 
   /** What a worker, or the server itself, does after the last answer gets faults and rivals too. */
@@ -185,7 +269,7 @@ export class ActionRun implements Play {
       if (second?.began !== undefined && second.ended === undefined) await clientele.carryOut(second);
       clientele.acting = clientele.customers;
       await session.deliveries.drain();
-      await (stage.isHurried ? session.up() : session.calm());
+      await (stage.isHurried && stage.time === undefined ? session.up() : session.calm(SOON_MS));
       await this.secondSent;
     } while (second?.began !== undefined && second.ended === undefined);
     const isWorking = callsIn(stage.events.slice(events)).some(({ changes }) => changes.length > 0);
@@ -220,20 +304,9 @@ export class ActionRun implements Play {
     if (tested.heard.do === 'ok' || tested.isLeft) tested.ended ??= preciseTime();
     const sent = this.sendRival();
     if (sent === undefined) return;
-    let isOver = false;
-    this.secondSent = sent
-      .catch(() => {})
-      .finally(() => {
-        isOver = true;
-      });
-    /** A call that it has made before is no progress: it may be polling for a lock. */
+    this.secondSent = sent.catch(() => {});
     const from = stage.events.length;
-    for (let [seen, since] = [0, preciseTime()]; preciseTime() - since < stage.spec.limits.rivalMs; ) {
-      await Promise.race([this.secondSent, stage.pause(POLL_MS)]);
-      if (isOver || stage.signal.aborted || (await stage.deployment.isBlocked())) break;
-      const calls = new Set(callsIn(stage.events.slice(from)).map(({ label }) => label)).size;
-      if (calls > seen) [seen, since] = [calls, preciseTime()];
-    }
+    const isOver = await awaitRival(stage, this.secondSent, this.second?.effect.name);
     clientele.acting = isOver ? [clientele.first] : clientele.customers;
     const hasCalled = callsIn(stage.events.slice(from)).some((call) => call.from === PROGRAM);
     this.isRivalIdle = !isOver && !hasCalled && stage.database !== undefined;
@@ -260,6 +333,7 @@ export class ActionRun implements Play {
   private async verdict(): Promise<ActionsVerdict> {
     const { spec, events, isFaultless, phase } = this.stage;
     const { met, fault } = this;
+    if (this.stage.time?.jumpMs !== undefined) this.clientele.age();
     const { attempts, customers, isAmbiguous } = this.clientele;
     const run: ActionsRun = {
       spec,

@@ -3,8 +3,10 @@
 import { preciseTime } from '../../../../io/clock.ts';
 import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import { misspeltName } from '../../../../model/nearest-name.ts';
+import { MINUTE, SECOND } from '../clock/lengths.ts';
 import { allowed, isLocal, isQuotedCode, routeOf } from '../file/spec.ts';
 import { sameOf } from '../provider/ledger.ts';
+import { patienceOf } from '../provider/lifetimes.ts';
 import { type Harm, isUntrue } from '../rules/index.ts';
 import { memoryHint, type Program } from '../sandbox/program.ts';
 import { type Change, callsIn, changesIn, type Event, staysUnknown } from '../verdict/events.ts';
@@ -15,8 +17,11 @@ import type { Judged } from './play.ts';
 import { askLocally } from './queries.ts';
 import { Halted, type Stage } from './stage.ts';
 import type { Subject } from './subject.ts';
+import { letTimePass } from './waiting.ts';
 
 const OUTCOMES: readonly Outcome[] = ['unknown', 'escalated', 'failed', 'ended', 'done'];
+/** Under a clock, so much time passes after a start without an outcome, which may have met the lease of an earlier one. */
+const RESTART_MS = [61 * SECOND, 6 * MINUTE, 31 * MINUTE];
 const NOT_STARTED = [126, 127];
 
 /** A text on stdout counts before the exit code. What the file does not list is a crash. */
@@ -115,8 +120,10 @@ async function playCaller(stage: Stage): Promise<Judged> {
       if (outcomes.at(-1) !== 'unknown' || stage.problem !== undefined) break;
       if (stage.injector.struck.length > struck) restarts--;
       else if (isInVain(stage.events.slice(from))) break;
+      else await stage.time?.pass(Math.min(RESTART_MS[restarts] ?? 0, stage.time.length, patienceOf(spec) / 32));
     }
-    if (spec.worker !== undefined) await awaitWorker(stage, () => verdict().harms);
+    if (stage.time !== undefined) await letTimePass(stage);
+    else if (spec.worker !== undefined) await awaitWorker(stage, () => verdict().harms);
   };
   try {
     await stage.under({ name: '' }, lives);
@@ -150,7 +157,8 @@ async function life(stage: Stage): Promise<Program> {
   const program =
     spec.worker === undefined ? stage.startLife(command, {}, linger) : stage.start(command, {}, stage.values, linger);
   program.process.child.stdin?.end();
-  const { code, text } = await stage.until(program.exited);
+  const { code, text } = await stage.until(stage.hurrying(program.exited));
+  await stage.time?.downtime;
   await lingering;
   if (NOT_STARTED.includes(code ?? 0)) throw new CouldNotRun('target', `the program ${text}: ${program.said}`);
   if (spec.worker === undefined) await stage.site.drained();
@@ -179,6 +187,7 @@ async function keepWorking(stage: Stage, command: string): Promise<void> {
   for (let crashes = 0; !stage.signal.aborted; ) {
     const worker = stage.startLife(command);
     const { text } = await worker.exited;
+    await stage.time?.downtime?.catch(() => {});
     if (!worker.isKilled && ++crashes > stage.spec.limits.restarts)
       stage.halt(new CouldNotRun('target', `the worker ${text}: ${worker.said}`));
   }

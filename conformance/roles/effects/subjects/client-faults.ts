@@ -5,7 +5,7 @@ import { leavesOf } from '../../../../io/values.ts';
 import type { ClientFaultName } from '../../../search/faults.ts';
 import { allowed, isFirst, routeOf, type WritingVerb } from '../file/spec.ts';
 import type { Heard } from '../verdict/events.ts';
-import type { Order, Session } from './session.ts';
+import { needsId, type Order, type Session } from './session.ts';
 import type { Stage } from './stage.ts';
 
 export type ServiceFault = Exclude<ClientFaultName, 'kill-at-exit'>;
@@ -19,6 +19,8 @@ export interface Step {
   readonly first: WritingVerb;
   /** Begins another order, which is finished and judged like this one. */
   another?(): Order;
+  /** Of an action: sends the one that undoes it, if that needs nothing of its answer. */
+  readonly undo?: (() => Promise<void>) | undefined;
   /** Told if the key got a success for another payload. */
   acceptedOtherPayload(): void;
   /** Whether what was acknowledged so far is still there. */
@@ -175,6 +177,17 @@ export const CLIENT_ACTS: Readonly<Record<ServiceFault, ClientAct>> = {
   'repeat-late': {
     applies: isLaterKeyed,
     act: afterSuccess(({ session, order, first }) => session.once(order, first)),
+  },
+  overtaken: {
+    applies({ stage, order, verb, undo }) {
+      const abort = verb === 'prepare' ? routeOf(order.effect, 'abort') : undefined;
+      return undo !== undefined || (stage.spec.version > 1 && abort !== undefined && !needsId(abort) && !abort.event);
+    },
+    async act({ session, order, verb, undo }) {
+      if (undo !== undefined) await undo();
+      else if ((await session.once(order, 'abort')) !== 'ok') delete order.heard.abort;
+      await session.once(order, verb);
+    },
   },
   'hang-up': { applies: always, act: (step) => during(step, (hangUp) => hangUp()) },
   restart: {

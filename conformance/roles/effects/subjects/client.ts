@@ -221,7 +221,7 @@ export function httpClient(stage: Stage, server: ServerSpec): Client {
       const [payload, headers] = keyed(stage.spec.key, message);
       const { method, form, graphql: query } = message.route;
       const body = form !== undefined ? formOf(payload) : query === undefined ? payload : { query, variables: payload };
-      const sealed = signed(stage.spec, form === undefined ? server.sign : undefined, body);
+      const sealed = signed(stage.spec, form === undefined ? server.sign : undefined, body, stage.now());
       return port.prepare(method, pathOf(message), { ...headers, ...sealed.headers }, sealed.json);
     },
     isIdempotent: () => true,

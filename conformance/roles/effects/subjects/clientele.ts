@@ -4,7 +4,7 @@ import { actionsBefore } from '../file/flows.ts';
 import { type Action, allowed, isFirst } from '../file/spec.ts';
 import type { Call, Request } from '../provider/request.ts';
 import { isOpen } from '../verdict/claims.ts';
-import { CLIENT, changesIn } from '../verdict/events.ts';
+import { CLIENT, callsIn, changesIn } from '../verdict/events.ts';
 import type { Attempt } from '../verdict/runs.ts';
 import { type Bookkeeper, orderOf } from './books.ts';
 import { Customer } from './customer.ts';
@@ -107,6 +107,38 @@ export class Clientele {
     if (timing === 'unpaid') attempt.isUnpaid = await this.stage.provider.pages.putOff(work);
     else await (isLate ? this.session.deliveries.withhold(work) : work());
     return attempt.heard.do === 'ok' || (isLate && attempt.isPending === true);
+  }
+
+  /** Sends an action that undoes the attempt, while that is on its way. Undefined if none can name the order by itself. */
+  overtaking(attempt: Tried): (() => Promise<void>) | undefined {
+    const { effect: action, customer } = attempt;
+    const { spec } = this.stage;
+    const undo = spec.actions.find(
+      (each) =>
+        [...action.claims].some(([name, state]) => state !== 'gone' && each.claims.get(name) === 'gone') &&
+        each.sum === undefined &&
+        each.after.every((name) => name === action.name) &&
+        /\{order(\.uuid)?\}|:order\b/.test(JSON.stringify(each.routes)) &&
+        this.session.canSend(orderOf(customer, each)),
+    );
+    if (undo === undefined || action.after.length > 0) return undefined;
+    return async () => {
+      const [sent, early] = [preciseTime(), this.attempt(customer, undo)];
+      this.begin(early);
+      if ((await this.session.once(early, 'do')) === 'ok') attempt.ended = sent;
+      early.ended = preciseTime();
+    };
+  }
+
+  /** After a jump a hold may have expired, and a page too. */
+  age(): void {
+    const pages = callsIn(this.stage.events).filter(({ isPage }) => isPage);
+    for (const each of this.attempts) {
+      each.mayLapse = true;
+      each.isUnpaid ||= pages.some(
+        ({ subject, effect }) => subject === each.name && (each.effect.claims.get(effect ?? '') ?? 'gone') !== 'gone',
+      );
+    }
   }
 
   /** False if the request lacks a value. */

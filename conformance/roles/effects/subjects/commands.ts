@@ -1,13 +1,17 @@
 /** An action may be a command, such as a nightly job. It is sent like a request, and its exit is its answer. */
 import { jsonIn } from '../../../../io/values.ts';
+import { watchJob } from '../clock/jobs.ts';
 import { type Answer, type ClientOf, type Message, NO_ANSWER, type Sending } from './client.ts';
 import type { Stage } from './stage.ts';
 
-function started(stage: Stage, command: string, { values }: Message): Sending {
+function started(stage: Stage, command: string, { values, route }: Message): Sending {
+  const [began, ended] = [stage.now(), watchJob(stage, command)];
   const program = stage.start(command, stage.spec.server?.env ?? {}, values);
   stage.deployment.commands.push(program);
   program.process.child.stdin?.end();
   const answer = program.exited.then(({ code }): Answer => {
+    stage.commandMs[route.path] = stage.now() - began;
+    ended();
     const text = code === 0 ? program.process.output.stdout : program.said;
     return code === null ? NO_ANSWER : { status: code === 0 ? 200 : 500, text, json: jsonIn(text) };
   });

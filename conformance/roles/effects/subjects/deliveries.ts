@@ -7,6 +7,8 @@ import { preciseTime } from '../../../../io/clock.ts';
 import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import { excerpt } from '../../../../model/excerpt.ts';
 import { DELIVERY_FAULT_NAMES, type DeliveryFaultName } from '../../../search/faults.ts';
+import { DAY } from '../clock/lengths.ts';
+import type { Wait } from '../clock/time.ts';
 import { allowed, type Service } from '../file/spec.ts';
 import type { WebhookEvent } from '../presets/preset.ts';
 import type { News } from '../provider/ledger.ts';
@@ -24,8 +26,12 @@ interface Letter extends WebhookEvent {
   /** It waits for the end of the flow. */
   isHeldBack: boolean;
   last?: CallEvent;
+  /** Time passes before its delivery, or before a second one. */
+  wait: Wait | undefined;
 }
 
+/** For so long providers try to deliver an event. */
+const REDELIVERY_MS = 3 * DAY;
 const RETRY_MS = [0, 20, 100, 300, 800];
 /** How long a provider holds an answer for a webhook to overtake it. A handler may be waiting for that very request. */
 const OVERTAKE_MS = 500;
@@ -61,9 +67,10 @@ export class Deliveries implements Outbox {
       (name) => isInCall || name !== 'webhook-early',
     );
     for (const event of eventsOf(service, news, () => `evt_${stage.nonce}_${++this.events}`)) {
+      const wait = stage.time?.at(`${service.name} ${event.type}`, ['a slow delivery', 'a late repeat'], call.effect);
       const fault = stage.faultAt(`${service.name} ${event.type}`, faults);
       const isHeldBack = this.isWithholding || fault === 'webhook-late' || fault === 'webhook-with-request';
-      const letter = { ...event, service, subject, fault, isHeldBack };
+      const letter = { ...event, service, subject, fault, isHeldBack, wait };
       this.letters.add(letter);
       if (this.isWithholding) this.withheld.add(letter);
       if (isHeldBack) stage.note('other', `holds back ${event.type}`, service.name);
@@ -133,6 +140,12 @@ export class Deliveries implements Outbox {
     for (const letter of this.letters) if (!letter.isHeldBack) await this.deliver(letter);
   }
 
+  /** Awaited after each step of the clock, in which the program may crash, or cause an event. */
+  readonly tend = async (): Promise<void> => {
+    await this.up();
+    if ([...this.letters].some(({ isHeldBack }) => !isHeldBack)) await this.flush();
+  };
+
   async drain(): Promise<void> {
     const { stage, letters } = this;
     const before = stage.events.length;
@@ -180,7 +193,9 @@ export class Deliveries implements Outbox {
 
   private async deliver(letter: Letter): Promise<void> {
     const { stage } = this;
-    const { fault } = letter;
+    const { fault, wait } = letter;
+    letter.wait = wait === 'a late repeat' ? 'a slow delivery' : undefined;
+    if (wait === 'a slow delivery') await stage.time?.jump(`holds the webhook ${letter.type}`, REDELIVERY_MS);
     const sends = [await this.prepare(letter)];
     if (fault === 'webhook-overlap') {
       sends.push(await this.prepare(letter));
@@ -192,7 +207,8 @@ export class Deliveries implements Outbox {
     this.meeting = undefined;
     stage.provider.endOutages();
     letter.isHeldBack = true;
-    if (isAcknowledged && fault !== 'webhook-twice' && fault !== 'kill-before-ack') this.letters.delete(letter);
+    if (isAcknowledged && letter.wait === undefined && fault !== 'webhook-twice' && fault !== 'kill-before-ack')
+      this.letters.delete(letter);
   }
 
   /** Connects; the function that is returned sends the event once, and tells whether it was acknowledged. */
@@ -203,7 +219,7 @@ export class Deliveries implements Outbox {
     this.withheld.delete(letter);
     await this.up();
     const [method = '', path = ''] = service.webhook?.to.split(' ') ?? [];
-    const { json, headers } = signed(stage.spec, signingOf(service), letter.json);
+    const { json, headers } = signed(stage.spec, signingOf(service), letter.json, stage.now());
     const send = await new HttpPort(stage, { ...stage.spec.server, headers: {} }).prepare(method, path, headers, json);
     return async () => {
       const about = { from: service.name, to: PROGRAM, effect: null, verb: null, subject, key: null, life: stage.life };
@@ -221,7 +237,7 @@ export class Deliveries implements Outbox {
       letter.last = event;
       stage.record(event);
       stage.watch(`the ${label}`);
-      const { status, text } = await send().answer;
+      const { status, text } = await stage.hurrying(send().answer);
       event.endedAt = preciseTime();
       if (status === null) return false;
       event.heard = heardFrom(status);

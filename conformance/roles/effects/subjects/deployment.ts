@@ -1,7 +1,10 @@
 /** The program as it is set up at a site: its folder, its database and its processes. It may outlive a run, and serve the next. */
 import { mkdtempSync } from 'node:fs';
+import type { Socket } from 'node:net';
 import { join } from 'node:path';
 import { killFound, pidsFrom } from '../../../../io/launch/tree.ts';
+import type { Followers } from '../clock/followers.ts';
+import { LONGEST } from '../clock/lengths.ts';
 import type { Database } from '../database/database.ts';
 import type { Store } from '../database/store.ts';
 import type { RawRequest } from '../provider/request.ts';
@@ -16,6 +19,10 @@ export class Deployment {
   readonly database: Database | undefined;
   /** Redis and the database, if the file has them. The setup of the database may need both. */
   readonly stores: readonly Store[];
+  /** Of its clock, if it has one. */
+  readonly followers: Followers | undefined;
+  /** Connects to a service that the harness has started, by its name. */
+  readonly upstreams = new Map<string, () => Promise<Socket>>();
   readonly credentials = new Credentials();
   readonly programs: Program[] = [];
   /** Those that should run until the harness ends them. */
@@ -31,14 +38,21 @@ export class Deployment {
   /** What the names and ids of earlier runs contain. */
   private readonly nonces: string[] = [];
 
-  constructor(site: Site, database: Database | undefined, redis: Store | undefined) {
+  constructor(site: Site, database: Database | undefined, redis: Store | undefined, followers?: Followers) {
+    this.followers = followers;
     this.site = site;
     this.database = database;
     this.stores = [redis ?? [], database ?? []].flat();
     this.dir = mkdtempSync(join(site.folder, 'run-'));
   }
 
+  /** How far its clock is ahead, in ms. */
+  get offset(): number {
+    return this.followers?.clock.offset ?? 0;
+  }
+
   get isServing(): boolean {
+    if (this.offset > LONGEST) return false;
     const isUp = (program: Program | undefined) => program?.isKilled === false && program.process.exit === undefined;
     return !this.isMixed && isUp(this.victim) && (this.worker === undefined || isUp(this.worker));
   }

@@ -24,6 +24,6 @@ export interface Judged {
 export interface Play {
   /** The order that a call to a service is for; undefined if it does not say. */
   subjectOf(call: Call): string | undefined;
-  meet?(call: string, label: string): Promise<void> | undefined;
+  meet?(call: string, label: string, isGone?: () => boolean): Promise<void> | undefined;
   played(): Promise<Judged>;
 }

@@ -81,10 +81,26 @@ export async function take(session: Session, order: Order): Promise<Answer> {
   return answer;
 }
 
+/** A login may expire while time passes. */
+async function logInAgain(session: Session, order: Order): Promise<void> {
+  for (const step of session.stage.spec.given) {
+    const text = step.routes.map(({ path, graphql = '' }) => `${path} ${graphql}`).join();
+    if (
+      /log.?in|sign.?in|auth(ent|\b)|token|session/i.test(text) &&
+      !/regist|sign.?up/i.test(text) &&
+      step.at === undefined
+    )
+      await take(session, { ...order, effect: step, keyName: `${step.name}-again` });
+  }
+}
+
 /** The answer to a query. To the `list` of an order, a 404 says that it has nothing. */
 export async function read(session: Session, order: Order): Promise<Pick<Answer, 'text' | 'json'>> {
   const list = session.message(order, 'list').route;
-  const { status, text, json } = await ask(session, order, 'list');
+  const first = await ask(session, order, 'list');
+  const isLoggedOut = session.stage.time !== undefined && [302, 303, 401, 403].includes(first.status ?? 0);
+  if (isLoggedOut) await logInAgain(session, order);
+  const { status, text, json } = isLoggedOut ? await ask(session, order, 'list') : first;
   if (status === 404 && order.effect.place?.[0] !== 'always') return { text: '', json: undefined };
   if (status === null || heardFrom(status) !== 'ok')
     throw new CouldNotRun(

@@ -30,6 +30,12 @@ export const runSchema = playedSchema.extend({
   answers: z.array(z.string()).default([]),
   /** Only of the run without faults: the tables that each of its statements names. */
   tables: z.record(z.string(), z.object({ isRead: z.boolean(), names: z.array(z.string()) })).default({}),
+  /** Only of the run without faults: how long each action took that is a command. */
+  commandMs: z.record(z.string(), z.number()).optional(),
+  /** Under a clock, what `clock/time.ts` has noted. */
+  time: z.object({ jumpMs: z.number().optional(), turnMs: z.number().optional(), hasSkipped: z.boolean() }).optional(),
+  /** Why it was played without the clock that its file asks for. */
+  unclocked: z.string().optional(),
   names: lookedUpSchema.default({ found: [], missed: [] }),
   /** Whose fault it is if the run has no verdict. */
   blame: z.enum(FAULTS).nullable(),

@@ -4,6 +4,7 @@
  */
 import { CLIENT_FAULTS } from '../../../search/faults.ts';
 import { type Effect, providersOf, routeOf, type WritingVerb } from '../file/spec.ts';
+import { patienceOf } from '../provider/lifetimes.ts';
 import type { Call } from '../provider/request.ts';
 import { type Harm, isUntrue } from '../rules/index.ts';
 import { CLIENT, type Event } from '../verdict/events.ts';
@@ -17,6 +18,7 @@ import type { Judged, Play } from './play.ts';
 import { look } from './queries.ts';
 import { type Order, Session } from './session.ts';
 import type { Stage } from './stage.ts';
+import { letTimePass } from './waiting.ts';
 
 function flowsOf(effect: Effect): readonly (readonly WritingVerb[])[] {
   const forward: WritingVerb[] = routeOf(effect, 'do') === undefined ? ['prepare', 'commit'] : ['do'];
@@ -63,6 +65,7 @@ export class ServerRun implements Play {
       await this.session.up();
       for (const effect of stage.spec.effects.filter(({ at }) => at === undefined))
         for (const [index, verbs] of flowsOf(effect).entries()) await this.flow(effect, verbs, index === 0);
+      await stage.under({ name: 'end/' }, () => letTimePass(stage, this.session.deliveries.tend));
       await stage.settle();
       if (stage.spec.recover !== undefined) await this.session.up();
       await stage.recover();
@@ -79,7 +82,9 @@ export class ServerRun implements Play {
 
   private isStruck({ fault, from, to }: Flow): boolean {
     return (
-      fault !== null || this.stage.events.slice(from, to).some((event) => event.type === 'call' && event.fault !== null)
+      this.stage.events.slice(from, to).some((event) => event.type === 'note' && event.party === 'clock') ||
+      fault !== null ||
+      this.stage.events.slice(from, to).some((event) => event.type === 'call' && event.fault !== null)
     );
   }
 
@@ -147,6 +152,17 @@ export class ServerRun implements Play {
   /** Whether the flow goes on after it. */
   private async step(flow: Flow, step: Step): Promise<boolean> {
     const { stage, session, order, verb } = step;
+    const waits = [
+      ...(verb === step.first ? [] : ['a pause' as const]),
+      ...(session.mayRepeat(order, verb) ? ['a late repeat' as const] : []),
+    ];
+    const wait = stage.time?.at(verb, waits, order.effect);
+    if (wait === 'a late repeat') await session.clarify(order, verb);
+    if (wait !== undefined)
+      await stage.time?.jump('lets the client wait', wait === 'a pause' ? Infinity : patienceOf(stage.spec), {
+        afterStep: session.deliveries.tend,
+      });
+    if (wait === 'a late repeat') await session.once(order, verb);
     const fault = stage.faultAt(verb, faultsAt(step));
     if (fault !== undefined) {
       flow.fault = fault;
@@ -154,6 +170,7 @@ export class ServerRun implements Play {
       stage.note('other', `injects ${fault}: ${CLIENT_FAULTS[fault].text}`, CLIENT);
       await CLIENT_ACTS[fault].act(step);
     }
+    if (fault === 'overtaken' && order.heard.abort === 'ok') return false;
     if ((verb === 'commit' && order.heard.abort === 'ok') || (verb === 'abort' && order.heard.commit === 'ok'))
       return false;
     const heard = await session.clarify(order, verb);

@@ -1,11 +1,11 @@
 /** A server under test and a careful client of it: one that repeats a request under its key until the answer is clear. */
-import { createHash } from 'node:crypto';
 import { preciseTime } from '../../../../io/clock.ts';
 import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import { stateIn } from '../../../../io/listing.ts';
 import { asText, filledText, leavesOf, placeholdersIn, pointedAt, type Values } from '../../../../io/values.ts';
 import { excerpt } from '../../../../model/excerpt.ts';
 import { isFault } from '../advice/evidence.ts';
+import { SOON_MS } from '../clock/time.ts';
 import { KEY_FORMS, type KeyForm, type Meanings } from '../file/answer-schema.ts';
 import { nearestOf } from '../file/lookups.ts';
 import {
@@ -32,7 +32,9 @@ import {
 } from './client.ts';
 import type { Customer } from './customer.ts';
 import { Deliveries } from './deliveries.ts';
+import { keyIn } from './keys.ts';
 import { Halted, type Stage } from './stage.ts';
+import { hasNotBegun } from './waiting.ts';
 
 /** What the client knows of one order. */
 export interface Order {
@@ -67,14 +69,6 @@ const ELSEWHERE = [301, 307, 308];
 
 const HEARD = { done: 'ok', failed: 'refused', pending: 'unknown', unknown: 'unknown' } as const;
 
-/** The same plain key always gives the same UUID. */
-function keyIn(form: KeyForm, plain: string): string {
-  if (form === 'plain') return plain;
-  const digest = createHash('sha256').update(plain).digest('hex');
-  const uuid = digest.replace(/^(.{8})(.{4}).(.{3}).(.{3})(.{12}).*/, '$1-$2-4$3-8$4-$5');
-  return form === 'uuid' ? uuid : `"${uuid}"`;
-}
-
 export const answerText = ({ status, text, location }: Reply): string =>
   `${status}${isRedirect(status) ? ` to ${excerpt(location ?? 'nowhere')}` : ''} ${excerpt(text.replace(/\s+/g, ' '))}`.trimEnd();
 
@@ -98,18 +92,20 @@ export class Session {
   }
 
   get canKill(): boolean {
-    return this.server.run !== undefined;
+    return this.server.url === undefined;
   }
 
   /** Starts the server if it is not running. */
   async up(): Promise<void> {
     const { stage } = this;
     const { run, port, env } = this.server;
+    await stage.time?.downtime;
     if (this.hasLostWorker()) await stage.kill();
     const ended =
       stage.victim?.isKilled === true || stage.victim?.process.exit?.code != null ? stage.victim : undefined;
     if (ended !== undefined) await ended.exited;
     if (stage.signal.aborted) throw new Halted();
+    if ((run ?? this.server.url) === undefined) return this.startWorker();
     if (this.opening === undefined || (stage.victim?.exit !== undefined && (ended ?? stage.victim) === stage.victim)) {
       if (stage.victim?.isKilled === false) stage.note('crash', `${stage.victim.exit?.text}: ${stage.victim.said}`);
       stage.watch('the start of the server');
@@ -124,11 +120,11 @@ export class Session {
   }
 
   /** Waits until the program is quiet, and starts it again as often as it ends meanwhile. */
-  async calm(): Promise<void> {
+  async calm(least = 0): Promise<void> {
     await this.up();
     for (let life = -1; life !== this.stage.life; await this.up()) {
       life = this.stage.life;
-      await this.stage.quiet();
+      await this.stage.quiet(least);
     }
   }
 
@@ -158,6 +154,7 @@ export class Session {
   }
 
   mayRepeat({ effect }: Order, verb: WritingVerb): boolean {
+    if (this.stage.time?.isTooLateToRepeat) return false;
     return (
       effect.idempotent ??
       (this.stage.spec.key !== undefined || this.client.isIdempotent(this.route(effect, verb)) === true)
@@ -237,7 +234,7 @@ export class Session {
       stage.watch(`the request ${routeText(message.route)}`);
       sendAlong();
       const { answer, hangUp } = send();
-      const heard = answer.then((reply) => {
+      const heard = stage.hurrying(answer).then((reply) => {
         event.endedAt = preciseTime();
         stage.provider.endOutages();
         return this.received(order, verb, event, reply, variation === undefined);
@@ -282,7 +279,12 @@ export class Session {
   /** If no fault has got in its way, a pending request must be done when the server is quiet. Otherwise the client asks again. */
   private async awaitOutcome(order: Order, verb: WritingVerb): Promise<void> {
     const { stage } = this;
-    await this.calm();
+    await this.calm(SOON_MS);
+    for (
+      const until = stage.now() + stage.spec.limits.repairMs;
+      hasNotBegun(stage, order.effect) && stage.now() < until;
+    )
+      await this.calm();
     const isMet = order.customer !== undefined && stage.injector.struck.length > 0;
     if (order.isLeft === true) return;
     if (!isMet && !stage.events.some(isFault)) {

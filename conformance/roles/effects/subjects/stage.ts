@@ -1,48 +1,30 @@
 /** What every run has, whatever its subject: a new order, the services, the starts of its programs, and its limits. */
 
 import { randomBytes } from 'node:crypto';
-import { afterWaiting, preciseTime } from '../../../../io/clock.ts';
+import { afterWaiting, preciseTime, wallTime } from '../../../../io/clock.ts';
 import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import type { Values } from '../../../../io/values.ts';
 import type { FaultName, FaultSchedule } from '../../../search/faults.ts';
 import { Injector } from '../../../search/injector.ts';
 import type { Limit } from '../advice/why-stuck.ts';
+import { watchJob } from '../clock/jobs.ts';
+import { Time } from '../clock/time.ts';
 import type { Database } from '../database/database.ts';
 import { Lookups, nearestOf } from '../file/lookups.ts';
-import { type Action, type Spec, variableOf } from '../file/spec.ts';
+import type { Action, Spec } from '../file/spec.ts';
 import { type Host, Provider } from '../provider/provider.ts';
-import type { Call, RawRequest } from '../provider/request.ts';
-import { urlOf } from '../sandbox/environment.ts';
+import type { Call } from '../provider/request.ts';
 import { type Handlers, Program } from '../sandbox/program.ts';
 import type { Site } from '../sandbox/site.ts';
 import { type Event, type Phase, PROGRAM } from '../verdict/events.ts';
 import type { Deployment } from './deployment.ts';
 import { launchOf, type Variables } from './launch.ts';
+import { withLeftovers } from './leftovers.ts';
+import { scrubbedIn, valueIn } from './names.ts';
 import type { Judged, Play } from './play.ts';
 import type { Run } from './run.ts';
-
-export interface StageOptions {
-  readonly spec: Spec;
-  readonly deployment: Deployment;
-  /** The folder of the file. */
-  readonly here: string;
-  readonly schedule: FaultSchedule;
-  /** The run without faults; undefined if this is it. */
-  readonly root: Run | undefined;
-  readonly watcher: Watcher | undefined;
-  /** The one that this run is about, if the file has actions. */
-  readonly action?: Action | undefined;
-  /** The name of a partner that is prepared, although the schedule does not send it. */
-  readonly beside?: string | undefined;
-  /** Nothing is expected after the last answer, so the run waits for the program only if it finds a harm. */
-  readonly isHurried?: boolean;
-}
-
-/** Told of all that the program tries, also of what is refused. */
-export interface Watcher {
-  request(service: string, raw: RawRequest, order: string): void;
-  unknownHost(name: string): void;
-}
+import { startServices } from './services.ts';
+import type { StageOptions } from './stage-options.ts';
 
 /** Where faults are tried. */
 export interface Scope {
@@ -75,6 +57,9 @@ export class Stage implements Host {
   readonly provider: Provider;
   readonly lookups: Lookups;
   readonly database: Database | undefined;
+  /** Undefined without a clock. */
+  readonly time: Time | undefined;
+  readonly commandMs: Record<string, number> = {};
   private readonly log: Event[] = [];
   private readonly state: {
     play?: Play;
@@ -93,7 +78,8 @@ export class Stage implements Host {
   /** When the last fault was over. */
   private calmSince = Number.NEGATIVE_INFINITY;
 
-  constructor({ spec, deployment, here, schedule, root, watcher, action, beside, isHurried = false }: StageOptions) {
+  constructor(options: StageOptions) {
+    const { spec, deployment, here, schedule, root, watcher, action, beside, isHurried = false } = options;
     const { site } = deployment;
     this.spec = spec;
     this.site = site;
@@ -109,6 +95,7 @@ export class Stage implements Host {
     this.injector = new Injector(schedule);
     this.lookups = new Lookups(spec);
     this.provider = new Provider(this);
+    this.time = deployment.followers && new Time(this, deployment.followers, options.isFine === true);
     this.halted = new Promise((_, reject) => this.signal.addEventListener('abort', () => reject(new Halted())));
     this.halted.catch(() => {});
     site.visitor = {
@@ -168,34 +155,18 @@ export class Stage implements Host {
     return this.root === undefined;
   }
 
-  readonly values: Values = (name) => {
-    const store = this.deployment.stores.find(({ member }) => name.startsWith(`${member}.`));
-    if (store !== undefined) return store.value(name);
-    if (name.endsWith('.url') && this.site.ports.has(name.slice(0, -4))) return urlOf(this.site, name.slice(0, -4));
-    const { order, here } = this;
-    const { dir } = this.deployment;
-    if (name === 'schedule' && this.spec.version > 1) return order;
-    if (name.startsWith('env.') && this.spec.version > 1) return variableOf(this.spec, name.slice(4));
-    return new Map<string, unknown>(Object.entries({ order, dir, here, port: this.site.programPort })).get(name);
-  };
-
-  /** Replaces what is new in every run. */
-  readonly scrubbed = (text: string): string =>
-    text
-      .replaceAll(this.deployment.dir, '{dir}')
-      .replace(/finality_[\da-f]{20}_\d+/g, '{database.name}')
-      .replace(/finality_[\da-f]{20}/g, '{database.user}')
-      .replace(new RegExp(`${this.nonce.toUpperCase()}(?=[A-Z]{4,5}\\d)`, 'g'), '')
-      .replaceAll(`_${this.nonce}`, '')
-      .replaceAll(this.nonce, '1')
-      .replace(/(?<=127\.0\.0\.1:)\d+/g, 'PORT');
+  readonly values: Values = (name) => valueIn(this, name);
+  readonly scrubbed = (text: string): string => scrubbedIn(this, text);
+  /** What the program's clock shows, in ms since 1970. */
+  readonly now = (): number => wallTime() + this.deployment.offset;
 
   async play(play: Play): Promise<Judged> {
     this.state.play = play;
     try {
       for (const store of this.deployment.stores) await this.until(store.open(this));
+      await startServices(this);
       if (this.spec.setup !== undefined && this.life === 0) await this.helper('setup', this.spec.setup);
-      return await play.played();
+      return await withLeftovers(this, await play.played());
     } catch (error) {
       if (error instanceof CouldNotRun) this.refuse(error);
       else if (!(error instanceof Halted)) throw error;
@@ -220,11 +191,13 @@ export class Stage implements Host {
 
   faultAt<Name extends FaultName>(call: string, faults: readonly Name[]): Name | undefined {
     const { scope } = this.state;
+    if (this.time?.spares(call)) return undefined;
     return scope === null ? undefined : this.injector.at(`${scope.name}${call}`, scope.isSpared ? [] : faults);
   }
 
   /** Told of a call that an idle program might repeat. */
   mayBePoll(call: string): void {
+    if (this.time?.isPassing && !this.unasked.has(call)) return;
     if (this.phase === 'background') this.unasked.set(call, (this.unasked.get(call) ?? 0) + 1);
   }
 
@@ -234,8 +207,21 @@ export class Stage implements Host {
   }
 
   /** Awaited before a call of the program is carried out. A play may hold it there while another request runs. */
-  meet(call: string, label: string): Promise<void> {
-    return this.state.play?.meet?.(call, label) ?? Promise.resolve();
+  meet(call: string, label: string, isGone?: () => boolean): Promise<void> {
+    const meeting = () => this.state.play?.meet?.(call, label, isGone);
+    return this.time?.keeper.holding(meeting) ?? meeting() ?? Promise.resolve();
+  }
+
+  /** Waits for the program. Under a clock, it need not sleep meanwhile. */
+  hurrying<T>(work: Promise<T>): Promise<T> {
+    return this.time?.keeper.hurrying(work, this.time.length) ?? work;
+  }
+
+  async inBackground(work: () => Promise<void>): Promise<void> {
+    const { phase } = this;
+    this.state.phase ??= 'background';
+    await work();
+    this.state.phase = phase;
   }
 
   /** Starts the program under test, or starts it again. */
@@ -258,6 +244,7 @@ export class Stage implements Host {
     };
     const program = new Program(launchOf(this, command, own, values), { flooded, linger });
     deployment.programs.push(program);
+    deployment.followers?.add(program.process.child.pid);
     return program;
   }
 
@@ -294,9 +281,9 @@ export class Stage implements Host {
 
   /**
    * Waits until the program has done nothing new for `settleMs`. A call that it has made before in this wait, and that
-   * changes nothing, is not new: a program that polls is quiet too.
+   * changes nothing, is not new: a program that polls is quiet too. Under a clock, the first wait lasts at `least` so long.
    */
-  async quiet(): Promise<void> {
+  async quiet(least = 0): Promise<void> {
     const { phase } = this;
     const seen = new Set<string>();
     const isNew = (event: Event) =>
@@ -308,7 +295,8 @@ export class Stage implements Host {
     for (let waits = 0; waits < MAX_WAITS; waits++) {
       const from = this.events.length;
       this.unwatch?.();
-      await this.pause(this.spec.limits.settleMs);
+      const { settleMs } = this.spec.limits;
+      await (this.time?.keeper.wait(Math.max(settleMs, waits === 0 ? least : 0)) ?? this.pause(settleMs));
       this.watch('a call to a service', false);
       await this.until(this.provider.idle());
       if (this.signal.aborted) throw new Halted();
@@ -377,8 +365,10 @@ export class Stage implements Host {
     this.provider.endOutages();
     this.note('other', 'runs its "recover" command');
     this.state.phase = 'recover';
-    await this.helper('recover', this.spec.recover);
+    const ended = watchJob(this, this.spec.recover);
+    await this.hurrying(this.helper('recover', this.spec.recover));
     if (this.victim?.exit === undefined) await this.quiet();
+    ended();
     await this.settle();
   }
 

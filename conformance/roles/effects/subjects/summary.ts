@@ -1,6 +1,7 @@
 /** What is kept of a stage that was played. */
 import { createHash } from 'node:crypto';
 import { CouldNotRun } from '../../../../io/could-not-run.ts';
+import { passedIn } from '../clock/telling.ts';
 import { type Harm, labelOf, RULES } from '../rules/index.ts';
 import { callsIn, changesIn, staysUnknown } from '../verdict/events.ts';
 import { usualAnswersIn } from '../verdict/meanings.ts';
@@ -59,6 +60,7 @@ export function summaryOf(
     sparedFrom = Infinity,
   }: Judged,
 ): Run {
+  const { time } = stage;
   const hidden = stage.deployment.credentials.hiding();
   const scrubbed = (text: string) => stage.scrubbed(hidden(text));
   const [unanswered] = stage.provider.unknownReads;
@@ -81,10 +83,12 @@ export function summaryOf(
       return { ...harm, harm: scrubbed(harm.harm), cause: scrubbed(harm.cause), reason };
     });
   const broken = harms.map(labelOf);
-  const tries = stage.events.map((event) => [
-    event.type === 'call' ? [event.from, event.effect, event.verb, event.heard === 'refused'] : event.type,
-    changesIn(event).map(({ to }) => to),
-  ]);
+  const tries = (time?.told(stage.events) ?? stage.events)
+    .filter((event) => passedIn(event) === 0)
+    .map((event) => [
+      event.type === 'call' ? [event.from, event.effect, event.verb, event.heard === 'refused'] : event.type,
+      changesIn(event).map(({ to }) => to),
+    ]);
   const polled = stage.injector.points.filter(({ call }) => stage.isPolled(call));
   const isWriteSpared =
     stage.isFaultless &&
@@ -131,7 +135,9 @@ export function summaryOf(
     harms,
     blame: problem?.fault ?? null,
     warnings: [...new Set([...(stage.database?.warnings ?? []), ...(harms.length > 0 ? [] : oddities)])].map(scrubbed),
-    story: harms.length > 0 ? [...storyOf(shown, scrubbed)] : [],
+    story: harms.length > 0 ? [...storyOf(time?.told(shown) ?? shown, scrubbed)] : [],
     orders,
+    ...(stage.isFaultless && { commandMs: stage.commandMs }),
+    ...(time && { time: { jumpMs: time.jumpMs, turnMs: time.turnMs, hasSkipped: time.keeper.hasSkipped } }),
   };
 }

@@ -56,8 +56,9 @@ export function claimOf(effect: string, opening: State, told: readonly Attempt[]
     .filter((each) => each !== undefined)
     .join(' and ');
   const [only] = possible;
-  /** After a refusal a program may release its hold by itself. */
-  if (possible.size === 1 && only !== undefined) return [only === 'held' && refused ? 'uncommitted' : only, said];
+  /** After a refusal, or after its time, a program may release its hold by itself. */
+  if (possible.size === 1 && only !== undefined)
+    return [only === 'held' && (refused || last?.mayLapse) ? 'uncommitted' : only, said];
   if (open.length > 0) return ['open', ''];
   return [!possible.has('stands') ? 'uncommitted' : possible.has('held') ? 'open' : 'settled', said];
 }

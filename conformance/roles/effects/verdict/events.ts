@@ -112,6 +112,8 @@ export type Event = Timed &
         readonly type: 'note';
         readonly kind: 'crash' | 'restart' | 'other';
         readonly party: string;
+        /** Of a step of the clock. */
+        readonly passedMs?: number;
         readonly text: string;
       }
   );

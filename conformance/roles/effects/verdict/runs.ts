@@ -73,6 +73,8 @@ export interface Attempt extends Pick<OrderRun, 'name' | 'ids' | 'heard' | 'isPe
   readonly isLate?: boolean;
   /** It has shown a page, on which the customer did not pay in time. */
   isUnpaid?: boolean;
+  /** So much time has passed since that its hold may have expired. */
+  mayLapse?: boolean;
   /** When it was first sent, and when the client was through with it. */
   began?: number;
   ended?: number;

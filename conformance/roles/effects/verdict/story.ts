@@ -159,7 +159,7 @@ export function storyOf(events: readonly Event[], scrubbed: (text: string) => st
         text: event.text,
         result: '',
         changed: [],
-        isTelling: event.party === CLIENT || event.kind === 'crash',
+        isTelling: [CLIENT, 'clock'].includes(event.party) || event.kind === 'crash',
       };
     const what = changesText(event.changes).join('; ') || 'no effect';
     const changed = changedBy(event.changes);

@@ -1,0 +1,98 @@
+/** The harness's side of `library/clock.h`: the file through which the processes of one job share a clock. */
+import { spawnSync } from 'node:child_process';
+import { chmodSync, closeSync, ftruncateSync, mkdtempSync, openSync, readSync, writeSync } from 'node:fs';
+import { join } from 'node:path';
+import { machineTime } from '../../../../io/clock.ts';
+import { provideLibrary } from './compiled.ts';
+
+/** Places in `struct shared`, in words of eight bytes. */
+const [TURN, OFFSETS, JUMP_COUNT, JUMPS] = [0, 1, 3, 4];
+const MAX_JUMPS = 2 ** 16;
+const DEADLINES = JUMPS + 2 * MAX_JUMPS;
+const WORDS = DEADLINES + 2 ** 22;
+/** The kernel stamps files by a clock that is up to one tick behind. */
+const TICK_MS = 4;
+
+const nanoseconds = (ms: number): bigint => BigInt(ms) * 1_000_000n;
+
+export class SharedClock {
+  /** How far it is ahead of the machine, in ms. */
+  offset = 0;
+  readonly path: string;
+  readonly environment: { readonly LD_PRELOAD: string; readonly FINALITY_CLOCK: string };
+  /** Why no process can have it on this machine. */
+  readonly whyNot: string | undefined;
+  private readonly file: number;
+  private readonly starts: number;
+  private readonly buffer = Buffer.alloc(2 ** 16);
+  private unread = '';
+  private turn = 0;
+  private jumps = 0;
+
+  /** A database server may run as another user. `parent` cannot be listed, so the random name keeps all others out. */
+  constructor(parent: string) {
+    const folder = mkdtempSync(join(parent, 'clock-'));
+    this.path = join(folder, 'time');
+    this.environment = { LD_PRELOAD: join(folder, 'clock.so'), FINALITY_CLOCK: this.path };
+    [this.file, this.starts] = [openSync(this.path, 'w+'), openSync(`${this.path}.starts`, 'w+')];
+    ftruncateSync(this.file, 8 * WORDS);
+    chmodSync(folder, 0o711);
+    for (const path of [this.path, `${this.path}.starts`]) chmodSync(path, 0o666);
+    this.whyNot = provideLibrary(this.environment.LD_PRELOAD) ?? this.whyNotLoaded();
+  }
+
+  /** On the monotonic clock of its processes, in ms. */
+  get now(): number {
+    return Number(process.hrtime.bigint()) / 1e6 + this.offset;
+  }
+
+  advance(ms: number): void {
+    this.offset += Math.ceil(ms);
+    this.jumps = Math.min(this.jumps + 1, MAX_JUMPS - 1);
+    this.write(JUMPS + 2 * (this.jumps - 1), nanoseconds(machineTime() - TICK_MS), nanoseconds(this.offset));
+    this.publish();
+  }
+
+  /** Only between two programs, so that each finds the rows of the database's setup equally young. */
+  reset(): void {
+    [this.offset, this.jumps] = [0, 0];
+    this.publish();
+  }
+
+  /** When its wait ends, as `now` counts; undefined if it is in no timed wait. */
+  deadlineOf(thread: number): number | undefined {
+    readSync(this.file, this.buffer, 0, 8, 8 * (DEADLINES + thread));
+    return Number(this.buffer.readBigInt64LE()) / 1e6 || undefined;
+  }
+
+  /** The lines that `library/starts.c` has written since the last call. */
+  newStarts(): readonly string[] {
+    for (let size = 1; size > 0; this.unread += this.buffer.toString('utf8', 0, size))
+      size = readSync(this.starts, this.buffer);
+    const lines = this.unread.split('\n');
+    this.unread = lines.pop() ?? '';
+    return lines;
+  }
+
+  close(): void {
+    for (const file of [this.file, this.starts]) closeSync(file);
+  }
+
+  private whyNotLoaded(): string | undefined {
+    chmodSync(this.environment.LD_PRELOAD, 0o755);
+    spawnSync('/bin/sh', ['-c', ':'], { env: this.environment });
+    if (this.newStarts().length > 0) return undefined;
+    return '/bin/sh did not load the clock: TMPDIR must allow programs, and have no space or colon in its path';
+  }
+
+  private publish(): void {
+    this.turn = 1 - this.turn;
+    this.write(JUMP_COUNT, BigInt(this.jumps));
+    this.write(OFFSETS + this.turn, nanoseconds(this.offset));
+    this.write(TURN, BigInt(this.turn));
+  }
+
+  private write(place: number, ...words: readonly bigint[]): void {
+    writeSync(this.file, BigInt64Array.from(words), 0, 8 * words.length, 8 * place);
+  }
+}

@@ -1,0 +1,188 @@
+/** Time in one run: where the fault `time-passes` can strike, and what happens while time passes there and at the end. */
+import type { Values } from '../../../../io/values.ts';
+import type { FaultName, FaultSchedule } from '../../../search/faults.ts';
+import { allowed, type Effect } from '../file/spec.ts';
+import { longestDowntimeOf, longestHoldOf, patienceOf } from '../provider/lifetimes.ts';
+import type { Program } from '../sandbox/program.ts';
+import { changesIn, type Event, PROGRAM } from '../verdict/events.ts';
+import type { Followers } from './followers.ts';
+import { isChange, jobsOf, type ScheduledJob, type Watched, watchJob } from './jobs.ts';
+import { JUMPS, msOf, SECOND, STOPS } from './lengths.ts';
+import { passedIn, withTimeJoined } from './telling.ts';
+import { type Stretch, type Timed, Timekeeper } from './timekeeper.ts';
+
+interface Host extends Timed, Watched {
+  readonly schedule: FaultSchedule;
+  readonly values: Values;
+  readonly injector: { readonly struck: readonly number[] };
+  readonly deployment: { readonly dir: string; readonly commands: Program[] };
+  faultAt<Name extends FaultName>(call: string, faults: readonly Name[]): Name | undefined;
+  start(command: string, own: Readonly<Record<string, string>>, values: Values): Program;
+  inBackground(work: () => Promise<void>): Promise<void>;
+  kill(): Promise<void>;
+}
+
+/** At a call or statement, time passes before it arrives, before its answer does, or after a kill in place of the answer. */
+export const WAITS = ['a slow request', 'a slow reply', 'downtime'] as const;
+export type Wait = (typeof WAITS)[number] | 'a slow customer' | 'a slow delivery' | 'a late repeat' | 'a pause';
+
+/** What a program does within this time of its last answer gets all faults. Later, only its writes to providers do. */
+export const SOON_MS = 6 * SECOND;
+const WRITE = /^[\w-]+\.(do|prepare|commit|abort|undo)( and |$)/;
+
+export class Time {
+  readonly keeper: Timekeeper;
+  /** The file's `clock`. */
+  readonly length: number;
+  /** Of the fault, once it has struck. */
+  jumpMs: number | undefined;
+  /** How much of the jump had passed when the caller gave up, or a provider last changed. */
+  turnMs: number | undefined;
+  /** The program must not be started before this resolves. */
+  downtime: Promise<void> | undefined;
+  /** The form in which the fault has struck. */
+  wait: Wait | undefined;
+  private readonly run: Host;
+  private readonly offered = new Set<string>();
+  /** What a report leaves out: the polls and the jobs that found nothing to do. */
+  private readonly idle = new Set<Event>();
+  private readonly seen = new Set<string>();
+  private readonly started: Program[] = [];
+  private passages = 0;
+  private repairs = 0;
+  private passed = 0;
+
+  constructor(run: Host, followers: Followers, isFine: boolean) {
+    this.run = run;
+    this.keeper = new Timekeeper(run, followers, isFine);
+    this.length = msOf(run.spec.clock ?? '');
+  }
+
+  get isPassing(): boolean {
+    return this.passages > 0;
+  }
+
+  /** A key may be forgotten by now, so a careful client does not repeat its request. */
+  get isTooLateToRepeat(): boolean {
+    return this.passed > patienceOf(this.run.spec);
+  }
+
+  /** How often a poller asks depends on the steps of the clock, so no schedule can name one of its calls. */
+  spares(point: string): boolean {
+    return this.isPassing && (this.repairs > 0 || !WRITE.test(point));
+  }
+
+  /** A schedule has the fault at most once. */
+  faults(effect?: Effect): readonly 'time-passes'[] {
+    return (this.wait ?? this.jumpMs) === undefined ? allowed(['time-passes'], this.run.spec, effect) : [];
+  }
+
+  /** Offers a point for each way to wait, and returns the one that the schedule has. A retry gets none of its own. */
+  at<Offered extends Wait>(call: string, waits: readonly Offered[], effect?: Effect): Offered | undefined {
+    if (this.run.injector.struck.length > 0 && this.offered.has(call)) return undefined;
+    this.offered.add(call);
+    const wait = waits.find((each) => this.run.faultAt(`${call} and ${each}`, this.faults(effect)) !== undefined);
+    this.wait ??= wait;
+    return wait;
+  }
+
+  /** Holds a call during the jump, or until its caller `isGone`. */
+  hold(what: string, isGone?: () => boolean, most = Infinity): Promise<void> {
+    const holdMs = longestHoldOf(this.run.spec);
+    return this.keeper.holding(() =>
+      this.jump(`holds ${what}`, Math.min(most, holdMs), { ...(isGone && { isOver: isGone }) }),
+    );
+  }
+
+  /** Kills the program, which stays down during the jump. `hangUp` ends its call, which may hold a lock. */
+  crash(hangUp: () => void): Promise<void> {
+    const most = longestDowntimeOf(this.run.spec);
+    this.downtime = this.keeper.holding(async () => {
+      await this.run.kill();
+      hangUp();
+      await this.jump('keeps the program down', most);
+    });
+    return this.downtime;
+  }
+
+  async jump(why: string, most = Infinity, hooks: Pick<Stretch, 'isOver' | 'afterStep'> = {}): Promise<void> {
+    const { run } = this;
+    const ms = Math.min(run.schedule.find((step) => step.ms !== undefined)?.ms ?? Infinity, this.length, most);
+    const isFirst = this.jumpMs === undefined;
+    this.jumpMs ??= ms;
+    run.record({ type: 'note', kind: 'other', party: 'clock', text: why });
+    const { passed, turn } = await this.pass(ms, hooks);
+    if (!isFirst) return;
+    this.turnMs = passed < ms || hooks.isOver?.() === true ? passed : turn;
+    this.jumpMs = Math.min(ms, JUMPS.find((each) => each >= passed) ?? ms);
+  }
+
+  /** Before the verdict, `clock` passes. `tend` starts what has crashed, and delivers webhooks. */
+  finish(tend: () => Promise<void>): Promise<void> {
+    return this.run.inBackground(async () => {
+      await this.keeper.rest(0);
+      await this.pass(this.length, { afterStep: tend });
+      const running = this.started.filter(({ exit }) => exit === undefined);
+      const over = Promise.all(running.map(({ exited }) => exited));
+      if (running.length > 0)
+        await this.keeper.hurrying(Promise.race([over, this.run.pause(this.run.spec.limits.runMs)]), this.length);
+    });
+  }
+
+  async pass(ms: number, hooks: Pick<Stretch, 'isOver' | 'afterStep'> = {}) {
+    const { run, keeper } = this;
+    const [running, before] = [new Map<string, Program>(), this.passed];
+    let turn: number | undefined;
+    let from = 0;
+    const afterStep = async (hasActed = false) => {
+      this.passed = Math.max(this.passed, before + stretch.passed);
+      await hooks.afterStep?.();
+      const events = run.events.slice(from);
+      if (events.some((each) => each.type === 'late' || changesIn(each).length > 0)) turn = stretch.passed;
+      if (events.filter((each) => this.isNews(each)).length === 0 && !hasActed)
+        for (const each of events) if (passedIn(each) === 0) this.idle.add(each);
+      from = run.events.length;
+    };
+    const stretch: Stretch = { ...hooks, passed: 0, held: keeper.held, stirs: [], afterStep };
+    await keeper.rest(stretch.held);
+    from = run.events.length;
+    this.passages++;
+    try {
+      for (const stop of [...STOPS.filter((each) => each < ms), ms]) {
+        await keeper.pass(stretch, stop);
+        if (stretch.passed < stop) break;
+        for (const job of jobsOf(run.spec)) await afterStep(await this.runJob(job, running, stretch.held));
+      }
+    } finally {
+      this.passages--;
+    }
+    return { passed: stretch.passed, turn };
+  }
+
+  told(events: readonly Event[]): readonly Event[] {
+    return withTimeJoined(events, this.idle);
+  }
+
+  private isNews(event: Event): boolean {
+    if (event.type !== 'call') return event.type === 'late' || event.kind !== 'other';
+    const isFirst = this.seen.size < this.seen.add(`${event.label} ${event.reply}`).size;
+    if (event.isStatement === true) return isFirst && isChange(event);
+    return event.from !== PROGRAM || event.fault !== null || isChange(event) || (isFirst && event.verb !== null);
+  }
+
+  /** A job that sleeps, or waits for a lock, goes on while time passes. One that fails has its next turn. True if it has acted. */
+  private async runJob({ name, place, command }: ScheduledJob, running: Map<string, Program>, held: number) {
+    const { run } = this;
+    if (run.signal.aborted || (running.has(command) && running.get(command)?.process.exit === undefined)) return false;
+    const [hasActed, isRepair] = [watchJob(run, command), place[0] === 'recover'];
+    run.record({ type: 'note', kind: 'other', party: PROGRAM, text: `runs its job "${name}"` });
+    const program = run.start(command, isRepair ? {} : (run.spec.server?.env ?? {}), run.values);
+    program.process.child.stdin?.end();
+    for (const list of [this.started, run.deployment.commands]) list.push(program);
+    running.set(command, program);
+    this.repairs += Number(isRepair);
+    await this.keeper.rest(held);
+    this.repairs -= Number(isRepair);
+    return hasActed();
+  }
+}

@@ -1,0 +1,16 @@
+format: composite-finality/effects
+version: 2
+clock: 2d
+passEnv: [FIXED]
+serve: { run: python3 E07.py server, port: "env:PORT" }
+database: { kind: postgres, env: DATABASE_URL, setup: python3 E07.py init }
+services:
+  stripe:
+    { preset: stripe, env: PAY_URL, webhook: { to: POST /webhook, secret: unused, events: [payment_intent.succeeded] } }
+effects:
+  pay: { at: stripe, customer: true }
+actions:
+  checkout: { call: POST /checkout, body: { id: "{order}" }, makes: pay, pending: { status: 200 } }
+  expire: { run: python3 E07.py expire, after: checkout, unpaid: true }
+books:
+  pay: { sql: "select state from tickets where id = '{order}'", state: /state, stands: [paid] }
