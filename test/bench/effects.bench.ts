@@ -12,6 +12,7 @@ import { testEffects } from '../../runs/library/effects.ts';
 import { NOTICES } from '../../runs/notices.ts';
 import { EXAMPLES, installExamples } from '../conformance/effects/examples.ts';
 import { manyStatements, passedStatement, rounded, slowStart } from './applications.ts';
+import { backoff, twoDays } from './clock.ts';
 
 const { values } = parseArgs({
   options: {
@@ -67,7 +68,7 @@ async function checkout() {
   return { firstFindingSeconds: plain.seconds.firstFinding, careful: await measured('careful', Number(values.depth)) };
 }
 
-const ROWS = { checkout, slowStart, passedStatement, manyStatements };
+const ROWS = { checkout, slowStart, passedStatement, manyStatements, twoDays, backoff };
 const rows: Record<string, unknown> = {};
 for (const name of values.only ?? Object.keys(ROWS)) {
   const row = Object.entries(ROWS).find(([each]) => each === name)?.[1];

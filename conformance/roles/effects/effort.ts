@@ -16,7 +16,6 @@ export function effortOf({
   database,
   redis,
   clock,
-  written,
 }: Spec): Effort {
   const ofEffects = [...effects, ...actions].flatMap(({ name, without: own = [] }) =>
     own.map((fault) => `${name}: ${fault}`),
@@ -24,7 +23,7 @@ export function effortOf({
   const repeated = effects.flatMap(({ name, atLeastOnce }) => (atLeastOnce === true ? [`doubles of ${name}`] : []));
   const ignored = [...(database?.ignore ?? []), ...(redis?.ignore ?? [])].map((text) => `statements with ${text}`);
   const isRunning = server?.url !== undefined;
-  const holdMs = clock === undefined ? {} : { holdMs: Math.min(msOf(clock), written?.limits?.holdMs ?? Infinity) };
+  const holdMs = clock === undefined ? {} : { holdMs: Math.min(msOf(clock), limits.holdMs ?? Infinity) };
   const { atLeast, atMost } = boundLimits<Record<string, number>>(
     { ...limits, ...holdMs },
     { harder: ['outageTries', 'outageMs', 'slowMs', 'settleMs', 'holdMs'], laxer: ['runMs', 'calls'] },

@@ -81,7 +81,7 @@ export interface Spec
   /** Each has only a `list`, and so has an invariant. */
   readonly books: readonly Effect[];
   readonly always: readonly Invariant[];
-  readonly limits: Readonly<typeof LIMITS>;
+  readonly limits: Readonly<typeof LIMITS & { holdMs?: number }>;
   /** The line of a member, by its JSON pointer. Absent if the file was not read from text. */
   readonly lineOf?: LineOf | undefined;
   /** The file, if it was read. Once its client has been watched, it has that one's requests. */

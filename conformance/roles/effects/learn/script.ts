@@ -2,6 +2,7 @@
 import { type Parsed, parsed, refused } from '../../../../model/input.ts';
 import { type EffectsFile, FORMAT } from '../file/schema.ts';
 import type { Run } from '../subjects/run.ts';
+import { withClock } from './clock.ts';
 import { commandOf, Learner, type LearnOptions, problemsIn, settingsOf } from './learner.ts';
 
 export async function learnScript(options: LearnOptions): Promise<Parsed<EffectsFile>> {
@@ -30,5 +31,5 @@ export async function learnScript(options: LearnOptions): Promise<Parsed<Effects
       : ['two runs without faults made different calls, so some faults may never be reached']),
     ...problemsIn(file),
   ];
-  return parsed({ ...file, guessed });
+  return parsed(await withClock(options, { ...file, guessed }));
 }

@@ -4,6 +4,7 @@ import { PAYMENT_PRESETS } from '../file/provider-schema.ts';
 import { type EffectsFile, FORMAT } from '../file/schema.ts';
 import { bookOf } from './books.ts';
 import { withoutValues } from './client.ts';
+import { withClock } from './clock.ts';
 import type { Recording } from './exchange.ts';
 import { claimsBy, claimsByWords } from './flow.ts';
 import type { Guessed } from './guess.ts';
@@ -165,5 +166,6 @@ export async function learnServer(options: ServerOptions): Promise<Parsed<Effect
     ...notes,
     ...problemsIn(file),
   ];
-  return parsed({ ...file, guessed: guessed.map((line) => withoutValues(line, secrets)) });
+  const whole = { ...file, guessed: guessed.map((line) => withoutValues(line, secrets)) };
+  return parsed(isRun ? await withClock(options, whole, secrets) : whole);
 }

@@ -25,8 +25,7 @@ export const patienceOf = ({ services }: Spec): number =>
 export const longestDowntimeOf = (spec: Spec): number =>
   Math.min(msOf(spec.clock ?? '1s'), spec.services.some(({ expires }) => expires?.key) ? Infinity : patienceOf(spec));
 
-export const longestHoldOf = (spec: Spec): number =>
-  Math.min(longestDowntimeOf(spec), spec.written?.limits?.holdMs ?? Infinity);
+export const longestHoldOf = (spec: Spec): number => Math.min(longestDowntimeOf(spec), spec.limits.holdMs ?? Infinity);
 
 /** In ms since 1970. Of Stripe's pages only a Checkout session ends, and a PaymentIntent can be paid for ever. */
 export function endOf(service: Service, { state, detail, created, fields, call }: Thing): number {

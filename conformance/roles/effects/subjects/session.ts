@@ -34,7 +34,7 @@ import type { Customer } from './customer.ts';
 import { Deliveries } from './deliveries.ts';
 import { keyIn } from './keys.ts';
 import { Halted, type Stage } from './stage.ts';
-import { hasNotBegun } from './waiting.ts';
+import { awaitBeginning } from './waiting.ts';
 
 /** What the client knows of one order. */
 export interface Order {
@@ -280,11 +280,7 @@ export class Session {
   private async awaitOutcome(order: Order, verb: WritingVerb): Promise<void> {
     const { stage } = this;
     await this.calm(SOON_MS);
-    for (
-      const until = stage.now() + stage.spec.limits.repairMs;
-      hasNotBegun(stage, order.effect) && stage.now() < until;
-    )
-      await this.calm();
+    await awaitBeginning(stage, order.effect, () => this.calm());
     const isMet = order.customer !== undefined && stage.injector.struck.length > 0;
     if (order.isLeft === true) return;
     if (!isMet && !stage.events.some(isFault)) {

@@ -18,7 +18,7 @@ export async function letTimePass(stage: Stage, tend = async () => {}): Promise<
 }
 
 /** Pending work has yet to make its first call to a provider, and no crash can have lost it. */
-export function hasNotBegun({ spec, events }: Stage, effect: Effect): boolean {
+function hasNotBegun({ spec, events }: Stage, effect: Effect): boolean {
   const claims = spec.actions.find((action) => action === effect)?.claims;
   const expected = claims
     ? spec.effects.filter(({ name }) => (claims.get(name) ?? 'gone') !== 'gone')
@@ -28,6 +28,11 @@ export function hasNotBegun({ spec, events }: Stage, effect: Effect): boolean {
     !events.some((event) => event.type === 'note' && event.kind === 'crash') &&
     !callsIn(events).some(({ from, verb, fault }) => fault !== null || (from === PROGRAM && verb !== null))
   );
+}
+
+export async function awaitBeginning(stage: Stage, effect: Effect, calm: () => Promise<void>): Promise<void> {
+  const until = stage.now() + stage.spec.limits.repairMs;
+  while (hasNotBegun(stage, effect) && stage.now() < until) await calm();
 }
 
 /**

@@ -6,7 +6,7 @@ database:
 env: { WORKER1_URL: "{database.url}", WORKER2_URL: "{database.url}?options=-csearch_path%3Dw2" }
 actions:
   write: { run: python3 E03.py write 24, makes: [one, two] }
-  neighbour: { run: python3 E03.py recover 2 }
+  neighbour: { run: python3 E03.py recover 2, leaves: [one, two] }
 recover: python3 E03.py recover 24
 books:
   one: { sql: select * from rows, where: {} }

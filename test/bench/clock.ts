@@ -1,0 +1,61 @@
+/** The rows of `npm run bench:effects` about `clock`. */
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { specOf } from '../../conformance/roles/effects/file/defaults.ts';
+import { EffectsPlayer } from '../../conformance/roles/effects/player.ts';
+import type { EffectsFile } from '../../conformance/roles/index.ts';
+import { testEffects } from '../../runs/library/effects.ts';
+import { BASE, EXPIRY, fileAt, twin } from '../conformance/effects/clock/files.ts';
+import { rounded } from './applications.ts';
+
+const PLAYS = 7;
+
+const BACKING_OFF: EffectsFile = {
+  ...BASE,
+  run: 'for try in 1 2 3; do curl -sf -H "Idempotency-Key: k" -d order={order} $BANK_URL/charges && exit; sleep 10; done; exit 1',
+  services: { bank: { env: 'BANK_URL', key: 'header:Idempotency-Key' } },
+  effects: { charge: { at: 'bank', do: 'POST /charges' } },
+};
+
+async function secondsOf(work: () => Promise<unknown>): Promise<number> {
+  const began = performance.now();
+  await work();
+  return (performance.now() - began) / 1000;
+}
+
+/** The median of the schedule without faults, each time in a new process. */
+async function scheduleSeconds(file: EffectsFile): Promise<number> {
+  const player = new EffectsPlayer({ spec: specOf(file), here: EXPIRY, isContained: false });
+  const all: number[] = [];
+  for (let play = 0; play < PLAYS; play++) all.push(await secondsOf(() => player.play([], undefined)));
+  await player.close();
+  return all.sort((a, b) => a - b)[PLAYS >> 1] ?? 0;
+}
+
+async function compared(file: EffectsFile, measure: (file: EffectsFile) => Promise<number>) {
+  const [without, withClock] = [await measure({ ...file, clock: undefined }), await measure({ ...file, clock: '2d' })];
+  return {
+    msWithout: Math.round(1000 * without),
+    msWith: Math.round(1000 * withClock),
+    ratio: rounded(withClock / without),
+  };
+}
+
+export async function twoDays() {
+  const shop = twin(fileAt(join(EXPIRY, 'shop.effects.yaml')), true);
+  return {
+    server: await compared(shop, scheduleSeconds),
+    serverWithJob: await compared({ ...shop, recover: 'node -e 0' }, scheduleSeconds),
+    script: await compared(BACKING_OFF, scheduleSeconds),
+  };
+}
+
+export function backoff() {
+  const folder = mkdtempSync(join(tmpdir(), 'bench-'));
+  const path = join(folder, 'backoff.effects.json');
+  return compared(BACKING_OFF, (file) => {
+    writeFileSync(path, JSON.stringify(file));
+    return secondsOf(() => testEffects(path, { depth: 1, yesSandbox: true }));
+  }).finally(() => rmSync(folder, { recursive: true }));
+}

@@ -1,0 +1,57 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { Jumps } from '../../../../conformance/roles/effects/clock/jumps.ts';
+import { DAY, JUMPS, lengthText, msOf } from '../../../../conformance/roles/effects/clock/lengths.ts';
+import { effortOf } from '../../../../conformance/roles/effects/effort.ts';
+import { specOf } from '../../../../conformance/roles/effects/file/defaults.ts';
+import { readSpec } from '../../../../conformance/roles/effects/file/read.ts';
+import type { Run } from '../../../../conformance/roles/effects/subjects/run.ts';
+import { formOfFile } from '../../../../runs/fingerprints/test-form.ts';
+import { script } from '../tested.ts';
+
+const FILE = script('', { version: 2, clock: '2d' });
+
+describe('a file with a clock', () => {
+  it.each([
+    [{ clock: '2 days' }, '/clock', 'no length of time'],
+    [{ clock: '0s' }, '/clock', 'no length of time'],
+    [{ clock: '101d' }, '/clock', 'more than 100 days'],
+    [{ version: 1 }, '/clock', 'Version 1'],
+    [{ clock: undefined, limits: { holdMs: 5_000 } }, '/limits/holdMs', 'No time passes'],
+    [{ services: { bank: { env: 'URL', run: 'bank' } } }, '/services/bank/run', 'where it listens'],
+  ])('is refused with %j', (changes, pointer, reason) => {
+    expect(readSpec({ ...FILE, ...changes })).toMatchObject({
+      problems: [{ pointer, reason: expect.stringContaining(reason) }],
+    });
+  });
+
+  it('gives the gate its lengths as lower bounds, in whatever unit', () => {
+    const { atLeast, atMost } = effortOf(specOf({ ...FILE, clock: '48h', limits: { holdMs: 5_000 } }));
+    expect(atLeast).toMatchObject({ 'clock in seconds': 172_800, 'limits.holdMs': 5_000 });
+    expect(Object.keys(atMost ?? {}).join()).not.toMatch(/clock|hold/);
+    expect(formOfFile('effects', { ...FILE, clock: '3d' })).toEqual(formOfFile('effects', FILE));
+  });
+});
+
+it('says each jump so that it can be read back', () => {
+  const read = (text: string) =>
+    [...text.matchAll(/(\d+) (\w)/g)].reduce((sum, [, n, unit]) => sum + msOf(`${n}${unit}`), 0);
+  expect(JUMPS.map(lengthText).map(read)).toEqual(JUMPS);
+});
+
+it('finds the least jump that outlasts a lease, also if the caller gives up later', async () => {
+  const jumps = new Jumps();
+  const law = fc.asyncProperty(
+    fc.integer({ min: 1_000, max: DAY }),
+    fc.integer({ min: 7, max: 100 }),
+    async (lease, times) => {
+      const run = await jumps.play([{ at: `${lease} ${times}`, fault: 'time-passes' }], async ([step]) => {
+        const jumpMs = step?.ms ?? 2 * DAY;
+        const turnMs = jumpMs >= times * lease ? times * lease : undefined;
+        return { broken: jumpMs > lease && turnMs === undefined ? ['twice'] : [], time: { jumpMs, turnMs } } as Run;
+      });
+      expect(run?.time?.jumpMs).toBe(JUMPS.find((each) => each > lease));
+    },
+  );
+  await fc.assert(law, { seed: 1 });
+});

@@ -1,0 +1,130 @@
+/** The C library against real runtimes and servers: what waits for 15 minutes sleeps at minute 10, and has woken at minute 16. */
+import { execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished } from 'vitest';
+import { Followers } from '../../../../conformance/roles/effects/clock/followers.ts';
+import { DAY, MINUTE } from '../../../../conformance/roles/effects/clock/lengths.ts';
+import { SharedClock } from '../../../../conformance/roles/effects/clock/shared-clock.ts';
+import { DatabaseServer } from '../../../../conformance/roles/effects/database/server.ts';
+import { tester } from '../tested.ts';
+import { HERE } from './files.ts';
+
+const { folder } = tester();
+const WAITS = join(HERE, 'programs/waits.c');
+const clock = new SharedClock(folder);
+const options = { cwd: folder, env: { ...process.env, ...clock.environment } };
+let followers: Followers;
+
+beforeAll(() => void execFileSync('cc', ['-o', join(folder, 'waits'), WAITS, '-pthread']));
+afterAll(() => clock.close());
+beforeEach(() => {
+  clock.newStarts();
+  followers = new Followers(clock);
+  clock.advance(DAY);
+});
+
+const shell = (command: string): string => String(execFileSync('sh', ['-c', command], options)).trim();
+
+function started(command: string) {
+  const child = spawn('sh', ['-c', `exec ${command}`], { ...options, stdio: 'ignore' });
+  followers.add(child.pid);
+  onTestFinished(() => void child.kill('SIGKILL'));
+  return child;
+}
+
+async function pass(minutes: number): Promise<void> {
+  await followers.rest(() => false);
+  clock.advance(minutes * MINUTE);
+  await followers.rest(() => false);
+}
+
+it.each([
+  ...[...readFileSync(WAITS, 'utf8').matchAll(/^ +WAY\((\w+)/gm)].map(([, way]) => `./waits ${way}`),
+  'sleep 900',
+  `sh -c '! timeout 900 sleep 9999'`,
+  `node -e 'setTimeout(() => {}, 900e3)'`,
+  `node -e 'Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 900e3)'`,
+  `python3 -c 'import threading; threading.Timer(900, print).start()'`,
+  `python3 -c 'import asyncio; asyncio.run(asyncio.sleep(900))'`,
+  'java Sleep.java',
+])(
+  '%s wakes in time',
+  async (command) => {
+    writeFileSync(
+      join(folder, 'Sleep.java'),
+      'class S { public static void main(String[] a) throws Exception { Thread.sleep(900000); } }',
+    );
+    const child = started(command);
+    const exited = once(child, 'exit');
+    await pass(10);
+    expect(child.exitCode).toBeNull();
+    await pass(6);
+    expect([await exited, followers.whyNot]).toEqual([[0, null], undefined]);
+  },
+  60_000,
+);
+
+it('lets a signal interrupt a wait', async () => {
+  const child = started(`python3 -c 'import signal, time; signal.signal(10, lambda *_: exit(7)); time.sleep(900)'`);
+  await pass(1);
+  child.kill('SIGUSR1');
+  expect(await once(child, 'exit')).toEqual([7, null]);
+});
+
+it.each([
+  'echo $((($(date +%s) - $(stat -c %Y lock)) / 600))',
+  `node -p 'Math.trunc(Math.abs(Date.now() - fs.statSync("lock").mtimeMs) / 600e3)'`,
+  `python3 -c 'import os, time; print(int((time.time() - os.path.getmtime("lock")) / 600))'`,
+])('lets a file age with the clock: %s', async (age) => {
+  expect(shell(`sleep 0.1; touch lock; sleep 0.1; ${age}`)).toBe('0');
+  await pass(31);
+  expect(shell(age)).toBe('3');
+});
+
+it.each([
+  ['postgres', 'select pg_sleep(900)', 'select extract(epoch from now()) as now'],
+  ['mysql', 'select sleep(900)', 'select unix_timestamp() as now'],
+] as const)(
+  'moves the time of %s, and sets it back',
+  async (kind, sleep, now) => {
+    const server = new DatabaseServer({ kind }, folder, clock.environment);
+    onTestFinished(() => server.close());
+    const link = await server.engine.connect(await server.account(), undefined);
+    const minutesAhead = async () => (1000 * Number((await link.rows(now))[0]?.now) - Date.now()) / MINUTE;
+    for (const before of [() => clock.advance(2 * DAY), () => clock.reset()]) {
+      before();
+      const slept = link.rows(sleep);
+      await pass(10);
+      expect(await Promise.race([slept, 'asleep'])).toBe('asleep');
+      await pass(6);
+      await slept;
+      expect(await minutesAhead()).toBeCloseTo(clock.offset / MINUTE, 0);
+    }
+    expect(followers.whyNot).toBeUndefined();
+  },
+  90_000,
+);
+
+it('lets a key of Redis expire', async () => {
+  started('redis-server --port 0 --unixsocket redis.sock');
+  await pass(0);
+  shell('redis-cli -s redis.sock set lock 1 ex 900');
+  await pass(10);
+  expect(shell('redis-cli -s redis.sock exists lock')).toBe('1');
+  await pass(6);
+  expect(shell('redis-cli -s redis.sock exists lock')).toBe('0');
+});
+
+it.each([
+  ['etcd --version', 'etcd does not follow the clock: it is written in Go'],
+  [
+    `echo 'int main() {}' | cc -static -xc -o alone - && env ./alone`,
+    'alone does not follow the clock: it is linked statically',
+  ],
+  ['env -i date', 'date does not follow the clock: it was started without LD_PRELOAD or FINALITY_CLOCK'],
+])('knows afterwards that %s has ignored the clock', (command, why) => {
+  shell(command);
+  expect(followers.whyNot).toBe(why);
+});

@@ -1,0 +1,50 @@
+/** One expiry of 15 minutes, right and wrong, on five kinds of timer. */
+import { execFileSync } from 'node:child_process';
+import { join } from 'node:path';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { specOf } from '../../../../conformance/roles/effects/file/defaults.ts';
+import { EffectsPlayer } from '../../../../conformance/roles/effects/player.ts';
+import type { EffectsFile } from '../../../../conformance/roles/index.ts';
+import { pooled } from '../../../../conformance/search/pooled.ts';
+import { installIn } from '../examples.ts';
+import { CAN_CONTAIN, failedIn, only, tester } from '../tested.ts';
+import { BASE, EXPIRY, fileAt, twin } from './files.ts';
+
+const { tested, folder } = tester();
+const served = (run: string) => ({ cwd: BASE.cwd, serve: { run, port: 'env:PORT' } });
+const RUNTIMES: Readonly<Record<string, Partial<EffectsFile>>> = {
+  setTimeout: {},
+  asyncio: served('python3 shop.py'),
+  'pg-boss': { env: { TIMER: 'pg-boss' }, database: { kind: 'postgres', env: 'DATABASE_URL' } },
+  BullMQ: { env: { TIMER: 'bullmq' }, redis: { env: 'REDIS_URL' } },
+  ScheduledExecutorService: served(`java -XX:TieredStopAtLevel=1 -cp ${folder} Shop`),
+};
+
+beforeAll(() => {
+  installIn(EXPIRY);
+  execFileSync('javac', ['-d', folder, join(BASE.cwd, 'Shop.java')]);
+});
+
+describe.each(Object.entries(RUNTIMES))('an expiry on %s', (_, changes) => {
+  const file = { ...fileAt(join(EXPIRY, 'shop.effects.yaml')), ...changes, ...only('time-passes') };
+
+  it('passes if it cancels the payment first', async () => {
+    const { exitCode, text } = await tested(twin(file, true), { jobs: 2 });
+    expect(exitCode, text).toBe(0);
+  });
+
+  it('fails after 16 minutes if it does not, and so do 20 replays, four at a time', async () => {
+    const wrong = twin(file, false);
+    const { result, text, schedules } = await tested(wrong, { jobs: 2, failFast: true });
+    expect(failedIn(result), text).toEqual(['EFFECT-BOOKS.payment']);
+    const steps = schedules[0]?.schedule.steps ?? [];
+    expect(steps).toMatchObject([{ fault: 'time-passes', ms: 16 * 60_000 }]);
+    expect(text).toContain('16 minutes pass');
+    const player = new EffectsPlayer({ spec: specOf(wrong), here: folder, isContained: CAN_CONTAIN });
+    const root = await player.play([], undefined);
+    const runs = await pooled(Array(20).fill(steps), 4, (each) => player.play(each, root)).finally(() =>
+      player.close(),
+    );
+    expect(runs.map(({ broken }) => broken)).toEqual(Array(20).fill(['EFFECT-BOOKS.payment']));
+  });
+});
