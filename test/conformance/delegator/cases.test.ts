@@ -16,6 +16,8 @@ describe.each([
   it('have ids of their own, and judge clauses that exist', () => {
     expect(new Set(cases.map(({ id }) => id)).size).toBe(cases.length);
     expect([...judged].filter((id) => !isClauseId(id) && !Object.hasOwn(rules, id))).toEqual([]);
+    /** This one is judged only on demand, and agent/plain-agents.full.test.ts has its mutant. */
+    judged.add('A2A-UNDONE');
     expect(Object.keys(rules).filter((id) => !judged.has(id))).toEqual([]);
   });
 

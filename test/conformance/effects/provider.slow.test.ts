@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { PRESETS } from '../../../conformance/roles/effects/presets/index.ts';
 import type { EffectsFile } from '../../../conformance/roles/index.ts';
 import { type FaultName, QUIRKS } from '../../../conformance/search/faults.ts';
 import { byLevel, IS_FULL } from '../../level.ts';
@@ -27,8 +28,10 @@ const MUTANTS: readonly (readonly [mutant: string, faults: FaultName[], rule: st
 ];
 
 describe('a till on the Stripe preset', () => {
-  it('has a mutant for every such fault', () => {
-    expect(MUTANTS.map(([, [fault]]) => fault)).toEqual(expect.arrayContaining([...QUIRKS]));
+  it('has a mutant for every such fault of payments', () => {
+    expect(MUTANTS.map(([, [fault]]) => fault)).toEqual(
+      expect.arrayContaining(QUIRKS.filter((each) => !PRESETS.a2a.has.includes(each))),
+    );
   });
 
   it.each(byLevel({ run: MUTANTS.slice(0, 3), full: MUTANTS }))(

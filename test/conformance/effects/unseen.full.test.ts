@@ -127,3 +127,20 @@ describe('a job that overwrites a cancellation', () => {
     expect(await warningsOfPass(job({ leaves: 'cancellation' }, '1'))).not.toContain('claims nothing');
   });
 });
+
+it.each([
+  ['calls it undone', '', ['SAGA-LEAK.order']],
+  ['leaves it open', '1', []],
+])('a server that hears "canceled" from an agent and %s', async (_, CAREFUL, fails) => {
+  const { result, exitCode, text } = await tested({
+    ...served('delegating.mjs', { CAREFUL }),
+    services: { supplier: { preset: 'a2a', env: 'AGENT_URL' } },
+    effects: { order: { at: 'supplier' } },
+    actions: {
+      order: { call: 'POST /order/{order}', keep: { task: '/id' } },
+      cancel: { call: 'POST /cancel/{task}', after: 'order', undoes: 'order', pending: { status: 202 } },
+    },
+    ...only('cancel-leaves'),
+  });
+  expect([failedIn(result), exitCode], text).toEqual([fails, fails.length]);
+});
