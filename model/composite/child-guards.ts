@@ -39,34 +39,21 @@ export interface Situation {
   readonly context: ChildContext;
 }
 
-const failed =
-  (code: Verification) =>
-  ({ event }: Situation): boolean =>
-    event.type === 'PREPARE' && event.verification === code;
-
-const isAttempt =
-  (attempt: 1 | 2) =>
-  ({ event }: Pick<Situation, 'event'>): boolean =>
-    event.type === 'COMPENSATE' && event.attempt === attempt;
-
-const isRefusedAttempt =
-  (attempt: 1 | 2) =>
-  ({ event }: Pick<Situation, 'event'>): boolean =>
-    event.type === 'COMPENSATE' && event.attempt === attempt && event.act === 'refused';
-
-export const wasAttempt =
-  (attempt: 1 | 2, outcome: Outcome) =>
-  ({ event, context }: Situation): boolean =>
-    event.type === 'COMPENSATE' &&
-    event.attempt === attempt &&
-    (attempt === 1 ? context.first : context.second) === outcome;
+const failed = (code: Verification) => (now: Situation) =>
+  now.event.type === 'PREPARE' && now.event.verification === code;
+const isRefused = ({ event }: Situation): boolean => 'act' in event && event.act === 'refused';
+const isAttempt = (attempt: 1 | 2) => (now: Situation) =>
+  now.event.type === 'COMPENSATE' && now.event.attempt === attempt;
+const isRefusedAttempt = (attempt: 1 | 2) => (now: Situation) => isAttempt(attempt)(now) && isRefused(now);
+export const wasAttempt = (attempt: 1 | 2, outcome: Outcome) => (now: Situation) =>
+  isAttempt(attempt)(now) && now.context[attempt === 1 ? 'first' : 'second'] === outcome;
 
 export const CHILD_GUARDS = {
   'failed EF-081': failed('EF-081'),
   'failed EF-040': failed('EF-040'),
   'failed EF-023': failed('EF-023'),
   'failed EF-041': failed('EF-041'),
-  'act refused': ({ event }: Situation): boolean => 'act' in event && event.act === 'refused',
+  'act refused': isRefused,
   'the TTL has expired': ({ context }: Situation): boolean => context.expired,
   'it cannot post': ({ context }: Situation): boolean => context.unable,
   'attempt 1': isAttempt(1),

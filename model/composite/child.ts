@@ -7,7 +7,7 @@
  */
 import { type AnyStateMachine, assign, enqueueActions, setup } from 'xstate';
 import { call, disarm, OUTPUT_ACTIONS, observe, resume, send, start } from '../machine/setup.ts';
-import type { Verification } from '../names.ts';
+import type { Decision, Verification } from '../names.ts';
 import {
   answerCompensation,
   cannotPost,
@@ -26,6 +26,8 @@ export const FAILURES = ['EF-081', 'EF-040', 'EF-023', 'EF-041'] as const satisf
 export const ATTEMPTS = [1, 2] as const;
 export const POST = { target: '#child.POST_DUE' } as const;
 export const RELEASE = { target: '#child.RELEASE_DUE' } as const;
+export const burn = (value: Decision) =>
+  ({ target: 'REJECTED', actions: [observe({ type: 'tombstone', value }), ...report('REJECTED')] }) as const;
 
 /** CEF-TIM-02..07: only the log ends a promise. If it is empty after the TTL, the child tries to write ABORT. */
 const askingTheLog = <const State extends string>({ tooEarly, noAnswer }: Record<'tooEarly' | 'noAnswer', State>) =>
@@ -126,14 +128,8 @@ export function referenceChild(): AnyStateMachine {
       ASKING_FOR_TOMBSTONE: {
         entry: [call({ operation: 'read' })],
         on: {
-          'READ.COMMIT': {
-            target: 'REJECTED',
-            actions: [observe({ type: 'tombstone', value: 'COMMIT' }), ...report('REJECTED')],
-          },
-          'READ.ABORT': {
-            target: 'REJECTED',
-            actions: [observe({ type: 'tombstone', value: 'ABORT' }), ...report('REJECTED')],
-          },
+          'READ.COMMIT': burn('COMMIT'),
+          'READ.ABORT': burn('ABORT'),
           'READ.EMPTY': { target: 'NEVER_PREPARED', actions: report('NEVER_PREPARED') },
           'READ.unknown': { target: 'NEVER_PREPARED', actions: report('NEVER_PREPARED') },
           CRASH: 'NEVER_PREPARED',
@@ -219,10 +215,7 @@ export function referenceChild(): AnyStateMachine {
       },
       RELEASED: {
         entry: ['forget the promise'],
-        on: {
-          DECISION: { actions: report('RELEASED') },
-          PREPARE: { actions: reject('EF-040', false) },
-        },
+        on: { DECISION: { actions: report('RELEASED') }, PREPARE: { actions: reject('EF-040', false) } },
       },
       REJECTED: {
         entry: ['forget the promise'],
@@ -241,10 +234,7 @@ export function referenceChild(): AnyStateMachine {
       CANNOT_POST: {
         entry: ['forget the promise'],
         initial: 'stopped',
-        on: {
-          PREPARE: { actions: reject('EF-040', false) },
-          CRASH: '.stopped',
-        },
+        on: { PREPARE: { actions: reject('EF-040', false) }, CRASH: '.stopped' },
         states: {
           stopped: { on: { DECISION: { actions: report('CANNOT_POST') } } },
         },

@@ -26,6 +26,8 @@ export const abortReceipt = (code: string | null) =>
   observe({ type: 'receipt', state: 'ABORTED', ...(code === null ? {} : { code }) });
 
 const because = (reason: AbortReason | null) => ({ type: 'note reason', params: { reason } }) as const;
+const pauseBefore = <const State extends string>(next: State) =>
+  ({ entry: [start('retry')], exit: [disarm('retry')], on: { 'TIMER.retry': next } }) as const;
 
 export function referenceHead(): AnyStateMachine {
   return setup({
@@ -102,16 +104,8 @@ export function referenceHead(): AnyStateMachine {
         initial: 'about_ABORT',
         on: { CRASH: 'DOWN' },
         states: {
-          about_COMMIT: {
-            entry: [start('retry')],
-            exit: [disarm('retry')],
-            on: { 'TIMER.retry': 'reading_about_COMMIT' },
-          },
-          about_ABORT: {
-            entry: [start('retry')],
-            exit: [disarm('retry')],
-            on: { 'TIMER.retry': 'reading_about_ABORT' },
-          },
+          about_COMMIT: pauseBefore('reading_about_COMMIT'),
+          about_ABORT: pauseBefore('reading_about_ABORT'),
           reading_about_COMMIT: {
             entry: [call({ operation: 'read' })],
             on: {
@@ -220,7 +214,7 @@ export function referenceHead(): AnyStateMachine {
               'READ.unknown': 'waiting',
             },
           },
-          waiting: { entry: [start('retry')], exit: [disarm('retry')], on: { 'TIMER.retry': 'reading' } },
+          waiting: pauseBefore('reading'),
         },
       },
     },

@@ -30,15 +30,8 @@ export const LEG_TAGS = [
 export type LegTag = (typeof LEG_TAGS)[number];
 
 export const LEG_ALPHABET: readonly LegEvent[] = [
-  { type: 'ASK' },
-  { type: 'RESEND' },
-  { type: 'DRIVE.COMMIT' },
-  { type: 'DRIVE.ABORT' },
-  { type: 'DRIVE.OPTIONAL' },
-  { type: 'DRIVE.UNPREPARED' },
-  { type: 'DRIVE.COMPENSATE' },
-  { type: 'STOP.DRIVING' },
-  { type: 'CRASH' },
+  ...(['ASK', 'RESEND', 'DRIVE.COMMIT', 'DRIVE.ABORT', 'DRIVE.OPTIONAL'] as const).map((type) => ({ type })),
+  ...(['DRIVE.UNPREPARED', 'DRIVE.COMPENSATE', 'STOP.DRIVING', 'CRASH'] as const).map((type) => ({ type })),
   { type: 'VOTE.PREPARED' },
   ...REJECTION_CODES.map((code): LegEvent => ({ type: 'VOTE.REJECTED', code })),
   { type: 'PREPARE_FAILED' },
@@ -110,19 +103,9 @@ export function referenceLeg(): AnyStateMachine {
       VOTED: { tags: ['voted'], on: { 'VOTE.REJECTED': REFUSED } },
       REFUSED: {
         initial: 'EF-040',
-        states: {
-          'EF-023': { tags: ['refused EF-023'] },
-          'EF-040': { tags: ['refused EF-040'] },
-          'EF-041': { tags: ['refused EF-041'] },
-          'EF-081': { tags: ['refused EF-081'] },
-          LATE_PREPARE: { tags: ['refused LATE_PREPARE'] },
-          ACT_REFUSED: { tags: ['refused ACT_REFUSED'] },
-        },
+        states: Object.fromEntries(REJECTION_CODES.map((code) => [code, { tags: [`refused ${code}` as const] }])),
       },
-      /**
-       * CEF-COO-10: the coordinator drives the child until it reports the effect. After a transient failure it sends
-       * again.
-       */
+      /** CEF-COO-10: the coordinator sends COMMIT again until the child reports the effect. */
       COMMITTING: {
         entry: [...tellChild('COMMIT', true)],
         on: {

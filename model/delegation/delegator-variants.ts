@@ -15,7 +15,7 @@ import {
   type TerminalStatus,
 } from './words.ts';
 
-type Guard = (heard: Heard) => boolean;
+type Guard = (heard: unknown) => boolean;
 
 export function delegatorMachine(rules: DelegationRules, task: Applicability & Offer): RoleMachine {
   const terms = termsUnder(rules, task);

@@ -52,10 +52,7 @@ export function referenceDelegator(terms: Terms): AnyStateMachine {
       cancel: enqueueActions(({ context: { key }, enqueue }) => {
         enqueue(send(terms.hasCancelAndCompensate ? { type: 'CANCEL_AND_COMPENSATE', key } : { type: 'CANCEL' }));
       }),
-      /**
-       * AMB-G05: the atomic call asks for cancel and compensation, until the task is known to have ended without its
-       * receipt.
-       */
+      /** AMB-G05: the atomic call asks for it too, until the task has ended without its receipt. */
       'ask for compensation': enqueueActions(({ context: { key }, event, check, enqueue }) => {
         const hasEnded = event.type === 'STATUS' || check('the task has ended');
         if (terms.hasCancelAndCompensate && !hasEnded) return;
@@ -95,10 +92,7 @@ export function referenceDelegator(terms: Terms): AnyStateMachine {
         },
         states: {
           unsent: { on: { DELEGATE: { target: 'working', actions: [send({ type: 'DELEGATE' })] } } },
-          /**
-           * Messages may be lost, so the delegator repeats all of them: creating and canceling are idempotent, and
-           * asking changes nothing.
-           */
+          /** Messages may be lost, so all are repeated: creating, canceling and asking are idempotent. */
           working: {
             entry: [start('retry')],
             on: {

@@ -4,7 +4,7 @@ import type { Branch, ChartAction } from '../../machine/redraw.ts';
 import { call, observe, resume, start } from '../../machine/setup.ts';
 import type { Variant } from '../../machine/variant.ts';
 import type { Decision } from '../../names.ts';
-import { POST, RELEASE } from '../child.ts';
+import { burn, POST, RELEASE } from '../child.ts';
 import { endTimers, promise, repeatPromise, report } from '../child-answers.ts';
 import type { Situation } from '../child-guards.ts';
 import type { ChildRules } from '../rules.ts';
@@ -76,10 +76,7 @@ export function addReadings(
   const burnsUnproven = rules.abortTombstone === 'on' && rules.profile === 'mitigation_nocdl';
   change('NEVER_PREPARED', 'DECISION', (asking) => [
     ...DECISIONS.map((value) =>
-      when(`${value} burns the handle unproven`, (now) => isTold(now, value) && burnsUnproven, {
-        target: 'REJECTED',
-        actions: [observe({ type: 'tombstone', value }), ...report('REJECTED')],
-      }),
+      when(`${value} burns the handle unproven`, (now) => isTold(now, value) && burnsUnproven, burn(value)),
     ),
     when('tombstones are kept', rules.abortTombstone === 'on', asking),
     { actions: report('NEVER_PREPARED') },
