@@ -28,7 +28,8 @@ export const JUMPS: readonly number[] = [
   ...range(2, LONGEST / DAY).map((n) => n * DAY + HOUR),
 ];
 
-/** While time passes, the jobs run after so much of it, and at its end. */
+/** While time passes, the jobs run after so much of it, and at its end. They cost most of a run, so all stops are only for a failure. */
+export const FEW_STOPS: readonly number[] = [6 * MINUTE, 61 * MINUTE];
 export const STOPS: readonly number[] = [
   61 * SECOND,
   ...[6, 16, 31, 61, 361, 1_441].map((n) => n * MINUTE),

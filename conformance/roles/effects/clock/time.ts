@@ -7,7 +7,7 @@ import type { Program } from '../sandbox/program.ts';
 import { changesIn, type Event, PROGRAM } from '../verdict/events.ts';
 import type { Followers } from './followers.ts';
 import { isChange, jobsOf, type ScheduledJob, type Watched, watchJob } from './jobs.ts';
-import { JUMPS, msOf, SECOND, STOPS } from './lengths.ts';
+import { FEW_STOPS, JUMPS, msOf, SECOND, STOPS } from './lengths.ts';
 import { passedIn, withTimeJoined } from './telling.ts';
 import { type Stretch, type Timed, Timekeeper } from './timekeeper.ts';
 
@@ -48,6 +48,7 @@ export class Time {
   private readonly idle = new Set<Event>();
   private readonly seen = new Set<string>();
   private readonly started: Program[] = [];
+  private readonly stops: readonly number[];
   private passages = 0;
   private repairs = 0;
   private passed = 0;
@@ -55,6 +56,8 @@ export class Time {
   constructor(run: Host, followers: Followers, isFine: boolean) {
     this.run = run;
     this.keeper = new Timekeeper(run, followers, isFine);
+    this.keeper.hasSkipped = jobsOf(run.spec).length > 0;
+    this.stops = isFine ? STOPS : FEW_STOPS;
     this.length = msOf(run.spec.clock ?? '');
   }
 
@@ -132,6 +135,7 @@ export class Time {
   async pass(ms: number, hooks: Pick<Stretch, 'isOver' | 'afterStep'> = {}) {
     const { run, keeper } = this;
     const [running, before] = [new Map<string, Program>(), this.passed];
+    const jobs = new Map(jobsOf(run.spec).map((job) => [job.command, job]));
     let turn: number | undefined;
     let from = 0;
     const afterStep = async (hasActed = false) => {
@@ -148,10 +152,10 @@ export class Time {
     from = run.events.length;
     this.passages++;
     try {
-      for (const stop of [...STOPS.filter((each) => each < ms), ms]) {
+      for (const stop of [...this.stops.filter((each) => each < ms), ms]) {
         await keeper.pass(stretch, stop);
         if (stretch.passed < stop) break;
-        for (const job of jobsOf(run.spec)) await afterStep(await this.runJob(job, running, stretch.held));
+        for (const job of jobs.values()) await afterStep(await this.runJob(job, running, stretch.held));
       }
     } finally {
       this.passages--;

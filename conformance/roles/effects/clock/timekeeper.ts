@@ -37,7 +37,7 @@ const MAX_STIRS = 30;
 const ASLEEP_MS = 50;
 
 export class Timekeeper {
-  /** A step has gone past a timer, as if the machine had stood still. */
+  /** A step has gone past a timer or the turn of a job, as if the machine had stood still. */
   hasSkipped = false;
   private readonly run: Timed;
   private readonly followers: Followers;

@@ -1,0 +1,34 @@
+/** The right examples, in version 2 and with a clock. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { beforeAll, expect, it } from 'vitest';
+import { EXAMPLES, installExamples } from '../examples.ts';
+import { only, tester } from '../tested.ts';
+import { fileAt } from './files.ts';
+
+const { tested, written, folder } = tester();
+const TIMED = { version: 2, clock: '2d', passEnv: [], ...only('time-passes', 'deaf') };
+beforeAll(installExamples);
+
+it.each([
+  ['checkout.effects.json', { STYLE: 'careful' }],
+  ['python.effects.json', { KEYED: '1' }],
+  ['java.effects.json', { KEYED: '1' }],
+  ['agent.effects.json', { KEYED: '1' }],
+  ['tools.effects.json', { KEYED: '1' }],
+  ['../a2a/buyer/buyer.effects.yaml', { CLIENT: 'careful' }],
+])('%s stays green', async (name, env) => {
+  const file = fileAt(join(EXAMPLES, name));
+  const { exitCode, text } = await tested({ ...file, ...TIMED, env: { ...file.env, ...env } }, { jobs: 2 });
+  expect(exitCode, text).toBe(0);
+});
+
+it.each([
+  ['shop', 'server.mjs', 'randomUUID() }', 'order }'],
+  ['payout', 'payout.mjs', "'application/json' }", "'application/json', 'idempotency-key': order }"],
+])('the repaired %s of the tutorials stays green', async (name, program, wrong, right) => {
+  written(readFileSync(join(EXAMPLES, name, program), 'utf8').replace(wrong, right), program);
+  const file = fileAt(join(EXAMPLES, name, `${name}.effects.json`));
+  const { exitCode, text } = await tested({ ...file, ...TIMED, cwd: folder }, { jobs: 2 });
+  expect(exitCode, text).toBe(0);
+});
