@@ -83,7 +83,7 @@ function limitationsOf(spec: Spec, isContained: boolean): string[] {
     [spec.clock === undefined, 'timeouts, leases and expiry: no time passed, since the file has no "clock"'],
     [
       spec.clock !== undefined,
-      `timers of more than ${spec.clock}, clocks that differ, and faults at statements that a timer sends`,
+      `timers of more than ${spec.clock}, clocks that differ, a job that misses its turn, and faults at statements that a timer sends`,
     ],
     [
       spec.clock !== undefined,

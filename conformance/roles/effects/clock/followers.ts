@@ -62,7 +62,7 @@ export class Followers {
   async rest(isOver: () => boolean): Promise<boolean> {
     let before = new Map<string, number | string>();
     for (let looks = 0; looks < MAX_LOOKS; looks++) {
-      const marks = await this.look(before, isOver);
+      const marks = isOver() ? undefined : await this.look(before, isOver);
       if (marks === undefined) return false;
       if (looks > 0 && marks.size === before.size && [...marks].every(([id, mark]) => before.get(id) === mark)) break;
       before = marks;

@@ -19,8 +19,12 @@ export const passedIn = (event: Event | undefined): number => (event?.type === '
 export function withTimeJoined(events: readonly Event[], idle: ReadonlySet<Event>): readonly Event[] {
   const told: Event[] = [];
   for (const event of events.filter((each) => !idle.has(each))) {
+    /** The note of an expiry says more than the change that follows it. */
+    const last = told.at(-1);
+    if (event.type === 'late' && last?.type === 'note' && last.text.endsWith(' expire')) continue;
     const isJoined = passedIn(event) > 0 && passedIn(told.at(-1)) > 0;
     told.push(isJoined ? timeNote(passedIn(told.pop()) + passedIn(event)) : event);
   }
+  if (passedIn(told.at(-1)) > 0) told.pop();
   return told.filter((event) => passedIn(event) === 0 || passedIn(event) >= SECOND);
 }

@@ -84,7 +84,8 @@ export class Time {
   at<Offered extends Wait>(call: string, waits: readonly Offered[], effect?: Effect): Offered | undefined {
     if (this.run.injector.struck.length > 0 && this.offered.has(call)) return undefined;
     this.offered.add(call);
-    const wait = waits.find((each) => this.run.faultAt(`${call} and ${each}`, this.faults(effect)) !== undefined);
+    const mayKill = allowed([call === 'answer' ? 'restart' : 'kill-after'], this.run.spec, effect).length > 0;
+    const wait = waits.filter((each) => mayKill || each !== 'downtime').find((each) => this.run.faultAt(`${call} and ${each}`, this.faults(effect)) !== undefined);
     this.wait ??= wait;
     return wait;
   }

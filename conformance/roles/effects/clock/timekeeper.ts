@@ -32,6 +32,8 @@ export interface Stretch {
 const LEAST_STEP_MS = 250;
 /** Not every tick of two days can be played. A step may skip timers within this share of the time since the last stir. */
 const SHARE = { coarse: 1.5, fine: 1 / 48 } as const;
+/** Times `limits.runMs`: a whole jump may lie inside a call that is held. */
+const HELD_PATIENCE = 10;
 const MAX_STIRS = 30;
 /** Longer than TCP delays an acknowledgement, during which both sides sleep. */
 const ASLEEP_MS = 50;
@@ -58,10 +60,10 @@ export class Timekeeper {
   }
 
   /** No stretch that has begun before goes on during this work. */
-  async holding(work: () => Promise<void> | undefined): Promise<void> {
+  async holding<T>(work: () => Promise<T> | T): Promise<T> {
     this.holds++;
     try {
-      await work();
+      return await work();
     } finally {
       this.holds--;
     }
@@ -69,14 +71,20 @@ export class Timekeeper {
 
   async rest(held: number): Promise<void> {
     const { run, followers } = this;
-    for (let seen = -1; !run.signal.aborted && (seen < 0 || this.held > held); seen++) {
-      while (this.held > held && !run.signal.aborted) await run.pause(2);
+    do {
+      for (
+        const until = preciseTime() + HELD_PATIENCE * run.spec.limits.runMs;
+        this.held > held && !run.signal.aborted;
+        await run.pause(2)
+      )
+        if (preciseTime() > until)
+          run.halt(new CouldNotRun('target', 'no time can pass, since a call to a service stays open'));
       const until = preciseTime() + run.spec.limits.runMs;
       run.disturbed(0);
       const isAtRest = await followers.rest(() => run.signal.aborted || preciseTime() > until);
       const why = isAtRest ? followers.whyNot : 'no time can pass, since a process computes without a pause';
       if (why !== undefined) run.halt(new CouldNotRun('target', why));
-    }
+    } while (this.held > held && !run.signal.aborted);
   }
 
   /** Goes on until `end` ms of the stretch have passed. The processes must be at rest. */

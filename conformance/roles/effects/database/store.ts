@@ -141,7 +141,7 @@ export abstract class Store {
     if (host.isTrying && isIgnored) host.lookups.find([member]);
     if (isIgnored || (!host.isTrying && phase === undefined)) return void (await statement.send(true));
     const sentAt = preciseTime();
-    const { call, label, kind, tables, commit } = await named(host);
+    const { call, label, kind, tables, commit } = await (host.time?.keeper.holding(() => named(host)) ?? named(host));
     if (host.isTrying && kind !== 'upkeep') host.lookups.find([member]);
     for (const each of [call, commit?.call ?? []].flat()) host.mayBePoll(each);
     const isGone = () => !near.readable;

@@ -58,6 +58,8 @@ const READ_FAULTS = CALL_FAULT_NAMES.filter((name) => faultNamed(name).atReads);
 export class Provider {
   /** Reads that the file does not name, and that the mock could not answer. */
   readonly unknownReads = new Set<string>();
+  /** The effects of which a hold has expired. */
+  readonly lapsed = new Set<string>();
   readonly pages: Pages;
   outbox: Outbox | undefined;
   private isInCall = false;
@@ -111,6 +113,7 @@ export class Provider {
       thing.detail = hasFailed ? 'failed' : 'expired';
       if (hasFailed) ledger.tell({ what: 'failed', thing });
       const changes = hasFailed ? [] : ledger.move(thing, 'gone');
+      if (changes.length > 0) this.lapsed.add(thing.effect);
       if (call !== undefined) host.record({ type: 'late', call, changes });
     }
   }

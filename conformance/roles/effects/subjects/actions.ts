@@ -15,13 +15,14 @@ import { CLIENT, callsIn, PROGRAM } from '../verdict/events.ts';
 import { type ActionsVerdict, judgeActions } from '../verdict/judge-actions.ts';
 import type { ActionsRun, Met } from '../verdict/runs.ts';
 import { withAnswersTelling, withAnswerText } from '../verdict/story.ts';
-import { Bookkeeper } from './books.ts';
+import { Bookkeeper, orderOf } from './books.ts';
 import type { ClientOf } from './client.ts';
 import { CLIENT_ACTS, faultsAt, type ServiceFault, type Step, together } from './client-faults.ts';
 import { Clientele, isPossible, type Tried } from './clientele.ts';
 import { halted, withStderr } from './endings.ts';
 import { isRequest, type Meeting, mayRepeat, type Partner, partnersOf, pointOf } from './partners.ts';
 import type { Judged, Play } from './play.ts';
+import { logInAgain } from './queries.ts';
 import { Session } from './session.ts';
 import type { Stage } from './stage.ts';
 import { awaitRival, letTimePass } from './waiting.ts';
@@ -46,7 +47,7 @@ export class ActionRun implements Play {
   private secondSent: Promise<unknown> | undefined;
   private met: Met | undefined;
   private fault: ServiceFault | null = null;
-  private sparedFrom: number | undefined;
+  private spared: Judged['spared'];
   private acceptedOtherPayload = false;
   /** The rival made no call while the first request was held. */
   private isRivalIdle = false;
@@ -156,6 +157,8 @@ export class ActionRun implements Play {
     await this.stage.time?.jump('lets the customer wait', this.longestJump, {
       afterStep: this.session.deliveries.tend,
     });
+    for (const customer of this.clientele.customers)
+      await this.stage.under(null, () => isPossible(logInAgain(this.session, orderOf(customer, this.tested.effect))));
   }
 
   /** Offers a point to each partner that can meet the action in this way. A run has at most one meeting. */
@@ -254,11 +257,12 @@ export class ActionRun implements Play {
     const holds = clientele.attempts.filter(({ effect }) => [...effect.claims.values()].includes('held'));
     const isSound = holds.length > 0 && (await stage.under(null, () => this.verdict())).harms.length === 0;
     for (const each of holds) each.mayLapse ||= isSound;
-    const [points, { sparedFrom }] = [stage.injector.points.length, this];
+    const { spared } = this;
+    if (stage.victim !== undefined && stage.time?.at('answer', ['downtime'], this.tested.effect))
+      await stage.time.crash(() => {}).then(() => this.session.up());
     await letTimePass(stage, this.session.deliveries.tend);
-    const hasWritten = stage.injector.points.slice(points).some(({ call }) => !/\/(sql|redis)\(/.test(call));
     await stage.under(null, () => this.afterAnswers());
-    this.sparedFrom = hasWritten ? undefined : sparedFrom;
+    this.spared = spared;
   }
 
   /** What a worker, or the server itself, does after the last answer gets faults and rivals too. */
@@ -273,7 +277,8 @@ export class ActionRun implements Play {
       await this.secondSent;
     } while (second?.began !== undefined && second.ended === undefined);
     const isWorking = callsIn(stage.events.slice(events)).some(({ changes }) => changes.length > 0);
-    if (!isWorking && stage.spec.worker === undefined) this.sparedFrom = points;
+    if (!isWorking && stage.spec.worker === undefined)
+      this.spared = [points, stage.time ? stage.injector.points.length : Infinity];
   }
 
   /**
@@ -369,7 +374,7 @@ export class ActionRun implements Play {
       warnings: [...warnings, ...unsent, ...(this.isRivalIdle ? [IDLE_RIVAL] : [])],
       ending,
       isDone: this.tested.heard.do === 'ok',
-      sparedFrom: this.sparedFrom,
+      spared: this.spared,
       shown: withStderr(stage, shown, isBroken),
     };
   }

@@ -34,7 +34,7 @@ export class Customer {
   readonly name: string;
   private readonly kept = new Map<string, unknown>();
   private jar: Cookies.CookieJar | undefined;
-  private readonly staff: Customer | undefined;
+  readonly staff: Customer | undefined;
 
   /** The values that `staff` has kept are known to this customer too. */
   constructor(name: string, staff?: Customer) {

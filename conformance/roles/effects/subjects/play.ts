@@ -16,8 +16,8 @@ export interface Judged {
   readonly shown?: readonly Event[];
   /** The action that the run is about has succeeded. */
   readonly isDone?: boolean;
-  /** From this index on, its points are likely the program's upkeep, and get no faults. */
-  readonly sparedFrom?: number | undefined;
+  /** Between these indexes, its points are likely the program's upkeep, and get no faults. */
+  readonly spared?: readonly [from: number, to: number] | undefined;
   readonly orders?: Run['orders'];
 }
 

@@ -82,15 +82,16 @@ export async function take(session: Session, order: Order): Promise<Answer> {
 }
 
 /** A login may expire while time passes. */
-async function logInAgain(session: Session, order: Order): Promise<void> {
+export async function logInAgain(session: Session, order: Order, words = /log.?in|sign.?in/i): Promise<void> {
   for (const step of session.stage.spec.given) {
     const text = step.routes.map(({ path, graphql = '' }) => `${path} ${graphql}`).join();
-    if (
-      /log.?in|sign.?in|auth(ent|\b)|token|session/i.test(text) &&
-      !/regist|sign.?up/i.test(text) &&
-      step.at === undefined
-    )
-      await take(session, { ...order, effect: step, keyName: `${step.name}-again` });
+    if (words.test(text) && !/regist|sign.?up/i.test(text) && step.at === undefined)
+      await take(session, {
+        ...order,
+        effect: step,
+        ...(step.once && order.customer?.staff && { customer: order.customer.staff }),
+        keyName: `${step.name}-again`,
+      });
   }
 }
 
@@ -99,7 +100,7 @@ export async function read(session: Session, order: Order): Promise<Pick<Answer,
   const list = session.message(order, 'list').route;
   const first = await ask(session, order, 'list');
   const isLoggedOut = session.stage.time !== undefined && [302, 303, 401, 403].includes(first.status ?? 0);
-  if (isLoggedOut) await logInAgain(session, order);
+  if (isLoggedOut) await logInAgain(session, order, /log.?in|sign.?in|auth(ent|\b)|token|session/i);
   const { status, text, json } = isLoggedOut ? await ask(session, order, 'list') : first;
   if (status === 404 && order.effect.place?.[0] !== 'always') return { text: '', json: undefined };
   if (status === null || heardFrom(status) !== 'ok')

@@ -57,7 +57,7 @@ export function summaryOf(
     ending,
     shown = stage.events,
     orders = {},
-    sparedFrom = Infinity,
+    spared: [sparedFrom, sparedTo] = [0, 0],
   }: Judged,
 ): Run {
   const { time } = stage;
@@ -93,7 +93,7 @@ export function summaryOf(
   const isWriteSpared =
     stage.isFaultless &&
     stage.injector.points
-      .slice(sparedFrom)
+      .slice(sparedFrom, sparedTo)
       .some(
         (point) => /\/(sql|redis)\(/.test(point.call) && point.faults.includes('reply-lost') && !polled.includes(point),
       );
@@ -108,6 +108,7 @@ export function summaryOf(
     ...stage.provider.pages.warnings,
     ...warnings,
     ...spared,
+    ...[...stage.provider.lapsed].map((effect) => `a hold of ${effect} ended only because it expired at its provider`),
     ...found.filter(isExcused).map(() => UNKNOWABLE),
     ...(unanswered === undefined ? [] : [unread]),
   ];
@@ -115,7 +116,7 @@ export function summaryOf(
   return {
     points: stage.injector.points.map((point, index) => ({
       ...point,
-      faults: polled.includes(point) || index >= sparedFrom ? [] : [...point.faults],
+      faults: polled.includes(point) || (index >= sparedFrom && index < sparedTo) ? [] : [...point.faults],
     })),
     struck: stage.injector.struck,
     broken,

@@ -7,7 +7,7 @@ import { only, tester } from '../tested.ts';
 import { fileAt } from './files.ts';
 
 const { tested, written, folder } = tester();
-const TIMED = { version: 2, clock: '2d', passEnv: [], ...only('time-passes', 'deaf') };
+const TIMED = { version: 2, clock: '2d', passEnv: [], ...only('time-passes', 'kill-after') };
 beforeAll(installExamples);
 
 it.each([
