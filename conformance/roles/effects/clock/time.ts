@@ -85,7 +85,9 @@ export class Time {
     if (this.run.injector.struck.length > 0 && this.offered.has(call)) return undefined;
     this.offered.add(call);
     const mayKill = allowed([call === 'answer' ? 'restart' : 'kill-after'], this.run.spec, effect).length > 0;
-    const wait = waits.filter((each) => mayKill || each !== 'downtime').find((each) => this.run.faultAt(`${call} and ${each}`, this.faults(effect)) !== undefined);
+    const wait = waits
+      .filter((each) => mayKill || each !== 'downtime')
+      .find((each) => this.run.faultAt(`${call} and ${each}`, this.faults(effect)) !== undefined);
     this.wait ??= wait;
     return wait;
   }

@@ -4,6 +4,7 @@ import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import { isRead, type Spec } from '../file/spec.ts';
 import { callsIn, type Event } from '../verdict/events.ts';
 import type { Followers } from './followers.ts';
+import { HOUR } from './lengths.ts';
 import { timeNote } from './telling.ts';
 
 /** What it needs of the run. */
@@ -30,20 +31,27 @@ export interface Stretch {
 }
 
 const LEAST_STEP_MS = 250;
-/** Not every tick of two days can be played. A step may skip timers within this share of the time since the last stir. */
-const SHARE = { coarse: 1.5, fine: 1 / 48 } as const;
 /** Times `limits.runMs`: a whole jump may lie inside a call that is held. */
 const HELD_PATIENCE = 10;
 const MAX_STIRS = 30;
 /** Longer than TCP delays an acknowledgement, during which both sides sleep. */
 const ASLEEP_MS = 50;
 
+/**
+ * Not every tick of two days can be played, so a step skips the timers within a share of the time that has passed in `calm`.
+ * While a call is held, a heartbeat may be keeping a lease.
+ */
+function leastStep(calm: number, isFine: boolean, isHeld: boolean): number {
+  if (!isFine) return calm * (isHeld ? 0.6 : 1.5);
+  return isHeld ? Math.max(Math.min(calm / 24, 4_000), calm / 500) : calm / 24;
+}
+
 export class Timekeeper {
   /** A step has gone past a timer or the turn of a job, as if the machine had stood still. */
   hasSkipped = false;
   private readonly run: Timed;
   private readonly followers: Followers;
-  private readonly share: number;
+  private readonly isFine: boolean;
   private holds = 0;
   private awaited = 0;
   private isHurrying = false;
@@ -51,7 +59,7 @@ export class Timekeeper {
   constructor(run: Timed, followers: Followers, isFine: boolean) {
     this.run = run;
     this.followers = followers;
-    this.share = isFine ? SHARE.fine : SHARE.coarse;
+    this.isFine = isFine;
   }
 
   /** What the program is waiting for the harness to finish. */
@@ -93,7 +101,7 @@ export class Timekeeper {
     while (stretch.passed < end && !run.signal.aborted && stretch.isOver?.() !== true) {
       const from = run.events.length;
       const calm = stretch.passed - (stretch.stirs.at(-1) ?? 0);
-      stretch.passed += this.step(calm * this.share, end - stretch.passed, isTold);
+      stretch.passed += this.step(leastStep(calm, this.isFine, stretch.held > 0), end - stretch.passed, isTold);
       await this.rest(stretch.held);
       await stretch.afterStep?.();
       const isStirred = callsIn(run.events.slice(from)).some(
@@ -129,7 +137,7 @@ export class Timekeeper {
       const isAsleep = !isOver() && (await followers.rest(() => isOver() || this.held > 0)) && this.held === 0;
       if (!isAsleep || isOver() || followers.nextDeadline === Infinity || followers.whyNot !== undefined) slept = 0;
       else {
-        const ms = this.step(passed * SHARE.fine, Math.max(LEAST_STEP_MS, 3 * slept), true);
+        const ms = this.step(leastStep(passed, true, passed < HOUR), Math.max(LEAST_STEP_MS, 3 * slept), true);
         [passed, slept] = [passed + ms, slept + ms];
       }
     }
