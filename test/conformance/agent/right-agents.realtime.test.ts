@@ -35,7 +35,10 @@ test.concurrent('an agent without the extension is judged by its cancel, and the
   const agent = new SmallAgent({ hasExtension: false });
   try {
     const { clauses, cases, posture = [] } = await suiteOn(await agent.open());
-    expect(cases.filter(({ verdict }) => verdict.verdict === 'passed').map(({ id }) => id)).toEqual(['cancel']);
+    expect(cases.filter(({ verdict }) => verdict.verdict === 'passed').map(({ id }) => id)).toEqual([
+      'cancel',
+      'canceled-and-watched',
+    ]);
     expect(cases.filter(({ verdict }) => verdict.verdict === 'failed')).toEqual([]);
     const kept = clauses.filter(({ verdict }) => verdict.verdict === 'passed').map(({ clause }) => clause);
     expect(kept).toEqual(['A2A-ENDS', 'A2A-QUIET']);

@@ -10,6 +10,7 @@ const USUAL: Readonly<Record<PresetName, Lifetimes>> = {
   stripe: { key: '24h', hold: '7d', page: '24h' },
   paypal: { key: '6h', hold: '29d', page: '3h' },
   adyen: { key: '7d', hold: '28d', page: '1h' },
+  a2a: {},
 };
 
 export function lifetimeOf({ preset, expires }: Service, what: keyof Lifetimes): number {
