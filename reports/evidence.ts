@@ -108,13 +108,14 @@ export function evidenceOfCase(each: CaseResult, tested: Tested, clause: string 
 }
 
 function findingOf(finding: NonNullable<CaseResult['finding']>): NonNullable<Evidence['finding']> {
-  const { harm, cause, faults, schedules, reproduced, others } = finding;
+  const { harm, cause, faults, schedules, reproduced, others, passes } = finding;
   const [failed, played] = reproduced;
   const flaky = failed < played ? `; it failed in ${failed} of ${played} plays, so it depends on timing` : '';
   const more =
     schedules < 2 ? '' : `; ${counted(schedules - 1, 'more schedule does', 'more schedules do')} the same harm`;
   const notes = [
     { label: 'Faults', text: `${faults}${flaky}${more}` },
+    ...(passes === undefined ? [] : [{ label: 'Passes', text: passes }]),
     ...others.map((each) => ({ label: 'Also', text: `${each.faults}: ${each.cause}. Fix: ${each.fix}` })),
   ];
   return { harm, cause, notes };

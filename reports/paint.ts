@@ -10,11 +10,19 @@ export interface Paint {
   readonly green: Brush;
   readonly yellow: Brush;
   readonly cyan: Brush;
+  /** The width of the terminal, which would break a longer line inside a word. */
+  readonly columns?: number | undefined;
 }
 
 const same: Brush = (text) => text;
 
 export const PLAIN: Paint = { bold: same, dim: same, red: same, green: same, yellow: same, cyan: same };
+
+const MIN_ROOM = 30;
+
+/** The room for text after an indent: `usual`, or less in a narrow terminal. */
+export const roomIn = ({ columns }: Paint, indent: number, usual = 110): number =>
+  Math.max(MIN_ROOM, Math.min(usual, (columns || Infinity) - indent));
 
 const COLOUR: Readonly<Record<PropertyVerdict, 'green' | 'red' | 'yellow'>> = {
   held: 'green',

@@ -63,6 +63,7 @@ export function testCommand(): Command {
     .option('--time-budget <time>', 'search until this time is over, for example 90s or 10m; --runs still limits')
     .option('--workflow <file>', 'for a saga: search the steps of this workflow document')
     .optionsGroup('For effects:')
+    .option('--only <faults>', 'try only these faults, with commas between, such as repeat,kill-after')
     .option('--all', 'play every pair of faults, without pruning')
     .option('--contain', 'run the program in a network namespace (default: where the machine allows it)')
     .option('--no-contain', 'run it on the network of this machine; needs --yes-sandbox')

@@ -24,7 +24,7 @@ export function paint(): Paint {
   const { bold, dim, red, green, yellow, cyan } = pc.createColors(
     pc.isColorSupported && (process.stdout.isTTY === true || process.env.FORCE_COLOR !== undefined),
   );
-  return { bold, dim, red, green, yellow, cyan };
+  return { bold, dim, red, green, yellow, cyan, columns: process.stdout.columns };
 }
 
 /** One line that rewrites itself on a terminal, and a plain line now and then elsewhere. */

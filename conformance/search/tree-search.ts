@@ -7,6 +7,7 @@ import type { Schedule } from './saved.ts';
 import { shrunkSchedule } from './shrink.ts';
 import {
   childrenOf,
+  inTurns,
   isReached,
   likeliestFirst,
   lotOf,
@@ -153,7 +154,7 @@ class TreeStrategy<Run extends Played> implements Strategy<string, TreeFailure<R
   private async playLevel(faults: number, possible: number, planned: readonly FaultSchedule[]): Promise<void> {
     const { isEnough, played } = this.options;
     let done = 0;
-    const nodes = await this.driver.each(planned, async (schedule) => {
+    const nodes = await this.driver.each(inTurns(planned), async (schedule) => {
       if (faults > 0 && isEnough?.() === true) return undefined;
       let node = await this.node(schedule, 0);
       /** Calls that race may come in another order, so a fault that was missed gets a second chance. */
@@ -163,7 +164,15 @@ class TreeStrategy<Run extends Played> implements Strategy<string, TreeFailure<R
       if (node !== undefined) played?.(node, ++done, planned.length);
       return node;
     });
-    this.levels.push({ faults, possible, planned: planned.length, nodes });
+    /** What is reported and extended does not depend on the order of play. */
+    const places = new Map(planned.map((schedule, place) => [schedule, place]));
+    const placeOf = ({ schedule }: Node<Run>) => places.get(schedule) ?? 0;
+    this.levels.push({
+      faults,
+      possible,
+      planned: planned.length,
+      nodes: nodes.toSorted((a, b) => placeOf(a) - placeOf(b)),
+    });
   }
 
   private async beyondDoubt(node: Node<Run>): Promise<Node<Run> | undefined> {

@@ -99,13 +99,7 @@ export function prunedChildren(level: readonly Node[], root: Played): readonly F
   });
 }
 
-/** So many single faults of one kind are played before the next kind has its turn. */
-const TURN = 8;
-
-/**
- * Calls that only a fault leads to come first, then the faults in the order of the vocabulary. Single faults take turns, so
- * that one with hundreds of points does not keep the others waiting.
- */
+/** Calls that only a fault leads to come first, then the faults in the order of the vocabulary. */
 export function likeliestFirst(schedules: readonly FaultSchedule[], root: Played): readonly FaultSchedule[] {
   const usual = new Set(root.points.map(({ call }) => call));
   const rank = (schedule: FaultSchedule): number => {
@@ -114,15 +108,39 @@ export function likeliestFirst(schedules: readonly FaultSchedule[], root: Played
     const isUsual = usual.has(last.at.slice(0, last.at.lastIndexOf('#')));
     return (isUsual ? FAULT_NAMES.length : 0) + FAULT_NAMES.indexOf(last.fault);
   };
-  const seen = new Map<FaultName, number>();
-  const roundOf = ([first, second]: FaultSchedule): number => {
-    if (first === undefined || second !== undefined) return 0;
-    const earlier = seen.get(first.fault) ?? 0;
-    seen.set(first.fault, earlier + 1);
-    return Math.floor(earlier / TURN);
-  };
+  return schedules.toSorted((a, b) => rank(a) - rank(b));
+}
+
+/** Each of these finds mistakes that those before it do not. Most other faults are variants of one of them. */
+const LEADING: readonly FaultName[] = [
+  'repeat',
+  'webhook-twice',
+  'kill-after',
+  'deaf',
+  'down',
+  'followed',
+  'overlap',
+  'refused',
+  'rival',
+  'restart',
+  'webhook-late',
+];
+/** A leading fault has so many turns for one of another fault. */
+const LEAD = 3;
+
+/** The order of play for single faults. Kinds and actions take turns, so that none with hundreds of points keeps the others waiting. */
+export function inTurns(schedules: readonly FaultSchedule[]): readonly FaultSchedule[] {
+  const turns = new Map<string, number>();
   return schedules
-    .map((schedule) => ({ schedule, round: roundOf(schedule), rank: rank(schedule) }))
+    .map((schedule) => {
+      const [first, second] = schedule;
+      if (first === undefined || second !== undefined) return { schedule, round: 0, rank: 0 };
+      const queue = `${first.fault} ${/^[^/ (]*\//.exec(first.at) ?? ''}`;
+      const turn = (turns.get(queue) ?? 0) + 1;
+      turns.set(queue, turn);
+      const rank = LEADING.indexOf(first.fault);
+      return rank < 0 ? { schedule, round: turn * LEAD - 1, rank: LEADING.length } : { schedule, round: turn, rank };
+    })
     .sort((a, b) => a.round - b.round || a.rank - b.rank)
     .map(({ schedule }) => schedule);
 }

@@ -40,6 +40,10 @@ export const caseResultSchema = z.object({
       harm: z.string(),
       cause: z.string(),
       faults: z.string().describe('The shortest schedule that does the harm.'),
+      passes: z
+        .string()
+        .optional()
+        .describe('The nearest schedule that passes, and how its writes and effects differ.'),
       schedules: z.int().describe('How many schedules of the search do it.'),
       reproduced: z
         .tuple([z.int(), z.int()])

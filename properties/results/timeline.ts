@@ -32,6 +32,7 @@ const timelineEventSchema = z.object({
   with: index
     .optional()
     .describe('Index of another party that takes part at the same moment, for example the log that is asked.'),
+  until: index.optional().describe('Index of the event up to which the party `with` is busy with this call.'),
   isOfAll: z.literal(true).optional().describe('No party did it: the text is a whole sentence about the run.'),
   isResult: z.literal(true).optional().describe('It says what became of the event before it: the two are one step.'),
   isLost: z.literal(true).optional().describe('It sends a message to the party `with`, which never gets it.'),

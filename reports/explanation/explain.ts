@@ -30,7 +30,7 @@ export interface Explanation {
 }
 
 /** Every step of a model's shortest schedule matters, and so does every call of a program that is searched for effects. */
-const MAX_STEPS = { own: 30, shortest: 12, program: 5 };
+const MAX_STEPS = { own: 30, effects: 20, shortest: 12, program: 5 };
 /** For a program, harm, steps, cause and fix fit into these lines of the terminal, each with this room for text. */
 const FIRST_SCREEN = { lines: 10, width: 110, minSteps: 3 };
 const linesOf = (text: string | null): number => (text === null ? 0 : wrapped(text, FIRST_SCREEN.width).length);
@@ -105,7 +105,7 @@ function explanationOf(evidence: Evidence): Explanation {
   const grounds = steps.filter(({ events }) => events.some((seq) => needed.includes(seq)));
   const shown = isModel
     ? keySteps(steps, isOwn ? MAX_STEPS.own : MAX_STEPS.shortest, () => 1, grounds)
-    : keySteps(steps, maxSteps, (step) => linesOf(step.text), grounds);
+    : keySteps(steps, maxSteps, (step) => linesOf(step.text), grounds, finding && MAX_STEPS.effects);
   const isNew = (line: string): boolean => !isInSteps && !shown.some((step) => step.text === line);
   return {
     harm: headline,

@@ -97,6 +97,7 @@ export function keySteps(
   room: number,
   sizeOf: (step: Step) => number,
   needed: readonly Step[] = [],
+  maxNeeded = MAX_NEEDED,
 ): readonly Step[] {
   if (steps.reduce((sum, step) => sum + sizeOf(step), 0) <= room) return steps;
   const marked = steps.filter(({ isMarked }) => isMarked);
@@ -132,7 +133,7 @@ export function keySteps(
     .sort((a, b) => b.weight - a.weight || Math.abs(a.step.number - end) - Math.abs(b.step.number - end))
     .filter(({ step, weight }, place) => {
       left -= sizeOf(step);
-      return place === 0 || left >= 0 || (weight >= NEEDED && place < MAX_NEEDED);
+      return place === 0 || left >= 0 || (weight >= NEEDED && place < maxNeeded);
     })
     .map(({ step }) => step)
     .sort((a, b) => a.number - b.number);

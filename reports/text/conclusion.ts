@@ -2,7 +2,7 @@
 import { counted, grouped, oneLine } from '../characters.ts';
 import { type Check, type Conclusion, conclusionOf } from '../checks.ts';
 import { causesOf, countedChecks, isExplained, outcomeOf, tallyText } from '../explanation/index.ts';
-import type { Paint } from '../paint.ts';
+import { type Paint, roomIn } from '../paint.ts';
 import { causeLines } from './failure.ts';
 import { labelled, wrapped } from './layout.ts';
 
@@ -16,8 +16,8 @@ const LABEL = 12;
 /** Without --verbose. A run that passes prints its facts and two more lines. */
 const MAX = { reasons: 8, names: 4, factLines: 10 };
 
-/** A label and a sentence. */
-export type Fact = readonly [label: string, text: string];
+/** A label and a sentence. `shown`: in place of wherever it fits. */
+export type Fact = readonly [label: string, text: string, shown?: 'always' | 'if verbose'];
 
 export interface Frame {
   readonly checks: readonly Check[];
@@ -81,7 +81,7 @@ function openLines(some: readonly Check[], all: readonly Check[], paint: Paint, 
     const more = first.length < names.length ? ` and ${grouped(names.length - first.length)} more` : '';
     const word = paint.bold((outcome === 'failed' ? paint.red : paint.yellow)(WORDS[outcome].padEnd(LABEL)));
     const text = `${first.join(', ')}${more}: ${why.replace(/^not judged: /, '')}`;
-    return wrapped(text).map((line, index) => `${index === 0 ? word : ' '.repeat(LABEL)}${line}`);
+    return wrapped(text, roomIn(paint, LABEL)).map((line, index) => `${index === 0 ? word : ' '.repeat(LABEL)}${line}`);
   });
   const hidden = groups.length - shown.length;
   if (hidden > 0) lines.push(`${' '.repeat(LABEL)}--verbose shows ${counted(hidden, 'more reason')}`);
@@ -93,9 +93,13 @@ function factLines(facts: readonly Fact[], paint: Paint, isVerbose: boolean): re
   const hidden: string[] = [];
   let last = '';
   const width = Math.max(LABEL, ...facts.map(([label]) => label.length + 2).filter((each) => each <= 2 * LABEL));
-  for (const [label, text] of facts) {
-    const own = labelled(label === last ? '' : oneLine(label), Math.max(width, label.length + 2), wrapped(text));
-    if (isVerbose || lines.length + own.length <= MAX.factLines) {
+  for (const [label, text, shown] of facts) {
+    const own = labelled(
+      label === last ? '' : oneLine(label),
+      Math.max(width, label.length + 2),
+      wrapped(text, roomIn(paint, width)),
+    );
+    if (isVerbose || (shown === undefined ? lines.length + own.length <= MAX.factLines : shown === 'always')) {
       lines.push(...own);
       last = label;
     } else hidden.push(oneLine(label).toLowerCase());

@@ -34,7 +34,7 @@ export function conformanceText(result: ConformanceResult, paint: Paint, isVerbo
     ),
     ...each('Delegators', posture),
     ...each('Warning', oddities),
-    ...each('Not seen', search?.isReplay === true ? [] : unseen),
+    ...(search === undefined ? each('Not seen', unseen) : blindSpots(unseen, search)),
     ...each('Not reached', search?.unreached ?? []),
     ...each(
       'Skipped',
@@ -56,6 +56,14 @@ export function conformanceText(result: ConformanceResult, paint: Paint, isVerbo
       ? undefined
       : `but ${counted(warned, 'case has', 'cases have')} a warning`;
   return framed({ checks, facts, details, beside }, paint, isVerbose);
+}
+
+const MAX_BLIND_SPOTS = 3;
+
+/** A search lists first those that matter most. They say nothing about a replay, or about a run that came to no fault. */
+function blindSpots(unseen: readonly string[], { isReplay, levels }: SearchResult): readonly Fact[] {
+  if (isReplay || !levels.some(({ faults, ran }) => faults > 0 && ran > 0)) return [];
+  return unseen.map((text, place) => ['Not seen', text, place < MAX_BLIND_SPOTS ? 'always' : 'if verbose']);
 }
 
 function suiteFacts(result: ConformanceResult): readonly Fact[] {

@@ -4,16 +4,18 @@ import { counted, grouped, oneLine } from '../characters.ts';
 import type { Evidence } from '../check.ts';
 import { evidenceOfFailure } from '../evidence.ts';
 import { type Cause, type Explanation, explain } from '../explanation/index.ts';
-import type { Paint } from '../paint.ts';
+import { type Paint, roomIn } from '../paint.ts';
 import { indented, labelled, wrapped } from './layout.ts';
 
 const LABEL = 8;
-const WIDTH = 120;
+const widthOf = (paint: Paint): number => roomIn(paint, 0, 120);
 /** Without --verbose. */
 const MAX = { causes: 3, headlines: 10, seen: 3, rules: 8, names: 6 };
 
-const field = (label: string, text: string | null): readonly string[] =>
-  text === null ? [] : labelled(oneLine(label), Math.max(LABEL, label.length + 1), wrapped(text, WIDTH - LABEL - 2));
+const field = (paint: Paint, label: string, text: string | null): readonly string[] =>
+  text === null
+    ? []
+    : labelled(oneLine(label), Math.max(LABEL, label.length + 1), wrapped(text, widthOf(paint) - LABEL - 2));
 
 const some = (items: readonly string[], max: number, isVerbose: boolean): string =>
   isVerbose || items.length <= max
@@ -22,12 +24,12 @@ const some = (items: readonly string[], max: number, isVerbose: boolean): string
 
 function headline({ harm, rules }: Explanation, paint: Paint, isVerbose: boolean): readonly string[] {
   const ids = oneLine(`(${some(rules, MAX.rules, isVerbose)})`);
-  const words = wrapped(harm, WIDTH - 6);
+  const words = wrapped(harm, widthOf(paint) - 6);
   const lines = words.map(paint.bold);
-  const isBeside = words.length > 0 && (words.at(-1)?.length ?? 0) + ids.length + 8 <= WIDTH;
+  const isBeside = words.length > 0 && (words.at(-1)?.length ?? 0) + ids.length + 8 <= widthOf(paint);
   const all = isBeside
     ? [...lines.slice(0, -1), `${lines.at(-1)}  ${paint.dim(ids)}`]
-    : [...lines, ...wrapped(ids, WIDTH - 6).map(paint.dim)];
+    : [...lines, ...wrapped(ids, widthOf(paint) - 6).map(paint.dim)];
   return all.map((line, index) => `${index === 0 ? paint.bold(paint.red('FAIL')) : '    '}  ${line}`);
 }
 
@@ -51,16 +53,18 @@ export function explanationLines(
       labelled(
         `${isMarked ? '>' : ' '} ${String(number).padStart(digits)}`,
         digits + 4,
-        wrapped(text, WIDTH - digits - 4),
+        wrapped(text, widthOf(paint) - digits - 4),
       ).map((line) => (isMarked ? paint.bold(line) : line)),
     ),
     ...indented([
-      ...field('Cause', cause),
-      ...field('Fix', fix),
-      ...seen.slice(0, isVerbose ? undefined : MAX.seen).flatMap((text, at) => field(at === 0 ? 'Seen' : '', text)),
-      ...notes.flatMap(({ label, text }) => field(label, text)),
+      ...field(paint, 'Cause', cause),
+      ...field(paint, 'Fix', fix),
+      ...seen
+        .slice(0, isVerbose ? undefined : MAX.seen)
+        .flatMap((text, at) => field(paint, at === 0 ? 'Seen' : '', text)),
+      ...notes.flatMap(({ label, text }) => field(paint, label, text)),
       ...more,
-      ...(hidden.length === 0 ? [] : field('More', `--verbose shows ${hidden.join(' and ')}`)),
+      ...(hidden.length === 0 ? [] : field(paint, 'More', `--verbose shows ${hidden.join(' and ')}`)),
       ...labelled('Replay', LABEL, [paint.cyan(oneLine(replay))]),
     ]),
   ];
@@ -74,7 +78,7 @@ export function causeLines(causes: readonly Cause[], paint: Paint, isVerbose: bo
   const whole = isVerbose ? causes : causes.slice(0, MAX.causes);
   const rest = causes.slice(whole.length);
   const blocks = whole.map((cause) => [
-    ...explanationLines(cause.example.explanation, paint, isVerbose, field('Also', alike(cause, isVerbose))),
+    ...explanationLines(cause.example.explanation, paint, isVerbose, field(paint, 'Also', alike(cause, isVerbose))),
     '',
   ]);
   return [

@@ -9,6 +9,7 @@ import {
   type SavedFailure,
 } from '../../conformance/roles/index.ts';
 import { bySchema } from '../../model/files/document.ts';
+import { nearestText } from '../../model/nearest-name.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
 import { EXIT } from '../exit.ts';
 import { asked, digestOfAll, filesOfOptions } from '../fingerprints/asked-files.ts';
@@ -43,6 +44,8 @@ type Shared =
 export interface EffectsOptions extends RunOptions, Pick<ConformanceOptions, Shared>, Containment {
   /** The most faults in one schedule: 1, 2 (the default) or 3. */
   readonly depth?: Count;
+  /** Tries only these faults. One text may have several, with commas between. */
+  readonly only?: string | readonly string[];
   /** Plays every pair, without pruning. */
   readonly all?: boolean;
   /** How many schedules of three faults are sampled. */
@@ -74,7 +77,9 @@ export async function testEffects(file: string | URL, options: EffectsOptions = 
       : options.maxFailures
         ? integerFrom('--max-failures', options.maxFailures, 1, 100)
         : undefined;
-  const spec = await specFrom(path, options, seconds);
+  const leftOut = faultsBeside(options.only);
+  const whole = await specFrom(path, options, seconds);
+  const spec = { ...whole, without: [...new Set([...(whole.without ?? []), ...leftOut])] };
   const here = resolve(dirname(path));
   const { files, build } = buildOf(path, spec, options.sources ?? []);
   const plan = planOf(nameOfFile(path), digestOfAll(asked(files)), spec, options);
@@ -114,6 +119,21 @@ export async function testEffects(file: string | URL, options: EffectsOptions = 
   } finally {
     run.close();
   }
+}
+
+/** They are left out as if the file said so, which is how the gate learns of it. */
+function faultsBeside(only: EffectsOptions['only']): typeof EFFECTS.faults {
+  if (only === undefined) return [];
+  const names = String(only)
+    .split(',')
+    .map((name) => name.trim());
+  const unknown = names.find((name) => !EFFECTS.faults.some((fault) => fault === name));
+  if (unknown !== undefined)
+    throw usageError(
+      `--only: "${unknown}" is no fault (${nearestText(unknown, EFFECTS.faults)})`,
+      `The faults are ${EFFECTS.faults.join(', ')}.`,
+    );
+  return EFFECTS.faults.filter((fault) => !names.includes(fault));
 }
 
 /** A file that has a `client` is complete only once that has been watched. */

@@ -33,7 +33,7 @@ export interface Tester<Plan = unknown> {
   merged(plan: Plan, journal: Journal, parts: readonly RunRecord[]): Promise<Tested>;
 }
 
-const ONLY_FOR_EFFECTS = /^(all|contain)$/;
+const ONLY_FOR_EFFECTS = /^(all|only|contain)$/;
 const FOR_ALL_ROLES =
   /^(jobs|depth|timeout|timeBudget|runs|seed|shard|resume|sources|schedule|corpus|failFast|maxFailures|yesSandbox|verbose|json|junit|html|events|help)$/;
 

@@ -6,11 +6,13 @@ import { clausesOf } from '../../runner/clause-results.ts';
 import { scheduleText } from '../../search/faults.ts';
 import { isReached, type Node } from '../../search/tree.ts';
 import type { Level, TreeFailure, TreeResult } from '../../search/tree-search.ts';
+import { besideNearest } from './advice/nearest.ts';
 import { followsFrom } from './advice/reasons.ts';
 import { withJump } from './clock/jumps.ts';
 import { type Miss, missedIn } from './file/lookups.ts';
 import { type EffectsPlan, ROLE, type SavedFailure } from './plan.ts';
 import { labelOf, RULE, RULES, type Rule } from './rules/index.ts';
+import { TIMELESS } from './scope.ts';
 import type { Run } from './subjects/run.ts';
 import { markOf, scheduleOf, tellingIn, timelineOf } from './verdict/story.ts';
 
@@ -91,6 +93,8 @@ export function resultOf(plan: EffectsPlan, { levels, failures }: TreeResult<Run
   const unreached = nodes.filter(
     (node) => !isReached(node) && node.run.broken.length === 0 && node.run.unjudged === null,
   );
+  /** A program that was seen to work in the background has timers. */
+  const isHit = (text: string) => Number(text === TIMELESS && nodes.some(({ run }) => run.hasBackground));
   const result: ConformanceResult = {
     target: plan.target,
     ...(plan.isContained ? {} : { options: '--no-contain --yes-sandbox' }),
@@ -114,7 +118,10 @@ export function resultOf(plan: EffectsPlan, { levels, failures }: TreeResult<Run
     coverage: { paths: [0, 0], states: [0, 0], transitions: [0, 0] },
     random: null,
     oddities: [...missed.map(({ text }) => text), ...warningsOf(nodes)],
-    unseen: [...(stop?.isBudget === true ? [`the schedules that did not run: ${stop.why}`] : []), ...plan.limitations],
+    unseen: [
+      ...(stop?.isBudget === true ? [`the schedules that did not run: ${stop.why}`] : []),
+      ...plan.limitations.toSorted((a, b) => isHit(b) - isHit(a)),
+    ],
     search: {
       subject: plan.subject,
       isContained: plan.isContained,
@@ -180,7 +187,9 @@ function coverageOf(
   if (faults > 1) return { verdict: 'not applicable', why: 'no schedule with fewer faults could be extended' };
   const isSound = root?.run.broken.length === 0 && root.run.unjudged === null;
   return notJudged(
-    isSound ? 'the file leaves out every fault' : 'no fault is tried until the program succeeds without faults',
+    isSound
+      ? 'the file leaves out every fault that could strike, or --only does'
+      : 'no fault is tried until the program succeeds without faults',
   );
 }
 
@@ -230,6 +239,7 @@ function failedCase(failure: TreeFailure<Run>, plan: EffectsPlan, nodes: readonl
   const { harm = '', cause = '', fix = '', effect = null, order, reason } = harmOf(label, failure) ?? {};
   const mark = effect === null ? null : markOf(effect, order);
   const rule = ruleIn(label);
+  const passes = besideNearest(failure, nodes);
   const others = withoutConsequences(label, nodes)
     .flatMap((node) =>
       node.run.harms
@@ -251,6 +261,7 @@ function failedCase(failure: TreeFailure<Run>, plan: EffectsPlan, nodes: readonl
       harm,
       cause,
       faults: scheduleText(schedule),
+      ...(passes !== undefined && { passes }),
       schedules: count,
       reproduced,
       others,

@@ -2,6 +2,7 @@
  * A program as it is, under test. This role has no contract and no list of cases: a file describes the program, and the
  * search finds the schedules. So it is no `Role`, and this is all that the rest of the code sees of it.
  */
+import { FAULT_NAMES } from '../../search/faults.ts';
 import { EFFECTS_FILE } from './file/read.ts';
 import { effectsJsonSchema } from './file/schema.ts';
 import { withClientPlayed } from './learn/client.ts';
@@ -25,6 +26,7 @@ export const EFFECTS = {
   planSchema: effectsPlanSchema,
   failureSchema: savedFailureSchema,
   file: EFFECTS_FILE,
+  faults: FAULT_NAMES,
   scopeOf,
   whyNotContained,
   search: searchEffects,

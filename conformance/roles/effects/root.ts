@@ -71,6 +71,8 @@ function joined(runs: readonly Run[]): Run | undefined {
       ...first,
       points: runs.flatMap(({ points }) => points),
       shapes: runs.map(shapeOf),
+      deeds: Object.assign({}, ...runs.map(({ deeds }) => deeds)),
+      jobs: runs.flatMap(({ jobs }) => jobs),
       hasBackground: runs.some(({ hasBackground }) => hasBackground),
       tables: Object.assign({}, ...runs.map(({ tables }) => tables)),
       commandMs: Object.assign({}, ...runs.map(({ commandMs }) => commandMs)),

@@ -1,5 +1,7 @@
 /** What an effects file lets the harness judge, and what it does not. */
 
+import { FAULT_NAMES } from '../../search/faults.ts';
+import { jobsOf } from './clock/jobs.ts';
 import { lengthText, msOf } from './clock/lengths.ts';
 import { effortOf } from './effort.ts';
 import { type Effect, routeOf, routeText, type Spec } from './file/spec.ts';
@@ -56,15 +58,28 @@ function ofClient({ given, actions, clientNotes = [] }: Spec): string {
     .slice(0, 4_000);
 }
 
+export const TIMELESS = 'timeouts, leases and expiry: no time passed, since the file has no "clock"';
+
+/** Those that matter most come first, since a text shows only a few. */
 function limitationsOf(spec: Spec, isContained: boolean): string[] {
   const mocked = spec.services.filter(({ upstream }) => upstream === undefined).map(({ name }) => name);
   const left = [...new Set([...(spec.without ?? []), ...spec.effects.flatMap(({ without = [] }) => without)])];
+  const tried = FAULT_NAMES.filter((fault) => !left.includes(fault));
   const isRunning = spec.server?.url !== undefined;
+  const hasJobs = spec.worker !== undefined || jobsOf(spec).length > 0;
   const lines: readonly (readonly [boolean, string])[] = [
+    [spec.clock === undefined && hasJobs, TIMELESS],
     [!isContained, 'what else the program reached: it was not contained'],
     [(spec.guessed ?? []).length > 0, 'whether the lines of the file under "guessed" are true'],
     [spec.client !== undefined, ofClient(spec)],
-    [left.length > 0, `the faults that the file leaves out: ${left.join(', ')}`],
+    [
+      left.length > 0,
+      tried.length < left.length
+        ? `all faults but ${tried.join(', ') || 'none'}`
+        : `the faults that the file leaves out: ${left.join(', ')}`,
+    ],
+    [isRunning, 'kills: the server was running already'],
+    [(spec.database?.ignore ?? spec.redis?.ignore) !== undefined, 'faults at the statements that the file ignores'],
     [
       spec.actions.length > 0 && spec.database === undefined,
       `races and kills between two writes of the program: rivals and kills strike only at its calls to providers${spec.redis ? ' and Redis' : ''}`,
@@ -73,14 +88,13 @@ function limitationsOf(spec: Spec, isContained: boolean): string[] {
       (spec.database ?? spec.redis) !== undefined && spec.actions.length === 0,
       'races between two statements: rivals need "actions"',
     ],
+    [spec.clock === undefined && !hasJobs, TIMELESS],
     [
       spec.database !== undefined,
       `races and kills inside ${spec.database?.kind === 'mysql' ? 'one statement, ' : ''}a stored procedure or a query of several statements`,
     ],
-    [(spec.database?.ignore ?? spec.redis?.ignore) !== undefined, 'faults at the statements that the file ignores'],
     [spec.actions.length > 1, 'three requests that meet'],
     [isReused(spec), 'faults that need a process which has served nobody yet: "serve": { "fresh": true }'],
-    [spec.clock === undefined, 'timeouts, leases and expiry: no time passed, since the file has no "clock"'],
     [
       spec.clock !== undefined,
       `timers of more than ${spec.clock}, clocks that differ, a job that misses its turn, and faults at statements that a timer sends`,
@@ -89,7 +103,6 @@ function limitationsOf(spec: Spec, isContained: boolean): string[] {
       spec.clock !== undefined,
       `a call that waits for more than ${lengthText(longestHoldOf(spec))}, and a client's repeat after ${lengthText(Math.min(patienceOf(spec), msOf(spec.clock ?? '1s')))}`,
     ],
-    [isRunning, 'kills: the server was running already'],
     [mocked.length > 0, `whether the real ${mocked.join(', ')} ${mocked.length === 1 ? 'is' : 'are'} like the mock`],
     [
       spec.effects.some(({ at, amount }) => at !== undefined && amount === undefined) || spec.services.length === 0,

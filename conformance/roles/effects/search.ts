@@ -50,6 +50,17 @@ const treeOf = (plan: EffectsPlan): Omit<TreeOptions<Run>, 'play'> => {
   };
 };
 
+/** For each job, so many schedules are played before a time is estimated. */
+const WARM_UP = 6;
+
+/** `times`: when each schedule ended. Only the later half counts, since the first ones start processes and databases. */
+export function secondsLeft(times: readonly number[], planned: number, jobs: number): number | undefined {
+  if (times.length < Math.max(WARM_UP * jobs, Math.sqrt(planned))) return undefined;
+  const later = times.slice(Math.floor(times.length / 2) - 1);
+  const each = ((later.at(-1) ?? 0) - (later[0] ?? 0)) / (later.length - 1);
+  return Math.ceil((each * (planned - times.length)) / 1000);
+}
+
 export async function searchEffects(plan: EffectsPlan, options: SearchOptions): Promise<EffectsResult> {
   const { spec, here, journal, part, signal, budgetMs = Infinity, maxFailures = Infinity } = options;
   const { server } = spec;
@@ -66,7 +77,7 @@ export async function searchEffects(plan: EffectsPlan, options: SearchOptions): 
   });
   const began = preciseTime();
   const labels = new Set<string>();
-  let levelBegan = began;
+  let times: number[] = [];
   let failed = 0;
   let stop: Stop = null;
   try {
@@ -87,11 +98,12 @@ export async function searchEffects(plan: EffectsPlan, options: SearchOptions): 
           labels.add(labelOf(harm));
           options.found?.(`${harm.harm} (${scheduleText(schedule)})`);
         }
-        const left = Math.ceil((((preciseTime() - levelBegan) / done) * (planned - done)) / 1000);
+        times.push(preciseTime());
+        const left = secondsLeft(times, planned, jobs);
         options.progress?.(
-          `depth ${schedule.length}: ${done} of ${planned} schedules, ${failed} failed so far, about ${left} s left`,
+          `depth ${schedule.length}: ${done} of ${planned} schedules, ${failed} failed so far${left === undefined ? '' : `, about ${left} s left`}`,
         );
-        if (done === planned) levelBegan = preciseTime();
+        if (done === planned) times = [];
       },
     });
     return resultOf(plan, tree, signal?.aborted === true ? { why: String(signal.reason), isBudget: false } : stop);

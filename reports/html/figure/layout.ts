@@ -27,7 +27,7 @@ export interface Outage {
   readonly isCrash: boolean;
 }
 
-/** An access to the log. It begins above its first row if the call itself is not shown. */
+/** An access to the log, or a call that is being handled. It begins above its first row if the call itself is not shown. */
 export interface Bar {
   readonly lane: number;
   readonly from: number;
@@ -83,7 +83,7 @@ export function layoutOf(
     const origin = cause === undefined ? undefined : events[cause];
     const reply = replyOf(timeline, index);
     /** A call that has an effect and then an answer arrives once. */
-    const hasArrived = reply !== undefined && arrived.has(`${cause} ${event.party}`);
+    const hasArrived = origin?.until !== undefined || (reply !== undefined && arrived.has(`${cause} ${event.party}`));
     arrived.add(`${cause} ${event.party}`);
     if (cause !== undefined && origin !== undefined && origin.party !== event.party && !hasArrived) {
       const isIndirect = between.some((party) => party !== event.party && party !== origin.party);
@@ -97,7 +97,8 @@ export function layoutOf(
     if (reply !== undefined) exchanges.set(row, { lane, kind: reply.isLost ? 'lost' : 'reply' });
     else exchanges.set(row, { lane, kind: event.isLost === true ? 'lost' : isCall ? 'call' : 'answer' });
   }
-  const bars = accessesOf(timeline).flatMap(({ party, from, to }): readonly Bar[] => {
+  const calls = events.flatMap(({ with: party = -1, until: to = 0 }, from) => (to > from ? [{ party, from, to }] : []));
+  const bars = [...accessesOf(timeline), ...calls].flatMap(({ party, from, to }): readonly Bar[] => {
     const [lane, end] = [laneOf.get(party), rowOf.get(to)];
     if (lane === undefined || end === undefined) return [];
     let first = end;

@@ -38,7 +38,7 @@ export const signs = (): Markup => ({
 
 const LINES = [
   ['reply', 'reply'],
-  ['open-call', 'waits for the log'],
+  ['open-call', 'a call is open'],
 ] as const;
 
 export const legend = (kinds: readonly TimelineEvent['kind'][], drawing: Markup): Markup =>

@@ -16,7 +16,7 @@ export interface Context {
   /** What the program said, as a clause: "the program reported failure". */
   readonly said: string;
   /** Only for a program that serves. */
-  readonly client?: { readonly fault: FaultName | null; readonly hasKey: boolean };
+  readonly client?: { readonly fault: FaultName | null };
   /** The claim is what the program lists after "recover". */
   readonly isRecovered?: boolean;
 }
@@ -30,8 +30,6 @@ export class Evidence {
   readonly requests: readonly CallEvent[];
   readonly clientFault: FaultName | null;
   readonly service: string;
-  /** What tells a server that a request is a repeat. */
-  readonly identity: string;
   /** The safe way to take up a call whose outcome is unknown. */
   readonly resume: string;
 
@@ -44,12 +42,11 @@ export class Evidence {
     this.requests = callsIn(all).filter(({ from, subject }) => from === CLIENT && subject === order);
     this.clientFault = client?.fault ?? null;
     this.service = service?.name ?? 'its store';
-    this.identity = client?.hasKey === true ? 'key' : "order's id";
     this.resume = service?.key === undefined ? 'look it up' : 'send it again under its key';
   }
 
   get isFaultless(): boolean {
-    return this.clientFault === null && !this.context.all.some((event) => isFault(event));
+    return this.clientFault === null && !this.context.all.some((event) => isFault(event) || isInjected(event));
   }
 
   indexOf(event: Event | undefined): number {
@@ -100,21 +97,6 @@ export class Evidence {
     if (this.context.order !== null && owner.subject !== call.subject) return advise('key/shared-by-orders', facts);
     return call.isReplay ? undefined : advise('key/payload-changed', facts);
   }
-
-  /** For a harm that came about while the client sent two different requests. */
-  interference(): Advice | undefined {
-    if (this.clientFault === 'race') return advise('served/race', {});
-    if (this.clientFault === 'overlap-other') return advise('served/orders-mixed', {});
-    if (this.clientFault !== 'opposite') return undefined;
-    const decisions = this.requests.filter(({ verb }) => verb === 'commit' || verb === 'abort');
-    return advise('served/opposite', { request: requestText(decisions.at(-1)) });
-  }
-
-  unexplained(): Advice {
-    const last = this.requests.at(-1) ?? this.writes.at(-1);
-    const seen = last === undefined ? 'none was for it' : `the last one for it was ${last.label}`;
-    return advise('unexplained', { seen });
-  }
 }
 
 /** For a run that fails as a whole: why its last call that was turned away for its key was. */
@@ -125,6 +107,8 @@ export function keyClashIn(all: readonly Event[]): Advice | undefined {
 
 export const isFault = (event: Event): boolean =>
   event.type === 'call' ? event.fault !== null : event.type === 'note' && event.kind === 'crash';
+
+const isInjected = (event: Event): boolean => event.type === 'note' && event.party !== PROGRAM;
 
 export const isUnclear = ({ heard }: CallEvent): boolean => heard === 'unknown' || heard === 'busy';
 

@@ -18,11 +18,11 @@ export const FILE = {
   },
   'works/no-key': { cause: TURNED_AWAY, fix: 'say where the client sends its key: "key": "header:Idempotency-Key"' },
   'works/login': {
-    cause: `${TURNED_AWAY}: likely it needs a login or a token`,
+    cause: `${TURNED_AWAY}`,
     fix: 'put a fixed token into "headers" of "serve", or log in by a step of "given" (docs/applications.md)',
   },
   'works/signature': {
-    cause: `${TURNED_AWAY}: likely it lacks the signature that the program checks`,
+    cause: `${TURNED_AWAY}`,
     fix: 'give "serve" the member "sign", with "env:{secret}" as its "secret". If the signature is not a plain HMAC in the header Signature, name its kind there too (docs/providers.md)',
   },
   'works/no-object': {
@@ -38,7 +38,7 @@ export const FILE = {
     fix: 'if it needs so many, raise limits.calls in the file: "limits": { "calls": … }',
   },
   'served/accepted': {
-    cause: '{request} was {reply}, and was not carried out afterwards: likely the program waits for something',
+    cause: '{request} was {reply}, and was not carried out afterwards',
     fix: 'if that is an event, give the provider "webhook": { "to": "POST /…" }, and the request "pending": { "status": 202 }. If it is a job, name it as "recover"; if it only takes longer, raise "limits": { "settleMs": … }',
   },
 } as const;

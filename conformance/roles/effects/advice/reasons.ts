@@ -31,8 +31,7 @@ export function advise<Code extends ReasonCode>(
 /** Whether the other reason explains this one too: a server that repeats everything also repeats after a restart. */
 export function followsFrom(reason: Advice['reason'], other: Advice['reason']): boolean {
   const row = (REASONS as Readonly<Record<string, Row | undefined>>)[reason.code];
-  return (
-    row?.follows === other.code &&
-    ['request', 'action', 'partner'].every((name) => [undefined, other.facts[name]].includes(reason.facts[name]))
-  );
+  return row?.follows === other.code;
 }
+
+export const UNEXPLAINED = advise('unexplained', {});

@@ -1,50 +1,13 @@
-/** The causes that lie in a webhook, or in an answer of the provider which was not the last word. They come before all others. */
-import { DELIVERY_FAULT_NAMES, type DeliveryFaultName } from '../../../search/faults.ts';
-import { callsIn, changesIn, type Event, isDelivery } from '../verdict/events.ts';
+/** The causes that lie in an answer of the provider which was not the last word. They come before all others. */
+import { changesIn } from '../verdict/events.ts';
 import { begins, type Evidence, replyOf, undoes } from './evidence.ts';
 import { type Advice, advise } from './reasons.ts';
 
-const BY_DELIVERY = {
-  'webhook-twice': 'webhook/twice',
-  'kill-before-ack': 'webhook/twice',
-  'webhook-overlap': 'webhook/overlap',
-  'webhook-with-request': 'webhook/overlap',
-  'webhook-early': 'webhook/early',
-  'webhook-late': 'webhook/late',
-  'kill-after-ack': 'webhook/acknowledged',
-} as const satisfies Record<DeliveryFaultName, string>;
-
-/** Undefined unless the last fault of the run struck a delivery. */
-export function whyDelivered(events: readonly Event[]): Advice | undefined {
-  const struck = callsIn(events).findLast(({ fault }) => fault !== null);
-  const fault = DELIVERY_FAULT_NAMES.find((name) => name === struck?.fault);
-  if (struck === undefined || fault === undefined) return undefined;
-  const other = fault === 'webhook-overlap' ? 'its copy' : 'a request';
-  return advise(BY_DELIVERY[fault], { event: `the ${struck.label}`, reply: replyOf(struck), other });
-}
-
 export function whyMisread(rule: string, evidence: Evidence): Advice | undefined {
-  const awaited = rule === 'SAGA-LEAK' ? whyAwaited(evidence) : undefined;
-  return awaited ?? whyDelivered(evidence.context.all) ?? whyAnswered(rule, evidence);
-}
-
-/** A later step was refused before any webhook had got through. It does not matter which fault has held that up. */
-function whyAwaited(evidence: Evidence): Advice | undefined {
-  const { requests, context } = evidence;
-  const refused = requests.find((request) => request.heard === 'refused' && request !== requests[0]);
-  const first = callsIn(context.all).find(
-    (call) => isDelivery(call) && call.subject === context.order && call.heard === 'ok',
-  );
-  if (refused === undefined || first === undefined || begins(refused)) return undefined;
-  const isLate = evidence.indexOf(first) > evidence.indexOf(refused) || first.fault === 'webhook-with-request';
-  return isLate ? advise('webhook/late', { event: `the ${first.label}` }) : undefined;
-}
-
-function whyAnswered(rule: string, evidence: Evidence): Advice | undefined {
   if (rule === 'SAGA-DOUBLE') return whyTwice(evidence);
   if (rule === 'SAGA-LEAK') return whyLeft(evidence);
   const last = evidence.writes.findLast(({ heard }) => heard === 'ok');
-  if (rule !== 'SAGA-SUCCESS' || last?.caveat !== 'undecided' || undoes(last)) return undefined;
+  if (rule !== 'SAGA-SUCCESS' || last?.caveat !== 'undecided' || undoes(last) || last.isPage) return undefined;
   return advise('missing/undecided', { call: last.label, reply: replyOf(last) });
 }
 
@@ -67,15 +30,16 @@ function whyTwice(evidence: Evidence): Advice | undefined {
 function whyLeft(evidence: Evidence): Advice | undefined {
   const last = evidence.writes.at(-1);
   if (last === undefined) return undefined;
-  const lookup = evidence.lookupBetween(last);
-  const facts = { call: last.label, reply: replyOf(last), service: evidence.service, lookup: lookup?.label ?? '' };
+  const facts = { call: last.label, reply: replyOf(last), service: evidence.service, said: evidence.context.said };
   if (last.failure === 'key_in_use') return advise('left/key-busy', facts);
-  if (lookup?.caveat === 'stale') return advise('left/search-lags', facts);
   if (!undoes(last)) return last.fault === 'pending' ? advise('left/undecided', facts) : undefined;
   if (last.caveat === 'undecided') return advise('left/undo-failed-later', facts);
   if (last.failure === 'wrong_amount') return advise('left/undo-wrong-amount', facts);
   if (last.failure === 'wrong_state' && evidence.writes.some(({ fault }) => fault === 'pending'))
-    return advise('left/undecided', { call: evidence.writes.find(({ fault }) => fault === 'pending')?.label ?? '' });
+    return advise('left/undecided', {
+      ...facts,
+      call: evidence.writes.find(({ fault }) => fault === 'pending')?.label ?? '',
+    });
   const changes = evidence.context.events.flatMap(changesIn);
   const [part, given] = [changes.at(-1), changes.findLast(({ isPart }) => isPart !== true)];
   if (part?.isPart !== true || last.heard !== 'ok') return undefined;

@@ -2,31 +2,12 @@
 import { excerpt } from '../../../../model/excerpt.ts';
 import type { CallEvent } from '../verdict/events.ts';
 import { begins, type Evidence, isUnclear, replyOf, requestText } from './evidence.ts';
-import { type Advice, advise } from './reasons.ts';
-
-const BY_CLIENT_FAULT = {
-  repeat: 'twice/repeated',
-  overlap: 'twice/overlap',
-  'hang-up': 'twice/hang-up',
-  restart: 'twice/restart',
-  'repeat-late': 'twice/repeat-late',
-  'other-payload': 'twice/other-payload',
-  'new-key': 'twice/other-key',
-} as const;
-
-/** Undefined unless `request`, the last one before the second effect, is one that the client had sent before. */
-export function whyRepeated(evidence: Evidence, request: CallEvent | undefined): Advice | undefined {
-  const { clientFault, identity, requests } = evidence;
-  if (clientFault === null || !(clientFault in BY_CLIENT_FAULT)) return evidence.interference();
-  if (requests.find(({ verb }) => verb === request?.verb) === request) return undefined;
-  const code = BY_CLIENT_FAULT[clientFault as keyof typeof BY_CLIENT_FAULT];
-  return advise(code, { request: requestText(request), identity });
-}
+import { type Advice, advise, UNEXPLAINED } from './reasons.ts';
 
 /** `isKind` says which calls did it: those that begin the effect, or those that undo it. */
 export function whyTwice(evidence: Evidence, isKind: (call: CallEvent) => boolean = begins): Advice {
   const [first, second] = evidence.effective.filter(isKind);
-  if (first === undefined || second === undefined) return evidence.unexplained();
+  if (first === undefined || second === undefined) return UNEXPLAINED;
   const [before, request] = [evidence.requestBefore(first), evidence.requestBefore(second)];
   const isRetry = before === request && first.label === second.label && first.key === second.key;
   if (evidence.isFaultless && isRetry && first.text !== undefined)
@@ -35,9 +16,6 @@ export function whyTwice(evidence: Evidence, isKind: (call: CallEvent) => boolea
     return before !== undefined && before !== request && isUnclear(before)
       ? advise('twice/no-fault-unclear', { request: requestText(before), reply: replyOf(before) })
       : advise('twice/no-fault', { call: second.label, reply: replyOf(first) });
-  const isUntouched = [first, ...evidence.callsBetween(first, second)].every(({ fault }) => fault === null);
-  const repeated = isUntouched ? whyRepeated(evidence, request) : undefined;
-  if (repeated !== undefined) return repeated;
   const when = whenSentAgain(evidence, first, second);
   const place = evidence.context.service?.key;
   if (place === undefined) return withoutKeys(evidence, first, second, when);

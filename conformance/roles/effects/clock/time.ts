@@ -182,7 +182,7 @@ export class Time {
     const { run } = this;
     if (run.signal.aborted || (running.has(command) && running.get(command)?.process.exit === undefined)) return false;
     const [hasActed, isRepair] = [watchJob(run, command), place[0] === 'recover'];
-    run.record({ type: 'note', kind: 'other', party: PROGRAM, text: `runs its job "${name}"` });
+    run.record({ type: 'note', kind: 'other', party: PROGRAM, job: name, text: `runs its job "${name}"` });
     const program = run.start(command, isRepair ? {} : (run.spec.server?.env ?? {}), run.values);
     program.process.child.stdin?.end();
     for (const list of [this.started, run.deployment.commands]) list.push(program);

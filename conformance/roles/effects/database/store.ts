@@ -183,9 +183,10 @@ export abstract class Store {
       fault === null && wait !== 'downtime',
       isHeld ? () => host.meet(commit.call, commit.label, isGone) : undefined,
     );
-    event.endedAt = preciseTime();
+    event.doneAt = preciseTime();
     event.reply = fault === null ? said : `${member === 'redis' ? 'Redis' : 'the database'} had answered ${said}`;
     if (wait === 'a slow reply') await host.time?.hold(`the reply to ${label}`, isGone).finally(() => near.uncork());
+    event.endedAt = preciseTime();
     if (wait === 'downtime') await host.time?.crash(() => this.hangUp([near]));
     if (fault === 'kill-after' && host.life === life) await host.kill();
     if (fault !== null) this.hangUp([near]);

@@ -1,6 +1,6 @@
 /** The rules that the answers of a server decide by themselves. */
-import { begins, requestText } from '../advice/evidence.ts';
-import { advise } from '../advice/reasons.ts';
+import { begins } from '../advice/evidence.ts';
+import { advise, UNEXPLAINED } from '../advice/reasons.ts';
 import { EVENTS_PATH, routeOf, type Spec } from '../file/spec.ts';
 import type { Judgeable, RuleRecord } from './rule.ts';
 
@@ -13,14 +13,12 @@ export const EXCLUSIVE: RuleRecord = {
   appliesToEffect: ({ isServed, effect }) =>
     isServed && routeOf(effect, 'abort') !== undefined && routeOf(effect, 'abort')?.event !== true,
   needs: ['race', 'opposite'],
-  judgeOrder({ heard, effect }, evidence) {
+  judgeOrder({ heard, effect }) {
     if (heard.commit !== 'ok' || heard.abort !== 'ok') return undefined;
-    const request = requestText(evidence.requests.at(-1));
-    const advice = evidence.interference() ?? advise('served/opposite', { request });
     const paths = [routeOf(effect, 'commit')?.path ?? '', routeOf(effect, 'abort')?.path ?? ''];
     const mayBeEvents = paths[0] === paths[1] || paths.some((path) => EVENTS_PATH.test(path));
-    const fix = mayBeEvents ? `${advice.fix}. If the two are events, give the abort "event": true` : advice.fix;
-    return { harm: `commit and abort of ${effect.name} both succeeded`, ...advice, fix };
+    const fix = mayBeEvents ? 'if the two are events, give the abort "event": true' : '';
+    return { harm: `commit and abort of ${effect.name} both succeeded`, ...UNEXPLAINED, fix };
   },
 };
 

@@ -2,8 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { isObject } from '../../../../io/values.ts';
 import { excerpt } from '../../../../model/excerpt.ts';
-import { advise } from '../advice/reasons.ts';
-import { whyDelivered } from '../advice/why-misread.ts';
+import { advise, UNEXPLAINED } from '../advice/reasons.ts';
 import type { Effect } from '../file/spec.ts';
 import { sumOf } from '../provider/ledger.ts';
 import { isBefore, isOpen } from '../verdict/claims.ts';
@@ -21,7 +20,7 @@ function disagreement(
   const [here, there] = [countsOf(booked).stands, countsOf(provided).stands];
   if (here !== there) {
     const harm = `${here} ${name} stands in the books, and ${there} at ${service}`;
-    return { harm, ...advise(here < there ? 'books/behind' : 'books/ahead', { service }) };
+    return { harm, ...UNEXPLAINED };
   }
   const standing = provided.filter(
     ({ id, to }) => to === 'stands' && provided.findLast((each) => each.id === id)?.to === to,
@@ -52,7 +51,7 @@ export const BOOKS: RuleRecord = {
         const mayLag =
           !isRecovered && attempts.some((each) => each.name === name && isOpen(each) && each.isPending !== true);
         const breach = mayLag ? undefined : disagreement(effect, counted(effect, booked), counted(effect, provided));
-        return breach === undefined ? [] : [{ ...breach, ...whyDelivered(events), effect: effect.name }];
+        return breach === undefined ? [] : [{ ...breach, effect: effect.name }];
       }),
     );
   },
@@ -87,9 +86,7 @@ export const INVARIANT: RuleRecord = {
     run.readings.flatMap(({ invariant: { name, unchangedAfter: action }, before, now }) => {
       const harm = `the invariant ${name} is broken`;
       if (action === undefined)
-        return isNothing(now)
-          ? []
-          : [{ effect: name, harm: `${harm}: it finds ${shown(now)}`, ...advise('invariant/found', {}) }];
+        return isNothing(now) ? [] : [{ effect: name, harm: `${harm}: it finds ${shown(now)}`, ...UNEXPLAINED }];
       if (before === undefined || !isLastOfAll(action, run) || isDeepStrictEqual(before, now)) return [];
       return [
         { effect: name, harm, ...advise('invariant/changed', { action, before: shown(before), now: shown(now) }) },
@@ -119,9 +116,9 @@ export const OVERSOLD: RuleRecord = {
       const areRivals = (one: Attempt, other: Attempt) =>
         one.name !== other.name && !isGivenBack(one, other, attempts) && !isGivenBack(other, one, attempts);
       if (atMost === 0 && wins.length > 0)
-        return [{ effect: name, harm: `${name} succeeded, and must be refused`, ...advise('books/forbidden', {}) }];
+        return [{ effect: name, harm: `${name} succeeded, and must be refused`, ...UNEXPLAINED }];
       const firsts = wins.filter(({ isAgain }) => !isAgain);
       if (atMost !== 1 || !firsts.some((one) => firsts.some((other) => areRivals(one, other)))) return [];
-      return [{ effect: name, harm: `${name} succeeded for 2 customers`, ...advise('books/oversold', {}) }];
+      return [{ effect: name, harm: `${name} succeeded for 2 customers`, ...UNEXPLAINED }];
     }),
 };

@@ -37,6 +37,8 @@ export interface Harm extends Breach {
   readonly rule: Rule;
   /** Null if the rule is about the whole program. */
   readonly effect: string | null;
+  /** It is in what a provider has counted, not in the program's own record. */
+  readonly isAtProvider?: boolean;
   /** Only if the program has several orders. */
   readonly order?: string | undefined;
 }

@@ -1,6 +1,6 @@
 /** The rules about a program as a whole. */
 import { keyClashIn } from '../advice/evidence.ts';
-import { advise } from '../advice/reasons.ts';
+import { advise, UNEXPLAINED } from '../advice/reasons.ts';
 import { whyRefused } from '../advice/why-refused.ts';
 import { whyLocked, whyStuck } from '../advice/why-stuck.ts';
 import type { Heard } from '../verdict/events.ts';
@@ -24,7 +24,7 @@ export const ALL_OR_NONE: RuleRecord = {
         own.filter(({ changes }) => countsOf(changes).stands > 0 === stand).map(({ effect }) => effect);
       if (names(true).length === 0 || names(false).length === 0) continue;
       const harm = `${names(true).join(' and ')} stands without ${names(false).join(' and ')}`;
-      return { harm: order === null ? harm : `${harm} (${order})`, ...advise('split/ended', {}) };
+      return { harm: order === null ? harm : `${harm} (${order})`, ...UNEXPLAINED };
     }
     return undefined;
   },

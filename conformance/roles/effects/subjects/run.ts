@@ -42,6 +42,10 @@ export const runSchema = playedSchema.extend({
   warnings: z.array(z.string()),
   /** Only of a run that failed. */
   story: z.array(rowSchema),
+  /** By action: its effects, and the writes that were kept. */
+  deeds: z.record(z.string(), z.array(z.string())).default({}),
+  /** Only of the run without faults: the kinds of calls that came while no request was open. */
+  jobs: z.array(z.string()).default([]),
   /** For each effect, the orders that it was asked for. */
   orders: z.record(z.string(), z.array(z.string())),
 });

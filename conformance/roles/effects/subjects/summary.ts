@@ -5,10 +5,10 @@ import { passedIn } from '../clock/telling.ts';
 import { type Harm, labelOf, RULES } from '../rules/index.ts';
 import { callsIn, changesIn, staysUnknown } from '../verdict/events.ts';
 import { usualAnswersIn } from '../verdict/meanings.ts';
-import { storyOf } from '../verdict/story.ts';
 import type { Judged } from './play.ts';
 import type { Run } from './run.ts';
 import type { Stage } from './stage.ts';
+import { tellingOf } from './telling.ts';
 
 const UNKNOWABLE = 'the outcome stays unknown after a stored error: a person or a webhook must settle it';
 
@@ -76,12 +76,7 @@ export function summaryOf(
   const harms = (problem === undefined ? found : [])
     .filter((harm) => !isExcused(harm))
     .filter((harm, index, all) => all.findIndex((other) => labelOf(other) === labelOf(harm)) === index)
-    .sort((a, b) => RULES.indexOf(a.rule) - RULES.indexOf(b.rule))
-    .map((harm) => {
-      const facts = Object.entries(harm.reason.facts).map(([name, fact]) => [name, scrubbed(String(fact))]);
-      const reason = { ...harm.reason, facts: Object.fromEntries(facts) };
-      return { ...harm, harm: scrubbed(harm.harm), cause: scrubbed(harm.cause), reason };
-    });
+    .sort((a, b) => RULES.indexOf(a.rule) - RULES.indexOf(b.rule));
   const broken = harms.map(labelOf);
   const tries = (time?.told(stage.events) ?? stage.events)
     .filter((event) => passedIn(event) === 0)
@@ -133,10 +128,9 @@ export function summaryOf(
       .update(JSON.stringify([tries, ending, isLate]))
       .digest('hex')
       .slice(0, 16),
-    harms,
     blame: problem?.fault ?? null,
     warnings: [...new Set([...(stage.database?.warnings ?? []), ...(harms.length > 0 ? [] : oddities)])].map(scrubbed),
-    story: harms.length > 0 ? [...storyOf(time?.told(shown) ?? shown, scrubbed)] : [],
+    ...tellingOf(stage, harms, time?.told(shown) ?? shown, scrubbed),
     orders,
     ...(stage.isFaultless && { commandMs: stage.commandMs }),
     ...(time && { time: { jumpMs: time.jumpMs, turnMs: time.turnMs, hasSkipped: time.keeper.hasSkipped } }),

@@ -1,8 +1,7 @@
 /** The harms of one effect and one order: what is wrong in the world, with the advice that its calls give. */
-import { type Context, Evidence, undoes } from '../advice/evidence.ts';
-import type { Advice } from '../advice/reasons.ts';
+import { type Context, Evidence, replyOf, requestText, undoes } from '../advice/evidence.ts';
+import { type Advice, advise, UNEXPLAINED } from '../advice/reasons.ts';
 import { whyLeft } from '../advice/why-left.ts';
-import { whyListed } from '../advice/why-listed.ts';
 import { whyMisread } from '../advice/why-misread.ts';
 import { whyMissing, whyPhantom } from '../advice/why-missing.ts';
 import { whyTwice } from '../advice/why-twice.ts';
@@ -15,6 +14,7 @@ export function harmsIn(tally: Tally, context: Context): readonly Harm[] {
   return brokenRules(tally).map((rule) => ({
     rule,
     effect: tally.effect,
+    isAtProvider: context.service !== undefined,
     harm: harmText(rule, tally, counts, context),
     ...(whyMisread(rule, new Evidence(context)) ?? adviceOf(rule, counts, new Evidence(context))),
   }));
@@ -36,7 +36,11 @@ function harmText(rule: MonitoredRule, { effect }: Tally, { held, stands }: Coun
 }
 
 function adviceOf(rule: MonitoredRule, { held, stands }: Counts, evidence: Evidence): Advice {
-  if (evidence.context.service === undefined) return whyListed(rule, evidence);
+  if (evidence.context.service === undefined) {
+    const last = evidence.requests.at(-1);
+    const isAccepted = rule === 'SAGA-SUCCESS' && evidence.isFaultless && last?.status === 202;
+    return isAccepted ? advise('served/accepted', { request: requestText(last), reply: replyOf(last) }) : UNEXPLAINED;
+  }
   switch (rule) {
     case 'SAGA-DOUBLE':
       return held + stands < 2 ? whyTwice(evidence, undoes) : whyTwice(evidence);

@@ -48,7 +48,7 @@ export interface CallEvent extends Timed {
   readonly type: 'call';
   /** When the program sent it. It may have been held since. */
   sentAt?: number;
-  /** When a provider carried it out. */
+  /** When it was carried out. */
   doneAt?: number;
   /** When its answer passed the harness, or its connection broke. */
   endedAt?: number;
@@ -112,6 +112,8 @@ export type Event = Timed &
         readonly type: 'note';
         readonly kind: 'crash' | 'restart' | 'other';
         readonly party: string;
+        /** The job that begins here. */
+        readonly job?: string;
         /** Of a step of the clock. */
         readonly passedMs?: number;
         readonly text: string;

@@ -1,6 +1,5 @@
 /** The verdict on one run of an action: the answers of each customer against the providers and the books, and the invariants. */
 import { type Context, Evidence } from '../advice/evidence.ts';
-import { whyMet } from '../advice/why-met.ts';
 import { type Effect, routeOf } from '../file/spec.ts';
 import { type Harm, harmsBy, isUntrue, RULE, RULES } from '../rules/index.ts';
 import { leftAt } from './blind-spots.ts';
@@ -34,7 +33,7 @@ export function judgeActions(run: ActionsRun): ActionsVerdict {
     (attempt) => isOpen(attempt) && attempt.isPending !== true && attempt.effect.atMost !== 0,
   );
   return {
-    harms: first === undefined ? [] : [{ ...first, ...whyMet(run, first) }],
+    harms: first === undefined ? [] : [first],
     consequences,
     untrue: first !== undefined && isUntrue(first) && harmed !== undefined ? [harmed] : [],
     warnings: [
@@ -68,7 +67,7 @@ function lastWordsOf(
 function harmsOf(run: ActionsRun, { name, opening, books }: CustomerRun): readonly Harm[] {
   const { spec, events, fault } = run;
   const attempts = run.attempts.filter((attempt) => attempt.name === name);
-  const client = { fault, hasKey: spec.key !== undefined };
+  const client = { fault };
   const context: Context = { events: [], all: events, order: name, service: undefined, said: '', client };
   const providers = run.isAmbiguous ? [] : spec.effects;
   /** No answer can promise that a customer pays, and the harness's own do so only on a page that is known to be theirs. */

@@ -1,7 +1,7 @@
 /** The verdict on one order at a server: its answers against what it lists, and against what its providers counted. */
 import { faultNamed } from '../../../search/faults.ts';
 import { type Context, Evidence } from '../advice/evidence.ts';
-import { type Effect, routeOf, type Service } from '../file/spec.ts';
+import { type Effect, routeOf } from '../file/spec.ts';
 import { type Harm, harmsBy } from '../rules/index.ts';
 import { leftAt } from './blind-spots.ts';
 import { harmsIn } from './diagnosis.ts';
@@ -46,7 +46,7 @@ export function judgeOrder(played: OrderRun): OrderVerdict {
   const run = withoutOutdatedEvent(played);
   const { effect, name, heard } = run;
   const [claim, said] = claimOf(run);
-  const client = { fault: run.fault, hasKey: run.spec.key !== undefined };
+  const client = { fault: run.fault };
   const context: Context = { events: [], all: run.events, order: name, service: undefined, said, client };
   const evidence = new Evidence(context);
   const inAnswers = harmsBy((rule) => rule.judgeOrder?.(run, evidence), effect.name);
@@ -88,16 +88,8 @@ function atProviders(run: OrderRun, answered: Claim, context: Context): readonly
     return harmsIn(
       { effect: provider.name, changes, claim: claim === 'held' || provider.optional === true ? 'open' : claim },
       { ...context, events, service, said, isRecovered: run.isRecovered && listed !== undefined },
-    ).flatMap((harm) => hinted(run, withGuards(harm, provider, service)));
+    ).flatMap((harm) => hinted(run, harm));
   });
-}
-
-/** A program may pass every repeat on, and leave it to its provider to refuse it. The mock does so only if it is told. */
-function withGuards(harm: Harm, { unique, balance }: Effect, service: Service | undefined): Harm {
-  const isGuarded = (service?.key ?? service?.upstream ?? unique ?? balance) !== undefined;
-  if (harm.reason.code !== 'twice/repeated' || isGuarded) return harm;
-  const how = 'say so in the file: by its "key", or by "unique" or "balance" of the effect';
-  return { ...harm, fix: `${harm.fix}. If the real ${service?.name} refuses such a repeat, ${how}` };
 }
 
 /**
@@ -144,6 +136,5 @@ function inList(run: OrderRun, claim: Claim, context: Context): readonly Harm[] 
 function hinted({ isHinted, spec, effect }: OrderRun, harm: Harm): readonly Harm[] {
   if (harm.rule !== 'SAGA-DOUBLE' || !isHinted || spec.key !== undefined) return [harm];
   const text = `${harm.harm} although its tool states idempotentHint`;
-  const fix = harm.fix === '' ? 'remove idempotentHint' : `${harm.fix}; or remove idempotentHint`;
-  return [{ ...harm, rule: 'EFFECT-HINT', effect: effect.name, harm: text, fix }, harm];
+  return [{ ...harm, rule: 'EFFECT-HINT', effect: effect.name, harm: text }, harm];
 }

@@ -4,6 +4,7 @@ import type { ScheduleStep } from '../../../../properties/results/result.ts';
 import type { Timeline, TimelineEvent } from '../../../../properties/results/timeline.ts';
 import { faultNamed } from '../../../search/faults.ts';
 import { isRead } from '../file/spec.ts';
+import { answerTo, isBookkeeping } from './accesses.ts';
 import {
   type CallEvent,
   type Change,
@@ -15,6 +16,7 @@ import {
   NO_REPLY,
   PROGRAM,
 } from './events.ts';
+import { endOf, type Lane, timeOf } from './lanes.ts';
 
 export const rowSchema = z.object({
   kind: z.enum(['message', 'fault', 'crash', 'restart', 'other']),
@@ -28,10 +30,15 @@ export const rowSchema = z.object({
   changed: z.array(z.string()),
   /** A fault, a lookup, a webhook or an answer to the client: the advice rests on these. */
   isTelling: z.boolean().optional(),
+  /** Something else happens before the call has ended, so it has several rows. All have its number, and only the first a `to`. */
+  call: z.int().optional(),
+  /** The part of the program that makes or handles the call. */
+  lane: z.string().optional(),
 });
 export type Row = z.infer<typeof rowSchema>;
 
 const MAX_ROWS = 60;
+const FEW_ROWS = 10;
 const WORDS = { held: 'is held', stands: 'TAKES EFFECT', gone: 'is undone' } as const;
 
 const changesText = (changes: readonly Change[]): readonly string[] =>
@@ -82,25 +89,85 @@ function fateOfReply({ fault, reply }: CallEvent): Row['reply'] {
   return isSent ? 'arrives' : undefined;
 }
 
-function callRow(call: CallEvent, isFault: boolean, keyName: (key: string) => string): Row {
-  const { from, to, label, key, fault, changes, isReplay, reply, phase } = call;
-  const struck = fault === null ? [] : [faultNamed(fault).text];
-  const result = [...changesText(changes), ...(isReplay ? ['no new effect, the key is known'] : []), ...struck, reply];
-  return {
+/** What a report knows of a run beside its events. */
+export interface Telling {
+  readonly lanes: ReadonlyMap<CallEvent, Lane>;
+  /** What the cause rests on, and the reads and writes of what is harmed. */
+  readonly grounds?: ReadonlySet<Event>;
+  /** The steps that did a harm, each with its mark. */
+  readonly culprits?: readonly (readonly [CallEvent, string])[];
+}
+
+/** A row, and when it happened. Moments of one call that follow each other become one row. */
+interface Moment extends Row {
+  readonly at: number;
+}
+
+/** A call is sent, takes effect, and is answered. */
+function momentsOf(
+  call: CallEvent,
+  events: readonly Event[],
+  telling: Telling,
+  keyName: (key: string) => string,
+): readonly Moment[] {
+  const { key, fault, changes, isReplay, reply } = call;
+  const lane = telling.lanes.get(call)?.name ?? PROGRAM;
+  const isRequest = call.to === PROGRAM;
+  const [from, to] = isRequest ? [call.from, lane] : [lane, call.to];
+  const isFault = isStruckFirst(call, events);
+  const isTelling =
+    isFault ||
+    telling.grounds?.has(call) === true ||
+    isRead(call.verb) ||
+    isDelivery(call) ||
+    call.lock === 'lapses' ||
+    (from === CLIENT && (call.heard === 'ok' ? call.isQuoted === true : reply !== NO_REPLY));
+  const marks = telling.culprits?.flatMap(([each, mark]) => (each === call ? [mark] : [])) ?? [];
+  const shared = {
     kind: isFault ? 'fault' : 'message',
-    from,
-    to,
-    text: `${label}${key === null ? '' : `, key ${keyName(key)}`}${phase === 'background' ? ', in the background' : ''}`,
-    result: result.filter((part) => part !== '').join('; '),
-    reply: fateOfReply(call),
-    changed: changedBy(changes),
-    isTelling:
-      isFault ||
-      isRead(call.verb) ||
-      isDelivery(call) ||
-      call.lock === 'lapses' ||
-      (from === CLIENT && (call.heard === 'ok' ? call.isQuoted === true : reply !== NO_REPLY)),
-  };
+    call: events.indexOf(call),
+    lane,
+    isTelling,
+    changed: [],
+  } satisfies Partial<Row>;
+  const later = { ...shared, from: to, to: null, text: isRequest ? '' : `to ${from}` };
+  const [sent, struck, fate] = [timeOf(call), fault === null ? '' : faultNamed(fault).text, fateOfReply(call)];
+  const done = call.doneAt ?? sent;
+  const isAnswered = isRequest ? reply !== NO_REPLY : fault === null || fate === 'arrives';
+  const text = `${call.label}${key === null ? '' : `, key ${keyName(key)}`}${isRequest && lane !== 'webhook' ? ` (${lane})` : ''}`;
+  const effects = joined([...changesText(changes), isReplay ? 'no new effect, the key is known' : '']);
+  return [
+    { ...shared, at: sent, from, to, text, result: isRequest ? struck : '', changed: isRequest ? [] : marks },
+    ...(effects === '' ? [] : [{ ...later, at: done, result: effects, changed: changedBy(changes) }]),
+    {
+      ...later,
+      at: isAnswered ? Math.max(done, endOf(call)) : done,
+      result: joined([isRequest ? '' : struck, answerTo(call)]),
+      reply: isRequest && !isAnswered ? undefined : fate,
+      changed: isRequest ? marks : [],
+    },
+  ];
+}
+
+const joined = (parts: readonly string[]): string => parts.filter((part) => part !== '').join('; ');
+
+function rowsOf(moments: readonly Moment[]): readonly Row[] {
+  const rows: Row[] = [];
+  for (const { at: _, ...row } of moments.toSorted((a, b) => a.at - b.at)) {
+    const last = rows.at(-1);
+    if (row.call === undefined || last?.call !== row.call) rows.push(row);
+    else
+      Object.assign(last, {
+        result: joined([last.result, row.result]),
+        reply: row.reply,
+        changed: [...last.changed, ...row.changed],
+      });
+  }
+  return rows.map(({ call, ...row }) => {
+    if (call === undefined || rows.filter((each) => each.call === call).length === 1) return row;
+    if (row.to !== null) return { ...row, call };
+    return { ...row, call, text: row.text === '' ? row.result : `${row.text}: ${row.result || 'done'}`, result: '' };
+  });
 }
 
 const MAX_ANSWER = 140;
@@ -124,46 +191,45 @@ export const withAnswersTelling = (events: readonly Event[]): readonly Event[] =
 const MAX_STATEMENTS = 24;
 const NEAR = 2;
 
-/** Of many statements, only those near a fault are shown. */
-function withFewStatements(events: readonly Event[]): readonly Event[] {
+/** Of many statements, only the grounds and those near a fault are shown. */
+function withFewStatements(all: readonly Event[], { grounds }: Telling): readonly Event[] {
+  const events = all.filter((event) => event.type !== 'call' || !isBookkeeping(event));
   const isStatement = (event: Event) => event.type === 'call' && event.isStatement === true;
   if (events.filter(isStatement).length <= MAX_STATEMENTS) return events;
   const isMarked = (event: Event) =>
     event.type === 'call' ? event.fault !== null : event.type === 'note' && event.party === CLIENT;
   return events.filter(
-    (event, index) => !isStatement(event) || events.slice(Math.max(0, index - NEAR), index + NEAR + 1).some(isMarked),
+    (event, index) =>
+      !isStatement(event) ||
+      grounds?.has(event) ||
+      events.slice(Math.max(0, index - NEAR), index + NEAR + 1).some(isMarked),
   );
-}
-
-/** Requests that differ only in their bodies, as events at one route do, say which they are. */
-function withTellingLabel(call: CallEvent, events: readonly Event[]): CallEvent {
-  const twin = callsIn(call.from === CLIENT ? events : []).find(
-    ({ from, label, effect, verb }) =>
-      from === CLIENT && label === call.label && (effect !== call.effect || verb !== call.verb),
-  );
-  if (twin === undefined) return call;
-  return { ...call, label: `${call.label} (${twin.effect === call.effect ? call.verb : call.effect})` };
 }
 
 /** `scrubbed` removes what is new in every run. */
-export function storyOf(events: readonly Event[], scrubbed: (text: string) => string): readonly Row[] {
+export function storyOf(
+  events: readonly Event[],
+  scrubbed: (text: string) => string,
+  telling: Telling,
+): readonly Row[] {
   const named = keyNamer();
-  const rows = withFewStatements(events).map((event): Row => {
-    if (event.type === 'call')
-      return callRow(withTellingLabel(event, events), isStruckFirst(event, events), (key) => named(scrubbed(key)));
+  const moments = withFewStatements(events, telling).flatMap((event): Moment | readonly Moment[] => {
+    if (event.type === 'call') return momentsOf(event, events, telling, (key) => named(scrubbed(key)));
     if (event.type === 'note')
       return {
+        at: timeOf(event),
         kind: event.kind,
         from: event.party,
         to: null,
         text: event.text,
         result: '',
         changed: [],
-        isTelling: [CLIENT, 'clock'].includes(event.party) || event.kind === 'crash',
+        isTelling: [CLIENT, 'clock'].includes(event.party) || event.kind === 'crash' || event.job !== undefined,
       };
     const what = changesText(event.changes).join('; ') || 'no effect';
     const changed = changedBy(event.changes);
     return {
+      at: timeOf(event),
       kind: 'fault',
       from: event.call.to,
       to: null,
@@ -174,7 +240,7 @@ export function storyOf(events: readonly Event[], scrubbed: (text: string) => st
   });
   const plain = withNumberedIds(scrubbed);
   const all = folded(
-    rows.map((row) => ({
+    rowsOf(moments).map((row) => ({
       ...row,
       text: plain(row.text),
       result: plain(row.result),
@@ -182,25 +248,24 @@ export function storyOf(events: readonly Event[], scrubbed: (text: string) => st
     })),
   );
   if (all.length <= MAX_ROWS) return all;
-  const gap: Row = {
-    kind: 'other',
-    from: PROGRAM,
-    to: null,
-    text: `makes ${all.length - MAX_ROWS} more calls`,
-    result: '',
-    changed: [],
-  };
-  return [...all.slice(0, MAX_ROWS / 2), gap, ...all.slice(-MAX_ROWS / 2)];
+  const gap: Row = { kind: 'other', from: PROGRAM, to: null, text: 'makes another call', result: '', changed: [] };
+  const middle = all.slice(MAX_ROWS / 2, -MAX_ROWS / 2).filter((row) => row.isTelling || row.changed.length > 0);
+  const kept = new Set([...all.slice(0, MAX_ROWS / 2), ...middle.slice(0, MAX_ROWS), ...all.slice(-MAX_ROWS / 2)]);
+  return folded(all.map((row) => (kept.has(row) ? row : gap)));
 }
 
-const wordsOf = ({ from, to, text, result }: Row): string => JSON.stringify([from, to, text, result]);
+const wordsOf = ({ from, to, text, result }: Row): string => {
+  const words = JSON.stringify([from, to, text, result]);
+  return /^answered [45]/.test(result) ? words.replaceAll(to ?? from, '') : words;
+};
 
 /** Retries that went alike are one row. */
 function folded(rows: readonly Row[]): readonly Row[] {
   const runs: { readonly row: Row; times: number }[] = [];
   for (const row of rows) {
     const last = runs.at(-1);
-    if (last !== undefined && wordsOf(last.row) === wordsOf(row)) last.times++;
+    if (last !== undefined && (last.row.call ?? row.call) === undefined && wordsOf(last.row) === wordsOf(row))
+      last.times++;
     else runs.push({ row, times: 1 });
   }
   return runs.map(({ row, times }) => (times === 1 ? row : { ...row, text: `${row.text} (${times} times)` }));
@@ -214,38 +279,53 @@ export const scheduleOf = (rows: readonly Row[], mark: string | null): readonly 
     ...(mark !== null && changed.includes(mark) ? { isWrong: true as const } : {}),
   }));
 
-/** The `seq` in `timelineOf` of the rows that the advice rests on. A call has two events there. */
+const hasResult = ({ to, result }: Row): boolean => to !== null && result !== '';
+
+/** The `seq` in `timelineOf` of the rows that the advice rests on: of a short story, all. A call with its result has two events there. */
 export function tellingIn(rows: readonly Row[]): number[] {
   let seq = 0;
-  return rows.flatMap(({ to, isTelling }) => {
+  return rows.flatMap((row) => {
     const first = seq;
-    seq += to === null ? 1 : 2;
-    return isTelling === true ? [first] : [];
+    seq += hasResult(row) ? 2 : 1;
+    return row.isTelling === true || rows.length <= FEW_ROWS ? [first] : [];
   });
 }
 
-/** A call is an arrow to the service, and what became of it an event there. */
+/** A call is an arrow to a lane, which has a bar until the call is answered or the program ends. */
 export function timelineOf(rows: readonly Row[], mark: string | null): Timeline {
+  const own = [...rows.flatMap(({ lane }) => lane ?? []), PROGRAM];
   const present = new Set(rows.flatMap(({ from, to }) => [from, to ?? from]));
-  const names = [...new Set([CLIENT, PROGRAM, ...present])].filter((name) => present.has(name));
+  const names = [...new Set([CLIENT, ...own, ...present])].filter((name) => present.has(name));
   const events: TimelineEvent[] = [];
   const witnesses: number[] = [];
-  const add = (party: string, event: Pick<TimelineEvent, 'kind' | 'text' | 'cause' | 'isResult' | 'reply'>) =>
+  const begun = new Map<number | undefined, number>();
+  const unanswered = new Set<number>();
+  const add = (party: string, event: Omit<TimelineEvent, 'seq' | 'at' | 'party'>) =>
     events.push({ seq: events.length, at: events.length, party: names.indexOf(party), ...event }) - 1;
-  for (const { kind, from, to, text, result, reply, changed } of rows) {
-    const what = changed.length > 0 ? 'effect' : kind;
-    const sent = add(from, { kind: to === null ? what : 'message', text });
-    const last =
-      to === null ? sent : add(to, { kind: what, text: result, cause: sent, isResult: true, ...(reply && { reply }) });
-    if (mark !== null && changed.includes(mark)) witnesses.push(last);
+  for (const row of rows) {
+    const { kind, from, to, text, result, reply, changed, call } = row;
+    const what = { kind: changed.length > 0 ? 'effect' : kind, ...(reply && { reply }) } as const;
+    const cause = to === null ? begun.get(call) : add(from, { kind: 'message', text, with: names.indexOf(to) });
+    if (to === null) add(from, { ...what, text, ...(cause !== undefined && { cause }) });
+    else if (hasResult(row) && cause !== undefined) add(to, { ...what, text: result, cause, isResult: true });
+    if (call !== undefined && cause !== undefined) begun.set(call, cause);
+    if (cause !== undefined && result.endsWith(NO_REPLY)) unanswered.add(cause);
+    for (const open of [...unanswered, cause ?? -1]) Object.assign(events[open] ?? {}, { until: events.length - 1 });
+    if (kind === 'crash') unanswered.clear();
+    if (mark !== null && changed.includes(mark)) witnesses.push(events.length - 1);
   }
   return {
     clock: 'steps',
-    parties: names.map((name) => ({ name, role: name === PROGRAM || name === CLIENT ? name : 'service' })),
+    parties: names.map((name) => ({ name, role: name === CLIENT ? name : own.includes(name) ? PROGRAM : 'service' })),
     properties: [],
     events,
     omitted: 0,
-    witnesses: [...new Set([...witnesses.slice(-2), ...(events.length === 0 ? [] : [events.length - 1])])],
+    witnesses: [
+      ...new Set([
+        ...witnesses.slice(-2),
+        ...(events.length === 0 || (witnesses.length > 1 && rows.at(-1)?.lane) ? [] : [events.length - 1]),
+      ]),
+    ],
     charts: [],
   };
 }

@@ -40,7 +40,7 @@ describe('a reply', () => {
   test.each(Object.entries(CALL_FAULTS))('under the fault %s arrives only if one was sent', (name, fault) => {
     const about = { from: 'program', to: 'pay', label: 'POST /pay', effect: null, verb: null, subject: '', key: null };
     const outcome = { fault: name as FaultName, changes: [], isReplay: false, heard: 'unknown', reply: '' } as const;
-    const story = storyOf([{ type: 'call', life: 0, ...about, ...outcome }], (text) => text);
+    const story = storyOf([{ type: 'call', life: 0, ...about, ...outcome }], (text) => text, { lanes: new Map() });
     const arrives = typeof fault.reply === 'number' || fault.reply === 'true';
     const reply = replyOf(timelineOfStory(story, null), 1);
     expect(reply?.isLost).toBe(arrives ? false : fault.effect === 'now' ? true : undefined);
