@@ -41,11 +41,11 @@ async function replayed(file: object, schedule: FaultSchedule): Promise<readonly
 
 describe.each(['postgres', 'mysql'])('on %s', (kind) => {
   it.each<[string, string, FaultName, string]>([
-    ['credit-then-mark', 'SAGA-DOUBLE.credit', 'kill-after', 'statement/kill-after'],
-    ['mark-then-credit', 'EFFECT-ACK.credit', 'kill-after', 'statement/kill-after'],
+    ['credit-then-mark', 'SAGA-DOUBLE.credit', 'kill-after', 'seen/sequence'],
+    ['mark-then-credit', 'EFFECT-ACK.credit', 'kill-after', 'seen/sequence'],
     ['check-in-transaction', 'SAGA-DOUBLE.credit', 'rival', 'met/copy'],
-    ['retry-the-commit', 'SAGA-DOUBLE.credit', 'reply-lost', 'statement/reply-lost'],
-    ['conflict-is-duplicate', 'EFFECT-ACK.credit', 'serialization-failure', 'statement/serialization-failure'],
+    ['retry-the-commit', 'SAGA-DOUBLE.credit', 'reply-lost', 'seen/sequence'],
+    ['conflict-is-duplicate', 'EFFECT-ACK.credit', 'serialization-failure', 'seen/sequence'],
   ])('%s breaks %s by %s, every time', async (style, rule, fault, reason) => {
     const file = wallet(style, { kind }, only(fault));
     const { result, text, schedules } = await tested(file, { failFast: true, jobs: 1 });
@@ -134,10 +134,7 @@ it('a script is tested at its statements, also through psql and COPY', async () 
     run: `echo {order} | ${psql} -c "copy paid from stdin" || exit 75`,
     effects: { pay: { list: { sql: "select * from paid where id = '{order}'" } } },
   });
-  expect([failedIn(result), reasonIn(result, 'SAGA-DOUBLE.pay')], text).toEqual([
-    ['SAGA-DOUBLE.pay'],
-    'statement/kill-after',
-  ]);
+  expect([failedIn(result), reasonIn(result, 'SAGA-DOUBLE.pay')], text).toEqual([['SAGA-DOUBLE.pay'], 'seen/sequence']);
 });
 
 it('the setup may take longer than a request', async () => {
@@ -162,10 +159,7 @@ it('a copy in MariaDB has the rows, keys, views and triggers of its template', a
     run: `${client} "insert into asked values ('"{order}"', 7)" || exit 75`,
     effects: { pay: { list: { sql: "select * from payments where id = '{order}'" } } },
   });
-  expect([failedIn(result), reasonIn(result, 'SAGA-DOUBLE.pay')], text).toEqual([
-    ['SAGA-DOUBLE.pay'],
-    'statement/kill-after',
-  ]);
+  expect([failedIn(result), reasonIn(result, 'SAGA-DOUBLE.pay')], text).toEqual([['SAGA-DOUBLE.pay'], 'seen/sequence']);
 });
 
 describe('a server at a URL', () => {

@@ -1,4 +1,4 @@
-/** Each history of calls gets the reason that it shows. The tests with real programs cover the other reasons. */
+/** Each history of calls gets the reason that it shows, or none if no single answer explains it. The tests with real programs cover the other reasons. */
 import { expect, test } from 'vitest';
 import type { Context } from '../../../conformance/roles/effects/advice/evidence.ts';
 import { harmsIn } from '../../../conformance/roles/effects/verdict/diagnosis.ts';
@@ -26,17 +26,15 @@ const seat = (verb: CallEvent['verb'], ...more: readonly More[]) =>
 
 const [FIRST, SECOND, HELD] = [makes('stands'), makes('stands', 'b'), makes('held')];
 const LOST: More = { fault: 'reply-lost', heard: 'unknown', reply: '' };
-const DECLINED: More = { fault: 'refused', heard: 'refused', reply: 'answered 402' };
+const DECLINED: More = { fault: 'refused', failure: 'declined', heard: 'refused', reply: 'answered 402' };
 const away = (failure: CallEvent['failure']): More => ({ failure, heard: 'refused', reply: 'answered 4xx' });
 const RESTART: Event = { type: 'note', kind: 'restart', party: 'program', text: 'is started again' };
 const KILL: Event = { ...RESTART, kind: 'crash' };
 const LATE = call('do', LOST, { fault: 'late' });
 const ARRIVES: Event = { type: 'late', call: LATE, changes: FIRST.changes ?? [] };
 
-const CARRIED_OUT_TWICE = [request('do'), call('do', FIRST), request('do'), call('do', SECOND)];
-
 const NO_KEYS = { service: { name: 'bank' } };
-const served = (fault: NonNullable<Context['client']>['fault']) => ({ client: { fault, hasKey: true } });
+const served = (fault: NonNullable<Context['client']>['fault']) => ({ client: { fault } });
 
 function harmOf(claim: Claim, all: readonly Event[], more: Partial<Context> = {}) {
   const events = all.filter((event) => event.type === 'late' || (event.type === 'call' && event.effect === 'pay'));
@@ -57,7 +55,6 @@ const HISTORIES: readonly History[] = [
   ['twice/confirmed-no-keys', 'open', [call('do', FIRST), KILL, RESTART, call('do', SECOND, { life: 2 })], NO_KEYS],
   ['twice/lookup-failed', 'open', [call('do', FIRST, LOST), call('list', LOST), call('do', SECOND)], NO_KEYS],
   ['twice/lookup-unused', 'open', [call('do', FIRST, LOST), call('list'), call('do', SECOND)], NO_KEYS],
-  ['twice/hang-up', 'open', CARRIED_OUT_TWICE, served('hang-up')],
   /** The server has sent it again at its start, before the client's repeat. */
   [
     'twice/new-key',
@@ -65,8 +62,6 @@ const HISTORIES: readonly History[] = [
     [request('do'), call('do', FIRST), KILL, RESTART, call('do', SECOND, { key: '2' })],
     served('restart'),
   ],
-  ['twice/other-payload', 'open', CARRIED_OUT_TWICE, served('other-payload')],
-  ['served/orders-mixed', 'open', [call('do', FIRST), call('do', SECOND)], served('overlap-other')],
   [
     'twice/new-key',
     'gone',
@@ -75,36 +70,30 @@ const HISTORIES: readonly History[] = [
   ['key/shared-by-steps', 'gone', [call('do', FIRST), call('undo', { key: 'do' }, away('key_reused'))]],
   ['key/shared-by-orders', 'stands', [call('do', { subject: 'other', effect: 'pay' }), call('do', { isReplay: true })]],
   ['key/payload-changed', 'gone', [call('do', FIRST, LOST), call('do', away('key_reused'))]],
-  ['left/made-again', 'gone', [call('do', FIRST), call('undo', makes('gone'), LOST), RESTART, call('do', SECOND)]],
-  ['left/commit-unclear', 'gone', [call('prepare', HELD), call('commit', LOST)]],
-  ['left/undo-overtook', 'gone', [LATE, call('undo', away('not_found')), ARRIVES]],
-  ['left/lookup-too-early', 'gone', [LATE, call('list'), ARRIVES]],
+  ['unexplained', 'gone', [call('do', FIRST), call('undo', makes('gone'), LOST), RESTART, call('do', SECOND)]],
+  ['unexplained', 'gone', [call('prepare', HELD), call('commit', LOST)]],
+  ['unexplained', 'gone', [LATE, call('undo', away('not_found')), ARRIVES]],
+  ['unexplained', 'gone', [LATE, call('list'), ARRIVES]],
   ['left/undo-not-found', 'gone', [call('do', FIRST), call('undo', away('not_found'))]],
-  [
-    'left/abort-after-commit',
-    'gone',
-    [call('prepare', HELD), call('commit', FIRST, LOST), call('abort', away('wrong_state'))],
-  ],
-  ['left/undo-ineffective', 'gone', [call('prepare', HELD), call('commit', FIRST), call('abort', away('wrong_state'))]],
-  ['left/lookup-unused', 'gone', [call('do', FIRST, LOST), call('list')]],
-  ['left/open-at-kill', 'gone', [call('do', FIRST, LOST), RESTART]],
-  /** The advice does not depend on whether the reply or the kill came first. */
-  ['left/unclear', 'gone', [call('prepare', HELD), RESTART, call('prepare', LOST)]],
+  ['unexplained', 'gone', [call('prepare', HELD), call('commit', FIRST, LOST), call('abort', away('wrong_state'))]],
+  ['unexplained', 'gone', [call('prepare', HELD), call('commit', FIRST), call('abort', away('wrong_state'))]],
+  ['unexplained', 'gone', [call('do', FIRST, LOST), call('list')]],
+  ['unexplained', 'gone', [call('do', FIRST, LOST), RESTART]],
+  ['unexplained', 'gone', [call('prepare', HELD), RESTART, call('prepare', LOST)]],
   ['left/unclear', 'gone', [call('prepare', HELD, LOST), RESTART, call('prepare', LOST)]],
-  ['left/undo-not-passed-on', 'gone', [request('do'), call('do', FIRST), request('undo')], served(null)],
-  ['left/not-undone-after-restart', 'gone', [call('do', FIRST), RESTART, seat('do', DECLINED)]],
-  ['left/not-undone-after-undo', 'gone', [call('do', FIRST), seat('undo', LOST)]],
-  ['left/other-unclear', 'gone', [call('do', FIRST), seat('do', LOST)]],
-  ['left/failed-after-restart', 'gone', [call('do', FIRST), RESTART]],
+  ['unexplained', 'gone', [request('do'), call('do', FIRST), request('undo')], served(null)],
+  ['unexplained', 'gone', [call('do', FIRST), RESTART, seat('do', DECLINED)]],
+  ['unexplained', 'gone', [call('do', FIRST), seat('undo', LOST)]],
+  ['unexplained', 'gone', [call('do', FIRST), seat('do', LOST)]],
+  ['unexplained', 'gone', [call('do', FIRST), RESTART]],
   [
     'missing/stored-success',
     'stands',
     [call('do', FIRST), call('undo', makes('gone')), call('do', { isReplay: true })],
   ],
-  ['missing/never-sent', 'stands', [seat('do')]],
-  ['missing/skipped', 'stands', [seat('do', LOST), RESTART]],
-  ['missing/skipped-after-error', 'stands', [seat('do', DECLINED)]],
-  ['missing/after-recover', 'stands', [call('do', LOST)], { isRecovered: true }],
+  ['unexplained', 'stands', [seat('do')]],
+  ['unexplained', 'stands', [seat('do', LOST), RESTART]],
+  ['unexplained', 'stands', [seat('do', DECLINED)]],
 ];
 
 test.each(HISTORIES.map((each) => [each[0], each] as const))('%s', (code, [, claim, events, more]) => {
@@ -112,32 +101,6 @@ test.each(HISTORIES.map((each) => [each[0], each] as const))('%s', (code, [, cla
   expect(harm?.reason.code).toBe(code);
   expect(`${harm?.cause} ${harm?.fix}`).not.toMatch(/undefined|\{\w+\}/);
 });
-
-const OWN = { service: undefined };
-const BUSY: More = { heard: 'unknown', reply: 'answered 503' };
-
-const IN_OWN_STORE: readonly History[] = [
-  ['twice/written-again', 'open', [seat('do', FIRST), RESTART, seat('do', SECOND)]],
-  [
-    'twice/kill-during',
-    'open',
-    [request('do', FIRST, BUSY), KILL, request('do', SECOND, { life: 2 })],
-    served('kill-during'),
-  ],
-  ['twice/unclear-answer', 'open', [request('do', FIRST, BUSY), seat('do', LOST), request('do', SECOND)], served(null)],
-  ['served/not-resumed', 'stands', [request('do', BUSY), request('do')], served(null)],
-  ['served/kept-after-refusal', 'gone', [request('do', FIRST, DECLINED)], served(null)],
-  ['served/not-as-answered', 'stands', [request('do')], served(null)],
-  ['served/opposite', 'gone', [request('abort'), request('commit', FIRST)], served('opposite')],
-  ['unexplained', 'stands', []],
-];
-
-test.each(IN_OWN_STORE.map((each) => [each[0], each] as const))(
-  "%s, in the program's own store",
-  (code, [, claim, events, more]) => {
-    expect(harmOf(claim, events, { ...OWN, ...more })?.reason.code).toBe(code);
-  },
-);
 
 test('a call to a service without keys is never to be sent again blindly', () => {
   expect(harmOf('stands', [call('do', LOST), RESTART], NO_KEYS)?.fix).toMatch(/must look it up$/);

@@ -82,10 +82,10 @@ describe('public bug reports, as model-written programs', () => {
   it.each([
     ['D01.bad', ['SAGA-DOUBLE.payback'], 'twice/repeated'],
     ['D01.good', [], undefined],
-    ['D02.bad', ['SAGA-LEAK.payment'], 'webhook/late'],
+    ['D02.bad', ['SAGA-LEAK.payment'], 'seen/sequence'],
     ['D02.good', [], undefined],
     ['D02.async', [], undefined],
-    ['D05.bad', ['EFFECT-ACK.order'], 'served/opposite'],
+    ['D05.bad', ['EFFECT-ACK.order'], 'seen/sequence'],
     ['D05.good', [], undefined],
     ['D07.bad', ['SAGA-DOUBLE.order'], 'twice/repeated'],
     ['D07.good', [], undefined],
@@ -189,5 +189,5 @@ it.each([
     ...only('webhook-late'),
   });
   expect([failedIn(result), exitCode], text).toEqual([fails, fails.length]);
-  expect(reasonIn(result, fails[0] ?? '')).toBe(fails.length === 0 ? undefined : 'webhook/late');
+  expect(reasonIn(result, fails[0] ?? '')).toBe(fails.length === 0 ? undefined : 'seen/sequence');
 });

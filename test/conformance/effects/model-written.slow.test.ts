@@ -31,31 +31,35 @@ const CAUGHT_SINCE: Readonly<Record<string, Caught>> = {
 const CAUSES: readonly (readonly [code: string, words: string, variants: readonly string[]])[] = [
   ['left/commit-refused', 'its commit was refused', ['declined-capture-closes']],
   ['left/conflict', 'an earlier try had taken effect', ['conflict-is-failure']],
-  ['left/lookup-failed', 'an error of the lookup', ['lookup-outage-fails']],
+  ['left/lookup-failed', 'then failed, yet', ['lookup-outage-fails']],
   ['left/not-undone', 'was refused, and no undo was sent', ['sold-out-keeps-hold']],
   ['left/repeat-refused', 'the refusal of a repeat', ['last-answer-decides']],
   ['left/throttled', 'a 429 for the repeat', ['any-tool-error-is-no']],
-  ['left/unclear', 'likely taken for a failure', ['reverse-unclear-credit', 'recovery-gives-up', 'timeout-is-decline']],
+  [
+    'left/unclear',
+    'took effect and got no clear answer',
+    ['reverse-unclear-credit', 'recovery-gives-up', 'timeout-is-decline'],
+  ],
   [
     'left/undo-not-resumed',
     'did not send it again',
     ['closed-before-reversal', 'voided-before-acquirer', 'refund-not-resumed'],
   ],
-  ['left/undo-unconfirmed', 'likely its error is ignored', ['best-effort-rollback', 'cancel-not-checked']],
+  ['left/undo-unconfirmed', 'was not repeated until it did', ['best-effort-rollback', 'cancel-not-checked']],
   [
     'missing/not-resumed',
     'did not send it again',
     ['ticked-before-sending', 'intent-counts-as-sent', 'paid-means-active'],
   ],
-  ['missing/refusal-forgotten', 'the refusal was recorded like a success', ['rejection-forgotten']],
-  ['missing/refused', 'and the program went on', ['is-error-ignored']],
-  ['missing/unclear', 'likely taken for a success', ['capture-assumed']],
-  ['missing/undone', 'went on as if it stood', ['rollback-not-recorded']],
-  ['phantom/unclear', 'the undo was sent without knowing', ['reverse-unclear-debit']],
-  ['served/changed-by-repeat', 'changed the state again', ['void-toggles']],
-  ['served/lost-in-kill', 'after a kill its write was gone', ['revoke-only-in-memory', 'saved-on-a-timer']],
-  ['served/lost-update', 'the second write replaced the first', ['calls-not-queued']],
-  ['served/payload', 'the payload is not compared', ['payload-not-compared']],
+  ['missing/refusal-forgotten', 'reported success', ['rejection-forgotten']],
+  ['missing/refused', 'was refused (', ['is-error-ignored']],
+  ['missing/unclear', 'had no effect and got no clear answer', ['capture-assumed']],
+  ['missing/undone', 'and after the restart', ['rollback-not-recorded']],
+  ['phantom/unclear', 'its undo was sent all the same', ['reverse-unclear-debit']],
+  ['seen/sequence', 'undo#2 answered', ['void-toggles']],
+  ['seen/sequence', 'then the program was killed', ['revoke-only-in-memory', 'saved-on-a-timer']],
+  ['seen/overlap', 'at the same time', ['calls-not-queued']],
+  ['served/payload', 'another payload, and was not refused', ['payload-not-compared']],
   ['twice/lookup-too-early', 'the lookup found nothing', ['resend-when-not-found']],
   [
     'twice/new-key',
@@ -72,9 +76,9 @@ const CAUSES: readonly (readonly [code: string, words: string, variants: readonl
   ],
   ['twice/no-key', 'without an idempotency key', ['reversal-without-key']],
   ['twice/no-lookup', 'without a lookup', ['journal-after-call']],
-  ['twice/overlap', 'arrived together', ['gap-after-key-check']],
-  ['twice/repeat-late', 'came again after a later step', ['void-frees-the-key']],
-  ['twice/restart', 'only memory knew', ['keys-not-reloaded']],
+  ['met/copy', 'at the same time', ['gap-after-key-check']],
+  ['twice/repeat-late', 'was carried out anew', ['void-frees-the-key']],
+  ['twice/restart', 'then the program was killed', ['keys-not-reloaded']],
 ];
 
 const faults = Object.entries(firstRun).flatMap(([program, variants]) =>
@@ -96,12 +100,13 @@ test.each(sample(faults, 11))('$program with $variant breaks $broke', async ({ p
   const played = (VARIANT: string) => tested({ ...file, passEnv: [], env: { ...file.env, VARIANT } }, { schedule });
   const [faulty, right] = [await played(variant), await played('right')];
   expect(failedIn(faulty.result)).toContain(broke);
-  expect(faulty.text.split('\n').slice(0, 10).join('\n')).toMatch(/^FAIL {2}\S.*^ {2}Cause {3}\S.*^ {2}Fix {5}\S/ms);
+  expect(faulty.text.split('\n').slice(0, 20).join('\n')).toMatch(/^FAIL {2}\S.*^ {2}Cause {3}\S/ms);
   const [code, words] = CAUSES.find(([, , variants]) => variants.includes(variant)) ?? [];
-  expect([reasonIn(faulty.result, `${broke}`), /Cause (.*?) Fix /.exec(flat(faulty.text))?.[1]]).toEqual([
+  expect([reasonIn(faulty.result, `${broke}`), /Cause (.*?) (Fix|Faults) /.exec(flat(faulty.text))?.[1]]).toEqual([
     code,
     expect.stringContaining(`${words}`),
   ]);
+  expect(/^ {2}Fix /m.test(faulty.text)).toBe(!code?.startsWith('seen/'));
   if (variant === 'requeued-as-new')
     expect(faulty.text.match(/^>.* TAKES EFFECT/gm)?.map((line) => line.includes('north'))).toEqual([true, true]);
   expect(failedIn(right.result)).toEqual([]);

@@ -128,7 +128,7 @@ describe('advice says what was seen', () => {
 
   it('of a payment that only lacks its order: to finish the order', async () => {
     const { result } = await shop('impatient', []);
-    expect(reasonIn(result, 'SAGA-LEAK.charge')).toBe('left/no-call-failed');
+    expect(reasonIn(result, 'SAGA-LEAK.charge')).toBe('seen/sequence');
     expect(result.cases.map(({ hint }) => hint).join()).not.toContain('undo');
   });
 

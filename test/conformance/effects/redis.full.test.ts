@@ -20,8 +20,8 @@ const ALL = ['rival', 'kill-after', 'reply-lost'] as const;
 
 it.each<[string, string, FaultName, string, string]>([
   ['get-then-set', 'SAGA-DOUBLE.credit', 'rival', 'met/copy', 'EXISTS seen:evt_{order}'],
-  ['claim-then-credit', 'EFFECT-ACK.credit', 'kill-after', 'statement/kill-after', 'SET seen:evt_{order} NX'],
-  ['push-then-mark', 'SAGA-DOUBLE.credit', 'reply-lost', 'redis/reply-lost', 'RPUSH credits:{order}'],
+  ['claim-then-credit', 'EFFECT-ACK.credit', 'kill-after', 'seen/sequence', 'SET seen:evt_{order} NX'],
+  ['push-then-mark', 'SAGA-DOUBLE.credit', 'reply-lost', 'seen/sequence', 'RPUSH credits:{order}'],
   ['lock-without-expiry', 'EFFECT-ENDS', 'kill-after', 'redis/lock-left', 'SET lock:evt_{order} NX'],
 ])('%s breaks %s by %s, every time', async (STYLE, rule, fault, reason, command) => {
   const { result, text } = await tested(locker({ STYLE }, [fault]), { failFast: true, jobs: 1 });

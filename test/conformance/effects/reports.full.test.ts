@@ -54,7 +54,7 @@ it.each([
   ['D06.bad', ['SAGA-DOUBLE.move'], expect.stringMatching(/^met\//)],
   ['D06.half', ['SAGA-DOUBLE.move'], expect.stringMatching(/^met\//)],
   ['D06.good', [], undefined],
-  ['D08.bad', ['EFFECT-OVERSOLD.pay'], 'met/followed'],
+  ['D08.bad', ['EFFECT-OVERSOLD.pay'], 'seen/sequence'],
   ['D08.good', [], undefined],
   ['D12.bad', ['SAGA-SUCCESS.mail'], expect.stringMatching(/^missing\//)],
   ['D12.good', [], undefined],

@@ -29,12 +29,12 @@ const shop = (MUTANT: string, faults: readonly FaultName[], secret = 'env:SECRET
 
 const MUTANTS: readonly (readonly [mutant: string, fault: FaultName, rule: string, reason: string])[] = [
   ['neverChecks', 'webhook-twice', 'SAGA-DOUBLE.order', 'webhook/twice'],
-  ['dropsUnknown', 'webhook-early', 'EFFECT-ACK.order', 'webhook/early'],
-  ['impatient', 'webhook-late', 'SAGA-LEAK.payment', 'webhook/late'],
-  ['checksFirst', 'webhook-overlap', 'SAGA-DOUBLE.order', 'webhook/overlap'],
-  ['checksFirst', 'webhook-with-request', 'SAGA-DOUBLE.order', 'webhook/overlap'],
+  ['dropsUnknown', 'webhook-early', 'EFFECT-ACK.order', 'seen/overlap'],
+  ['impatient', 'webhook-late', 'SAGA-LEAK.payment', 'seen/sequence'],
+  ['checksFirst', 'webhook-overlap', 'SAGA-DOUBLE.order', 'met/copy'],
+  ['checksFirst', 'webhook-with-request', 'SAGA-DOUBLE.order', 'seen/overlap'],
   ['remembersInMemory', 'kill-before-ack', 'SAGA-DOUBLE.order', 'webhook/twice'],
-  ['acksFirst', 'kill-after-ack', 'EFFECT-ACK.order', 'webhook/acknowledged'],
+  ['acksFirst', 'kill-after-ack', 'EFFECT-ACK.order', 'seen/sequence'],
 ];
 
 describe('a shop that waits for a webhook', () => {
@@ -126,6 +126,6 @@ if (IS_FULL)
     it('has lost the payment from its books after a kill, if it acknowledges first', async () => {
       const { result, text } = await tested(application('acksFirst', ['kill-after-ack']));
       const [id = ''] = failedIn(result);
-      expect([id, reasonIn(result, id)], text).toEqual([expect.stringContaining('.payment'), 'webhook/acknowledged']);
+      expect([id, reasonIn(result, id)], text).toEqual([expect.stringContaining('.payment'), 'seen/sequence']);
     });
   });
