@@ -79,7 +79,11 @@ export async function testEffects(file: string | URL, options: EffectsOptions = 
         : undefined;
   const leftOut = faultsBeside(options.only);
   const whole = await specFrom(path, options, seconds);
-  const spec = { ...whole, without: [...new Set([...(whole.without ?? []), ...leftOut])] };
+  const spec = {
+    ...whole,
+    isSelected: leftOut.length > 0,
+    without: [...new Set([...(whole.without ?? []), ...leftOut])],
+  };
   const here = resolve(dirname(path));
   const { files, build } = buildOf(path, spec, options.sources ?? []);
   const plan = planOf(nameOfFile(path), digestOfAll(asked(files)), spec, options);

@@ -78,6 +78,12 @@ ${program.replace('afterRefund : 75', 'afterRefund : resumed ? 1 : 75')}`;
     );
   });
 
+  test('gets a no if --only selects fewer faults', async () => {
+    const fewer = await tested({}, { only: 'reply-lost' });
+    expect(fewer.exitCode).toBe(0);
+    expect(gate(full, fewer)).toMatch(/^no: .*it leaves out faults that the policy asks for: .*down/);
+  });
+
   fullTest('gets a no for less depth, other limits, and a fault that one effect leaves out', async () => {
     const effects = { ...file.effects, seat: { ...file.effects.seat, without: ['down', 'late'] } };
     const limits = { outageTries: 1, runMs: 60_000, settleMs: 600 };

@@ -108,7 +108,7 @@ it('a retry without a fault casts doubt on the mock, and shows its answer', asyn
   const run = 'for try in 1 2; do curl -s -d order={order} $BANK_URL/charges | grep -q "<Sent>" && break; done; true';
   const { result, text } = await tested(script('', { run }));
   expect(reasonIn(result, 'SAGA-DOUBLE.charge')).toBe('twice/mock-answer');
-  expect(flat(text)).toMatch(/does not understand the mock, which answered 200 \{.*"status":"done"/);
+  expect(flat(text)).toMatch(/again after the mock had answered 200 \{.*"status":"done"/);
 });
 
 it('a variable has one value for the server and for its list', async () => {

@@ -26,7 +26,7 @@ describe('a failure', () => {
     expect(out).toContain(`FAIL  pay is left held although the program reported failure  (SAGA-LEAK.pay)
 > 1  program POST /payments, key order-1/authorize: pay pay_1 is held; the reply was cut after its headers
 > 2  program exited with 1, which means "failed"
-  Cause   POST /charges took effect and got no clear answer, yet the program reported failure`);
+  Cause   POST /payments took effect and got no clear answer, yet the program reported failure`);
     expect(out).toContain('  Faults  reply-cut at pay.prepare#1; 1 more schedule does the same harm');
     for (const report of ['junit.xml', 'report.html'])
       expect(readFileSync(join(path, report), 'utf8')).toContain('pay is left held');

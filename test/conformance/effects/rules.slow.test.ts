@@ -4,7 +4,7 @@ import { RULES } from '../../../conformance/roles/effects/rules/index.ts';
 import type { EffectsFile } from '../../../conformance/roles/index.ts';
 import type { FaultName } from '../../../conformance/search/faults.ts';
 import { byLevel, IS_FULL } from '../../level.ts';
-import { failedIn, fileOf, only, tester } from './tested.ts';
+import { failedIn, fileOf, only, reasonIn, tester } from './tested.ts';
 
 const { tested } = tester();
 
@@ -59,6 +59,14 @@ const MUTANTS: readonly (readonly [file: string, mutant: string, fault: FaultNam
     ['notes', 'lostUpdate', 'overlap-other', ['EFFECT-ACK.note'], /for another order\) were at work at the same time/],
   ];
 
+/** The reasons whose fixes only these twins show. */
+const REASONS: Readonly<Record<string, string>> = {
+  undoesBlindly: 'phantom/never-done',
+  freshId: 'served/new-id',
+  releasesTwo: 'amount/too-much',
+  booksEuros: 'books/amount',
+};
+
 const rulesIn = (labels: readonly string[]): string[] => [...new Set(labels.map((label) => label.replace(/\..*/, '')))];
 
 describe('a faulty program', () => {
@@ -71,6 +79,7 @@ describe('a faulty program', () => {
     expect([failedIn(result), exitCode]).toEqual([fails, 1]);
     const { finding } = result.cases.find(({ id }) => id === fails[0]) ?? {};
     expect(finding?.cause).toMatch(cause);
+    if (MUTANT in REASONS) expect(reasonIn(result, fails[0] ?? '')).toBe(REASONS[MUTANT]);
     expect(finding?.reproduced).toEqual([3, 3]);
   });
 

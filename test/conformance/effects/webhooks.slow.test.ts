@@ -63,7 +63,7 @@ describe('a shop that waits for a webhook', () => {
         books: { order: { call: 'GET /orders' } },
       });
       expect(failedIn(result), text).toEqual(mutant === 'right' ? [] : ['SAGA-DOUBLE.order']);
-      if (mutant !== 'right') expect(flat(text)).toContain('a copy of the webhook ran while the first waited at GET');
+      if (mutant !== 'right') expect(flat(text)).toMatch(/while webhook#1 \S+ waited at GET \S+ webhook#2/);
     },
   );
 

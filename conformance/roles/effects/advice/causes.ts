@@ -70,17 +70,11 @@ const TWICE = {
 } as const;
 
 const KEYS = {
-  'key/shared-by-steps': {
-    cause: '{call} had the key of {other}, so it was not carried out',
-    fix: 'give each step a key of its own: derive it from the order and the step',
-  },
-  'key/shared-by-orders': {
-    cause: '{call} had a key that another order had used, so it was not carried out',
-    fix: 'give each order keys of its own: derive them from the order and the step',
-  },
+  'key/shared-by-steps': { cause: '{call} had the key of {other}, so it was not carried out', fix: '' },
+  'key/shared-by-orders': { cause: '{call} had a key that another order had used, so it was not carried out', fix: '' },
   'key/payload-changed': {
     cause: 'the repeat of {call} had the same key and another payload, so it was {reply}',
-    fix: 'send the same payload with every try: store it with the key, or leave out times, counters and random values',
+    fix: '',
   },
 } as const;
 

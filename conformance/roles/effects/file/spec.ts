@@ -71,6 +71,8 @@ export type ServerSpec = NonNullable<EffectsFile['mcp']>;
 
 export interface Spec
   extends Omit<EffectsFile, 'services' | 'effects' | 'limits' | 'given' | 'actions' | 'books' | 'always'> {
+  /** Each fault that is not left out was asked for by its name. */
+  readonly isSelected?: boolean;
   readonly kind: SubjectKind;
   /** The program, if the harness sends it requests. */
   readonly server: ServerSpec | undefined;

@@ -53,7 +53,7 @@ export function quirksAt(call: Call, backend: Backend, spec: Spec): readonly Qui
   const implied = [...(service.preset === undefined ? [] : PRESETS[service.preset].has), 'search-lags'];
   const isImplied = (name: Quirk) => {
     const { sharpens = name } = PLACES[name];
-    return implied.includes(name) && allowed([sharpens], spec, effect).length > 0;
+    return implied.includes(name) && (spec.isSelected === true || allowed([sharpens], spec, effect).length > 0);
   };
   return allowed(QUIRKS, spec, effect)
     .filter((name) => service.has?.includes(name) === true || isImplied(name))

@@ -1,0 +1,26 @@
+/** No fix without a program that it repairs. */
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { REASONS } from '../../../conformance/roles/effects/advice/causes.ts';
+import { FILE } from '../../../conformance/roles/effects/advice/file-causes.ts';
+
+/** Each runs faulty programs, names their reasons, and runs their repaired twins. */
+const WITH_TWINS = [
+  'answers.slow',
+  'causes.full',
+  'database.full',
+  'first-files.full',
+  'model-written.slow',
+  'names.slow',
+  'provider.slow',
+  'quiet.slow',
+  'redis.full',
+  'rules.slow',
+  'webhooks.slow',
+];
+
+test('every fix of a program belongs to a reason that a test with twins expects', () => {
+  const tests = WITH_TWINS.map((name) => readFileSync(new URL(`${name}.test.ts`, import.meta.url), 'utf8')).join();
+  const fixed = Object.entries(REASONS).flatMap(([code, { fix }]) => (fix === '' || code in FILE ? [] : code));
+  expect(fixed.filter((code) => !tests.includes(`'${code}'`))).toEqual([]);
+});
