@@ -30,6 +30,6 @@ for (const [program, variants] of Object.entries(caught))
       onProgress,
     });
     counts.push(passed);
-    console.log(program, variant, passed);
+    process.stdout.write(`${program} ${variant} ${passed}\n`);
   }
-console.log(`median of ${counts.length}: ${counts.sort((a, b) => a - b)[counts.length >> 1]}`);
+process.stdout.write(`median of ${counts.length}: ${counts.sort((a, b) => a - b)[counts.length >> 1]}\n`);

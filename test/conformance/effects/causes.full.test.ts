@@ -33,7 +33,13 @@ describe('a shop with a payment page', () => {
       'seen/paid-late',
       /^close answered 200; then pay took effect.* nor refunded$/,
     ],
-    ['refusesLate', 'followed', {}, 'seen/paid-late', /close answered 200; then webhook#1 pay.done answered 400/],
+    [
+      'refusesLate',
+      'followed,webhook-late',
+      {},
+      'seen/paid-late',
+      /close answered 200; then webhook#1 pay.done answered 400/,
+    ],
     ['swallows', 'down', {}, 'seen/swallowed', /^webhook pay.done sent GET .*503.* acknowledged the event/],
   ])('that %s is told so, and passes with the fix', async (mutant, only, close, code, cause) => {
     expect(adviceIn(await tested(shop(mutant, close), { only, failFast: true }))).toMatchObject({
