@@ -11,6 +11,7 @@ function noteText(scene: Scene, note: Event & { type: 'note' }): string | undefi
   const next = scene.events[scene.events.indexOf(note) + 1];
   if (jobIn(note) !== undefined)
     return next?.type === 'call' && next.from === PROGRAM ? undefined : `job ${note.job} ran`;
+  if (text.endsWith(' expire')) return `${party} ${text.replace(/^lets/, 'let')}`;
   if (isTimePassing(note)) {
     const held = scene.calls.find(
       (call) => sentAt(call) < timeOf(note) && timeOf(note) < endOf(call) && (call.isStatement || call.reply !== ''),

@@ -52,7 +52,12 @@ export function whySeen(scene: Scene): Account {
     scene.lanes.length > 1 &&
     calls.every(({ fault }) => fault === null) &&
     overlapIn(scene) !== undefined;
-  const isWider = isAboutCalls && (isAmongParties || isUnprovoked || events.some(isDelay));
+  const isWider =
+    isAboutCalls &&
+    (isAmongParties ||
+      isUnprovoked ||
+      events.some(isDelay) ||
+      (code === 'twice/same-key' && events.some(isTimePassing)));
   if (code !== 'unexplained' && code !== 'invariant/changed' && !isWider) {
     const lane = scene.lanes.find((each) => each.calls.some((call) => call.label === facts.call && isTroubled(call)));
     return isAboutCalls && !isDouble(scene) && lane !== undefined && isKnown(lane)
