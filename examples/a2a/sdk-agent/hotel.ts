@@ -3,7 +3,7 @@
  * on when the agent is killed, and can be asked what stands.
  */
 import { randomUUID } from 'node:crypto';
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 export interface Booking {
@@ -35,11 +35,14 @@ export class Hotel {
 
   bookings(): readonly Booking[] {
     return readdirSync(this.#folder)
+      .filter((name) => name.endsWith('.json'))
       .sort()
       .map((name) => JSON.parse(readFileSync(join(this.#folder, name), 'utf8')) as Booking);
   }
 
   #write(booking: Booking): void {
-    writeFileSync(join(this.#folder, `${booking.number}.json`), JSON.stringify(booking));
+    const file = join(this.#folder, booking.number);
+    writeFileSync(file, JSON.stringify(booking));
+    renameSync(file, `${file}.json`);
   }
 }
