@@ -54,11 +54,12 @@ it.each(byLevel({ run: [CANCEL], full: [CANCEL, undefined] }))('a right booth ho
 });
 
 if (IS_FULL)
-  it('a booth that pays the slower customer back is told to call its first answer pending', async () => {
+  it('a booth that pays the slower customer back is told which step undid the payment', async () => {
     const { pending: _, ...checkout } = CHECKOUT;
     const file = booth('right');
     const { result, text } = await tested({ ...file, actions: { ...file.actions, checkout } });
-    expect(reasonIn(result, 'SAGA-SUCCESS.payment'), text).toBe('seen/sequence');
+    expect(reasonIn(result, 'SAGA-SUCCESS.payment'), text).toMatch(/^seen\//);
+    expect(flat(text)).toMatch(/Cause .*\(payment was undone\)/);
   });
 
 if (IS_FULL)

@@ -20,7 +20,7 @@ describe('a second charge after the answer', () => {
     const limits = { settleMs: 1_000 };
     const { result, text } = await shop('laterNewKey', ['error-after'], { limits });
     expect(failedIn(result)).toEqual(['SAGA-DOUBLE.charge']);
-    expect(text).toContain('in the background, the request was sent again, under a new idempotency key');
+    expect(text).toContain('in the background, POST /charges was sent again, under a new idempotency key');
     expect((await shop('laterSameKey', ['error-after'], { limits })).exitCode).toBe(0);
   });
 

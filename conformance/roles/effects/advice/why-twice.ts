@@ -27,9 +27,10 @@ export function whyTwice(evidence: Evidence, isKind: (call: CallEvent) => boolea
 }
 
 function whenSentAgain(evidence: Evidence, first: CallEvent, second: CallEvent): string {
-  const again = `the ${begins(first) ? 'request' : first.verb} was sent again`;
+  const again = `${second.label} was sent again`;
   if (second.phase === 'recover') return `during "recover" ${again}`;
-  if (first.life !== second.life) return `after the restart ${again}`;
+  if (first.life !== second.life)
+    return `after the restart the ${begins(first) ? 'request' : first.verb} was sent again`;
   if (second.phase === 'background') return `later, in the background, ${again}`;
   if (first.heard !== 'ok') return `after a try without a clear answer ${again}`;
   const failed = evidence.callsBetween(first, second).find(({ heard }) => heard !== 'ok');
