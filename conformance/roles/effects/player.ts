@@ -74,8 +74,8 @@ export class EffectsPlayer {
   ): Promise<Run | undefined> => {
     const { spec, jobs = 1 } = this.options;
     const play = (part: Part) =>
-      this.jumps.play(part.schedule, (timed, isFine) =>
-        this.playPart({ ...part, schedule: timed, isFine }, isRepeat || isFine),
+      this.jumps.play(part.schedule, (timed, grain) =>
+        this.playPart({ ...part, schedule: timed, grain }, isRepeat || grain !== 'coarse'),
       );
     const action = spec.actions.find(({ name }) => schedule[0]?.at.startsWith(`${name}/`)) ?? spec.actions[0];
     this.unclocked ??= root?.unclocked;

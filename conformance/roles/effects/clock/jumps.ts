@@ -1,10 +1,10 @@
 /** How long the jump of a schedule is: the search plays the longest, and reports the least that fails. */
 import { type FaultSchedule, scheduleText } from '../../../search/faults.ts';
 import type { Run } from '../subjects/run.ts';
-import { JUMPS, lengthText } from './lengths.ts';
+import { type Grain, JUMPS, lengthText } from './lengths.ts';
 
-/** `isFine`: in a new process, and in steps so small that a heartbeat keeps its lease. */
-type Play = (schedule: FaultSchedule, isFine: boolean) => Promise<Run | undefined>;
+/** Only a coarse play may reuse a process. */
+type Play = (schedule: FaultSchedule, grain: Grain) => Promise<Run | undefined>;
 
 export const withJump = (schedule: FaultSchedule, ms: number | undefined): FaultSchedule =>
   schedule.map((step) => (step.fault === 'time-passes' && ms !== undefined ? { ...step, ms } : step));
@@ -19,11 +19,14 @@ export class Jumps {
   /** What has been broken in fine steps too. */
   private readonly confirmed = new Set<string>();
 
+  /** Of a jump that is to count. It turns fine once large steps have wronged the program although no call was held. */
+  private grain: Grain = 'medium';
+
   async play(schedule: FaultSchedule, play: Play): Promise<Run | undefined> {
     const jump = schedule.find(({ fault }) => fault === 'time-passes');
     const known = jump?.ms ?? this.least.get(scheduleText(schedule));
-    if (known !== undefined) return play(withJump(schedule, known), true);
-    const longest = await play(schedule, false);
+    if (known !== undefined) return play(withJump(schedule, known), this.grain);
+    const longest = await play(schedule, 'coarse');
     if (longest?.time === undefined) return longest;
     if (fails(longest))
       return longest.time.jumpMs === undefined
@@ -33,7 +36,7 @@ export class Jumps {
     for (let [turn, tries] = [longest.time.turnMs, 0]; tries < MAX_TURNS; tries++) {
       const ms = JUMPS.findLast((each) => each < (turn ?? 0));
       if (ms === undefined) break;
-      const run = await play(withJump(schedule, ms), false);
+      const run = await play(withJump(schedule, ms), 'coarse');
       if (run === undefined || fails(run)) return run && this.shrunk(schedule, run, play);
       turn = run.time?.turnMs;
     }
@@ -42,7 +45,8 @@ export class Jumps {
 
   private async checked(schedule: FaultSchedule, run: Run, play: Play): Promise<Run | undefined> {
     if (run.time?.hasSkipped !== true || run.broken.every((label) => this.confirmed.has(label))) return run;
-    const fine = await play(schedule, true);
+    const fine = await play(schedule, 'fine');
+    if (!fails(fine)) this.grain = 'fine';
     for (const label of fine?.broken ?? []) this.confirmed.add(label);
     return fine;
   }
@@ -56,14 +60,14 @@ export class Jumps {
     while (low < high) {
       const middle =
         [likely, likely - 1].find((each) => each >= low && each < high) ?? Math.floor((2 * low + high) / 3);
-      if (fails(await play(withJump(schedule, lengths[middle]), false))) high = middle;
+      if (fails(await play(withJump(schedule, lengths[middle]), 'coarse'))) high = middle;
       else low = middle + 1;
     }
     const least = lengths[high] ?? longest;
     let run: Run | undefined;
     /** In fine steps a poller may notice the same timeout a little later. */
     for (const ms of new Set([least, lengths.find((each) => each >= 2 * least) ?? longest])) {
-      run = await play(withJump(schedule, ms), true);
+      run = await play(withJump(schedule, ms), this.grain);
       if (!fails(run)) continue;
       this.least.set(scheduleText(schedule), ms);
       return run;

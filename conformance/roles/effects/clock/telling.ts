@@ -2,16 +2,16 @@
 import { callsIn, type Event } from '../verdict/events.ts';
 import { lengthText, SECOND } from './lengths.ts';
 
-export function timeNote(passedMs: number): Event {
-  const length = lengthText(passedMs);
-  return {
-    type: 'note',
-    kind: 'other',
-    party: 'clock',
-    text: `${length} ${/^1 /.test(length) ? 'passes' : 'pass'}`,
-    passedMs,
-  };
-}
+export const passingText = (ms: number): string =>
+  `${lengthText(ms)} ${/^1 /.test(lengthText(ms)) ? 'passes' : 'pass'}`;
+
+export const timeNote = (passedMs: number): Event => ({
+  type: 'note',
+  kind: 'other',
+  party: 'clock',
+  text: passingText(passedMs),
+  passedMs,
+});
 
 export const passedIn = (event: Event | undefined): number => (event?.type === 'note' ? (event.passedMs ?? 0) : 0);
 

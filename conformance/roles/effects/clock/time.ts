@@ -7,8 +7,8 @@ import type { Program } from '../sandbox/program.ts';
 import { changesIn, type Event, PROGRAM } from '../verdict/events.ts';
 import type { Followers } from './followers.ts';
 import { isChange, jobsOf, type ScheduledJob, type Watched, watchJob } from './jobs.ts';
-import { FEW_STOPS, JUMPS, msOf, SECOND, STOPS } from './lengths.ts';
-import { passedIn, withTimeJoined } from './telling.ts';
+import { FEW_STOPS, type Grain, JUMPS, msOf, SECOND, STOPS } from './lengths.ts';
+import { passedIn, passingText, withTimeJoined } from './telling.ts';
 import { type Stretch, type Timed, Timekeeper } from './timekeeper.ts';
 
 interface Host extends Timed, Watched {
@@ -53,11 +53,11 @@ export class Time {
   private repairs = 0;
   private passed = 0;
 
-  constructor(run: Host, followers: Followers, isFine: boolean) {
+  constructor(run: Host, followers: Followers, grain: Grain) {
     this.run = run;
-    this.keeper = new Timekeeper(run, followers, isFine);
+    this.keeper = new Timekeeper(run, followers, grain);
     this.keeper.hasSkipped = jobsOf(run.spec).length > 0;
-    this.stops = isFine ? STOPS : FEW_STOPS;
+    this.stops = grain === 'coarse' ? FEW_STOPS : STOPS;
     this.length = msOf(run.spec.clock ?? '');
   }
 
@@ -116,8 +116,11 @@ export class Time {
     const ms = Math.min(run.schedule.find((step) => step.ms !== undefined)?.ms ?? Infinity, this.length, most);
     const isFirst = this.jumpMs === undefined;
     this.jumpMs ??= ms;
+    const from = run.events.length;
     run.record({ type: 'note', kind: 'other', party: 'clock', text: why });
     const { passed, turn } = await this.pass(ms, hooks);
+    const [heading, ...steps] = this.told(run.events.slice(from));
+    if (heading && steps.length > 0) Object.assign(heading, { text: `${why} while ${passingText(passed)}` });
     if (!isFirst) return;
     this.turnMs = passed < ms || hooks.isOver?.() === true ? passed : turn;
     this.jumpMs = Math.min(ms, JUMPS.find((each) => each >= passed) ?? ms);

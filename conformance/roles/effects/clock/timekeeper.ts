@@ -4,7 +4,7 @@ import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import { isRead, type Spec } from '../file/spec.ts';
 import { callsIn, type Event } from '../verdict/events.ts';
 import type { Followers } from './followers.ts';
-import { HOUR } from './lengths.ts';
+import { type Grain, HOUR } from './lengths.ts';
 import { timeNote } from './telling.ts';
 
 /** What it needs of the run. */
@@ -41,9 +41,9 @@ const ASLEEP_MS = 50;
  * Not every tick of two days can be played, so a step skips the timers within a share of the time that has passed in `calm`.
  * While a call is held, a heartbeat may be keeping a lease.
  */
-function leastStep(calm: number, isFine: boolean, isHeld: boolean): number {
-  if (!isFine) return calm * (isHeld ? 0.6 : 1.5);
-  return isHeld ? Math.max(Math.min(calm / 24, 4_000), calm / 500) : calm / 24;
+function leastStep(calm: number, grain: Grain, isHeld: boolean): number {
+  if (grain === 'coarse') return calm * (isHeld ? 0.6 : 1.5);
+  return isHeld ? Math.max(Math.min(calm / 24, 4_000), calm / 500) : calm / (grain === 'fine' ? 24 : 3);
 }
 
 export class Timekeeper {
@@ -51,15 +51,15 @@ export class Timekeeper {
   hasSkipped = false;
   private readonly run: Timed;
   private readonly followers: Followers;
-  private readonly isFine: boolean;
+  private readonly grain: Grain;
   private holds = 0;
   private awaited = 0;
   private isHurrying = false;
 
-  constructor(run: Timed, followers: Followers, isFine: boolean) {
+  constructor(run: Timed, followers: Followers, grain: Grain) {
     this.run = run;
     this.followers = followers;
-    this.isFine = isFine;
+    this.grain = grain;
   }
 
   /** What the program is waiting for the harness to finish. */
@@ -101,7 +101,7 @@ export class Timekeeper {
     while (stretch.passed < end && !run.signal.aborted && stretch.isOver?.() !== true) {
       const from = run.events.length;
       const calm = stretch.passed - (stretch.stirs.at(-1) ?? 0);
-      stretch.passed += this.step(leastStep(calm, this.isFine, stretch.held > 0), end - stretch.passed, isTold);
+      stretch.passed += this.step(leastStep(calm, this.grain, stretch.held > 0), end - stretch.passed, isTold);
       await this.rest(stretch.held);
       await stretch.afterStep?.();
       const isStirred = callsIn(run.events.slice(from)).some(
@@ -137,7 +137,7 @@ export class Timekeeper {
       const isAsleep = !isOver() && (await followers.rest(() => isOver() || this.held > 0)) && this.held === 0;
       if (!isAsleep || isOver() || followers.nextDeadline === Infinity || followers.whyNot !== undefined) slept = 0;
       else {
-        const ms = this.step(leastStep(passed, true, passed < HOUR), Math.max(LEAST_STEP_MS, 3 * slept), true);
+        const ms = this.step(leastStep(passed, 'fine', passed < HOUR), Math.max(LEAST_STEP_MS, 3 * slept), true);
         [passed, slept] = [passed + ms, slept + ms];
       }
     }

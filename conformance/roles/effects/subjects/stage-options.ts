@@ -1,5 +1,6 @@
 /** What a run is given. */
 import type { FaultSchedule } from '../../../search/faults.ts';
+import type { Grain } from '../clock/lengths.ts';
 import type { Action, Spec } from '../file/spec.ts';
 import type { RawRequest } from '../provider/request.ts';
 import type { Deployment } from './deployment.ts';
@@ -20,8 +21,7 @@ export interface StageOptions {
   readonly beside?: string | undefined;
   /** Nothing is expected after the last answer, so the run waits for the program only if it finds a harm. */
   readonly isHurried?: boolean;
-  /** The clock moves in small steps. */
-  readonly isFine?: boolean;
+  readonly grain?: Grain;
 }
 
 /** Told of all that the program tries, also of what is refused. */

@@ -95,7 +95,7 @@ export class Stage implements Host {
     this.injector = new Injector(schedule);
     this.lookups = new Lookups(spec);
     this.provider = new Provider(this);
-    this.time = deployment.followers && new Time(this, deployment.followers, options.isFine === true);
+    this.time = deployment.followers && new Time(this, deployment.followers, options.grain ?? 'coarse');
     this.halted = new Promise((_, reject) => this.signal.addEventListener('abort', () => reject(new Halted())));
     this.halted.catch(() => {});
     site.visitor = {

@@ -7,7 +7,7 @@ import { EffectsPlayer } from '../../../../conformance/roles/effects/player.ts';
 import type { EffectsFile } from '../../../../conformance/roles/index.ts';
 import { pooled } from '../../../../conformance/search/pooled.ts';
 import { installIn } from '../examples.ts';
-import { CAN_CONTAIN, failedIn, only, tester } from '../tested.ts';
+import { CAN_CONTAIN, failedIn, flat, only, tester } from '../tested.ts';
 import { BASE, EXPIRY, fileAt, twin } from './files.ts';
 
 const { tested, folder } = tester();
@@ -39,7 +39,7 @@ describe.each(Object.entries(RUNTIMES))('an expiry on %s', (_, changes) => {
     expect(failedIn(result), text).toEqual(['EFFECT-BOOKS.payment']);
     const steps = schedules[0]?.schedule.steps ?? [];
     expect(steps).toMatchObject([{ fault: 'time-passes', ms: 16 * 60_000 }]);
-    expect(text).toContain('16 minutes pass');
+    expect(flat(text)).toContain('16 minutes pass');
     const player = new EffectsPlayer({ spec: specOf(wrong), here: folder, isContained: CAN_CONTAIN });
     const root = await player.play([], undefined);
     const runs = await pooled(Array(20).fill(steps), 4, (each) => player.play(each, root)).finally(() =>
