@@ -127,7 +127,9 @@ export class Scene {
   weightOf(call: CallEvent): number {
     if (call.fault !== null || this.writes.includes(call)) return 6;
     if (isTroubled(call) || call.changes.length > 0 || call.isPage || call.isReplay) return 5;
-    if (isWrite(call)) return this.isOnHarmed(call) ? 4 : 2;
+    const isRetry = this.calls.some(({ label, fault }) => fault !== null && label === call.label);
+    const isNamesake = call.access?.tables.some((table) => table.includes(this.harm.effect ?? table));
+    if (isWrite(call)) return isRetry || isNamesake || this.isOnHarmed(call) ? 4 : 2;
     if (call.access?.kind === 'commit' || call.access?.kind === 'upkeep') return 0;
     return this.isOnHarmed(call) ? 3 : 1;
   }
