@@ -6,6 +6,12 @@ import { fileAt, HERE, twin } from './files.ts';
 
 const { tested } = tester();
 
+const CAUSES: Readonly<Record<string, RegExp>> = {
+  E01: /Cause rollback read .*\(no row\).* then deduct ran "insert into taken/,
+  E06: /Cause job recover sent POST \S+compensate .* 31 minutes passed Faults/,
+  E08: /Cause webhook#2 payment.failed ran "update orders/,
+};
+
 describe.each([
   ['E01', 'a rollback overtakes its branch', 'overtaken', /SAGA-LEAK.stock.*POST \/rollback.*POST \/deduct/],
   ['E03', "a node recovers its neighbour's transaction", 'rival', /EFFECT-ACK.*neighbour/],
@@ -21,6 +27,7 @@ describe.each([
     const { exitCode, text } = await tested(twin(file, false), { jobs: 2, failFast: true });
     expect(exitCode, text).toBe(1);
     expect(flat(text)).toMatch(story);
+    expect(flat(text)).toMatch(CAUSES[name] ?? / Cause /);
   });
 
   it('is not held against the repaired twin', async () => {
