@@ -1,13 +1,12 @@
 /** Which programs take their time from the kernel, and not from the C library. Their ELF headers tell. */
 import { closeSync, openSync, readSync } from 'node:fs';
-import { basename } from 'node:path';
 import { attempt } from '../../../../io/launch/tree.ts';
 
 const PT_INTERP = 3;
 const HEAD_BYTES = 4_096;
 
-/** What runtimes start in order to load a program: tsx the first, Python's ctypes the second. */
-export const isLoader = (path: string): boolean => /^(esbuild|ldconfig(\.real)?)$/.test(basename(path));
+/** What only loads a program: esbuild for tsx, ldconfig for Python's ctypes, and the harness's own script for a service's tools. */
+export const isLoader = (path: string): boolean => /\/(esbuild|ldconfig(\.real)?|site-\w+\/tools-[\w-]+)$/.test(path);
 
 /** Undefined if nothing in the file keeps it from following the clock. */
 export function whyDeaf(path: string, isInterpreter = false): string | undefined {

@@ -36,8 +36,15 @@ function written(site: Site, name: string, text: string): string {
   return path;
 }
 
-/** `own`: what the file sets, with its placeholders filled. `here`: the folder of the file. */
-export function environmentOf(spec: Spec, site: Site, here: string, dir: string, own: Environment): Environment {
+/** `own`: what the file sets, with its placeholders filled. `here`: the folder of the file. `clock`: its variables. */
+export function environmentOf(
+  spec: Spec,
+  site: Site,
+  here: string,
+  dir: string,
+  own: Environment,
+  clock: Environment = {},
+): Environment {
   const inherited = [...INHERITED, ...(spec.passEnv ?? [])].flatMap((name) =>
     process.env[name] === undefined ? [] : [[name, process.env[name]]],
   );
@@ -48,8 +55,17 @@ export function environmentOf(spec: Spec, site: Site, here: string, dir: string,
   );
   const store = `"-Djavax.net.ssl.trustStore=${join(site.folder, 'ca.jks')}" -Djavax.net.ssl.trustStorePassword=${TRUST_STORE_PASSWORD}`;
   const leads = spec.services.flatMap(({ name, env, command }) => {
+    /** A client of MCP starts it with a cleared environment. */
     const bridge = () =>
-      [process.execPath, written(site, 'bridge.cjs', BRIDGE), urlOf(site, name)].map(shellWord).join(' ');
+      [
+        'env',
+        ...Object.entries(clock).map((pair) => pair.join('=')),
+        process.execPath,
+        written(site, 'bridge.cjs', BRIDGE),
+        urlOf(site, name),
+      ]
+        .map(shellWord)
+        .join(' ');
     return [
       ...(env === undefined ? [] : [[env, urlOf(site, name)]]),
       ...(command === undefined ? [] : [[command, written(site, `tools-${name}`, `#!/bin/sh\nexec ${bridge()}\n`)]]),
@@ -71,6 +87,8 @@ export function environmentOf(spec: Spec, site: Site, here: string, dir: string,
     ...(hasHosts ? { ...all(TRUST, join(site.folder, 'ca.pem')), PYTHONPATH: pythonPath().join(delimiter) } : {}),
     NODE_OPTIONS: `${preload} ${given.NODE_OPTIONS ?? ''}`.trim(),
     JAVA_TOOL_OPTIONS: [...java, hasHosts ? store : '', given.JAVA_TOOL_OPTIONS ?? ''].join(' ').trim(),
+    ...clock,
+    ...(clock.LD_PRELOAD && given.LD_PRELOAD && { LD_PRELOAD: `${clock.LD_PRELOAD} ${given.LD_PRELOAD}` }),
     FINALITY_PROXY_PORT: String(site.frontPort),
     ...Object.fromEntries(leads),
   };

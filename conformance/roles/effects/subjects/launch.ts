@@ -28,12 +28,11 @@ export function launchOf(setting: Setting, command: string, own: Variables, valu
     filledText(text, valuesOf(text)),
   ]);
   setting.deployment.credentials.addCommand(filledText(command, values));
-  const env = environmentOf(spec, site, here, dir, Object.fromEntries(variables));
   const clock = setting.deployment.followers?.clock.environment;
   return {
     command: filledCommand(command, PLACEHOLDER, values),
     cwd: resolve(here, filledText(spec.cwd ?? '.', setting.values)),
-    env: { ...env, ...(clock && { ...clock, LD_PRELOAD: `${clock.LD_PRELOAD} ${env.LD_PRELOAD ?? ''}`.trim() }) },
+    env: environmentOf(spec, site, here, dir, Object.fromEntries(variables), clock),
     dataDir: dir,
     prefix: site.network.prefix,
     tag: announceTag(site.folder),
