@@ -25,8 +25,7 @@ export const wallTime = (): number => Math.round(performance.timeOrigin + perfor
 /** ms since the epoch, as the machine shows them now: it follows every step of that clock, unlike `wallTime`. */
 export const machineTime = (): number => Date.now();
 
-/** Whole seconds since the epoch, as APIs give them; and such a time in ISO 8601. */
-export const unixTime = (): number => Math.floor(wallTime() / 1000);
+/** Whole seconds since the epoch, as APIs give them, in ISO 8601. */
 export const isoTime = (seconds: number): string => new Date(seconds * 1000).toISOString();
 
 export interface Clock {
