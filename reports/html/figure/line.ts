@@ -13,8 +13,8 @@ export function lineOf({ parties }: Timeline, { party, text, isOfAll }: Timeline
 
 /** An idempotency key stands out, so that two of them are easy to compare. */
 function withKey(text: string): Part {
-  const [, before, key] = /^(.*?(?:under|,) key )(.+)$/s.exec(text) ?? [];
-  return key === undefined ? text : html`${before}<code>${key}</code>`;
+  const [, before, key, after] = /^(.*?(?:under|,) key )(.+?)( \(.*)?$/s.exec(text) ?? [];
+  return key === undefined ? text : html`${before}<code>${key}</code>${after}`;
 }
 
 /** Undefined if the run has no clock. */

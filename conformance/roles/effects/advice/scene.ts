@@ -121,7 +121,7 @@ export class Scene {
       parts.push(
         request.reply === NO_REPLY ? 'gave no answer' : `${/^answered \d+/.exec(request.reply) ?? request.reply}`,
       );
-    return new Intl.ListFormat('en').format(parts);
+    return parts.length < 3 ? parts.join(' and ') : `${parts.slice(0, -1).join(', ')}, and ${parts.at(-1)}`;
   }
 
   weightOf(call: CallEvent): number {

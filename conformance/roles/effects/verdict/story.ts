@@ -279,7 +279,7 @@ export const scheduleOf = (rows: readonly Row[], mark: string | null): readonly 
     ...(mark !== null && changed.includes(mark) ? { isWrong: true as const } : {}),
   }));
 
-const hasResult = ({ to, result }: Row): boolean => to !== null && result !== '';
+const hasResult = ({ to, result }: Row): boolean => to !== null && result !== '' && result !== NO_REPLY;
 
 /** The `seq` in `timelineOf` of the rows that the advice rests on: of a short story, all. A call with its result has two events there. */
 export function tellingIn(rows: readonly Row[]): number[] {
@@ -305,7 +305,14 @@ export function timelineOf(rows: readonly Row[], mark: string | null): Timeline 
   for (const row of rows) {
     const { kind, from, to, text, result, reply, changed, call } = row;
     const what = { kind: changed.length > 0 ? 'effect' : kind, ...(reply && { reply }) } as const;
-    const cause = to === null ? begun.get(call) : add(from, { kind: 'message', text, with: names.indexOf(to) });
+    const cause =
+      to === null
+        ? begun.get(call)
+        : add(from, {
+            kind: 'message',
+            text: result === NO_REPLY ? `${text}: ${result}` : text,
+            with: names.indexOf(to),
+          });
     if (to === null) add(from, { ...what, text, ...(cause !== undefined && { cause }) });
     else if (hasResult(row) && cause !== undefined) add(to, { ...what, text: result, cause, isResult: true });
     if (call !== undefined && cause !== undefined) begun.set(call, cause);
