@@ -6,7 +6,7 @@ import { CALL_FAULTS, type CallFaultName } from '../../../../search/faults.ts';
 import { allowed } from '../../../effects/file/spec.ts';
 import type { Fault, Order, Plan, Sent } from './history.ts';
 import { ended, held, posted } from './steps.ts';
-import type { HooksTrial } from './trial.ts';
+import { type HooksTrial, RECOVERY_MS } from './trial.ts';
 
 const row = (name: CallFaultName, instead: Partial<Fault> = {}): Fault & { readonly name: CallFaultName } => ({
   ...CALL_FAULTS[name],
@@ -130,8 +130,6 @@ export async function acrossRestarts(trial: HooksTrial, hook: HookName, situatio
 
 /** Hooks that pause between their own retries get fewer calls. */
 const isLongEnough = (calls: number, ms: number): boolean => calls >= 32 || ms > (calls < 12 ? 15_000 : 2_000);
-/** A circuit breaker may stay open for a minute. */
-const RECOVERY_MS = 65_000;
 
 /** All requests fail. If the hook reads too, then only its writes fail for as long again. */
 export async function meetOutage(trial: HooksTrial, hook: HookName, situation = firstOf(hook)): Promise<void> {

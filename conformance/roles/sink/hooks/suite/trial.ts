@@ -31,6 +31,9 @@ export interface Learnt {
 const TIMEOUT_MS = 10_000;
 /** Between the tries for a clear answer. They double, and add up to three seconds. */
 export const PAUSES_MS = [25, 50, 100, 200, 400, 800, 1_600];
+/** A circuit breaker may open after so many failed calls, and stay open for a minute. */
+const BREAKER_FAILURES = 3;
+export const RECOVERY_MS = 65_000;
 /** So many calls without a line in answer show that a command does not speak stdio. */
 const SILENT_CALLS = 3;
 const PARTIES = ['kit', 'reserve', 'post', 'release', 'lookUp', 'provider', 'reverse'] as const;
@@ -63,6 +66,8 @@ export class HooksTrial extends Trial {
   canReverse = false;
   /** Until then, unclear answers are no breach. */
   patientUntil = 0;
+  /** When calls have failed for a fault of the provider. */
+  private readonly struckAt: number[] = [];
   private silentCalls = 0;
   private readonly rig: Rig;
   private events: TimelineEvent[] = [];
@@ -150,6 +155,8 @@ export class HooksTrial extends Trial {
       ),
     );
     if (heard.why?.startsWith('no answer') && called.sent.length === 0) this.noteSilence();
+    if (!isClear(heard.outcome) && called.sent.some(({ fault }) => fault !== undefined))
+      this.struckAt.push(preciseTime());
     return Object.assign(called, heard);
   }
 
@@ -194,6 +201,8 @@ export class HooksTrial extends Trial {
       const isShared = called.sent.some((each) => each.isShared);
       const code = order.isDeclined ? 'hooks/refusal-not-told' : isShared ? 'hooks/key-shared' : 'hooks/never-clear';
       const saw = `${hook} still answers ${called.outcome}${called.why ? ` (${called.why})` : ''}, without any fault`;
+      if (called.sent.length === 0 && this.struckAt.length >= BREAKER_FAILURES)
+        this.patientUntil = Math.max(this.patientUntil, (this.struckAt.at(-1) ?? 0) + RECOVERY_MS);
       if ((tries >= PAUSES_MS.length || preciseTime() > until) && preciseTime() > this.patientUntil)
         this.report(withDoubt({ hook, code, saw }, order, await this.count(order)), called);
       await sleep(PAUSES_MS[tries] ?? 1_000);
