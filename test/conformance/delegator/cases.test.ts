@@ -17,8 +17,7 @@ describe.each([
     expect(new Set(cases.map(({ id }) => id)).size).toBe(cases.length);
     expect([...judged].filter((id) => !isClauseId(id) && !Object.hasOwn(rules, id))).toEqual([]);
     /** This one is judged only on demand, and agent/plain-agents.full.test.ts has its mutant. */
-    judged.add('A2A-UNDONE');
-    expect(Object.keys(rules).filter((id) => !judged.has(id))).toEqual([]);
+    expect(Object.keys(rules).filter((id) => !judged.has(id) && id !== 'A2A-UNDONE')).toEqual([]);
   });
 
   it('judge nothing that no faulty one breaks, and all that one breaks', () => {

@@ -205,7 +205,16 @@ it('samples other triples with another seed', async () => {
 });
 
 it('tries every kind of fault early, however many points the first kind has', async () => {
-  const singles = namesAt(await search({ calls: 100, bug: [] }, { depth: 1 }), 1);
+  const singles: string[] = [];
+  await search(
+    { calls: 100, bug: [] },
+    {
+      depth: 1,
+      played: ({ schedule }) => {
+        if (schedule.length === 1) singles.push(scheduleText(schedule));
+      },
+    },
+  );
   expect(singles).toHaveLength(400);
   expect(new Set(singles.slice(0, 32).map((name) => name.split(' ')[0]))).toEqual(new Set(MENU));
 });

@@ -22,6 +22,7 @@ function pairsOf(schema: Schema, free: readonly [unknown, unknown] = ['hunter2',
   if (schema.$ref !== undefined) return [['', ...free]];
   if (schema.anyOf !== undefined) return schema.anyOf.flatMap((each) => pairsOf(each, free));
   if (schema.enum !== undefined) return [['', schema.enum[0], schema.enum[1]]];
+  if (schema.pattern?.includes('[smhd]')) return [['', '1d', '2d']];
   switch (schema.type) {
     case 'object':
       return Object.entries({

@@ -89,6 +89,6 @@ it('docs/generated/findings.md has every defect, with as many steps as its searc
     const row = page
       .split('\n')
       .find((line) => line.startsWith(`| ${ambiguity} | \`${draft}\` | ${steps.join(', ')} |`));
-    expect(row, draft).toMatch(/\| held \|$/);
+    expect(row, draft).toMatch(/\| passed \|$/);
   }
 });
