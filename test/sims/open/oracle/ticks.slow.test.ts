@@ -130,7 +130,9 @@ function byTicks({ parties, happenings, network, time }: Model, within: number) 
   return { reached: [...reached].sort(), isLate };
 }
 
-test('zones agree with ticks, their counterexamples have times, and seeded runs stay within them', () => {
+test('zones agree with ticks, their counterexamples have times, and seeded runs stay within them', {
+  timeout: 1_800_000,
+}, () => {
   const lateness = new Set<boolean>();
   fc.assert(
     fc.property(drawnSystems, fc.constantFrom(0, 0.5), fc.integer({ min: 1, max: 2 }), (drawn, drift, fuel) => {
