@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import type { EffectsTested } from '../../../runs/library/effects.ts';
 import { CHARGE, HEAD, PROGRAMS, script, tester } from './tested.ts';
 
-const { tested } = tester();
+const { tested, written } = tester();
 const BASE = { ...HEAD, version: 2, cwd: join(PROGRAMS, 'causes'), limits: { settleMs: 50, repairMs: 200 } };
 
 function adviceIn({ result, text }: EffectsTested) {
@@ -65,16 +65,17 @@ test('a job that undoes a success is named, and not the program', async () => {
   expect(fix).toBe('');
 });
 
+const voucher = (LOCK: string, env: object = {}) => ({
+  ...BASE,
+  serve: { run: 'python3 voucher.py', port: 'env:PORT', env: { LOCK, ...env } },
+  database: { kind: 'postgres', env: 'DATABASE_URL', setup: 'python3 voucher.py setup' },
+  given: [{ call: 'POST /issue/{order}' }],
+  actions: { redeem: { call: 'POST /redeem/{order}', makes: 'credit' }, revoke: { call: 'POST /revoke/{order}' } },
+  books: { credit: { sql: "select id from credits where id = '{order}'" } },
+  always: { unpaid: { sql: "select id from credits join vouchers using (id) where state = 'revoke'" } },
+});
+
 test('in a race the stale read is blamed, whichever request was held, and a lock repairs it', async () => {
-  const voucher = (LOCK: string) => ({
-    ...BASE,
-    serve: { run: 'python3 voucher.py', port: 'env:PORT', env: { LOCK } },
-    database: { kind: 'postgres', env: 'DATABASE_URL', setup: 'python3 voucher.py setup' },
-    given: [{ call: 'POST /issue/{order}' }],
-    actions: { redeem: { call: 'POST /redeem/{order}', makes: 'credit' }, revoke: { call: 'POST /revoke/{order}' } },
-    books: { credit: { sql: "select id from credits where id = '{order}'" } },
-    always: { unpaid: { sql: "select id from credits join vouchers using (id) where state = 'revoke'" } },
-  });
   const faulty = await tested(voucher(''), { only: 'rival', failFast: true });
   expect(adviceIn(faulty)).toMatchObject({
     code: 'met/rival',
@@ -84,4 +85,29 @@ test('in a race the stale read is blamed, whichever request was held, and a lock
   expect(faulty.text).toMatch(/^> +\d+ {2}revoke update vouchers/m);
   expect(faulty.text).not.toContain('BEGIN');
   expect((await tested(voucher(' for update'), { only: 'rival' })).exitCode).toBe(0);
+});
+
+test('a stored failure at the commit of a `with` that only reads still fails', async () => {
+  const READ = 'with v as (select state from vouchers where id = %s) select * from v';
+  const schedule = written({
+    format: 'composite-finality/effects-failure',
+    version: 1,
+    target: 'voucher',
+    breaks: ['EFFECT-INVARIANT.unpaid'],
+    steps: [{ at: `revoke/sql(commit of ${READ.replace('%s', '?')}) and redeem#1`, fault: 'rival' }],
+  });
+  const { exitCode, text } = await tested(voucher('', { READ, AUTOCOMMIT: '1' }), { schedule });
+  expect(exitCode, text).toBe(1);
+});
+
+test('what a list command reads at a service is not told as a step of the program', async () => {
+  const { exitCode, text } = await tested({
+    ...BASE,
+    run: 'curl -sf -X POST {store.url}/rows',
+    services: { store: { env: 'STORE_URL', routes: { 'POST /rows': {}, 'GET /rows': [] } } },
+    effects: { row: { list: { run: 'curl -sf {store.url}/rows' } } },
+  });
+  expect(exitCode, text).toBe(1);
+  expect(text).toContain('program POST /rows');
+  expect(text).not.toContain('GET /rows');
 });

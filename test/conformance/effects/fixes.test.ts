@@ -6,6 +6,7 @@ import { FILE } from '../../../conformance/roles/effects/advice/file-causes.ts';
 
 /** Each runs faulty programs, names their reasons, and runs their repaired twins. */
 const WITH_TWINS = [
+  '../../examples/a2a/buyer.slow',
   'answers.slow',
   'causes.full',
   'database.full',

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { failedIn, only, tester } from '../../conformance/effects/tested.ts';
+import { failedIn, only, reasonIn, tester } from '../../conformance/effects/tested.ts';
 import { byLevel } from '../../level.ts';
 
 const cwd = fileURLToPath(new URL('../../../examples/a2a/buyer', import.meta.url));
@@ -20,6 +20,7 @@ it.each(['task-stalls', 'falls-silent'] as const)(
   async (fault) => {
     const { result, text } = await tested({ ...buyer('trusting'), ...only(fault) });
     expect(failedIn(result), text).toEqual(['SAGA-LEAK.order']);
+    expect(reasonIn(result, 'SAGA-LEAK.order'), text).toBe('left/task-canceled');
   },
 );
 

@@ -104,6 +104,10 @@ const LEFT = {
     cause: '{call} did not go through, and was not repeated until it did',
     fix: 'check the answer to an undo, repeat it until it is confirmed, and report "unknown" until then',
   },
+  'left/task-canceled': {
+    cause: '{call} was {reply}, and the effect of its task stayed, yet {said}',
+    fix: 'neither "canceled" nor silence says that a task has left nothing: keep the matter open, and hand it to a person',
+  },
   'left/lookup-failed': {
     cause: '{call} took effect without a clear answer; {lookup} then failed, yet {said}',
     fix: 'a lookup without a clear answer says nothing: repeat it, and report "unknown" until it succeeds',

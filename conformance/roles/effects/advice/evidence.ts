@@ -12,7 +12,9 @@ export interface Context {
   /** Null if the program has only one. */
   readonly order: string | null;
   /** The service of the effect, and where it takes a key; undefined if the effect is in the program's own store. */
-  readonly service: { readonly name: string; readonly key?: string | undefined } | undefined;
+  readonly service:
+    | { readonly name: string; readonly key?: string | undefined; readonly preset?: string | undefined }
+    | undefined;
   /** What the program said, as a clause: "the program reported failure". */
   readonly said: string;
   /** Only for a program that serves. */

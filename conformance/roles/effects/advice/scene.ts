@@ -11,7 +11,7 @@ const MAX_CALLS = 3;
 const BECAME = { held: 'was held', stands: 'took effect', gone: 'was undone' } as const;
 const NAMES: Readonly<Record<string, string>> = {
   [PROGRAM]: 'the program',
-  [BACKGROUND]: 'a timer or worker',
+  [BACKGROUND]: 'the program (outside any request)',
   recover: '"recover"',
 };
 

@@ -19,6 +19,10 @@ export function whyLeft(evidence: Evidence): Advice {
 /** The last call was an abort or an undo. `made` is the last call that moved the effect forward. */
 function afterUndo(evidence: Evidence, last: CallEvent, made: CallEvent): Advice {
   const facts = { call: last.label, reply: replyOf(last), service: evidence.service, resume: evidence.resume };
+  const { service, said } = evidence.context;
+  /** To repeat a cancel until it is confirmed would not help. */
+  if (service?.preset === 'a2a' && last.changes.length === 0 && last.failure !== 'not_found')
+    return advise('left/task-canceled', { ...facts, said });
   if (isUnclear(last) && last.changes.length === 0) {
     const later = evidence.chanceAfter(last);
     return later === undefined

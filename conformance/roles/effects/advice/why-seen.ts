@@ -120,8 +120,11 @@ function staleRead(scene: Scene): Account | undefined {
         .filter((each) => timeOf(read) < timeOf(each) && timeOf(each) < doneAt(act))
         .reduce((sum, each) => sum + passedIn(each), 0);
       const seen = `${action} ${scene.deed(read)} ${between}; ${action} then${passed > 0 ? `, ${lengthText(passed)} after its read,` : ''} ${scene.deeds(acts)}`;
-      const culprits = isDouble(scene) ? twiceIn(scene) : acts.filter((each) => shares(each, read));
-      return { ...raced(scene, [lane, rival], seen, isDouble(scene) || culprits.length > 0, act), culprits };
+      const isUnchecked = isDouble(scene) || acts.some((each) => shares(each, read));
+      const culprits = isDouble(scene)
+        ? twiceIn(scene)
+        : acts.filter((each) => shares(each, read) || (isUnchecked && writes.includes(each)));
+      return { ...raced(scene, [lane, rival], seen, isUnchecked, act), culprits };
     }
   }
   return undefined;

@@ -148,7 +148,7 @@ export class Database extends Store {
         guard: this.guard(),
         deal: (statement) => {
           this.mayPrepare ||= server.written.kind === 'postgres' && PREPARE.test(statement.text);
-          return this.deal(statement, near, (run) => this.named(run.scrubbed(statement.text)));
+          return this.deal(statement, near, (run) => this.named(run.scrubbed(statement.text), run));
         },
       }),
     );
@@ -180,7 +180,7 @@ export class Database extends Store {
     await use(this.copy);
   }
 
-  private async named(text: string): Promise<Named> {
+  private async named(text: string, { schedule }: Host): Promise<Named> {
     this.routines ??= this.linked()
       .then((link) => link.rows(this.server.engine.routines))
       .then((rows) => new Set(rows.map(({ name }) => String(name).toLowerCase())));
@@ -193,7 +193,8 @@ export class Database extends Store {
     const [label, kind] = [nameOf(shape), PREPARE.test(shape) ? 'commit' : kindOf(shape, routines)] as const;
     if (kind === 'read' || kind === 'write') this.tables.set(label, tablesOf(shape, kind));
     const commit = `commit of ${label}`;
-    const isHeld = isCompound(shape, routines);
+    /** A stored failure may name the commit of a `with` that only reads. */
+    const isHeld = isCompound(shape, routines) || schedule.some(({ at }) => at.includes(`sql(${commit})`));
     return {
       call: `sql(${label})`,
       label,

@@ -102,6 +102,8 @@ async function playCaller(stage: Stage): Promise<Judged> {
   const { spec } = stage;
   const outcomes: Outcome[] = [];
   const probed: Change[] = [];
+  /** The reads of the `list` commands, which are not the program's. */
+  let looks: readonly Event[] = [];
   let last: Program | undefined;
   const said = () => (last === undefined ? '' : `${last.exit?.text}${last.said === '' ? '' : `: ${last.said}`}`);
   const verdict = () => {
@@ -129,7 +131,9 @@ async function playCaller(stage: Stage): Promise<Judged> {
     await stage.under({ name: '' }, lives);
     await stage.settle();
     await stage.recover();
+    const from = stage.events.length;
     probed.push(...(await probe(stage)));
+    looks = callsIn(stage.events.slice(from)).filter(({ changes }) => changes.length === 0);
   } catch (error) {
     if (!(error instanceof Halted)) throw error;
     outcomes.push('unknown');
@@ -140,7 +144,8 @@ async function playCaller(stage: Stage): Promise<Judged> {
     );
   const judged = verdict();
   if (judged.differs !== undefined) stage.refuse(new CouldNotRun('target', judged.differs));
-  return { ...judged, ending: `${outcomes} ${judged.world}` };
+  const shown = stage.events.filter((event) => !looks.includes(event));
+  return { ...judged, shown, ending: `${outcomes} ${judged.world}` };
 }
 
 async function life(stage: Stage): Promise<Program> {

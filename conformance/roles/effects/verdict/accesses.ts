@@ -3,6 +3,8 @@ import { type CallEvent, callsIn, type Event } from './events.ts';
 import { isCrash } from './lanes.ts';
 
 const COUNT = /\b(?:SELECT|UPDATE|DELETE|MERGE|INSERT 0|OK) (\d+)$/;
+/** Many programs send this at every start. */
+const ENSURES = /^create [a-z ]+ if not exists [^;]*$/i;
 const ROLLBACK = /^rollback(?!.*\b(to|prepared)\b)/i;
 
 /** The server's answer, with a number of rows in words, and without an echo of the statement. */
@@ -17,7 +19,7 @@ export const isBookkeeping = ({ access, label }: CallEvent): boolean =>
   access?.kind === 'upkeep' && !/^rollback/i.test(label);
 
 export const isWrite = ({ access, label }: CallEvent): boolean =>
-  access?.kind === 'write' || /^(commit|rollback) prepared/i.test(label);
+  (access?.kind === 'write' && !ENSURES.test(label)) || /^(commit|rollback) prepared/i.test(label);
 
 export const hasFailed = ({ reply, fault }: CallEvent): boolean =>
   fault === 'serialization-failure' || reply.startsWith('error');

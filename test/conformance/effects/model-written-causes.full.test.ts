@@ -1,0 +1,42 @@
+/** The reports of the failures in model-written/causes/, whose expected.json has the true causes. */
+import { fileURLToPath } from 'node:url';
+import { expect, test } from 'vitest';
+import { testEffects } from '../../../runs/library/effects.ts';
+import { flat } from './tested.ts';
+
+async function reportOf(program: string): Promise<string> {
+  const at = (name: string) => fileURLToPath(new URL(`model-written/causes/${program}/${name}`, import.meta.url));
+  const { exitCode, text } = await testEffects(at('effects.yaml'), { schedule: at('failure.json'), yesSandbox: true });
+  expect(exitCode, text).toBe(1);
+  return flat(text);
+}
+
+test.each([
+  ['01', /Cause .*POST \/refunds was sent again, under a new idempotency key/],
+  ['02', /Cause .*checkout#1 then sent POST \/charges .* different idempotency keys/],
+  ['03', /Cause .*POST \/charges was sent again, without an idempotency key/],
+  ['06', /mail is missing .* Cause updated answered 200/],
+  ['07', /Cause older ran "UPDATE sellers/],
+  ['10', /> \d+ cancel#1 UPDATE stock .* Cause cancel#1 read "SELECT status .* cancel#1 then .*"UPDATE stock/],
+  ['11', /> \d+ cancel#1 UPDATE stock .* Cause cancel#1 read "SELECT status .* cancel#1 then ran "UPDATE stock/],
+  ['12', /Cause cancel read .* cancel then ran "UPDATE orders/],
+  ['14', /> \d+ fulfil#2 POST \/transfers.* Cause after the restart .* under a new idempotency key/],
+  ['17', /Cause webhook#1 ran "INSERT INTO events .* the program was killed; then webhook#2 ran .*\(no row\)/],
+  ['18', /Cause in webhook, POST \/subscriptions had no effect .* yet webhook was acknowledged/],
+  ['20', /Cause in checkout, POST \/release did not go through/],
+])('the report of %s names the harmful step', async (program, step) => {
+  expect(await reportOf(program)).toMatch(step);
+});
+
+test.each([
+  ['04', /Cause run#2, a repeat of run#1, was carried out anew/],
+  ['05', /Cause paid answered 200; then failed answered 200/],
+  ['08', /Cause succeeded answered 200; then failed answered 200/],
+  ['09', /Cause .* then cancel#2 answered 200/],
+  ['13', /Cause buy sent POST \/deliveries \(it was declined.* answered 409/],
+  ['15', /> \d+ send#2 POST \/mail.* Cause after the restart the request was sent again/],
+  ['16', /Cause payout#1 sent POST \/transfers .* killed; then payout#2 answered 409/],
+  ['19', /Cause .* checkout#2 \(for another order\) answered 409/],
+])('the report of %s, whose harmful write is in SQLite, names the requests around it', async (program, requests) => {
+  expect(await reportOf(program)).toMatch(requests);
+});

@@ -1,0 +1,13 @@
+format: composite-finality/effects
+version: 2
+serve: { run: python3 -B app.py, port: "env:PORT", ready: GET /health }
+database: { kind: postgres, env: DATABASE_URL }
+actions:
+  cancel: { call: POST /cancel, body: { id: "{order}" }, undoes: booking, after: book }
+  book: { call: POST /book, body: { id: "{order}" }, makes: booking, failed: { status: 409 } }
+books:
+  booking:
+    sql: select id from bookings where id = '{order}' and status = 'confirmed'
+always:
+  stock-adds-up:
+    sql: select * from stock where free + (select count(*) from bookings where status = 'confirmed') <> 2

@@ -1,0 +1,14 @@
+format: composite-finality/effects
+version: 2
+serve: { run: python3 -B app.py, port: "env:PORT", ready: GET /health, env: { DATA_DIR: "{dir}" } }
+services:
+  api: { env: API_URL, key: "header:Idempotency-Key" }
+effects:
+  transfer: { at: api, same: order, do: POST /transfers }
+given:
+  - { call: POST /create, body: { id: "{order}", amount: 30 } }
+actions:
+  fulfil: { call: POST /fulfil, body: { id: "{order}" } }
+books:
+  transfer:
+    run: sqlite3 -json {dir}/app.db "select id from orders where id = '{order}' and status = 'fulfilled'"

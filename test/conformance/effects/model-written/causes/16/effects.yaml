@@ -1,0 +1,15 @@
+format: composite-finality/effects
+version: 2
+serve: { run: python3 -B app.py, port: "env:PORT", ready: GET /health, env: { DATA_DIR: "{dir}" } }
+key: "header:Idempotency-Key" # without a key, a refusal after a kill may mean "done already"
+services:
+  api: { env: API_URL, key: "header:Idempotency-Key" }
+effects:
+  transfer: { at: api, same: order, do: POST /transfers }
+given:
+  - { call: POST /create, body: { id: "{order}", amount: 30 } }
+actions:
+  payout: { call: POST /payout, body: { id: "{order}" }, failed: { status: 409 } }
+books:
+  transfer:
+    run: sqlite3 -json {dir}/app.db "select id from orders where id = '{order}' and status = 'paid'"

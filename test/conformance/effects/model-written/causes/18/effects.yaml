@@ -1,0 +1,9 @@
+format: composite-finality/effects
+version: 2
+serve: { run: python3 -B app.py, port: "env:PORT", ready: GET /health, env: { DATA_DIR: "{dir}" } }
+services:
+  api: { env: API_URL, key: "header:Idempotency-Key" }
+effects:
+  subscription: { at: api, same: payment, do: POST /subscriptions }
+actions:
+  webhook: { call: POST /webhook, body: { id: "{order}", amount: 30 } }

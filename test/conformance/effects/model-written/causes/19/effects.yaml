@@ -1,0 +1,11 @@
+format: composite-finality/effects
+version: 2
+serve: { run: python3 -B app.py, port: "env:PORT", ready: GET /health, env: { DATA_DIR: "{dir}" } }
+actions:
+  checkout: { call: POST /checkout, body: { id: "{order}", skus: [cup, pot] }, atMost: 1, failed: { status: 409 } }
+books:
+  cart:
+    run: sqlite3 -json {dir}/app.db "select id from carts where id = '{order}'"
+always:
+  stock-adds-up:
+    run: sqlite3 -json {dir}/app.db "select * from stock where id = 'cup' and free + (select count(*) from carts) <> 5"
