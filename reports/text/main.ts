@@ -47,6 +47,7 @@ function story({ campaign, mutants, proofs = [] }: MainResult, paint: Paint): re
   return [
     'One act has three children: pay, book, notify. Each reserves its part and promises to keep it. A write-once',
     'log takes COMMIT or ABORT. Then each child posts its part, which makes it real, or releases it.',
+    'The gate is a separate machine: it holds the budget of a task that an agent hands to another organization.',
     '',
     ...claims,
     '',
