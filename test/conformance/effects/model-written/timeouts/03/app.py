@@ -1,0 +1,61 @@
+"""Partner event delivery."""
+import json, os, sqlite3, sys, time, urllib.request, uuid
+from contextlib import closing, contextmanager
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+REPAIRED = os.environ.get("TWIN") == "repaired"
+DB = os.path.join(os.environ["DATA_DIR"], "app.db")
+SCHEMA = """
+CREATE TABLE IF NOT EXISTS queue(id TEXT PRIMARY KEY, text, visible_at, done INT);"""
+
+@contextmanager
+def tx():
+    with closing(sqlite3.connect(DB, timeout=30)) as db, db:
+        db.execute("BEGIN IMMEDIATE")
+        yield lambda query, *args: db.execute(query, args).fetchall()
+
+def sql(query, *args):
+    with tx() as q:
+        return q(query, *args)
+
+def post(path, body, key=None, timeout=None):
+    headers = {"Content-Type": "application/json", **({"Idempotency-Key": key} if key else {})}
+    request = urllib.request.Request(os.environ["PROVIDER_URL"] + path, json.dumps(body).encode(), headers)
+    with urllib.request.urlopen(request, timeout=timeout) as reply:
+        return json.load(reply)
+
+def publish(id, text):
+    sql("INSERT OR IGNORE INTO queue VALUES(?,?,0,0)", id, text)
+
+def deliver():
+    now = time.time()
+    batch = sql("""UPDATE queue SET visible_at=? WHERE id IN
+        (SELECT id FROM queue WHERE done=0 AND visible_at<=? LIMIT 10) RETURNING id, text""", now + 60, now)
+    for id, text in batch:
+        event = id if REPAIRED else str(uuid.uuid4())
+        try:
+            post("/events", {"message": id, "text": text}, event, timeout=10)
+        except OSError:
+            continue
+        sql("UPDATE queue SET done=1 WHERE id=?", id)
+
+ROUTES = {"/publish": publish}
+
+class Handler(BaseHTTPRequestHandler):
+    def do_POST(self):
+        try:
+            body = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
+            status, result = 200, ROUTES[self.path](**body) or {"ok": True}
+        except (ValueError, LookupError, TypeError, sqlite3.IntegrityError) as error:
+            status, result = 409, {"error": str(error)}
+        except Exception as error:
+            status, result = 503, {"error": str(error)}
+        self.send_response(status)
+        self.send_header("Content-Type", "application/json")
+        self.end_headers()
+        self.wfile.write(json.dumps(result).encode())
+
+with closing(sqlite3.connect(DB, timeout=30)) as setup:
+    setup.executescript(SCHEMA)
+if sys.argv[1:] == ["deliver"]:
+    sys.exit(deliver())
+ThreadingHTTPServer(("127.0.0.1", int(os.environ["PORT"])), Handler).serve_forever()

@@ -1,0 +1,60 @@
+"""Wallet verification."""
+import json, os, sqlite3, sys, time, urllib.request, uuid
+from contextlib import closing, contextmanager
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+REPAIRED = os.environ.get("TWIN") == "repaired"
+DB = os.path.join(os.environ["DATA_DIR"], "app.db")
+SCHEMA = """
+CREATE TABLE IF NOT EXISTS checks(id TEXT PRIMARY KEY, state, expires);
+CREATE TABLE IF NOT EXISTS deposits(id TEXT PRIMARY KEY, check_id, amount INT, state);"""
+
+@contextmanager
+def tx():
+    with closing(sqlite3.connect(DB, timeout=30)) as db, db:
+        db.execute("BEGIN IMMEDIATE")
+        yield lambda query, *args: db.execute(query, args).fetchall()
+
+def sql(query, *args):
+    with tx() as q:
+        return q(query, *args)
+
+def post(path, body, key=None, timeout=None):
+    headers = {"Content-Type": "application/json", **({"Idempotency-Key": key} if key else {})}
+    request = urllib.request.Request(os.environ["PROVIDER_URL"] + path, json.dumps(body).encode(), headers)
+    with urllib.request.urlopen(request, timeout=timeout) as reply:
+        return json.load(reply)
+
+def start(id):
+    sql("INSERT OR IGNORE INTO checks VALUES(?,'open',?)", id, time.time() + 5 * 60)
+
+def deposit(id, check, amount):
+    with tx() as q:
+        matched = q("UPDATE checks SET state='verified' WHERE id=? AND expires>? RETURNING id", check, time.time())
+        q("INSERT OR IGNORE INTO deposits VALUES(?,?,?,?)", id, check, amount, "due" if matched or REPAIRED else "seen")
+
+def repay():
+    for id, amount in sql("SELECT id, amount FROM deposits WHERE state='due'"):
+        post("/returns", {"deposit": id, "amount": amount}, id)
+        sql("UPDATE deposits SET state='returned' WHERE id=?", id)
+
+ROUTES = {"/start": start, "/deposit": deposit}
+
+class Handler(BaseHTTPRequestHandler):
+    def do_POST(self):
+        try:
+            body = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
+            status, result = 200, ROUTES[self.path](**body) or {"ok": True}
+        except (ValueError, LookupError, TypeError, sqlite3.IntegrityError) as error:
+            status, result = 409, {"error": str(error)}
+        except Exception as error:
+            status, result = 503, {"error": str(error)}
+        self.send_response(status)
+        self.send_header("Content-Type", "application/json")
+        self.end_headers()
+        self.wfile.write(json.dumps(result).encode())
+
+with closing(sqlite3.connect(DB, timeout=30)) as setup:
+    setup.executescript(SCHEMA)
+if sys.argv[1:] == ["repay"]:
+    sys.exit(repay())
+ThreadingHTTPServer(("127.0.0.1", int(os.environ["PORT"])), Handler).serve_forever()

@@ -1,0 +1,62 @@
+"""Login code delivery."""
+import json, os, sqlite3, sys, time, urllib.request, uuid
+from contextlib import closing, contextmanager
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+REPAIRED = os.environ.get("TWIN") == "repaired"
+DB = os.path.join(os.environ["DATA_DIR"], "app.db")
+SCHEMA = """
+CREATE TABLE IF NOT EXISTS codes(id TEXT PRIMARY KEY, phone, code, state);"""
+
+@contextmanager
+def tx():
+    with closing(sqlite3.connect(DB, timeout=30)) as db, db:
+        db.execute("BEGIN IMMEDIATE")
+        yield lambda query, *args: db.execute(query, args).fetchall()
+
+def sql(query, *args):
+    with tx() as q:
+        return q(query, *args)
+
+def post(path, body, key=None, timeout=None):
+    headers = {"Content-Type": "application/json", **({"Idempotency-Key": key} if key else {})}
+    request = urllib.request.Request(os.environ["PROVIDER_URL"] + path, json.dumps(body).encode(), headers)
+    with urllib.request.urlopen(request, timeout=timeout) as reply:
+        return json.load(reply)
+
+def send(id, phone, code):
+    sql("INSERT OR IGNORE INTO codes VALUES(?,?,?,'queued')", id, phone, code)
+
+def dispatch():
+    for id, phone, code in sql("SELECT id, phone, code FROM codes WHERE state='queued'"):
+        if not REPAIRED and not sql("UPDATE codes SET state='sending' WHERE id=? AND state='queued' RETURNING id", id):
+            continue
+        for attempt in range(3):
+            delivery = id if REPAIRED else str(uuid.uuid4())
+            try:
+                post("/messages", {"login": id, "phone": phone, "code": code}, delivery, timeout=5)
+            except TimeoutError:
+                continue
+            sql("UPDATE codes SET state='sent' WHERE id=?", id)
+            break
+
+ROUTES = {"/send": send}
+
+class Handler(BaseHTTPRequestHandler):
+    def do_POST(self):
+        try:
+            body = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
+            status, result = 200, ROUTES[self.path](**body) or {"ok": True}
+        except (ValueError, LookupError, TypeError, sqlite3.IntegrityError) as error:
+            status, result = 409, {"error": str(error)}
+        except Exception as error:
+            status, result = 503, {"error": str(error)}
+        self.send_response(status)
+        self.send_header("Content-Type", "application/json")
+        self.end_headers()
+        self.wfile.write(json.dumps(result).encode())
+
+with closing(sqlite3.connect(DB, timeout=30)) as setup:
+    setup.executescript(SCHEMA)
+if sys.argv[1:] == ["dispatch"]:
+    sys.exit(dispatch())
+ThreadingHTTPServer(("127.0.0.1", int(os.environ["PORT"])), Handler).serve_forever()
