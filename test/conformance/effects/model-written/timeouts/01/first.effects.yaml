@@ -1,0 +1,23 @@
+format: composite-finality/effects
+version: 2
+clock: 25d
+serve: { run: python3 app.py, port: "env:PORT" }
+env: { DATA_DIR: "{dir}" }
+passEnv: [TWIN]
+answers: { failed: { status: 409 } }
+services:
+  psp: { env: PROVIDER_URL, key: "header:Idempotency-Key" }
+effects:
+  money: { at: psp, same: order, do: POST /payments, undo: POST /refunds }
+given:
+  - { at: psp, before: paid, call: POST /payments, body: { order: "{order}", amount: 50 } }
+actions:
+  order: { call: POST /order, body: { id: "{order}", amount: 50 } }
+  paid: { call: POST /paid, body: { id: "{order}" }, after: order }
+  expire: { run: python3 app.py expire }
+  settle: { run: python3 app.py settle }
+books:
+  money:
+    run: sqlite3 -json {dir}/app.db "select state from orders where id = '{order}'"
+    state: /state
+    stands: [confirmed]

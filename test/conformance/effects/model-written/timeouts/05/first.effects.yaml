@@ -1,0 +1,12 @@
+format: composite-finality/effects
+version: 2
+clock: 2d
+serve: { run: python3 app.py, port: "env:PORT" }
+env: { DATA_DIR: "{dir}" }
+passEnv: [TWIN]
+answers: { failed: { status: 409 } }
+actions:
+  reserve: { call: POST /reserve, body: { id: "{order}", sku: bolt, qty: 3 } }
+always:
+  # Two days pass before each verdict, so no reservation is in force.
+  nothing-stays-reserved: { call: POST /level, body: { sku: bolt }, each: /reserved }

@@ -1,0 +1,14 @@
+format: composite-finality/effects
+version: 2
+clock: 2d
+serve: { run: python3 app.py, port: "env:PORT" }
+env: { DATA_DIR: "{dir}" }
+passEnv: [TWIN]
+answers: { failed: { status: 409 } }
+services:
+  psp: { env: PROVIDER_URL, key: "header:Idempotency-Key" }
+effects:
+  message: { at: psp, same: login, do: POST /messages, optional: true }
+actions:
+  send: { call: POST /send, body: { id: "{order}", phone: 555-0100, code: "481516" } }
+  dispatch: { run: python3 app.py dispatch, after: send }
