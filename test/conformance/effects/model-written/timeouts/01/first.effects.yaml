@@ -8,12 +8,12 @@ answers: { failed: { status: 409 } }
 services:
   psp: { env: PROVIDER_URL, key: "header:Idempotency-Key" }
 effects:
-  money: { at: psp, same: order, do: POST /payments, undo: POST /refunds }
+  money: { at: psp, same: order, do: POST /payments, undo: POST /refunds, optional: true }
 given:
   - { at: psp, before: paid, call: POST /payments, body: { order: "{order}", amount: 50 } }
 actions:
   order: { call: POST /order, body: { id: "{order}", amount: 50 } }
-  paid: { call: POST /paid, body: { id: "{order}" }, after: order }
+  paid: { call: POST /paid, body: { id: "{order}" }, after: order, makes: money }
   expire: { run: python3 app.py expire }
   settle: { run: python3 app.py settle }
 books:
