@@ -10,6 +10,7 @@ import { longestHoldOf, patienceOf } from './provider/lifetimes.ts';
 import { isReused } from './reuse.ts';
 import { labelOf, RULE, RULES, type Rule } from './rules/index.ts';
 import { SUBJECTS } from './subjects/index.ts';
+import { MEETINGS } from './subjects/partners.ts';
 
 export function scopeOf(
   spec: Spec,
@@ -65,6 +66,7 @@ function limitationsOf(spec: Spec, isContained: boolean): string[] {
   const mocked = spec.services.filter(({ upstream }) => upstream === undefined).map(({ name }) => name);
   const left = [...new Set([...(spec.without ?? []), ...spec.effects.flatMap(({ without = [] }) => without)])];
   const tried = FAULT_NAMES.filter((fault) => !left.includes(fault));
+  const unmet = MEETINGS.filter((fault) => left.includes(fault));
   const isRunning = spec.server?.url !== undefined;
   const hasJobs = spec.worker !== undefined || jobsOf(spec).length > 0;
   const lines: readonly (readonly [boolean, string])[] = [
@@ -77,6 +79,14 @@ function limitationsOf(spec: Spec, isContained: boolean): string[] {
       tried.length < left.length
         ? `all faults but ${tried.join(', ') || 'none'}`
         : `the faults that the file leaves out: ${left.join(', ')}`,
+    ],
+    [
+      spec.clock !== undefined && spec.actions.length > 0 && tried.includes('time-passes') && unmet.length > 0,
+      `a second request after time has passed, which also needs ${unmet.join(', ')}`,
+    ],
+    [
+      spec.clock !== undefined,
+      `timers of more than ${spec.clock}, clocks that differ, a job that misses its turn, and faults at statements that a timer sends`,
     ],
     [isRunning, 'kills: the server was running already'],
     [(spec.database?.ignore ?? spec.redis?.ignore) !== undefined, 'faults at the statements that the file ignores'],
@@ -95,10 +105,6 @@ function limitationsOf(spec: Spec, isContained: boolean): string[] {
     ],
     [spec.actions.length > 1, 'three requests that meet'],
     [isReused(spec), 'faults that need a process which has served nobody yet: "serve": { "fresh": true }'],
-    [
-      spec.clock !== undefined,
-      `timers of more than ${spec.clock}, clocks that differ, a job that misses its turn, and faults at statements that a timer sends`,
-    ],
     [
       spec.clock !== undefined,
       `a call that waits for more than ${lengthText(longestHoldOf(spec))}, and a client's repeat after ${lengthText(Math.min(patienceOf(spec), msOf(spec.clock ?? '1s')))}`,

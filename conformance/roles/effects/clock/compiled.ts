@@ -1,7 +1,7 @@
 /** The library that gives a process the clock: compiled at its first use, and kept in the user's cache. */
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { copyFileSync, mkdirSync, readdirSync, readFileSync, renameSync } from 'node:fs';
+import { copyFileSync, mkdirSync, readdirSync, readFileSync, renameSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { attempt } from '../../../../io/launch/tree.ts';
@@ -19,7 +19,8 @@ export function provideLibrary(path: string): string | undefined {
   const digest = createHash('sha256').update([...system, ...sources.map((each) => readFileSync(each))].join());
   const cache = process.env.XDG_CACHE_HOME || join(homedir(), '.cache');
   const cached = join(cache, 'composite-finality', `clock-${digest.digest('hex').slice(0, 16)}.so`);
-  if (attempt(() => [copyFileSync(cached, path)]) !== undefined) return undefined;
+  /** A crash of the machine can leave it empty. */
+  if (attempt(() => statSync(cached).size > 0 && [copyFileSync(cached, path)])) return undefined;
   const { status, stderr, error } = spawnSync('cc', [
     '-o',
     path,

@@ -6,7 +6,7 @@ export const { day: DAY, hour: HOUR, minute: MINUTE, second: SECOND } = UNITS;
 export type Grain = 'coarse' | 'medium' | 'fine';
 
 export const LENGTH = /^[1-9]\d{0,6}[smhd]$/;
-export const LONGEST = 100 * DAY;
+export const LONGEST = 400 * DAY;
 
 export const msOf = (length: string): number =>
   Number.parseInt(length, 10) * (Object.entries(UNITS).find(([name]) => name[0] === length.at(-1))?.[1] ?? 0);

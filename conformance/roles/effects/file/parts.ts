@@ -46,8 +46,8 @@ export const length = matching(
   'This is no length of time',
   'Write a number and s, m, h or d, as in "2d".',
 ).refine((each) => !(msOf(each) > LONGEST), {
-  message: 'This is more than 100 days',
-  params: { remedy: 'Write "100d" or less.' },
+  message: 'This is more than 400 days',
+  params: { remedy: 'Write "400d" or less.' },
 });
 export const environment = z.record(variable, text);
 export const members = z.record(z.string(), z.unknown());

@@ -6,7 +6,7 @@ import { isFirst, isRead, routeText, type Service } from '../file/spec.ts';
 import { PRESETS } from '../presets/index.ts';
 import { type Dialect, described, PLAIN } from './dialect.ts';
 import type { Ledger, Thing } from './ledger.ts';
-import { lifetimeOf } from './lifetimes.ts';
+import { keyLifetimeAt } from './lifetimes.ts';
 import { protocolReply, responseIn, toolReply, toolResult } from './mcp.ts';
 import { type Carried, Mock, type Twist } from './mock.ts';
 import {
@@ -52,8 +52,10 @@ export class Backend {
 
   /** Returns the keys that have had their time. */
   forgetKeys(): readonly string[] {
-    const since = this.ledger.now() - lifetimeOf(this.service, 'key');
-    return [...this.stored].flatMap(([key, { at }]) => (at <= since && this.stored.delete(key) ? key : []));
+    const now = this.ledger.now();
+    return [...this.stored].flatMap(([key, { at, call }]) =>
+      at + keyLifetimeAt(this.service, call.route.path) <= now && this.stored.delete(key) ? key : [],
+    );
   }
 
   target(call: Call): Thing | undefined {

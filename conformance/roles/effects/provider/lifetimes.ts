@@ -13,10 +13,16 @@ const USUAL: Readonly<Record<PresetName, Lifetimes>> = {
   a2a: {},
 };
 
-export function lifetimeOf({ preset, expires }: Service, what: keyof Lifetimes): number {
+function lifetimeOf({ preset, expires }: Service, what: keyof Lifetimes): number {
   const length = expires?.[what] ?? (preset && USUAL[preset][what]);
   return length === undefined ? Infinity : msOf(length);
 }
+
+/** PayPal's Payments API, which has the captures of authorizations and the refunds, keeps keys longer than its Orders API. */
+export const keyLifetimeAt = (service: Service, path: string): number =>
+  service.preset === 'paypal' && path.startsWith('/v2/payments/')
+    ? msOf(service.expires?.key ?? '45d')
+    : lifetimeOf(service, 'key');
 
 /** For so long a client may repeat a request. The program's own keys are taken to last a day. */
 export const patienceOf = ({ services }: Spec): number =>

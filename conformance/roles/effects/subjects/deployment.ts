@@ -4,7 +4,7 @@ import type { Socket } from 'node:net';
 import { join } from 'node:path';
 import { killFound, pidsFrom } from '../../../../io/launch/tree.ts';
 import type { Followers } from '../clock/followers.ts';
-import { LONGEST } from '../clock/lengths.ts';
+import { DAY } from '../clock/lengths.ts';
 import type { Database } from '../database/database.ts';
 import type { Store } from '../database/store.ts';
 import type { RawRequest } from '../provider/request.ts';
@@ -12,6 +12,8 @@ import { removeFolder } from '../sandbox/janitor.ts';
 import type { Program } from '../sandbox/program.ts';
 import type { Site } from '../sandbox/site.ts';
 import { Credentials } from './credentials.ts';
+
+const OLDEST_REUSED = 100 * DAY;
 
 export class Deployment {
   readonly site: Site;
@@ -52,7 +54,7 @@ export class Deployment {
   }
 
   get isServing(): boolean {
-    if (this.offset > LONGEST) return false;
+    if (this.offset > OLDEST_REUSED) return false;
     const isUp = (program: Program | undefined) => program?.isKilled === false && program.process.exit === undefined;
     return !this.isMixed && isUp(this.victim) && (this.worker === undefined || isUp(this.worker));
   }

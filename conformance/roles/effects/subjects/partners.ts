@@ -21,7 +21,7 @@ export interface Partner {
 
 export type Meeting = FlowFaultName;
 
-const MEETINGS: readonly Meeting[] = ['followed', 'rival', 'together'];
+export const MEETINGS: readonly Meeting[] = ['followed', 'rival', 'together'];
 
 export const isRequest = ({ kind, isLate }: Partner): boolean => kind !== 'payment' && isLate !== true;
 

@@ -5,9 +5,12 @@ import { DAY, JUMPS, lengthText, msOf } from '../../../../conformance/roles/effe
 import { effortOf } from '../../../../conformance/roles/effects/effort.ts';
 import { specOf } from '../../../../conformance/roles/effects/file/defaults.ts';
 import { readSpec } from '../../../../conformance/roles/effects/file/read.ts';
+import { keyLifetimeAt } from '../../../../conformance/roles/effects/provider/lifetimes.ts';
+import { scopeOf } from '../../../../conformance/roles/effects/scope.ts';
 import type { Run } from '../../../../conformance/roles/effects/subjects/run.ts';
 import { formOfFile } from '../../../../runs/fingerprints/test-form.ts';
-import { script } from '../tested.ts';
+import { only, script } from '../tested.ts';
+import { EXPIRY, fileAt } from './files.ts';
 
 const FILE = script('', { version: 2, clock: '2d' });
 
@@ -15,7 +18,7 @@ describe('a file with a clock', () => {
   it.each([
     [{ clock: '2 days' }, '/clock', 'no length of time'],
     [{ clock: '0s' }, '/clock', 'no length of time'],
-    [{ clock: '101d' }, '/clock', 'more than 100 days'],
+    [{ clock: '401d' }, '/clock', 'more than 400 days'],
     [{ version: 1 }, '/clock', 'Version 1'],
     [{ clock: undefined, limits: { holdMs: 5_000 } }, '/limits/holdMs', 'No time passes'],
     [{ services: { bank: { env: 'URL', run: 'bank' } } }, '/services/bank/run', 'where it listens'],
@@ -23,6 +26,29 @@ describe('a file with a clock', () => {
     expect(readSpec({ ...FILE, ...changes })).toMatchObject({
       problems: [{ pointer, reason: expect.stringContaining(reason) }],
     });
+  });
+
+  it('names the limits of its time among the three blind spots that a text shows', () => {
+    const shop = fileAt(`${EXPIRY}/shop.effects.yaml`);
+    const shown = (changes: object) =>
+      scopeOf(specOf({ ...shop, ...changes }), true)
+        .limitations.slice(0, 3)
+        .join();
+    expect(shown(only('time-passes', 'rival'))).toMatch(/also needs followed, together,timers of more than/);
+    expect(shown({ without: [] })).toMatch(/^timers of more than/);
+  });
+
+  it.each([
+    ['/v2/checkout/orders/:id/capture', {}, '6h'],
+    ['/v2/payments/captures/:id/refund', {}, '45d'],
+    ['/v2/payments/captures/:id/refund', { key: '1h' }, '1h'],
+  ])('lets PayPal keep a key of %s, with %j, for %s', (path, expires, length) => {
+    const { services } = specOf({
+      ...FILE,
+      services: { bank: { env: 'URL', preset: 'paypal', expires } },
+      effects: { pay: { at: 'bank' } },
+    });
+    expect(services.map((each) => keyLifetimeAt(each, path))).toEqual([msOf(length)]);
   });
 
   it('gives the gate its lengths as lower bounds, in whatever unit', () => {

@@ -1,9 +1,10 @@
 /** The C library against real runtimes and servers: what waits for 15 minutes sleeps at minute 10, and has woken at minute 16. */
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished } from 'vitest';
+import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { provideLibrary } from '../../../../conformance/roles/effects/clock/compiled.ts';
 import { Followers } from '../../../../conformance/roles/effects/clock/followers.ts';
 import { DAY, MINUTE } from '../../../../conformance/roles/effects/clock/lengths.ts';
 import { SharedClock } from '../../../../conformance/roles/effects/clock/shared-clock.ts';
@@ -127,4 +128,14 @@ it.each([
 ])('knows afterwards that %s has ignored the clock', (command, why) => {
   shell(command);
   expect(followers.whyNot).toBe(why);
+});
+
+it('is compiled anew if its copy in the cache is empty', () => {
+  vi.stubEnv('XDG_CACHE_HOME', folder);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const cache = join(folder, 'composite-finality');
+  provideLibrary(join(folder, 'first.so'));
+  for (const name of readdirSync(cache)) writeFileSync(join(cache, name), '');
+  provideLibrary(join(folder, 'second.so'));
+  expect(readFileSync(join(folder, 'second.so'), 'latin1').slice(1, 4)).toBe('ELF');
 });
