@@ -1,4 +1,5 @@
 /** What the tests leave out, and the tables of faulty delegators, agents and orchestrators. `npm run pages:faults` writes the page. */
+import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import BLIND_HOOKS from '../vendor/blind/expected.json' with { type: 'json' };
 import REPORTED_HOOKS from '../vendor/blind/model-written/expected.json' with { type: 'json' };
@@ -27,6 +28,9 @@ test('the list of what is left out names only faults that exist', () => {
     ...SINK_BATCHES.flatMap((batch) => faultsOf(batch).map(({ name }) => `sink/${batch}/${name}`)),
     ...REPORTED_HOOKS.map(({ name }) => `hooks/reported/${name}`),
     ...BLIND_HOOKS.map(({ name }) => `hooks/blind/${name}`),
+    ...readdirSync(new URL('effects/model-written/timeouts', import.meta.url)).map(
+      (name) => `effects/timeouts/${name}`,
+    ),
     ...searched.flatMap(([role, rows]) => rows.map(({ mutant }) => `${role}/${SEARCH_ALONE}/${mutant}`)),
   ];
   expect(Object.keys(LEFT_OUT).filter((fault) => !known.includes(fault))).toEqual([]);

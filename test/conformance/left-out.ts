@@ -27,6 +27,9 @@ export const LEFT_OUT: Readonly<Record<string, string>> = {
   'hooks/reported/barrier-counter': BALANCES,
   'hooks/reported/double-commit': BALANCES,
 
+  'effects/timeouts/10':
+    'it needs two credits of different ages, and a balance that is read when only one has expired; invariants are read at the end',
+
   'saga/search-alone/recoversOnePage': VOLUME,
   'saga/search-alone/recoversTheLatest': VOLUME,
   'saga/search-alone/sleepsInItsWorkers': VOLUME,

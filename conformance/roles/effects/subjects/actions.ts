@@ -355,6 +355,20 @@ export class ActionRun implements Play {
     return judgeActions(run);
   }
 
+  /** After a pause a program may accept a request and then decline it, so this is no failure. */
+  private unkept(): readonly string[] {
+    const { stage, tested } = this;
+    if (stage.time?.wait !== 'a pause' || tested.isPending !== true) return [];
+    return stage.spec.effects
+      .filter(
+        ({ name }) => tested.effect.claims.has(name) && !callsIn(stage.events).some(({ effect }) => effect === name),
+      )
+      .map(
+        ({ name }) =>
+          `after a pause ${tested.effect.name} stayed pending, and no call for ${name} came: if its answer is a promise, remove "pending"`,
+      );
+  }
+
   private async judged(): Promise<Judged> {
     const { stage } = this;
     const events = [...stage.events];
@@ -371,7 +385,7 @@ export class ActionRun implements Play {
     return {
       harms,
       consequences,
-      warnings: [...warnings, ...unsent, ...(this.isRivalIdle ? [IDLE_RIVAL] : [])],
+      warnings: [...warnings, ...unsent, ...this.unkept(), ...(this.isRivalIdle ? [IDLE_RIVAL] : [])],
       ending,
       isDone: this.tested.heard.do === 'ok',
       spared: this.spared,
