@@ -27,6 +27,8 @@ export const LEFT_OUT: Readonly<Record<string, string>> = {
   'hooks/reported/barrier-counter': BALANCES,
   'hooks/reported/double-commit': BALANCES,
 
+  'effects/timeouts/06':
+    "it needs a client that repeats its request after the provider has forgotten the key, which the harness's never does",
   'effects/timeouts/10':
     'it needs two credits of different ages, and a balance that is read when only one has expired; invariants are read at the end',
 

@@ -88,6 +88,10 @@ function limitationsOf(spec: Spec, isContained: boolean): string[] {
       spec.clock !== undefined,
       `timers of more than ${spec.clock}, clocks that differ, a job that misses its turn, and faults at statements that a timer sends`,
     ],
+    [
+      spec.clock !== undefined,
+      `a call that waits for more than ${lengthText(longestHoldOf(spec))}, and a client's repeat after ${lengthText(Math.min(patienceOf(spec), msOf(spec.clock ?? '1s')))}`,
+    ],
     [isRunning, 'kills: the server was running already'],
     [(spec.database?.ignore ?? spec.redis?.ignore) !== undefined, 'faults at the statements that the file ignores'],
     [
@@ -105,10 +109,6 @@ function limitationsOf(spec: Spec, isContained: boolean): string[] {
     ],
     [spec.actions.length > 1, 'three requests that meet'],
     [isReused(spec), 'faults that need a process which has served nobody yet: "serve": { "fresh": true }'],
-    [
-      spec.clock !== undefined,
-      `a call that waits for more than ${lengthText(longestHoldOf(spec))}, and a client's repeat after ${lengthText(Math.min(patienceOf(spec), msOf(spec.clock ?? '1s')))}`,
-    ],
     [mocked.length > 0, `whether the real ${mocked.join(', ')} ${mocked.length === 1 ? 'is' : 'are'} like the mock`],
     [
       spec.effects.some(({ at, amount }) => at !== undefined && amount === undefined) || spec.services.length === 0,

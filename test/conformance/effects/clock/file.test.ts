@@ -35,7 +35,7 @@ describe('a file with a clock', () => {
         .limitations.slice(0, 3)
         .join();
     expect(shown(only('time-passes', 'rival'))).toMatch(/also needs followed, together,timers of more than/);
-    expect(shown({ without: [] })).toMatch(/^timers of more than/);
+    expect(shown({ without: [] })).toMatch(/^timers of more than.*a client's repeat after/);
   });
 
   it.each([
