@@ -23,6 +23,17 @@ it.each([
   expect(exitCode, text).toBe(0);
 });
 
+it('no timeout fires while the kernel has half of a request', async () => {
+  const file = {
+    ...fileAt(join(EXAMPLES, 'python.effects.json')),
+    ...TIMED,
+    env: { KEYED: '1' },
+    ...only('kill-after'),
+  };
+  for (let round = 0; round < 15; round++)
+    expect((await tested(file, { jobs: 2 })).text).toContain('1 fault: 1 of 1 played, 0 failed');
+});
+
 it.each([
   ['shop', 'server.mjs', 'randomUUID() }', 'order }'],
   ['payout', 'payout.mjs', "'application/json' }", "'application/json', 'idempotency-key': order }"],

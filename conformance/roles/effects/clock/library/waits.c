@@ -1,6 +1,8 @@
 /* Every wait with a time limit. */
 #include "clock.h"
 #include <linux/futex.h>
+#include <netinet/in.h>
+#include <netinet/tcp.h>
 #include <semaphore.h>
 #include <stdarg.h>
 #include <string.h>
@@ -184,3 +186,12 @@ SOCKET(int, accept4, POLLIN, 0, (int f, __SOCKADDR_ARG a, socklen_t *l, int how)
 SOCKET(ssize_t, write, POLLOUT, 0, (int f, const void *b, size_t n), b, n)
 SOCKET(ssize_t, send, POLLOUT, how, (int f, const void *b, size_t n, int how), b, n, how)
 SOCKET(ssize_t, sendmsg, POLLOUT, how, (int f, const struct msghdr *m, int how), m, how)
+
+/* Nagle's algorithm keeps the second half of a request back while both sides sleep, and a timeout would fire meanwhile. */
+int socket(int family, int type, int protocol) {
+  REAL(socket);
+  int f = real(family, type, protocol), error = errno, on = 1;
+  if (f >= 0 && (family == AF_INET || family == AF_INET6)) setsockopt(f, IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
+  errno = error;
+  return f;
+}
