@@ -23,13 +23,17 @@ function reversalOf(trial: HooksTrial, parent: Order): Order {
 
 const ready = async (trial: HooksTrial): Promise<Order> => reversalOf(trial, await posted(trial));
 
+/** A module does not declare `reverse` for the test, and may have written it for other routes, acts or books. */
+async function reversesElsewhere(trial: HooksTrial): Promise<boolean> {
+  const order = await ready(trial);
+  const { sent, outcome } = await trial.ask('post', order);
+  if (sent.length > 0) return !sent.some(({ path }) => path.startsWith('/refunds'));
+  return outcome === 'refused' || (outcome === 'done' && (await trial.ask('lookUp', order)).outcome === 'done');
+}
+
 export async function reversals(trial: HooksTrial): Promise<void> {
-  /** A module does not declare `reverse` for the test, and need not have written it for the test provider. */
-  if (trial.callsProvider && !trial.source.isReversible) {
-    const { sent } = await trial.ask('post', await ready(trial));
-    if (!sent.some(({ path }) => path.startsWith('/refunds')))
-      throw new NotApplicable('reverse does not use the refunds of the test provider');
-  }
+  if (trial.callsProvider && !trial.source.isReversible && (await reversesElsewhere(trial)))
+    throw new NotApplicable('reverse does not use the refunds of the test provider; "reversible:" demands that');
   const parent = await posted(trial);
   const twin = await ended(
     trial,
