@@ -20,7 +20,10 @@ export class PackedSteps {
   private readonly space: Space;
   private readonly visited: Visited;
   private readonly vector: Int32Array;
-  /** Per node its number of moves. Per move: next node, place and size of its budget, number of sends, then each receiver and message. */
+  /**
+   * Per node: its number of moves, and of the idle ones that are left out. Per move: next node, place and size of its
+   * budget, number of sends, then each receiver and message.
+   */
   private code: Int32Array = new Int32Array(1024);
   private used = 1;
   private readonly starts: Int32Array[];
@@ -55,6 +58,7 @@ export class PackedSteps {
       if (at === NOT_PLAIN) return false;
       const { code } = this;
       let moves = code[at++] as number;
+      edges += code[at++] as number;
       if ((count + moves) * words > this.packed.length || count + moves > this.sources.length)
         this.grow(count + moves, words);
       const { packed, sources } = this;
@@ -99,7 +103,7 @@ export class PackedSteps {
   private compile(party: number, node: number): number {
     const { moves, budgets, compiled } = this.space;
     const { messages, model } = compiled.tables;
-    const code = [0];
+    const code = [0, 0];
     let isPlain = true;
     for (const move of moves.of(party, node)) {
       isPlain &&= move.when === undefined;
@@ -107,8 +111,11 @@ export class PackedSteps {
       const { outcome, fault } = move;
       if (outcome === null || outcome === undefined) continue;
       isPlain &&= !outcome.crowd && outcome.before === undefined && outcome.ops.every(({ kind }) => kind === SEND);
-      (code[0] as number)++;
-      code.push(outcome.node, budgets[fault] ?? -1, model.faults[fault]?.times ?? 0, outcome.ops.length);
+      const budget = budgets[fault] ?? -1;
+      const isIdle = outcome.node === node && budget < 0 && outcome.ops.length === 0;
+      (code[Number(isIdle)] as number)++;
+      if (isIdle) continue;
+      code.push(outcome.node, budget, model.faults[fault]?.times ?? 0, outcome.ops.length);
       for (const { what } of isPlain ? outcome.ops : []) code.push(messages.at(what).to, what);
     }
     const start = isPlain ? this.used : NOT_PLAIN;
