@@ -70,6 +70,7 @@ export class Variant<Situation> {
     this.at(path).states = inserted(this.at(path).states ?? {}, added, before);
   };
 
+  /** XState types a chart by the literal names of its guards and actions, and these are known only at run time. */
   machine(): AnyStateMachine {
     const { guards, actions } = this;
     return setup({ guards, actions } as never).createMachine(this.chart as never) as unknown as AnyStateMachine;

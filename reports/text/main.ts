@@ -62,7 +62,7 @@ function story({ campaign, mutants, proofs = [] }: MainResult, paint: Paint): re
     '',
     paint.bold(`All ${mutants.length} planted bugs were caught. In this one a timer releases without asking the log:`),
     ...schedule.flatMap(({ text }, index) => say(`  ${index + 1}`, text)),
-    ...say('', 'The act is split: one part is real, and another can never follow.'),
+    ...say('', 'A timer ended a promised reservation. The act is split: one part is real, one never will be.'),
     ...say('', 'The run was shrunk to the children and steps that the bug needs.'),
     '',
     'Next, in a clone with "npm run -s finality --" for "finality":',

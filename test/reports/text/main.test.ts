@@ -1,0 +1,38 @@
+/** The screen of `npm start` tells a pass only if there is one. */
+import { expect, test } from 'vitest';
+import type { ProvedProperty } from '../../../properties/results/proof-result.ts';
+import type { MainResult } from '../../../properties/results/result.ts';
+import { PLAIN } from '../../../reports/paint.ts';
+import { mainText } from '../../../reports/text/main.ts';
+import { exitCode } from '../../../runs/exit-code.ts';
+import { CAMPAIGN, MAIN, MUTANTS } from '../sample.ts';
+
+const withProof = (verdict: ProvedProperty['verdict']): MainResult => ({
+  lint: MAIN.lint.slice(0, 2),
+  campaign: { ...CAMPAIGN, corpus: [], failures: [], properties: CAMPAIGN.properties.slice(0, 1) },
+  mutants: MUTANTS.slice(0, 1),
+  proofs: [
+    {
+      ...{ draft: 'gate-reference', subject: 'a task', assumptions: [], settings: [], invariant: [], failures: [] },
+      properties: [{ property: 'GATE-RELEASE', rule: 'a rule', required: true, verdict, remark: null, view: null }],
+    },
+  ],
+});
+
+test('a claim has the verdict of its proof, and the runs have their seed', () => {
+  const text = mainText(withProof('proved'), PLAIN);
+  expect(text).toMatch(/^ {2}proved +The gate's rule/m);
+  expect(text).not.toMatch(/proved +Closure/);
+  expect(text).toContain(`simulated runs from seed ${CAMPAIGN.seed}`);
+});
+
+test.each([
+  ['violated', 1, 'FAIL'],
+  ['not proved', 2, 'NOT JUDGED'],
+] as const)('a proof that ends as "%s" takes the place of the story, and exits with %i', (verdict, code, label) => {
+  const result = withProof(verdict);
+  const text = mainText(result, PLAIN);
+  expect(exitCode({ kind: 'main', result })).toBe(code);
+  expect(text).toMatch(new RegExp(`^${label} .*GATE-RELEASE`));
+  expect(text).not.toContain('planted bugs were caught');
+});
