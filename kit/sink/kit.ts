@@ -186,6 +186,13 @@ export class Kit implements Sink {
         message: 'nothing is revoked: give handleId or generation',
       });
     if (handleId !== undefined) this.journal.revoked.set(handleId, true);
+    const { generation: current } = this.handles;
+    if (generation !== undefined && generation < current)
+      this.outside.warn(
+        'revoked handles are valid again',
+        new Error(`generation ${generation} follows ${current}`),
+        {},
+      );
     if (generation !== undefined) this.journal.counters.set('generation', generation);
     return {};
   }
