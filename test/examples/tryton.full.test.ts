@@ -22,9 +22,6 @@ it('never assigns the last lamp twice', { timeout: SEARCH_MS }, async () => {
 it('closes a period without a move that is booked at the same time', { timeout: SEARCH_MS }, async () => {
   const { result, text } = await searched('close');
   const rule = 'EFFECT-INVARIANT.closed-stock-is-right';
-  expect([failedIn(result), reasonIn(result, rule)], text).toEqual([
-    [rule],
-    expect.stringMatching(/^(met\/rival|seen\/overlap)$/),
-  ]);
+  expect([failedIn(result), reasonIn(result, rule)], text).toEqual([[rule], 'seen/overlap']);
   expect(result.cases.find(({ id }) => id === rule)?.finding?.reproduced).toEqual([3, 3]);
 });
