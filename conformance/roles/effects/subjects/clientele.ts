@@ -117,7 +117,7 @@ export class Clientele {
       (each) =>
         [...action.claims].some(([name, state]) => state !== 'gone' && each.claims.get(name) === 'gone') &&
         each.sum === undefined &&
-        each.after.every((name) => name === action.name) &&
+        each.after.length === 0 &&
         /\{order(\.uuid)?\}|:order\b/.test(JSON.stringify(each.routes)) &&
         this.session.canSend(orderOf(customer, each)),
     );
