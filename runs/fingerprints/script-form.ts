@@ -6,7 +6,7 @@ import { INSTALLED, isFile, textOf, wordsOf } from './target-files.ts';
 import { shortDigest } from './test-form.ts';
 
 const COMMAND = /(^|\.)(run|client|probe|worker|setup|recover)$/;
-const OF_TEST = /^(client|(effects|given|books|always)\..+)$|probe$/;
+const OF_TEST = /^(client|(effects|given|books|always|services)\..+)$|probe$/;
 /** A command also names data, which a run changes. */
 const SCRIPT = /\.([cm]?[jt]s|py|rb|php|pl|(ba|z)?sh|go|java|kts?|exs|lua|sql|jq|awk|hurl|http)$/;
 

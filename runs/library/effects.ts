@@ -179,6 +179,8 @@ const commandsOf = ({
   books,
   always,
   database,
+  actions,
+  services,
 }: EffectsSpec): readonly string[] =>
   [
     run ?? server?.run ?? '',
@@ -187,7 +189,8 @@ const commandsOf = ({
     setup,
     recover,
     database?.setup,
-    ...[...effects, ...given, ...books, ...always].flatMap(({ routes }) => routes.map((route) => route.run)),
+    ...[...effects, ...given, ...actions, ...books, ...always].flatMap(({ routes }) => routes.map((each) => each.run)),
+    ...services.map((each) => each.run),
   ].filter((command) => command !== undefined);
 
 function concealingOf(spec: EffectsSpec): ReturnType<typeof concealing> {
