@@ -9,12 +9,13 @@ import { type Exchange, type Recording, someOf } from './exchange.ts';
 const text = z.string().catch('');
 const pairs = z.array(z.object({ name: text, value: text })).catch([]);
 const payload = z.object({ mimeType: text, text, encoding: text, params: pairs }).optional().catch(undefined);
+const status = z.preprocess((each) => Number(each ?? 200), z.number()).catch(200);
 
 const entrySchema = z.object({
   startedDateTime: text.transform(Date.parse),
   request: z.object({ method: z.string(), url: z.url({ protocol: /^https?$/ }), headers: pairs, postData: payload }),
   response: z
-    .object({ status: z.number(), headers: pairs, content: payload })
+    .object({ status, headers: pairs, content: payload })
     .catch({ status: 200, headers: [], content: undefined }),
 });
 type Entry = z.infer<typeof entrySchema>;

@@ -1,6 +1,7 @@
 /** Values for the numbers and texts of an OpenAPI document: one that suits the name if the schema allows it, else the sampler's. */
 import { createRequire } from 'node:module';
 import type * as Sampler from 'openapi-sampler';
+import { attempt } from '../../../../io/launch/tree.ts';
 
 type Schema = Readonly<Record<string, unknown>>;
 
@@ -18,11 +19,7 @@ const BY_FORMAT = new Map<unknown, string>([
 function sampled(schema: object): unknown {
   const { sample }: typeof Sampler = createRequire(import.meta.url)('openapi-sampler');
   const options = { quiet: true, enablePatterns: true };
-  try {
-    return sample(schema, options);
-  } catch {
-    return undefined;
-  }
+  return attempt(() => sample(schema, options));
 }
 
 export function numberFor(schema: Schema, name: string): unknown {
@@ -46,8 +43,14 @@ export function numberFor(schema: Schema, name: string): unknown {
 export function textFor({ format, pattern, minLength = 0, maxLength }: Schema, name: string): unknown {
   const known = BY_FORMAT.get(/mail/i.test(name) ? 'email' : format) ?? (/currency/i.test(name) ? 'EUR' : undefined);
   const text = known ?? `${name}-1`;
-  const fits = text.length >= Number(minLength) && text.length <= Number(maxLength ?? Infinity);
-  if (fits && (known !== undefined || (pattern ?? format ?? 'password') === 'password')) return text;
+  /** A pattern may take exponential time, so it is tried on short texts only. */
+  const usual = (pattern ? [known ?? text.slice(-16), 'eur', '9.00', '900'] : [text]).find(
+    (each) =>
+      each.length >= Number(minLength) &&
+      each.length <= Number(maxLength ?? Infinity) &&
+      attempt(() => new RegExp(String(pattern ?? '')).test(each)),
+  );
+  if (usual && (known !== undefined || (format ?? 'password') === 'password')) return usual;
   /** The sampler knows no shorthand for a class. */
   const spelled =
     pattern &&
@@ -61,6 +64,6 @@ export function textFor({ format, pattern, minLength = 0, maxLength }: Schema, n
       pattern: spelled,
       minLength: Math.min(Number(minLength), MAX_LENGTH),
       maxLength,
-    }) ?? text
+    }) || text
   );
 }

@@ -295,7 +295,7 @@ class Generalizer {
     const rest = parts.reduce((now, each) => now.replaceAll(each.text, () => this.use(each)), text);
     if (SIGNATURE.test(field)) this.now.flaws.push(`its ${field} looks like a signature`);
     const isNamed = !field.startsWith('/') && [SECRET, PASSWORD, SIGNATURE].some((words) => words.test(field));
-    const isRowId = ROW_ID.test(text) && (ID.test(field) || WARES.test(field));
+    const isRowId = ROW_ID.test(text) && ((ID.test(field) && /ids?$/i.test(field)) || WARES.test(field));
     const isCredential =
       (isOfLogin && !field.startsWith('/') && !isHarmless(field, text)) ||
       this.credentials.some((each) => rest.includes(each));

@@ -121,3 +121,23 @@ it('keeps the ObjectId of a product, and hides that of a session', async () => {
 it('hides a secret of one letter as a value, and not in prose', () => {
   expect(withoutValues('a step was answered {"pw":"a"}', { PW: 'a' })).toBe('a step was answered {"pw":"***"}');
 });
+
+it.each(['giftCode', 'code', 'voucher_number'])('hides a %s that only looks like an ObjectId', async (name) => {
+  const secret = '9f8e7d6c5b4a39281706f5e4';
+  const draft = await learnt({ log: { entries: [post('/pay', undefined, { [name]: secret })] } });
+  expect(JSON.stringify(draft)).not.toContain(secret);
+});
+
+it.each([
+  ['note', { pattern: '^[\\S\\s]*$', minLength: 1, maxLength: 127 }],
+  ['note', { pattern: '^(?!\\s*$)[\\w-]+$' }],
+  ['value', { pattern: '^\\d+(\\.\\d{1,2})?$' }],
+  ['currency', { pattern: '^[a-z]{3}$' }],
+])('makes up a %s that fits %j', (name, schema) => {
+  expect(ajv.validate({ type: 'string', ...schema }, textFor(schema, name))).toBe(true);
+});
+
+it.each(['200', null])('keeps the answers of a recording whose status is %j', async (status) => {
+  const entries = ENTRIES.map((each) => ({ ...each, response: { ...each.response, status } }));
+  expect(await learnt({ log: { entries } })).toEqual(await learnt({ log: { entries: ENTRIES } }));
+});
