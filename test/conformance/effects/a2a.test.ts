@@ -38,3 +38,12 @@ it('finds a task by its context', async () => {
   await call('SendMessage', {});
   expect((await call('ListTasks', { contextId: 'c' }))[2]).toMatchObject({ result: { tasks: [TASK] } });
 });
+
+it('lists the tasks of one state, each with the message that has begun it', async () => {
+  const call = agent();
+  await call('SendMessage', { message: { messageId: 'a' } }, 'refused');
+  await call('SendMessage', { message: { messageId: 'b' } });
+  expect((await call('ListTasks', { status: 'TASK_STATE_COMPLETED' }))[2]).toMatchObject({
+    result: { tasks: [{ history: [{ messageId: 'b' }] }] },
+  });
+});

@@ -131,3 +131,19 @@ describe('a preset answers as its specification says', () => {
     expect((await ask('POST /v72/sessions', {}))[2]).not.toHaveProperty('url');
   });
 });
+
+describe('a payment page says when it ends', () => {
+  it.each([
+    [{}, 86_400],
+    [{ page: '30m' }, 1_800],
+  ])('at Stripe, with %j', async (expires, seconds) => {
+    const [, , session] = await mock({}, { preset: 'stripe', expires })('POST /v1/checkout/sessions', 'mode=payment');
+    expect(session).toHaveProperty('expires_at', Object(session).created + seconds);
+  });
+
+  it('at Adyen, as it was asked', async () => {
+    const expiresAt = '2040-01-01T12:00:00+02:00';
+    const [, , session] = await mock({}, { preset: 'adyen' })('POST /v72/sessions', { expiresAt });
+    expect(Date.parse(Object(session).expiresAt)).toBe(Date.parse(expiresAt));
+  });
+});

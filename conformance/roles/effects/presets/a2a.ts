@@ -40,9 +40,17 @@ export const returnsAtOnce = ({ fields }: Call): boolean =>
 const contextOf = ({ fields, id }: Thing): string =>
   asText(fieldOf(fields, 'params.message.contextId')) || `context-${id}`;
 
+const stateOf = ({ task }: Thing): string => `TASK_STATE_${(task?.state ?? 'rejected').toUpperCase()}`;
+
 function taskOf(thing: Thing): object {
-  const state = `TASK_STATE_${(thing.task?.state ?? 'rejected').toUpperCase()}`;
-  return { id: thing.id, contextId: contextOf(thing), status: { state }, ...answerOf(thing.call, thing, state) };
+  const [state, history] = [stateOf(thing), [fieldOf(thing.fields, 'params.message') ?? []].flat()];
+  return {
+    id: thing.id,
+    contextId: contextOf(thing),
+    status: { state },
+    history,
+    ...answerOf(thing.call, thing, state),
+  };
 }
 
 function response({ fields: { id = null, method } }: Call, body: object): object {
@@ -79,12 +87,9 @@ const DIALECT: Dialect = {
     const context = fieldOf(call.fields, 'params.contextId');
     const things = ledger.of(call).filter((thing) => !context || contextOf(thing) === context);
     for (const thing of things) progress(call, thing);
-    const result = {
-      tasks: things.toReversed().map(taskOf),
-      nextPageToken: '',
-      pageSize: things.length,
-      totalSize: things.length,
-    };
+    const wanted = /^TASK_STATE_(?!UNSPECIFIED).+/.exec(String(fieldOf(call.fields, 'params.status')))?.[0];
+    const tasks = things.filter((thing) => !wanted || stateOf(thing) === wanted).map(taskOf);
+    const result = { tasks: tasks.toReversed(), nextPageToken: '', pageSize: tasks.length, totalSize: tasks.length };
     return { status: 200, json: response(call, { result }) };
   },
   failure(kind, call, thing) {

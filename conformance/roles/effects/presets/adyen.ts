@@ -39,7 +39,7 @@ function object(call: Call, thing: Thing, isRejected = false): object {
   const { verb } = call.route;
   const { merchantAccount, reference, amount = amountOf(thing), returnUrl } = call.fields;
   if (isSession(call)) {
-    const expiresAt = isoTime(thing.created + 3_600);
+    const expiresAt = isoTime(thing.pageEnd ?? thing.created);
     const { mode = 'embedded' } = call.fields;
     const page = mode === 'hosted' && { url: `https://checkout.adyen.test/${thing.id}` };
     return {

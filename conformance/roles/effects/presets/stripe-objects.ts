@@ -145,6 +145,7 @@ export function session(thing: Thing): StripeObject {
   return {
     mode: 'payment',
     client_reference_id: null,
+    expires_at: thing.pageEnd,
     ...common(thing, true),
     id,
     object: 'checkout.session',

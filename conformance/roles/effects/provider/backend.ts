@@ -43,7 +43,7 @@ export class Backend {
     this.ledger = ledger;
     this.signal = signal;
     this.dialect = service.preset === undefined ? PLAIN : PRESETS[service.preset].dialect;
-    this.mock = new Mock(ledger, this.dialect);
+    this.mock = new Mock(service, ledger, this.dialect);
   }
 
   keyOf({ request, route }: Call): string | null {

@@ -31,6 +31,8 @@ export interface Thing {
   /** Why it is not in the state that its last request asked for. `customer`: it waits on a page of the provider. */
   detail?: 'pending' | 'action' | 'customer' | 'failed' | 'expired' | undefined;
   hasStood: boolean;
+  /** When its payment page closes, in seconds since 1970. */
+  pageEnd?: number;
   /** At an agent: the work that has made it. */
   task?: { state: 'working' | 'completed' | 'canceled'; looks: number; isStalled: boolean };
   /** What was asked for. */

@@ -8,7 +8,7 @@ type Lifetimes = NonNullable<Service['expires']>;
 
 const USUAL: Readonly<Record<PresetName, Lifetimes>> = {
   stripe: { key: '24h', hold: '7d', page: '24h' },
-  paypal: { key: '6h', hold: '29d', page: '3h' },
+  paypal: { key: '6h', hold: '29d' },
   adyen: { key: '7d', hold: '28d', page: '1h' },
   a2a: {},
 };
@@ -35,10 +35,15 @@ export const longestDowntimeOf = (spec: Spec): number =>
 export const longestHoldOf = (spec: Spec): number => Math.min(longestDowntimeOf(spec), spec.limits.holdMs ?? Infinity);
 
 /** In ms since 1970. Of Stripe's pages only a Checkout session ends, and a PaymentIntent can be paid for ever. */
-export function endOf(service: Service, { state, detail, created, fields, call }: Thing): number {
+export function endOf(service: Service, { state, detail, created, call, pageEnd = Infinity }: Thing): number {
   if (service.upstream !== undefined) return Infinity;
   if (state === 'held' && detail === undefined) return 1000 * created + lifetimeOf(service, 'hold');
   if (detail !== 'customer' || (service.preset === 'stripe' && !call.route.path.includes('/sessions'))) return Infinity;
-  const asked = service.preset && (1000 * Number(fields.expires_at) || Date.parse(String(fields.expiresAt)));
-  return asked || 1000 * created + lifetimeOf(service, 'page');
+  return 1000 * pageEnd;
+}
+
+/** In seconds since 1970. */
+export function pageEndOf(service: Service, { created, fields }: Thing): number {
+  const asked = service.preset && (Number(fields.expires_at) || Date.parse(String(fields.expiresAt)) / 1000);
+  return asked || created + lifetimeOf(service, 'page') / 1000;
 }

@@ -3,10 +3,11 @@
 import { fieldOf, isObject } from '../../../../io/values.ts';
 import type { Quirk } from '../../../search/faults.ts';
 import type { WrittenReply } from '../file/provider-schema.ts';
-import { isFirst, isInverse, routeOf } from '../file/spec.ts';
+import { isFirst, isInverse, routeOf, type Service } from '../file/spec.ts';
 import type { CallEvent, Change, Failure } from '../verdict/events.ts';
 import { type Dialect, described, statusOf, valuesOf } from './dialect.ts';
 import { amountFrom, isLive, isOtherCurrency, type Ledger, leftOf, sameIn, sameOf, type Thing } from './ledger.ts';
+import { pageEndOf } from './lifetimes.ts';
 import type { Call, Reply } from './request.ts';
 
 export interface Carried extends Pick<CallEvent, 'failure' | 'caveat'> {
@@ -23,8 +24,10 @@ export type Twist = Quirk | 'refused' | undefined;
 export class Mock {
   private readonly ledger: Ledger;
   private readonly dialect: Dialect;
+  private readonly service: Service;
 
-  constructor(ledger: Ledger, dialect: Dialect) {
+  constructor(service: Service, ledger: Ledger, dialect: Dialect) {
+    this.service = service;
     this.ledger = ledger;
     this.dialect = dialect;
   }
@@ -145,6 +148,7 @@ export class Mock {
     const move = () => this.ledger.move(thing, this.dialect.begins(call, thing.fields), thing.money.amount);
     if (twist !== 'needs-action' && !this.dialect.awaitsCustomer(call)) return this.advance(call, thing, twist, move);
     thing.detail = twist === 'needs-action' ? 'action' : 'customer';
+    thing.pageEnd = pageEndOf(this.service, thing);
     const open: Carried = { ...this.ok(call, thing), caveat: 'undecided' };
     if (twist === 'needs-action') return open;
     return {
