@@ -8,6 +8,7 @@ import { Peer } from './wire/peer.ts';
 
 /** The first answer includes the start of the process, which takes seconds on a busy machine. */
 const START_MS = 30_000;
+const INVALID_PARAMS = -32602;
 
 const SILENT = 'let the probe answer each line at once, and flush; if it is only slow, give a longer --call-timeout';
 const GONE = "run the probe's command by itself, and see what it prints: it must read stdin until that ends";
@@ -41,10 +42,11 @@ export class ProbeProcess<M extends Published> {
     return new ProbeProcess(methods, await stdioTarget(command).start(dataDir), patienceMs);
   }
 
-  /** What a probe does not say is the adapter's fault, not that of the implementation. */
-  async ask<K extends keyof M & string>(method: K, params: object): Promise<z.infer<M[K]['result']>> {
+  /** What a probe does not say is the adapter's fault, not that of the implementation. `added`: what an older probe may refuse. */
+  async ask<K extends keyof M & string>(method: K, params: object, added?: object): Promise<z.infer<M[K]['result']>> {
     const patienceMs = this.hasAnswered ? this.patienceMs : Math.max(this.patienceMs, START_MS);
-    const reply = await this.peer.request(method, params, patienceMs);
+    const reply = await this.peer.request(method, { ...params, ...added }, patienceMs);
+    if (added && reply.kind === 'error' && reply.error.code === INVALID_PARAMS) return this.ask(method, params);
     const failure = (what: string, fix: string) => new CouldNotRun('adapter', what, { step: method, fix });
     if (reply.kind === 'silence')
       throw failure(`the probe does not answer ${method} in ${patienceMs} ms${lastLine(this.life.log())}`, SILENT);

@@ -202,10 +202,8 @@ export class AgentTrial extends Trial {
   /** All that the task has done, as the probe sees it. */
   async effects(taskId: string): Promise<readonly SeenEffect[]> {
     if (this.probe === undefined) return [];
-    const { effects, callMs } = await (await this.probe).ask('effects.list', {
-      taskId,
-      contextId: this.contexts.get(taskId),
-    });
+    const contextId = this.contexts.get(taskId);
+    const { effects, callMs } = await (await this.probe).ask('effects.list', { taskId }, { contextId });
     this.callMs = callMs;
     return effects;
   }

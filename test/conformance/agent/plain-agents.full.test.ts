@@ -19,6 +19,18 @@ for await (const line of createInterface({ input: process.stdin })) {
   'probe.mjs',
 );
 
+/** As a library of JSON-RPC does, whose method has only the parameter `taskId`. */
+const strictProbe = tester().written(
+  `import { createInterface } from 'node:readline';
+for await (const line of createInterface({ input: process.stdin })) {
+  const { id, params } = JSON.parse(line);
+  const result = { effects: [{ reference: params.taskId, standing: true, reversals: 0 }], callMs: 100 };
+  const answer = Object.keys(params).length > 1 ? { error: { code: -32602, message: 'Invalid params' } } : { result };
+  console.log(JSON.stringify({ jsonrpc: '2.0', id, ...answer }));
+}`,
+  'strict.mjs',
+);
+
 type Conduct = 'undoes' | 'leaves' | 'orders late' | 'orders nothing';
 
 async function tested(conduct: Conduct, options: object = {}) {
@@ -74,4 +86,9 @@ it('--left-standing needs a known word and a probe, and a policy keeps it', asyn
     ['--left-standing fail'],
     [],
   ]);
+});
+
+it('a probe that refuses the context is asked without it', async () => {
+  const { exitCode, text } = await tested('leaves', { probe: `node ${strictProbe}` });
+  expect(exitCode, text).toBe(0);
 });
