@@ -15,7 +15,7 @@ import { summaryOf } from './subjects/summary.ts';
 import { reportBlindSpots } from './verdict/blind-spots.ts';
 
 /** What one run is to play. */
-export type Part = Pick<StageOptions, 'schedule' | 'root' | 'action' | 'beside' | 'isHurried' | 'grain'>;
+export type Part = Pick<StageOptions, 'schedule' | 'root' | 'action' | 'beside' | 'isHurried' | 'grain' | 'traced'>;
 
 export interface JobOptions extends Pick<StageOptions, 'spec' | 'here' | 'watcher'> {
   readonly site: Site;

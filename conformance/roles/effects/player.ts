@@ -71,11 +71,12 @@ export class EffectsPlayer {
     schedule: FaultSchedule,
     root: Run | undefined,
     isRepeat = false,
+    traced?: string,
   ): Promise<Run | undefined> => {
     const { spec, jobs = 1 } = this.options;
     const play = (part: Part) =>
       this.jumps.play(part.schedule, (timed, grain) =>
-        this.playPart({ ...part, schedule: timed, grain }, isRepeat || grain !== 'coarse'),
+        this.playPart({ ...part, schedule: timed, grain, traced }, isRepeat || grain !== 'coarse'),
       );
     const action = spec.actions.find(({ name }) => schedule[0]?.at.startsWith(`${name}/`)) ?? spec.actions[0];
     this.unclocked ??= root?.unclocked;
@@ -84,7 +85,7 @@ export class EffectsPlayer {
       ? playRoot(spec, jobs, play)
       : play({ schedule, root, action }));
     if (unclocked !== undefined) return run && { ...run, unclocked };
-    return this.whyUnclocked() === undefined ? run : this.play(schedule, root, isRepeat);
+    return this.whyUnclocked() === undefined ? run : this.play(schedule, root, isRepeat, traced);
   };
 
   async close(): Promise<void> {

@@ -239,6 +239,9 @@ function failedCase(failure: TreeFailure<Run>, plan: EffectsPlan, nodes: readonl
   const { harm = '', cause = '', fix = '', effect = null, order, reason } = harmOf(label, failure) ?? {};
   const mark = effect === null ? null : markOf(effect, order);
   const rule = ruleIn(label);
+  /** The cause goes through the steps, or all turns on what came before one kill and after it. */
+  const isRetold =
+    reason?.facts.seen !== undefined || (schedule.length === 1 && run.story.some(({ kind }) => kind === 'crash'));
   const passes = besideNearest(failure, nodes);
   const others = withoutConsequences(label, nodes)
     .flatMap((node) =>
@@ -254,7 +257,7 @@ function failedCase(failure: TreeFailure<Run>, plan: EffectsPlan, nodes: readonl
     failed: [{ clause: rule, saw: `${harm}: ${cause}` }],
     schedule: scheduleOf(run.story, mark),
     hint: fix,
-    ...(reason === undefined ? {} : { reasons: [{ rule, ...reason, events: tellingIn(run.story) }] }),
+    ...(reason === undefined ? {} : { reasons: [{ rule, ...reason, events: tellingIn(run.story, isRetold) }] }),
     timeline: timelineOf(run.story, mark),
     finding: {
       id: idOf(failure, plan),

@@ -12,6 +12,7 @@ import { prunedSingles } from './pruning.ts';
 import { type EffectsResult, resultOf, type Stop, withoutConsequences } from './result.ts';
 import { labelOf } from './rules/index.ts';
 import { excused, type Run, runSchema } from './subjects/run.ts';
+import { traced } from './tracing.ts';
 
 export interface SearchOptions extends Required<DriverOptions> {
   readonly spec: Spec;
@@ -106,7 +107,11 @@ export async function searchEffects(plan: EffectsPlan, options: SearchOptions): 
         if (done === planned) times = [];
       },
     });
-    return resultOf(plan, tree, signal?.aborted === true ? { why: String(signal.reason), isBudget: false } : stop);
+    const ended = signal?.aborted === true ? { why: String(signal.reason), isBudget: false } : stop;
+    const told = await traced(tree, { journal, jobs }, (schedule, root, record) =>
+      player.play(schedule, root, true, record),
+    );
+    return resultOf(plan, told, ended);
   } finally {
     await player.close();
   }
@@ -114,5 +119,7 @@ export async function searchEffects(plan: EffectsPlan, options: SearchOptions): 
 
 /** The result of all shards, from what they have kept. A schedule that is in none of them is not judged. */
 export async function mergedEffects(plan: EffectsPlan, journal: Journal): Promise<EffectsResult> {
-  return resultOf(plan, await searchTree<Run>({ ...treeOf(plan), journal, play: async () => undefined }), null);
+  const play = async () => undefined;
+  const tree = await searchTree<Run>({ ...treeOf(plan), journal, play });
+  return resultOf(plan, await traced(tree, { journal }, play), null);
 }

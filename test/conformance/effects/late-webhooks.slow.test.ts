@@ -58,7 +58,7 @@ if (IS_FULL)
     const { pending: _, ...checkout } = CHECKOUT;
     const file = booth('right');
     const { result, text } = await tested({ ...file, actions: { ...file.actions, checkout } });
-    expect(reasonIn(result, 'SAGA-SUCCESS.payment'), text).toMatch(/^seen\//);
+    expect(reasonIn(result, 'SAGA-SUCCESS.payment'), text).toBe('seen/sequence');
     expect(flat(text)).toMatch(/Cause .*\(payment was undone\)/);
   });
 

@@ -1,8 +1,11 @@
 /** The reports of the failures in model-written/causes/, whose expected.json has the true causes. */
+import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { testEffects } from '../../../runs/library/effects.ts';
-import { flat } from './tested.ts';
+import { flat, tester } from './tested.ts';
+
+const { written } = tester();
 
 async function reportOf(program: string): Promise<string> {
   const at = (name: string) => fileURLToPath(new URL(`model-written/causes/${program}/${name}`, import.meta.url));
@@ -29,14 +32,30 @@ test.each([
 });
 
 test.each([
-  ['04', /Cause run#2, a repeat of run#1, was carried out anew/],
-  ['05', /Cause paid answered 200; then failed answered 200/],
-  ['08', /Cause succeeded answered 200; then failed answered 200/],
-  ['09', /Cause .* then cancel#2 answered 200/],
-  ['13', /Cause buy sent POST \/deliveries \(it was declined.* answered 409/],
+  ['04', /Cause run#2, a repeat of run#1, was carried out anew.* job last went from 1 to 2 during run#2 Fix/],
+  ['05', /Cause paid answered 200; then failed answered 200.* payment last went from 1 to 0 during failed Faults/],
+  ['08', /Cause succeeded answered 200; then failed answered 200.* payment last went from 1 to 0 during failed Faults/],
+  ['09', /Cause .* then cancel#2 answered 200.* from true to broken during cancel#2 Faults/],
+  ['13', /Cause buy sent .* answered 409.* to broken during buy, after it sent POST \/deliveries \(it was declined/],
+  ['19', /Cause .* answered 409.* from true to broken during checkout#2 \(for another order\) Faults/],
+])('the report of %s, whose harmful write is in SQLite, says when the record changed', async (program, change) => {
+  expect(await reportOf(program)).toMatch(change);
+});
+
+test.each([
   ['15', /> \d+ send#2 POST \/mail.* Cause after the restart the request was sent again/],
   ['16', /Cause payout#1 sent POST \/transfers .* killed; then payout#2 answered 409/],
-  ['19', /Cause .* checkout#2 \(for another order\) answered 409/],
-])('the report of %s, whose harmful write is in SQLite, names the requests around it', async (program, requests) => {
+])('the report of %s, whose harmful write no book shows, names the requests around it', async (program, requests) => {
   expect(await reportOf(program)).toMatch(requests);
+});
+
+test('without a key, a refusal after a kill may mean "done already", so the money that stands is a warning', async () => {
+  const cwd = fileURLToPath(new URL('model-written/causes/16', import.meta.url));
+  const file = readFileSync(`${cwd}/effects.yaml`, 'utf8').replace(/^key: .*/m, `cwd: ${JSON.stringify(cwd)}`);
+  const { exitCode, text } = await testEffects(written(file, 'keyless.yaml'), {
+    only: 'kill-after',
+    depth: 1,
+    yesSandbox: true,
+  });
+  expect([exitCode, flat(text)]).toEqual([0, expect.stringContaining('while transfer stands at api')]);
 });

@@ -100,13 +100,15 @@ test.each(sample(faults, 11))('$program with $variant breaks $broke', async ({ p
   const played = (VARIANT: string) => tested({ ...file, passEnv: [], env: { ...file.env, VARIANT } }, { schedule });
   const [faulty, right] = [await played(variant), await played('right')];
   expect(failedIn(faulty.result)).toContain(broke);
-  expect(faulty.text.split('\n').slice(0, 20).join('\n')).toMatch(/^FAIL {2}\S.*^ {2}Cause {3}\S/ms);
+  const firstScreen = faulty.text.split('\n').slice(0, 10).join('\n');
+  expect(firstScreen).toMatch(/^FAIL {2}\S.*^ {2}Cause {3}\S/ms);
+  expect(firstScreen).not.toMatch(/[\da-f]{8}-[\da-f]{4}-/);
   const [code, words] = CAUSES.find(([, , variants]) => variants.includes(variant)) ?? [];
   expect([reasonIn(faulty.result, `${broke}`), /Cause (.*?) (Fix|Faults) /.exec(flat(faulty.text))?.[1]]).toEqual([
     code,
     expect.stringContaining(`${words}`),
   ]);
-  expect(/^ {2}Fix /m.test(faulty.text)).toBe(!code?.startsWith('seen/'));
+  expect(/^ {2}Fix /m.test(firstScreen), faulty.text).toBe(!code?.startsWith('seen/'));
   if (variant === 'requeued-as-new')
     expect(faulty.text.match(/^>.* TAKES EFFECT/gm)?.map((line) => line.includes('north'))).toEqual([true, true]);
   expect(failedIn(right.result)).toEqual([]);

@@ -4,7 +4,7 @@ import { isRead, routeOf, type Spec } from '../file/spec.ts';
 import type { Harm } from '../rules/index.ts';
 import { answerTo, hasFailed, hasWritten, isBookkeeping, isRolledBack, isWrite } from '../verdict/accesses.ts';
 import { type CallEvent, type Change, callsIn, type Event, isDelivery, NO_REPLY, PROGRAM } from '../verdict/events.ts';
-import { BACKGROUND, type Lane } from '../verdict/lanes.ts';
+import { BACKGROUND, GIVEN, type Lane } from '../verdict/lanes.ts';
 
 /** Of one party, a cause tells so many calls. */
 const MAX_CALLS = 3;
@@ -12,6 +12,7 @@ const BECAME = { held: 'was held', stands: 'took effect', gone: 'was undone' } a
 const NAMES: Readonly<Record<string, string>> = {
   [PROGRAM]: 'the program',
   [BACKGROUND]: 'the program (outside any request)',
+  [GIVEN]: 'a step of "given"',
   recover: '"recover"',
 };
 
@@ -57,10 +58,10 @@ export class Scene {
     return access?.tables.some((table) => this.words.has(table.replace(/:.*/, ''))) === true;
   }
 
-  /** A look in the background that leads to nothing. */
+  /** A look in the background, or in a step of `given`, that leads to nothing. */
   isPoll(call: CallEvent): boolean {
     const { name, calls } = this.laneOf(call);
-    if (name !== BACKGROUND) return false;
+    if (name !== BACKGROUND && name !== GIVEN) return false;
     const next = calls
       .slice(calls.indexOf(call))
       .filter((each) => !isBookkeeping(each))
@@ -119,7 +120,9 @@ export class Scene {
     const parts = calls.filter((call) => told.includes(call) || call === read).map((call) => this.deed(call));
     if (request !== undefined)
       parts.push(
-        request.reply === NO_REPLY ? 'gave no answer' : `${/^answered \d+/.exec(request.reply) ?? request.reply}`,
+        request.reply === NO_REPLY
+          ? 'gave no answer'
+          : `${/^answered (?:\d+|ok|with an error)/.exec(request.reply) ?? request.reply}`,
       );
     return parts.length < 3 ? parts.join(' and ') : `${parts.slice(0, -1).join(', ')}, and ${parts.at(-1)}`;
   }

@@ -237,7 +237,10 @@ function repeated(scene: Scene): Account | undefined {
     requests.find((each) => timeOf(each) < timeOf(call) && each.heard === 'ok' && isCopy(each, call));
   const again = requests.findLast(earlier);
   const first = again && earlier(again);
-  if (!isDouble(scene) || !isPlain(scene) || !again || !first) return undefined;
+  if (!isPlain(scene) || !again || !first) return undefined;
+  /** After an undo, a second effect is the only one that stands. */
+  const isRemade = scene.harm.rule === 'SAGA-LEAK' && first.id && again.id && first.id !== again.id;
+  if (!isDouble(scene) && !isRemade) return undefined;
   if (writes.slice(-1).some((last) => scene.laneOf(last).request !== again)) return undefined;
   const between = events.slice(events.indexOf(first) + 1, events.indexOf(again));
   const isLater = requests.some((each) => between.includes(each) && !isDelivery(each));

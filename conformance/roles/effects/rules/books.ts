@@ -51,20 +51,20 @@ export const BOOKS: RuleRecord = {
         const mayLag =
           !isRecovered && attempts.some((each) => each.name === name && isOpen(each) && each.isPending !== true);
         const breach = mayLag ? undefined : disagreement(effect, counted(effect, booked), counted(effect, provided));
-        return breach === undefined ? [] : [{ ...breach, effect: effect.name }];
+        return breach === undefined ? [] : [{ ...breach, effect: effect.name, subject: name }];
       }),
     );
   },
 };
 
-const isNothing = (value: unknown): boolean =>
+export const isNothing = (value: unknown): boolean =>
   value === null ||
   value === '' ||
   value === 0 ||
   value === false ||
   (isObject(value) && Object.keys(value).length === 0);
 
-const shown = (value: unknown): string =>
+export const shown = (value: unknown): string =>
   excerpt(typeof value === 'string' ? value.replace(/\s+/g, ' ') : JSON.stringify(value));
 
 /** Whether this action was the last for every customer who has got anything. */

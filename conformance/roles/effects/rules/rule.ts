@@ -10,6 +10,8 @@ export interface Breach extends Advice {
   readonly harm: string;
   /** If it is about another effect than the one that is being judged. */
   readonly effect?: string | null;
+  /** At a server: the order that is harmed. */
+  readonly subject?: string;
 }
 
 /** An effect, and what the harness can tell about it. */

@@ -7,7 +7,7 @@ import { CLIENT_FAULTS, type FaultName } from '../../../search/faults.ts';
 import { jobsOf } from '../clock/jobs.ts';
 import { SOON_MS } from '../clock/time.ts';
 import { actionsBefore } from '../file/flows.ts';
-import type { Action } from '../file/spec.ts';
+import type { Action, Effect } from '../file/spec.ts';
 import { patienceOf } from '../provider/lifetimes.ts';
 import type { Call } from '../provider/request.ts';
 import { isUntrue } from '../rules/index.ts';
@@ -75,6 +75,8 @@ export class ActionRun implements Play {
   subjectOf(call: Call): string {
     return this.clientele.subjectOf(call);
   }
+
+  readonly sight = (record: Effect) => this.bookkeeper.sight(record, this.clientele.customers);
 
   meet(call: string, label: string, isGone?: () => boolean): Promise<void> | undefined {
     if (this.met !== undefined || this.fault !== null || this.tested.began === undefined) return undefined;
@@ -373,6 +375,7 @@ export class ActionRun implements Play {
     const { stage } = this;
     const events = [...stage.events];
     const { harms, consequences, warnings, untrue, notes } = await this.verdict();
+    await stage.tracer?.look();
     for (const order of untrue) this.session.doubtSuccess(order);
     const shown = [...withAnswersTelling(harms.some(isUntrue) ? withAnswerText(events) : events), ...notes];
     const ending = JSON.stringify([stage.life, this.met?.partner, this.clientele.attempts.map(({ heard }) => heard)]);

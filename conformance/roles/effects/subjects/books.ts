@@ -1,14 +1,16 @@
 /** Reads the program's own record and its invariants: before the first action, and at the end. */
+
 import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import { pointedAt } from '../../../../io/values.ts';
 import { placeOf } from '../file/lookups.ts';
 import { type Action, type Effect, type Invariant, routeOf } from '../file/spec.ts';
+import { isNothing, shown } from '../rules/books.ts';
 import { stateOf } from '../verdict/claims.ts';
 import { changesIn } from '../verdict/events.ts';
 import type { ActionsRun, CustomerRun } from '../verdict/runs.ts';
 import type { Customer } from './customer.ts';
 import type { Listed } from './items.ts';
-import { look, read } from './queries.ts';
+import { look, read, sightOf } from './queries.ts';
 import type { Order, Session } from './session.ts';
 import type { Stage } from './stage.ts';
 
@@ -61,6 +63,17 @@ export class Bookkeeper {
       }
     }
     return { customers: runs, readings };
+  }
+
+  async sight(record: Effect, customers: readonly Customer[]): Promise<ReadonlyMap<string, string>> {
+    const invariant = this.stage.spec.always.find((each) => each === record);
+    const orders = customers.map((each) => orderOf(each, record));
+    if (invariant === undefined) return sightOf(this.session, orders);
+    const found: unknown[] = [];
+    for (const customer of customers) found.push(await this.reading(invariant, customer));
+    if (found[0] === undefined) return new Map();
+    const holds = found.every((each) => each === undefined || isNothing(each));
+    return new Map([['', invariant.unchangedAfter ? shown(found[0]) : holds ? 'true' : 'broken']]);
   }
 
   /** Whether the books have what the action does. */

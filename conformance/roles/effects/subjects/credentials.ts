@@ -57,11 +57,15 @@ export class Credentials {
     this.addRequest('', Object.fromEntries(command.match(HEADER_OPTION)?.map((line) => line.split(/: *(.*)/)) ?? []));
   }
 
-  /** For what is known now. */
-  hiding(): (text: string) => string {
+  /** For what is known now. The id that a mock has made up for a Checkout session, from the run's `nonce`, is no secret. */
+  hiding(nonce: string): (text: string) => string {
+    const madeUp = new RegExp(`^cs_${nonce}_\\d+$`);
     let patterns: readonly RegExp[] | undefined;
     return (text) => {
-      patterns ??= [...this.known].sort((a, b) => b.length - a.length).map(patternOf);
+      patterns ??= [...this.known]
+        .filter((each) => !madeUp.test(each))
+        .sort((a, b) => b.length - a.length)
+        .map(patternOf);
       return patterns.reduce((now, pattern) => now.replace(pattern, HIDDEN), text);
     };
   }

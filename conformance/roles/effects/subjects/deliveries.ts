@@ -218,6 +218,7 @@ export class Deliveries implements Outbox {
     letter.fault = undefined;
     this.withheld.delete(letter);
     await this.up();
+    await stage.tracer?.step();
     const [method = '', path = ''] = service.webhook?.to.split(' ') ?? [];
     const { json, headers } = signed(stage.spec, signingOf(service), letter.json, stage.now());
     const send = await new HttpPort(stage, { ...stage.spec.server, headers: {} }).prepare(method, path, headers, json);
@@ -243,6 +244,7 @@ export class Deliveries implements Outbox {
       event.heard = heardFrom(status);
       event.reply =
         `answered ${status}${event.heard === 'ok' ? '' : ` ${excerpt(text.replace(/\s+/g, ' '))}`}`.trimEnd();
+      await stage.tracer?.step();
       return event.heard === 'ok';
     };
   }

@@ -27,6 +27,8 @@ export interface Listed {
   /** As if each item that exists had just been made. */
   readonly changes: readonly Change[];
   readonly text: string;
+  /** Only the number and the states. */
+  readonly gist: string;
 }
 
 /** An item without the member that a pointer names is not counted, and neither is one with a word that is not listed. */
@@ -80,5 +82,6 @@ export function listed(
   /** The name of a book may be that of a state, so what does not count there is not counted in its text either. */
   const { length } = place === undefined ? items : changes;
   const count = `${length === 0 ? 'no' : length} ${effect} for ${subject}`;
-  return { changes, text: words.length === 0 ? count : `${count} (${words.join(', ')})` };
+  const states = words.length === 0 ? '' : ` (${words.join(', ')})`;
+  return { changes, text: `${count}${states}`, gist: `${length}${states}` };
 }

@@ -1,4 +1,6 @@
 /** A subject's part in one run, and what it finds. */
+import type { Sighting } from '../advice/last-change.ts';
+import type { Effect } from '../file/spec.ts';
 import type { Call } from '../provider/request.ts';
 import type { Harm } from '../rules/index.ts';
 import type { Event } from '../verdict/events.ts';
@@ -25,5 +27,7 @@ export interface Play {
   /** The order that a call to a service is for; undefined if it does not say. */
   subjectOf(call: Call): string | undefined;
   meet?(call: string, label: string, isGone?: () => boolean): Promise<void> | undefined;
+  /** What a book, a list or an invariant says at the moment. */
+  sight?(record: Effect): Promise<Sighting['values']>;
   played(): Promise<Judged>;
 }

@@ -6,10 +6,10 @@ import { excerpt } from '../../../../model/excerpt.ts';
 import { placeOf } from '../file/lookups.ts';
 import { isLocal, type Route, routeOf, routeText } from '../file/spec.ts';
 import { heardFrom } from '../verdict/events.ts';
-import { meaningOf } from '../verdict/meanings.ts';
+import { answerText, meaningOf } from '../verdict/meanings.ts';
 import { type Answer, httpClient } from './client.ts';
 import { type Listed, listed } from './items.ts';
-import { answerText, needsId, type Order, type Session } from './session.ts';
+import { needsId, type Order, type Session } from './session.ts';
 import type { Stage } from './stage.ts';
 
 /** A step of `given` has failed. */
@@ -36,6 +36,16 @@ export async function look(session: Session, order: Order): Promise<Listed | und
   );
 }
 
+/** What the list has for each of the orders that it can be asked about. */
+export async function sightOf(session: Session, orders: readonly Order[]): Promise<ReadonlyMap<string, string>> {
+  const values = new Map<string, string>();
+  for (const order of orders) {
+    const found = await look(session, order);
+    if (found !== undefined) values.set(order.name, found.gist);
+  }
+  return values;
+}
+
 /** Runs a command, or a query to the database. */
 export async function askLocally(
   stage: Stage,
@@ -56,12 +66,16 @@ async function ask(session: Session, order: Order, verb: 'do' | 'list'): Promise
   const { stage } = session;
   const message = session.message(order, verb);
   const { at, place } = order.effect;
-  await session.up();
-  if (isLocal(message.route))
-    return { status: 200, ...(await askLocally(stage, place?.join('/') ?? 'list', message.route, message.values)) };
+  if (stage.tracer?.isReading !== true) await session.up();
+  if (isLocal(message.route)) {
+    const asked = askLocally(stage, place?.join('/') ?? 'list', message.route, message.values);
+    const isCommand = message.route.run !== undefined;
+    return { status: 200, ...(await (isCommand ? stage.aside(verb === 'do' ? 'given' : 'query', asked) : asked)) };
+  }
   const client = at === undefined ? session.client : httpClient(stage, { port: stage.site.ports.get(at) });
   stage.watch(`the request ${routeText(message.route)}`);
-  return stage.until((await client.prepare(message))().answer);
+  const answer = stage.until((await client.prepare(message))().answer);
+  return verb === 'do' ? stage.aside('given', answer) : answer;
 }
 
 /** Takes a step that must succeed, and returns its answer. */

@@ -15,6 +15,10 @@ export const runSchema = playedSchema.extend({
       harm: z.string(),
       cause: z.string(),
       fix: z.string(),
+      /** A replay that reads the harmed record at each step may add to the cause. */
+      isTraceable: z.boolean().optional(),
+      /** What such a replay has seen. */
+      lastChange: z.string().optional(),
       reason: z
         .object({ code: z.string(), facts: z.record(z.string(), z.union([z.string(), z.number()])) })
         .default({ code: 'unexplained', facts: {} }),

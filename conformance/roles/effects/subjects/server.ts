@@ -15,7 +15,7 @@ import type { ClientOf } from './client.ts';
 import { CLIENT_ACTS, faultsAt, type ServiceFault, type Step } from './client-faults.ts';
 import { halted, withStderr } from './endings.ts';
 import type { Judged, Play } from './play.ts';
-import { look } from './queries.ts';
+import { look, sightOf } from './queries.ts';
 import { type Order, Session } from './session.ts';
 import type { Stage } from './stage.ts';
 import { letTimePass } from './waiting.ts';
@@ -57,6 +57,11 @@ export class ServerRun implements Play {
     const flow = this.flows.at(-1);
     if (named === undefined && flow !== undefined && flow.orders.length > 1) flow.isAmbiguous = true;
     return (named ?? flow?.orders[0])?.name;
+  }
+
+  sight(record: Effect): Promise<ReadonlyMap<string, string>> {
+    const own = this.flows.flatMap(({ orders }) => orders).filter(({ effect }) => effect === record);
+    return sightOf(this.session, own);
   }
 
   async played(): Promise<Judged> {
@@ -226,7 +231,7 @@ export class ServerRun implements Play {
             `a repeat is not safe (${verdict.harms[0]?.harm}), and nothing says that it is: clients must not retry`,
           );
         else {
-          harms.push(...verdict.harms);
+          harms.push(...verdict.harms.map((harm) => ({ ...harm, subject: order.name })));
           consequences.push(...verdict.consequences);
         }
         if (listed !== undefined)
@@ -243,6 +248,7 @@ export class ServerRun implements Play {
       }
     }
     shown.push(...stage.events.slice(this.flows.at(-1)?.to), ...lists);
+    await stage.tracer?.look();
     const overlaps = this.flows.map(({ fault }) => (fault === 'overlap' || fault === 'race' ? fault : ''));
     const ending = JSON.stringify([stage.life, overlaps, this.flows.map(({ orders }) => orders[0]?.heard)]);
     const isBroken = harms.some(({ rule }) => rule === 'EFFECT-WORKS');

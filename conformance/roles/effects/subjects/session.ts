@@ -19,7 +19,7 @@ import {
   type WritingVerb,
 } from '../file/spec.ts';
 import { type CallEvent, CLIENT, callsIn, type Heard, heardFrom, NO_REPLY, PROGRAM } from '../verdict/events.ts';
-import { demandOf, doubtfulSuccess, isRedirect, meaningOf, type Reply, shapeOf } from '../verdict/meanings.ts';
+import { answerText, demandOf, doubtfulSuccess, isRedirect, meaningOf, shapeOf } from '../verdict/meanings.ts';
 import {
   type Answer,
   type Client,
@@ -68,9 +68,6 @@ const RETRY_MS = [0, 20, 100, 300, 800];
 const ELSEWHERE = [301, 307, 308];
 
 const HEARD = { done: 'ok', failed: 'refused', pending: 'unknown', unknown: 'unknown' } as const;
-
-export const answerText = ({ status, text, location }: Reply): string =>
-  `${status}${isRedirect(status) ? ` to ${excerpt(location ?? 'nowhere')}` : ''} ${excerpt(text.replace(/\s+/g, ' '))}`.trimEnd();
 
 export class Session {
   readonly isMcp: boolean;
@@ -211,6 +208,7 @@ export class Session {
   async prepare(order: Order, verb: WritingVerb, variation?: Variation): Promise<() => Sending<Heard>> {
     const { stage } = this;
     await this.up();
+    await stage.tracer?.step();
     const message = this.message(order, verb, variation);
     const send = await this.client.prepare(message);
     const sendAlong = await this.deliveries.prepareAlong();
@@ -237,7 +235,8 @@ export class Session {
       const heard = stage.hurrying(answer).then((reply) => {
         event.endedAt = preciseTime();
         stage.provider.endOutages();
-        return this.received(order, verb, event, reply, variation === undefined);
+        const outcome = this.received(order, verb, event, reply, variation === undefined);
+        return stage.tracer?.step().then(() => outcome) ?? outcome;
       });
       return { answer: heard, hangUp };
     };
@@ -355,7 +354,7 @@ export class Session {
       event.reply = `answered ${how}${detail}`.trimEnd();
       order.customer?.takeCookies(answer);
       if (counts && (event.heard === 'ok' || isPending)) this.keep(order, route, answer);
-      if (event.heard === 'ok') event.text = text;
+      if (event.heard === 'ok') Object.assign(event, { text, id });
       if (event.heard === 'ok' || isPending) event.shown = `${text} ${answer.location ?? ''}`;
       if (event.heard === 'ok' && isFirst(verb) && order.customer === undefined)
         this.lookUpId(order.effect, verb, json);

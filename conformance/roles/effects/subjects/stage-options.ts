@@ -22,6 +22,8 @@ export interface StageOptions {
   /** Nothing is expected after the last answer, so the run waits for the program only if it finds a harm. */
   readonly isHurried?: boolean;
   readonly grain?: Grain;
+  /** The name of a book, list or invariant that is read at each step. */
+  readonly traced?: string | undefined;
 }
 
 /** Told of all that the program tries, also of what is refused. */

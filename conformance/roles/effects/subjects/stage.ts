@@ -17,6 +17,7 @@ import type { Call } from '../provider/request.ts';
 import { type Handlers, Program } from '../sandbox/program.ts';
 import type { Site } from '../sandbox/site.ts';
 import { type Event, type Phase, PROGRAM } from '../verdict/events.ts';
+import type { Aside } from '../verdict/lanes.ts';
 import type { Deployment } from './deployment.ts';
 import { launchOf, type Variables } from './launch.ts';
 import { withLeftovers } from './leftovers.ts';
@@ -25,6 +26,7 @@ import type { Judged, Play } from './play.ts';
 import type { Run } from './run.ts';
 import { startServices } from './services.ts';
 import type { StageOptions } from './stage-options.ts';
+import { recordOf, Tracer } from './tracer.ts';
 
 /** Where faults are tried. */
 export interface Scope {
@@ -60,6 +62,8 @@ export class Stage implements Host {
   /** Undefined without a clock. */
   readonly time: Time | undefined;
   readonly commandMs: Record<string, number> = {};
+  readonly tracer: Tracer | undefined;
+  readonly asides: Aside[] = [];
   private readonly log: Event[] = [];
   private readonly state: {
     play?: Play;
@@ -96,6 +100,8 @@ export class Stage implements Host {
     this.lookups = new Lookups(spec);
     this.provider = new Provider(this);
     this.time = deployment.followers && new Time(this, deployment.followers, options.grain ?? 'coarse');
+    const record = recordOf(spec, options.traced ?? null);
+    this.tracer = record && new Tracer(this, record, () => this.state.play?.sight?.(record));
     this.halted = new Promise((_, reject) => this.signal.addEventListener('abort', () => reject(new Halted())));
     this.halted.catch(() => {});
     site.visitor = {
@@ -208,13 +214,21 @@ export class Stage implements Host {
 
   /** Awaited before a call of the program is carried out. A play may hold it there while another request runs. */
   meet(call: string, label: string, isGone?: () => boolean): Promise<void> {
-    const meeting = () => this.state.play?.meet?.(call, label, isGone);
+    const rival = () => this.state.play?.meet?.(call, label, isGone);
+    const meeting = () => this.tracer?.holding(rival) ?? rival();
     return this.time?.keeper.holding(meeting) ?? meeting() ?? Promise.resolve();
   }
 
   /** Waits for the program. Under a clock, it need not sleep meanwhile. */
   hurrying<T>(work: Promise<T>): Promise<T> {
     return this.time?.keeper.hurrying(work, this.time.length) ?? work;
+  }
+
+  /** Notes how long work lasts that has just begun, and is no request under test. */
+  aside<T>(kind: Aside['kind'], work: Promise<T>): Promise<T> {
+    const aside = { kind, from: preciseTime(), to: Infinity };
+    this.asides.push(aside);
+    return work.finally(() => Object.assign(aside, { to: preciseTime() }));
   }
 
   async inBackground(work: () => Promise<void>): Promise<void> {
@@ -363,10 +377,12 @@ export class Stage implements Host {
   async recover(): Promise<void> {
     if (this.spec.recover === undefined) return;
     this.provider.endOutages();
+    await this.tracer?.step();
     this.note('other', 'runs its "recover" command');
     this.state.phase = 'recover';
     const ended = watchJob(this, this.spec.recover);
-    await this.hurrying(this.helper('recover', this.spec.recover));
+    await this.aside('recover', this.hurrying(this.helper('recover', this.spec.recover)));
+    await this.tracer?.step();
     if (this.victim?.exit === undefined) await this.quiet();
     ended();
     await this.settle();

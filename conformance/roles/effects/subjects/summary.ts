@@ -61,7 +61,7 @@ export function summaryOf(
   }: Judged,
 ): Run {
   const { time } = stage;
-  const hidden = stage.deployment.credentials.hiding();
+  const hidden = stage.deployment.credentials.hiding(stage.nonce);
   const scrubbed = (text: string) => stage.scrubbed(hidden(text));
   const [unanswered] = stage.provider.unknownReads;
   const names = stage.lookups.all;

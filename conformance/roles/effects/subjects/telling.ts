@@ -1,25 +1,52 @@
 /** What a run tells: the cause of each harm, its steps, and what another run is compared with. */
-import { becameOf, Scene } from '../advice/scene.ts';
+import { lastChange } from '../advice/last-change.ts';
+import { becameOf, isReading, Scene } from '../advice/scene.ts';
 import { whySeen } from '../advice/why-seen.ts';
 import type { Harm } from '../rules/index.ts';
 import { hasWritten } from '../verdict/accesses.ts';
-import { callsIn, changesIn, type Event } from '../verdict/events.ts';
-import { BACKGROUND, kindOfCall, lanesOf } from '../verdict/lanes.ts';
+import { callsIn, changesIn, type Event, PROGRAM } from '../verdict/events.ts';
+import { BACKGROUND, isDuring, kindOfCall, lanesOf } from '../verdict/lanes.ts';
 import { markOf, storyOf } from '../verdict/story.ts';
 import type { Run } from './run.ts';
 import type { Stage } from './stage.ts';
+import { recordOf } from './tracer.ts';
 
 /** Of the reads and writes of what is harmed, the first screen has the last so many. */
 const MAX_ACCESSES = 8;
 
+/** Without what the commands for books, lists and invariants have read. */
+const withoutQueries = (events: readonly Event[], { asides }: Stage): readonly Event[] =>
+  events.filter((event) => {
+    if (event.type !== 'call' || event.from !== PROGRAM || event.fault !== null) return true;
+    const isLook = isReading(event) || (event.verb === null && event.label.startsWith('GET '));
+    return !isLook || !isDuring('query', asides, event);
+  });
+
+function tracingOf(stage: Stage, scene: Scene, code: string, scrubbed: (text: string) => string) {
+  const { spec, tracer, events, asides, root } = stage;
+  const { effect, isAtProvider } = scene.harm;
+  const isUnseen = spec.server !== undefined && spec.database === undefined && recordOf(spec, effect) !== undefined;
+  const isAboutRecord =
+    /^seen\/(sequence|overlap)/.test(code) || (!isAtProvider && /^(met|twice|webhook|invariant)\//.test(code));
+  if (!isUnseen || !isAboutRecord || scene.writes.some(({ isStatement }) => isStatement)) return {};
+  if (tracer?.record.name !== effect || tracer.isSpoilt) return { isTraceable: true };
+  const hasWorker =
+    spec.worker !== undefined ||
+    root?.hasBackground === true ||
+    callsIn(events).some(({ phase }) => phase === 'background');
+  const seen = lastChange(scene, { sightings: tracer.sightings, events, asides, hasWorker });
+  return { lastChange: seen && scrubbed(seen) };
+}
+
 export function tellingOf(
   stage: Stage,
   harms: readonly Harm[],
-  shown: readonly Event[],
+  all: readonly Event[],
   scrubbed: (text: string) => string,
 ): Pick<Run, 'harms' | 'story' | 'deeds' | 'jobs'> {
   const { events, spec, root, action } = stage;
-  const lanes = lanesOf(harms.length > 0 ? shown : root === undefined ? events : [], root?.jobs);
+  const shown = withoutQueries(harms.length > 0 ? all : root === undefined ? events : [], stage);
+  const lanes = lanesOf(shown, root?.jobs, stage.asides);
   const accounts = harms.map((harm) => {
     const scene = new Scene(harm, shown, lanes, spec);
     return { ...harm, ...whySeen(scene), scene };
@@ -35,11 +62,20 @@ export function tellingOf(
     (call) => hasWritten(call, events) && !stage.isPolled(`${call.to === 'redis' ? 'redis' : 'sql'}(${call.label})`),
   );
   return {
-    harms: accounts.map(({ rule, effect, order, harm, cause, fix, reason }) => {
+    harms: accounts.map(({ rule, effect, order, harm, cause, fix, reason, scene }) => {
       const facts = Object.fromEntries(
         Object.entries(reason.facts).map(([name, fact]) => [name, scrubbed(String(fact))]),
       );
-      return { rule, effect, order, harm: scrubbed(harm), cause: scrubbed(cause), fix, reason: { ...reason, facts } };
+      return {
+        rule,
+        effect,
+        order,
+        harm: scrubbed(harm),
+        cause: scrubbed(cause),
+        fix,
+        reason: { ...reason, facts },
+        ...tracingOf(stage, scene, reason.code, scrubbed),
+      };
     }),
     story: harms.length > 0 ? [...storyOf(shown, scrubbed, { lanes, grounds: new Set(grounds), culprits })] : [],
     deeds: {

@@ -96,6 +96,8 @@ export interface CallEvent extends Timed {
   shape?: ReadonlyMap<string, object>;
   /** Of a server's answer to the client. */
   status?: number;
+  /** What that answer has named, if it is the success of a first request. */
+  id?: string | undefined;
   /** The text and the Location of that answer, if it is done or pending. No report has it. */
   shown?: string;
   /** What the text of that answer mentions, if it is an error. */

@@ -121,5 +121,5 @@ function harmsOf(run: ActionsRun, { name, opening, books }: CustomerRun): readon
     inAnswers.filter(({ rule }) => rule === 'EFFECT-WORKS'),
     inAnswers.filter(({ rule }) => rule !== 'EFFECT-WORKS'),
   ];
-  return [...broken, ...atProviders, ...inBooks, ...others];
+  return [...broken, ...atProviders, ...inBooks, ...others].map((harm) => ({ ...harm, subject: name }));
 }

@@ -5,6 +5,20 @@
 import { type CallEvent, CLIENT, callsIn, type Event, HUNG_UP, isDelivery, NO_REPLY, PROGRAM } from './events.ts';
 
 export const BACKGROUND = 'background';
+export const GIVEN = 'given';
+
+export interface Span {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** While the harness takes a step of `given`, or runs the command that repairs, or one that reads a record. */
+export interface Aside extends Span {
+  readonly kind: typeof GIVEN | 'recover' | 'query';
+}
+
+export const isDuring = (kind: Aside['kind'], asides: readonly Aside[], call: CallEvent): boolean =>
+  asides.some((each) => each.kind === kind && each.from < sentAt(call) && sentAt(call) < each.to);
 
 export interface Lane {
   readonly name: string;
@@ -25,21 +39,39 @@ export const kindOfCall = ({ effect, verb, label }: CallEvent): string =>
   effect === null ? label : `${effect}.${verb}`;
 
 /** A handler that has not answered may go on until its process ends, also if its client has left. */
-const closeOf = (request: CallEvent, events: readonly Event[]): number =>
+export const closeOf = (request: CallEvent, events: readonly Event[]): number =>
   request.reply === NO_REPLY
     ? (events.find((event) => isCrash(event) && timeOf(event) > timeOf(request))?.at ?? Number.MAX_VALUE)
     : endOf(request);
+
+export const openRequests = (events: readonly Event[], at: number): readonly CallEvent[] =>
+  callsIn(events).filter((call) => call.to === PROGRAM && timeOf(call) < at && at < closeOf(call, events));
+
+/** The lane's last call was the same, and did not get through. */
+const mayRetry = ({ calls }: Lane, call: CallEvent): boolean =>
+  calls
+    .slice(-1)
+    .some(
+      (last) =>
+        (last.heard === 'unknown' || last.heard === 'busy') &&
+        endOf(last) < sentAt(call) &&
+        (['to', 'label', 'subject', 'life'] as const).every((part) => last[part] === call[part]),
+    );
 
 const titleOf = (request: CallEvent): string =>
   isDelivery(request) ? 'webhook' : ((request.verb === 'do' ? request.effect : request.verb) ?? 'request');
 
 /** `jobs`: the kinds of calls that the run without faults makes while no request is open. */
-export function lanesOf(events: readonly Event[], jobs: readonly string[] = []): ReadonlyMap<CallEvent, Lane> {
+export function lanesOf(
+  events: readonly Event[],
+  jobs: readonly string[] = [],
+  asides: readonly Aside[] = [],
+): ReadonlyMap<CallEvent, Lane> {
   const all = callsIn(events);
   const requests = all.filter(({ to }) => to === PROGRAM);
   const plain = (name: string): Lane => ({ name, calls: [] });
-  const [program, background, recover] = [plain(PROGRAM), plain(BACKGROUND), plain('recover')];
-  const taken = new Set([CLIENT, BACKGROUND, recover.name, ...all.flatMap(({ from, to }) => [from, to])]);
+  const [program, background, recover, given] = [plain(PROGRAM), plain(BACKGROUND), plain('recover'), plain(GIVEN)];
+  const taken = new Set([CLIENT, BACKGROUND, GIVEN, recover.name, ...all.flatMap(({ from, to }) => [from, to])]);
   const handlers = requests.map((request) => {
     const title = titleOf(request);
     const alike = requests.filter((other) => titleOf(other) === title);
@@ -47,8 +79,10 @@ export function lanesOf(events: readonly Event[], jobs: readonly string[] = []):
     return { ...plain(name), request, close: closeOf(request, events) };
   });
   const lanes = new Map<CallEvent, Lane>(handlers.map((lane) => [lane.request, lane]));
-  const openAt = (call: CallEvent) =>
-    handlers.filter(({ request, close }) => timeOf(request) < sentAt(call) && sentAt(call) < close);
+  const openAt = (call: CallEvent): readonly Lane[] => [
+    ...handlers.filter(({ request, close }) => timeOf(request) < sentAt(call) && sentAt(call) < close),
+    ...(isDuring(GIVEN, asides, call) ? [given] : []),
+  ];
   const made = all.filter(({ from }) => from === PROGRAM).toSorted((a, b) => sentAt(a) - sentAt(b));
   const idle = made.filter((call) => call.phase !== 'recover' && requests.length > 0 && openAt(call).length === 0);
   const ofJobs = new Set([...jobs, ...idle.map(kindOfCall)]);
@@ -79,9 +113,12 @@ export function lanesOf(events: readonly Event[], jobs: readonly string[] = []):
       !only.calls.some((each) => endOf(each) > timeOf(note) && each.reply !== HUNG_UP);
     return only !== undefined && others.length === 0 && !mayBeJob && !mayBeScheduled ? only : program;
   };
+  /** A job may sleep before it tries again, while others begin. */
+  const unlessRetried = (call: CallEvent, lane: Lane): Lane =>
+    lane !== recover && [...scheduled.values()].some((job) => job !== lane && mayRetry(job, call)) ? program : lane;
   for (const call of made) {
     const { connection, isInTransaction, kind } = call.access ?? {};
-    const lane = (isInTransaction ? transactions.get(connection) : undefined) ?? laneOf(call);
+    const lane = (isInTransaction ? transactions.get(connection) : undefined) ?? unlessRetried(call, laneOf(call));
     const isOver = kind === 'commit' || kind === 'upkeep' || !isInTransaction;
     transactions.set(connection, isOver || lane === program ? undefined : lane);
     lane.calls.push(call);

@@ -1,7 +1,9 @@
 /** What an answer of a server means: by the signs in the file, or else by its status. */
+
 import { createHash } from 'node:crypto';
 import { Digits } from '../../../../io/exact-json.ts';
 import { filled, filledText, isObject, jsonIn, leavesOf, pointedAt, type Values } from '../../../../io/values.ts';
+import { excerpt } from '../../../../model/excerpt.ts';
 import { type KeyForm, MEANING_NAMES, type Meaning, type Meanings, type Sign } from '../file/answer-schema.ts';
 import { type CallEvent, CLIENT, callsIn, type Event, heardFrom } from './events.ts';
 
@@ -149,3 +151,6 @@ export function doubtfulSuccess(
   const [, sign] = [...(call?.shape ?? [])].find(([digest]) => !usual?.some((each) => each.includes(digest))) ?? [];
   return call && { call, sign };
 }
+
+export const answerText = ({ status, text, location }: Reply): string =>
+  `${status}${isRedirect(status) ? ` to ${excerpt(location ?? 'nowhere')}` : ''} ${excerpt(text.replace(/\s+/g, ' '))}`.trimEnd();

@@ -281,13 +281,15 @@ export const scheduleOf = (rows: readonly Row[], mark: string | null): readonly 
 
 const hasResult = ({ to, result }: Row): boolean => to !== null && result !== '' && result !== NO_REPLY;
 
-/** The `seq` in `timelineOf` of the rows that the advice rests on: of a short story, all. A call with its result has two events there. */
-export function tellingIn(rows: readonly Row[]): number[] {
+/** The `seq` in `timelineOf` of the rows that the advice rests on: all of a short story that the cause retells. A call with its result has two events there. */
+export function tellingIn(rows: readonly Row[], isRetold: boolean): number[] {
   let seq = 0;
   return rows.flatMap((row) => {
     const first = seq;
     seq += hasResult(row) ? 2 : 1;
-    return row.isTelling === true || rows.length <= FEW_ROWS ? [first] : [];
+    const isAnsweredLater = row.from === CLIENT && row.call !== undefined;
+    const isNeeded = isRetold ? row.isTelling || rows.length <= FEW_ROWS : row.isTelling && !isAnsweredLater;
+    return isNeeded ? [first] : [];
   });
 }
 

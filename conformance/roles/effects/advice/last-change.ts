@@ -1,0 +1,67 @@
+/** The last change of a harmed record between two readings, and who was at work then. Of two parties it names none. */
+import { type CallEvent, callsIn, type Event, PROGRAM } from '../verdict/events.ts';
+import { type Aside, closeOf, endOf, isTimePassing, jobIn, type Span, sentAt, timeOf } from '../verdict/lanes.ts';
+import type { Scene } from './scene.ts';
+
+export interface Sighting extends Span {
+  /** In words, by order. An invariant has one value, under the empty name. */
+  readonly values: ReadonlyMap<string, string>;
+}
+
+export interface Trace {
+  readonly sightings: readonly Sighting[];
+  /** Also those that a report leaves out. */
+  readonly events: readonly Event[];
+  readonly asides: readonly Aside[];
+  /** The program is known to work outside its requests. */
+  readonly hasWorker: boolean;
+}
+
+const ELSEWHERE = 'outside any request';
+
+/** Requests, and the words for all else that was at work. */
+function partiesIn({ from, to }: Span, { lanes }: Scene, { events, asides }: Trace): readonly (CallEvent | string)[] {
+  const isHeld = (request: CallEvent) =>
+    lanes
+      .find((lane) => lane.request?.at === request.at)
+      ?.calls.some((call) => sentAt(call) < from && to < timeOf(call) && to < endOf(request));
+  const requests = callsIn(events).filter(
+    (call) => call.to === PROGRAM && timeOf(call) < to && from < closeOf(call, events) && !isHeld(call),
+  );
+  const others = events
+    .filter((event) => from < timeOf(event) && timeOf(event) < to)
+    .flatMap((event) => {
+      if (event.type === 'note' && event.kind === 'restart') return 'across the restart';
+      return isTimePassing(event) || jobIn(event) !== undefined ? ELSEWHERE : [];
+    });
+  const steps = asides.filter((each) => each.kind !== 'query' && each.from < to && from < each.to);
+  return [...requests, ...new Set([...others, ...steps.map(({ kind }) => `during "${kind}"`)])];
+}
+
+/** A sentence; undefined if the record was not seen to change. */
+export function lastChange(scene: Scene, trace: Trace): string | undefined {
+  const { effect, subject = '' } = scene.harm;
+  const known = trace.sightings.filter(({ values }) => values.has(subject));
+  const changes = known.flatMap(({ to, values }, index) => {
+    const { from = 0, values: earlier = values } = known[index - 1] ?? {};
+    const [before, after] = [earlier.get(subject), values.get(subject)];
+    return before === after ? [] : { before, after, from, to, parties: partiesIn({ from, to }, scene, trace) };
+  });
+  const last = changes.at(-1);
+  if (last === undefined) return undefined;
+  const seen = `In a replay, ${scene.harm.isAtProvider ? 'the record of ' : ''}${effect} last went from ${last.before} to ${last.after}`;
+  const [party = ELSEWHERE, other] = last.parties;
+  const hasWorker =
+    trace.hasWorker ||
+    changes.some(({ parties }) => parties.length === 0) ||
+    callsIn(trace.events).some((call) => call.status === 202 && endOf(call) < last.from);
+  if (other !== undefined || (hasWorker && party !== ELSEWHERE)) return `${seen}; who did that was not seen`;
+  if (typeof party === 'string') return `${seen} ${party}`;
+  const lane = scene.lanes.find(({ request }) => request?.at === party.at);
+  if (lane === undefined) return `${seen} during ${party.label}`;
+  const told = lane.calls.findLast((call) => sentAt(call) < last.from);
+  const next = lane.calls.find((call) => sentAt(call) > last.from);
+  const isBefore = next !== undefined && last.to < timeOf(next);
+  const place = told ? `, after it ${scene.deed(told)}` : isBefore ? `, before ${scene.call(next)}` : '';
+  return `${seen} during ${scene.name(lane)}${place}`;
+}

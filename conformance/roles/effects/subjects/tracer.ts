@@ -1,0 +1,77 @@
+/** In a replay of a failure, reads the harmed record at each step, since a write to a file or to SQLite does not pass the harness. */
+import { preciseTime } from '../../../../io/clock.ts';
+import { CouldNotRun } from '../../../../io/could-not-run.ts';
+import type { Sighting } from '../advice/last-change.ts';
+import { type Effect, isLocal, routeOf, type Spec } from '../file/spec.ts';
+import type { Program } from '../sandbox/program.ts';
+import type { Event } from '../verdict/events.ts';
+import { openRequests } from '../verdict/lanes.ts';
+
+/** What the tracer needs of the run. */
+interface Host {
+  readonly events: readonly Event[];
+  readonly victim: Program | undefined;
+  readonly signal: AbortSignal;
+}
+
+/** After so many, only the end is read. */
+const MAX_SIGHTINGS = 60;
+
+/** The query for a server's own record of this name. */
+export const recordOf = ({ books, always, effects }: Spec, name: string | null): Effect | undefined =>
+  [...books, ...always, ...effects].find((each) => each.name === name && !each.at && routeOf(each, 'list'));
+
+export class Tracer {
+  readonly record: Effect;
+  readonly sightings: Sighting[] = [];
+  isReading = false;
+  /** A call came during a reading, so the reading itself may have changed the record. */
+  isSpoilt = false;
+  private readonly stage: Host;
+  private readonly read: () => Promise<Sighting['values']> | undefined;
+  private heldCalls = 0;
+  /** Requests have run side by side, and what a reading finds is chance until all are answered. */
+  private isRacing = false;
+
+  constructor(stage: Host, record: Effect, read: Tracer['read']) {
+    this.stage = stage;
+    this.record = record;
+    this.read = read;
+  }
+
+  /** Reads the record if no request can go on meanwhile. A server that waits for a call may be unable to answer a query. */
+  async step(): Promise<void> {
+    const { events, victim } = this.stage;
+    const open = openRequests(events, preciseTime()).length;
+    this.isRacing = open > (this.isRacing ? 0 : this.heldCalls);
+    const isIdle = open + this.heldCalls === 0 && !victim?.isKilled && victim?.process.exit === undefined;
+    const isReadable = isIdle || this.record.routes.some((route) => route.verb === 'list' && isLocal(route));
+    if (isReadable && !this.isRacing && this.sightings.length < MAX_SIGHTINGS) await this.look();
+  }
+
+  /** A call of the program waits for a reading, and then for the meeting. */
+  async holding(meeting: () => Promise<void> | undefined): Promise<void> {
+    this.isSpoilt ||= this.isReading;
+    this.heldCalls++;
+    try {
+      await this.step();
+      await meeting();
+    } finally {
+      this.heldCalls--;
+    }
+  }
+
+  /** A query that fails, as at a locked or half-written file, has seen nothing. */
+  async look(): Promise<void> {
+    if (this.isReading) return;
+    this.isReading = true;
+    try {
+      const [from, values] = [preciseTime(), await this.read()];
+      if (values !== undefined) this.sightings.push({ from, to: preciseTime(), values });
+    } catch (error) {
+      if (!(error instanceof CouldNotRun) && !this.stage.signal.aborted) throw error;
+    } finally {
+      this.isReading = false;
+    }
+  }
+}

@@ -1,0 +1,88 @@
+/** Who has changed a record in a file, and whose a call is that no action has made. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { HEAD, PROGRAMS, tester } from './tested.ts';
+
+const { tested, written, folder } = tester();
+const BY_REQUEST = { books: { stamp: { call: 'GET /', count: 'stamp' } } };
+const booksAfter = (command: string) => ({ books: { stamp: { run: `${command}; cat {dir}/stamps`, count: 'stamp' } } });
+const stamps = (path: string, members: object = {}, MODE = '') => ({
+  ...HEAD,
+  version: 2,
+  cwd: join(PROGRAMS, 'causes'),
+  serve: { run: 'node stamps.mjs', port: 'env:PORT', fresh: true, env: { FILE: '{dir}/stamps', MODE } },
+  services: { desk: { env: 'DESK_URL', routes: { 'POST /ask': {}, 'GET /rows': [] } } },
+  actions: { buy: { call: `POST /${path}`, makes: 'stamp' } },
+  limits: { settleMs: 20, repairMs: 50, rivalMs: 10_000 },
+  ...booksAfter('true'),
+  ...members,
+});
+
+function replayed(file: object, fault: string, at = 'buy/request#1') {
+  const failure = { format: 'composite-finality/effects-failure', version: 1, target: '', breaks: [] };
+  return tested(file, { schedule: written({ ...failure, steps: [{ at, fault }] }) });
+}
+
+async function failureOf(file: object, fault = 'repeat', at?: string) {
+  const { result, text } = await replayed(file, fault, at);
+  const { finding, schedule } = result.cases.find((each) => each.finding) ?? expect.fail(text);
+  expect(finding?.reproduced).toEqual([3, 3]);
+  return {
+    change: finding?.cause.split('. In a replay, stamp last went ')[1],
+    steps: schedule.map((step) => step.text),
+  };
+}
+
+test.each([
+  ['from 1 to 2 during buy#2, before POST /ask', stamps('add/call'), 'repeat'],
+  ['from 1 to 2 during buy#2, after it sent POST /ask', stamps('call/add'), 'repeat'],
+  ['from 1 to 2 during buy#2', stamps('call/add', BY_REQUEST), 'repeat'],
+  ['from 1 to 0 across the restart', stamps('add', {}, 'forgets'), 'restart'],
+  ['from 0 to 2; who did that was not seen', stamps('add'), 'overlap'],
+  ['from 1 to 2; who did that was not seen', stamps('add', { worker: 'sleep 600' }), 'repeat'],
+  ['from 1 to 0 during "recover"', stamps('add', { recover: 'cp /dev/null {dir}/stamps' }), 'repeat'],
+])('a record goes %s', async (change, file, fault) => {
+  expect((await failureOf(file, fault)).change).toBe(change);
+});
+
+test('a record is also read under a clock', async () => {
+  const { change } = await failureOf(stamps('call/add', { clock: '1h' }));
+  expect(change).toBe('from 1 to 2 during buy#2, after it sent POST /ask');
+});
+
+test.each([
+  ['add/call', 'from 1 to 2 during gift'],
+  ['call/add', 'from 1 to 2 during buy, after it sent POST /ask'],
+])('of %s and its rival, the one that wrote last is named', async (path, change) => {
+  const file = stamps(path);
+  const actions = { ...file.actions, gift: { call: 'POST /add', makes: 'stamp' } };
+  expect((await failureOf({ ...file, actions }, 'rival', 'buy/desk POST /ask and gift#1')).change).toBe(change);
+});
+
+test.each(['shy', 'nervous'])(
+  'a %s server acts otherwise when it is read, so its failure stays as it is',
+  async (mode) => {
+    expect((await failureOf(stamps('add', BY_REQUEST, mode))).change).toBeUndefined();
+  },
+);
+
+test('each of two runs that pass reads its books once', async () => {
+  const log = join(folder, 'readings');
+  const file = stamps('add/call', booksAfter(`echo read >> ${log}`));
+  const { exitCode, text } = await replayed(file, 'throttled', 'buy/desk POST /ask#1');
+  expect([exitCode, readFileSync(log, 'utf8')], text).toEqual([0, 'read\nread\n']);
+});
+
+test('what a command for the books reads at a service is no step', async () => {
+  const { steps } = await failureOf(stamps('add', booksAfter('curl -sf {desk.url}/rows')), 'restart');
+  expect(steps.filter((step) => step.includes('GET /rows'))).toEqual([]);
+});
+
+test.each([{ call: 'POST /call' }, { at: 'desk', call: 'POST /ask' }])(
+  'the call of the step %j is its own',
+  async (step) => {
+    const { steps } = await failureOf(stamps('call/add', { given: [step] }));
+    expect(steps.flatMap((text) => /^(\S+) POST \/ask/.exec(text)?.[1] ?? [])).toEqual(['given', 'buy#1', 'buy#2']);
+  },
+);
