@@ -6,6 +6,7 @@
 
 import { placeholdersIn } from '../../../io/values.ts';
 import type { Injection } from '../../search/faults.ts';
+import type { Point } from '../../search/tree.ts';
 import type { Action, Spec } from './file/spec.ts';
 import type { Job, Part } from './job.ts';
 import { labelOf } from './rules/index.ts';
@@ -30,6 +31,8 @@ export function isReused(spec: Spec): boolean {
 const isSound = (run: Run | undefined): run is Run => run?.broken.length === 0 && run.unjudged === null;
 const callAt = ({ at }: Injection): string => at.slice(0, at.lastIndexOf('#'));
 const countOf = ({ points }: Run, call: string): number => points.filter((each) => each.call === call).length;
+const pointsBeyond = (run: Run, ...others: readonly Run[]): readonly Point[] =>
+  run.points.filter(({ id }) => !others.some(({ points }) => points.some((each) => each.id === id)));
 const findingsOf = ({ harms }: Run): readonly string[] => harms.map((harm) => `${labelOf(harm)} ${harm.reason.code}`);
 
 /**
@@ -85,6 +88,11 @@ export class Reuse {
     /** A report shows the first schedule of each finding. Later ones are only counted. */
     const isKnown = findingsOf(run).every((finding) => (this.confirmed.get(finding) ?? turn) < turn);
     if (!isKnown || run.hasHung || run.unjudged !== null || run.struck.length < schedule.length) return undefined;
+    /** The slow timers of an old process make calls that no schedule would meet again, so a new point must come twice. */
+    if (schedule.length === 0 && pointsBeyond(run, root).length > 0) {
+      const again = await job.playAgain(part);
+      if (again === undefined || pointsBeyond(run, root, again).length > 0) return undefined;
+    }
     const hasWorked = (this.spec.database !== undefined && job.hasSucceeded) || (await this.passes(job, control));
     if (!hasWorked) return this.inVain();
     this.credit++;

@@ -12,6 +12,13 @@ it('one process serves the schedules that do not kill it', async () => {
   expect([fresh.seen.exitCode, fresh.starts, reused.starts]).toEqual([0, 6, 2]);
 });
 
+it('a call that an old process happens to make while a rival is prepared becomes no fault point', async () => {
+  const file = { ...kiosk('', 'rival'), env: { STYLE: 'reads-once', AT: '3' }, given: [{ call: 'POST /visit' }] };
+  const { fresh, reused } = await bothWays(files, file);
+  expect(fresh.seen.exitCode).toBe(0);
+  expect(reused.seen).toEqual(fresh.seen);
+});
+
 it.each<readonly [string, object, number]>([
   ['the stock runs out', kiosk('sells-out', 'repeat'), 1],
   ...fullRows([

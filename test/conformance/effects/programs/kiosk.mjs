@@ -39,6 +39,11 @@ const STYLES = {
     if (!own.has(order)) own.set(order, charge(order, `${order}-${tries++}`));
     return answerTo(await own.get(order));
   },
+  // Right. Like a slow timer, one request of its life also reads the rates.
+  async 'reads-once'(order) {
+    if (++tries === Number(process.env.AT)) await fetch(`${BANK_URL}/rates`).catch(() => {});
+    return STYLES.right(order);
+  },
   // Right, but with each order it charges the earlier ones again under their keys.
   async reconciles(order) {
     for (const earlier of paid) await charge(earlier);
@@ -48,6 +53,7 @@ const STYLES = {
 };
 
 createServer(async (request, response) => {
+  if (request.url === '/visit') return response.end('{}');
   const { order } = await json(request).catch(() => ({}));
   response.writeHead(order === undefined ? 400 : await STYLES[STYLE](order)).end('{}');
 }).listen(PORT, '127.0.0.1');
