@@ -159,3 +159,10 @@ describe('a body', () => {
     expect(bodyOf({}, Buffer.alloc(0)).unread).toBeUndefined();
   });
 });
+
+it('an undo that comes first fences its own order alone, also without same', async () => {
+  const ask = mock({ do: 'POST /seats', undo: 'POST /cancel', fenced: true });
+  await ask('POST /cancel', { buyer: 'ann' });
+  const [[, own], [, other]] = [await ask('POST /seats', { buyer: 'ann' }), await ask('POST /seats', { buyer: 'bo' })];
+  expect([own, other]).toEqual(['', 'stands']);
+});

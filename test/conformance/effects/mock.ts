@@ -20,8 +20,9 @@ export function mock(
   const file = { services: { it: service }, effects: { pay: { ...effect, at: 'it' } } };
   const [spec] = specOf({ format: 'composite-finality/effects', version: 1, ...file }).services;
   if (spec === undefined) throw new Error('no service');
-  const backend = new Backend(spec, new Ledger('n', sameOf, tell), new AbortController().signal);
-  return async (route: string, sent: string | object = '', key?: string, twist?: Twist): Promise<Told> => {
+  const ledger = new Ledger('n', (call) => sameOf(call) ?? Object(call.fields).buyer, tell);
+  const backend = new Backend(spec, ledger, new AbortController().signal);
+  const ask = async (route: string, sent: string | object = '', key?: string, twist?: Twist): Promise<Told> => {
     const [method = '', url = ''] = route.split(' ');
     const headers = key === undefined ? {} : { [String(spec.key).slice('header:'.length).toLowerCase()]: key };
     const request = httpRequest({
@@ -42,4 +43,5 @@ export function mock(
     const moved = changes.map(({ to, isPart }) => (isPart ? 'part' : to)).join();
     return [status, moved, jsonIn(String(body)) ?? `${said['content-type']} ${body}`];
   };
+  return Object.assign(ask, { ledger });
 }

@@ -11,6 +11,15 @@ describe('PayPal', () => {
   const issue = (name: string) => [422, '', { details: [{ issue: name }] }];
   const ORDER = '/v2/checkout/orders/NORDER1';
 
+  it('shows no payment of an order that has expired', async () => {
+    const ask = mock({}, { preset: 'paypal' });
+    await ask('POST /v2/checkout/orders', order('CAPTURE'));
+    for (const thing of ask.ledger.things) ask.ledger.move(Object.assign(thing, { detail: 'expired' }), 'gone');
+    const [, , body] = await ask(`GET ${ORDER}`);
+    expect(body).toMatchObject({ status: 'VOIDED' });
+    expect(body).not.toHaveProperty('purchase_units.0.payments');
+  });
+
   it('has no effect until an order is captured, which it is once', async () => {
     const ask = mock({}, { preset: 'paypal' });
     expect(await ask('POST /v2/checkout/orders', order('CAPTURE'))).toMatchObject([201, '', { status: 'CREATED' }]);

@@ -46,7 +46,10 @@ function part(thing: Thing, id: string, status: string, amount = thing.money.amo
 }
 
 const isAuthorized = ({ fields }: Thing): boolean => fields.intent === 'AUTHORIZE';
-const isTried = ({ state, detail }: Thing): boolean => state !== 'draft' || detail === 'pending' || detail === 'failed';
+/** Its buyer did not approve it in time. */
+const hasLapsed = (thing: Thing): boolean => thing.detail === 'expired' && !isAuthorized(thing);
+const isTried = (thing: Thing): boolean =>
+  (thing.state !== 'draft' && !hasLapsed(thing)) || thing.detail === 'pending' || thing.detail === 'failed';
 
 function authorization(thing: Thing): object {
   const { state, detail, hasStood } = thing;
@@ -94,7 +97,7 @@ function order(call: Call, thing: Thing, isApproved = call.id !== undefined): ob
       payment_source: { paypal: { ...BUYER, account_id: BUYER_ID } },
     }),
   };
-  const status = isTried(thing) ? 'COMPLETED' : open;
+  const status = isTried(thing) ? 'COMPLETED' : hasLapsed(thing) ? 'VOIDED' : open;
   const payments = {
     ...(isAuthorized(thing) ? { authorizations: [authorization(thing)] } : {}),
     ...(thing.hasStood || !isAuthorized(thing) ? { captures: [capture(thing)] } : {}),

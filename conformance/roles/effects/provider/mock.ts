@@ -105,9 +105,12 @@ export class Mock {
     if (known !== undefined && (isLive(known) || known.detail === 'pending')) return this.repeated(call, known);
     if (call.id !== undefined && !dialect.acceptsRepeats && known?.state !== 'draft')
       return this.fails(known === undefined ? 'not_found' : 'wrong_state', call, known);
+    const isAlike = (thing: Thing) =>
+      effect.same === undefined
+        ? thing.subject === '' || thing.subject === (ledger.subjectOf(call) ?? thing.subject)
+        : sameIn(call, thing) === sameOf(call);
     const isFence = (thing: Thing) =>
-      thing.state === 'gone' &&
-      (known ? thing === known : call.id === undefined && sameIn(call, thing) === sameOf(call));
+      thing.state === 'gone' && (known ? thing === known : call.id === undefined && isAlike(thing));
     if (effect.fenced === true && ledger.of(call).some(isFence)) return this.fails('wrong_state', call);
     const isTwin = (thing: Thing) =>
       (isLive(thing) || thing.detail === 'pending') && sameIn(call, thing) === sameOf(call);
