@@ -9,6 +9,8 @@ const ASSIGNED = new RegExp(`^(${VALUE}\\d+=('[^']*'|\\\\'|[^';\\\\])*; )+`);
 
 const QUOTED = /\\.|'[^']*'|"(?:\\.|[^"\\])*"/gs;
 const REDIRECTION = /\d*[<>]&[\d-]|&>>?/g;
+/** A beginning that `exec` would not find as a program. */
+const OF_THE_SHELL = /^\s*(\(|([:.!]|cd|command|eval|exec|exit)(\s|>|$))/;
 
 /**
  * The program takes the place of the shell, so that its exit code and its signals are seen. A setting before it
@@ -19,6 +21,6 @@ export function asOneProcess(command: string): string {
   const [values] = ASSIGNED.exec(command) ?? [];
   if (values !== undefined) return values + asOneProcess(command.slice(values.length));
   if (/[;&|\n]/.test(command.trim().replace(QUOTED, '').replace(REDIRECTION, ''))) return command;
-  if (/^\s*exec\s/.test(command)) return command;
+  if (OF_THE_SHELL.test(command)) return command;
   return /^\s*[a-z_]\w*=/i.test(command) ? `exec env ${command}` : `exec ${command}`;
 }

@@ -20,3 +20,11 @@ test('several commands are all done', () => {
 test('a command may begin with exec itself', () => {
   expect(said('exec echo started')).toBe('started\n');
 });
+
+test.each([': > /dev/null', '. /dev/null', '(exit 3)', '! true', 'eval exit 4', 'command true', 'exit 5', 'cd /'])(
+  '"%s", which only a shell can run, ends as it does there',
+  (command) => {
+    const statusOf = (text: string) => spawnSync('/bin/sh', ['-c', text]).status;
+    expect(statusOf(asOneProcess(command))).toBe(statusOf(command));
+  },
+);
