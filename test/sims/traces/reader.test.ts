@@ -223,7 +223,9 @@ describe('however much comes', () => {
       const bytes = Uint8Array.from([...GOOD.subarray(0, at), ...garbage, ...GOOD.subarray(at + skipped)]);
       const result = checked(bytes);
       for (const { pointer, reason, remedy } of result.ok ? [] : result.problems) {
-        expect(pointer).toMatch(/^line \d+/);
+        /** Another first line can make the whole file one of another format. */
+        if (pointer === '' && at <= GOOD.indexOf(10)) expect(reason).toMatch(/^It is .*: this is no trace\.$/);
+        else expect(pointer).toMatch(/^line \d+/);
         expect(`${reason} ${remedy}`).toMatch(/\w/);
       }
     },

@@ -78,7 +78,10 @@ describe('one history', () => {
     'breaks no further rule because lines are left out',
     (trace, types) => {
       const full = violatedIn(verdictsOf(trace));
-      expect(violatedIn(verdictsOf(without(trace, types))).filter((id) => !full.includes(id))).toEqual([]);
+      /** Without any line of the false ABORT that a restarted child obeys, this is the very trace of a lost reservation. */
+      const isUntold = full.includes('I2') && types.includes('decision.sent') && types.includes('decision.received');
+      const known = isUntold ? [...full, 'DURA'] : full;
+      expect(violatedIn(verdictsOf(without(trace, types))).filter((id) => !known.includes(id))).toEqual([]);
     },
   );
 
