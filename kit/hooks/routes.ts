@@ -17,13 +17,14 @@ const unclear = (states: readonly string[], before = ''): Heard => ({
 });
 const hasIdInPath = ({ path }: BoundRoute): boolean => path.flatMap(sourcesOf).some(({ from }) => from === 'id');
 
-/** The kit keeps `acceptedAs` in its journal. It is kept here too, for an answer that comes after the kit's timeout. */
+/** The kit keeps `acceptedAs` in its journal. It is kept here too, and at once, since the kit may stop waiting for the answer. */
 export function byRoutes(binding: Binding, base: () => Promise<string>): Transport {
   const accepted = new Map<string, string | undefined>();
   return async (hook, given, signal) => {
     const key = keyOf(given);
-    const call = { ...given, acceptedAs: given.acceptedAs ?? accepted.get(key) };
+    const call = { ...given, acceptedAs: accepted.get(key) ?? given.acceptedAs };
     const routes = new Routes(binding, await base(), call, signal);
+    routes.onAccepted = (id) => accepted.set(key, id);
     const heard = await routes.answer(hook).catch((error: Error): Heard => {
       /** Its message quotes the answer, which may have acts and secrets. */
       if (error instanceof UnreadableList)
@@ -33,9 +34,7 @@ export function byRoutes(binding: Binding, base: () => Promise<string>): Transpo
     });
     const { acceptedAs } = routes;
     if (heard.outcome !== 'unknown') accepted.delete(key);
-    if (heard.outcome !== 'unknown' || acceptedAs === undefined) return heard;
-    accepted.set(key, acceptedAs);
-    return { ...heard, acceptedAs };
+    return heard.outcome !== 'unknown' || acceptedAs === undefined ? heard : { ...heard, acceptedAs };
   };
 }
 
@@ -43,12 +42,15 @@ export function byRoutes(binding: Binding, base: () => Promise<string>): Transpo
 export class Routes {
   /** Once the API has answered the first request with a 2xx or 303: its id, which may be empty. */
   acceptedAs: string | undefined;
+  onAccepted: (id: string) => void = () => {};
   private readonly binding: Binding;
   private readonly base: string;
   private readonly call: HookCall;
   private readonly signal: AbortSignal;
   private readonly first: BoundRoute;
   private id: string;
+  /** Of the items that were seen last. */
+  private ids: readonly (string | undefined)[] = [];
 
   constructor(binding: Binding, base: string, call: HookCall, signal: AbortSignal) {
     this.binding = binding;
@@ -80,8 +82,9 @@ export class Routes {
   private async lookUp(): Promise<Heard> {
     const states = await this.states();
     if (states.includes('stands')) return { outcome: 'done', reference: this.id };
-    const mayCome =
-      this.first.verb === 'do' && (states.length === 0 ? this.acceptedAs !== undefined : states.includes('held'));
+    const { acceptedAs, first } = this;
+    const isListed = this.ids.some((id) => id === acceptedAs || !id || !acceptedAs || hasIdInPath(first));
+    const mayCome = first.verb === 'do' && (states.includes('held') || (acceptedAs !== undefined && !isListed));
     return states.every(isNamed) && !mayCome ? { outcome: 'absent' } : unclear(states);
   }
 
@@ -135,17 +138,22 @@ export class Routes {
   private async begin(): Promise<number> {
     const { status, json } = await this.request(this.first.verb);
     if (status >= 300 && status !== SEE_OTHER) return status;
-    this.id ||= asText(pointedAt(json, this.binding.idAt)) ?? '';
+    /** A `do` that is sent again may make another payment than the one that has failed. */
+    const isKept = this.id !== '' && (this.first.verb !== 'do' || hasIdInPath(this.first));
+    if (!isKept) this.id = asText(pointedAt(json, this.binding.idAt)) ?? '';
     this.acceptedAs = this.id;
+    this.onAccepted(this.id);
     return status;
   }
 
   /** Of all that the API has for this key. It learns the id of a hold on the way. */
   async states(): Promise<readonly string[]> {
     const { listing, idAt } = this.binding;
-    return (await this.items()).map((item) => {
+    const items = await this.items();
+    this.ids = items.map((item) => asText(fieldOf(item, idAt.split('/').at(-1) ?? '')));
+    return items.map((item, index) => {
       const state = stateIn(listing, item) ?? `"${pointedAt(item, listing.state ?? '')}", which the file does not name`;
-      if (state !== 'gone') this.id = asText(fieldOf(item, idAt.split('/').at(-1) ?? '')) ?? this.id;
+      if (state !== 'gone') this.id = this.ids[index] ?? this.id;
       return state;
     });
   }
