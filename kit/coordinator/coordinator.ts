@@ -163,11 +163,12 @@ export class Coordinator {
   async commit(join: Join): Promise<void> {
     if (join.outcome.state === 'NON_EFFECTIVE') this.report(join, 'COMMIT_DECIDED');
     const required = join.composite.children.filter((child) => child.required);
-    const last = required.filter(({ prepare }) => !prepare);
+    const last = required.filter(({ prepare, childId }) => !prepare && !join.givenUp?.includes(childId));
     const first = required.filter(({ prepare }) => prepare);
     const posted = await this.post(join, preparing(join));
     const hasPosted = (child: Child): boolean => posted.includes(child);
     if (first.every(hasPosted)) posted.push(...(await this.post(join, last)));
+    if (!last.every(hasPosted)) join.givenUp ??= last.filter((each) => !hasPosted(each)).map(({ childId }) => childId);
     if (posted.length === 0) return this.report(join, 'STALLED', PARTIAL_COMMIT);
     if (!required.every(hasPosted)) return this.compensate(join, posted);
     this.report(join, 'EFFECTUATED', { consume: 'CONSUMED' });

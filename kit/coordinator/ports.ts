@@ -37,6 +37,8 @@ export interface Join {
   outcome: { readonly state: CompositeState; readonly reasonCode?: string; readonly consume?: string };
   /** Of the sinks. */
   readonly receipts: Members[];
+  /** The children that were given up. One that cannot prepare might post if it were asked again. */
+  givenUp?: readonly string[];
   isDone: boolean;
 }
 

@@ -25,6 +25,9 @@ export interface Staged extends Child {
   readonly act: object;
 }
 
+/** A caller in this process may change its object after the act was verified. */
+const copied = (staged: Staged): Staged => ({ ...staged, act: JSON.parse(JSON.stringify(staged.act)) });
+
 /** `initialize` is left to those who read it. */
 function checked(method: string, params: unknown): unknown {
   if (method === 'initialize' || !Object.hasOwn(SINK_METHODS, method)) return params;
@@ -118,7 +121,7 @@ export class Kit implements Sink {
       case 'initialize':
         return this.greeting();
       case 'sink.stage':
-        return journal.rows.using([[journal.staged.name, journal.keyOf(params)]], () => this.stage(params));
+        return journal.rows.using([[journal.staged.name, journal.keyOf(params)]], () => this.stage(copied(params)));
       case 'sink.prepare':
         return this.inTurn(params, () => (canReserve ? prepare.receive(params) : mitigation.prepare(params)));
       case 'sink.commit':
