@@ -52,7 +52,7 @@ const FILES: Readonly<Record<string, (program: string) => object>> = {
 
 it.each([
   ['D06.bad', ['SAGA-DOUBLE.move'], expect.stringMatching(/^met\//)],
-  ['D06.half', ['SAGA-DOUBLE.move'], expect.stringMatching(/^met\//)],
+  ['D06.half', ['SAGA-DOUBLE.move'], 'seen/overlap'],
   ['D06.good', [], undefined],
   ['D08.bad', ['EFFECT-OVERSOLD.pay'], 'seen/sequence'],
   ['D08.good', [], undefined],
@@ -64,7 +64,7 @@ it.each([
   const file = { ...HEAD, version: 2, cwd, env: { DB: '{dir}/app.db' }, ...FILES[program.slice(0, 3)]?.(program) };
   const { result, exitCode, text } = await tested(file);
   expect([failedIn(result), exitCode], text).toEqual([fails, fails.length]);
-  expect(reasonIn(result, fails[0] ?? '')).toEqual(reason);
+  expect(reasonIn(result, fails[0] ?? ''), text).toEqual(reason);
 });
 
 it('a handler captures an intent that a step has made at the provider', async () => {
