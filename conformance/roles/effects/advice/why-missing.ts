@@ -14,7 +14,12 @@ export function whyMissing(evidence: Evidence): Advice {
   const last = writes.findLast((call) => !undoes(call));
   const clash = evidence.keyClash(last);
   if (clash !== undefined) return clash;
-  if (last === undefined || last.heard === 'ok' || effective.some(({ verb }) => verb === last.verb)) return UNEXPLAINED;
+  if (
+    last === undefined ||
+    last.heard === 'ok' ||
+    effective.some(({ verb, heard }) => verb === last.verb && heard !== 'refused')
+  )
+    return UNEXPLAINED;
   const later = evidence.chanceAfter(last);
   const facts = {
     call: last.label,
