@@ -86,6 +86,8 @@ export class Liveness {
     if (!fairness.A5) return [];
     const inside = new Set(component);
     const taken = new Set<string>();
+    const arming: Successor[] = [];
+    let sent = 0;
     let everywhere: Set<string> | undefined;
     const decides = fairness.A7 && component.every((state) => this.started[state] === 0);
     for (const state of component) {
@@ -98,12 +100,18 @@ export class Liveness {
         possible.add(action);
         if (!stays(edge) || !inside.has(to)) continue;
         taken.add(action);
-        /** A timer that is started anew is not owed its firing. One coordinator starts none of the other's. */
-        for (const name of step.armed)
-          if (isOfSecond(name) === isOfSecond(step.name)) taken.add(actionOf({ ...step, name }));
+        sent |= step.sent;
+        if (step.armed.length > 0) arming.push(step);
       }
       everywhere = everywhere === undefined ? possible : common(everywhere, possible);
     }
+    /**
+     * A timer that is started anew is not owed its firing. A message does that for ever only if it is sent for ever, since
+     * the network's repeats are faults, and end. One coordinator starts none of the other's timers.
+     */
+    for (const step of arming.filter(({ delivers }) => (delivers & ~sent) === 0))
+      for (const name of step.armed)
+        if (isOfSecond(name) === isOfSecond(step.name)) taken.add(actionOf({ ...step, name }));
     return [...(everywhere ?? [])].filter((action) => !taken.has(action));
   }
 

@@ -12,12 +12,15 @@ import { suffers } from './mishaps.ts';
 import type { Side } from './observer.ts';
 import { remembered, type Tuple, type Whole } from './parties.ts';
 import type { Reactions } from './reactions.ts';
+import { Traffic } from './traffic.ts';
 
 export interface Step {
   readonly name: string;
   readonly results: readonly At[];
   /** The step uses a budget or is an attack, so it never has to happen. */
   readonly fault?: true;
+  /** The message that it delivers, as a bit of `Traffic`. */
+  readonly delivers?: number;
 }
 
 interface Firing {
@@ -50,10 +53,12 @@ export class Stimuli {
   private readonly legDeliveries = new Map<Message, readonly Delivery[]>();
   private readonly childDeliveries = new Map<EventObject, Delivery>();
   private readonly armed = new Map<number, readonly string[]>();
+  readonly traffic: Traffic;
   private readonly timers = new Map<MachineTable, readonly Firing[]>();
 
   constructor(reactions: Reactions) {
     this.reactions = reactions;
+    this.traffic = new Traffic(reactions);
     this.budgets = Object.keys(reactions.assembly.budgets);
   }
 
@@ -127,7 +132,7 @@ export class Stimuli {
     if (tuple.down) return steps;
     for (const message of reactions.toChild.messagesOf(tuple.toChild)) {
       for (const event of reactions.hearings(message, tuple.kind, tuple.revoked))
-        steps.push(...this.deliver(before, event));
+        steps.push(...this.deliver(before, event, this.traffic.bitOf(message)));
     }
     return steps;
   }
@@ -147,7 +152,11 @@ export class Stimuli {
         for (const [which, leg] of tuple.legs.entries()) {
           if (reactions.servedBy(which) !== before.composite || isIgnored(reactions.leg, leg, number)) continue;
           const name = which === 0 ? delivered : `${delivered} of the ${this.nameOf(which)}`;
-          steps.push({ name, results: [reactions.legReacts(before, which, number)] });
+          steps.push({
+            name,
+            delivers: this.traffic.bitOf(message),
+            results: [reactions.legReacts(before, which, number)],
+          });
         }
       }
     }
@@ -192,7 +201,7 @@ export class Stimuli {
     ];
   }
 
-  private deliver(before: At, event: EventObject): readonly Step[] {
+  private deliver(before: At, event: EventObject, delivers: number): readonly Step[] {
     const { reactions } = this;
     const { number, name } = remembered(this.childDeliveries, event, () => ({
       number: reactions.child.event(event),
@@ -206,6 +215,7 @@ export class Stimuli {
     return [
       {
         name,
+        delivers,
         results: isDecision ? results.map((each) => reactions.mistakes(each, number)) : results,
       },
     ];

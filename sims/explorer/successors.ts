@@ -28,10 +28,14 @@ export interface Successor {
   readonly violated: PropertySet;
   /** The firings of the timers that the party of the step starts anew. */
   readonly armed: readonly string[];
+  /** As bits: the type of the message that it delivers, or 0, and of those that it sends. */
+  readonly delivers: number;
+  readonly sent: number;
 }
 
 interface Partial {
   readonly state: Int32Array;
+  readonly sent: number;
   readonly said: readonly Spoken[];
   readonly violated: PropertySet;
 }
@@ -44,6 +48,8 @@ interface Part {
   readonly name: string;
   readonly fault: boolean;
   readonly armed: readonly string[];
+  readonly delivers: number;
+  readonly sent: number;
   readonly when: number;
   readonly whole: number;
   readonly tuple: number;
@@ -70,15 +76,15 @@ export class Successors {
   of(state: Int32Array): readonly Successor[] {
     const facts = this.rows.factsPerComposite(state);
     const found: Successor[] = [];
-    const start: Partial = { state, said: [], violated: NO_PROPERTIES };
+    const start: Partial = { state, sent: 0, said: [], violated: NO_PROPERTIES };
     for (let place = 0; place < state.length; place++) {
       const child = place === 0 ? null : place - 1;
       for (const part of this.stepsAt(state[0] as number, state[Math.max(1, place)] as number, place)) {
         if (part.when !== 0 && !holds(part.when, facts)) continue;
-        const { name, fault, armed } = part;
+        const { name, fault, armed, delivers } = part;
         const begun = applied(start, place, part);
-        for (const { state: next, said, violated } of this.goOn(begun, part.program, 0))
-          found.push({ name, child, said, next, fault, violated, armed });
+        for (const { state: next, said, violated, sent } of this.goOn(begun, part.program, 0))
+          found.push({ name, child, said, next, fault, violated, armed, delivers, sent });
       }
     }
     return found;
@@ -91,8 +97,8 @@ export class Successors {
       if (place > 1) return this.stepsAt(whole, tuple, 1).map((part) => movedTo(place, part));
       const before = reactions.start(this.rows.wholeOf(whole), this.rows.tupleOf(tuple));
       const steps = place === 0 ? stimuli.ofWhole(before) : stimuli.ofChild(before);
-      return steps.flatMap(({ name, results, fault }) =>
-        results.map((at) => this.partOf(at, place, name, fault === true)),
+      return steps.flatMap(({ name, results, fault, delivers }) =>
+        results.map((at) => this.partOf(at, place, name, fault === true, delivers)),
       );
     });
   }
@@ -140,11 +146,13 @@ export class Successors {
     return undefined;
   }
 
-  private partOf(at: At, place: number, name: string, fault: boolean): Part {
+  private partOf(at: At, place: number, name: string, fault: boolean, delivers = 0): Part {
     return {
       name,
       fault,
       armed: this.rows.stimuli.armedIn(at),
+      delivers,
+      sent: this.rows.stimuli.traffic.sentIn(at),
       when: at.when,
       whole: this.rows.numberOf(at.whole),
       tuple: place === 0 ? 0 : this.rows.tupleAfter(at),
@@ -167,12 +175,13 @@ function movedTo(place: number, part: Part): Part {
 }
 
 /** Applies a part of a step to the state. `place` 0: it is not about a child. */
-function applied({ state, said, violated }: Partial, place: number, part: Part): Partial {
+function applied({ state, sent, said, violated }: Partial, place: number, part: Part): Partial {
   const next = state.slice();
   next[0] = part.whole;
   if (place > 0) next[place] = part.tuple;
   return {
     state: next,
+    sent: sent | part.sent,
     said: said.length === 0 ? part.said : part.said.length === 0 ? said : [...said, ...part.said],
     violated: violated | part.violated,
   };

@@ -1,4 +1,4 @@
-/** Never closes under repeats: each PREPARE starts the reservation's timer anew. */
+/** Closes only once repeats end, which a proof does not assume: each PREPARE starts the reservation's timer anew. */
 import { branchesOf, defineDraft, outputs } from 'composite-finality';
 
 export default defineDraft({
