@@ -32,7 +32,7 @@ export function verificationText(result: VerificationResult, paint: Paint, isVer
 
 function factsOf(result: VerificationResult): readonly Fact[] {
   const { draft, composite, children, bounds, reductions, order, bounded, states, edges, changingEdges } = result;
-  const subject = children === undefined ? composite : `${composite}, ${counted(children, 'child', 'children')},`;
+  const subject = children === undefined ? composite : `${composite}, ${counted(children, 'child', 'children')}`;
   const size = `depth ${grouped(result.depth)}, ${grouped(Math.ceil(result.bytes / 2 ** 20))} MiB`;
   return [
     ['Subject', `${subject}, with the rules of ${draft}`],
