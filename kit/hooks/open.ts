@@ -87,7 +87,8 @@ export function connect(source: Source, setting: Setting): Connection {
     () => ({ ...launchOf(command), ...(isStdio && { kind: 'peer' }) }),
     typeof server?.port === 'number' ? server.port : undefined,
   );
-  if (where.startsWith('module:')) return { ...inProcess(where.slice('module:'.length), setting), launchOf };
+  if (where.startsWith('module:'))
+    return { ...inProcess(where.slice('module:'.length), setting, isReversible), launchOf };
   const url = file?.urlIn === undefined ? urlOf(source) : (setting.providerUrl ?? process.env[file.urlIn] ?? '');
   if (url !== undefined && !URL.canParse(url)) throw new CannotStart(`${file?.urlIn ?? 'the target'} holds no URL`);
   const base = async () => url ?? program.url();
@@ -128,12 +129,15 @@ function surroundings({ where, file }: Source, setting: Setting, command: string
 }
 
 /** A module exports `createHooks(setting)`. A kill forgets what that has made. */
-function inProcess(path: string, setting: Setting): Omit<Connection, 'launchOf'> {
+function inProcess(path: string, setting: Setting, isReversible: boolean): Omit<Connection, 'launchOf'> {
   let made: Promise<Hooks> | undefined;
   const create = async (): Promise<Hooks> => {
     const { createHooks } = await moduleAt(resolve(path));
     if (typeof createHooks !== 'function') throw new Error('it exports no function createHooks');
-    return createHooks(setting);
+    const hooks: Hooks = await createHooks(setting);
+    if (isReversible && typeof hooks.reverse !== 'function')
+      throw new Error('it has no hook reverse: write one, or leave out "reversible:"');
+    return hooks;
   };
   const start = (): Promise<Hooks> => {
     made ??= create().catch((error: unknown) => Promise.reject(new CannotStart(`${path} cannot be used: ${error}`)));
