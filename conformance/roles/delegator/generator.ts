@@ -70,6 +70,7 @@ class Life {
     const conduct: Partial<Conduct> = {
       hasEffect: isGated && dice.chance(0.85),
       ...(agent === TENANT ? { card: 'with a tenant' } : agent === EARLIER ? { card: 'of A2A 0.3' } : {}),
+      ...(agent >= OWN && !isGated ? { card: 'with gRPC first' } : {}),
       ...(agent > OWN && dice.chance(0.3) ? { card: dice.one(NEWER_CARDS) } : {}),
       ...(dice.chance(0.15) ? { onOrder: dice.one(['a cut connection', 'HTTP 502', 'half an answer'] as const) } : {}),
     };
