@@ -1,0 +1,21 @@
+format: composite-finality/effects
+version: 2
+serve: { run: python3 -B app.py, port: "env:PORT", ready: GET /health }
+database: { kind: postgres, env: DATABASE_URL }
+services:
+  api: { env: API_URL, key: "header:Idempotency-Key" }
+effects:
+  charge: { at: api, same: order_id, do: POST /charges }
+  refund: { at: api, same: order_id, do: POST /refunds }
+actions:
+  purchase:
+    call: POST /orders
+    body: { id: "{order}", amount: 30 }
+    makes: charge
+  refund:
+    call: POST /webhook
+    body: { id: "refund-{order}", type: refund.requested, order_id: "{order}", amount: 10 }
+    after: purchase
+books:
+  refund:
+    sql: select id from refunds where order_id = '{order}'
