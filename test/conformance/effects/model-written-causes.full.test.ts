@@ -1,4 +1,4 @@
-/** The reports of the failures in model-written/causes/, whose expected.json has the true causes. */
+/** The reports of the failures in model-written/causes/ and causes-2/, whose expected.json have the true causes. */
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
@@ -7,8 +7,8 @@ import { flat, tester } from './tested.ts';
 
 const { written } = tester();
 
-async function reportOf(program: string): Promise<string> {
-  const at = (name: string) => fileURLToPath(new URL(`model-written/causes/${program}/${name}`, import.meta.url));
+async function reportOf(program: string, batch = 'causes'): Promise<string> {
+  const at = (name: string) => fileURLToPath(new URL(`model-written/${batch}/${program}/${name}`, import.meta.url));
   const { exitCode, text } = await testEffects(at('effects.yaml'), { schedule: at('failure.json'), yesSandbox: true });
   expect(exitCode, text).toBe(1);
   return flat(text);
@@ -58,4 +58,39 @@ test('without a key, a refusal after a kill may mean "done already", so the mone
     yesSandbox: true,
   });
   expect([exitCode, flat(text)]).toEqual([0, expect.stringContaining('while transfer stands at api')]);
+});
+
+test.each([
+  ['01', /> \d+ webhook#1 UPDATE products .* Cause webhook#1 payment.done read .* then ran .*"UPDATE products/],
+  ['02', /Cause .* webhook#1 .*\(the reply was 503\), ran "INSERT INTO events .* webhook#2 .* answered 200/],
+  ['03', /Cause in the program \(outside any request\), POST \/messages had no effect/],
+  ['04', /Cause .* killed.* from 0 \(pending\) to 0 \(processing\)/],
+  ['05', /started again .*> \d+ \S+ POST \/messages.* Cause after the restart the request was sent again/],
+  ['06', /Cause .* to 0 \(failed\) during pay, after it sent GET \/payments\/payment_1 \(the reply was 503\)/],
+  ['07', /> \d+ topup#2 POST \/charges.* Neither call had an idempotency key/],
+  ['08', /Cause in refund, POST \/refunds did not go through/],
+  ['09', /Cause while book#1 waited .* book#1 then sent POST \/events/],
+  ['10', /Cause .* then redelivery read .* ran "UPDATE orders .* ran "UPDATE products/],
+  ['11', /^(?!.*> \d+ checkout#2).*> \d+ checkout#1 POST \/holds.* Cause .* checkout#1 then .* ran "UPDATE orders/],
+  ['12', /Cause .* from true to broken during webhook#2/],
+  ['13', /> \d+ refund#2 POST \/refunds.* different idempotency keys Fix .* the id of the order or refund/],
+  ['14', /Cause (before it was answered|.* at the same time|.*while \S+ waited|\S+ read ).* idempotency key/],
+  ['15', /Cause the program \(outside any request\) ran "UPDATE products SET stock = stock \+ \?/],
+  ['16', /Cause failed ran "UPDATE orders/],
+  ['17', /Cause generate .* ran "COMMIT" \(the reply was lost\), ran "UPDATE accounts/],
+  ['18', /Cause webhook#1 .* ran "INSERT INTO events .* killed; then webhook#2 .* answered 200/],
+  ['19', /Cause in pay, POST \/transactions took effect and got no clear answer, yet pay was refused/],
+  ['20', /Cause .* webhook refund.done ran "INSERT INTO refunds/],
+])('the report of %s in the second batch tells what led to the harm', async (program, told) => {
+  expect(await reportOf(program, 'causes-2')).toMatch(told);
+});
+
+test('after a pending answer, the sign that is proposed for an unknown one is what tells of a failure', async () => {
+  const cwd = fileURLToPath(new URL('model-written/causes-2/03', import.meta.url));
+  const file = readFileSync(`${cwd}/effects.yaml`, 'utf8').replace(/done: .*/, 'pending: { /status: queued }');
+  const { text } = await testEffects(written(`${file}cwd: ${JSON.stringify(cwd)}`, 'pending.yaml'), {
+    schedule: `${cwd}/failure.json`,
+    yesSandbox: true,
+  });
+  expect(flat(text)).toContain('a sign such as {"/status":"error"}');
 });

@@ -67,6 +67,36 @@ test.each(['shy', 'nervous'])(
   },
 );
 
+test('a server that no longer starts once it has been read keeps its failure', async () => {
+  const file = stamps('add', booksAfter('touch {dir}/lock'));
+  const serve = { ...file.serve, run: 'test ! -e {dir}/lock && node stamps.mjs' };
+  expect((await failureOf({ ...file, serve }, 'restart')).change).toBeUndefined();
+});
+
+test('a failure is kept if "recover" fails in its last replay', async () => {
+  const flag = join(folder, 'read-early');
+  const file = stamps('add', booksAfter(`test -s {dir}/stamps || touch ${flag}`));
+  expect((await failureOf({ ...file, recover: `test ! -e ${flag}` })).change).toBeUndefined();
+});
+
+test('a change at the end of a long value counts as its last', async () => {
+  const run = `head -1 {dir}/stamps; echo ${'shelf '.repeat(100)}; wc -l < {dir}/stamps`;
+  const actions = { buy: { call: 'POST /add' }, back: { call: 'POST /add', after: 'buy' } };
+  const file = stamps('add', { actions, books: undefined, always: { stock: { run, unchangedAfter: 'back' } } });
+  const { result, text } = await tested(file, { depth: 1, only: 'repeat' });
+  expect(result.cases.find((each) => each.finding)?.finding?.cause, text).toMatch(/stock last changed during back$/);
+});
+
+test('a credential in a value that has changed stays hidden, also where it is cut', async () => {
+  const token = `Zq7${'x9Kp'.repeat(150)}`;
+  const always = { stock: { run: `wc -l < {dir}/stamps; echo ${token}`, unchangedAfter: 'buy' } };
+  const file = stamps('add', { always });
+  const serve = { ...file.serve, headers: { Authorization: `Bearer ${token}` } };
+  const { result, text } = await tested({ ...file, serve }, { depth: 1, only: 'repeat' });
+  expect(result.cases.find((each) => each.finding)?.finding?.cause, text).toContain('In a replay');
+  expect(text).not.toContain('x9Kp');
+});
+
 test('each of two runs that pass reads its books once', async () => {
   const log = join(folder, 'readings');
   const file = stamps('add/call', booksAfter(`echo read >> ${log}`));

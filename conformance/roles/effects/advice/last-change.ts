@@ -1,4 +1,5 @@
 /** The last change of a harmed record between two readings, and who was at work then. Of two parties it names none. */
+import { MAX_EXCERPT } from '../../../../model/excerpt.ts';
 import { type CallEvent, callsIn, type Event, PROGRAM } from '../verdict/events.ts';
 import { type Aside, closeOf, endOf, isTimePassing, jobIn, type Span, sentAt, timeOf } from '../verdict/lanes.ts';
 import type { Scene } from './scene.ts';
@@ -49,7 +50,8 @@ export function lastChange(scene: Scene, trace: Trace): string | undefined {
   });
   const last = changes.at(-1);
   if (last === undefined) return undefined;
-  const seen = `In a replay, ${scene.harm.isAtProvider ? 'the record of ' : ''}${effect} last went from ${last.before} to ${last.after}`;
+  const went = `went from ${last.before} to ${last.after}`;
+  const seen = `In a replay, ${scene.harm.isAtProvider ? 'the record of ' : ''}${effect} last ${went.length > MAX_EXCERPT ? 'changed' : went}`;
   const [party = ELSEWHERE, other] = last.parties;
   const hasWorker =
     trace.hasWorker ||

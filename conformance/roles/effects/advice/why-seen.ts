@@ -246,7 +246,7 @@ function repeated(scene: Scene): Account | undefined {
   const isLater = requests.some((each) => between.includes(each) && !isDelivery(each));
   const code = between.some(isCrash) ? 'twice/restart' : isLater ? 'twice/repeat-late' : 'twice/repeated';
   const seen = `${scene.laneOf(again).name}, a repeat of ${scene.laneOf(first).name}, was carried out anew: ${turnsOf(scene, timeOf(first), endOf(again))}`;
-  const identity = again.key === null ? "order's id" : 'key';
+  const identity = again.key === null ? 'identifying field (such as the id of the order or refund)' : 'key';
   return { ...advise(isDelivery(again) ? 'webhook/twice' : code, { seen, identity }), culprits: twiceIn(scene) };
 }
 

@@ -1,6 +1,7 @@
 /** Why something happened twice: what led to the second call, and why the service did not recognize it. */
 import { excerpt } from '../../../../model/excerpt.ts';
 import type { CallEvent } from '../verdict/events.ts';
+import { endOf, sentAt } from '../verdict/lanes.ts';
 import { begins, type Evidence, isUnclear, replyOf, requestText } from './evidence.ts';
 import { type Advice, advise, UNEXPLAINED } from './reasons.ts';
 
@@ -33,6 +34,7 @@ function whenSentAgain(evidence: Evidence, first: CallEvent, second: CallEvent):
     return `after the restart the ${begins(first) ? 'request' : first.verb} was sent again`;
   if (second.phase === 'background') return `later, in the background, ${again}`;
   if (first.heard !== 'ok') return `after a try without a clear answer ${again}`;
+  if (first.fault !== 'reply-slow' && sentAt(second) < endOf(first)) return `before it was answered ${again}`;
   const failed = evidence.callsBetween(first, second).find(({ heard }) => heard !== 'ok');
   if (failed !== undefined) return `it had been confirmed, and when ${failed.label} failed ${again}`;
   return first.fault === 'reply-slow' ? `after a slow reply ${again}` : `it had been confirmed, and ${again}`;

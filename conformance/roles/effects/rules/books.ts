@@ -64,8 +64,9 @@ export const isNothing = (value: unknown): boolean =>
   value === false ||
   (isObject(value) && Object.keys(value).length === 0);
 
-export const shown = (value: unknown): string =>
-  excerpt(typeof value === 'string' ? value.replace(/\s+/g, ' ') : JSON.stringify(value));
+export const oneLine = (value: unknown): string =>
+  typeof value === 'string' ? value.replace(/\s+/g, ' ') : JSON.stringify(value);
+const shown = (value: unknown): string => excerpt(oneLine(value));
 
 /** Whether this action was the last for every customer who has got anything. */
 function isLastOfAll(action: string, { attempts }: ActionsRun): boolean {

@@ -4,7 +4,7 @@ import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import { pointedAt } from '../../../../io/values.ts';
 import { placeOf } from '../file/lookups.ts';
 import { type Action, type Effect, type Invariant, routeOf } from '../file/spec.ts';
-import { isNothing, shown } from '../rules/books.ts';
+import { isNothing, oneLine } from '../rules/books.ts';
 import { stateOf } from '../verdict/claims.ts';
 import { changesIn } from '../verdict/events.ts';
 import type { ActionsRun, CustomerRun } from '../verdict/runs.ts';
@@ -73,7 +73,7 @@ export class Bookkeeper {
     for (const customer of customers) found.push(await this.reading(invariant, customer));
     if (found[0] === undefined) return new Map();
     const holds = found.every((each) => each === undefined || isNothing(each));
-    return new Map([['', invariant.unchangedAfter ? shown(found[0]) : holds ? 'true' : 'broken']]);
+    return new Map([['', invariant.unchangedAfter ? oneLine(found[0]) : holds ? 'true' : 'broken']]);
   }
 
   /** Whether the books have what the action does. */

@@ -4,9 +4,9 @@ import { becameOf, isReading, Scene } from '../advice/scene.ts';
 import { whySeen } from '../advice/why-seen.ts';
 import type { Harm } from '../rules/index.ts';
 import { hasWritten } from '../verdict/accesses.ts';
-import { callsIn, changesIn, type Event, PROGRAM } from '../verdict/events.ts';
+import { CLIENT, callsIn, changesIn, type Event, PROGRAM } from '../verdict/events.ts';
 import { BACKGROUND, isDuring, kindOfCall, lanesOf } from '../verdict/lanes.ts';
-import { markOf, storyOf } from '../verdict/story.ts';
+import { markOf, type Row, storyOf } from '../verdict/story.ts';
 import type { Run } from './run.ts';
 import type { Stage } from './stage.ts';
 import { recordOf } from './tracer.ts';
@@ -21,6 +21,19 @@ const withoutQueries = (events: readonly Event[], { asides }: Stage): readonly E
     const isLook = isReading(event) || (event.verb === null && event.label.startsWith('GET '));
     return !isLook || !isDuring('query', asides, event);
   });
+
+/** What another customer has rightly got is no part of the harm. */
+function withoutBystanders(
+  row: Row,
+  harms: readonly Harm[],
+  events: readonly Event[],
+  scrubbed: (text: string) => string,
+): Row {
+  const orders = callsIn(events).flatMap(({ from, subject }) => (from === CLIENT && subject ? [subject] : []));
+  const unharmed = orders.filter((order) => harms.every(({ subject = order }) => subject !== order));
+  const isTheirs = (effect: string) => unharmed.some((order) => row.changed.includes(scrubbed(markOf(effect, order))));
+  return { ...row, changed: row.changed.filter((effect) => !isTheirs(effect)) };
+}
 
 function tracingOf(stage: Stage, scene: Scene, code: string, scrubbed: (text: string) => string) {
   const { spec, tracer, events, asides, root } = stage;
@@ -61,6 +74,7 @@ export function tellingOf(
   const writes = callsIn(events).filter(
     (call) => hasWritten(call, events) && !stage.isPolled(`${call.to === 'redis' ? 'redis' : 'sql'}(${call.label})`),
   );
+  const rows = harms.length > 0 ? storyOf(shown, scrubbed, { lanes, grounds: new Set(grounds), culprits }) : [];
   return {
     harms: accounts.map(({ rule, effect, order, harm, cause, fix, reason, scene }) => {
       const facts = Object.fromEntries(
@@ -77,7 +91,7 @@ export function tellingOf(
         ...tracingOf(stage, scene, reason.code, scrubbed),
       };
     }),
-    story: harms.length > 0 ? [...storyOf(shown, scrubbed, { lanes, grounds: new Set(grounds), culprits })] : [],
+    story: rows.map((row) => withoutBystanders(row, harms, shown, scrubbed)),
     deeds: {
       [action?.name ?? '']: [
         ...events.flatMap(changesIn).map(becameOf),

@@ -148,7 +148,10 @@ export function doubtfulSuccess(
     (usual === undefined ? isRedirect(call.status ?? 200) : !usual.includes(nameOf(call))) &&
     !(isRepeat(call) && saysDoneAlready(call));
   const call = successes.every(isDoubtful) ? successes.at(-1) : undefined;
-  const [, sign] = [...(call?.shape ?? [])].find(([digest]) => !usual?.some((each) => each.includes(digest))) ?? [];
+  const news = [...(call?.shape ?? [])].filter(([digest]) => !usual?.some((each) => each.includes(digest)));
+  /** If the usual answer has a sign, all of this one seems new. */
+  const hasUsual = usual?.some((each) => each.startsWith(`${call?.effect}.${call?.verb} `)) ?? true;
+  const [, sign] = news.find(([, each]) => hasUsual || NOT_DONE.test(JSON.stringify(each))) ?? [];
   return call && { call, sign };
 }
 
