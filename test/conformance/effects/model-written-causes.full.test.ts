@@ -68,7 +68,7 @@ test.each([
   ['05', /started again .*> \d+ \S+ POST \/messages.* Cause after the restart the request was sent again/],
   ['06', /Cause .* to 0 \(failed\) during pay, after it sent GET \/payments\/payment_1 \(the reply was 503\)/],
   ['07', /> \d+ topup#2 POST \/charges.* Neither call had an idempotency key/],
-  ['08', /Cause in refund, POST \/refunds did not go through/],
+  ['08', /Cause in refund, POST \/refunds did not go through.* After that call it ran "UPDATE orders/],
   ['09', /Cause while book#1 waited .* book#1 then sent POST \/events/],
   ['10', /Cause .* then redelivery read .* ran "UPDATE orders .* ran "UPDATE products/],
   ['11', /^(?!.*> \d+ checkout#2).*> \d+ checkout#1 POST \/holds.* Cause .* checkout#1 then .* ran "UPDATE orders/],
@@ -83,6 +83,14 @@ test.each([
   ['20', /Cause .* webhook refund.done ran "INSERT INTO refunds/],
 ])('the report of %s in the second batch tells what led to the harm', async (program, told) => {
   expect(await reportOf(program, 'causes-2')).toMatch(told);
+});
+
+test('an event that was handled comes again after a later action', async () => {
+  const file = fileURLToPath(new URL('model-written/causes-2/10/first.effects.yaml', import.meta.url));
+  const { text } = await testEffects(file, { only: 'webhook-twice', depth: 1, yesSandbox: true });
+  expect(flat(text)).toMatch(
+    /Cause webhook#2 payment.done ran "UPDATE orders.* Faults webhook-twice at cancel\/api earlier/,
+  );
 });
 
 test('after a pending answer, the sign that is proposed for an unknown one is what tells of a failure', async () => {

@@ -59,10 +59,13 @@ export function whySeen(scene: Scene): Account {
       events.some(isDelay) ||
       (code === 'twice/same-key' && events.some(isTimePassing)));
   if (code !== 'unexplained' && code !== 'invariant/changed' && !isWider) {
-    const lane = scene.lanes.find((each) => each.calls.some((call) => call.label === facts.call && isTroubled(call)));
-    return isAboutCalls && !isDouble(scene) && lane !== undefined && isKnown(lane)
-      ? { ...harm, cause: `in ${scene.name(lane)}, ${harm.cause}` }
-      : harm;
+    const isFailed = (call: CallEvent) => call.label === facts.call && isTroubled(call);
+    const lane = scene.lanes.find((each) => each.calls.some(isFailed));
+    if (!isAboutCalls || isDouble(scene) || lane === undefined || !isKnown(lane)) return harm;
+    const later = lane.request === undefined ? [] : lane.calls.slice(lane.calls.findLastIndex(isFailed));
+    const booked = later.find((call) => scene.isOnHarmed(call) && scene.hasChanged(call));
+    const then = booked === undefined ? '' : `. After that call it ${scene.deed(booked)}`;
+    return { ...harm, cause: `in ${scene.name(lane)}, ${harm.cause}${then}` };
   }
   const account =
     staleRead(scene) ?? paidLate(scene) ?? swallowed(scene) ?? overlap(scene) ?? repeated(scene) ?? inSequence(scene);

@@ -231,6 +231,7 @@ export class ActionRun implements Play {
       if (second !== undefined) await clientele.carryOut(second);
       else if (this.partner?.kind === 'payment') stage.provider.pages.payLate();
     }
+    session.deliveries.repeatEarlier();
   }
 
   /** What the first customer holds may expire, and go to the partner. */

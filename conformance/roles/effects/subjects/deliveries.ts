@@ -52,6 +52,8 @@ export class Deliveries implements Outbox {
   /** The events that are to meet a later request, until they are sent. */
   private readonly withheld = new Set<Letter>();
   private isWithholding = false;
+  /** The events from before the tested action that may come twice. */
+  private readonly earlier: Letter[] = [];
 
   constructor(stage: Stage, up: () => Promise<void>) {
     this.stage = stage;
@@ -72,6 +74,7 @@ export class Deliveries implements Outbox {
       const isHeldBack = this.isWithholding || fault === 'webhook-late' || fault === 'webhook-with-request';
       const letter = { ...event, service, subject, fault, isHeldBack, wait };
       this.letters.add(letter);
+      if (!stage.isTrying && faults.includes('webhook-twice')) this.earlier.push(letter);
       if (this.isWithholding) this.withheld.add(letter);
       if (isHeldBack) stage.note('other', `holds back ${event.type}`, service.name);
     }
@@ -108,6 +111,18 @@ export class Deliveries implements Outbox {
   /** Sends the event that is being handled once more. */
   repeatOpen(): Promise<unknown> | undefined {
     return this.open && this.inBackground(this.open, this.prepare(this.open));
+  }
+
+  /** An event that was acknowledged before the tested action may come again after it, as "paid" does after a cancel. */
+  repeatEarlier(): void {
+    const { stage } = this;
+    if ((stage.time?.jumpMs ?? 0) > REDELIVERY_MS) return;
+    for (const letter of this.earlier.filter(({ last }) => last?.heard === 'ok')) {
+      const { service, type } = letter;
+      if (stage.faultAt(`${service.name} earlier ${type}`, ['webhook-twice']) === undefined) continue;
+      stage.note('other', `injects webhook-twice: it sends the earlier ${type} again`, service.name);
+      this.letters.add(letter);
+    }
   }
 
   /** The events that the work causes wait for `deliverWithheld`, or for the end of the flow. */

@@ -1,0 +1,36 @@
+format: composite-finality/effects
+version: 2
+serve: { run: python3 -B app.py, port: "env:PORT", ready: GET /health }
+database: { kind: postgres, env: DATABASE_URL }
+services:
+  api:
+    env: API_URL
+    key: "header:Idempotency-Key"
+    webhook:
+      to: POST /webhook
+      secret: "env:WEBHOOK_SECRET"
+      events: [payment.done]
+      body: { type: payment.paid, order_id: "{request.order_id}" }
+effects:
+  payment: { at: api, same: order_id, do: POST /payments, customer: true, undo: POST /refunds }
+given:
+  - { call: POST /products, body: { id: "{order}", stock: 10 } }
+actions:
+  checkout:
+    call: POST /orders
+    body: { id: "{order}", product: "{order}", quantity: 2, amount: 30 }
+    makes: payment
+    pending: { /status: pending }
+  cancel:
+    call: POST /orders/{order}/cancel
+    undoes: payment
+    after: checkout
+    failed: { status: 409 }
+books:
+  payment:
+    sql: select status from orders where id = '{order}'
+    state: /status
+    stands: [processing]
+always:
+  stock-adds-up:
+    sql: select * from products p where stock + (select coalesce(sum(quantity), 0) from orders where product = p.id and status = 'processing') <> 10
