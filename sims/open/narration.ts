@@ -94,10 +94,12 @@ export class Narration {
     const { tables } = this;
     const event = tables.events.at(row.event);
     const [before, after] = [tables.view(row.party, row.state << 1), tables.view(row.party, row.next << 1)];
-    const changes = Object.keys(after.context).flatMap((field) => {
-      const now = dataText(after.context[field]);
-      return field in before.context && now === dataText(before.context[field]) ? [] : [`${field} = ${now}`];
-    });
+    const changes = Object.keys(after.context)
+      .sort()
+      .flatMap((field) => {
+        const now = dataText(after.context[field]);
+        return field in before.context && now === dataText(before.context[field]) ? [] : [`${field} = ${now}`];
+      });
     const follows = [
       [...(after.name === before.name ? [] : [`now ${after.name}`]), ...changes].join(', '),
       ...this.sendsOf(row),
