@@ -1,5 +1,5 @@
 /** Compensations. To the kit each is a post with a parent, so it has the duties of a post. */
-import { NotApplicable } from '../../../../../io/could-not-run.ts';
+import { NotApplicable, NotReached } from '../../../../../io/could-not-run.ts';
 import { acrossRestarts, meetFaults, meetOutage } from './fault-cases.ts';
 import type { Order } from './history.ts';
 import { SLOW } from './races.ts';
@@ -26,9 +26,12 @@ const ready = async (trial: HooksTrial): Promise<Order> => reversalOf(trial, awa
 /** A module does not declare `reverse` for the test, and may have written it for other routes, acts or books. */
 async function reversesElsewhere(trial: HooksTrial): Promise<boolean> {
   const order = await ready(trial);
-  const { sent, outcome } = await trial.ask('post', order);
+  const { sent, outcome, why } = await trial.ask('post', order);
   if (sent.length > 0) return !sent.some(({ path }) => path.startsWith('/refunds'));
-  return outcome === 'refused' || (outcome === 'done' && (await trial.ask('lookUp', order)).outcome === 'done');
+  /** That may be a bug, or a provider that the test cannot reach. */
+  if (outcome === 'unknown' && why)
+    throw new NotReached(`reverse fails before any request to the test provider: ${why}`);
+  return outcome !== 'done' || (await trial.ask('lookUp', order)).outcome === 'done';
 }
 
 export async function reversals(trial: HooksTrial): Promise<void> {
