@@ -37,7 +37,7 @@ it.runIf(CAN_CONTAIN)('has three faults, and is blamed for no other', { timeout:
   );
   const { result, text } = await testEffects(path, { depth: 1, jobs: 2, contain: true });
   expect(Object.fromEntries(failedIn(result).map((id) => [id, reasonIn(result, id)])), text).toEqual({
-    'SAGA-DOUBLE.pay': 'seen/overlap',
+    'SAGA-DOUBLE.pay': 'met/copy',
     'SAGA-DOUBLE.refund': 'twice/new-key',
     'SAGA-LEAK.refund': 'left/unclear',
   });
