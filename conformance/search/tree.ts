@@ -138,6 +138,8 @@ export function inTurns(schedules: readonly FaultSchedule[]): readonly FaultSche
       const queue = `${first.fault} ${/^[^/ (]*\//.exec(first.at) ?? ''}`;
       const turn = (turns.get(queue) ?? 0) + 1;
       turns.set(queue, turn);
+      /** It finds a race by luck. A search that ends at its first failure should end at the rival that forces it. */
+      if (first.fault === 'together') return { schedule, round: Number.MAX_SAFE_INTEGER, rank: 0 };
       const rank = LEADING.indexOf(first.fault);
       return rank < 0 ? { schedule, round: turn * LEAD - 1, rank: LEADING.length } : { schedule, round: turn, rank };
     })

@@ -23,5 +23,5 @@ it('closes a period without a move that is booked at the same time', { timeout: 
   const { result, text } = await searched('close');
   const rule = 'EFFECT-INVARIANT.closed-stock-is-right';
   expect([failedIn(result), reasonIn(result, rule)], text).toEqual([[rule], 'seen/overlap']);
-  expect(result.cases.find(({ id }) => id === rule)?.finding?.reproduced).toEqual([3, 3]);
+  expect(result.cases.find(({ id }) => id === rule)?.finding?.reproduced, text).toEqual([3, 3]);
 });

@@ -17,6 +17,12 @@ test('actions take turns, and repeats and doubled webhooks come before rivals', 
   expect(inTurns(steps.map((step) => [step])).flat()).toEqual([4, 3, 0, 2, 1].map((place) => steps[place]));
 });
 
+test('a race by luck is played after all rivals, which force it', () => {
+  const rivals = [1, 2, 3, 4].map((count) => ({ at: `pay/sql(COMMIT) and cancel#${count}`, fault: 'rival' }) as const);
+  const lucky = { at: 'pay/request and cancel#1', fault: 'together' } as const;
+  expect(inTurns([lucky, ...rivals].map((step) => [step])).flat()).toEqual([...rivals, lucky]);
+});
+
 test('a slow start does not count towards the time that is left', () => {
   const times = Array.from({ length: 12 }, (_, done) => 1_000 * done + 10_000 * Math.min(done, 3));
   expect(secondsLeft(times.slice(0, 2), 93, 2)).toBeUndefined();
