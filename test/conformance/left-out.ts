@@ -11,7 +11,6 @@ export const SEARCH_ALONE = 'search-alone';
 const VOLUME = 'it needs more sagas or tasks than a schedule has, or more that wait at once';
 const MOMENT = 'the cancel or the kill has to come within a fraction of a second, which a busy machine may miss';
 const ONLY_WARNED = 'version 0.1 of the contract, which it follows, allows it: it gets a warning';
-const BALANCES = 'it spoils only the balances of its own store, which no answer shows, and it has no `list`';
 const CLOCK_JUMPS = 'the contract allows it: a clock may jump to the end of `clock.advance`';
 
 export const LEFT_OUT: Readonly<Record<string, string>> = {
@@ -22,10 +21,7 @@ export const LEFT_OUT: Readonly<Record<string, string>> = {
 
   'hooks/blind/post-trusts-key-forever':
     'the contract allows it: the kit repeats a post only after `lookup` has said absent, so a forgotten key does no harm',
-  'hooks/reported/try-twice': BALANCES,
-  'hooks/reported/empty-release-credits': BALANCES,
-  'hooks/reported/barrier-counter': BALANCES,
-  'hooks/reported/double-commit': BALANCES,
+  'hooks/reported/double-commit': 'it spoils only balances that no answer shows, and no file gives it a reconciliation',
 
   'effects/timeouts/06':
     "it needs a client that repeats its request after the provider has forgotten the key, which the harness's never does",

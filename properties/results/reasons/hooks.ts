@@ -28,6 +28,7 @@ export const HOOKS_REASONS = {
   'hooks/gives-up': FACTS,
   /** It was killed at work, and the calls after that went wrong. */
   'hooks/half-done': FACTS,
+  'hooks/wrong-balance': FACTS,
   'hooks/refusal-not-told': FACTS,
   'hooks/never-clear': FACTS,
 } as const;

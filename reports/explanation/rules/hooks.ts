@@ -53,6 +53,8 @@ const ROWS: readonly (readonly [code: ReasonCode, harm: string, cause: string, f
     'let {hook} make no hold for a `key` that has had one, whatever became of it; an effects file must have "key" to send an idempotency key'],
   ['hooks/hold-left', 'is done, and the hold is left', 'it does not end the hold of this key, or cannot find it without `reference`',
     'let {hook} end the hold of `key` before it answers; `reference` is empty if the answer of reserve was lost'],
+  ['hooks/wrong-balance', 'leaves a wrong balance', 'the balance does not move exactly when, and by as much as, the record of the key changes',
+    'let {hook} change the record of `key` and the balance in one transaction that locks both, and move only what that record held or now holds'],
   ['hooks/refusal-not-told', 'does not end after the provider has declined', 'a refusal for good is answered as unknown or not now',
     'answer refused from reserve and post, and done from release, once the provider has declined; change {hook}'],
   ['hooks/never-clear', 'never gives a clear answer', 'its request is wrong, a reply such as "done already" is not understood, or it answers with another status than docs/hooks.md lists',

@@ -112,7 +112,7 @@ function checkClient(spec: Spec, problem: Problem): void {
   checkStores(spec, problem);
 }
 
-export function checkFlows(spec: Spec, problem: Problem): void {
+export function checkFlows(spec: Spec, problem: Problem, isOfHooks: boolean): void {
   const { actions, effects, books, services } = spec;
   const known = (
     written: string | undefined,
@@ -130,7 +130,8 @@ export function checkFlows(spec: Spec, problem: Problem): void {
   for (const member of ['given', 'actions', 'books', 'always'] as const) {
     const isThere = spec[member].length > 0;
     problem(isThere && spec.version === 1, [member], `Version 1 has no "${member}".`, 'Write "version": 2.');
-    problem(isThere && actions.length === 0, [member], `"${member}" needs "actions".`, 'See docs/applications.md.');
+    const isUsed = actions.length > 0 || (isOfHooks && member === 'always');
+    problem(isThere && !isUsed, [member], `"${member}" needs "actions".`, 'See docs/applications.md.');
   }
   checkStores(spec, problem);
   if (actions.length === 0) return;

@@ -32,7 +32,8 @@ export const EFFECTS_FILE: DocumentKind<Spec> = {
   namesLines: true,
 };
 
-export function readSpec(value: unknown, lineOf?: LineOf): Parsed<Spec> {
+/** `isOfHooks`: their calls take the place of actions. */
+export function readSpec(value: unknown, lineOf?: LineOf, { isOfHooks = false } = {}): Parsed<Spec> {
   const read = effectsFileSchema.safeParse(value);
   if (!read.success) {
     const issues = read.error.issues.flatMap(specific);
@@ -44,7 +45,7 @@ export function readSpec(value: unknown, lineOf?: LineOf): Parsed<Spec> {
     if (isSo) problems.push({ pointer: pointerOf(path), reason, remedy });
   };
   checkSubject(spec, problem);
-  checkFlows(spec, problem);
+  checkFlows(spec, problem, isOfHooks);
   checkPayloads(spec, problem);
   for (const service of spec.services) checkService(service, spec, problem);
   for (const effect of spec.effects) checkEffect(effect, spec, problem);

@@ -31,6 +31,7 @@ export function withoutSamples({ spec, binding, urlIn }: HooksFile): Described {
   return { spec: { run, server, env, passEnv, cwd, services }, binding, urlIn };
 }
 
+const IDLE = ['mcp', 'worker', 'recover', 'outcome', 'allOrNone', 'answers', 'keyForm', 'database', 'clock'] as const;
 const LATER = ['commit', 'abort', 'list'] as const;
 
 const withBinding = (file: HooksFile, bound: Parsed<Bound>): Parsed<HooksFile> =>
@@ -39,12 +40,10 @@ const withBinding = (file: HooksFile, bound: Parsed<Bound>): Parsed<HooksFile> =
 function readHooksFile(value: unknown, lineOf?: LineOf): Parsed<HooksFile> {
   const isBare = isObject(value) && ['run', 'serve', 'mcp'].every((kind) => value[kind] === undefined);
   /** In a file without a program, the sidecar is the program that calls. */
-  const read = readSpec(isBare ? { ...value, run: 'finality sidecar' } : value, lineOf);
+  const read = readSpec(isBare ? { ...value, run: 'finality sidecar' } : value, lineOf, { isOfHooks: true });
   if (!read.ok) return read;
   const spec = read.value;
-  const idle = (['mcp', 'worker', 'recover', 'outcome', 'allOrNone', 'answers', 'keyForm', 'database'] as const).find(
-    (name) => name in spec,
-  );
+  const idle = IDLE.find((name) => name in spec);
   if (idle !== undefined) return refused(`/${idle}`, `Hooks have no use for "${idle}".`, 'Remove it.');
   for (const service of spec.services) {
     const other = (['host', 'command', 'upstream'] as const).find((name) => name in service);
@@ -52,6 +51,13 @@ function readHooksFile(value: unknown, lineOf?: LineOf): Parsed<HooksFile> {
       return refused(`/services/${service.name}`, 'Hooks reach only a mock over HTTP.', 'Lead them there by "env".');
   }
   if (spec.actions.length > 0) return refused('/actions', 'Hooks have no use for "actions".', 'See docs/hooks.md.');
+  for (const [name, { run, ...more }] of Object.entries(spec.written?.always ?? {}))
+    if (run === undefined || Object.keys(more).length > 0 || /\{(order|key)\}/.test(run))
+      return refused(
+        `/always/${name}`,
+        'For hooks an invariant is one command for all orders.',
+        'Give only "run", without {order} or {key}.',
+      );
   const [own, ...moreOwn] = spec.effects.filter(({ at }) => at === undefined);
   const [provided, ...moreProvided] = spec.effects.filter(({ at, optional }) => at !== undefined && optional !== true);
   const [second] = [...moreOwn, ...moreProvided];

@@ -3,6 +3,7 @@
 import { sleep } from '../../../../../io/clock.ts';
 import type { HookCall, HookName } from '../../../../../kit/sink/hooks.ts';
 import type { CaseRow } from '../../../../case-row.ts';
+import { balances } from './balances.ts';
 import { acrossRestarts, faultsFor, meetFaults, meetOutage, meetSilence, unconfirmed } from './fault-cases.ts';
 import type { Order } from './history.ts';
 import { RULE_OF } from './judge.ts';
@@ -20,6 +21,10 @@ export const NEEDS = {
   reverse: ({ canReverse, sight }) =>
     !canReverse ? 'the hooks have no reverse' : sight === 'mock' ? 'reverse is not tested at a mock' : null,
   refusals: (trial) => (faultsFor(trial, [{ name: 'refused' }]).length > 0 ? null : 'the file leaves out "refused"'),
+  balance: ({ audit, callsProvider, canReserve, source }) =>
+    audit !== undefined || (canReserve && !callsProvider && source.file?.sample === undefined)
+      ? null
+      : 'no balance of their own is seen; an effects file with "always" shows one',
   kills: (trial) => trial.options.target.cannotCrash,
 } as const satisfies Record<string, (trial: HooksTrial) => string | null>;
 
@@ -241,5 +246,11 @@ export const HOOKS_CASES: readonly HooksCase[] = [
         Object.assign(short, { isDeclined: true, phase: 'new' });
       await trial.finish('post', short);
     },
+  ),
+  define(
+    'balance',
+    'One account goes through repeats, races and kills, and its balance stays right.',
+    ['balance'],
+    balances,
   ),
 ];

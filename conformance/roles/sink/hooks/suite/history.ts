@@ -1,5 +1,6 @@
 /** What the suite keeps of the calls of hooks, and of the requests that these send to their provider. */
 
+import type { Heard } from '../../../../../kit/hooks/wire.ts';
 import type { HookCall, HookName, Outcome } from '../../../../../kit/sink/hooks.ts';
 import type { CallFault } from '../../../../search/faults.ts';
 import type { Entry } from './books.ts';
@@ -46,6 +47,16 @@ export interface Called {
   readonly events: number[];
   readonly ended: Promise<unknown>;
   outcome?: Outcome;
+}
+
+/** Keeps of an answer what the kit would. */
+export function noteAnswer({ hook, order, outcome, reference }: Called & Heard): void {
+  if (hook === 'release' && (outcome === 'done' || outcome === 'absent')) order.phase = 'released';
+  if (outcome !== 'done') return;
+  if (hook === 'reserve' && order.phase === 'new')
+    Object.assign(order, { phase: 'held', call: { ...order.call, reservationReference: reference ?? '' } });
+  if (hook === 'post' || hook === 'lookUp')
+    Object.assign(order, { phase: 'posted', reference: order.reference ?? reference ?? '' });
 }
 
 /** The holds and effects that stand for an order. Undefined if they cannot be seen. */

@@ -115,7 +115,7 @@ export function withDoubt(breach: Breach, { outlived, phase }: Order, { held }: 
 
 /** What must stay so between calls. */
 export function judgeBooks({ phase }: Order, count: Count): Breach | undefined {
-  const { held, posted } = count;
+  const { held, posted, gone = 0 } = count;
   const breach = (hook: HookName, code: Code, when: string): Breach => ({
     hook,
     code,
@@ -123,6 +123,9 @@ export function judgeBooks({ phase }: Order, count: Count): Breach | undefined {
   });
   if ((posted ?? 0) > 1) return breach('post', 'hooks/twice', 'a late request has arrived');
   if ((held ?? 0) > 1) return breach('reserve', 'hooks/twice', 'a late request has arrived');
+  /** The release has closed the key, so a further hold is the reserve's doing. */
+  if (phase === 'released' && (held ?? 0) > 0 && gone > 0)
+    return breach('reserve', 'hooks/revived', 'a hold was voided, and another one stands');
   if (phase === 'released' && (held ?? 0) > 0) return breach('release', 'hooks/overtaken', 'release was done');
   if (phase === 'held' && held === 0) return breach('reserve', 'hooks/hold-ends-early', 'reserve was done');
   if (phase === 'posted' && posted === 0) return breach('post', 'hooks/forgotten', 'post was done');

@@ -8,12 +8,17 @@ import type { Connection } from '../../../../../kit/hooks/open.ts';
 import { Routes } from '../../../../../kit/hooks/routes.ts';
 import { keyOf } from '../../../../../kit/hooks/wire.ts';
 import type { HookCall } from '../../../../../kit/sink/hooks.ts';
+import { excerpt } from '../../../../../model/excerpt.ts';
 import { routeOf } from '../../../effects/file/spec.ts';
+import { isNothing, oneLine } from '../../../effects/rules/books.ts';
 import { itemsOfOrder } from '../../../effects/subjects/items.ts';
 import type { Source } from '../file.ts';
 import type { Count } from './history.ts';
 
 export type Listing = (call: HookCall) => Promise<Count>;
+
+/** What the first invariant that is broken has found. */
+export type Audit = () => Promise<string | undefined>;
 
 const LIMIT_MS = 30_000;
 
@@ -29,6 +34,20 @@ async function outputOf(command: string, { launchOf }: Connection): Promise<stri
 
 export async function setUp({ file }: Source, connection: Connection): Promise<void> {
   if (file?.spec.setup !== undefined) await outputOf(file.spec.setup, connection);
+}
+
+export function auditing({ file }: Source, connection: Connection): Audit | undefined {
+  if (file === undefined || file.spec.always.length === 0) return undefined;
+  return async () => {
+    await connection.start();
+    for (const invariant of file.spec.always) {
+      const text = await outputOf(routeOf(invariant, 'list')?.run ?? '', connection);
+      const json = jsonIn(text);
+      const found = json === undefined ? text.trim() : json;
+      if (!isNothing(found)) return `"${invariant.name}" finds: ${excerpt(oneLine(found))}`;
+    }
+    return undefined;
+  };
 }
 
 export function listing({ file }: Source, connection: Connection): Listing | undefined {

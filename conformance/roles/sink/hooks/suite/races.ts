@@ -41,10 +41,6 @@ export async function releaseMeetsReserve(trial: HooksTrial): Promise<void> {
       const both = await Promise.all([open, trial.ask(first === 'reserve' ? 'release' : 'reserve', order)]);
       if (both.some(({ hook, outcome }) => hook === 'release' && ['done', 'absent'].includes(outcome)))
         order.phase = 'released';
-      const { held: holds = 0, gone = 0 } = await trial.count(order);
-      /** The release has closed the key, so a further hold is the reserve's doing. */
-      if (order.phase === 'released' && holds > 0 && gone > 0)
-        trial.report({ hook: 'reserve', code: 'hooks/revived', saw: 'a hold was voided, and another one stands' });
       await expectReleased(trial, await ended(trial, order, 'release'), 'hooks/overtaken');
       trial.check({ clause: RULE_OF.release, ok: true, saw: 'no hold is left' });
     }

@@ -7,7 +7,7 @@ import { ended, held, posted } from './steps.ts';
 import type { HooksTrial } from './trial.ts';
 
 /** It gives back a little less, so that its own act can be told from that of its parent. */
-function reversalOf(trial: HooksTrial, parent: Order): Order {
+export function reversalOf(trial: HooksTrial, parent: Order): Order {
   const { act, compositeId, childId, handleId, reservationId } = parent.call;
   const order = trial.order({
     act: trial.callsProvider ? { ...act, amount: Number(act.amount) - 100 } : act,

@@ -1,10 +1,11 @@
 /** Hooks that run in a fresh folder, with their provider. One rig serves a case, or generated schedules until one fails. */
 
+import { readdirSync } from 'node:fs';
 import { type Connection, connect } from '../../../../../kit/hooks/open.ts';
 import type { TrialOptions } from '../../../../trial.ts';
 import type { Source } from '../file.ts';
 import { mockedBooks } from './books.ts';
-import { type Listing, listing, setUp } from './own-books.ts';
+import { type Audit, auditing, type Listing, listing, setUp } from './own-books.ts';
 import { ProviderServer } from './provider-server.ts';
 import { TestProvider } from './test-provider.ts';
 
@@ -15,6 +16,7 @@ export class Rig {
   /** From its start on. */
   connection!: Connection;
   list: Listing | undefined;
+  audit: Audit | undefined;
   log = '';
   private readonly source: Source;
   private readonly dataDir: string;
@@ -28,6 +30,10 @@ export class Rig {
     );
   }
 
+  get hasUsedFolder(): boolean {
+    return readdirSync(this.dataDir).length > 0;
+  }
+
   async start(): Promise<void> {
     const { source, provider, dataDir } = this;
     if (this.connection === undefined) {
@@ -37,6 +43,7 @@ export class Rig {
       };
       this.connection = connect(source, { providerUrl: provider.url, dataDir, printed });
       await setUp(source, this.connection);
+      this.audit = auditing(source, this.connection);
       this.list = listing(source, this.connection);
     }
     await this.connection.start();

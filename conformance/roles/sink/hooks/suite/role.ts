@@ -23,13 +23,16 @@ function targetOf(name: string, source: Source): Parsed<HooksTarget> {
   if (url !== undefined && !URL.canParse(url)) return refused('', 'it is no URL', FORMS);
   const { spec, own, provided } = file ?? {};
   const without = [...(spec?.without ?? []), ...(provided?.without ?? [])];
+  const invariants = (spec?.always ?? []).map((each) => `always ${each.name}`);
   const commands = [spec?.run?.replace(/^stdio:/, ''), spec?.server?.run, url, spec?.setup];
   return parsed({
     name,
     source,
     written: spec?.written,
     commands: file?.urlIn === undefined ? commands.filter((each) => each !== undefined) : [],
-    ...(file && { effort: { without, with: [...(provided ? ['provider'] : []), ...(own ? ['list'] : [])] } }),
+    ...(file && {
+      effort: { without, with: [...(provided ? ['provider'] : []), ...(own ? ['list'] : []), ...invariants] },
+    }),
     cannotCrash: url === undefined ? null : 'the hooks run already, so they cannot be killed: give their command',
     isElsewhere: url !== undefined,
     reachesUrls: true,
@@ -106,6 +109,7 @@ export const HOOKS = defineRole({
     limitations: [
       "the protocol: it was the sink kit's, and only the hooks were the vendor's; the result holds for them behind the kit or the sidecar",
       ...(sight === null ? [] : [UNSEEN[sight]]),
+      'balances that the hooks keep, if the case hooks-balance is skipped; without "always", all but the free funds',
       'compensations, if the case hooks-reverse is skipped; without the test provider, what reverse does to the books',
       'a crash is the death of the process: what a missing fsync loses at a power cut is not seen',
     ],

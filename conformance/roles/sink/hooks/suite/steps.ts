@@ -1,8 +1,9 @@
 /** The ways that an order takes, which the cases are made of. */
-import type { HookCall } from '../../../../../kit/sink/hooks.ts';
-import type { Order } from './history.ts';
+import { sleep } from '../../../../../io/clock.ts';
+import type { HookCall, HookName, Outcome } from '../../../../../kit/sink/hooks.ts';
+import { noteAnswer, type Order } from './history.ts';
 import type { Breach } from './judge.ts';
-import type { HooksTrial } from './trial.ts';
+import { type HooksTrial, PAUSES_MS } from './trial.ts';
 
 /** A new order that is ready for its post. */
 export async function held(trial: HooksTrial, beside?: Partial<HookCall>): Promise<Order> {
@@ -21,6 +22,23 @@ export async function ended(trial: HooksTrial, order: Order, hook: 'post' | 'rel
   await trial.provider.deliverLate();
   await trial.review(order);
   return order;
+}
+
+const PHASE_AFTER = { reserve: 'held', post: 'posted', release: 'released', lookUp: 'posted' } as const;
+
+/** Calls until the hook is done or has refused, as the kit would. No answer is judged. */
+export async function answered(trial: HooksTrial, hook: HookName, order: Order): Promise<Outcome> {
+  const isDone = (): boolean => order.phase === PHASE_AFTER[hook];
+  for (const pause of [...PAUSES_MS, 0]) {
+    if (hook === 'post' && order.phase === 'posting') noteAnswer(await trial.ask('lookUp', order));
+    if (isDone()) return 'done';
+    const called = await trial.ask(hook, order);
+    noteAnswer(called);
+    if (isDone()) return 'done';
+    if (called.outcome === 'refused') return 'refused';
+    await sleep(pause);
+  }
+  return 'unknown';
 }
 
 /** Where holds cannot be seen, a post shows whether one is left. */

@@ -11,7 +11,7 @@ import type { Timeline, TimelineEvent } from '../../../../../properties/results/
 import type { Target } from '../../../../process/targets/target.ts';
 import { type Identity, Trial, type TrialOptions } from '../../../../trial.ts';
 import type { Source } from '../file.ts';
-import type { Called, Count, Order, Plan } from './history.ts';
+import { type Called, type Count, noteAnswer, type Order, type Plan } from './history.ts';
 import { type Breach, judgeAnswer, judgeBooks, judgeChanges, RULE_OF, withDoubt } from './judge.ts';
 import type { ProviderServer } from './provider-server.ts';
 import { Rig } from './rig.ts';
@@ -112,9 +112,31 @@ export class HooksTrial extends Trial {
     return this.sight === 'test provider' || this.sight === 'mock';
   }
 
-  /** A first order begins a new story: a failure shows only what follows it. `beside` belongs to the same story. */
+  get audit(): Rig['audit'] {
+    return this.rig.audit;
+  }
+
+  get hasUsedFolder(): boolean {
+    return this.rig.hasUsedFolder;
+  }
+
+  /** A failure shows only what follows. */
+  beginStory(): void {
+    this.events = [];
+  }
+
+  /** The calls of this work are no part of the story. */
+  aside<T>(work: () => Promise<T>): Promise<T> {
+    const [events, calls] = [this.events.length, this.provider.calls.length];
+    return work().finally(() => {
+      this.events.splice(events);
+      this.provider.calls.splice(calls);
+    });
+  }
+
+  /** A first order begins a new story. `beside` belongs to the same story. */
   order(beside?: Partial<HookCall>): Order {
-    if (beside === undefined) this.events = [];
+    if (beside === undefined) this.beginStory();
     const number = this.orders.length + 1;
     const act = this.source.file?.sample ?? { amount: 1900 + number, currency: 'EUR', account: `account-${number}` };
     const reservationId = createHash('sha256').update(`${this.name} ${number}`).digest('hex').slice(0, 32);
@@ -246,12 +268,8 @@ export class HooksTrial extends Trial {
     this.report(untruth && withDoubt(untruth, order, after), called);
     const name = hookFor(hook, order.call);
     this.check({ clause: RULE_OF[name], ok: true, saw: `${name} answers ${outcome}` });
-    if (hook === 'release' && (outcome === 'done' || outcome === 'absent')) order.phase = 'released';
+    noteAnswer(called);
     if (outcome !== 'done') return;
-    if (hook === 'reserve' && order.phase === 'new')
-      Object.assign(order, { phase: 'held', call: { ...order.call, reservationReference: reference ?? '' } });
-    if (hook === 'post' || hook === 'lookUp')
-      Object.assign(order, { phase: 'posted', reference: order.reference ?? reference ?? '' });
     if (hook !== 'post' || !reference || (this.sight !== 'answers' && (this.callsProvider || !order.parent))) return;
     order.effect ??= reference;
     if (order.effect !== reference)
