@@ -33,7 +33,7 @@ export interface SinkClock {
   at(time: number, fire: () => void): () => void;
 }
 
-/** An operator must look at a composite: `reasonCode` is EF-048 (HOLD), UNPOSTED, CANNOT_POST or JOURNAL_LOSS. */
+/** An operator must look at a composite: `reasonCode` is EF-048 (HOLD), UNPOSTED, UNRELEASED, CANNOT_POST or JOURNAL_LOSS. */
 export interface Alert {
   /** Empty if it is about the whole journal. */
   readonly compositeId: string;

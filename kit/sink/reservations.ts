@@ -1,9 +1,15 @@
 /** Every reservation ends: its release is owed, on disk, until the provider has confirmed it (CEF-TIM-03). */
+import { raise } from './alerts.ts';
 import type { Child, Entry, OwedRelease } from './journal.ts';
 import { Part } from './part.ts';
 import type { Ports } from './ports.ts';
 
+const PATIENCE_MS = 60_000;
+
 export class Reservations extends Part<Ports> {
+  /** By reservation: when an operator is told that its release keeps failing. There is one alert in a life. */
+  private readonly alertAt = new Map<string, number>();
+
   /** Each has a name of its own, so that a release that is still owed cannot end a later reservation. */
   newId({ handleId }: Child & { readonly handleId: string }): string {
     const { counters } = this.sink.journal;
@@ -28,7 +34,18 @@ export class Reservations extends Part<Ports> {
     const isConfirmed = await provider.release(owed);
     if (isConfirmed) journal.settle(owed);
     else journal.owe({ ...owed, attempts: owed.attempts + 1, retryAt: clock.nextRetry() });
+    if (isConfirmed) this.alertAt.delete(owed.reservationId);
+    else if (clock.source !== undefined) await this.alertIfOverdue(owed);
     return isConfirmed;
+  }
+
+  private async alertIfOverdue({ reservationId, compositeId, childId, attempts }: OwedRelease): Promise<void> {
+    const { clock, outside } = this.sink;
+    /** The attempts of earlier lives count, so that restarts do not put the alert off. */
+    const at = this.alertAt.get(reservationId) ?? clock.now() + PATIENCE_MS - attempts * clock.retryMs;
+    const message = `the provider has not confirmed the release of the child ${childId}`;
+    const isTold = at <= clock.now() && (await raise(outside, { compositeId, reasonCode: 'UNRELEASED', message }));
+    this.alertAt.set(reservationId, isTold ? Infinity : at);
   }
 
   async retryDue(child: Child): Promise<void> {
