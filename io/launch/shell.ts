@@ -10,7 +10,10 @@ const ASSIGNED = new RegExp(`^(${VALUE}\\d+=('[^']*'|\\\\'|[^';\\\\])*; )+`);
 const QUOTED = /\\.|'[^']*'|"(?:\\.|[^"\\])*"/gs;
 const REDIRECTION = /\d*[<>]&[\d-]|&>>?/g;
 /** A beginning that `exec` would not find as a program. */
-const OF_THE_SHELL = /^\s*(\(|([:.!]|cd|command|eval|exec|exit)(\s|>|$))/;
+const OF_THE_SHELL =
+  /^\s*(\(|([:.!]|cd|command|eval|exec|exit|export|set|source|type|ulimit|umask|unset|wait)(\s|>|$))/;
+/** One without a command in its value. As a word after `env`, it would be split at spaces, and keep its `~`. */
+const SETTING = /^\s*[a-z_]\w*=(?:\\.|'[^']*'|"(?:\\.|\{\w+\}|[^"\\({`])*"|\{\w+\}|[^\s'"\\({`<>])*[ \t]+/i;
 
 /**
  * The program takes the place of the shell, so that its exit code and its signals are seen. A setting before it
@@ -22,5 +25,7 @@ export function asOneProcess(command: string): string {
   if (values !== undefined) return values + asOneProcess(command.slice(values.length));
   if (/[;&|\n]/.test(command.trim().replace(QUOTED, '').replace(REDIRECTION, ''))) return command;
   if (OF_THE_SHELL.test(command)) return command;
+  const [setting] = SETTING.exec(command) ?? [];
+  if (setting !== undefined) return setting + asOneProcess(command.slice(setting.length));
   return /^\s*[a-z_]\w*=/i.test(command) ? `exec env ${command}` : `exec ${command}`;
 }

@@ -17,6 +17,22 @@ test('several commands are all done', () => {
   expect(said(`cd / && sh -c 'pwd'; echo "a & b"`)).toBe('/\na & b\n');
 });
 
+test.each([
+  'A=1 exec printenv A',
+  'A=1 B=2 command printenv A B',
+  'A=~/app.db printenv A',
+  'A=$SPACED printenv A',
+  'A=1 B="$A 2" printenv B',
+  'A=1 B="$(echo "a b")" printenv A B',
+  'A=a\\ b printenv A',
+  'export A=1',
+  'umask',
+])('"%s" prints what it prints in the shell', (command) => {
+  const env = { ...process.env, SPACED: 'a b' };
+  const [ours, plain] = [asOneProcess(command), command].map((text) => spawnSync('/bin/sh', ['-c', text], { env }));
+  expect([ours?.status, `${ours?.stdout}`]).toEqual([0, `${plain?.stdout}`]);
+});
+
 test('a command may begin with exec itself', () => {
   expect(said('exec echo started')).toBe('started\n');
 });
