@@ -87,9 +87,11 @@ export function harRecording(all: readonly unknown[], wanted: string | undefined
       `None of its ${all.length} entries is a request that writes${wanted === undefined ? '' : ` to ${wanted}`}.`,
       `Record a whole order, from the login to the payment.${others.length === 0 ? '' : ` Its hosts: ${someOf(others)}.`}`,
     );
+  const odd = own.filter(({ request }) => !/^(GET|HEAD|OPTIONS|POST|PUT|PATCH|DELETE)$/i.test(request.method));
   const notes: readonly (readonly [number, string])[] = [
     [others.length, `requests to other hosts than ${host} (--host names another): ${someOf(others)}`],
-    [own.length - exchanges.length, 'static assets, preflights and beacons'],
+    [own.length - exchanges.length - odd.length, 'static assets, preflights and beacons'],
+    [odd.length, 'requests whose method is damaged, or none of GET, POST, PUT, PATCH and DELETE'],
     [all.length - entries.length, 'entries that are no HTTP requests'],
   ];
   return parsed({

@@ -84,6 +84,13 @@ describe('a HAR file', () => {
     expect(JSON.stringify(draft)).toMatch(/left out \(5\): requests to other hosts.*ads.example.test.*\(1\): static/);
   });
 
+  it.each(['P0ST', '', 'PROPFIND'])('says that it has left out a request with the method "%s"', async (method) => {
+    const draft = JSON.stringify(
+      await learnt(har(entry('POST /pay'), entry(`${method} /refund`), entry('OPTIONS /pay'))),
+    );
+    expect(draft).toMatch(/left out \(1\): static assets.*left out \(1\): requests whose method is damaged/);
+  });
+
   it('gives no secret away', () =>
     fc.assert(
       fc.asyncProperty(
