@@ -15,6 +15,7 @@ import {
   type Played,
   prunedChildren,
   sampledChildren,
+  steadiestFirst,
 } from './tree.ts';
 
 export interface TreePlan {
@@ -102,7 +103,7 @@ class TreeStrategy<Run extends Played> implements Strategy<string, TreeFailure<R
   async examine(label: string): Promise<TreeFailure<Run> | undefined> {
     const fails = ({ run }: Node<Run>) => run.broken.includes(label);
     const failing = this.nodes.filter(fails);
-    const candidates = (this.options.telling?.(label, failing) ?? failing).slice(0, CANDIDATES);
+    const candidates = steadiestFirst(this.options.telling?.(label, failing) ?? failing).slice(0, CANDIDATES);
     const replay = ({ schedule }: Node<Run>) => pooled(REPLAYS, 1, (play) => this.node(schedule, play));
     const best = await confirmed(this.shortest(candidates, fails), replay, fails);
     return (

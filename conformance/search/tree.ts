@@ -10,6 +10,7 @@ import {
   type FaultSchedule,
   faultNamed,
   faultNameSchema,
+  type Injection,
   scheduleText,
 } from './faults.ts';
 
@@ -145,6 +146,16 @@ export function inTurns(schedules: readonly FaultSchedule[]): readonly FaultSche
     })
     .sort((a, b) => a.round - b.round || a.rank - b.rank)
     .map(({ schedule }) => schedule);
+}
+
+const isRace = ({ fault }: Injection): boolean => faultNamed(fault).isConcurrent === true && fault !== 'rival';
+const isTimed = (step: Injection): boolean => isRace(step) || step.fault === 'hang-up' || step.fault === 'kill-during';
+
+/** Of failing schedules, one that needs no luck comes before a free race that is no shorter. */
+export function steadiestFirst<Run extends Played>(nodes: readonly Node<Run>[]): readonly Node<Run>[] {
+  const first = nodes[0]?.schedule ?? [];
+  const steady = nodes.filter(({ schedule }) => schedule.length <= first.length && !schedule.some(isTimed));
+  return first.some(isRace) ? [...new Set([...steady, ...nodes])] : nodes;
 }
 
 /** A number that depends on the seed and the schedule alone, so that every machine deals and samples alike. */

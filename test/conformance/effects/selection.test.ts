@@ -1,7 +1,7 @@
 /** Which faults are tried, in which order, and how long that is said to take. */
 import { expect, test } from 'vitest';
 import { secondsLeft } from '../../../conformance/roles/effects/search.ts';
-import { inTurns } from '../../../conformance/search/tree.ts';
+import { inTurns, steadiestFirst } from '../../../conformance/search/tree.ts';
 import { script, tester } from './tested.ts';
 
 const { tested } = tester();
@@ -39,4 +39,15 @@ test('only the selected faults are played, and a pass names its three worst blin
   expect(text).toMatch(/^Not seen +timeouts, leases and expiry/m);
   expect(text).toContain('all faults but reply-lost, down');
   expect(result.unseen.filter((line) => text.includes(line))).toHaveLength(3);
+});
+
+test.each([
+  [[['overlap'], ['kill-during'], ['repeat']], 'repeat'],
+  [[['together'], ['reply-lost']], 'reply-lost'],
+  [[['rival'], ['repeat']], 'rival'],
+  [[['overlap'], ['hang-up'], ['refused', 'restart']], 'overlap'],
+] as const)('of the failing schedules %j, a report shows %s', (schedules, shown) => {
+  const run = { points: [], struck: [], broken: ['harm'], unjudged: null, ending: '', history: '' };
+  const nodes = schedules.map((faults) => ({ run, schedule: faults.map((fault) => ({ at: 'pay#1', fault })) }));
+  expect(steadiestFirst(nodes)[0]?.schedule[0]?.fault).toBe(shown);
 });
