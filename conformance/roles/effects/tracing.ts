@@ -1,4 +1,4 @@
-/** After the search, a failure in a store whose statements are not seen is played once more. That can only add to its cause. */
+/** After the search, a failure whose harmful write is not known is played once more. That can only add to its cause and marks. */
 import { isDeepStrictEqual } from 'node:util';
 import { Driver, type DriverOptions } from '../../search/driver.ts';
 import { type FaultSchedule, scheduleText } from '../../search/faults.ts';
@@ -9,12 +9,17 @@ import { type Run, runSchema } from './subjects/run.ts';
 
 type Play = (schedule: FaultSchedule, root: Run | undefined, record: string) => Promise<Run | undefined>;
 
-/** Without the texts, which may have ids and times of the program's own. */
+/** Without the marks, and the texts, which may have ids and times of the program's own. */
 const courseOf = ({ broken, ending, harms, story }: Run): unknown => [
   broken,
   ending,
   harms.map(({ reason }) => reason.code),
-  story.map(({ kind, from, to, changed }) => [kind, from, to, changed]),
+  story.map(({ kind, from, to, changed }) => [
+    kind,
+    from,
+    to,
+    changed.filter((mark) => !harms.some(({ effect }) => effect === mark)),
+  ]),
 ];
 
 export async function traced(tree: TreeResult<Run>, options: DriverOptions, play: Play): Promise<TreeResult<Run>> {
@@ -30,7 +35,10 @@ export async function traced(tree: TreeResult<Run>, options: DriverOptions, play
     const seen = again?.harms.find((each) => labelOf(each) === label)?.lastChange;
     if (!again || !seen || !isDeepStrictEqual(courseOf(again), courseOf(run))) return failure;
     const harms = run.harms.map((each) => (each === harm ? { ...harm, cause: `${harm.cause}. ${seen}` } : each));
-    return { ...failure, run: { ...run, harms } };
+    const story = run.story.map((row, index) =>
+      again.story[index]?.text === row.text ? { ...row, changed: again.story[index].changed } : row,
+    );
+    return { ...failure, run: { ...run, harms, story } };
   });
   return { ...tree, failures };
 }

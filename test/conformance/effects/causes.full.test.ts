@@ -65,6 +65,21 @@ test('a job that undoes a success is named, and not the program', async () => {
   expect(fix).toBe('');
 });
 
+test('if a call fails in a request and in its repeat, the one that acknowledges is named too', async () => {
+  const charge = `fetch(process.env.BANK_URL + '/charges', { method: 'POST' })`;
+  const answer = `${charge}.then((got) => out.writeHead(got.ok || tries++ ? 200 : 503).end())`;
+  const file = {
+    ...BASE,
+    serve: { run: `node -e "let tries = 0; http.createServer((ask, out) => ${answer}).listen({port})"` },
+    services: { bank: { env: 'BANK_URL' } },
+    effects: { charge: { at: 'bank', do: 'POST /charges' } },
+    actions: { pay: { call: 'POST /pay/{order}' } },
+  };
+  const steps = [1, 2].map((time) => ({ at: `pay/charge.do#${time}`, fault: 'error-before' }));
+  const schedule = written({ format: 'composite-finality/effects-failure', version: 1, target: '', breaks: [], steps });
+  expect(adviceIn(await tested(file, { schedule })).cause).toMatch(/^in pay#1 and pay#2, POST \/charges had no effect/);
+});
+
 const voucher = (LOCK: string, env: object = {}) => ({
   ...BASE,
   serve: { run: 'python3 voucher.py', port: 'env:PORT', env: { LOCK, ...env } },
@@ -85,6 +100,16 @@ test('in a race the stale read is blamed, whichever request was held, and a lock
   expect(faulty.text).toMatch(/^> +\d+ {2}revoke update vouchers/m);
   expect(faulty.text).not.toContain('BEGIN');
   expect((await tested(voucher(' for update'), { only: 'rival' })).exitCode).toBe(0);
+});
+
+test('a rightful write is not marked if a later request fails to take it back', async () => {
+  const { actions, ...rest } = voucher('');
+  const back = { call: 'POST /issue/other', after: 'redeem', undoes: 'credit' };
+  const steps = [{ at: 'redeem/answer and back#1', fault: 'followed' }];
+  const schedule = written({ format: 'composite-finality/effects-failure', version: 1, target: '', breaks: [], steps });
+  const { text } = await tested({ ...rest, actions: { redeem: actions.redeem, back } }, { schedule });
+  expect(text).toContain('credit is left standing');
+  expect(text).not.toMatch(/^>.*insert|In a replay/m);
 });
 
 test('a stored failure at the commit of a `with` that only reads still fails', async () => {

@@ -62,25 +62,43 @@ test('without a key, a refusal after a kill may mean "done already", so the mone
 
 test.each([
   ['01', /> \d+ webhook#1 UPDATE products .* Cause webhook#1 payment.done read .* then ran .*"UPDATE products/],
-  ['02', /Cause .* webhook#1 .*\(the reply was 503\), ran "INSERT INTO events .* webhook#2 .* answered 200/],
-  ['03', /Cause in the program \(outside any request\), POST \/messages had no effect/],
+  [
+    '02',
+    /> \d+ webhook#1 INSERT INTO events .* Cause webhook#1 .*\(the reply was 503\), ran "INSERT INTO events .* webhook#2 .* answered 200/,
+  ],
+  ['03', /Cause in the program \(outside any request\), POST \/messages had no effect.* to 0 \(error\) outside/],
   ['04', /Cause .* killed.* from 0 \(pending\) to 0 \(processing\)/],
   ['05', /started again .*> \d+ \S+ POST \/messages.* Cause after the restart the request was sent again/],
   ['06', /Cause .* to 0 \(failed\) during pay, after it sent GET \/payments\/payment_1 \(the reply was 503\)/],
   ['07', /> \d+ topup#2 POST \/charges.* Neither call had an idempotency key/],
   ['08', /Cause in refund, POST \/refunds did not go through.* After that call it ran "UPDATE orders/],
   ['09', /Cause while book#1 waited .* book#1 then sent POST \/events/],
-  ['10', /Cause .* then redelivery read .* ran "UPDATE orders .* ran "UPDATE products/],
-  ['11', /^(?!.*> \d+ checkout#2).*> \d+ checkout#1 POST \/holds.* Cause .* checkout#1 then .* ran "UPDATE orders/],
+  [
+    '10',
+    /^[^>]*> \d+ redelivery UPDATE orders [^>]*> \d+ program .* Cause .* then redelivery read .* ran "UPDATE products.* to 1 \(processing\) when redelivery ran "UPDATE orders/,
+  ],
+  [
+    '11',
+    /^(?!.*> \d+ checkout#2).*> \d+ checkout#1 POST \/holds.* Cause checkout#1 sent POST \/holds .* ran "UPDATE orders.* No abort \(POST \/voids\) was sent/,
+  ],
   ['12', /Cause .* from true to broken during webhook#2/],
   ['13', /> \d+ refund#2 POST \/refunds.* different idempotency keys Fix .* the id of the order or refund/],
-  ['14', /Cause (before it was answered|.* at the same time|.*while \S+ waited|\S+ read ).* idempotency key/],
+  ['14', /Cause (.* at the same time|.*while \S+ waited|\S+ read ).* idempotency key/],
   ['15', /Cause the program \(outside any request\) ran "UPDATE products SET stock = stock \+ \?/],
-  ['16', /Cause failed ran "UPDATE orders/],
-  ['17', /Cause generate .* ran "COMMIT" \(the reply was lost\), ran "UPDATE accounts/],
-  ['18', /Cause webhook#1 .* ran "INSERT INTO events .* killed; then webhook#2 .* answered 200/],
-  ['19', /Cause in pay, POST \/transactions took effect and got no clear answer, yet pay was refused/],
-  ['20', /Cause .* webhook refund.done ran "INSERT INTO refunds/],
+  ['16', /> \d+ failed UPDATE orders .* Cause failed ran "UPDATE orders/],
+  ['17', /> \d+ generate COMMIT .* Cause generate .* ran "COMMIT" \(the reply was lost\), ran "UPDATE accounts/],
+  [
+    '18',
+    /> \d+ webhook#1 INSERT INTO events .* Cause webhook#1 ran "INSERT INTO events .* killed; then webhook#2 .* answered 200/,
+  ],
+  [
+    '19',
+    /Cause in pay, POST \/transactions took effect and got no clear answer, yet pay was refused.* to 0 \(failed\) during pay/,
+  ],
+  [
+    '20',
+    /^[^>]*> \d+ webhook INSERT INTO refunds .* Cause refund ran .* when webhook refund.done ran "INSERT INTO refunds/,
+  ],
 ])('the report of %s in the second batch tells what led to the harm', async (program, told) => {
   expect(await reportOf(program, 'causes-2')).toMatch(told);
 });

@@ -1,6 +1,6 @@
 /** The last change of a harmed record between two readings, and who was at work then. Of two parties it names none. */
 import { MAX_EXCERPT } from '../../../../model/excerpt.ts';
-import { type CallEvent, callsIn, type Event, PROGRAM } from '../verdict/events.ts';
+import { type CallEvent, callsIn, changesIn, type Event, PROGRAM } from '../verdict/events.ts';
 import { type Aside, closeOf, endOf, isTimePassing, jobIn, type Span, sentAt, timeOf } from '../verdict/lanes.ts';
 import type { Scene } from './scene.ts';
 
@@ -39,19 +39,57 @@ function partiesIn({ from, to }: Span, { lanes }: Scene, { events, asides }: Tra
   return [...requests, ...new Set([...others, ...steps.map(({ kind }) => `during "${kind}"`)])];
 }
 
-/** A sentence; undefined if the record was not seen to change. */
-export function lastChange(scene: Scene, trace: Trace): string | undefined {
-  const { effect, subject = '' } = scene.harm;
-  const known = trace.sightings.filter(({ values }) => values.has(subject));
-  const changes = known.flatMap(({ to, values }, index) => {
+type Step = Span & Readonly<Record<'before' | 'after', string>>;
+
+function stepsIn(sightings: readonly Sighting[], { harm: { subject = '' } }: Scene): readonly Step[] {
+  const known = sightings.filter(({ values }) => values.has(subject));
+  return known.flatMap(({ to, values }, index) => {
     const { from = 0, values: earlier = values } = known[index - 1] ?? {};
-    const [before, after] = [earlier.get(subject), values.get(subject)];
-    return before === after ? [] : { before, after, from, to, parties: partiesIn({ from, to }, scene, trace) };
+    const [before = '', after = ''] = [earlier.get(subject), values.get(subject)];
+    return before === after ? [] : { before, after, from, to };
   });
-  const last = changes.at(-1);
+}
+
+function stepText({ before, after }: Step, { harm }: Scene): string {
+  const went = `went from ${before} to ${after}`;
+  return `In a replay, ${harm.isAtProvider ? 'the record of ' : ''}${harm.effect} last ${went.length > MAX_EXCERPT ? 'changed' : went}`;
+}
+
+/** The one write, or the commit of several, at which a record in a database became wrong. None if a later step may be to blame. */
+export function harmfulWrite(
+  scene: Scene,
+  sightings: readonly Sighting[],
+): { seen: string; call: CallEvent } | undefined {
+  const { harm, writes, events } = scene;
+  const last = stepsIn(sightings, scene).at(-1);
   if (last === undefined) return undefined;
-  const went = `went from ${last.before} to ${last.after}`;
-  const seen = `In a replay, ${scene.harm.isAtProvider ? 'the record of ' : ''}${effect} last ${went.length > MAX_EXCERPT ? 'changed' : went}`;
+  const since = writes.filter((each) => last.from < endOf(scene.commitOf(each)));
+  const own = since.filter((each) => timeOf(scene.commitOf(each)) < last.to);
+  const [commit, other] = new Set(own.map((each) => scene.commitOf(each)));
+  const [before = 0, after = 0] = [last.before, last.after].map(Number.parseFloat);
+  const isFinal =
+    own.length === since.length &&
+    !events.some(
+      (each) => timeOf(each) > last.to && (changesIn(each).length > 0 || (each.type === 'call' && each.to === PROGRAM)),
+    );
+  const isWrong: Partial<Record<typeof harm.rule, boolean>> = {
+    'SAGA-DOUBLE': after > Math.max(1, before),
+    'SAGA-LEAK': isFinal && after > before,
+    'EFFECT-ACK': isFinal && after < before,
+    'EFFECT-BOOKS': isFinal && after !== before,
+    'EFFECT-INVARIANT': last.after === 'broken' ? own.length === since.length : isFinal,
+  };
+  if (!commit || other || !isWrong[harm.rule]) return undefined;
+  const seen = `${stepText(last, scene)} when ${scene.name(scene.laneOf(commit))} ${scene.deeds(own)}`;
+  return { seen, call: (own.length === 1 && own[0]) || commit };
+}
+
+/** A sentence; undefined if the record was not seen to change after `since`. */
+export function lastChange(scene: Scene, trace: Trace, since: number): string | undefined {
+  const changes = stepsIn(trace.sightings, scene).map((step) => ({ ...step, parties: partiesIn(step, scene, trace) }));
+  const last = changes.at(-1);
+  if (last === undefined || last.to < since) return undefined;
+  const seen = stepText(last, scene);
   const [party = ELSEWHERE, other] = last.parties;
   const hasWorker =
     trace.hasWorker ||

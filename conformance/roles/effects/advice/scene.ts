@@ -1,10 +1,10 @@
 /** What each party of a run did that bears on one harm, and that in words. It says nothing that was not recorded. */
 import { faultNamed } from '../../../search/faults.ts';
-import { isRead, routeOf, type Spec } from '../file/spec.ts';
+import { isRead, type Route, routeOf, type Spec } from '../file/spec.ts';
 import type { Harm } from '../rules/index.ts';
 import { answerTo, hasFailed, hasWritten, isBookkeeping, isRolledBack, isWrite } from '../verdict/accesses.ts';
 import { type CallEvent, type Change, callsIn, type Event, isDelivery, NO_REPLY, PROGRAM } from '../verdict/events.ts';
-import { BACKGROUND, GIVEN, type Lane } from '../verdict/lanes.ts';
+import { BACKGROUND, GIVEN, type Lane, timeOf } from '../verdict/lanes.ts';
 
 /** Of one party, a cause tells so many calls. */
 const MAX_CALLS = 3;
@@ -31,12 +31,15 @@ export class Scene {
   readonly writes: readonly CallEvent[];
   /** The events that were put into words. */
   readonly grounds = new Set<Event>();
+  /** Those of the harmed effect at its provider. */
+  readonly routes: readonly Route[];
   private readonly owners: ReadonlyMap<CallEvent, Lane>;
   private readonly words: ReadonlySet<string>;
 
   constructor(harm: Harm, events: readonly Event[], owners: ReadonlyMap<CallEvent, Lane>, spec: Spec) {
     const named = [...spec.books, ...spec.always, ...spec.effects].filter(({ name }) => name === harm.effect);
     const queries = named.map((each) => routeOf(each, 'list')?.sql ?? routeOf(each, 'list')?.run);
+    this.routes = named.flatMap(({ at, routes }) => (at === undefined ? [] : routes));
     this.harm = harm;
     this.events = events;
     this.owners = owners;
@@ -71,6 +74,17 @@ export class Scene {
 
   hasChanged(call: CallEvent): boolean {
     return call.changes.length > 0 || hasWritten(call, this.events);
+  }
+
+  /** Others see a write when its transaction ends. */
+  commitOf(write: CallEvent): CallEvent {
+    const isEnd = (each: CallEvent) => each.access?.kind === 'commit' && timeOf(each) > timeOf(write);
+    return (write.access?.isInTransaction && this.laneOf(write).calls.find(isEnd)) || write;
+  }
+
+  /** The call is not known to be for another order than the harmed one. */
+  isForHarmed({ subject }: CallEvent): boolean {
+    return subject === '' || subject === (this.harm.subject ?? subject);
   }
 
   name({ name, request }: Lane): string {

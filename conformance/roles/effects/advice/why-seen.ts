@@ -5,8 +5,19 @@
 
 import { lengthText } from '../clock/lengths.ts';
 import { passedIn } from '../clock/telling.ts';
+import { answerTo } from '../verdict/accesses.ts';
 import { type CallEvent, callsIn, type Event, isDelivery, PROGRAM } from '../verdict/events.ts';
-import { endOf, isCrash, isTimePassing, kindOfCall, type Lane, sentAt, timeOf } from '../verdict/lanes.ts';
+import {
+  endOf,
+  GIVEN,
+  isCrash,
+  isTimePassing,
+  kindOfCall,
+  type Lane,
+  openRequests,
+  sentAt,
+  timeOf,
+} from '../verdict/lanes.ts';
 import { undoes } from './evidence.ts';
 import { type Advice, advise } from './reasons.ts';
 import { isReading, isTroubled, type Scene } from './scene.ts';
@@ -43,7 +54,7 @@ const KEYS: Readonly<Record<string, string>> = {
 
 export function whySeen(scene: Scene): Account {
   const { harm, writes, calls, events } = scene;
-  const { code, facts } = harm.reason;
+  const { code } = harm.reason;
   const isAboutCalls = /^(twice|left|missing|phantom)\/(?!key-elsewhere|mock|no-fault-)/.test(code);
   const isAmongParties = new Set(writes.map((call) => scene.laneOf(call))).size > 1 && !calls.some(isTroubled);
   /** A provider may rightly refuse what another party has made pointless. */
@@ -58,17 +69,18 @@ export function whySeen(scene: Scene): Account {
       isUnprovoked ||
       events.some(isDelay) ||
       (code === 'twice/same-key' && events.some(isTimePassing)));
-  if (code !== 'unexplained' && code !== 'invariant/changed' && !isWider) {
-    const isFailed = (call: CallEvent) => call.label === facts.call && isTroubled(call);
-    const lane = scene.lanes.find((each) => each.calls.some(isFailed));
-    if (!isAboutCalls || isDouble(scene) || lane === undefined || !isKnown(lane)) return harm;
-    const later = lane.request === undefined ? [] : lane.calls.slice(lane.calls.findLastIndex(isFailed));
-    const booked = later.find((call) => scene.isOnHarmed(call) && scene.hasChanged(call));
-    const then = booked === undefined ? '' : `. After that call it ${scene.deed(booked)}`;
-    return { ...harm, cause: `in ${scene.name(lane)}, ${harm.cause}${then}` };
-  }
-  const account =
-    staleRead(scene) ?? paidLate(scene) ?? swallowed(scene) ?? overlap(scene) ?? repeated(scene) ?? inSequence(scene);
+  if (code !== 'unexplained' && code !== 'invariant/changed' && !isWider)
+    return isAboutCalls ? { ...harm, cause: isDouble(scene) ? withRacers(scene) : withCaller(scene) } : harm;
+  const account = withUnsentUndo(
+    scene,
+    staleRead(scene) ??
+      paidLate(scene) ??
+      swallowed(scene) ??
+      overlap(scene) ??
+      repeated(scene) ??
+      skipped(scene) ??
+      inSequence(scene),
+  );
   if (code === 'invariant/changed') return { ...harm, cause: `${account.cause}. The query ${harm.cause}` };
   if (code === 'unexplained' && harm.fix !== '') return { ...account, fix: harm.fix };
   if (code === 'twice/confirmed-no-keys' && account.reason.code === 'twice/repeated')
@@ -81,6 +93,51 @@ export function whySeen(scene: Scene): Account {
   };
 }
 
+/** Calls of requests that run side by side belong to no lane. */
+function withRacers(scene: Scene): string {
+  const unowned = scene.writes.findLast((call) => !isKnown(scene.laneOf(call)));
+  const names = (unowned ? openRequests(scene.events, sentAt(unowned)) : []).map((each) => scene.laneOf(each).name);
+  return names.length < 2
+    ? scene.harm.cause
+    : `${names.join(' and ')} were at work at the same time: ${scene.harm.cause}`;
+}
+
+/** Who made the call that failed, and what it wrote next. */
+function withCaller(scene: Scene): string {
+  const { cause, reason } = scene.harm;
+  const failed = scene.calls.filter(
+    (call) => call.label === reason.facts.call && isTroubled(call) && scene.isForHarmed(call),
+  );
+  const lanes = [...new Set(failed.map((call) => scene.laneOf(call)))];
+  const [last, lane] = [failed.at(-1), lanes.at(-1)];
+  if (!last || !lane || !lanes.every(isKnown)) return cause;
+  const later = lane.request === undefined ? [] : lane.calls.filter((call) => timeOf(call) > timeOf(last));
+  const booked = later.find((call) => scene.isOnHarmed(call) && scene.hasChanged(call));
+  const then = booked ? `. After that call ${lanes.length > 1 ? lane.name : 'it'} ${scene.deed(booked)}` : '';
+  const who =
+    lanes.length > 2 ? `${scene.name(lane)} and before it` : lanes.map((each) => scene.name(each)).join(' and ');
+  return `in ${who}, ${cause}${then}`;
+}
+
+/** An effect is left, and nothing has tried to take it back. If its own request then refused, other orders do not matter. */
+function withUnsentUndo(scene: Scene, account: Account): Account {
+  const { harm, calls, writes, lanes, routes, events } = scene;
+  const made = writes.findLast((call) => scene.isForHarmed(call));
+  const verb = made?.changes.at(-1)?.to === 'held' ? 'abort' : 'undo';
+  const [route, other] = routes.filter((each) => each.verb === verb);
+  const isTried = calls.some((call) => undoes(call) && call.effect === harm.effect);
+  if (harm.rule !== 'SAGA-LEAK' || !harm.isAtProvider || account.fix !== '' || !made || !route || isTried)
+    return account;
+  const lane = scene.laneOf(made);
+  const isApart = (each: Lane) =>
+    each === lane || each.name === GIVEN || (each.request !== undefined && !scene.isForHarmed(each.request));
+  const own = lane.calls.filter((call) => timeOf(call) >= timeOf(made) && !isReading(call));
+  const isAlone = lane.request?.heard === 'refused' && lanes.every(isApart) && isPlain(scene) && !events.some(isCrash);
+  const told = isAlone ? `${scene.name(lane)} ${scene.deeds(own, lane.request)}` : account.cause;
+  const seen = `${told}. No ${verb}${other || !route.call ? '' : ` (${route.call})`} was sent`;
+  return { ...account, cause: seen, reason: { ...account.reason, facts: { ...account.reason.facts, seen } } };
+}
+
 const doneAt = (call: CallEvent): number => call.doneAt ?? timeOf(call);
 const shares = (a: CallEvent, b: CallEvent): boolean =>
   a.access?.tables.some((table) => b.access?.tables.includes(table)) === true;
@@ -89,16 +146,16 @@ const shares = (a: CallEvent, b: CallEvent): boolean =>
 function staleRead(scene: Scene): Account | undefined {
   const { calls, writes, events } = scene;
   const changing = calls.filter((call) => scene.hasChanged(call));
-  /** Others see a write when its transaction ends. */
-  const shownAt = (write: CallEvent) => {
-    const commit = scene
-      .laneOf(write)
-      .calls.find((each) => each.access?.kind === 'commit' && timeOf(each) > timeOf(write));
-    return doneAt((write.access?.isInTransaction && commit) || write);
-  };
+  const shownAt = (write: CallEvent) => doneAt(scene.commitOf(write));
+  /** Once two parties have each added a row, the record is doubled, and a later write is not to blame. */
+  const doubling = writes
+    .filter(({ label }) => isDouble(scene) && /^insert/i.test(label))
+    .findLast((call, _, all) =>
+      all.some((each) => shares(each, call) && scene.laneOf(each) !== scene.laneOf(call) && each.label !== call.label),
+    );
   for (const act of [
     ...changing.filter(() => writes.length === 0 || scene.harm.isAtProvider),
-    ...writes,
+    ...writes.filter((call) => timeOf(call) <= timeOf(doubling ?? call)),
   ].toReversed()) {
     const lane = scene.laneOf(act);
     const reads = lane.calls.filter((call) => isReading(call) && timeOf(call) < timeOf(act));
@@ -251,6 +308,27 @@ function repeated(scene: Scene): Account | undefined {
   const seen = `${scene.laneOf(again).name}, a repeat of ${scene.laneOf(first).name}, was carried out anew: ${turnsOf(scene, timeOf(first), endOf(again))}`;
   const identity = again.key === null ? 'identifying field (such as the id of the order or refund)' : 'key';
   return { ...advise(isDelivery(again) ? 'webhook/twice' : code, { seen, identity }), culprits: twiceIn(scene) };
+}
+
+/** A try that failed has left a row outside the harmed record. Its repeat looks there last, does nothing, and succeeds. */
+function skipped(scene: Scene): Account | undefined {
+  const { lanes, calls, events } = scene;
+  const left = calls.findLast((call) => scene.hasChanged(call));
+  if (!isMissing(scene) || !left || scene.isOnHarmed(left) || events.some(isDelay)) return undefined;
+  const first = scene.laneOf(left);
+  const again = lanes.find(({ request }) => request?.heard === 'ok' && isCopy(first.request, request));
+  const look = again?.calls.findLast((call) => scene.weightOf(call) > 0);
+  if (!again || !look || first.request?.heard === 'ok' || timeOf(look) < timeOf(left) || !shares(look, left))
+    return undefined;
+  const isFound = isReading(look) !== /^(no row|nil|0)/.test(answerTo(look));
+  if (!isFound || calls.some((call) => isTroubled(call) && !first.calls.includes(call))) return undefined;
+  const tried = scene.deeds(
+    first.calls.filter((call) => call === left || isTroubled(call)),
+    first.request,
+  );
+  const isKilled = events.slice(events.indexOf(left), events.indexOf(look)).some(isCrash);
+  const seen = `${scene.name(first)} ${tried}; then ${isKilled ? 'the program was killed; then ' : ''}${scene.name(again)} ${scene.deed(look)} and ${scene.deeds([], again.request)}`;
+  return { ...advise('seen/sequence', { seen }), culprits: [left] };
 }
 
 /** It begins with the last change of what is harmed, if that came from the last party to act and followed another's. */

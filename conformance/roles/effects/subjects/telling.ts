@@ -1,15 +1,15 @@
 /** What a run tells: the cause of each harm, its steps, and what another run is compared with. */
-import { lastChange } from '../advice/last-change.ts';
-import { becameOf, isReading, Scene } from '../advice/scene.ts';
-import { whySeen } from '../advice/why-seen.ts';
+import { harmfulWrite, lastChange } from '../advice/last-change.ts';
+import { becameOf, isReading, isTroubled, Scene } from '../advice/scene.ts';
+import { type Account, whySeen } from '../advice/why-seen.ts';
 import type { Harm } from '../rules/index.ts';
 import { hasWritten } from '../verdict/accesses.ts';
-import { CLIENT, callsIn, changesIn, type Event, PROGRAM } from '../verdict/events.ts';
+import { type CallEvent, CLIENT, callsIn, changesIn, type Event, PROGRAM } from '../verdict/events.ts';
 import { BACKGROUND, isDuring, kindOfCall, lanesOf } from '../verdict/lanes.ts';
 import { markOf, type Row, storyOf } from '../verdict/story.ts';
 import type { Run } from './run.ts';
 import type { Stage } from './stage.ts';
-import { recordOf } from './tracer.ts';
+import { isSql, recordOf } from './tracer.ts';
 
 /** Of the reads and writes of what is harmed, the first screen has the last so many. */
 const MAX_ACCESSES = 8;
@@ -22,7 +22,7 @@ const withoutQueries = (events: readonly Event[], { asides }: Stage): readonly E
     return !isLook || !isDuring('query', asides, event);
   });
 
-/** What another customer has rightly got is no part of the harm. */
+/** What another customer has rightly got is no part of the harm. Nor is an effect at a provider, if only its book is wrong. */
 function withoutBystanders(
   row: Row,
   harms: readonly Harm[],
@@ -30,25 +30,40 @@ function withoutBystanders(
   scrubbed: (text: string) => string,
 ): Row {
   const orders = callsIn(events).flatMap(({ from, subject }) => (from === CLIENT && subject ? [subject] : []));
-  const unharmed = orders.filter((order) => harms.every(({ subject = order }) => subject !== order));
-  const isTheirs = (effect: string) => unharmed.some((order) => row.changed.includes(scrubbed(markOf(effect, order))));
+  const isHarmed = (order: string) =>
+    harms.some(({ subject = order, isAtProvider }) => subject === order && isAtProvider !== false);
+  const isTheirs = (effect: string) =>
+    orders.some((order) => !isHarmed(order) && row.changed.includes(scrubbed(markOf(effect, order))));
   return { ...row, changed: row.changed.filter((effect) => !isTheirs(effect)) };
 }
 
-function tracingOf(stage: Stage, scene: Scene, code: string, scrubbed: (text: string) => string) {
+/** Such a statement would keep a reading of the record waiting. */
+const LOCKS_TABLE = /^(lock|truncate|alter)\b/i;
+
+function tracingOf(
+  stage: Stage,
+  scene: Scene,
+  { reason: { code }, culprits = [] }: Account,
+): { isTraceable?: true; seen?: string | undefined; call?: CallEvent } {
   const { spec, tracer, events, asides, root } = stage;
   const { effect, isAtProvider } = scene.harm;
-  const isUnseen = spec.server !== undefined && spec.database === undefined && recordOf(spec, effect) !== undefined;
+  const record = spec.server && recordOf(spec, effect);
+  const failed = /^(left|missing)\//.test(code) ? scene.calls.find(isTroubled) : undefined;
   const isAboutRecord =
     /^seen\/(sequence|overlap)/.test(code) || (!isAtProvider && /^(met|twice|webhook|invariant)\//.test(code));
-  if (!isUnseen || !isAboutRecord || scene.writes.some(({ isStatement }) => isStatement)) return {};
+  const isWritten = scene.writes.some(({ isStatement }) => isStatement);
+  const isOpen =
+    record && isSql(record)
+      ? isWritten && culprits.length === 0 && !callsIn(events).some(({ label }) => LOCKS_TABLE.test(label))
+      : !isWritten && spec.database === undefined;
+  if (!record || !isOpen || !(isAboutRecord || failed)) return {};
   if (tracer?.record.name !== effect || tracer.isSpoilt) return { isTraceable: true };
+  if (isWritten) return harmfulWrite(scene, tracer.sightings) ?? {};
   const hasWorker =
     spec.worker !== undefined ||
     root?.hasBackground === true ||
     callsIn(events).some(({ phase }) => phase === 'background');
-  const seen = lastChange(scene, { sightings: tracer.sightings, events, asides, hasWorker });
-  return { lastChange: seen && scrubbed(seen) };
+  return { seen: lastChange(scene, { sightings: tracer.sightings, events, asides, hasWorker }, failed?.at ?? 0) };
 }
 
 export function tellingOf(
@@ -68,15 +83,18 @@ export function tellingOf(
     ...scene.grounds,
     ...scene.calls.filter((call) => scene.isOnHarmed(call) && !scene.isPoll(call)).slice(-MAX_ACCESSES),
   ]);
-  const culprits = accounts.flatMap(({ culprits: own = [], effect, order }) =>
-    own.filter(({ changes }) => changes.length === 0).map((call) => [call, markOf(effect ?? '', order)] as const),
+  const traced = accounts.map((account) => ({ ...account, ...tracingOf(stage, account.scene, account) }));
+  const culprits = traced.flatMap(({ culprits: own = [], call: found, effect, order }) =>
+    (found ? [found] : own)
+      .filter(({ changes }) => changes.length === 0)
+      .map((call) => [call, markOf(effect ?? '', order)] as const),
   );
   const writes = callsIn(events).filter(
     (call) => hasWritten(call, events) && !stage.isPolled(`${call.to === 'redis' ? 'redis' : 'sql'}(${call.label})`),
   );
   const rows = harms.length > 0 ? storyOf(shown, scrubbed, { lanes, grounds: new Set(grounds), culprits }) : [];
   return {
-    harms: accounts.map(({ rule, effect, order, harm, cause, fix, reason, scene }) => {
+    harms: traced.map(({ rule, effect, order, harm, cause, fix, reason, isTraceable, seen }) => {
       const facts = Object.fromEntries(
         Object.entries(reason.facts).map(([name, fact]) => [name, scrubbed(String(fact))]),
       );
@@ -88,7 +106,8 @@ export function tellingOf(
         cause: scrubbed(cause),
         fix,
         reason: { ...reason, facts },
-        ...tracingOf(stage, scene, reason.code, scrubbed),
+        ...(isTraceable && { isTraceable }),
+        ...(seen && { lastChange: scrubbed(seen) }),
       };
     }),
     story: rows.map((row) => withoutBystanders(row, harms, shown, scrubbed)),

@@ -1,4 +1,4 @@
-/** In a replay of a failure, reads the harmed record at each step, since a write to a file or to SQLite does not pass the harness. */
+/** In a replay of a failure, reads the harmed record at each step, since no call shows what a write has made of it. */
 import { preciseTime } from '../../../../io/clock.ts';
 import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import type { Sighting } from '../advice/last-change.ts';
@@ -21,6 +21,9 @@ const MAX_SIGHTINGS = 60;
 export const recordOf = ({ books, always, effects }: Spec, name: string | null): Effect | undefined =>
   [...books, ...always, ...effects].find((each) => each.name === name && !each.at && routeOf(each, 'list'));
 
+/** Its query does not pass the program, so it can be asked at any moment. */
+export const isSql = (record: Effect): boolean => routeOf(record, 'list')?.sql !== undefined;
+
 export class Tracer {
   readonly record: Effect;
   readonly sightings: Sighting[] = [];
@@ -42,6 +45,7 @@ export class Tracer {
   /** Reads the record if no request can go on meanwhile. A server that waits for a call may be unable to answer a query. */
   async step(): Promise<void> {
     const { events, victim } = this.stage;
+    if (isSql(this.record)) return this.look();
     const open = openRequests(events, preciseTime()).length;
     this.isRacing = open > (this.isRacing ? 0 : this.heldCalls);
     const isIdle = open + this.heldCalls === 0 && !victim?.isKilled && victim?.process.exit === undefined;
@@ -51,7 +55,7 @@ export class Tracer {
 
   /** A call of the program waits for a reading, and then for the meeting. */
   async holding(meeting: () => Promise<void> | undefined): Promise<void> {
-    this.isSpoilt ||= this.isReading;
+    this.isSpoilt ||= this.isReading && !isSql(this.record);
     this.heldCalls++;
     try {
       await this.step();
