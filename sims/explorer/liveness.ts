@@ -110,8 +110,8 @@ export class Liveness {
      * the network's repeats are faults, and end. One coordinator starts none of the other's timers.
      */
     for (const step of arming.filter(({ delivers }) => (delivers & ~sent) === 0))
-      for (const name of step.armed)
-        if (isOfSecond(name) === isOfSecond(step.name)) taken.add(actionOf({ ...step, name }));
+      for (const firing of step.armed)
+        if (isOfSecond(firing.name) === isOfSecond(step.name)) taken.add(actionOf(firing));
     return [...(everywhere ?? [])].filter((action) => !taken.has(action));
   }
 
@@ -170,7 +170,7 @@ const common = (a: ReadonlySet<string>, b: ReadonlySet<string>): Set<string> =>
   new Set([...a].filter((each) => b.has(each)));
 
 /** Different outcomes of a step count as one action, because no particular outcome is owed. */
-const actionOf = ({ name, child }: Successor): string => `${name} ${child ?? ''}`;
+const actionOf = ({ name, child }: Pick<Successor, 'name' | 'child'>): string => `${name} ${child ?? ''}`;
 
 /** Whether a child has promised, or the log holds a decision. After that, a coordinator owes nothing (AMB-07). */
 function isStarted({ rows }: Graph, state: Int32Array): boolean {

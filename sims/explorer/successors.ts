@@ -26,8 +26,8 @@ export interface Successor {
   readonly fault: boolean;
   /** One bit per property of the observer that the step violates. */
   readonly violated: PropertySet;
-  /** The firings of the timers that the party of the step starts anew. */
-  readonly armed: readonly string[];
+  /** The firings of the timers that the step starts anew, also by the orders and folds that follow from it. */
+  readonly armed: readonly Pick<Successor, 'name' | 'child'>[];
   /** As bits: the type of the message that it delivers, or 0, and of those that it sends. */
   readonly delivers: number;
   readonly sent: number;
@@ -35,6 +35,7 @@ export interface Successor {
 
 interface Partial {
   readonly state: Int32Array;
+  readonly armed: Successor['armed'];
   readonly sent: number;
   readonly said: readonly Spoken[];
   readonly violated: PropertySet;
@@ -76,14 +77,14 @@ export class Successors {
   of(state: Int32Array): readonly Successor[] {
     const facts = this.rows.factsPerComposite(state);
     const found: Successor[] = [];
-    const start: Partial = { state, sent: 0, said: [], violated: NO_PROPERTIES };
+    const start: Partial = { state, armed: [], sent: 0, said: [], violated: NO_PROPERTIES };
     for (let place = 0; place < state.length; place++) {
       const child = place === 0 ? null : place - 1;
       for (const part of this.stepsAt(state[0] as number, state[Math.max(1, place)] as number, place)) {
         if (part.when !== 0 && !holds(part.when, facts)) continue;
-        const { name, fault, armed, delivers } = part;
+        const { name, fault, delivers } = part;
         const begun = applied(start, place, part);
-        for (const { state: next, said, violated, sent } of this.goOn(begun, part.program, 0))
+        for (const { state: next, said, violated, armed, sent } of this.goOn(begun, part.program, 0))
           found.push({ name, child, said, next, fault, violated, armed, delivers, sent });
       }
     }
@@ -175,12 +176,14 @@ function movedTo(place: number, part: Part): Part {
 }
 
 /** Applies a part of a step to the state. `place` 0: it is not about a child. */
-function applied({ state, sent, said, violated }: Partial, place: number, part: Part): Partial {
+function applied({ state, armed, sent, said, violated }: Partial, place: number, part: Part): Partial {
   const next = state.slice();
   next[0] = part.whole;
   if (place > 0) next[place] = part.tuple;
+  const child = place === 0 ? null : place - 1;
   return {
     state: next,
+    armed: part.armed.length === 0 ? armed : [...armed, ...part.armed.map((name) => ({ name, child }))],
     sent: sent | part.sent,
     said: said.length === 0 ? part.said : part.said.length === 0 ? said : [...said, ...part.said],
     violated: violated | part.violated,

@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import type { ComparisonResult, VerificationResult } from '../../properties/results/result.ts';
 import { COMMAND } from '../command.ts';
-import { fullTest, sample } from '../level.ts';
+import { fullRows, fullTest, sample } from '../level.ts';
 import { spinOnExport } from '../sims/explorer/models/spin.ts';
 import { CHANGES } from './changes.ts';
 import { draftOf, simulated, verified } from './verdicts.ts';
@@ -75,22 +75,25 @@ describe('a timer with a new name', () => {
   });
 });
 
-test('a new message needs no list of events: a lease is safe, and outlasts its bound', () => {
+fullTest('a new message needs no list of events: a lease is safe, and outlasts its bound', () => {
   expect(simulated(draftOf('changes/3-lease-extend', 'mjs'), 2_000).violated).toEqual(['TB']);
 });
 
-fullTest('a lease that is renewed for ever never closes', () => {
-  const { stdout } = finality(
-    'verify',
-    '--draft',
-    pathOf('changes/endless-lease.ts'),
-    ...'--children 2 --allow none --liveness --json'.split(' '),
-  );
-  const { failures } = JSON.parse(stdout) as VerificationResult;
-  expect(failures.find(({ property }) => property === 'T2')?.seen.join()).toMatch(
-    /for ever: .*resend fires.*deliver EXTEND/,
-  );
-});
+test.each(fullRows(['endless-lease', 'sliding-deadline']))(
+  '%s renews its timers for ever, and never closes',
+  (name) => {
+    const { stdout } = finality(
+      'verify',
+      '--draft',
+      pathOf(`changes/${name}.ts`),
+      ...'--children 2 --allow none --liveness --json'.split(' '),
+    );
+    const { failures } = JSON.parse(stdout) as VerificationResult;
+    expect(failures.find(({ property }) => property === 'T2')?.seen.join()).toMatch(
+      /for ever: .*resend fires.*deliver EXTEND/,
+    );
+  },
+);
 
 test('a new vote is played: a child that reserves and then takes no further part never posts', () => {
   expect(simulated(draftOf('changes/2-read-only-vote', 'mjs'), 500).violated).toContain('RCPT');
