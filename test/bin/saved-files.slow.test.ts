@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { COMMAND } from '../command.ts';
+import { fullTest } from '../level.ts';
 import { packedOnWindows } from '../model/saved-forms.ts';
 import { example, folder } from './folder.ts';
 
@@ -28,7 +29,7 @@ test.each(['workflows/order-payment-shipment.workflow.json', 'a2a/purchase.task.
   },
 );
 
-test('a composite, a draft, a scenario, a failure, a record and a policy', () => {
+fullTest('a composite, a draft, a scenario, a failure, a record and a policy', () => {
   const [scenario] = JSON.parse(finality(['list', 'scenarios', '--json']).out);
   const act = saved('act', readFileSync(STRICT, 'utf8'));
   const draft = saved('draft', JSON.stringify({ extends: 'reference' }));

@@ -10,6 +10,7 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { CaseResult } from '../../properties/results/result.ts';
 import { COMMAND } from '../command.ts';
+import { fullTest } from '../level.ts';
 
 const host = fileURLToPath(new URL('host.mjs', import.meta.url));
 /** In the environment of everything that the command starts. */
@@ -193,7 +194,7 @@ describe('a sink that fails', () => {
     expect(casesOf(again).map(({ id }) => id)).toEqual(['timer-log-empty', 'hold-then-empty']);
   });
 
-  test('has failed also if --timeout ends the run while another case hangs, and nothing of it stays', async () => {
+  fullTest('has failed also if --timeout ends the run while another case hangs, and nothing of it stays', async () => {
     const hangs = `stdio:[ -e begun ] && exec sleep 1000; touch begun; exec ${process.execPath} ${host} stdio releasesByTimer`;
     const cases = ['timer-log-empty', 'cas-lost-to-abort'];
     const end = await start(hangs, '--case', ...cases, '--jobs', '1', '--timeout', '12', '--json').ended;

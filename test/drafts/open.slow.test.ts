@@ -11,7 +11,7 @@ import type { ComparisonResult } from '../../properties/results/result.ts';
 import { draftFromValue } from '../../runs/inputs/drafts/draft-file.ts';
 import { STRICT_EXAMPLE } from '../../runs/inputs/examples.ts';
 import { COMMAND } from '../command.ts';
-import { fullRows } from '../level.ts';
+import { fullRows, fullTest } from '../level.ts';
 
 const cwd = mkdtempSync(join(tmpdir(), 'finality-open-draft-'));
 afterAll(() => rmSync(cwd, { recursive: true, force: true }));
@@ -43,7 +43,7 @@ describe("a property of one's own that the reference does not keep", () => {
 describe('a draft whose children talk to each other', () => {
   const file = example('ask-the-peers-releases');
 
-  test('is compared with the reference', () => {
+  fullTest('is compared with the reference', () => {
     const { status, stdout } = finality('compare', 'reference', file, '--max-states', '1500', '--json');
     expect(status).toBe(1);
     const { schedules } = JSON.parse(stdout) as ComparisonResult;

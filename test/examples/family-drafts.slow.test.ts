@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, test } from 'vitest';
 import { createMachine } from 'xstate';
 import { folder } from '../bin/folder.ts';
-import { sample } from '../level.ts';
+import { fullTest, sample } from '../level.ts';
 
 const example = (name: string): string => fileURLToPath(new URL(`../../examples/${name}`, import.meta.url));
 const HOTEL = example('a2a/hotel.task.json');
@@ -28,7 +28,7 @@ const FAMILIES = [
 describe.each(sample(FAMILIES, 2, 1))(
   'a draft of the %s with a new timer',
   (family, document, wrong, right, property) => {
-    test('fails in threads, and the failure replays only under its file', () => {
+    fullTest('fails in threads, and the failure replays only under its file', () => {
       const { code, out } = finality(['sim', document, '--draft', wrong, '--runs', '200', '--workers', '2']);
       expect([code, out]).toEqual([1, expect.stringContaining(property)]);
       const [, id = ''] = /finality replay (\S+)/.exec(out) ?? [];
@@ -63,7 +63,7 @@ test('verify catches a budget that a new timer frees, and check finds the same i
     });
 });
 
-test('compare shows what that timer breaks', () => {
+fullTest('compare shows what that timer breaks', () => {
   const { code, out } = finality(['compare', 'gate-reference', FREES, '--on', HOTEL, '--workers', '1']);
   expect([code, out]).toEqual([1, expect.stringMatching(/GATE-TIMEOUT +passed +violated in 3 steps +BROKEN/)]);
 });

@@ -22,6 +22,7 @@ import { fileURLToPath } from 'node:url';
 import { buildSync } from 'esbuild';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from 'vitest';
 import { COMMAND } from '../../command.ts';
+import { fullTest } from '../../level.ts';
 
 const TEST = ['test', 'sink', 'module:./sink.mjs', '--case', 'cas-lost-to-abort'];
 const STARTER = fileURLToPath(new URL('../../../starters/sink.py', import.meta.url));
@@ -103,7 +104,7 @@ it('finds a failure among records of several machines that were unpacked over ea
   expect(gate(['nothing']).code).toBe(65);
 });
 
-it('adds up no parts of two versions of a sink, also if no file tells them apart', () => {
+fullTest('adds up no parts of two versions of a sink, also if no file tells them apart', () => {
   const versioned = `import { referenceSink } from './builtin.mjs';
 export const createSink = async (host) => {
   const sink = await referenceSink()(host);
@@ -157,7 +158,7 @@ it('misses a command that was refused before it ran anything, until it has run',
   expect(gate().code).toBe(2);
 });
 
-it('forgets that the program of a target was not there once it was, and no run that began', () => {
+fullTest('forgets that the program of a target was not there once it was, and no run that began', () => {
   cpSync(STARTER, join(cwd, 'sink.py'));
   const test = ['test', 'sink', 'stdio:snake sink.py', '--case', 'cas-lost-to-abort'];
   const there = { PATH: `${join(cwd, 'programs')}:${process.env.PATH}` };

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { createActor, createMachine } from 'xstate';
 import type { MutationMatrixResult } from '../../../properties/results/matrix-result.ts';
+import { fullTest } from '../../level.ts';
 import { folder } from '../folder.ts';
 
 const here = folder();
@@ -121,7 +122,7 @@ describe('mutate', () => {
     expect(rows[4]?.bounded).toContain('it may grow without end');
   });
 
-  it('gives names that sim and verify take, and a wrong one is told its neighbour', () => {
+  fullTest('gives names that sim and verify take, and a wrong one is told its neighbour', () => {
     expect(run('mutate lamp.ts --only lamp.when').code).toBe(0);
     expect(run('verify lamp.ts+omit=lamp.when/SMASH').code).toBe(1);
     expect(run('sim lamp.ts+omit=lamp.exit.PRESS/count --runs 50').code).toBe(1);
@@ -131,7 +132,7 @@ describe('mutate', () => {
 });
 
 describe('campaigns', () => {
-  it('are done in parts, put together, and judged by the gate', () => {
+  test('are done in parts, put together, and judged by the gate', () => {
     const part = (index: number) =>
       run(`sim hasty.ts --runs 2100 --shard ${index}/2 --workers 2 --events ${index}.ndjson`);
     expect(part(1).err).toContain('it runs in one thread');

@@ -31,28 +31,31 @@ const OF_CONDA_FORGE: readonly Row[] = [
   ['Valkey 9', 'Valkey', () => securedRedis(servers, `${fromCondaForge('valkey-server=9.1.0')}/valkey-server`)],
 ];
 
-test.each(byLevel({ run: OF_DEBIAN, full: [...OF_DEBIAN, ...OF_CONDA_FORGE] }))('%s', async (title, name, make) => {
-  const server = await make();
-  const result = await judged(server, byLevel({ run: TWO, full: undefined }));
-  /** NATS 2.9 syncs every two minutes. */
-  const wrong = IS_FULL && title === 'NATS' ? ['settings-keep-promises: CONTRACT-DURABLE'] : [];
-  expect([result.sink?.name, ...broken(result)]).toEqual([name, ...wrong]);
-  expect(judgedIn(result)).toHaveLength(byLevel({ run: TWO.length, full: APPLICABLE }));
-  expect(result.profile).toBe(byLevel({ run: null, full: title === 'NATS' ? 'mitigation' : 'strict' }));
+test.each(byLevel({ run: OF_DEBIAN.slice(0, 3), full: [...OF_DEBIAN, ...OF_CONDA_FORGE] }))(
+  '%s',
+  async (title, name, make) => {
+    const server = await make();
+    const result = await judged(server, byLevel({ run: TWO, full: undefined }));
+    /** NATS 2.9 syncs every two minutes. */
+    const wrong = IS_FULL && title === 'NATS' ? ['settings-keep-promises: CONTRACT-DURABLE'] : [];
+    expect([result.sink?.name, ...broken(result)]).toEqual([name, ...wrong]);
+    expect(judgedIn(result)).toHaveLength(byLevel({ run: TWO.length, full: APPLICABLE }));
+    expect(result.profile).toBe(byLevel({ run: null, full: title === 'NATS' ? 'mitigation' : 'strict' }));
 
-  const { url } = server;
-  const { stop } = await servers.running(server);
-  expect(await wrongAt(url)).toEqual(title === 'NATS' ? [expect.stringMatching(/^sync_interval/)] : []);
-  const refusal = async (changed: string) => (await examined(changed)).start;
-  const byAddress = url.replaceAll('localhost', '127.0.0.1');
-  expect(await refusal(byAddress)).toMatch(/127\.0\.0\.1 is not in the cert's list.*verify-ca/);
-  expect(await examined(byAddress.replace('verify-full', 'verify-ca'))).toMatchObject({
-    connection: "TLS, with the issuer of the server's certificate checked",
-  });
-  expect(await refusal(url.replace(/sslrootcert=[^&]*/, `sslrootcert=${servers.certificates.otherCa}`))).toMatch(
-    /name the CA of the server/,
-  );
-  expect(await refusal(url.replace(/&sslcert=.*/, ''))).toMatch(/^BAD/);
-  expect(await refusal(url.replace('sesame', 'barley'))).toMatch(/password|denied|authorization/i);
-  await stop();
-});
+    const { url } = server;
+    const { stop } = await servers.running(server);
+    expect(await wrongAt(url)).toEqual(title === 'NATS' ? [expect.stringMatching(/^sync_interval/)] : []);
+    const refusal = async (changed: string) => (await examined(changed)).start;
+    const byAddress = url.replaceAll('localhost', '127.0.0.1');
+    expect(await refusal(byAddress)).toMatch(/127\.0\.0\.1 is not in the cert's list.*verify-ca/);
+    expect(await examined(byAddress.replace('verify-full', 'verify-ca'))).toMatchObject({
+      connection: "TLS, with the issuer of the server's certificate checked",
+    });
+    expect(await refusal(url.replace(/sslrootcert=[^&]*/, `sslrootcert=${servers.certificates.otherCa}`))).toMatch(
+      /name the CA of the server/,
+    );
+    expect(await refusal(url.replace(/&sslcert=.*/, ''))).toMatch(/^BAD/);
+    expect(await refusal(url.replace('sesame', 'barley'))).toMatch(/password|denied|authorization/i);
+    await stop();
+  },
+);

@@ -38,7 +38,7 @@ test.each([
 
 const front = fileURLToPath(new URL('front.mjs', import.meta.url));
 
-test('as a module and behind a URL it gives the same verdicts', async () => {
+fullTest('as a module and behind a URL it gives the same verdicts', async () => {
   const port = await freePort();
   const start = `exec ${process.execPath} ${front} ${port}`;
   /** The start command is in a process group of its own, which is killed as well. */

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { mailSink, type SinkMutant } from '../../../conformance/roles/sink/builtin.ts';
 import { CASES } from '../../../conformance/roles/sink/cases/index.ts';
-import { byLevel } from '../../level.ts';
+import { byLevel, fullTest } from '../../level.ts';
 import { withoutWorld } from '../capabilities.ts';
 import { brokenIn } from '../kills.ts';
 import { blamedIn, passedIn, suiteOf, suiteOn, VARIANTS } from './suite.ts';
@@ -23,7 +23,7 @@ const hand = (index: number): readonly string[] | undefined =>
   byLevel({ run: STRICT.filter((_, at) => at % HANDS === index % HANDS).map(({ id }) => id), full: undefined });
 
 describe('a sink that is right', () => {
-  test('is seen to keep every clause that a case names, in that case', async () => {
+  fullTest('is seen to keep every clause that a case names, in that case', async () => {
     /** What the reference has no capability for, the variant has. */
     const others = ['signsWithEd25519', 'hasAProviderThatExpires', 'writesAbortWhenToldAndEmpty'] as const;
     const all = [...(await suiteOn([])).cases, ...(await suiteOn(others)).cases];

@@ -11,6 +11,7 @@ import { collect, enqueue, status } from '../../../bin/commands/queue/index.ts';
 import { InputError } from '../../../runs/input-error.ts';
 import { VERSION } from '../../../runs/version.ts';
 import { COMMAND } from '../../command.ts';
+import { fullTest } from '../../level.ts';
 import { storedFiles } from '../../released/stored.ts';
 import { PASSWORD, Postgres, serverFolder } from './postgres.ts';
 
@@ -129,7 +130,7 @@ describe.skipIf(server === undefined)(title, () => {
     expect(readFileSync(join(cwd, 'collected.ndjson'))).toEqual(readFileSync(join(cwd, 'alone.ndjson')));
   });
 
-  it("a system of one's own is run only by those who name its file", async () => {
+  fullTest("a system of one's own is run only by those who name its file", async () => {
     const database = await postgres.create('system');
     const draft = join(root, 'examples', 'systems', 'two-phase-hasty.ts');
     const { said } = await here(() => enqueue(draft, { ...PLAN, runs: 2_100, database }));
@@ -188,7 +189,7 @@ describe.skipIf(server === undefined)(title, () => {
     expect(await postgres.query('select from finality_queue.jobs', 'unmarked')).toEqual([]);
   });
 
-  it('a draft file travels as tables, and a server that is restarted costs nothing but the time', async () => {
+  fullTest('a draft file travels as tables, and a server that is restarted costs nothing but the time', async () => {
     const database = await postgres.create('restarted');
     const draft = join(cwd, 'mine.ts');
     writeFileSync(draft, `export default { extends: 'reference', machines: { child: (given) => given.machine } };`);
