@@ -68,6 +68,10 @@ async function fundsGauge(trial: HooksTrial, account: Account): Promise<Gauge> {
   if (!trial.hasUsedFolder) throw new NotApplicable('the books are not in FINALITY_DATA_DIR, and no file has "always"');
   const funds = new Funds(trial, ACT);
   const opening = await funds.measure();
+  if (opening > 0 && !(await funds.cover(opening)))
+    trial.warn(
+      `reserve refuses ${opening}, which it had just held and released: release may not give the funds back. A file with "always" can tell`,
+    );
   const due = (): number => opening - account.spent;
   for (const hook of ['reserve', 'post', 'release'] as const) {
     await account.finish(hook, await account.readyFor(hook));

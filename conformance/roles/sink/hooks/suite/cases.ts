@@ -44,6 +44,7 @@ export const define = (id: string, title: string, needs: HooksCase['needs'], run
 
 const DAY_MS = 24 * 3_600_000;
 const WAIT_MS = 4_000;
+const TIDYING_MS = 100;
 const ROUNDS = 4;
 const ACTS = [
   { amount: 1, currency: 'JPY', account: 'M\u00fcller & S\u00f6hne + Co=1 %41/\u{1f600}?#' },
@@ -74,11 +75,15 @@ async function repeats(trial: HooksTrial, between: () => unknown): Promise<void>
   await expectReleased(trial, other, 'hooks/hold-left');
 }
 
+/** The mark of a release must outlast whatever comes after it, also if the hooks tidy up behind an answer. */
 async function overtake(trial: HooksTrial, between: () => unknown): Promise<void> {
-  const order = await ended(trial, trial.order(), 'release');
-  await between();
-  await trial.call('reserve', order);
-  await expectReleased(trial, order, 'hooks/overtaken');
+  for (const earlier of [undefined, 'reserve', 'release'] as const) {
+    const order = await ended(trial, trial.order(), 'release');
+    if (earlier !== undefined) await trial.call(earlier, order).then(() => sleep(TIDYING_MS));
+    await between();
+    await trial.call('reserve', order);
+    await expectReleased(trial, order, 'hooks/overtaken');
+  }
 }
 
 /** What another order may have in common with this one. */
@@ -237,8 +242,7 @@ export const HOOKS_CASES: readonly HooksCase[] = [
         await unconfirmed(trial, 'post', await held(trial, { holdMs })),
       ];
       const hold = trial.canReserve ? await unconfirmed(trial, 'reserve', trial.order({ holdMs })) : undefined;
-      trial.say('kit', 'timer', 'a day passes');
-      trial.provider.books.passDay();
+      trial.passDay();
       if (hold !== undefined) await ended(trial, hold, 'release');
       for (const order of [post, long]) await ended(trial, order, 'post');
       /** Its hold has expired, as it may. */

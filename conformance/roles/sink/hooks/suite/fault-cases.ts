@@ -105,16 +105,13 @@ export async function meetFaults(trial: HooksTrial, hook: HookName, situations =
   if (!isMet) throw new NotApplicable(NO_REQUEST);
 }
 
-/** It strikes the first request that writes, or that a look-up sends. */
-export async function meetSilence(trial: HooksTrial, hook: HookName): Promise<void> {
+/** A silence takes seconds, so it strikes the requests of one situation only. */
+export async function meetSilence(trial: HooksTrial, hook: HookName, situation = firstOf(hook)): Promise<void> {
   if (faultsFor(trial, [SILENCE]).length === 0) throw new NotApplicable('the file leaves out the fault "late"');
-  let isMet = false;
-  await play(trial, hook, firstOf(hook), (_, isWrite) => {
-    if (isMet || !(isWrite || hook === 'lookUp')) return undefined;
-    isMet = true;
-    return SILENCE;
-  });
-  if (!isMet) throw new NotApplicable(NO_REQUEST);
+  const requests = Math.min(MAX_REQUESTS, await play(trial, hook, situation, () => undefined));
+  if (requests === 0) throw new NotApplicable(NO_REQUEST);
+  for (let at = 0; at < requests; at++)
+    await play(trial, hook, situation, (index) => (index === at ? SILENCE : undefined));
 }
 
 /** What the first try has left in memory is gone at the second. */

@@ -32,7 +32,7 @@ export class Funds {
   }
 
   /** Hooks need not take such amounts, so no answer here is held against them. */
-  private cover(amount: number): Promise<boolean> {
+  cover(amount: number): Promise<boolean> {
     const { trial, act } = this;
     return trial.aside(async () => {
       const order = trial.order({ act: { ...act, amount } });

@@ -1,6 +1,6 @@
 /** Compensations. To the kit each is a post with a parent, so it has the duties of a post. */
 import { NotApplicable, NotReached } from '../../../../../io/could-not-run.ts';
-import { acrossRestarts, meetFaults, meetOutage } from './fault-cases.ts';
+import { acrossRestarts, meetFaults, meetOutage, meetSilence, unconfirmed } from './fault-cases.ts';
 import type { Order } from './history.ts';
 import { SLOW } from './races.ts';
 import { ended, held, posted } from './steps.ts';
@@ -22,6 +22,8 @@ export function reversalOf(trial: HooksTrial, parent: Order): Order {
 }
 
 const ready = async (trial: HooksTrial): Promise<Order> => reversalOf(trial, await posted(trial));
+
+const unsure = async (trial: HooksTrial): Promise<Order> => unconfirmed(trial, 'post', await ready(trial));
 
 /** A module does not declare `reverse` for the test, and may have written it for other routes, acts or books. */
 async function reversesElsewhere(trial: HooksTrial): Promise<boolean> {
@@ -57,5 +59,13 @@ export async function reversals(trial: HooksTrial): Promise<void> {
   await ended(trial, reversalOf(trial, other), 'post');
   await meetFaults(trial, 'post', [ready]);
   await acrossRestarts(trial, 'post', ready);
+  await meetSilence(trial, 'post', ready);
+  const open = await unsure(trial);
+  trial.passDay();
+  await ended(trial, open, 'post');
+  if ((await trial.call('lookUp', await unsure(trial))).sent.length > 0) {
+    await meetFaults(trial, 'lookUp', [unsure]);
+    await meetSilence(trial, 'lookUp', unsure);
+  }
   await meetOutage(trial, 'post', ready);
 }

@@ -300,6 +300,11 @@ export class HooksTrial extends Trial {
     );
   }
 
+  passDay(): void {
+    this.say('kit', 'timer', 'a day passes');
+    this.provider.books.passDay();
+  }
+
   async kill(): Promise<void> {
     this.say('kit', 'crash', 'the hooks are killed, and started again');
     for (const order of this.orders) if (order.phase === 'held') order.outlived = 'a kill';
