@@ -39,6 +39,8 @@ export interface Entry extends Reservation {
 export interface OwedRelease extends Reservation {
   readonly retryAt: number;
   readonly attempts: number;
+  /** When its first failed attempt began. */
+  readonly failingSince?: number;
 }
 
 /** What a message or a timer is about. */

@@ -7,8 +7,8 @@ import type { Ports } from './ports.ts';
 const PATIENCE_MS = 60_000;
 
 export class Reservations extends Part<Ports> {
-  /** By reservation: when an operator is told that its release keeps failing. There is one alert in a life. */
-  private readonly alertAt = new Map<string, number>();
+  /** The children of which an operator is told. Each prepare in an outage leaves a release, and they share one alert. */
+  private readonly told = new Set<string>();
 
   /** Each has a name of its own, so that a release that is still owed cannot end a later reservation. */
   newId({ handleId }: Child & { readonly handleId: string }): string {
@@ -31,21 +31,23 @@ export class Reservations extends Part<Ports> {
 
   async release(owed: OwedRelease): Promise<boolean> {
     const { journal, clock, provider } = this.sink;
+    const failingSince = Math.min(owed.failingSince ?? Infinity, clock.now());
     const isConfirmed = await provider.release(owed);
     if (isConfirmed) journal.settle(owed);
-    else journal.owe({ ...owed, attempts: owed.attempts + 1, retryAt: clock.nextRetry() });
-    if (isConfirmed) this.alertAt.delete(owed.reservationId);
-    else if (clock.source !== undefined) await this.alertIfOverdue(owed);
+    else journal.owe({ ...owed, failingSince, attempts: owed.attempts + 1, retryAt: clock.nextRetry() });
+    if (journal.owedBy(owed).length === 0) this.told.delete(journal.keyOf(owed));
+    if (!isConfirmed && clock.source !== undefined && clock.now() >= failingSince + PATIENCE_MS) void this.tellOf(owed);
     return isConfirmed;
   }
 
-  private async alertIfOverdue({ reservationId, compositeId, childId, attempts }: OwedRelease): Promise<void> {
-    const { clock, outside } = this.sink;
-    /** The attempts of earlier lives count, so that restarts do not put the alert off. */
-    const at = this.alertAt.get(reservationId) ?? clock.now() + PATIENCE_MS - attempts * clock.retryMs;
+  /** The child's turn does not wait for this, since a pager may hang. */
+  private async tellOf(child: Child): Promise<void> {
+    const { journal, outside } = this.sink;
+    const [key, { compositeId, childId }] = [journal.keyOf(child), child];
+    if (this.told.has(key)) return;
+    this.told.add(key);
     const message = `the provider has not confirmed the release of the child ${childId}`;
-    const isTold = at <= clock.now() && (await raise(outside, { compositeId, reasonCode: 'UNRELEASED', message }));
-    this.alertAt.set(reservationId, isTold ? Infinity : at);
+    if (!(await raise(outside, { compositeId, reasonCode: 'UNRELEASED', message }))) this.told.delete(key);
   }
 
   async retryDue(child: Child): Promise<void> {
