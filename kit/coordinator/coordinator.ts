@@ -14,6 +14,8 @@ const RETRY_MS = 1_000;
 const FINAL: readonly CompositeState[] = ['EFFECTUATED', 'ABORTED', 'STALLED', 'CONTAINED'];
 /** Any other state was saved after the log had said COMMIT, which a log that has lost its data must not take back. */
 const UNCOMMITTED: readonly CompositeState[] = ['NON_EFFECTIVE', 'ABORTED'];
+/** An effect may have been reversed, so no later answer makes the composite whole. */
+const SPLIT: readonly CompositeState[] = ['COMPENSATING', 'UNKNOWN', 'CONTAINED'];
 const PARTIAL_COMMIT = { reasonCode: 'EF-047' };
 /** Answers that no sink may give after this decision. Asking again will not mend them. */
 const CONTRADICTIONS: Readonly<Record<string, readonly string[]>> = {
@@ -161,16 +163,21 @@ export class Coordinator {
 
   /** CEF-COO-10, 12, 13, CEF-PRE-14, CEF-JOIN-08: children that cannot prepare post last, optional ones afterwards. */
   async commit(join: Join): Promise<void> {
-    if (join.outcome.state === 'NON_EFFECTIVE') this.report(join, 'COMMIT_DECIDED');
+    const saved = join.outcome.state;
+    if (saved === 'NON_EFFECTIVE') this.report(join, 'COMMIT_DECIDED');
     const required = join.composite.children.filter((child) => child.required);
     const last = required.filter(({ prepare, childId }) => !prepare && !join.givenUp?.includes(childId));
     const first = required.filter(({ prepare }) => prepare);
     const posted = await this.post(join, preparing(join));
     const hasPosted = (child: Child): boolean => posted.includes(child);
     if (first.every(hasPosted)) posted.push(...(await this.post(join, last)));
+    if (saved === 'EFFECTUATED') {
+      if (!required.every(hasPosted)) this.contradicted(join, 'a child denies the effect that it has confirmed');
+      return this.attemptOptional(join);
+    }
     if (!last.every(hasPosted)) join.givenUp ??= last.filter((each) => !hasPosted(each)).map(({ childId }) => childId);
     if (posted.length === 0) return this.report(join, 'STALLED', PARTIAL_COMMIT);
-    if (!required.every(hasPosted)) return this.compensate(join, posted);
+    if (SPLIT.includes(saved) || !required.every(hasPosted)) return this.compensate(join, posted);
     this.report(join, 'EFFECTUATED', { consume: 'CONSUMED' });
     await this.attemptOptional(join);
   }

@@ -49,3 +49,33 @@ test('a COMMIT that it has heard stands after a restart, although the log was em
   const { saved, alerts } = await life('POSTING');
   expect([alerts, (await life('EFFECTUATED', false, saved)).state]).toEqual([[], 'EFFECTUATED']);
 });
+
+/** The bank has posted. The fee cannot prepare, and answers otherwise than before the restart. */
+test.each([
+  ['COMPENSATING', 'EFFECTUATED', 'CONTAINED', ['bank', 'fee'], []],
+  ['UNKNOWN', 'EFFECTUATED', 'CONTAINED', ['bank', 'fee'], []],
+  ['EFFECTUATED', 'REJECTED', 'EFFECTUATED', [], ['DECISION_CONTRADICTED']],
+] as const)('a join that was saved as %s keeps its course if a child now says %s', async (state, fee, ...expected) => {
+  const children = ['bank', 'fee'].map((childId) => ({
+    ...{ childId, sinkId: childId, ttlMs: 60_000, actDigest: actDigest({ childId }), handle: { handleId: childId } },
+    ...{ required: true, prepare: childId === 'bank' },
+  }));
+  const composite = {
+    ...{ compositeId: 'trip', compositeDigest: compositeDigest('ALL_REQUIRED', children), children },
+    ...{ profile: 'ef-composite-mitigation', joinRule: 'ALL_REQUIRED', deadlineAt: 0, handle: {} },
+  };
+  const join: Join = { composite, outcome: { state }, receipts: [], isDone: false };
+  const [reversed, alerts]: [unknown[], string[]] = [[], []];
+  new Coordinator({
+    ...{ name: 'one', compensates: true, log: new MemoryLog() },
+    alert: ({ reasonCode }) => alerts.push(reasonCode),
+    clock: { now: () => 0, until: () => new Promise(() => {}) },
+    store: { all: () => [['trip', join]], save: () => {} },
+    async call(method, { childId }) {
+      if (method === 'sink.compensate') reversed.push(childId);
+      return { decision: childId === 'fee' ? fee : 'EFFECTUATED' };
+    },
+  }).resume();
+  await breathe();
+  expect([join.outcome.state, reversed, alerts]).toEqual(expected);
+});
