@@ -132,7 +132,7 @@ describe('mutate', () => {
 });
 
 describe('campaigns', () => {
-  test('are done in parts, put together, and judged by the gate', () => {
+  it('are done in parts, put together, and judged by the gate', () => {
     const part = (index: number) =>
       run(`sim hasty.ts --runs 2100 --shard ${index}/2 --workers 2 --events ${index}.ndjson`);
     expect(part(1).err).toContain('it runs in one thread');

@@ -2,91 +2,21 @@
  * Hooks with books of their own may keep each key's record right, and still move a balance twice. One account goes through
  * one situation after the other, and after each a gauge says whether its balance is right.
  */
-import { preciseTime, sleep } from '../../../../../io/clock.ts';
-import { NotApplicable, NotReached } from '../../../../../io/could-not-run.ts';
+import { sleep } from '../../../../../io/clock.ts';
+import { NotReached } from '../../../../../io/could-not-run.ts';
 import type { HookName } from '../../../../../kit/sink/hooks.ts';
+import { Account, hookOf, type Write } from './account.ts';
 import { Funds } from './funds.ts';
 import type { Order } from './history.ts';
 import { RULE_OF } from './judge.ts';
-import { reversalOf } from './reversals.ts';
-import { answered } from './steps.ts';
 import { type HooksTrial, PAUSES_MS } from './trial.ts';
 
-/** No other case uses this account. */
-const ACT = { amount: 101, currency: 'EUR', account: 'account-500' };
 const CROWD = 4;
 /** Shares of the time that a call takes. */
 const MOMENTS = [0.15, 0.35, 0.55, 0.7, 0.85];
 
-type Write = 'reserve' | 'post' | 'release' | 'reverse';
 /** What is wrong with the balance, if anything. */
 type Gauge = () => Promise<string | undefined>;
-
-const hookOf = (write: Write): HookName => (write === 'reverse' ? 'post' : write);
-
-class Account {
-  private readonly trial: HooksTrial;
-  private readonly orders: Order[] = [];
-
-  constructor(trial: HooksTrial) {
-    this.trial = trial;
-  }
-
-  get spent(): number {
-    return ACT.amount * this.orders.filter(({ phase }) => phase === 'held' || phase === 'posted').length;
-  }
-
-  async readyFor(write: Write): Promise<Order> {
-    const { trial } = this;
-    const order = trial.order({ act: trial.source.file?.sample ?? ACT });
-    this.orders.push(order);
-    if (write !== 'reserve' && trial.canReserve) await this.finish('reserve', order);
-    return write === 'reverse' ? reversalOf(trial, await this.finish('post', order)) : order;
-  }
-
-  /** Makes one more plain call, and says how long it took. */
-  async timeOf(write: Write): Promise<number> {
-    const order = await this.readyFor(write);
-    const began = preciseTime();
-    await this.finish(hookOf(write), order);
-    return preciseTime() - began;
-  }
-
-  /** An account may have limits of any kind. The other cases judge answers. */
-  async finish(hook: HookName, order: Order): Promise<Order> {
-    const outcome = await answered(this.trial, hook, order);
-    if (outcome === 'done') return order;
-    const Unjudged = this.trial.audit === undefined ? NotApplicable : NotReached;
-    throw new Unjudged(`${hook} answers ${outcome} when one account has had ${this.orders.length} orders`);
-  }
-}
-
-/** A limit for each payment, a fee or a quota is no such balance, so plain orders must first move it as expected. */
-async function fundsGauge(trial: HooksTrial, account: Account): Promise<Gauge> {
-  await account.finish('release', await account.readyFor('release'));
-  /** To hold all funds of books that lie elsewhere could make other cases fail. */
-  if (!trial.hasUsedFolder) throw new NotApplicable('the books are not in FINALITY_DATA_DIR, and no file has "always"');
-  const funds = new Funds(trial, ACT);
-  const opening = await funds.measure();
-  if (opening > 0 && !(await funds.cover(opening)))
-    trial.warn(
-      `reserve refuses ${opening}, which it had just held and released: release may not give the funds back. A file with "always" can tell`,
-    );
-  const due = (): number => opening - account.spent;
-  for (const hook of ['reserve', 'post', 'release'] as const) {
-    await account.finish(hook, await account.readyFor(hook));
-    if (!(await funds.are(due())))
-      throw new NotApplicable('the largest amount that reserve accepts is no plain balance');
-  }
-  return async () => {
-    const free = (await funds.are(due())) ? due() : await funds.measure();
-    if (free === due()) return undefined;
-    if (free === 0 || (free - due()) % ACT.amount !== 0)
-      throw new NotApplicable('the largest amount that reserve accepts has changed by itself');
-    return `${free} can be reserved, and ${due()} should be free (each order is for ${ACT.amount})`;
-  };
-}
-
 type Situation = readonly [blamed: Write, what: string, play: () => Promise<unknown>];
 
 function situationsOf(trial: HooksTrial, account: Account, write: Write): Situation[] {
@@ -97,9 +27,11 @@ function situationsOf(trial: HooksTrial, account: Account, write: Write): Situat
     await play(orders);
     for (const order of orders) await account.finish(hook, order);
   };
-  const atOnce = (orders: readonly Order[]) => Promise.all(orders.map((order) => answered(trial, hook, order)));
-  const copies = (orders: readonly Order[]) =>
-    Promise.all(orders.flatMap((order) => Array.from({ length: CROWD }, () => trial.ask(hook, order))));
+  const atOnce = (orders: readonly Order[]) => Promise.all(orders.map((order) => account.finish(hook, order)));
+  const copies = async (orders: readonly Order[]) => {
+    const calls = orders.flatMap((order) => Array.from({ length: CROWD }, () => trial.ask(hook, order)));
+    for (const { order, outcome } of await Promise.all(calls)) await account.judgeRefusal(hook, order, outcome);
+  };
   const twice = (between: () => unknown) =>
     withOrders(1, async (orders) => {
       await atOnce(orders);
@@ -156,12 +88,16 @@ async function settled(gauge: Gauge): Promise<string | undefined> {
 export async function balances(trial: HooksTrial): Promise<void> {
   const { audit, canReserve, canReverse, callsProvider } = trial;
   const account = new Account(trial);
+  const funds = new Funds(trial, account);
+  /** Hooks that have answered have made their tables. */
+  await (audit ? trial.finish('lookUp', account.order()) : funds.calibrate());
   const before = audit && (await settled(audit));
   if (before !== undefined) throw new NotReached(`before any call of this case, ${before}`);
-  const gauge = audit ?? (await fundsGauge(trial, account));
+  const gauge = audit ?? (() => funds.mismatch());
   const judge = async (situations: readonly Situation[]): Promise<void> => {
     for (const [hook, what, play] of situations) {
       trial.beginStory();
+      account.amount += 2;
       await play();
       const wrong = await settled(gauge);
       if (wrong !== undefined) trial.report({ hook, code: 'hooks/wrong-balance', saw: `after ${what}, ${wrong}` });
@@ -169,7 +105,10 @@ export async function balances(trial: HooksTrial): Promise<void> {
     }
   };
   const writes: Write[] = canReserve ? ['reserve', 'post', 'release'] : ['post'];
-  if (audit !== undefined && canReverse && !callsProvider) writes.push('reverse');
   for (const write of writes) await judge(situationsOf(trial, account, write));
   if (canReserve) await judge(outOfOrder(trial, account));
+  if (!canReverse || callsProvider) return;
+  /** A refund need not go back to the free funds. */
+  await account.plain('reverse');
+  if (audit !== undefined || (await funds.areDue())) await judge(situationsOf(trial, account, 'reverse'));
 }

@@ -1,25 +1,63 @@
 /** The free funds of an account are the largest amount that `reserve` accepts. So hooks show a balance without any books. */
-import { NotApplicable } from '../../../../../io/could-not-run.ts';
-import type { HookCall } from '../../../../../kit/sink/hooks.ts';
+import { NotApplicable, NotReached } from '../../../../../io/could-not-run.ts';
+import type { Account } from './account.ts';
 import { answered } from './steps.ts';
 import type { HooksTrial } from './trial.ts';
 
 const LARGEST = 2 ** 52;
+const NO_BALANCE = 'the largest amount that reserve accepts is no plain balance';
+const REMEDY = 'An effects file with "always" can tell';
 
 export class Funds {
   private readonly trial: HooksTrial;
-  private readonly act: HookCall['act'];
+  private readonly account: Account;
+  private opening = 0;
 
-  constructor(trial: HooksTrial, act: HookCall['act']) {
+  constructor(trial: HooksTrial, account: Account) {
     this.trial = trial;
-    this.act = act;
+    this.account = account;
   }
 
-  async are(amount: number): Promise<boolean> {
+  /** A limit for each payment, a fee or a quota is no balance, so plain orders must first move the funds as expected. */
+  async calibrate(): Promise<void> {
+    const { trial, account } = this;
+    /** Funds that others share must not be held, and a real provider must not get such amounts. */
+    if (await trial.isKnownElsewhere(await account.plain('post')))
+      throw new NotApplicable('the books are not in FINALITY_DATA_DIR, and no file has "always"');
+    const free = await this.measure();
+    this.opening = free + account.spent;
+    if (free > 0 && !(await this.cover(free)))
+      trial.warn(
+        `reserve refuses ${free}, which it had just held and released: release may not give the funds back. ${REMEDY}`,
+      );
+    await account.plain('reserve');
+    if (!(await this.areDue())) throw new NotApplicable(NO_BALANCE);
+    trial.beginStory();
+    await account.plain('post');
+    if (await this.areDue()) return;
+    if (await this.areDue(-account.amount))
+      trial.report({ hook: 'post', code: 'hooks/wrong-balance', saw: `after one post, ${await this.mismatch()}` });
+    throw new NotApplicable(NO_BALANCE);
+  }
+
+  async areDue(beside = 0): Promise<boolean> {
+    const amount = this.opening - this.account.spent + beside;
     return !(await this.cover(amount + 1)) && this.cover(amount);
   }
 
-  async measure(): Promise<number> {
+  /** Only a multiple of the current amount is the doing of the current orders: a rolling limit gives back older ones. */
+  async mismatch(): Promise<string | undefined> {
+    const { spent, amount } = this.account;
+    const due = this.opening - spent;
+    const free = (await this.areDue()) ? due : await this.measure();
+    if (free === due) return undefined;
+    if (free === 0) throw new NotApplicable('reserve accepts no more orders of one account');
+    const saw = `${free} can be reserved, and ${due} should be free`;
+    if ((free - due) % amount === 0) return `${saw} (each order is for ${amount})`;
+    throw new NotReached(`${saw}, which no order explains. ${REMEDY}`);
+  }
+
+  private async measure(): Promise<number> {
     let [covered, tooMuch] = [0, 2 ** 12];
     for (; await this.cover(tooMuch); [covered, tooMuch] = [tooMuch, 4 * tooMuch])
       if (tooMuch >= LARGEST) throw new NotApplicable('reserve accepts any amount, so it shows no balance');
@@ -32,10 +70,11 @@ export class Funds {
   }
 
   /** Hooks need not take such amounts, so no answer here is held against them. */
-  cover(amount: number): Promise<boolean> {
-    const { trial, act } = this;
+  private async cover(amount: number): Promise<boolean> {
+    const { trial, account } = this;
+    if (amount < 1) throw new NotApplicable('the funds of one account are used up');
     return trial.aside(async () => {
-      const order = trial.order({ act: { ...act, amount } });
+      const order = account.order(amount);
       const outcome = await answered(trial, 'reserve', order);
       if (outcome === 'refused') return false;
       if ((await answered(trial, 'release', order)) === 'done' && outcome === 'done') return true;

@@ -29,7 +29,11 @@ async function outputOf(command: string, { launchOf }: Connection): Promise<stri
   if (process.output.stdout.length >= MAX_OUTPUT)
     throw new CouldNotRun('target', `"${command}" printed 64 MiB or more`);
   if (exit?.code === 0) return process.output.stdout;
-  throw new CouldNotRun('target', `"${command}" ${exit?.text ?? 'hangs'}: ${process.output.stderr.trim().slice(-200)}`);
+  const printed = process.output.stderr.trim() || process.output.stdout.trim();
+  throw new CouldNotRun(
+    'target',
+    `"${command}" must exit with 0, and ${exit?.text ?? 'hangs'}: ${printed.slice(-200)}`,
+  );
 }
 
 export async function setUp({ file }: Source, connection: Connection): Promise<void> {

@@ -51,6 +51,16 @@ export class ProviderServer extends OutlivingServer {
     return this.books.entries.filter((entry) => entry.state === state && this.owners.get(entry) === order);
   }
 
+  /** Without those that were made where no reserve has asked, such as the mark of a release under a wrong id. */
+  endedHoldsOf(order: Order): readonly Entry[] {
+    const calls = this.calls.filter((each) => each.order === order);
+    const paths = calls.flatMap(({ hook, sent }) => (hook === 'reserve' ? sent.map(({ path }) => path) : []));
+    const changes = calls
+      .flatMap(({ sent }) => sent)
+      .flatMap((each) => (paths.includes(each.path) ? each.changes : []));
+    return this.entriesOf(order, 'gone').filter((gone) => changes.some(({ entry }) => entry === gone));
+  }
+
   async deliverLate(): Promise<void> {
     for (const deliver of this.late.splice(0)) await deliver();
   }

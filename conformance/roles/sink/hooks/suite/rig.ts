@@ -1,6 +1,8 @@
 /** Hooks that run in a fresh folder, with their provider. One rig serves a case, or generated schedules until one fails. */
 
-import { readdirSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { type Connection, connect } from '../../../../../kit/hooks/open.ts';
 import type { TrialOptions } from '../../../../trial.ts';
 import type { Source } from '../file.ts';
@@ -21,17 +23,13 @@ export class Rig {
   private readonly source: Source;
   private readonly dataDir: string;
 
-  constructor(source: Source, { nonce = '', dataDir }: TrialOptions) {
+  constructor(source: Source, { nonce = '', dataDir }: Pick<TrialOptions, 'nonce' | 'dataDir'>) {
     const { file } = source;
     this.source = source;
     this.dataDir = dataDir();
     this.provider = new ProviderServer(
       file?.provided ? mockedBooks(file.spec, file.provided, nonce) : new TestProvider(),
     );
-  }
-
-  get hasUsedFolder(): boolean {
-    return readdirSync(this.dataDir).length > 0;
   }
 
   async start(): Promise<void> {
@@ -52,5 +50,17 @@ export class Rig {
   async end(): Promise<void> {
     await this.connection?.kill();
     this.provider.close();
+  }
+}
+
+export async function inOtherRig<T>(source: Source, work: (rig: Rig) => Promise<T>): Promise<T> {
+  const folder = mkdtempSync(join(tmpdir(), 'finality-'));
+  const rig = new Rig(source, { dataDir: () => folder });
+  try {
+    await rig.start();
+    return await work(rig);
+  } finally {
+    await rig.end();
+    rmSync(folder, { recursive: true, force: true });
   }
 }

@@ -14,7 +14,7 @@ import type { Source } from '../file.ts';
 import { type Called, type Count, noteAnswer, type Order, type Plan } from './history.ts';
 import { type Breach, judgeAnswer, judgeBooks, judgeChanges, RULE_OF, withDoubt } from './judge.ts';
 import type { ProviderServer } from './provider-server.ts';
-import { Rig } from './rig.ts';
+import { inOtherRig, Rig } from './rig.ts';
 
 export type HooksTarget = Target & { readonly source: Source };
 
@@ -116,8 +116,11 @@ export class HooksTrial extends Trial {
     return this.rig.audit;
   }
 
-  get hasUsedFolder(): boolean {
-    return this.rig.hasUsedFolder;
+  /** Whether hooks that start in another folder may know of this effect too. */
+  async isKnownElsewhere({ call }: Order): Promise<boolean> {
+    await this.rig.connection.kill();
+    const ask = ({ connection }: Rig) => hear(connection.send, 'lookUp', callFor('lookUp', call, true), TIMEOUT_MS);
+    return (await inOtherRig(this.source, ask)).outcome !== 'absent';
   }
 
   /** A failure shows only what follows. */
@@ -287,7 +290,7 @@ export class HooksTrial extends Trial {
     const said = order.phase === 'posting' ? undefined : Number(order.phase === 'posted');
     return {
       held: seesHolds ? provider.entriesOf(order, 'held').length : listed?.held,
-      gone: seesHolds ? provider.entriesOf(order, 'gone').length : listed?.gone,
+      gone: seesHolds ? provider.endedHoldsOf(order).length : listed?.gone,
       posted: callsProvider ? provider.entriesOf(order, 'stands').length : (listed?.posted ?? said),
     };
   }
