@@ -6,10 +6,10 @@ import { sleep } from '../../../../../io/clock.ts';
 import { NotReached } from '../../../../../io/could-not-run.ts';
 import type { HookName } from '../../../../../kit/sink/hooks.ts';
 import { Account, hookOf, type Write } from './account.ts';
-import { Funds } from './funds.ts';
+import { Funds, SETTLING_MS } from './funds.ts';
 import type { Order } from './history.ts';
 import { RULE_OF } from './judge.ts';
-import { type HooksTrial, PAUSES_MS } from './trial.ts';
+import type { HooksTrial } from './trial.ts';
 
 const CROWD = 4;
 /** Shares of the time that a call takes. */
@@ -78,10 +78,9 @@ function outOfOrder(trial: HooksTrial, account: Account): Situation[] {
   ];
 }
 
-/** A balance may follow its records a little later. */
 async function settled(gauge: Gauge): Promise<string | undefined> {
   if ((await gauge()) === undefined) return undefined;
-  await sleep(PAUSES_MS.reduce((sum, ms) => sum + ms));
+  await sleep(SETTLING_MS);
   return gauge();
 }
 

@@ -1,9 +1,12 @@
 /** The free funds of an account are the largest amount that `reserve` accepts. So hooks show a balance without any books. */
+import { sleep } from '../../../../../io/clock.ts';
 import { NotApplicable, NotReached } from '../../../../../io/could-not-run.ts';
 import type { Account } from './account.ts';
 import { answered } from './steps.ts';
 import type { HooksTrial } from './trial.ts';
 
+/** A balance may follow its records so much later. */
+export const SETTLING_MS = 3_000;
 const LARGEST = 2 ** 52;
 const NO_BALANCE = 'the largest amount that reserve accepts is no plain balance';
 const REMEDY = 'An effects file with "always" can tell';
@@ -26,10 +29,14 @@ export class Funds {
       throw new NotApplicable('the books are not in FINALITY_DATA_DIR, and no file has "always"');
     const free = await this.measure();
     this.opening = free + account.spent;
-    if (free > 0 && !(await this.cover(free)))
-      trial.warn(
-        `reserve refuses ${free}, which it had just held and released: release may not give the funds back. ${REMEDY}`,
-      );
+    /** A limit on all holds of a day looks the same, so nobody is blamed. */
+    if (free > 1 && !(await this.cover(free - 1))) {
+      await sleep(SETTLING_MS);
+      if (!(await this.cover(free - 1)) && (await this.cover(account.amount)))
+        throw new NotReached(
+          `${free} was held and released, and cannot be reserved again: release may not give the funds back. ${REMEDY}`,
+        );
+    }
     await account.plain('reserve');
     if (!(await this.areDue())) throw new NotApplicable(NO_BALANCE);
     trial.beginStory();
