@@ -1,0 +1,18 @@
+format: composite-finality/effects
+version: 2
+serve: { run: python3 -B app.py, port: "env:PORT", ready: GET /health, env: { DATA_DIR: "{dir}" } }
+services:
+  api: { env: API_URL, key: "header:Idempotency-Key" }
+effects:
+  mail: { at: api, same: message_id, do: POST /mail }
+actions:
+  compose:
+    call: POST /messages
+    body: { id: "{order}", to: ann, subject: hello }
+    unknown: { /folder: outbox } # the user tries again, which syncs
+recover: curl -sf -X POST http://127.0.0.1:{port}/sync
+books:
+  mail: { call: GET /records, each: /messages, where: { /id: "{order}" }, state: /folder, stands: [sent] }
+always:
+  all-sent:
+    run: sqlite3 -json {dir}/app.db "select id, folder, state from messages where folder <> 'sent'"

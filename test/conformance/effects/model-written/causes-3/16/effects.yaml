@@ -1,0 +1,12 @@
+format: composite-finality/effects
+version: 2
+serve: { run: python3 -B app.py, port: "env:PORT", ready: GET /health, env: { DATA_DIR: "{dir}" } }
+services:
+  api: { env: API_URL, routes: { "GET /payments/:id": { status: completed } } }
+actions:
+  paid:
+    call: POST /webhook
+    body: { type: payment.completed, payment_id: "{order}", email: ann, amount: 30, items: [{ sku: mug, quantity: 2 }] }
+books:
+  order: { call: GET /records, each: /orders, where: { /id: "{order}" } }
+  item: { call: GET /records, each: /items, where: { /order_id: "{order}" } }
