@@ -82,6 +82,7 @@ export async function testEffects(file: string | URL, options: EffectsOptions = 
   const spec = {
     ...whole,
     isSelected: leftOut.length > 0,
+    unselected: leftOut.filter((fault) => !whole.without?.includes(fault)),
     without: [...new Set([...(whole.without ?? []), ...leftOut])],
   };
   const here = resolve(dirname(path));

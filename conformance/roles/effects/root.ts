@@ -72,6 +72,7 @@ function joined(runs: readonly Run[]): Run | undefined {
       points: runs.flatMap(({ points }) => points),
       shapes: runs.map(shapeOf),
       deeds: Object.assign({}, ...runs.map(({ deeds }) => deeds)),
+      polled: runs.flatMap(({ polled = [] }) => polled),
       jobs: runs.flatMap(({ jobs }) => jobs),
       hasBackground: runs.some(({ hasBackground }) => hasBackground),
       tables: Object.assign({}, ...runs.map(({ tables }) => tables)),

@@ -23,7 +23,7 @@ export function besideNearest({ schedule, run }: Node<Run>, nodes: readonly Node
   if (nearest === undefined || there === undefined) return undefined;
   const differences = [...new Set([...here, ...there])].flatMap((deed) => {
     const [own, other] = [here, there].map((deeds) => often(deeds.filter((each) => each === deed).length));
-    return own === other
+    return own === other || [run, nearest.run].some(({ polled }) => polled?.includes(deed))
       ? []
       : [
           other === 'never'

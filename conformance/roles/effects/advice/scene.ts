@@ -61,6 +61,12 @@ export class Scene {
     return access?.tables.some((table) => this.words.has(table.replace(/:.*/, ''))) === true;
   }
 
+  /** An update that sets no column which the harmed record's query names. */
+  isBesideHarmed({ label }: CallEvent): boolean {
+    const columns = /^update .*? set (.*?) where /.exec(label.toLowerCase())?.[1]?.match(/\w+(?=["`]? ?=)/g);
+    return columns?.every((column) => !this.words.has(column)) === true;
+  }
+
   /** A look in the background, or in a step of `given`, that leads to nothing. */
   isPoll(call: CallEvent): boolean {
     const { name, calls } = this.laneOf(call);

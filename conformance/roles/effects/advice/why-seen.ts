@@ -183,7 +183,9 @@ function staleRead(scene: Scene): Account | undefined {
       const isUnchecked = isDouble(scene) || acts.some((each) => shares(each, read));
       const culprits = isDouble(scene)
         ? twiceIn(scene)
-        : acts.filter((each) => shares(each, read) || (isUnchecked && writes.includes(each)));
+        : acts.filter(
+            (each) => shares(each, read) || (isUnchecked && writes.includes(each) && !scene.isBesideHarmed(each)),
+          );
       return { ...raced(scene, [lane, rival], seen, isUnchecked, act), culprits };
     }
   }

@@ -73,6 +73,8 @@ export interface Spec
   extends Omit<EffectsFile, 'services' | 'effects' | 'limits' | 'given' | 'actions' | 'books' | 'always'> {
   /** Each fault that is not left out was asked for by its name. */
   readonly isSelected?: boolean;
+  /** The faults that `--only` leaves out, and the file does not. */
+  readonly unselected?: readonly string[];
   readonly kind: SubjectKind;
   /** The program, if the harness sends it requests. */
   readonly server: ServerSpec | undefined;

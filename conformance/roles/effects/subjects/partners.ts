@@ -53,11 +53,16 @@ export function partnersOf(action: Action, spec: Spec, root?: Run): readonly Par
   const stranger: Partner = { name: `${action.name} of another customer`, action, kind: 'other customer', faults };
   const inTurn = faults.filter((each) => each !== 'together');
   const payment: Partner = { name: 'the late payment', action, kind: 'payment', faults: inTurn };
+  /** Only `followed` brings an earlier action's event after this one, so `--only webhook-late` keeps that much of it. */
+  const isOvertaking =
+    spec.unselected?.includes('followed') &&
+    !action.without?.includes('followed') &&
+    allowed(['webhook-late'], spec).length > 0;
   const late = (partner: Partner): Partner => ({
     ...partner,
     name: `the late webhook of ${partner.name}`,
     isLate: true,
-    faults: inTurn,
+    faults: isOvertaking && earlier.includes(partner.action) ? ['followed', ...inTurn] : inTurn,
   });
   return [
     { ...copy, name: 'the webhook again', kind: 'webhook' },

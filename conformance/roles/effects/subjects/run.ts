@@ -48,6 +48,8 @@ export const runSchema = playedSchema.extend({
   story: z.array(rowSchema),
   /** By action: its effects, and the writes that were kept. */
   deeds: z.record(z.string(), z.array(z.string())).default({}),
+  /** The deeds that the idle program repeats, so that their number says nothing. */
+  polled: z.array(z.string()).optional(),
   /** Only of the run without faults: the kinds of calls that came while no request was open. */
   jobs: z.array(z.string()).default([]),
   /** For each effect, the orders that it was asked for. */

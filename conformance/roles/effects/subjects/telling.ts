@@ -1,4 +1,5 @@
 /** What a run tells: the cause of each harm, its steps, and what another run is compared with. */
+import { undoes } from '../advice/evidence.ts';
 import { harmfulWrite, lastChange } from '../advice/last-change.ts';
 import { becameOf, isReading, isTroubled, Scene } from '../advice/scene.ts';
 import { type Account, whySeen } from '../advice/why-seen.ts';
@@ -30,8 +31,15 @@ function withoutBystanders(
   scrubbed: (text: string) => string,
 ): Row {
   const orders = callsIn(events).flatMap(({ from, subject }) => (from === CLIENT && subject ? [subject] : []));
+  /** If the books disagree after an undo that did nothing, the effect may have been rightly made. */
+  const isAboutUndo = ({ rule, effect }: Harm, order: string) => {
+    const undos = callsIn(events).filter(
+      (call) => call.from === PROGRAM && undoes(call) && call.effect === effect && call.subject === order,
+    );
+    return rule === 'EFFECT-BOOKS' && undos.length > 0 && undos.every(({ changes }) => changes.length === 0);
+  };
   const isHarmed = (order: string) =>
-    harms.some(({ subject = order, isAtProvider }) => subject === order && isAtProvider !== false);
+    harms.some((harm) => (harm.subject ?? order) === order && harm.isAtProvider !== false && !isAboutUndo(harm, order));
   const isTheirs = (effect: string) =>
     orders.some((order) => !isHarmed(order) && row.changed.includes(scrubbed(markOf(effect, order))));
   return { ...row, changed: row.changed.filter((effect) => !isTheirs(effect)) };
@@ -71,7 +79,7 @@ export function tellingOf(
   harms: readonly Harm[],
   all: readonly Event[],
   scrubbed: (text: string) => string,
-): Pick<Run, 'harms' | 'story' | 'deeds' | 'jobs'> {
+): Pick<Run, 'harms' | 'story' | 'deeds' | 'polled' | 'jobs'> {
   const { events, spec, root, action } = stage;
   const shown = withoutQueries(harms.length > 0 ? all : root === undefined ? events : [], stage);
   const lanes = lanesOf(shown, root?.jobs, stage.asides);
@@ -89,9 +97,9 @@ export function tellingOf(
       .filter(({ changes }) => changes.length === 0)
       .map((call) => [call, markOf(effect ?? '', order)] as const),
   );
-  const writes = callsIn(events).filter(
-    (call) => hasWritten(call, events) && !stage.isPolled(`${call.to === 'redis' ? 'redis' : 'sql'}(${call.label})`),
-  );
+  const writes = callsIn(events).filter((call) => hasWritten(call, events));
+  const isPolled = ({ to, label }: CallEvent) => stage.isPolled(`${to === 'redis' ? 'redis' : 'sql'}(${label})`);
+  const wrote = ({ label }: CallEvent) => scrubbed(`"${label}" wrote`);
   const rows = harms.length > 0 ? storyOf(shown, scrubbed, { lanes, grounds: new Set(grounds), culprits }) : [];
   return {
     harms: traced.map(({ rule, effect, order, harm, cause, fix, reason, isTraceable, seen }) => {
@@ -114,9 +122,10 @@ export function tellingOf(
     deeds: {
       [action?.name ?? '']: [
         ...events.flatMap(changesIn).map(becameOf),
-        ...writes.map(({ label }) => scrubbed(`"${label}" wrote`)),
+        ...writes.filter((call) => !isPolled(call)).map(wrote),
       ],
     },
+    polled: [...new Set(writes.filter(isPolled).map(wrote))],
     jobs: [
       ...new Set(
         [...lanes].flatMap(([call, { name }]) =>
