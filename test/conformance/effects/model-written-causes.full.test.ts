@@ -132,7 +132,7 @@ test.each([
   ['08', /> \d+ refund#2 POST \/refunds.* without an idempotency key/],
   ['09', /^(?!.*wrote only there).* Cause .*POST \/charges was sent again.* Passes /],
   ['10', /premium is missing .* Cause .* then activate .* then paid /],
-  ['11', /Cause .* from 0 to 2 \(confirmed, confirmed\) during approve-both/],
+  ['11', /Cause approve-both .* 2 booking for order-1a \(confirmed, confirmed\)/],
   ['12', /Cause .* from 1 \(paid\) to 0 \(free\) during created/],
   ['13', /mail-ann took effect twice .* Cause .*POST \/mail was sent again/],
   ['14', /mail took effect twice .* Cause .*POST \/mail/],
