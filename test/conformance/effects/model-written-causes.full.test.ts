@@ -124,7 +124,7 @@ test('after a pending answer, the sign that is proposed for an unknown one is wh
 test.each([
   ['01', /Cause in compose, POST \/mail had no effect/],
   ['02', /> \d+ refund POST \/refunds.* Cause .*POST \/transfers \(the reply was 503\), ran "UPDATE refunds/],
-  ['03', /Cause in tick#1, POST \/credits did not go through/],
+  ['03', /Cause in tick#1, POST \/credits did not go through.* Before that call it ran "UPDATE bets/],
   ['04', /Cause .*\(outside any request\) ran "DELETE FROM reservations.* neither cancelled nor refunded/],
   ['05', /> \d+ payment-fails UPDATE orders/],
   ['06', /Cause pay-again sent POST \/sessions .* then page /],
@@ -135,7 +135,7 @@ test.each([
   ['11', /Cause approve-both .* 2 booking for order-1a \(confirmed, confirmed\)/],
   ['12', /Cause .* from 1 \(paid\) to 0 \(free\) during created/],
   ['13', /mail-ann took effect twice .* Cause .*POST \/mail was sent again/],
-  ['14', /mail took effect twice .* Cause .*POST \/mail/],
+  ['14', /Cause .*POST \/mail.* after refund ran "INSERT INTO mails .* webhook refund.done ran "INSERT INTO mails/],
   ['15', /Cause transact#1 answered 200; then the program was killed/],
   ['16', /Cause paid#2, a repeat of paid#1, .* from 1 to 2 during paid#2/],
   ['17', /^(?!.*> \d+ checkout).* Cause .*refund#1 sent POST \/refunds \(it was accepted, and will fail\)/],

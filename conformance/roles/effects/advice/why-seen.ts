@@ -7,18 +7,9 @@ import { lengthText } from '../clock/lengths.ts';
 import { passedIn } from '../clock/telling.ts';
 import { answerTo } from '../verdict/accesses.ts';
 import { type CallEvent, callsIn, type Event, isDelivery, PROGRAM } from '../verdict/events.ts';
-import {
-  endOf,
-  GIVEN,
-  isCrash,
-  isTimePassing,
-  kindOfCall,
-  type Lane,
-  openRequests,
-  sentAt,
-  timeOf,
-} from '../verdict/lanes.ts';
+import { endOf, GIVEN, isCrash, isTimePassing, kindOfCall, type Lane, sentAt, timeOf } from '../verdict/lanes.ts';
 import { undoes } from './evidence.ts';
+import { isKnown, producers, shares, withCaller, withRacers } from './parties.ts';
 import { type Advice, advise } from './reasons.ts';
 import { isReading, isTroubled, type Scene } from './scene.ts';
 import { turnsOf } from './turns.ts';
@@ -34,7 +25,6 @@ const GUARD = /\bfor (no key )?(update|share)\b|advisory|get_lock|^lock|NX\b|^EV
 const GUARDED =
   'If the real provider refuses such a repeat, say so in the file: by its "key", or by "unique" or "balance" of the effect';
 
-const isKnown = ({ name }: Lane): boolean => name !== PROGRAM;
 const isDouble = ({ harm }: Scene): boolean => harm.rule === 'SAGA-DOUBLE' || harm.rule === 'EFFECT-HINT';
 const isMissing = ({ harm }: Scene): boolean => ['SAGA-SUCCESS', 'EFFECT-ACK', 'EFFECT-BOOKS'].includes(harm.rule);
 const isCopy = (a: CallEvent | undefined, b: CallEvent | undefined): boolean =>
@@ -69,8 +59,10 @@ export function whySeen(scene: Scene): Account {
       isUnprovoked ||
       events.some(isDelay) ||
       (code === 'twice/same-key' && events.some(isTimePassing)));
-  if (code !== 'unexplained' && code !== 'invariant/changed' && !isWider)
-    return isAboutCalls ? { ...harm, cause: isDouble(scene) ? withRacers(scene) : withCaller(scene) } : harm;
+  if (code !== 'unexplained' && code !== 'invariant/changed' && !isWider) {
+    const cause = !isAboutCalls ? harm.cause : isDouble(scene) ? withRacers(scene) : withCaller(scene);
+    return { ...harm, cause: isDouble(scene) && !calls.some(isTroubled) ? cause + producers(scene) : cause };
+  }
   const account = withUnsentUndo(
     scene,
     staleRead(scene) ??
@@ -93,32 +85,6 @@ export function whySeen(scene: Scene): Account {
   };
 }
 
-/** Calls of requests that run side by side belong to no lane. */
-function withRacers(scene: Scene): string {
-  const unowned = scene.writes.findLast((call) => !isKnown(scene.laneOf(call)));
-  const names = (unowned ? openRequests(scene.events, sentAt(unowned)) : []).map((each) => scene.laneOf(each).name);
-  return names.length < 2
-    ? scene.harm.cause
-    : `${names.join(' and ')} were at work at the same time: ${scene.harm.cause}`;
-}
-
-/** Who made the call that failed, and what it wrote next. */
-function withCaller(scene: Scene): string {
-  const { cause, reason } = scene.harm;
-  const failed = scene.calls.filter(
-    (call) => call.label === reason.facts.call && isTroubled(call) && scene.isForHarmed(call),
-  );
-  const lanes = [...new Set(failed.map((call) => scene.laneOf(call)))];
-  const [last, lane] = [failed.at(-1), lanes.at(-1)];
-  if (!last || !lane || !lanes.every(isKnown)) return cause;
-  const later = lane.request === undefined ? [] : lane.calls.filter((call) => timeOf(call) > timeOf(last));
-  const booked = later.find((call) => scene.isOnHarmed(call) && scene.hasChanged(call));
-  const then = booked ? `. After that call ${lanes.length > 1 ? lane.name : 'it'} ${scene.deed(booked)}` : '';
-  const who =
-    lanes.length > 2 ? `${scene.name(lane)} and before it` : lanes.map((each) => scene.name(each)).join(' and ');
-  return `in ${who}, ${cause}${then}`;
-}
-
 /** An effect is left, and nothing has tried to take it back. If its own request then refused, other orders do not matter. */
 function withUnsentUndo(scene: Scene, account: Account): Account {
   const { harm, calls, writes, lanes, routes, events } = scene;
@@ -139,8 +105,6 @@ function withUnsentUndo(scene: Scene, account: Account): Account {
 }
 
 const doneAt = (call: CallEvent): number => call.doneAt ?? timeOf(call);
-const shares = (a: CallEvent, b: CallEvent): boolean =>
-  a.access?.tables.some((table) => b.access?.tables.includes(table)) === true;
 
 /** One party reads, another changes that, and the first then acts without a second look. */
 function staleRead(scene: Scene): Account | undefined {
