@@ -148,7 +148,7 @@ export function inTurns(schedules: readonly FaultSchedule[]): readonly FaultSche
     .map(({ schedule }) => schedule);
 }
 
-const isRace = ({ fault }: Injection): boolean => faultNamed(fault).isConcurrent === true && fault !== 'rival';
+export const isRace = ({ fault }: Injection): boolean => faultNamed(fault).isConcurrent === true && fault !== 'rival';
 const isTimed = (step: Injection): boolean => isRace(step) || step.fault === 'hang-up' || step.fault === 'kill-during';
 
 /** Of failing schedules, one that needs no luck comes before a free race that is no shorter. */

@@ -4,7 +4,7 @@ import type { CaseResult, ConformanceResult } from '../../../properties/results/
 import type { CheckVerdict } from '../../../properties/results/verdict.ts';
 import { clausesOf } from '../../runner/clause-results.ts';
 import { scheduleText } from '../../search/faults.ts';
-import { isReached, type Node } from '../../search/tree.ts';
+import { isRace, isReached, type Node } from '../../search/tree.ts';
 import type { Level, TreeFailure, TreeResult } from '../../search/tree-search.ts';
 import { besideNearest } from './advice/nearest.ts';
 import { followsFrom } from './advice/reasons.ts';
@@ -243,7 +243,10 @@ function failedCase(failure: TreeFailure<Run>, plan: EffectsPlan, nodes: readonl
   const isRetold =
     reason?.facts.seen !== undefined || (schedule.length === 1 && run.story.some(({ kind }) => kind === 'crash'));
   const passes = besideNearest(failure, nodes);
+  /** What a plain repeat doubles, a free race doubles too, in a way that luck decides. */
+  const isImplied = (node: Node<Run>): boolean => reason?.code === 'twice/repeated' && node.schedule.some(isRace);
   const others = withoutConsequences(label, nodes)
+    .filter((node) => !isImplied(node))
     .flatMap((node) =>
       node.run.harms
         .filter((each) => labelOf(each) === label)
