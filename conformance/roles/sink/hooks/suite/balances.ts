@@ -110,4 +110,5 @@ export async function balances(trial: HooksTrial): Promise<void> {
   /** A refund need not go back to the free funds. */
   await account.plain('reverse');
   if (audit !== undefined || (await funds.areDue())) await judge(situationsOf(trial, account, 'reverse'));
+  else trial.warn('one reverse does not add its amount to the free funds, so what it does to balances is not seen');
 }

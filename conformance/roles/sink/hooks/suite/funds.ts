@@ -24,7 +24,7 @@ export class Funds {
   /** A limit for each payment, a fee or a quota is no balance, so plain orders must first move the funds as expected. */
   async calibrate(): Promise<void> {
     const { trial, account } = this;
-    /** Funds that others share must not be held, and a real provider must not get such amounts. */
+    /** Funds that others share must not be held. */
     if (await trial.isKnownElsewhere(await account.plain('post')))
       throw new NotApplicable('the books are not in FINALITY_DATA_DIR, and no file has "always"');
     const free = await this.measure();

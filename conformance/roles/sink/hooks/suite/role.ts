@@ -24,7 +24,8 @@ function targetOf(name: string, source: Source): Parsed<HooksTarget> {
   const { spec, own, provided } = file ?? {};
   const without = [...(spec?.without ?? []), ...(provided?.without ?? [])];
   const invariants = (spec?.always ?? []).map((each) => `always ${each.name}`);
-  const commands = [spec?.run?.replace(/^stdio:/, ''), spec?.server?.run, url, spec?.setup];
+  const audits = Object.values(spec?.written?.always ?? {}).map(({ run }) => run);
+  const commands = [spec?.run?.replace(/^stdio:/, ''), spec?.server?.run, url, spec?.setup, ...audits];
   return parsed({
     name,
     source,
