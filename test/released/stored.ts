@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gunzipSync } from 'node:zlib';
 
-export const RELEASES = ['930e9c1', '9d641e7', '17cb4506', '178726fc'] as const;
+export const RELEASES = ['930e9c1', '9d641e7', '17cb4506', '178726fc', '9ba26207'] as const;
 export type Release = (typeof RELEASES)[number];
 
 /** The text of each file by its path. */

@@ -5,7 +5,16 @@ import { commandLine } from '../../bin/options/command-line.ts';
 import { COMMANDS } from '../../bin/options/command-list.ts';
 import { roleNamed } from '../../conformance/roles/index.ts';
 import { RELEASES } from './stored.ts';
-import { actionNames, exportedNames, flagsOf, keysOfResults, namesPrinted, type Surface } from './surface.ts';
+import {
+  actionNames,
+  exportedNames,
+  exportedValues,
+  flagsOf,
+  inRepository,
+  keysOfResults,
+  namesPrinted,
+  type Surface,
+} from './surface.ts';
 
 const ENTRY_POINTS: Readonly<Record<string, string>> = {
   '.': 'index.ts',
@@ -18,7 +27,6 @@ const ENTRY_POINTS: Readonly<Record<string, string>> = {
   './fast-check': 'runs/fast-check/index.ts',
 };
 
-const inRepository = (path: string): URL => new URL(`../../${path}`, import.meta.url);
 const gone = (then: readonly string[], now: readonly string[] = []): readonly string[] => {
   const present = new Set(now);
   return then.filter((name) => !present.has(name));
@@ -35,13 +43,6 @@ async function printed(line: string): Promise<string> {
     write.mockRestore();
     process.exitCode = undefined;
   }
-}
-
-/** The values that a module exports; members of a namespace as `outputs.name`. */
-async function exportedValues(file: URL): Promise<readonly string[]> {
-  const values: { outputs?: object } = await import(file.pathname);
-  const members = Object.keys(values.outputs ?? {}).map((name) => `outputs.${name}`);
-  return [...Object.keys(values), ...members].map((name) => `value ${name}`);
 }
 
 describe.each(RELEASES)('what %s offered is still there', (release) => {

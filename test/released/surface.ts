@@ -19,6 +19,8 @@ export interface Surface {
   readonly printed: Readonly<Record<string, readonly string[]>>;
 }
 
+export const inRepository = (path: string): URL => new URL(`../../${path}`, import.meta.url);
+
 const unique = (names: readonly string[]): readonly string[] => [...new Set(names)].sort();
 
 /** The names that a module exports, types included. The type checker has made sure that each of them exists. */
@@ -30,6 +32,13 @@ export function exportedNames(file: URL): readonly string[] {
     ...all(/^export (?:async )?(?:const|function|class|interface|type|\* as) (\w+)/gm),
     ...all(/^export \* from '(.+)'/gm).flatMap((path) => exportedNames(new URL(path, file))),
   ]);
+}
+
+/** The values that a module exports; members of a namespace as `outputs.name`. */
+export async function exportedValues(file: URL): Promise<readonly string[]> {
+  const values: { outputs?: object } = await import(file.pathname);
+  const members = Object.keys(values.outputs ?? {}).map((name) => `outputs.${name}`);
+  return [...Object.keys(values), ...members].map((name) => `value ${name}`);
 }
 
 /** The flags of a command and of its subcommands. Hidden flags count, because scripts still use them. */
