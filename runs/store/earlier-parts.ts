@@ -7,6 +7,7 @@ import { caseKey } from '../../conformance/runner/case-record.ts';
 import type { Parsed } from '../../model/input.ts';
 import type { Property } from '../../properties/property.ts';
 import type { RunHeader, RunRecord, RunUnit } from '../../reports/index.ts';
+import { isLess } from '../../reports/policy/policy.ts';
 import { blockKey, blockValue, readBlock } from '../../sims/run/block-journal.ts';
 import { type FailingRun, scenarioOf } from '../../sims/run/campaign.ts';
 import type { SystemKind } from '../../sims/run/kind.ts';
@@ -38,13 +39,16 @@ const COUNTED_IN_EVENTS_4: Counted = {
     SAGA-DISCHARGED SAGA-CLOSE JRN`,
 };
 
-const COUNTED: ReadonlyMap<string, Counted> = new Map([
-  ['0.1.0', COUNTED_IN_EVENTS_4],
-  ['0.2.0', COUNTED_IN_EVENTS_4],
-]);
+/** Each order holds from its release until that of the next row. A release that changes the properties adds a row. */
+const COUNTED_SINCE: readonly (readonly [release: string, counted: Counted])[] = [['0.1.0', COUNTED_IN_EVENTS_4]];
 
-/** False for a later release: its counters may stand for properties that are unknown here. */
-export const canAddUp = ({ release }: RunHeader): boolean => release === VERSION || COUNTED.has(release);
+/** Undefined for a later release: its counters may stand for properties that are unknown here. */
+export function countedBy(release: string): Counted | undefined {
+  if (isLess(VERSION, release)) return undefined;
+  return COUNTED_SINCE.findLast(([since]) => !isLess(release, since))?.[1];
+}
+
+export const canAddUp = ({ release }: RunHeader): boolean => countedBy(release) !== undefined;
 
 /** Refuses parts that cannot be added up, and says whose result it is if they are of an earlier release. */
 export function checkRelease(header: RunHeader): void {
@@ -75,7 +79,7 @@ export function migratedCampaign({ release, migratedFrom }: RunHeader, campaign:
   if (release === VERSION) return campaign;
   const { plan, system } = campaign;
   const ids = system.properties.map(({ id }) => id);
-  const counted = (migratedFrom === 3 ? COUNTED_IN_EVENTS_3 : COUNTED.get(release))?.[plan.kind]?.split(/\s+/) ?? ids;
+  const counted = (migratedFrom === 3 ? COUNTED_IN_EVENTS_3 : countedBy(release))?.[plan.kind]?.split(/\s+/) ?? ids;
   const reordered = (counts: readonly number[]): readonly number[] => ids.map((id) => counts[counted.indexOf(id)] ?? 0);
   const stored = new Map(campaign.units.map(({ key, value }) => [key, value]));
   const unplayable = new Set<string>();
