@@ -1,9 +1,9 @@
 /** One HTTP request that always ends: by its signal, at a limit of bytes, or at a redirect, which is never followed. */
 
 import { excerpt } from '../model/excerpt.ts';
+import { isListening } from './address.ts';
 import { timeoutSignal } from './clock.ts';
 import { MAXIMUM_LINE } from './lines.ts';
-import { isListening } from './tcp-proxy.ts';
 
 /** The server answered, with something that cannot be used. */
 export class UnusableAnswer extends Error {}

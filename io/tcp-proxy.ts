@@ -1,18 +1,10 @@
-/** Lies between a client library and its server, on a port of this machine. It knows no protocol, so it carries TLS too. */
+/**
+ * Lies between a client library and its server, on a port of this machine. It knows no protocol, so it carries TLS too.
+ * It is for tests only: any local user can come in through that port, and the server takes them for this process.
+ */
 
 import { connect, createServer, type Server, type Socket } from 'node:net';
-import { afterWaiting } from './clock.ts';
-
-export interface TcpAddress {
-  readonly host: string;
-  readonly port: number;
-}
-
-/** `path`: a socket in the file system. */
-export type Address = TcpAddress | { readonly path: string };
-
-export const addressText = (at: Address): string =>
-  'path' in at ? at.path : `${at.host.includes(':') ? `[${at.host}]` : at.host}:${at.port}`;
+import type { Address, TcpAddress } from './address.ts';
 
 export type Relay = (bytes: Buffer, into: Socket) => void;
 
@@ -111,35 +103,4 @@ export class TcpProxy {
       if (this.state === 'still') from.pause();
     }
   }
-}
-
-/** Whether something takes connections there. */
-export function isListening(at: Address, withinMs = 1_000): Promise<boolean> {
-  return new Promise((resolve) => {
-    const socket = connect(at);
-    const end = (is: boolean) => {
-      cancel();
-      socket.destroy();
-      resolve(is);
-    };
-    const cancel = afterWaiting(withinMs, () => end(false));
-    socket.once('connect', () => end(true)).once('error', () => end(false));
-  });
-}
-
-/** Resolves once a connection that is made now has ended; false if it has not in this time. */
-export function endOfConnection(at: Address, withinMs: number): Promise<boolean> {
-  return new Promise((resolve) => {
-    const socket = connect(at);
-    const cancel = afterWaiting(withinMs, () => {
-      resolve(false);
-      socket.destroy();
-    });
-    /** What the server says is read, because the end comes after it. */
-    socket.resume().on('error', () => {});
-    socket.once('close', () => {
-      cancel();
-      resolve(true);
-    });
-  });
 }

@@ -165,6 +165,15 @@ const RULES: readonly Rule[] = [
     ],
   },
   {
+    name: 'what runs in production has no proxy',
+    because: 'the proxy injects faults, and its port lets any local user into a store',
+    offences: (source) =>
+      /^(kit|io|runs\/sidecar)\//.test(source.path)
+        ? imports(source).flatMap((each) => (target(source, each) === 'io/tcp-proxy.ts' ? ['imports the proxy'] : []))
+        : [],
+    offenders: [file('kit/log/a.ts', `import { TcpProxy } from '../../io/tcp-proxy.ts';`)],
+  },
+  {
     name: 'no two files import each other, however far around',
     because: 'a cycle has no first file to read',
     offences: (source, all) => {

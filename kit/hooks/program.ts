@@ -1,12 +1,12 @@
 /** A command of the vendor's: hooks over HTTP or stdio, or a service. If it has ended, the next call starts it again. */
 
+import { isListening } from '../../io/address.ts';
 import { within } from '../../io/clock.ts';
 import { CannotStart, unlessEnded } from '../../io/could-not-run.ts';
 import { freePort } from '../../io/free-port.ts';
 import { type Launch, Process } from '../../io/launch/process.ts';
 import { asOneProcess } from '../../io/launch/shell.ts';
 import { Lines } from '../../io/lines.ts';
-import { isListening } from '../../io/tcp-proxy.ts';
 import { excerpt } from '../../model/excerpt.ts';
 import { answerIn, type Heard, lineFor, type Transport } from './wire.ts';
 

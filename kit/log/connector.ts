@@ -1,6 +1,6 @@
 /** Opens a store at the first endpoint that takes writes, in the first way that it accepts, and keeps to that choice. */
-import { type Address, addressText, isListening, type TcpProxy } from '../../io/tcp-proxy.ts';
-import { type Connection, MissingLibrary, messageOf } from './store.ts';
+import { type Address, addressText, isListening } from '../../io/address.ts';
+import { type Connection, MissingLibrary, messageOf, type Route } from './store.ts';
 import { isTlsParameter, type Tls, tlsRemedy } from './tls.ts';
 import type { StoreUrl } from './url.ts';
 
@@ -10,16 +10,20 @@ const WRONG_TRANSPORT = /does not support (SSL|secure|'tls')|pg_hba\.conf|insecu
 /** Another try would end the same way. */
 export class CannotConnect extends Error {}
 
+type RouteTo = (endpoint: Address) => Promise<Route>;
+
+const straightTo: RouteTo = async (endpoint) => ({ via: endpoint, server: () => endpoint });
+
 export class Connector {
   private readonly url: StoreUrl;
   private readonly transports: readonly (Tls | null)[];
-  private readonly proxy: TcpProxy;
+  private readonly routeTo: RouteTo;
   private chosen: { readonly at: Address; readonly tls: Tls | null } | undefined;
 
-  constructor(url: StoreUrl, transports: readonly (Tls | null)[], proxy: TcpProxy) {
+  constructor(url: StoreUrl, transports: readonly (Tls | null)[], routeTo = straightTo) {
     this.url = url;
     this.transports = transports;
-    this.proxy = proxy;
+    this.routeTo = routeTo;
   }
 
   /** Where the server may be. */
@@ -28,18 +32,17 @@ export class Connector {
   }
 
   async connect<T>(open: (connection: Connection) => Promise<T>): Promise<T> {
-    if (this.chosen !== undefined) return open(await this.connection(this.chosen.tls));
+    if (this.chosen !== undefined) return open(await this.connection(this.chosen.at, this.chosen.tls));
     const reasons: string[] = [];
     for (const at of this.url.endpoints) {
       if (!(await isListening(at))) {
         reasons.push(`nothing listens at ${addressText(at)}: start the store`);
         continue;
       }
-      this.proxy.primary = at;
       /** As in libpq, a socket in the file system has no TLS. */
       for (const tls of 'path' in at ? [null] : this.transports) {
         try {
-          const opened = await open(await this.connection(tls));
+          const opened = await open(await this.connection(at, tls));
           this.chosen = { at, tls };
           return opened;
         } catch (error) {
@@ -56,9 +59,9 @@ export class Connector {
     throw remedy === undefined ? new Error(reason) : new CannotConnect(`${reason}: ${remedy}`);
   }
 
-  private async connection(tls: Tls | null): Promise<Connection> {
+  private async connection(at: Address, tls: Tls | null): Promise<Connection> {
     const { user, password, database } = this.url;
     const params = new Map([...this.url.params].filter(([name]) => !isTlsParameter(name)));
-    return { user, password, database, params, tls, proxy: await this.proxy.open(), server: () => this.proxy.leadsTo };
+    return { user, password, database, params, tls, ...(await this.routeTo(at)) };
   }
 }

@@ -3,7 +3,7 @@
 import http from 'node:http';
 import https from 'node:https';
 import { text } from 'node:stream/consumers';
-import { addressText } from '../../io/tcp-proxy.ts';
+import { addressText } from '../../io/address.ts';
 import { excerpt } from '../../model/excerpt.ts';
 import type { Connection } from './store.ts';
 import { tlsOptions } from './tls.ts';
@@ -64,11 +64,11 @@ export class EtcdGateway {
   }
 
   private async request(path: string, headers: http.OutgoingHttpHeaders, body?: string): Promise<string> {
-    const { proxy, server, tls } = this.connection;
+    const { via, server, tls } = this.connection;
     const at = server();
     const options = {
       ...(tls === null ? {} : tlsOptions(tls, server)),
-      ...proxy,
+      ...('path' in via ? { socketPath: via.path } : via),
       path,
       method: body === undefined ? 'GET' : 'POST',
       headers: { ...headers, host: 'path' in at ? 'localhost' : addressText(at) },

@@ -74,7 +74,7 @@ export const MYSQL: Store = {
   },
 };
 
-function optionsOf({ user, password, database, params, proxy, server, tls }: Connection): PoolOptions {
+function optionsOf({ user, password, database, params, via, server, tls }: Connection): PoolOptions {
   const at = server();
   const { mode, ...files } = tls ?? {};
   return {
@@ -90,7 +90,7 @@ function optionsOf({ user, password, database, params, proxy, server, tls }: Con
     /** mysql2 checks a name against `config.host`, and leaves an IP address to Node, which takes it from `_host`. */
     stream: ({ config }: { readonly config: { host: string } }) => {
       config.host = hostOf(server());
-      return Object.assign(connect({ ...proxy, noDelay: true }), { _host: config.host });
+      return Object.assign(connect({ ...via, noDelay: true }), { _host: config.host });
     },
     charset: 'utf8mb4',
     connectionLimit: 16,

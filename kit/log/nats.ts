@@ -1,5 +1,6 @@
 /** NATS JetStream: `create` of a key-value bucket, which fails if the key is there. */
 import { readFileSync } from 'node:fs';
+import { addressText } from '../../io/address.ts';
 import type { Held, Register, Setting } from '../contract/decision-log.ts';
 import { closingOnError, library, messageOf, type Store, setting, unread } from './store.ts';
 import { tlsOptions } from './tls.ts';
@@ -17,13 +18,13 @@ export const NATS: Store = {
   port: 4222,
   transports: ['verify-full', 'disable'],
   mistakes: { ttl: 'keeps decisions in a bucket with a ttl, which deletes them' },
-  async open({ proxy, server, tls, user, password, params }, id, mistake) {
+  async open({ via, server, tls, user, password, params }, id, mistake) {
     const nats = await library('@nats-io/transport-node', () => import('@nats-io/transport-node'));
     const { Kvm } = await library('@nats-io/kv', () => import('@nats-io/kv'));
     const creds = params.get('creds');
     const handshakeFirst = params.get('handshake_first') === 'true';
     const connection = await nats.connect({
-      servers: `${proxy.host}:${proxy.port}`,
+      servers: addressText(via),
       ...(user === '' ? {} : password === '' ? { token: user } : { user, pass: password }),
       ...(creds === undefined ? {} : { authenticator: nats.credsAuthenticator(readFileSync(creds)) }),
       tls: tls === null ? null : (Object.assign(tlsOptions(tls, server), { handshakeFirst }) as object),

@@ -21,15 +21,10 @@ const CLOSING_MS = 1_000;
  */
 export async function openDecisionLog(url: string): Promise<DecisionLog> {
   if (url.startsWith('sqlite:')) return pinned(await openSqlite(url.slice('sqlite:'.length), undefined));
-  const { store, proxy, connector } = wayToLog(url);
-  const opened = await connector
-    .connect((connection) => store.open(connection, NAMESPACE, undefined))
-    .catch((error: unknown) => {
-      proxy.close();
-      throw error;
-    });
+  const { store, connector } = wayToLog(url);
+  const opened = await connector.connect((connection) => store.open(connection, NAMESPACE, undefined));
   const { lasting, settings, version } = opened;
-  const close = () => within(opened.close(), CLOSING_MS).finally(() => proxy.close());
+  const close = () => within(opened.close(), CLOSING_MS);
   return pinned({ name: store.title, version, settings, close, lasting: lasting as Lasting });
 }
 

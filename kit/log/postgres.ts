@@ -108,8 +108,8 @@ function lastingIn(pool: Pool, table: string): Lasting {
   };
 }
 
-/** `pg` is told the real server, by which it looks into `.pgpass`, and gets sockets that lead to the proxy. */
-export function configOf({ user, password, database, params, proxy, server, tls }: Connection): PoolConfig {
+/** `pg` is told the real server, by which it looks into `.pgpass`, and gets sockets that follow the route. */
+export function configOf({ user, password, database, params, via, server, tls }: Connection): PoolConfig {
   const at = server();
   return {
     ...Object.fromEntries(params),
@@ -121,7 +121,7 @@ export function configOf({ user, password, database, params, proxy, server, tls 
     stream: () => {
       const socket = new Socket();
       const connect = socket.connect.bind(socket);
-      return Object.assign(socket, { connect: () => connect(proxy) });
+      return Object.assign(socket, { connect: () => connect(via) });
     },
     max: 16,
     connectionTimeoutMillis: 5_000,

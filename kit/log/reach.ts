@@ -1,6 +1,5 @@
-/** How a running system gets to a store: by the same URLs as the suite. */
+/** How a running system gets to a store: by the same URLs as the suite, and with nothing in between. */
 import type { Client } from 'pg';
-import { TcpProxy } from '../../io/tcp-proxy.ts';
 import { Connector } from './connector.ts';
 import { ETCD } from './etcd.ts';
 import { configOf, POSTGRES } from './postgres.ts';
@@ -16,8 +15,7 @@ function wayTo(store: Store, url: string, what: string) {
     const [problem] = transports.ok ? [] : transports.problems;
     throw new Error(`${what}: ${problem?.reason}; ${problem?.remedy}`);
   }
-  const proxy = new TcpProxy(read.value.endpoints[0]);
-  return { store, proxy, connector: new Connector(read.value, transports.value, proxy) };
+  return { store, connector: new Connector(read.value, transports.value) };
 }
 
 export function wayToLog(url: string): ReturnType<typeof wayTo> {
@@ -28,9 +26,9 @@ export function wayToLog(url: string): ReturnType<typeof wayTo> {
 
 /** One session, straight to the server. It is never replaced, and a statement that hangs fails after `timeoutMs`. */
 export async function connectToPostgres(url: string, what: string, timeoutMs: number): Promise<Client> {
-  const { proxy, connector } = wayTo(POSTGRES, url, what);
+  const { connector } = wayTo(POSTGRES, url, what);
   const { default: pg } = await import('pg');
-  const connecting = connector.connect(async (connection) => {
+  return connector.connect(async (connection) => {
     const { stream: _, ...config } = configOf(connection);
     const client = new pg.Client({ ...config, keepAlive: true, query_timeout: timeoutMs }).on('error', () => {});
     await closingOnError(
@@ -39,5 +37,4 @@ export async function connectToPostgres(url: string, what: string, timeoutMs: nu
     );
     return client;
   });
-  return connecting.finally(() => proxy.close());
 }

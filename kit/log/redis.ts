@@ -14,10 +14,10 @@ export const REDIS: Store = {
   port: 6379,
   transports: ['disable'],
   mistakes: { 'get-then-set': 'reads the key, and sets it in a second command if it was empty' },
-  async open({ proxy, server, tls, user, password, database }, id, mistake) {
+  async open({ via, server, tls, user, password, database }, id, mistake) {
     const { Redis } = await library('ioredis', () => import('ioredis'));
     const redis = new Redis({
-      ...proxy,
+      ...via,
       username: user,
       password,
       db: Number(database) || 0,

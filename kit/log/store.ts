@@ -1,6 +1,6 @@
 /** What all stores have in common. */
 
-import type { Address, TcpAddress } from '../../io/tcp-proxy.ts';
+import type { Address } from '../../io/address.ts';
 import type { DecisionLog, Held, Register, Setting } from '../contract/decision-log.ts';
 import type { Tls, TlsDefaults } from './tls.ts';
 import type { StoreUrl, UrlDefaults } from './url.ts';
@@ -51,12 +51,16 @@ export interface OpenStore extends Pick<DecisionLog, 'write' | 'read'> {
   close(): Promise<void>;
 }
 
-/** How a client library reaches its server. Every byte goes through the proxy, with or without TLS. */
-export interface Connection extends Pick<StoreUrl, 'user' | 'password' | 'database' | 'params'> {
+/** The way to a server. In production it leads straight there; the suite puts a proxy in between, beneath TLS. */
+export interface Route {
   /** Where to connect to. */
-  readonly proxy: TcpAddress;
-  /** Where the proxy leads now. */
+  readonly via: Address;
+  /** Which server is reached there now. */
   server(): Address;
+}
+
+/** How a client library reaches its server. */
+export interface Connection extends Route, Pick<StoreUrl, 'user' | 'password' | 'database' | 'params'> {
   readonly tls: Tls | null;
 }
 

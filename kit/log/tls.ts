@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { type ConnectionOptions, checkServerIdentity, createSecureContext } from 'node:tls';
-import type { Address } from '../../io/tcp-proxy.ts';
+import type { Address } from '../../io/address.ts';
 import { type Parsed, parsed, refused } from '../../model/input.ts';
 import type { Environment, StoreUrl, UrlDefaults } from './url.ts';
 
@@ -110,7 +110,7 @@ const KEY_REMEDY = 'name the certificate with sslcert and its key with sslkey, a
 
 export const hostOf = (at: Address): string => ('host' in at ? at.host : 'localhost');
 
-/** For a socket to the proxy. The certificate is held against the name of the server that the proxy leads to. */
+/** The certificate is held against the name of the server that the route leads to. */
 export function tlsOptions({ mode, ...files }: Tls, server: () => Address): ConnectionOptions {
   return {
     ...files,

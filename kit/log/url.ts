@@ -1,6 +1,6 @@
 /** The URL of a store, in the spellings of its own clients. No problem quotes a part of it, which may be a password. */
 
-import type { Address } from '../../io/tcp-proxy.ts';
+import type { Address } from '../../io/address.ts';
 import { type Parsed, parsed, refused } from '../../model/input.ts';
 import { decoded } from '../../model/lenient.ts';
 

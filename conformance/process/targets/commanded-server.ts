@@ -1,8 +1,9 @@
 /** A server that is started and killed by commands: the store behind a target. It is left as it was found. */
+
+import { type Address, addressText, endOfConnection, isListening } from '../../../io/address.ts';
 import { preciseTime, sleep } from '../../../io/clock.ts';
 import { CouldNotRun, NotJudged } from '../../../io/could-not-run.ts';
 import { type Exit, Process, runScript } from '../../../io/launch/process.ts';
-import { type Address, addressText, endOfConnection, isListening } from '../../../io/tcp-proxy.ts';
 import { type HttpCommands, KILLING_MS } from './http.ts';
 import { CannotStart, type Network, type Server } from './target.ts';
 

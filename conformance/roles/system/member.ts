@@ -1,9 +1,9 @@
 /** One process of a system, over all its starts. Each start has a new port. */
 
+import { isListening } from '../../../io/address.ts';
 import { sleep, within } from '../../../io/clock.ts';
 import { freePort } from '../../../io/free-port.ts';
 import { Process } from '../../../io/launch/process.ts';
-import { isListening } from '../../../io/tcp-proxy.ts';
 import { excerpt } from '../../../model/excerpt.ts';
 import { CannotStart } from '../../process/targets/target.ts';
 

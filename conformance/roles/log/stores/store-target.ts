@@ -46,7 +46,10 @@ export function storeTarget(name: string, commands: HttpCommands): Parsed<Target
   if (standby?.ok === false || (standby === undefined && (commands.cut ?? commands.failover) !== undefined))
     return refused('--standby', 'it names no other node', 'give --standby HOST:PORT');
   const proxy = new TcpProxy(url.value.endpoints[0], standby?.value.endpoints[0]);
-  const connector = new Connector(url.value, transports.value, proxy);
+  const connector = new Connector(url.value, transports.value, async (endpoint) => {
+    proxy.primary = endpoint;
+    return { via: await proxy.open(), server: () => proxy.leadsTo };
+  });
   return parsed(targetOf(name, store, mistake, commands, { proxy, connector }));
 }
 

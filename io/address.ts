@@ -1,0 +1,45 @@
+/** Where a server is, and whether it is there. */
+import { connect } from 'node:net';
+import { afterWaiting } from './clock.ts';
+
+export interface TcpAddress {
+  readonly host: string;
+  readonly port: number;
+}
+
+/** `path`: a socket in the file system. */
+export type Address = TcpAddress | { readonly path: string };
+
+export const addressText = (at: Address): string =>
+  'path' in at ? at.path : `${at.host.includes(':') ? `[${at.host}]` : at.host}:${at.port}`;
+
+/** Whether something takes connections there. */
+export function isListening(at: Address, withinMs = 1_000): Promise<boolean> {
+  return new Promise((resolve) => {
+    const socket = connect(at);
+    const end = (is: boolean) => {
+      cancel();
+      socket.destroy();
+      resolve(is);
+    };
+    const cancel = afterWaiting(withinMs, () => end(false));
+    socket.once('connect', () => end(true)).once('error', () => end(false));
+  });
+}
+
+/** Resolves once a connection that is made now has ended; false if it has not in this time. */
+export function endOfConnection(at: Address, withinMs: number): Promise<boolean> {
+  return new Promise((resolve) => {
+    const socket = connect(at);
+    const cancel = afterWaiting(withinMs, () => {
+      resolve(false);
+      socket.destroy();
+    });
+    /** What the server says is read, because the end comes after it. */
+    socket.resume().on('error', () => {});
+    socket.once('close', () => {
+      cancel();
+      resolve(true);
+    });
+  });
+}
