@@ -43,6 +43,8 @@ export default defineConfig({
     /** Nothing of ours has state of its own, and loading everything anew for every file takes a fifth of the time. */
     isolate: false,
     maxWorkers: 2,
+    /** Transforming the sources takes longer than most test files do, so the result is kept between runs. */
+    experimental: { fsModuleCache: true },
     /** The A2A SDK prints each card that it refuses. */
     silent: 'passed-only',
     coverage: {
