@@ -100,6 +100,7 @@ class Join:
     def collect(self):
         """Why the composite must abort, or None if every vote has come in time."""
         deadline = self.composite["deadlineAt"]
+        logs = set()
         for child in self.preparing:
             while True:
                 answer = yield from self.ask("sink.prepare", child, deadline, ttlMs=child["ttlMs"])
@@ -110,6 +111,11 @@ class Join:
                 if answer.get("decision") == "PREPARED":
                     break
                 yield from self.pause()
+            if answer.get("registerId"):
+                logs.add(answer["registerId"])
+        # A sink that obeys another log would never see this COMMIT.
+        if logs and logs != {(yield from self.insist("log.read", self.about)).get("registerId")}:
+            return "ANOTHER_LOG"
         return None
 
     def decide(self, reason):
@@ -208,7 +214,7 @@ class Coordinator:
                 if not join.kept["done"]:
                     self.step(join.run(is_new=False))
         return {
-            "protocolVersion": "0.2",
+            "protocolVersion": "0.3",
             "coordinator": {"name": NAME, "version": "1"},
             "capabilities": {"mitigation": True, "compensation": True},
         }

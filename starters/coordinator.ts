@@ -91,6 +91,8 @@ class Join {
   private readonly path: string;
   private readonly kept: Kept;
   private readonly about: Json;
+  /** The `registerId`s of the promises. */
+  private readonly namedLogs = new Set<unknown>();
   private readonly preparing: readonly Child[];
   private readonly receipts: unknown[] = [];
 
@@ -167,7 +169,8 @@ class Join {
     return new Promise((end) => {
       void this.clock.until(deadlineAt).then(() => end('DEADLINE'));
       for (const child of this.preparing)
-        void this.ask('sink.prepare', child, { ttlMs: child.ttlMs }).then(({ decision, reasonCode }) => {
+        void this.ask('sink.prepare', child, { ttlMs: child.ttlMs }).then(({ decision, reasonCode, registerId }) => {
+          if (registerId) this.namedLogs.add(registerId);
           if (decision !== 'PREPARED') end(reasonCode ?? 'NO_VOTE');
           else if (this.clock.now >= deadlineAt) end('DEADLINE');
           else if (--missing === 0) end(undefined);
@@ -181,6 +184,12 @@ class Join {
     return this.until(
       ({ value }) => value === 'COMMIT' || value === 'ABORT',
       async () => {
+        /** A sink that obeys another log would never see this COMMIT. */
+        if (reason === undefined && this.namedLogs.size > 0) {
+          const { registerId } = await this.call('log.read', this.about);
+          if (registerId === undefined) return {};
+          if ([...this.namedLogs].some((named) => named !== registerId)) reason = 'ANOTHER_LOG';
+        }
         if (reason === undefined) {
           const { current } = await this.call('ped.check', { ...this.about, handle: this.kept.composite.handle });
           if (current === undefined) return {};
@@ -264,7 +273,7 @@ export function createCoordinator(host: Host): { handle(method: string, params: 
         for (const name of readdirSync(host.dataDir).filter((each) => each.endsWith('.json')))
           take(JSON.parse(readFileSync(join(host.dataDir, name), 'utf8')) as Kept, false);
         return {
-          protocolVersion: '0.2',
+          protocolVersion: '0.3',
           coordinator: { name: NAME, version: '1' },
           capabilities: { mitigation: true, compensation: true },
         };

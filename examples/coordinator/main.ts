@@ -53,7 +53,11 @@ function logInStore(): DecisionLog {
       });
     return opening;
   };
-  return { write: async (...args) => (await opened()).write(...args), read: async (at) => (await opened()).read(at) };
+  async function ask<Answer extends object>(question: (log: DecisionLog) => Promise<Answer>): Promise<Answer> {
+    const log = await opened();
+    return { ...(await question(log)), registerId: log.identity };
+  }
+  return { write: (...args) => ask((log) => log.write(...args)), read: (register) => ask((log) => log.read(register)) };
 }
 
 /** One file for each composite, replaced as a whole and synced together with its folder. */

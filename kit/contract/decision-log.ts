@@ -16,6 +16,11 @@ export interface Writer {
   readonly role: 'coordinator' | 'child';
 }
 
+/** Which log has answered, if the answer says so and the log has no `identity` for all its answers. */
+export interface FromLog {
+  readonly registerId?: string;
+}
+
 export type Written =
   | { readonly outcome: 'won' }
   /** `value`: what the register holds. Without it the writer knows only that it came too late. */
@@ -61,8 +66,8 @@ export interface DecisionLog {
   /** All its data is in the folder that it was given, so a crash needs no other command. */
   readonly keepsInFolder?: boolean;
   /** The only write: it wins if the register is empty. */
-  write(register: Register, value: Decision, writer: Writer): Promise<Written>;
-  read(register: Register): Promise<Held>;
+  write(register: Register, value: Decision, writer: Writer): Promise<Written & FromLog>;
+  read(register: Register): Promise<Held & FromLog>;
   /** Removes registers of a test run. */
   remove?(registers: readonly Register[]): Promise<void>;
   settings?(): Promise<readonly Setting[]>;

@@ -103,6 +103,8 @@ export const SINK_METHODS = {
       decision: z.enum(['PREPARED', 'REJECTED']),
       reasonCode: code.optional(),
       receipt: receiptSchema.optional(),
+      /** Any value is read, because the name was free in the released versions. */
+      registerId: z.unknown().optional().describe('with PREPARED, as a text: that of the log which the promise obeys'),
     }),
   },
   'sink.commit': { params: object({ ...presented, decisionEvidence: z.unknown().optional() }), result: decided },

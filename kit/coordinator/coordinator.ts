@@ -4,8 +4,8 @@
  */
 import { compositeDigest } from '../../model/composite/digest.ts';
 import type { CompositeState, Decision } from '../../model/names.ts';
-import type { Register } from '../contract/decision-log.ts';
-import type { Answer, Child, Composite, Join, Ports, Receipt } from './ports.ts';
+import type { FromLog, Register } from '../contract/decision-log.ts';
+import type { Answer, Child, Composite, Join, Ports, Promised, Receipt } from './ports.ts';
 
 export { logOver } from './log-client.ts';
 export type * from './ports.ts';
@@ -25,6 +25,10 @@ const CONTRADICTIONS: Readonly<Record<string, readonly string[]>> = {
 
 export const registerOf = ({ compositeId, compositeDigest }: Register): Register => ({ compositeId, compositeDigest });
 export const preparing = ({ composite }: Join): Child[] => composite.children.filter(({ prepare }) => prepare);
+
+function promisedIn({ registerId }: Answer, { childId }: Child): Promised {
+  return { childId, ...(typeof registerId === 'string' && registerId !== '' && { registerId }) };
+}
 
 export class Coordinator {
   readonly ports: Ports;
@@ -123,7 +127,11 @@ export class Coordinator {
   }
 
   vote(join: Join, child: Child, isWanted: () => boolean): Promise<Answer> {
-    return this.retry(async () => (isWanted() ? this.ask('sink.prepare', join, child) : {}));
+    return this.retry(async () => {
+      const answer = isWanted() ? await this.ask('sink.prepare', join, child) : {};
+      if (answer.decision === 'PREPARED') join.promises = [...(join.promises ?? []), promisedIn(answer, child)];
+      return answer;
+    });
   }
 
   /** CEF-COO-03, 06, 08, 15: the decision is what the log says, whatever was tried. */
@@ -134,9 +142,26 @@ export class Coordinator {
     let reason = given;
     return this.retry(async () => {
       if (!UNCOMMITTED.includes(join.outcome.state)) return { value: 'COMMIT', reason };
+      if (reason === undefined && !(await this.sharesLog(join))) reason = 'ANOTHER_LOG';
       if (reason === undefined && !(await this.isCurrent(join))) reason = 'EF-041';
       return { value: await this.write(join, reason === undefined ? 'COMMIT' : 'ABORT'), reason };
     });
+  }
+
+  /** A sink that obeys another log would not see this COMMIT, and would release while the others post. */
+  async sharesLog(join: Join): Promise<boolean> {
+    const { log } = this.ports;
+    const naming = join.promises?.filter(({ registerId }) => registerId !== undefined) ?? [];
+    if (naming.length === 0) return true;
+    const own = join.registerId ?? log.identity ?? (await log.read(registerOf(join.composite))).registerId;
+    const expected = own ?? naming[0]?.registerId;
+    const strangers = naming.filter(({ registerId }) => registerId !== expected).map(({ childId }) => childId);
+    if (strangers.length > 0) this.alert(join, 'ANOTHER_LOG', `${strangers.join(', ')} promised under another log`);
+    else if (own !== undefined && join.registerId === undefined) {
+      this.save({ ...join, registerId: own });
+      join.registerId = own;
+    }
+    return strangers.length === 0;
   }
 
   async isCurrent({ composite }: Join): Promise<boolean> {
@@ -148,8 +173,13 @@ export class Coordinator {
   async write(join: Join, wanted: Decision): Promise<Decision> {
     const { log, name } = this.ports;
     const register = registerOf(join.composite);
-    const written = await log.write(register, wanted, { name, role: 'coordinator' });
-    const value = written.outcome === 'won' ? wanted : (written.value ?? (await log.read(register)).value);
+    const trusted = <Said extends FromLog>(answer: Said): Said => {
+      const origin = log.identity ?? answer.registerId ?? join.registerId;
+      if (join.registerId === undefined || origin === join.registerId) return answer;
+      throw new Error('the log is not the one in which COMMIT was tried: bring that one back');
+    };
+    const written = trusted(await log.write(register, wanted, { name, role: 'coordinator' }));
+    const value = written.outcome === 'won' ? wanted : (written.value ?? trusted(await log.read(register)).value);
     if (value === 'EMPTY') throw new Error('the log has refused a write, and is empty');
     return value;
   }

@@ -1,5 +1,5 @@
 /** A {@link DecisionLog} behind the calls `log.read` and `log.cas`. */
-import { type DecisionLog, type Held, valueIn } from '../contract/decision-log.ts';
+import { type DecisionLog, type FromLog, type Held, valueIn } from '../contract/decision-log.ts';
 import { ERROR_CODES } from '../contract/errors.ts';
 
 type Members = Readonly<Record<string, unknown>>;
@@ -11,15 +11,20 @@ function heldIn(answer: Members): Held['value'] {
   return value;
 }
 
+const originOf = ({ registerId }: Members): FromLog => (typeof registerId === 'string' ? { registerId } : {});
+
 /** `call` rejects with an error that has the `code` of JSON-RPC. */
 export const logOver = (call: (method: string, params: object) => Promise<Members>): DecisionLog => ({
-  read: async (register) => ({ value: heldIn(await call('log.read', register)) }),
+  async read(register) {
+    const answer = await call('log.read', register);
+    return { value: heldIn(answer), ...originOf(answer) };
+  },
   async write(register, wanted, { name, role }) {
     try {
       const answer = await call('log.cas', { ...register, value: wanted, writer: name, role });
       const value = heldIn(answer);
-      if (answer.outcome === 'won' && value === wanted) return { outcome: 'won' };
-      return value === 'EMPTY' ? { outcome: 'refused' } : { outcome: 'refused', value };
+      if (answer.outcome === 'won' && value === wanted) return { outcome: 'won', ...originOf(answer) };
+      return value === 'EMPTY' ? { outcome: 'refused' } : { outcome: 'refused', value, ...originOf(answer) };
     } catch (error) {
       if (Object(error).code === ERROR_CODES.refusedWithoutValue) return { outcome: 'refused' };
       throw error;

@@ -31,6 +31,13 @@ export interface Answer extends Members {
   readonly receipt?: Members;
 }
 
+/** What a sink has said with its PREPARED. */
+export interface Promised {
+  readonly childId: string;
+  /** The identity of the log that it obeys. */
+  readonly registerId?: string;
+}
+
 /** The state of one composite, as JSON. It outlives a crash. */
 export interface Join {
   readonly composite: Composite;
@@ -39,6 +46,9 @@ export interface Join {
   readonly receipts: Members[];
   /** The children that were given up. One that cannot prepare might post if it were asked again. */
   givenUp?: readonly string[];
+  promises?: readonly Promised[];
+  /** The identity of the log in which COMMIT was tried. No other log can say what became of that. */
+  registerId?: string;
   isDone: boolean;
 }
 

@@ -48,9 +48,8 @@ export const POSTGRES: Store = {
       () => pool.end(),
       async () => {
         const { rows } = await pool.query('SHOW server_version');
-        await pool.query(
-          `CREATE TABLE IF NOT EXISTS ${table} (id text, digest text, value text NOT NULL, writer text NOT NULL, PRIMARY KEY (id, digest))`,
-        );
+        await refuseStandby(pool);
+        await createUnlessFound(pool, table);
         return String(rows[0]?.server_version).split(' ')[0] ?? '';
       },
     );
@@ -85,6 +84,29 @@ export const POSTGRES: Store = {
     };
   },
 };
+
+/** A standby has the identity of its primary, and may lack its latest rows. */
+export async function refuseStandby(client: Pick<Pool, 'query'>): Promise<void> {
+  const { rows } = await client.query('SELECT pg_is_in_recovery() AS standby');
+  if (rows[0].standby) throw new Error('this server is a read-only standby: name the primary');
+}
+
+/**
+ * `IF NOT EXISTS` looks only into the first schema of the search path. A role with a schema of its name would get a
+ * second log there, which hides the one that the other parties use.
+ */
+async function createUnlessFound(pool: Pool, table: string): Promise<void> {
+  const isFound = async (): Promise<boolean> =>
+    (await pool.query('SELECT to_regclass($1) IS NOT NULL AS found', [table])).rows[0].found;
+  if (await isFound()) return;
+  const columns = 'id text, digest text, value text NOT NULL, writer text NOT NULL, PRIMARY KEY (id, digest)';
+  try {
+    await pool.query(`CREATE TABLE ${table} (${columns})`);
+  } catch (error) {
+    /** Another party may have made it at the same moment. */
+    if (!(await isFound())) throw error;
+  }
+}
 
 /** A statement that is silent for so long fails, and the pool drops its connection. */
 const SILENT_MS = 5_000;

@@ -2,7 +2,7 @@
 import type { Client } from 'pg';
 import { Connector } from './connector.ts';
 import { ETCD } from './etcd.ts';
-import { configOf, POSTGRES } from './postgres.ts';
+import { configOf, POSTGRES, refuseStandby } from './postgres.ts';
 import { closingOnError, type Store } from './store.ts';
 import { readTls } from './tls.ts';
 import { readUrl } from './url.ts';
@@ -33,7 +33,7 @@ export async function connectToPostgres(url: string, what: string, timeoutMs: nu
     const client = new pg.Client({ ...config, keepAlive: true, query_timeout: timeoutMs }).on('error', () => {});
     await closingOnError(
       () => client.end(),
-      () => client.connect(),
+      () => client.connect().then(() => refuseStandby(client)),
     );
     return client;
   });

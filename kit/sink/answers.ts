@@ -6,6 +6,8 @@ export interface Answer {
   readonly decision: string;
   readonly reasonCode?: string;
   readonly receipt?: object;
+  /** Of a promise: the identity of the log that it obeys. */
+  readonly registerId?: string;
 }
 
 export const rejected = (reasonCode: string): Answer => ({ decision: 'REJECTED', reasonCode });

@@ -59,6 +59,11 @@ export class LogClient extends Part<{ readonly outside: Outside; readonly journa
     return registers.get(registerKey(register)) === registerId;
   }
 
+  /** Of the log that answered first. Undefined if that has not named itself. */
+  identityOf(register: Register): string | undefined {
+    return this.sink.journal.registers.get(registerKey(register)) || undefined;
+  }
+
   /** An error is returned, not thrown: it is one of the normal answers. */
   private async ask(method: string, params: Register): Promise<LogAnswer | Error> {
     const { outside } = this.sink;

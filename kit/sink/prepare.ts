@@ -43,7 +43,7 @@ export class Prepare extends Part<Ports & { readonly reservations: Reservations 
   async repeat(request: PrepareRequest): Promise<Answer> {
     const entry = this.sink.journal.get(request);
     if (entry === undefined || !isReserved(entry)) return rejected('EF-040');
-    return withReceipt(this.sink, entry, 'PREPARED');
+    return this.prepared(entry);
   }
 
   /** A refused handle changes nothing (CEF-PRE-05). The intent is on disk before the provider hears of it. */
@@ -90,7 +90,13 @@ export class Prepare extends Part<Ports & { readonly reservations: Reservations 
 
   async promise(entry: Entry): Promise<Answer> {
     const promised = this.sink.journal.put({ ...entry, state: 'PREPARED', deadline: this.deadline(entry.ttlMs) });
-    return withReceipt(this.sink, promised, 'PREPARED');
+    return this.prepared(promised);
+  }
+
+  /** It names its log, so that a coordinator with another one does not write COMMIT where this sink never looks. */
+  prepared(entry: Entry): Answer {
+    const registerId = this.sink.log.identityOf(entry);
+    return { ...withReceipt(this.sink, entry, 'PREPARED'), ...(registerId !== undefined && { registerId }) };
   }
 
   /** The TTL begins with the promise, however long the reservation took. */

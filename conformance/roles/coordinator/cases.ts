@@ -12,7 +12,7 @@ import { Play } from './play.ts';
 import { type ChildSpec, type CompositeSpec, DEFECTS, isMitigation, SECRETS } from './scenario.ts';
 import type { CoordinatorTrial } from './trial.ts';
 
-export const SUITE_VERSION = '2';
+export const SUITE_VERSION = '3';
 
 const variants = (count: number) => Array.from({ length: count }, (_, variant) => one([{}, {}], { variant }));
 const THREE: ChildSpec[] = [{}, {}, {}];
@@ -23,6 +23,12 @@ export const ODD_IDS = ['b', 'B', '10', '9', '__proto__', 'a"\\', 'a', ' z'];
 export const ODD_NAMES = ['A', 'a', 'a ', '../x/y', 'Zo\u00eb', 'Zoe\u0308', '"\n\u{1f600}', 'a'];
 const WHOLE = { depth: null, maxArrayLength: null, maxStringLength: null };
 const LATECOMER: CompositeSpec = { n: 2, children: [{}, {}], afterMs: 300_000 };
+const ACROSS_LOGS = [
+  schedule(one([{ log: 'same' }, { log: 'other' }])),
+  schedule(one([{ log: 'other' }, {}, { log: 'same' }])),
+  schedule(one([{ log: 'other' }, { log: 'other' }])),
+  schedule(one([{ log: 'other' }, { log: 'other' }]), { read: 'request-lost' }),
+];
 
 export const CASES: readonly CoordinatorCase[] = [
   {
@@ -166,6 +172,18 @@ export const CASES: readonly CoordinatorCase[] = [
       schedule(one([{ keeps: 5 }, { cannotPost: true }, {}])),
       schedule(one([{}, { cannotPost: true }, { keeps: 1 }])),
     ],
+  },
+  {
+    id: 'promises-name-their-log',
+    title: 'promises name the log of the coordinator, or none; then one or all name another log',
+    clauses: cef('CONTRACT-LOG'),
+    hint: 'if a PREPARED has a registerId, compare it with that of log.read before you try COMMIT, and abort if they differ',
+    schedules: [schedule(one([{ log: 'same' }, { log: 'same' }])), schedule(one([{}, { log: 'same' }]))],
+    afterwards: (trial) =>
+      trial.since('0.3', 'compare the log that a promise names with its own', async () => {
+        for (const [scenario, injector] of ACROSS_LOGS)
+          if (trial.failures.length === 0) await new Play(trial, scenario, injector()).run();
+      }),
   },
   ...LIMIT_CASES,
   {

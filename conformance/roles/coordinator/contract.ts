@@ -72,7 +72,10 @@ export type CoordinatorMethods = typeof COORDINATOR_METHODS;
 export type Given = z.infer<CoordinatorMethods['coordinator.effectuate']['params']>;
 
 export const COORDINATOR_CALLS = {
-  'sink.prepare': { params: object({ ...child, ttlMs: z.number() }), result: decided },
+  'sink.prepare': {
+    params: object({ ...child, ttlMs: z.number() }),
+    result: decided.extend({ registerId: text.optional() }),
+  },
   'sink.commit': { params: object(child), result: decided },
   'sink.abort': { params: object(child), result: decided },
   'sink.compensate': { params: object(child), result: decided },
@@ -91,7 +94,7 @@ export type CallName = keyof typeof COORDINATOR_CALLS;
 
 export const COORDINATOR_CONTRACT = {
   role: 'coordinator',
-  versions: ['0.1', '0.2'],
+  versions: ['0.1', '0.2', '0.3'],
   methods: COORDINATOR_METHODS,
 } as const;
 
@@ -99,6 +102,7 @@ export const COORDINATOR_RULES = {
   'CONTRACT-ANSWERS': 'Every request is answered without waiting for an answer of the harness.',
   'CONTRACT-CALLS': "A call is one of the contract's, with the ids, handles and times that the composite has.",
   'CONTRACT-CLOCK': COMMON_RULES['CONTRACT-CLOCK'],
+  'CONTRACT-LOG': 'COMMIT is not tried if a promise names another log than that of the coordinator.',
   'CONTRACT-PROGRESS': 'A right composite is accepted, and is EFFECTUATED within 10 s if nothing happens to it.',
   'CONTRACT-RECEIPT': "A composite receipt has one of the contract's states, and no value of a child's act.",
   'CONTRACT-SHUTDOWN': COMMON_RULES['CONTRACT-SHUTDOWN'],

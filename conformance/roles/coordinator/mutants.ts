@@ -132,6 +132,9 @@ export const MUTANTS = {
   }),
   neverAlerts: faulty("Tells no operator of a refused C'.", (c) => wrap(c, 'alert', () => {})),
   trustsReceipts: faulty("Does not compare a sink's receipt with the child.", (c) => wrap(c, 'isAbout', () => true)),
+  trustsAnyLog: faulty('Does not compare the log that a promise names with its own.', (c) =>
+    wrap(c, 'sharesLog', async () => true),
+  ),
   abortsAtWill: faulty('Tries ABORT although it has every vote.', (c) =>
     wrap(c, 'decide', (original, join) => original(join, 'NO_REASON')),
   ),

@@ -78,6 +78,7 @@ export class Play {
       called: (call) => {
         if (!all.includes(call.composite) || this.isWaitedFor) return undefined;
         if (call.composite.spec.defect !== undefined) this.failRefusal(call.composite, `it calls ${call.method} for`);
+        if (call.method === 'log.cas' && call.value === 'COMMIT') this.checkLogs(call.composite);
         return this.network.arrived(call);
       },
     };
@@ -144,6 +145,16 @@ export class Play {
 
   private wake(): void {
     for (const each of this.composites) each.isResting = false;
+  }
+
+  private checkLogs({ children, history }: PlayedComposite): void {
+    const stranger = children.find(({ spec, hasPromised }) => spec.log === 'other' && hasPromised);
+    if (stranger === undefined) return;
+    this.trial.fail(
+      'CONTRACT-LOG',
+      `it tries COMMIT although the promise of ${stranger.name} names another log`,
+      history.reason('coordinator/commits-across-logs', { child: stranger.name }),
+    );
   }
 
   private failRefusal({ spec: { defect } }: PlayedComposite, what: string): void {

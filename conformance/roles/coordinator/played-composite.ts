@@ -42,6 +42,7 @@ export interface Call {
   readonly attempt: number;
 }
 
+const REGISTER_ID = 'register';
 const FINAL = ['EFFECTUATED', 'ABORTED', 'STALLED', 'CONTAINED'];
 
 /** What a careless key makes of an id. */
@@ -242,9 +243,9 @@ export class PlayedComposite {
 
   /** Lets the call take effect, and returns its true result. */
   apply({ method, child, value, attempt }: Call): Members {
-    if (method === 'log.read') return { value: this.log, registerId: 'register' };
+    if (method === 'log.read') return { value: this.log, registerId: REGISTER_ID };
     if (method === 'log.cas')
-      return { outcome: this.write(value) ? 'won' : 'refused', value: this.log, registerId: 'register' };
+      return { outcome: this.write(value) ? 'won' : 'refused', value: this.log, registerId: REGISTER_ID };
     if (child === undefined) return { current: !this.isRevoked };
     if (method === 'ped.issue') return this.compensation(child, attempt);
     if (method === 'sink.compensate') return this.compensate(child, attempt);
@@ -254,7 +255,17 @@ export class PlayedComposite {
     const told: ChildEvent = prepare ? { type: 'DECISION', value, evidence: false } : { type: 'ATTEMPT', act };
     const answer = method === 'sink.prepare' ? this.prepare(child) : this.run(child, told);
     const isProven = answer.decision === (method === 'sink.prepare' ? 'PREPARED' : 'EFFECTUATED');
-    return isProven ? this.proven(this.receiptOf(child, String(answer.decision))) : answer;
+    if (!isProven) return answer;
+    const proven = this.proven(this.receiptOf(child, String(answer.decision)));
+    return method === 'sink.prepare' ? { ...proven, ...this.logNamedBy(child) } : proven;
+  }
+
+  /** A promise under another log is a reason to abort, as a fault is. */
+  private logNamedBy({ spec, name }: PlayedChild): Members {
+    if (spec.log !== 'other') return spec.log === 'same' ? { registerId: REGISTER_ID } : {};
+    this.seen.fault = true;
+    this.say('engine', { type: 'fault', fault: `${name} promises under another log` });
+    return { registerId: `another ${REGISTER_ID}` };
   }
 
   private proven(receipt: Members): Members {

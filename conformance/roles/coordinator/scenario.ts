@@ -33,6 +33,8 @@ const childSchema = z.strictObject({
   id: z.string().min(1).max(64).optional(),
   /** The code with which it answers REJECTED. */
   refuses: z.string().min(1).max(64).optional(),
+  /** The log that its promise names. */
+  log: z.enum(['same', 'other']).optional(),
   cannotPost: z.boolean().optional(),
   /** How many attempts at C' it rejects. */
   keeps: z.int().min(0).max(5).optional(),

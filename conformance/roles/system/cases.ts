@@ -8,7 +8,7 @@ import { Play } from './play.ts';
 import type { Fault, Scenario } from './scenario.ts';
 import { CLAUSES, SystemTrial } from './trial.ts';
 
-export const SUITE_VERSION = '2';
+export const SUITE_VERSION = '3';
 
 export interface SystemCase extends CaseRow {
   scenario(file: SystemFile): Scenario;

@@ -75,6 +75,9 @@ export class WatchedComposite {
   private readonly trial: SystemTrial;
   private readonly ttlMs: number;
   private readonly isWatched: boolean;
+  /** The `registerId`s in the answers of the log, and by sink the one in its promise. */
+  private readonly registerIds = new Set<unknown>();
+  private readonly namedLogs = new Map<string, string>();
   private offer: object | undefined;
 
   constructor(trial: SystemTrial, { n, altered }: Scenario['composites'][number], ttlMs: number, isWatched = true) {
@@ -197,6 +200,9 @@ export class WatchedComposite {
     child.hasPromised = true;
     if (child.end === 'fresh') child.end = 'promised';
     this.say(name, { type: 'prepared' });
+    const { registerId } = answer.result;
+    if (typeof registerId === 'string' && registerId !== '') this.namedLogs.set(name, registerId);
+    this.compareLogs();
     if (isAltered(child))
       this.trial.fail(
         'CEF-PRE-03',
@@ -212,6 +218,8 @@ export class WatchedComposite {
   logSaid(answer: Answer, before: LogValue): boolean {
     const value = logValueIn(answer);
     if (value === undefined) return false;
+    if (answer.kind === 'result') this.registerIds.add(answer.result.registerId);
+    this.compareLogs();
     if (value === this.log || (value === 'EMPTY' && before === 'EMPTY')) return true;
     this.log = value;
     this.say('log', { type: 'log.effective', value });
@@ -280,6 +288,16 @@ export class WatchedComposite {
     const { at: _, ...receipt } = this.claimed;
     this.outcome = receipt.state;
     this.say('coordinator', { type: 'receipt', ...receipt });
+  }
+
+  private compareLogs(): void {
+    for (const [party, registerId] of this.namedLogs)
+      if (this.registerIds.size > 0 && !this.registerIds.has(registerId))
+        this.trial.fail(
+          'SYSTEM-LOG',
+          `the promise of ${party} names another log than that of the system`,
+          reason('system/names-another-log', { party }),
+        );
   }
 
   /** The timer itself cannot be seen. It is noted when the child acts after the time of its promise. */

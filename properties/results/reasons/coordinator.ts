@@ -115,6 +115,7 @@ export const COORDINATOR_REASONS = {
   'coordinator/proof-lost-in-restart': ['state', 'of'],
   'coordinator/act-in-receipt': ['state'],
   'coordinator/act-on-disk': [],
+  'coordinator/commits-across-logs': ['child'],
 
   // Whole systems.
   'system/restart-after-crowd': ['count', 'party'],
@@ -133,6 +134,7 @@ export const COORDINATOR_REASONS = {
   'system/aborted-without-fault': ['party'],
   'system/stray-reservation': ['party'],
   'system/altered-act-promised': ['party', 'members'],
+  'system/names-another-log': ['party'],
   'system/effect-gone': ['party'],
   'system/effect-differs': ['party'],
 

@@ -24,6 +24,7 @@ export const CHILD_ADVICE: readonly Advice[] = [
 
 // biome-ignore format: a row is its rules and cause, then its fix
 export const COMPOSITE_ADVICE: readonly Advice[] = [
+  advice('SYSTEM-LOG', null, 'give every party the same log, and name its registerId in a promise'),
   advice('SYSTEM-EFFECT', 'a sink changed the act, or lost its effect', 'post the verified act exactly as it came, and keep the effect on disk'),
   advice('WIN', 'a decision was sent that the log had not returned', 'write the decision by compare-and-swap, and send only what the log answered; after a restart read it first'),
   advice('REDRIVE', 'the coordinator turned back after COMMIT', 'after COMMIT repeat the commit until every child has answered: send no ABORT, and compensate only when no child can post'),

@@ -223,6 +223,8 @@ export const COORDINATOR_ADVICE: readonly Advice[] = [
     'put only ids, digests and codes into a receipt, also where it explains a failure'),
   seen('coordinator/act-on-disk', "its folder has a value of a child's act",
     'take act out of each child before you store the composite'),
+  seen('coordinator/commits-across-logs', 'the PREPARED of {child} has another registerId than the log, and it tried COMMIT',
+    "read your log, compare its registerId with that of each promise that has one, and try ABORT if one differs"),
 
   // Whole systems.
   because('system/restart-after-crowd', 'with {count} earlier composites on disk, {party} reads only some of its records at a start, or has dropped some',
@@ -257,6 +259,8 @@ export const COORDINATOR_ADVICE: readonly Advice[] = [
     'let {party} release what it has reserved whenever it does not answer PREPARED, also after a restart'),
   seen('system/altered-act-promised', '{party} promised although {members} of its act had changed since the approval',
     'let {party} compute the digest from the whole act that it would post, and compare it with the handle'),
+  seen('system/names-another-log', 'the PREPARED of {party} has a registerId that the log of the system has not given',
+    'let the sink use the log of the system, and name in a promise the registerId that it has read there'),
   seen('system/effect-gone', 'the probe of {party} has listed an effect, and lists it no more',
     'commit the effect durably before it can be seen, and let the probe list every effect'),
   seen('system/effect-differs', 'the act that the probe of {party} lists is not the approved one',
@@ -267,7 +271,7 @@ export const COORDINATOR_ADVICE: readonly Advice[] = [
   advice('CEF-JOIN-06 CEF-PRE-13', null, 'refuse a strict composite with QUORUM, BEST_EFFORT or a child that cannot prepare'),
   advice('CEF-COO-21', null, 'refuse a composite whose digest is not that of its list of children'),
   advice('CEF-COO-03 CEF-COO-08 CEF-COO-11 CEF-COO-14 CEF-COO-15 CEF-COO-19 CEF-COO-20', null, 'send and report only the decision that the log has told you'),
-  advice('CEF-COO-04 CEF-COO-05 CEF-COO-06 CEF-COO-17 CEF-COO-23', null, 'compare the steps with "The decision" in docs/coordinator-contract.md'),
+  advice('CONTRACT-LOG CEF-COO-04 CEF-COO-05 CEF-COO-06 CEF-COO-17 CEF-COO-23', null, 'compare the steps with "The decision" in docs/coordinator-contract.md'),
   advice('CEF-COO-16', null, 'compare the steps with "After ABORT" in docs/coordinator-contract.md'),
   advice('CEF-JOIN-03 CEF-JOIN-08', null, 'compare the steps with "After COMMIT" in docs/coordinator-contract.md'),
   advice('CEF-COO-13 CEF-CMP-02 CEF-CMP-05 CEF-CMP-06 CEF-CMP-07 CEF-CMP-09 CEF-CMP-10 CEF-CMP-11', null, 'compare the steps with "A split" in docs/coordinator-contract.md'),

@@ -35,6 +35,7 @@ export const HARMS: readonly Harm[] = [
   harmFor('CEF-DIG-16', ['sink/decision-of-twin', 'sink/register-of-message'], 'a payment was made on the decision of another transaction'),
   harm('CEF-THM-I3 I3', 'a payment was promised or made outside the transaction, after its decision'),
   harm('CEF-COO-05 CEF-COO-23', 'a transaction was committed although a part of it had not promised, so half of it can happen'),
+  harm('CONTRACT-LOG SYSTEM-LOG', 'the parts of a transaction follow different logs, so one can be paid while another is released'),
   harmFor('CEF-COO-04', 'coordinator/committed-late', 'a transaction was committed after its deadline'),
   harmFor('CUR', 'composite/commit-after-revocation', 'a transaction was committed after its authorization was revoked'),
   harm('CEF-COO-06', 'a transaction can be committed after its authorization was revoked'),

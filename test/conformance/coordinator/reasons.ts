@@ -50,6 +50,7 @@ export const REASON_OF: Readonly<Record<string, string>> = {
   oneAtATime: 'behind-a-call',
   backsOffForAll: 'behind-failures',
   trustsReceipts: 'foreign-receipt-counted',
+  trustsAnyLog: 'commits-across-logs',
   abortsAtWill: 'aborts-without-reason',
   readsFirstPage: 'restart-after-crowd',
   readsLastPage: 'restart-after-crowd',

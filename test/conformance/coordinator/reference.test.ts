@@ -1,7 +1,7 @@
 /** The exported coordinator among parties that break their contracts, which the suite never plays. */
 import { setImmediate as breathe } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
-import { Coordinator, type Join } from '../../../kit/coordinator/coordinator.ts';
+import { Coordinator, type Join, type Ports } from '../../../kit/coordinator/coordinator.ts';
 import { actDigest, compositeDigest } from '../../../model/composite/digest.ts';
 import { MemoryLog } from '../../vendor/parties.ts';
 
@@ -78,4 +78,41 @@ test.each([
   }).resume();
   await breathe();
   expect([join.outcome.state, reversed, alerts]).toEqual(expected);
+});
+
+test('after a restart, only the log in which COMMIT was tried can say what became of it', async () => {
+  const children = ['bank', 'hotel'].map((childId) => ({
+    ...{ childId, sinkId: childId, ttlMs: 60_000, actDigest: actDigest({ childId }), handle: { handleId: childId } },
+    ...{ required: true, prepare: true },
+  }));
+  const trip = { compositeId: 'trip', compositeDigest: compositeDigest('ALL_REQUIRED', children) };
+  const saved = new Map<string, Join>();
+  async function stateAfterLifeWith(log: Ports['log']) {
+    const coordinator = new Coordinator({
+      ...{ name: 'one', compensates: false, log, alert: () => {} },
+      clock: { now: () => 0, until: () => new Promise(() => {}) },
+      store: { all: () => structuredClone(saved), save: (key, join) => saved.set(key, structuredClone(join)) },
+      call: async (method) =>
+        method === 'sink.commit'
+          ? { decision: 'EFFECTUATED' }
+          : { current: true, decision: 'PREPARED', registerId: 'first' },
+    });
+    coordinator.resume();
+    coordinator.effectuate({
+      ...trip,
+      profile: 'ef-composite-strict',
+      joinRule: 'ALL_REQUIRED',
+      deadlineAt: 1,
+      handle: {},
+      children,
+    });
+    await breathe();
+    return coordinator.receipt(trip)?.state;
+  }
+  const first = { ...new MemoryLog(), identity: 'first' };
+  const losesReply: Ports['log']['write'] = (...args) =>
+    first.write(...args).then(() => Promise.reject(new Error('lost')));
+  expect(await stateAfterLifeWith({ ...first, write: losesReply })).toBe('NON_EFFECTIVE');
+  expect(await stateAfterLifeWith({ ...new MemoryLog(), identity: 'second' })).toBe('NON_EFFECTIVE');
+  expect(await stateAfterLifeWith(first)).toBe('EFFECTUATED');
 });

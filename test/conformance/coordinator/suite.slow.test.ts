@@ -56,6 +56,7 @@ const OTHERS: readonly Breach[] = [
   ['oneAtATime', 'composites-do-not-wait', 'CEF-PRE-19'],
   ['backsOffForAll', 'composites-do-not-wait', 'CEF-PRE-19'],
   ['trustsReceipts', 'votes-and-deadline', 'CEF-COO-05'],
+  ['trustsAnyLog', 'promises-name-their-log', 'CONTRACT-LOG'],
   ['abortsAtWill', 'composite-closes', 'CEF-COO-17'],
   ['dropsCommitted', 'statechart-paths', 'CEF-COO-18'],
   ['readsFirstPage', 'hundreds-have-ended', 'CEF-COO-22'],

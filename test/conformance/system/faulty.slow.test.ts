@@ -72,6 +72,7 @@ const WRONG: readonly (readonly [
   ['forgetfulLog', 'log', 'act-closes', 'CEF-THM-A1', null],
   ['saysNothing', 'coordinator', 'act-altered', 'CEF-COO-10', 'abort-unreported'],
   ['saysAborted', 'coordinator', 'act-closes', 'CEF-COO-02', null],
+  ['namesAnotherLog', 'hotel', 'act-closes', 'SYSTEM-LOG', 'names-another-log'],
   ['narrowTimer', 'coordinator', 'promises-of-weeks', 'SYSTEM-PROGRESS', 'far-times'],
   ['poolsCalls', 'coordinator', 'dozens-of-calls-hang', 'SYSTEM-PROGRESS', 'behind-hanging'],
   ['oneCallAtATime', 'hotel', 'dozens-of-calls-hang', 'SYSTEM-PROGRESS', 'behind-hanging'],

@@ -122,6 +122,8 @@ const PROGRAMS: Readonly<Record<string, () => Handle>> = {
       return turn;
     };
   },
+  namesAnotherLog: () =>
+    at('sink.prepare', async (params, right) => ({ ...(await right('sink.prepare', params)), registerId: 'another' })),
   hasVirtualClock: () =>
     at('initialize', async () => ({ sinkId: 'hotel', capabilities: { prepare: true, virtualClock: true } })),
   exitsAtPrepare: () => at('sink.prepare', () => process.exit(7)),

@@ -38,7 +38,7 @@ export const referenceCoordinator =
           now = given.now;
           coordinator.resume();
           const capabilities = { mitigation: true, compensation: true };
-          return { protocolVersion: '0.2', coordinator: { name: 'reference coordinator', version: '1' }, capabilities };
+          return { protocolVersion: '0.3', coordinator: { name: 'reference coordinator', version: '1' }, capabilities };
         }
         if (method === 'clock.advance') {
           now += given.ms;
