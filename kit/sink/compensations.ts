@@ -25,10 +25,26 @@ export class Compensations extends Part<Ports & { readonly effects: Effects }> {
     if (known !== undefined && !(known.handleId === handleIdOf(message) && handles.isGenuine(message)))
       return rejected('EF-040');
     return journal.using(original, async () => {
-      if (known === undefined) return this.admit(message, original);
+      if (known === undefined) return this.begin(message, original);
       if (isPosting(known)) await effects.post(known);
       return this.answer(message, original);
     });
+  }
+
+  /**
+   * Only the journal knows that two compensations are of one effect. If it may have lost the first, the provider can
+   * say no more than whether this very compensation was made.
+   */
+  private async begin(message: Presented, original: Child): Promise<Answer> {
+    const { journal, handles, effects, losses } = this.sink;
+    const effect = journal.get(original);
+    const seemsUnreversed = effect?.state === 'EFFECTUATED' && effect.reversedBy === undefined;
+    if (seemsUnreversed && losses.mayHaveLostReversalOf(effect) && handles.verify(message) === 'ok') {
+      const reversal = this.reversalOf(message, effect);
+      const earlier = await effects.findEarlier(reversal);
+      if (earlier?.kind !== 'accepted') return losses.doubtReversal(reversal);
+    }
+    return this.admit(message, original);
   }
 
   /** Nothing is awaited between the look at the effect and the intent, so two compensations cannot both pass. */
@@ -46,11 +62,16 @@ export class Compensations extends Part<Ports & { readonly effects: Effects }> {
       return rejected(effect?.reversedBy === undefined ? 'NO_EFFECT' : 'ALREADY_REVERSED');
     }
     journal.put({ ...effect, reversedBy: handleId });
+    await effects.post(this.reversalOf(message, effect));
+    return this.answer(message, original);
+  }
+
+  private reversalOf(message: Presented, effect: Entry): Entry {
+    const { handles, effects } = this.sink;
     const { compositeId: parent, effectId, reservationId: parentReservationId } = effect;
     const parentKey = effects.idempotencyKey(effect);
     const reversed = { parent, parentKey, parentReference: effectId ?? '', parentReservationId };
-    await effects.post({ ...newEntry({ ...message, ttlMs: 0 }, handles.liveAct(message) ?? {}, '', 0), ...reversed });
-    return this.answer(message, original);
+    return { ...newEntry({ ...message, ttlMs: 0 }, handles.liveAct(message) ?? {}, '', 0), ...reversed };
   }
 
   /** A coordinator tries another compensation only after REJECTED, so that answer frees the effect for it. */

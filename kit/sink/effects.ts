@@ -18,8 +18,9 @@ export class Effects extends Part<Ports & { readonly unposted: Unposted }> {
     this.sink.unposted.watch(entry);
     const mayRepeat = before.state === 'POSTING' || this.sink.losses.areSuspected;
     const earlier = mayRepeat ? await this.findEarlier(entry) : undefined;
-    if (earlier === undefined) await this.send(entry);
-    else await this.record(entry, earlier);
+    if (earlier !== undefined) return this.record(entry, earlier);
+    this.sink.losses.noteNoEffect(entry);
+    await this.send(entry);
   }
 
   /** The journal says POSTING before the provider is asked. */

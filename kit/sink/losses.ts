@@ -2,16 +2,20 @@
 import { randomUUID } from 'node:crypto';
 import { raise } from './alerts.ts';
 import { notNow } from './answers.ts';
-import type { Child } from './journal.ts';
+import { type Child, childKey, type Entry } from './journal.ts';
 import type { Outside } from './options.ts';
 import { Part } from './part.ts';
 
 const JOURNAL_LOSS = 'JOURNAL_LOSS';
+const inDoubt = () => notNow(JOURNAL_LOSS, 'the journal may have lost this child; an operator must settle it', false);
 
 export class Losses extends Part<{ readonly outside: Outside }> {
   /** A real coordinator writes COMMIT only after this sink's promise. The harness also writes it without one. */
   commitProvesPromise = false;
   private readonly told = new Set<string>();
+
+  /** The children that had no effect yet in this life. No reversal of theirs can be among the lost records. */
+  private readonly seenWithoutEffect = new Set<string>();
 
   get areSuspected(): boolean {
     return this.sink.outside.store.signOfLoss !== undefined;
@@ -20,6 +24,14 @@ export class Losses extends Part<{ readonly outside: Outside }> {
   /** For the name of a reservation. A count that was lost would name, and then release, that of a lost promise. */
   salt(): string {
     return this.areSuspected ? `-${randomUUID().slice(-12)}` : '';
+  }
+
+  noteNoEffect(child: Child): void {
+    if (this.areSuspected) this.seenWithoutEffect.add(childKey(child));
+  }
+
+  mayHaveLostReversalOf(effect: Child): boolean {
+    return this.areSuspected && !this.seenWithoutEffect.has(childKey(effect));
   }
 
   async tellAtStart(): Promise<void> {
@@ -34,7 +46,14 @@ export class Losses extends Part<{ readonly outside: Outside }> {
   /** In place of an answer. */
   async doubt(child: Child): Promise<never> {
     await this.tellOf(child);
-    throw notNow(JOURNAL_LOSS, 'the journal may have lost this child; an operator must settle it', false);
+    throw inDoubt();
+  }
+
+  /** In place of an answer to a compensation. */
+  async doubtReversal({ compositeId, childId, parent }: Entry): Promise<never> {
+    const what = `a reversal of the child ${childId} of ${parent}`;
+    await this.tell(compositeId, `the journal may have lost ${what}: look it up at the provider`);
+    throw inDoubt();
   }
 
   /** Once in a life. */
