@@ -88,6 +88,10 @@ export class EffectsPlayer {
     return this.whyUnclocked() === undefined ? run : this.play(schedule, root, isRepeat, traced);
   };
 
+  async takeServerChanges(): Promise<readonly string[]> {
+    return (await this.databases[0]?.takeChanges()) ?? [];
+  }
+
   async close(): Promise<void> {
     await Promise.all(this.free.map((job) => job.clear()));
     await Promise.all(this.databases.map((server) => server.close()));

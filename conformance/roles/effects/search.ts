@@ -111,7 +111,8 @@ export async function searchEffects(plan: EffectsPlan, options: SearchOptions): 
     const told = await traced(tree, { journal, jobs }, (schedule, root, record) =>
       player.play(schedule, root, true, record),
     );
-    return resultOf(plan, told, ended);
+    const { result, schedules } = resultOf(plan, told, ended);
+    return { result: { ...result, oddities: [...(await player.takeServerChanges()), ...result.oddities] }, schedules };
   } finally {
     await player.close();
   }

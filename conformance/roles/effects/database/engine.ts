@@ -76,6 +76,11 @@ export interface Engine {
   readonly logins: string;
   /** The same for the logins that have rights beyond the databases of the harness. */
   readonly loginsInUse: string;
+  /** The same for the logins that have the mark of a setup, and what gives a login that mark. */
+  readonly loginsOfSetups: string;
+  markAsOfSetup(admin: Link, user: string): Promise<void>;
+  /** Queries for what a run must leave as it is. Each row has a `name` for a person, such as `the login app`. */
+  readonly census: readonly string[];
   /** The statement by which a connection says that names with this prefix are in use, and the query that then finds a row. */
   claim(prefix: string): string;
   claims(prefix: string): string;

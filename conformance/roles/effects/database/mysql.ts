@@ -20,6 +20,24 @@ const PATIENCE = [
 /** An anonymous login at localhost would outrank one for any host. */
 const loginsOf = (user: string): readonly string[] => [`${user}@'%'`, `${user}@localhost`];
 
+/** A login has no comment, so its mark is a right on this database, which does not exist. */
+const SETUP_MARK = 'finality_setup';
+
+/** MariaDB and MySQL have the variables in different schemas. Those of transaction ids move with every write. */
+const CENSUS = [
+  "select concat('the login ', user) as name, u.* from mysql.user u",
+  "select concat('the login ', user) as name, host, md5(priv) from mysql.global_priv",
+  "select concat('the membership of ', user, ' in ', role) as name, host, admin_option from mysql.roles_mapping",
+  "select concat('a right of ', grantee, ' on ', table_schema) as name, privilege_type, is_grantable from information_schema.schema_privileges",
+  "select concat('a right of ', grantee, ' on ', table_schema) as name, table_name, privilege_type from information_schema.table_privileges",
+  "select concat('the database ', schema_name) as name, default_collation_name from information_schema.schemata",
+  "select concat('the plugin ', plugin_name) as name, plugin_status from information_schema.plugins",
+  ...['information_schema', 'performance_schema'].map(
+    (schema) => `select concat('the setting ', lower(variable_name)) as name, variable_value
+      from ${schema}.global_variables where lower(variable_name) not like 'gtid%'`,
+  ),
+];
+
 export const MYSQL: Engine = {
   scheme: 'mysql',
   port: 3306,
@@ -69,6 +87,14 @@ export const MYSQL: Engine = {
     select grantee, '' as db from information_schema.user_privileges where privilege_type <> 'USAGE'
     union select grantee, table_schema from information_schema.schema_privileges
     union select grantee, table_schema from information_schema.table_privileges) rights where db not like 'finality%'`,
+  loginsOfSetups: `select user as name from mysql.db where db = '${SETUP_MARK}'`,
+  async markAsOfSetup(admin, user) {
+    for (const { host } of await admin.rows(
+      `select host as host from mysql.user where user = '${MYSQL.escaped(user)}'`,
+    ))
+      await admin.rows(`grant show view on ${SETUP_MARK}.* to ${quoted(user)}${host === '' ? '' : `@${quoted(host)}`}`);
+  },
+  census: CENSUS,
   claim: (prefix) => `select get_lock('${prefix}', 0)`,
   claims: (prefix) => `select 1 from information_schema.processlist
     where is_used_lock('${prefix}') or db like '${prefix}%'`,

@@ -24,6 +24,23 @@ const SETTINGS = [
 const TABLES = `select format('%I.%I', nspname, relname) as name from pg_class join pg_namespace n on n.oid = relnamespace
   where relkind = 'r' and nspname !~ '^(pg_|information_schema$)' order by 1`;
 
+const SETUP_MARK = 'made by a setup under finality test effects';
+
+/** Only a superuser may read `pg_authid` and `pg_file_settings`, and `pg_parameter_acl` came with version 15. */
+const CENSUS = [
+  `select 'the login ' || rolname as name, to_jsonb(r) - 'rolconfig' as state from pg_roles r`,
+  `select 'the login ' || rolname as name, md5(rolpassword) from pg_authid`,
+  `select format('the membership of %s in %s', member::regrole, roleid::regrole) as name, admin_option from pg_auth_members`,
+  `select format('the setting %s of %s in %s', split_part(setting, '=', 1), coalesce(nullif(setrole, 0)::regrole::text, 'all logins'),
+    coalesce(datname, 'all databases')) as name, setting
+    from pg_db_role_setting left join pg_database d on d.oid = setdatabase, unnest(setconfig) setting`,
+  `select 'the setting ' || name as name, setting, sourcefile from pg_file_settings`,
+  `select 'the rights on the setting ' || parname as name, paracl from pg_parameter_acl`,
+  `select 'the database ' || datname as name, oid, datdba, datacl, datconnlimit, datallowconn, datistemplate, dattablespace from pg_database`,
+  `select 'the tablespace ' || spcname as name, spcowner, spcacl, spcoptions from pg_tablespace`,
+  `select 'the replication slot ' || slot_name as name from pg_replication_slots where not temporary`,
+];
+
 /** The statements that repeat the settings which `where` selects, for what the expression `target` names. No literal can hold a list. */
 const settings = (target: string, where: string): string => `
   select case when name ~ '^(search_path|temp_tablespaces|.*_preload_libraries)$'
@@ -86,6 +103,14 @@ export const POSTGRES: Engine = {
   loginsInUse: `select rolname as name from pg_roles r where rolsuper or rolname = session_user or exists (
     select from (select distinct refobjid from pg_shdepend join pg_database d on d.oid in (dbid, objid) where datname !~ '^finality_') used
     where pg_has_role(r.oid, refobjid, 'member'))`,
+  loginsOfSetups: `select rolname as name from pg_roles where shobj_description(oid, 'pg_authid') = '${SETUP_MARK}'`,
+  markAsOfSetup: (admin, user) =>
+    runEach(
+      admin,
+      `select format('comment on role %I is %L', rolname, '${SETUP_MARK}') as sql from pg_roles
+        where rolname = '${POSTGRES.escaped(user)}' and shobj_description(oid, 'pg_authid') is null`,
+    ),
+  census: CENSUS,
   claim: (prefix) => `set application_name = ${prefix}`,
   claims: (prefix) => `select from pg_stat_activity
     where application_name = '${prefix}' or (datname like '${prefix}%' and usename is not null)`,

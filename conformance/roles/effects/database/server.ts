@@ -70,12 +70,22 @@ export class DatabaseServer {
     const seeded = async () => {
       const name = await this.make((admin, each) => admin.rows(engine.creation(each, tenancy?.login?.user)));
       await seed(name).catch((error: unknown) => Promise.reject(failure('the setup of the database was ended', error)));
+      /** As warnings of the runs, these also reach the report that is merged from shards. */
+      for (const change of await this.takeChanges()) tenancy?.warnings.add(change);
       return name;
     };
     const making = templates.get(lacksRights) ?? seeded();
     templates.set(lacksRights, making);
     const template = await making;
     return this.make(async (admin, name) => engine.copy(admin, template, name, await this.login()));
+  }
+
+  /** What has changed on the user's server since this was last asked. */
+  async takeChanges(): Promise<readonly string[]> {
+    const { opened, tenancy } = this;
+    if (opened === undefined || tenancy === undefined) return [];
+    const changes = await this.inTurn((admin) => tenancy.takeChanges(admin)).catch(() => undefined);
+    return changes === undefined ? [] : [changes];
   }
 
   /** What cannot be dropped costs no verdict. */

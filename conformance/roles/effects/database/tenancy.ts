@@ -5,7 +5,9 @@
 import { createHash, randomBytes } from 'node:crypto';
 import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import type { DatabaseKind } from '../file/flow-schema.ts';
+import { type Census, censusOf, changesBetween } from './census.ts';
 import type { Account, Engine, Guard, Link } from './engine.ts';
+import type { Surroundings } from './server-statements.ts';
 import { CATALOG, trespassIn } from './trespass.ts';
 
 /** It ends with a checksum, so no name that somebody else has chosen is taken for one of the harness. */
@@ -14,6 +16,14 @@ export const prefixOf = (random: string): string =>
 
 const namesBy = async (link: Link, sql: string): Promise<string[]> =>
   (await link.rows(sql)).map(({ name }) => String(name));
+
+function remedyFor(reached: string): string {
+  if (reached.startsWith('the database')) return 'leave that out, or name the copy, which is {database.name}';
+  if (reached.startsWith('the whole server')) return 'leave that out, or "server", so that the harness starts its own';
+  return 'leave that out, or make a new login for the tests';
+}
+
+const MAKES_LOGIN = /\bcreate\s+(or\s+replace\s+)?(user|role|group)\b/i;
 
 export class Tenancy {
   readonly warnings = new Set<string>();
@@ -27,7 +37,10 @@ export class Tenancy {
   private readonly kind: DatabaseKind;
   private readonly prefix: string;
   private others: readonly string[] = [];
-  private logins: readonly string[] = [];
+  private logins: Surroundings['logins'] = 'all';
+  /** The statements that were let through and may have made a login, in small letters. */
+  private readonly makingLogins = new Set<string>();
+  private census: Census = new Map();
   /** Those of the others that every login may change, as MariaDB's `test`. */
   private open: readonly string[] = [];
 
@@ -40,7 +53,8 @@ export class Tenancy {
     await admin.rows(engine.claim(prefix));
     this.others = await namesBy(admin, engine.databases);
     await this.removeLeftovers(admin);
-    this.logins = await namesBy(admin, engine.loginsInUse).catch(() => [account.user]);
+    this.logins = await this.loginsToKeep(admin).catch(() => 'all' as const);
+    this.census = await censusOf(admin, engine.census);
     /** With every class of character that a server's policy may ask for. */
     const login = { ...account, user: prefix, password: `${randomBytes(16).toString('hex')}-Zz9` };
     const trial = `${prefix}_0`;
@@ -57,11 +71,20 @@ export class Tenancy {
     await engine.drop(admin, trial).catch(() => {});
   }
 
+  /** A sentence about all that has changed on the server since this was last asked, if anything has. */
+  async takeChanges(admin: Link): Promise<string | undefined> {
+    const before = this.census;
+    this.census = await censusOf(admin, this.engine.census);
+    const changes = changesBetween(before, this.census);
+    return changes.length === 0 ? undefined : `your server changed during the run, and stays so: ${changes.join(', ')}`;
+  }
+
   /** In MySQL the program may have made further databases under the prefix. */
   async end(admin: Link): Promise<void> {
     const { engine, prefix } = this;
     for (const name of await namesBy(admin, engine.databases))
       if (new RegExp(`^${prefix}_\\w+$`).test(name)) await engine.drop(admin, name).catch(() => {});
+    await this.markNewLogins(admin).catch(() => {});
     await engine.dropLogin(admin, prefix);
   }
 
@@ -79,9 +102,7 @@ export class Tenancy {
     let [isOwn, latest] = [false, ''];
     const refuse = (reached: string) => {
       const why = `a statement was refused, since it reaches ${reached}`;
-      refused(
-        `${why}: leave that out, or name ${reached.startsWith('the login') ? 'a login for tests alone' : 'the copy, which is {database.name}'}`,
-      );
+      refused(`${why}: ${remedyFor(reached)}`);
       return why;
     };
     return {
@@ -93,6 +114,7 @@ export class Tenancy {
         latest = text;
         if (isOwn && !this.open.some((name) => text.includes(name))) return undefined;
         const reached = trespassIn(text, this.kind, database, isOwn ? this.open : this.others, this.logins);
+        if (reached === undefined && MAKES_LOGIN.test(text)) this.makingLogins.add(text.toLowerCase());
         return reached && refuse(reached);
       },
       failed: (code, message) => {
@@ -113,8 +135,26 @@ export class Tenancy {
   private weaken(why: string): void {
     this.login = undefined;
     this.warnings.add(
-      `the guard of your other databases was weaker, since ${why}. The program had your rights, and only statements that name another database were refused`,
+      `the guard of your other databases was weaker, since ${why}. The program had your rights, and statements were refused only by their text`,
     );
+  }
+
+  /** All that exist, except those that an earlier setup has made and that no other database has come to use. */
+  private async loginsToKeep(admin: Link): Promise<readonly string[]> {
+    const { logins, loginsInUse, loginsOfSetups } = this.engine;
+    const ofSetups = await namesBy(admin, loginsOfSetups).catch((): string[] => []);
+    const others = (await namesBy(admin, logins)).filter((name) => !ofSetups.includes(name));
+    return [...others, ...(await namesBy(admin, loginsInUse))];
+  }
+
+  /** So that the next run lets the setup drop them and make them again. */
+  private async markNewLogins(admin: Link): Promise<void> {
+    const { engine, logins, makingLogins, prefix } = this;
+    if (logins === 'all' || makingLogins.size === 0) return;
+    const words = new Set([...makingLogins].flatMap((text) => text.match(/[\w$-]+/g) ?? []));
+    for (const name of await namesBy(admin, engine.logins))
+      if (name !== prefix && !logins.includes(name) && words.has(name.toLowerCase()))
+        await engine.markAsOfSetup(admin, name);
   }
 
   /** A search claims its prefix before it makes anything, and the server ends the claim with the connection. */

@@ -1,5 +1,6 @@
 /** What the text of a statement shows of a reach beyond the copy. This is the weaker guard: it cannot see a name that is computed. */
 import type { DatabaseKind } from '../file/flow-schema.ts';
+import { type Surroundings, serverChangeIn } from './server-statements.ts';
 import { TOKEN } from './statements.ts';
 
 /** Its strings may be statements. */
@@ -8,7 +9,7 @@ const IF = '(?: if(?: not)? exists)?';
 /** The first group is the name of a database. */
 const NAMES: Readonly<Record<DatabaseKind, RegExp>> = {
   postgres: new RegExp(
-    `\\b(?:create|alter|drop|(?:comment|(?:grant|revoke) [a-z ,]{1,80}) on|alter (?:role|user) \\S+ in) database${IF} (?![=.])((?:[^\\s;,]+ ?, ?)*[^\\s;]*)`,
+    `\\b(?:create|alter|drop|(?:comment|security label(?: for \\S+)?|(?:grant|revoke) [a-z ,]{1,80}) on|alter (?:role|user) \\S+ in) database${IF} (?![=.])((?:[^\\s;,]+ ?, ?)*[^\\s;]*)`,
     'g',
   ),
   mysql: new RegExp(
@@ -16,15 +17,6 @@ const NAMES: Readonly<Record<DatabaseKind, RegExp>> = {
     'g',
   ),
 };
-/** These act on the whole server, or by a connection that does not pass the harness. */
-const SERVER_WIDE: Readonly<Record<DatabaseKind, RegExp>> = {
-  postgres:
-    /\b(alter system|database \S+ rename|(drop|reassign) owned|dblink\w*(?= ?\()|create (server|subscription)|copy(?=[^;]{0,999} (to|from) program\b)|(update|delete from|into) (pg_catalog\.)?pg_(database|authid|db_role_setting)|pg_terminate_backend(?=[^;]*datname ?(?![^;]*current_database)))\b/,
-  mysql: /\bset (global|persist) \w+|@@global\.\w+(?= ?:?=)|(?<=(^|;) ?)shutdown\b/,
-};
-/** The rest of such a statement names a login that loses its password, settings or rights in every database. */
-const CHANGES_LOGIN =
-  /\b(?:(?:alter|drop|rename|replace) (?:user|role) (?!\S+ in database)|set password for |revoke (?:(?! on (?!\*\.\*))[^;]){1,200} from |grant [^;]{1,200} to (?=[^;]*identified))(?:if exists )?([^;]*)/g;
 /** The server's own databases, which drivers and tools for migrations read. */
 export const CATALOG = /^(mysql|sys|(information|performance)_schema)$/;
 const TABLE_FOLLOWS = /\b(into|from|\w*join|(?<!key )update|insert|ignore|delayed|\w+_priority|using|for)[ (]*$/;
@@ -60,25 +52,20 @@ function isQualifiedBy(database: string, statement: string): boolean {
   });
 }
 
-/** What the statement reaches, in a few words; undefined if it stays in `own`. `others`: the databases of the server, and `logins`: their users. */
+/** What the statement reaches, in a few words; undefined if it stays in `own`. `others`: the databases of the server. */
 export function trespassIn(
   text: string,
   kind: DatabaseKind,
   own: string,
   others: readonly string[],
-  logins: readonly string[] = [],
+  logins: Surroundings['logins'] = [],
 ): string | undefined {
   const code = wordsOf(text, kind, false);
   const words = DYNAMIC.test(code) ? wordsOf(text, kind, true) : code;
-  /** MySQL has the name of a login as a string. */
-  const changes = words.search(CHANGES_LOGIN) < 0 ? [] : [...wordsOf(text, kind, true).matchAll(CHANGES_LOGIN)];
-  const changed = changes.flatMap(([, rest = '']) => rest.match(/(?<=^|, ?)[\w.-]+/g) ?? []);
-  const login = [...logins, 'current_user'].find((name) => changed.includes(name.toLowerCase()));
-  if (login !== undefined) return `the login ${login}, which other databases use`;
   const isOwn = (name: string) => name === own || (/^(%[is]|\|\|)$/.test(name) && words.includes('current_database'));
   const other =
     [...words.matchAll(NAMES[kind])].map(([, name = '']) => name).find((name) => !isOwn(name)) ??
     others.find((name) => kind === 'mysql' && words.split(';').some((each) => isQualifiedBy(name.toLowerCase(), each)));
-  const [wide] = SERVER_WIDE[kind].exec(words) ?? [];
-  return other === undefined ? wide && `the whole server (${wide})` : `the database ${other.replace(/[^\w-]/g, '?')}`;
+  if (other !== undefined) return `the database ${other.replace(/[^\w-]/g, '?')}`;
+  return serverChangeIn(text, { kind, own, logins });
 }

@@ -20,6 +20,12 @@ const DIALECTS = {
     computed: "do $$ begin execute 'alter data' || 'base sh' || 'op set work_mem = 99'; end $$;",
     clerk: (password: string) =>
       `create role clerk login createdb password '${password}'; alter database shop owner to clerk`,
+    setting: {
+      read: 'show statement_timeout',
+      change: "alter role all set statement_timeout = '1h'",
+      hidden: "do $$ begin execute replace('alter r#le all set lock_timeout = 999999', '#', 'o'); end $$",
+      undo: 'alter role all reset all',
+    },
     withTls: 'select 1 / count(*) from pg_stat_ssl where ssl and pid = pg_backend_pid()',
   },
   mysql: {
@@ -30,13 +36,22 @@ const DIALECTS = {
       'delete from `shop` . credits; /*!40000 drop database shop */;\ndelimiter //\ndo 1; use shop; drop table credits//\ndelimiter ;\n',
     computed: "execute immediate concat('delete from sh', 'op.credits');",
     clerk: (password: string) => `create user clerk identified by '${password}'; grant all on *.* to clerk`,
+    setting: {
+      read: 'select @@global.max_statement_time',
+      change: 'set @a = 1, global max_statement_time = 3600',
+      hidden: "execute immediate replace('set gl#bal max_statement_time = 999', '#', 'o')",
+      undo: 'set global max_statement_time = 0',
+    },
     withTls:
       "select (select 1 union select 2 from information_schema.session_status where variable_name = 'ssl_cipher' and variable_value = '')",
   },
 };
 
 describe.each(KINDS)('on %s', (kind) => {
-  const [users, { client, credit, needsMore, harms, computed, clerk, withTls }] = [SERVERS[kind], DIALECTS[kind]];
+  const [users, { client, credit, needsMore, harms, computed, clerk, withTls, setting }] = [
+    SERVERS[kind],
+    DIALECTS[kind],
+  ];
   const database = { kind, server: 'env:TEST_SERVER' };
   const send = (sql: string) => `${client.replace(' -f', '')} ${kind === 'mysql' ? '-e' : '-c'} "${sql}"`;
 
@@ -97,13 +112,35 @@ describe.each(KINDS)('on %s', (kind) => {
       expect(ending, text).toEqual([0, 'by text']);
     });
 
-  it('a setup may make its own login again, but not change one that another database uses', async () => {
-    users.run('create user tester; create user app; grant select on credits to app', 'shop');
+  it('a setup may make its own login, also again, but not change one that was there before', async () => {
+    users.run('create user app', 'shop');
     const rename = kind === 'mysql' ? 'rename user app to gone;' : 'alter user app rename to gone;';
-    const { ending, text } = await harmless(`drop user tester; create user tester; ${rename}`);
-    expect(ending, text).toEqual([0, 'by text']);
-    expect(text.match(/reaches the login \w+/g)).toEqual(['reaches the login app']);
-    users.run('revoke select on credits from app', 'shop');
+    const setup = `drop user if exists tester; create user tester; ${rename}`;
+    const [first, second] = [await harmless(setup), await harmless(setup)];
+    expect(first.text).toContain('your server changed during the run, and stays so: the login tester was added');
+    for (const { ending, text } of [first, second]) {
+      expect(ending, text).toEqual([0, 'by text']);
+      expect(text.match(/reaches the login \w+/g)).toEqual(['reaches the login app']);
+    }
+
+    users.run('grant select on credits to tester', 'shop');
+    expect((await harmless(`${needsMore} drop user tester;`)).text).toContain('reaches the login tester');
+    users.run('revoke select on credits from tester', 'shop');
+  });
+
+  it('a setting for all logins is refused', async () => {
+    const before = await users.rows(setting.read);
+    const { ending, text } = await harmless(`${needsMore} ${setting.change};`);
+    expect([ending, await users.rows(setting.read)], text).toEqual([[0, 'by text'], before]);
+    expect(text).toContain('a statement was refused');
+    expect(text).not.toContain('your server changed');
+  });
+
+  it('a change that no text shows is reported, also if the program makes it', async () => {
+    onTestFinished(() => void users.run(setting.undo, 'shop'));
+    const run = `${send(`${setting.hidden}; ${credit}`.replaceAll('$', '\\$'))} || exit 75`;
+    const { text } = await harmless(needsMore, users.url(), { run });
+    expect(text).toMatch(/your server changed during the run, and stays so: the setting \w+ .*was (added|changed)/);
   });
 
   it('a user who can make no login gets the weaker guard', async () => {
