@@ -3,31 +3,32 @@
  * variable first, and the shell reads no syntax in what a variable holds. So a command whose quoting is misread still runs no value.
  */
 import { CouldNotRun } from '../could-not-run.ts';
+import { MARK, secondShellsIn } from './second-shells.ts';
 import { shellWord, VALUE } from './shell.ts';
 
-/** No command has a NUL, so that marks the places of the values. */
-const MARK = /\0(\d+)\0/g;
 /** Here even a plain word could become syntax: the end of a here-document, a part of a name, an escape or a descriptor. */
 const TOUCHY = /<<|(\$\w+|[\\~])\0|\0[<>]/;
 const HERE_DOCUMENT = /^<<(-?)[ \t]*((?:'[^']*'|"[^"]*"|\\.|[^\s;&|<>()`\0])+)/;
 const TOKEN = /^(\\?\0\d+\0|\\.|\$\(\(|\$\(|<<<|.)/s;
 const END = 'FINALITY_END';
 const CLOSERS: Readonly<Record<string, string>> = { '$((': '))', '$(': ')', '(': ')', '`': '`', '"': '"', "'": "'" };
-/** A word that a second shell reads as its script: after `sh -c` or `su -c`, and a quoted one after `eval` or `ssh`. */
-const SCRIPT =
-  /(?<![\w.-])(?:(?:(?:ba|da|[akz])?sh(?: +-[\w-]+(?: pipefail)?)*|su(?: +[\w-]+)*) +-[a-z]*c[a-z]*\s+|(?:eval|ssh(?: +[^\s;&|'"]+)+)(?<! -[a-zA-Z]) +(?=['"]))((?:'[^']*'|"(?:\\.|[^"\\])*"|\\.|[^\s;&|<>()`'"\\])+)/gs;
+/** With one of these, a value can end a quote, start a command or name other files. */
+const SYNTAX = /[;&|<>()$`'"\\\n*?]/;
 
 /** The first group of `placeholder` is its name. One that `values` does not know stays as it is. */
 export function filledCommand(command: string, placeholder: RegExp, values: (name: string) => unknown): string {
   const texts: string[] = [];
+  const names: string[] = [];
+  /** No command has a NUL, so that marks the places of the values. */
   const marked = command.replace(placeholder, (whole, name: string) => {
     const value = values(name);
     if (value === undefined) return whole;
     if (String(value).includes('\0'))
       throw new CouldNotRun('target', `${whole} has a NUL character, which no command can be given`);
+    names.push(whole);
     return `\0${texts.push(String(value)) - 1}\0`;
   });
-  quoteForSecondShells(marked, texts);
+  if (texts.some((text) => shellWord(text) !== text)) quoteForSecondShells(marked, texts, names);
   if (texts.every((text) => shellWord(text) === text && !TOUCHY.test(marked)))
     return marked.replace(MARK, (_, turn: string) => texts[Number(turn)] ?? '');
   return (
@@ -37,23 +38,25 @@ export function filledCommand(command: string, placeholder: RegExp, values: (nam
 }
 
 /** No variable reaches a shell in a container or on another machine, so the text itself is quoted for its place in the script. */
-function quoteForSecondShells(marked: string, texts: string[]): void {
-  for (const [, word = ''] of marked.matchAll(SCRIPT)) {
-    const script = word.replace(
-      /\\(.)|'([^']*)'|"((?:\\.|[^"\\])*)"/gs,
-      (_, escaped, single, double) => escaped ?? single ?? double.replace(/\\(["\\$`])|\$\([^)]*\)|`[^`]*`/g, '$1'),
+function quoteForSecondShells(marked: string, texts: string[], names: readonly string[]): void {
+  const refusal = (turn: number) =>
+    new CouldNotRun(
+      'target',
+      `the value of ${names[turn]} has syntax of the shell, and a second shell may run it: give it apart, as an argument of its own, as in sh -c 'echo "$1"' sh ${names[turn]}`,
     );
-    /** A value that is the whole script is meant as one. */
-    if (/^\0\d+\0$/.test(script)) continue;
-    quoteForSecondShells(script, texts);
+  const { scripts, atRisk } = secondShellsIn(marked);
+  /** A value that is a whole script is meant as one, so it is not quoted. */
+  const wholeScripts = scripts.filter((script) => /^\0\d+\0$/.test(script));
+  const unsafe = [...atRisk, ...wholeScripts.map((script) => Number(script.slice(1, -1)))].find((turn) =>
+    SYNTAX.test(texts[turn] ?? ''),
+  );
+  if (unsafe !== undefined) throw refusal(unsafe);
+  for (const script of scripts.filter((each) => !wholeScripts.includes(each))) {
+    quoteForSecondShells(script, texts, names);
     const quote: Writer = (turn, inside = '') => {
       const [text = '', mark] = [texts[turn], /['"]/.test(inside) ? inside : ''];
       if (shellWord(text) === text) return '';
-      if (/<<|`|\$\(\(|[\\$]\0|\$\{[^}]*\0/.test(script))
-        throw new CouldNotRun(
-          'target',
-          `a value cannot stay text in the script of a second shell: give it apart, as in sh -c 'echo "$1"' sh {name}`,
-        );
+      if (/<<|`|\$\(\(|[\\$]\0|\$\{[^}]*\0/.test(script)) throw refusal(turn);
       texts[turn] = mark + shellWord(text) + mark;
       return '';
     };

@@ -89,6 +89,15 @@ describe.each(['/bin/sh', 'bash'])('in %s', (shell) => {
       `env -i /bin/bash --norc -eo pipefail -c ${shellWord(inner)}`,
       `eval ${inDouble(`sh -ec ${shellWord(inner)}`)}`,
       `sh -c 'printf %s "$1"' sh {v}`,
+      `bash -o errexit -c ${shellWord(inner)}`,
+      `sh -c \\\n  ${shellWord(inner)}`,
+      `sh -c -- ${shellWord(inner)}`,
+      `sh -c -e ${shellWord(inner)}`,
+      `SHELL=sh; "$SHELL" -c ${shellWord(inner)}`,
+      `SHELL=/bin/sh flock a -c ${shellWord(inner)}`,
+      `timeout 60 flock a sh -c ${shellWord(inner)}`,
+      `(trap ${shellWord(inner)} EXIT)`,
+      'eval printf %s. {v} "a{v}"',
     ].join('\n');
     const plain = printed(command.replaceAll('{v}', 'WORD'));
     const law = fc.property(values, (value) => {
@@ -105,6 +114,58 @@ describe.each(['/bin/sh', 'bash'])('in %s', (shell) => {
     const { pid, stdout } = spawnSync(shell, ['-c', filled(`A={v} sh -c 'echo $$ "$A"'`, "it's; so")]);
     expect(String(stdout)).toBe(`${pid} it's; so\n`);
   });
+});
+
+const RUNS = 'Ann $(touch marker) Lee';
+
+it.each([
+  `./locked 'echo "{v}"'`,
+  `sh locked.sh "cd /srv && report {v}"`,
+  `heroku-like --command 'unknown-tool {v}'`,
+  `tar --to-command='cat > {v}' -xf a.tar`,
+  `echo 'echo {v}' | sh`,
+  `echo {v} | xargs -I@ sh -c 'echo @'`,
+  `echo 'echo {v}' > job.sh; sh job.sh`,
+  'bash <<EOF\nreport "{v}"\nEOF',
+  'bash <<< "report {v}"',
+  'ssh host <<EOF\nreport {v}\nEOF',
+  'name={v}; sh -c "echo $name"',
+  'name={v}; eval "echo $name"',
+  'sh -c "echo $(printf %s {v})"',
+  `sh -c 'eval "echo $1"' sh {v}`,
+  'sh -c {v}',
+  'watch echo {v}',
+  `awk 'BEGIN { system("echo {v}") }'`,
+  `python3 -c 'import os; os.system("report {v}")'`,
+])('stops where a second shell may run a value: %s', (command) => {
+  expect(() => filled(command, RUNS)).toThrow(/the value of \{v\} .* give it apart/);
+  expect(() => filled(command, 'Ann Lee')).not.toThrow();
+});
+
+it.each([
+  `./notify {v} "Dear {v}," --name="{v}" '{"name": "{v}"}'`,
+  'sh pay.sh "{v}" -c {v}',
+  `curl -d 'note=test {v}' -H "X-Name: {v}" "$URL" | jq .id`,
+  `timeout 5 psql -c "insert into names values ('{v}')"`,
+  `./sql -c "update people set name = '{v}'"`,
+  `grep -c "echo {v}" log`,
+  `echo "test {v}" > note`,
+  `python3 -c 'import sys; print(sys.argv[1])' {v}`,
+  'eval "$(rbenv init -)"; ruby pay.rb {v}',
+  'flock lock node pay.mjs "{v}"',
+  'NAME={v} node pay.mjs',
+])('gives an ordinary program the value as it is: %s', (command) => {
+  expect(filled(command, RUNS)).toContain(`_0=${shellWord(RUNS)}; `);
+});
+
+it('quotes a value for the shell behind ssh, but not for its options', () => {
+  const ssh = 'ssh() { printf "[%s]" "$2"; shift 3; sh -c "$*"; }\n';
+  const printed = execFileSync(
+    'sh',
+    ['-c', ssh + filledCommand('ssh -i {v} host printf %s {v}', PLACEHOLDER, () => RUNS)],
+    { cwd },
+  );
+  expect(String(printed)).toBe(`[${RUNS}]${RUNS}`);
 });
 
 it('refuses what cannot be text', () => {
