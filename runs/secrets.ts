@@ -23,6 +23,10 @@ const PATTERNS: readonly RegExp[] = [
   /** In the query of a URL also short names. */
   /([?&](?:key|sig|signature|x-amz-signature|auth|code|pwd|pass|session(?:[_-]?id)?)=)[^\s&#"']+/gi,
   new RegExp(`(\\b${NAME}["']?\\s*[=:]\\s*)${VALUE}`, 'gi'),
+  /** `Pwd` of a connection string, which has other pairs beside it. */
+  /(;\s*pwd\s*=\s*|\bpwd\s*=\s*(?=[^\s;]+;\s*\w[\w ]*=))(?:\{[^}\n]*\}|[^\s;"']+)/gi,
+  /** Oracle's `user/password@host:port/service`. */
+  /(\bjdbc:oracle:\w+:[\w$#]+\/|(?<![\w/.-])\w+\/(?=[^\s/@]+@[\w.-]+:\d+\/))[^\s@]+(?=@)/gi,
   new RegExp(`(--?${NAME}\\s+)${VALUE}`, 'gi'),
   /** The password options of the programs that start, kill and probe stores. */
   new RegExp(`(--(?:requirepass|masterauth|pass|auth)[\\s=]+)${VALUE}`, 'g'),
@@ -44,6 +48,12 @@ const SECRET_WORD =
 const ABOUT_A_SECRET = /_(?:ur[il]|endpoint|host|file|path|dir|sock|header|field|name|type|mode|ttl|ms|seconds)$/;
 /** A long run of letters and digits, as keys in hexadecimal or base64 have, or a UUID. */
 const RANDOM = /^(?![./~])(?=.*\d)(?=.*[A-Za-z])(?:\S*[A-Za-z\d+=]{20}\S*|[\dA-Fa-f]{8}-[\dA-Fa-f-]{27})$/;
+const QUOTED = String.raw`\{(?:[^}]|\}\})*\}|"[^"]*"|'(?:\\.|[^'\\])*'`;
+const PAIR = new RegExp(String.raw`(?<=^|[\s,&?])([\w.-]+)\s*=\s*(${QUOTED}|[^\s,&]+)`, 'g');
+/** Here names and values may have spaces. */
+const PAIR_UP_TO_SEMICOLON = new RegExp(String.raw`(?<=^|[;:?])([\w .-]+)=\s*(${QUOTED}|[^;]+)`, 'g');
+/** `user:password@tcp(host)/db` of Go, and `user/password@host:port/service` of Oracle. */
+const LOGIN_WITHOUT_SCHEME = /^[\w.-]+(?::(.+)@(?:tcp|unix)\(|\/([^\s/]+)@(?:\/\/)?[\w.-]+[:/])/;
 /** A variable that is set before a command. */
 const ASSIGNMENT = /(?<=^|[\s:])([A-Z_][A-Z\d_]*)=(?:"([^"]*)"|'([^']*)'|([^\s"';&|$]+))/g;
 
@@ -167,7 +177,19 @@ const secretsIn = (text: string): readonly string[] =>
 
 function secretsOfVariable([name, value = '']: Variable): readonly string[] {
   const logins = value.includes('://') ? loginsIn(value).flatMap(secretsOfLogin) : [];
-  return isSecret(name, value) ? [...formsOf(value), ...logins] : logins;
+  const parts = [...logins, ...secretsOfConnectionString(value).flatMap(formsOf)];
+  return isSecret(name, value) ? [...formsOf(value), ...parts] : parts;
+}
+
+/** Each pair of `Server=db;Pwd=…`, `host=db password=…` or a URL's query is judged as a variable of that name is. */
+function secretsOfConnectionString(text: string): readonly string[] {
+  const pairs = [...text.matchAll(text.includes(';') ? PAIR_UP_TO_SEMICOLON : PAIR)];
+  const values = pairs.flatMap(([, name = '', written = '']) => {
+    const value = written.trim().replace(/^\{(.*)\}$|^"(.*)"$|^'(.*)'$/s, '$1$2$3');
+    const word = name.trim().replaceAll(' ', '_');
+    return isSecret(/^(pwd|pass|psw)$/i.test(word) ? 'password' : word, value) ? [value] : [];
+  });
+  return [...values, ...(LOGIN_WITHOUT_SCHEME.exec(text)?.slice(1).filter(Boolean) ?? [])];
 }
 
 function isSecret(name: string, value: string): boolean {

@@ -142,6 +142,26 @@ test.each([
   expect(texts.map((text) => conceal(`refused ${text}, sorry`))).toEqual(Array(3).fill('refused ***, sorry'));
 });
 
+test.each([
+  ['Server=db;Uid=shop;Pwd=madeUp1;', 'madeUp1'],
+  ['PWD=made-up;UID=shop', 'made-up'],
+  ['Driver={SQL Server};Pwd={made;up};Uid=shop', 'made;up'],
+  ['Data Source=db; User ID=shop; Password=made up', 'made up'],
+  ['AccountName=shop;AccountKey=madeUp+1==;EndpointSuffix=test', 'madeUp+1=='],
+  ["host=db user=shop password='made up'", 'made up'],
+  ['db:6379,user=shop,password=madeup', 'madeup'],
+  ['jdbc:sqlserver://db;user=shop;pwd=madeup', 'madeup'],
+  ['https://db/shop?subscription-key=madeUp1', 'madeUp1'],
+  ['shop:madeup@tcp(db:3306)/orders', 'madeup'],
+  ['shop/madeup@db:1521/orders', 'madeup'],
+  ['jdbc:oracle:thin:shop/madeup@db:1521/orders', 'madeup'],
+])('hides the secret of the connection string %s, and only that', (dsn, secret) => {
+  const conceal = concealing([], {}, [], [['DSN', dsn]]);
+  expect(conceal(`no login with ${secret}`)).toBe('no login with ***');
+  expect(conceal(dsn)).not.toContain(secret);
+  expect(conceal('the shop is closed')).toBe('the shop is closed');
+});
+
 test('hides each line of a secret, and a secret that is set before a command', () => {
   const conceal = concealing('stdio:BANK_KEY=made-up-1 DB=mysql8 ./sink', {
     SIGNING_KEYS: 'first-made-up-key\nsecond-made-up-key',

@@ -108,7 +108,7 @@ export class Stage implements Host {
       request: (service, raw, response) => {
         watcher?.request(service, raw, this.order);
         deployment.notice(raw);
-        deployment.credentials.addCall(raw);
+        deployment.credentials.addCall(raw, spec.services.find(({ name }) => name === service)?.key);
         this.provider.receive(service, raw, response);
       },
       unknownHost: (name) => {
