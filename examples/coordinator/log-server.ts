@@ -42,4 +42,10 @@ const plain: Plain = ({ method, url = '' }, body) => {
   return { method: method === 'GET' ? 'log.read' : 'log.cas', params };
 };
 
+async function stop(): Promise<void> {
+  await log.close?.();
+  process.exit(0);
+}
+
+process.once('SIGTERM', stop).once('SIGINT', stop);
 serve(Number(values.port), handle, plain);

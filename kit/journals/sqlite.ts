@@ -43,7 +43,7 @@ export async function openSqliteJournal(named: string): Promise<JournalStore> {
   let file: SqliteFile | undefined;
   try {
     const [bytes, walBytes] = [path, `${path}-wal`].map((each) => statSync(each, { throwIfNoEntry: false })?.size);
-    file = await openSqliteFile(path, SCHEMA);
+    file = await openSqliteFile(path, 'wal', SCHEMA);
     if (walBytes ? bytes === 0 : bytes === BYTES_WITHOUT_TABLES || hasMark(file)) file.db.exec(NOTE_LOSS);
     file.db.exec(CHECKPOINT);
     return { ...storeIn(file, unlock), ...(hasMark(file) && { signOfLoss: LOSS }) };
@@ -67,7 +67,7 @@ function storeIn({ db, checkInPlace, close }: SqliteFile, unlock: () => void): J
         .map(rowOf),
     read: async (keys) => JSON.parse(Object(read.get([JSON.stringify(keys)])).found).map(rowOf),
     async write(rows) {
-      inTransaction(db, () => {
+      inTransaction(db, 'write', () => {
         for (const { key, value, isLive } of rows) {
           if (value === null) remove.run([key]);
           else put.run([key, value, Number(isLive)]);

@@ -4,7 +4,7 @@ import { within } from '../../io/clock.ts';
 import type { DecisionLog } from '../contract/decision-log.ts';
 import { pinned } from './pinned.ts';
 import { wayToLog } from './reach.ts';
-import { openSqlite } from './sqlite.ts';
+import { openLastingSqlite } from './sqlite-lasting.ts';
 import { IDENTITY, type Lasting } from './store.ts';
 
 export type { DecisionLog, Held, Register, Writer, Written } from '../contract/decision-log.ts';
@@ -20,7 +20,7 @@ const CLOSING_MS = 1_000;
  * It also throws once the store is not the one that was opened.
  */
 export async function openDecisionLog(url: string): Promise<DecisionLog> {
-  if (url.startsWith('sqlite:')) return pinned(await openSqlite(url.slice('sqlite:'.length), undefined));
+  if (url.startsWith('sqlite:')) return pinned(await openLastingSqlite(url.slice('sqlite:'.length)));
   const { store, connector } = wayToLog(url);
   const opened = await connector.connect((connection) => store.open(connection, NAMESPACE, undefined));
   const { lasting, settings, version } = opened;

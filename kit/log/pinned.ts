@@ -1,7 +1,7 @@
 /** A log that stays the one that was opened. */
 import { randomUUID } from 'node:crypto';
 import type { DecisionLog, Held, Register } from '../contract/decision-log.ts';
-import { closingOnError, IDENTITY, type Lasting } from './store.ts';
+import { closingOnError, IDENTITY, type Lasting, type LastingStore } from './store.ts';
 
 /** UTF-8 has no half characters, so two such names would be one register. */
 function checked(register: Register): Register {
@@ -10,9 +10,7 @@ function checked(register: Register): Register {
 }
 
 /** Each read and write proves, in the same operation, that the store has the identity that it has now (CEF-TIM-07). */
-export async function pinned(
-  store: Omit<DecisionLog, 'read' | 'write'> & { readonly lasting: Lasting },
-): Promise<DecisionLog> {
+export async function pinned(store: LastingStore): Promise<DecisionLog> {
   const { lasting, ...about } = store;
   const identity = await closingOnError(
     () => about.close?.(),

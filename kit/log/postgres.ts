@@ -114,7 +114,7 @@ const SILENT_MS = 5_000;
 const DURABLY = `set_config('synchronous_commit', replace(current_setting('synchronous_commit'), 'off', 'on'), true)`;
 
 function lastingIn(pool: Pool, table: string): Lasting {
-  const sql = lastingSql(table, '$');
+  const sql = lastingSql(table, (number) => `$${number}`);
   const query = (text: string, ...values: string[]) => {
     const timed = { text, values, query_timeout: SILENT_MS };
     return pool.query(timed);

@@ -5,7 +5,17 @@ import type Database from 'libsql';
 import { preciseTime, sleep } from '../../io/clock.ts';
 
 const BUSY_MS = 5_000;
-const SETTINGS = 'PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA fullfsync = ON';
+
+/**
+ * - `wal` syncs once for a commit, which then lies in a second file. Only one connection may write: with two, SQLite
+ *   before 3.51.3 can lose commits when it resets the WAL (sqlite.org/wal.html).
+ * - `rollback` puts each commit into the file itself, under a lock that shuts out every other process.
+ */
+const SETTINGS = {
+  wal: 'PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL',
+  rollback: 'PRAGMA journal_mode = DELETE; PRAGMA synchronous = EXTRA',
+} as const;
+export type JournalMode = keyof typeof SETTINGS;
 
 export interface SqliteFile {
   readonly db: Database.Database;
@@ -20,15 +30,16 @@ export function createdFile(path: string): string {
   return realpathSync(path);
 }
 
-/** SQLite does not wait for a lock while it turns on WAL, which two processes may try at once. */
-async function setUp(db: Database.Database, schema: string): Promise<void> {
+/** SQLite does not wait for a lock while it changes the journal mode, which two processes may try at once. */
+async function setUp(db: Database.Database, statements: string): Promise<void> {
   for (const until = preciseTime() + BUSY_MS; ; await sleep(20)) {
     try {
-      return void db.exec(`PRAGMA busy_timeout = ${BUSY_MS}; ${SETTINGS}; ${schema}`);
+      return void db.exec(`PRAGMA busy_timeout = ${BUSY_MS}; PRAGMA fullfsync = ON; ${statements}`);
     } catch (error) {
-      if (String(Object(error).code).startsWith('SQLITE_BUSY') && preciseTime() < until) continue;
+      const isBusy = String(Object(error).code).startsWith('SQLITE_BUSY');
+      if (isBusy && preciseTime() < until) continue;
       db.close();
-      throw error;
+      throw isBusy ? new Error('the database is locked: stop the other program that has it open') : error;
     }
   }
 }
@@ -37,10 +48,10 @@ async function setUp(db: Database.Database, schema: string): Promise<void> {
  * Takes the lock first. The library does not reset a statement that has found the file locked, and later reads would
  * then miss what others write.
  */
-export function inTransaction<T>(db: Database.Database, write: () => T): T {
-  db.exec('BEGIN IMMEDIATE');
+export function inTransaction<T>(db: Database.Database, access: 'read' | 'write', work: () => T): T {
   try {
-    const result = write();
+    db.exec(access === 'write' ? 'BEGIN IMMEDIATE' : 'BEGIN; SELECT 1 FROM sqlite_master LIMIT 1');
+    const result = work();
     db.exec('COMMIT');
     return result;
   } catch (error) {
@@ -50,11 +61,11 @@ export function inTransaction<T>(db: Database.Database, write: () => T): T {
 }
 
 /** `schema`: statements that may be repeated. */
-export async function openSqliteFile(path: string, schema: string): Promise<SqliteFile> {
+export async function openSqliteFile(path: string, mode: JournalMode, schema: string): Promise<SqliteFile> {
   const { default: Sqlite } = await import('libsql');
   const file = path === ':memory:' ? undefined : createdFile(path);
   const db = new Sqlite(file ?? path);
-  await setUp(db, schema);
+  await setUp(db, `${SETTINGS[mode]}; ${schema}`);
   if (file === undefined) return { db, checkInPlace: () => {}, close: () => void db.close() };
   const folder = openSync(dirname(file), 'r');
   fsyncSync(folder);
@@ -78,3 +89,6 @@ export async function openSqliteFile(path: string, schema: string): Promise<Sqli
     },
   };
 }
+
+export const versionOf = (db: Database.Database): string =>
+  String(Object(db.prepare('SELECT sqlite_version() AS version').get()).version);

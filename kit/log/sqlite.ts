@@ -2,8 +2,7 @@
 
 import type { Decision } from '../../model/names.ts';
 import type { DecisionLog, Register, Setting } from '../contract/decision-log.ts';
-import { inTransaction, openSqliteFile } from './sqlite-file.ts';
-import { type Lasting, lastingSql, readIn } from './store.ts';
+import { openSqliteFile, versionOf } from './sqlite-file.ts';
 
 export const SQLITE_MISTAKES: Readonly<Record<string, string>> = {
   'read-then-write': 'reads the row, and writes it in a second step if there was none',
@@ -20,42 +19,23 @@ const SYNCHRONOUS: Setting = {
   value: "FULL with WAL in this run. Your program's own value is not seen: it must be EXTRA, or FULL with WAL",
 };
 
-const SCHEMA =
+export const SCHEMA =
   'CREATE TABLE IF NOT EXISTS decisions (id TEXT, digest TEXT, value TEXT, writer TEXT, PRIMARY KEY (id, digest))';
 
-/** Earlier releases cut a name at its NUL, so the decision of such a composite may be stored under another name. */
-function withoutNul({ compositeId, compositeDigest }: Register): string[] {
-  if (!`${compositeId}${compositeDigest}`.includes('\0')) return [compositeId, compositeDigest];
-  throw new Error('the name of this register has a NUL character, which a log in SQLite cannot keep');
-}
-
+/** The suite's target, in a file of its own. A running system has `sqlite-lasting.ts`. */
 export async function openSqlite(
   file: string,
   mistake: string | undefined,
-): Promise<DecisionLog & { readonly version: string; readonly lasting: Lasting }> {
-  const { db, checkInPlace, close } = await openSqliteFile(file, SCHEMA);
+): Promise<DecisionLog & { readonly version: string }> {
+  const { db, close } = await openSqliteFile(file, 'wal', SCHEMA);
   const insert = db.prepare('INSERT INTO decisions VALUES (?, ?, ?, ?) ON CONFLICT DO NOTHING');
   const select = db.prepare('SELECT value, writer FROM decisions WHERE id = ? AND digest = ?');
   const held = ({ compositeId, compositeDigest }: Register): Row | undefined => {
     const row = select.get([compositeId, compositeDigest]) as Row | undefined;
     return row && { value: row.value, writer: row.writer };
   };
-  const sql = lastingSql('decisions', '?');
-  const [reading, writing] = [db.prepare(sql.read), db.prepare(sql.write)];
   return {
-    lasting: {
-      async read(register) {
-        const row = reading.get(withoutNul(register));
-        checkInPlace();
-        return readIn(row);
-      },
-      async write(register, { value, writer }, identity = '') {
-        const { changes } = inTransaction(db, () => writing.run([...withoutNul(register), value, writer, identity]));
-        checkInPlace();
-        return changes === 1;
-      },
-    },
-    version: String(Object(db.prepare('SELECT sqlite_version() AS version').get()).version),
+    version: versionOf(db),
     async write(register, value, { name }) {
       const row = [register.compositeId, register.compositeDigest, value, name];
       if (mistake === 'read-then-write') {

@@ -17,15 +17,21 @@ export interface Lasting {
   settings?(): Promise<readonly Setting[]>;
 }
 
-/** SQL for {@link Lasting}, whose parameters are id, digest, value, writer and identity. `read` gives exactly one row. */
-export function lastingSql(table: string, mark: '$' | '?'): Readonly<Record<'read' | 'write', string>> {
+/** A store as a running system has opened it. */
+export type LastingStore = Omit<DecisionLog, 'read' | 'write'> & { readonly lasting: Lasting };
+
+/** SQL for {@link Lasting}, whose parameters 1 to 5 are id, digest, value, writer and identity. `read` gives exactly one row. */
+export function lastingSql(
+  table: string,
+  parameter: (number: number) => string,
+): Readonly<Record<'read' | 'write', string>> {
   const identity = `SELECT writer FROM ${table} WHERE id = '${IDENTITY.compositeId}' AND digest = '${IDENTITY.compositeDigest}'`;
-  const row = `FROM ${table} WHERE id = ${mark}1 AND digest = ${mark}2`;
+  const row = `FROM ${table} WHERE id = ${parameter(1)} AND digest = ${parameter(2)}`;
   return {
     read: `SELECT max(value) AS value, max(writer) AS writer, (${identity}) AS identity ${row}`,
     /** Without NOT EXISTS it would wait for a DELETE of all rows, and then win by the identity that it saw before. */
-    write: `INSERT INTO ${table} SELECT ${mark}1, ${mark}2, ${mark}3, ${mark}4
-      WHERE coalesce((${identity}), '') = ${mark}5 AND NOT EXISTS (SELECT 1 ${row}) ON CONFLICT DO NOTHING`,
+    write: `INSERT INTO ${table} SELECT ${parameter(1)}, ${parameter(2)}, ${parameter(3)}, ${parameter(4)}
+      WHERE coalesce((${identity}), '') = ${parameter(5)} AND NOT EXISTS (SELECT 1 ${row}) ON CONFLICT DO NOTHING`,
   };
 }
 
