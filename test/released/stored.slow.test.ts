@@ -4,16 +4,16 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, test } from 'vitest';
 import { openedFailure } from '../../bin/commands/explore/opened-failure.ts';
-import { formatted, PLAIN, RUN_FORMATS, type RunRecord } from '../../reports/index.ts';
+import { baselineSchema, formatted, PLAIN, policySchema, RUN_FORMATS, type RunRecord } from '../../reports/index.ts';
 import { runFrom } from '../../runs/store/run-file.ts';
 import { VERSION } from '../../runs/version.ts';
 import { judgeReplay } from '../../sims/run/failure.ts';
 import { runTape } from '../../sims/run/run.ts';
 import { readAnyFailure, systemNamed } from '../../sims/systems/index.ts';
 import { type Folder, folder } from '../bin/folder.ts';
-import { byLevel, sample } from '../level.ts';
+import { byLevel, fullRows, fullTest, sample, unlessCostly } from '../level.ts';
 import { ASSETS } from '../reports/html/assets.ts';
-import { RELEASES, type Release, storedFiles, unpack } from './stored.ts';
+import { RELEASES, type Release, shardedRuns, storedFiles, unpack, VERSION_OF } from './stored.ts';
 import { keysOfValue } from './surface.ts';
 
 const folders = Object.fromEntries(RELEASES.map((release) => [release, folder()])) as Record<Release, Folder>;
@@ -71,6 +71,26 @@ describe.each(RELEASES)('the records of %s', (release) => {
       const report = formatted(format, read, envelope, MEANS);
       if (format !== 'annotations') expect(report, format).not.toBe('');
     }
+  });
+});
+
+describe.each(RELEASES)('the shards and policies of %s', (release) => {
+  const { run, record, json } = inFolderOf(release);
+  const merged = shardedRuns(release).filter(({ whole }) => whole !== undefined);
+  const isCostly = ({ kind }: { readonly kind: string }) => kind !== 'composite';
+
+  /** The first two releases have tests of their own, since what they merged is not stored. */
+  if (!['930e9c1', '9d641e7'].includes(release))
+    test.each(unlessCostly(merged, isCostly))('$name gives the result of that release', ({ shards, whole = '' }) => {
+      const { code, err } = run('runs merge --workers 1 --events merged', ...shards);
+      const [then, now] = [record(whole), record('merged')];
+      expect([code, now.header.release], err).toEqual([then.end?.exitCode, VERSION_OF[release]]);
+      expect(verdicts(now)).toEqual(verdicts(then));
+    });
+
+  test.each(filesOf(release, /^(policy|baseline).*\.json$/))('%s is read whole', (name) => {
+    const schema = name.startsWith('policy') ? policySchema : baselineSchema;
+    expect(schema.parse(json(name))).toMatchObject(json(name));
   });
 });
 
@@ -299,4 +319,41 @@ describe('the files of 178726fc', () => {
       expect(run('test effects documents/learned.effects.json --depth 1 --fail-fast')).toMatchObject({ code: 1 });
     });
   }
+});
+
+describe('the files of 9ba26207', () => {
+  const { run, keysGone } = inFolderOf('9ba26207');
+  const GATE = 'gate --policy policy.json';
+  const FORGETS = 'test effects documents/forgets.effects.yaml --yes-sandbox --schedule';
+
+  test('the gate reads the records, and asks for runs of this release', () => {
+    const { code, out } = run(GATE, ...records('timed-held', 'proof-held', 'clock-held'));
+    expect([code, out]).toEqual([2, expect.stringContaining('is of finality 0.4.0')]);
+  });
+
+  test.each([
+    ['replay failures/exclusive-03402d561b.json --draft documents/lease-short.ts', 'exclusive is violated'],
+    ['replay failures/freed-4fe87e3d5d.json --draft documents/lease-late.ts', 'freed is still owed'],
+    ['check failures/T1-0ae89355eb.trace.ndjson', 'T1'],
+    ['check failures/T2-933d5cff23.trace.ndjson', 'T2'],
+    ...fullRows([[`${FORGETS} failures/SAGA-DOUBLE-14a7411c61.json`, '61 minutes pass']]),
+  ])('%s still fails', (line, seen) => {
+    const { code, out } = run(line);
+    expect([code, out.replace(/\s+/g, ' ')]).toEqual([1, expect.stringContaining(seen)]);
+  });
+
+  test('a file of hooks keeps its binding', () => {
+    const { out } = run('doctor hooks:documents/bound.effects.json');
+    expect(out.replace(/\s+/g, ' ')).toContain('amount_to_capture = act.amount, version = constant 2');
+  });
+
+  fullTest('the normal forms of the policy fit new runs, whose results have all their keys', () => {
+    const timed = run('verify documents/lease.ts --json --events timed');
+    expect([timed.code, keysGone('json/timed-held.json', timed.out)]).toEqual([0, []]);
+    const proof = run('prove --allow loss --json --events proof');
+    expect([proof.code, keysGone('json/proof-held.json', proof.out)]).toEqual([0, []]);
+    const pay = 'test effects documents/pay.effects.yaml --depth 1 --only time-passes --yes-sandbox';
+    expect(run(`${pay} --sources documents/pay.sh --events clock`)).toMatchObject({ code: 0 });
+    expect(run(GATE, 'timed', 'proof', 'clock')).toMatchObject({ code: 0 });
+  });
 });

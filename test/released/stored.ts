@@ -4,8 +4,16 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gunzipSync } from 'node:zlib';
 
-export const RELEASES = ['930e9c1', '9d641e7', '17cb4506', '178726fc', '9ba26207'] as const;
-export type Release = (typeof RELEASES)[number];
+/** The version of each release, by its commit. */
+export const VERSION_OF = {
+  '930e9c1': '0.1.0',
+  '9d641e7': '0.1.0',
+  '17cb4506': '0.2.0',
+  '178726fc': '0.3.0',
+  '9ba26207': '0.4.0',
+} as const;
+export type Release = keyof typeof VERSION_OF;
+export const RELEASES = Object.keys(VERSION_OF) as readonly Release[];
 
 /** The text of each file by its path. */
 export function storedFiles(release: Release): ReadonlyMap<string, string> {
@@ -26,4 +34,27 @@ export function unpack(release: Release, folder: string): void {
     mkdirSync(dirname(join(folder, name)), { recursive: true });
     writeFileSync(join(folder, name), text);
   }
+}
+
+export interface ShardedRun {
+  /** The name of its shards up to their numbers. */
+  readonly name: string;
+  /** Of a campaign, what was simulated; else the role. */
+  readonly kind: string;
+  readonly shards: readonly string[];
+  /** What the release merged them to, if that is stored. */
+  readonly whole: string | undefined;
+}
+
+/** The runs whose shards `NAME-1` and `NAME-2` are stored. */
+export function shardedRuns(release: Release): readonly ShardedRun[] {
+  const files = storedFiles(release);
+  return [...files].flatMap(([path, text]) => {
+    const [, name] = /^(.*)-1\.events\.ndjson$/.exec(path) ?? [];
+    if (name === undefined) return [];
+    const { plan } = JSON.parse(text.slice(0, text.indexOf('\n')));
+    const [first = '', second = '', whole = ''] = [1, 2, 'whole'].map((part) => `${name}-${part}.events.ndjson`);
+    const kind = plan.role ?? plan.kind ?? ('suite' in plan ? 'sink' : 'composite');
+    return [{ name, kind, shards: [first, second], whole: files.has(whole) ? whole : undefined }];
+  });
 }

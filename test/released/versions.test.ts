@@ -1,4 +1,5 @@
 /** A change of a format or a contract needs a new version of the package: add a row, and never edit a released one. */
+import { existsSync, readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { effectsFileSchema } from '../../conformance/roles/effects/file/schema.ts';
 import { readDefinition } from '../../model/composite/draft-definition.ts';
@@ -15,6 +16,7 @@ import { DELEGATION } from '../../sims/systems/delegation/system.ts';
 import { PROTOCOL } from '../../sims/systems/protocol/system.ts';
 import { SAGA } from '../../sims/systems/saga/system.ts';
 import { sources } from '../sources.ts';
+import { RELEASES, type ShardedRun, shardedRuns, storedFiles, VERSION_OF } from './stored.ts';
 
 /** Formats that are not named have version 1, and contracts 0.1. */
 const VERSIONS: Readonly<Record<string, Readonly<Record<string, number | string>>>> = {
@@ -75,6 +77,35 @@ function versionsInCode(): Readonly<Record<string, unknown>> {
 test('the version of the package is the highest one, and stands for the versions of its formats and contracts', () => {
   expect(versionsInCode()).toEqual(VERSIONS[VERSION]);
   expect(Object.keys(VERSIONS).filter((other) => !isLess(other, VERSION))).toEqual([VERSION]);
+});
+
+describe('no release is forgotten', () => {
+  const isSince = (version: string, first: string) => !isLess(version, first);
+
+  test('each earlier version has a folder, and each folder is tested', () => {
+    const earlier = Object.keys(VERSIONS).filter((version) => version !== VERSION);
+    expect([...new Set(Object.values(VERSION_OF))]).toEqual(earlier);
+    const entries = readdirSync(new URL('.', import.meta.url), { withFileTypes: true });
+    const folders = entries.filter((entry) => entry.isDirectory()).map(({ name }) => name);
+    expect(folders.toSorted()).toEqual(RELEASES.toSorted());
+  });
+
+  test.each(RELEASES)('%s has every kind of file that it could store', (release) => {
+    const version = VERSION_OF[release];
+    const names = [...storedFiles(release).keys()];
+    const kinds = [/^records\/.*events/, /^records\/.*envelope/, /^failures\//, /^documents\//, /^json\//, /^policy/];
+    expect(kinds.filter((kind) => !names.some((name) => kind.test(name)))).toEqual([]);
+
+    const others = ['delegated task', 'saga', 'protocol', 'system', 'open composite', 'sink', 'effects'];
+    const hasResult = ({ whole }: ShardedRun) => whole !== undefined || version === '0.1.0';
+    const sharded = shardedRuns(release)
+      .filter(hasResult)
+      .map(({ kind }) => kind);
+    expect(sharded).toEqual(expect.arrayContaining(['composite', ...(isSince(version, '0.3.0') ? others : [])]));
+
+    const has = (name: string) => existsSync(new URL(`${release}/${name}`, import.meta.url));
+    expect(has('journals/journal.sqlite') && has('journals.slow.test.ts')).toBe(isSince(version, '0.3.0'));
+  });
 });
 
 describe('the optional version', () => {

@@ -11,8 +11,8 @@ import { collect, enqueue, status } from '../../../bin/commands/queue/index.ts';
 import { InputError } from '../../../runs/input-error.ts';
 import { VERSION } from '../../../runs/version.ts';
 import { COMMAND } from '../../command.ts';
-import { fullTest } from '../../level.ts';
-import { storedFiles } from '../../released/stored.ts';
+import { fullTest, sample } from '../../level.ts';
+import { RELEASES, shardedRuns, storedFiles, VERSION_OF } from '../../released/stored.ts';
 import { PASSWORD, Postgres, serverFolder } from './postgres.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
@@ -240,25 +240,29 @@ describe.skipIf(server === undefined)(title, () => {
     expect(await here(() => collect(name, { database }))).toMatchObject(refused);
   });
 
-  it('a campaign of 930e9c1 is collected, and refused at once by a worker', async () => {
-    const database = await postgres.create('earlier');
+  /** The tables have not changed, and hold the first line and the blocks of a run as its shards do. */
+  it.each(sample(RELEASES, 3))('a campaign of %s is collected, and refused at once by a worker', async (release) => {
+    const name = `of_${release}`;
+    const database = await postgres.create(name);
     await here(() => enqueue(strict, { ...PLAN, runs: '4000', database }));
-    const [campaign] = await postgres.query('select name from finality.campaigns', 'earlier');
-    const shards = [1, 2].map((index) => {
-      const text = storedFiles('930e9c1').get(`records/shard-${index}.events.ndjson`) ?? '';
+    const [campaign] = await postgres.query('select name from finality.campaigns', name);
+    const sharded = shardedRuns(release).findLast(({ kind }) => kind === 'composite');
+    const shards = (sharded?.shards ?? []).map((path) => {
+      const text = storedFiles(release).get(path) ?? '';
       return text.split('\n', 2).map((line) => JSON.parse(line));
     });
     const quoted = (value: unknown) => `$json$${JSON.stringify(value)}$json$`;
-    const header = quoted({ ...shards[0]?.[0], shard: null });
-    await postgres.query(`update finality.campaigns set release = '0.1.0', header = ${header}`, 'earlier');
-    expect(await work(database).ended).toMatchObject({ code: 65, err: expect.stringContaining('release 0.1.0') });
+    const [version, header] = [VERSION_OF[release], quoted({ ...shards[0]?.[0], shard: null })];
+    await postgres.query(`update finality.campaigns set release = '${version}', header = ${header}`, name);
+    expect(await work(database).ended).toMatchObject({ code: 65, err: expect.stringContaining(`release ${version}`) });
     for (const [, { value }] of shards)
       await postgres.query(
         `insert into finality.blocks values ('${campaign?.name}', ${value.from}, ${quoted(value)})`,
-        'earlier',
+        name,
       );
     const collected = await begin([...COMMAND, 'campaign', 'collect', String(campaign?.name)], database).ended;
-    expect(collected).toMatchObject({ code: 0, out: expect.stringMatching(/^held: 30 passed\b/m) });
+    const passed = release === '930e9c1' ? 30 : 32;
+    expect(collected).toMatchObject({ code: 0, out: expect.stringContaining(`held: ${passed} passed`) });
   });
 
   it.each(['finality', 'finality_queue'])(
