@@ -1,5 +1,5 @@
 /** Compares two tests by their normal forms. Every difference counts, unless a row here knows it to be stronger. */
-import { pathsLike, type TestForm } from '../../properties/results/test-form.ts';
+import { IN_DEPTH, OR_ITS_SOURCE, pathsLike, type TestForm } from '../../properties/results/test-form.ts';
 
 type Value = TestForm[string] | undefined;
 
@@ -12,7 +12,9 @@ const STRONGER: readonly (readonly [paths: RegExp, isStronger: (was: Value, is: 
   [pathsLike('(effects|actions).*.idempotent'), (was, is) => was === false || is === true],
   [pathsLike('effects.*.harmlessHold'), (was, is) => was === true || is === false],
   [pathsLike('actions.*.leaves'), (was) => was === undefined],
-  [pathsLike('within'), (_, is) => is === undefined],
+  [pathsLike(`within(${IN_DEPTH}|${OR_ITS_SOURCE})?`), (_, is) => is === undefined],
+  /** A policy of 0.4.0 has only the first digest of a condition. */
+  [new RegExp(`(${IN_DEPTH}|${OR_ITS_SOURCE})(\\.|$)`), (was) => was === undefined],
 ];
 
 /** A whole new one of these only adds a check or a fault. A new action, role or party may also hide what another one does. */

@@ -3,11 +3,10 @@
  * once `MAX` is another number, wherever that is written or computed.
  */
 import assert from 'node:assert';
-import type * as Inspector from 'node:inspector';
-import { createRequire } from 'node:module';
 import util from 'node:util';
 import { attempt } from '../../io/launch/tree.ts';
 import { xstate } from '../../model/composite/draft-imports.ts';
+import { internalsOf } from './internals.ts';
 
 type Scope = Readonly<Record<string, unknown>>;
 
@@ -15,42 +14,33 @@ const TOKEN = /\/\/.*|\/\*[\s\S]*?\*\/|(["'`])(?:\\[\s\S]|(?!\1)[^\\])*\1|\\.|[\
 /** A name that is no member, with the members that are read of it. */
 const USE = /(?<![\p{ID_Continue}$]|[^.]\.)[\p{ID_Start}$_][\p{ID_Continue}$]*(?:\.[\p{ID_Continue}$]+)*/gu;
 const COMMENT = /^\/[/*]/;
-const HANDOVER = 'composite-finality closure';
 /** Their code differs between versions of Node.js and of this package, and their meaning does not. */
 const GIVEN = new Set<unknown>([assert, util.isDeepStrictEqual, ...Object.values(assert), ...Object.values(xstate)]);
 /** Of calls. A condition that calls a large library would otherwise lead through all of it. */
-const MAX_DEPTH = 8;
+export const MAX_DEPTH = 8;
+
+export const isGiven = (value: unknown): boolean => GIVEN.has(value);
+export const isMachine = (object: object): boolean => 'root' in object && 'implementations' in object;
 
 /** Without comments, layout, and the kind of quotes. */
-const tokensOf = (code: string): readonly string[] =>
+export const tokensOf = (code: string): readonly string[] =>
   (code.match(TOKEN) ?? []).flatMap((token) => (COMMENT.test(token) ? [] : token.replace(/^'(.*)'$/s, '"$1"')));
 
-/** Innermost first, without the global one. Only the inspector shows them; within one thread it answers at once. */
+/** Innermost first, without the global one. */
 function scopesOf(code: unknown): readonly Scope[] {
-  if (!process.features.inspector) return [];
-  const session = new (createRequire(import.meta.url)('node:inspector') as typeof Inspector).Session();
-  const handover: { code: unknown; scopes: ArrayLike<{ readonly object: Scope }> } = { code, scopes: [] };
-  const there = `process["${HANDOVER}"]`;
-  Reflect.set(process, HANDOVER, handover);
-  session.connect();
-  session.post('Runtime.evaluate', { expression: `${there}.code` }, (_, { result: { objectId = '' } }) =>
-    session.post('Runtime.getProperties', { objectId, ownProperties: true }, (_error, properties) => {
-      const scopes = properties?.internalProperties?.find(({ name }) => name === '[[Scopes]]')?.value;
-      const functionDeclaration = `function () { ${there}.scopes = this; }`;
-      if (scopes !== undefined)
-        session.post('Runtime.callFunctionOn', { objectId: scopes.objectId, functionDeclaration });
-    }),
-  );
-  session.disconnect();
-  Reflect.deleteProperty(process, HANDOVER);
-  return Array.from(handover.scopes, ({ object }) => object).slice(0, -1);
+  const scopes = (internalsOf(code)?.get('[[Scopes]]') ?? []) as ArrayLike<{ readonly object: Scope }>;
+  return Array.from(scopes, ({ object }) => object).slice(0, -1);
+}
+
+export function namesUsedBy(code: unknown): readonly string[] {
+  const text = String(code).replace(TOKEN, (token) => (COMMENT.test(token) || /^["']/.test(token) ? ' ' : token));
+  return [...new Set(text.match(USE))];
 }
 
 /** Of `limits.max` only that member counts, and of a module only what is used. */
-function usedBy(code: unknown): readonly unknown[] {
+export function usedBy(code: unknown): readonly unknown[] {
   const scopes = scopesOf(code);
-  const text = String(code).replace(TOKEN, (token) => (COMMENT.test(token) || /^["']/.test(token) ? ' ' : token));
-  return [...new Set(text.match(USE))].flatMap((use) => {
+  return namesUsedBy(code).flatMap((use) => {
     const [name = '', ...members] = use.split('.');
     let value = scopes.find((scope) => Object.hasOwn(scope, name))?.[name];
     for (const member of members) {
@@ -71,7 +61,7 @@ export function meaningOf(value: unknown, seen = new Map<unknown, number>(), dep
   if (seen.has(value)) return seen.get(value);
   seen.set(value, seen.size);
   const object = Object(value);
-  if ('root' in object && 'implementations' in object) return 'a machine';
+  if (isMachine(object)) return 'a machine';
   /** A getter may throw. */
   const inner = (each: unknown): unknown =>
     attempt(() => meaningOf(each, seen, depth + Number(typeof value === 'function')));

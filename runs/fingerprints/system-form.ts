@@ -8,54 +8,72 @@ import type { RoleDefinition, SystemDefinition } from '../../model/system/defini
 import { usualCapacity } from '../../model/system/model.ts';
 import { idsOf } from '../../model/system/roles.ts';
 import { SCENARIO_LIMITS } from '../../properties/results/effort.ts';
-import { pathsLike, type TestForm } from '../../properties/results/test-form.ts';
+import { IN_DEPTH, OR_ITS_SOURCE, pathsLike, type TestForm } from '../../properties/results/test-form.ts';
 import { OpenSystem } from '../../sims/open/system.ts';
 import type { ReadPlan } from '../../sims/run/plan.ts';
 import { ProtocolSystem } from '../../sims/systems/protocol/system.ts';
 import { isDocumentName } from '../files.ts';
+import { asked, digestOfAll, filesOfOptions } from './asked-files.ts';
 import { meaningOf } from './closure.ts';
+import { inDepth } from './in-depth.ts';
+import { scriptsOf } from './internals.ts';
 import { formOf, shortDigest } from './test-form.ts';
 
 /** The design, names, and a symmetry that the engine tests. */
 const LEFT_OUT = pathsLike('(name|names|charts|pieces)', 'roles.*.(machine|durable|symmetric)');
 
-const digestOf = (value: unknown): string => shortDigest(meaningOf(value));
+type Entry = readonly [name: string, digest: string];
+
+/** The value's digest and, unless that covers all of it, a second one. `file`: the name of the system or draft. */
+function entriesOf(name: string, value: unknown, file: string): readonly Entry[] {
+  const plain: Entry = [name, shortDigest(meaningOf(value))];
+  const deep = inDepth(value);
+  if (deep.kind === 'plain') return [plain];
+  const shortName = name.slice(0, 100);
+  if (deep.kind === 'read') return [plain, [shortName + IN_DEPTH, shortDigest(deep.meaning)]];
+  /** A definition that was given as a value has no file. */
+  const source = digestOfAll(asked(filesOfOptions({ draft: file }))) ?? scriptsOf(deep.functions);
+  return [plain, [shortName + OR_ITS_SOURCE, shortDigest(source)]];
+}
 
 /** Items under their names, so that their order does not count. Undefined if there are none. */
-function named<Item>(items: readonly Item[], entryOf: (item: Item, index: number) => readonly [string, unknown]) {
+function named<Item>(
+  items: readonly Item[],
+  entryOf: (item: Item, index: number) => readonly [string, unknown],
+  file = '',
+) {
   const all = new Map<string, readonly string[]>();
-  for (const [name, value] of items.map(entryOf)) {
-    const plain = name.replace(/[^\w -]/g, '_');
-    all.set(plain, [...(all.get(plain) ?? []), digestOf(value)]);
-  }
+  for (const [name, value] of items.map(entryOf))
+    for (const [key, digest] of entriesOf(name.replace(/[^\w -]/g, '_'), value, file))
+      all.set(key, [...(all.get(key) ?? []), digest]);
   return all.size === 0 ? undefined : Object.fromEntries(all);
 }
 
-function ofRole(name: string, role: RoleDefinition): object {
+function ofRole(name: string, role: RoleDefinition, file: string): object {
   const { count = 1, input, spontaneous = [], faults = [] } = role;
   const byType = (each: object) => [String(Object(each).type ?? Object(each).event?.type), each] as const;
   return {
     ...role,
     count,
-    input: named(idsOf(name, role), (id, index) => [`${index + 1}`, input?.(index, id)]),
-    invokes: named(Object.entries(role.invokes ?? {}), (entry) => entry),
-    spontaneous: named(spontaneous, byType),
-    faults: named(faults, byType),
+    input: named(idsOf(name, role), (id, index) => [`${index + 1}`, input?.(index, id)], file),
+    invokes: named(Object.entries(role.invokes ?? {}), (entry) => entry, file),
+    spontaneous: named(spontaneous, byType, file),
+    faults: named(faults, byType, file),
   };
 }
 
 /** `isLossy`: whether messages are lost and repeated if the network does not say. */
-export function formOfDefinition(definition: SystemDefinition, isLossy = false): TestForm {
+export function formOfDefinition(definition: SystemDefinition, file = '', isLossy = false): TestForm {
   const { roles, network: { order = 'none', capacity, ...network } = {}, faults = {}, within, properties } = definition;
   const { loses = isLossy, repeats = isLossy, timely = false } = network;
   const extraCapacity = capacity === undefined ? 0 : capacity - usualCapacity(order);
   const members = {
     ...definition,
-    roles: Object.fromEntries(Object.entries(roles).map(([name, role]) => [name, ofRole(name, role)])),
+    roles: Object.fromEntries(Object.entries(roles).map(([name, role]) => [name, ofRole(name, role, file)])),
     network: { ...network, loses, repeats, timely, reorders: order === 'none', extraCapacity },
     faults: Object.fromEntries(Object.entries(faults).filter(([, times]) => JSON.stringify(times) !== '{}')),
-    within: within && digestOf(within),
-    properties: named(Object.entries(properties), (entry) => entry),
+    ...(within && Object.fromEntries(entriesOf('within', within, file))),
+    properties: named(Object.entries(properties), (entry) => entry, file),
   };
   return formOf(members, LEFT_OUT);
 }
@@ -80,13 +98,13 @@ export function formOfDraft(draft: Draft | FamilyDraft, document?: unknown): Tes
   const { written } = draft;
   if (written === undefined) return invariants;
   const open = 'open' in draft ? draft.open : {};
-  const own = formOfDefinition({ roles: {}, properties: {}, ...open } as SystemDefinition, true);
+  const own = formOfDefinition({ roles: {}, properties: {}, ...open } as SystemDefinition, draft.name, true);
   return { ...formOf({ 'extends or switches': written.from, document: rest }), ...invariants, ...own };
 }
 
 export function formOfSystem(system: object, document?: unknown): TestForm | undefined {
   if (system instanceof ProtocolSystem) return formOfProtocol(system.sent.protocol);
-  if (system instanceof OpenSystem) return system.definition && formOfDefinition(system.definition);
+  if (system instanceof OpenSystem) return system.definition && formOfDefinition(system.definition, system.name);
   return 'draft' in system ? formOfDraft(system.draft as Draft | FamilyDraft, document) : undefined;
 }
 

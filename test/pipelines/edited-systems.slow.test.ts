@@ -37,6 +37,57 @@ export default defineSystem({
 const FORGETFUL = SEAT.replace("['sold']", '[]');
 const verified = (source: string) => verify(written('seat.ts', source));
 
+describe('a rule that is hidden from its condition', () => {
+  const bank = (rule: string, takes = 1) => `import { always, defineSystem } from 'composite-finality';
+import { assign, createMachine } from 'xstate';
+${rule}
+const pay = { guard: ({ context }) => context.taken < ${takes}, actions: assign({ taken: ({ context }) => context.taken + 1 }) };
+export default defineSystem({
+  roles: { bank: { machine: createMachine({ context: { taken: 0 }, on: { PAY: pay } }), spontaneous: [{ type: 'PAY' }] } },
+  properties: { once: always(({ bank }) => rules.isFine(bank[0].context.taken)) },
+});`;
+  const chain = Array.from({ length: 12 }, (_, step) => `const f${step + 1} = (n) => f${step}(n);`).join(' ');
+  const READ = {
+    'a method': 'class Rules { isFine(n) { return n <= MOST; } } const rules = new Rules();',
+    'an inherited method': 'class A { isFine(n) { return n <= MOST; } } class B extends A {} const rules = new B();',
+    'a private field':
+      'class R { #most; constructor(m) { this.#most = m; } isFine(n) { return n <= this.#most; } } const rules = new R(MOST);',
+    'a prototype': 'const rules = Object.create({ isFine: (n) => n <= MOST });',
+    'a bound argument': 'const rules = { isFine: ((most, n) => n <= most).bind(null, MOST) };',
+    'a bound this': 'const rules = { isFine: function (n) { return n <= this.most; }.bind({ most: MOST }) };',
+    'a static member': 'class rules { static isFine(n) { return n <= this.most; } } rules.most = MOST;',
+    'a symbol': 'const most = Symbol(); const rules = { [most]: MOST, isFine(n) { return n <= this[most]; } };',
+    'twelve calls': `const f0 = (n) => n <= MOST; ${chain} const rules = { isFine: f12 };`,
+  };
+  const OPAQUE = {
+    'a proxy': 'const rules = new Proxy({}, { get: () => (n) => n <= MOST });',
+    'a WeakMap': 'const most = new WeakMap([[Math, MOST]]); const rules = { isFine: (n) => n <= most.get(Math) };',
+    'a global': 'globalThis.mostTaken = MOST; const rules = { isFine: (n) => n <= mostTaken };',
+  };
+  const run = (rule: string, most: number, edit = (text: string) => text) =>
+    verified(edit(bank(rule.replace('MOST', `${most}`), most)));
+  const otherDesign = (text: string) => text.replace('context.taken < 1', 'context.taken === 0');
+
+  test.each(Object.entries(READ))('in %s may not be loosened, and the design may change', async (_, rule) => {
+    const right = await run(rule, 1);
+    expect(gate(right, await run(rule, 2))).toContain('it is weaker: properties.once in depth has changed');
+    expect(gate(right, await run(rule, 1, otherDesign))).toMatch(/^yes/);
+  });
+
+  test.each(Object.entries(OPAQUE))('in %s has changed if its file has', async (_, rule) => {
+    const right = await run(rule, 1);
+    expect(gate(right, await run(rule, 2))).toContain('it is weaker: properties.once or its source has changed');
+    expect(gate(right, await run(rule, 1))).toMatch(/^yes/);
+  });
+
+  test('still fits a policy that has only the first digest', async () => {
+    const now = await run(READ['a method'], 1);
+    const { 'properties.once in depth': deep, ...test } = now.record?.header.test ?? {};
+    const earlier = { record: now.record && { ...now.record, header: { ...now.record.header, test } } };
+    expect([deep, gate(earlier, now)]).toEqual([expect.any(String), expect.stringMatching(/^yes/)]);
+  });
+});
+
 describe.each([
   ['verify', verified],
   ['sim', (source: string) => simulate(written('seat.ts', source), { runs: 300 })],
