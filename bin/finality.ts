@@ -11,6 +11,7 @@ import { VERSION } from '../runs/version.ts';
 import { commandLine } from './options/command-line.ts';
 import { COMMANDS, WHICH_COMMAND } from './options/command-list.ts';
 import { CI_NAMES } from './output/ci-names.ts';
+import { guardRunnerLog } from './output/runner-log.ts';
 import { note } from './output/terminal.ts';
 /**
  * The composition root of the command line. Commands set `process.exitCode`; what goes wrong on the way ends here, as an
@@ -86,6 +87,7 @@ async function concluded(error: unknown): Promise<number> {
   return concludeLintError(error as LintError, options, acting.name() === 'promela' || options.trace !== undefined);
 }
 
+guardRunnerLog();
 NOTICES.subscribe((text) => note(String(text)));
 
 /** A reader that has gone (`finality … | head`) changes no verdict; output that could not be written does. */

@@ -12,6 +12,7 @@ import { pageAssets } from '../../runs/page-assets.ts';
 import { type KeptRun, runsFrom } from '../../runs/store/run-file.ts';
 import { envelopePath } from '../../runs/store/run-folders.ts';
 import { inRepository } from '../output/ci.ts';
+import { asWorkflowCommands } from '../output/runner-log.ts';
 import { paint, print } from '../output/terminal.ts';
 
 interface ReportOptions {
@@ -82,7 +83,8 @@ function report(names: readonly string[], { format, output, verbose: isVerbose =
   const [only] = names.length > 1 || names.some(isFolder) ? [] : runs;
   const text =
     only === undefined ? formattedTogether(format, runs, means) : formatted(format, only.record, only.envelope, means);
-  if (output === undefined) print(text);
+  if (output === undefined && format === 'annotations') asWorkflowCommands(() => print(text));
+  else if (output === undefined) print(text);
   else orThrow(output, writeWhole(output, text.endsWith('\n') ? text : `${text}\n`));
 }
 

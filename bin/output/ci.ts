@@ -9,6 +9,7 @@ import { clausesOf, clauseText, meaningOf } from '../../runs/clause-text.ts';
 import { systemReason } from '../../runs/files.ts';
 import { isBelow } from '../../runs/fingerprints/target-files.ts';
 import { pageAssets } from '../../runs/page-assets.ts';
+import { asWorkflowCommands } from './runner-log.ts';
 import { note } from './terminal.ts';
 
 /** `FINALITY_CI`, which `--ci` sets, or what the environment looks like. */
@@ -36,7 +37,7 @@ export function tellCi(run: RunRecord): void {
   if (detected() !== 'github') return;
   const means = { paint: PLAIN, clauseText, clausesOf, meaningOf, pageAssets };
   const commands = formatted('annotations', inRepository(run), null, means).trimEnd();
-  if (commands !== '') note(commands);
+  if (commands !== '') asWorkflowCommands(() => note(commands));
   const summary = process.env.GITHUB_STEP_SUMMARY;
   if (summary === undefined || summary === '') return;
   try {

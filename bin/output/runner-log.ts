@@ -1,0 +1,42 @@
+/**
+ * GitHub's runner obeys a line of the log that begins with `::name::`, also after blanks, or that has `##[` anywhere. Reports quote
+ * what a tested program has printed, and a module under test writes to the same streams, so all that is written is defused.
+ */
+
+const LINE_COMMAND = /(?<=^[\s\u0085]*)::(?=[\w-]+(?: .*)?::)/gm;
+const INLINE_COMMAND = /##\[/g;
+
+/** In JSON and in markup the text keeps its meaning. Elsewhere it gets a backslash. */
+export function defused(text: string): string {
+  const [first] = /\S/.exec(text) ?? [];
+  if (first === '<') return text.replace(LINE_COMMAND, '&#58;:').replace(INLINE_COMMAND, '##&#91;');
+  const bracket = first === '{' || first === '[' ? '\\u005b' : '\\[';
+  return text.replace(LINE_COMMAND, '\\::').replace(INLINE_COMMAND, `##${bracket}`);
+}
+
+let isOwn = false;
+
+/** What `write` writes are commands that the runner is meant to obey. */
+export function asWorkflowCommands(write: () => void): void {
+  isOwn = true;
+  try {
+    write();
+  } finally {
+    isOwn = false;
+  }
+}
+
+/** `--ci none` only turns the annotations off: the runner still reads the log. */
+const isReadByRunner = (): boolean => process.env.GITHUB_ACTIONS === 'true' || process.env.FINALITY_CI === 'github';
+
+export function guardRunnerLog(): void {
+  for (const stream of [process.stdout, process.stderr]) {
+    const write = stream.write.bind(stream);
+    stream.write = (chunk: string | Uint8Array, ...rest: readonly unknown[]): boolean =>
+      Reflect.apply(write, stream, [isOwn || !isReadByRunner() ? chunk : defusedChunk(chunk), ...rest]);
+  }
+}
+
+/** Latin-1 keeps every byte, also of a character that the chunk cuts in two. */
+const defusedChunk = (chunk: string | Uint8Array): string | Uint8Array =>
+  typeof chunk === 'string' ? defused(chunk) : Buffer.from(defused(Buffer.from(chunk).toString('latin1')), 'latin1');

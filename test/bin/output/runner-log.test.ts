@@ -1,0 +1,46 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { defused } from '../../../bin/output/runner-log.ts';
+
+const PIECES = [
+  '::',
+  'warning',
+  ' file=a',
+  'add-mask',
+  '##',
+  '[',
+  ']',
+  '#',
+  ':',
+  ' ',
+  '\t',
+  '\u0085',
+  '\n',
+  '\r',
+  '<',
+  '{',
+];
+const texts = fc.array(fc.constantFrom(...PIECES), { maxLength: 12, size: 'max' }).map((pieces) => pieces.join(''));
+const isCommand = (line: string) => /^[\s\u0085]*::(warning|add-mask)( .*)?::|##\[/.test(line);
+
+test('no line of a defused text is a command', () => {
+  const law = fc.property(
+    texts,
+    (text) =>
+      !defused(text)
+        .split(/[\r\n]/)
+        .some(isCommand),
+  );
+  fc.assert(law, { seed: 1, numRuns: 2_000, examples: [['a\n  ::warning::b'], ['<a>###[warning]']] });
+});
+
+test('JSON keeps its value', () => {
+  const value = { said: '##[warning]a\n::warning::b' };
+  const text = defused(JSON.stringify(value, null, 2));
+  expect([JSON.parse(text), text.includes('##[')]).toEqual([value, false]);
+});
+
+test('other text stays as it is', () => {
+  const text = 'Foo::Bar::baz\n::1 is loopback\n::selection { color: red }\n## [0.5.0]';
+  expect(defused(text)).toBe(text);
+});
