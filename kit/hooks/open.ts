@@ -1,4 +1,5 @@
 /** Hooks by the name of their target. The sidecar and the suite both reach them through `connect`. */
+import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { CannotStart, unlessEnded } from '../../io/could-not-run.ts';
 import { filledCommand } from '../../io/launch/filled-command.ts';
@@ -7,7 +8,7 @@ import { moduleAt } from '../../io/module.ts';
 import { filledText, PLACEHOLDER } from '../../io/values.ts';
 import { type HookCall, type HookName, type Hooks, hookFor } from '../sink/hooks.ts';
 import type { Binding } from './binding.ts';
-import { Program } from './program.ts';
+import { Program, QUOTE_PORT } from './program.ts';
 import { byRoutes } from './routes.ts';
 import { withWatchdog } from './watchdog.ts';
 import { hear, overHttp, type Transport } from './wire.ts';
@@ -64,7 +65,12 @@ export function sourceOf(target: string): Source<never> {
   return { where, isPostOnly: kinds.includes('post-only:'), isReversible: kinds.includes('reversible:') };
 }
 
-export const isFile = ({ where }: Source): boolean => /^[^\s:]+\.(json|ya?ml)$/.test(where);
+/** A command may end in the name of a document too, so a name with a space or a colon must be that of a file that exists. */
+export const isFile = ({ where }: Source): boolean =>
+  /\.(jsonc?|ya?ml|gz)$/i.test(where) && (!/[\s:]/.test(where) || existsSync(where));
+
+/** What is left of `127.0.0.1:$PORT` or `--port $PORT` once the user's own shell has put nothing in the place of the variable. */
+const LOST_PORT = /(?:localhost|\d+\.\d+\.\d+\.\d+|\]):(?:\s|$)|\s--port(?:=(?:\s|$)|\s*$|\s+-)/;
 
 /** Of hooks that run already. */
 export const urlOf = ({ where, file }: Source): string | undefined =>
@@ -77,6 +83,8 @@ export function connect(source: Source, setting: Setting): Connection {
   const { where, file, isReversible = false } = source;
   if (isReversible && file?.binding)
     throw new CannotStart('routes have no hook reverse: leave out "reversible:", or write hooks');
+  if (file === undefined && !/^(stdio|module|https?):/.test(where) && LOST_PORT.test(where))
+    throw new CannotStart(`the command has no port where one belongs: ${QUOTE_PORT}`);
   const { server, run = where } = file?.spec ?? {};
   const [, isStdio, command = ''] = /^(stdio:)?(.*)$/s.exec(server?.run ?? run) ?? [];
   const launchOf = (text: string): Launch => ({

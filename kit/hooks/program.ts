@@ -18,6 +18,8 @@ const FALSE_START_MS = 100;
 /** A server does not notice that its caller was killed. This ends its group when the caller's pipe closes. */
 const GUARD = 'exec 9<&0; (read _ <&9; kill -KILL 0) >/dev/null 2>&1 & ';
 
+export const QUOTE_PORT = "if it has $PORT, put it in single quotes, hooks:'COMMAND', or your own shell replaces that";
+
 export class Program {
   private readonly launchAt: (port: number) => Launch;
   private readonly fixedPort: number | undefined;
@@ -78,6 +80,7 @@ export class Program {
         ? (await within(this.listen(process), FALSE_START_MS)) === undefined
         : await process.ready(() => isListening({ host: '127.0.0.1', port: this.port }), START_MS);
     if (isReady) return process;
+    const isSilent = process.exit === undefined;
     const how = process.exit?.text ?? `does not listen at 127.0.0.1:${this.port} after ${START_MS / 1000} s`;
     await process.killTree();
     const last = process.output.stderr.trim().split('\n').at(-1) ?? '';
@@ -85,7 +88,8 @@ export class Program {
       launch.kind === 'peer'
         ? ''
         : ' (it must serve HTTP at the port in PORT, or at {port} in the command of a file; else write stdio:COMMAND)';
-    throw new CannotStart(`the command ${how}${last === '' ? hint : `: ${excerpt(last)}`}`);
+    const quoting = launch.kind !== 'peer' && isSilent ? `; ${QUOTE_PORT}` : '';
+    throw new CannotStart(`the command ${how}${last === '' ? hint : `: ${excerpt(last)}`}${quoting}`);
   }
 
   /** Hands the answers on its stdout to the calls that wait, until it has ended. */

@@ -68,13 +68,23 @@ export async function fetchText(url: string, options: http.RequestOptions, body?
   return { status: response.statusCode ?? 0, headers: response.headers, text: await text(response) };
 }
 
+/** The body of an error often says what is wrong with the call. */
+function unexpected(status: number, body: string): string {
+  const said = excerpt(body.replace(/\s+/g, ' ').trim());
+  return said === '' ? `HTTP ${status}` : `HTTP ${status}: ${said}`;
+}
+
 export const overHttp =
   (base: () => Promise<string>): Transport =>
   async (hook, call, signal) => {
     const url = `${(await base()).replace(/\/$/, '')}/${hookFor(hook, call).toLowerCase()}`;
-    const { status, headers } = await fetchText(url, { method: 'POST', headers: FORM, signal }, formOf(call));
+    const {
+      status,
+      headers,
+      text: body,
+    } = await fetchText(url, { method: 'POST', headers: FORM, signal }, formOf(call));
     const outcome = STATUSES[status];
-    if (outcome === undefined) throw new Error(`HTTP ${status}`);
+    if (outcome === undefined) throw new Error(unexpected(status, body));
     return { outcome, reference: String(headers.reference ?? '') };
   };
 

@@ -102,7 +102,9 @@ export const HOOKS = defineRole({
     note('start', true, `the hooks run, and are seen by: ${trial.sight}`);
     await PLAIN?.run(trial).catch((error: unknown) => (trial.failures.length > 0 ? undefined : Promise.reject(error)));
     const fix = `\`finality test sink\` with --case ${PLAIN?.id} shows its calls, the cause and a fix`;
-    for (const { clause, ok, saw } of trial.checks) note(clause, ok, saw, fix);
+    /** Such an answer is no lie, and no success either. If a clear one never follows, that is a failed check of its own. */
+    const checks = trial.checks.filter(({ ok, saw }) => !(ok && / answers (unknown|not now)$/.test(saw)));
+    for (const { clause, ok, saw } of checks) note(clause, ok, saw, fix);
   },
   learn: ({ sight, canReserve }) => ({ sight, canReserve }),
   summary: ({ sight, canReserve }) => ({
