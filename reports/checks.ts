@@ -100,14 +100,14 @@ function lintChecks(result: LintResult, expected: 'accepted' | 'refused'): reado
     : 'no MUST finding';
   const verdict = isRefused(result) === (expected === 'refused') ? 'held' : 'violated';
   const name = `${result.file} is ${expected}`;
-  const shows = verdict === 'violated' ? musts.map((finding) => evidenceOfFinding(result.file, finding)) : [];
+  const shows = verdict === 'violated' ? musts.map((finding) => evidenceOfFinding(result, finding)) : [];
   const common = { suite: 'lint', subject: 'documents' } as const;
   const unwise = result.findings
     .filter(({ level }) => level === 'SHOULD')
     .map((finding): Check => {
       const place = `${result.file}${finding.pointer === '' ? '' : ` at ${finding.pointer}`}`;
       const found = { name: `${finding.rule} in ${place}`, verdict: 'violated', why: finding.message } as const;
-      return { ...common, ...found, required: false, shows: [evidenceOfFinding(result.file, finding)] };
+      return { ...common, ...found, required: false, shows: [evidenceOfFinding(result, finding)] };
     });
   return [{ ...common, name, required: true, verdict, why, shows }, ...unwise];
 }
@@ -196,7 +196,7 @@ function lacking({ lacks }: TraceProperty): string {
   return lacks.length === 0 ? '' : `; a verdict needs ${lacks.join('; and ')}`;
 }
 
-function traceChecks({ file, composites, others, unknownNames = [] }: TraceResult): readonly Check[] {
+function traceChecks({ file, options, composites, others, unknownNames = [] }: TraceResult): readonly Check[] {
   const checks = composites.flatMap(({ composite, properties, violations }) =>
     properties.map((result): Check => {
       const found = violations.find(({ property }) => property === result.property);
@@ -208,7 +208,7 @@ function traceChecks({ file, composites, others, unknownNames = [] }: TraceResul
         required: result.required,
         verdict: result.verdict,
         why: `${propertyWhy(result, 1, 'place')}${lacking(result)}${where}`,
-        shows: found === undefined ? [] : [evidenceOfTrace(file, composite, found)],
+        shows: found === undefined ? [] : [evidenceOfTrace({ file, options }, composite, found)],
       };
     }),
   );

@@ -7,12 +7,13 @@ import type { ControlResult, MatrixRow, MutationMatrixResult } from '../properti
 import type { ComparedVerdict, ComparisonResult, TellingSchedule } from '../properties/results/result.ts';
 import { counted } from './characters.ts';
 import type { Check, Evidence } from './check.ts';
-import { quoted } from './evidence.ts';
+import { commandWith, quoted } from './evidence.ts';
 
 /**
  * The comparison fails if the second draft is worse. A property that fails equally early in both is no reason to fail.
  */
-export function comparisonChecks({ drafts, properties, settings, schedules }: ComparisonResult): readonly Check[] {
+export function comparisonChecks(result: ComparisonResult): readonly Check[] {
+  const { drafts, properties, settings, schedules } = result;
   const [first, second] = drafts;
   const isWhole = settings.every(({ upTo }) => upTo[0] === null && upTo[1] === null);
   return properties.map(({ property, verdicts, change }): Check => {
@@ -32,14 +33,14 @@ export function comparisonChecks({ drafts, properties, settings, schedules }: Co
       required: now.claimed,
       verdict: isWorse ? 'violated' : isOpen ? now.verdict : isWhole ? 'held' : 'not judged',
       why: `it falls ${falls(now)}, and in ${first} ${falls(before)}${seen}`,
-      shows: isWorse ? telling.map((each) => evidenceOfDifference(each, drafts)) : [],
+      shows: isWorse ? telling.map((each) => evidenceOfDifference(each, result)) : [],
     };
   });
 }
 
 function evidenceOfDifference(
   { property, rule, clauses, setting, schedule, parting, timeline }: TellingSchedule,
-  [first, second]: ComparisonResult['drafts'],
+  { drafts: [first, second], options }: ComparisonResult,
 ): Evidence {
   const instead = parting === null || parting.instead.length === 0 ? ['nothing of the kind'] : parting.instead;
   return {
@@ -52,7 +53,7 @@ function evidenceOfDifference(
     schedule,
     fix: null,
     file: null,
-    replay: `finality compare ${quoted(first)} ${quoted(second)}`,
+    replay: commandWith(`finality compare ${quoted(first)} ${quoted(second)}`, options),
     ...(timeline === undefined ? {} : { timeline }),
     other: { draft: first, common: parting?.common ?? schedule.length, instead: parting?.instead ?? [] },
   };

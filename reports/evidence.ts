@@ -29,7 +29,22 @@ export function evidenceOfFailure(failure: FailureSummary): Evidence {
   };
 }
 
-export function evidenceOfFinding(file: string, finding: Finding): Evidence {
+/** A result that is about one file. */
+type OfFile = { readonly file: string; readonly options?: string | undefined };
+
+/** As a shell reads them, for the member `options` of a result. A flag that is true has no value. */
+export function withOptions(flags: Readonly<Record<string, string | boolean | undefined>>): { options?: string } {
+  const words = Object.entries(flags).flatMap(([name, value]) => {
+    if (value === undefined || value === false) return [];
+    return value === true ? `--${name}` : `--${name} ${quoted(value)}`;
+  });
+  return words.length === 0 ? {} : { options: words.join(' ') };
+}
+
+export const commandWith = (command: string, options: string | undefined): string =>
+  options === undefined ? command : `${command} ${options}`;
+
+export function evidenceOfFinding({ file, options }: OfFile, finding: Finding): Evidence {
   const { rule, clauses, pointer, message, remedy } = finding;
   return {
     id: null,
@@ -41,11 +56,11 @@ export function evidenceOfFinding(file: string, finding: Finding): Evidence {
     schedule: [],
     fix: remedy,
     file,
-    replay: `finality lint ${quoted(file)}`,
+    replay: commandWith(`finality lint ${quoted(file)}`, options),
   };
 }
 
-export function evidenceOfTrace(file: string, composite: string, violation: TraceViolation): Evidence {
+export function evidenceOfTrace({ file, options }: OfFile, composite: string, violation: TraceViolation): Evidence {
   const { property, rule, clauses, seq, seen, timeline } = violation;
   return {
     id: null,
@@ -57,7 +72,7 @@ export function evidenceOfTrace(file: string, composite: string, violation: Trac
     schedule: [],
     fix: null,
     file,
-    replay: `finality check ${quoted(file)}`,
+    replay: commandWith(`finality check ${quoted(file)}`, options),
     ...(timeline === undefined ? {} : { timeline }),
   };
 }
@@ -74,7 +89,7 @@ export function evidenceOfReplay(result: ReplayResult): Evidence {
     schedule,
     fix: null,
     file: null,
-    replay: `finality replay ${id} --draft ${draft}`,
+    replay: `finality replay ${id} --draft ${/^[\w:./+=@-]+$/.test(draft) ? draft : quoted(draft)}`,
     ...(timeline === undefined ? {} : { timeline }),
   };
 }
@@ -150,7 +165,7 @@ export const replayCommand = (id: string, tested: Tested): string =>
     : `${testCommand(tested)} --schedule .finality/failures/${id}.json`;
 
 export const testCommand = ({ role, target, options }: Tested): string =>
-  `finality test ${role} ${quoted(target)}${options === undefined ? '' : ` ${options}`}`;
+  commandWith(`finality test ${role} ${quoted(target)}`, options);
 
 /**
  * Quoted so that a shell reads it as one word. What a report would not show as it is, such as a line break, is an escape

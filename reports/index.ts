@@ -7,7 +7,7 @@
 export { oneLine } from './characters.ts';
 export type { Check } from './check.ts';
 export { checksOf } from './checks.ts';
-export { quoted } from './evidence.ts';
+export { quoted, withOptions } from './evidence.ts';
 export { formatted, RUN_FORMATS, type RunFormat } from './formats/index.ts';
 export { formattedTogether } from './formats/several.ts';
 export * from './html/index.ts';

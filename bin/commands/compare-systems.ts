@@ -1,6 +1,6 @@
 /** `finality compare A B` on the open engine. */
 
-import { comparisonText } from '../../reports/index.ts';
+import { comparisonText, withOptions } from '../../reports/index.ts';
 import { EXIT } from '../../runs/exit-code.ts';
 import { filesOfOptions } from '../../runs/fingerprints/asked-files.ts';
 import { formOfSystem } from '../../runs/fingerprints/system-form.ts';
@@ -56,5 +56,6 @@ export async function compareSystems(
     return EXIT.interrupted;
   }
   note(`compared in ${seconds.toFixed(1)} s`);
-  return conclude(run, { kind: 'comparison', result }, () => comparisonText(result, paint()), options);
+  const shown = { ...result, ...withOptions({ 'max-states': asked?.toString() }) };
+  return conclude(run, { kind: 'comparison', result: shown }, () => comparisonText(shown, paint()), options);
 }

@@ -4,7 +4,7 @@ import { setImmediate } from 'node:timers/promises';
 import { Command } from 'commander';
 import type { Draft } from '../../model/composite/draft.ts';
 import type { ComparisonResult } from '../../properties/results/result.ts';
-import { comparisonText } from '../../reports/index.ts';
+import { comparisonText, withOptions } from '../../reports/index.ts';
 import { EXIT } from '../../runs/exit-code.ts';
 import { filesOfOptions } from '../../runs/fingerprints/asked-files.ts';
 import { draftFrom, integerFrom } from '../../runs/inputs/documents.ts';
@@ -151,5 +151,9 @@ async function compare(a: string, b: string, options: CompareOptions, given: Par
     return EXIT.interrupted;
   }
   note(`compared in ${((performance.now() - started) / 1000).toFixed(1)} s`);
-  return conclude(run, { kind: 'comparison', result }, () => comparisonText(result, paint()), options);
+  const shown = {
+    ...result,
+    ...withOptions({ children: given.children, on: given.on, 'max-states': given.maxStates }),
+  };
+  return conclude(run, { kind: 'comparison', result: shown }, () => comparisonText(shown, paint()), options);
 }

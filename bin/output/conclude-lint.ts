@@ -1,6 +1,6 @@
 /** What the lint finds is a result like any other: it is printed, kept as a run, and decides the exit code. */
 import type { LintResult } from '../../properties/results/result.ts';
-import { lintText } from '../../reports/index.ts';
+import { lintText, withOptions } from '../../reports/index.ts';
 import { filesOfOptions } from '../../runs/fingerprints/asked-files.ts';
 import type { LintError } from '../../runs/inputs/composite-file.ts';
 import { headerOf, OpenRun, type RunPlace } from '../../runs/store/open-run.ts';
@@ -12,8 +12,9 @@ export interface LintOptions extends Output, RunPlace {
   readonly draft?: string;
 }
 
-export function concludeLint(result: LintResult, draft: { readonly name: string }, options: LintOptions): number {
-  const { file } = result;
+export function concludeLint(found: LintResult, draft: { readonly name: string }, options: LintOptions): number {
+  const { file } = found;
+  const result = { ...found, ...withOptions({ draft: !/^(saga-)?reference$/.test(draft.name) && options.draft }) };
   const files = [file, ...filesOfOptions({ draft: options.draft ?? '' })];
   const run = new OpenRun(headerOf('lint', files, { document: file, draft: draft.name }), options);
   return conclude(run, { kind: 'lint', result }, () => lintText(result, paint()), options);

@@ -93,6 +93,8 @@ const OURS: readonly (readonly [kind: RegExp, name: string, command: string])[] 
   [/^composite$/, 'a composite document', 'finality lint, sim or verify'],
   [/^workflow$/, 'a workflow document', 'finality lint, sim or verify'],
   [/^task$/, 'a delegated task', 'finality sim or verify'],
+  [/^effects$/, 'an effects file', 'finality test effects'],
+  [/^system$/, 'a system file', 'finality test system'],
   [/^trace$/, 'a trace', 'finality check or saga'],
   [/^events$/, 'the record of a run', 'finality report or gate'],
   [/failure$/, 'a saved failure', 'finality replay'],
@@ -111,6 +113,9 @@ export interface Expected {
 
 const OUR_FORMAT = /^(?:\s*(?:\[\s*)?\{[^{}]*?"|(?:[^{]*\n)?)format"?: *["']?composite-finality\/([a-z-]+)/;
 
+/** In JSON, behind a member that is an object. */
+const LATER_FORMAT = /^\s*\{[\s\S]*?"format" *: *"composite-finality\/(composite|workflow|task|effects|system)"/;
+
 /** Without a code fence or comments at its beginning. */
 const textOfHead = (head: Uint8Array): string =>
   new TextDecoder().decode(head.subarray(0, HEAD_BYTES)).replace(/^(?:(?:```|\/\/|#)[^\n]*\n|\r?\n)+/, '');
@@ -126,7 +131,7 @@ export function otherFormatProblem(head: Uint8Array, expected: Expected): InputP
     reason: `It is ${name}: this is no ${expected.name}.`,
     remedy,
   });
-  const kind = declaredKind(head);
+  const kind = declaredKind(head) ?? LATER_FORMAT.exec(text)?.[1];
   if (kind !== undefined) {
     const ours = expected.kind?.test(kind) === true ? undefined : OURS.find(([each]) => each.test(kind));
     return ours && problem(ours[1], `Give it to ${ours[2]}.`);

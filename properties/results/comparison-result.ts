@@ -57,6 +57,10 @@ export type LostProof = Plain<typeof lostProofSchema>;
 
 export const comparisonResultSchema = z.object({
   drafts: z.tuple([z.string(), z.string()]),
+  options: z
+    .string()
+    .optional()
+    .describe('The options of the command that the result depends on. Absent if there are none.'),
   children: z.int().describe('0 unless the drafts are of composites.'),
   settings: z.array(
     z.object({

@@ -16,5 +16,12 @@ export const findingSchema = z.object({
 });
 export type Finding = Plain<typeof findingSchema>;
 
-export const lintResultSchema = z.object({ file: z.string(), findings: z.array(findingSchema) });
+export const lintResultSchema = z.object({
+  file: z.string(),
+  options: z
+    .string()
+    .optional()
+    .describe('The options of the command that the result depends on. Absent if there are none.'),
+  findings: z.array(findingSchema),
+});
 export type LintResult = Plain<typeof lintResultSchema>;

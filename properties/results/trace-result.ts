@@ -29,6 +29,10 @@ export type TraceProperty = Plain<typeof tracePropertySchema>;
 /** A recorded trace, composite by composite. */
 export const traceResultSchema = z.object({
   file: z.string(),
+  options: z
+    .string()
+    .optional()
+    .describe('The options of the command that the result depends on. Absent if there are none.'),
   lines: z.int(),
   ignoredFields: z.int(),
   unknownNames: z.array(unknownNameSchema).optional().describe('Absent if there are none.'),

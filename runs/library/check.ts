@@ -5,7 +5,7 @@ import { SWITCHES } from '../../model/composite/switches.ts';
 import { PROPERTY_IDS, type PropertyId } from '../../properties/property.ts';
 import { isPropertyId } from '../../properties/registry.ts';
 import type { TraceResult } from '../../properties/results/trace-result.ts';
-import { traceText } from '../../reports/index.ts';
+import { traceText, withOptions } from '../../reports/index.ts';
 import type { TraceCheckOptions } from '../../sims/traces/trace-check.ts';
 import { filesOfOptions } from '../fingerprints/asked-files.ts';
 import { usageError } from '../input-error.ts';
@@ -41,12 +41,14 @@ export async function check(trace: TraceInput, options: CheckOptions = {}): Prom
   const draft = asked && compositeDraftFrom(asked);
   const named = propertiesFrom(options.require ?? [], Object.keys(draft?.open?.properties ?? {}));
   const name = path ?? options.name ?? 'the trace';
-  const result = await checkTrace(sourceOf(trace), name, {
+  const checked = await checkTrace(sourceOf(trace), name, {
     ...(trust !== undefined && { trust }),
     ...(draft !== undefined && { draft }),
     rogueCoordinator,
     named,
   });
+  const flags = { trust, draft: asked?.name, require: options.require?.join(), 'rogue-coordinator': rogueCoordinator };
+  const result = { ...checked, ...withOptions(flags) };
   const [files, build] = path === undefined ? [[], 'unknown' as const] : [[result.file], 'files' as const];
   const draftFiles = asked === undefined || asked.definition !== undefined ? [] : filesOfOptions({ draft: asked.name });
   const plan = { trace: result.file, trust, named, ...(draft !== undefined && { draft: draft.name }) };

@@ -7,6 +7,7 @@ import { searchIn } from '../../conformance/runner/plan.ts';
 import { runSuite, type SuiteOptions } from '../../conformance/runner/suite.ts';
 import { type NamedSchedule, savedSchedules } from '../../conformance/search/saved.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
+import { withOptions } from '../../reports/index.ts';
 import { FAILURES } from '../files.ts';
 import { hasNoProgram, NO_PROGRAM } from '../fingerprints/absent-program.ts';
 import { formOfScripts } from '../fingerprints/script-form.ts';
@@ -16,7 +17,7 @@ import { workflowDocumentFrom } from '../inputs/workflow-file.ts';
 import type { OpenRun } from '../store/open-run.ts';
 import { refuseOverwriting, written } from '../store/results.ts';
 import { VERSION } from '../version.ts';
-import { type ConformanceOptions, planned } from './conformance-plan.ts';
+import { CONFORMANCE_DEFAULTS, type ConformanceOptions, planned } from './conformance-plan.ts';
 import type { Outcome } from './outcome.ts';
 import { namingOf, type RoleName, roleFrom, type TargetInput, withTarget } from './target.ts';
 import { targetOptionsIn } from './target-options.ts';
@@ -102,14 +103,26 @@ export async function runConformance(
     });
     const judged = conceal(await untilEnded(options, seconds, (end) => runSuite(role, suite(end))));
     const further = targetOptionsIn(options, conceal.command);
-    const result = {
+    const tested = {
       ...judged,
       target: shown,
       ...(further === undefined ? {} : { options: further }),
       unseen: judged.sink === null && hasNoProgram(name) ? [...judged.unseen, NO_PROGRAM] : judged.unseen,
     };
-    const schedules = savedSchedules(result);
+    const schedules = savedSchedules(tested);
+    /** A saved schedule is played without these too, so only the commands in reports have them. */
+    const flags = [further, judgingOptionsIn(options)].filter((each) => each !== undefined);
+    const result = flags.length === 0 ? tested : { ...tested, options: flags.join(' ') };
     if (run.isStored) for (const each of logs.values()) written(join(FAILURES, `${each.id}.log`), logText(each));
     return { ...finishTest(run, { result, schedules }, options), logs: [...logs.values()], schedules };
   }).finally(() => opened?.close());
+}
+
+/** The options that decide whether a case fails, unless they have their default values. */
+function judgingOptionsIn({ level, callTimeout }: ConformanceOptions): string | undefined {
+  const unlessUsual = (value: unknown, usual: unknown) => String(value ?? usual) !== String(usual) && String(value);
+  return withOptions({
+    level: unlessUsual(level, CONFORMANCE_DEFAULTS.level),
+    'call-timeout': unlessUsual(callTimeout, CONFORMANCE_DEFAULTS.callTimeout),
+  }).options;
 }

@@ -34,7 +34,11 @@ export function openTest(header: RunHeader, options: RunOptions, isSame: string)
   const resume = options.resume === true && header.build === 'files';
   if (options.resume === true && !resume)
     notice(`--resume: nothing says that ${isSame}, so it begins anew; --sources can say it`);
-  return openRun(header, { ...options, resume });
+  const run = openRun(header, { ...options, resume });
+  const isReplay = Array.isArray(Object(header.plan).only);
+  if (header.build === 'unknown' && run.isStored && !isReplay && options.resume !== true)
+    notice('note: a gate will count this run only with --sources and the files that the target consists of');
+  return run;
 }
 
 /** The caller's signal or the timeout aborts `end`, with the reason that is given for what did not run. */
