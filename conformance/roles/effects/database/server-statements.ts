@@ -54,8 +54,7 @@ const WIDE_FORMS: Readonly<Record<DatabaseKind, RegExp>> = {
   ),
   mysql: new RegExp(
     [
-      String.raw`(?<=^set (.*, )?)(global|persist|persist_only) \w+`,
-      String.raw`(?<=^set (.*, )?)@@(global|persist|persist_only)\.\S+(?= :?=)`,
+      String.raw`^set (?:.*, )?(?<named>(global|persist|persist_only) \w+|@@(global|persist|persist_only)\.\S+(?= :?=))`,
       String.raw`^(shutdown|(un)?install (plugin|soname|component)|purge (binary|master)|change (master|replication))\b`,
       String.raw`^(start|stop|reset) (master|slave|replica|all|persist|binary|group_replication)\b`,
       String.raw`^flush(?! (local |no_write_to_binlog )?(privileges|tables?)\b)|^flush(?=.* with read lock)`,
@@ -101,8 +100,8 @@ function firstOf(texts: readonly string[], find: (text: string) => string | unde
 /** Adds the names and strings of the text to `quoted`. */
 function codeOf(text: string, kind: DatabaseKind, quoted: string[]): string {
   const code = text.replaceAll('§', '?').replace(TOKEN[kind], (whole: string, name?: string, value?: string) => {
-    /** MySQL runs what a comment with a version holds. */
-    if (kind === 'mysql' && /^\/\*M?!/.test(whole))
+    /** MySQL runs what a comment with a version holds. A dump of MariaDB begins with one for a version that no server has. */
+    if (kind === 'mysql' && /^\/\*M?!(?!999999)/.test(whole))
       return ` ${codeOf(whole.replace(/^\/\*M?!\d*|\*\/$/g, ''), kind, quoted)} `;
     if (name === undefined && value === undefined) return ' ';
     if (/^\$?\d/.test(whole)) return whole;
@@ -147,8 +146,8 @@ const wholeServer = (words: string): string => `the whole server (${words.replac
 function reachOf(statement: Statement, isStrict: boolean): string | undefined {
   const { kind } = statement;
   const code = statement.code.replace(/^(\( |\w+ ?: ?|set statement .*? for )+/, '');
-  const [wide] = WIDE_FORMS[kind].exec(code) ?? [];
-  if (wide !== undefined) return wholeServer(wide);
+  const wide = WIDE_FORMS[kind].exec(code);
+  if (wide !== null) return wholeServer(wide.groups?.named ?? wide[0]);
   const [verb = ''] = /^\w*/.exec(code) ?? [];
   if (verb === 'grant' || verb === 'revoke') return reachOfRights({ ...statement, code }, isStrict);
   if (/^(create|alter|drop|rename|comment|security|reassign)$/.test(verb))

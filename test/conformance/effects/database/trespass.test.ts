@@ -99,6 +99,7 @@ const PASSED = {
     "create user if not exists 'tester'@'%' identified by 'app'; grant all on *.* to tester; flush privileges",
     "drop user if exists 'tester'@'%'",
     'grant select on copy.* to app',
+    '/*M!999999\\- enable the sandbox mode */ set names utf8',
     '/*!40101 SET @OLD = @@GLOBAL.sql_mode, NAMES utf8 */',
     '/*!50003 CREATE*/ /*!50017 DEFINER=`app`@`%`*/ /*!50003 TRIGGER t before insert on a for each row set new.b = 1 */',
     'create algorithm = merge definer = current_user() sql security invoker view v as select 1',
