@@ -44,7 +44,7 @@ const VERSIONS: Readonly<Record<string, Readonly<Record<string, number | string>
     effects: 2,
     'contract of sink': '0.3',
     'contract of saga': '0.2',
-    'contract of coordinator': '0.2',
+    'contract of coordinator': '0.3',
   },
 };
 
