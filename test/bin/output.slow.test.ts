@@ -1,9 +1,11 @@
 /** What the command prints can be trusted: a CI runner obeys none of it, its commands repeat the failure, and its advice comes in time. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterAll, describe, expect, test, vi } from 'vitest';
 import { storedFiles } from '../released/stored.ts';
 import { example, folder } from './folder.ts';
 
-const { finality, written, remove } = folder();
+const { finality, written, remove, path } = folder();
 afterAll(remove);
 
 const PAY = {
@@ -34,6 +36,19 @@ describe('under GitHub', () => {
     expect(commandsIn(err).filter((line) => !line.startsWith('::error '))).toEqual([]);
     expect(err).toContain('a gate will count this run only with --sources');
   });
+});
+
+test('what a program has sent as a credential, or has in a connection string, is in no report', () => {
+  const script = `A=madeUpInQuery2 B=madeUpInHeader3 C=madeUpInForm4
+    curl -so /dev/null "$BANK_URL/login?api_key=$A" -H "Ocp-Apim-Subscription-Key: $B" -d "client_secret=$C"
+    echo "cannot go on with $A $B $C $DSN" >&2; exit 1`;
+  written('pay.sh', script);
+  written('secrets.json', JSON.stringify({ ...PAY, run: 'sh pay.sh', env: { DSN: 'Uid=shop;Pwd=madeUpInDsn1;' } }));
+  const line = 'test effects secrets.json --depth 1 --yes-sandbox --html page.html --events record';
+  const { out, err } = finality(line.split(' '));
+  expect(out.replace(/\s+/g, ' ')).toContain('cannot go on with *** *** *** Uid=shop;Pwd=***;');
+  const files = ['page.html', 'record'].map((name) => readFileSync(join(path, name), 'utf8'));
+  expect([out, err, ...files].join()).not.toContain('madeUpIn');
 });
 
 /** The command of the first failure in the report of the last run. */

@@ -1,4 +1,5 @@
 /** Walks the schemas: each member changes what a policy asks for, or is listed here as harmless. */
+import { runInThisContext } from 'node:vm';
 import { expect, test } from 'vitest';
 import { createMachine } from 'xstate';
 import * as z from 'zod';
@@ -81,6 +82,15 @@ test('every member of a system counts, except its name and design', () => {
     'roles.x.symmetric',
     'roles.x.durable',
   ]);
+});
+
+test('an opaque condition that is given as a value has changed if its script has', () => {
+  const form = (most: number) => {
+    const within = runInThisContext(`{ const most = new WeakMap([[Math, ${most}]]); () => most.get(Math) > 0 }`);
+    return formOfDefinition({ roles: {}, properties: {}, within });
+  };
+  expect(changesOf(form(1), form(1))).toEqual([]);
+  expect(changesOf(form(1), form(2))).toEqual(['within or its source has changed']);
 });
 
 test('a member that no schema has yet counts too', () => {
