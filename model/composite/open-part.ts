@@ -42,14 +42,21 @@ export function chartOf(draft: WithCharts, name: ChartName): RoleMachine {
   return charts[name] ?? charts[kind] ?? (machineOf({ rules, ...(omission && { omission }) }, kind) as RoleMachine);
 }
 
-/** The outputs that a chart names, in any state and branch. */
-export function outputsIn({ root }: AnyStateMachine): readonly Output[] {
-  const actions = nodesOf(root).flatMap((node) => [
+interface NamedAction {
+  readonly type?: string;
+  readonly params?: unknown;
+}
+
+const actionsIn = ({ root }: AnyStateMachine): readonly NamedAction[] =>
+  nodesOf(root).flatMap((node) => [
     ...node.entry,
     ...node.exit,
     ...transitionsOf(node).flatMap((transition) => transition.actions),
-  ]) as readonly { readonly type?: string; readonly params?: unknown }[];
-  return actions.flatMap(({ type = '', params }) =>
+  ]) as readonly NamedAction[];
+
+/** The outputs that a chart names, in any state and branch. */
+export function outputsIn(machine: AnyStateMachine): readonly Output[] {
+  return actionsIn(machine).flatMap(({ type = '', params }) =>
     (OUTPUT_TYPES as readonly string[]).includes(type) && typeof params === 'object'
       ? [{ type, ...params } as Output]
       : [],
@@ -60,7 +67,11 @@ export function outputsIn({ root }: AnyStateMachine): readonly Output[] {
 export function computedIn({ machine }: RoleMachine, given: RoleMachine): readonly string[] {
   const known = Object.values(given.machine.implementations.actions);
   const own = Object.values(machine.implementations.actions).filter((action) => !known.includes(action));
-  return own.flatMap((action) => (action !== undefined && 'collect' in action ? [String(action.collect)] : []));
+  const enqueuing = own.flatMap((action) => (action !== undefined && 'collect' in action ? [action.collect] : []));
+  const parameters = actionsIn(machine).flatMap(({ type = '', params }) =>
+    (OUTPUT_TYPES as readonly string[]).includes(type) && typeof params === 'function' ? [params] : [],
+  );
+  return [...enqueuing, ...parameters].map(String);
 }
 
 /** Whether a chart names the receiver of a message, which the tuned engines cannot deliver. */

@@ -12,7 +12,7 @@ import { misspeltName, nearestText } from '../nearest-name.ts';
 import { LOG_REPLIES, type Output } from '../outputs.ts';
 import { prunedChart } from '../plain/pruned.ts';
 import { type Fold, foldsOf } from './coordinator.ts';
-import { heardByChild, legEvent } from './heard-events.ts';
+import { heardByChild, legEvent, messageText, refusalOf } from './heard-events.ts';
 import {
   BUILT,
   type ChartName,
@@ -23,6 +23,7 @@ import {
   type OwnMachines,
 } from './machines.ts';
 import { checkOutput, checkTags, tagsOf } from './own-outputs.ts';
+import { firstAttemptOf } from './retries.ts';
 import type { Rules } from './rules.ts';
 
 const MOST_STATES = 1024;
@@ -62,6 +63,9 @@ export function within<T>(name: string, work: () => T): T {
 
 /** Events that the engines cause, so that no message may have their names. */
 const ENGINE_EVENTS = /^((TIMER|FOLD|ROGUE)\..*|CRASH|RESTART|STOP|REVOKED|IMPATIENT|UNDO|EFFECT\.changed)$/;
+
+const sentText = (output: Output): string =>
+  output.type === 'send' && output.message ? messageText(output.message) : '';
 
 class Closing {
   private readonly charts = new Map<ChartName, RoleMachine>();
@@ -117,7 +121,7 @@ class Closing {
     for (const [row, , outputs] of rows)
       for (const output of outputs) {
         const event = alphabet[row % alphabet.length]?.type ?? '';
-        const key = JSON.stringify([output.type === 'answer' && event, output]);
+        const key = JSON.stringify([output.type === 'answer' && event, output, sentText(output)]);
         if (seen.has(key)) continue;
         seen.add(key);
         for (const note of checkOutput(kind, event, output)) this.notes.add(`machine "${name}": ${note}`);
@@ -137,12 +141,10 @@ class Closing {
       }
   }
 
-  /** An exploration takes a retry for the message itself, and a child may refuse an act. */
+  /** A search may take a retry for the first message, and a child may refuse an act. */
   private addToChild(event: EventObject): void {
-    const { retry: _, ...first } = event as EventObject & { readonly retry?: true };
-    for (const each of [event, first]) this.addMessage('child', each);
-    if (event.type === 'ATTEMPT' || event.type === 'COMPENSATE')
-      this.addMessage('child', { ...first, act: 'refused' } as EventObject);
+    for (const each of [event, firstAttemptOf(event)]) this.addMessage('child', each);
+    if (event.type === 'ATTEMPT' || event.type === 'COMPENSATE') this.addMessage('child', refusalOf(event));
   }
 
   private has(kind: MachineKind, event: EventObject): boolean {
@@ -169,7 +171,7 @@ class Closing {
         `it sends "${type}", which is an event of the engine`,
         'give the message another name',
       );
-    if (this.has(to, event)) return;
+    if (this.has(to, event)) return this.refuseLookAlike(to, event);
     const given = BUILT[to](this.surroundings.rules);
     const receivers = this.ownOf(to);
     const alike = given.alphabet.filter((each) => each.type === type);
@@ -184,6 +186,18 @@ class Closing {
       );
     }
     this.add(to, event);
+  }
+
+  /** Events are known by their keys, in which 1 and "1" look the same. A guard could tell the two apart, and a table could not. */
+  private refuseLookAlike(to: MachineKind, event: EventObject): void {
+    const key = eventKey(event);
+    const known = this.alphabets[to].find((each) => eventKey(each) === key) as EventObject;
+    if (messageText(known) === messageText(event)) return;
+    throw new NameRefused(
+      event.type,
+      `it sends two different messages that both read ${key}`,
+      'give each field values of one type: strings, numbers, booleans, or plain lists and objects of them',
+    );
   }
 
   private addTimer(name: ChartName, timer: string): void {

@@ -56,6 +56,17 @@ function isName(what: string, name: unknown): void {
     );
 }
 
+/** The engines make the child's event for a prepare themselves, and would drop any other data. */
+function checkPrepare(message: { readonly retry?: unknown }): void {
+  refuseMembers('PREPARE (send more in a message of your own)', message, ['type', 'retry']);
+  if (typeof (message.retry ?? false) === 'boolean') return;
+  throw new NameRefused(
+    'retry',
+    `a PREPARE has retry: ${JSON.stringify(message.retry)}, which the child would never see`,
+    'write retry: true, and send a count in a message of your own',
+  );
+}
+
 /** Throws if the engines would not play the output as it is meant. `event` is what the machine reacts to. Returns notes. */
 export function checkOutput(kind: MachineKind, event: string, output: Output): readonly string[] {
   const isAddressed = output.type === 'send' && output.to !== undefined && (kind === 'head' || kind === 'child');
@@ -73,8 +84,7 @@ export function checkOutput(kind: MachineKind, event: string, output: Output): r
     case 'send':
       isName('a message', output.message?.type);
       if (output.message.type === 'VOTE') isName('a vote', output.message.vote);
-      if (kind !== 'child' && output.message.type === 'PREPARE')
-        refuseMembers('PREPARE (send more in a message of your own)', output.message, ['type', 'retry']);
+      if (kind !== 'child' && output.message.type === 'PREPARE') checkPrepare(output.message);
       return [];
     case 'call': {
       const { access } = output;

@@ -133,7 +133,7 @@ export interface Assembly {
    * Messages of one kind count as the same message. It may arrive as one event, or as one of several that the
    * environment chooses from.
    */
-  readonly kindOf: (message: Message) => string;
+  readonly kindOf: (message: Message, to: 'child' | 'leg') => string;
   readonly heardByChild: (message: Message, kind: Kind, revoked: boolean) => readonly EventObject[];
   readonly heardByLeg: (message: Message) => readonly EventObject[];
   /**

@@ -65,8 +65,8 @@ export class Reactions {
       assembly.facts,
       all.filter(({ composite = 0 }) => composite === 0).map(({ group }) => group),
     );
-    this.toChild = new Link(assembly.kindOf);
-    this.toLeg = new Link(assembly.kindOf);
+    this.toChild = new Link((message) => assembly.kindOf(message, 'child'));
+    this.toLeg = new Link((message) => assembly.kindOf(message, 'leg'));
     this.accesses = new LogAccesses(this);
     this.addressees = this.leg.events.map(({ type }) => assembly.toldTo(type));
   }

@@ -350,7 +350,7 @@ export class TimedSimulator implements Simulation {
   }
 
   private numberOf(message: Message): number {
-    const key = this.timed.assembly.kindOf(message);
+    const key = JSON.stringify(message);
     const known = this.messageNumbers.get(key) ?? this.messages.push(message) - 1;
     this.messageNumbers.set(key, known);
     return known;

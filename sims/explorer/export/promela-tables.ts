@@ -82,8 +82,8 @@ export function tablesOf(assembly: Assembly): Tables {
   for (;;) {
     const leg = small(tables.leg, legHears ?? []);
     const child = small(tables.child, childHears ?? [], startsOf(kinds));
-    const toChild = messagesOf(assembly, leg);
-    const toLeg = messagesOf(assembly, child);
+    const toChild = messagesOf(assembly, leg, 'child');
+    const toLeg = messagesOf(assembly, child, 'leg');
     const nextLeg = distinct([...orders, ...toLeg.flatMap(assembly.heardByLeg)]);
     const nextChild = distinct([
       ...toChildAnyway,
@@ -161,8 +161,8 @@ function sentBy<T extends Output['type']>({ outputs }: SmallMachine, type: T): r
   return outputs.flat().filter((output): output is Extract<Output, { type: T }> => output.type === type);
 }
 
-function messagesOf(assembly: Assembly, machine: SmallMachine): readonly Message[] {
-  const sent = sentBy(machine, 'send').map(({ message }) => [assembly.kindOf(message), message] as const);
+function messagesOf(assembly: Assembly, machine: SmallMachine, to: 'child' | 'leg'): readonly Message[] {
+  const sent = sentBy(machine, 'send').map(({ message }) => [assembly.kindOf(message, to), message] as const);
   /** The first message of each kind, as on a link. */
   return [...new Map(sent.toReversed()).values()].toReversed();
 }

@@ -145,10 +145,11 @@ function machineText(kind: 'head' | 'leg' | 'child' | 'operator', exported: Expo
     switch (output.type) {
       case 'send': {
         if (kind === 'operator') return number('send', tables.child.event(output.message));
-        const sent = assembly.kindOf(output.message);
+        const to = kind === 'leg' ? 'child' : 'leg';
+        const sent = assembly.kindOf(output.message, to);
         return number(
           'send',
-          links.findIndex((message) => assembly.kindOf(message) === sent),
+          links.findIndex((message) => assembly.kindOf(message, to) === sent),
         );
       }
       case 'call': {

@@ -4,10 +4,16 @@
  */
 import { boundsOf, type Fold, foldsIn, NOTHING_TO_POST } from '../../../../model/composite/coordinator.ts';
 import { type Draft, timersOf } from '../../../../model/composite/draft.ts';
-import { heardByChild, legEvent } from '../../../../model/composite/heard-events.ts';
+import { heardByChild, legEvent, refusalOf } from '../../../../model/composite/heard-events.ts';
 import { leastOf, parseJoinRule } from '../../../../model/composite/join-rule.ts';
-import { BUILT, machineOf, startOfChild } from '../../../../model/composite/machines.ts';
-import { type EventObject, eventKey, type RoleMachine } from '../../../../model/machine/setup.ts';
+import { machineOf, startOfChild } from '../../../../model/composite/machines.ts';
+import {
+  chartTellsRetriesApart,
+  firstAttemptOf,
+  isRetry,
+  tableTellsRetriesApart,
+} from '../../../../model/composite/retries.ts';
+import { type EventObject, eventKey } from '../../../../model/machine/setup.ts';
 import { PRESENTATIONS, type Presentation, type Verification, WRONG_PRESENTATIONS } from '../../../../model/names.ts';
 import { addresseesOf, type Group, type Message, ROGUE_RECEIPTS } from '../../../../model/outputs.ts';
 import type { Property } from '../../../../properties/property.ts';
@@ -52,7 +58,8 @@ export function compositeRules(draft: Draft, act: Act, bounds: CompositeBounds):
   if (bounds.secondCoordinator && bounds.composites === 2)
     throw new RangeError('two composites have one coordinator each');
   const unheard = rules.profile === 'mitigation_nocdl';
-  const volatile = rules.repeats === 'taken_for_new' || tellsRetriesApart(draft) || readsRetry(draft);
+  const keepsRetries = tellsRetriesApart(draft);
+  const asHeard = (message: Message): Message => (keepsRetries ? message : firstAttemptOf(message));
   return {
     children: kinds.length,
     heads: bounds.secondCoordinator || bounds.composites === 2 ? 2 : 1,
@@ -94,10 +101,9 @@ export function compositeRules(draft: Draft, act: Act, bounds: CompositeBounds):
     ...(bounds.losses > 0 ? { loss: 'losses' } : {}),
     spontaneous: spontaneousOf(draft, act, bounds),
     toldTo: addresseesOf,
-    /** The volatile fields of a repeat matter only if a child takes it for a new act (PY-04a). */
-    kindOf: (message) => JSON.stringify(volatile ? message : { ...message, retry: undefined }),
+    kindOf: (message, to) => JSON.stringify(to === 'child' ? asHeard(message) : message),
     heardByChild: (message, { verification }, revoked) =>
-      heard(message, bounds, revoked ? 'revoked' : verification, volatile),
+      heard(asHeard(message), bounds, revoked ? 'revoked' : verification),
     heardByLeg: (message) => [legEvent(message)],
     logAccess: bounds.logAccess,
     asked: (access, caller, revoked) => {
@@ -119,30 +125,13 @@ export function compositeRules(draft: Draft, act: Act, bounds: CompositeBounds):
   };
 }
 
-/** Whether a child of a draft's file reacts to some retry otherwise than to the message itself. */
-function tellsRetriesApart({ written }: Draft): boolean {
-  const { alphabet = [], rows = [] } = written?.machines.child ?? {};
-  const keys = alphabet.map(eventKey);
-  const reactions = new Map(rows.map(([row, ...reaction]) => [row, JSON.stringify(reaction)]));
-  const states = written?.machines.child?.states ?? [];
-  return alphabet.some((event, number) => {
-    const { retry, ...rest } = event as EventObject & { readonly retry?: true };
-    const first = keys.indexOf(eventKey(rest));
-    const differs = (state: number) =>
-      reactions.get(state * keys.length + number) !== reactions.get(state * keys.length + first);
-    return retry === true && first >= 0 && states.some((_, state) => differs(state));
-  });
-}
-
-/** The same for a child that is no table, from the text of the guards and actions that the file gives it. */
-function readsRetry({ open, written, rules }: Draft): boolean {
-  if (open === undefined || written?.isOpen !== true) return false;
-  const functionsOf = (role: RoleMachine | undefined): readonly unknown[] =>
-    Object.values({ ...role?.machine.implementations.guards, ...role?.machine.implementations.actions });
-  const given = functionsOf(BUILT.child(rules));
-  const own = [open.charts.child, open.charts.firstChild, open.charts.lastChild].flatMap(functionsOf);
-  const textOf = (each: unknown) => [each, ...Object.values(Object(each))].map(String).join();
-  return own.some((each) => !given.includes(each) && /\bretry\b/.test(textOf(each)));
+/** Whether some child reacts to a retry in another way than to the first message, as one that takes it for a new act (PY-04a). */
+export function tellsRetriesApart({ rules, written, open }: Draft): boolean {
+  if (rules.repeats === 'taken_for_new') return true;
+  const table = written?.machines.child;
+  if (table !== undefined) return tableTellsRetriesApart(table);
+  const charts = [open?.charts.child, open?.charts.firstChild, open?.charts.lastChild];
+  return charts.some((role) => role !== undefined && chartTellsRetriesApart(role));
 }
 
 /**
@@ -199,13 +188,7 @@ function factOf(fold: Fold, children: readonly Group[]): Fact {
  * The events that a message may arrive as; the environment chooses the sink's own answer. `handle`: the verdict on the
  * child's handle, or that it was revoked.
  */
-function heard(
-  message: Message,
-  bounds: CompositeBounds,
-  handle: Verification | 'revoked',
-  volatile: boolean,
-): readonly EventObject[] {
-  const retry = volatile && 'retry' in message && message.retry === true ? { retry: true } : {};
+function heard(message: Message, bounds: CompositeBounds, handle: Verification | 'revoked'): readonly EventObject[] {
   switch (message.type) {
     case 'PREPARE': {
       const prepare = (verification: Verification, presented: Presentation, act = 'accepted') =>
@@ -214,7 +197,7 @@ function heard(
       const wrong = bounds.attacks > 0 ? WRONG_PRESENTATIONS.map((each) => prepare(PRESENTATIONS[each], each)) : [];
       if (handle !== 'ok') return [prepare(handle, 'bound'), ...wrong];
       return [
-        { ...prepare('ok', 'bound'), ...retry },
+        { ...prepare('ok', 'bound'), ...(isRetry(message) && { retry: true }) },
         ...(bounds.refusals ? [prepare('ok', 'bound', 'refused')] : []),
         ...(bounds.storeDown ? [prepare('EF-081', 'bound')] : []),
         ...(bounds.atOnce ? [prepare('ok', 'bound', 'at_once')] : []),
@@ -223,16 +206,13 @@ function heard(
     }
     case 'ATTEMPT':
     case 'COMPENSATE': {
-      const { retry: _, ...rest } = message;
-      const refused = type(message.type, { ...rest, act: 'refused' });
+      const accepted = heardByChild(message);
+      const refused = refusalOf(accepted);
       if (handle !== 'ok' && message.type === 'ATTEMPT') return [refused];
-      const accepted = type(message.type, { ...rest, act: 'accepted', ...retry });
       return bounds.refusals ? [accepted, refused] : [accepted];
     }
-    default: {
-      const { retry: _, ...rest } = heardByChild(message) as EventObject & { readonly retry?: true };
-      return [{ ...rest, ...retry }];
-    }
+    default:
+      return [heardByChild(message)];
   }
 }
 

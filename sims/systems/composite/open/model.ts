@@ -16,7 +16,7 @@ import type { Caller, Kind } from '../../../explorer/assembly.ts';
 import type { Judging } from '../../../open/judging.ts';
 import { type Act, groupOf } from '../act.ts';
 import { SECOND } from '../engine-letters.ts';
-import { compositeRules } from '../explored/assembly.ts';
+import { compositeRules, tellsRetriesApart } from '../explored/assembly.ts';
 import { CALM, type CompositeBounds } from '../explored/bounds.ts';
 import { isLeftOut, isRequired, whyNotClaimed } from '../required.ts';
 import { MAIN_SCENARIOS, type Scenario } from '../scenario.ts';
@@ -181,6 +181,11 @@ class Composition {
       .filter(({ length }) => length > 1);
   }
 
+  private isEdited(name: ChartName): boolean {
+    const charts = this.draft.open?.charts ?? {};
+    return (charts[name] ?? charts[kindOfChart(name)]) !== undefined;
+  }
+
   private legOf(head: number, place: number): string {
     return `leg ${head * this.children.length + place + 1}`;
   }
@@ -223,8 +228,12 @@ class Composition {
     const inbox =
       this.inboxes.get(key) ??
       (kind === undefined
-        ? new Inbox(this.messagesOf('child'), kindOf, heardByLeg)
-        : new Inbox(this.messagesOf('leg'), kindOf, (message, isRevoked) => heardByChild(message, kind, isRevoked)));
+        ? new Inbox(this.messagesOf('child'), (message) => kindOf(message, 'leg'), heardByLeg)
+        : new Inbox(
+            this.messagesOf('leg'),
+            (message) => kindOf(message, 'child'),
+            (message, isRevoked) => heardByChild(message, kind, isRevoked),
+          ));
     this.inboxes.set(key, inbox);
     return inbox;
   }
@@ -298,6 +307,7 @@ class Composition {
         assembly.outcomes(kind as Caller, access).join() === 'answered' &&
         assembly.asked(access, kind as Caller, false).length === 1,
       client: added.clientOf(id),
+      checksRetries: kind === 'child' && this.isEdited(name) && !tellsRetriesApart(draft),
       isSplit: bounds.logAccess === 'split' && kind !== 'operator' && added.clientOf(id) === undefined,
     };
     if (inbox !== undefined) this.happenings.deliveries(id, inbox, mode);

@@ -3,7 +3,7 @@ import type { Fold } from '../../../../model/composite/coordinator.ts';
 import type { MachineKind } from '../../../../model/composite/machines.ts';
 import type { ChartState } from '../../../../model/machine/chart-states.ts';
 import type { EventObject } from '../../../../model/machine/setup.ts';
-import type { Group, LogAccess, LogReply } from '../../../../model/outputs.ts';
+import type { Group, LogAccess, LogReply, Message } from '../../../../model/outputs.ts';
 import type { PartyEvent, PartyOutput } from '../../../../model/system/model.ts';
 import type { Outcome, Spontaneous } from '../../../explorer/assembly.ts';
 import type { Futures, Inbox } from './inbox.ts';
@@ -41,6 +41,8 @@ export type Stimulus =
       readonly about?: string;
     }
   | { readonly type: '$mark'; readonly mark: 'gone' | 'revoked' }
+  /** A message between a leg and its child that has a field `from`, which would look like the name of a sender. */
+  | { readonly type: '$arrive'; readonly message: Message }
   | { readonly type: '$timer'; readonly timer: string }
   | { readonly type: '$deliver'; readonly message: number; readonly hearing: number }
   | { readonly type: '$lose'; readonly message: number }
@@ -78,6 +80,8 @@ export interface PartyWiring {
   readonly isAtOnce: (access: LogAccess) => boolean;
   readonly client: string | undefined;
   readonly isSplit: boolean;
+  /** Of a child whose chart is a draft's own: it gets a retry as the first message, so it must treat the two alike. */
+  readonly checksRetries: boolean;
   /** Up to how many crashes of its coordinator a leg counts. */
   readonly countsCrashes: number;
   /** `search`: a message stays. `ends`: the same, and one that is never taken is still observed. `run`: it is used up. */

@@ -4,6 +4,7 @@
  */
 import { foldHolds } from '../../../../model/composite/coordinator.ts';
 import { ROLE_OF } from '../../../../model/composite/own-outputs.ts';
+import { areAlike, retryOf } from '../../../../model/composite/retries.ts';
 import type { ChartState } from '../../../../model/machine/chart-states.ts';
 import type { EventObject } from '../../../../model/machine/setup.ts';
 import type { ObservationBody } from '../../../../model/observation.ts';
@@ -86,6 +87,8 @@ export class CompositeParty implements Behaviour<State> {
         return this.happens({ ...state, about: stimulus.about ?? null }, stimulus.what);
       case '$mark':
         return this.marked(state, stimulus.mark);
+      case '$arrive':
+        return this.arrives(state, stimulus.message);
       case '$timer': {
         const said = this.says({ type: 'timer.fired', timer: stimulus.timer });
         return this.takes(state, { type: `TIMER.${stimulus.timer}` }, [said]) ?? { state, outputs: [said] };
@@ -132,6 +135,7 @@ export class CompositeParty implements Behaviour<State> {
   ): Result {
     const { kind, id, steps, head, group, countsCrashes } = this.wiring;
     const reaction = steps.take(state.chart, event);
+    if (this.wiring.checksRetries) this.checkRetryOf(event, state.chart);
     if (reaction === null) return undefined;
     const crashes = Math.min(countsCrashes, state.crashes + Number(event.type === 'CRASH'));
     let after = this.tidied({ ...state, chart: reaction.target, crashes });
@@ -153,6 +157,15 @@ export class CompositeParty implements Behaviour<State> {
     return { state: after.pending === null ? { ...after, about: null } : after, outputs };
   }
 
+  private checkRetryOf(event: EventObject, chart: ChartState): void {
+    const { id, steps } = this.wiring;
+    const retry = retryOf(event);
+    if (retry === undefined || areAlike(steps.take(chart, event), steps.take(chart, retry))) return;
+    throw new SystemRefused(
+      `${id} tells a retry of ${event.type} from the first one, but only in a state that the data of a message leads to: let the leg send its retry under a type of your own`,
+    );
+  }
+
   private outputsOf(output: Output, { about }: State, event: EventObject): readonly PartyOutput[] {
     const { id, legs, toldTo, link, mode, timers, addressed } = this.wiring;
     switch (output.type) {
@@ -172,7 +185,8 @@ export class CompositeParty implements Behaviour<State> {
         if (typeof address === 'string') return addressed(address, { ...message, from: id });
         if (link === undefined) return about === null ? [] : [call(about, { type: '$take', event: message })];
         const isCall = mode !== 'run' && link.inbox.numberOf(message) >= 0;
-        return link.to.map((each) => (isCall ? call(each, message) : { type: 'send', to: each, event: message }));
+        const sent = 'from' in message ? { type: '$arrive', message } : message;
+        return link.to.map((each) => (isCall ? call(each, sent) : { type: 'send', to: each, event: sent }));
       }
       case 'arm': {
         const { timer, mode: how } = output;

@@ -1,10 +1,11 @@
 /** The chart of a built-in role on the open engine: events may carry any data, so they are numbered as they come. */
+import { messageText } from '../../../../model/composite/heard-events.ts';
 import type { MachineKind } from '../../../../model/composite/machines.ts';
 import { checkOutput } from '../../../../model/composite/own-outputs.ts';
 import { type ChartState, type ChartStates, type Reaction, statesOf } from '../../../../model/machine/chart-states.ts';
 import { handles } from '../../../../model/machine/dead-handlers.ts';
 import { type NewState, statesIn } from '../../../../model/machine/redraw.ts';
-import { type EventObject, eventKey, type RoleMachine } from '../../../../model/machine/setup.ts';
+import type { EventObject, RoleMachine } from '../../../../model/machine/setup.ts';
 import { placeOfKey } from '../../../../model/machine/statechart.ts';
 import { nearestText } from '../../../../model/nearest-name.ts';
 import type { StateView } from '../../../../model/system/model.ts';
@@ -28,7 +29,7 @@ export class Steps {
     grown.set(role, this.role);
     this.chart = statesOf(this.role);
     this.initial = this.chart.initial;
-    this.numbers = new Map(this.role.alphabet.map((event, number) => [eventKey(event), number]));
+    this.numbers = new Map(this.role.alphabet.map((event, number) => [messageText(event), number]));
     const states = [...statesIn(role.machine.config as NewState)];
     this.paths = states.slice(1).map(([, path]) => path.join('.'));
     this.tags = states.flatMap(([{ tags = [] }]) => tags);
@@ -39,7 +40,7 @@ export class Steps {
   }
 
   numberOf(event: EventObject): number {
-    const key = eventKey(event);
+    const key = messageText(event);
     const number = this.numbers.get(key) ?? this.role.alphabet.push(event) - 1;
     this.numbers.set(key, number);
     return number;

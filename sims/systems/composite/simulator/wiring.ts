@@ -4,6 +4,7 @@
  */
 import type { EventObject } from 'xstate';
 import { boundsOf, foldsIn, NOTHING_TO_POST } from '../../../../model/composite/coordinator.ts';
+import { refusalOf } from '../../../../model/composite/heard-events.ts';
 import { leastOf, parseJoinRule } from '../../../../model/composite/join-rule.ts';
 import { MachineRefused, type MachineTable } from '../../../../model/machine/table.ts';
 import { WRONG_PRESENTATIONS } from '../../../../model/names.ts';
@@ -179,9 +180,8 @@ export class Wiring {
     this.prepareRevoked = prepares.presented['revoked handle'];
     this.preparePresented = WRONG_PRESENTATIONS.map((name) => prepares.presented[name]);
     this.refusable = child.events.map((each) => {
-      const { act, retry: _retry, ...rest } = each as EventObject & { readonly act?: string; readonly retry?: true };
-      if ((each.type !== 'ATTEMPT' && each.type !== 'COMPENSATE') || act !== 'accepted') return undefined;
-      return child.event({ ...rest, act: 'refused' } as EventObject);
+      const isAct = each.type === 'ATTEMPT' || each.type === 'COMPENSATE';
+      return isAct && 'act' in each && each.act === 'accepted' ? child.event(refusalOf(each)) : undefined;
     });
     this.attempt = event(child, 'ATTEMPT', { act: 'accepted' });
     this.attemptAgain = event(child, 'ATTEMPT', { act: 'accepted', retry: true });

@@ -1,0 +1,87 @@
+/**
+ * A leg marks a message that it sends again with `retry: true`. A search may take such a retry for the first message, which
+ * saves many states, but only if the child is seen to react to both alike. In any other message `retry` is ordinary data.
+ */
+import { type ChartState, ChartStates, type Reaction } from '../machine/chart-states.ts';
+import type { ClosedMachine } from '../machine/closed-machine.ts';
+import { handledBy } from '../machine/dead-handlers.ts';
+import { MachineRefused } from '../machine/machine-refused.ts';
+import { type EventObject, eventKey, type RoleMachine } from '../machine/setup.ts';
+
+const RETRIED_TYPES: readonly string[] = ['PREPARE', 'DECISION', 'ATTEMPT', 'COMPENSATE'];
+
+export const isRetry = (event: EventObject): boolean =>
+  RETRIED_TYPES.includes(event.type) && 'retry' in event && event.retry === true;
+
+/** The retry that a search has merged with this event, if there can be one. */
+export function retryOf(event: EventObject): EventObject | undefined {
+  const { act = 'accepted', verification = 'ok', retry } = event as Readonly<Record<string, unknown>>;
+  const canBeRetried = RETRIED_TYPES.includes(event.type) && act === 'accepted' && verification === 'ok';
+  return canBeRetried && retry === undefined ? ({ ...event, retry: true } as EventObject) : undefined;
+}
+
+/** The message as it was sent the first time. */
+export function firstAttemptOf<Event extends EventObject>(event: Event): Event {
+  if (!isRetry(event)) return event;
+  const { retry: _, ...first } = event as Event & { readonly retry: true };
+  return first as unknown as Event;
+}
+
+/** The places in an alphabet of each retry and of its first attempt. */
+function retryPairsIn(alphabet: readonly EventObject[]): readonly (readonly [retry: number, first: number])[] {
+  const keys = alphabet.map(eventKey);
+  return alphabet.flatMap((event, retry) => {
+    const first = isRetry(event) ? keys.indexOf(eventKey(firstAttemptOf(event))) : -1;
+    return first < 0 ? [] : [[retry, first] as const];
+  });
+}
+
+export function tableTellsRetriesApart({ alphabet, states, rows }: ClosedMachine): boolean {
+  const reactions = new Map(rows.map(([row, ...reaction]) => [row, JSON.stringify(reaction)]));
+  const reactionOf = (state: number, event: number): string | undefined =>
+    reactions.get(state * alphabet.length + event);
+  return retryPairsIn(alphabet).some(([retry, first]) =>
+    states.some((_, state) => reactionOf(state, retry) !== reactionOf(state, first)),
+  );
+}
+
+export const areAlike = (one: Reaction | null, other: Reaction | null): boolean =>
+  one?.target === other?.target && JSON.stringify(one?.outputs) === JSON.stringify(other?.outputs);
+
+/** A chart with data may have endlessly many states. If it has more than these, retries are kept apart. */
+const MOST_STATES = 1024;
+
+const answers = new WeakMap<RoleMachine, boolean>();
+
+/**
+ * The same for a chart that is no table. Which data its own messages carry shows only in a run, so they are tried without
+ * any. A state that only data reaches is missed here, and the open engine checks each state that it meets.
+ */
+export function chartTellsRetriesApart(role: RoleMachine): boolean {
+  const answer = answers.get(role) ?? findsDifference(role);
+  answers.set(role, answer);
+  return answer;
+}
+
+function findsDifference(role: RoleMachine): boolean {
+  const ownTypes = handledBy(role.machine).filter((type) => !role.alphabet.some((event) => event.type === type));
+  const alphabet = [...role.alphabet, ...ownTypes.map((type) => ({ type }))];
+  const chart = new ChartStates({ ...role, alphabet });
+  const pairs = retryPairsIn(alphabet);
+  const reactionTo = (state: ChartState, event: number): Reaction | null => {
+    try {
+      return chart.reaction(state, event);
+    } catch (error) {
+      /** A guard or an action has missed the data of its message. */
+      if (error instanceof MachineRefused) return null;
+      throw error;
+    }
+  };
+  const reached = new Set([chart.initial]);
+  for (const state of reached) {
+    if (reached.size > MOST_STATES) return true;
+    if (pairs.some(([retry, first]) => !areAlike(reactionTo(state, retry), reactionTo(state, first)))) return true;
+    for (const event of alphabet.keys()) reached.add(reactionTo(state, event)?.target ?? state);
+  }
+  return false;
+}
