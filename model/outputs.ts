@@ -109,5 +109,9 @@ export const LOG_REPLIES = [
 ] as const;
 export type LogReply = (typeof LOG_REPLIES)[number];
 
+/** Whether a fault can replace this reply by `CAS.refused_no_value`: it is one to a write that has not won. */
+export const canLoseItsValue = (reply: LogReply): boolean =>
+  reply.startsWith('CAS.') && reply !== 'CAS.won' && reply !== 'CAS.refused_no_value';
+
 /** Names of the XState actions that count as outputs; `subset.ts` refuses any other action in a machine. */
 export const OUTPUT_TYPES = ['send', 'call', 'arm', 'disarm', 'tell', 'answer', 'later', 'observe'] as const;

@@ -22,15 +22,18 @@ export function proofChecks({ draft, subject, properties, failures }: ProofResul
 }
 
 function verdictOf(
-  { verdict, remark, view }: ProvedProperty,
+  { verdict, remark, view, exercised }: ProvedProperty,
   subject: string,
   seen: readonly string[],
 ): Pick<Check, 'verdict' | 'why'> {
   switch (verdict) {
     case 'proved':
-      return { verdict: 'held', why: `proved for ${subject}${remark === null ? '' : `; ${remark}`}` };
+      return {
+        verdict: exercised === false ? 'not exercised' : 'held',
+        why: `proved for ${subject}${remark === null ? '' : `; ${remark}`}`,
+      };
     case 'violated':
-      return { verdict: 'violated', why: `violated: ${seen.join('; ')}` };
+      return { verdict: 'violated', why: `violated: ${[...seen, ...(remark === null ? [] : [remark])].join('; ')}` };
     case 'not proved':
       return {
         verdict: 'not judged',
@@ -57,6 +60,9 @@ export const lostProofChecks = ({ drafts, lostProofs = [] }: ComparisonResult): 
 /** What a reader would wrongly conclude from a pass. */
 export function proofCaveat({ properties }: ProofResult): string | undefined {
   const verdictOn = (id: string): string | undefined => properties.find(({ property }) => property === id)?.verdict;
+  const seenViolated = properties.filter(({ verdict, remark }) => verdict === 'left to verify' && remark !== null);
+  if (seenViolated.length > 0)
+    return `${seenViolated.map(({ property }) => property).join(', ')}: no part of this proof, and violated in a seeded run`;
   if (verdictOn('T1') === 'not claimed') return 'Theorem 1 is neither claimed by this draft nor proved';
   if (verdictOn('T1') === 'proved' && verdictOn('NoSplit') !== 'proved')
     return 'Theorem 1 does not exclude a split act (AMB-05): NoSplit is not proved';

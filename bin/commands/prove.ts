@@ -1,12 +1,15 @@
 /** `finality prove`: the properties of a draft, for any number of children and faults. */
 import { Command, Option } from 'commander';
-import { MAX_VIEWS, type ProveOptions, prove } from '../../runs/library/prove.ts';
+import { CROSS_CHECK_RUNS, MAX_VIEWS, type ProveOptions, prove } from '../../runs/library/prove.ts';
 import { type Reporting, typed, withReporting } from '../options/shared-options.ts';
 import { runAndShow } from '../output/conclude.ts';
 
 export function proveCommand(): Command {
   const command = new Command('prove')
-    .argument('[file]', 'a composite document, for its profile and join rule, or a delegated task (*.task.json)')
+    .argument(
+      '[file]',
+      'a composite document, for its profile and join rule; a delegated task (*.task.json); or a defineProtocol file',
+    )
     .option(
       '--draft <name>',
       'reference, published or gate-reference, then +switch=value or +M-nn; or a file',
@@ -19,14 +22,15 @@ export function proveCommand(): Command {
       ),
     )
     .option('--max-views <n>', 'give up an invariant that has more views', MAX_VIEWS)
+    .option('--runs <n>', 'seeded runs under the same faults, which cross-check the proof; 0: none', CROSS_CHECK_RUNS)
     .option('--despite-lint', 'go on if the lint refuses the document');
   return withReporting(command)
     .addHelpText(
       'after',
       `
-It finds an invariant of the draft's machines, and a second checker confirms it. A property is proved; or violated, with a
-counterexample from a bounded search; or not proved, with the view that stands in the way. Properties that count children
-or need a clock are left to \`finality verify\`. docs/proof.md says why a proof is sound, and what it trusts.
+It finds an invariant of the draft's machines, a second checker confirms it, and the simulator tries to refute it. A property
+is proved; or violated, with a counterexample; or not proved, with the view that stands in the way. Properties that count
+children or need a clock are left to \`finality verify\`. docs/proof.md says why a proof is sound, and what it trusts.
 
 Without --allow and --log-access, a property has to be proved three times: under all faults together, under the usual ones
 with a second coordinator, and under the usual ones with split accesses to the log.
@@ -39,7 +43,8 @@ Examples:
   finality prove --allow usual --draft ./my-draft.ts       # a quick first look
   finality prove --draft reference+M-17                    # the timer that releases
   finality prove --draft reference+coordinator=rogue       # Theorem 1 needs no honest coordinator
-  finality prove --draft gate-reference                    # the delegation gate's rule of release`,
+  finality prove --draft gate-reference                    # the delegation gate's rule of release
+  finality prove trip.ts                                   # a protocol of your own, for any number of participants`,
     )
     .action(async (document: string | undefined) => {
       const options = typed<ProveOptions & Reporting>(command);

@@ -99,7 +99,7 @@ export function idleText(draft: Draft, from: Draft, changes: readonly ChangedTra
 }
 
 /** `PREPARED.waiting` for a key. The context in a key only separates variants that a reader takes for one state. */
-function nameOf(key: string): string {
+export function nameOf(key: string): string {
   const [value] = JSON.parse(key) as readonly [unknown];
   const parts: string[] = [];
   for (let at = value; at !== undefined; ) {

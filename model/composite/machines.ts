@@ -82,6 +82,17 @@ export function machineOf({ rules, omission, written }: WithMachines, kind: Mach
   return omission?.chart === kind ? { ...built, machine: without(built.machine, omission.omission) } : built;
 }
 
+/** The machines that are not the built-in ones of the draft's rules. */
+export function editedMachines({
+  omission,
+  written,
+  open,
+}: WithMachines & { readonly open?: { readonly charts: object } }): readonly MachineKind[] {
+  const charts = Object.keys({ ...written?.machines, ...open?.charts }) as ChartName[];
+  const kinds = [...charts.map(kindOfChart), omission?.chart];
+  return MACHINES.filter((kind) => kinds.includes(kind));
+}
+
 /** Looks up the name of an omission in the charts that the rules give. */
 export const leftOutOf = (rules: Rules, name: string): Parsed<LeftOut<MachineKind>> =>
   readLeftOut(MACHINES, (kind) => BUILT[kind](rules).machine, name);

@@ -12,6 +12,7 @@ import { misspeltName, nearestText } from '../nearest-name.ts';
 import { LOG_REPLIES, type Output } from '../outputs.ts';
 import { prunedChart } from '../plain/pruned.ts';
 import { type Fold, foldsOf } from './coordinator.ts';
+import { lostInCrash, withEffectiveOutputs } from './crash.ts';
 import { heardByChild, legEvent, messageText, refusalOf } from './heard-events.ts';
 import {
   BUILT,
@@ -23,6 +24,7 @@ import {
   type OwnMachines,
 } from './machines.ts';
 import { checkOutput, checkTags, tagsOf } from './own-outputs.ts';
+import { withObservedPromises } from './promise-status.ts';
 import { firstAttemptOf } from './retries.ts';
 import type { Rules } from './rules.ts';
 
@@ -98,7 +100,8 @@ class Closing {
       }
     }
     for (const [name, table] of tables) within(name, () => this.check(name, table));
-    return { ...joined(tables), timers: [...this.timers], notes: [...this.notes] };
+    const played = new Map([...tables].map(([name, table]) => [name, asPlayed(kindOfChart(name), table)]));
+    return { ...joined(played), timers: [...this.timers], notes: [...this.notes] };
   }
 
   private close(name: ChartName, role: RoleMachine): ClosedMachine {
@@ -171,7 +174,10 @@ class Closing {
         `it sends "${type}", which is an event of the engine`,
         'give the message another name',
       );
-    if (this.has(to, event)) return this.refuseLookAlike(to, event);
+    if (this.has(to, event)) {
+      this.refuseLookAlike(to, event);
+      return;
+    }
     const given = BUILT[to](this.surroundings.rules);
     const receivers = this.ownOf(to);
     const alike = given.alphabet.filter((each) => each.type === type);
@@ -237,7 +243,8 @@ class Closing {
   }
 
   /** What can be judged only once every event is known. */
-  private check(name: ChartName, { rows }: ClosedMachine): void {
+  private check(name: ChartName, table: ClosedMachine): void {
+    const { rows } = table;
     const { rules, folds, readsTag } = this.surroundings;
     const kind = kindOfChart(name);
     const role = this.charts.get(name) as RoleMachine;
@@ -263,7 +270,11 @@ class Closing {
         ? rules.coordinator === 'rogue'
         : !type.startsWith('FOLD.') || rules.profile !== 'strict' || holding.includes(type);
     const isRead = (tag: string) => readsTag(tag) || (kind === 'leg' && folds.some(({ tags }) => tags.includes(tag)));
-    for (const note of [...checkTags(kind, role, isRead), ...deadHandlers(role, given.machine, mayCome)])
+    for (const note of [
+      ...checkTags(kind, role, isRead),
+      ...lostInCrash(table),
+      ...deadHandlers(role, given.machine, mayCome),
+    ])
       this.notes.add(`machine "${name}": ${note}`);
   }
 }
@@ -327,12 +338,19 @@ function answering(log: ClosedMachine): ClosedMachine {
   return { ...log, rows: [...rows.values()].sort(([a], [b]) => a - b) };
 }
 
+/** A table as every engine runs it. */
+function asPlayed(kind: MachineKind, table: ClosedMachine): ClosedMachine {
+  if (kind === 'log') return answering(table);
+  const effective = withEffectiveOutputs(table);
+  return kind === 'child' ? withObservedPromises(effective) : effective;
+}
+
 /** Children that differ share one table, in which each begins at another state. */
 function joined(tables: ReadonlyMap<ChartName, ClosedMachine>): Pick<ClosedCharts, 'machines' | 'starts'> {
   const machines: { [Kind in MachineKind]?: ClosedMachine } = {};
   for (const kind of MACHINES) {
     const table = tables.get(kind);
-    if (table !== undefined) machines[kind] = kind === 'log' ? answering(table) : table;
+    if (table !== undefined) machines[kind] = table;
   }
   const starts: { -readonly [Name in keyof ChildStarts]?: number } = {};
   for (const name of ['firstChild', 'lastChild'] as const) {

@@ -19,6 +19,8 @@ export const UNCOUNTED: readonly (readonly CompositePropertyId[])[] = [
 
 export interface GhostWhole {
   readonly log: KnownLog;
+  /** The log has held a decision, if only for a while. */
+  readonly wasDecided: boolean;
   readonly posted: boolean;
   /** A child was split off at some moment, if only within a step. */
   readonly split: boolean;
@@ -30,6 +32,7 @@ export interface GhostWhole {
 
 export interface GhostChild {
   readonly facts: ChildFacts;
+  readonly hasPromised: boolean;
   readonly hasLost: boolean;
   /** It was stopped by force, against A4. */
   readonly stopped: boolean;
@@ -43,20 +46,23 @@ export const GHOST = defineProperty<GhostWhole, GhostChild>({
   id: 'ghost',
   observes: [...TALLY_TYPES, 'stopped', 'operator.act'],
   monitor: ({ witness, readings: { profile } }) => ({
-    whole: { log: 'UNSEEN', posted: false, split: false, unclear: false, byHand: false },
-    child: { facts: NEW_CHILD, hasLost: false, stopped: false },
+    whole: { log: 'UNSEEN', wasDecided: false, posted: false, split: false, unclear: false, byHand: false },
+    child: { facts: NEW_CHILD, hasPromised: false, hasLost: false, stopped: false },
     step(before, own, observation, standing) {
       if (before.byHand || isByHand(observation, profile)) return { whole: { ...before, byHand: true }, child: own };
       const facts = childAfter(own.facts, observation, witness);
       const child = {
         facts,
+        hasPromised: own.hasPromised || isPromised(facts),
         hasLost: own.hasLost || facts.end === 'lost',
         stopped: own.stopped || observation.type === 'stopped',
       };
       const known = knownLog(before.log, observation, witness);
+      const isDecided = known === 'COMMIT' || known === 'ABORT';
       const whole: GhostWhole = {
         ...before,
-        log: known === 'COMMIT' || known === 'ABORT' ? known : 'EMPTY',
+        log: isDecided ? known : 'EMPTY',
+        wasDecided: before.wasDecided || isDecided,
         posted: before.posted || facts.end === 'posted',
         unclear: before.unclear || (standing === 'none' && facts.end !== 'fresh'),
       };
@@ -64,6 +70,13 @@ export const GHOST = defineProperty<GhostWhole, GhostChild>({
     },
   }),
 });
+
+/** From now on the children must close the composite without the coordinator (A7). */
+export const isStarted = ({ wasDecided }: GhostWhole, { hasPromised }: GhostChild, group: Group): boolean =>
+  wasDecided || (hasPromised && group !== 'optional');
+
+/** Theorem 1 and NoSplit say nothing until a child has posted. */
+export const hasPosted = ({ posted }: GhostWhole): boolean => posted;
 
 export const OF_EVERY_CHILD = {
   T1: ({ posted, unclear }, { hasLost }) => !unclear && !(posted && hasLost),

@@ -43,3 +43,6 @@ export const SCENARIO_LIMITS = [
   'faultWindow',
   'maximumEvents',
 ];
+
+/** The amount of runs that a search or a proof has beside it. */
+export const SEEDED_RUNS = 'seeded runs';

@@ -6,10 +6,16 @@ import { type Plain, propertyIdSchema } from './plain.ts';
 const provedPropertySchema = z.object({
   property: propertyIdSchema,
   rule: z.string(),
-  required: z.boolean().describe('The draft claims it and a proof is attempted, so it decides the exit code.'),
+  required: z
+    .boolean()
+    .describe('The draft claims it, a proof is attempted and it can come up, so it decides the exit code.'),
   verdict: z.enum(['proved', 'violated', 'not proved', 'left to verify', 'not claimed']),
   remark: z.string().nullable(),
   view: z.string().nullable().describe('If it is not proved: the view that stands in the way. It may be unreachable.'),
+  exercised: z
+    .boolean()
+    .optional()
+    .describe('If it is proved: whether it ever has an occasion to fail under these faults.'),
 });
 export type ProvedProperty = Plain<typeof provedPropertySchema>;
 
@@ -25,6 +31,13 @@ export const proofResultSchema = z.object({
   invariant: z
     .array(z.object({ given: z.string(), states: z.array(z.string()) }))
     .describe('A summary of the views: the states in which a party can be.'),
+  seededRuns: z.int().optional().describe('Runs of the simulator under the same faults, which cross-check the proof.'),
+  unreached: z
+    .array(z.string())
+    .optional()
+    .describe(
+      'Transitions that the draft changes and that never come up under these faults. The proof says nothing of them.',
+    ),
   properties: z.array(provedPropertySchema),
   failures: z.array(failureSummarySchema),
 });

@@ -3,6 +3,7 @@
  * evidence means no, and so does an excuse that is no longer needed: otherwise a gate could stay green because a check
  * has stopped running.
  */
+import { SEEDED_RUNS } from '../../properties/results/effort.ts';
 import { misspeltName, nearestText } from '../../properties/results/unknown-name.ts';
 import { counted } from '../characters.ts';
 import { type Check, isAsked } from '../check.ts';
@@ -199,7 +200,10 @@ function shortfalls(evidence: Evidence, { path, record }: NamedRecord): readonly
       : [];
   });
   const required = new Set(record.checks.filter(isAsked).map(({ name }) => name));
-  const gone = checks.filter((name) => !required.has(name));
+  const vacuous = acceptsVacuousProofs(evidence)
+    ? record.checks.filter(({ verdict }) => verdict === 'not exercised')
+    : [];
+  const gone = checks.filter((name) => !required.has(name) && !vacuous.some((check) => check.name === name));
   const weaker = weaknesses(effort, effortOf(record)).map((why) => reason('no', `it is weaker: ${why}`));
   if (gone.length === 0) return [...older, ...weaker];
   const unasked = [...required].filter((name) => !checks.includes(name));
@@ -210,6 +214,10 @@ function shortfalls(evidence: Evidence, { path, record }: NamedRecord): readonly
     reason('no', `${counted(gone.length, 'check')} no longer required: ${names.join(', ')}`),
   ];
 }
+
+/** Release 0.4.0 required a proved property also if it never came up. Its policies are those that ask for no seeded runs. */
+const acceptsVacuousProofs = ({ kind, effort }: Evidence): boolean =>
+  kind === 'proof' && effort?.atLeast?.[SEEDED_RUNS] === undefined;
 
 const BOUND = 'at most: ';
 

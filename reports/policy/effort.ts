@@ -1,7 +1,7 @@
 /** How hard a run has tried, read from its plan and its facts, and in what that falls short of a policy. */
 
 import * as z from 'zod';
-import { type Effort, effortSchema, SCENARIO_LIMITS } from '../../properties/results/effort.ts';
+import { type Effort, effortSchema, SCENARIO_LIMITS, SEEDED_RUNS } from '../../properties/results/effort.ts';
 import { nearestText } from '../../properties/results/unknown-name.ts';
 import { DEPTH_FACT, PLANNED, RANDOM_FACT } from '../run/about.ts';
 import type { RunRecord } from '../run/index.ts';
@@ -94,7 +94,7 @@ function effortOfExploration({ settings: { runs, participants, closure = false }
   const scope = typeof closure === 'object' ? closure.kind : closure;
   const judged = scope === false || scope === 'left out' ? [] : ['closure'];
   const amounts: readonly Amount[] = [
-    ['seeded runs', runs || undefined],
+    [SEEDED_RUNS, runs || undefined],
     ['participants', participants],
   ];
   return extended(undefined, amounts, scope === 'within the bounds' ? [...judged, '--liveness'] : judged);

@@ -1,6 +1,8 @@
 /** Proves the properties of a draft for any number of children and faults. */
 import { GATE_FAMILY } from '../../model/delegation/draft.ts';
+import { SEEDED_RUNS } from '../../properties/results/effort.ts';
 import type { ProofResult } from '../../properties/results/result.ts';
+import type { TestForm } from '../../properties/results/test-form.ts';
 import { proofText } from '../../reports/index.ts';
 import type { FoundTrace } from '../../sims/explorer/verified.ts';
 import { narrowed, type Provable, proving } from '../../sims/proof/proving.ts';
@@ -8,44 +10,55 @@ import { plainAct } from '../../sims/systems/composite/explored/scene.ts';
 import { defaultFaults, eachUpTo, faultNames, faultsText } from '../../sims/systems/composite/proved/faults.ts';
 import { provableComposite } from '../../sims/systems/composite/proved/provable.ts';
 import { provableGate } from '../../sims/systems/delegation/provable.ts';
-import { formOfDraft } from '../fingerprints/system-form.ts';
+import { provableProtocol } from '../../sims/systems/protocol/provable.ts';
+import { ProtocolSystem } from '../../sims/systems/protocol/system.ts';
+import { formOfDraft, formOfSystem } from '../fingerprints/system-form.ts';
 import { usageError } from '../input-error.ts';
 import { compositeFrom } from '../inputs/composite-file.ts';
 import { type Count, choiceFrom, draftFrom, integerFrom } from '../inputs/documents.ts';
 import { familyFrom } from '../inputs/drafts/family-draft.ts';
 import { EVERY_KIND_OF_TASK, STRICT_EXAMPLE } from '../inputs/examples.ts';
 import { boundsFrom } from '../inputs/exploration.ts';
+import { ownFrom } from '../inputs/own-system.ts';
 import { delegationFrom, delegationSystemFrom, isProtocolFile, isSaga, isTask } from '../inputs/subject.ts';
 import { notice } from '../notices.ts';
 import { headerOf } from '../store/open-run.ts';
-import { refuseOverwriting, saveTraces } from '../store/results.ts';
+import { refuseOverwriting, saveFailures, saveTraces } from '../store/results.ts';
 import { type DraftInput, type Given, given, type Input, refuseIdle } from './given.ts';
 import { finish, type Outcome, openRun, type RunOptions } from './outcome.ts';
 import { inSlices } from './work.ts';
 
 export interface ProveOptions extends RunOptions {
   readonly draft?: DraftInput;
-  /** A composite, for its profile and join rule, or a delegated task. */
+  /** A composite, for its profile and join rule; a delegated task; or a protocol of one's own. */
   readonly document?: Input;
   /** The faults, joined by commas, or `none`. Each strikes any number of times. */
   readonly allow?: string;
   readonly logAccess?: 'atomic' | 'split';
   readonly maxViews?: Count;
+  /** Seeded runs under the same faults, which cross-check the proof; 0: none. */
+  readonly runs?: Count;
   readonly despiteLint?: boolean;
 }
 
 export interface Proof extends Outcome<ProofResult> {
   /** The counterexample of each violation: `check` takes its lines. */
   readonly traces: readonly FoundTrace[];
+  /** Counterexamples that seeded runs of a task or a protocol have found, as the failure files that `replay` takes. */
+  readonly failures: readonly { readonly id: string; readonly property: string }[];
 }
 
 export const MAX_VIEWS = '2000000';
+export const CROSS_CHECK_RUNS = '300';
+
+/** Options that only a composite has. */
+const OF_COMPOSITES: readonly string[] = ['allow', 'logAccess', 'despiteLint'];
 
 /** `faults` and `test`: what a policy holds later runs to. */
 interface Asked {
   readonly provable: Provable;
   readonly faults: readonly string[];
-  readonly test: ReturnType<typeof formOfDraft>;
+  readonly test: TestForm | undefined;
 }
 
 export async function prove(options: ProveOptions = {}): Promise<Proof> {
@@ -53,21 +66,28 @@ export async function prove(options: ProveOptions = {}): Promise<Proof> {
     throw usageError('prove takes options: write prove({ draft, document })');
   const asked = given(options.document ?? STRICT_EXAMPLE, options);
   const mostViews = integerFrom('--max-views', options.maxViews ?? MAX_VIEWS, 1, 100_000_000);
+  const runs = integerFrom('--runs', options.runs ?? CROSS_CHECK_RUNS, 0, 1_000_000);
   refuseOverwriting(asked.file, options);
   const { provable, faults, test } = askedOf(asked, options);
   const files = options.document === undefined ? asked.files.slice(1) : asked.files;
-  const plan = { draft: provable.system.name, subject: provable.subject, effort: { with: faults } };
+  const effort = { atLeast: { [SEEDED_RUNS]: runs }, with: faults };
+  const plan = { draft: provable.system.name, subject: provable.subject, effort };
   const run = openRun({ ...headerOf('proof', files, plan), test }, options);
   const { value, seconds } = await inSlices(
-    proving(provable, mostViews),
+    proving(provable, mostViews, runs),
     ({ phase = 'search for a counterexample', states }) => `${phase}: ${states} so far`,
     options,
   );
-  const { result, traces } = value;
+  const { result, traces, failures } = value;
   notice(`${result.settings.reduce((sum, { views }) => sum + views, 0)} views in ${seconds.toFixed(1)} s`);
   if (run.isStored) saveTraces(traces);
+  if (run.isStored) saveFailures(failures.map((failure) => ({ failure })));
   const report = { kind: 'proof', result, interrupted: options.signal?.aborted === true } as const;
-  return { ...finish(run, report, (paint, isVerbose) => proofText(result, paint, isVerbose), options), traces };
+  return {
+    ...finish(run, report, (paint, isVerbose) => proofText(result, paint, isVerbose), options),
+    traces,
+    failures,
+  };
 }
 
 /** Only these properties, and without a record. */
@@ -83,16 +103,12 @@ function refuse(what: string, why: string): never {
 
 function askedOf(asked: Given, options: ProveOptions): Asked {
   const { file, draft, inline } = asked;
-  if (isProtocolFile(file))
-    refuse(
-      `${file}: a system of one's own`,
-      'a proof needs children that meet only through the coordinator and the log (a draft goes after --draft)',
-    );
+  if (isProtocolFile(file)) return ofProtocol(asked, options);
   const family = familyFrom(draft, inline.definition);
   if (isSaga(file, draft) || (family !== undefined && family !== GATE_FAMILY))
     refuse('a saga', 'its steps are not interchangeable');
   if (family === undefined && !isTask(file, draft)) return ofComposite(asked, options);
-  refuseIdle(options, 'a delegated task', (option) => ['allow', 'logAccess', 'despiteLint'].includes(option));
+  refuseIdle(options, 'a delegated task', (option) => OF_COMPOSITES.includes(option));
   const tasks = (options.document === undefined ? EVERY_KIND_OF_TASK : [file]).map((each) =>
     delegationFrom(each, inline.document),
   );
@@ -100,6 +116,20 @@ function askedOf(asked: Given, options: ProveOptions): Asked {
   const provable = provableGate(gate, tasks);
   const test = formOfDraft(gate, options.document === undefined ? undefined : tasks[0]);
   return { provable, test, faults: provable.settings.map(({ name }) => name) };
+}
+
+function ofProtocol({ file, inline }: Given, options: ProveOptions): Asked {
+  const system = ownFrom(file, inline.document);
+  if (!(system instanceof ProtocolSystem))
+    refuse(
+      `${file}: a system of one's own`,
+      'a proof needs participants that meet only through a coordinator, as defineProtocol has them',
+    );
+  refuseIdle(options, "a protocol of one's own", (option) => ['draft', ...OF_COMPOSITES].includes(option));
+  if (!system.sent.protocol.properties.some((property) => 'never' in property))
+    refuse(`${file}: a protocol without a "never" property`, 'only those are proved');
+  const provable = provableProtocol(system);
+  return { provable, test: formOfSystem(system), faults: provable.settings.map(({ name }) => name) };
 }
 
 function ofComposite({ file, draft: name, inline }: Given, options: ProveOptions): Asked {

@@ -14,7 +14,7 @@ import { verifying } from '../../sims/systems/composite/explored/verification.ts
 import { verifyingOpenDraft } from '../../sims/systems/composite/open/verification.ts';
 import { DELEGATION_BOUNDS } from '../../sims/systems/delegation/bounds.ts';
 import { verifyingDelegation } from '../../sims/systems/delegation/verification.ts';
-import type { ProtocolSystem } from '../../sims/systems/protocol/system.ts';
+import { MOST_PARTICIPANTS, type ProtocolSystem } from '../../sims/systems/protocol/system.ts';
 import { verifyingProtocol } from '../../sims/systems/protocol/verification.ts';
 import { verifyingSaga } from '../../sims/systems/saga/verification.ts';
 import { formOfDraft, formOfSystem } from '../fingerprints/system-form.ts';
@@ -225,7 +225,9 @@ function protocolSearch(
   limits: Limits,
 ): Search {
   const participants =
-    children === undefined ? system.sent.protocol.participants : integerFrom('--children', children, 1, 8);
+    children === undefined
+      ? system.sent.protocol.participants
+      : integerFrom('--children', children, 1, MOST_PARTICIPANTS);
   const settings = { participants, symmetry, deadMessages, ...limits };
   return {
     plan: { draft: system.name, settings },

@@ -59,12 +59,13 @@ export interface Spontaneous {
   /** Name of the budget that one such step uses. */
   readonly budget?: string;
   /**
-   * `crash`: stops the party's timers and blocks every stimulus until the `restart`; machines that model their own
+   * `start`: a head gets it only once. `crash`: stops the party's timers and blocks every stimulus until the `restart`; machines that model their own
    * crashes need neither. `revoke handle`: revokes this child's handle. `revoke composite`: revokes EH_C; every head
    * receives the event. `log down`, `log up`: no party reaches the log in between. `log crash`: the log restarts at
    * once. `stop`: a legal stop of this child.
    */
   readonly effect?:
+    | 'start'
     | 'crash'
     | 'restart'
     | 'revoke handle'
@@ -110,6 +111,16 @@ export interface Assembly {
   readonly timers: readonly string[];
   /** The types of the messages that a draft adds. They may arrive, whatever their names mean in a composite. */
   readonly addedMessages?: readonly string[];
+  /**
+   * The places whose machines a draft has edited. A search leaves out steps that the built-in machines are known not to
+   * feel, such as a crash of a head that has finished. At these places it takes them.
+   */
+  readonly edited?: readonly Place[];
+  /**
+   * Absent: a message stays, and may arrive again and again. `once`: it arrives once, also at a party that ignores it or is
+   * down, and is gone then. That is the harder case for liveness.
+   */
+  readonly delivery?: 'once';
   readonly head: RoleSource;
   readonly leg: RoleSource;
   readonly child: RoleSource;
@@ -156,6 +167,13 @@ export interface Assembly {
   /** Judges every step. Absent if only states are judged. */
   readonly observer?: Observer;
 }
+
+export const isEdited = ({ edited }: Pick<Assembly, 'edited'>, place: Place): boolean =>
+  edited?.includes(place) === true;
+
+/** Whether a head crashes also in a state that has no handler for it. */
+export const crashesAnywhere = (assembly: Pick<Assembly, 'edited'>): boolean =>
+  isEdited(assembly, 'head') || isEdited(assembly, 'leg');
 
 /** One act under one draft within bounds, which can be searched for any of its properties. */
 export interface Searchable {

@@ -23,6 +23,8 @@ export interface At {
   readonly said: readonly Said[];
   /** Rows of the machines' tables that the step used, as `ROLES.length * row + role`. */
   readonly took: readonly number[];
+  /** A fault has kept an answer of the log from its caller. A log that answers "unknown" by itself is no fault. */
+  readonly isUnanswered: boolean;
 }
 
 /** In the order of their numbers. */
@@ -46,6 +48,7 @@ export const changed = (at: At, change: Partial<At>): At => ({
   violatedAt: change.violatedAt ?? at.violatedAt,
   said: change.said ?? at.said,
   took: change.took ?? at.took,
+  isUnanswered: change.isUnanswered ?? at.isUnanswered,
 });
 
 const moved = (at: At, whole: Whole, tuple: Tuple): At => ({
@@ -60,6 +63,7 @@ const moved = (at: At, whole: Whole, tuple: Tuple): At => ({
   violatedAt: at.violatedAt,
   said: at.said,
   took: at.took,
+  isUnanswered: at.isUnanswered,
 });
 
 export const withTuple = (at: At, change: Partial<Omit<Tuple, 'kind'>>): At =>
@@ -115,6 +119,8 @@ export const withHead = (at: At, head: number, change: Partial<Whole['heads'][nu
   const part = heads[head];
   if (part === undefined) throw new RangeError(`no head ${head}`);
   const { state = part.state, timers = part.timers, pending = part.pending } = change;
-  if (state === part.state && timers === part.timers && pending === part.pending) return at;
-  return withWhole(at, { heads: heads.with(head, { state, timers, pending }) });
+  const { down = part.down, started = part.started } = change;
+  const isSame = state === part.state && timers === part.timers && pending === part.pending;
+  if (isSame && down === part.down && started === part.started) return at;
+  return withWhole(at, { heads: heads.with(head, { state, timers, pending, down, started }) });
 };

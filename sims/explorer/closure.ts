@@ -6,7 +6,7 @@
 import type { Tables } from '../../model/composite/changed-transitions.ts';
 import type { Property } from '../../properties/property.ts';
 import type { PropertyVerdict } from '../../properties/results/verdict.ts';
-import type { Searchable } from './assembly.ts';
+import type { Assembly, Searchable } from './assembly.ts';
 import { narrated, type Way } from './counterexample.ts';
 import { building } from './graph.ts';
 import { type Fairness, Liveness } from './liveness.ts';
@@ -78,29 +78,48 @@ export function* closing(
   return { ...decisive, states, tables: done.flatMap(({ tables }) => tables) };
 }
 
-/** Yields the number of states so far. The assembly's observer knows which states are closed. */
+/**
+ * Yields the number of states so far. In the first graph a message stays, so one that came too early can still arrive later.
+ * If edited machines close only because messages arrive, a second graph shows whether they also do when each arrives once.
+ */
 function* closingIn(
-  { setting, assembly, nameOf }: Searchable,
+  searched: Searchable,
   property: Property,
   mostStates: number,
   fairness: Fairness,
 ): Slices<Closure, number> {
-  const rows = new Rows(assembly([property]), { deadMessages: true });
+  const assembly = searched.assembly([property]);
+  const [closure, liveness] = yield* closingOf(searched, assembly, mostStates, fairness);
+  const isEdited = (assembly.edited ?? []).length > 0;
+  if (!isEdited || closure.verdict !== 'held' || liveness?.lasso({ ...fairness, owesNoMessage: true }) === undefined)
+    return closure;
+  const [once] = yield* closingOf(searched, { ...assembly, delivery: 'once' }, mostStates, fairness);
+  return once.verdict === 'held' ? closure : { ...once, tables: [...closure.tables, ...once.tables] };
+}
+
+/** The assembly's observer knows which states are closed. Without `Liveness` if the graph was not finished. */
+function* closingOf(
+  { setting, nameOf }: Searchable,
+  assembly: Assembly,
+  mostStates: number,
+  fairness: Fairness,
+): Slices<readonly [Closure, Liveness?], number> {
+  const rows = new Rows(assembly, { deadMessages: true });
   const unjudged = { verdict: 'not judged', setting, tables: [rows.reactions], stuck: null, lasso: null } as const;
   const slices = building(rows, mostStates);
   let states = 0;
   let slice = slices.next();
   for (; slice.done !== true; slice = slices.next()) {
     states = slice.value;
-    if ((yield states) === true) return { ...unjudged, states };
+    if ((yield states) === true) return [{ ...unjudged, states }];
   }
-  if (slice.value === undefined) return { ...unjudged, states };
+  if (slice.value === undefined) return [{ ...unjudged, states }];
   const wayOf = (steps: readonly Successor[]) => narrated(steps, rows, -1, nameOf);
   const liveness = new Liveness(slice.value);
   const stuck = liveness.stuck();
   const lasso = liveness.lasso(fairness);
   const isViolated = stuck !== undefined || lasso !== undefined;
-  return {
+  const closure: Closure = {
     ...unjudged,
     verdict: isViolated ? 'violated' : liveness.closedStates > 0 ? 'held' : 'not exercised',
     states: slice.value.states.length,
@@ -108,4 +127,5 @@ function* closingIn(
     lasso:
       lasso === undefined ? null : { stem: wayOf(lasso.stem), loop: lasso.loop.map((step) => stepName(step, nameOf)) },
   };
+  return [closure, liveness];
 }

@@ -8,6 +8,7 @@
 import type { EventObject } from '../../model/machine/setup.ts';
 import type { MachineTable } from '../../model/machine/table.ts';
 import { ABSENT, IntMap } from '../../properties/int-tables.ts';
+import { isEdited } from './assembly.ts';
 import type { Tuple, Whole } from './parties.ts';
 import type { Reactions } from './reactions.ts';
 
@@ -28,7 +29,8 @@ export class DeadMessages {
     this.reactions = reactions;
     const budgets = Object.entries(assembly.budgets);
     const headCrash = assembly.spontaneous.find(({ at, effect }) => at === 'head' && effect === 'crash');
-    this.crashes = budgets.findIndex(([name]) => name === headCrash?.budget);
+    /** An edited head may tell its legs CRASH at any time. */
+    this.crashes = isEdited(assembly, 'head') ? -1 : budgets.findIndex(([name]) => name === headCrash?.budget);
     this.mostCrashes = budgets[this.crashes]?.[1] ?? 0;
     const isCrash = ({ type }: EventObject) => type === 'CRASH';
     this.leg = new Futures(
@@ -54,6 +56,7 @@ export class DeadMessages {
       if (at === 'child' && event !== undefined) never.delete(event.type);
     for (const type of assembly.addedMessages ?? []) never.delete(type);
     if (assembly.operator !== undefined) never.delete('OPERATOR');
+    if (isEdited(assembly, 'leg') || isEdited(assembly, 'operator')) never.clear();
     this.child = new Futures(
       child,
       ({ type }) => !never.has(type),
@@ -79,7 +82,7 @@ export class DeadMessages {
     const { reactions } = this;
     const futures = mayCrash ? this.leg : this.legForGood;
     const listening = legs.filter((_, head) => reactions.servedBy(head) === reactions.compositeOf(kind));
-    const bits = alive(toLeg, (bit) =>
+    const bits = this.alive(toLeg, (bit) =>
       reactions.heardByLeg(bit).flatMap((event) => residual(listening.map((leg) => futures.residual(leg, event)))),
     );
     return this.aliveToLeg.set(kind * 2 + Number(mayCrash), states, toLeg, bits);
@@ -88,25 +91,27 @@ export class DeadMessages {
   private toChild({ kind, child, toChild }: Tuple): number {
     const known = this.aliveToChild.get(kind, child, toChild);
     if (known !== ABSENT) return known;
-    const bits = alive(toChild, (bit) =>
+    const bits = this.alive(toChild, (bit) =>
       this.reactions.heardByChild(bit, kind).flatMap((event) => residual([this.child.residual(child, event)])),
     );
     return this.aliveToChild.set(kind, child, toChild, bits);
   }
-}
 
-/** `residuals`: what each event that can deliver this kind of message can still cause; empty if nothing. */
-function alive(bits: number, residuals: (bit: number) => readonly string[]): number {
-  const can = new Set<string>();
-  let kept = 0;
-  for (let bit = 0; bit < 31; bit++) {
-    if ((bits & (1 << bit)) === 0) continue;
-    const more = residuals(bit).filter((each) => !can.has(each));
-    if (more.length === 0) continue;
-    for (const each of more) can.add(each);
-    kept |= 1 << bit;
+  /** `residuals`: what each event that can deliver this kind of message can still cause; empty if nothing. */
+  private alive(bits: number, residuals: (bit: number) => readonly string[]): number {
+    /** A message that is used up cannot stand in for another one with the same effect. */
+    const keepsEqualOnes = this.reactions.assembly.delivery === 'once';
+    const can = new Set<string>();
+    let kept = 0;
+    for (let bit = 0; bit < 31; bit++) {
+      if ((bits & (1 << bit)) === 0) continue;
+      const more = residuals(bit).filter((each) => keepsEqualOnes || !can.has(each));
+      if (more.length === 0) continue;
+      for (const each of more) can.add(each);
+      kept |= 1 << bit;
+    }
+    return kept;
   }
-  return kept;
 }
 
 const residual = (each: readonly string[]): readonly string[] =>

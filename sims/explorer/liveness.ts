@@ -1,7 +1,8 @@
 import { componentsOf } from './components.ts';
 import { type Edge, type Graph, wayTo } from './graph.ts';
+import { remembered } from './parties.ts';
 import { firesAt } from './stimuli.ts';
-import type { Successor } from './successors.ts';
+import type { Spoken, Successor } from './successors.ts';
 
 export interface Fairness {
   readonly A5: boolean;
@@ -9,6 +10,8 @@ export interface Fairness {
   readonly A7: boolean;
   /** From some moment on only the child's timers fire: the other side has fallen silent. */
   readonly isAlone?: true;
+  /** No message has to arrive. */
+  readonly owesNoMessage?: true;
 }
 
 export interface Lasso {
@@ -33,7 +36,7 @@ export class Liveness {
   constructor(graph: Graph) {
     this.graph = graph;
     const { states, rows } = graph;
-    this.started = Uint8Array.from(states, (state) => Number(isStarted(graph, state)));
+    this.started = startedStates(graph);
     this.closed = Uint8Array.from(states, (state) => Number(rows.isClosed(state)));
   }
 
@@ -65,7 +68,7 @@ export class Liveness {
   lasso(fairness: Fairness): Lasso | undefined {
     const { edges, states } = this.graph;
     const isIn = (state: number) => this.closed[state] === 0 && !(fairness.A6 && this.isLogDown(state));
-    const stays = ({ step }: Edge) => isLeft(step, fairness) && !(fairness.A6 && this.isUnheard(step));
+    const stays = ({ step }: Edge) => isLeft(step, fairness) && !(fairness.A6 && step.isUnanswered);
     const next = (state: number) => (edges[state] as readonly Edge[]).filter(stays).map(({ to }) => to);
     const components = componentsOf(states.length, next, isIn);
     /** States are numbered breadth first, so the smallest number is the nearest. */
@@ -97,7 +100,7 @@ export class Liveness {
         if (!isLeft(step, fairness) || (BY_A7.has(step.name) && !decides)) continue;
         if (!fairness.A6 && step.name === 'the log is reachable again') continue;
         const action = actionOf(step);
-        possible.add(action);
+        if (fairness.owesNoMessage !== true || step.delivers === 0) possible.add(action);
         if (!stays(edge) || !inside.has(to)) continue;
         taken.add(action);
         sent |= step.sent;
@@ -150,21 +153,13 @@ export class Liveness {
   private isLogDown(state: number): boolean {
     return this.graph.rows.wholeOf(this.graph.states[state]?.[0] as number).logDown;
   }
-
-  /** A party has asked the log and got no answer. */
-  private isUnheard({ said }: Successor): boolean {
-    const { observer } = this.graph.rows.assembly;
-    return said.some(({ letter }) => {
-      const heard = observer?.observation(letter, 0, undefined, 0);
-      return heard?.type === 'log.answered' && heard.outcome === 'unknown';
-    });
-  }
 }
 
 const isLeft = ({ fault, name }: Successor, { isAlone }: Fairness): boolean =>
   !fault && (isAlone !== true || name.endsWith(firesAt('', 'child')));
 
-const isOfSecond = (name: string): boolean => /\bsecond( coordinator| composite|$)/.test(name);
+/** The data of a message stands in braces, and says nothing about who takes the step. */
+const isOfSecond = (name: string): boolean => /\bsecond( coordinator| composite|$)/.test(name.replace(/\{.*\}/s, ''));
 
 const common = (a: ReadonlySet<string>, b: ReadonlySet<string>): Set<string> =>
   new Set([...a].filter((each) => b.has(each)));
@@ -172,12 +167,30 @@ const common = (a: ReadonlySet<string>, b: ReadonlySet<string>): Set<string> =>
 /** Different outcomes of a step count as one action, because no particular outcome is owed. */
 const actionOf = ({ name, child }: Pick<Successor, 'name' | 'child'>): string => `${name} ${child ?? ''}`;
 
-/** Whether a child has promised, or the log holds a decision. After that, a coordinator owes nothing (AMB-07). */
-function isStarted({ rows }: Graph, state: Int32Array): boolean {
-  const { reactions } = rows;
-  const { composites } = rows.wholeOf(state[0] as number);
-  if (composites.some(({ log }) => log !== reactions.log.initial)) return true;
-  return state.subarray(1).some((tuple) => reactions.child.tags[rows.tupleOf(tuple).child]?.has('promised') === true);
+/**
+ * 1 for each state that follows a promise of a required child or a decision of the log, as they were observed. From then on
+ * a coordinator owes nothing (AMB-07).
+ */
+function startedStates({ rows, edges }: Graph): Uint8Array {
+  const starting = new Map<number, boolean>();
+  const isStarting = ({ letter, child }: Spoken): boolean => {
+    if (child !== null && rows.assembly.kinds?.[child]?.group === 'optional') return false;
+    return remembered(starting, letter, () => {
+      const seen = rows.assembly.observer?.observation(letter, 0, undefined, 0);
+      if (seen?.type === 'prepared') return seen.readOnly !== true;
+      return seen?.type === 'log.effective' && seen.value !== 'EMPTY';
+    });
+  };
+  const started = new Uint8Array(edges.length);
+  const reached: number[] = [];
+  const reach = (state: number): void => {
+    if (started[state] === 0) reached.push(state);
+    started[state] = 1;
+  };
+  for (const all of edges)
+    for (const { to, step } of all) if (started[to] === 0 && step.said.some(isStarting)) reach(to);
+  for (const state of reached) for (const { to } of edges[state] as readonly Edge[]) reach(to);
+  return started;
 }
 
 function shortestWithin(

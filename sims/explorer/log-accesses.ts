@@ -5,7 +5,7 @@
  */
 import type { EventObject } from '../../model/machine/setup.ts';
 import type { MachineTable } from '../../model/machine/table.ts';
-import type { LogAccess, LogReply, Output } from '../../model/outputs.ts';
+import { canLoseItsValue, type LogAccess, type LogReply, type Output } from '../../model/outputs.ts';
 import type { Assembly, Outcome } from './assembly.ts';
 import {
   type At,
@@ -130,7 +130,8 @@ export class LogAccesses {
   private ends(before: At, side: Side, access: LogAccess): readonly At[] {
     const { unknown, outcomes } = this.callers.assembly;
     const hears = (at: At, reply: LogReply) => this.hears(at, side, access, reply);
-    if (before.whole.logDown) return hears(before, unknown(access));
+    const hearsNothing = (at: At): readonly At[] => hears(changed(at, { isUnanswered: true }), unknown(access));
+    if (before.whole.logDown) return hearsNothing(before);
     return this.asked(before, side, access).flatMap(({ at, events }) => {
       const { at: applied, reply } = this.applies(at, events);
       const isChanged = this.registerOf(applied) !== this.registerOf(before);
@@ -138,14 +139,14 @@ export class LogAccesses {
       const endsAs = (outcome: Outcome): readonly At[] => {
         switch (outcome) {
           case 'unreachable':
-            return hears(at, unknown(access));
+            return hearsNothing(at);
           case 'reply lost':
             /** If the access changes nothing, a lost reply is the same as `unreachable`. */
-            return isChanged || !possible.includes('unreachable') ? hears(applied, unknown(access)) : [];
+            return isChanged || !possible.includes('unreachable') ? hearsNothing(applied) : [];
           case 'reply to a change lost':
-            return isChanged ? hears(applied, unknown(access)) : [];
+            return isChanged ? hearsNothing(applied) : [];
           case 'refused without value':
-            return reply?.startsWith('CAS.refused.') === true ? hears(applied, 'CAS.refused_no_value') : [];
+            return reply !== undefined && canLoseItsValue(reply) ? hears(applied, 'CAS.refused_no_value') : [];
           case 'answered':
             if (reply !== undefined) return this.replies(applied, side, access, reply);
             return side === 3
@@ -208,6 +209,7 @@ export class LogAccesses {
       reply = undefined;
       for (const output of this.callers.log.outputs[row] as readonly Output[]) {
         if (output.type === 'answer') reply = output.reply;
+        if (output.type === 'later') reply = undefined;
         at = this.written(this.callers.said(at, 'log', 0, output), output);
       }
     }

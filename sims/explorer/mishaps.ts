@@ -10,14 +10,16 @@ import type { Reactions } from './reactions.ts';
 export function suffers(reactions: Reactions, at: At, side: Side, { effect }: Spontaneous): At {
   if (effect === undefined) return at;
   switch (effect) {
+    case 'start':
+      return withHead(at, headOf(side), { started: true });
     case 'crash': {
       const idle = reactions.accesses.abandons(at, side);
-      const down =
-        side === 1 ? withTuple(idle, { down: true, timers: 0 }) : withHead(idle, headOf(side), { timers: 0 });
+      const stopped = { down: true, timers: 0 };
+      const down = side === 1 ? withTuple(idle, stopped) : withHead(idle, headOf(side), stopped);
       return reactions.say(down, side === 1, (observer) => observer.crashed(reactions.sideSeen(side)));
     }
     case 'restart': {
-      const up = side === 1 ? withTuple(at, { down: false }) : at;
+      const up = side === 1 ? withTuple(at, { down: false }) : withHead(at, headOf(side), { down: false });
       return reactions.say(up, side === 1, (observer) => observer.restarted(reactions.sideSeen(side)));
     }
     case 'revoke handle':

@@ -26,6 +26,10 @@ export interface HeadPart {
   readonly timers: number;
   /** Number of the pending access, or 0. */
   readonly pending: number;
+  /** It has crashed, and not restarted yet. */
+  readonly down: boolean;
+  /** It has had the event that starts it, which comes only once. */
+  readonly started: boolean;
 }
 
 /** The part of a whole that belongs to one composite. */
@@ -98,8 +102,17 @@ export class Interned<Value> {
   }
 }
 
+export function keyOfHeads(heads: readonly HeadPart[], ints: IntLists): IntLists {
+  for (const { state, timers, pending, down, started } of heads)
+    ints
+      .add(state * 4 + Number(down) * 2 + Number(started))
+      .add(timers)
+      .add(pending);
+  return ints;
+}
+
 export const keyOfWhole: KeyOf<Whole> = ({ heads, composites, operator, strays, used, logDown }, ints) => {
-  for (const { state, timers, pending } of heads) ints.add(state).add(timers).add(pending);
+  keyOfHeads(heads, ints);
   for (const { log, revoked, memory } of composites) ints.add(log).add(Number(revoked)).add(memory);
   return ints.add(operator).addAll(strays).addAll(used).add(Number(logDown));
 };

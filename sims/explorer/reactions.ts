@@ -3,6 +3,7 @@
  * and the observer's result. Works on wholes and tuples as values; `rows.ts` turns the results into integers.
  */
 
+import { heardByChild } from '../../model/composite/heard-events.ts';
 import type { EventObject } from '../../model/machine/setup.ts';
 import { MachineRefused, MachineTable } from '../../model/machine/table.ts';
 import type { Group, LogAccess, LogReply, Message, Output } from '../../model/outputs.ts';
@@ -84,6 +85,7 @@ export class Reactions {
       violatedAt: 0,
       said: [],
       took: [],
+      isUnanswered: false,
     };
   }
 
@@ -284,9 +286,9 @@ export class Reactions {
     const row = operator.heard(before.whole.operator, event);
     let at = withWhole(this.takes(before, 'operator', operator, row), { operator: operator.next[row] as number });
     let access: LogAccess | undefined;
-    let byHand: number | undefined;
+    const byHand: number[] = [];
     for (const output of operator.outputs[row] as readonly Output[]) {
-      if (output.type === 'send') byHand = this.child.event(output.message);
+      if (output.type === 'send') byHand.push(this.child.event(heardByChild(output.message)));
       if (output.type === 'tell') at = { ...at, program: [...at.program, this.leg.event({ type: output.order })] };
       if (output.type === 'call') {
         access = onlyOne(access, output.access, operator.role);
@@ -294,8 +296,11 @@ export class Reactions {
       }
       at = this.said(at, 'operator', 0, output);
     }
-    if (access !== undefined) return this.accesses.calls(at, 3, access, cause);
-    return byHand === undefined || at.tuple.down ? [at] : this.childReacts(at, byHand, undefined);
+    let results: readonly At[] = [at];
+    for (const event of at.tuple.down ? [] : byHand)
+      results = results.flatMap((each) => this.childReacts(each, event, undefined));
+    const asked = access;
+    return asked === undefined ? results : results.flatMap((each) => this.accesses.calls(each, 3, asked, cause));
   }
 
   /** Records that a row was used, unless its event is ignored. */

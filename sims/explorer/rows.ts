@@ -9,7 +9,7 @@ import type { Assembly } from './assembly.ts';
 import type { At } from './at.ts';
 import { DeadMessages } from './dead-messages.ts';
 import type { Facts } from './facts.ts';
-import { Interned, keyOfTuple, keyOfWhole, type Tuple, type Whole } from './parties.ts';
+import { type HeadPart, Interned, keyOfTuple, keyOfWhole, type Tuple, type Whole } from './parties.ts';
 import { Reactions } from './reactions.ts';
 import { grown } from './state-store.ts';
 import { isIgnored, type Step, Stimuli } from './stimuli.ts';
@@ -103,7 +103,13 @@ export class Rows {
     this.tuples = new Interned(keyOfTuple, (tuple, number) => this.noteTuple(tuple, number));
     this.programs.number([]);
     this.initialWhole = this.wholes.number({
-      heads: Array.from({ length: assembly.heads }, () => ({ state: 0, timers: 0, pending: 0 })),
+      heads: Array.from({ length: assembly.heads }, () => ({
+        state: 0,
+        timers: 0,
+        pending: 0,
+        down: false,
+        started: false,
+      })),
       composites: Array.from({ length: assembly.composites ?? 1 }, () => ({
         log: 0,
         revoked: false,
@@ -234,7 +240,8 @@ export class Rows {
 
   private firstFold(whole: number, facts: number, head: number): number | undefined {
     const { head: table } = this.reactions;
-    const state = this.wholes.value(whole).heads[head]?.state as number;
+    const { state, down } = this.wholes.value(whole).heads[head] as HeadPart;
+    if (down) return undefined;
     for (const { bit, event } of this.folds) {
       if ((facts & bit) !== 0 && !isIgnored(table, state, event)) return event;
     }
@@ -285,7 +292,9 @@ export class Rows {
 
   private noteWhole({ heads }: Whole, number: number): void {
     const { head } = this.reactions;
-    this.heads[number] = this.headStates.number(heads.map(({ state }) => state).join());
+    this.heads[number] = this.headStates.number(
+      heads.map(({ state, down }) => (down ? `${state} down` : state)).join(),
+    );
     this.listens[number] = heads.reduce(
       (bits, { state }, which) =>
         this.folds.some(({ event }) => head.ignored[head.row(state, event)] === 0) ? bits | (1 << which) : bits,

@@ -5,12 +5,12 @@
 import { type EventObject, eventKey } from '../../model/machine/setup.ts';
 import type { MachineTable } from '../../model/machine/table.ts';
 import type { LogAccess, Message } from '../../model/outputs.ts';
-import type { Spontaneous } from './assembly.ts';
-import { type At, about, changed, conditionOf, headOf, partOf, ROLES, sideOfHead } from './at.ts';
+import { crashesAnywhere, isEdited, type Spontaneous } from './assembly.ts';
+import { type At, about, changed, conditionOf, partOf, ROLES, sideOfHead, withTuple } from './at.ts';
 import type { Link } from './link.ts';
 import { suffers } from './mishaps.ts';
 import type { Side } from './observer.ts';
-import { remembered, type Tuple, type Whole } from './parties.ts';
+import { type HeadPart, remembered, type Tuple, type Whole } from './parties.ts';
 import type { Reactions } from './reactions.ts';
 import { Traffic } from './traffic.ts';
 
@@ -129,10 +129,13 @@ export class Stimuli {
     const { reactions } = this;
     const { tuple } = before;
     const steps: Step[] = [];
-    if (tuple.down) return steps;
+    if (tuple.down && !this.isUsedUp) return steps;
     for (const message of reactions.toChild.messagesOf(tuple.toChild)) {
+      const at = this.isUsedUp
+        ? withTuple(before, { toChild: tuple.toChild & ~reactions.toChild.bitOf(message) })
+        : before;
       for (const event of reactions.hearings(message, tuple.kind, tuple.revoked))
-        steps.push(...this.deliver(before, event, this.traffic.bitOf(message)));
+        steps.push(...this.deliver(at, event, this.traffic.bitOf(message)));
     }
     return steps;
   }
@@ -142,25 +145,37 @@ export class Stimuli {
     const { assembly } = reactions;
     const { tuple } = before;
     const steps: Step[] = [];
+    /** Two coordinators share one bit for their copies of a message, so it has to stay. */
+    const isUsedUp = this.isUsedUp && assembly.heads === 1;
     for (const message of reactions.toLeg.messagesOf(tuple.toLeg)) {
       const deliveries = remembered(this.legDeliveries, message, () =>
         assembly
           .heardByLeg(message)
           .map((event) => ({ number: reactions.leg.event(event), name: delivery(event, 'leg') })),
       );
+      const at = isUsedUp ? withTuple(before, { toLeg: tuple.toLeg & ~reactions.toLeg.bitOf(message) }) : before;
+      const delivers = this.traffic.bitOf(message);
       for (const { number, name: delivered } of deliveries) {
-        for (const [which, leg] of tuple.legs.entries()) {
-          if (reactions.servedBy(which) !== before.composite || isIgnored(reactions.leg, leg, number)) continue;
+        for (const which of tuple.legs.keys()) {
+          const isHandled = this.legHandles(before, which, number);
+          if (!isHandled && !isUsedUp) continue;
           const name = which === 0 ? delivered : `${delivered} of the ${this.nameOf(which)}`;
-          steps.push({
-            name,
-            delivers: this.traffic.bitOf(message),
-            results: [reactions.legReacts(before, which, number)],
-          });
+          steps.push({ name, delivers, results: [isHandled ? reactions.legReacts(at, which, number) : at] });
         }
       }
     }
     return steps;
+  }
+
+  private get isUsedUp(): boolean {
+    return this.reactions.assembly.delivery === 'once';
+  }
+
+  /** A leg is a part of its coordinator, and is down with it. */
+  private legHandles({ whole, tuple, composite }: At, which: number, event: number): boolean {
+    const { reactions } = this;
+    if (reactions.servedBy(which) !== composite || whole.heads[which]?.down === true) return false;
+    return !isIgnored(reactions.leg, tuple.legs[which] as number, event);
   }
 
   /** The firings of the timers that a step starts anew. A row does not tell which head took it. */
@@ -207,7 +222,8 @@ export class Stimuli {
       number: reactions.child.event(event),
       name: delivery(event, 'child'),
     }));
-    if (isIgnored(reactions.child, before.tuple.child, number)) return [];
+    if (before.tuple.down || isIgnored(reactions.child, before.tuple.child, number))
+      return this.isUsedUp ? [{ name, delivers, results: [before] }] : [];
     const letters = reactions.assembly.observer?.delivered(number) ?? [];
     const at = letters.reduce((so, letter) => reactions.hear(so, true, letter), before);
     const results = reactions.reacts(at, 1, number);
@@ -250,7 +266,7 @@ export class Stimuli {
   private atHeads(at: At, each: Spontaneous): readonly Step[] {
     if (each.effect === 'revoke composite')
       return at.whole.composites.flatMap((part, composite) =>
-        part.revoked ? [] : [this.revocation(about(at, composite), each)],
+        part.revoked && !isEdited(this.reactions.assembly, 'head') ? [] : [this.revocation(about(at, composite), each)],
       );
     return at.whole.heads.flatMap((_, which) => {
       if (each.head !== undefined && each.head !== which) return [];
@@ -264,7 +280,9 @@ export class Stimuli {
     const type = partOf(at).revoked ? (each.eventOnceRevoked ?? each.event) : each.event;
     if (type === undefined) return [suffers(reactions, at, sideOfHead(which), each)];
     const event = reactions.head.event(type);
-    if (isIgnored(reactions.head, stateOf(at, which), event)) return undefined;
+    const { state, down, started } = at.whole.heads[which] as HeadPart;
+    if (down !== (each.effect === 'restart') || (started && each.effect === 'start')) return undefined;
+    if (isIgnored(reactions.head, state, event) && !this.isFeltByHead(each)) return undefined;
     const suffered = suffers(reactions, at, sideOfHead(which), each);
     const { revocation } = reactions.assembly;
     const informed =
@@ -272,6 +290,12 @@ export class Stimuli {
         ? this.hears(suffered, which, revocation)
         : [suffered];
     return informed.flatMap((each) => reactions.reacts(each, sideOfHead(which), event));
+  }
+
+  /** Whether this happens to a head also in a state that has no handler for it. */
+  isFeltByHead({ effect }: Spontaneous): boolean {
+    const { reactions } = this;
+    return effect === 'restart' || (effect === 'crash' && crashesAnywhere(reactions.assembly));
   }
 
   private registers(at: At): readonly At[] {
@@ -302,11 +326,12 @@ export class Stimuli {
     return step(each, each.name, results);
   }
 
-  /** A head that ignores the event does not change. */
+  /** A head that is down, or ignores the event, does not change. */
   private hears(at: At, which: number, event: EventObject): readonly At[] {
     const { reactions } = this;
     const number = reactions.head.event(event);
-    if (isIgnored(reactions.head, stateOf(at, which), number)) return [at];
+    const { state, down } = at.whole.heads[which] as HeadPart;
+    if (down || isIgnored(reactions.head, state, number)) return [at];
     return reactions.reacts(at, sideOfHead(which), number);
   }
 
@@ -317,10 +342,8 @@ export class Stimuli {
     if (each.at === 'leg') {
       if (event === undefined) return [];
       const number = reactions.leg.event(event);
-      return at.tuple.legs.flatMap((leg, which) =>
-        (each.head !== undefined && each.head !== which) ||
-        reactions.servedBy(which) !== at.composite ||
-        isIgnored(reactions.leg, leg, number)
+      return at.tuple.legs.flatMap((_, which) =>
+        (each.head !== undefined && each.head !== which) || !this.legHandles(at, which, number)
           ? []
           : [step(each, each.name + (which === 0 ? '' : ', second'), [reactions.legReacts(at, which, number)])],
       );
@@ -336,7 +359,7 @@ export class Stimuli {
     const { down } = at.tuple;
     const number = event === undefined ? undefined : reactions.child.event(event);
     if (each.effect === 'revoke handle') {
-      if (at.tuple.revoked) return [];
+      if (at.tuple.revoked && !isEdited(reactions.assembly, 'child')) return [];
       const revoked = suffers(reactions, at, 1, each);
       const deaf = down || number === undefined;
       return [step(each, each.name, deaf ? [revoked] : reactions.reacts(revoked, 1, number))];
@@ -386,5 +409,3 @@ export const delivery = (event: EventObject, to: 'child' | 'leg'): string => `de
 
 const step = ({ budget }: Spontaneous, name: string, results: readonly At[]): Step =>
   budget === undefined ? { name, results } : { name, results, fault: true };
-
-const stateOf = ({ whole }: At, which: number): number => whole.heads[headOf(sideOfHead(which))]?.state as number;

@@ -31,9 +31,12 @@ export interface Successor {
   /** As bits: the type of the message that it delivers, or 0, and of those that it sends. */
   readonly delivers: number;
   readonly sent: number;
+  /** A fault keeps an answer of the log from its caller. */
+  readonly isUnanswered: boolean;
 }
 
 interface Partial {
+  readonly isUnanswered: boolean;
   readonly state: Int32Array;
   readonly armed: Successor['armed'];
   readonly sent: number;
@@ -51,6 +54,7 @@ interface Part {
   readonly armed: readonly string[];
   readonly delivers: number;
   readonly sent: number;
+  readonly isUnanswered: boolean;
   readonly when: number;
   readonly whole: number;
   readonly tuple: number;
@@ -77,15 +81,15 @@ export class Successors {
   of(state: Int32Array): readonly Successor[] {
     const facts = this.rows.factsPerComposite(state);
     const found: Successor[] = [];
-    const start: Partial = { state, armed: [], sent: 0, said: [], violated: NO_PROPERTIES };
+    const start: Partial = { state, armed: [], sent: 0, said: [], violated: NO_PROPERTIES, isUnanswered: false };
     for (let place = 0; place < state.length; place++) {
       const child = place === 0 ? null : place - 1;
       for (const part of this.stepsAt(state[0] as number, state[Math.max(1, place)] as number, place)) {
         if (part.when !== 0 && !holds(part.when, facts)) continue;
         const { name, fault, delivers } = part;
         const begun = applied(start, place, part);
-        for (const { state: next, said, violated, armed, sent } of this.goOn(begun, part.program, 0))
-          found.push({ name, child, said, next, fault, violated, armed, delivers, sent });
+        for (const { state: next, said, violated, armed, sent, isUnanswered } of this.goOn(begun, part.program, 0))
+          found.push({ name, child, said, next, fault, violated, armed, delivers, sent, isUnanswered });
       }
     }
     return found;
@@ -154,6 +158,7 @@ export class Successors {
       armed: this.rows.stimuli.armedIn(at),
       delivers,
       sent: this.rows.stimuli.traffic.sentIn(at),
+      isUnanswered: at.isUnanswered,
       when: at.when,
       whole: this.rows.numberOf(at.whole),
       tuple: place === 0 ? 0 : this.rows.tupleAfter(at),
@@ -176,7 +181,7 @@ function movedTo(place: number, part: Part): Part {
 }
 
 /** Applies a part of a step to the state. `place` 0: it is not about a child. */
-function applied({ state, armed, sent, said, violated }: Partial, place: number, part: Part): Partial {
+function applied({ state, armed, sent, said, violated, isUnanswered }: Partial, place: number, part: Part): Partial {
   const next = state.slice();
   next[0] = part.whole;
   if (place > 0) next[place] = part.tuple;
@@ -185,6 +190,7 @@ function applied({ state, armed, sent, said, violated }: Partial, place: number,
     state: next,
     armed: part.armed.length === 0 ? armed : [...armed, ...part.armed.map((name) => ({ name, child }))],
     sent: sent | part.sent,
+    isUnanswered: isUnanswered || part.isUnanswered,
     said: said.length === 0 ? part.said : part.said.length === 0 ? said : [...said, ...part.said],
     violated: violated | part.violated,
   };

@@ -1,9 +1,11 @@
 /** Proves as much of some problems as views can. A property that fails is taken out, and the rest are tried again. */
+import type { Tables } from '../../model/composite/changed-transitions.ts';
 import { counting, type Slices } from '../explorer/slices.ts';
 import { checking } from './checker.ts';
 import { Fixpoint } from './fixpoint.ts';
+import { momentsOf, witnessOf } from './moments.ts';
 import { BeyondViews, Moves } from './moves.ts';
-import type { Obstacle, Problem, View } from './problem.ts';
+import type { Claim, Obstacle, Problem, Situation, View } from './problem.ts';
 import { rankingsOf } from './ranking.ts';
 import { viewText } from './view-words.ts';
 
@@ -21,8 +23,26 @@ export interface Unproved {
 /** Where a view stands in the summary of the invariant: `[given, state]`. */
 export type Summary = (moves: Moves, view: View) => readonly [string, string];
 
-export const idsOf = ({ monitors, claims, goal }: Problem): readonly string[] =>
-  [...claims, ...monitors, ...(goal === undefined ? [] : [goal])].map(({ id }) => id);
+export const idsOf = ({ monitors, claims, exclusions = [], goal }: Problem): readonly string[] =>
+  [...claims, ...exclusions, ...monitors, ...(goal === undefined ? [] : [goal])].map(({ id }) => id);
+
+/** A view with which the situation may arise. Undefined if it never does. */
+function arisingIn(moves: Moves, { wholes }: Fixpoint, situation: Situation): View | undefined {
+  const moments = wholes.flatMap((members) => momentsOf(moves, members));
+  return moments.map((moment) => witnessOf(moves, moment, situation)).find((view) => view !== undefined);
+}
+
+/** The properties of a problem that have an occasion to fail in some view. */
+function exercisedIn(moves: Moves, fixpoint: Fixpoint): readonly string[] {
+  const { monitors, claims, exclusions = [], goal } = moves.problem;
+  const comesUp = (claim: Claim): boolean =>
+    fixpoint.views.some((view) => claim.comesUp?.(...moves.remembered(view)) !== false);
+  return [
+    ...monitors.filter((_, bit) => ((fixpoint.exercised >> bit) & 1) === 1),
+    ...[...claims, ...(goal === undefined ? [] : [goal])].filter(comesUp),
+    ...exclusions.filter(({ occasion }) => arisingIn(moves, fixpoint, occasion) !== undefined),
+  ].map(({ id }) => id);
+}
 
 export class Attempt {
   readonly unproved = new Map<string, Unproved>();
@@ -32,6 +52,8 @@ export class Attempt {
   readonly views = new Map<string, number>();
   /** From the first problem of each setting. */
   readonly summary = new Map<string, Set<string>>();
+  /** The machines' tables of the confirmed invariants. They record the transitions that came up. */
+  readonly tables: Tables[] = [];
   private interrupted = false;
   private readonly wanted: readonly string[];
   private readonly mostViews: number;
@@ -58,12 +80,13 @@ export class Attempt {
         }
   }
 
-  private restOf({ monitors, claims, goal, ...rest }: Problem): Problem {
+  private restOf({ monitors, claims, exclusions = [], goal, ...rest }: Problem): Problem {
     const isLeft = ({ id }: { readonly id: string }): boolean => this.wanted.includes(id) && !this.unproved.has(id);
     return {
       ...rest,
       monitors: monitors.filter(isLeft),
       claims: claims.filter(isLeft),
+      exclusions: exclusions.filter(isLeft),
       ...(goal !== undefined && isLeft(goal) && { goal }),
     };
   }
@@ -86,7 +109,11 @@ export class Attempt {
           why: `there are more than ${this.mostViews} views: give prove a higher --max-views, or fewer faults`,
         };
       if (end !== 'closed') return end;
-      const { goal } = moves.problem;
+      const { exclusions = [], goal } = moves.problem;
+      for (const { id, excluded } of exclusions) {
+        const view = arisingIn(moves, fixpoint, excluded);
+        if (view !== undefined) return { ids: [id], view, why: 'what it excludes may arise with this view' };
+      }
       const rankings = goal === undefined ? undefined : rankingsOf(moves, fixpoint, goal);
       if (rankings !== undefined && 'why' in rankings) return rankings;
       for (const checked of checking(moves, fixpoint.views, rankings)) if ((yield checked) === true) return stop();
@@ -97,12 +124,15 @@ export class Attempt {
     }
   }
 
-  private note(setting: string, moves: Moves, { views, exercised }: Fixpoint, isSummed: boolean): void {
+  private note(setting: string, moves: Moves, fixpoint: Fixpoint, isSummed: boolean): void {
+    const { views } = fixpoint;
     this.views.set(setting, (this.views.get(setting) ?? 0) + views.length);
-    const idle = moves.problem.monitors.filter((_, bit) => ((exercised >> bit) & 1) === 0).map(({ id }) => id);
-    for (const id of idsOf(moves.problem)) if (!idle.includes(id)) this.exercised.add(id);
+    this.tables.push(moves.reactions);
+    for (const id of exercisedIn(moves, fixpoint)) this.exercised.add(id);
     if (!isSummed) return;
-    const pairs = new Map(views.map((view) => [view.shared * moves.locals.all.length + view.local, view]));
+    /** Without a log, the head says what has been decided. */
+    const wholeOf = ({ heads, shared }: View): number => (moves.problem.ghost === undefined ? heads : shared);
+    const pairs = new Map(views.map((view) => [wholeOf(view) * moves.locals.all.length + view.local, view]));
     for (const view of pairs.values()) {
       const [given, state] = this.summarize(moves, view);
       this.summary.set(given, (this.summary.get(given) ?? new Set<string>()).add(state));

@@ -2,6 +2,7 @@
  * Confirms a proof in one pass, and searches for nothing: the views contain the start, are closed under every move, and imply
  * the properties. It shares only the model (`moves.ts`) with the code that finds proofs.
  */
+import { momentsOf, witnessOf } from './moments.ts';
 import type { Move, Moves } from './moves.ts';
 import type { Condition, Rankings, View } from './problem.ts';
 
@@ -19,7 +20,7 @@ interface Edge {
 
 /** Throws `WrongProof`. Yields the number of views that it has checked. */
 export function* checking(moves: Moves, views: readonly View[], rankings?: Rankings): Generator<number, void, unknown> {
-  const { conditions, claims, goal, isAlone } = moves.problem;
+  const { conditions, claims, exclusions = [], goal, isAlone } = moves.problem;
   demand(goal === undefined || rankings !== undefined, 'the goal has no ranks');
   /** By heads, shared part and local part: the index of the view. */
   const table: Map<number, number>[][] = [];
@@ -54,6 +55,9 @@ export function* checking(moves: Moves, views: readonly View[], rankings?: Ranki
         if (move.shared !== members[0]?.shared || move.orders !== 0)
           others.set(`${move.shared} ${move.orders} ${move.when} ${move.isCalm}`, move);
     const folds = foldsAmong(moves, members);
+    for (const moment of exclusions.length === 0 ? [] : momentsOf(moves, members))
+      for (const { id, excluded } of exclusions)
+        demand(witnessOf(moves, moment, excluded) === undefined, `the views of a whole break ${id}`);
     for (const [place, view] of members.entries()) {
       for (const { id, holds } of claims) demand(holds(...moves.remembered(view)), `a view breaks ${id}`);
       const edges: Edge[] = [];
@@ -135,6 +139,10 @@ function rankChecker(
       const isInVain = ({ move: { name, armed }, to, isOfAnotherChild }: Edge): boolean =>
         !isOfAnotherChild && ranks[to] === rank && (name === action || armed.includes(action));
       demand(edges.some(isOwed), 'a helpful action is not owed');
+      demand(
+        edges.some((edge) => isOwed(edge) && edge.move.isCalm),
+        'a helpful action can only end in a fault',
+      );
       demand(!calm.some(isInVain), 'a helpful action keeps the rank');
     }
   };

@@ -77,6 +77,11 @@ export class Fixpoint {
     return 'closed';
   }
 
+  /** The views, by whole. */
+  get wholes(): readonly (readonly View[])[] {
+    return this.views.filter(({ index, scene }) => scene.index === index).map(({ scene }) => scene.nodes);
+  }
+
   /** Every move from a view of the closed set. `isOwn`: it is no move of another child. */
   forEachMove(index: number, visit: (move: Move, to: number, isOwn: boolean) => void): void {
     const node = this.views[index] as Node;

@@ -4,10 +4,19 @@
  */
 import type { Group } from '../../model/outputs.ts';
 import { Memo } from '../../properties/int-tables.ts';
-import { type At, partOf, sideOfHead } from '../explorer/at.ts';
+import { type At, partOf, sideOfHead, withHead } from '../explorer/at.ts';
 import { BY_A7 } from '../explorer/liveness.ts';
 import { suffers } from '../explorer/mishaps.ts';
-import { Interned, keyOfTuple, keyOfWhole, remembered, type Tuple, type Whole } from '../explorer/parties.ts';
+import {
+  type HeadPart,
+  Interned,
+  keyOfHeads,
+  keyOfTuple,
+  keyOfWhole,
+  remembered,
+  type Tuple,
+  type Whole,
+} from '../explorer/parties.ts';
 import type { Reactions } from '../explorer/reactions.ts';
 import { Rows } from '../explorer/rows.ts';
 import { firesAt, isIgnored, STRAY_LANDS, type Step, type Stimuli } from '../explorer/stimuli.ts';
@@ -40,10 +49,7 @@ export class Moves {
   readonly initial: readonly View[];
   /** In the order in which a head gets them. `fact`: the index of its condition. */
   readonly folds: readonly { readonly fact: number; readonly event: number }[];
-  readonly heads = new Interned<Whole['heads']>((heads, ints) => {
-    for (const { state, timers, pending } of heads) ints.add(state).add(timers).add(pending);
-    return ints;
-  });
+  readonly heads = new Interned<Whole['heads']>(keyOfHeads);
   readonly shared = new Interned<Whole>(keyOfWhole);
   readonly locals = new Interned<Tuple>(keyOfTuple);
   private readonly programs = new Interned<readonly number[]>((items, ints) => ints.addAll(items));
@@ -54,7 +60,6 @@ export class Moves {
   private readonly wholeMoves = new Memo<readonly Move[]>();
   private readonly carried = new Memo<Move>();
   private readonly names = new Map<string, string>();
-  private readonly unheard = new Map<number, boolean>();
 
   constructor(problem: Problem) {
     const { assembly, monitors, ghost } = problem;
@@ -139,7 +144,8 @@ export class Moves {
   ofFold({ heads, shared }: View, head: number, fold: number): readonly Move[] {
     const { reactions } = this;
     const event = this.folds[fold]?.event as number;
-    if (isIgnored(reactions.head, this.heads.value(heads)[head]?.state as number, event)) return [];
+    const { state, down } = this.heads.value(heads)[head] as HeadPart;
+    if (down || isIgnored(reactions.head, state, event)) return [];
     return this.wholeMoves.of(heads, shared, 1 + 2 * fold + head, () => {
       const name = `the coordinator gets ${reactions.head.events[event]?.type}`;
       return this.movesOf([{ name, results: reactions.folds(this.at(shared, 0, heads), head, event) }], false);
@@ -159,6 +165,14 @@ export class Moves {
       }
       return this.moveOf({ name: '', results: [] }, at, false);
     });
+  }
+
+  /** A local part before the orders of a move, and after each of them. */
+  stagesOf(orders: number, shared: number, local: number): readonly number[] {
+    const items = this.programs.value(orders);
+    const afterFirst = (count: number): number =>
+      this.carryOut(this.programs.number(items.slice(0, count)), shared, local).local;
+    return [local, ...items.map((_, last) => afterFirst(last + 1))];
   }
 
   is(local: number, head: number, { over, tags, lacks }: Carrier): boolean {
@@ -186,27 +200,26 @@ export class Moves {
   }
 
   /** The view shows that a coordinator owes nothing any more. */
-  isStarted({ shared, local }: View): boolean {
-    const { log, child } = this.reactions;
-    if (this.problem.goal?.owesStart !== true) return true;
-    if (this.shared.value(shared).composites[0]?.log !== log.initial) return true;
-    return child.tags[this.locals.value(local).child]?.has('promised') === true;
+  isStarted(view: View): boolean {
+    return this.problem.goal?.isStarted?.(...this.remembered(view)) ?? true;
   }
 
-  /** A search leaves out a crash that the machine ignores. In a simulated run monitors see it, and it ends a head's timers. */
+  /** A search leaves out a crash that a built-in machine ignores, since nothing follows from it. But monitors see it. */
   private unfeltCrashes(at: At): readonly Step[] {
     const { reactions } = this;
     return reactions.assembly.spontaneous.flatMap((each) => {
       const { name, effect, event } = each;
       const step = (head: number): Step => ({
         name,
-        results: [suffers(reactions, at, sideOfHead(head), each)],
+        results: [
+          withHead(suffers(reactions, at, sideOfHead(head), each), head, { down: at.whole.heads[head]?.down === true }),
+        ],
         fault: true,
       });
       if (effect === 'log crash') return step(0);
-      if (effect !== 'crash' || each.at !== 'head' || event === undefined) return [];
-      return at.whole.heads.flatMap(({ state }, head) =>
-        isIgnored(reactions.head, state, reactions.head.event(event)) ? step(head) : [],
+      if (effect !== 'crash' || each.at !== 'head' || event === undefined || this.stimuli.isFeltByHead(each)) return [];
+      return at.whole.heads.flatMap(({ state, down }, head) =>
+        !down && isIgnored(reactions.head, state, reactions.head.event(event)) ? step(head) : [],
       );
     });
   }
@@ -248,16 +261,9 @@ export class Moves {
       orders: at.program.length === 0 ? 0 : this.programs.number(at.program),
       broken: Number(at.violated) | Number(at.unjudged),
       exercised: Number(at.exercised),
-      isCalm: fault !== true && !at.said.some(({ letter }) => this.isUnheard(letter)),
+      isCalm: fault !== true && !(at.isUnanswered && this.problem.goal?.owesAnswers === true),
       owed: !isOwed ? 'never' : BY_A7.has(name) ? 'until started' : 'always',
       armed: this.stimuli.armedIn(at),
     };
-  }
-
-  private isUnheard(letter: number): boolean {
-    return remembered(this.unheard, letter, () => {
-      const heard = this.reactions.assembly.observer?.observation(letter, 0, undefined, 0);
-      return this.problem.goal?.owesAnswers === true && heard?.type === 'log.answered' && heard.outcome === 'unknown';
-    });
   }
 }

@@ -27,6 +27,22 @@ export type Remembered = readonly [whole: unknown, child: unknown, group: Group]
 export interface Claim {
   readonly id: string;
   readonly holds: (...remembered: Remembered) => boolean;
+  /** Whether the property has an occasion to fail in this view. Absent: it always has. */
+  readonly comesUp?: (...remembered: Remembered) => boolean;
+}
+
+/** A situation of the head and several children. */
+export interface Situation extends Pick<Condition, 'none' | 'some'> {
+  /** The head carries all of these tags. */
+  readonly head: readonly string[];
+}
+
+/** A property that holds if a situation never arises, not even in the middle of a step. */
+export interface Exclusion {
+  readonly id: string;
+  readonly excluded: Situation;
+  /** The property has an occasion to fail once this arises. */
+  readonly occasion: Situation;
 }
 
 export interface Problem {
@@ -41,8 +57,16 @@ export interface Problem {
   /** A monitor that only remembers, for `claims` and `goal`. */
   readonly ghost?: Property;
   readonly claims: readonly Claim[];
-  /** It must come to hold for good once faults have ended. It does not hold while the log is empty. The rest: A7, and A6 for each party. */
-  readonly goal?: Claim & { readonly owesStart: boolean; readonly owesAnswers: boolean };
+  readonly exclusions?: readonly Exclusion[];
+  readonly goal?: Goal;
+}
+
+/** It must come to hold for good once faults have ended. It does not hold while the log is empty. */
+export interface Goal extends Claim {
+  /** A7: until this holds, a coordinator owes its start and its restart. Absent: it never owes them. */
+  readonly isStarted?: Claim['holds'];
+  /** A6 for each party: in the end no fault keeps an answer of the log from its caller. */
+  readonly owesAnswers: boolean;
 }
 
 /** The whole with one child, in the numbers of `Moves`. */

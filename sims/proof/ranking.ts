@@ -24,7 +24,8 @@ export function rankingsOf(moves: Moves, fixpoint: Fixpoint, goal: Claim): Ranki
       const [owed, inVain] = [new Set<string>(), new Set<string>()];
       fixpoint.forEachMove(index, (move, to, isOwn) => {
         if (!isOwn) return;
-        if (move.owed === 'always' || (owesStart && move.owed === 'until started')) owed.add(move.name);
+        const isOwed = move.owed === 'always' || (owesStart && move.owed === 'until started');
+        if (isOwed && move.isCalm) owed.add(move.name);
         if (move.isCalm && ranks[to] === ranks[index]) for (const name of [move.name, ...move.armed]) inVain.add(name);
       });
       candidates = (candidates ?? [...owed]).filter((name) => owed.has(name) && !inVain.has(name));

@@ -1,12 +1,14 @@
 /** Looks for counterexamples to what is not proved. A view may be unreachable, so only the concrete search shows a violation. */
 import type { Property } from '../../properties/property.ts';
+import type { FailureSummary } from '../../properties/results/result.ts';
 import type { Searchable } from '../explorer/assembly.ts';
 import { closing } from '../explorer/closure.ts';
 import { BOUNDLESS } from '../explorer/explored.ts';
 import type { Fairness } from '../explorer/liveness.ts';
 import type { Slices } from '../explorer/slices.ts';
 import { failuresOfClosure, shortestWays } from '../explorer/verification.ts';
-import { failureOf } from '../explorer/verified.ts';
+import { type FoundTrace, failureOf } from '../explorer/verified.ts';
+import type { Failure } from '../run/failure.ts';
 
 export interface BoundedSearch {
   /** Its bounds, as options of `finality verify`. */
@@ -14,9 +16,16 @@ export interface BoundedSearch {
   readonly searched: Searchable;
   /** Absent if closure is not claimed within these bounds. */
   readonly fairness?: Fairness;
+  /** The command that finds a violation again, if `check` cannot judge its trace. */
+  readonly replay?: string;
 }
 
-export type Counterexample = ReturnType<typeof failureOf>;
+/** A schedule that violates a property, with the file that shows it again: a trace for `check`, or a failure for `replay`. */
+export interface Refutation {
+  readonly summary: FailureSummary;
+  readonly trace?: FoundTrace;
+  readonly failure?: Failure;
+}
 
 const OPTIONS = { ...BOUNDLESS, symmetry: true, deadMessages: true, mostStates: 60_000 };
 const MOST_GRAPH_STATES = 20_000;
@@ -26,11 +35,12 @@ export function* refuting(
   system: Parameters<typeof failureOf>[0],
   properties: readonly Property[],
   rounds: readonly (readonly BoundedSearch[])[],
-): Slices<ReadonlyMap<string, Counterexample>> {
-  const found = new Map<string, Counterexample>();
+): Slices<ReadonlyMap<string, Refutation>> {
+  const found = new Map<string, Refutation>();
   for (const round of rounds) {
+    if (properties.every(({ id }) => found.has(id))) break;
     const safety = properties.filter(({ id, kind }) => kind === 'safety' && !found.has(id));
-    for (const { name, searched, fairness } of round) {
+    for (const { name, searched, fairness, replay } of round) {
       if ((yield { phase: name, states: 0, waiting: 0, depth: 0, bytes: 0 }) === true) return found;
       const ways = yield* shortestWays(
         searched,
@@ -43,9 +53,11 @@ export function* refuting(
         ({ id, kind }) => kind === 'liveness' && fairness !== undefined && !found.has(id),
       ))
         failures.push(...failuresOfClosure(system, end, yield* closing([searched], end, MOST_GRAPH_STATES, fairness)));
-      for (const { summary, trace } of failures)
-        if (summary.steps < (found.get(summary.property)?.summary.steps ?? Infinity))
-          found.set(summary.property, { summary: { ...summary, scenario: `every schedule with ${name}` }, trace });
+      for (const { summary: own, trace } of failures) {
+        if (own.steps >= (found.get(own.property)?.summary.steps ?? Infinity)) continue;
+        const summary = { ...own, scenario: `every schedule with ${name}` };
+        found.set(own.property, replay === undefined ? { summary, trace } : { summary: { ...summary, replay } });
+      }
     }
   }
   return found;

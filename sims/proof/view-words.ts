@@ -28,8 +28,9 @@ export function viewText(moves: Moves, view: View): string {
         .filter((each) => typeof each === 'string')
         .join(' '),
     );
+  const hasLog = reactions.log.events.length > 0;
   const whole = [
-    ...moves.shared.value(view.shared).composites.map(({ log }) => named('log', reactions.log, log)),
+    ...(hasLog ? moves.shared.value(view.shared).composites : []).map(({ log }) => named('log', reactions.log, log)),
     ...moves.heads.value(view.heads).map(({ state }) => named('coordinator', reactions.head, state)),
   ];
   const group = moves.groupOf(view.local);

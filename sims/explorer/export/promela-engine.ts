@@ -19,7 +19,7 @@ export const ENGINE = `
 #define MOST_ITEMS 24
 
 /* the state; an access that is under way is 1 + its number + ACCESSES * (0: asked for, 1: read and not written, 2 + reply: answered) */
-short head[HEADS]; int head_timers[HEADS]; short head_pending[HEADS];
+short head[HEADS]; int head_timers[HEADS]; short head_pending[HEADS]; bit head_down[HEADS]; bit head_started[HEADS];
 byte log[REGISTERS]; bit revoked[COMPOSITES]; short memory[COMPOSITES];
 short operator; bit log_down; byte used[BUDGETS]; byte stray[STRAYS];
 short leg[N * HEADS]; short child[N]/* STARTS */; int to_child[N]; int to_leg[N]; int timers[N]; short pending[N];
@@ -181,7 +181,7 @@ reacts: skip;
         :: side == HEAD ->
           row = head[h] * HEAD_EVENTS + event;
           if
-          :: head_next[row] != HEAD_IGNORES ->
+          :: head_next[row] != HEAD_IGNORES && (!head_down[h] || event == HEAD_CRASH) ->
             head[h] = head_next[row]; out = head_does[row];
             do
             :: head_out[out] == 0 -> break
@@ -359,7 +359,7 @@ told: skip;
           :: one == FOLDS || side == HEAD -> break
           :: else ->
             if
-            :: head_next[head[h] * HEAD_EVENTS + fold[one * 2]] != HEAD_IGNORES ->
+            :: !head_down[h] && head_next[head[h] * HEAD_EVENTS + fold[one * 2]] != HEAD_IGNORES ->
               look(fold[one * 2 + 1], h);
               if
               :: fits -> side = HEAD; event = fold[one * 2]; k = SERVED(h)

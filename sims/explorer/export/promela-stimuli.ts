@@ -4,7 +4,7 @@
  */
 import { type EventObject, eventKey } from '../../../model/machine/setup.ts';
 import { MachineRefused } from '../../../model/machine/table.ts';
-import type { Assembly, Place, Spontaneous } from '../assembly.ts';
+import { type Assembly, crashesAnywhere, isEdited, type Place, type Spontaneous } from '../assembly.ts';
 import type { Observer } from '../observer.ts';
 import type { Speech } from './promela-speech.ts';
 import { askedBy, type SmallAsked, type SmallMachine, secondHalf, type Tables } from './promela-tables.ts';
@@ -99,16 +99,26 @@ function atHead(exported: Exported, head: number): readonly string[] {
       const second = assembly.composites !== 2 && assembly.heads === 2;
       const does = [spend, `revoked[${composite}] = 1`, ...reacts(event), second && then(1, event)];
       const letter = speech.number(false, () => observer.said('engine', 0, { type: 'revoked' }, false));
-      return [option([enough, `!revoked[${composite}]`], [...does, `first = ${letter}`], each.name)];
+      return [
+        option(
+          [enough, !isEdited(assembly, 'head') && `!revoked[${composite}]`],
+          [...does, `first = ${letter}`],
+          each.name,
+        ),
+      ];
     }
     const event = tables.head.event(heardAt(each));
-    const asks = [enough, hears('head', `head[${head}]`, event)];
+    const isDown = `head_down[${head}]`;
+    const mayHappen = [enough, `!${isDown}`, each.effect === 'start' && `!head_started[${head}]`];
+    const handles = (number: number): string => hears('head', `head[${head}]`, number);
     if (each.effect === 'crash') {
-      const does = [spend, `abandon(head_pending[${head}], ${composite})`, `head_timers[${head}] = 0`];
-      return [option(asks, [...does, ...reacts(event), says(observer.crashed)], each.name)];
+      const stops = [`abandon(head_pending[${head}], ${composite})`, `head_timers[${head}] = 0`, `${isDown} = 1`];
+      const does = [spend, ...stops, ...reacts(event), says(observer.crashed)];
+      return [option([...mayHappen, !crashesAnywhere(assembly) && handles(event)], does, each.name)];
     }
     if (each.effect === 'restart') {
-      const restarts = says(observer.restarted);
+      const asks = [enough, isDown];
+      const restarts = `${isDown} = 0; ${says(observer.restarted)}`;
       if (revocation === undefined) return [option(asks, [spend, ...reacts(event), restarts], each.name)];
       const learns = [...reacts(tables.head.event(revocation)), then(head, event)];
       return [
@@ -116,13 +126,15 @@ function atHead(exported: Exported, head: number): readonly string[] {
         option([...asks, `revoked[${composite}]`], [spend, ...learns, restarts], 'and learns of the revocation'),
       ];
     }
-    if (each.eventOnceRevoked === undefined) return [option(asks, [spend, ...reacts(event)], each.name)];
+    const asks = [...mayHappen, handles(event)];
+    const starts = each.effect === 'start' && `head_started[${head}] = 1`;
+    if (each.eventOnceRevoked === undefined) return [option(asks, [spend, starts, ...reacts(event)], each.name)];
     const once = tables.head.event(each.eventOnceRevoked);
     return [
-      option([...asks, `!revoked[${composite}]`], [spend, ...reacts(event)], each.name),
+      option([...asks, `!revoked[${composite}]`], [spend, starts, ...reacts(event)], each.name),
       option(
-        [enough, hears('head', `head[${head}]`, once), `revoked[${composite}]`],
-        [spend, ...reacts(once)],
+        [...mayHappen, handles(once), `revoked[${composite}]`],
+        [spend, starts, ...reacts(once)],
         'the same, once EH_C is revoked',
       ),
     ];
@@ -227,7 +239,7 @@ function atChild(exported: Exported, i: number): readonly string[] {
   );
   const atLeg = (head: number, event: number, asks: string | false, spend: string | false, name?: string) =>
     option(
-      [asks, hears('leg', `leg[${i * assembly.heads + head}]`, event)],
+      [asks, `!head_down[${head}]`, hears('leg', `leg[${i * assembly.heads + head}]`, event)],
       [spend, 'side = LEG', i > 0 && `i = ${i}`, head > 0 && `h = ${head}`, `event = ${event}`, 'goes = TOLD'],
       name,
     );
@@ -301,9 +313,10 @@ function atChild(exported: Exported, i: number): readonly string[] {
       case 'revoke handle': {
         const letter = says(observer.said('engine', 0, { type: 'revoked' }, true));
         const does = [spend, `handle_revoked[${i}] = 1`, ...reacts(event), letter];
+        const isNew = !isEdited(assembly, 'child') && `!handle_revoked[${i}]`;
         return [
-          option([enough, `!handle_revoked[${i}]`, isUp], does, each.name),
-          option([enough, `!handle_revoked[${i}]`, `down[${i}]`], [...does, 'goes = TOLD'], 'and it is down'),
+          option([enough, isNew, isUp], does, each.name),
+          option([enough, isNew, `down[${i}]`], [...does, 'goes = TOLD'], 'and it is down'),
         ];
       }
       default: {

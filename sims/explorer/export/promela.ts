@@ -5,7 +5,7 @@
  */
 import { type EventObject, eventKey } from '../../../model/machine/setup.ts';
 import { MachineRefused } from '../../../model/machine/table.ts';
-import { LOG_REPLIES, type LogReply, type Output } from '../../../model/outputs.ts';
+import { canLoseItsValue, LOG_REPLIES, type LogReply, type Output } from '../../../model/outputs.ts';
 import type { Assembly } from '../assembly.ts';
 import { ENGINE } from './promela-engine.ts';
 import { monitorOf } from './promela-monitor.ts';
@@ -103,6 +103,7 @@ function sizes({ assembly, tables, speech, conditions, strays }: Exported, compo
     define('WITHOUT_VALUE', LOG_REPLIES.indexOf('CAS.refused_no_value')),
     define('ACCESSES', tables.accesses.length),
     define('FOLDS', assembly.folds.length),
+    define('HEAD_CRASH', `(${tables.head.events.findIndex(({ type }) => type === 'CRASH')})`),
     ...(['head', 'leg', 'child', 'log', 'operator'] as const).flatMap((kind) => [
       define(`${kind.toUpperCase()}_EVENTS`, tables[kind].events.length),
       define(`${kind.toUpperCase()}_IGNORES`, tables[kind].states.length),
@@ -296,11 +297,7 @@ function accessesText({ assembly, observer, speech, tables, strays }: Exported):
       ),
       'per access and reply: what is said when it is answered',
     ),
-    array(
-      'is_refusal',
-      [...LOG_REPLIES.map((reply: LogReply) => (reply.startsWith('CAS.refused.') ? 1 : 0)), 0],
-      'per reply',
-    ),
+    array('is_refusal', [...LOG_REPLIES.map((reply: LogReply) => Number(canLoseItsValue(reply))), 0], 'per reply'),
     array('head_reply', replyTo(tables.head), 'a reply of the log as an event'),
     array('child_reply', replyTo(tables.child), 'the same'),
     array('operator_reply', replyTo(tables.operator), 'the same'),

@@ -58,7 +58,14 @@ export const scenarioSchema = z.strictObject({
   /** After this many events a run is cut short, and closure is *not judged*. */
   maximumEvents: z.int().min(100).max(1_000_000),
 });
-export type Scenario = z.infer<typeof scenarioSchema>;
+
+/** The ways in which a sink can refuse, which the one weight `refusal` stands for. */
+export type RefusalKind = 'refusals' | 'storeDown' | 'atOnce';
+
+export type Scenario = z.infer<typeof scenarioSchema> & {
+  /** Absent: all kinds. No file has this field: it serves runs that must stay within the faults of a proof. */
+  readonly refusalKinds?: readonly RefusalKind[];
+};
 
 const NO_FAULTS = Object.fromEntries(FAULT_CLASSES.map((name) => [name, 0])) as Faults;
 

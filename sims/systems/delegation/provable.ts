@@ -1,10 +1,12 @@
 /** The gate's rule of release, for any number of crashes and retries. A task has one record, so a view is a whole state. */
 import type { DelegationDraft } from '../../../model/delegation/draft.ts';
 import type { Summary } from '../../proof/attempt.ts';
+import { crossCheckOf, replayableFailure } from '../../proof/cross-check.ts';
 import type { Provable } from '../../proof/proving.ts';
 import { statePaths } from '../../proof/view-words.ts';
 import { DELEGATION_BOUNDS } from './bounds.ts';
 import type { Delegation } from './delegation.ts';
+import { DELEGATION_SCENARIOS } from './scenario.ts';
 import { DelegationSystem } from './system.ts';
 import { SAFETY, searchableTask } from './verification.ts';
 
@@ -21,8 +23,11 @@ export function provableGate(draft: DelegationDraft, tasks: readonly Delegation[
     name: `all faults of the task ${task.taskId}`,
     searched: searchableTask(draft, task, DELEGATION_BOUNDS),
   }));
+  const simulated = new DelegationSystem(draft);
+  const system = { ...simulated, ...draft };
+  const plans = tasks.map((act) => ({ act, scenarios: DELEGATION_SCENARIOS }));
   return {
-    system: { ...new DelegationSystem(draft), ...draft },
+    system,
     subject: 'a delegated task with any number of crashes and retries',
     assumptions: [
       'The delegator and the organization follow their machines, and crash only between two steps.',
@@ -36,5 +41,6 @@ export function provableGate(draft: DelegationDraft, tasks: readonly Delegation[
     own: [],
     summarize,
     searches: searches.map((search) => [search]),
+    crossCheck: crossCheckOf(simulated, plans, (run) => replayableFailure(simulated, run)),
   };
 }

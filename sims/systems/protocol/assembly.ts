@@ -40,12 +40,13 @@ export function protocolAssembly(
   return {
     children: participants,
     ...withoutLog(),
+    addedMessages: protocol.charts.participant.alphabet.map(({ type }) => type),
     head: protocol.charts.coordinator,
     leg: protocol.charts.memory,
     child: protocol.charts.participant,
     /** Timers have the names that the author gives them. */
     timers: Object.keys(protocol.timers) as readonly string[] as readonly Timer[],
-    facts: factsOf(happenings, participants),
+    facts: factsOf(protocol, participants),
     folds: [],
     budgets: isCounted
       ? Object.fromEntries([...protocol.mishaps.map(({ name }) => name), LOSS].map((name) => [name, 1]))
@@ -74,11 +75,16 @@ type When = NonNullable<Happening['when']>;
 const listOf = (when: When): readonly OfParticipants[] => ('of' in when ? [when] : when);
 const factName = (when: When): string => JSON.stringify(when);
 
-function factsOf(happenings: readonly Happening[], participants: number): readonly Fact[] {
-  const conditions = new Map(happenings.flatMap(({ when }) => (when === undefined ? [] : [[factName(when), when]])));
-  return [...conditions].map(([name, when]) => ({
+/** What the events and faults of a protocol wait for, by the names of the assembly's facts and in their order. */
+export function conditionsIn({ events, mishaps }: ClosedProtocol): ReadonlyMap<string, readonly OfParticipants[]> {
+  const awaited = [...events, ...mishaps].flatMap(({ when }) => (when === undefined ? [] : [when]));
+  return new Map(awaited.map((when) => [factName(when), listOf(when)]));
+}
+
+function factsOf(protocol: ClosedProtocol, participants: number): readonly Fact[] {
+  return [...conditionsIn(protocol)].map(([name, conditions]) => ({
     name,
-    counts: listOf(when).map((each) => countOf(each, participants)),
+    counts: conditions.map((each) => countOf(each, participants)),
   }));
 }
 

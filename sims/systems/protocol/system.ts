@@ -29,6 +29,8 @@ export interface SentProtocol {
   readonly protocol: ClosedProtocol;
 }
 
+export const MOST_PARTICIPANTS = 8;
+
 const FAILURE_FILE = { format: 'composite-finality/protocol-failure', version: 1 } as const;
 
 export class ProtocolSystem extends PlainSystem<Group, OpenScenario> implements System<Group, OpenScenario> {
@@ -92,7 +94,7 @@ export class ProtocolSystem extends PlainSystem<Group, OpenScenario> implements 
 export const PROTOCOL: SystemKind<Group, OpenScenario> = {
   name: 'protocol',
   failureFile: FAILURE_FILE,
-  act: z.strictObject({ participants: z.int().min(1).max(8) }),
+  act: z.strictObject({ participants: z.int().min(1).max(MOST_PARTICIPANTS) }),
   scenario: openScenarioSchema,
   propertyIds: null,
   named: (name: string): Parsed<System<Group, OpenScenario>> =>

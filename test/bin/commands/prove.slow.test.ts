@@ -41,6 +41,33 @@ test('the reference is proved, and every format has its record', () => {
   expect(run('report proof --format html').out).toContain('invariant: log COMMIT');
 });
 
+test('a property that never comes up does not count as passed, and a change that never does is named', () => {
+  const { code, out } = run('prove --allow none --draft', file('examples/drafts/hold-escalation.ts'));
+  expect(code).toBe(0);
+  expect(out).toMatch(/Cross-check +300 seeded runs under the same faults/);
+  expect(out).toMatch(/Never reached +these changes of the draft: child PREPARED\.reading on READ\.unknown/);
+  const { properties }: ProofResult = JSON.parse(run('prove --json --allow usual').out);
+  const idle = properties.filter(({ exercised }) => exercised === false);
+  expect(idle).toHaveLength(5);
+  expect(run('prove --allow usual').out).toContain(`held: ${properties.length - 8 - 5} passed, 13 skipped`);
+});
+
+test('a protocol of your own is proved, with a record that a policy can require', () => {
+  const own = folder();
+  const protocol = file('examples/protocols/trip.ts');
+  expect(own.finality(['prove', protocol])).toMatchObject({ code: 0, out: expect.stringMatching(/Proved +WHOLE/) });
+  own.finality('gate .finality/runs --write-policy policy.json'.split(' '));
+  expect(own.finality('gate .finality/runs --policy policy.json'.split(' '))).toMatchObject({ code: 0 });
+  rmSync(join(own.path, '.finality'), { recursive: true });
+  own.finality(['prove', protocol, '--runs', '0']);
+  expect(own.finality('gate .finality/runs --policy policy.json'.split(' '))).toMatchObject({
+    code: 1,
+    out: expect.stringContaining('seeded runs is 0'),
+  });
+  expect(own.finality(['prove', protocol, '--allow', 'loss'])).toMatchObject({ code: 64 });
+  own.remove();
+});
+
 test('a policy requires the proof, and notices one with fewer faults', () => {
   const own = folder();
   const gate = () => own.finality('gate .finality/runs --policy policy.json'.split(' '));

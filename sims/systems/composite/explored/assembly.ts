@@ -6,7 +6,8 @@ import { boundsOf, type Fold, foldsIn, NOTHING_TO_POST } from '../../../../model
 import { type Draft, timersOf } from '../../../../model/composite/draft.ts';
 import { heardByChild, legEvent, refusalOf } from '../../../../model/composite/heard-events.ts';
 import { leastOf, parseJoinRule } from '../../../../model/composite/join-rule.ts';
-import { machineOf, startOfChild } from '../../../../model/composite/machines.ts';
+import { editedMachines, machineOf, startOfChild } from '../../../../model/composite/machines.ts';
+import { PROMISED } from '../../../../model/composite/promise-status.ts';
 import {
   chartTellsRetriesApart,
   firstAttemptOf,
@@ -27,7 +28,7 @@ export const REQUIRED: readonly Group[] = ['preparing', 'unprepared'];
 /** COMMIT is proven once enough children have promised (AMB-05, AMB-20). */
 const ENOUGH = 'enough have promised';
 export const promiseTags = ({ written }: Draft): readonly string[] =>
-  written === undefined ? ['promised'] : ['promised', NOTHING_TO_POST];
+  written === undefined ? [PROMISED] : [PROMISED, NOTHING_TO_POST];
 
 const type = (name: string, more: object = {}): EventObject => ({ type: name, ...more }) as EventObject;
 
@@ -58,6 +59,7 @@ export function compositeRules(draft: Draft, act: Act, bounds: CompositeBounds):
   if (bounds.secondCoordinator && bounds.composites === 2)
     throw new RangeError('two composites have one coordinator each');
   const unheard = rules.profile === 'mitigation_nocdl';
+  const edited = editedMachines(draft);
   const keepsRetries = tellsRetriesApart(draft);
   const asHeard = (message: Message): Message => (keepsRetries ? message : firstAttemptOf(message));
   return {
@@ -67,6 +69,7 @@ export function compositeRules(draft: Draft, act: Act, bounds: CompositeBounds):
     sharedRegister: rules.cdlKey === 'id' && bounds.composites === 2,
     endsWhateverIsPending: rules.decisionFor === 'whatever_is_pending',
     kinds,
+    edited,
     called: { second: SECOND },
     timers: timersOf(draft),
     facts: [
@@ -103,7 +106,7 @@ export function compositeRules(draft: Draft, act: Act, bounds: CompositeBounds):
     toldTo: addresseesOf,
     kindOf: (message, to) => JSON.stringify(to === 'child' ? asHeard(message) : message),
     heardByChild: (message, { verification }, revoked) =>
-      heard(asHeard(message), bounds, revoked ? 'revoked' : verification),
+      heard(asHeard(message), bounds, revoked ? 'revoked' : verification, edited.includes('child')),
     heardByLeg: (message) => [legEvent(message)],
     logAccess: bounds.logAccess,
     asked: (access, caller, revoked) => {
@@ -112,7 +115,7 @@ export function compositeRules(draft: Draft, act: Act, bounds: CompositeBounds):
       if (caller === 'child') return [{ event: type('CAS.COMMIT.participant') }];
       if (access.guarded === true && revoked) return [{ event: type('CAS.COMMIT.revoked') }];
       const proven = nodes('CAS.COMMIT', bounds.replica);
-      if (rules.commitGuard !== 'log_checks_votes') return proven;
+      if (rules.commitGuard !== 'log_checks_votes' && !edited.includes('log')) return proven;
       return [
         ...proven.map((each) => ({ ...each, when: ENOUGH })),
         { event: type('CAS.COMMIT.unproven'), unless: ENOUGH },
@@ -186,20 +189,27 @@ function factOf(fold: Fold, children: readonly Group[]): Fact {
 
 /**
  * The events that a message may arrive as; the environment chooses the sink's own answer. `handle`: the verdict on the
- * child's handle, or that it was revoked.
+ * child's handle, or that it was revoked. The built-in child refuses a bad handle whatever else goes wrong with the prepare.
  */
-function heard(message: Message, bounds: CompositeBounds, handle: Verification | 'revoked'): readonly EventObject[] {
+function heard(
+  message: Message,
+  bounds: CompositeBounds,
+  handle: Verification | 'revoked',
+  isEdited: boolean,
+): readonly EventObject[] {
   switch (message.type) {
     case 'PREPARE': {
       const prepare = (verification: Verification, presented: Presentation, act = 'accepted') =>
         type('PREPARE', { verification, act, presented });
-      if (handle === 'revoked') return [prepare('EF-041', 'revoked handle')];
       const wrong = bounds.attacks > 0 ? WRONG_PRESENTATIONS.map((each) => prepare(PRESENTATIONS[each], each)) : [];
-      if (handle !== 'ok') return [prepare(handle, 'bound'), ...wrong];
+      const storeDown = bounds.storeDown ? [prepare('EF-081', 'bound')] : [];
+      if (handle === 'revoked')
+        return [prepare('EF-041', 'revoked handle'), ...(isEdited ? [...storeDown, ...wrong] : [])];
+      if (handle !== 'ok') return [prepare(handle, 'bound'), ...(isEdited ? storeDown : []), ...wrong];
       return [
         { ...prepare('ok', 'bound'), ...(isRetry(message) && { retry: true }) },
         ...(bounds.refusals ? [prepare('ok', 'bound', 'refused')] : []),
-        ...(bounds.storeDown ? [prepare('EF-081', 'bound')] : []),
+        ...storeDown,
         ...(bounds.atOnce ? [prepare('ok', 'bound', 'at_once')] : []),
         ...wrong,
       ];
@@ -224,6 +234,7 @@ function spontaneousOf(draft: Draft, act: Act, bounds: CompositeBounds): readonl
       at: 'head',
       event: type('START', { compositeHandle: act.compositeHandle }),
       eventOnceRevoked: type('START', { compositeHandle: 'EF-041' }),
+      effect: 'start',
     },
     {
       name: 'the coordinator crashes',

@@ -15,12 +15,14 @@ import { type Way, wayOf } from '../../../explorer/counterexample.ts';
 import { coverageOf } from '../../../explorer/coverage.ts';
 import { type Explored, LARGE_LEVEL, type SearchOptions } from '../../../explorer/explored.ts';
 import { type Reductions, Rows } from '../../../explorer/rows.ts';
+import { sampledFailure } from '../../../explorer/sampled-failure.ts';
 import { exploring } from '../../../explorer/search.ts';
 import { counting, type Slices } from '../../../explorer/slices.ts';
 import { failuresOfClosure, searchResult, shortestWays } from '../../../explorer/verification.ts';
 import { failureOf, type Verified } from '../../../explorer/verified.ts';
 import type { Act } from '../act.ts';
 import { isLeftOut, isRequired } from '../required.ts';
+import { CompositeSystem } from '../system.ts';
 import { type CompositeBounds, namedBounds } from './bounds.ts';
 import { type Estimate, tooLarge } from './estimate.ts';
 import { BY_STEP } from './observer.ts';
@@ -52,7 +54,8 @@ export function* verifying(
   bounds: CompositeBounds,
   options: VerificationOptions,
 ): Slices<Verified> {
-  const inRuns = yield* counting('seeded runs', inSeededRuns(draft, act, bounds, options.runs));
+  const system = new CompositeSystem(draft);
+  const inRuns = yield* counting('seeded runs', inSeededRuns(system, act, bounds, options.runs));
   const searched = searchableComposite(draft, act, bounds);
   const rows = new Rows(searched.assembly(BY_STEP), options);
   const estimate = yield* tooLarge(draft, act, bounds, BY_STEP, options);
@@ -73,10 +76,9 @@ export function* verifying(
     ...(closed === undefined ? [] : failuresOfClosure(judgedDraft, property('T2'), closed)),
   ];
   const known = new Set<string>(found.map(({ summary }) => summary.property));
-  for (const [id, { way, scenario, timeline }] of inRuns.violated) {
+  for (const [id, run] of inRuns.violated) {
     if (known.has(id) || (id === 'T2' && options.closure.kind === 'left out')) continue;
-    const { summary, trace } = failureOf(judgedDraft, { act, scenario }, property(id), way, []);
-    found.push({ summary: { ...summary, scenario: `seeded runs, ${scenario}`, timeline }, trace });
+    found.push(sampledFailure(judgedDraft, system, act, run));
   }
   const result: VerificationResult = {
     draft: draft.name,

@@ -6,7 +6,7 @@ import type { ChartState } from '../../../../model/machine/chart-states.ts';
 import type { EventObject } from '../../../../model/machine/setup.ts';
 import { nearestText } from '../../../../model/nearest-name.ts';
 import type { ObservationBody } from '../../../../model/observation.ts';
-import type { LogAccess, LogReply } from '../../../../model/outputs.ts';
+import { canLoseItsValue, type LogAccess, type LogReply, type Output } from '../../../../model/outputs.ts';
 import {
   type Behaviour,
   type PartyEvent,
@@ -29,6 +29,8 @@ export interface Stray {
 interface State {
   readonly chart: ChartState;
   readonly isDown: boolean;
+  /** It has held a decision, if only for a while. */
+  readonly wasDecided: boolean;
   /** EH_C was revoked. */
   readonly isRevoked: boolean;
   /** As JSON, sorted. */
@@ -61,6 +63,11 @@ const secondHalf = (access: LogAccess): EventObject => ({
 });
 const textOf = ({ access, stage, kind }: Stray): string => JSON.stringify([access, stage, kind]);
 
+export type LogFacts = Pick<State, 'wasDecided'>;
+
+const isDecision = (output: Output): boolean =>
+  output.type === 'observe' && output.observation.type === 'log.effective' && output.observation.value !== 'EMPTY';
+
 export class LogParty implements Behaviour<State> {
   private readonly steps: Steps;
   private readonly asked: Assembly['asked'];
@@ -73,15 +80,18 @@ export class LogParty implements Behaviour<State> {
   }
 
   start(): Reaction<State> {
-    return { state: { chart: this.steps.initial, isDown: false, isRevoked: false, strays: [] }, outputs: [] };
+    return {
+      state: { chart: this.steps.initial, isDown: false, wasDecided: false, isRevoked: false, strays: [] },
+      outputs: [],
+    };
   }
 
-  key({ chart, isDown, isRevoked, strays }: State): string {
-    return JSON.stringify([chart.key, isDown, isRevoked, strays]);
+  key({ chart, isDown, wasDecided, isRevoked, strays }: State): string {
+    return JSON.stringify([chart.key, isDown, wasDecided, isRevoked, strays]);
   }
 
-  view({ chart, isDown }: State): StateView {
-    return this.steps.view(chart, isDown);
+  view({ chart, isDown, wasDecided }: State): LogFacts & StateView {
+    return { ...this.steps.view(chart, isDown), wasDecided };
   }
 
   react(state: State, event: PartyEvent): Reaction<State> | undefined {
@@ -127,7 +137,8 @@ export class LogParty implements Behaviour<State> {
       if (output.type === 'later') reply = 'later';
       return output.type === 'observe' ? [says('log', output.observation)] : [];
     });
-    return { state: { ...state, chart: reaction?.target ?? state.chart }, outputs, reply };
+    const wasDecided = state.wasDecided || reaction?.outputs.some(isDecision) === true;
+    return { state: { ...state, chart: reaction?.target ?? state.chart, wasDecided }, outputs, reply };
   }
 
   /** The value takes effect when a client first reports it. A CAS has won if that is its own value. */
@@ -145,7 +156,8 @@ export class LogParty implements Behaviour<State> {
 
   private answers({ state, outputs, reply }: Applied, { access, outcome, caller }: Call): Reaction<State> {
     const isLost = reply === undefined || outcome === 'reply lost';
-    const isWithheld = outcome === 'refused without value' && reply?.startsWith('CAS.refused.') === true;
+    const isWithheld =
+      outcome === 'refused without value' && reply !== undefined && reply !== 'later' && canLoseItsValue(reply);
     const heard = isLost ? unknownOf(access) : isWithheld ? 'CAS.refused_no_value' : reply;
     const answer = { type: '$answer', reply: heard, ...((isLost || isWithheld) && { isAtOnce: true }) };
     return { state, outputs: [...outputs, call(caller, answer)] };

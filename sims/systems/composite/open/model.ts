@@ -1,10 +1,11 @@
 /** A composite act under a draft as a model of the open engine, with the same faults and monitors as in the tuned engines. */
 
-import { foldsIn, NOTHING_TO_POST } from '../../../../model/composite/coordinator.ts';
+import { foldsIn } from '../../../../model/composite/coordinator.ts';
 import { type Draft, timersOf } from '../../../../model/composite/draft.ts';
 import { leastOf, parseJoinRule } from '../../../../model/composite/join-rule.ts';
 import { type ChartName, kindOfChart, startOfChild } from '../../../../model/composite/machines.ts';
 import { chartOf, isAddressed, outputsIn } from '../../../../model/composite/open-part.ts';
+import { PROMISED } from '../../../../model/composite/promise-status.ts';
 import type { EventObject } from '../../../../model/machine/setup.ts';
 import { type Group, LOG_REPLIES, type LogAccess, type Message } from '../../../../model/outputs.ts';
 import type { Claim, Condition, Model, Party, PartyView, Said, World } from '../../../../model/system/model.ts';
@@ -12,7 +13,7 @@ import { usualCapacity } from '../../../../model/system/model.ts';
 import { caveatsOf } from '../../../../model/system/sightings.ts';
 import { claimsOf } from '../../../../model/system/system-model.ts';
 import { judgementFor, type Property } from '../../../../properties/property.ts';
-import type { Caller, Kind } from '../../../explorer/assembly.ts';
+import { type Caller, isEdited, type Kind } from '../../../explorer/assembly.ts';
 import type { Judging } from '../../../open/judging.ts';
 import { type Act, groupOf } from '../act.ts';
 import { SECOND } from '../engine-letters.ts';
@@ -24,8 +25,8 @@ import { timingOf } from '../simulator/timing.ts';
 import { AddedRoles } from './added-roles.ts';
 import { Happenings } from './happenings.ts';
 import { type Futures, Inbox } from './inbox.ts';
-import { LogParty } from './log-party.ts';
-import { CompositeParty } from './party.ts';
+import { type LogFacts, LogParty } from './log-party.ts';
+import { CompositeParty, type PartyFacts } from './party.ts';
 import { LOG, legText, type PartyWiring } from './party-wiring.ts';
 import { Steps } from './steps.ts';
 
@@ -40,14 +41,19 @@ export interface Setting {
 
 export const NO_CLOCK = 'the open engine keeps no time bounds';
 
-const hasMark = (party: PartyView, mark: string): boolean =>
-  (party as { marks?: readonly string[] }).marks?.includes(mark) === true;
-const tagged = (party: PartyView, tag: string): boolean =>
-  (party as { tags?: ReadonlySet<string> }).tags?.has(tag) === true;
+const factsOfParty = (party: PartyView): PartyFacts => party as PartyView & PartyFacts;
+const hasMark = (party: PartyView, mark: string): boolean => factsOfParty(party).marks.includes(mark);
+
+/** Whether a child counts towards a proven COMMIT. One whose reservation was voided may still believe in it. */
+function hasVoted(child: PartyView): boolean {
+  const { promise, tags } = factsOfParty(child);
+  return promise === 'ended' ? tags.has(PROMISED) : promise !== 'none';
+}
 
 /** Whether a child has promised or the log holds a decision. Before that, a coordinator must come back (A7). */
 const isStarted: Condition = ({ child = [], log = [] }) =>
-  child.some((each) => tagged(each, 'promised')) || log.some(({ name }) => name !== 'EMPTY');
+  child.some((each) => ['kept', 'ended'].includes(factsOfParty(each).promise)) ||
+  log.some((each) => (each as PartyView & LogFacts).wasDecided);
 
 /** As Theorem 2 and CLOSE do, a `leadsTo` of the draft assumes that no child is stopped, and that a coordinator comes back. */
 function excused(claim: Claim): Claim {
@@ -98,9 +104,7 @@ class Composition {
     const timing = timingOf(act, MAIN_SCENARIOS[0] as Scenario, draft.written?.timers);
     this.durations = timing.durations;
     const least = leastOf(parseJoinRule(act.joinRule) ?? { kind: 'ALL_REQUIRED' }, preparing);
-    const isEnough: Condition = ({ child = [] }) =>
-      child.slice(0, preparing).filter((each) => tagged(each, 'promised') || tagged(each, NOTHING_TO_POST)).length >=
-      least;
+    const isEnough: Condition = ({ child = [] }) => child.slice(0, preparing).filter(hasVoted).length >= least;
     this.happenings = new Happenings(this.assembly, { soon: timing.base, outage: 3 * timing.retry }, isEnough);
   }
 
@@ -179,11 +183,6 @@ class Composition {
     return keys
       .map((key) => members.flatMap((each) => (each.key === key ? [each.member] : [])))
       .filter(({ length }) => length > 1);
-  }
-
-  private isEdited(name: ChartName): boolean {
-    const charts = this.draft.open?.charts ?? {};
-    return (charts[name] ?? charts[kindOfChart(name)]) !== undefined;
   }
 
   private legOf(head: number, place: number): string {
@@ -307,7 +306,8 @@ class Composition {
         assembly.outcomes(kind as Caller, access).join() === 'answered' &&
         assembly.asked(access, kind as Caller, false).length === 1,
       client: added.clientOf(id),
-      checksRetries: kind === 'child' && this.isEdited(name) && !tellsRetriesApart(draft),
+      edited: assembly.edited ?? [],
+      checksRetries: kind === 'child' && isEdited(assembly, 'child') && !tellsRetriesApart(draft),
       isSplit: bounds.logAccess === 'split' && kind !== 'operator' && added.clientOf(id) === undefined,
     };
     if (inbox !== undefined) this.happenings.deliveries(id, inbox, mode);

@@ -1,11 +1,12 @@
 /** What a built-in party of the open engine keeps, what can happen to it, and how it is joined to the others. */
 import type { Fold } from '../../../../model/composite/coordinator.ts';
 import type { MachineKind } from '../../../../model/composite/machines.ts';
+import type { PromiseStatus } from '../../../../model/composite/promise-status.ts';
 import type { ChartState } from '../../../../model/machine/chart-states.ts';
 import type { EventObject } from '../../../../model/machine/setup.ts';
 import type { Group, LogAccess, LogReply, Message } from '../../../../model/outputs.ts';
 import type { PartyEvent, PartyOutput } from '../../../../model/system/model.ts';
-import type { Outcome, Spontaneous } from '../../../explorer/assembly.ts';
+import type { Assembly, Outcome, Spontaneous } from '../../../explorer/assembly.ts';
 import type { Futures, Inbox } from './inbox.ts';
 import type { Steps } from './steps.ts';
 
@@ -22,7 +23,9 @@ export interface State {
   readonly waiting: readonly number[];
   readonly pending: Pending | null;
   readonly isDown: boolean;
-  /** What has happened to it for good: `revoked`, `stopped`, `gone`. */
+  /** Of a child. */
+  readonly promise: PromiseStatus;
+  /** What has happened to it for good: `started`, `revoked`, `stopped`, `gone`. */
   readonly marks: readonly string[];
   /** Of a head: the group and the tags of each leg, sorted. */
   readonly legs: readonly string[];
@@ -43,6 +46,8 @@ export type Stimulus =
   | { readonly type: '$mark'; readonly mark: 'gone' | 'revoked' }
   /** A message between a leg and its child that has a field `from`, which would look like the name of a sender. */
   | { readonly type: '$arrive'; readonly message: Message }
+  /** For a leg: its coordinator has crashed, or restarts. */
+  | { readonly type: '$host'; readonly isDown: boolean }
   | { readonly type: '$timer'; readonly timer: string }
   | { readonly type: '$deliver'; readonly message: number; readonly hearing: number }
   | { readonly type: '$lose'; readonly message: number }
@@ -80,6 +85,8 @@ export interface PartyWiring {
   readonly isAtOnce: (access: LogAccess) => boolean;
   readonly client: string | undefined;
   readonly isSplit: boolean;
+  /** As `Assembly.edited`. */
+  readonly edited: NonNullable<Assembly['edited']>;
   /** Of a child whose chart is a draft's own: it gets a retry as the first message, so it must treat the two alike. */
   readonly checksRetries: boolean;
   /** Up to how many crashes of its coordinator a leg counts. */

@@ -3,7 +3,9 @@
  * engines keep for it: waiting messages, an access to the log, and for a head the tags of its legs.
  */
 import { foldHolds } from '../../../../model/composite/coordinator.ts';
+import { effectiveOutputs } from '../../../../model/composite/crash.ts';
 import { ROLE_OF } from '../../../../model/composite/own-outputs.ts';
+import { promiseStatusAfter } from '../../../../model/composite/promise-status.ts';
 import { areAlike, retryOf } from '../../../../model/composite/retries.ts';
 import type { ChartState } from '../../../../model/machine/chart-states.ts';
 import type { EventObject } from '../../../../model/machine/setup.ts';
@@ -17,7 +19,7 @@ import {
   type StateView,
   SystemRefused,
 } from '../../../../model/system/model.ts';
-import type { Outcome } from '../../../explorer/assembly.ts';
+import { crashesAnywhere, type Outcome } from '../../../explorer/assembly.ts';
 import { accessIndex, answerBody, invokedBody, receivedBody } from '../compiled-draft.ts';
 
 import {
@@ -37,6 +39,9 @@ const MOST_FOLDS = 64;
 
 type Result = Reaction<State> | undefined;
 
+/** What the engine's own conditions read of a party. */
+export type PartyFacts = Pick<State, 'marks' | 'promise'> & Pick<ChartState, 'tags'>;
+
 export class CompositeParty implements Behaviour<State> {
   private readonly wiring: PartyWiring;
 
@@ -48,15 +53,15 @@ export class CompositeParty implements Behaviour<State> {
     const { steps, legs } = this.wiring;
     const tags = legs.map(({ text }) => text).sort();
     const idle = { waiting: [], pending: null, isDown: false, marks: [], crashes: 0, about: null };
-    return { state: { chart: steps.initial, legs: tags, ...idle }, outputs: [] };
+    return { state: { chart: steps.initial, legs: tags, promise: 'none', ...idle }, outputs: [] };
   }
 
-  key({ chart, waiting, pending, isDown, marks, legs, crashes, about }: State): string {
-    return JSON.stringify([chart.key, waiting, pending, isDown, marks, legs, crashes, about]);
+  key({ chart, waiting, pending, isDown, promise, marks, legs, crashes, about }: State): string {
+    return JSON.stringify([chart.key, waiting, pending, isDown, promise, marks, legs, crashes, about]);
   }
 
-  view({ chart, isDown, marks }: State): StateView & Pick<State, 'marks'> & Pick<ChartState, 'tags'> {
-    return { ...this.wiring.steps.view(chart, isDown, this.wiring.siblings), marks, tags: chart.tags };
+  view({ chart, isDown, marks, promise }: State): PartyFacts & StateView {
+    return { ...this.wiring.steps.view(chart, isDown, this.wiring.siblings), marks, promise, tags: chart.tags };
   }
 
   renamed(state: State, names: ReadonlyMap<string, string>): State {
@@ -87,6 +92,8 @@ export class CompositeParty implements Behaviour<State> {
         return this.happens({ ...state, about: stimulus.about ?? null }, stimulus.what);
       case '$mark':
         return this.marked(state, stimulus.mark);
+      case '$host':
+        return { state: { ...state, isDown: stimulus.isDown }, outputs: [] };
       case '$arrive':
         return this.arrives(state, stimulus.message);
       case '$timer': {
@@ -138,9 +145,11 @@ export class CompositeParty implements Behaviour<State> {
     if (this.wiring.checksRetries) this.checkRetryOf(event, state.chart);
     if (reaction === null) return undefined;
     const crashes = Math.min(countsCrashes, state.crashes + Number(event.type === 'CRASH'));
-    let after = this.tidied({ ...state, chart: reaction.target, crashes });
-    const outputs = [...first, ...reaction.outputs.flatMap((output) => this.outputsOf(output, state, event))];
-    const [access, another] = reaction.outputs.flatMap((output) => (output.type === 'call' ? [output.access] : []));
+    const effective = effectiveOutputs(event.type, reaction.outputs);
+    const promise = kind === 'child' ? promiseStatusAfter(state.promise, effective) : state.promise;
+    let after = this.tidied({ ...state, chart: reaction.target, crashes, promise });
+    const outputs = [...first, ...effective.flatMap((output) => this.outputsOf(output, state, event))];
+    const [access, another] = effective.flatMap((output) => (output.type === 'call' ? [output.access] : []));
     if (another !== undefined)
       throw new SystemRefused(`${id}: two accesses to the log in one reaction to ${event.type}`);
     if (access !== undefined) {
@@ -217,6 +226,7 @@ export class CompositeParty implements Behaviour<State> {
   /** Takes the first fold that holds and that the head handles. */
   private settles(state: State, depth: number): Result {
     const { folds, steps, id } = this.wiring;
+    if (state.isDown) return undefined;
     if (depth > MOST_FOLDS)
       throw new SystemRefused(`${id}: it never comes to rest; a fold must lead to a state that ignores it`);
     const legs = state.legs.map((each) => each.split('|'));
@@ -318,7 +328,17 @@ export class CompositeParty implements Behaviour<State> {
   private marked(state: State, mark: string): Result {
     if (state.marks.includes(mark) || (mark === 'gone' && !state.isDown)) return undefined;
     const after = { ...state, marks: [...state.marks, mark].sort() };
-    return (mark === 'revoked' && this.takes(after, { type: 'HANDLE.revoked' })) || { state: after, outputs: [] };
+    return (
+      (mark === 'revoked' && !state.isDown && this.takes(after, { type: 'HANDLE.revoked' })) || {
+        state: after,
+        outputs: [],
+      }
+    );
+  }
+
+  /** The built-in legs ignore every message while their coordinator is down. Edited ones have to be told. */
+  private toLegs(isDown: boolean): readonly PartyOutput[] {
+    return crashesAnywhere(this.wiring) ? this.wiring.legs.map(({ id }) => call(id, { type: '$host', isDown })) : [];
   }
 
   private happens(
@@ -329,8 +349,9 @@ export class CompositeParty implements Behaviour<State> {
     const isRevoked = state.marks.includes('revoked');
     const taken = ((isRevoked ? eventOnceRevoked : undefined) ?? event) as EventObject;
     const marked = (mark: string): State => ({ ...state, marks: [...new Set([...state.marks, mark])].sort() });
+    const needsNoHandler = kind === 'child' || effect === 'restart' || crashesAnywhere(this.wiring);
     const felt = (after: State, first: readonly PartyOutput[]): Result =>
-      this.takes(after, taken, first) ?? (kind === 'child' ? { state: after, outputs: first } : undefined);
+      this.takes(after, taken, first) ?? (needsNoHandler ? { state: after, outputs: first } : undefined);
     if (effect === 'revoke handle') {
       const said = [this.says({ type: 'revoked' }, 'engine')];
       return isRevoked
@@ -347,10 +368,17 @@ export class CompositeParty implements Behaviour<State> {
         );
         const waiting = mode === 'run' ? [] : state.waiting;
         const first = [this.says({ type: 'crashed' }), ...disarmed, ...this.abandons(state)];
-        return felt({ ...state, isDown: true, pending: null, waiting }, first);
+        const crashed = felt({ ...state, isDown: true, pending: null, waiting }, first);
+        return crashed && { state: crashed.state, outputs: [...crashed.outputs, ...this.toLegs(true)] };
       }
-      case 'restart':
-        return felt({ ...state, isDown: false }, [this.says({ type: 'restarted' })]);
+      case 'restart': {
+        const up = { ...state, isDown: false };
+        const first = [this.says({ type: 'restarted' }), ...this.toLegs(false)];
+        const informed = kind === 'head' && isRevoked ? this.takes(up, { type: 'HANDLE.revoked' }, first) : undefined;
+        return felt(informed?.state ?? up, informed?.outputs ?? first);
+      }
+      case 'start':
+        return state.marks.includes('started') ? undefined : this.takes(marked('started'), taken);
       case 'stop':
         return this.takes(marked('stopped'), taken, [this.says({ type: 'stopped' }, 'engine')]);
       default:

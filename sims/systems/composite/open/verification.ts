@@ -8,14 +8,16 @@ import type { Draft } from '../../../../model/composite/draft.ts';
 import type { Property } from '../../../../properties/property.ts';
 import { PROPERTIES } from '../../../../properties/registry.ts';
 import type { ExploredProperty } from '../../../../properties/results/result.ts';
+import { sampledFailure } from '../../../explorer/sampled-failure.ts';
 import { counting, type Slices } from '../../../explorer/slices.ts';
 import { NO_CLOSURE } from '../../../explorer/verification.ts';
 import { failureOf, type Verified } from '../../../explorer/verified.ts';
 import { OPEN_SCENARIOS } from '../../../open/scenario.ts';
+import { sampling } from '../../../run/sample.ts';
 import type { Act } from '../act.ts';
 import { CALM, type CompositeBounds, namedBounds } from '../explored/bounds.ts';
 import { missingBound } from '../explored/occasions.ts';
-import { NO_RUNS, type SeenInRuns, seenInRuns } from '../explored/seeded-runs.ts';
+import type { SeenInRuns } from '../explored/seeded-runs.ts';
 import { SMALL_SCENES } from '../explored/small-closure.ts';
 import { type VerificationOptions, verifying } from '../explored/verification.ts';
 import { canComeUp, isLeftOut, isRequired, whyNotClaimed } from '../required.ts';
@@ -102,7 +104,7 @@ export function* verifyingOpenDraft(
   }
   const plan = { act, scenarios: scenariosFor(draft, act, OPEN_SCENARIOS.slice(1)), seed: '1' };
   const runs = interrupted ? 0 : Math.ceil(options.runs / SHARE_OF_RUNS);
-  const inRuns = runs === 0 ? NO_RUNS : yield* counting('seeded runs', seenInRuns(system, [{ plan, runs }]));
+  const inRuns = yield* counting('seeded runs', sampling(system, [{ plan, runs }]));
   const properties = judged.map((property): ExploredProperty => {
     const mode = property.kind === 'safety' ? 'search' : 'ends';
     const all = searches.filter((search) => search.mode === mode);
@@ -120,17 +122,10 @@ export function* verifyingOpenDraft(
       result.failures.map((summary, index) => ({ summary, trace: traces[index], walk: walks[index] })),
     )
     .toSorted((a, b) => a.summary.steps - b.summary.steps);
-  const byRuns = [...inRuns.violated].map(([id, { way, scenario, timeline }]) => {
-    const property = system.properties.find((each) => each.id === id) as Property;
-    const { summary, trace } = failureOf(
-      { ...draft, properties: system.properties, judgement: system.judgement },
-      { act, scenario },
-      property,
-      way,
-      [],
-    );
-    const replay = `${summary.replay} --draft ${draft.name}`;
-    return { summary: { ...summary, replay, scenario: `seeded runs, ${scenario}`, timeline }, trace, walk: undefined };
+  const judgedDraft = { ...draft, properties: system.properties, judgement: system.judgement };
+  const byRuns = [...inRuns.violated.values()].map((run) => {
+    const { summary, trace } = sampledFailure(judgedDraft, system, act, run);
+    return { summary: { ...summary, replay: `${summary.replay} --draft ${draft.name}` }, trace, walk: undefined };
   });
   const found = [...bySearch, ...byRuns].filter(
     ({ summary: { property } }, index, each) =>

@@ -1,5 +1,6 @@
 /** The faults of a proof. They are bounds in which every budget is 0 or 1, and 1 stands for any number. */
 import type { Draft } from '../../../../model/composite/draft.ts';
+import { editedMachines } from '../../../../model/composite/machines.ts';
 import { allowedFrom, allowedText, boundFrom } from '../explored/allowances.ts';
 import { CALM, type CompositeBounds } from '../explored/bounds.ts';
 import { EXPLORED } from '../mishaps.ts';
@@ -28,13 +29,23 @@ export function defaultFaults({ rules }: Draft, logAccess?: CompositeBounds['log
   return all.map((bounds) => ({ ...bounds, rogueActs: Number(rules.coordinator === 'rogue') }));
 }
 
-/** Without the faults that others include: no message has to arrive, and an outage is a series of accesses that find no log. */
-export const forViews = (bounds: CompositeBounds): CompositeBounds => ({
-  ...bounds,
-  losses: 0,
-  logOutages: 0,
-  unreachable: bounds.unreachable || bounds.logOutages > 0,
-});
+/**
+ * The faults as views have them. No message has to arrive, so none needs to be lost. An outage is a series of accesses that
+ * find no log, and an answer may be lost although nothing was written.
+ *
+ * An edited machine may react to anything while it waits for the log. So its request and the answer are two steps, as they
+ * are in a simulated run.
+ */
+export function forViews(bounds: CompositeBounds, draft: Draft): CompositeBounds {
+  const isEdited = editedMachines(draft).length > 0;
+  return {
+    ...bounds,
+    losses: 0,
+    logOutages: 0,
+    unreachable: bounds.unreachable || bounds.logOutages > 0 || bounds.lostReplies === 'all',
+    logAccess: isEdited && bounds.logAccess === 'atomic' ? 'late' : bounds.logAccess,
+  };
+}
 
 export const faultNames = (bounds: CompositeBounds): readonly string[] => [
   ...allowedText(bounds)

@@ -1,24 +1,38 @@
 /** What is proved of a draft of composites, for any number of children. */
 import type { Draft } from '../../../../model/composite/draft.ts';
 import { parseJoinRule } from '../../../../model/composite/join-rule.ts';
-import { GHOST, type GhostWhole, OF_EVERY_CHILD, UNCOUNTED } from '../../../../properties/composite/uncounted.ts';
+import { unreachedChanges } from '../../../../model/composite/unreached-changes.ts';
+import {
+  GHOST,
+  type GhostWhole,
+  hasPosted,
+  isStarted,
+  OF_EVERY_CHILD,
+  UNCOUNTED,
+} from '../../../../properties/composite/uncounted.ts';
 import { judgementFor, type Property, type PropertyId } from '../../../../properties/property.ts';
 import { PROPERTIES, property } from '../../../../properties/registry.ts';
+import { sampledFailure } from '../../../explorer/sampled-failure.ts';
 import type { Summary } from '../../../proof/attempt.ts';
+import { crossCheckOf } from '../../../proof/cross-check.ts';
 import type { Claim, Problem } from '../../../proof/problem.ts';
 import type { Provable } from '../../../proof/proving.ts';
 import { statePaths } from '../../../proof/view-words.ts';
-import { type Act, groupOf } from '../act.ts';
+import { type Act, groupOf, withChildren } from '../act.ts';
 import { compositeAssembly } from '../explored/assembly.ts';
 import type { CompositeBounds } from '../explored/bounds.ts';
 import { plainAct } from '../explored/scene.ts';
 import { mixesComposites } from '../explored/settings.ts';
 import { isRequired, whyNotClaimed } from '../required.ts';
+import { CompositeSystem } from '../system.ts';
 import { conditionsOf } from './conditions.ts';
 import { faultsText, forViews } from './faults.ts';
+import { scenariosWithin } from './scenarios.ts';
 import { searchesFor } from './searches.ts';
 
 const claim = (id: keyof typeof OF_EVERY_CHILD): Claim => ({ id, holds: OF_EVERY_CHILD[id] as Claim['holds'] });
+
+const claimAboutPosts = (id: 'T1' | 'NoSplit'): Claim => ({ ...claim(id), comesUp: hasPosted as Claim['holds'] });
 
 /** The act's join rule with one child of each kind. Three prepare, because the first and the last may have machines of their own. */
 export function everyKindOf({ joinRule, children }: Act): Act {
@@ -37,7 +51,7 @@ export function everyKindOf({ joinRule, children }: Act): Act {
 export function problemsOf(draft: Draft, act: Act, bounds: CompositeBounds): readonly Problem[] {
   const joinRule = parseJoinRule(act.joinRule) ?? { kind: 'ALL_REQUIRED' };
   const under = (faults: CompositeBounds): Problem => ({
-    assembly: (monitors) => compositeAssembly(draft, act, forViews(faults), monitors),
+    assembly: (monitors) => compositeAssembly(draft, act, forViews(faults, draft), monitors),
     conditions: conditionsOf(draft, joinRule),
     isAlone: false,
     monitors: [],
@@ -49,7 +63,7 @@ export function problemsOf(draft: Draft, act: Act, bounds: CompositeBounds): rea
   /** Under mitigation, closure counts the children that have posted. */
   const closes = isRequired(property('T2'), draft) && draft.switches.profile === 'strict';
   return [
-    { ...under(bounds), ghost: GHOST, claims: [claim('T1'), claim('NoSplit')] },
+    { ...under(bounds), ghost: GHOST, claims: [claimAboutPosts('T1'), claimAboutPosts('NoSplit')] },
     ...UNCOUNTED.map((ids) => ({ ...under(bounds), monitors: claimed(ids) })),
     ...(closes
       ? [
@@ -59,7 +73,7 @@ export function problemsOf(draft: Draft, act: Act, bounds: CompositeBounds): rea
             goal: {
               ...claim('T2'),
               owesAnswers: draft.switches.A6_scope !== 'global',
-              owesStart: draft.switches.A7 !== 'off',
+              ...(draft.switches.A7 !== 'off' && { isStarted: isStarted as Claim['holds'] }),
             },
           },
         ]
@@ -88,8 +102,13 @@ export function provableComposite(draft: Draft, like: Act, faults: readonly Comp
   const unprepared = act.children.some((child) => groupOf(child) === 'unprepared')
     ? ', also such that cannot prepare'
     : '';
+  const system = { ...draft, properties: PROPERTIES, judgement: judgementFor(draft.switches) };
+  const simulated = new CompositeSystem(draft);
+  /** The children of each kind, with a quorum that they can reach. */
+  const simulatedAct = withChildren(act, () => true);
+  const plans = faults.map((bounds) => ({ act: simulatedAct, scenarios: scenariosWithin(bounds) }));
   return {
-    system: { ...draft, properties: PROPERTIES, judgement: judgementFor(draft.switches) },
+    system,
     subject: `any number of required and optional children${unprepared}, joined by ${act.joinRule}`,
     assumptions: [
       'Each party follows its machine, and crashes only between two steps.',
@@ -107,5 +126,7 @@ export function provableComposite(draft: Draft, like: Act, faults: readonly Comp
     own: Object.keys(draft.open?.properties ?? {}),
     summarize,
     searches: searchesFor(draft, act, faults),
+    crossCheck: crossCheckOf(simulated, plans, (run) => sampledFailure(system, simulated, simulatedAct, run)),
+    unreached: (tables) => unreachedChanges(draft, tables),
   };
 }

@@ -6,7 +6,7 @@
 import { WRONG_PRESENTATIONS } from '../../../../model/names.ts';
 import { MENU } from '../../../run/choices.ts';
 import { POKE_WORDS, type Poke } from '../mishaps.ts';
-import { FAULT_CLASSES, type Faults, type Scenario } from '../scenario.ts';
+import { FAULT_CLASSES, type Faults, type RefusalKind, type Scenario } from '../scenario.ts';
 
 export const BENIGN = 0;
 /** DELAY + i: the i-th delay of the scenario. */
@@ -31,6 +31,12 @@ export const AT_ONCE = 99;
 export const PRESENT = 92;
 /** SKEW + i: the i-th of `SKEWS`. */
 export const SKEW = 100;
+
+const REFUSALS: Readonly<Record<RefusalKind, number>> = {
+  refusals: REFUSE_ACT,
+  storeDown: STORE_DOWN,
+  atOnce: AT_ONCE,
+};
 
 /** The factor for a timer under a skewed clock, in tenths. At most two, so that the quiet window still covers it. */
 export const SKEWS = [1, 20, 5] as const;
@@ -101,7 +107,7 @@ export function menusOf(scenario: Scenario): Menus {
     crashCoordinator: menu([part('coordinatorCrash', outages(CRASH))]),
     crashChild: menu([part('childCrash', outages(CRASH))]),
     prepare: menu([
-      part('refusal', [REFUSE_ACT, STORE_DOWN, AT_ONCE]),
+      part('refusal', scenario.refusalKinds?.map((kind) => REFUSALS[kind]) ?? Object.values(REFUSALS)),
       part(
         'attack',
         WRONG_PRESENTATIONS.map((_, index) => PRESENT + index),

@@ -1051,7 +1051,8 @@ export class Simulator implements Engine, Simulation {
         this.counters.restartsOnCommit++;
       this.emitAbout(party, c, this.letters.restarted);
       const instance = this.instanceOf(party, c);
-      if (!isChild && this.handleRevoked[c] === 1) this.stepInstance(instance, this.wiring.headHandleRevoked);
+      if (!isChild && this.handleRevoked[c] === 1)
+        this.stepHead(party === 0 ? c : this.composites + c, this.wiring.headHandleRevoked);
       this.stepInstance(instance, isChild ? this.wiring.childRestart : this.wiring.headRestart);
     }
     this.maybeCrash(party);

@@ -6,6 +6,7 @@ import type { EventObject } from 'xstate';
 import { boundsOf, foldsIn, NOTHING_TO_POST } from '../../../../model/composite/coordinator.ts';
 import { refusalOf } from '../../../../model/composite/heard-events.ts';
 import { leastOf, parseJoinRule } from '../../../../model/composite/join-rule.ts';
+import { PROMISED as PROMISED_TAG } from '../../../../model/composite/promise-status.ts';
 import { MachineRefused, type MachineTable } from '../../../../model/machine/table.ts';
 import { WRONG_PRESENTATIONS } from '../../../../model/names.ts';
 import { addresseesOf, type Group, LOG_REPLIES, ROGUE_RECEIPTS } from '../../../../model/outputs.ts';
@@ -239,7 +240,7 @@ export class Wiring {
     const known = this.flags[state];
     if (known !== undefined) return known;
     const tags = this.compiled.child.tags[state];
-    const hasVoted = tags?.has('promised') === true || tags?.has(NOTHING_TO_POST) === true;
+    const hasVoted = tags?.has(PROMISED_TAG) === true || tags?.has(NOTHING_TO_POST) === true;
     const flags = (hasVoted ? PROMISED : 0) | (tags?.has('in_hold') === true ? IN_HOLD : 0);
     this.flags[state] = flags;
     return flags;

@@ -1,0 +1,43 @@
+/**
+ * Seeded runs under the faults of a proof. The checker shares the prover's steps, so it cannot notice a mistake in them. The
+ * simulator has steps of its own.
+ */
+import { counting, type Slices } from '../explorer/slices.ts';
+import type { CampaignPlan } from '../run/campaign.ts';
+import { failureOf, summaryOf } from '../run/failure.ts';
+import { failureTimeline } from '../run/failure-timeline.ts';
+import { sampling } from '../run/sample.ts';
+import type { Counterexample } from '../run/shrink.ts';
+import type { AnyScenario, System } from '../system.ts';
+import type { Refutation } from './refutation.ts';
+
+export interface CrossChecked {
+  readonly runs: number;
+  readonly violated: ReadonlyMap<string, Refutation>;
+}
+
+/** Shares out so many runs among the proof's sets of faults. */
+export type CrossCheck = (runs: number) => Slices<CrossChecked>;
+
+/** A violating run as a failure file, which `finality replay` takes. */
+export function replayableFailure<Act, Scenario extends AnyScenario>(
+  system: System<Act, Scenario>,
+  run: Counterexample<Act, Scenario>,
+): Refutation {
+  const failure = failureOf(system, run);
+  const summary = summaryOf(system as System, run, null, failure);
+  const timeline = failureTimeline(system, run.run, run.violation);
+  return { failure, summary: { ...summary, scenario: `seeded runs, ${summary.scenario}`, timeline } };
+}
+
+export function crossCheckOf<Act, Scenario extends AnyScenario>(
+  system: System<Act, Scenario>,
+  plans: readonly Omit<CampaignPlan<Act, Scenario>, 'seed'>[],
+  report: (run: Counterexample<Act, Scenario>) => Refutation,
+): CrossCheck {
+  return function* crossChecking(runs) {
+    const parts = plans.map((plan) => ({ plan: { ...plan, seed: '1' }, runs: Math.ceil(runs / plans.length) }));
+    const sample = yield* counting('seeded runs', sampling(system, parts));
+    return { runs: sample.runs, violated: new Map([...sample.violated].map(([id, run]) => [id, report(run)])) };
+  };
+}

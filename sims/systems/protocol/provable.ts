@@ -1,0 +1,98 @@
+/** The `never` properties of a protocol of one's own, for any number of participants. */
+import type { ClosedProtocol } from '../../../model/protocol/closed-protocol.ts';
+import type { Condition as Asked, OfParticipants } from '../../../model/protocol/definition.ts';
+import { OPEN_SCENARIOS } from '../../open/scenario.ts';
+import type { Summary } from '../../proof/attempt.ts';
+import { crossCheckOf, replayableFailure } from '../../proof/cross-check.ts';
+import type { Carrier, Exclusion, Problem, Situation } from '../../proof/problem.ts';
+import type { Provable } from '../../proof/proving.ts';
+import type { BoundedSearch } from '../../proof/refutation.ts';
+import { statePaths } from '../../proof/view-words.ts';
+import { conditionsIn, participantName, protocolAssembly } from './assembly.ts';
+import { MOST_PARTICIPANTS, type ProtocolSystem } from './system.ts';
+
+const SETTING = 'all its faults';
+
+const carrying = (tag: string): Carrier => ({ over: ['preparing'], tags: [tag] });
+
+/** A count of two or more is known only to need one such participant. */
+function situationOf(conditions: readonly Asked[]): Situation {
+  const tagsOf = (isWanted: (condition: Asked) => boolean): readonly string[] =>
+    conditions.filter(isWanted).map(({ tag }) => tag);
+  const needsOne = (condition: Asked): boolean =>
+    condition.of === 'some' || (condition.of === 'at least' && condition.least > 0);
+  return {
+    head: tagsOf(({ of }) => of === 'coordinator'),
+    some: tagsOf(needsOne).map(carrying),
+    none: [
+      ...tagsOf(({ of }) => of === 'no').map(carrying),
+      ...tagsOf(({ of }) => of === 'every').map((tag): Carrier => ({ ...carrying(tag), lacks: true })),
+    ],
+  };
+}
+
+function exclusionsOf({ properties }: ClosedProtocol): readonly Exclusion[] {
+  return properties.flatMap((property) => {
+    if (!('never' in property)) return [];
+    const { id, never } = property;
+    /** As in a search, a single condition is put to the test by every step. */
+    const occasion = situationOf(never.length > 1 ? never.slice(0, 1) : []);
+    return [{ id, excluded: situationOf(never), occasion }];
+  });
+}
+
+function problemOf(protocol: ClosedProtocol): Problem {
+  const conditionOf = (awaited: readonly OfParticipants[]) => ({ ...situationOf(awaited), isExact: false });
+  return {
+    assembly: (monitors) => ({
+      ...protocolAssembly(protocol, 1, monitors),
+      called: { child: 'participant', leg: 'its memory' },
+    }),
+    conditions: [...conditionsIn(protocol).values()].map(conditionOf),
+    isAlone: false,
+    monitors: [],
+    claims: [],
+    exclusions: exclusionsOf(protocol),
+  };
+}
+
+const summarize: Summary = ({ reactions, heads, locals }, view) => [
+  `coordinator ${statePaths(reactions.head, heads.value(view.heads)[0]?.state as number).join(' and ')}, a participant`,
+  statePaths(reactions.child, locals.value(view.local).child).join(' and '),
+];
+
+function searchWith(system: ProtocolSystem, participants: number): BoundedSearch {
+  const name = `--children ${participants}`;
+  return {
+    name,
+    searched: {
+      setting: { participants },
+      assembly: (properties) => protocolAssembly(system.sent.protocol, participants, properties),
+      nameOf: participantName,
+    },
+    replay: `finality verify ${system.name} ${name}`,
+  };
+}
+
+export function provableProtocol(system: ProtocolSystem): Provable {
+  const { protocol } = system.sent;
+  const sizes = Array.from({ length: MOST_PARTICIPANTS }, (_, index) => index + 1);
+  const plans = [...new Set([protocol.participants, 1, 3, MOST_PARTICIPANTS])].map((participants) => ({
+    act: { participants },
+    scenarios: OPEN_SCENARIOS,
+  }));
+  return {
+    system,
+    subject: 'any number of participants',
+    assumptions: [
+      'Each party follows its chart.',
+      'A timer may fire at any moment. A message may be late, repeated or lost, but not made up.',
+    ],
+    settings: [{ name: SETTING, problems: [problemOf(protocol)] }],
+    unclaimed: () => null,
+    own: [],
+    summarize,
+    searches: sizes.map((participants) => [searchWith(system, participants)]),
+    crossCheck: crossCheckOf(system, plans, (run) => replayableFailure(system, run)),
+  };
+}

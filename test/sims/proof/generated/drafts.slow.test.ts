@@ -1,0 +1,21 @@
+/** On drawn drafts, nothing that is proved is refuted, and nothing that the search passes fails in the simulator. */
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { byLevel } from '../../../level.ts';
+import { drawnDraft } from './edits.ts';
+import { opinionsOn } from './engines.ts';
+
+const DRAFTS = byLevel({ run: 20, full: 240 });
+
+test('the prover, the search and the simulator agree', () => {
+  const outcomes: string[] = [];
+  const agree = fc.property(drawnDraft, (draft) => {
+    const { outcome, contradictions } = opinionsOn(draft);
+    outcomes.push(outcome);
+    expect(contradictions).toEqual([]);
+  });
+  fc.assert(agree, { numRuns: DRAFTS, unbiased: true, endOnFailure: true });
+  /** A generator of drafts that are all right, or all wrong, would test one half of the law. */
+  for (const wanted of ['proved', 'refuted'])
+    expect(outcomes.filter((outcome) => outcome === wanted).length, wanted).toBeGreaterThanOrEqual(DRAFTS / 5);
+}, 1_200_000);
