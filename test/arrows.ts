@@ -36,12 +36,12 @@ export const ARROWS: Readonly<Record<string, readonly string[]>> = {
 export const ARROWS_IN_SIMS: Readonly<Record<string, readonly string[]>> = {
   'system.ts': ['run'],
   run: ['system.ts'],
-  explorer: ['run'],
-  proof: ['explorer'],
+  explorer: ['system.ts', 'run'],
+  proof: ['system.ts', 'run', 'explorer'],
   open: ['system.ts', 'run', 'explorer'],
   'systems/composite': ['system.ts', 'run', 'explorer', 'open', 'proof'],
   'systems/delegation': ['system.ts', 'run', 'explorer', 'proof'],
-  'systems/protocol': ['system.ts', 'run', 'explorer', 'open'],
+  'systems/protocol': ['system.ts', 'run', 'explorer', 'open', 'proof'],
   timed: ['system.ts', 'run', 'explorer'],
   'systems/saga': ['system.ts', 'run', 'explorer', 'timed'],
   'systems/index.ts': [

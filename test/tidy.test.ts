@@ -9,6 +9,8 @@ import { code, cycleThrough, imports, isLent, room, type Source, sources, target
 
 /** Implementations under test have clocks of their own, and one file tells their time. */
 const WALL_CLOCK = 'io/clock.ts';
+/** It watches whether a user's machine reads the clock or chance, and uses no reading itself. */
+const AMBIENT_WATCH = 'model/machine/ambient.ts';
 
 /** A role under test has a folder, with its definition in `role.ts`. Other code reaches it through the list of roles. */
 const ROLE = /^conformance\/roles\/([^/]+)\//;
@@ -244,7 +246,7 @@ const RULES: readonly Rule[] = [
     name: 'no clock, no entropy, no locale, no inexact arithmetic',
     because: 'the same draft, scenario and tape give the same bytes on every machine and Node version',
     offences: ({ path, text }) =>
-      /^(runs|bin|test|scripts)\//.test(path) || path === WALL_CLOCK
+      /^(runs|bin|test|scripts)\//.test(path) || path === WALL_CLOCK || path === AMBIENT_WATCH
         ? []
         : BANNED.flatMap((call) => code(text).match(call)?.[0] ?? []),
     offenders: [

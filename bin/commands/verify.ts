@@ -1,7 +1,13 @@
 /** `finality verify [FILE]`: every schedule of a composite act up to a bound, judged by every property. */
 import { Command, Option } from 'commander';
 import { STRICT_EXAMPLE } from '../../runs/inputs/examples.ts';
-import { VERIFY_DEFAULTS as DEFAULTS, ORDERS, type VerifyOptions, verify } from '../../runs/library/verify.ts';
+import {
+  VERIFY_DEFAULTS as DEFAULTS,
+  ORDERS,
+  SYSTEM_RUNS,
+  type VerifyOptions,
+  verify,
+} from '../../runs/library/verify.ts';
 import { SAGA_MISHAPS } from '../../sims/systems/saga/bounds.ts';
 import { ALLOWANCE_HELP, withExploration } from '../options/exploration-options.ts';
 import { type Reporting, typed, withReporting } from '../options/shared-options.ts';
@@ -48,6 +54,8 @@ gives their number, because they do not see every schedule. If the draft violate
 
 Whether an act always closes (T2) is judged in small composites of one or two children, each with one kind of fault.
 --liveness judges it within the bounds of the search instead. If it was not judged, the last line says so.
+
+The search of a system of one's own is cross-checked by ${SYSTEM_RUNS} seeded runs, or as many as --runs says. A violation there counts.
 
 A workflow has other names: ${SAGA_MISHAPS.join(', ')}.
 Its errors and bounces are searched only if they are named. Its messages may be late, repeated or lost in any case.

@@ -40,6 +40,7 @@ const schema = z.looseObject({
     order: z.enum(['none', 'fifo']).optional(),
     loses: z.boolean().optional(),
     repeats: z.boolean().optional(),
+    redelivers: z.boolean().optional(),
     capacity: z.int().min(1).max(64).optional(),
     calls: z.array(z.string()).optional(),
   }).optional(),

@@ -6,6 +6,7 @@
  */
 import { type AnyActorScope, type AnyMachineSnapshot, createActor, type EventObject, initialTransition } from 'xstate';
 import { OUTPUT_TYPES, type Output } from '../outputs.ts';
+import { ambientProblem, watchingAmbient } from './ambient.ts';
 import { MachineRefused } from './machine-refused.ts';
 import { eventKey, type RoleMachine } from './setup.ts';
 import { snapshotViolations, subsetViolations } from './subset.ts';
@@ -85,7 +86,7 @@ export class ChartStates {
     const { role, alphabet } = this.source;
     const event = alphabet[number];
     if (event === undefined) throw new RangeError(`${role}: no event ${number}`);
-    const after = this.after(snapshot, key, event);
+    const after = this.checkedAfter(snapshot, key, event);
     if (after === undefined) return null;
     const outputs = this.actions.map(({ type, params }): Output => {
       if (!(OUTPUT_TYPES as readonly string[]).includes(type))
@@ -93,6 +94,18 @@ export class ChartStates {
       return { type, ...(params as object) } as unknown as Output;
     });
     return { target: this.stateOf(after), outputs, taken: this.taken };
+  }
+
+  private checkedAfter(snapshot: AnyMachineSnapshot, key: string, event: EventObject): AnyMachineSnapshot | undefined {
+    const step = (): AnyMachineSnapshot | undefined => this.after(snapshot, key, event);
+    const { value: after, read } = watchingAmbient(step);
+    if (read.length === 0) return after;
+    const textOf = (next: AnyMachineSnapshot | undefined): string =>
+      JSON.stringify([next && stateKey(next), this.actions.map(({ type, params }) => [type, params])]);
+    const text = textOf(after);
+    const problem = ambientProblem(read, () => textOf(step()) === text);
+    if (problem === undefined) return step();
+    throw new MachineRefused(`${this.source.role}: ${key} on ${eventKey(event)}: ${problem}`);
   }
 
   /** Undefined if the event is ignored. If a guard or action throws, the draft is at fault. */

@@ -2,7 +2,7 @@
 import type { Chart } from './chart.ts';
 import { dataText, eventText, sealed } from './data.ts';
 import type { Sending } from './messages.ts';
-import type { PartyOutput } from './model.ts';
+import type { PartyEvent, PartyOutput } from './model.ts';
 import { ABANDONED, ASSIGNED, INVOKED, type Played } from './played-machine.ts';
 import type { Sightings } from './sightings.ts';
 
@@ -23,7 +23,17 @@ export interface MachineParty {
 
 export const AFTER = 'xstate.after.';
 
-export const isPlainAction = ({ type, exec }: Played): boolean => exec !== undefined && !type.startsWith('xstate.');
+const isPlainAction = ({ type, exec }: Played): boolean => exec !== undefined && !type.startsWith('xstate.');
+
+/** Whatever else a machine emits is for the listeners of its application. */
+const isSending = (emitted: PartyEvent | undefined): boolean =>
+  emitted?.type === 'send' && 'to' in emitted && 'event' in emitted;
+
+/** The name of an action whose effect lies outside the system, and which is therefore not run. */
+export function skippedAction(action: Played): string | undefined {
+  if (action.type !== 'xstate.emit') return isPlainAction(action) ? action.type : undefined;
+  return isSending(action.params.event) ? undefined : `emit(${action.params.event?.type})`;
+}
 
 /** In the source of a plain action: it writes to the context, or sends its own actor an event. */
 const STEERS =
@@ -33,8 +43,8 @@ export function outputsOf(action: Played, { id, chart, addressees, keepsOrder }:
   const { type, params } = action;
   switch (type) {
     case 'xstate.emit': {
+      if (!isSending(params.event)) return [];
       const emitted = params.event as unknown as Sending;
-      if (emitted.type !== 'send') throw new TypeError(`nothing listens to emit(${emitted.type}): use send()`);
       const { from = id } = emitted.event;
       if (from !== id)
         throw new TypeError(
@@ -50,8 +60,7 @@ export function outputsOf(action: Played, { id, chart, addressees, keepsOrder }:
       if (delay === undefined) return [];
       if (!(delay >= 0 && delay < Number.POSITIVE_INFINITY)) throw new TypeError(`${delay} is no length of a timer`);
       const timer = timerName(name ?? eventText(event), chart);
-      const again = name !== undefined && chart.mayCancel(name) ? 'refused' : 'stacks';
-      return [{ type: 'arm', timer, ms: Math.round(delay), event: sealed(event, keepsOrder), again }];
+      return [{ type: 'arm', timer, ms: Math.round(delay), event: sealed(event, keepsOrder), stacks: true }];
     }
     case 'xstate.cancel':
       return [{ type: 'disarm', timer: timerName(params.sendId ?? '', chart) }];
@@ -77,30 +86,4 @@ function timerName(id: string, { nodes }: Chart): string {
   const delay = owner?.after.find(({ eventType }) => eventType === id)?.delay;
   const length = typeof delay === 'number' ? `${delay} ms` : String(delay);
   return owner === undefined || owner.path.length === 0 ? length : `${length} of ${owner.path.join('.')}`;
-}
-
-/** With more receivers of one action, a crash cuts them off in their order. */
-const MAX_FOR_ANY_RECEIVERS = 6;
-
-/** What has been done if a step ends after some of its actions. One that sends to several may have reached any of them. */
-export function prefixesOf(
-  first: object,
-  actions: readonly Played[],
-  party: MachineParty,
-): readonly { readonly context: object; readonly outputs: readonly PartyOutput[] }[] {
-  let last = { context: first, outputs: [] as readonly PartyOutput[] };
-  const all = [last];
-  for (const action of actions) {
-    const sends = outputsOf(action, party).filter(({ type }) => type === 'send');
-    const parts =
-      sends.length > MAX_FOR_ANY_RECEIVERS
-        ? sends.map((_, index) => sends.slice(0, index + 1))
-        : Array.from({ length: 2 ** sends.length - 1 }, (_, set) =>
-            sends.filter((_send, bit) => ((set + 1) >> bit) & 1),
-          );
-    if (action.type === ASSIGNED) all.push({ ...last, context: action.params.context as object });
-    all.push(...parts.map((part) => ({ ...last, outputs: [...last.outputs, ...part] })));
-    last = all.at(-1) ?? last;
-  }
-  return all;
 }

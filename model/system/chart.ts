@@ -49,6 +49,7 @@ interface BuiltIn {
   readonly delay?: unknown;
   readonly sendId?: unknown;
   readonly collect?: unknown;
+  readonly assignment?: unknown;
   readonly guards?: readonly unknown[];
 }
 
@@ -81,6 +82,10 @@ export class Chart {
   /** The source of the actions that decide at run time what they do. */
   readonly computed: readonly string[];
   readonly paths: readonly string[];
+  /** The fields that stand in an `assign({ … })`. */
+  readonly assignedFields: readonly string[];
+  /** Some action decides only at run time which fields it assigns. */
+  readonly hasComputedAssignments: boolean;
   private readonly actions: readonly BuiltIn[];
 
   constructor(machine: AnyStateMachine) {
@@ -94,17 +99,14 @@ export class Chart {
     const isComputed = used.some(({ collect }) => collect !== undefined);
     /** `enqueueActions` may enqueue any named action. */
     this.actions = isComputed ? [...used, ...(Object.values(machine.implementations.actions) as BuiltIn[])] : used;
+    const assignments = this.actions.flatMap(({ assignment }) => assignment ?? []);
+    this.assignedFields = assignments.flatMap((each) => (typeof each === 'function' ? [] : Object.keys(each)));
+    this.hasComputedAssignments = isComputed || assignments.some((each) => typeof each === 'function');
     this.sends = this.actions.flatMap(({ sends }) => sends ?? []);
     const raised = this.actions.filter(({ type }) => type === 'xstate.raise').map(({ event }) => event);
     this.raises = raised.flatMap((event) => nameOf(event) ?? []).filter((type) => !type.startsWith('xstate.'));
     this.computed = [...this.actions.map(({ collect }) => collect), ...raised].flatMap((each) =>
       typeof each === 'function' ? [String(each)] : [],
-    );
-  }
-
-  mayCancel(timer: string): boolean {
-    return this.actions.some(
-      ({ sendId, collect }) => sendId === timer || typeof sendId === 'function' || /cancel/.test(String(collect)),
     );
   }
 

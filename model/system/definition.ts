@@ -19,8 +19,13 @@ export type SystemState<Roles extends Machines> = {
   readonly [Role in keyof Roles]: readonly PartyState<Roles[Role]>[];
 };
 
+/** The party to which an event is about to happen. `index` counts from 0. */
+type Self<Machine extends AnyStateMachine> = PartyState<Machine> & { readonly index: number };
+
 /** An event, or an event that waits for a condition on all parties, as a failure detector does. */
-type Happens<Event, State> = Event | { readonly event: Event; readonly when: (state: State) => boolean };
+type Happens<Machine extends AnyStateMachine, State> =
+  | EventFromLogic<Machine>
+  | { readonly event: EventFromLogic<Machine>; when(state: State, self: Self<Machine>): boolean };
 
 export interface RoleDefinition<Machine extends AnyStateMachine = AnyStateMachine, State = never> {
   readonly machine: Machine;
@@ -32,6 +37,8 @@ export interface RoleDefinition<Machine extends AnyStateMachine = AnyStateMachin
   readonly symmetric?: boolean;
   /** What survives a crash: these fields of the context, `$state` for the state, or `true` for all. Absent: nothing. */
   readonly durable?: true | readonly ((keyof ContextFrom<Machine> & string) | '$state')[];
+  /** Fields that the context may lack. Absent: those that an action assigns, unless they look misspelt. */
+  readonly optional?: readonly (keyof ContextFrom<Machine> & string)[];
   /** False: it may crash between any two actions of a step. True: a step is one transaction, with an outbox for its messages. */
   readonly atomic?: boolean;
   /** A message for which the state has no transition is dropped, or waits for a state that has one. */
@@ -41,9 +48,9 @@ export interface RoleDefinition<Machine extends AnyStateMachine = AnyStateMachin
     Record<string, { readonly outputs?: readonly unknown[]; readonly errors?: readonly unknown[] }>
   >;
   /** Events that happen by themselves. One that stays possible does happen. */
-  readonly spontaneous?: readonly Happens<EventFromLogic<Machine>, State>[];
+  readonly spontaneous?: readonly Happens<Machine, State>[];
   /** Events that may happen, and never have to. */
-  readonly faults?: readonly Happens<EventFromLogic<Machine>, State>[];
+  readonly faults?: readonly Happens<Machine, State>[];
 }
 
 /** It can be called like its condition, which is also what lets TypeScript infer the state inside `defineSystem`. */
@@ -64,7 +71,10 @@ export interface SystemDefinition<Roles extends Machines = Machines> {
     /** `fifo`: messages from one party to another keep their order. */
     readonly order?: 'none' | 'fifo';
     readonly loses?: boolean;
+    /** A message may arrive again, any number of times. On a FIFO link, only until the next one has arrived. */
     readonly repeats?: boolean;
+    /** Like `repeats`, but on a FIFO link older messages may arrive again too. */
+    readonly redelivers?: boolean;
     /** Timers are never early: one fires only when no message can arrive and nothing is about to happen by itself. */
     readonly timely?: boolean;
     /** In `verify` a sender waits at so many equal messages in flight (default 2), or so many on a FIFO link (4). */

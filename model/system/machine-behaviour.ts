@@ -1,22 +1,15 @@
 /** An XState machine as the behaviour of one party. */
 import type { AnyMachineSnapshot } from 'xstate';
-import { nearestText } from '../nearest-name.ts';
-import { AFTER, isPlainAction, type MachineParty, outputsOf, prefixesOf } from './action-outputs.ts';
+import { AFTER, type MachineParty, outputsOf, skippedAction } from './action-outputs.ts';
 import { actionOf, namedTransitions, nodesOf, pathOf, RESTART } from './chart.ts';
-import { dataText, eventText, NotData, otherOrders, renamed, reorderedFields, sealed } from './data.ts';
+import { dataText, eventText, otherOrders, renamed, reorderedFields, sealed } from './data.ts';
 import { endedBy } from './invocations.ts';
-import {
-  type Behaviour,
-  OrderMatters,
-  type PartyEvent,
-  type PartyOutput,
-  type Reaction,
-  type StateView,
-  SystemRefused,
-} from './model.ts';
+import type { Behaviour, PartyEvent, PartyOutput, Reaction, StateView } from './model.ts';
 import { ABANDONED, INVOKED, PlayedMachine, type PlayedStep } from './played-machine.ts';
+import { ReactionChecks, reactionText } from './reaction-checks.ts';
 import { assignedBy } from './short-cut.ts';
 import { strict, viewOf } from './state-view.ts';
+import { prefixesOf } from './torn-steps.ts';
 
 type Timer = Extract<PartyOutput, { type: 'arm' }>;
 
@@ -42,8 +35,6 @@ interface State extends Running {
   reordered?: readonly StateView['context'][];
 }
 
-/** A reaction is computed again to see that it is the same: the first ones several times, and a sample of the others. */
-const REPEATS = { first: 100, times: 8, thenEvery: 64 };
 const IDLE: Running = { timers: [], invoked: [] };
 const UNSTARTED: Running = { ...IDLE, isUnstarted: true };
 const BEGINS: Timer = { type: 'arm', timer: 'its start', ms: 0, event: { type: 'xstate.init' } };
@@ -51,16 +42,18 @@ const BEGINS: Timer = { type: 'arm', timer: 'its start', ms: 0, event: { type: '
 export class MachineBehaviour implements Behaviour<State> {
   private readonly party: MachineParty;
   private readonly played: PlayedMachine;
+  private readonly checks: ReactionChecks;
   private readonly known = new Map<string, State>();
   private readonly events = new WeakMap<PartyEvent, { readonly given: PartyEvent; readonly orders: number }>();
   private first: Reaction<State> | undefined;
   private started: State | undefined;
-  private computed = 0;
 
   constructor(party: MachineParty) {
     this.party = party;
     this.played = new PlayedMachine(party.chart.machine, party.id, party.input, party.atomic === false);
+    this.checks = new ReactionChecks(party.seen);
     party.seen.reached.push(this.played.reached);
+    party.seen.fields.beginsWith(this.played.firstContext);
   }
 
   start(): Reaction<State> {
@@ -70,7 +63,7 @@ export class MachineBehaviour implements Behaviour<State> {
     if (this.party.atomic === true) return this.first;
     this.started = this.first.state;
     const { snapshot } = this.started;
-    const state = this.stateOf({ ...snapshot, context: { ...snapshot.context, ...played.firstContext } }, UNSTARTED);
+    const state = this.stateOf({ ...snapshot, context: played.firstContext }, UNSTARTED);
     if (this.react(state, BEGINS.event)?.torn !== undefined) this.first = { state, outputs: [BEGINS] };
     return this.first;
   }
@@ -128,7 +121,7 @@ export class MachineBehaviour implements Behaviour<State> {
     const { played } = this;
     return this.checked(state, RESTART, (from) => {
       const resumes = this.keepsState && from.isUnstarted !== true;
-      const context = { ...from.snapshot.context, ...played.firstContext, ...this.durableOf(from) };
+      const context = { ...played.firstContext, ...this.durableOf(from) };
       const back = resumes ? { snapshot: from.snapshot, actions: [] } : played.begin(this.guarded(context));
       const { snapshot, actions } = this.taken(
         { ...IDLE, snapshot: back.snapshot },
@@ -202,14 +195,20 @@ export class MachineBehaviour implements Behaviour<State> {
       return reaction;
     }
     const torn = new Map<string, Reaction<State>>();
-    for (const { context, outputs } of prefixesOf(from.snapshot.context, step.actions, this.party))
+    const beforeStep = this.crash(from);
+    const beforeText = reactionText(beforeStep);
+    let mayLeaveNoTrace = false;
+    for (const { context, outputs, hasActed } of prefixesOf(from.snapshot.context, step.actions, this.party))
       for (const saved of [from, reaction.state]) {
         const left = { state: this.crash(this.stateOf({ ...saved.snapshot, context }, saved)).state, outputs };
-        torn.set(textOf(left), left);
+        const text = reactionText(left);
+        if (text === beforeText) mayLeaveNoTrace ||= hasActed;
+        else torn.set(text, left);
       }
-    /** These are crashes between two steps. */
-    torn.delete(textOf(this.crash(from)));
-    torn.delete(textOf({ ...this.crash(reaction.state), outputs: sends }));
+    /** A crash before the step leaves the message in the network. A crash inside it has used the message up. */
+    if (mayLeaveNoTrace && 'from' in event) torn.set(beforeText, { ...beforeStep, leavesNoTrace: true });
+    /** This is a crash between two steps. */
+    torn.delete(reactionText({ ...this.crash(reaction.state), outputs: sends }));
     return torn.size === 0 ? reaction : { ...reaction, torn: [...torn.values()] };
   }
 
@@ -222,7 +221,8 @@ export class MachineBehaviour implements Behaviour<State> {
         throw new TypeError(`XState starts the promise ${params.id} while it runs: leave its state first`);
       if (type === ABANDONED) invoked = invoked.filter((id) => id !== params.id);
       if (type === INVOKED) invoked = [...invoked, params.id as string];
-      if (isPlainAction(action)) this.party.seen.plainActions.add(type);
+      const skipped = skippedAction(action);
+      if (skipped !== undefined) this.party.seen.plainActions.add(skipped);
       outputs.push(...outputsOf(action, this.party));
     }
     for (const output of outputs) {
@@ -243,12 +243,8 @@ export class MachineBehaviour implements Behaviour<State> {
     const key = `${value} ${dataText(given.context, keepsOrder)}${more}`;
     const known = this.known.get(key);
     if (known !== undefined) return known;
-    const fields = this.first?.state.snapshot.context ?? given.context;
-    const added = Object.keys(given.context).find((field) => !(field in fields));
-    if (added !== undefined)
-      throw new TypeError(
-        `"${added}" is assigned, and the first context lacks it: ${nearestText(added, Object.keys(fields))}`,
-      );
+    if (this.first === undefined) seen.fields.beginsWith(given.context);
+    else seen.fields.checkAssigned(given.context);
     for (const node of given._nodes) seen.rested.add(node.id);
     const context = Object.fromEntries(
       Object.entries(given.context).map(([field, value]) => [field, sealed(value, keepsOrder)]),
@@ -270,7 +266,7 @@ export class MachineBehaviour implements Behaviour<State> {
   }
 
   private guarded<Context extends object>(context: Context): Context {
-    return strict(Object.freeze(context), `the context of ${this.party.id}`);
+    return strict(Object.freeze(context), `the context of ${this.party.id}`, this.party.seen.fields);
   }
 
   private reordered(state: State): readonly StateView['context'][] {
@@ -284,59 +280,28 @@ export class MachineBehaviour implements Behaviour<State> {
     return this.party.keepsOrder ? 0 : otherOrders(fields);
   }
 
-  /**
-   * Computes a reaction, sees that it is deterministic and the same for other orders of its Sets and keys, and names the
-   * place of whatever goes wrong.
-   */
+  /** `compute` gets a variant of 0 to do without the short cut, and a higher one for another order of the event's data. */
   private checked<From extends State | undefined>(
     state: From,
     event: PartyEvent | string,
     compute: (state: From, variant?: number) => Reaction<State> | undefined,
     ordersOfEvent = 0,
   ): Reaction<State> | undefined {
-    const isEarly = ++this.computed <= REPEATS.first;
-    let problem: string | undefined;
-    try {
-      const reaction = compute(state);
-      const repeats = isEarly ? REPEATS.times : Number(this.computed % REPEATS.thenEvery === 0);
-      if (repeats + ordersOfEvent + (state?.orders ?? 0) === 0) return reaction;
-      const text = textOf(reaction);
-      const differs = (times: number, again: (variant: number) => Reaction<State> | undefined): boolean =>
-        Array.from({ length: times }).some((_, index) => textOf(again(index + 1)) !== text);
-      const reordered = (variant: number): From =>
-        state && {
-          ...state,
-          snapshot: { ...state.snapshot, context: this.reordered(state)[variant - 1] },
-        };
-      if (differs(repeats, () => compute(state, 0)))
-        problem = 'it does something else each time: leave out chance, the clock and variables outside the context';
-      else if (
-        !differs(state?.orders ?? 0, (variant) => compute(reordered(variant))) &&
-        !differs(ordersOfEvent, (variant) => compute(state, variant))
-      )
-        return reaction;
-    } catch (error) {
-      const message = error instanceof Error ? error.message : String(error);
-      problem =
-        error instanceof NotData
-          ? `a context or message holds ${message}: use plain values, arrays, objects, Sets and Maps`
-          : `it throws: ${message}`;
-    }
-    const place = state === undefined ? '' : ` in ${this.view(state).name} ${dataText(state.snapshot.context)}`;
-    const on = typeof event === 'string' ? event : eventText(event);
-    const where = `${this.party.id}${place}, on ${on}`;
-    throw problem === undefined ? new OrderMatters(where) : new SystemRefused(`${where}: ${problem}`);
+    const ordersOfContext = state?.orders ?? 0;
+    const withContextIn = (order: number): From =>
+      state && { ...state, snapshot: { ...state.snapshot, context: this.reordered(state)[order - 1] } };
+    return this.checks.checked({
+      where: () => {
+        const place = state === undefined ? '' : ` in ${this.view(state).name} ${dataText(state.snapshot.context)}`;
+        return `${this.party.id}${place}, on ${typeof event === 'string' ? event : eventText(event)}`;
+      },
+      first: () => compute(state),
+      again: () => compute(state, 0),
+      orders: ordersOfContext + ordersOfEvent,
+      reordered: (order) =>
+        order <= ordersOfContext ? compute(withContextIn(order)) : compute(state, order - ordersOfContext),
+    });
   }
-}
-
-/** The order of messages counts only for one receiver. */
-function textOf(reaction: Reaction<State> | undefined): string {
-  if (reaction === undefined) return '';
-  const to = (output: PartyOutput): string =>
-    output.type === 'send' ? output.to : 'timer' in output ? ` ${output.timer}` : '';
-  return (
-    reaction.state.key + dataText(reaction.outputs.toSorted((a, b) => Number(to(a) > to(b)) - Number(to(a) < to(b))))
-  );
 }
 
 const moreOf = (
@@ -346,5 +311,5 @@ const moreOf = (
 ): string =>
   dataText([
     new Map(history.map(([id, nodes]) => [id, nodes.map((node) => node.id)])),
-    new Set([...timers.map(({ again: _, ...timer }) => timer), ...marks]),
+    new Set([...timers.map(({ stacks: _, ...timer }) => timer), ...marks]),
   ]);

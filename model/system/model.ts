@@ -20,12 +20,6 @@ export interface Said {
   readonly body: ObservationBody;
 }
 
-/**
- * For a timer of an XState machine, what a second start does while it runs. `stacks`: both fire. `refused`: `cancel` would reach
- * only one. Such timers fire in the order of their lengths if one step starts them.
- */
-export type Again = 'stacks' | 'refused';
-
 export type PartyOutput =
   /** `isCall`: the receiver reacts within this step, before the next output; a party that is down misses it. */
   | { readonly type: 'send'; readonly to: string; readonly event: PartyEvent; readonly isCall?: true }
@@ -36,7 +30,11 @@ export type PartyOutput =
       readonly ms: number;
       readonly event: PartyEvent;
       readonly resumes?: true;
-      readonly again?: Again;
+      /**
+       * It is a timer of XState: if it runs already, both starts fire. Such timers fire in the order of their lengths if one
+       * step starts them.
+       */
+      readonly stacks?: true;
     }
   | { readonly type: 'disarm'; readonly timer: string }
   | ({ readonly type: 'observe' } & Said);
@@ -50,6 +48,8 @@ export interface Reaction<State> {
   readonly fails?: true;
   /** What a crash inside the step may leave, with the messages that have gone out. */
   readonly torn?: readonly Reaction<State>[];
+  /** Of the last in `torn`: the message is used up, and the party is as a crash before the step would have left it. */
+  readonly leavesNoTrace?: true;
 }
 
 /** What conditions and schedules see of a state. */
@@ -98,6 +98,8 @@ export interface Party {
   readonly speaks?: true;
   /** The party on whose machine it runs, so that no partition parts them. */
   readonly host?: string;
+  /** A message that it does not take waits for a state that does. */
+  readonly letsMessagesWait?: boolean;
 }
 
 export interface PartyView extends StateView {
@@ -110,6 +112,12 @@ export interface PartyView extends StateView {
 export type World = Readonly<Record<string, readonly PartyView[]>>;
 export type Condition = (world: World) => boolean;
 
+/** The party to which something is about to happen. `index`: its place in its role, from 0. */
+export interface Self extends PartyView {
+  readonly index: number;
+}
+export type PartyCondition = (world: World, self: Self) => boolean;
+
 /** Something that may happen to a party at any moment at which it is up and takes the event. */
 export interface Happening {
   readonly name: string;
@@ -118,7 +126,7 @@ export interface Happening {
   readonly what: PartyEvent | 'crash' | 'stop';
   /** Its place in `Model.faults`. A fault never has to happen; anything else does, if it stays possible. */
   readonly fault?: number;
-  readonly when?: Condition;
+  readonly when?: PartyCondition;
   /** In a simulated run: the ms that an event waits once it is possible. */
   readonly after?: number;
   /** The invoked promise that it ends. A promise has to end, but in no particular way, and not before any timer. */
@@ -134,7 +142,10 @@ export interface Fault {
 export interface Network {
   readonly order: 'none' | 'fifo';
   readonly loses: boolean;
+  /** On a FIFO link only the newest message that has arrived may arrive again. */
   readonly repeats: boolean;
+  /** On a FIFO link that repeats, older messages may too. */
+  readonly redelivers?: boolean;
   /** A timer fires only when no message can arrive and nothing is about to happen by itself. */
   readonly timely: boolean;
   /** A search lets a sender wait at so many equal messages in flight, or so many on a FIFO link. */
@@ -146,6 +157,16 @@ export interface Network {
 }
 
 export const usualCapacity = (order: Network['order']): number => (order === 'fifo' ? 4 : 2);
+
+/** Without an order there is no older message, so `redelivers` means the same as `repeats`. */
+export const repeatsOf = (
+  order: Network['order'],
+  repeats: boolean,
+  redelivers = false,
+): Pick<Network, 'repeats' | 'redelivers'> => ({
+  repeats: repeats || redelivers,
+  ...(redelivers && order === 'fifo' && { redelivers }),
+});
 
 export type Claim = { readonly id: string; readonly rule: string } & (
   | { readonly kind: 'always' | 'sometimes'; readonly holds: Condition }
@@ -192,6 +213,9 @@ export class SystemRefused extends MachineRefused {}
 
 /** A party has more states, or there are more messages, than a system within its bounds is taken to have. */
 export class GrowsWithoutEnd extends SystemRefused {}
+
+/** Parties that are declared symmetric differ in a way that only a search without symmetry covers. */
+export class PartlySymmetric extends SystemRefused {}
 
 /** States that differ only in the order of a Set, a Map or keys were taken for one, and some code tells them apart. */
 export class OrderMatters extends SystemRefused {

@@ -28,6 +28,13 @@ interface Microstep {
   readonly _transitions: readonly unknown[];
 }
 
+interface StepData {
+  readonly context: object;
+  readonly event: PartyEvent;
+}
+
+type ComputedInput = (given: StepData & { readonly self: unknown }) => unknown;
+
 type Resolve = (...given: readonly unknown[]) => readonly [AnyMachineSnapshot, unknown, (readonly unknown[])?];
 
 /** Transitions without an event that follow each other; more are taken for a loop. */
@@ -42,6 +49,8 @@ export class PlayedMachine {
   private readonly scope: AnyActorScope;
   private readonly input: unknown;
   private actions: Played[] = [];
+  /** Where the current step has begun. */
+  private before: AnyMachineSnapshot | undefined;
 
   /** `seesAssigns`: each `assign` is written down too, with the context after it. */
   constructor({ config, implementations }: AnyStateMachine, id: string, input: unknown, seesAssigns: boolean) {
@@ -54,17 +63,28 @@ export class PlayedMachine {
       { ...implementations, actions } as never,
     );
     for (const node of nodesOf(this.machine.root)) {
-      const marks = (type: string): readonly Played[] =>
-        node.invoke.map((actor) => ({ type, params: { id: actor.id } }));
+      const invoked = node.invoke.map(({ id, input }) => ({
+        type: INVOKED,
+        params: (given: StepData) => {
+          if (typeof input === 'function') this.computeInput(input as ComputedInput, given);
+          return { id };
+        },
+      }));
+      const abandoned = node.invoke.map(({ id }): Played => ({ type: ABANDONED, params: { id } }));
       Object.assign(node, {
-        entry: [...node.entry.map(watched), ...marks(INVOKED)],
-        exit: [...node.exit.map(watched), ...marks(ABANDONED)],
+        entry: [...node.entry.map(watched), ...invoked],
+        exit: [...node.exit.map(watched), ...abandoned],
       });
       Object.defineProperty(node, 'invoke', { value: [] });
       for (const transition of [...transitionsOf(node), ...(node.type === 'compound' ? [node.initial] : [])])
         Object.assign(transition, { actions: transition.actions.map(watched) });
     }
-    const self = createActor(createMachine({}));
+    const self = Object.assign(createActor(createMachine({})), {
+      getSnapshot: () => this.before,
+      send: () => {
+        throw new TypeError('self.send() cannot be played: use raise()');
+      },
+    });
     const ignore = (): void => {};
     const inert = { defer: ignore, logger: ignore, stopChild: ignore, emit: ignore, id, sessionId: '' };
     const actionExecutor = (action: Played): void => void this.actions.push(action);
@@ -90,18 +110,38 @@ export class PlayedMachine {
     const { machine } = this;
     const own = machine.config;
     this.actions = [];
+    this.before = undefined;
     if (context !== undefined) machine.config = { ...own, context };
     const snapshot = machine.getInitialSnapshot(this.scope, this.input) as AnyMachineSnapshot;
     machine.config = own;
     if (snapshot.status === 'error') throw snapshot.error;
     for (const node of snapshot._nodes) this.reached.add(node.id);
-    return { snapshot, actions: this.actions };
+    return this.stepTo(snapshot);
   }
 
   take(before: AnyMachineSnapshot, event: PartyEvent): PlayedStep {
     this.actions = [];
-    const snapshot = this.machine.transition(before, event, this.scope) as AnyMachineSnapshot;
+    this.before = before;
+    return this.stepTo(this.machine.transition(before, event, this.scope) as AnyMachineSnapshot);
+  }
+
+  private stepTo(snapshot: AnyMachineSnapshot): PlayedStep {
+    if (Object.keys(snapshot.children).length > 0)
+      throw new TypeError('it spawns an actor: make that a role, and send it messages');
     return { snapshot, actions: this.actions };
+  }
+
+  /**
+   * The promise is never run, but an `input` that throws stops its machine. It gets plain copies, since a field that it only
+   * passes on may be absent.
+   */
+  private computeInput(input: ComputedInput, { context, event }: StepData): void {
+    try {
+      input({ context: { ...context }, event: { ...event }, self: this.scope.self });
+    } catch (error) {
+      const isOutputUnknown = event.type.startsWith('xstate.done.actor.') && !('output' in event);
+      if (!isOutputUnknown) throw error;
+    }
   }
 
   private watched(action: unknown): unknown {

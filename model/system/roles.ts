@@ -3,16 +3,17 @@ import { isHandledBy } from '../machine/dead-handlers.ts';
 import { misspeltName, nearestText } from '../nearest-name.ts';
 import type { MachineParty } from './action-outputs.ts';
 import { Chart, pathOf, RESTART } from './chart.ts';
+import { ContextFields } from './context-fields.ts';
 import { dataText, eventText, sealed } from './data.ts';
 import type { RoleDefinition, SystemDefinition } from './definition.ts';
 import { endingsOf } from './invocations.ts';
 import { MachineBehaviour } from './machine-behaviour.ts';
 import {
-  type Condition,
   type Fault,
   type Happening,
   type Member,
   type Party,
+  type PartyCondition,
   type PartyEvent,
   SystemRefused,
 } from './model.ts';
@@ -84,7 +85,7 @@ export function castOf(roles: Roles, surroundings: Surroundings = {}): Cast {
         ...(isError && { fault: fault(`${name} at ${role}`) }),
       })),
     ];
-    const seen = new Sightings(role, chart.nodes);
+    const seen = new Sightings(role, chart.nodes, new ContextFields(role, chart, definition.optional ?? [], isMutant));
     sightings.push(seen);
     const atomic = own.some(({ what }) => what === 'crash' || (what === 'stop' && definition.atomic === false))
       ? definition.atomic
@@ -94,6 +95,7 @@ export function castOf(roles: Roles, surroundings: Surroundings = {}): Cast {
         id,
         role,
         behaviour: behaviourOf({ id, chart, seen, atomic, keepsOrder }, index, definition, book),
+        letsMessagesWait: definition.unhandled === 'wait',
       });
       happenings.push(...own.map((each) => ({ ...each, party: id })));
     }
@@ -110,7 +112,7 @@ function behaviourOf(
   role: RoleDefinition,
   book: AddressBook,
 ): MachineBehaviour {
-  const { id } = party;
+  const { id, seen } = party;
   const { input, durable = [], unhandled } = role;
   const addressees = (address: string, message: string): readonly string[] => book.addressees(address, message, id);
   const behaviour = new MachineBehaviour({
@@ -121,7 +123,8 @@ function behaviourOf(
     addressees,
   });
   const fields = [...Object.keys(behaviour.view(behaviour.start().state).context), '$state'];
-  const unknown = durable === true ? undefined : durable.find((field) => !fields.includes(field));
+  const unknown =
+    durable === true ? undefined : durable.find((field) => !fields.includes(field) && !seen.fields.mayLack(field));
   if (unknown === undefined) return behaviour;
   throw new SystemRefused(
     `${id}: durable names "${unknown}", which its first context lacks: ${nearestText(unknown, fields)}`,
@@ -132,7 +135,7 @@ function happeningOf(
   given: object,
   keepsOrder = false,
 ): Pick<Happening, 'name' | 'when'> & { readonly what: PartyEvent } {
-  const { event, when } = ('type' in given ? { event: given } : given) as { event: PartyEvent; when?: Condition };
+  const { event, when } = ('type' in given ? { event: given } : given) as { event: PartyEvent; when?: PartyCondition };
   return { name: eventText(event), what: sealed(event, keepsOrder), ...(when && { when }) };
 }
 

@@ -6,9 +6,25 @@ import type { AnyMachineSnapshot, AnyStateNode } from 'xstate';
 import { actionOf } from './chart.ts';
 import type { PartyEvent } from './model.ts';
 
-interface Given {
+/** What a guard or an assignment gets. XState gives an assignment three more members, and only XState can. */
+class Given {
   readonly context: object;
   readonly event: PartyEvent;
+  isLacking = false;
+
+  constructor(context: object, event: PartyEvent) {
+    this.context = context;
+    this.event = event;
+  }
+
+  static {
+    for (const member of ['spawn', 'self', 'system'])
+      Object.defineProperty(Given.prototype, member, {
+        get(this: Given): void {
+          this.isLacking = true;
+        },
+      });
+  }
 }
 
 interface Branch {
@@ -21,8 +37,8 @@ interface Branch {
 /** By innermost state and type of event: the branches in the order in which XState tries them, or null. */
 const known = new WeakMap<AnyStateNode, Map<string, readonly Branch[] | null>>();
 
-const isPlain = (code: unknown): boolean =>
-  typeof code === 'function' && !('check' in code) && !/\b(spawn|self|system)\b/.test(String(code));
+/** XState's own guards, such as `and()`, have a member `check`. */
+const isPlain = (code: unknown): boolean => typeof code === 'function' && !('check' in code);
 
 function branchesOf({ machine, _nodes: nodes }: AnyMachineSnapshot, type: string): readonly Branch[] | null {
   const isSimple = ({ type: kind, always, transitions }: AnyStateNode): boolean =>
@@ -59,9 +75,15 @@ export function assignedBy(
   if (!byType?.has(type)) byType?.set(type, branchesOf(snapshot, type));
   const branches = byType?.get(type);
   if (!branches) return undefined;
-  const given = { context: snapshot.context, event };
-  const branch = branches.find(({ guard }) => guard === undefined || guard(given));
-  if (branch === undefined) return null;
-  taken.add(branch.transition);
-  return branch.assignment?.(given);
+  const given = new Given(snapshot.context, event);
+  try {
+    const branch = branches.find(({ guard }) => guard === undefined || guard(given));
+    if (branch === undefined) return null;
+    taken.add(branch.transition);
+    const assigned = branch.assignment?.(given);
+    return given.isLacking ? undefined : assigned;
+  } catch {
+    /** XState throws it again, unless it came of a member that is lacking here. */
+    return undefined;
+  }
 }

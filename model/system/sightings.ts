@@ -1,22 +1,33 @@
 /** What the parties of one role have come upon so far, and a verdict does not cover. */
 import type { AnyStateNode } from 'xstate';
-import type { Model } from './model.ts';
+import type { AmbientSource } from '../machine/ambient.ts';
+import type { ContextFields } from './context-fields.ts';
+import type { Model, Network } from './model.ts';
+
+const ONLY_THE_NEWEST =
+  'on a FIFO link, `repeats` duplicates only the newest message: say `redelivers: true` to let older ones arrive again too';
 
 export function caveatsOf(
   all: readonly Sightings[],
   properties: object,
+  { order, repeats, redelivers }: Pick<Network, 'order' | 'repeats' | 'redelivers'>,
 ): Required<Pick<Model, 'warnings' | 'blindSpot'>> {
   const source = Object.values(properties)
     .flatMap((each) => Object(each).conditions)
     .join();
+  const ofNetwork = order === 'fifo' && repeats && redelivers !== true ? [ONLY_THE_NEWEST] : [];
   return {
-    warnings: () => all.flatMap((each) => each.warnings()),
-    blindSpot: (isPartial = false) => all.flatMap((each) => each.blindSpots(source, isPartial))[0],
+    warnings: () => [...all.flatMap((each) => each.warnings()), ...ofNetwork],
+    blindSpot: (isPartial = false) =>
+      all.flatMap((each) => [...each.fields.neverAssigned(), ...each.blindSpots(source, isPartial)])[0],
   };
 }
 
 export class Sightings {
+  readonly fields: ContextFields;
   readonly plainActions = new Set<string>();
+  /** What steps have read without any sign that their results depend on it. */
+  readonly ambientSources = new Set<AmbientSource>();
   /** The first step that has both written something durable and sent. */
   writesAndSends: string | undefined;
   /** The ids of the states that each party has entered, and of those in which a step has ended. */
@@ -27,7 +38,8 @@ export class Sightings {
   private readonly role: string;
   private readonly nodes: readonly AnyStateNode[];
 
-  constructor(role: string, nodes: readonly AnyStateNode[]) {
+  constructor(role: string, nodes: readonly AnyStateNode[], fields: ContextFields) {
+    this.fields = fields;
     this.role = role;
     this.nodes = nodes;
   }
@@ -36,7 +48,17 @@ export class Sightings {
     const { role, plainActions, writesAndSends } = this;
     const skipped = `${role} has plain actions, which were not run: ${[...plainActions].sort().join(', ')}`;
     const whole = `${role} writes and sends in one step (${writesAndSends}), and no crash fell between the two: say \`atomic: false\` to try that, or \`atomic: true\` if it has an outbox`;
-    return [...(plainActions.size === 0 ? [] : [skipped]), ...(writesAndSends === undefined ? [] : [whole])];
+    return [
+      ...(plainActions.size === 0 ? [] : [skipped]),
+      ...(writesAndSends === undefined ? [] : [whole]),
+      ...[...this.ambientSources]
+        .sort()
+        .map(
+          (source) => `${role} reads ${source}, and its steps came out the same with the other values that were tried`,
+        ),
+      ...this.fields.warnings(),
+      ...this.fields.neverAssigned(),
+    ];
   }
 
   /** What conditions ask for, although steps have only passed through it. `source`: their code, for what they compare `value` with. */

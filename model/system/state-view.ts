@@ -3,6 +3,7 @@ import type { AnyMachineSnapshot } from 'xstate';
 import { placeOfKey } from '../machine/statechart.ts';
 import { nearestText } from '../nearest-name.ts';
 import type { MachineParty } from './action-outputs.ts';
+import type { ContextFields } from './context-fields.ts';
 import type { StateView } from './model.ts';
 
 /** A tag or state that the machine lacks would make a condition false or true for ever, so it is refused. */
@@ -38,11 +39,13 @@ export function viewOf(snapshot: AnyMachineSnapshot, { chart, seen, id }: Machin
 }
 
 /** A field that is misspelt would be undefined, and make a guard or a property false or true for ever. */
-export const strict = <Data extends object>(data: Data, name: string): Data =>
+export const strict = <Data extends object>(data: Data, name: string, fields?: ContextFields): Data =>
   new Proxy(data, {
     get(target, field): unknown {
       if (field in target || typeof field === 'symbol' || MAY_BE_ABSENT.includes(field))
         return Reflect.get(target, field);
+      if (fields?.mayLack(field) === true) return undefined;
+      if (fields !== undefined) throw new TypeError(`${name} has no field "${field}": ${fields.advice(field)}`);
       if (field === 'output' && 'actorId' in target)
         throw new TypeError(
           'the output of a promise is read: list what it may give, in `invokes: { NAME: { outputs: […] } }` of the role',

@@ -6,7 +6,15 @@ import { refusedWith } from '../json/schema-problems.ts';
 import { nearestText } from '../nearest-name.ts';
 import { dataText } from './data.ts';
 import type { SystemDefinition, SystemProperty } from './definition.ts';
-import { type Claim, type Condition, type Model, OrderMatters, SystemRefused, usualCapacity } from './model.ts';
+import {
+  type Claim,
+  type Condition,
+  type Model,
+  OrderMatters,
+  repeatsOf,
+  SystemRefused,
+  usualCapacity,
+} from './model.ts';
 import { castOf } from './roles.ts';
 import { caveatsOf } from './sightings.ts';
 
@@ -43,6 +51,7 @@ export const rolesSchema = z.record(
     input: callable.optional(),
     symmetric: z.boolean().optional(),
     durable: z.union([z.literal(true), z.array(z.string())], 'this must be true, or a list of fields').optional(),
+    optional: z.array(z.string()).optional(),
     atomic: z.boolean().optional(),
     unhandled: z.enum(['drop', 'wait']).optional(),
     invokes: z
@@ -68,6 +77,7 @@ export const definitionSchema = members({
     order: z.enum(['none', 'fifo']).optional(),
     loses: z.boolean().optional(),
     repeats: z.boolean().optional(),
+    redelivers: z.boolean().optional(),
     timely: z.boolean().optional(),
     capacity: z.int().min(1).max(64).optional(),
   }).optional(),
@@ -96,7 +106,8 @@ export function readSystem(value: unknown): Parsed<SystemDefinition> {
 /** `name`: used if the definition has none. */
 export function systemModel(definition: SystemDefinition, name: string, isMutant = false): Parsed<Model> {
   const { roles, network = {}, faults = {}, time, ordered, within, properties } = definition;
-  const { order = 'none', loses = false, repeats = false, timely = false } = network;
+  const { order = 'none', loses = false, timely = false } = network;
+  const links = { order, loses, ...repeatsOf(order, network.repeats ?? false, network.redelivers) };
   const capacity = network.capacity ?? usualCapacity(order);
   if (time !== undefined && timely)
     return refused('/network/timely', '`time` says already when a timer fires', 'leave `timely` out');
@@ -107,14 +118,12 @@ export function systemModel(definition: SystemDefinition, name: string, isMutant
       return refused('/roles', `there are ${length} parties`, `give from 1 to ${MAX_PARTIES}`);
     if (length === 1 && (faults.partition ?? 0) > 0)
       return refused('/faults/partition', 'one party cannot be partitioned', 'leave it out');
-    const { warnings, blindSpot } = caveatsOf(sightings, properties);
+    const { warnings, blindSpot } = caveatsOf(sightings, properties, links);
     return parsed({
       name: definition.name ?? name,
       ...cast,
       network: {
-        order,
-        loses,
-        repeats,
+        ...links,
         timely,
         capacity,
         isCapacityAssumed: network.capacity === undefined,

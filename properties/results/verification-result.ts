@@ -54,6 +54,10 @@ export const verificationResultSchema = z.object({
   closure: z.string().nullable().describe('How it was judged whether the act always closes; null if it was not.'),
   coverage: z.array(machineCoverageSchema),
   failures: z.array(failureSummarySchema),
+  seededRuns: z
+    .int()
+    .optional()
+    .describe("Of a system of one's own: runs of the simulator, which cross-check the search."),
   cutBy: z.array(z.string()).optional().describe('The bounds that have left out some steps.'),
   warnings: z.array(z.string()).optional().describe('What the machines do that the verdict does not cover.'),
 });

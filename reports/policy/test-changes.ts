@@ -7,7 +7,7 @@ const isMore = (was: Value, is: Value): boolean => Number(is ?? 0) >= Number(was
 const isLess = (was: Value, is: Value): boolean => isMore(is, was);
 
 const STRONGER: readonly (readonly [paths: RegExp, isStronger: (was: Value, is: Value) => boolean])[] = [
-  [pathsLike('faults', 'network.(loses|repeats|reorders|extraCapacity)', 'losesMessages'), isMore],
+  [pathsLike('faults', 'network.(loses|repeats|redelivers|reorders|extraCapacity)', 'losesMessages'), isMore],
   [pathsLike('network.timely', 'effects.*.optional'), isLess],
   [pathsLike('(effects|actions).*.idempotent'), (was, is) => was === false || is === true],
   [pathsLike('effects.*.harmlessHold'), (was, is) => was === true || is === false],

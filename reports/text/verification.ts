@@ -44,6 +44,7 @@ function factsOf(result: VerificationResult): readonly Fact[] {
     ['Bounds', bounds.map(({ name, value }) => `${name} ${value}`).join(', ')],
     ...unclaimedFacts(result.properties),
     ['Closure', result.closure ?? 'not judged'],
+    ...(result.seededRuns === undefined ? [] : [['Cross-check', `${grouped(result.seededRuns)} seeded runs`] as const]),
     ['Reductions', reductions.join(', ') || 'none'],
     ...(result.warnings ?? []).map((warning): Fact => ['Warning', warning]),
   ];

@@ -59,7 +59,7 @@ export interface VerifyOptions extends RunOptions {
   readonly liveness?: boolean;
   /** Assumptions of Theorem 2 to drop, joined by commas. */
   readonly without?: string;
-  /** Seeded runs, for the properties that the search cannot judge. */
+  /** Seeded runs, for the properties that the search cannot judge. For a system of one's own they cross-check it. */
   readonly runs?: Count;
   readonly despiteLint?: boolean;
 }
@@ -84,6 +84,9 @@ export const VERIFY_DEFAULTS = {
   closure: true,
   runs: '12000',
 } as const;
+
+/** The seeded runs that cross-check the search of a system of one's own. */
+export const SYSTEM_RUNS = 200;
 
 export const ORDERS = { steps: 'breadth first', registry: 'registry steps', depth: 'depth first' } as const;
 
@@ -123,7 +126,7 @@ export async function verify(input: Input, options: VerifyOptions = {}): Promise
   if (withoutEffect !== undefined && search === compositeSearch) notice(`note: ${withoutEffect}`);
   /** `check` cannot judge the traces of a protocol, because its properties are in its own file. */
   const traces = isProtocolFile(asked.file) ? [] : value.traces;
-  const { walks: failures = [] } = value;
+  const failures = [...(value.walks ?? []), ...(value.failingRuns ?? [])];
   if (run.isStored) saveTraces(traces);
   if (run.isStored) saveFailures(failures.map((failure) => ({ failure })));
   const report = { kind: 'verification', result, interrupted } as const;
@@ -148,10 +151,12 @@ function searchFor(
     refuseIdle(options, what, (option) => SPECIAL.includes(option) && !own.includes(option));
   if (isProtocolFile(file)) {
     const own = ownSystemFrom(file, inline.document);
-    if (own instanceof OpenSystem) takes("a system of one's own", 'symmetry', 'liveness', 'closure');
+    if (own instanceof OpenSystem) takes("a system of one's own", 'symmetry', 'liveness', 'closure', 'runs');
     else takes("a protocol of one's own", 'children', 'symmetry', 'deadMessages');
     return (settings, limits) =>
-      own instanceof OpenSystem ? openSearch(own, settings, limits) : protocolSearch(own, settings, limits);
+      own instanceof OpenSystem
+        ? openSearch(own, { ...settings, runs: options.runs ?? SYSTEM_RUNS }, limits)
+        : protocolSearch(own, settings, limits);
   }
   if (isTask(file, draft)) {
     takes('a delegated task', 'draft', 'liveness', 'closure');
@@ -210,12 +215,13 @@ function sagaSearch(options: Settings, limits: Limits): Search {
   };
 }
 
-function openSearch(system: OpenSystem, { symmetry, closure }: Settings, limits: Limits): Search {
+function openSearch(system: OpenSystem, { symmetry, closure, runs }: Settings, limits: Limits): Search {
   const settings = { symmetry, liveness: closure, ...limits };
+  const crossCheckRuns = integerFrom('--runs', runs, 0, 1_000_000);
   return {
-    plan: { draft: system.name, settings },
+    plan: { draft: system.name, settings: { ...settings, runs: crossCheckRuns } },
     test: formOfSystem(system),
-    slices: verifyingOpen(system, settings),
+    slices: verifyingOpen(system, { ...settings, crossCheckRuns }),
   };
 }
 

@@ -6,11 +6,12 @@ import { type EventObject, eventKey } from '../../model/machine/setup.ts';
 import type { MachineTable } from '../../model/machine/table.ts';
 import type { LogAccess, Message } from '../../model/outputs.ts';
 import { crashesAnywhere, isEdited, type Spontaneous } from './assembly.ts';
-import { type At, about, changed, conditionOf, partOf, ROLES, sideOfHead, withTuple } from './at.ts';
+import { type At, about, changed, partOf, ROLES, sideOfHead, withTuple } from './at.ts';
+import { Budgets } from './budgets.ts';
 import type { Link } from './link.ts';
 import { suffers } from './mishaps.ts';
 import type { Side } from './observer.ts';
-import { type HeadPart, remembered, type Tuple, type Whole } from './parties.ts';
+import { type HeadPart, remembered, type Tuple } from './parties.ts';
 import type { Reactions } from './reactions.ts';
 import { Traffic } from './traffic.ts';
 
@@ -48,7 +49,7 @@ export const isIgnored = (table: MachineTable, state: number, event: number): bo
 
 export class Stimuli {
   private readonly reactions: Reactions;
-  private readonly budgets: readonly string[];
+  private readonly budgets: Budgets;
   /** By object, because links and `hearings` return the same ones every time. */
   private readonly legDeliveries = new Map<Message, readonly Delivery[]>();
   private readonly childDeliveries = new Map<EventObject, Delivery>();
@@ -59,7 +60,7 @@ export class Stimuli {
   constructor(reactions: Reactions) {
     this.reactions = reactions;
     this.traffic = new Traffic(reactions);
-    this.budgets = Object.keys(reactions.assembly.budgets);
+    this.budgets = new Budgets(reactions);
   }
 
   /** Steps that are not about a child: of the heads, of the log, of an access under way. */
@@ -87,7 +88,7 @@ export class Stimuli {
     }
     for (const each of reactions.assembly.spontaneous) {
       if (each.at !== 'head' && each.at !== 'log') continue;
-      const at = this.allowed(start, each);
+      const at = this.budgets.allowed(start, each);
       if (at !== undefined) steps.push(...(each.at === 'log' ? this.atLog(at, each) : this.atHeads(at, each)));
     }
     return steps;
@@ -119,7 +120,7 @@ export class Stimuli {
     steps.push(...this.arrivalsAtLeg(before));
     for (const each of assembly.spontaneous) {
       if (each.at === 'head' || each.at === 'log') continue;
-      const at = this.allowed(before, each);
+      const at = this.budgets.allowed(before, each);
       if (at !== undefined) steps.push(...this.aboutChild(at, each));
     }
     return [...steps, ...this.losses(before)];
@@ -199,7 +200,7 @@ export class Stimuli {
   /** A lost message does not arrive until it is sent again. */
   private losses(before: At): readonly Step[] {
     const { toChild, toLeg, assembly } = this.reactions;
-    const whole = assembly.loss === undefined ? undefined : this.spend(before.whole, assembly.loss);
+    const whole = assembly.loss === undefined ? undefined : this.budgets.spend(before.whole, assembly.loss);
     if (whole === undefined) return [];
     const { tuple } = before;
     const without = (link: Link, bits: number, to: string, tupleWithout: (bit: number) => Tuple) =>
@@ -381,26 +382,6 @@ export class Stimuli {
       }),
     );
     return all.filter(({ bit }) => (armed & bit) !== 0);
-  }
-
-  /** Takes the step's cost off its budget and records its condition. Undefined if the budget is used up. */
-  private allowed(before: At, { budget, when }: Spontaneous): At | undefined {
-    const at =
-      when === undefined
-        ? before
-        : changed(before, { when: conditionOf(this.reactions.facts.number(when), before.composite, true) });
-    if (budget === undefined) return at;
-    const whole = this.spend(at.whole, budget);
-    return whole === undefined ? undefined : changed(at, { whole });
-  }
-
-  private spend(whole: Whole, budget: string): Whole | undefined {
-    const index = this.budgets.indexOf(budget);
-    const used = whole.used[index];
-    if (used === undefined) throw new RangeError(`no budget "${budget}"`);
-    if (used >= (this.reactions.assembly.budgets[budget] ?? 0)) return undefined;
-    const { heads, composites, operator, strays, logDown } = whole;
-    return { heads, composites, operator, strays, used: whole.used.with(index, used + 1), logDown };
   }
 }
 

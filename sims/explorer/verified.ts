@@ -4,6 +4,7 @@ import { actDigest } from '../../model/composite/digest.ts';
 import type { Property } from '../../properties/property.ts';
 import type { FailureSummary, VerificationResult } from '../../properties/results/result.ts';
 import { scheduleOf, seenIn } from '../../properties/sentences.ts';
+import type { Failure } from '../run/failure.ts';
 import { type NamedDraft, traceLines } from '../run/trace-lines.ts';
 import type { Way } from './counterexample.ts';
 import type { Explored, SearchOptions } from './explored.ts';
@@ -21,6 +22,8 @@ export interface Verified {
   readonly traces: readonly FoundTrace[];
   /** The same schedules as files for `replay`, where a trace alone cannot be judged. */
   readonly walks?: readonly SavedWalk[];
+  /** The failure files of what only seeded runs have found. */
+  readonly failingRuns?: readonly Failure[];
   readonly interrupted: boolean;
   /** For the author of a change that never came up: a description of it. */
   readonly withoutEffect?: string | undefined;

@@ -1,13 +1,30 @@
 /** The conditions of a model, each computed once for the states of the roles that it reads. */
+import { ambientProblem, watchingAmbient } from '../../model/machine/ambient.ts';
 import { nearestText } from '../../model/nearest-name.ts';
-import { type Condition, OrderMatters, type PartyView, SystemRefused, type World } from '../../model/system/model.ts';
+import {
+  OrderMatters,
+  type PartyCondition,
+  type PartyView,
+  type Self,
+  SystemRefused,
+  type World,
+} from '../../model/system/model.ts';
 import { ABSENT, IntLists, IntMap } from '../../properties/int-tables.ts';
 import type { Tables } from './tables.ts';
 
 /** When a condition has kept so many answers, it forgets them. */
 const MAX_ANSWERS = 1 << 21;
-/** The answers that are computed again with Sets and keys in other orders. */
-const ORDER_TESTS = { first: 2_000, thenEvery: 16 };
+/** The answers that are computed again with Sets and keys in other orders, and with other readings of the clock. */
+const TESTS = { first: 2_000, thenEvery: 16 };
+/** So many of them are tried with all other readings, and the rest with a few. */
+const THOROUGH_TESTS = 20;
+
+/** A function with one parameter has the same answer for all parties, so they share it. */
+const NO_PARTY = new Proxy({} as Self, {
+  get: () => {
+    throw new TypeError('only a `when` with two parameters is told its party: write (state, self) => …');
+  },
+});
 
 /** Per party: twice its state, plus 1 if it is down. */
 export type Standings = Int32Array;
@@ -17,8 +34,12 @@ export class CachedCondition {
   readonly name: string;
   /** The parties of the roles that it has read so far. */
   read: readonly number[] = [];
+  /** The party that it is told, if any. */
+  readonly party: number | undefined;
   private readonly tables: Tables;
-  private readonly condition: Condition;
+  private readonly condition: PartyCondition;
+  /** The parties by role. */
+  private readonly roles = new Map<string, number[]>();
   private readonly world: World;
   /** Told of each answer that is computed. */
   private readonly onAnswer: ((condition: CachedCondition, standings: Standings, answer: boolean) => void) | undefined;
@@ -28,13 +49,20 @@ export class CachedCondition {
   private standIn: PartyView | undefined;
   private standings: Standings = new Int32Array(0);
 
-  constructor(tables: Tables, name: string, condition: Condition, onAnswer?: CachedCondition['onAnswer']) {
+  constructor(
+    tables: Tables,
+    name: string,
+    condition: PartyCondition,
+    onAnswer?: CachedCondition['onAnswer'],
+    party?: number,
+  ) {
+    this.party = party;
     this.tables = tables;
     this.name = name;
     this.condition = condition;
     this.onAnswer = onAnswer;
-    const roles = new Map<string, number[]>();
-    for (const [party, { role }] of tables.parties.entries()) roles.set(role, [...(roles.get(role) ?? []), party]);
+    const { roles } = this;
+    for (const [each, { role }] of tables.parties.entries()) roles.set(role, [...(roles.get(role) ?? []), each]);
     this.world = new Proxy(Object.fromEntries([...roles.keys()].map((role) => [role, []])), {
       get: (_, role) => {
         if (typeof role === 'symbol') return undefined;
@@ -53,12 +81,20 @@ export class CachedCondition {
 
   private learn(standings: Standings): boolean {
     const { read } = this;
-    const answer = this.compute(standings);
-    if (this.kept < ORDER_TESTS.first || this.kept % ORDER_TESTS.thenEvery === 0) this.testOrders(standings, answer);
+    const isTested = this.kept < TESTS.first || this.kept % TESTS.thenEvery === 0;
+    const answer = isTested ? this.tested(standings) : this.compute(standings);
     this.onAnswer?.(this, standings, answer);
     if (read !== this.read || ++this.kept >= MAX_ANSWERS)
       [this.answers, this.lists, this.kept] = [new IntMap(), new IntLists(), 0];
     this.recall(standings, Number(answer));
+    return answer;
+  }
+
+  private tested(standings: Standings): boolean {
+    const { value: answer, read } = watchingAmbient(() => this.compute(standings));
+    const problem = ambientProblem(read, () => this.compute(standings) === answer, this.kept >= THOROUGH_TESTS);
+    if (problem !== undefined) throw new SystemRefused(`${this.name}: ${problem}`);
+    this.testOrders(standings, answer);
     return answer;
   }
 
@@ -75,11 +111,11 @@ export class CachedCondition {
     }
   }
 
-  compute(standings: Standings): boolean {
+  compute(standings: Standings, party = this.party): boolean {
     this.standings = standings;
     let problem: string;
     try {
-      const answer: unknown = this.condition(this.world);
+      const answer: unknown = this.condition(this.world, party === undefined ? NO_PARTY : this.selfOf(party));
       if (typeof answer === 'boolean') return answer;
       problem = `returns ${String(answer)}, and not true or false`;
     } catch (error) {
@@ -101,7 +137,7 @@ export class CachedCondition {
 
   /** The same condition, which has read nothing yet. */
   fresh(): CachedCondition {
-    return new CachedCondition(this.tables, this.name, this.condition);
+    return new CachedCondition(this.tables, this.name, this.condition, undefined, this.party);
   }
 
   /** Gets or sets an answer. Up to nine small standings are their own key; others are numbered as a list. */
@@ -129,6 +165,12 @@ export class CachedCondition {
   private viewOf(party: number, standings: Standings): PartyView {
     const view = this.tables.view(party, standings[party] as number);
     return view.isUp && view.started !== undefined ? { ...view.started(), id: view.id, isUp: true } : view;
+  }
+
+  private selfOf(party: number): Self {
+    const peers = this.roles.get(this.tables.parties[party]?.role as string) as readonly number[];
+    const index = peers.indexOf(party);
+    return { ...(this.viewsOf(peers)[index] as PartyView), index };
   }
 
   private viewsOf(parties: readonly number[]): readonly PartyView[] {
@@ -159,13 +201,18 @@ export class Conditions {
 
   constructor(tables: Tables, monitors: number, onAnswer?: ConstructorParameters<typeof CachedCondition>[3]) {
     const { within, claims, happenings } = tables.model;
-    const known = new Map<Condition, CachedCondition>();
-    const cached = (name: string, condition: Condition): CachedCondition => {
+    const known = new Map<PartyCondition, CachedCondition>();
+    const cached = (name: string, condition: PartyCondition): CachedCondition => {
       if (!known.has(condition)) known.set(condition, new CachedCondition(tables, name, condition, onAnswer));
       return known.get(condition) as CachedCondition;
     };
     this.within = within && cached('`within`', within);
-    this.when = happenings.map(({ name, when }) => when && cached(`the condition of ${name}`, when));
+    this.when = happenings.map(({ name, when, party }) => {
+      if (when === undefined) return undefined;
+      const called = `the condition of ${name}`;
+      if (when.length === 1) return cached(called, when);
+      return new CachedCondition(tables, called, when, onAnswer, tables.party(party));
+    });
     this.claims = claims.map((claim, index) => ({
       id: claim.id,
       kind: claim.kind,

@@ -85,3 +85,38 @@ function statesToGoal(space: Space, from: Int32Array, isMet: Obligation['isMet']
     space.ignoresBounds = false;
   }
 }
+
+/** The steps by which time goes on. A bound may leave out any other, since no other has to happen at a certain time. */
+const isOfTime = ({ kind }: Step): boolean => kind === 'timer' || kind === 'deliver';
+
+/**
+ * Whether a bound stops time while the deadline of this claim is open, and the deadline may be missed if time goes on. That
+ * is assumed if the search beyond the bounds does not end.
+ */
+export function hidesDeadline(search: Search, claim: number): boolean {
+  const graph = new Graph(search);
+  const { space, visited, expanded } = search;
+  const isOpen = (state: Int32Array): boolean => space.clocks?.isOpen(state[space.zone] as number, claim) === true;
+  const beyond = new Map<string, Int32Array>();
+  const follow = (from: Int32Array, mayTake: (step: Step) => boolean): boolean => {
+    const possible = possibleAt(space, from);
+    for (const { step, next } of possible) if (mayTake(step) && isOpen(next)) beyond.set(next.join(), next);
+    return possible.some(({ step }) => step.kind === 'late' && step.what === claim);
+  };
+  space.ignoresBounds = true;
+  try {
+    for (let state = 0; state < expanded; state++) {
+      const cut = graph.edges(state).flatMap((edge) => (graph.target(edge) < 0 ? graph.step(edge) : []));
+      if (cut.some(isOfTime) && isOpen(visited.state(state)))
+        follow(visited.state(state), (step) => isOfTime(step) && cut.includes(step));
+    }
+    const budget = beyond.size + BEYOND.all;
+    for (const state of beyond.values()) if (beyond.size > budget || follow(state, isOfTime)) return true;
+    return false;
+  } catch (error) {
+    if (error instanceof SystemRefused) return true;
+    throw error;
+  } finally {
+    space.ignoresBounds = false;
+  }
+}

@@ -238,11 +238,11 @@ export class Moves {
   /** Unless the search is exact, a message that may be repeated stays for ever, and one that is lost just never arrives. */
   private ofMessages(party: number, node: number): readonly Pick<Move, 'step' | 'from' | 'compute'>[] {
     const { tables, nodes, isExact } = this;
-    const { order, loses, repeats } = tables.model.network;
+    const { order, loses, repeats, redelivers = false } = tables.model.network;
     const parts = nodes.at(party, node);
     const { inbox, status, state } = parts;
     const stays = !isExact && repeats && order === 'none';
-    const leavesEcho = repeats && tables.model.time !== undefined;
+    const leavesEcho = redelivers || (repeats && tables.model.time !== undefined);
     const canArrive = (event: number): boolean => status === UP && !tables.defers(party, state, event);
     const echoes = parts.echoes.flatMap((message) => {
       const { from, event } = tables.messages.at(message);
@@ -262,7 +262,7 @@ export class Moves {
       const isTaken = canArrive(event) && !tables.row(party, state, event).isIgnored;
       const kept = (): Outcome => this.outcome(party, parts, event);
       const isKept = (echo: number): boolean =>
-        order === 'fifo' ? tables.messages.at(echo).from !== from : echo !== message;
+        order === 'fifo' && !redelivers ? tables.messages.at(echo).from !== from : echo !== message;
       const arrived = (): NodeParts =>
         leavesEcho ? { ...without(), echoes: [...parts.echoes.filter(isKept), message] } : without();
       if (stays) return isTaken ? made('deliver', kept) : [];
@@ -289,7 +289,9 @@ export class Moves {
       else ops.push(op);
     }
     const beside = (timer: number): number =>
-      this.tables.timers.at(timer).again === 'stacks' ? parts.timers.filter((each) => each === timer).length : 0;
+      this.tables.timers.at(timer).stacks && !row.restarts.includes(timer)
+        ? parts.timers.filter((each) => each === timer).length
+        : 0;
     if (row.order.length > 0) {
       const { timers, order } = this.nodes.at(party, node);
       const added = row.order.filter(

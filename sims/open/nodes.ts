@@ -16,7 +16,7 @@ export interface NodeParts {
   readonly timers: readonly number[];
   /** Of running timers: the second does not fire before the first. */
   readonly order: readonly Pair[];
-  /** Under `time`: messages that have arrived, and may do so again at any moment. */
+  /** Under `time`, or if the network redelivers: messages that have arrived, and may do so again at any moment. */
   readonly echoes: readonly number[];
 }
 
@@ -79,11 +79,11 @@ export class Nodes {
     const known = this.timed.get(node, what, kind);
     if (known !== ABSENT) return known;
     const { timers } = this.tables;
-    const { party, slot, again } = timers.at(what);
+    const { party, slot, stacks } = timers.at(what);
     const parts = this.at(party, node);
-    const stays = (each: number): boolean => again === 'stacks' || timers.at(each).slot !== slot;
+    const stays = (each: number): boolean => stacks || timers.at(each).slot !== slot;
     const others = parts.timers.filter(stays);
-    if (others.length < parts.timers.length) this.tables.startsAgain(timers.at(what));
+    if (parts.timers.some((each) => timers.at(each).slot === slot)) this.tables.startsAgain(timers.at(what));
     const change = {
       timers: kind === ARM ? [...others, what] : others,
       order: parts.order.filter((pair) => pair.every(stays)),

@@ -1,5 +1,5 @@
 /** The clock of a simulated run, its queue, and the draws that make things late. */
-import type { Time } from '../../model/system/model.ts';
+import type { Network, Time } from '../../model/system/model.ts';
 import { type Choices, MENU } from '../run/choices.ts';
 import { EventQueue } from '../run/event-queue.ts';
 import { Counters } from '../system.ts';
@@ -84,6 +84,17 @@ export class RunClock {
   /** How long a message takes; `usual` says so without `time`. */
   latency(site: number, usual: () => number): number {
     return this.time === undefined ? usual() : this.between(site, 0, this.time.latency);
+  }
+
+  /** How long each copy of a message takes. A message that is lost has none. */
+  transits(site: number, { loses, repeats, order }: Network): readonly number[] {
+    if (loses && this.strikes(site, 'loss')) return [];
+    const transitOf = (copy: number): number => this.latency(site, () => LATENCY * copy + this.late(site));
+    const transits = [transitOf(1)];
+    const areCopiesUnbounded = this.time !== undefined && order === 'none';
+    while (repeats && (transits.length === 1 || this.scenario.whereEnabled) && this.strikes(site, 'duplication'))
+      transits.push(areCopiesUnbounded ? this.whenever(site) : transitOf(transits.length + 1));
+    return transits;
   }
 
   /** How long a timer takes. */

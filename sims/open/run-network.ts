@@ -5,11 +5,15 @@ import type { Tables } from './tables.ts';
 type Waiting = readonly [entry: number, cause: number];
 
 export class RunNetwork {
+  /** One bit for each party that is cut off from the first. */
+  apart = 0;
   private readonly tables: Tables;
   private readonly standings: Standings;
   private readonly resend: (...waiting: Waiting) => void;
   /** With FIFO order, the messages on each link and their causes. */
   private readonly links = new Map<number, number[]>();
+  /** By link, or by message if there is no order: how many are in flight. Only `count` keeps it. */
+  private readonly loads = new Map<number, number>();
   /** For a restart or the end of a partition. */
   private held: Waiting[] = [];
   /** For a state that takes them. */
@@ -22,16 +26,36 @@ export class RunNetwork {
   }
 
   reset(): void {
+    this.apart = 0;
     if (this.links.size > 0) this.links.clear();
+    if (this.loads.size > 0) this.loads.clear();
     this.held.length = this.deferred.length = 0;
   }
 
   linkOf(message: number): number[] | undefined {
     if (this.tables.model.network.order !== 'fifo') return undefined;
-    const { from, to } = this.tables.messages.at(message);
-    const link = from * this.standings.length + to;
+    const link = this.laneOf(message);
     if (!this.links.has(link)) this.links.set(link, []);
     return this.links.get(link);
+  }
+
+  /** Counts a message in or out, and returns how many of those that share its capacity are then in flight. */
+  count(message: number, change: 1 | -1): number {
+    const lane = this.laneOf(message);
+    const load = (this.loads.get(lane) ?? 0) + change;
+    this.loads.set(lane, load);
+    return load;
+  }
+
+  private laneOf(message: number): number {
+    const { from, to } = this.tables.messages.at(message);
+    return this.tables.model.network.order === 'fifo' ? from * this.standings.length + to : message;
+  }
+
+  /** The receiver is down, or a partition lies between it and the sender. */
+  isBlocked(message: number): boolean {
+    const { from, to } = this.tables.messages.at(message);
+    return ((((this.apart >>> from) ^ (this.apart >>> to)) | (this.standings[to] as number)) & 1) === 1;
   }
 
   hold(entry: number, cause: number): void {

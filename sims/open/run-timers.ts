@@ -31,7 +31,7 @@ export class RunTimers {
     const earlier = this.slots[own.slot] ?? [];
     const running = earlier.filter(({ isRunning }) => isRunning);
     if (running.length > 0) this.tables.startsAgain(own);
-    if (own.again !== 'stacks') this.stop(own.slot);
+    if (!own.stacks) this.stop(own.slot);
     const after = running.filter((each) => each.timer === timer);
     const started = {
       number: this.all.length,
@@ -44,6 +44,11 @@ export class RunTimers {
     this.all.push(started);
     this.slots[own.slot] = [...running, started];
     return started;
+  }
+
+  /** How many starts of this timer run. */
+  running(timer: number): number {
+    return this.slots[this.tables.timers.at(timer).slot]?.filter(({ isRunning }) => isRunning).length ?? 0;
   }
 
   /** Of timers that have just been started. */

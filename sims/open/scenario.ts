@@ -21,6 +21,8 @@ export const openScenarioSchema = z.strictObject({
   whereEnabled: z.literal(true).optional(),
   delays: z.array(z.int().min(1).max(100_000)).min(1).max(16),
   maximumEvents: z.int().min(10).max(1_000_000),
+  /** A run ends where a search with this capacity might have made a sender wait. Absent: the network has no bound. */
+  capacity: z.int().min(1).max(64).optional(),
 });
 export type OpenScenario = z.infer<typeof openScenarioSchema>;
 export type OpenFaults = OpenScenario['faults'];

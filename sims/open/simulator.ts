@@ -8,7 +8,7 @@ import type { CompiledModel } from './compiled.ts';
 import { FaultCountdowns, NETWORK_FAULTS } from './faults.ts';
 import { BY_FAULT, BY_ITSELF, BY_MESSAGE, FOR_GOOD, SILENCE } from './narration.ts';
 import { LATENCY, RunClock } from './run-clock.ts';
-import { type Possible, possibleIn, SOON } from './run-happenings.ts';
+import { type Possible, possibleIn, SOON, tearOf } from './run-happenings.ts';
 import { RunJudge } from './run-judge.ts';
 import { RunNetwork } from './run-network.ts';
 import { RunTimers } from './run-timers.ts';
@@ -19,10 +19,10 @@ import { ARM, CALL, CRASH, DISARM, RESTART, SEND, START, type Tables } from './t
 const SPREAD = 15;
 
 /** The kinds of entries in the queue. */
-const [MESSAGE, EVENT, TIMER, FAULT, COMES_BACK, HEALS] = [0, 1, 2, 3, 4, 5];
+const [MESSAGE, EVENT, TIMER, FAULT, COMES_BACK, HEALS, ECHO] = [0, 1, 2, 3, 4, 5, 6];
 
 export class OpenSimulator implements Simulation {
-  /** Two for each party: its own, and that of the messages to it. Then the network's, if it has partitions. */
+  /** Two for each party: its own, and that of the messages to it. Then one for `tearOf`, and the network's if it has partitions. */
   readonly sites: readonly string[];
   readonly violatedAt: ArrayLike<number>;
   recorder: Recorder | undefined;
@@ -46,8 +46,6 @@ export class OpenSimulator implements Simulation {
   private readonly struck: Int32Array;
   private readonly timers: RunTimers;
   private readonly network: RunNetwork;
-  /** One bit for each party that is cut off from the first. */
-  private apart = 0;
   /** Messages and events in the queue. */
   private underway = 0;
   private cause = -1;
@@ -65,7 +63,7 @@ export class OpenSimulator implements Simulation {
     this.counters = new Counters(compiled.properties.length);
     this.partitions = model.network.partitions > 0 ? compiled.partitions() : [];
     const network = this.partitions.length > 0 ? ['the network'] : [];
-    this.sites = [...model.parties.flatMap(({ id }) => [id, `to ${id}`]), ...network];
+    this.sites = [...model.parties.flatMap(({ id }) => [id, `to ${id}`]), 'inside a step', ...network];
     this.standings = new Int32Array(model.parties.length);
     this.network = new RunNetwork(tables, this.standings, (entry, cause) =>
       this.push(
@@ -121,7 +119,7 @@ export class OpenSimulator implements Simulation {
     this.eventsDue.fill(-1);
     this.timers.reset();
     this.network.reset();
-    this.apart = this.underway = 0;
+    this.underway = 0;
     this.cause = -1;
     this.isOutside = false;
     this.narrator?.stimulus(0, 'the protocol begins');
@@ -144,7 +142,7 @@ export class OpenSimulator implements Simulation {
   /** Judges the state. Then every possible fault may strike, which is a step too. */
   private lookAndStrike(): void {
     const { countdowns, faults, clock } = this;
-    this.isOutside = this.compiled.conditions.within?.holds(this.standings) === false;
+    this.isOutside ||= this.compiled.conditions.within?.holds(this.standings) === false;
     if (this.isOutside) return;
     this.judge.look(this.standings, clock.now);
     if (!this.scenario.whereEnabled || !clock.isInFaultWindow) return;
@@ -156,7 +154,7 @@ export class OpenSimulator implements Simulation {
       this.lookAndStrike();
       return;
     }
-    const hasRoom = (this.struck.at(-1) as number) < this.tables.model.network.partitions && this.apart === 0;
+    const hasRoom = (this.struck.at(-1) as number) < this.tables.model.network.partitions && this.network.apart === 0;
     if (hasRoom && countdowns.isPlanned(faults.length) && countdowns.strikes(faults.length)) this.split();
   }
 
@@ -196,6 +194,7 @@ export class OpenSimulator implements Simulation {
     if (kind === MESSAGE) this.arrive(a);
     else if (kind === TIMER) this.fire(a);
     else if (kind === HEALS) this.heal();
+    else if (kind === ECHO) this.redeliver(a);
     else if (kind === COMES_BACK) this.restart(a);
     else {
       const possible = (kind === EVENT ? this.events : this.faults)[a] as Possible;
@@ -233,17 +232,9 @@ export class OpenSimulator implements Simulation {
   private step(party: number, event: number, by: number): void {
     const { tables, standings } = this;
     const whole = tables.row(party, (standings[party] as number) >> 1, event);
-    const crash =
-      whole.torn.length === 0
-        ? undefined
-        : this.faults.find(
-            (each) =>
-              each.party === party &&
-              each.event === CRASH &&
-              this.canHappen(each) &&
-              this.clock.strikes(party * 2, 'mishap'),
-          );
-    const row = (crash && whole.torn[this.clock.choices.pick(party * 2, whole.torn.length)]) ?? whole;
+    const tear =
+      whole.torn.length === 0 ? undefined : tearOf(whole, this.crashesOf(party), this.clock, standings.length * 2);
+    const row = tear?.row ?? whole;
     this.say(this.compiled.narration.step(row, by));
     if (row.isIgnored) return;
     this.clock.taken++;
@@ -260,9 +251,13 @@ export class OpenSimulator implements Simulation {
     }
     if (row.fails) this.timers.stopAll(party);
     if (row.order.length > 0) this.timers.keep(row.order);
-    if (crash === undefined) return;
-    this.strike(crash.fault, NETWORK_FAULTS.length + crash.fault);
-    this.goDown(party, crash.what);
+    if (tear === undefined) return;
+    this.strike(tear.crash.fault, NETWORK_FAULTS.length + tear.crash.fault);
+    this.goDown(party, tear.crash.what);
+  }
+
+  private crashesOf(party: number): readonly Possible[] {
+    return this.faults.filter((each) => each.party === party && each.event === CRASH && this.canHappen(each));
   }
 
   private arm(timer: number): void {
@@ -270,6 +265,8 @@ export class OpenSimulator implements Simulation {
     const { party, ms } = this.tables.timers.at(timer);
     const cause = this.isNarrated(party) ? this.cause : this.judge.seen - 1;
     const { due, number } = this.timers.start(timer, clock.now + clock.length(party * 2, ms), cause);
+    const { capacity } = this.scenario;
+    if (capacity !== undefined && this.timers.running(timer) > capacity) this.isOutside = true;
     const wait = Math.max(0, due - clock.now);
     this.push(clock.overtakes(party * 2, wait) ? clock.late(party * 2) : wait, TIMER, number, cause);
   }
@@ -297,42 +294,28 @@ export class OpenSimulator implements Simulation {
   // ---- the network -----------------------------------------------------------------------------------------------------
 
   private send(message: number): void {
-    const { clock } = this;
-    const { network, time } = this.tables.model;
-    const { loses, repeats } = network;
     const { from, to } = this.tables.messages.at(message);
-    const site = to * 2 + 1;
     const sent = this.isNarrated(from) ? this.cause : undefined;
-    if (loses && clock.strikes(site, 'loss')) this.say(this.compiled.narration.networkFault(message, 'lost'));
-    else {
-      this.post(
-        message,
-        clock.latency(site, () => LATENCY + clock.late(site)),
-        sent,
-      );
-      const { whereEnabled } = this.scenario;
-      for (let copy = 2; repeats && (copy === 2 || whereEnabled) && clock.strikes(site, 'duplication'); copy++) {
-        this.say(this.compiled.narration.networkFault(message, 'repeated'));
-        const isUnbounded = time !== undefined && network.order === 'none';
-        this.post(
-          message,
-          isUnbounded ? clock.whenever(site) : clock.latency(site, () => LATENCY * copy + clock.late(site)),
-          sent,
-        );
-      }
+    const transits = this.clock.transits(to * 2 + 1, this.tables.model.network);
+    if (transits.length === 0) this.say(this.compiled.narration.networkFault(message, 'lost'));
+    for (let copy = 0; copy < transits.length; copy++) {
+      if (copy > 0) this.say(this.compiled.narration.networkFault(message, 'repeated'));
+      this.post(message, transits[copy] as number, sent);
     }
     this.cause = sent ?? this.cause;
   }
 
   private post(message: number, after: number, cause = this.judge.seen - 1): void {
+    const { capacity } = this.scenario;
+    if (capacity !== undefined && this.network.count(message, 1) > capacity) this.isOutside = true;
     this.network.linkOf(message)?.push(message, cause);
     this.push(after, MESSAGE, message, cause);
   }
 
   private arrive(entry: number): void {
     const { tables, clock } = this;
-    const { from, to } = tables.messages.at(entry);
-    const isBlocked = ((((this.apart >>> from) ^ (this.apart >>> to)) | (this.standings[to] as number)) & 1) === 1;
+    const { to } = tables.messages.at(entry);
+    const isBlocked = this.network.isBlocked(entry);
     if (isBlocked && !(tables.model.network.loses && clock.choices.pick(to * 2 + 1, 2) === 1)) {
       this.network.hold(entry, this.cause);
       return;
@@ -341,32 +324,56 @@ export class OpenSimulator implements Simulation {
     const link = this.network.linkOf(entry);
     const message = link?.shift() ?? entry;
     this.cause = link?.shift() ?? this.cause;
-    const { event } = tables.messages.at(message);
-    this.narrator?.stimulus(clock.now, `${eventText(tables.events.at(event))} reaches ${tables.idOf(to)}`);
+    if (this.scenario.capacity !== undefined) this.network.count(message, -1);
+    this.tellArrival(message);
     if (isBlocked) this.say(this.compiled.narration.networkFault(message, 'lost'));
-    else this.step(to, event, BY_MESSAGE);
+    else this.deliver(message);
+  }
+
+  private tellArrival(message: number): void {
+    const { tables } = this;
+    const { to, event } = tables.messages.at(message);
+    this.narrator?.stimulus(this.clock.now, `${eventText(tables.events.at(event))} reaches ${tables.idOf(to)}`);
+  }
+
+  private deliver(message: number): void {
+    const { tables, clock, cause } = this;
+    const { to, event } = tables.messages.at(message);
+    const site = to * 2 + 1;
+    this.step(to, event, BY_MESSAGE);
+    if (tables.model.network.redelivers === true && clock.strikes(site, 'duplication'))
+      this.push(clock.outage(site), ECHO, message, cause);
+  }
+
+  /** A copy that cannot arrive now is one that was never made. */
+  private redeliver(message: number): void {
+    const { to, event } = this.tables.messages.at(message);
+    if (this.network.isBlocked(message) || this.tables.defers(to, (this.standings[to] as number) >> 1, event)) return;
+    this.tellArrival(message);
+    this.say(this.compiled.narration.networkFault(message, 'repeated'));
+    this.deliver(message);
   }
 
   private split(): void {
     const { clock, partitions } = this;
     const { faults, countedTimers = [] } = this.tables.model;
     const site = this.sites.length - 1;
-    this.apart = partitions[clock.choices.pick(site, partitions.length)] as number;
+    this.network.apart = partitions[clock.choices.pick(site, partitions.length)] as number;
     this.strike(faults.length, NETWORK_FAULTS.length + faults.length + countedTimers.length);
     this.tellPartition();
     this.push(clock.outage(site), HEALS, 0);
   }
 
   private heal(): void {
-    this.apart = 0;
+    this.network.apart = 0;
     this.tellPartition();
     this.network.release();
   }
 
   private tellPartition(): void {
-    this.narrator?.stimulus(this.clock.now, this.apart === 0 ? 'the partition heals' : 'a partition begins');
+    this.narrator?.stimulus(this.clock.now, this.network.apart === 0 ? 'the partition heals' : 'a partition begins');
     this.cause = -1;
-    this.say(this.compiled.narration.partition(this.apart));
+    this.say(this.compiled.narration.partition(this.network.apart));
   }
 
   private strike(budget: number, counter: number): void {

@@ -136,6 +136,11 @@ export class Space {
     this.next = new Int32Array(this.parties);
   }
 
+  /** Whether the capacity has cut something. */
+  get isFull(): boolean {
+    return this.full + this.dropped > 0;
+  }
+
   /** The first state, and what the monitors find violated in it. */
   start(): { readonly state: Int32Array; readonly violated: PropertySet } {
     this.count = 0;

@@ -4,14 +4,23 @@
  * conditions unchanged, which is tested on whatever the search computes.
  */
 import { dataText, eventText, renamed } from '../../model/system/data.ts';
-import { type Member, SystemRefused } from '../../model/system/model.ts';
+import { type Happening, type Member, PartlySymmetric, SystemRefused } from '../../model/system/model.ts';
 import { ABSENT, IntMap, Memo } from '../../properties/int-tables.ts';
 import { hashOf } from '../run/letters.ts';
 import type { CachedCondition, Standings } from './conditions.ts';
 import type { Nodes } from './nodes.ts';
-import { ARM, DISARM, type Op, RESTART, type Row, SAY, START, type Tables } from './tables.ts';
+import { ARM, CALL, DISARM, type Op, RESTART, type Row, SAY, START, type Tables } from './tables.ts';
 
 type Names = ReadonlyMap<string, string>;
+
+type Effect = Pick<Row, 'next' | 'ops'>;
+type Deferral = Tables['deferrals'][number];
+
+/** What a condition is asked about. */
+interface Question {
+  readonly standings: Standings;
+  readonly party: number | undefined;
+}
 
 /** Exchanges two neighbouring members. */
 interface Swap {
@@ -38,6 +47,8 @@ export class Symmetry {
   private readonly members: readonly Member[];
   /** By member: the swap with the next one, unless it is the last of its list. */
   private readonly swaps: readonly (Swap | undefined)[];
+  /** The places in `swaps` that have one. */
+  private readonly numbers: readonly number[];
   /** By member: names under which it is "me", and all other members are alike. */
   private readonly masks: readonly Names[];
   private readonly images = new IntMap();
@@ -46,7 +57,8 @@ export class Symmetry {
   private readonly nodeMarks: readonly (Int32Array | undefined)[][];
   private readonly keys: Int32Array;
   private readonly before: Int32Array;
-  private tested = 0;
+  private testedRows = 0;
+  private testedDeferrals = 0;
 
   constructor(tables: Tables, nodes: Nodes, children: number) {
     const { symmetric, parties } = tables.model;
@@ -76,6 +88,8 @@ export class Symmetry {
     this.nodeMarks = parties.map(() => []);
     this.keys = new Int32Array(this.members.length);
     this.before = new Int32Array(parties.length);
+    this.numbers = this.swaps.flatMap((swap, number) => (swap === undefined ? [] : [number]));
+    this.testHappenings();
   }
 
   /** Sorts the members by a hash of all that concerns each. `made` receives the swaps. */
@@ -116,61 +130,104 @@ export class Symmetry {
 
   /** Tests the rows that are new. Their images are rows too, so each is tested under every renaming. */
   testRows(): void {
+    const { rows, deferrals } = this.tables;
+    for (; this.testedDeferrals < deferrals.length; this.testedDeferrals++)
+      for (const swap of this.numbers) this.testDeferral(swap, ...(deferrals[this.testedDeferrals] as Deferral));
+    for (; this.testedRows < rows.length; this.testedRows++) {
+      const row = rows[this.testedRows] as Row;
+      if (row.event !== START) for (const swap of this.numbers) this.testRow(swap, row);
+    }
+  }
+
+  private testRow(swap: number, row: Row): void {
     const { tables } = this;
-    for (; this.tested < tables.rows.length; this.tested++) {
-      const row = tables.rows[this.tested] as Row;
-      if (row.event === START) continue;
-      for (const [number, swap] of this.swaps.entries()) {
-        if (swap === undefined) continue;
-        const { party, state, event, next, ops, isIgnored } = row;
-        const image = tables.row(
-          swap.parties[party] as number,
-          this.stateImage(number, party, state),
-          this.eventImage(number, event),
-        );
-        const isSame =
-          image.isIgnored === isIgnored &&
-          image.next === this.stateImage(number, party, next) &&
-          textOf(image.ops) === textOf(ops.map((op) => this.opImage(number, op)));
-        if (!isSame)
-          this.refuse(
-            swap,
-            `${tables.idOf(party)} in ${tables.stateText(party, state)}, on ${eventText(tables.events.at(event))}, does something else`,
-          );
+    const { party, state, event } = row;
+    const image = tables.row(
+      this.partyImage(swap, party),
+      this.stateImage(swap, party, state),
+      this.eventImage(swap, event),
+    );
+    const renamedEffect = ({ next, ops }: Row): Effect => ({
+      next: this.stateImage(swap, party, next),
+      ops: ops.map((op) => this.opImage(swap, op)),
+    });
+    const expected = renamedEffect(row);
+    if (image.isIgnored !== row.isIgnored || image.next !== expected.next || bagText(image) !== bagText(expected))
+      throw new SystemRefused(this.refusal(swap, `${this.stepText(party, state, event)} does something else`));
+    if (row.ops.length < 2 && row.torn.length + image.torn.length === 0) return;
+    const textsOf = (whole: Effect, torn: readonly Effect[]): string =>
+      [sequenceText(tables, whole), ...torn.map((each) => sequenceText(tables, each)).sort()].join('\n');
+    if (textsOf(image, image.torn) !== textsOf(expected, row.torn.map(renamedEffect)))
+      throw new PartlySymmetric(this.difference(swap, `${this.stepText(party, state, event)} acts in another order`));
+  }
+
+  private testDeferral(swap: number, party: number, state: number, event: number): void {
+    const { tables } = this;
+    const image = [
+      this.partyImage(swap, party),
+      this.stateImage(swap, party, state),
+      this.eventImage(swap, event),
+    ] as const;
+    if (tables.defers(...image) !== tables.defers(party, state, event))
+      throw new PartlySymmetric(this.difference(swap, `${this.stepText(party, state, event)} waits or does not`));
+  }
+
+  /** An event that names one of the parties must be able to happen for the other too. */
+  private testHappenings(): void {
+    const { happenings } = this.tables.model;
+    for (const swap of this.numbers) {
+      const { names } = this.swaps[swap] as Swap;
+      for (const { name, party, what, when, fault } of happenings) {
+        const image = dataText(renamed(what, names));
+        const isImage = (other: Happening): boolean =>
+          other.party === (names.get(party) ?? party) &&
+          other.when === when &&
+          (other.fault === undefined) === (fault === undefined) &&
+          dataText(other.what) === image;
+        if (image !== dataText(what) && !happenings.some(isImage))
+          throw new PartlySymmetric(this.difference(swap, `${name} has no counterpart`));
       }
     }
   }
 
   testCondition(condition: CachedCondition, standings: Standings, answer: boolean): void {
-    const swaps = this.swaps.flatMap((swap, number) => (swap === undefined ? [] : [number]));
-    const imageOf = (from: Standings, number: number): Standings => {
-      const swap = this.swaps[number] as Swap;
-      const image = new Int32Array(from.length);
-      for (const [party, standing] of from.entries())
-        image[swap.parties[party] as number] = this.stateImage(number, party, standing >> 1) * 2 + (standing & 1);
-      return image;
+    const { numbers } = this;
+    const imageOf = (from: Question, swap: number): Question => {
+      const image = new Int32Array(standings.length);
+      for (const [party, standing] of from.standings.entries())
+        image[this.partyImage(swap, party)] = this.stateImage(swap, party, standing >> 1) * 2 + (standing & 1);
+      return { standings: image, party: from.party === undefined ? undefined : this.partyImage(swap, from.party) };
     };
-    const keyOf = (each: Standings): string => condition.read.map((party) => each[party]).join();
-    const seen = new Map([[keyOf(standings), standings]]);
-    const test = (image: Standings, number: number): Standings => {
-      if (!seen.has(keyOf(image)) && condition.compute(image) !== answer)
-        this.refuse(this.swaps[number] as Swap, `${condition.name} has another answer`);
+    const keyOf = (each: Question): string => `${each.party} ${condition.read.map((party) => each.standings[party])}`;
+    const asked: Question = { standings, party: condition.party };
+    const seen = new Map([[keyOf(asked), asked]]);
+    const test = (image: Question, swap: number): Question => {
+      if (!seen.has(keyOf(image)) && condition.compute(image.standings, image.party) !== answer)
+        throw new SystemRefused(this.refusal(swap, `${condition.name} has another answer`));
       seen.set(keyOf(image), image);
       return image;
     };
     for (const each of seen.values()) {
       if (seen.size > MAX_RENAMINGS) break;
-      for (const number of swaps) test(imageOf(each, number), number);
+      for (const swap of numbers) test(imageOf(each, swap), swap);
     }
-    let turned = standings;
-    for (const _ of seen.size > MAX_RENAMINGS ? swaps : [])
-      for (const number of swaps) turned = test(imageOf(turned, number), number);
+    let turned = asked;
+    for (const _ of seen.size > MAX_RENAMINGS ? numbers : [])
+      for (const swap of numbers) turned = test(imageOf(turned, swap), swap);
   }
 
-  private refuse({ members: [first, second] }: Swap, what: string): never {
-    throw new SystemRefused(
-      `${first.parties[0]} and ${second.parties[0]} are declared symmetric, but ${what} when they change places; keep ids in a Set, do not sort them or name one, or leave \`symmetric\` out`,
-    );
+  private stepText(party: number, state: number, event: number): string {
+    const { tables } = this;
+    return `${tables.idOf(party)} in ${tables.stateText(party, state)}, on ${eventText(tables.events.at(event))},`;
+  }
+
+  private difference(swap: number, what: string): string {
+    const [first, second] = (this.swaps[swap] as Swap).members;
+    return `${first.parties[0]} and ${second.parties[0]} are declared symmetric, but ${what} when they change places`;
+  }
+
+  private refusal(swap: number, what: string): string {
+    return `${this.difference(swap, what)}; keep ids in a Set, do not sort them or name one, or leave \`symmetric\` out`;
   }
 
   // ---- images under a swap ---------------------------------------------------------------------------------------------
@@ -178,6 +235,10 @@ export class Symmetry {
   private image(swap: number, kind: number, value: number, make: (swap: Swap) => number): number {
     const known = this.images.get(swap, kind, value);
     return known === ABSENT ? this.images.set(swap, kind, value, make(this.swaps[swap] as Swap)) : known;
+  }
+
+  private partyImage(swap: number, party: number): number {
+    return this.swaps[swap]?.parties[party] as number;
   }
 
   private renamedState(party: number, state: number, names: Names): unknown {
@@ -231,10 +292,11 @@ export class Symmetry {
     const known = this.nodeImages.get(swap, party, node);
     if (known !== ABSENT) return known;
     const { state, inbox, timers, ...rest } = this.nodes.at(party, node);
-    const image = this.nodes.number(this.swaps[swap]?.parties[party] as number, {
+    const image = this.nodes.number(this.partyImage(swap, party), {
       ...rest,
       state: this.stateImage(swap, party, state),
       inbox: inbox.map((message) => this.messageImage(swap, message)),
+      echoes: rest.echoes.map((message) => this.messageImage(swap, message)),
       timers: timers.map((timer) => this.timerImage(swap, timer)),
       order: rest.order.map(([first, second]) => [this.timerImage(swap, first), this.timerImage(swap, second)]),
     });
@@ -277,8 +339,21 @@ export class Symmetry {
   }
 }
 
-const textOf = (ops: readonly Op[]): string =>
+/** The outputs of a step, in whatever order. */
+const bagText = ({ ops }: Effect): string =>
   ops
     .flatMap(({ kind, what }) => (kind === SAY ? [] : [`${kind} ${what}`]))
     .sort()
     .join();
+
+/** A step with the order of its outputs where that counts: on one FIFO link, and for one timer. */
+function sequenceText({ messages, timers, model }: Tables, { next, ops }: Effect): string {
+  const queueOf = ({ kind, what }: Op): number => {
+    if (kind === ARM || kind === DISARM) return -1 - timers.at(what).slot;
+    return model.network.order === 'fifo' ? messages.at(what).to : what;
+  };
+  const queued = ops
+    .filter(({ kind }) => kind !== SAY)
+    .sort((a, b) => queueOf(a) - queueOf(b) || Number(a.kind === CALL) - Number(b.kind === CALL));
+  return `${next}: ${queued.map(({ kind, what }) => `${kind} ${what}`)}`;
+}

@@ -4,7 +4,6 @@
  */
 import { dataText, eventText } from '../../model/system/data.ts';
 import {
-  type Again,
   GrowsWithoutEnd,
   type Model,
   type Party,
@@ -48,6 +47,8 @@ export interface Row {
   readonly abandons: readonly string[];
   /** The same step if the party crashes inside it. These have negative numbers. */
   readonly torn: readonly Row[];
+  /** As in `Reaction`. */
+  readonly leavesNoTrace: boolean;
 }
 
 export interface Message {
@@ -64,7 +65,7 @@ export interface Timer {
   readonly ms: number;
   readonly event: number;
   readonly resumes: boolean;
-  readonly again?: Again | undefined;
+  readonly stacks: boolean;
 }
 
 /** Of the states of one party, and of all events. More are taken for data that grows without end. */
@@ -97,10 +98,15 @@ export class Tables {
   readonly slots = new Numbered<string>();
   readonly said = new Numbered<Said>();
   readonly states: readonly Numbered<unknown>[];
+  /** The questions whether a message waits, of parties that let messages wait, in the order in which they were asked. */
+  readonly deferrals: (readonly [party: number, state: number, event: number])[] = [];
   /** In the order in which they were computed. */
   readonly rows: Row[] = [];
   private readonly places = new IntMap();
   private readonly deferred = new IntMap();
+  /** The slots of the timers that some step starts while they run, and of those that some step cancels. */
+  private readonly doubled = new Set<number>();
+  private readonly cancelled = new Set<number>();
   private tornRows = 0;
   private readonly views: readonly (PartyView | undefined)[][];
   private readonly ids: ReadonlyMap<string, number>;
@@ -134,7 +140,7 @@ export class Tables {
     return this.messages.number(`${from} ${to} ${event}`, () => ({ from, to, event }));
   }
 
-  timer({ party, name, ms, event, resumes, again }: Omit<Timer, 'slot'>): number {
+  timer({ party, name, ms, event, resumes, stacks }: Omit<Timer, 'slot'>): number {
     const slot = this.slots.number(`${party} ${name}`, () => name);
     return this.timers.number(`${slot} ${ms} ${event} ${resumes}`, () => ({
       party,
@@ -143,7 +149,7 @@ export class Tables {
       ms,
       event,
       resumes,
-      again,
+      stacks,
     }));
   }
 
@@ -161,13 +167,20 @@ export class Tables {
   defers(party: number, state: number, event: number): boolean {
     const known = this.deferred.get(party, state, event);
     if (known !== ABSENT) return known === 1;
+    if (this.parties[party]?.letsMessagesWait === true) this.deferrals.push([party, state, event]);
     const waits = this.parties[party]?.behaviour.defers?.(this.states[party]?.at(state), this.events.at(event));
     return this.deferred.set(party, state, event, Number(waits === true)) === 1;
   }
 
   /** For a timer that is started while it runs. */
-  startsAgain({ party, name, again }: Timer): void {
-    if (again !== 'refused') return;
+  startsAgain(timer: Timer): void {
+    if (!timer.stacks) return;
+    this.doubled.add(timer.slot);
+    this.refuseCancelOfDoubled(timer);
+  }
+
+  private refuseCancelOfDoubled({ party, name, slot }: Timer): void {
+    if (!this.doubled.has(slot) || !this.cancelled.has(slot)) return;
     throw new SystemRefused(
       `${this.idOf(party)} starts the timer "${name}" while it runs. XState then fires both, and cancel() stops only the last: cancel it first, or leave its state`,
     );
@@ -227,15 +240,18 @@ export class Tables {
       abandons,
       torn,
       fails: reaction?.fails === true,
+      leavesNoTrace: reaction?.leavesNoTrace === true,
     };
   }
 
   private startedBy(ops: readonly Op[]): readonly [Row['restarts'], Row['order']] {
     const timer = (number: number): Timer => this.timers.at(number);
     const started = [...new Set(ops.flatMap(({ kind, what }) => (kind === ARM ? what : [])))];
-    const ordered = started.filter((each) => timer(each).again !== undefined);
+    const stopped = ops.flatMap(({ kind, what }) => (kind === DISARM ? timer(what).slot : []));
+    const replacesEarlierStart = ({ stacks, slot }: Timer): boolean => !stacks || stopped.includes(slot);
+    const ordered = started.filter((each) => timer(each).stacks);
     return [
-      started.filter((each) => !timer(each).resumes && timer(each).again !== 'stacks'),
+      started.filter((each) => !timer(each).resumes && replacesEarlierStart(timer(each))),
       ordered.flatMap((first) =>
         ordered.flatMap((second): Pair[] => (timer(first).ms < timer(second).ms ? [[first, second]] : [])),
       ),
@@ -258,11 +274,15 @@ export class Tables {
           what: this.message(party, this.party(output.to), this.event(output.event)),
         };
       case 'arm': {
-        const { timer: name, ms, event, resumes = false, again } = output;
-        return { kind: ARM, what: this.timer({ party, name, ms, event: this.event(event), resumes, again }) };
+        const { timer: name, ms, event, resumes = false, stacks = false } = output;
+        return { kind: ARM, what: this.timer({ party, name, ms, event: this.event(event), resumes, stacks }) };
       }
-      case 'disarm':
-        return { kind: DISARM, what: this.timer({ party, name: output.timer, ms: 0, event: START, resumes: false }) };
+      case 'disarm': {
+        const what = this.timer({ party, name: output.timer, ms: 0, event: START, resumes: false, stacks: false });
+        this.cancelled.add(this.timers.at(what).slot);
+        this.refuseCancelOfDoubled(this.timers.at(what));
+        return { kind: DISARM, what };
+      }
       case 'observe': {
         const { type: _, ...said } = output;
         return { kind: SAY, what: this.saying(said) };

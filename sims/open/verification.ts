@@ -1,21 +1,16 @@
 /** Every schedule of a model: one search for safety, and one that keeps its graph for liveness. */
 
-import { GrowsWithoutEnd, SystemRefused } from '../../model/system/model.ts';
+import { GrowsWithoutEnd, PartlySymmetric, SystemRefused } from '../../model/system/model.ts';
 import type { Property } from '../../properties/property.ts';
 import { hasProperty, propertySet } from '../../properties/property-set.ts';
-import type { ExploredProperty, MachineCoverage, VerificationResult } from '../../properties/results/result.ts';
-import { reporting, type Slices } from '../explorer/slices.ts';
+import type { MachineCoverage, VerificationResult } from '../../properties/results/result.ts';
+import type { Slices } from '../explorer/slices.ts';
 import { boundedBecause, type Verified } from '../explorer/verified.ts';
 import { MAX_HOSTS_FOR_ALL_SPLITS } from './compiled.ts';
-import {
-  type Counterexample,
-  counterexampleOf,
-  obligationOf,
-  walkAlongLasso,
-  walkToBreach,
-} from './counterexamples.ts';
-import { isCutOff, lacksRoom, standstillIn } from './hidden.ts';
-import { type Owed, owedIn } from './liveness.ts';
+import { counterexampleOf, walkToBreach } from './counterexamples.ts';
+import { crossChecking } from './cross-check.ts';
+import { lacksRoom } from './hidden.ts';
+import { type Judged, type Liveness, livenessOf, NEVER_ARISES } from './liveness-verdicts.ts';
 import { type Limits, Search } from './search.ts';
 import { Space } from './space.ts';
 import type { OpenSystem } from './system.ts';
@@ -29,16 +24,11 @@ export interface OpenVerificationOptions extends Limits {
   readonly ample?: number;
   /** In place of the network's. */
   readonly capacity?: number;
+  /** Seeded runs within the same bounds, whose violations count too. */
+  readonly crossCheckRuns?: number;
 }
 
 const AMPLE_STATES = 1_000_000;
-/** The graph for liveness keeps every step, and its cycles are found with objects for each state. */
-const MAX_GRAPH_STATES = 3_000_000;
-
-interface Judged extends Pick<ExploredProperty, 'verdict' | 'excuse'> {
-  readonly counterexample?: Counterexample;
-}
-
 const MAX_CAPACITY = 64;
 /** Of each search with more than the assumed capacity. It only looks for violations. A zone with a clock for each message costs ten times as much. */
 const ROOMIER_STATES = 30_000;
@@ -53,8 +43,6 @@ interface Searched {
   /** Why time cannot go on somewhere. */
   readonly standstill: string | undefined;
 }
-
-const isFull = ({ full, dropped }: Space): boolean => full + dropped > 0;
 
 function* searching(system: OpenSystem, options: OpenVerificationOptions): Slices<Searched> {
   const { compiled, properties } = system;
@@ -81,8 +69,7 @@ function* searching(system: OpenSystem, options: OpenVerificationOptions): Slice
     (space.conditions.claims.some((each) => each.place === place && each.within !== undefined) &&
       (search.cuts === 0 || search.found.has(place)));
   const lively = properties.filter((each, place) => !isOfSteps(place) && isJudged(each) && options.liveness !== false);
-  const hasInstants =
-    time?.latency === 0 || compiled.tables.timers.all.some(({ ms, again }) => ms === 0 && again !== undefined);
+  const hasInstants = time?.latency === 0 || compiled.tables.timers.all.some(({ ms, stacks }) => ms === 0 && stacks);
   const mayStandStill = time === undefined ? network.timely : hasInstants || space.full > 0;
   const ends =
     isComplete && (lively.length > 0 || mayStandStill)
@@ -97,7 +84,7 @@ function* searching(system: OpenSystem, options: OpenVerificationOptions): Slice
       return ends?.verdicts.get(property) ?? { verdict: 'not judged', excuse: 'liveness was left out' };
     }),
     interrupted: search.ended === 'interrupted' || ends?.isInterrupted === true,
-    isFull: isFull(space) || ends?.isFull === true,
+    isFull: space.isFull || ends?.isFull === true,
     standstill: space.stalled === undefined ? ends?.standstill : lacksRoom(space.stalled),
   };
 }
@@ -135,9 +122,14 @@ function* withMoreRoom(system: OpenSystem, first: Searched, options: OpenVerific
 /** In slices; sending `true` back interrupts it, and then the result is what was found so far. */
 export function* verifyingOpen(system: OpenSystem, options: OpenVerificationOptions): Slices<Verified> {
   try {
-    return yield* verifying(system, options);
+    const searched = yield* verifying(system, options);
+    const runs = searched.interrupted ? 0 : (options.crossCheckRuns ?? 0);
+    return runs === 0 ? searched : yield* crossChecking(system, searched, runs);
   } catch (error) {
-    return yield* verifying(system.inOrderAfter(error), options);
+    if (!(error instanceof PartlySymmetric)) return yield* verifyingOpen(system.inOrderAfter(error), options);
+    const { result, ...rest } = yield* verifyingOpen(system, { ...options, symmetry: false });
+    const warnings = [...(result.warnings ?? []), `${error.message}, so the search has done without symmetry`];
+    return { ...rest, result: { ...result, warnings } };
   }
 }
 
@@ -204,8 +196,6 @@ function* verifying(system: OpenSystem, options: OpenVerificationOptions): Slice
   return { result, traces: found.map(({ trace }) => trace), walks: found.map(({ saved }) => saved), interrupted };
 }
 
-const NEVER_ARISES: Judged = { verdict: 'not exercised', excuse: 'its first condition never holds' };
-
 const limitsOf = ({ mostStates, mostBytes }: Limits): Limits => ({ mostStates, mostBytes });
 
 function safetyOf(system: OpenSystem, search: Search, place: number): Judged {
@@ -226,69 +216,6 @@ function safetyOf(system: OpenSystem, search: Search, place: number): Judged {
   return {
     verdict: claim !== undefined || hasProperty(space.exercised, place) ? 'held' : 'not exercised',
     excuse: null,
-  };
-}
-
-interface Liveness extends Pick<Searched, 'isFull' | 'standstill'> {
-  readonly verdicts: ReadonlyMap<Property, Judged>;
-  readonly words: string;
-  readonly isInterrupted: boolean;
-}
-
-function* livenessOf(
-  system: OpenSystem,
-  lively: readonly Property[],
-  options: OpenVerificationOptions,
-  mayStandStill: boolean,
-  searched?: Space,
-): Slices<Liveness> {
-  const { order, loses, repeats } = system.compiled.model.network;
-  /** A message that is owed once and may be repeated must not stay for ever, or all its repeats would be owed too. */
-  const isExact = order === 'none' && repeats && !loses;
-  const space =
-    searched !== undefined && (searched.isExact || !isExact)
-      ? searched
-      : new Space(system.compiled, { ...options, isExact });
-  const limits = { ...limitsOf(options), mostStates: Math.min(options.mostStates, MAX_GRAPH_STATES) };
-  const slices = new Search(space, { ...limits, keepsEdges: true }).run();
-  const graph = yield* reporting(slices, (progress) => ({ ...progress, phase: 'liveness' }));
-  const placeOf = (property: Property): number => system.properties.indexOf(property);
-  const owed = lively.map((property) => owedIn(graph, obligationOf(space, placeOf(property))));
-  const isInterrupted = graph.ended === 'interrupted';
-  const isDoubtful = space.symmetry !== undefined && owed.some(({ hasCycles }) => hasCycles);
-  if (isDoubtful && !isInterrupted)
-    return yield* livenessOf(system, lively, { ...options, symmetry: false }, mayStandStill);
-  const bounded = boundedBecause({ ended: graph.ended, states: graph.visited.size }, limits);
-  const remedy = isExact ? '; a network that repeats and never loses has by far the largest graph' : '';
-  const judged = (property: Property, { lasso, hasArisen, owers }: Owed): Judged => {
-    if (lasso !== undefined && !isDoubtful) {
-      const walk = walkAlongLasso(new Walk(space), graph, lasso, placeOf(property));
-      return { verdict: 'violated', excuse: null, counterexample: counterexampleOf(system, walk, property) };
-    }
-    if (bounded !== null)
-      return { verdict: 'not judged', excuse: `not violated so far, and its graph is incomplete: ${bounded}${remedy}` };
-    if (
-      graph.cuts > 0 &&
-      system.compiled.monitors.width === 0 &&
-      isCutOff(graph, owers, obligationOf(space, placeOf(property)))
-    )
-      return {
-        verdict: 'not judged',
-        excuse: `${graph.cuts > graph.full ? '`within`' : 'the capacity'} cuts every way to its goal from a state that owes it: raise that bound, or let the machine itself give up`,
-      };
-    return hasArisen ? { verdict: 'held', excuse: null } : NEVER_ARISES;
-  };
-  const cut = graph.cuts === 0 ? '' : '; schedules that leave the bounds are not followed';
-  return {
-    verdicts: new Map(lively.map((property, index) => [property, judged(property, owed[index] as Owed)])),
-    words: `on ${graph.visited.size} states, with weak fairness and finitely many faults${cut}`,
-    isInterrupted,
-    isFull: isFull(space),
-    standstill: !mayStandStill
-      ? undefined
-      : bounded === null
-        ? standstillIn(graph)
-        : `whether every timer can fire is not known: ${bounded}`,
   };
 }
 

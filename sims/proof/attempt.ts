@@ -3,7 +3,6 @@ import type { Tables } from '../../model/composite/changed-transitions.ts';
 import { counting, type Slices } from '../explorer/slices.ts';
 import { checking } from './checker.ts';
 import { Fixpoint } from './fixpoint.ts';
-import { momentsOf, witnessOf } from './moments.ts';
 import { BeyondViews, Moves } from './moves.ts';
 import type { Claim, Obstacle, Problem, Situation, View } from './problem.ts';
 import { rankingsOf } from './ranking.ts';
@@ -28,8 +27,7 @@ export const idsOf = ({ monitors, claims, exclusions = [], goal }: Problem): rea
 
 /** A view with which the situation may arise. Undefined if it never does. */
 function arisingIn(moves: Moves, { wholes }: Fixpoint, situation: Situation): View | undefined {
-  const moments = wholes.flatMap((members) => momentsOf(moves, members));
-  return moments.map((moment) => witnessOf(moves, moment, situation)).find((view) => view !== undefined);
+  return wholes.map((members) => moves.witnessAmong(members, situation)).find((view) => view !== undefined);
 }
 
 /** The properties of a problem that have an occasion to fail in some view. */

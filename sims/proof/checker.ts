@@ -2,7 +2,6 @@
  * Confirms a proof in one pass, and searches for nothing: the views contain the start, are closed under every move, and imply
  * the properties. It shares only the model (`moves.ts`) with the code that finds proofs.
  */
-import { momentsOf, witnessOf } from './moments.ts';
 import type { Move, Moves } from './moves.ts';
 import type { Condition, Rankings, View } from './problem.ts';
 
@@ -55,9 +54,8 @@ export function* checking(moves: Moves, views: readonly View[], rankings?: Ranki
         if (move.shared !== members[0]?.shared || move.orders !== 0)
           others.set(`${move.shared} ${move.orders} ${move.when} ${move.isCalm}`, move);
     const folds = foldsAmong(moves, members);
-    for (const moment of exclusions.length === 0 ? [] : momentsOf(moves, members))
-      for (const { id, excluded } of exclusions)
-        demand(witnessOf(moves, moment, excluded) === undefined, `the views of a whole break ${id}`);
+    for (const { id, excluded } of exclusions)
+      demand(moves.witnessAmong(members, excluded) === undefined, `the views of a whole break ${id}`);
     for (const [place, view] of members.entries()) {
       for (const { id, holds } of claims) demand(holds(...moves.remembered(view)), `a view breaks ${id}`);
       const edges: Edge[] = [];

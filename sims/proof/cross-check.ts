@@ -4,8 +4,6 @@
  */
 import { counting, type Slices } from '../explorer/slices.ts';
 import type { CampaignPlan } from '../run/campaign.ts';
-import { failureOf, summaryOf } from '../run/failure.ts';
-import { failureTimeline } from '../run/failure-timeline.ts';
 import { sampling } from '../run/sample.ts';
 import type { Counterexample } from '../run/shrink.ts';
 import type { AnyScenario, System } from '../system.ts';
@@ -18,17 +16,6 @@ export interface CrossChecked {
 
 /** Shares out so many runs among the proof's sets of faults. */
 export type CrossCheck = (runs: number) => Slices<CrossChecked>;
-
-/** A violating run as a failure file, which `finality replay` takes. */
-export function replayableFailure<Act, Scenario extends AnyScenario>(
-  system: System<Act, Scenario>,
-  run: Counterexample<Act, Scenario>,
-): Refutation {
-  const failure = failureOf(system, run);
-  const summary = summaryOf(system as System, run, null, failure);
-  const timeline = failureTimeline(system, run.run, run.violation);
-  return { failure, summary: { ...summary, scenario: `seeded runs, ${summary.scenario}`, timeline } };
-}
 
 export function crossCheckOf<Act, Scenario extends AnyScenario>(
   system: System<Act, Scenario>,

@@ -20,7 +20,7 @@ import {
 import type { Reactions } from '../explorer/reactions.ts';
 import { Rows } from '../explorer/rows.ts';
 import { firesAt, isIgnored, STRAY_LANDS, type Step, type Stimuli } from '../explorer/stimuli.ts';
-import type { Carrier, Problem, Remembered, View } from './problem.ts';
+import type { Carrier, Condition, Problem, Remembered, Situation, View } from './problem.ts';
 
 /** The parts of a view after a step, with the messages that it has sent. Only the parts that the step reads mean something. */
 export interface Move extends View {
@@ -38,6 +38,13 @@ export interface Move extends View {
   readonly owed: 'always' | 'until started' | 'never';
   /** The firings of the timers that it starts. A timer that is started anew is not owed its firing. */
   readonly armed: readonly string[];
+}
+
+/** The heads at one moment, with every state that a child and its leg may have then. */
+interface Moment {
+  readonly heads: number;
+  /** Each with its view, or the one from which the step began. */
+  readonly children: readonly { readonly local: number; readonly view: View }[];
 }
 
 /** The model does something that views cannot follow. */
@@ -167,8 +174,43 @@ export class Moves {
     });
   }
 
+  /**
+   * A view that the situation may include, given all views of one whole. Any state has one whole, and each of its children has
+   * a view of that whole. So a situation cannot arise if the views of no whole supply all the children that it needs.
+   */
+  witnessAmong(members: readonly View[], { head, none, some }: Situation): View | undefined {
+    for (const { heads, children } of this.momentsOf(members)) {
+      const tags = this.reactions.head.tags[this.heads.value(heads)[0]?.state as number];
+      if (!head.every((tag) => tags?.has(tag) === true)) continue;
+      const fitting = children.filter(({ local }) => !none.some((carrier) => this.is(local, 0, carrier)));
+      const supplied = some.map((carrier) => fitting.find(({ local }) => this.is(local, 0, carrier)));
+      const witness = supplied.includes(undefined) ? undefined : (supplied.at(-1) ?? fitting[0]);
+      if (witness !== undefined) return witness.view;
+    }
+    return undefined;
+  }
+
+  /**
+   * The moments of one whole: at rest, and while its legs carry out the orders of a step. They do that one after the other, so
+   * then some have had an order and others have not.
+   */
+  private momentsOf(members: readonly View[]): readonly Moment[] {
+    const [first] = members;
+    if (first === undefined) return [];
+    const atRest: Moment = { heads: first.heads, children: members.map((view) => ({ local: view.local, view })) };
+    const withinSteps = this.ofWhole(first)
+      .filter(({ orders }) => orders !== 0)
+      .map(({ heads, shared, orders, when }): Moment => {
+        const none = when > 0 ? (this.problem.conditions[when - 1] as Condition).none : [];
+        const fitting = members.filter(({ local }) => !none.some((carrier) => this.is(local, 0, carrier)));
+        const stages = (view: View) => this.stagesOf(orders, shared, view.local).map((local) => ({ local, view }));
+        return { heads, children: fitting.flatMap(stages) };
+      });
+    return [atRest, ...withinSteps];
+  }
+
   /** A local part before the orders of a move, and after each of them. */
-  stagesOf(orders: number, shared: number, local: number): readonly number[] {
+  private stagesOf(orders: number, shared: number, local: number): readonly number[] {
     const items = this.programs.value(orders);
     const afterFirst = (count: number): number =>
       this.carryOut(this.programs.number(items.slice(0, count)), shared, local).local;

@@ -21,10 +21,11 @@ const BLOCK = 500;
 /** Limit for the candidates that are tried to shorten one schedule. */
 const BUDGET = 800;
 
-/** Yields the number of runs so far. A caller that sends `true` interrupts them. */
+/** Yields the number of runs so far. A caller that sends `true` interrupts them. `known`: violations that are not sought. */
 export function* sampling<Act, Scenario extends AnyScenario>(
   system: System<Act, Scenario>,
   parts: readonly SamplePart<Act, Scenario>[],
+  known: readonly PropertyId[] = [],
 ): Generator<number, Sample<Act, Scenario>, boolean | undefined> {
   let total = NOTHING;
   let interrupted = false;
@@ -37,7 +38,7 @@ export function* sampling<Act, Scenario extends AnyScenario>(
       interrupted = (yield total.runs + seen.runs) === true;
     }
     for (const property of system.properties) {
-      const isNew = system.isRequired(property) && !violated.has(property.id);
+      const isNew = system.isRequired(property) && !violated.has(property.id) && !known.includes(property.id);
       const shortened = isNew ? shortenedViolation(system, plan, seen, property.id) : undefined;
       if (shortened !== undefined) violated.set(property.id, shortened);
     }

@@ -120,6 +120,11 @@ export class Clocks {
     return a === b || (a.kind === b.kind && includes(a.zone, b.zone));
   }
 
+  /** Whether the deadline of the claim with this index is open. */
+  isOpen(number: number, claim: number): boolean {
+    return this.all.at(number).clocks.includes(3 * claim + DEADLINE);
+  }
+
   /** Whether something is due at once, so that no time can pass. */
   isInstant(number: number): boolean {
     return this.all.at(number).clocks.some((clock) => this.rangeOf(clock)[1] === 0);

@@ -1,9 +1,10 @@
 /** The gate's rule of release, for any number of crashes and retries. A task has one record, so a view is a whole state. */
 import type { DelegationDraft } from '../../../model/delegation/draft.ts';
 import type { Summary } from '../../proof/attempt.ts';
-import { crossCheckOf, replayableFailure } from '../../proof/cross-check.ts';
+import { crossCheckOf } from '../../proof/cross-check.ts';
 import type { Provable } from '../../proof/proving.ts';
 import { statePaths } from '../../proof/view-words.ts';
+import { replayableFailure } from '../../run/replayable-failure.ts';
 import { DELEGATION_BOUNDS } from './bounds.ts';
 import type { Delegation } from './delegation.ts';
 import { DELEGATION_SCENARIOS } from './scenario.ts';

@@ -3,11 +3,12 @@ import type { ClosedProtocol } from '../../../model/protocol/closed-protocol.ts'
 import type { Condition as Asked, OfParticipants } from '../../../model/protocol/definition.ts';
 import { OPEN_SCENARIOS } from '../../open/scenario.ts';
 import type { Summary } from '../../proof/attempt.ts';
-import { crossCheckOf, replayableFailure } from '../../proof/cross-check.ts';
+import { crossCheckOf } from '../../proof/cross-check.ts';
 import type { Carrier, Exclusion, Problem, Situation } from '../../proof/problem.ts';
 import type { Provable } from '../../proof/proving.ts';
 import type { BoundedSearch } from '../../proof/refutation.ts';
 import { statePaths } from '../../proof/view-words.ts';
+import { replayableFailure } from '../../run/replayable-failure.ts';
 import { conditionsIn, participantName, protocolAssembly } from './assembly.ts';
 import { MOST_PARTICIPANTS, type ProtocolSystem } from './system.ts';
 

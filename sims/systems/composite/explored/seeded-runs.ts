@@ -2,7 +2,6 @@
  * Seeded runs in addition to a search, for properties that need a clock or the end of a run, and for faults that the
  * bounds of the search exclude. Without them, a draft that is wrong only in such cases would pass.
  */
-import type { Draft } from '../../../../model/composite/draft.ts';
 import { type Sample, sampling } from '../../../run/sample.ts';
 import type { AnyScenario } from '../../../system.ts';
 import type { Act } from '../act.ts';

@@ -9,7 +9,7 @@ import { PROMISED } from '../../../../model/composite/promise-status.ts';
 import type { EventObject } from '../../../../model/machine/setup.ts';
 import { type Group, LOG_REPLIES, type LogAccess, type Message } from '../../../../model/outputs.ts';
 import type { Claim, Condition, Model, Party, PartyView, Said, World } from '../../../../model/system/model.ts';
-import { usualCapacity } from '../../../../model/system/model.ts';
+import { repeatsOf, usualCapacity } from '../../../../model/system/model.ts';
 import { caveatsOf } from '../../../../model/system/sightings.ts';
 import { claimsOf } from '../../../../model/system/system-model.ts';
 import { judgementFor, type Property } from '../../../../properties/property.ts';
@@ -144,14 +144,15 @@ class Composition {
           { fault: 'coordinator gone', when: isStarted },
         );
     const cast = this.added.cast(happenings.faults, setting.ownFaults ?? true, keepsOrder);
-    const { warnings, blindSpot } = caveatsOf(cast.sightings, open?.properties ?? {});
     const { order = 'none', loses = true, repeats = true, capacity = usualCapacity(order) } = open?.network ?? {};
+    const links = { order, loses, ...repeatsOf(order, repeats, open?.network?.redelivers) };
+    const { warnings, blindSpot } = caveatsOf(cast.sightings, open?.properties ?? {}, links);
     return {
       name: setting.act.compositeId,
       parties: [...parties, ...cast.parties],
       happenings: [...happenings.all, ...cast.happenings],
       faults: cast.faults,
-      network: { order, loses, repeats, timely: false, capacity, partitions: 0 },
+      network: { ...links, timely: false, capacity, partitions: 0 },
       ...(open?.within !== undefined && { within: open.within as unknown as Condition }),
       claims: claimsOf(open?.properties ?? {}).map(excused),
       symmetric: [...(open === undefined ? this.alikeChildren() : []), ...cast.symmetric],

@@ -11,7 +11,7 @@ import type { ExploredProperty } from '../../../../properties/results/result.ts'
 import { sampledFailure } from '../../../explorer/sampled-failure.ts';
 import { counting, type Slices } from '../../../explorer/slices.ts';
 import { NO_CLOSURE } from '../../../explorer/verification.ts';
-import { failureOf, type Verified } from '../../../explorer/verified.ts';
+import type { Verified } from '../../../explorer/verified.ts';
 import { OPEN_SCENARIOS } from '../../../open/scenario.ts';
 import { sampling } from '../../../run/sample.ts';
 import type { Act } from '../act.ts';

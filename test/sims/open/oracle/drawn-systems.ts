@@ -17,6 +17,20 @@ const spending = (...actions: unknown[]) =>
   });
 const count = sets(({ context }) => ({ n: (context.n + 1) % 3 }));
 
+/** The action that calls this function does not show what it does. */
+function renew(enqueue: (action: never) => void): void {
+  enqueue(cancel('t') as never);
+  enqueue(raise({ type: 'N' }, { delay: 4, id: 't' }) as never);
+}
+
+/** In XState an `input` that throws stops the machine. */
+const INPUTS = {
+  count: ({ context }: Given) => context.n,
+  fragile: ({ context }: Given) => {
+    if (context.n === 1) throw new Error('there is no input');
+  },
+};
+
 const actionsFor = (other: string) => ({
   count,
   plain: () => {},
@@ -32,6 +46,7 @@ const actionsFor = (other: string) => ({
   raise: spending(raise({ type: 'R' })),
   delay: spending(raise({ type: 'R' }, { delay: 4 })),
   delayNamed: spending(cancel('t'), raise({ type: 'N' }, { delay: 2, id: 't' })),
+  renew: spending(enqueueActions(({ enqueue }) => renew(enqueue))),
   cancel: cancel('t'),
   ownFrom: spending(send(other, 'N', { from: other })),
 });
@@ -52,7 +67,15 @@ const state = fc.record({
   on: fc.record({ GO: transition, M: transition, N: transition, R: transition }, { requiredKeys: [] }),
   after: fc.dictionary(fc.constantFrom('2', '4', '6'), transition, { maxKeys: 2 }),
   always: sometimes(fc.record({ guard: fc.constant('isTwo'), target, actions: fc.constant(['count']) }), 5),
-  invoke: sometimes(fc.record({ src: fc.constant('work'), onDone: transition, onError: sometimes(transition) }), 5),
+  invoke: sometimes(
+    fc.record({
+      src: fc.constant('work'),
+      input: fc.constantFrom('count', 'count', 'fragile'),
+      onDone: transition,
+      onError: sometimes(transition),
+    }),
+    5,
+  ),
 });
 const role = fc.record({
   states: fc.record({ a: state, b: state, c: state, first: state, inner: state }),
@@ -79,7 +102,7 @@ export const drawnSystems = fc.noBias(
 );
 export type Drawn = typeof drawnSystems extends fc.Arbitrary<infer Value> ? Value : never;
 /** What a drawn system may rightly be refused for. */
-export const REFUSALS = /has a field `from`|Infinite loop detected|while it runs/;
+export const REFUSALS = /has a field `from`|Infinite loop detected|while it runs|there is no input/;
 export const IDS = ['left', 'right'] as const;
 
 function machineOf({ states, beside, history }: Drawn['roles']['left'], other: string, fuel: number): AnyStateMachine {
@@ -88,6 +111,8 @@ function machineOf({ states, beside, history }: Drawn['roles']['left'], other: s
   for (const { on } of [a, b, c, first, inner])
     for (const each of Object.values(on))
       if (Object(each).actions.join() !== 'count') Object(each).actions.push('plain');
+  for (const { invoke } of [a, b, c, first, inner])
+    if (invoke) invoke.input = INPUTS[invoke.input as keyof typeof INPUTS];
   const nested = {
     first,
     inner: { ...inner, id: 'inner' },

@@ -60,8 +60,6 @@ function byTicks({ parties, happenings, network, time }: Model, within: number) 
     for (const output of reaction.outputs) {
       if (output.type === 'send') world.parties[1 - who]?.inbox.push({ event: output.event, age: 0 });
       if (output.type === 'disarm') stop(party, ({ name }) => name === output.timer, output.timer);
-      if (output.type === 'arm' && output.again === 'refused' && party.timers.some(({ name }) => name === output.timer))
-        throw new Error('a timer is started while it runs');
       if (output.type === 'arm')
         party.timers.push({ name: output.timer, ms: output.ms, event: output.event, age: 0, after: [] });
     }

@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { byLevel } from '../../../level.ts';
-import { drawnDraft } from './edits.ts';
+import { drawnDraft } from './drafts.ts';
 import { opinionsOn } from './engines.ts';
 
 const DRAFTS = byLevel({ run: 20, full: 240 });

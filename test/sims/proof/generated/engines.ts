@@ -23,7 +23,8 @@ import { scenariosWithin } from '../../../../sims/systems/composite/proved/scena
 import { isRequired } from '../../../../sims/systems/composite/required.ts';
 import { CompositeSystem } from '../../../../sims/systems/composite/system.ts';
 import { allowing } from '../proofs.ts';
-import { type DrawnDraft, draftWith } from './edits.ts';
+import type { DrawnDraft } from './drafts.ts';
+import { draftWith } from './edits.ts';
 
 const MOST_VIEWS = 60_000;
 const MOST_STATES = 20_000;

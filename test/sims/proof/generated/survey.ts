@@ -3,7 +3,7 @@
  * ends with exit code 1 if there was one.
  */
 import fc from 'fast-check';
-import { drawnDraft } from './edits.ts';
+import { drawnDraft } from './drafts.ts';
 import { opinionsOn } from './engines.ts';
 
 const [count = '500', seed = '1'] = process.argv.slice(2);

@@ -1,0 +1,109 @@
+/**
+ * A step is computed once and then looked up, so its result must not depend on the clock or on chance. Reading them does no
+ * harm in itself, as when a step logs the time. So a computation that reads one is tried again with many other readings.
+ */
+
+export type AmbientSource = 'the clock' | 'Math.random()';
+
+export interface Watched<Value> {
+  readonly value: Value;
+  readonly read: readonly AmbientSource[];
+}
+
+/** What a trial makes of a true reading. */
+type Distortion = (source: AmbientSource, reading: number) => number;
+
+/** From a millisecond to thirty years, each a quarter longer than the one before. */
+const SPANS: number[] = [];
+for (let span = 1; span < 1e12; span = Math.ceil(span * 1.25)) SPANS.push(span);
+
+const HOUR = 3_600_000;
+const ALMOST_ONE = 1 - Number.EPSILON;
+const CHANCES = 256;
+
+const shifted =
+  (ms: number): Distortion =>
+  (source, reading) =>
+    source === 'the clock' ? reading + ms : reading;
+
+const fixed =
+  (only: AmbientSource, value: number): Distortion =>
+  (source, reading) =>
+    source === only ? value : reading;
+
+/** The extremes come first, since a quick trial has only those. */
+const DISTORTIONS: Readonly<Record<AmbientSource, readonly Distortion[]>> = {
+  'the clock': [
+    fixed('the clock', 0),
+    shifted(2e12 + 1),
+    ...SPANS.flatMap((span) => [shifted(span), shifted(-span)]),
+    ...Array.from({ length: 7 * 24 }, (_, hours) => shifted(hours * HOUR)),
+  ],
+  'Math.random()': [0, ALMOST_ONE, ...Array.from({ length: CHANCES }, (_, index) => (index + 0.5) / CHANCES)].map(
+    (value) => fixed('Math.random()', value),
+  ),
+};
+const EXTREMES = 2;
+
+/** `new Date()` and `Date()` read the clock without calling `Date.now`. */
+const dates = new WeakMap<DateConstructor, DateConstructor>();
+
+function askingNow(real: DateConstructor): DateConstructor {
+  const known = dates.get(real);
+  if (known !== undefined) return known;
+  const asking = new Proxy(real, {
+    construct: (target, given, newTarget) =>
+      Reflect.construct(target, given.length > 0 ? given : [target.now()], newTarget),
+    apply: (target) => new target(target.now()).toString(),
+  });
+  dates.set(real, asking).set(asking, asking);
+  return asking;
+}
+
+function distorted<Value>(distortion: Distortion, compute: () => Value): Value {
+  const timing: Pick<typeof performance, 'now'> = Object.getPrototypeOf(performance);
+  const real = { date: Date, now: Date.now, sinceStart: timing.now, random: Math.random };
+  Date.now = () => distortion('the clock', real.now());
+  timing.now = () => distortion('the clock', real.sinceStart.call(performance));
+  Math.random = () => distortion('Math.random()', real.random());
+  globalThis.Date = askingNow(real.date);
+  try {
+    return compute();
+  } finally {
+    globalThis.Date = real.date;
+    Math.random = real.random;
+    timing.now = real.sinceStart;
+    Date.now = real.now;
+  }
+}
+
+export function watchingAmbient<Value>(compute: () => Value): Watched<Value> {
+  const read: AmbientSource[] = [];
+  const value = distorted((source, reading) => {
+    if (!read.includes(source)) read.push(source);
+    return reading;
+  }, compute);
+  return { value, read };
+}
+
+/**
+ * Why a computation that has read these sources is refused, or undefined if `isSame` holds with all other readings.
+ * `isQuick`: only the extremes are tried.
+ */
+export function ambientProblem(
+  read: readonly AmbientSource[],
+  isSame: () => boolean,
+  isQuick = false,
+): string | undefined {
+  const differsWith = (distortion: Distortion): boolean => {
+    try {
+      return !distorted(distortion, isSame);
+    } catch {
+      return true;
+    }
+  };
+  const source = read.find((each) => DISTORTIONS[each].slice(0, isQuick ? EXTREMES : undefined).some(differsWith));
+  if (source === undefined) return undefined;
+  const remedy = source === 'the clock' ? 'use a timer' : 'make each outcome an event of its own';
+  return `it is not deterministic, since its result depends on ${source}: ${remedy}`;
+}
