@@ -5,10 +5,10 @@ import https from 'node:https';
 import { text } from 'node:stream/consumers';
 import { addressText } from '../../io/address.ts';
 import { excerpt } from '../../model/excerpt.ts';
-import type { Connection } from './store.ts';
+import { type Connection, SILENT_MS } from './store.ts';
 import { tlsOptions } from './tls.ts';
 
-const TIMEOUT_MS = 5_000;
+const MOST_CONNECTIONS = 64;
 /** A token lives in the memory of one node, expires, and is outdated by a change of users or roles. */
 const OLD_TOKEN = /invalid auth token|revision of auth store is old/;
 
@@ -20,7 +20,11 @@ export class EtcdGateway {
   constructor(connection: Connection) {
     this.connection = connection;
     /** A resumed TLS session would skip the check of the name. */
-    this.agent = new (connection.tls === null ? http : https).Agent({ keepAlive: true, maxCachedSessions: 0 });
+    this.agent = new (connection.tls === null ? http : https).Agent({
+      keepAlive: true,
+      maxCachedSessions: 0,
+      maxSockets: MOST_CONNECTIONS,
+    });
   }
 
   /** A call of the API. One that was refused for its token has done nothing, so it is repeated with a new one. */
@@ -64,7 +68,7 @@ export class EtcdGateway {
   }
 
   private async request(path: string, headers: http.OutgoingHttpHeaders, body?: string): Promise<string> {
-    const { via, server, tls } = this.connection;
+    const { via, server, tls, timeoutMs = SILENT_MS } = this.connection;
     const at = server();
     const options = {
       ...(tls === null ? {} : tlsOptions(tls, server)),
@@ -73,7 +77,7 @@ export class EtcdGateway {
       method: body === undefined ? 'GET' : 'POST',
       headers: { ...headers, host: 'path' in at ? 'localhost' : addressText(at) },
       agent: this.agent,
-      signal: AbortSignal.timeout(TIMEOUT_MS),
+      signal: AbortSignal.timeout(timeoutMs),
     };
     const response = await new Promise<http.IncomingMessage>((resolve, reject) => {
       (tls === null ? http : https).request(options, resolve).on('error', reject).end(body);

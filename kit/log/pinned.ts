@@ -3,6 +3,8 @@ import { randomUUID } from 'node:crypto';
 import type { DecisionLog, Held, Register } from '../contract/decision-log.ts';
 import { closingOnError, IDENTITY, type Lasting, type LastingStore } from './store.ts';
 
+export const REPLACED = 'the decision log was emptied or replaced since it was opened: bring its data back';
+
 /** UTF-8 has no half characters, so two such names would be one register. */
 function checked(register: Register): Register {
   if (!/\p{Surrogate}/u.test(`${register.compositeId} ${register.compositeDigest}`)) return register;
@@ -19,11 +21,10 @@ export async function pinned(store: LastingStore): Promise<DecisionLog> {
   async function read(register: Register): Promise<Held> {
     const found = await lasting.read(checked(register));
     if (found.identity === identity) return found.held;
-    throw new Error('the decision log was emptied or replaced since it was opened: bring its data back');
+    throw new Error(REPLACED);
   }
   return {
     ...about,
-    ...(lasting.settings && { settings: lasting.settings }),
     identity,
     read,
     async write(register, wanted, { name }) {

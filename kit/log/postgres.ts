@@ -3,18 +3,9 @@ import { Socket } from 'node:net';
 import { basename, dirname, join } from 'node:path';
 import type { Pool, PoolConfig } from 'pg';
 import type { Decision } from '../../model/names.ts';
-import type { Setting } from '../contract/decision-log.ts';
-import {
-  type Connection,
-  closingOnError,
-  type Lasting,
-  lastingSql,
-  library,
-  readIn,
-  type Store,
-  setting,
-  unread,
-} from './store.ts';
+import { lastingIn } from './postgres-lasting.ts';
+import { SETTINGS, settingsIn } from './postgres-settings.ts';
+import { type Connection, closingOnError, library, SILENT_MS, type Store } from './store.ts';
 import { tlsOptions } from './tls.ts';
 
 const SOCKET = '.s.PGSQL.';
@@ -40,9 +31,12 @@ export const POSTGRES: Store = {
   },
   async open(connection, id, mistake) {
     const { default: pg } = await library('pg', () => import('pg'));
-    const pool = new pg.Pool(configOf(connection));
-    /** A connection has ended; the next call opens another one. */
-    pool.on('error', () => {}).on('connect', (client) => client.on('error', () => {}));
+    /** After an error of a connection, the next call opens another one. */
+    const poolOf = (own: PoolConfig): Pool =>
+      new pg.Pool({ ...configOf(connection), ...own })
+        .on('error', () => {})
+        .on('connect', (client) => client.on('error', () => {}));
+    const pool = poolOf({});
     const table = `finality_log_${id}`;
     const version = await closingOnError(
       () => pool.end(),
@@ -57,6 +51,12 @@ export const POSTGRES: Store = {
       const { rows } = await pool.query(`SELECT value, writer FROM ${table} WHERE id = $1 AND digest = $2`, [...key]);
       return rows[0] as { readonly value: Decision; readonly writer: string } | undefined;
     };
+    const { close: closeLasting, ...lasting } = lastingIn(
+      poolOf,
+      pg.escapeLiteral,
+      table,
+      connection.timeoutMs ?? SILENT_MS,
+    );
     const INSERT = `INSERT INTO ${table} VALUES ($1, $2, $3, $4) ON CONFLICT DO NOTHING`;
     return {
       version,
@@ -76,11 +76,11 @@ export const POSTGRES: Store = {
       },
       read: async ({ compositeId, compositeDigest }) =>
         (await held(compositeId, compositeDigest)) ?? { value: 'EMPTY' },
-      lasting: lastingIn(pool, table),
+      lasting,
       remove: async () => void (await pool.query(`DROP TABLE IF EXISTS ${table}`)),
       settings: async () =>
         settingsIn((await pool.query(`${SETTINGS}, current_setting('synchronous_commit') AS commit`)).rows[0]),
-      close: () => pool.end(),
+      close: async () => void (await Promise.all([pool.end(), closeLasting()])),
     };
   },
 };
@@ -108,28 +108,6 @@ async function createUnlessFound(pool: Pool, table: string): Promise<void> {
   }
 }
 
-/** A statement that is silent for so long fails, and the pool drops its connection. */
-const SILENT_MS = 5_000;
-/** For this transaction alone, so that it also holds behind a pooler. A stricter value stays. */
-const DURABLY = `set_config('synchronous_commit', replace(current_setting('synchronous_commit'), 'off', 'on'), true)`;
-
-function lastingIn(pool: Pool, table: string): Lasting {
-  const sql = lastingSql(table, (number) => `$${number}`);
-  const query = (text: string, ...values: string[]) => {
-    const timed = { text, values, query_timeout: SILENT_MS };
-    return pool.query(timed);
-  };
-  return {
-    read: async ({ compositeId, compositeDigest }) =>
-      readIn((await query(sql.read, compositeId, compositeDigest)).rows[0]),
-    async write({ compositeId, compositeDigest }, { value, writer }, identity = '') {
-      const text = `${sql.write} RETURNING ${DURABLY}`;
-      return (await query(text, compositeId, compositeDigest, value, writer, identity)).rowCount === 1;
-    },
-    settings: async () => settingsIn((await query(`${SETTINGS}, ${DURABLY} AS commit`)).rows[0]),
-  };
-}
-
 /** `pg` is told the real server, by which it looks into `.pgpass`, and gets sockets that follow the route. */
 export function configOf({ user, password, database, params, via, server, tls }: Connection): PoolConfig {
   const at = server();
@@ -148,49 +126,4 @@ export function configOf({ user, password, database, params, via, server, tls }:
     max: 16,
     connectionTimeoutMillis: 5_000,
   };
-}
-
-/**
- * Every role sees a row for each standby, but only `pg_read_all_stats` sees its state. A standby that is away is known by
- * its slot.
- */
-const SETTINGS = `SELECT
-  current_setting('fsync') AS fsync,
-  current_setting('full_page_writes') AS pages,
-  current_setting('synchronous_standby_names') AS names,
-  ARRAY(SELECT coalesce(sync_state, 'hidden') FROM pg_stat_replication) AS states,
-  (SELECT count(*)::int FROM pg_replication_slots WHERE slot_type = 'physical' AND NOT active) AS away`;
-
-type Shown = Readonly<Record<'fsync' | 'pages' | 'commit' | 'names', string>> & {
-  readonly states: readonly string[];
-  readonly away: number;
-};
-
-function settingsIn(shown: Shown): readonly Setting[] {
-  const { fsync, pages, commit, names, states } = shown;
-  const on = (name: string, value: string, isWrong: boolean, risk: string) =>
-    setting(name, value, isWrong, risk, `set ${name} = on`);
-  return [
-    on('fsync', fsync, fsync === 'off', 'a power failure can lose every decision'),
-    on('full_page_writes', pages, pages === 'off', 'a power failure can damage the table of decisions'),
-    commit === 'local'
-      ? on('synchronous_commit', commit, names !== '' || states.length > 0, 'a commit waits for no standby')
-      : on('synchronous_commit', commit, commit === 'off', 'a crash forgets the decisions of the last moments'),
-    standbysOf(shown),
-  ];
-}
-
-function standbysOf({ names, states, away }: Shown): Setting {
-  const name = 'asynchronous standbys';
-  /** A `potential` one is not waited for either. */
-  const count = away + states.filter((state) => names === '' || /^(async|potential)$/.test(state)).length;
-  if (count === 0 && states.includes('hidden'))
-    return unread(name, 'this role does not see which standbys are waited for', 'GRANT pg_read_all_stats TO the role');
-  return setting(
-    name,
-    String(count),
-    count > 0,
-    'one that is promoted forgets the decisions that it has not received, and a second writer wins',
-    `name them in synchronous_standby_names, or never promote one${away > 0 ? '; drop the slot of one that is gone' : ''}`,
-  );
 }

@@ -15,7 +15,7 @@ function wayTo(store: Store, url: string, what: string) {
     const [problem] = transports.ok ? [] : transports.problems;
     throw new Error(`${what}: ${problem?.reason}; ${problem?.remedy}`);
   }
-  return { store, connector: new Connector(read.value, transports.value) };
+  return { store, url: read.value, transports: transports.value };
 }
 
 export function wayToLog(url: string): ReturnType<typeof wayTo> {
@@ -26,9 +26,9 @@ export function wayToLog(url: string): ReturnType<typeof wayTo> {
 
 /** One session, straight to the server. It is never replaced, and a statement that hangs fails after `timeoutMs`. */
 export async function connectToPostgres(url: string, what: string, timeoutMs: number): Promise<Client> {
-  const { connector } = wayTo(POSTGRES, url, what);
+  const way = wayTo(POSTGRES, url, what);
   const { default: pg } = await import('pg');
-  return connector.connect(async (connection) => {
+  return new Connector(way.url, way.transports).connect(async (connection) => {
     const { stream: _, ...config } = configOf(connection);
     const client = new pg.Client({ ...config, keepAlive: true, query_timeout: timeoutMs }).on('error', () => {});
     await closingOnError(

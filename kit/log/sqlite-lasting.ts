@@ -25,7 +25,7 @@ interface Batch {
 export async function openLastingSqlite(file: string): Promise<LastingStore> {
   const { db, checkInPlace, close } = await openSqliteFile(file, 'rollback', SCHEMA);
   const sql = lastingSql('decisions', (number) => `?${number}`);
-  const [reading, writing] = [db.prepare(sql.read), db.prepare(sql.write)];
+  const [reading, writing] = [db.prepare(sql.read), db.prepare(sql.writeIf('true'))];
   let next: Batch | undefined;
 
   /** A commit takes several syncs, so the writes that have come meanwhile share the next one. */

@@ -24,14 +24,16 @@ export type LastingStore = Omit<DecisionLog, 'read' | 'write'> & { readonly last
 export function lastingSql(
   table: string,
   parameter: (number: number) => string,
-): Readonly<Record<'read' | 'write', string>> {
+): { readonly read: string; writeIf(condition: string): string } {
   const identity = `SELECT writer FROM ${table} WHERE id = '${IDENTITY.compositeId}' AND digest = '${IDENTITY.compositeDigest}'`;
   const row = `FROM ${table} WHERE id = ${parameter(1)} AND digest = ${parameter(2)}`;
   return {
     read: `SELECT max(value) AS value, max(writer) AS writer, (${identity}) AS identity ${row}`,
     /** Without NOT EXISTS it would wait for a DELETE of all rows, and then win by the identity that it saw before. */
-    write: `INSERT INTO ${table} SELECT ${parameter(1)}, ${parameter(2)}, ${parameter(3)}, ${parameter(4)}
-      WHERE coalesce((${identity}), '') = ${parameter(5)} AND NOT EXISTS (SELECT 1 ${row}) ON CONFLICT DO NOTHING`,
+    writeIf: (
+      condition,
+    ) => `INSERT INTO ${table} SELECT ${parameter(1)}, ${parameter(2)}, ${parameter(3)}, ${parameter(4)}
+      WHERE ${condition} AND coalesce((${identity}), '') = ${parameter(5)} AND NOT EXISTS (SELECT 1 ${row}) ON CONFLICT DO NOTHING`,
   };
 }
 
@@ -68,7 +70,11 @@ export interface Route {
 /** How a client library reaches its server. */
 export interface Connection extends Route, Pick<StoreUrl, 'user' | 'password' | 'database' | 'params'> {
   readonly tls: Tls | null;
+  /** After so long without an answer, a call of a lasting log fails: {@link SILENT_MS}. */
+  readonly timeoutMs?: number;
 }
+
+export const SILENT_MS = 5_000;
 
 export interface Store extends UrlDefaults, TlsDefaults {
   readonly title: string;

@@ -10,22 +10,30 @@ export interface Callee {
   close?(): Promise<void>;
 }
 
+const MOST_CONNECTIONS = 128;
+
 /** JSON-RPC by POST, over connections that stay open. A user and a password in the URL are sent as credentials. */
 export async function calleeAt(url: string, timeoutMs: number): Promise<Callee> {
   if (!URL.canParse(url)) throw new Error('the URL of the decision log cannot be read: write http://HOST:PORT/PATH');
   const { Agent, request } = await (url.startsWith('https:') ? import('node:https') : import('node:http'));
-  const agent = new Agent({ keepAlive: true, timeout: timeoutMs });
+  const agent = new Agent({ keepAlive: true, timeout: timeoutMs, maxSockets: MOST_CONNECTIONS });
   const options = { agent, method: 'POST', headers: { 'content-type': 'application/json' } };
   return {
     async call(method, params) {
-      const response = await new Promise<IncomingMessage>((resolve, reject) => {
-        const sent = request(url, options, resolve).on('error', reject);
-        sent.on('timeout', () => sent.destroy(new Error(`no answer within ${timeoutMs} ms`)));
-        sent.end(JSON.stringify({ jsonrpc: '2.0', id: 1, method, params }));
-      });
-      const { result, error } = Object(await json(response).catch(() => undefined));
-      if (result !== undefined) return result;
-      throw error ? new Refusal(error as RpcError) : new Error(`HTTP ${response.statusCode}, and no result`);
+      const sent = request(url, options);
+      /** The agent's own timeout ends only idle connections: on a reused one, the server's `Keep-Alive` replaces it. */
+      const late = setTimeout(() => sent.destroy(new Error(`no answer within ${timeoutMs} ms`)), timeoutMs);
+      try {
+        const response = await new Promise<IncomingMessage>((resolve, reject) => {
+          sent.on('response', resolve).on('error', reject);
+          sent.end(JSON.stringify({ jsonrpc: '2.0', id: 1, method, params }));
+        });
+        const { result, error } = Object(await json(response).catch(() => undefined));
+        if (result !== undefined) return result;
+        throw error ? new Refusal(error as RpcError) : new Error(`HTTP ${response.statusCode}, and no result`);
+      } finally {
+        clearTimeout(late);
+      }
     },
     close: async () => agent.destroy(),
   };
@@ -46,13 +54,13 @@ function calleeOf(log: Exclude<SinkOptions['log'], string>): Callee {
 }
 
 /** The store is opened by the first call that finds it running, so that a sink can post and release while it is away. */
-async function calleeInStore(url: string): Promise<Callee> {
+async function calleeInStore(url: string, timeoutMs: number): Promise<Callee> {
   const { openDecisionLog } = await import('../log/open-log.ts');
   if (!url.startsWith('sqlite:')) (await import('../log/reach.ts')).wayToLog(url);
   let log: DecisionLog | undefined;
   let opening: Promise<Callee> | undefined;
   async function open(): Promise<Callee> {
-    log ??= await openDecisionLog(url);
+    log ??= await openDecisionLog(url, { timeoutMs });
     return calleeOf(log);
   }
   return {
@@ -70,5 +78,5 @@ async function calleeInStore(url: string): Promise<Callee> {
 /** A log that is given as an object stays open. Without an `identity` it is trusted to be the same one at every start. */
 export async function reachLog(log: SinkOptions['log'], timeoutMs: number): Promise<Callee> {
   if (typeof log !== 'string') return calleeOf(log);
-  return /^https?:\/\//.test(log) ? calleeAt(log, timeoutMs) : calleeInStore(log);
+  return /^https?:\/\//.test(log) ? calleeAt(log, timeoutMs) : calleeInStore(log, timeoutMs);
 }

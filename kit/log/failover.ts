@@ -1,0 +1,80 @@
+/** A store with several endpoints. Calls go to one of them until it fails, and then to the next. */
+import { REPLACED } from './pinned.ts';
+import { type Lasting, type LastingStore, messageOf } from './store.ts';
+
+export interface Endpoint {
+  readonly name: string;
+  open(): Promise<LastingStore>;
+}
+
+export class Failover implements Lasting {
+  private readonly endpoints: readonly Endpoint[];
+  /** By the index of the endpoint. One that could not be opened is tried again at its next turn. */
+  private readonly opened = new Map<number, Promise<LastingStore>>();
+  private current = 0;
+  /** The first one that an endpoint has shown. */
+  private identity: string | undefined;
+
+  constructor(endpoints: readonly Endpoint[]) {
+    this.endpoints = endpoints;
+  }
+
+  /** Throws if no endpoint can be opened. */
+  async open(): Promise<LastingStore> {
+    const first = await this.atAny(async (store) => store);
+    const settings = () => this.atAny(async (store) => (await store.settings?.()) ?? []);
+    return { ...first, lasting: this, settings, close: () => this.close() };
+  }
+
+  read(...[register]: Parameters<Lasting['read']>): ReturnType<Lasting['read']> {
+    return this.atAny(async ({ lasting }) => {
+      const found = await lasting.read(register);
+      this.identity ??= found.identity;
+      if (found.identity !== this.identity) throw new Error(REPLACED);
+      return found;
+    });
+  }
+
+  /** A write that has failed may have taken effect, so it is not repeated: the repeat would be answered as refused. */
+  write(...written: Parameters<Lasting['write']>): Promise<boolean> {
+    return this.at(this.current, ({ lasting }) => lasting.write(...written));
+  }
+
+  private async close(): Promise<void> {
+    await Promise.allSettled([...this.opened.values()].map(async (store) => (await store).close?.()));
+  }
+
+  private async atAny<T>(work: (store: LastingStore) => Promise<T>): Promise<T> {
+    const { endpoints, current } = this;
+    const reasons: string[] = [];
+    for (const offset of endpoints.keys()) {
+      const index = (current + offset) % endpoints.length;
+      try {
+        return await this.at(index, work);
+      } catch (error) {
+        reasons.push(`${endpoints[index]?.name}: ${messageOf(error)}`);
+      }
+    }
+    throw new Error(reasons.join('; '));
+  }
+
+  private async at<T>(index: number, work: (store: LastingStore) => Promise<T>): Promise<T> {
+    try {
+      return await work(await this.storeAt(index));
+    } catch (error) {
+      if (this.current === index) this.current = (index + 1) % this.endpoints.length;
+      throw error;
+    }
+  }
+
+  private storeAt(index: number): Promise<LastingStore> {
+    const opening =
+      this.opened.get(index) ??
+      (this.endpoints[index] as Endpoint).open().catch((error: unknown) => {
+        this.opened.delete(index);
+        throw error;
+      });
+    this.opened.set(index, opening);
+    return opening;
+  }
+}
