@@ -37,13 +37,22 @@ export function sidecarCommand(): Command {
     .option('--retry <ms>', 'between two attempts at a hook or the log', between(1, 3_600_000), 1_000)
     .option('--call-timeout <ms>', 'after so long a hook or the log has not answered', between(1, 600_000), 10_000)
     .option('--grace <ms>', 'how much longer than its promise a reservation must last', between(1, 2 ** 40), 3_600_000)
+    .option(
+      '--alert-after <ms>',
+      'alert of a post or release that is open for so long',
+      between(1, 2 ** 31 - 1),
+      60_000,
+    )
     .option('--quiet', 'do not log every answer')
     .addOption(underTest.choices(['sink', 'system']))
     .addHelpText('after', HELP)
     .action(async (hooks: string, options: SidecarOptions & { readonly quiet?: true }) => {
-      const report: Report = (level, message, facts) => {
+      const report: Report = (level, message, facts, written) => {
         if (options.quiet && message === 'answered') return;
-        process.stderr.write(`${JSON.stringify({ time: new Date().toISOString(), level, message, ...facts })}\n`);
+        process.stderr.write(
+          `${JSON.stringify({ time: new Date().toISOString(), level, message, ...facts })}\n`,
+          written,
+        );
       };
       const signalled = new Promise((resolve) => process.on('SIGTERM', resolve).on('SIGINT', resolve));
       const sidecar = await startSidecar(hooks, options, report);

@@ -38,7 +38,7 @@ export const capabilitiesSchema = object({
   signatures: z.array(z.string().max(32)).min(1).max(8).optional(),
   /** The provider may tell it of outcomes: by `world.event`, or as a POST to this URL. */
   webhooks: z.boolean().or(z.url().max(2048)).optional(),
-  /** Any value is read, because the name was free before version 0.3. */
+  /** Any value is read, because these names were free before version 0.3. */
   compensation: z.unknown().optional().describe('true: it answers sink.compensate. From version 0.3 on'),
 });
 export type Capabilities = z.infer<typeof capabilitiesSchema>;
@@ -105,6 +105,7 @@ export const SINK_METHODS = {
       receipt: receiptSchema.optional(),
       /** Any value is read, because the name was free in the released versions. */
       registerId: z.unknown().optional().describe('with PREPARED, as a text: that of the log which the promise obeys'),
+      key: z.unknown().optional().describe('with PREPARED, as a text: the name of the reservation at the provider'),
     }),
   },
   'sink.commit': { params: object({ ...presented, decisionEvidence: z.unknown().optional() }), result: decided },

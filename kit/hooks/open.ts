@@ -11,7 +11,7 @@ import type { Binding } from './binding.ts';
 import { Program, QUOTE_PORT } from './program.ts';
 import { byRoutes } from './routes.ts';
 import { withWatchdog } from './watchdog.ts';
-import { hear, overHttp, type Transport } from './wire.ts';
+import { hear, overHttp, SECRET_VARIABLE, type Transport } from './wire.ts';
 
 type Optional<Members> = { readonly [Name in keyof Members]?: Members[Name] | undefined };
 type Command = { run: string; env: Readonly<Record<string, string>> };
@@ -92,7 +92,10 @@ export function connect(source: Source, setting: Setting): Connection {
     ...surroundings(source, setting, text, program.port),
   });
   const program: Program = new Program(
-    () => ({ ...launchOf(command), ...(isStdio && { kind: 'peer' }) }),
+    () => {
+      if (isStdio) return { ...launchOf(command), kind: 'peer' };
+      return file?.binding ? launchOf(command) : withSecret(launchOf(command), program.secret);
+    },
     typeof server?.port === 'number' ? server.port : undefined,
   );
   if (where.startsWith('module:'))
@@ -100,7 +103,8 @@ export function connect(source: Source, setting: Setting): Connection {
   const url = file?.urlIn === undefined ? urlOf(source) : (setting.providerUrl ?? process.env[file.urlIn] ?? '');
   if (url !== undefined && !URL.canParse(url)) throw new CannotStart(`${file?.urlIn ?? 'the target'} holds no URL`);
   const base = async () => url ?? program.url();
-  const send = file?.binding ? byRoutes(file.binding, base) : isStdio ? program.overStdio : overHttp(base);
+  const secret = () => (url === undefined ? program.secret : process.env[SECRET_VARIABLE]);
+  const send = file?.binding ? byRoutes(file.binding, base) : isStdio ? program.overStdio : overHttp(base, secret);
   return {
     send,
     isCommand: url === undefined,
@@ -109,6 +113,12 @@ export function connect(source: Source, setting: Setting): Connection {
     kill: () => program.kill(),
     launchOf,
   };
+}
+
+function withSecret(launch: Launch, secret: string): Launch {
+  const { env, printed } = launch;
+  const hiding = (text: string) => printed?.(text.replaceAll(secret, '***'));
+  return { ...launch, env: { ...env, [SECRET_VARIABLE]: secret }, ...(printed && { printed: hiding }) };
 }
 
 /** Under test, the program of a file gets only the variables that the file names, so that it finds no live key. */

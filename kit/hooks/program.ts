@@ -1,5 +1,6 @@
 /** A command of the vendor's: hooks over HTTP or stdio, or a service. If it has ended, the next call starts it again. */
 
+import { randomBytes } from 'node:crypto';
 import { isListening } from '../../io/address.ts';
 import { within } from '../../io/clock.ts';
 import { CannotStart, unlessEnded } from '../../io/could-not-run.ts';
@@ -28,6 +29,8 @@ export class Program {
   private readonly waiting = new Map<number, (heard: Heard) => void>();
   private calls = 0;
   port = 0;
+  /** Of this start, for hooks over HTTP. */
+  secret = '';
 
   /** A launch of the kind `peer` talks over stdio. Any other is ready when it listens at the port. */
   constructor(launchAt: (port: number) => Launch, fixedPort?: number) {
@@ -66,6 +69,7 @@ export class Program {
     this.process = undefined;
     await before?.killTree();
     this.port = this.fixedPort ?? (await freePort());
+    this.secret = randomBytes(24).toString('hex');
     const launch = this.launchAt(this.port);
     const process = new Process(
       launch.kind === 'peer' ? launch : { ...launch, command: GUARD + asOneProcess(launch.command) },

@@ -5,8 +5,9 @@
 import { type Answered, itemsIn, stateIn, UnreadableList } from '../../io/listing.ts';
 import { asText, fieldOf, jsonIn, pointedAt } from '../../io/values.ts';
 import type { HookCall, HookName } from '../sink/hooks.ts';
+import { keyOf } from '../sink/provider-key.ts';
 import { type Binding, type BoundRoute, evaluate, requestOf, type Sources, sourcesOf, Unfit } from './binding.ts';
-import { fetchText, type Heard, keyOf, type Transport } from './wire.ts';
+import { fetchText, type Heard, type Transport } from './wire.ts';
 
 const SEE_OTHER = 303;
 const isNamed = (state: string): boolean => ['held', 'stands', 'gone'].includes(state);

@@ -1,12 +1,12 @@
 /** What hooks in any language are sent, and what they answer, over HTTP and over stdio. docs/hooks.md specifies it. */
 
-import { createHash } from 'node:crypto';
 import * as http from 'node:http';
 import { text } from 'node:stream/consumers';
 import { afterWaiting } from '../../io/clock.ts';
 import { fieldOf, leavesOf } from '../../io/values.ts';
 import { excerpt } from '../../model/excerpt.ts';
 import { type HookCall, type HookName, hookFor, OUTCOMES, type Outcome } from '../sink/hooks.ts';
+import { keyOf } from '../sink/provider-key.ts';
 
 export interface Heard {
   readonly outcome: Outcome;
@@ -21,6 +21,10 @@ export type Transport = (hook: HookName, call: HookCall, signal: AbortSignal) =>
 
 const FORM = { 'content-type': 'application/x-www-form-urlencoded' } as const;
 
+/** Any local user can reach a port on loopback. Hooks know the sidecar by this variable, which it repeats in a header. */
+export const SECRET_VARIABLE = 'FINALITY_HOOKS_SECRET';
+const proofOf = (secret: string | undefined) => (secret ? { 'finality-secret': secret } : {});
+
 /** A router or proxy answers 404 and 503 by itself, also about a request that took effect. So neither is here. */
 const STATUSES: Readonly<Record<number, Outcome>> = {
   200: 'done',
@@ -29,12 +33,6 @@ const STATUSES: Readonly<Record<number, Outcome>> = {
   410: 'absent',
   429: 'not now',
 };
-
-/** One name for all calls about a reservation and its effect, which fits into any path, header or column. */
-export function keyOf({ reservationId, idempotencyKey }: Pick<HookCall, 'reservationId' | 'idempotencyKey'>): string {
-  const id = reservationId || idempotencyKey;
-  return /^[0-9a-f]{32}$/.test(id) ? id : createHash('sha256').update(id).digest('hex').slice(0, 32);
-}
 
 /** The members "to.iban" and to: { iban } have one name. Only the nested one gets it, so that no field comes twice. */
 function fieldsOf(act: HookCall['act']): readonly (readonly [string, unknown])[] {
@@ -75,16 +73,14 @@ function unexpected(status: number, body: string): string {
 }
 
 export const overHttp =
-  (base: () => Promise<string>): Transport =>
+  (base: () => Promise<string>, secret: () => string | undefined): Transport =>
   async (hook, call, signal) => {
     const url = `${(await base()).replace(/\/$/, '')}/${hookFor(hook, call).toLowerCase()}`;
-    const {
-      status,
-      headers,
-      text: body,
-    } = await fetchText(url, { method: 'POST', headers: FORM, signal }, formOf(call));
+    const proof = secret();
+    const options = { method: 'POST', headers: { ...FORM, ...proofOf(proof) }, signal };
+    const { status, headers, text: body } = await fetchText(url, options, formOf(call));
     const outcome = STATUSES[status];
-    if (outcome === undefined) throw new Error(unexpected(status, body));
+    if (outcome === undefined) throw new Error(unexpected(status, proof ? body.replaceAll(proof, '***') : body));
     return { outcome, reference: String(headers.reference ?? '') };
   };
 

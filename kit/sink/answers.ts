@@ -8,6 +8,8 @@ export interface Answer {
   readonly receipt?: object;
   /** Of a promise: the identity of the log that it obeys. */
   readonly registerId?: string;
+  /** Of a promise: the name of its reservation at the provider, for the coordinator's alerts. */
+  readonly key?: string;
 }
 
 export const rejected = (reasonCode: string): Answer => ({ decision: 'REJECTED', reasonCode });

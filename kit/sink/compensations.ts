@@ -40,9 +40,8 @@ export class Compensations extends Part<Ports & { readonly effects: Effects }> {
     const effect = journal.get(original);
     const seemsUnreversed = effect?.state === 'EFFECTUATED' && effect.reversedBy === undefined;
     if (seemsUnreversed && losses.mayHaveLostReversalOf(effect) && handles.verify(message) === 'ok') {
-      const reversal = this.reversalOf(message, effect);
-      const earlier = await effects.findEarlier(reversal);
-      if (earlier?.kind !== 'accepted') return losses.doubtReversal(reversal);
+      const earlier = await effects.findEarlier(this.reversalOf(message, effect));
+      if (earlier?.kind !== 'accepted') return losses.doubtReversal(message, effect);
     }
     return this.admit(message, original);
   }

@@ -1,5 +1,5 @@
 /** Only the log ends a promise. A timeout is a reason to ask it, never to release (CEF-TIM-01 to CEF-TIM-07). */
-import { raise } from './alerts.ts';
+import { alertAbout, raise } from './alerts.ts';
 import type { Effects } from './effects.ts';
 import type { Entry } from './journal.ts';
 import type { Heard } from './log-client.ts';
@@ -27,8 +27,7 @@ export class Decisions extends Part<Ports & { readonly effects: Effects; readonl
   /** Without the log the sink neither posts nor releases, however long that takes (CEF-HLD-02, CEF-HLD-03). */
   async hold(entry: Entry): Promise<void> {
     const { outside, journal, clock } = this.sink;
-    const alert = { compositeId: entry.compositeId, reasonCode: 'EF-048', message: 'the log cannot be reached' };
-    const alerted = entry.alerted || (await raise(outside, alert));
+    const alerted = entry.alerted || (await raise(outside, alertAbout(entry, 'EF-048', 'the log cannot be reached')));
     journal.put({ ...entry, state: 'HOLD', retryAt: clock.nextRetry(), alerted });
   }
 

@@ -1,5 +1,5 @@
 /** After COMMIT: exactly one effect, however often the sink crashes or the provider fails (CEF-TIM-02, CEF-DIG-23). */
-import { raise } from './alerts.ts';
+import { alertAbout, raise } from './alerts.ts';
 import type { Entry } from './journal.ts';
 import { Part } from './part.ts';
 import type { Ports } from './ports.ts';
@@ -63,14 +63,11 @@ export class Effects extends Part<Ports & { readonly unposted: Unposted }> {
 
   /** The composite is committed and this effect will never exist, so an operator must know (CEF-THM-A4). */
   async cannotPost(entry: Entry): Promise<void> {
-    const { outside, journal } = this.sink;
-    const alert = {
-      compositeId: entry.compositeId,
-      reasonCode: 'CANNOT_POST',
-      message: 'the provider refused for good',
-    };
-    if (await raise(outside, alert)) journal.put({ ...entry, state: 'CANNOT_POST', retryAt: null });
-    else await this.record(entry, { kind: 'open' });
+    const { outside, journal, unsettled } = this.sink;
+    const alert = alertAbout(entry, 'CANNOT_POST', 'the provider refused for good');
+    if (!(await raise(outside, alert))) return this.record(entry, { kind: 'open' });
+    journal.put({ ...entry, state: 'CANNOT_POST', retryAt: null });
+    unsettled.keep(alert, true);
   }
 
   /** A webhook may come early, late or twice, so it is only a reason to look the effect up. */

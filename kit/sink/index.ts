@@ -7,7 +7,7 @@ import { OUTCOMES } from './hooks.ts';
 import { checkedKeys } from './keys.ts';
 import { Kit } from './kit.ts';
 import { type Callee, calleeAt, reachLog } from './logs.ts';
-import { GRACE_MS, type Outside, type Sink, type SinkOptions, TIMEOUT_MS } from './options.ts';
+import { ALERT_AFTER_MS, GRACE_MS, type Outside, type Sink, type SinkOptions, TIMEOUT_MS } from './options.ts';
 import { KitUnderTest } from './under-test.ts';
 
 export type { VerificationKey } from '../../model/json/signature.ts';
@@ -19,7 +19,7 @@ export type { Alert, JournalStore, Row, Sink, SinkClock, SinkOptions } from './o
 /** What a sink under test is not given by the harness. */
 export type OwnOptions = Omit<SinkOptions, 'log' | 'keys' | 'alert' | 'clock'> & Partial<Pick<SinkOptions, 'alert'>>;
 
-function check({ sinkId, hooks, retryMs, timeoutMs, graceMs }: OwnOptions): void {
+function check({ sinkId, hooks, retryMs, timeoutMs, graceMs, alertAfterMs }: OwnOptions): void {
   if (!idSchema.min(1).safeParse(sinkId).success) throw new Error('sinkId has 1 to 128 printable ASCII characters');
   const canReserve = hooks?.reserve !== undefined || hooks?.release !== undefined;
   const needed = canReserve ? Object.keys(OUTCOMES) : ['post', 'lookUp'];
@@ -28,7 +28,7 @@ function check({ sinkId, hooks, retryMs, timeoutMs, graceMs }: OwnOptions): void
     throw new Error(`the hook ${missing} is missing: give reserve, post, release and lookUp, or only post and lookUp`);
   if (hooks.reverse !== undefined && typeof hooks.reverse !== 'function')
     throw new Error('the hook reverse is no function: give one, or leave it out');
-  for (const [name, ms] of Object.entries({ retryMs, timeoutMs, graceMs }))
+  for (const [name, ms] of Object.entries({ retryMs, timeoutMs, graceMs, alertAfterMs }))
     if (ms !== undefined && !(Number.isInteger(ms) && ms > 0 && (ms < 2 ** 31 || name === 'graceMs')))
       throw new Error(`${name} is a whole number of ms, from 1 to ${2 ** 31 - 1}`);
 }
@@ -46,6 +46,7 @@ function outsideOf(options: OwnOptions, log: Callee, alert: Outside['alert']): O
   const { sinkId, hooks, journal, warn = () => {}, graceMs = GRACE_MS, timeoutMs = TIMEOUT_MS } = options;
   return {
     ...{ name: 'composite-finality kit', sinkId, hooks, store: journal, graceMs, alert, warn },
+    alertAfterMs: options.alertAfterMs ?? ALERT_AFTER_MS,
     askLog: (method, params) => log.call(method, params),
     inTime: (answer) => inTime(answer, timeoutMs),
     close: async () => void (await Promise.all([journal.close?.(), log.close?.()])),

@@ -2,7 +2,7 @@
 import type { ChildState } from '../../model/names.ts';
 import type { Register } from '../contract/decision-log.ts';
 import type { HookCall } from './hooks.ts';
-import type { JournalStore } from './options.ts';
+import type { Alert, JournalStore } from './options.ts';
 import { Part } from './part.ts';
 import { type Place, Rows } from './rows.ts';
 
@@ -43,6 +43,9 @@ export interface OwedRelease extends Reservation {
   readonly failingSince?: number;
 }
 
+/** An alert about a child that only an operator can settle. */
+export type Notice = Alert & Child;
+
 /** What a message or a timer is about. */
 export type Subject = Child & { readonly compositeDigest?: string; readonly handleId?: string };
 
@@ -76,6 +79,8 @@ export class Journal extends Part<{ readonly outside: { readonly store: JournalS
   readonly entries = this.rows.table<Entry>('entries', (entry) => entry.state === 'RESERVING' || isReserved(entry));
   /** By reservation. */
   readonly owed = this.rows.table<OwedRelease>('owed', always);
+  /** By child. */
+  readonly unsettled = this.rows.table<Notice>('unsettled', always);
   /** By composite and digest: the register that answered first. */
   readonly registers = this.rows.table<string>('registers', never);
   /** By id: the handles that can never prepare again. */

@@ -1,7 +1,8 @@
 /** A sink that keeps every clause: the methods of the contract, and what it does after a crash. */
 import { ERROR_CODES, Refusal } from '../contract/errors.ts';
 import { readMessage } from '../contract/read-as.ts';
-import { type Capabilities, SINK_METHODS, type SinkMethod, type SinkParams } from '../contract/sink-methods.ts';
+import { type Capabilities, SINK_METHODS, type SinkParams } from '../contract/sink-methods.ts';
+import { Reminders } from './alerts.ts';
 import { type Answer, codeOf, noMethod, notNow, rejected } from './answers.ts';
 import { Clock } from './clock.ts';
 import { Compensations, originalOf } from './compensations.ts';
@@ -17,9 +18,12 @@ import { openChildren } from './open-children.ts';
 import type { Outside, Sink } from './options.ts';
 import { Prepare } from './prepare.ts';
 import { Provider } from './provider.ts';
+import { Repeats } from './repeats.ts';
 import { Reservations } from './reservations.ts';
+import { Restraint } from './restraint.ts';
 import { Timers } from './timers.ts';
 import { Unposted } from './unposted.ts';
+import { Unsettled } from './unsettled.ts';
 
 export interface Staged extends Child {
   readonly act: object;
@@ -28,10 +32,13 @@ export interface Staged extends Child {
 /** A caller in this process may change its object after the act was verified. */
 const copied = (staged: Staged): Staged => ({ ...staged, act: JSON.parse(JSON.stringify(staged.act)) });
 
+/** Those of the contract, and the kit's own, which names a child as `sink.status` does. */
+const METHODS = { ...SINK_METHODS, 'sink.settle': SINK_METHODS['sink.status'] };
+
 /** `initialize` is left to those who read it. */
 function checked(method: string, params: unknown): unknown {
-  if (method === 'initialize' || !Object.hasOwn(SINK_METHODS, method)) return params;
-  const read = readMessage<unknown>(SINK_METHODS[method as SinkMethod].params, params ?? {});
+  if (method === 'initialize' || !Object.hasOwn(METHODS, method)) return params;
+  const read = readMessage<unknown>(METHODS[method as keyof typeof METHODS].params, params ?? {});
   if (read.success) return read.data;
   const problems = read.error.issues.map(({ path, message }) => `${path.join('.') || 'params'}: ${message}`);
   throw new Refusal({ code: ERROR_CODES.invalidParams, message: problems.join('; ') });
@@ -45,6 +52,10 @@ export class Kit implements Sink {
   readonly losses: Losses = new Losses(this);
   readonly provider: Provider = new Provider(this);
   readonly clock: Clock = new Clock();
+  readonly reminders: Reminders = new Reminders(this);
+  readonly unsettled: Unsettled = new Unsettled(this);
+  readonly repeats: Repeats = new Repeats(this);
+  readonly restraint: Restraint = new Restraint(this);
   readonly reservations: Reservations = new Reservations(this);
   readonly effects: Effects = new Effects(this);
   readonly unposted: Unposted = new Unposted(this);
@@ -79,17 +90,25 @@ export class Kit implements Sink {
 
   /** Takes up the work of the last life. Messages need not wait for it: each child has its turn first. */
   resume(): Promise<unknown> {
-    const { journal, timers } = this;
-    for (const owed of journal.owed.values()) timers.arm(owed);
+    const { journal, timers, reservations, unsettled } = this;
+    unsettled.resume();
+    for (const owed of journal.owed.values()) {
+      timers.arm(owed);
+      reservations.watch(owed);
+    }
     this.resuming ??= Promise.all(journal.all().map((entry) => timers.unattended(entry, () => this.recover(entry))));
     return this.resuming;
   }
 
-  /** What was never promised is undone, a post is due at once, and a promise keeps its timer (CEF-PRE-08). */
+  /**
+   * What was never promised is undone, a post is due at once, and a promise keeps its timer (CEF-PRE-08).
+   * A HOLD that goes on is raised again.
+   */
   async recover(entry: Entry): Promise<void> {
     if (entry.state === 'RESERVING')
       await (this.losses.areSuspected ? this.prepare.abandon(entry) : this.prepare.undo(entry));
     else if (entry.state === 'POSTING') this.journal.put({ ...entry, retryAt: this.clock.now() });
+    else if (entry.state === 'HOLD' && this.clock.source !== undefined) this.journal.put({ ...entry, alerted: false });
   }
 
   close(): Promise<void> {
@@ -123,18 +142,22 @@ export class Kit implements Sink {
       case 'sink.stage':
         return journal.rows.using([[journal.staged.name, journal.keyOf(params)]], () => this.stage(copied(params)));
       case 'sink.prepare':
-        return this.inTurn(params, () => (canReserve ? prepare.receive(params) : mitigation.prepare(params)));
+        return this.inTurn(method, params, () => (canReserve ? prepare.receive(params) : mitigation.prepare(params)));
       case 'sink.commit':
-        return this.inTurn(params, () => (canReserve ? messages.receive(params) : mitigation.commit(params)));
+        return this.inTurn(method, params, () => (canReserve ? messages.receive(params) : mitigation.commit(params)));
       case 'sink.abort':
-        return this.inTurn(params, async () => (canReserve ? messages.receive(params) : messages.answer(params)));
+        return this.inTurn(method, params, async () =>
+          canReserve ? messages.receive(params) : messages.answer(params),
+        );
       case 'sink.compensate':
         if (!this.canReverse) throw noMethod(method);
-        return this.inTurn(params, () => this.compensations.receive(params));
+        return this.inTurn(method, params, () => this.compensations.receive(params));
       case 'sink.status':
         return journal.rows.using([[journal.entries.name, journal.keyOf(params)]], () => this.status(params));
       case 'sink.list':
         return journal.rows.using([], () => ({ children: openChildren(journal) }));
+      case 'sink.settle':
+        return journal.rows.using([], () => ({ settled: this.unsettled.settle(params) }));
       case 'sink.revoke':
         return journal.rows.using([[journal.revoked.name, Object(params).handleId ?? '']], () => this.revoke(params));
       case 'world.event':
@@ -144,8 +167,9 @@ export class Kit implements Sink {
     }
   }
 
-  private inTurn(message: Presented, work: () => Promise<Answer>): Promise<Answer> {
-    return this.timers.serve({ ...message, handleId: handleIdOf(message) }, work);
+  private inTurn(method: string, message: Presented, work: () => Promise<Answer>): Promise<Answer> {
+    const textOf = () => JSON.stringify([method, message]);
+    return this.timers.serveMessage({ ...message, handleId: handleIdOf(message) }, textOf, work);
   }
 
   greeting(): object {

@@ -14,16 +14,24 @@ export interface LogAnswer {
 }
 
 export class LogClient extends Part<{ readonly outside: Outside; readonly journal: Journal }> {
+  /** Whether the last call has brought no answer that could be used. */
+  hasFailed = false;
+
   async read(register: Register): Promise<Heard> {
     const { compositeId, compositeDigest } = register;
-    return this.valueIn(register, await this.ask('log.read', { compositeId, compositeDigest }));
+    return this.noted(this.valueIn(register, await this.ask('log.read', { compositeId, compositeDigest })));
   }
 
   /** Returns the decision that stands afterwards: COMMIT if the coordinator was first (CEF-TIM-06). */
   async writeAbort(register: Register): Promise<Heard> {
     const { compositeId, compositeDigest } = register;
     const params = { compositeId, compositeDigest, value: 'ABORT', writer: this.sink.outside.sinkId };
-    return this.valueAfterCas(register, await this.ask('log.cas', params));
+    return this.noted(this.valueAfterCas(register, await this.ask('log.cas', params)));
+  }
+
+  private noted(heard: Heard): Heard {
+    this.hasFailed = heard === 'unreachable';
+    return heard;
   }
 
   valueIn(register: Register, answer: LogAnswer | Error): Heard {

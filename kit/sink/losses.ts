@@ -1,15 +1,27 @@
 /** A journal that may have lost records. Its silence about a child is then no answer: the child may have been paid. */
 import { randomUUID } from 'node:crypto';
-import { raise } from './alerts.ts';
+import { alertAbout, type Reminders, raise } from './alerts.ts';
 import { notNow } from './answers.ts';
-import { type Child, childKey, type Entry } from './journal.ts';
+import type { Clock } from './clock.ts';
+import { handleIdOf, type Presented } from './handles.ts';
+import { type Child, childKey, type Entry, type Notice } from './journal.ts';
 import type { Outside } from './options.ts';
 import { Part } from './part.ts';
+import { keyOfChild } from './provider-key.ts';
+import type { Unsettled } from './unsettled.ts';
 
 const JOURNAL_LOSS = 'JOURNAL_LOSS';
+const mayHaveLost = (what: string): string => `the journal may have lost ${what}: look it up at the provider`;
+const isCompensation = (child: Presented | Entry): boolean =>
+  'handle' in child && Object(child.handle).parent !== undefined;
 const inDoubt = () => notNow(JOURNAL_LOSS, 'the journal may have lost this child; an operator must settle it', false);
 
-export class Losses extends Part<{ readonly outside: Outside }> {
+export class Losses extends Part<{
+  readonly outside: Outside;
+  readonly clock: Clock;
+  readonly reminders: Reminders;
+  readonly unsettled: Unsettled;
+}> {
   /** A real coordinator writes COMMIT only after this sink's promise. The harness also writes it without one. */
   commitProvesPromise = false;
   private readonly told = new Set<string>();
@@ -35,31 +47,55 @@ export class Losses extends Part<{ readonly outside: Outside }> {
   }
 
   async tellAtStart(): Promise<void> {
-    const { signOfLoss } = this.sink.outside.store;
-    if (signOfLoss !== undefined) await this.tell('', `the journal may have lost records: ${signOfLoss}`);
+    const { outside, clock, reminders } = this.sink;
+    const { signOfLoss } = outside.store;
+    if (signOfLoss === undefined) return;
+    const alert = {
+      compositeId: '',
+      reasonCode: JOURNAL_LOSS,
+      message: `the journal may have lost records: ${signOfLoss}`,
+    };
+    if (!(await raise(outside, alert))) reminders.set('loss of records', clock.nextRetry(), () => alert);
   }
 
-  tellOf({ compositeId, childId }: Child): Promise<void> {
-    return this.tell(compositeId, `the journal may have lost the child ${childId}: look it up at the provider`);
+  /** The name of its reservation is lost with it. Without reservations, the key follows from the handle. */
+  tellOf(child: Presented | Entry): Promise<void> {
+    const { compositeId, childId } = child;
+    const handleId = 'handle' in child ? handleIdOf(child) : child.handleId;
+    const hasNoReservation = this.sink.outside.hooks.reserve === undefined || isCompensation(child);
+    const key = hasNoReservation && { key: keyOfChild({ reservationId: '', handleId }) };
+    return this.tell({
+      compositeId,
+      reasonCode: JOURNAL_LOSS,
+      message: mayHaveLost(`the child ${childId}`),
+      childId,
+      handleId,
+      ...key,
+    });
+  }
+
+  /** Of a reservation that the journal knows, and whose promise it may have lost. */
+  tellOfReservation(entry: Entry): Promise<void> {
+    return this.tell(alertAbout(entry, JOURNAL_LOSS, mayHaveLost(`the child ${entry.childId}`)));
   }
 
   /** In place of an answer. */
-  async doubt(child: Child): Promise<never> {
+  async doubt(child: Presented | Entry): Promise<never> {
     await this.tellOf(child);
     throw inDoubt();
   }
 
-  /** In place of an answer to a compensation. */
-  async doubtReversal({ compositeId, childId, parent }: Entry): Promise<never> {
-    const what = `a reversal of the child ${childId} of ${parent}`;
-    await this.tell(compositeId, `the journal may have lost ${what}: look it up at the provider`);
+  /** In place of an answer to a compensation. The alert has the key of the effect, under which its refunds are found. */
+  async doubtReversal(compensation: Child, effect: Entry): Promise<never> {
+    const message = mayHaveLost(`a reversal of the child ${effect.childId} of ${effect.compositeId}`);
+    await this.tell({ ...alertAbout(effect, JOURNAL_LOSS, message), compositeId: compensation.compositeId });
     throw inDoubt();
   }
 
-  /** Once in a life. */
-  private async tell(compositeId: string, message: string): Promise<void> {
-    const key = JSON.stringify([compositeId, message]);
-    if (this.told.has(key)) return;
-    if (await raise(this.sink.outside, { compositeId, reasonCode: JOURNAL_LOSS, message })) this.told.add(key);
+  /** Once in a life for each child. */
+  private async tell(notice: Notice): Promise<void> {
+    if (this.told.has(childKey(notice))) return;
+    this.told.add(childKey(notice));
+    this.sink.unsettled.keep(notice, await raise(this.sink.outside, notice));
   }
 }

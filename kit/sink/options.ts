@@ -39,6 +39,12 @@ export interface Alert {
   readonly compositeId: string;
   readonly reasonCode: string;
   readonly message: string;
+  /** These are absent if it is about the whole journal. */
+  readonly childId?: string;
+  readonly handleId?: string;
+  /** What the hooks got under these names. They are also absent if the journal has lost them. */
+  readonly key?: string;
+  readonly reservationId?: string;
 }
 
 export interface SinkOptions {
@@ -62,13 +68,17 @@ export interface SinkOptions {
   readonly timeoutMs?: number;
   /** How much longer than its promise a reservation must last, for HOLD and for the post: an hour. */
   readonly graceMs?: number;
+  /** After so long, a post or a release that is not confirmed raises an alert: a minute. */
+  readonly alertAfterMs?: number;
 }
 
 export const TIMEOUT_MS = 10_000;
+export const ALERT_AFTER_MS = 60_000;
 export const GRACE_MS = 3_600_000;
 
 /** The options as the parts of the kit use them. */
-export interface Outside extends Required<Pick<SinkOptions, 'sinkId' | 'hooks' | 'alert' | 'warn' | 'graceMs'>> {
+export interface Outside
+  extends Required<Pick<SinkOptions, 'sinkId' | 'hooks' | 'alert' | 'warn' | 'graceMs' | 'alertAfterMs'>> {
   readonly name: string;
   readonly store: JournalStore;
   /** `log.read` and `log.cas` of docs/adapter.md. */
@@ -85,6 +95,6 @@ export interface Sink {
   handle(method: string, params: unknown): Promise<object>;
   /** Resolves if the journal has failed. The sink does nothing any more; make a new one. */
   readonly failed: Promise<Error>;
-  /** Stops the timers, waits for the work that has begun, and closes the journal. */
+  /** Stops the timers, drops the work that has not begun, waits for the rest, and closes the journal. */
   close(): Promise<void>;
 }

@@ -1,4 +1,5 @@
 /** The ports and the state that every phase of the sink works with. */
+import type { Reminders } from './alerts.ts';
 import type { Clock } from './clock.ts';
 import type { Handles } from './handles.ts';
 import type { Journal } from './journal.ts';
@@ -6,6 +7,7 @@ import type { LogClient } from './log-client.ts';
 import type { Losses } from './losses.ts';
 import type { Outside } from './options.ts';
 import type { Provider } from './provider.ts';
+import type { Unsettled } from './unsettled.ts';
 
 export interface Ports {
   readonly outside: Outside;
@@ -15,4 +17,6 @@ export interface Ports {
   readonly log: LogClient;
   readonly losses: Losses;
   readonly provider: Provider;
+  readonly reminders: Reminders;
+  readonly unsettled: Unsettled;
 }

@@ -6,7 +6,9 @@ import { type Child, type Entry, isReserved } from './journal.ts';
 import { Part } from './part.ts';
 import type { Ports } from './ports.ts';
 import type { Told } from './provider.ts';
+import { keyOfChild } from './provider-key.ts';
 import type { Reservations } from './reservations.ts';
+import type { Restraint } from './restraint.ts';
 
 export interface PrepareRequest extends Presented {
   readonly ttlMs: number;
@@ -19,8 +21,15 @@ export function newEntry(request: PrepareRequest, act: object, reservationId: st
   return { ...bound, act, actDigest: String(Object(handle).actDigest), state: 'RESERVING', ttlMs, holdMs, ...fresh };
 }
 
-export class Prepare extends Part<Ports & { readonly reservations: Reservations }> {
+export class Prepare extends Part<Ports & { readonly reservations: Reservations; readonly restraint: Restraint }> {
   receive(request: PrepareRequest): Promise<Answer> {
+    const { restraint } = this.sink;
+    return restraint.applies(request)
+      ? restraint.check(request).then(() => this.ruleOutLoss(request))
+      : this.ruleOutLoss(request);
+  }
+
+  private ruleOutLoss(request: PrepareRequest): Promise<Answer> {
     const { losses, journal, handles, log } = this.sink;
     const mayBeLost = losses.areSuspected && journal.get(request) === undefined && handles.isGenuine(request);
     if (!mayBeLost) return this.verify(request);
@@ -96,7 +105,11 @@ export class Prepare extends Part<Ports & { readonly reservations: Reservations 
   /** It names its log, so that a coordinator with another one does not write COMMIT where this sink never looks. */
   prepared(entry: Entry): Answer {
     const registerId = this.sink.log.identityOf(entry);
-    return { ...withReceipt(this.sink, entry, 'PREPARED'), ...(registerId !== undefined && { registerId }) };
+    return {
+      ...withReceipt(this.sink, entry, 'PREPARED'),
+      key: keyOfChild(entry),
+      ...(registerId !== undefined && { registerId }),
+    };
   }
 
   /** The TTL begins with the promise, however long the reservation took. */
@@ -130,13 +143,14 @@ export class Prepare extends Part<Ports & { readonly reservations: Reservations 
 
   /** Its promise may be among the lost records, so its reservation is left to an operator. */
   async abandon(entry: Entry): Promise<void> {
-    await this.sink.losses.tellOf(entry);
+    await this.sink.losses.tellOfReservation(entry);
     this.sink.journal.remove(entry);
   }
 
   /** Forgets a child that was never promised and owes its release, in one write. True if nothing stays reserved. */
   async undo(entry: Entry): Promise<boolean> {
-    const { journal, reservations } = this.sink;
+    const { journal, reservations, restraint } = this.sink;
+    restraint.noteUndone(entry);
     return !journal.remove(entry) || reservations.end(entry);
   }
 }

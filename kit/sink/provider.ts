@@ -3,6 +3,7 @@ import { type HookName, hookFor, OUTCOMES, type Outcome } from './hooks.ts';
 import type { Journal, Reservation } from './journal.ts';
 import type { Outside } from './options.ts';
 import { Part } from './part.ts';
+import type { Repeats } from './repeats.ts';
 
 export interface Told<Name extends HookName> {
   readonly outcome: (typeof OUTCOMES)[Name][number];
@@ -16,7 +17,12 @@ export type Posted =
   | { readonly kind: 'accepted'; readonly reference: string }
   | { readonly kind: 'refused' | 'open'; readonly acceptedAs?: string };
 
+type Attempted = Reservation & { readonly attempts?: number };
+
 const LONGEST_REFERENCE = 512;
+const UNKNOWN = { outcome: 'unknown', reference: '' } as const;
+
+const isOpen = ({ outcome }: { readonly outcome: Outcome }): boolean => outcome === 'unknown' || outcome === 'not now';
 
 const postedIn = ({ outcome, reference, ...more }: Told<'post' | 'lookUp'>): Posted =>
   outcome === 'done' ? { kind: 'accepted', reference } : { kind: outcome === 'refused' ? 'refused' : 'open', ...more };
@@ -31,35 +37,47 @@ function toldIn<Name extends HookName>(name: Name, answer: unknown): Told<Name> 
   return { outcome, reference: String(reference ?? ''), ...(typeof acceptedAs === 'string' && { acceptedAs }) };
 }
 
-export class Provider extends Part<{ readonly outside: Outside; readonly journal: Journal }> {
-  reserve(reservation: Reservation): Promise<Told<'reserve'>> {
+export class Provider extends Part<{
+  readonly outside: Outside;
+  readonly journal: Journal;
+  readonly repeats: Repeats;
+}> {
+  reserve(reservation: Attempted): Promise<Told<'reserve'>> {
     return this.ask('reserve', reservation, reservation.reservationId);
   }
 
   /** True if the provider has confirmed that nothing is held. */
-  async release(reservation: Reservation): Promise<boolean> {
+  async release(reservation: Attempted): Promise<boolean> {
     const { outcome } = await this.ask('release', reservation, `release ${reservation.reservationId}`);
     return outcome === 'done' || outcome === 'absent';
   }
 
-  async post(reservation: Reservation, idempotencyKey: string): Promise<Posted> {
+  async post(reservation: Attempted, idempotencyKey: string): Promise<Posted> {
     return postedIn(await this.ask('post', reservation, idempotencyKey));
   }
 
   /** Undefined only if the provider says that there is no such effect; a failed look-up leaves the question open. */
-  async lookUp(reservation: Reservation, idempotencyKey: string): Promise<Posted | undefined> {
+  async lookUp(reservation: Attempted, idempotencyKey: string): Promise<Posted | undefined> {
     const told = await this.ask('lookUp', reservation, idempotencyKey);
     return told.outcome === 'absent' ? undefined : postedIn(told);
   }
 
+  private async ask<Name extends HookName>(name: Name, about: Attempted, key: string): Promise<Told<Name>> {
+    const { journal, repeats } = this.sink;
+    await journal.rows.durable();
+    /** A post counts its attempt before it is made, and a release afterwards. */
+    const isRepeat = (about.attempts ?? 0) > (name === 'release' ? 0 : 1);
+    if (!isRepeat) return this.call(name, about, key);
+    return (await repeats.run(() => this.call(name, about, key), isOpen)) ?? UNKNOWN;
+  }
+
   /** A hook gets a copy of the act, so that it cannot change what a later attempt posts. */
-  private async ask<Name extends HookName>(name: Name, about: Reservation, key: string): Promise<Told<Name>> {
-    const { outside, journal } = this.sink;
+  private async call<Name extends HookName>(name: Name, about: Reservation, key: string): Promise<Told<Name>> {
+    const { outside } = this.sink;
     const { reservationId, reservationReference, holdMs, compositeId, childId, handleId } = about;
     const names = { idempotencyKey: key, reservationId, reservationReference, compositeId, childId, handleId };
     const { parent, parentKey = '', parentReference = '', parentReservationId = '', acceptedAs } = about;
     const hook = hookFor(name, about);
-    await journal.rows.durable();
     try {
       const call = {
         ...names,
@@ -78,7 +96,7 @@ export class Provider extends Part<{ readonly outside: Outside; readonly journal
       return toldIn(name, answer);
     } catch (error) {
       outside.warn(`the hook ${hook} failed`, error, { compositeId, childId });
-      return { outcome: 'unknown', reference: '' };
+      return UNKNOWN;
     }
   }
 }

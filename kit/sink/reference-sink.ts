@@ -2,7 +2,7 @@
 import { isDefinite, Refusal } from '../contract/errors.ts';
 import type { TargetHost } from '../contract/target-host.ts';
 import type { HookAnswer, Hooks } from './hooks.ts';
-import { GRACE_MS, type JournalStore, type Outside, type Row } from './options.ts';
+import { ALERT_AFTER_MS, GRACE_MS, type JournalStore, type Outside, type Row } from './options.ts';
 import { KitUnderTest } from './under-test.ts';
 
 export interface ProviderAnswer {
@@ -70,6 +70,7 @@ export class ReferenceSink extends KitUnderTest {
       hooks,
       store: journalOn(host),
       graceMs: GRACE_MS,
+      alertAfterMs: ALERT_AFTER_MS,
       askLog: (method, params) => host.call(method, params),
       alert: (alert) => host.notify('alert', alert),
       inTime: (answer) => answer,

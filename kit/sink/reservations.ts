@@ -1,15 +1,13 @@
 /** Every reservation ends: its release is owed, on disk, until the provider has confirmed it (CEF-TIM-03). */
-import { raise } from './alerts.ts';
+import { alertAbout } from './alerts.ts';
 import type { Child, Entry, OwedRelease } from './journal.ts';
 import { Part } from './part.ts';
 import type { Ports } from './ports.ts';
 
-const PATIENCE_MS = 60_000;
+/** After a start, a release that is overdue gets so long for another attempt. */
+const RESPITE_MS = 2_000;
 
 export class Reservations extends Part<Ports> {
-  /** The children of which an operator is told. Each prepare in an outage leaves a release, and they share one alert. */
-  private readonly told = new Set<string>();
-
   /** Each has a name of its own, so that a release that is still owed cannot end a later reservation. */
   newId({ handleId }: Child & { readonly handleId: string }): string {
     const { counters } = this.sink.journal;
@@ -35,19 +33,22 @@ export class Reservations extends Part<Ports> {
     const isConfirmed = await provider.release(owed);
     if (isConfirmed) journal.settle(owed);
     else journal.owe({ ...owed, failingSince, attempts: owed.attempts + 1, retryAt: clock.nextRetry() });
-    if (journal.owedBy(owed).length === 0) this.told.delete(journal.keyOf(owed));
-    if (!isConfirmed && clock.source !== undefined && clock.now() >= failingSince + PATIENCE_MS) void this.tellOf(owed);
+    this.watch(owed);
     return isConfirmed;
   }
 
-  /** The child's turn does not wait for this, since a pager may hang. */
-  private async tellOf(child: Child): Promise<void> {
-    const { journal, outside } = this.sink;
-    const [key, { compositeId, childId }] = [journal.keyOf(child), child];
-    if (this.told.has(key)) return;
-    this.told.add(key);
-    const message = `the provider has not confirmed the release of the child ${childId}`;
-    if (!(await raise(outside, { compositeId, reasonCode: 'UNRELEASED', message }))) this.told.delete(key);
+  /** The releases of one child share one alert, which comes once the first of them has failed for too long. */
+  watch(child: Child): void {
+    const { journal, clock, outside, reminders } = this.sink;
+    const name = `release of ${journal.keyOf(child)}`;
+    const failing = journal.owedBy(child).find(({ failingSince }) => failingSince !== undefined);
+    if (failing?.failingSince === undefined) {
+      reminders.cancel(name);
+      return;
+    }
+    const time = Math.max(Math.min(failing.failingSince, clock.now()) + outside.alertAfterMs, clock.now() + RESPITE_MS);
+    const message = `the provider has not confirmed the release of the child ${child.childId}`;
+    reminders.set(name, time, () => alertAbout(journal.owedBy(child)[0] ?? failing, 'UNRELEASED', message));
   }
 
   async retryDue(child: Child): Promise<void> {

@@ -1,11 +1,13 @@
 /** When the sink acts. Timers are read from the journal, so a crash loses none and restarts none. */
+
+import { notNow } from './answers.ts';
 import type { Decisions } from './decisions.ts';
 import type { Effects } from './effects.ts';
 import type { Child, Entry, Subject } from './journal.ts';
 import { Part } from './part.ts';
 import type { Ports } from './ports.ts';
+import type { Repeats } from './repeats.ts';
 import type { Reservations } from './reservations.ts';
-import type { Unposted } from './unposted.ts';
 
 interface Timer {
   readonly child: Child;
@@ -20,12 +22,17 @@ function dueAt({ state, deadline, ttlMs, retryAt }: Entry, clock: Ports['clock']
 /** The answer of one turn leaves before the next turn acts, or it would tell of a state that is over. */
 const answered = (): Promise<void> => new Promise((resolve) => process.nextTick(resolve));
 
+/** Different messages that may wait for the turn of one child. */
+const MOST_WAITING = 64;
+
 type Phases = { readonly decisions: Decisions; readonly effects: Effects; readonly reservations: Reservations };
 
-export class Timers extends Part<Ports & Phases & { readonly unposted: Unposted }> {
+export class Timers extends Part<Ports & Phases & { readonly repeats: Repeats }> {
   private readonly turns = new Map<string, Promise<unknown>>();
   /** By child: what cancels its timer on a clock that runs by itself. */
   private readonly armed = new Map<string, () => void>();
+  /** By child, and then by their text: the messages whose turn has not begun. */
+  private readonly waiting = new Map<string, Map<string, Promise<unknown>>>();
   private isStopped = false;
 
   /** One thing at a time for each child, and no lock beyond the child (CEF-PRE-19). */
@@ -41,6 +48,26 @@ export class Timers extends Part<Ports & Phases & { readonly unposted: Unposted 
   /** Runs `work` in the turn of its child and with its records, and sets the child's timer afterwards. */
   serve<T>(subject: Subject, work: () => Promise<T>): Promise<T> {
     return this.inTurn(subject, () => this.sink.journal.using(subject, work).finally(() => this.arm(subject)));
+  }
+
+  /**
+   * The same for a message, which its sender repeats faster than a silent provider lets a turn end. So equal messages
+   * share a turn that has not begun, and a stop drops such a turn.
+   */
+  serveMessage<T>(subject: Subject, textOf: () => string, work: () => Promise<T>): Promise<T> {
+    const key = this.sink.journal.keyOf(subject);
+    if (!this.turns.has(key)) return this.serve(subject, work);
+    const [text, queue] = [textOf(), this.waiting.get(key) ?? new Map<string, Promise<unknown>>()];
+    if (queue.has(text)) return queue.get(text) as Promise<T>;
+    if (queue.size >= MOST_WAITING) throw notNow('NOT_NOW', 'too many messages wait for this child', false);
+    const turn = this.serve(subject, () => {
+      queue.delete(text);
+      if (queue.size === 0) this.waiting.delete(key);
+      if (this.isStopped) throw notNow('CLOSED', 'the sink is shutting down', false);
+      return work();
+    });
+    this.waiting.set(key, queue.set(text, turn));
+    return turn;
   }
 
   /** The same where no caller would learn of an error. It stops the sink, because the child may have lost its timer. */
@@ -69,7 +96,8 @@ export class Timers extends Part<Ports & Phases & { readonly unposted: Unposted 
   /** No timer fires any more. Resolves once all work is over, in a turn or outside of one. */
   async stop(): Promise<void> {
     this.isStopped = true;
-    this.sink.unposted.stop();
+    this.sink.reminders.stop();
+    this.sink.repeats.stop();
     for (const cancel of this.armed.values()) cancel();
     while (this.turns.size > 0) await Promise.allSettled(this.turns.values());
     await this.sink.journal.rows.idle();
@@ -99,6 +127,7 @@ export class Timers extends Part<Ports & Phases & { readonly unposted: Unposted 
   fire(child: Child): Promise<void> {
     const { journal, clock, reservations, effects, decisions } = this.sink;
     return this.unattended(child, async () => {
+      if (this.isStopped) return;
       await reservations.retryDue(child);
       const entry = journal.get(child);
       if (entry === undefined) return;

@@ -15,7 +15,7 @@ export type Callers = z.infer<typeof callersSchema>;
 export type Caller = keyof Callers;
 
 const OF_BOTH = ['initialize', 'sink.status'];
-const OF_THE_SERVICE = ['sink.stage', 'sink.revoke', 'sink.list', 'world.event'];
+const OF_THE_SERVICE = ['sink.stage', 'sink.revoke', 'sink.list', 'sink.settle', 'world.event'];
 
 export const mayCall = (caller: Caller, method: string): boolean =>
   OF_BOTH.includes(method) || OF_THE_SERVICE.includes(method) === (caller === 'service');

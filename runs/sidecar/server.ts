@@ -10,12 +10,19 @@ import { type Callers, mayCall, recognising } from './callers.ts';
 
 type Members = Readonly<Record<string, unknown>>;
 
-/** One line of the sidecar's log. */
-export type Report = (level: 'info' | 'warn' | 'error', message: string, facts?: object) => void;
+/** One line of the sidecar's log. `written` is called once it has left the process, or with the error. */
+export type Report = (
+  level: 'info' | 'warn' | 'error',
+  message: string,
+  facts?: object,
+  written?: (error?: Error | null) => void,
+) => void;
 
 export interface Served {
   handle(method: string, params: unknown): Promise<object>;
   isServing(): boolean;
+  /** False while its last alert could not be written. */
+  canAlert(): boolean;
   /** Undefined only under test: anyone may call anything. */
   readonly callers: Callers | undefined;
   readonly report: Report;
@@ -77,7 +84,7 @@ function objectIn(bytes: Buffer): Members | undefined {
   }
 }
 
-export function listenerFor({ handle, isServing, callers, report }: Served): RequestListener {
+export function listenerFor({ handle, isServing, canAlert, callers, report }: Served): RequestListener {
   const recognise = callers && recognising(callers);
 
   function refuse(request: IncomingMessage, reply: Reply): Reply {
@@ -103,7 +110,10 @@ export function listenerFor({ handle, isServing, callers, report }: Served): Req
   async function replyTo(request: IncomingMessage): Promise<Reply> {
     const [path = ''] = (request.url ?? '').split('?');
     if (!isServing()) return problem(503, 'the sidecar is shutting down', {}, SOON);
-    if (path === '/health') return { status: 200, body: { status: 'ok' } };
+    if (path === '/health')
+      return canAlert()
+        ? { status: 200, body: { status: 'ok' } }
+        : problem(503, 'an alert cannot be written to stderr');
     const caller = recognise?.(request.headers.authorization);
     if (recognise !== undefined && caller === undefined) {
       const detail = 'send "Authorization: Bearer TOKEN" with a token of the file of callers';

@@ -30,6 +30,7 @@ export interface SidecarOptions {
   readonly retry: number;
   readonly callTimeout: number;
   readonly grace: number;
+  readonly alertAfter: number;
   readonly underTest?: 'sink' | 'system';
 }
 
@@ -44,6 +45,8 @@ const LOOPBACK = /^(localhost|127(\.\d+){3}|::1)$/;
 const DRAINING_MS = 1_000;
 /** Longer than the minute for which proxies keep a connection. */
 const IDLE_MS = 75_000;
+const NEW_JOURNAL =
+  'this is a new journal. If the sink has run before, its promises are not here: stop it, and bring its journal back or give --restored';
 
 const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 const bytesOf = (path: string): Buffer => Buffer.from(orThrow(path, readBytes(path)));
@@ -120,6 +123,16 @@ export async function startSidecar(target: string, options: SidecarOptions, writ
     fail = resolve;
   }).then((error) => write('error', 'the journal has failed', { error: conceal(error.message) }));
 
+  let canAlert = true;
+  const alert = ({ message, ...about }: kit.Alert): Promise<void> =>
+    new Promise((resolve, reject) => {
+      write('error', message, { alert: true, ...about }, (error) => {
+        canAlert = !error;
+        if (error) reject(error);
+        else resolve();
+      });
+    });
+
   async function openSink(journal: kit.JournalStore, providerUrl?: string): Promise<kit.Sink> {
     const printed = (text: string) => write('info', 'the hooks printed', { text: conceal(text.trimEnd()) });
     const wedged = (why: string) => write('warn', 'the hooks are restarted', { error: why });
@@ -132,9 +145,9 @@ export async function startSidecar(target: string, options: SidecarOptions, writ
     });
     opened.unshift(hooks.close);
     const own: kit.OwnOptions & Pick<kit.SinkOptions, 'alert'> = {
-      ...{ sinkId, hooks, timeoutMs, retryMs: options.retry, graceMs: options.grace },
+      ...{ sinkId, hooks, timeoutMs, retryMs: options.retry, graceMs: options.grace, alertAfterMs: options.alertAfter },
       journal: options.restored ? { ...journal, signOfLoss: 'it was restored from a backup' } : journal,
-      alert: ({ message, ...about }) => write('error', message, { alert: true, ...about }),
+      alert,
       warn: (what, error, about) => write('warn', what, { ...about, error: conceal(messageOf(error)) }),
     };
     const sink = await (underTest ? kit.sinkUnderTest(own, underTest) : kit.createSink({ ...own, log, keys }));
@@ -149,6 +162,7 @@ export async function startSidecar(target: string, options: SidecarOptions, writ
       throw new Error(`the journal ${conceal.command(where)} cannot be opened: ${messageOf(error)}`);
     });
     opened.push(async () => closeJournal?.());
+    const isNew = underTest === undefined && (await journal.load('live')).length === 0;
     /** The harness's provider is known only once `initialize` has named it. */
     let sink = underTest === 'sink' ? undefined : Promise.resolve(await openSink(journal));
     const handle = async (method: string, params: unknown): Promise<object> => {
@@ -157,12 +171,16 @@ export async function startSidecar(target: string, options: SidecarOptions, writ
       return (await sink).handle(method, params);
     };
     server.keepAliveTimeout = IDLE_MS;
-    server.on('request', listenerFor({ handle, isServing: () => isServing, callers, report: write }));
+    server.on(
+      'request',
+      listenerFor({ handle, isServing: () => isServing, canAlert: () => canAlert, callers, report: write }),
+    );
     await once(server.listen(options.port, options.host), 'listening');
     server.on('error', (error) => write('warn', 'the server failed', { error: error.message }));
     const { address, family, port } = server.address() as AddressInfo;
     const url = `http${options.tlsCert ? 's' : ''}://${family === 'IPv6' ? `[${address}]` : address}:${port}`;
     write('info', 'listening', { url, sinkId, journal: conceal.command(where), underTest });
+    if (isNew) write('warn', NEW_JOURNAL, { journal: conceal.command(where) });
     if (!LOOPBACK.test(options.host) && options.tlsCert === undefined)
       write('warn', 'tokens cross the network in clear: give --tls-cert and --tls-key, or end TLS before the sidecar');
     return {

@@ -34,9 +34,16 @@ class Hooks {
     };
   }
 
+  /** The sidecar sets the secret, and sends it with each call. */
+  static boolean isSidecar(String sent) {
+    var secret = System.getenv().getOrDefault("FINALITY_HOOKS_SECRET", "");
+    return java.security.MessageDigest.isEqual(secret.getBytes(), Objects.toString(sent, "").getBytes());
+  }
+
   public static void main(String[] args) throws Exception {
     var server = HttpServer.create(new InetSocketAddress("127.0.0.1", Integer.parseInt(System.getenv("PORT"))), 0);
     server.createContext("/", exchange -> {
+      if (!isSidecar(exchange.getRequestHeaders().getFirst("Finality-Secret"))) { exchange.sendResponseHeaders(401, -1); exchange.close(); return; }
       var fields = new HashMap<String, String>();
       for (var field : new String(exchange.getRequestBody().readAllBytes()).split("&")) fields.put(field.split("=")[0], field.split("=", 2)[1]);
       exchange.sendResponseHeaders(hook(exchange.getRequestURI().getPath(), fields.get("key"), fields), -1);

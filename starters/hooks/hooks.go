@@ -2,6 +2,7 @@
 package main
 
 import (
+	"crypto/subtle"
 	"log"
 	"net/http"
 	"net/url"
@@ -45,6 +46,13 @@ func hook(name string, field func(string) string) int {
 }
 
 func main() {
-	serve := func(w http.ResponseWriter, r *http.Request) { w.WriteHeader(hook(r.URL.Path, r.FormValue)) }
+	secret := []byte(os.Getenv("FINALITY_HOOKS_SECRET")) // The sidecar sets it, and sends it with each call.
+	serve := func(w http.ResponseWriter, r *http.Request) {
+		if subtle.ConstantTimeCompare([]byte(r.Header.Get("Finality-Secret")), secret) != 1 {
+			w.WriteHeader(http.StatusUnauthorized)
+			return
+		}
+		w.WriteHeader(hook(r.URL.Path, r.FormValue))
+	}
 	log.Fatal(http.ListenAndServe("127.0.0.1:"+os.Getenv("PORT"), http.HandlerFunc(serve)))
 }

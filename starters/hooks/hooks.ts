@@ -1,4 +1,5 @@
 /** The four hooks of a sink (docs/hooks.md), here on the test provider. Put your own provider in its place. */
+import { createHash, timingSafeEqual } from 'node:crypto';
 import { createServer } from 'node:http';
 import { text } from 'node:stream/consumers';
 
@@ -38,7 +39,12 @@ async function hook(name: string | undefined, fields: Fields): Promise<number> {
   }
 }
 
+/** The sidecar sets the secret, and sends it with each call. */
+const digest = (secret: unknown = '') => createHash('sha256').update(String(secret)).digest();
+const isSidecar = (sent: unknown) => timingSafeEqual(digest(sent), digest(process.env.FINALITY_HOOKS_SECRET));
+
 createServer(async (request, response) => {
+  if (!isSidecar(request.headers['finality-secret'])) return response.writeHead(401).end();
   const fields = Object.fromEntries(new URLSearchParams(await text(request)));
-  response.writeHead(await hook(request.url, fields)).end();
+  return response.writeHead(await hook(request.url, fields)).end();
 }).listen(Number(process.env.PORT), '127.0.0.1');

@@ -1,7 +1,7 @@
 /** The provider on a loopback port. It finds the call that a request belongs to, and gives it the fault that is due. */
 import type { IncomingMessage } from 'node:http';
 import { sleep, within } from '../../../../../io/clock.ts';
-import { keyOf } from '../../../../../kit/hooks/wire.ts';
+import { keyOf } from '../../../../../kit/sink/provider-key.ts';
 import type { TimelineEvent } from '../../../../../properties/results/timeline.ts';
 import { type Answered, OutlivingServer } from '../../../../process/wire/outliving-server.ts';
 import { execute } from '../../../../search/executor.ts';

@@ -1,0 +1,59 @@
+/**
+ * Keeps an outage from multiplying reservations. A coordinator repeats its prepare every second, and each one that fails
+ * after `reserve` has put a hold on a customer's money. On the harness's clock, which may stand still, it never applies.
+ */
+import { notNow } from './answers.ts';
+import { handleIdOf, type Presented } from './handles.ts';
+import { type Child, childKey } from './journal.ts';
+import { Part } from './part.ts';
+import type { Ports } from './ports.ts';
+
+/** After so many reservations in vain, a child waits before the next one, and twice as long each time. */
+const FREE_TRIES = 3;
+const FIRST_PAUSE_IN_RETRIES = 8;
+/** Releases that may be owed before nothing more is reserved. */
+const MOST_OWED = { byChild: 3, inAll: 1_000 };
+const MOST_REMEMBERED = 10_000;
+
+export class Restraint extends Part<Ports> {
+  /** By child, the oldest first: how many of its reservations were undone, and when the last one was. */
+  private readonly undone = new Map<string, { readonly count: number; readonly at: number }>();
+
+  noteUndone(child: Child): void {
+    const key = childKey(child);
+    const count = (this.undone.get(key)?.count ?? 0) + 1;
+    this.undone.delete(key);
+    this.undone.set(key, { count, at: this.sink.clock.now() });
+    const [oldest = ''] = this.undone.keys();
+    if (this.undone.size > MOST_REMEMBERED) this.undone.delete(oldest);
+  }
+
+  /** Whether this prepare would reserve, although something has failed. */
+  applies(request: Presented): boolean {
+    const { journal, clock, log, handles } = this.sink;
+    const isTroubled = log.hasFailed || journal.owed.size > 0 || this.undone.has(childKey(request));
+    if (!isTroubled || clock.source === undefined || journal.get(request) !== undefined) return false;
+    return !journal.consumed.has(handleIdOf(request)) && handles.verify(request) === 'ok';
+  }
+
+  /** Throws the answer if nothing may be reserved now. */
+  async check(request: Presented): Promise<void> {
+    const { journal, log } = this.sink;
+    const owed = journal.owedBy(request).length;
+    if (owed >= MOST_OWED.byChild || journal.owed.size >= MOST_OWED.inAll)
+      throw notNow('NOT_NOW', 'the provider has not confirmed earlier releases', owed === 0);
+    if (this.isPausing(request)) throw notNow('NOT_NOW', 'its last reservations were in vain', owed === 0);
+    if (log.hasFailed && (await log.read(request)) === 'unreachable')
+      throw notNow('LOG_UNREACHABLE', 'the log cannot be reached', owed === 0);
+  }
+
+  /** A clock that was set back ends the pause. */
+  private isPausing(child: Child): boolean {
+    const { clock } = this.sink;
+    const { count = 0, at = 0 } = this.undone.get(childKey(child)) ?? {};
+    const waited = clock.now() - at;
+    return (
+      count >= FREE_TRIES && waited >= 0 && waited < clock.retryMs * FIRST_PAUSE_IN_RETRIES * 2 ** (count - FREE_TRIES)
+    );
+  }
+}
