@@ -17,7 +17,8 @@ import { type Composite, Coordinator, type Join, logOver, type Ports } from 'com
 import type { DecisionLog } from 'composite-finality/log';
 import { call, type Members, optionsBy, RpcError, serve, warn } from './rpc.ts';
 
-const USAGE = 'coordinator --data FOLDER --log URL --sink ID=URL [--sink …] [--ped URL] [--port PORT]';
+const USAGE =
+  'coordinator --data FOLDER --log URL --sink ID=URL [--sink …] [--ped URL] [--port PORT] [--call-timeout MS] [--alert-after MS]';
 const { values } = optionsBy(USAGE, () =>
   parseArgs({
     options: {
@@ -26,6 +27,8 @@ const { values } = optionsBy(USAGE, () =>
       sink: { type: 'string', multiple: true, default: [] },
       ped: { type: 'string' },
       port: { type: 'string', default: '0' },
+      'call-timeout': { type: 'string', default: '10000' },
+      'alert-after': { type: 'string', default: '60000' },
     },
   }),
 );
@@ -40,12 +43,20 @@ if (
   process.exit(2);
 }
 
+function msIn(option: 'call-timeout' | 'alert-after'): number {
+  if (/^[1-9]\d{0,8}$/.test(values[option])) return Number(values[option]);
+  warn(`error: --${option} is a whole number of ms, from 1 to 999999999`);
+  process.exit(2);
+}
+const [timeoutMs, alertAfterMs] = [msIn('call-timeout'), msIn('alert-after')];
+const LOOK_AT_CLOCK_MS = 5_000;
+
 /** The store is opened at the first call that finds it running, so the coordinator can start while it is away. */
 function logInStore(): DecisionLog {
   let opening: Promise<DecisionLog> | undefined;
   const opened = () => {
     opening ??= import('composite-finality/log')
-      .then(({ openDecisionLog }) => openDecisionLog(logUrl))
+      .then(({ openDecisionLog }) => openDecisionLog(logUrl, { timeoutMs }))
       .catch((error: Error) => {
         opening = undefined;
         warn(`the log cannot be opened: ${error.message}`);
@@ -78,24 +89,32 @@ const store: Ports['store'] = {
 
 /** Without a PED, EH_C is current until it expires. */
 async function route(method: string, params: Members): Promise<Members> {
-  if (method.startsWith('sink.')) return call(sinks.get(String(params.sinkId)) ?? '', method, params);
-  if (ped !== undefined) return call(ped, method, params);
+  if (method.startsWith('sink.')) return call(sinks.get(String(params.sinkId)) ?? '', method, params, timeoutMs);
+  if (ped !== undefined) return call(ped, method, params, timeoutMs);
   return { current: Date.now() < Number(Object(params.handle).expiresAt) };
 }
 
+/** Timers of Node.js are monotonic. */
+const pause = (ms: number, signal?: AbortSignal): Promise<void> => sleep(ms, undefined, { signal }).catch(() => {});
+
+/** If the clock is set back, it still resolves after the time that it was to wait. */
 async function until(time: number): Promise<void> {
-  while (Date.now() < time) await sleep(Math.min(time - Date.now(), 3_600_000));
+  const atLatest = performance.now() + time - Date.now();
+  const left = () => Math.min(time - Date.now(), atLatest - performance.now());
+  while (left() > 0) await pause(Math.min(left(), LOOK_AT_CLOCK_MS));
 }
 
-mkdirSync(data, { recursive: true });
+if (mkdirSync(data, { recursive: true }) !== undefined)
+  warn(`${data} is a new folder. If this coordinator has run before, its composites are not here`);
 const coordinator = new Coordinator({
   name: 'coordinator',
-  log: logUrl.startsWith('http') ? logOver((method, params) => call(logUrl, method, params)) : logInStore(),
+  log: logUrl.startsWith('http') ? logOver((method, params) => call(logUrl, method, params, timeoutMs)) : logInStore(),
   call: route,
   alert: (alert) => warn(`ALERT ${JSON.stringify(alert)}`),
-  warn: (error) => warn(`trying again after: ${Object(error).message}`),
+  alertAfterMs,
+  warn: (error, about) => warn(`trying again after: ${Object(error).message} ${JSON.stringify(about)}`),
   compensates: ped !== undefined,
-  clock: { now: Date.now, until },
+  clock: { now: Date.now, until, pause },
   store,
 });
 coordinator.resume();
@@ -112,6 +131,8 @@ serve(Number(values.port), async (method, params) => {
     const isReachable = composite.children.every(({ sinkId }) => sinks.has(sinkId));
     return isReachable ? coordinator.effectuate(composite) : { accepted: false, reasonCode: 'UNKNOWN_SINK' };
   }
+  if (method === 'coordinator.list') return { composites: coordinator.list() };
+  if (method === 'coordinator.settle') return { settled: coordinator.settle(composite) };
   if (method !== 'coordinator.receipt') throw new RpcError(-32601, `there is no ${method}`);
   const receipt = coordinator.receipt(composite);
   if (receipt === undefined) throw new RpcError(-32010, 'there is no such composite');

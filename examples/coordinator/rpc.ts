@@ -33,16 +33,17 @@ export class RpcError extends Error {
   }
 }
 
-export async function call(url: string, method: string, params: object): Promise<Members> {
+export async function call(url: string, method: string, params: object, timeoutMs = TIMEOUT_MS): Promise<Members> {
   const send = url.startsWith('https:') ? (await import('node:https')).request : request;
   const headers = { 'content-type': 'application/json' };
   const response = await new Promise<IncomingMessage>((resolve, reject) =>
-    send(url, { method: 'POST', headers, signal: AbortSignal.timeout(TIMEOUT_MS) }, resolve)
+    send(url, { method: 'POST', headers, signal: AbortSignal.timeout(timeoutMs) }, resolve)
       .on('error', reject)
       .end(JSON.stringify({ jsonrpc: '2.0', id: 1, method, params })),
   );
   const { result, error } = (await json(response)) as { readonly result?: Members; readonly error?: RpcError };
-  if (result === undefined) throw new RpcError(error?.code ?? -32011, error?.message ?? 'no result');
+  if (result === undefined)
+    throw new RpcError(error?.code ?? -32011, error?.message ?? `HTTP ${response.statusCode}, and no result`);
   return result;
 }
 

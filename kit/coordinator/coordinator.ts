@@ -5,12 +5,12 @@
 import { compositeDigest } from '../../model/composite/digest.ts';
 import type { CompositeState, Decision } from '../../model/names.ts';
 import type { FromLog, Register } from '../contract/decision-log.ts';
-import type { Answer, Child, Composite, Join, Ports, Promised, Receipt } from './ports.ts';
+import type { Answer, Child, Composite, Join, Listed, NamedChild, Ports, Promised, Receipt } from './ports.ts';
+import { type Wait, Waits } from './waits.ts';
 
 export { logOver } from './log-client.ts';
 export type * from './ports.ts';
 
-const RETRY_MS = 1_000;
 const FINAL: readonly CompositeState[] = ['EFFECTUATED', 'ABORTED', 'STALLED', 'CONTAINED'];
 /** Any other state was saved after the log had said COMMIT, which a log that has lost its data must not take back. */
 const UNCOMMITTED: readonly CompositeState[] = ['NON_EFFECTIVE', 'ABORTED'];
@@ -26,17 +26,34 @@ const CONTRADICTIONS: Readonly<Record<string, readonly string[]>> = {
 export const registerOf = ({ compositeId, compositeDigest }: Register): Register => ({ compositeId, compositeDigest });
 export const preparing = ({ composite }: Join): Child[] => composite.children.filter(({ prepare }) => prepare);
 
-function promisedIn({ registerId }: Answer, { childId }: Child): Promised {
-  return { childId, ...(typeof registerId === 'string' && registerId !== '' && { registerId }) };
+const isText = (value: unknown): value is string => typeof value === 'string' && value !== '';
+
+function promisedIn({ registerId, key }: Answer, { childId }: Child): Promised {
+  return { childId, ...(isText(registerId) && { registerId }), ...(isText(key) && { key }) };
+}
+
+function named({ promises }: Join, children: readonly Child[]): NamedChild[] {
+  return children.map(({ childId, sinkId, handle }) => {
+    const key = promises?.find((each) => each.childId === childId)?.key;
+    return { childId, sinkId, handleId: handle.handleId, ...(key !== undefined && { key }) };
+  });
+}
+
+interface Deadline {
+  hasPassed: boolean;
+  readonly passing: Promise<'DEADLINE'>;
 }
 
 export class Coordinator {
   readonly ports: Ports;
   private readonly joins = new Map<string, Join>();
   private readonly contradictions = new Set<string>();
+  private readonly deadlines = new WeakMap<Join, Deadline>();
+  private readonly waits: Waits;
 
   constructor(ports: Ports) {
     this.ports = ports;
+    this.waits = new Waits(ports, (...alert) => this.alert(...alert));
   }
 
   /** CEF-COO-18, 22: goes on with what an earlier incarnation has accepted. */
@@ -44,6 +61,7 @@ export class Coordinator {
     for (const [key, join] of this.ports.store.all()) {
       this.joins.set(key, join);
       if (!join.isDone) void this.run(join, 'RESTART');
+      else if (join.toSettle !== undefined) this.alert(join, join.toSettle.reasonCode, join.toSettle.message);
     }
   }
 
@@ -55,11 +73,15 @@ export class Coordinator {
       composite: this.kept(given),
       outcome: { state: 'NON_EFFECTIVE' },
       receipts: [],
+      since: this.ports.clock.now(),
       isDone: false,
     };
     this.save(join);
     this.joins.set(this.keyOf(given), join);
-    void this.collect(join).then((reason) => this.run(join, reason));
+    void this.collect(join).then((reason) => {
+      join.since = this.ports.clock.now();
+      return this.run(join, reason);
+    });
     return { accepted: true };
   }
 
@@ -67,6 +89,28 @@ export class Coordinator {
     const join = this.joins.get(this.keyOf(register));
     if (join === undefined) return undefined;
     return { ...registerOf(join.composite), profile: join.composite.profile, ...join.outcome, receipts: join.receipts };
+  }
+
+  /** For an operator. */
+  list(): readonly Listed[] {
+    const open = [...this.joins.values()].filter(({ isDone, toSettle }) => !isDone || toSettle !== undefined);
+    return open.map((join) => ({
+      ...registerOf(join.composite),
+      state: join.outcome.state,
+      children: named(join, join.composite.children),
+      waitsFor: this.waits.of(join).map(({ what, child }) => ({ what, ...(child && { childId: child.childId }) })),
+      ...(join.toSettle && { toSettle: join.toSettle }),
+    }));
+  }
+
+  /** Takes a composite that has ended with an alert off the list. False if it is no such one. Its receipt stays. */
+  settle(register: Register): boolean {
+    const join = this.joins.get(this.keyOf(register));
+    if (join?.toSettle === undefined || !join.isDone) return false;
+    const { toSettle: _, ...settled } = join;
+    this.save(settled);
+    this.joins.set(this.keyOf(register), settled);
+    return true;
   }
 
   keyOf({ compositeId, compositeDigest }: Register): string {
@@ -116,7 +160,7 @@ export class Coordinator {
         missing.clear();
         resolve(reason);
       };
-      void clock.until(deadlineAt).then(() => end('DEADLINE'));
+      void this.deadlineOf(join).passing.then(end);
       for (const child of missing)
         void this.vote(join, child, () => missing.has(child)).then(({ decision, reasonCode = 'REJECTED' }) => {
           if (decision !== 'PREPARED') end(reasonCode);
@@ -126,8 +170,20 @@ export class Coordinator {
     });
   }
 
+  deadlineOf(join: Join): Deadline {
+    const deadline: Deadline = this.deadlines.get(join) ?? {
+      hasPassed: false,
+      passing: this.ports.clock.until(join.composite.deadlineAt).then(() => {
+        deadline.hasPassed = true;
+        return 'DEADLINE';
+      }),
+    };
+    this.deadlines.set(join, deadline);
+    return deadline;
+  }
+
   vote(join: Join, child: Child, isWanted: () => boolean): Promise<Answer> {
-    return this.retry(async () => {
+    return this.waits.repeat({ join, what: 'vote', child }, async () => {
       const answer = isWanted() ? await this.ask('sink.prepare', join, child) : {};
       if (answer.decision === 'PREPARED') join.promises = [...(join.promises ?? []), promisedIn(answer, child)];
       return answer;
@@ -140,10 +196,10 @@ export class Coordinator {
     given: string | undefined,
   ): Promise<{ readonly value: Decision; readonly reason: string | undefined }> {
     let reason = given;
-    return this.retry(async () => {
+    return this.waits.repeat({ join, what: 'decision' }, async () => {
       if (!UNCOMMITTED.includes(join.outcome.state)) return { value: 'COMMIT', reason };
       if (reason === undefined && !(await this.sharesLog(join))) reason = 'ANOTHER_LOG';
-      if (reason === undefined && !(await this.isCurrent(join))) reason = 'EF-041';
+      reason ??= await this.objectionOfPed(join);
       return { value: await this.write(join, reason === undefined ? 'COMMIT' : 'ABORT'), reason };
     });
   }
@@ -155,13 +211,22 @@ export class Coordinator {
     if (naming.length === 0) return true;
     const own = join.registerId ?? log.identity ?? (await log.read(registerOf(join.composite))).registerId;
     const expected = own ?? naming[0]?.registerId;
-    const strangers = naming.filter(({ registerId }) => registerId !== expected).map(({ childId }) => childId);
-    if (strangers.length > 0) this.alert(join, 'ANOTHER_LOG', `${strangers.join(', ')} promised under another log`);
+    const ids = naming.filter(({ registerId }) => registerId !== expected).map(({ childId }) => childId);
+    const strangers = join.composite.children.filter(({ childId }) => ids.includes(childId));
+    if (strangers.length > 0)
+      this.alert(join, 'ANOTHER_LOG', `${ids.join(', ')} promised under another log`, strangers);
     else if (own !== undefined && join.registerId === undefined) {
       this.save({ ...join, registerId: own });
       join.registerId = own;
     }
     return strangers.length === 0;
+  }
+
+  /** A PED that has not answered by the deadline is a reason to abort, like a missing vote. */
+  async objectionOfPed(join: Join): Promise<string | undefined> {
+    const deadline = this.deadlineOf(join);
+    const check = this.isCurrent(join).then((isCurrent) => (isCurrent ? undefined : 'EF-041'));
+    return deadline.hasPassed ? check.catch(() => 'DEADLINE') : Promise.race([check, deadline.passing]);
   }
 
   async isCurrent({ composite }: Join): Promise<boolean> {
@@ -202,11 +267,15 @@ export class Coordinator {
     const hasPosted = (child: Child): boolean => posted.includes(child);
     if (first.every(hasPosted)) posted.push(...(await this.post(join, last)));
     if (saved === 'EFFECTUATED') {
-      if (!required.every(hasPosted)) this.contradicted(join, 'a child denies the effect that it has confirmed');
+      if (!required.every(hasPosted))
+        this.leaveToOperator(join, 'DECISION_CONTRADICTED', 'a child denies the effect that it has confirmed');
       return this.attemptOptional(join);
     }
     if (!last.every(hasPosted)) join.givenUp ??= last.filter((each) => !hasPosted(each)).map(({ childId }) => childId);
-    if (posted.length === 0) return this.report(join, 'STALLED', PARTIAL_COMMIT);
+    if (posted.length === 0) {
+      this.leaveToOperator(join, 'STALLED', 'it is committed, and no child will ever post');
+      return this.report(join, 'STALLED', PARTIAL_COMMIT);
+    }
     if (SPLIT.includes(saved) || !required.every(hasPosted)) return this.compensate(join, posted);
     this.report(join, 'EFFECTUATED', { consume: 'CONSUMED' });
     await this.attemptOptional(join);
@@ -222,35 +291,50 @@ export class Coordinator {
   /** CEF-JOIN-03: any answer ends the attempt, and an error is none. */
   async attemptOptional(join: Join): Promise<void> {
     const optional = join.composite.children.filter(({ required }) => !required);
-    await Promise.all(optional.map((child) => this.retry(() => this.ask('sink.commit', join, child))));
+    await Promise.all(
+      optional.map((child) =>
+        this.waits.repeat({ join, what: 'post', child }, () => this.ask('sink.commit', join, child)),
+      ),
+    );
   }
 
   /** CEF-CMP-06, 09. */
   async compensate(join: Join, posted: readonly Child[]): Promise<void> {
     this.report(join, 'COMPENSATING', PARTIAL_COMMIT);
-    if (!this.ports.compensates) return this.alert(join, 'EF-047', 'some children have posted, and others never will');
+    if (!this.ports.compensates)
+      return this.leaveToOperator(join, 'EF-047', 'some children have posted, and others never will');
     const reversed = await Promise.all(posted.map((child) => this.reverse(join, child, 1)));
-    if (reversed.includes(false)) this.alert(join, 'COMPENSATION_FAILED', 'an effect could not be reversed');
+    if (reversed.includes(false)) this.leaveToOperator(join, 'COMPENSATION_FAILED', 'an effect could not be reversed');
     this.report(join, reversed.includes(false) ? 'UNKNOWN' : 'CONTAINED', PARTIAL_COMMIT);
   }
 
   /** CEF-CMP-02: C' is a new act with a new handle. An attempt is the same act after a crash, so it reverses once. */
-  async reverse(join: Join, { childId, sinkId }: Child, attempt: number): Promise<boolean> {
+  async reverse(join: Join, child: Child, attempt: number): Promise<boolean> {
     const { call } = this.ports;
-    const issued = await this.retry(() => call('ped.issue', { ...registerOf(join.composite), childId, attempt }));
+    const { childId, sinkId } = child;
+    const wait: Wait = { join, what: 'reversal', child };
+    const issued = await this.waits.repeat(wait, () =>
+      call('ped.issue', { ...registerOf(join.composite), childId, attempt }),
+    );
     const { compositeId, compositeDigest, handle } = issued;
     const params = { compositeId, compositeDigest, handle, childId, sinkId };
-    return this.hasEffect(join, await this.retry(() => call('sink.compensate', params)));
+    return this.hasEffect(join, await this.waits.repeat(wait, () => call('sink.compensate', params)));
   }
 
-  alert({ composite }: Join, reasonCode: string, message: string): void {
-    this.ports.alert({ ...registerOf(composite), reasonCode, message });
+  alert(join: Join, reasonCode: string, message: string, children = join.composite.children): void {
+    this.ports.alert({ ...registerOf(join.composite), reasonCode, message, children: named(join, children) });
+  }
+
+  /** It stays in the list, and is raised at each start, until it is settled. */
+  leaveToOperator(join: Join, reasonCode: string, message: string): void {
+    join.toSettle = { reasonCode, message };
+    this.alert(join, reasonCode, message);
   }
 
   /** One alert in a life. */
-  contradicted(join: Join, message: string): void {
+  contradicted(join: Join, child: Child, message: string): void {
     const key = `${this.keyOf(join.composite)} ${message}`;
-    if (!this.contradictions.has(key)) this.alert(join, 'DECISION_CONTRADICTED', message);
+    if (!this.contradictions.has(key)) this.alert(join, 'DECISION_CONTRADICTED', message, [child]);
     this.contradictions.add(key);
   }
 
@@ -264,10 +348,10 @@ export class Coordinator {
 
   /** CEF-COO-10, 11: only one of `ends` is an end. */
   drive(method: string, join: Join, child: Child, ends: readonly string[]): Promise<Answer> {
-    return this.retry(async () => {
+    return this.waits.repeat({ join, what: method === 'sink.abort' ? 'release' : 'post', child }, async () => {
       const answer = await this.ask(method, join, child);
       if (CONTRADICTIONS[method]?.includes(answer.decision ?? ''))
-        this.contradicted(join, `${child.childId} answers ${method} with ${answer.decision}`);
+        this.contradicted(join, child, `${child.childId} answers ${method} with ${answer.decision}`);
       if (!ends.includes(answer.decision ?? '')) throw new Error(`${child.childId} is ${answer.decision}`);
       return answer;
     });
@@ -287,14 +371,13 @@ export class Coordinator {
     return receipt === undefined || Object.entries(expected).every(([name, value]) => receipt[name] === value);
   }
 
+  /** Repeats other work until it succeeds. It belongs to no composite, so it raises no alert. */
   async retry<T>(work: () => Promise<T>): Promise<T> {
-    const { clock } = this.ports;
-    for (;;) {
+    for (; ; await this.waits.pauseBeforeRepeat(undefined)) {
       try {
         return await work();
       } catch (error) {
         this.ports.warn?.(error);
-        await clock.until(clock.now() + RETRY_MS);
       }
     }
   }

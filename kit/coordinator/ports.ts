@@ -36,6 +36,8 @@ export interface Promised {
   readonly childId: string;
   /** The identity of the log that it obeys. */
   readonly registerId?: string;
+  /** The name of its reservation at the provider. */
+  readonly key?: string;
 }
 
 /** The state of one composite, as JSON. It outlives a crash. */
@@ -49,7 +51,28 @@ export interface Join {
   promises?: readonly Promised[];
   /** The identity of the log in which COMMIT was tried. No other log can say what became of that. */
   registerId?: string;
+  /** When it was accepted, and later when its votes were in. */
+  since?: number;
+  /** The alert with which it has ended, until an operator has settled it. */
+  toSettle?: { readonly reasonCode: string; readonly message: string };
   isDone: boolean;
+}
+
+/** A child as an operator looks for it. `key`: the provider's name for it, if its promise had one. */
+export type NamedChild = Pick<Child, 'childId' | 'sinkId'> & { readonly handleId: string; readonly key?: string };
+
+export interface Alert extends Register {
+  readonly reasonCode: string;
+  readonly message: string;
+  /** Those that it is about. */
+  readonly children?: readonly NamedChild[];
+}
+
+/** A composite that is not finished, or that waits for an operator. */
+export interface Listed extends Register, Pick<Join, 'toSettle'> {
+  readonly state: CompositeState;
+  readonly children: readonly NamedChild[];
+  readonly waitsFor: readonly { readonly what: string; readonly childId?: string }[];
 }
 
 export type Receipt = Register & Join['outcome'] & { readonly profile: string; readonly receipts: readonly Members[] };
@@ -60,13 +83,21 @@ export interface Ports {
   readonly log: DecisionLog;
   /** `sink.*` at the sink `params.sinkId`, and `ped.*`. It rejects on every error. */
   call(method: string, params: Members): Promise<Answer>;
-  alert(params: Register & { readonly reasonCode: string; readonly message: string }): void;
+  alert(params: Alert): void;
+  /** After so many ms, a composite that is not finished raises an alert: a minute. */
+  readonly alertAfterMs?: number;
   /** Told of each error after which the coordinator tries again. */
-  warn?(error: unknown): void;
+  warn?(error: unknown, about?: { readonly compositeId: string; readonly childId?: string }): void;
   /** Whether `ped.issue` and `sink.compensate` can be called. */
   readonly compensates: boolean;
-  /** In ms. `until` resolves once the clock shows that time. */
-  readonly clock: { now(): number; until(time: number): Promise<void> };
+  /** In ms. */
+  readonly clock: {
+    now(): number;
+    /** Resolves once the clock shows that time. */
+    until(time: number): Promise<void>;
+    /** By a monotonic clock; it may resolve early once the signal is aborted. Without it, pauses are made by `until`. */
+    pause?(ms: number, signal?: AbortSignal): Promise<void>;
+  };
   /** `save` returns once the join is durable. */
   readonly store: { all(): Iterable<readonly [string, Join]>; save(key: string, join: Join): void };
 }
