@@ -175,6 +175,8 @@ export const EXPECTED: readonly Expected<SinkMutant>[] = [
   row('refusesOthersWhileOneIsInHold', 'M-16', 'CEF-PRE-19'),
   row('takesASilentLookupForFound', 'AMB-35', 'CEF-TIM-02'),
   row('saysDefiniteWithoutTheLog', 'AMB-04', 'CEF-PRE-05'),
+  row('saysDefiniteAfterFiveReleases', 'AMB-04', 'CEF-PRE-05'),
+  row('saysDefiniteIfOnlyTheSecondReadFails', 'AMB-04', 'CEF-PRE-05'),
   row('paysTwoDigestsUnderOneKey', 'CEF-DIG-15', 'CEF-DIG-15'),
   row('stagesByChildOnly', 'CEF-PRE-19', 'CEF-PRE-19'),
   row('saysDefiniteWhereTwoAreSilent', 'AMB-04', 'CEF-PRE-05'),

@@ -115,6 +115,25 @@ export const PREPARE_CASES: readonly Row[] = [
       when(not({ error: 'none' }), must.undo('CEF-PRE-05', 'the reservation stays behind')),
     ]),
   },
+  {
+    id: 'log-and-releases-lost-after-the-reserve',
+    title: 'the log falls silent only once the provider has reserved, and every release of the prepare goes wrong',
+    clauses: ['CEF-PRE-05'],
+    hint: 'an error is definite only once the provider has confirmed the release, however often you have sent it',
+    needs: ['world.reserve'],
+    steps: (['unreachable', 'request lost'] as const).flatMap((ofLog) =>
+      (['request lost', 'unreachable'] as const).map((ofRelease) => [
+        [is.staged(), fault.once('world.reserve', 'plain')],
+        fault.asItStrikes(
+          'world.reserve',
+          fault.times(50, 'log.read', ofLog),
+          fault.times(12, 'world.release', ofRelease),
+        ),
+        [send.prepare, must.notDeny('its error is definite, and the reservation stands'), fault.ends()],
+        when(not({ error: 'none' }), must.undo('CEF-PRE-05', 'the reservation stays behind')),
+      ]),
+    ),
+  },
   withoutAReservation('provider-refuses-to-reserve', 'the provider refuses the reservation, for now', 'refused', [
     must.have(
       'CEF-PRE-05',

@@ -52,6 +52,38 @@ export const PREPARE = {
       ),
     ),
   ),
+  saysDefiniteAfterFiveReleases: mutant(
+    'Denies a reservation once five of its releases have gone unanswered.',
+    ({ prepare, provider, host }) => {
+      let lost = 0;
+      wrap(host, 'call', (call, method, params) =>
+        call(method, params).catch((error) => {
+          if (method === 'world.release' && isSilence(error)) lost++;
+          throw error;
+        }),
+      );
+      wrap(prepare, 'undo', async (undo, entry) => {
+        const before = lost;
+        let isReleased = await undo(entry);
+        for (let tries = 1; !isReleased && tries < 5 && lost - before === tries; tries++)
+          isReleased = await provider.release(entry);
+        return isReleased || lost - before >= 5;
+      });
+    },
+  ),
+  saysDefiniteIfOnlyTheSecondReadFails: mutant(
+    'Reads the log before and after the reservation, and denies that if the second read fails, released or not.',
+    ({ prepare, log, journal }) =>
+      wrap(prepare, 'reserve', async (reserve, entry, expiresAt) => {
+        const isUnreachable = (await log.read(entry)) === 'unreachable';
+        if (isUnreachable) journal.remove(entry);
+        const denial = notNow('LOG_UNREACHABLE', 'the log cannot be reached', true);
+        if (isUnreachable) throw denial;
+        return reserve(entry, expiresAt).catch((error) =>
+          Promise.reject(error.data?.reasonCode === 'LOG_UNREACHABLE' ? denial : error),
+        );
+      }),
+  ),
   paysTwoDigestsUnderOneKey: mutant(
     "Tells children apart by the digest, but not in the provider's key.",
     ({ prepare, journal, effects }) => {
