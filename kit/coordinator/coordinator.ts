@@ -196,11 +196,19 @@ export class Coordinator {
     given: string | undefined,
   ): Promise<{ readonly value: Decision; readonly reason: string | undefined }> {
     let reason = given;
+    let isSaved = join.promises === undefined;
     return this.waits.repeat({ join, what: 'decision' }, async () => {
       if (!UNCOMMITTED.includes(join.outcome.state)) return { value: 'COMMIT', reason };
-      if (reason === undefined && !(await this.sharesLog(join))) reason = 'ANOTHER_LOG';
-      reason ??= await this.objectionOfPed(join);
-      return { value: await this.write(join, reason === undefined ? 'COMMIT' : 'ABORT'), reason };
+      try {
+        if (reason === undefined && !(await this.sharesLog(join))) reason = 'ANOTHER_LOG';
+        reason ??= await this.objectionOfPed(join);
+        return { value: await this.write(join, reason === undefined ? 'COMMIT' : 'ABORT'), reason };
+      } catch (error) {
+        /** The wait may outlast this process, and its alert needs the keys of the promises. */
+        if (!isSaved) this.save(join);
+        isSaved = true;
+        throw error;
+      }
     });
   }
 

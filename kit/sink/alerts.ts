@@ -7,8 +7,17 @@ import { keyOfChild } from './provider-key.ts';
 
 /** It has all that is needed to find the child at the provider. */
 export function alertAbout(child: Reservation, reasonCode: string, message: string): Notice {
-  const { compositeId, childId, handleId, reservationId } = child;
-  return { compositeId, reasonCode, message, childId, handleId, key: keyOfChild(child), reservationId };
+  const { compositeId, childId, handleId, reservationId, reservationReference } = child;
+  return {
+    compositeId,
+    reasonCode,
+    message,
+    childId,
+    handleId,
+    key: keyOfChild(child),
+    reservationId,
+    reservationReference,
+  };
 }
 
 /** Tells an operator. False if that failed, so that it must be done again. */

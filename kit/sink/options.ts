@@ -45,6 +45,7 @@ export interface Alert {
   /** What the hooks got under these names. They are also absent if the journal has lost them. */
   readonly key?: string;
   readonly reservationId?: string;
+  readonly reservationReference?: string;
 }
 
 export interface SinkOptions {

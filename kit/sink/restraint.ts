@@ -31,7 +31,7 @@ export class Restraint extends Part<Ports> {
   /** Whether this prepare would reserve, although something has failed. */
   applies(request: Presented): boolean {
     const { journal, clock, log, handles } = this.sink;
-    const isTroubled = log.hasFailed || journal.owed.size > 0 || this.undone.has(childKey(request));
+    const isTroubled = log.hasFailed || this.owesTooMuch(request) || this.isPausing(request);
     if (!isTroubled || clock.source === undefined || journal.get(request) !== undefined) return false;
     return !journal.consumed.has(handleIdOf(request)) && handles.verify(request) === 'ok';
   }
@@ -40,11 +40,16 @@ export class Restraint extends Part<Ports> {
   async check(request: Presented): Promise<void> {
     const { journal, log } = this.sink;
     const owed = journal.owedBy(request).length;
-    if (owed >= MOST_OWED.byChild || journal.owed.size >= MOST_OWED.inAll)
+    if (this.owesTooMuch(request))
       throw notNow('NOT_NOW', 'the provider has not confirmed earlier releases', owed === 0);
     if (this.isPausing(request)) throw notNow('NOT_NOW', 'its last reservations were in vain', owed === 0);
     if (log.hasFailed && (await log.read(request)) === 'unreachable')
       throw notNow('LOG_UNREACHABLE', 'the log cannot be reached', owed === 0);
+  }
+
+  private owesTooMuch(child: Child): boolean {
+    const { journal } = this.sink;
+    return journal.owed.size >= MOST_OWED.inAll || journal.owedBy(child).length >= MOST_OWED.byChild;
   }
 
   /** A clock that was set back ends the pause. */

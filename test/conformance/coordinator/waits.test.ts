@@ -78,8 +78,10 @@ test.each<[string, Parties, string, string, string]>([
   }
 });
 
-test('a log that is away is raised with all children', async () => {
-  const { alerts } = life({}, undefined, Object.assign(new MemoryLog(), { isDown: true }));
+test('a log that is away is raised with all children, also after a restart', async () => {
+  const { saved, log } = life({}, undefined, Object.assign(new MemoryLog(), { isDown: true }));
+  await pass(0);
+  const { alerts } = life({}, new Map(saved), log);
   await pass(60_000);
   expect(alerts).toMatchObject([
     { reasonCode: 'UNDECIDED', children: [{ key: 'key of bank' }, { key: 'key of hotel' }] },
