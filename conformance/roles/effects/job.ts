@@ -15,7 +15,10 @@ import { summaryOf } from './subjects/summary.ts';
 import { reportBlindSpots } from './verdict/blind-spots.ts';
 
 /** What one run is to play. */
-export type Part = Pick<StageOptions, 'schedule' | 'root' | 'action' | 'beside' | 'isHurried' | 'grain' | 'traced'>;
+export type Part = Pick<
+  StageOptions,
+  'schedule' | 'root' | 'action' | 'beside' | 'isHurried' | 'grain' | 'traced' | 'pollingTransactions'
+>;
 
 export interface JobOptions extends Pick<StageOptions, 'spec' | 'here' | 'watcher'> {
   readonly site: Site;

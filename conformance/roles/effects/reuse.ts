@@ -73,7 +73,8 @@ export class Reuse {
   /** Undefined if the schedule needs a fresh process. */
   private async playReused(job: Job, part: Part, root: Run, turn: number): Promise<Run | undefined> {
     const { schedule, action } = part;
-    const control: Part = { schedule: [], root: undefined, action, isHurried: !root.hasBackground };
+    const { hasBackground, pollingTransactions } = root;
+    const control: Part = { schedule: [], root: undefined, action, isHurried: !hasBackground, pollingTransactions };
     /** Several first requests at once find what a program sets up only when it is first needed. */
     if (schedule.length === 1 && schedule[0]?.fault === 'overlap') return undefined;
     if (!job.isServing) {

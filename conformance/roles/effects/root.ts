@@ -13,7 +13,13 @@ type Play = (part: Part) => Promise<Run | undefined>;
 export async function playRoot(spec: Spec, jobs: number, play: Play): Promise<Run | undefined> {
   const { actions } = spec;
   const parts = actions.length === 0 ? [undefined] : actions;
-  const runs = await pooled(parts, jobs, (action) => play({ schedule: [], root: undefined, action }));
+  const playAll = (pollingTransactions: readonly string[]) =>
+    pooled(parts, jobs, (action) => play({ schedule: [], root: undefined, action, pollingTransactions }));
+  const firstRuns = await playAll([]);
+  /** A poller is known only at the end of a run. Its commits were counted as points, so the run is played again without them. */
+  const polls = pollingTransactionsOf(firstRuns);
+  const hasPoints = firstRuns.some(({ points }) => points.length > 0);
+  const runs = polls.length > 0 && hasPoints ? await playAll(polls) : firstRuns;
   if (runs.length < parts.length) return undefined;
   const bad = runs.find(({ broken, unjudged }) => broken.length > 0 || unjudged !== null);
   if (bad !== undefined) return unlessMisnamed(bad, runs);
@@ -21,6 +27,10 @@ export async function playRoot(spec: Spec, jobs: number, play: Play): Promise<Ru
   /** A further job would first have to start its own process. */
   return root && withPartners(root, spec, Math.min(jobs, parts.length), play);
 }
+
+const pollingTransactionsOf = (runs: readonly Run[]): string[] => [
+  ...new Set(runs.flatMap(({ pollingTransactions = [] }) => pollingTransactions)),
+];
 
 /** A program that fails without faults is not blamed if the file has a name that none of the runs has found. */
 function unlessMisnamed(bad: Run, runs: readonly Run[]): Run {
@@ -73,6 +83,7 @@ function joined(runs: readonly Run[]): Run | undefined {
       shapes: runs.map(shapeOf),
       deeds: Object.assign({}, ...runs.map(({ deeds }) => deeds)),
       polled: runs.flatMap(({ polled = [] }) => polled),
+      pollingTransactions: pollingTransactionsOf(runs),
       jobs: runs.flatMap(({ jobs }) => jobs),
       hasBackground: runs.some(({ hasBackground }) => hasBackground),
       tables: Object.assign({}, ...runs.map(({ tables }) => tables)),

@@ -9,6 +9,7 @@ import type { DatabaseServer } from './server.ts';
 import { Snapshot } from './snapshot.ts';
 import { isCompound, kindOf, nameOf, type Routines, shapeOf, type Tables, tablesOf } from './statements.ts';
 import { type Host, type Named, Store } from './store.ts';
+import { Transaction } from './transactions.ts';
 
 export interface DatabaseOptions {
   /** Statements get only the faults that can make a difference. */
@@ -140,18 +141,19 @@ export class Database extends Store {
       const far = connectSecurely({ ...tls, socket }).on('error', () => {});
       return once(far, 'secureConnect').then(() => far);
     };
-    const port = await this.listen(host.site, address, async (near, far) =>
-      server.engine.pass({
+    const port = await this.listen(host.site, address, async (near, far) => {
+      const transaction = new Transaction();
+      return server.engine.pass({
         near,
         far: tls === undefined ? far : await secured(near, far),
         database: this.name,
         guard: this.guard(),
         deal: (statement) => {
           this.mayPrepare ||= server.written.kind === 'postgres' && PREPARE.test(statement.text);
-          return this.deal(statement, near, (run) => this.named(run.scrubbed(statement.text), run));
+          return this.deal(transaction.add(statement), near, (run) => this.named(statement.text, transaction, run));
         },
-      }),
-    );
+      });
+    });
     const use = async (name: string) => {
       const { user, password } = await server.login();
       /** A password such as `postgres` is the user's, and is hidden with the URL that has it. */
@@ -180,7 +182,7 @@ export class Database extends Store {
     await use(this.copy);
   }
 
-  private async named(text: string, { schedule }: Host): Promise<Named> {
+  private async named(text: string, transaction: Transaction, { schedule, scrubbed }: Host): Promise<Named> {
     this.routines ??= this.linked()
       .then((link) => link.rows(this.server.engine.routines))
       .then((rows) => new Set(rows.map(({ name }) => String(name).toLowerCase())));
@@ -189,7 +191,8 @@ export class Database extends Store {
       this.unreachable(error);
       throw error;
     });
-    const shape = shapeOf(text, this.server.written.kind);
+    const scrubbedShapeOf = (statement: string) => shapeOf(scrubbed(statement), this.server.written.kind);
+    const shape = scrubbedShapeOf(text);
     const [label, kind] = [nameOf(shape), PREPARE.test(shape) ? 'commit' : kindOf(shape, routines)] as const;
     if (kind === 'read' || kind === 'write') this.tables.set(label, tablesOf(shape, kind));
     const commit = `commit of ${label}`;
@@ -200,6 +203,7 @@ export class Database extends Store {
       label,
       kind,
       tables: this.tables.get(label)?.names ?? [],
+      ...(kind === 'commit' && { transaction: transaction.fingerprint(scrubbedShapeOf) }),
       ...(isHeld && { commit: { call: `sql(${commit})`, label: commit } }),
     };
   }

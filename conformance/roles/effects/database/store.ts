@@ -29,7 +29,11 @@ export interface Host {
   scrubbed(text: string): string;
   helper(name: string, command: string, values: undefined, patience: number): Promise<string>;
   meet(call: string, label: string, isGone: () => boolean): Promise<void>;
-  mayBePoll(call: string): void;
+  readonly polls: {
+    noticeCall(place: string): void;
+    noticeCommit(fingerprint: string): void;
+    isKnownPoll(fingerprint: string): boolean;
+  };
   faultAt<Name extends FaultName>(call: string, faults: readonly Name[]): Name | undefined;
   record(event: Event): void;
   refuse(error: CouldNotRun): void;
@@ -43,6 +47,8 @@ export interface Named {
   readonly label: string;
   readonly kind: Kind;
   readonly tables: readonly string[];
+  /** Of a commit: the fingerprint of the transaction that it ends. */
+  readonly transaction?: string;
   /** Outside a transaction, a rival can also meet it between its work and its commit. */
   readonly commit?: Pick<Named, 'call' | 'label'>;
 }
@@ -141,13 +147,17 @@ export abstract class Store {
     if (host.isTrying && isIgnored) host.lookups.find([member]);
     if (isIgnored || (!host.isTrying && phase === undefined)) return void (await statement.send(true));
     const sentAt = preciseTime();
-    const { call, label, kind, tables, commit } = await (host.time?.keeper.holding(() => named(host)) ?? named(host));
+    const { call, label, kind, tables, commit, transaction } = await (host.time?.keeper.holding(() => named(host)) ??
+      named(host));
     if (host.isTrying && kind !== 'upkeep') host.lookups.find([member]);
-    for (const each of [call, commit?.call ?? []].flat()) host.mayBePoll(each);
+    if (transaction !== undefined) host.polls.noticeCommit(transaction);
+    else for (const each of [call, commit?.call ?? []].flat()) host.polls.noticeCall(each);
+    const endsPoll = transaction !== undefined && host.polls.isKnownPoll(transaction);
+    const isPoint = kind !== 'upkeep' && !endsPoll;
     const isGone = () => !near.readable;
-    if (kind !== 'upkeep') await host.meet(call, label, isGone);
+    if (isPoint) await host.meet(call, label, isGone);
     const isDurable = faultsAt(kind, statement.isInTransaction, true).includes('kill-after');
-    const wait = kind === 'upkeep' ? undefined : host.time?.at(call, isDurable ? WAITS : ['a slow request']);
+    const wait = isPoint ? host.time?.at(call, isDurable ? WAITS : ['a slow request']) : undefined;
     if (wait === 'a slow request') await host.time?.hold(label, isGone);
     const usual = faultsAt(kind, statement.isInTransaction, this.isPruned);
     /** A stored failure may name a fault that pruning leaves out. */
@@ -157,7 +167,7 @@ export abstract class Store {
       [...new Set([...usual, ...faultsAt(kind, statement.isInTransaction, false).filter(isAsked)])],
       spec,
     );
-    const fault = (kind === 'upkeep' || near.destroyed ? undefined : host.faultAt(call, faults)) ?? null;
+    const fault = (isPoint && !near.destroyed ? host.faultAt(call, faults) : undefined) ?? null;
     const about = { effect: null, verb: null, subject: '', key: null, changes: [], isReplay: false };
     const event: CallEvent = {
       type: 'call',

@@ -34,7 +34,7 @@ export interface Host extends Conditions {
   subjectOf(call: Call): string | undefined;
   /** Holds a call while another request runs. */
   meet(call: string, label: string, isGone: () => boolean): Promise<void>;
-  mayBePoll(call: string): void;
+  readonly polls: { noticeCall(place: string): void };
   /** The run cannot be judged. */
   refuse(error: CouldNotRun): void;
   flooded(): void;
@@ -311,7 +311,7 @@ export class Provider {
   ): Recorded {
     const { life, phase } = this.host;
     if ((this.host.spec.actions.length > 0 || this.host.time) && (about.verb === null || isRead(about.verb)))
-      this.host.mayBePoll(name);
+      this.host.polls.noticeCall(name);
     const fault = this.executor.faultFor(name, about.subject, faults);
     const unanswered = { changes: [], isReplay: false, heard: 'unknown', reply: '' } as const;
     const event: Recorded = {

@@ -50,6 +50,8 @@ export const runSchema = playedSchema.extend({
   deeds: z.record(z.string(), z.array(z.string())).default({}),
   /** The deeds that the idle program repeats, so that their number says nothing. */
   polled: z.array(z.string()).optional(),
+  /** The fingerprints of the transactions that the idle program repeats. */
+  pollingTransactions: z.array(z.string()).optional(),
   /** Only of the run without faults: the kinds of calls that came while no request was open. */
   jobs: z.array(z.string()).default([]),
   /** For each effect, the orders that it was asked for. */

@@ -21,6 +21,8 @@ export interface StageOptions {
   readonly beside?: string | undefined;
   /** Nothing is expected after the last answer, so the run waits for the program only if it finds a harm. */
   readonly isHurried?: boolean;
+  /** The fingerprints of the transactions that are polls. By default, those that `root` has found. */
+  readonly pollingTransactions?: readonly string[] | undefined;
   readonly grain?: Grain;
   /** The name of a book, list or invariant that is read at each step. */
   readonly traced?: string | undefined;

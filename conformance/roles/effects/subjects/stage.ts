@@ -23,6 +23,7 @@ import { launchOf, type Variables } from './launch.ts';
 import { withLeftovers } from './leftovers.ts';
 import { scrubbedIn, valueIn } from './names.ts';
 import type { Judged, Play } from './play.ts';
+import { Polls } from './polls.ts';
 import type { Run } from './run.ts';
 import { startServices } from './services.ts';
 import type { StageOptions } from './stage-options.ts';
@@ -58,6 +59,7 @@ export class Stage implements Host {
   readonly injector: Injector;
   readonly provider: Provider;
   readonly lookups: Lookups;
+  readonly polls: Polls;
   readonly database: Database | undefined;
   /** Undefined without a clock. */
   readonly time: Time | undefined;
@@ -74,8 +76,6 @@ export class Stage implements Host {
     limit?: Limit;
     problem?: CouldNotRun;
   } = { scope: null, life: 0 };
-  /** How often each call that may be a poll came while no request was open. */
-  private readonly unasked = new Map<string, number>();
   private readonly over = new AbortController();
   private readonly halted: Promise<never>;
   private unwatch: (() => void) | undefined;
@@ -98,6 +98,10 @@ export class Stage implements Host {
     if (deployment.victim !== undefined) this.state.life = 1;
     this.injector = new Injector(schedule);
     this.lookups = new Lookups(spec);
+    this.polls = new Polls(options.pollingTransactions ?? root?.pollingTransactions ?? [], {
+      isIdle: () => this.phase === 'background',
+      isClockJumping: () => this.time?.isPassing === true,
+    });
     this.provider = new Provider(this);
     this.time = deployment.followers && new Time(this, deployment.followers, options.grain ?? 'coarse');
     const record = recordOf(spec, options.traced ?? null);
@@ -201,15 +205,9 @@ export class Stage implements Host {
     return scope === null ? undefined : this.injector.at(`${scope.name}${call}`, scope.isSpared ? [] : faults);
   }
 
-  /** Told of a call that an idle program might repeat. */
-  mayBePoll(call: string): void {
-    if (this.time?.isPassing && !this.unasked.has(call)) return;
-    if (this.phase === 'background') this.unasked.set(call, (this.unasked.get(call) ?? 0) + 1);
-  }
-
   /** The program makes the call of this point by itself, again and again, so no run can be told to strike a certain one. */
   isPolled(point: string): boolean {
-    return [...this.unasked].some(([call, times]) => times > 1 && `/${point} and `.includes(`/${call} and `));
+    return this.polls.polledCalls.some((call) => `/${point} and `.includes(`/${call} and `));
   }
 
   /** Awaited before a call of the program is carried out. A play may hold it there while another request runs. */

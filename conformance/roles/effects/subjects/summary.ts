@@ -132,6 +132,7 @@ export function summaryOf(
     warnings: [...new Set([...(stage.database?.warnings ?? []), ...(harms.length > 0 ? [] : oddities)])].map(scrubbed),
     ...tellingOf(stage, harms, time?.told(shown) ?? shown, scrubbed),
     orders,
+    pollingTransactions: [...stage.polls.pollingTransactions],
     ...(stage.isFaultless && { commandMs: stage.commandMs }),
     ...(time && { time: { jumpMs: time.jumpMs, turnMs: time.turnMs, hasSkipped: time.keeper.hasSkipped } }),
   };

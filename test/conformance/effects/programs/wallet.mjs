@@ -38,6 +38,14 @@ const STYLES = {
   'credit-then-mark': (event) => connected((db) => checkThenCredit(db, event)),
   // Wrong: a crash between the mark and the credit loses the credit.
   'mark-then-credit': (event) => connected((db) => markThenCredit(db, event)),
+  // Wrong like mark-then-credit, with a transaction for each write.
+  async 'two-transactions'(event) {
+    let isMine = false;
+    await transaction(async (db) => {
+      isMine = await mark(db, event);
+    });
+    if (isMine) await transaction((db) => credit(db, event));
+  },
   // Wrong: one transaction, but two of them can both pass the check.
   'check-in-transaction': (event) => transaction((db) => checkThenCredit(db, event)),
   // Wrong: when the answer to COMMIT is lost, it writes again.
