@@ -195,7 +195,7 @@ function coverageOf(
 
 function exercised(
   label: string,
-  { only }: EffectsPlan,
+  { only, canPrepare }: EffectsPlan,
   nodes: readonly Node<Run>[],
   missed: readonly Miss[],
 ): CheckVerdict {
@@ -203,8 +203,10 @@ function exercised(
   const effect = label.slice(label.indexOf('.') + 1);
   const unused = missed.find(({ id }) => id === `/effects/${effect}`);
   if (unused !== undefined) return { verdict: 'not applicable', why: unused.text };
+  /** With actions, the case is named after the effect that two of them decide. */
+  const isOfActions = ruleIn(label) === 'EFFECT-EXCLUSIVE' && canPrepare === null;
   const isTried = nodes.some(({ schedule }) =>
-    schedule.some(({ at, fault }) => at.split(/[./]/)[0] === effect && needs?.includes(fault)),
+    schedule.some(({ at, fault }) => (isOfActions || at.split(/[./]/)[0] === effect) && needs?.includes(fault)),
   );
   return needs === undefined || isTried
     ? PASSED

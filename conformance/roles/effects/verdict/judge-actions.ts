@@ -4,6 +4,7 @@ import { type Effect, routeOf } from '../file/spec.ts';
 import { type Harm, harmsBy, isUntrue, RULE, RULES } from '../rules/index.ts';
 import { leftAt } from './blind-spots.ts';
 import { claimOf, isOpen, stateOf } from './claims.ts';
+import { conflictOn } from './conflicts.ts';
 import { harmsIn } from './diagnosis.ts';
 import { type Change, callsIn, changesIn, type Event, PROGRAM } from './events.ts';
 import { counted } from './monitors.ts';
@@ -64,7 +65,8 @@ function lastWordsOf(
     .map(({ text }) => `has in its books ${text}`);
 }
 
-function harmsOf(run: ActionsRun, { name, opening, books }: CustomerRun): readonly Harm[] {
+function harmsOf(run: ActionsRun, customer: CustomerRun): readonly Harm[] {
+  const { name, opening, books } = customer;
   const { spec, events, fault } = run;
   const attempts = run.attempts.filter((attempt) => attempt.name === name);
   const client = { fault };
@@ -79,7 +81,8 @@ function harmsOf(run: ActionsRun, { name, opening, books }: CustomerRun): readon
       changes.filter((each) => each.effect === effect.name && each.subject === name);
     const [claim, said] = claimOf(effect.name, stateOf(own(before)), attempts);
     const isUnpaid = mayBeUnpaid && (claim === 'stands' || claim === 'held');
-    const isSpared = effect.optional === true || (claim === 'held' && !showsHolds) || isUnpaid;
+    const isContradicted = conflictOn(effect.name, run, customer) !== undefined;
+    const isSpared = isContradicted || effect.optional === true || (claim === 'held' && !showsHolds) || isUnpaid;
     return { effect: effect.name, changes: counted(effect, own(now)), claim: isSpared ? 'open' : claim, said } as const;
   };
   const atProviders = providers.flatMap((effect) => {
