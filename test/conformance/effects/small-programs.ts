@@ -38,6 +38,7 @@ export const gatewayAsActions = (style: string): EffectsFile => ({
 export const seatWithInvariant = (style: string): EffectsFile => ({
   ...served('seat.mjs', style),
   limits: { settleMs: 50 },
+  effects: {},
   actions: { hold: { call: 'POST /holds/{order}' } },
   always: { 'one-holder': { call: 'GET /surplus' } },
 });
@@ -45,6 +46,7 @@ export const seatWithInvariant = (style: string): EffectsFile => ({
 export const seatWithBook = (style: string): EffectsFile => ({
   ...served('seat.mjs', style),
   limits: { settleMs: 50 },
+  effects: {},
   actions: { hold: { call: 'POST /holds/{order}', holds: 'seat' } },
   books: { seat: { call: 'GET /holds/{order}', state: '/state', held: ['held'], stands: ['sold'] } },
 });

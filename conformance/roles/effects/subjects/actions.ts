@@ -10,7 +10,7 @@ import { actionsBefore } from '../file/flows.ts';
 import type { Action, Effect } from '../file/spec.ts';
 import { patienceOf } from '../provider/lifetimes.ts';
 import type { Call } from '../provider/request.ts';
-import { isUntrue } from '../rules/index.ts';
+import { type Harm, isUntrue } from '../rules/index.ts';
 import { CLIENT, callsIn, PROGRAM } from '../verdict/events.ts';
 import { type ActionsVerdict, judgeActions } from '../verdict/judge-actions.ts';
 import type { ActionsRun, Met } from '../verdict/runs.ts';
@@ -47,6 +47,7 @@ export class ActionRun implements Play {
   private secondSent: Promise<unknown> | undefined;
   private met: Met | undefined;
   private fault: ServiceFault | null = null;
+  private early: ActionsVerdict | undefined;
   private spared: Judged['spared'];
   private acceptedOtherPayload = false;
   /** The rival made no call while the first request was held. */
@@ -95,6 +96,7 @@ export class ActionRun implements Play {
       const scope = (await this.prepared()) ? { name: `${this.tested.effect.name}/` } : null;
       if (scope !== null) await stage.under(scope, () => this.underFaults());
       await stage.under(scope, () => this.clientele.letBuyersReturn());
+      if (stage.time !== undefined) await stage.under(scope, () => this.readBeforeTime());
       await stage.under(scope, () => this.afterAnswers());
       if (stage.time !== undefined) await stage.under(scope, () => this.awaitTimers());
       await stage.settle();
@@ -254,6 +256,25 @@ export class ActionRun implements Play {
     if (isTwice) await time?.hold(label, isGone, most);
   }
 
+  /** Reads where a run without a clock would end. What is wrong there might otherwise expire unseen. */
+  private async readBeforeTime(): Promise<void> {
+    const { stage, session } = this;
+    if (stage.time?.jumpMs !== undefined || stage.spec.always.length + stage.spec.books.length === 0) return;
+    const isLasting = ({ rule, isAtProvider }: Harm) =>
+      rule === 'EFFECT-INVARIANT' || (rule === 'SAGA-DOUBLE' && !isAtProvider);
+    const isBroken = async () => {
+      const verdict = await stage.under(null, () => this.verdict());
+      this.early = verdict.harms.some(isLasting) ? verdict : undefined;
+      return this.early !== undefined;
+    };
+    await session.deliveries.drain();
+    await session.calm();
+    const until = stage.now() + (stage.spec.worker === undefined ? 0 : stage.spec.limits.repairMs);
+    while ((await isBroken()) && stage.now() < until) await session.calm();
+    if (this.early !== undefined && stage.spec.recover !== undefined)
+      await stage.under(null, () => stage.recover()).then(isBroken);
+  }
+
   /** A hold may expire in the end, if it was there before. */
   private async awaitTimers(): Promise<void> {
     const { stage, clientele } = this;
@@ -375,7 +396,7 @@ export class ActionRun implements Play {
   private async judged(): Promise<Judged> {
     const { stage } = this;
     const events = [...stage.events];
-    const { harms, consequences, warnings, untrue, notes } = await this.verdict();
+    const { harms, consequences, warnings, untrue, notes } = this.early ?? (await this.verdict());
     await stage.tracer?.look();
     for (const order of untrue) this.session.doubtSuccess(order);
     const shown = [...withAnswersTelling(harms.some(isUntrue) ? withAnswerText(events) : events), ...notes];

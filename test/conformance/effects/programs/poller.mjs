@@ -6,7 +6,7 @@ const LOOK = 'select table_name from (select 1 as table_name) as outbox where 1 
 const statements = process.argv.includes('in-transaction') ? ['begin', LOOK, 'commit'] : [LOOK];
 
 const { db } = await connect();
-console.log('polling');
+process.stdout.write('polling\n');
 for (;;) {
   for (const statement of statements) await db(statement);
   await new Promise((resolve) => setTimeout(resolve, 20));
