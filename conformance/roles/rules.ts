@@ -5,7 +5,7 @@
 import { AGENT_RULES } from '../contract/compensation-rules.ts';
 import { COORDINATOR_RULES } from './coordinator/contract.ts';
 import { DELEGATOR_RULES } from './delegator/contract/rules.ts';
-import { EFFECTS_RULES } from './effects/rules/index.ts';
+import { EFFECTS_RULES } from './effects/check/rules/index.ts';
 import { LOG_RULES } from './log/contract/rules.ts';
 import { SAGA_RULES } from './saga/contract/rules.ts';
 import { SINK_RULES } from './sink/contract/rules.ts';

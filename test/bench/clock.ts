@@ -2,8 +2,8 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { specOf } from '../../conformance/roles/effects/file/defaults.ts';
-import { EffectsPlayer } from '../../conformance/roles/effects/player.ts';
+import { specOf } from '../../conformance/roles/effects/reader/defaults.ts';
+import { EffectsPlayer } from '../../conformance/roles/effects/search/player.ts';
 import type { EffectsFile } from '../../conformance/roles/index.ts';
 import { testEffects } from '../../runs/library/effects.ts';
 import { BASE, EXPIRY, fileAt, twin } from '../conformance/effects/clock/files.ts';

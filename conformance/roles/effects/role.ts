@@ -3,21 +3,21 @@
  * search finds the schedules. So it is no `Role`, and this is all that the rest of the code sees of it.
  */
 import { FAULT_NAMES } from '../../search/faults.ts';
-import { EFFECTS_FILE } from './file/read.ts';
 import { effectsJsonSchema } from './file/schema.ts';
 import { withClientPlayed } from './learn/client.ts';
 import { learnScript } from './learn/script.ts';
 import { learnServer } from './learn/server.ts';
 import { recordingIn } from './learn/source.ts';
-import { effectsPlanSchema, ROLE, SUITE, savedFailureSchema } from './plan.ts';
+import { EFFECTS_FILE } from './reader/read.ts';
 import { whyNotContained } from './sandbox/network.ts';
-import { scopeOf } from './scope.ts';
-import { mergedEffects, searchEffects } from './search.ts';
+import { effectsPlanSchema, ROLE, SUITE, savedFailureSchema } from './search/plan.ts';
+import { scopeOf } from './search/scope.ts';
+import { mergedEffects, searchEffects } from './search/search.ts';
 
 export type { EffectsFile } from './file/schema.ts';
 export type { Spec as EffectsSpec } from './file/spec.ts';
-export type { EffectsPlan, SavedFailure } from './plan.ts';
-export type { EffectsResult } from './result.ts';
+export type { EffectsPlan, SavedFailure } from './search/plan.ts';
+export type { EffectsResult } from './search/result.ts';
 
 export const EFFECTS = {
   name: ROLE,

@@ -1,8 +1,8 @@
 /** What a report must not take for something else: the retry of a job, and an id of a mock. */
 import { expect, test } from 'vitest';
-import { Credentials } from '../../../conformance/roles/effects/subjects/credentials.ts';
-import { type CallEvent, type Event, PROGRAM } from '../../../conformance/roles/effects/verdict/events.ts';
-import { lanesOf } from '../../../conformance/roles/effects/verdict/lanes.ts';
+import { type CallEvent, type Event, PROGRAM } from '../../../conformance/roles/effects/history/events.ts';
+import { lanesOf } from '../../../conformance/roles/effects/history/lanes.ts';
+import { Credentials } from '../../../conformance/roles/effects/drivers/credentials.ts';
 import { HIDDEN } from '../../../model/secret-forms.ts';
 
 const job = (at: number, name: string): Event => ({
@@ -13,7 +13,7 @@ const job = (at: number, name: string): Event => ({
   job: name,
   at,
 });
-const refund = (at: number, heard: CallEvent['heard']): CallEvent => ({
+const refund = (at: number, outcome: CallEvent['outcome']): CallEvent => ({
   type: 'call',
   from: PROGRAM,
   to: 'bank',
@@ -22,13 +22,13 @@ const refund = (at: number, heard: CallEvent['heard']): CallEvent => ({
   verb: 'undo',
   subject: 'order',
   key: null,
-  life: 1,
+  incarnation: 1,
   phase: 'background',
   fault: null,
   changes: [],
   isReplay: false,
   reply: '',
-  heard,
+  outcome,
   at,
 });
 
@@ -36,9 +36,9 @@ test.each([
   ['unknown', 'report', PROGRAM],
   ['unknown', 'sweep', 'job sweep'],
   ['ok', 'report', 'job report'],
-] as const)('if sweep has heard "%s" and %s begins, the same call again belongs to %s', (heard, next, lane) => {
+] as const)('if sweep got "%s" and %s begins, the same call again belongs to %s', (outcome, next, lane) => {
   const again = refund(4, 'ok');
-  expect(lanesOf([job(1, 'sweep'), refund(2, heard), job(3, next), again]).get(again)?.name).toBe(lane);
+  expect(lanesOf([job(1, 'sweep'), refund(2, outcome), job(3, next), again]).get(again)?.name).toBe(lane);
 });
 
 test.each([

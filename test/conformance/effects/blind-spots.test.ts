@@ -1,8 +1,8 @@
 /** What a file is told that it cannot see. */
 import { expect, it } from 'vitest';
-import { specOf } from '../../../conformance/roles/effects/file/defaults.ts';
+import { reportBlindSpots } from '../../../conformance/roles/effects/check/blind-spots.ts';
 import { Lookups } from '../../../conformance/roles/effects/file/lookups.ts';
-import { reportBlindSpots } from '../../../conformance/roles/effects/verdict/blind-spots.ts';
+import { specOf } from '../../../conformance/roles/effects/reader/defaults.ts';
 import type { EffectsFile } from '../../../conformance/roles/index.ts';
 import { changesOf } from '../../../reports/policy/test-changes.ts';
 import { formOfFile } from '../../../runs/fingerprints/test-form.ts';

@@ -1,6 +1,6 @@
 /** What the program sends to a provider as a credential is hidden wherever it turns up. */
 import { expect, it } from 'vitest';
-import { Credentials } from '../../../conformance/roles/effects/subjects/credentials.ts';
+import { Credentials } from '../../../conformance/roles/effects/drivers/credentials.ts';
 
 const NONCE = '0123456789';
 const UUID = '00000000-aaaa-4bbb-8ccc-000000000000';

@@ -1,21 +1,22 @@
 /** Each history of calls gets the reason that it shows, or none if no single answer explains it. The tests with real programs cover the other reasons. */
 import { expect, test } from 'vitest';
-import type { Context } from '../../../conformance/roles/effects/advice/evidence.ts';
-import { harmsIn } from '../../../conformance/roles/effects/verdict/diagnosis.ts';
+import { whyCountIsWrong } from '../../../conformance/roles/effects/advice/diagnosis.ts';
+import { type Context, Evidence } from '../../../conformance/roles/effects/advice/evidence.ts';
+import type { Expected } from '../../../conformance/roles/effects/check/expectations.ts';
+import { breaks } from '../../../conformance/roles/effects/check/monitors.ts';
 import {
   type CallEvent,
   changesIn,
   type Event,
   type State,
-} from '../../../conformance/roles/effects/verdict/events.ts';
-import type { Claim } from '../../../conformance/roles/effects/verdict/monitors.ts';
+} from '../../../conformance/roles/effects/history/events.ts';
 
 type More = Partial<CallEvent>;
 
 const call = (verb: CallEvent['verb'], ...more: readonly More[]): CallEvent =>
   Object.assign(
     { type: 'call', from: 'program', to: 'bank', label: `POST /${verb}`, effect: 'pay', verb, subject: 'o', key: verb },
-    { life: 1, fault: null, changes: [], isReplay: false, heard: 'ok', reply: 'answered 200' },
+    { incarnation: 1, fault: null, changes: [], isReplay: false, outcome: 'ok', reply: 'answered 200' },
     ...more,
   );
 const makes = (to: State, id = 'a'): More => ({ changes: [{ effect: 'pay', subject: 'o', id, to }] });
@@ -25,9 +26,9 @@ const seat = (verb: CallEvent['verb'], ...more: readonly More[]) =>
   call(verb, { effect: 'seat', label: 'POST /seats' }, ...more);
 
 const [FIRST, SECOND, HELD] = [makes('stands'), makes('stands', 'b'), makes('held')];
-const LOST: More = { fault: 'reply-lost', heard: 'unknown', reply: '' };
-const DECLINED: More = { fault: 'refused', failure: 'declined', heard: 'refused', reply: 'answered 402' };
-const away = (failure: CallEvent['failure']): More => ({ failure, heard: 'refused', reply: 'answered 4xx' });
+const LOST: More = { fault: 'reply-lost', outcome: 'unknown', reply: '' };
+const DECLINED: More = { fault: 'refused', failure: 'declined', outcome: 'refused', reply: 'answered 402' };
+const away = (failure: CallEvent['failure']): More => ({ failure, outcome: 'refused', reply: 'answered 4xx' });
 const RESTART: Event = { type: 'note', kind: 'restart', party: 'program', text: 'is started again' };
 const KILL: Event = { ...RESTART, kind: 'crash' };
 const LATE = call('do', LOST, { fault: 'late' });
@@ -36,23 +37,32 @@ const ARRIVES: Event = { type: 'late', call: LATE, changes: FIRST.changes ?? [] 
 const NO_KEYS = { service: { name: 'bank' } };
 const served = (fault: NonNullable<Context['client']>['fault']) => ({ client: { fault } });
 
-function harmOf(claim: Claim, all: readonly Event[], more: Partial<Context> = {}) {
+function harmOf(expected: Expected, all: readonly Event[], more: Partial<Context> = {}) {
   const events = all.filter((event) => event.type === 'late' || (event.type === 'call' && event.effect === 'pay'));
   const context = { events, all, order: 'o', service: { name: 'bank', key: 'header:Key' }, said: 'it failed', ...more };
-  return harmsIn({ effect: 'pay', changes: all.flatMap(changesIn), claim }, context)[0];
+  const account = { changes: all.flatMap(changesIn), expected };
+  const rule = (['SAGA-DOUBLE', 'SAGA-PHANTOM', 'SAGA-SUCCESS', 'SAGA-LEAK'] as const).find((each) =>
+    breaks(each, account),
+  );
+  return rule && whyCountIsWrong(rule, account, new Evidence(context));
 }
 
-type History = readonly [code: string, claim: Claim, events: readonly Event[], more?: Partial<Context>];
+type History = readonly [code: string, expected: Expected, events: readonly Event[], more?: Partial<Context>];
 
 const HISTORIES: readonly History[] = [
   [
     'twice/no-fault-unclear',
     'open',
-    [request('do', { heard: 'unknown' }), call('do', FIRST), request('do'), call('do', SECOND)],
+    [request('do', { outcome: 'unknown' }), call('do', FIRST), request('do'), call('do', SECOND)],
   ],
   ['twice/key-dropped', 'open', [call('do', FIRST, LOST), call('do', SECOND, { key: null })]],
   ['twice/same-key', 'open', [call('do', FIRST, LOST), call('do', SECOND)]],
-  ['twice/confirmed-no-keys', 'open', [call('do', FIRST), KILL, RESTART, call('do', SECOND, { life: 2 })], NO_KEYS],
+  [
+    'twice/confirmed-no-keys',
+    'open',
+    [call('do', FIRST), KILL, RESTART, call('do', SECOND, { incarnation: 2 })],
+    NO_KEYS,
+  ],
   ['twice/lookup-failed', 'open', [call('do', FIRST, LOST), call('list', LOST), call('do', SECOND)], NO_KEYS],
   ['twice/lookup-unused', 'open', [call('do', FIRST, LOST), call('list'), call('do', SECOND)], NO_KEYS],
   /** The server has sent it again at its start, before the client's repeat. */

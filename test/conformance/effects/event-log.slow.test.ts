@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, expect, test, vi } from 'vitest';
 import { parse } from 'yaml';
-import { readSpec } from '../../../conformance/roles/effects/file/read.ts';
+import { readSpec } from '../../../conformance/roles/effects/reader/read.ts';
 import { testEffects } from '../../../runs/library/effects.ts';
 
 const FILE = new URL('event-log/events.effects.yaml', import.meta.url);

@@ -9,6 +9,7 @@ const WITH_TWINS = [
   '../../examples/a2a/buyer.slow',
   'answers.slow',
   'causes.full',
+  'clock/search.full',
   'database.full',
   'first-files.full',
   'model-written.slow',

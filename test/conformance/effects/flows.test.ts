@@ -1,9 +1,9 @@
 /** Files with actions: those that are stored stay valid, bad ones are refused, and answers make the right claims. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import type { Action } from '../../../conformance/roles/effects/file/spec.ts';
-import { claimOf } from '../../../conformance/roles/effects/verdict/claims.ts';
-import type { Heard, State } from '../../../conformance/roles/effects/verdict/events.ts';
+import { expectationOf } from '../../../conformance/roles/effects/check/expectations.ts';
+import type { Action, Spec } from '../../../conformance/roles/effects/file/spec.ts';
+import type { Outcome, State } from '../../../conformance/roles/effects/history/events.ts';
 import { EFFECTS } from '../../../conformance/roles/index.ts';
 import { readDocument } from '../../../model/files/document.ts';
 
@@ -56,18 +56,24 @@ describe('the claim of some answers', () => {
   const attemptsIn = (story: string) =>
     story.split(', ').flatMap((moment, time, all) =>
       moment.split(' + ').map((text) => {
-        const [name = '', heard] = text.split(' ');
+        const [name = '', outcome] = text.split(' ');
         const state = STATES[name as keyof typeof STATES];
         const claims: Action['claims'] = new Map(state ? [['e', state]] : name === 'checkout' ? [['f', 'stands']] : []);
-        const effect: Action = { name, routes: [], after: [], claims };
-        const isAgain = all.slice(0, time).some((earlier) => earlier.includes(name));
-        const isPending = heard === 'pending';
-        const told = {
-          heard: { do: (isPending ? 'unknown' : heard) as Heard },
+        const action: Action = { name, routes: [], after: [], claims };
+        const isPending = outcome === 'pending';
+        return {
+          action,
+          name,
+          verb: 'do' as const,
+          order: 'o',
+          claims: Object.fromEntries(claims),
+          outcome: (isPending ? 'unknown' : outcome) as Outcome,
           isPending,
-          isLate: text.endsWith(' late'),
+          hasLateWebhooks: text.endsWith(' late'),
+          isRepeat: all.slice(0, time).some((earlier) => earlier.includes(name)),
+          began: time,
+          ended: time + 0.5,
         };
-        return { effect, name: 'o', ids: [], ...told, isAgain, began: time, ended: time + 0.5 };
       }),
     );
 
@@ -77,6 +83,7 @@ describe('the claim of some answers', () => {
     ['gone', 'pay unknown', 'open'],
     ['held', 'pay refused', 'uncommitted'],
     ['stands', 'undo refused', 'stands'],
+    ['gone', 'undo refused', 'open'],
     ['gone', 'pay ok, undo ok', 'gone'],
     ['gone', 'pay ok, undo busy', 'open'],
     ['gone', 'pay ok, pay refused', 'stands'],
@@ -95,6 +102,8 @@ describe('the claim of some answers', () => {
     ['gone', 'checkout ok late, pay refused', 'open'],
     ['gone', 'checkout ok late, pay ok', 'stands'],
   ])('from %s, after %s, is %s', (opening, story, claim) => {
-    expect(claimOf('e', opening, attemptsIn(story))[0]).toBe(claim);
+    const operations = attemptsIn(story);
+    const spec = { actions: operations.map(({ action }) => action) } as unknown as Spec;
+    expect(expectationOf('e', opening, operations, spec).state).toBe(claim);
   });
 });

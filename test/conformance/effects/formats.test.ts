@@ -2,11 +2,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { kindOf, shapeOf, tablesOf } from '../../../conformance/roles/effects/database/statements.ts';
-import { PRESETS } from '../../../conformance/roles/effects/presets/index.ts';
+import { formOf, NO_ANSWER } from '../../../conformance/roles/effects/drivers/client.ts';
+import { Customer } from '../../../conformance/roles/effects/drivers/customer.ts';
 import { bodyOf } from '../../../conformance/roles/effects/provider/body.ts';
+import { PRESETS } from '../../../conformance/roles/effects/provider/presets/index.ts';
 import { httpRequest, parametersOf } from '../../../conformance/roles/effects/provider/request.ts';
-import { formOf, NO_ANSWER } from '../../../conformance/roles/effects/subjects/client.ts';
-import { Customer } from '../../../conformance/roles/effects/subjects/customer.ts';
 import { leavesOf } from '../../../io/values.ts';
 import { mock } from './mock.ts';
 

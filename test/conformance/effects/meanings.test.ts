@@ -1,13 +1,13 @@
 /** Signs of answers, and which differences between two answers are only ids and times. */
 import { expect, it } from 'vitest';
-import type { Meanings } from '../../../conformance/roles/effects/file/answer-schema.ts';
-import type { CallEvent } from '../../../conformance/roles/effects/verdict/events.ts';
 import {
   doubtfulSuccess,
   meaningOf,
   shapeOf,
   usualAnswersIn,
-} from '../../../conformance/roles/effects/verdict/meanings.ts';
+} from '../../../conformance/roles/effects/drivers/response-meanings.ts';
+import type { Meanings } from '../../../conformance/roles/effects/file/answer-schema.ts';
+import type { CallEvent } from '../../../conformance/roles/effects/history/events.ts';
 
 const reply = (status: number, json: unknown) => ({ status, json, text: JSON.stringify(json) });
 
@@ -56,7 +56,7 @@ const USUAL = {
 };
 
 const digestsOf = (status: number, json: unknown) =>
-  String([...shapeOf(reply(status, json), (text) => text.replace('/tmp/run-AbCdEf', '{dir}')).keys()].sort());
+  String(Object.keys(shapeOf(reply(status, json), (text) => text.replace('/tmp/run-AbCdEf', '{dir}'))).sort());
 
 it.each([
   [201, { id: 'xyz', charge: 'ch_22', paidAt: 'night', when: 1_700_000_001 }, true],
@@ -76,8 +76,8 @@ it.each([
 
 const request = (json?: unknown): CallEvent => ({
   ...{ type: 'call', from: 'client', to: 'program', label: 'POST /pay', effect: 'pay', verb: 'do', subject: 'o' },
-  ...{ key: null, life: 1, fault: null, changes: [], isReplay: false, reply: '', heard: 'unknown' },
-  ...(json !== undefined && { heard: 'ok', text: JSON.stringify(json), shape: shapeOf(reply(200, json), String) }),
+  ...{ key: null, incarnation: 1, fault: null, changes: [], isReplay: false, reply: '', outcome: 'unknown' },
+  ...(json !== undefined && { outcome: 'ok', text: JSON.stringify(json), shape: shapeOf(reply(200, json), String) }),
 });
 
 it.each([

@@ -1,9 +1,10 @@
 /** One service of an effects file, asked in this process. */
-import { specOf } from '../../../conformance/roles/effects/file/defaults.ts';
+
 import { Backend } from '../../../conformance/roles/effects/provider/backend.ts';
 import { Ledger, sameOf } from '../../../conformance/roles/effects/provider/ledger.ts';
 import type { Twist } from '../../../conformance/roles/effects/provider/mock.ts';
 import { callOf, httpReply, httpRequest } from '../../../conformance/roles/effects/provider/request.ts';
+import { specOf } from '../../../conformance/roles/effects/reader/defaults.ts';
 import type { EffectsFile } from '../../../conformance/roles/index.ts';
 import { jsonIn } from '../../../io/values.ts';
 

@@ -1,7 +1,7 @@
 /** A name of an effects file is played or reported, and a slip in one never turns a red run green. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { readSpec } from '../../../conformance/roles/effects/file/read.ts';
+import { readSpec } from '../../../conformance/roles/effects/reader/read.ts';
 import type { EffectsFile } from '../../../conformance/roles/index.ts';
 import { byLevel } from '../../level.ts';
 import { CHARGE, fileOf, flat, only, reasonIn, script, tester } from './tested.ts';

@@ -1,7 +1,7 @@
 /** The presets for PayPal and Adyen answer as docs/providers.md says. */
 import { describe, expect, it } from 'vitest';
-import { isLiveHost, PRESETS } from '../../../conformance/roles/effects/presets/index.ts';
 import type { News } from '../../../conformance/roles/effects/provider/ledger.ts';
+import { isLiveHost, PRESETS } from '../../../conformance/roles/effects/provider/presets/index.ts';
 import { eventsOf } from '../../../conformance/roles/effects/provider/webhooks.ts';
 import { fieldOf } from '../../../io/values.ts';
 import { mock } from './mock.ts';

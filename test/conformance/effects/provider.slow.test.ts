@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { PRESETS } from '../../../conformance/roles/effects/presets/index.ts';
+import { PRESETS } from '../../../conformance/roles/effects/provider/presets/index.ts';
 import type { EffectsFile } from '../../../conformance/roles/index.ts';
 import { type FaultName, QUIRKS } from '../../../conformance/search/faults.ts';
 import { byLevel, IS_FULL } from '../../level.ts';

@@ -2,8 +2,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { kindOf, shapeOf, tablesOf } from '../../../conformance/roles/effects/database/statements.ts';
-import { prunedSingles } from '../../../conformance/roles/effects/pruning.ts';
-import type { Run } from '../../../conformance/roles/effects/subjects/run.ts';
+import { prunedSingles } from '../../../conformance/roles/effects/search/pruning.ts';
+import type { Run } from '../../../conformance/roles/effects/search/run.ts';
 import { Injector } from '../../../conformance/search/injector.ts';
 import { childrenOf } from '../../../conformance/search/tree.ts';
 

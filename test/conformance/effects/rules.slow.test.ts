@@ -1,6 +1,6 @@
 /** Every rule has a faulty program that only it catches, and a right twin. On every change they get only the faults that matter. */
 import { describe, expect, it } from 'vitest';
-import { RULES } from '../../../conformance/roles/effects/rules/index.ts';
+import { RULES } from '../../../conformance/roles/effects/check/rules/index.ts';
 import type { EffectsFile } from '../../../conformance/roles/index.ts';
 import type { FaultName } from '../../../conformance/search/faults.ts';
 import { byLevel, IS_FULL } from '../../level.ts';

@@ -1,6 +1,6 @@
 /** Which faults are tried, in which order, and how long that is said to take. */
 import { expect, test } from 'vitest';
-import { secondsLeft } from '../../../conformance/roles/effects/search.ts';
+import { secondsLeft } from '../../../conformance/roles/effects/search/search.ts';
 import { inTurns, steadiestFirst } from '../../../conformance/search/tree.ts';
 import { script, tester } from './tested.ts';
 

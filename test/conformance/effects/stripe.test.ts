@@ -1,6 +1,6 @@
 /** The Stripe preset answers as docs/providers.md says. */
 import { describe, expect, it } from 'vitest';
-import { STRIPE } from '../../../conformance/roles/effects/presets/stripe.ts';
+import { STRIPE } from '../../../conformance/roles/effects/provider/presets/stripe.ts';
 import { mock } from './mock.ts';
 
 const stripe = () => mock({ same: 'metadata.order' }, { preset: 'stripe' });

@@ -1,7 +1,16 @@
 /** What a run shows about one effect of one order: its calls, the client's requests, and what came between them. */
 import type { FaultName } from '../../../search/faults.ts';
 import { isFirst, isInverse, isRead } from '../file/spec.ts';
-import { type CallEvent, CLIENT, callsIn, type Event, NO_REPLY, PROGRAM } from '../verdict/events.ts';
+import {
+  type CallEvent,
+  CLIENT,
+  callsIn,
+  type Event,
+  isFault,
+  isRestart,
+  NO_REPLY,
+  PROGRAM,
+} from '../history/events.ts';
 import { type Advice, advise } from './reasons.ts';
 
 export interface Context {
@@ -77,7 +86,7 @@ export class Evidence {
     const last = this.requests.at(-1);
     return this.context.all
       .slice(this.indexOf(event) + 1, last === undefined ? undefined : this.indexOf(last))
-      .some((each) => each.type === 'note' && each.kind === 'restart');
+      .some(isRestart);
   }
 
   /** What had another chance to finish the work after this call: a restart, or the client's repeat of its request. */
@@ -87,7 +96,7 @@ export class Evidence {
     const isRepeated = this.requests.some(
       (other) => other.verb === request?.verb && this.indexOf(other) > this.indexOf(call),
     );
-    return isRepeated && request?.heard !== 'ok' ? "the client's repeat" : undefined;
+    return isRepeated && request?.outcome !== 'ok' ? "the client's repeat" : undefined;
   }
 
   /** Why a call was turned away, or answered from memory, because of its key. */
@@ -107,12 +116,7 @@ export function keyClashIn(all: readonly Event[]): Advice | undefined {
   return new Evidence({ events: [], all, order: call?.subject ?? null, service: undefined, said: '' }).keyClash(call);
 }
 
-export const isFault = (event: Event): boolean =>
-  event.type === 'call' ? event.fault !== null : event.type === 'note' && event.kind === 'crash';
-
 const isInjected = (event: Event): boolean => event.type === 'note' && event.party !== PROGRAM;
-
-export const isUnclear = ({ heard }: CallEvent): boolean => heard === 'unknown' || heard === 'busy';
 
 export const undoes = ({ verb }: CallEvent): boolean => isInverse(verb);
 export const begins = ({ verb }: CallEvent): boolean => isFirst(verb);

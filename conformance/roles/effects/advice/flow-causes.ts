@@ -20,6 +20,10 @@ export const FLOWS = {
     cause: 'an earlier try has left its lock, which never expires, so every later one was turned away at "{statement}"',
     fix: 'take the lock and give it an expiry in one command (SET … NX PX), and release it on every path',
   },
+  'left/prepared': {
+    cause: 'PREPARE TRANSACTION was followed by neither COMMIT PREPARED nor ROLLBACK PREPARED',
+    fix: 'decide what pg_prepared_xacts lists: when the program starts, or in a job that the file names as "recover"',
+  },
   'books/amount': {
     cause: 'the program records another amount than the one that it has sent',
     fix: 'record the amount that {service} confirms, and in its unit',

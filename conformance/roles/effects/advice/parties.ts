@@ -1,53 +1,53 @@
-/** A rule's own cause speaks of calls. These add who made them, and the writes that belong to them. */
-import { type CallEvent, PROGRAM } from '../verdict/events.ts';
-import { BACKGROUND, type Lane, openRequests, sentAt, timeOf } from '../verdict/lanes.ts';
-import { isReading, isTroubled, type Scene } from './scene.ts';
+/** The cause that `diagnosis.ts` gives speaks only of calls. These functions add which part of the program made them. */
+import type { CallEvent } from '../history/events.ts';
+import { BACKGROUND, openRequests } from '../history/lanes.ts';
+import { sentAt, timeOf } from '../history/time.ts';
+import { type FailureContext, isAttributed, isReading, isTroubled, shareTable } from './failure-context.ts';
 
-export const shares = (a: CallEvent, b: CallEvent): boolean =>
-  a.access?.tables.some((table) => b.access?.tables.includes(table)) === true;
-
-export const isKnown = ({ name }: Lane): boolean => name !== PROGRAM;
-
-/** Calls of requests that run side by side belong to no lane. */
-export function withRacers(scene: Scene): string {
-  const unowned = scene.writes.findLast((call) => !isKnown(scene.laneOf(call)));
-  const names = (unowned ? openRequests(scene.events, sentAt(unowned)) : []).map((each) => scene.laneOf(each).name);
-  return names.length < 2
-    ? scene.harm.cause
-    : `${names.join(' and ')} were at work at the same time: ${scene.harm.cause}`;
+/** If a write belongs to no lane because several requests were open, the cause names those. */
+export function causeWithConcurrentRequests(failure: FailureContext): string {
+  const { cause } = failure.finding;
+  const unattributed = failure.writes.findLast((call) => !isAttributed(failure.laneOf(call)));
+  const open = unattributed === undefined ? [] : openRequests(failure.events, sentAt(unattributed));
+  const names = open.map((request) => failure.laneOf(request).name);
+  return names.length < 2 ? cause : `${names.join(' and ')} were at work at the same time: ${cause}`;
 }
 
-/** Who made the call that failed, and what it wrote next. */
-export function withCaller(scene: Scene): string {
-  const { cause, reason } = scene.harm;
-  const failed = scene.calls.filter(
-    (call) => call.label === reason.facts.call && isTroubled(call) && scene.isForHarmed(call),
+/** Adds who made the call that failed, and what that request wrote to the harmed record before or after it. */
+export function causeWithCaller(failure: FailureContext): string {
+  const { cause, reason } = failure.finding;
+  const failedTries = failure.calls.filter(
+    (call) => call.label === reason.facts.call && isTroubled(call) && failure.mayBeForHarmedOrder(call),
   );
-  const lanes = [...new Set(failed.map((call) => scene.laneOf(call)))];
-  const [last, lane] = [failed.at(-1), lanes.at(-1)];
-  if (!last || !lane || !lanes.every(isKnown)) return cause;
-  const bookings =
-    lane.request === undefined ? [] : lane.calls.filter((call) => scene.isOnHarmed(call) && scene.hasChanged(call));
-  const later = bookings.find((call) => timeOf(call) > timeOf(last));
-  const booked = later ?? bookings.at(-1);
-  const then = booked
-    ? `. ${later ? 'After' : 'Before'} that call ${lanes.length > 1 ? lane.name : 'it'} ${scene.deed(booked)}`
+  const lanes = [...new Set(failedTries.map((call) => failure.laneOf(call)))];
+  const [lastTry, lastLane] = [failedTries.at(-1), lanes.at(-1)];
+  if (lastTry === undefined || lastLane === undefined || !lanes.every(isAttributed)) return cause;
+
+  const isBooking = (call: CallEvent) => failure.touchesHarmed(call) && failure.hasChanged(call);
+  const bookings = lastLane.request === undefined ? [] : lastLane.calls.filter(isBooking);
+  const laterBooking = bookings.find((call) => timeOf(call) > timeOf(lastTry));
+  const booking = laterBooking ?? bookings.at(-1);
+  const writer = lanes.length > 1 ? lastLane.name : 'it';
+  const written = booking
+    ? `. ${laterBooking ? 'After' : 'Before'} that call ${writer} ${failure.describe(booking)}`
     : '';
-  const who =
-    lanes.length > 2 ? `${scene.name(lane)} and before it` : lanes.map((each) => scene.name(each)).join(' and ');
-  return `in ${who}, ${cause}${then}`;
+  const callers =
+    lanes.length > 2
+      ? `${failure.name(lastLane)} and before it`
+      : lanes.map((lane) => failure.name(lane)).join(' and ');
+  return `in ${callers}, ${cause}${written}`;
 }
 
-/** A worker has sent what it read from a table, such as an outbox: the requests that had added rows there. Empty otherwise. */
-export function producers(scene: Scene): string {
-  const sent = scene.writes.at(-1);
-  if (sent === undefined || scene.laneOf(sent).name !== BACKGROUND) return '';
-  const read = scene.laneOf(sent).calls.findLast((call) => isReading(call) && timeOf(call) < timeOf(sent));
+/** If a worker has sent what it read from a table, such as an outbox: a sentence on the requests that had added rows there. */
+export function whoFilledOutbox(failure: FailureContext): string {
+  const sent = failure.writes.at(-1);
+  if (sent === undefined || failure.laneOf(sent).name !== BACKGROUND) return '';
+  const read = failure.laneOf(sent).calls.findLast((call) => isReading(call) && timeOf(call) < timeOf(sent));
   if (read === undefined) return '';
-  const added = scene.calls
-    .filter((call) => /^insert/i.test(call.label) && shares(call, read) && scene.hasChanged(call))
-    .filter((call) => scene.laneOf(call).request !== undefined && timeOf(scene.commitOf(call)) < timeOf(read));
-  if (added.length < 2) return '';
-  const told = added.slice(-2).map((call) => `${scene.name(scene.laneOf(call))} ${scene.deed(call)}`);
-  return `. It ${scene.deed(read)} after ${told.join(' and ')}`;
+  const inserts = failure.calls
+    .filter((call) => /^insert/i.test(call.label) && shareTable(call, read) && failure.hasChanged(call))
+    .filter((call) => failure.laneOf(call).request !== undefined && timeOf(failure.commitOf(call)) < timeOf(read));
+  if (inserts.length < 2) return '';
+  const lastTwo = inserts.slice(-2).map((call) => `${failure.name(failure.laneOf(call))} ${failure.describe(call)}`);
+  return `. It ${failure.describe(read)} after ${lastTwo.join(' and ')}`;
 }

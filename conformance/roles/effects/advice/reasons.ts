@@ -28,6 +28,10 @@ export function advise<Code extends ReasonCode>(
   return { cause: fill(REASONS[code].cause), fix: fill(REASONS[code].fix), reason: { code, facts } };
 }
 
+/** For a code that a rule has given. One without a row explains nothing. */
+export const adviseByCode = (code: string, facts: Advice['reason']['facts']): Advice =>
+  Object.hasOwn(REASONS, code) ? advise(code as ReasonCode, facts as never) : UNEXPLAINED;
+
 /** Whether the other reason explains this one too: a server that repeats everything also repeats after a restart. */
 export function followsFrom(reason: Advice['reason'], other: Advice['reason']): boolean {
   const row = (REASONS as Readonly<Record<string, Row | undefined>>)[reason.code];

@@ -1,6 +1,7 @@
 /** Why an effect or a hold is left although the program said that nothing is, if an answer of its provider explains that. */
-import type { CallEvent } from '../verdict/events.ts';
-import { begins, type Evidence, isUnclear, replyOf, undoes } from './evidence.ts';
+import type { CallEvent } from '../history/events.ts';
+import { isUnclear } from '../history/events.ts';
+import { begins, type Evidence, replyOf, undoes } from './evidence.ts';
 import { type Advice, advise, UNEXPLAINED } from './reasons.ts';
 import { whyTwice } from './why-twice.ts';
 
@@ -30,15 +31,15 @@ function afterUndo(evidence: Evidence, last: CallEvent, made: CallEvent): Advice
       : advise('left/undo-not-resumed', { ...facts, later });
   }
   if (last.failure !== 'not_found' || made.changes.length === 0) return UNEXPLAINED;
-  const isKnown = evidence.writes.some(({ verb, heard }) => verb === made.verb && heard === 'ok');
+  const isKnown = evidence.writes.some(({ verb, outcome }) => verb === made.verb && outcome === 'ok');
   return isKnown ? advise('left/undo-not-found', facts) : UNEXPLAINED;
 }
 
 function withoutUndo(evidence: Evidence, last: CallEvent, made: CallEvent): Advice {
   const facts = { call: last.label, reply: replyOf(last), service: evidence.service, said: evidence.context.said };
-  if (last.heard === 'ok') {
+  if (last.outcome === 'ok') {
     const other = evidence.callsBetween(last).findLast(({ isStatement }) => isStatement !== true);
-    const isRefused = other?.heard === 'refused' && begins(other) && !evidence.isRestartedAfter(last);
+    const isRefused = other?.outcome === 'refused' && begins(other) && !evidence.isRestartedAfter(last);
     return (
       evidence.keyClash(other) ??
       (isRefused ? advise('left/not-undone', { ...facts, other: other.label }) : UNEXPLAINED)
@@ -46,12 +47,12 @@ function withoutUndo(evidence: Evidence, last: CallEvent, made: CallEvent): Advi
   }
   if (last.verb !== made.verb)
     return last.verb === 'commit' && !isUnclear(last) ? advise('left/commit-refused', facts) : UNEXPLAINED;
-  if (made.heard === 'ok') return UNEXPLAINED;
+  if (made.outcome === 'ok') return UNEXPLAINED;
   const lookup = evidence.lookupBetween(last);
   if (lookup !== undefined)
     return isUnclear(lookup) ? advise('left/lookup-failed', { ...facts, lookup: lookup.label }) : UNEXPLAINED;
-  if (last.heard === 'refused')
+  if (last.outcome === 'refused')
     return advise(last.failure === 'declined' ? 'left/repeat-refused' : 'left/conflict', facts);
   if (evidence.isRestartedAfter(last)) return UNEXPLAINED;
-  return advise(last.heard === 'busy' ? 'left/throttled' : 'left/unclear', facts);
+  return advise(last.outcome === 'busy' ? 'left/throttled' : 'left/unclear', facts);
 }

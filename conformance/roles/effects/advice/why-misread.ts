@@ -1,12 +1,12 @@
 /** The causes that lie in an answer of the provider which was not the last word. They come before all others. */
-import { changesIn } from '../verdict/events.ts';
+import { changesIn } from '../history/events.ts';
 import { begins, type Evidence, replyOf, undoes } from './evidence.ts';
 import { type Advice, advise } from './reasons.ts';
 
 export function whyMisread(rule: string, evidence: Evidence): Advice | undefined {
   if (rule === 'SAGA-DOUBLE') return whyTwice(evidence);
   if (rule === 'SAGA-LEAK') return whyLeft(evidence);
-  const last = evidence.writes.findLast(({ heard }) => heard === 'ok');
+  const last = evidence.writes.findLast(({ outcome }) => outcome === 'ok');
   if (rule !== 'SAGA-SUCCESS' || last?.caveat !== 'undecided' || undoes(last) || last.isPage) return undefined;
   return advise('missing/undecided', { call: last.label, reply: replyOf(last) });
 }
@@ -18,10 +18,10 @@ function whyTwice(evidence: Evidence): Advice | undefined {
   const facts = { call: second.label, service: evidence.service, lookup: lookup?.label ?? '' };
   if (lookup?.caveat === 'stale') return advise('twice/search-lags', facts);
   if (first.fault === 'key-forgotten' && first.key === second.key) return advise('twice/key-forgotten', facts);
-  if (first.life !== second.life && first.fault !== 'error-stored') return undefined;
+  if (first.incarnation !== second.incarnation && first.fault !== 'error-stored') return undefined;
   const between = evidence.callsBetween(first, second);
   /** A program that never keeps its key has a simpler fault. */
-  const isKeyKept = first.life === second.life || between.some(({ key }) => key === first.key);
+  const isKeyKept = first.incarnation === second.incarnation || between.some(({ key }) => key === first.key);
   if (first.failure === 'internal' && isKeyKept) return advise('twice/new-key-after-error', facts);
   if (between.some(({ failure }) => failure === 'key_in_use')) return advise('twice/new-key-when-busy', facts);
   return first.fault === 'pending' ? advise('twice/undecided', facts) : undefined;
@@ -42,6 +42,6 @@ function whyLeft(evidence: Evidence): Advice | undefined {
     });
   const changes = evidence.context.events.flatMap(changesIn);
   const [part, given] = [changes.at(-1), changes.findLast(({ isPart }) => isPart !== true)];
-  if (part?.isPart !== true || last.heard !== 'ok') return undefined;
+  if (part?.isPart !== true || last.outcome !== 'ok') return undefined;
   return advise('left/undo-in-part', { ...facts, amount: part.amount ?? 0, taken: given?.amount ?? 0 });
 }

@@ -1,5 +1,7 @@
 /** Why an effect is missing although the program reported success, and why one was undone that never happened. */
-import { begins, type Evidence, isUnclear, replyOf, undoes } from './evidence.ts';
+
+import { isUnclear } from '../history/events.ts';
+import { begins, type Evidence, replyOf, undoes } from './evidence.ts';
 import { type Advice, advise, UNEXPLAINED } from './reasons.ts';
 
 export function whyMissing(evidence: Evidence): Advice {
@@ -16,8 +18,8 @@ export function whyMissing(evidence: Evidence): Advice {
   if (clash !== undefined) return clash;
   if (
     last === undefined ||
-    last.heard === 'ok' ||
-    effective.some(({ verb, heard }) => verb === last.verb && heard !== 'refused')
+    last.outcome === 'ok' ||
+    effective.some(({ verb, outcome }) => verb === last.verb && outcome !== 'refused')
   )
     return UNEXPLAINED;
   const later = evidence.chanceAfter(last);

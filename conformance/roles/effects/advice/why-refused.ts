@@ -1,6 +1,6 @@
 /** Why a server turns a request away although no fault was injected. Most often the file lacks a member. */
 import type { Spec } from '../file/spec.ts';
-import type { CallEvent } from '../verdict/events.ts';
+import type { CallEvent } from '../history/events.ts';
 import { type Evidence, replyOf, requestText } from './evidence.ts';
 import { type Advice, advise } from './reasons.ts';
 

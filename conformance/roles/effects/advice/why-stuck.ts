@@ -1,29 +1,30 @@
 /** Why a program came to no outcome: it hung, made calls without end, or said nothing in any restart. */
 import { faultNamed } from '../../../search/faults.ts';
 import type { Spec } from '../file/spec.ts';
-import { type CallEvent, CLIENT, callsIn, type Event, PROGRAM } from '../verdict/events.ts';
-import { isUnclear, keyClashIn, replyOf, requestText } from './evidence.ts';
+import {
+  type CallEvent,
+  CLIENT,
+  callsIn,
+  type Event,
+  isRestart,
+  isUnclear,
+  lockedOutAt,
+  PROGRAM,
+} from '../history/events.ts';
+import type { Limit } from '../history/history.ts';
+import { keyClashIn, replyOf, requestText } from './evidence.ts';
 import { type Advice, advise } from './reasons.ts';
-
-/** The limit at which the harness ended a run. `what` names what it was waiting for. */
-export type Limit = { readonly kind: 'calls' } | { readonly kind: 'time'; readonly what: string };
-
-/** Undefined unless the program was last turned away by a lock that never expires. */
-export function whyLocked(events: readonly Event[]): Advice | undefined {
-  const last = callsIn(events).findLast(({ from, phase }) => from === PROGRAM && phase === undefined);
-  return last?.lock === 'lasts' ? advise('redis/lock-left', { statement: last.label }) : undefined;
-}
 
 /** `said`: how the last start of a program that calls has ended. */
 export function whyStuck(events: readonly Event[], { limits }: Spec, limit: Limit | undefined, said = ''): Advice {
   const calls = callsIn(events).filter(({ from }) => from === PROGRAM);
   const last = calls.at(-1);
-  const locked = whyLocked(events);
-  if (locked !== undefined) return locked;
+  const lockedOut = lockedOutAt(events);
+  if (lockedOut !== undefined) return advise('redis/lock-left', { statement: lockedOut.label });
   const isRepeated = last !== undefined && calls.filter(({ label }) => label === last.label).length > 2;
-  const restart = events.findLastIndex((event) => event.type === 'note' && event.kind === 'restart');
+  const restart = events.findLastIndex(isRestart);
   const isSilent = restart >= 0 && (last === undefined || events.indexOf(last) < restart);
-  if (last?.heard === 'refused' && isRepeated && !isSilent) {
+  if (last?.outcome === 'refused' && isRepeated && !isSilent) {
     const end = limit?.kind === 'calls' ? `made more than ${limits.calls} calls` : 'never reported an outcome';
     return keyClashIn(events) ?? advise('ends/refusal-retried', { call: last.label, reply: replyOf(last), end });
   }

@@ -1,8 +1,9 @@
 /** Why something happened twice: what led to the second call, and why the service did not recognize it. */
 import { excerpt } from '../../../../model/excerpt.ts';
-import type { CallEvent } from '../verdict/events.ts';
-import { endOf, sentAt } from '../verdict/lanes.ts';
-import { begins, type Evidence, isUnclear, replyOf, requestText } from './evidence.ts';
+import type { CallEvent } from '../history/events.ts';
+import { isUnclear } from '../history/events.ts';
+import { endOf, sentAt } from '../history/time.ts';
+import { begins, type Evidence, replyOf, requestText } from './evidence.ts';
 import { type Advice, advise, UNEXPLAINED } from './reasons.ts';
 
 /** `isKind` says which calls did it: those that begin the effect, or those that undo it. */
@@ -30,12 +31,12 @@ export function whyTwice(evidence: Evidence, isKind: (call: CallEvent) => boolea
 function whenSentAgain(evidence: Evidence, first: CallEvent, second: CallEvent): string {
   const again = `${second.label} was sent again`;
   if (second.phase === 'recover') return `during "recover" ${again}`;
-  if (first.life !== second.life)
+  if (first.incarnation !== second.incarnation)
     return `after the restart the ${begins(first) ? 'request' : first.verb} was sent again`;
   if (second.phase === 'background') return `later, in the background, ${again}`;
-  if (first.heard !== 'ok') return `after a try without a clear answer ${again}`;
+  if (first.outcome !== 'ok') return `after a try without a clear answer ${again}`;
   if (first.fault !== 'reply-slow' && sentAt(second) < endOf(first)) return `before it was answered ${again}`;
-  const failed = evidence.callsBetween(first, second).find(({ heard }) => heard !== 'ok');
+  const failed = evidence.callsBetween(first, second).find(({ outcome }) => outcome !== 'ok');
   if (failed !== undefined) return `it had been confirmed, and when ${failed.label} failed ${again}`;
   return first.fault === 'reply-slow' ? `after a slow reply ${again}` : `it had been confirmed, and ${again}`;
 }
@@ -43,7 +44,7 @@ function whenSentAgain(evidence: Evidence, first: CallEvent, second: CallEvent):
 function withoutKeys(evidence: Evidence, first: CallEvent, second: CallEvent, when: string): Advice {
   const lookup = evidence.lookupBetween(first, second);
   if (lookup === undefined)
-    return advise(first.heard === 'ok' ? 'twice/confirmed-no-keys' : 'twice/no-lookup', { when });
+    return advise(first.outcome === 'ok' ? 'twice/confirmed-no-keys' : 'twice/no-lookup', { when });
   if (isUnclear(lookup)) return advise('twice/lookup-failed', { when });
   if (first.fault === 'late') return advise('twice/lookup-too-early', { when });
   return advise('twice/lookup-unused', { when, lookup: lookup.label });

@@ -5,7 +5,7 @@ import { attempt } from '../../../../io/launch/tree.ts';
 import { placeholdersIn } from '../../../../io/values.ts';
 import type { Lookups, Path } from '../file/lookups.ts';
 import { keptNamesOf, type Spec } from '../file/spec.ts';
-import { changesIn, type Event } from '../verdict/events.ts';
+import { changesIn, type Event } from '../history/events.ts';
 
 export interface ScheduledJob {
   readonly name: string;

@@ -1,20 +1,21 @@
 /** Time in one run: where the fault `time-passes` can strike, and what happens while time passes there and at the end. */
 import type { Values } from '../../../../io/values.ts';
 import type { FaultName, FaultSchedule } from '../../../search/faults.ts';
+import { FEW_STOPS, type Grain, JUMPS, msOf, SECOND, STOPS } from '../file/lengths.ts';
+import { longestDowntimeOf, longestHoldOf, retryWindowOf } from '../file/lifetimes.ts';
 import { allowed, type Effect } from '../file/spec.ts';
-import { longestDowntimeOf, longestHoldOf, patienceOf } from '../provider/lifetimes.ts';
+import { CLOCK, changesIn, type Event, type NoteEvent, PROGRAM } from '../history/events.ts';
+import { isProviderWrite, parsePoint, withCompanion } from '../history/points.ts';
+import { passedIn } from '../history/time.ts';
 import type { Program } from '../sandbox/program.ts';
-import { changesIn, type Event, PROGRAM } from '../verdict/events.ts';
 import type { Followers } from './followers.ts';
 import { isChange, jobsOf, type ScheduledJob, type Watched, watchJob } from './jobs.ts';
-import { FEW_STOPS, type Grain, JUMPS, msOf, SECOND, STOPS } from './lengths.ts';
-import { passedIn, passingText, withTimeJoined } from './telling.ts';
 import { type Stretch, type Timed, Timekeeper } from './timekeeper.ts';
 
 interface Host extends Timed, Watched {
   readonly schedule: FaultSchedule;
   readonly values: Values;
-  readonly injector: { readonly struck: readonly number[] };
+  readonly faults: { readonly injectedCount: number };
   readonly deployment: { readonly dir: string; readonly commands: Program[] };
   faultAt<Name extends FaultName>(call: string, faults: readonly Name[]): Name | undefined;
   start(command: string, own: Readonly<Record<string, string>>, values: Values): Program;
@@ -28,7 +29,6 @@ export type Wait = (typeof WAITS)[number] | 'a slow customer' | 'a slow delivery
 
 /** What a program does within this time of its last answer gets all faults. Later, only its writes to providers do. */
 export const SOON_MS = 6 * SECOND;
-const WRITE = /^[\w-]+\.(do|prepare|commit|abort|undo)( and |$)/;
 
 export class Time {
   readonly keeper: Timekeeper;
@@ -44,8 +44,6 @@ export class Time {
   wait: Wait | undefined;
   private readonly run: Host;
   private readonly offered = new Set<string>();
-  /** What a report leaves out: the polls and the jobs that found nothing to do. */
-  private readonly idle = new Set<Event>();
   private readonly seen = new Set<string>();
   private readonly started: Program[] = [];
   private readonly stops: readonly number[];
@@ -67,12 +65,12 @@ export class Time {
 
   /** A key may be forgotten by now, so a careful client does not repeat its request. */
   get isTooLateToRepeat(): boolean {
-    return this.passed > patienceOf(this.run.spec);
+    return this.passed > retryWindowOf(this.run.spec);
   }
 
   /** How often a poller asks depends on the steps of the clock, so no schedule can name one of its calls. */
   spares(point: string): boolean {
-    return this.isPassing && (this.repairs > 0 || !WRITE.test(point));
+    return this.isPassing && (this.repairs > 0 || !isProviderWrite(parsePoint(point).place));
   }
 
   /** A schedule has the fault at most once. */
@@ -82,12 +80,12 @@ export class Time {
 
   /** Offers a point for each way to wait, and returns the one that the schedule has. A retry gets none of its own. */
   at<Offered extends Wait>(call: string, waits: readonly Offered[], effect?: Effect): Offered | undefined {
-    if (this.run.injector.struck.length > 0 && this.offered.has(call)) return undefined;
+    if (this.run.faults.injectedCount > 0 && this.offered.has(call)) return undefined;
     this.offered.add(call);
     const mayKill = allowed([call === 'answer' ? 'restart' : 'kill-after'], this.run.spec, effect).length > 0;
     const wait = waits
       .filter((each) => mayKill || each !== 'downtime')
-      .find((each) => this.run.faultAt(`${call} and ${each}`, this.faults(effect)) !== undefined);
+      .find((each) => this.run.faultAt(withCompanion(call, each), this.faults(effect)) !== undefined);
     this.wait ??= wait;
     return wait;
   }
@@ -116,11 +114,10 @@ export class Time {
     const ms = Math.min(run.schedule.find((step) => step.ms !== undefined)?.ms ?? Infinity, this.length, most);
     const isFirst = this.jumpMs === undefined;
     this.jumpMs ??= ms;
-    const from = run.events.length;
-    run.record({ type: 'note', kind: 'other', party: 'clock', text: why });
+    const delay: NoteEvent = { type: 'note', kind: 'other', party: CLOCK, text: why, delayMs: 0 };
+    run.record(delay);
     const { passed, turn } = await this.pass(ms, hooks);
-    const [heading, ...steps] = this.told(run.events.slice(from));
-    if (heading && steps.length > 0) Object.assign(heading, { text: `${why} while ${passingText(passed)}` });
+    delay.delayMs = passed;
     if (!isFirst) return;
     this.turnMs = passed < ms || hooks.isOver?.() === true ? passed : turn;
     this.jumpMs = Math.min(ms, JUMPS.find((each) => each >= passed) ?? ms);
@@ -150,7 +147,7 @@ export class Time {
       const events = run.events.slice(from);
       if (events.some((each) => each.type === 'late' || changesIn(each).length > 0)) turn = stretch.passed;
       if (events.filter((each) => this.isNews(each)).length === 0 && !hasActed)
-        for (const each of events) if (passedIn(each) === 0) this.idle.add(each);
+        for (const each of events) if (passedIn(each) === 0) each.isIdle = true;
       from = run.events.length;
     };
     const stretch: Stretch = { ...hooks, passed: 0, held: keeper.held, stirs: [], afterStep };
@@ -167,10 +164,6 @@ export class Time {
       this.passages--;
     }
     return { passed: stretch.passed, turn };
-  }
-
-  told(events: readonly Event[]): readonly Event[] {
-    return withTimeJoined(events, this.idle);
   }
 
   private isNews(event: Event): boolean {

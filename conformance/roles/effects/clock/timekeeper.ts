@@ -1,11 +1,11 @@
 /** Moves the clock of one run. It takes a step only when all processes are at rest, and no further than to the next timer. */
 import { preciseTime } from '../../../../io/clock.ts';
 import { CouldNotRun } from '../../../../io/could-not-run.ts';
+import { type Grain, HOUR } from '../file/lengths.ts';
 import { isRead, type Spec } from '../file/spec.ts';
-import { callsIn, type Event } from '../verdict/events.ts';
+import { callsIn, type Event } from '../history/events.ts';
+import { clockStep } from '../history/time.ts';
 import type { Followers } from './followers.ts';
-import { type Grain, HOUR } from './lengths.ts';
-import { timeNote } from './telling.ts';
 
 /** What it needs of the run. */
 export interface Timed {
@@ -150,7 +150,7 @@ export class Timekeeper {
     const due = Math.max(LEAST_STEP_MS, nextDeadline - clock.now);
     const ms = Math.ceil(Math.min(most, Math.max(least, due), Math.max(1, run.provider.nextExpiry)));
     this.hasSkipped ||= ms > due + LEAST_STEP_MS;
-    if (isTold) run.record(timeNote(ms));
+    if (isTold) run.record(clockStep(ms));
     clock.advance(ms);
     run.provider.expire();
     return ms;

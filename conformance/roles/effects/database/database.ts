@@ -4,6 +4,7 @@ import type { Socket } from 'node:net';
 import { connect as connectSecurely } from 'node:tls';
 import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import { asText, filledText, type Values } from '../../../../io/values.ts';
+import { parsePoint, placeOfStatement } from '../history/points.ts';
 import type { Guard, Link } from './engine.ts';
 import type { DatabaseServer } from './server.ts';
 import { Snapshot } from './snapshot.ts';
@@ -197,14 +198,16 @@ export class Database extends Store {
     if (kind === 'read' || kind === 'write') this.tables.set(label, tablesOf(shape, kind));
     const commit = `commit of ${label}`;
     /** A stored failure may name the commit of a `with` that only reads. */
-    const isHeld = isCompound(shape, routines) || schedule.some(({ at }) => at.includes(`sql(${commit})`));
+    const isHeld =
+      isCompound(shape, routines) ||
+      schedule.some(({ at }) => parsePoint(at).place === placeOfStatement(this.member, commit));
     return {
-      call: `sql(${label})`,
+      call: placeOfStatement(this.member, label),
       label,
       kind,
       tables: this.tables.get(label)?.names ?? [],
       ...(kind === 'commit' && { transaction: transaction.fingerprint(scrubbedShapeOf) }),
-      ...(isHeld && { commit: { call: `sql(${commit})`, label: commit } }),
+      ...(isHeld && { commit: { call: placeOfStatement(this.member, commit), label: commit } }),
     };
   }
 }

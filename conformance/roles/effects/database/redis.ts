@@ -4,8 +4,9 @@ import { connect, type Socket } from 'node:net';
 import { dirname, join } from 'node:path';
 import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import type { Process } from '../../../../io/launch/process.ts';
+import type { CallEvent } from '../history/events.ts';
+import { placeOfStatement } from '../history/points.ts';
 import { removeFolder } from '../sandbox/janitor.ts';
-import type { CallEvent } from '../verdict/events.ts';
 import { answerOf, claimIn, kindOfCommands, shapeOfCommand, shapeOfKey } from './commands.ts';
 import { lastWords, premisesIn, START_MS } from './premises.ts';
 import { encoded, passRedis, type Request, type Words } from './redis-wire.ts';
@@ -96,7 +97,12 @@ export class Redis extends Store {
     const event = await this.deal({ text, isInTransaction: false, send: sent }, near, ({ scrubbed }) => {
       const shapes = commands.map((words) => shapeOfCommand(words, scrubbed));
       const label = nameOf(shapes.join('; '));
-      return { call: `redis(${label})`, label, kind, tables: shapes.flatMap((shape) => shape.split(' ')[1] ?? []) };
+      return {
+        call: placeOfStatement(this.member, label),
+        label,
+        kind,
+        tables: shapes.flatMap((shape) => shape.split(' ')[1] ?? []),
+      };
     });
     const key = claimIn(commands[0] ?? []);
     if (event !== undefined && key !== undefined && this.isLock(key)) await this.watchLock(key, event, ask);
@@ -112,9 +118,9 @@ export class Redis extends Store {
   /** A lock that nobody will release turns one try away. Then time passes for it, so that the next try shows what follows. */
   private async watchLock(key: string, event: CallEvent, ask: Request['ask']): Promise<void> {
     if (event.fault !== null || /^(OK|1)$/.test(event.reply))
-      return void this.holders.set(key, event.fault === null ? event.life : undefined);
+      return void this.holders.set(key, event.fault === null ? event.incarnation : undefined);
     const ttl = Number((await ask(['PTTL', key])).slice(1));
-    const isOrphan = this.holders.has(key) && this.holders.get(key) !== event.life;
+    const isOrphan = this.holders.has(key) && this.holders.get(key) !== event.incarnation;
     if (ttl === -1) Object.assign(event, { lock: 'lasts', reply: `${event.reply}; the key has no expiry` });
     if (!isOrphan || ttl < 0 || ttl > MAX_LEASE_MS) return;
     Object.assign(event, { lock: 'lapses', reply: `${event.reply}; its holder is gone, and the key then expires` });

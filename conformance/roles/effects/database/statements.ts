@@ -1,6 +1,7 @@
 /** Statements as fault points: a name that is the same in every run, and the faults that can make a difference there. */
 import { createHash } from 'node:crypto';
 import type { DatabaseKind } from '../file/flow-schema.ts';
+import type { StatementKind } from '../history/events.ts';
 
 const MAX_NAME = 72;
 /** A quoted name, a comment, or a value. The two dialects quote differently. */
@@ -29,8 +30,7 @@ export function nameOf(shape: string): string {
   return `${shape.replace(/^(select) .*? (?<!extract\(\S+ )(from )/i, '$1 … $2').slice(0, MAX_NAME)}… (${digest})`;
 }
 
-/** `upkeep`: drivers and pools send it when they like, and it changes no data. */
-export type Kind = 'upkeep' | 'read' | 'write' | 'commit';
+export type Kind = StatementKind;
 
 const UPKEEP =
   /^($|(begin(?! not atomic)|start transaction|rollback|savepoint|release|set|show|reset|use|discard|deallocate|listen|unlisten|fetch|close)\b|select (\?|(pg_catalog\.)?version\(\)|@@)(?!.*\bfrom\b))/i;

@@ -8,8 +8,8 @@ import { type Time, WAITS } from '../clock/time.ts';
 import type { STORES } from '../file/flow-schema.ts';
 import type { Lookups } from '../file/lookups.ts';
 import { allowed, type Spec } from '../file/spec.ts';
+import { type CallEvent, type Event, type Exposure, type Phase, PROGRAM } from '../history/events.ts';
 import type { Site } from '../sandbox/site.ts';
-import { type CallEvent, type Event, type Phase, PROGRAM } from '../verdict/events.ts';
 import type { Account, Statement } from './engine.ts';
 import { faultsAt, type Kind } from './statements.ts';
 
@@ -21,11 +21,14 @@ export interface Host {
   readonly deployment: { readonly credentials: { add(secret: string): void } };
   readonly lookups: Lookups;
   readonly root: { readonly points: readonly Point[] } | undefined;
-  readonly life: number;
+  readonly incarnation: number;
   readonly time: Time | undefined;
   readonly phase: Phase | undefined;
   /** Faults are being tried. */
   readonly isTrying: boolean;
+  /** Statements are recorded although no faults are tried, as those of an earlier action are. */
+  readonly isRecordingStatements: boolean;
+  exposureAt(place: string, faults: readonly FaultName[]): Exposure;
   scrubbed(text: string): string;
   helper(name: string, command: string, values: undefined, patience: number): Promise<string>;
   meet(call: string, label: string, isGone: () => boolean): Promise<void>;
@@ -142,10 +145,11 @@ export abstract class Store {
   protected async deal(statement: Statement, near: Socket, named: (host: Host) => Named | Promise<Named>) {
     const { host, member } = this;
     if (host === undefined) return void (await statement.send(true));
-    const { life, phase, spec } = host;
+    const { incarnation, phase, spec } = host;
     const isIgnored = spec[member]?.ignore?.some((part) => statement.text.includes(part)) === true;
     if (host.isTrying && isIgnored) host.lookups.find([member]);
-    if (isIgnored || (!host.isTrying && phase === undefined)) return void (await statement.send(true));
+    const isWatched = host.isTrying || phase !== undefined;
+    if (isIgnored || !(isWatched || host.isRecordingStatements)) return void (await statement.send(true));
     const sentAt = preciseTime();
     const { call, label, kind, tables, commit, transaction } = await (host.time?.keeper.holding(() => named(host)) ??
       named(host));
@@ -157,7 +161,7 @@ export abstract class Store {
     const isGone = () => !near.readable;
     if (isPoint) await host.meet(call, label, isGone);
     const isDurable = faultsAt(kind, statement.isInTransaction, true).includes('kill-after');
-    const wait = isPoint ? host.time?.at(call, isDurable ? WAITS : ['a slow request']) : undefined;
+    const wait = isPoint && isWatched ? host.time?.at(call, isDurable ? WAITS : ['a slow request']) : undefined;
     if (wait === 'a slow request') await host.time?.hold(label, isGone);
     const usual = faultsAt(kind, statement.isInTransaction, this.isPruned);
     /** A stored failure may name a fault that pruning leaves out. */
@@ -177,10 +181,11 @@ export abstract class Store {
       sentAt,
       access: { kind, tables, connection: near.remotePort, isInTransaction: statement.isInTransaction },
       label,
-      life,
+      incarnation,
       phase,
       fault,
-      heard: fault === null ? 'ok' : 'unknown',
+      exposure: isPoint ? host.exposureAt(call, faults) : { point: undefined, isExcluded: faults.length === 0 },
+      outcome: fault === null ? 'ok' : 'unknown',
       reply: '',
       ...about,
     };
@@ -198,7 +203,7 @@ export abstract class Store {
     if (wait === 'a slow reply') await host.time?.hold(`the reply to ${label}`, isGone).finally(() => near.uncork());
     event.endedAt = preciseTime();
     if (wait === 'downtime') await host.time?.crash(() => this.hangUp([near]));
-    if (fault === 'kill-after' && host.life === life) await host.kill();
+    if (fault === 'kill-after' && host.incarnation === incarnation) await host.kill();
     if (fault !== null) this.hangUp([near]);
     return event;
   }

@@ -1,7 +1,7 @@
 /** The actions of a file, with its steps, books and invariants: their defaults, and what they must have in common. */
 import { nearestName } from '../../../../model/nearest-name.ts';
-import type { Problem } from '../subjects/subject.ts';
 import { STORES, type WrittenAction } from './flow-schema.ts';
+import type { Problem } from './problem.ts';
 import type { EffectsFile } from './schema.ts';
 import { type Action, BUILT_IN, flowPartsOf, keptNamesOf, routeFrom, type Spec, TOOL } from './spec.ts';
 

@@ -1,7 +1,7 @@
 /** The kinds of values that an effects file is made of. */
 import * as z from 'zod';
 import { faultNameSchema } from '../../../search/faults.ts';
-import { LENGTH, LONGEST, msOf } from '../clock/lengths.ts';
+import { LENGTH, LONGEST, msOf } from './lengths.ts';
 
 export const matching = (pattern: RegExp, message: string, remedy: string) =>
   z

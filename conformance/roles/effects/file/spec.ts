@@ -134,3 +134,14 @@ export function providersOf({ through }: Effect, { effects }: Spec): readonly Ef
   const isAlone = effects.filter(({ at }) => at === undefined).length === 1;
   return effects.filter(({ name, at }) => at !== undefined && (through?.includes(name) ?? isAlone));
 }
+
+/**
+ * How a file describes its program: as a `script` that the harness runs, as a server with a `resource` that has verbs such as
+ * prepare and commit, or as an application with `actions`.
+ */
+export type Form = 'script' | 'resource' | 'actions';
+
+export function formOf({ actions, server }: Spec): Form {
+  if (actions.length > 0) return 'actions';
+  return server === undefined ? 'script' : 'resource';
+}

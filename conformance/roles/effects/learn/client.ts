@@ -1,8 +1,8 @@
 /** A file whose `client` is a script or a test: watches it once, and writes its requests as steps and actions. */
 import { type Parsed, parsed, pointerOf, refused } from '../../../../model/input.ts';
-import { readSpec } from '../file/read.ts';
 import type { EffectsFile } from '../file/schema.ts';
 import { routeOf, type Spec } from '../file/spec.ts';
+import { readSpec } from '../reader/read.ts';
 import { type Claims, claimsBy, claimsByWords } from './flow.ts';
 import { type Place, played } from './learner.ts';
 import { membersOf, type Runner, rehearsed, type Sketch, watched } from './sketch.ts';

@@ -1,6 +1,7 @@
 /** What every source of a server's draft gives: the requests of a client, with their answers. */
+
+import type { Answer } from '../drivers/client.ts';
 import type { RawRequest } from '../provider/request.ts';
-import type { Answer } from '../subjects/client.ts';
 
 export interface Exchange {
   readonly request: RawRequest;

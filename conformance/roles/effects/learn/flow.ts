@@ -1,7 +1,7 @@
 /** Makes steps and actions of a client's requests, and says what each action does to the effects. */
 import { isDeepStrictEqual } from 'node:util';
 import type { WrittenAction, WrittenStep } from '../file/flow-schema.ts';
-import type { Change, State } from '../verdict/events.ts';
+import type { Change, State } from '../history/events.ts';
 import { someOf } from './exchange.ts';
 import type { Template } from './templates.ts';
 import { ABORTS, COMMITS, freeName, LOGS_IN, MAKES, REGISTERS, UNDOES } from './words.ts';

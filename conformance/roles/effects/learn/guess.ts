@@ -5,8 +5,8 @@ import type { Quirk } from '../../../search/faults.ts';
 import { PAYMENT_PRESETS } from '../file/provider-schema.ts';
 import type { EffectsFile, PresetName, WrittenEffect, WrittenService } from '../file/schema.ts';
 import { routeFrom, routeText, TOOL, type Verb } from '../file/spec.ts';
-import { PRESETS, presetAt } from '../presets/index.ts';
 import { toolRequest } from '../provider/mcp.ts';
+import { PRESETS, presetAt } from '../provider/presets/index.ts';
 import { httpRequest, parametersOf, type RawRequest, type Request } from '../provider/request.ts';
 import { ABORTS, COMMITS, freeName, lastWord, PAYS, READS, UNDOES } from './words.ts';
 

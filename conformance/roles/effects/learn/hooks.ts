@@ -1,7 +1,8 @@
 /** Finds the route at which a server takes webhooks, and gives it to a provider of the draft. */
-import { PRESETS } from '../presets/index.ts';
-import { HttpPort } from '../subjects/client.ts';
-import type { Session } from '../subjects/session.ts';
+
+import { HttpPort } from '../drivers/client.ts';
+import type { Session } from '../drivers/session.ts';
+import { PRESETS } from '../provider/presets/index.ts';
 import type { Recording } from './exchange.ts';
 import type { Guessed } from './guess.ts';
 import type { LearnOptions } from './learner.ts';
@@ -35,11 +36,11 @@ export async function probe(
   folders: readonly string[],
   ends: readonly string[],
 ): Promise<string | undefined> {
-  const { stage, server } = session;
+  const { context, server } = session;
   const statusAt = async (path: string) => {
-    await session.up();
-    stage.watch(`the request POST ${path}`);
-    const { answer, hangUp } = (await new HttpPort(stage, server).prepare('POST', path, {}, {}))();
+    await session.process.ensureRunning();
+    context.watchdog.watch(`the request POST ${path}`);
+    const { answer, hangUp } = (await new HttpPort(context, server).prepare('POST', path, {}, {}))();
     const timer = setTimeout(hangUp, PATIENCE_MS);
     return (await answer.finally(() => clearTimeout(timer))).status;
   };

@@ -1,11 +1,11 @@
 /** Finds a program's providers. It runs against the draft so far, which refuses what it does not name, and the draft grows by that. */
 import { shellWord } from '../../../../io/launch/shell.ts';
 import type { FaultSchedule } from '../../../search/faults.ts';
-import { specOf } from '../file/defaults.ts';
-import { readSpec } from '../file/read.ts';
 import type { EffectsFile, WrittenService } from '../file/schema.ts';
-import { EffectsPlayer, type PlayerOptions } from '../player.ts';
-import type { Run } from '../subjects/run.ts';
+import { specOf } from '../reader/defaults.ts';
+import { readSpec } from '../reader/read.ts';
+import { EffectsPlayer, type PlayerOptions } from '../search/player.ts';
+import type { Run } from '../search/run.ts';
 import { type Guessed, guessFrom, type Seen } from './guess.ts';
 import { freeName } from './words.ts';
 

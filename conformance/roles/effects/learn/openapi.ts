@@ -2,7 +2,7 @@
 
 import { filledText, isObject, leavesOf, pointedAt, withField } from '../../../../io/values.ts';
 import { type Parsed, parsed, refused } from '../../../../model/input.ts';
-import { formOf } from '../subjects/client.ts';
+import { formOf } from '../drivers/client.ts';
 import { type Exchange, type Recording, someOf } from './exchange.ts';
 import { AMOUNT, numberFor, textFor } from './leaves.ts';
 import {

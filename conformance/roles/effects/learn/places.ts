@@ -1,7 +1,7 @@
 /** Where an answer has a value, in the words of `keep`. */
 import { leavesOf } from '../../../../io/values.ts';
-import type { Answer } from '../subjects/client.ts';
-import { valueAt } from '../subjects/customer.ts';
+import type { Answer } from '../drivers/client.ts';
+import { valueAt } from '../drivers/customer.ts';
 
 /** A text is found by the segment of a path before it, or else by what stands before it back to the last digit. */
 function patternsIn(whole: string, text: string, secrets: readonly string[]): readonly string[] {

@@ -3,8 +3,8 @@
 import { fieldOf, jsonIn, leavesOf, pointedAt } from '../../../../io/values.ts';
 import type { WrittenAction } from '../file/flow-schema.ts';
 import type { Service } from '../file/spec.ts';
-import { PRESETS } from '../presets/index.ts';
-import type { CallEvent } from '../verdict/events.ts';
+import type { CallEvent } from '../history/events.ts';
+import { PRESETS } from '../provider/presets/index.ts';
 
 export type Signs = Pick<WrittenAction, 'failed' | 'pending'>;
 

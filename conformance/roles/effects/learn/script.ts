@@ -1,7 +1,7 @@
 /** Drafts the file of a program that calls services and exits. */
 import { type Parsed, parsed, refused } from '../../../../model/input.ts';
 import { type EffectsFile, FORMAT } from '../file/schema.ts';
-import type { Run } from '../subjects/run.ts';
+import type { Run } from '../search/run.ts';
 import { withClock } from './clock.ts';
 import { commandOf, Learner, type LearnOptions, problemsIn, settingsOf } from './learner.ts';
 

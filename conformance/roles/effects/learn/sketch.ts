@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { isObject, leavesOf, placeholdersIn } from '../../../../io/values.ts';
 import { type Parsed, parsed, refused } from '../../../../model/input.ts';
 import type { EffectsFile } from '../file/schema.ts';
-import type { Run } from '../subjects/run.ts';
+import type { Run } from '../search/run.ts';
 import type { Recording } from './exchange.ts';
 import { type Claims, type Flow, flowOf, isAboutThing, pathTo, stepOf, writtenFlow } from './flow.ts';
 import { playOf, type Rehearsal, rehearse, type Work, watch } from './plays.ts';
@@ -26,7 +26,7 @@ export const tried = async (run: Runner, members: Partial<EffectsFile>, work: Wo
 export async function watched(run: Runner, command: string): Promise<Parsed<Recording>> {
   let recording: Recording | undefined;
   const why = await tried(run, {}, async (session) => {
-    recording = { exchanges: await watch(session, command), notes: [], order: session.stage.order };
+    recording = { exchanges: await watch(session, command), notes: [], order: session.context.order };
   });
   const remedy =
     'The client must send its requests to the URL in the variable BASE_URL, start no server of its own, and exit with 0.';

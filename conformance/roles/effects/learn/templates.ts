@@ -4,11 +4,11 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import { isObject, jsonIn, pointedAt } from '../../../../io/values.ts';
+import type { Answer } from '../drivers/client.ts';
 import type { WrittenAction } from '../file/flow-schema.ts';
 import type { EffectsFile } from '../file/schema.ts';
 import { BUILT_IN } from '../file/spec.ts';
 import type { RawRequest } from '../provider/request.ts';
-import type { Answer } from '../subjects/client.ts';
 import { type Exchange, type Recording, someOf } from './exchange.ts';
 import { credentialsIn, isHarmless, isLogin, PASSWORD } from './logins.ts';
 import { Places } from './places.ts';

@@ -1,6 +1,6 @@
 /** What outlasts the call that caused it: a key that is in use, a search that is behind, and what is not decided yet. */
 import { allowed, isFirst, isRead } from '../file/spec.ts';
-import type { CallEvent, Phase } from '../verdict/events.ts';
+import type { CallEvent, Phase } from '../history/events.ts';
 import type { Answered, Backend } from './backend.ts';
 import type { Thing } from './ledger.ts';
 import type { Pages, PagesRun, Undecided } from './pages.ts';

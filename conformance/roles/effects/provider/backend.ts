@@ -2,13 +2,13 @@
 
 import type { Socket } from 'node:net';
 import { fieldOf, filled, jsonIn, leavesOf, type Values } from '../../../../io/values.ts';
+import { keyLifetimeAt } from '../file/lifetimes.ts';
 import { isFirst, isRead, routeText, type Service } from '../file/spec.ts';
-import { PRESETS } from '../presets/index.ts';
 import { type Dialect, described, PLAIN } from './dialect.ts';
 import type { Ledger, Thing } from './ledger.ts';
-import { keyLifetimeAt } from './lifetimes.ts';
 import { protocolReply, responseIn, toolReply, toolResult } from './mcp.ts';
 import { type Carried, Mock, type Twist } from './mock.ts';
+import { PRESETS } from './presets/index.ts';
 import {
   type Call,
   httpReply,

@@ -2,8 +2,9 @@
 
 import { asText, fieldOf, filled, filledText, pointedAt, type Values } from '../../../../io/values.ts';
 import type { WrittenReply } from '../file/provider-schema.ts';
-import type { Failure } from '../verdict/events.ts';
-import { type Ledger, type Money, moneyIn, type Thing } from './ledger.ts';
+import type { Failure } from '../history/events.ts';
+import type { Money } from '../history/money.ts';
+import { type Ledger, moneyIn, type Thing } from './ledger.ts';
 import type { Call, Reply } from './request.ts';
 
 /** What a sandbox's answer says of a thing. What it does not say is taken from the request. */

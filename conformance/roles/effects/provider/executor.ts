@@ -18,7 +18,7 @@ export interface Conditions {
   /** Aborted when the run is over. */
   readonly signal: AbortSignal;
   /** Counts the starts of the program. */
-  readonly life: number;
+  readonly incarnation: number;
   faultAt(call: string, faults: readonly CallFaultName[]): CallFaultName | undefined;
   /** A fault is at work for so long from now. */
   disturbed(ms: number): void;
@@ -42,6 +42,8 @@ const rowOf = (fault: CallFaultName | null): CallFault => (fault === null ? NO_F
 const isSlow = ({ delay, kills }: CallFault): boolean => delay !== undefined && kills !== true;
 
 export class Executor {
+  /** The calls that the program retried until their outage had reached one of its limits. */
+  readonly outlasted = new Set<string>();
   private readonly run: Conditions;
   private readonly track: (work: Promise<void>) => void;
   private readonly outages = new Map<string, Outage>();
@@ -59,6 +61,7 @@ export class Executor {
     const place = `${call} ${order}`;
     const outage = this.outages.get(place);
     const lasts = outage !== undefined && ++outage.tries <= limits.outageTries && this.run.now() < outage.until;
+    if (outage !== undefined && !lasts) this.outlasted.add(call);
     const due = this.run.faultAt(call, lasts ? [] : faults);
     if (due !== undefined && rowOf(due).lasts === true) this.beginOutage(call, order, due);
     const fault = (lasts ? outage.fault : due) ?? null;
@@ -66,14 +69,14 @@ export class Executor {
     return fault;
   }
 
-  /** A kill hits only the start of the program that made the call, whose number is `life`. */
-  execute(fault: CallFaultName | null, life: number, connection: Connection): Promise<void> {
+  /** A kill hits only the start of the program that made the call, whose number is `incarnation`. */
+  execute(fault: CallFaultName | null, incarnation: number, connection: Connection): Promise<void> {
     const { run } = this;
     return execute(rowOf(fault), {
       wait: (row) =>
         isSlow(row) ? Promise.race([run.pause(run.spec.limits.slowMs), connection.closed()]) : run.pause(KILL_LATER_MS),
       carryOut: ({ effect }) => (effect === 'late' ? this.postpone(connection) : connection.carryOut(effect)),
-      kill: () => run.life === life && run.kill(),
+      kill: () => run.incarnation === incarnation && run.kill(),
       answer: ({ reply }) => connection.answer(reply),
     });
   }

@@ -1,7 +1,7 @@
 /** A call over HTTP, as the executor of faults needs it. It completes the call's event with what the caller gets. */
 import type { ServerResponse } from 'node:http';
 import { preciseTime } from '../../../../io/clock.ts';
-import { type CallEvent, HUNG_UP, heardFrom } from '../verdict/events.ts';
+import { type CallEvent, HUNG_UP, outcomeOfStatus } from '../history/events.ts';
 import type { Backend } from './backend.ts';
 import type { Connection } from './executor.ts';
 import type { RawReply, RawRequest, Reply } from './request.ts';
@@ -46,7 +46,7 @@ export function httpExchange(
         status === 409
           ? event.failure !== 'key_in_use'
           : event.failure === 'declined' || (reply.gist !== undefined && event.failure !== undefined);
-      event.heard = what === 'true' && isRefusal ? 'refused' : heardFrom(status);
+      event.outcome = what === 'true' && isRefusal ? 'refused' : outcomeOfStatus(status);
       if (what === 'true')
         event.reply = `answered ${isResult ? (status < 300 ? 'ok' : 'with an error') : (reply.gist ?? status)}`;
       const encoded = backend.encoded(raw, reply);

@@ -2,14 +2,9 @@
 import { wallTime } from '../../../../io/clock.ts';
 import { asText, fieldOf, leavesOf } from '../../../../io/values.ts';
 import { type Effect, isFirst } from '../file/spec.ts';
-import type { Change, State } from '../verdict/events.ts';
+import type { Change, State } from '../history/events.ts';
+import { type Money, sumOf } from '../history/money.ts';
 import type { Call } from './request.ts';
-
-/** Both are undefined where a request does not say them, or the file counts no amounts. */
-export interface Money {
-  readonly amount?: number | undefined;
-  readonly currency?: string | undefined;
-}
 
 /** An undo or an abort that was accepted. */
 export interface Refund extends Money {
@@ -61,10 +56,6 @@ export interface News {
   readonly at?: number;
 }
 
-/** Amounts may be decimals, whose sums binary numbers miss by a little. */
-export const sumOf = (amounts: readonly (number | undefined)[]): number =>
-  Number(amounts.reduce<number>((sum, amount = 0) => sum + amount, 0).toFixed(8));
-
 export const refundedOf = ({ refunds }: Thing): number =>
   sumOf(refunds.filter(({ state }) => state !== 'failed').map(({ amount }) => amount));
 
@@ -88,11 +79,6 @@ export const moneyIn = (fields: unknown, { amount, currency }: Pick<Effect, 'amo
   amount: amount === undefined ? undefined : amountFrom(fieldOf(fields, amount)),
   currency: currency === undefined ? undefined : asText(fieldOf(fields, currency)),
 });
-
-export const isOtherCurrency = (one: Money, other: Money): boolean =>
-  one.currency !== undefined &&
-  other.currency !== undefined &&
-  one.currency.toLowerCase() !== other.currency.toLowerCase();
 
 export class Ledger {
   /** On the program's clock, in ms since 1970. */

@@ -4,10 +4,11 @@ import { fieldOf, isObject } from '../../../../io/values.ts';
 import type { Quirk } from '../../../search/faults.ts';
 import type { WrittenReply } from '../file/provider-schema.ts';
 import { isFirst, isInverse, routeOf, type Service } from '../file/spec.ts';
-import type { CallEvent, Change, Failure } from '../verdict/events.ts';
+import type { CallEvent, Change, Failure } from '../history/events.ts';
+import { isOtherCurrency } from '../history/money.ts';
 import { type Dialect, described, statusOf, valuesOf } from './dialect.ts';
-import { amountFrom, isLive, isOtherCurrency, type Ledger, leftOf, sameIn, sameOf, type Thing } from './ledger.ts';
-import { pageEndOf } from './lifetimes.ts';
+import { pageEndOf } from './expiry.ts';
+import { amountFrom, isLive, type Ledger, leftOf, sameIn, sameOf, type Thing } from './ledger.ts';
 import type { Call, Reply } from './request.ts';
 
 export interface Carried extends Pick<CallEvent, 'failure' | 'caveat'> {

@@ -1,6 +1,6 @@
 /** The payment pages of a run, and the customers who pay on them. */
 import type { Spec } from '../file/spec.ts';
-import { type CallEvent, type Change, CLIENT, callsIn, type Event, NO_REPLY } from '../verdict/events.ts';
+import { type CallEvent, type Change, CLIENT, callsIn, type Event, NO_REPLY } from '../history/events.ts';
 import { isLive, type Thing } from './ledger.ts';
 
 /** A call that has left its outcome for later. */
@@ -23,7 +23,7 @@ export interface PagesRun {
   record(event: Event): void;
 }
 
-const isClear = ({ heard, shown }: CallEvent): boolean => heard === 'ok' || shown !== undefined;
+const isClear = ({ outcome, shown }: CallEvent): boolean => outcome === 'ok' || shown !== undefined;
 
 /** The secret and the address of a page contain its id. */
 const isNamedBy = ({ thing: { id } }: Page, { shown = '' }: CallEvent): boolean =>

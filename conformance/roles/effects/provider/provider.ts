@@ -7,14 +7,14 @@ import { CALL_FAULT_NAMES, type CallFaultName, faultNamed } from '../../../searc
 import { type Time, WAITS, type Wait } from '../clock/time.ts';
 import { type Lookups, nearestOf } from '../file/lookups.ts';
 import { allowed, type Effect, isFirst, isRead, routeText, type Service, type Spec } from '../file/spec.ts';
-import { type CallEvent, callsIn, type Event, type Phase, PROGRAM } from '../verdict/events.ts';
+import { type CallEvent, callsIn, type Event, type Exposure, type Phase, PROGRAM } from '../history/events.ts';
 import { Aftermath } from './aftermath.ts';
 import { Backend } from './backend.ts';
 import { type Conditions, Executor } from './executor.ts';
+import { endOf } from './expiry.ts';
 import { lookUpConditions, lookUpFields, otherKeyIn, whyUnread } from './fields.ts';
 import { errorOf, httpExchange, send, type Wire } from './http-exchange.ts';
 import { Ledger, type News, type Thing } from './ledger.ts';
-import { endOf } from './lifetimes.ts';
 import { toolRequest } from './mcp.ts';
 import { Pages } from './pages.ts';
 import { isQuirk, quirksAt } from './quirks.ts';
@@ -31,6 +31,7 @@ export interface Host extends Conditions {
   readonly isFaultless: boolean;
   readonly lookups: Lookups;
   record(event: Event): void;
+  exposureAt(place: string, faults: readonly CallFaultName[]): Exposure;
   subjectOf(call: Call): string | undefined;
   /** Holds a call while another request runs. */
   meet(call: string, label: string, isGone: () => boolean): Promise<void>;
@@ -96,6 +97,11 @@ export class Provider {
     return this.open.size;
   }
 
+  /** The calls that the program retried until their outage was over. */
+  get outlastedOutages(): ReadonlySet<string> {
+    return this.executor.outlasted;
+  }
+
   /** In how many ms a hold or a page ends. */
   get nextExpiry(): number {
     return Math.min(...this.ledger.things.map((thing) => this.timeLeft(thing)));
@@ -109,7 +115,15 @@ export class Provider {
     for (const thing of ledger.things.filter((each) => this.timeLeft(each) <= 0)) {
       const [call, party = ''] = [this.origins.get(thing.call), thing.call.effect.at];
       const hasFailed = thing.state === 'draft' && this.backends.get(party)?.service.preset === undefined;
-      host.record({ type: 'note', kind: 'other', party, text: `lets ${thing.effect} ${thing.id} expire` });
+      const what = `${thing.effect} ${thing.id} expire`;
+      host.record({
+        type: 'note',
+        kind: 'other',
+        party,
+        text: `lets ${what}`,
+        retold: `${party} let ${what}`,
+        isExpiry: true,
+      });
       thing.detail = hasFailed ? 'failed' : 'expired';
       if (hasFailed) ledger.tell({ what: 'failed', thing });
       const changes = hasFailed ? [] : ledger.move(thing, 'gone');
@@ -229,7 +243,7 @@ export class Provider {
     const faults = named === undefined ? [] : allowed(READ_FAULTS, this.host.spec);
     const event = this.record(backend, request, `${service.name} ${named?.route ?? 'other'}`, faults);
     const reply = () => backend.passed(raw, named?.reply() ?? unknown).finally(waited);
-    return this.executor.execute(event.fault, event.life, httpExchange(wire, event, reply));
+    return this.executor.execute(event.fault, event.incarnation, httpExchange(wire, event, reply));
   }
 
   private async answerCall(wire: Wire, call: Call): Promise<void> {
@@ -294,7 +308,7 @@ export class Provider {
       await waited();
       return reply;
     });
-    return this.executor.execute(event.fault, event.life, exchange);
+    return this.executor.execute(event.fault, event.incarnation, exchange);
   }
 
   private record(
@@ -309,20 +323,21 @@ export class Provider {
       key: null,
     },
   ): Recorded {
-    const { life, phase } = this.host;
+    const { incarnation, phase } = this.host;
     if ((this.host.spec.actions.length > 0 || this.host.time) && (about.verb === null || isRead(about.verb)))
       this.host.polls.noticeCall(name);
     const fault = this.executor.faultFor(name, about.subject, faults);
-    const unanswered = { changes: [], isReplay: false, heard: 'unknown', reply: '' } as const;
+    const unanswered = { changes: [], isReplay: false, outcome: 'unknown', reply: '' } as const;
     const event: Recorded = {
       type: 'call',
       from: PROGRAM,
       to: service.name,
       label: labelOf(service, request),
-      life,
+      incarnation,
       phase,
       otherKey: otherKeyIn(service, request),
       fault,
+      exposure: this.host.exposureAt(name, faults),
       ...about,
       ...unanswered,
     };

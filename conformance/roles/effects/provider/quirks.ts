@@ -1,9 +1,9 @@
 /** The faults that only some providers have: at which calls each of them is tried. */
 import { type FaultName, QUIRKS, type Quirk } from '../../../search/faults.ts';
 import { allowed, isFirst, type Spec } from '../file/spec.ts';
-import { returnsAtOnce } from '../presets/a2a.ts';
-import { PRESETS } from '../presets/index.ts';
 import type { Backend } from './backend.ts';
+import { returnsAtOnce } from './presets/a2a.ts';
+import { PRESETS } from './presets/index.ts';
 import type { Call } from './request.ts';
 
 interface Place {

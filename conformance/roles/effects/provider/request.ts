@@ -5,15 +5,10 @@ import { jsonText } from '../../../../io/exact-json.ts';
 import { asText, fieldOf } from '../../../../io/values.ts';
 import { decoded } from '../../../../model/lenient.ts';
 import { type Effect, type Route, type Service, TOOL } from '../file/spec.ts';
+import type { RawRequest } from '../sandbox/site.ts';
 import { type Body, bodyOf, formFields } from './body.ts';
 
-export interface RawRequest {
-  readonly method: string;
-  /** Path and query. */
-  readonly url: string;
-  readonly headers: IncomingHttpHeaders;
-  readonly body: Buffer;
-}
+export type { RawRequest };
 
 export interface Request extends Body {
   readonly raw: RawRequest;

@@ -5,10 +5,10 @@ import type { Socket } from 'node:net';
 import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import { asText, pointedAt } from '../../../../io/values.ts';
 import { isFirst, isInverse, isRead, routeText, type Service } from '../file/spec.ts';
-import { isLiveHost, PRESETS } from '../presets/index.ts';
 import type { Dialect } from './dialect.ts';
 import type { Ledger, Thing } from './ledger.ts';
 import type { Carried } from './mock.ts';
+import { isLiveHost, PRESETS } from './presets/index.ts';
 import type { Call, RawReply, RawRequest, Reply } from './request.ts';
 
 /** They concern one connection, or would hide the body from the ledger. */

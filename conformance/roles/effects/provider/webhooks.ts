@@ -3,10 +3,10 @@ import { wallTime } from '../../../../io/clock.ts';
 import { filled } from '../../../../io/values.ts';
 import type { Signing } from '../file/provider-schema.ts';
 import type { Service, Spec } from '../file/spec.ts';
-import { PRESETS } from '../presets/index.ts';
-import type { WebhookEvent } from '../presets/preset.ts';
 import { PLAIN, statusOf, valuesOf } from './dialect.ts';
 import { NEWS, type News } from './ledger.ts';
+import { PRESETS } from './presets/index.ts';
+import type { WebhookEvent } from './presets/preset.ts';
 import { PLAIN_HMAC, type Scheme, type Signed, STANDARD, secretOf, variableOf } from './signatures.ts';
 
 export const eventTypesOf = ({ preset, effects }: Service): readonly string[] =>

@@ -4,7 +4,6 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { shellWord } from '../../../../io/launch/shell.ts';
 import type { Spec } from '../file/spec.ts';
-import { secretsOf } from '../provider/webhooks.ts';
 import { TRUST_STORE_PASSWORD } from './certificates.ts';
 import { BRIDGE, PRELOAD, PYTHON_PRELOAD } from './scripts.ts';
 import type { Site } from './site.ts';
@@ -43,12 +42,12 @@ export function environmentOf(
   here: string,
   dir: string,
   own: Environment,
-  clock: Environment = {},
+  { secrets, clock = {} }: { readonly secrets: Environment; readonly clock: Environment | undefined },
 ): Environment {
   const inherited = [...INHERITED, ...(spec.passEnv ?? [])].flatMap((name) =>
     process.env[name] === undefined ? [] : [[name, process.env[name]]],
   );
-  const given: Environment = { ...secretsOf(spec), ...Object.fromEntries(inherited), ...own };
+  const given: Environment = { ...secrets, ...Object.fromEntries(inherited), ...own };
   const hasHosts = spec.services.some(({ host }) => host !== undefined);
   const java = ['http', 'https'].map(
     (scheme) => `-D${scheme}.proxyHost=127.0.0.1 -D${scheme}.proxyPort=${site.frontPort}`,

@@ -52,7 +52,7 @@ export class Program {
     await this.exited;
   }
 
-  /** A daemon that has cleared its environment, as Redis does, counts as a server of its own, and lives until the stage ends. */
+  /** A daemon that has cleared its environment, as Redis does, counts as a server of its own, and lives until the run ends. */
   private descendants(): readonly number[] {
     return this.process.tree().filter((pid) => procFile(`${pid}/environ`).includes('FINALITY_DATA_DIR='));
   }

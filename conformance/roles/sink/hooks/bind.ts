@@ -13,8 +13,8 @@ import {
 } from '../../../../kit/hooks/binding.ts';
 import { type InputProblem, type Parsed, parsed, pointerOf } from '../../../../model/input.ts';
 import { decoded } from '../../../../model/lenient.ts';
+import { isForOneOrder } from '../../effects/drivers/items.ts';
 import { type Effect, isFirst, type Route, routeOf, type Spec, variableOf } from '../../effects/file/spec.ts';
-import { isForOneOrder } from '../../effects/subjects/items.ts';
 
 export interface Bound {
   readonly binding: Binding;

@@ -5,9 +5,9 @@ import type { Described, Source as SourceOf } from '../../../../kit/hooks/open.t
 import type { DocumentKind, LineOf } from '../../../../model/files/document.ts';
 import { type Parsed, parsed, refused } from '../../../../model/input.ts';
 import { MEANING_NAMES } from '../../effects/file/answer-schema.ts';
-import { EFFECTS_FILE, readSpec } from '../../effects/file/read.ts';
 import { type Effect, routeOf, type Spec } from '../../effects/file/spec.ts';
-import { PRESETS } from '../../effects/presets/index.ts';
+import { PRESETS } from '../../effects/provider/presets/index.ts';
+import { EFFECTS_FILE, readSpec } from '../../effects/reader/read.ts';
 import { type Bound, bind } from './bind.ts';
 
 export type Source = SourceOf<HooksFile>;

@@ -1,8 +1,8 @@
 /** Time passes for a real process: the example's shop, whose reservation ends after 15 minutes. */
 import { expect, it, onTestFinished } from 'vitest';
-import { MINUTE } from '../../../../conformance/roles/effects/clock/lengths.ts';
-import { specOf } from '../../../../conformance/roles/effects/file/defaults.ts';
-import { EffectsPlayer } from '../../../../conformance/roles/effects/player.ts';
+import { MINUTE } from '../../../../conformance/roles/effects/file/lengths.ts';
+import { specOf } from '../../../../conformance/roles/effects/reader/defaults.ts';
+import { EffectsPlayer } from '../../../../conformance/roles/effects/search/player.ts';
 import { CAN_CONTAIN } from '../tested.ts';
 import { EXPIRY, fileAt, twin } from './files.ts';
 

@@ -6,9 +6,9 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { provideLibrary } from '../../../../conformance/roles/effects/clock/compiled.ts';
 import { Followers } from '../../../../conformance/roles/effects/clock/followers.ts';
-import { DAY, MINUTE } from '../../../../conformance/roles/effects/clock/lengths.ts';
 import { SharedClock } from '../../../../conformance/roles/effects/clock/shared-clock.ts';
 import { DatabaseServer } from '../../../../conformance/roles/effects/database/server.ts';
+import { DAY, MINUTE } from '../../../../conformance/roles/effects/file/lengths.ts';
 import { tester } from '../tested.ts';
 import { HERE } from './files.ts';
 

@@ -2,8 +2,8 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { specOf } from '../../../../conformance/roles/effects/file/defaults.ts';
-import { EffectsPlayer } from '../../../../conformance/roles/effects/player.ts';
+import { specOf } from '../../../../conformance/roles/effects/reader/defaults.ts';
+import { EffectsPlayer } from '../../../../conformance/roles/effects/search/player.ts';
 import type { EffectsFile } from '../../../../conformance/roles/index.ts';
 import { pooled } from '../../../../conformance/search/pooled.ts';
 import { installIn } from '../examples.ts';

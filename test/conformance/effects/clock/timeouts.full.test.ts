@@ -1,7 +1,7 @@
 /** The programs of model-written/timeouts, each under the one schedule that catches it. */
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { msOf } from '../../../../conformance/roles/effects/clock/lengths.ts';
+import { msOf } from '../../../../conformance/roles/effects/file/lengths.ts';
 import { failedIn, flat, tester } from '../tested.ts';
 import { fileAt, HERE } from './files.ts';
 

@@ -1,10 +1,10 @@
 /** Drafts from HAR files and OpenAPI documents, without a server. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { readSpec } from '../../../../conformance/roles/effects/file/read.ts';
+import type { CallEvent } from '../../../../conformance/roles/effects/history/events.ts';
 import { guessFrom } from '../../../../conformance/roles/effects/learn/guess.ts';
 import { relayedSigns } from '../../../../conformance/roles/effects/learn/relayed.ts';
-import type { CallEvent } from '../../../../conformance/roles/effects/verdict/events.ts';
+import { readSpec } from '../../../../conformance/roles/effects/reader/read.ts';
 import { EFFECTS, type EffectsFile } from '../../../../conformance/roles/index.ts';
 import { ENCODINGS } from '../../../model/saved-forms.ts';
 

@@ -1,6 +1,7 @@
 /** Replies come back as arrows, and an access to the log is a bar from its call to its answer. */
 import { describe, expect, test } from 'vitest';
-import { storyOf, timelineOf as timelineOfStory } from '../../../../conformance/roles/effects/verdict/story.ts';
+import { timelineOf as timelineOfStory } from '../../../../conformance/roles/effects/advice/timeline.ts';
+import { traceOf } from '../../../../conformance/roles/effects/advice/trace.ts';
 import { CALL_FAULTS, type FaultName } from '../../../../conformance/search/faults.ts';
 import type { Timeline, TimelineEvent } from '../../../../properties/results/timeline.ts';
 import { accessesOf, replyOf } from '../../../../reports/html/figure/calls.ts';
@@ -39,8 +40,13 @@ describe('a reply', () => {
 
   test.each(Object.entries(CALL_FAULTS))('under the fault %s arrives only if one was sent', (name, fault) => {
     const about = { from: 'program', to: 'pay', label: 'POST /pay', effect: null, verb: null, subject: '', key: null };
-    const outcome = { fault: name as FaultName, changes: [], isReplay: false, heard: 'unknown', reply: '' } as const;
-    const story = storyOf([{ type: 'call', life: 0, ...about, ...outcome }], (text) => text, { lanes: new Map() });
+    const outcome = { fault: name as FaultName, changes: [], isReplay: false, outcome: 'unknown', reply: '' } as const;
+    const story = traceOf([{ type: 'call', incarnation: 0, ...about, ...outcome }], {
+      lanes: new Map(),
+      essential: new Set(),
+      marks: [],
+      scrubbed: String,
+    });
     const arrives = typeof fault.reply === 'number' || fault.reply === 'true';
     const reply = replyOf(timelineOfStory(story, null), 1);
     expect(reply?.isLost).toBe(arrives ? false : fault.effect === 'now' ? true : undefined);

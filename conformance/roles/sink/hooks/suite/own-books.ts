@@ -9,9 +9,9 @@ import { Routes } from '../../../../../kit/hooks/routes.ts';
 import type { HookCall } from '../../../../../kit/sink/hooks.ts';
 import { keyOf } from '../../../../../kit/sink/provider-key.ts';
 import { excerpt } from '../../../../../model/excerpt.ts';
+import { itemsOfOrder } from '../../../effects/drivers/items.ts';
 import { routeOf } from '../../../effects/file/spec.ts';
-import { isNothing, oneLine } from '../../../effects/rules/books.ts';
-import { itemsOfOrder } from '../../../effects/subjects/items.ts';
+import { isNothing, oneLine } from '../../../effects/history/records.ts';
 import type { Source } from '../file.ts';
 import type { Count } from './history.ts';
 

@@ -1,0 +1,108 @@
+/**
+ * The first advice for a violation: the reason that one response of a provider or of the program gives. If none does, the reason
+ * is `unexplained`, and `why-seen.ts` tells what the parts of the program did. So a new rule needs nothing here.
+ */
+import type { Account } from '../check/accounts.ts';
+import type { Violation } from '../check/check.ts';
+import { EVENTS_PATH, formOf, routeOf, type Spec } from '../file/spec.ts';
+import { countsOf } from '../history/counts.ts';
+import type { History } from '../history/history.ts';
+import { Evidence, keyClashIn, replyOf, requestText, undoes } from './evidence.ts';
+import type { Finding } from './finding.ts';
+import { type Advice, advise, adviseByCode, UNEXPLAINED } from './reasons.ts';
+import { whyLeft } from './why-left.ts';
+import { whyMisread } from './why-misread.ts';
+import { whyMissing, whyPhantom } from './why-missing.ts';
+import { whyRefused } from './why-refused.ts';
+import { whyStuck } from './why-stuck.ts';
+import { whyTwice } from './why-twice.ts';
+
+export function diagnose(violation: Violation, spec: Spec, history: History): Finding {
+  const { rule, name, text, order, account } = violation;
+  return {
+    rule,
+    effect: name,
+    harm: text,
+    subject: formOf(spec) === 'script' ? undefined : (order?.name ?? undefined),
+    order: account && order?.stableName,
+    isAtProvider: account?.isAtProvider,
+    ...adviceFor(violation, spec, history),
+  };
+}
+
+function adviceFor(violation: Violation, spec: Spec, history: History): Advice {
+  const { rule, name, seen, order, account } = violation;
+  if (seen !== undefined) return adviseByCode(seen.code, seen.facts);
+  const evidence = new Evidence({
+    events: account?.events ?? [],
+    all: history.events,
+    order: order?.name ?? null,
+    service: spec.services.find((service) => service.name === account?.effect.at),
+    said: account?.promise ?? '',
+    isRecovered: history.hasRecovered && account?.isExpectedByList === true,
+    ...(formOf(spec) !== 'script' && { client: { fault: history.clientFault } }),
+  });
+  if (account !== undefined) return whyCountIsWrong(rule, account, evidence);
+  if (rule === 'EFFECT-WORKS') return whyFailsWithoutFaults(spec, history, evidence);
+  if (rule === 'EFFECT-ENDS') return whyNoOutcome(spec, history);
+  if (rule === 'EFFECT-EXCLUSIVE' && mayBeEvents(name, spec))
+    return { ...UNEXPLAINED, fix: 'if the two are events, give the abort "event": true' };
+  return UNEXPLAINED;
+}
+
+export function whyCountIsWrong(rule: string, { changes }: Pick<Account, 'changes'>, evidence: Evidence): Advice {
+  if (evidence.context.service === undefined) return whyRecordIsWrong(rule, evidence);
+  const sagaRule = rule === 'EFFECT-HINT' ? 'SAGA-DOUBLE' : rule;
+  const misread = whyMisread(sagaRule, evidence);
+  if (misread !== undefined) return misread;
+  const { held, stands } = countsOf(changes);
+  switch (sagaRule) {
+    case 'SAGA-DOUBLE':
+      return held + stands < 2 ? whyTwice(evidence, undoes) : whyTwice(evidence);
+    case 'SAGA-PHANTOM':
+      return whyPhantom(evidence);
+    case 'SAGA-LEAK':
+      return whyLeft(evidence);
+    case 'SAGA-SUCCESS':
+      return whyMissing(evidence);
+    default:
+      return UNEXPLAINED;
+  }
+}
+
+/** A 202 without faults, and nothing in the records: the work was left for later, and the file does not say how it gets done. */
+function whyRecordIsWrong(rule: string, evidence: Evidence): Advice {
+  const last = evidence.requests.at(-1);
+  const wasOnlyAccepted = rule === 'EFFECT-ACK' && evidence.isFaultless && last?.status === 202;
+  return wasOnlyAccepted
+    ? advise('served/accepted', { request: requestText(last), reply: replyOf(last) })
+    : UNEXPLAINED;
+}
+
+const exitOfScript = ({ operations }: History): string => operations[0]?.exit ?? '';
+
+function whyFailsWithoutFaults(spec: Spec, history: History, evidence: Evidence): Advice {
+  if (history.limit?.kind === 'calls') return advise('works/many-calls', spec.limits);
+  const clash = keyClashIn(history.events);
+  if (clash !== undefined) return clash;
+  if (formOf(spec) === 'script') return advise('works/exit', { said: exitOfScript(history) });
+  return whyRefused(
+    spec,
+    evidence,
+    evidence.requests.findLast(({ outcome }) => outcome !== 'ok'),
+  );
+}
+
+/** Without faults only the limit of calls ends a run so. Its time limit leaves it without a verdict. */
+function whyNoOutcome(spec: Spec, history: History): Advice {
+  if (history.isFaultless) return advise('works/many-calls', spec.limits);
+  return whyStuck(history.events, spec, history.limit, exitOfScript(history));
+}
+
+/** The commit and the abort of a resource have one path, or a path that looks like that of a webhook. */
+function mayBeEvents(name: string | null, { effects }: Spec): boolean {
+  const resource = effects.find((effect) => effect.name === name && effect.at === undefined);
+  if (resource === undefined) return false;
+  const [commit = '', abort = ''] = [routeOf(resource, 'commit')?.path, routeOf(resource, 'abort')?.path];
+  return commit === abort || EVENTS_PATH.test(commit) || EVENTS_PATH.test(abort);
+}

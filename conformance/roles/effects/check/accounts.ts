@@ -1,0 +1,156 @@
+/**
+ * An account sets what happened to one effect of one order beside what its client was led to expect. Most rules only compare
+ * the two.
+ */
+import { type Effect, formOf, routeOf, type Spec } from '../file/spec.ts';
+import { countsOf, stateOf, withoutAllowedCopies } from '../history/counts.ts';
+import {
+  type Change,
+  callsIn,
+  changesIn,
+  type Event,
+  hasStoredError,
+  PROGRAM,
+  requestsFor,
+} from '../history/events.ts';
+import {
+  type History,
+  isOpen,
+  type Order,
+  operationsFor,
+  recordIn,
+  type Snapshot,
+  snapshotAt,
+} from '../history/history.ts';
+import { conflictOn } from './decisions.ts';
+import { type Expectation, type Expected, expectationOf } from './expectations.ts';
+import { bindingOperations } from './outcomes.ts';
+import { promiseText } from './promise-text.ts';
+
+export interface Account {
+  readonly order: Order;
+  readonly effect: Effect;
+  /** A provider has counted it. Otherwise it is what the program's own records say: a book, or a `list`. */
+  readonly isAtProvider: boolean;
+  /** The program's calls to the provider for this effect and order. */
+  readonly events: readonly Event[];
+  readonly changes: readonly Change[];
+  readonly expected: Expected;
+  /** Why that is expected, as a clause: "the program reported failure". */
+  readonly promise: string;
+  /** The client never learnt the outcome, so the expectation comes from the program's own list. */
+  readonly isExpectedByList?: true;
+}
+
+/** For each order, the accounts at providers come before those of the program's own records. */
+export function accountsOf(spec: Spec, history: History): readonly Account[] {
+  return history.orders.flatMap((order) => {
+    const counted = [...spec.effects, ...spec.books].filter(({ name }) => order.effects.includes(name));
+    const atProviders = order.isAmbiguous ? [] : counted.filter(({ at }) => at !== undefined);
+    const isRead = ({ name, at }: Effect) => at === undefined && recordIn(snapshotAt('end', history), name, order);
+    return [...atProviders, ...counted.filter(isRead)].map((effect) => accountOf(order, effect, spec, history));
+  });
+}
+
+function accountOf(order: Order, effect: Effect, spec: Spec, history: History): Account {
+  const isAtProvider = effect.at !== undefined;
+  const events = isAtProvider ? history.events.filter((event) => isCallFor(effect, order, event)) : [];
+  const changes = changesAt(snapshotAt('end', history), order, effect, history);
+  const expectation = expectationFor(order, effect, spec, history);
+  const account = { order, effect, isAtProvider, events, changes };
+  if (effect.optional === true) return { ...account, expected: 'open', promise: '' };
+  const byList =
+    isAtProvider && expectation.state === 'open' ? expectedByList(order, events, spec, history) : undefined;
+  if (byList !== undefined) return { ...account, ...byList, isExpectedByList: true };
+  const expected = relaxed(expectation, order, effect, spec, history);
+  return { ...account, expected, promise: promiseText(expectation, effect, spec) };
+}
+
+const isAbout = (effect: Effect, order: Order, about: { effect: string | null; subject: string }): boolean =>
+  about.effect === effect.name && (order.name === null || about.subject === order.name);
+
+function isCallFor(effect: Effect, order: Order, event: Event): boolean {
+  if (event.type === 'note') return false;
+  const call = event.type === 'late' ? event.call : event;
+  return call.from === PROGRAM && isAbout(effect, order, call);
+}
+
+/** What had happened to the effect when the snapshot was taken. At a provider, the end comes after all events. */
+export function changesAt(
+  snapshot: Snapshot | undefined,
+  order: Order,
+  effect: Effect,
+  history: History,
+): readonly Change[] {
+  if (effect.at === undefined)
+    return withoutAllowedCopies(effect, recordIn(snapshot, effect.name, order)?.changes ?? []);
+  const events = snapshot?.moment === 'end' ? history.events : history.events.slice(0, snapshot?.eventCount);
+  const changes = events.flatMap(changesIn).filter((change) => isAbout(effect, order, change));
+  return withoutAllowedCopies(effect, changes);
+}
+
+function expectationFor(order: Order, effect: Effect, spec: Spec, history: History): Expectation {
+  const operations = bindingOperations(order, spec, history);
+  /** Two decisions that contradict each other promise nothing. EFFECT-EXCLUSIVE reports them. */
+  const decided = formOf(spec) === 'resource' ? operations[0]?.name : effect.name;
+  if (decided !== undefined && conflictOn(decided, order, spec, history) !== undefined) return { state: 'open' };
+  const start = snapshotAt('start', history);
+  const initial = start === undefined ? 'gone' : stateOf(changesAt(start, order, effect, history));
+  return expectationOf(effect.name, initial, operations, spec);
+}
+
+/** What the harness may demand, where it cannot see a hold, or where time or a customer may have got in the way. */
+function relaxed({ state }: Expectation, order: Order, effect: Effect, spec: Spec, history: History): Expected {
+  /** Without faults, a script that claims only to have ended must have done everything. */
+  if (state === 'settled' && formOf(spec) === 'script' && history.isFaultless) return 'stands';
+  if (state !== 'held' && state !== 'stands') return state;
+  if (formOf(spec) === 'actions' && mayNeverHavePaid(order, history)) return 'open';
+  if (state === 'stands') return state;
+  if (!showsHolds(effect, spec)) return 'open';
+  return mayHaveExpired(order, effect, history) ? 'uncommitted' : 'held';
+}
+
+/** No response can promise that a customer pays. The harness's own customers do so only on a page that is known to be theirs. */
+function mayNeverHavePaid(order: Order, { events }: History): boolean {
+  const pages = callsIn(events).filter(({ isPage }) => isPage);
+  return pages.some(({ fault, subject }) => order.isAmbiguous || (fault === 'needs-action' && subject === order.name));
+}
+
+/** A hold may expire while time passes, if it was there before. */
+function mayHaveExpired(order: Order, effect: Effect, history: History): boolean {
+  if (history.hasClockJumped) return true;
+  const beforeClock = history.snapshots.filter(({ moment }) => moment === 'idle' || moment === 'before-clock');
+  return beforeClock.some((snapshot) => stateOf(changesAt(snapshot, order, effect, history)) === 'held');
+}
+
+/** The hold of a resource is the program's own, and says nothing about its providers. */
+function showsHolds(effect: Effect, spec: Spec): boolean {
+  if (formOf(spec) === 'resource') return effect.at === undefined;
+  return (effect.at === undefined ? routeOf(effect, 'list')?.held : routeOf(effect, 'prepare')) !== undefined;
+}
+
+/**
+ * After `recover`, or after a pending response, the list of a resource must agree with its provider, also if the client never
+ * learnt the outcome. `calls` are those to that provider.
+ */
+function expectedByList(
+  order: Order,
+  calls: readonly Event[],
+  spec: Spec,
+  history: History,
+): Pick<Account, 'expected' | 'promise'> | undefined {
+  const operations = operationsFor(order, history);
+  const resource = formOf(spec) === 'resource' ? operations[0]?.name : undefined;
+  const listed = recordIn(snapshotAt('end', history), resource ?? '', order);
+  const isWorkOver = history.hasRecovered || operations.some(({ isPending }) => isPending);
+  if (listed === undefined || !isWorkOver || !operations.some(isOpen) || hasStoredError(calls)) return undefined;
+  const lists = `${history.hasRecovered ? 'after "recover"' : 'in the end'} the program lists`;
+  const { held, stands } = countsOf(listed.changes);
+  if (stands > 0) return { expected: 'stands', promise: `${lists} ${resource} as done` };
+  if (held === 0) return { expected: 'gone', promise: `${lists} no ${resource} that stands` };
+  /** A listed hold rules out only what the provider did for the commit. An earlier effect may belong to the prepare. */
+  const commit = requestsFor(order.name, history.events).find(({ verb }) => verb === 'commit');
+  const applied = calls.find((event) => changesIn(event).some(({ to }) => to === 'stands'));
+  const isAppliedForCommit = commit && applied && history.events.indexOf(commit) < history.events.indexOf(applied);
+  return isAppliedForCommit ? { expected: 'uncommitted', promise: `${lists} ${resource} as only held` } : undefined;
+}

@@ -1,0 +1,29 @@
+/** What no run can show, because of what the file leaves unsaid. */
+import type { Lookups } from '../file/lookups.ts';
+import { type Effect, isLocal, routeOf, type Spec } from '../file/spec.ts';
+import { mayDoAnythingTo } from './expectations.ts';
+
+export function reportBlindSpots(spec: Spec, lookups: Lookups): void {
+  reportActionsWithoutClaims(spec, lookups);
+  reportUnreadDatabase(spec, lookups);
+}
+
+function reportActionsWithoutClaims(spec: Spec, lookups: Lookups): void {
+  const required = [...spec.effects, ...spec.books].filter(({ optional }) => optional !== true);
+  const names = [...new Set(required.map(({ name }) => name))];
+  for (const action of spec.actions.filter(({ atMost }) => atMost !== 0)) {
+    const unseen = names.filter((name) => mayDoAnythingTo(name, action.name, spec));
+    if (unseen.length === 0) continue;
+    const text = `${action.name} claims nothing, so it is not seen if ${unseen.join(' or ')} is lost or left over once it has run: say what it "makes", "undoes" or "leaves"`;
+    lookups.miss(['actions', action.name, 'makes'], text, false);
+  }
+}
+
+function reportUnreadDatabase({ actions, effects, books, always, database }: Spec, lookups: Lookups): void {
+  const isListed = (effect: Effect) =>
+    effect.routes.some(isLocal) || (effect.at === undefined && routeOf(effect, 'list') !== undefined);
+  if (database === undefined || books.length + always.length > 0 || effects.some(isListed)) return;
+  const remedy = actions.length > 0 ? '"books", or an invariant under "always"' : 'an effect with a "list"';
+  const text = `nothing reads the database, so a row that is lost, doubled or wrong is not seen: add ${remedy}`;
+  lookups.miss(['database'], text, false);
+}

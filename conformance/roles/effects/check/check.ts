@@ -1,0 +1,85 @@
+/** The checker: applies every rule to the history of one run. */
+import { formOf, type Spec } from '../file/spec.ts';
+import { hasStoredError } from '../history/events.ts';
+import { type History, operationsFor } from '../history/history.ts';
+import { accountsOf } from './accounts.ts';
+import type { RuleInput, RuleViolation } from './rule.ts';
+import { caseId, RULE, RULES, type RuleId } from './rules/index.ts';
+import { warningsOf } from './warnings.ts';
+
+export interface Violation extends RuleViolation {
+  readonly rule: RuleId;
+}
+
+export interface Verdict {
+  /** What is reported. Of violations that likely have one cause, only the worst is here. */
+  readonly violations: readonly Violation[];
+  /** The other violations, which likely follow from those. */
+  readonly consequences: readonly Violation[];
+  readonly warnings: readonly string[];
+  /** The ids of the cases whose rule has a situation, and for which that arose. */
+  readonly exercised: readonly string[];
+}
+
+export function check(spec: Spec, history: History): Verdict {
+  const input: RuleInput = { spec, history, accounts: accountsOf(spec, history) };
+  const all = RULES.flatMap((rule) => RULE[rule].check(input).map((violation) => ({ ...violation, rule })));
+  const { kept, excuses } = withoutExcused(worstFirst(all, input), history);
+  const violations = firstOfEachCause(kept, spec);
+  return {
+    violations,
+    consequences: kept.filter((violation) => !violations.includes(violation)),
+    warnings: [...warningsOf(input), ...excuses],
+    exercised: RULES.flatMap((rule) => {
+      const names = new Set(RULE[rule].situation?.aroseFor(input));
+      return [...names].map((name) => caseId(rule, name));
+    }),
+  };
+}
+
+/** Whether the violation says that a response is untrue. A write after that response can still mend it. */
+export const mayResolveLater = ({ rule }: Violation): boolean => RULE[rule].mayResolveLater === true;
+
+/** Wrong counts come first, then wrong responses, then the rest. Within each of these, the order of the rules decides. */
+function worstFirst(violations: readonly Violation[], { spec, accounts }: RuleInput): readonly Violation[] {
+  const tierOf = ({ rule, account, operation }: Violation): number => {
+    /** An action that fails without faults most likely has a mistake in its file, and all else follows from that. */
+    if (rule === 'EFFECT-WORKS' && formOf(spec) === 'actions') return -1;
+    if (account !== undefined) return accounts.indexOf(account);
+    return accounts.length + (operation === undefined ? 1 : 0);
+  };
+  const rankOf = ({ rule }: Violation): number => {
+    const { reportedBefore } = RULE[rule];
+    return reportedBefore === undefined ? RULES.indexOf(rule) : RULES.indexOf(reportedBefore as RuleId) - 0.5;
+  };
+  return violations.toSorted((a, b) => tierOf(a) - tierOf(b) || rankOf(a) - rankOf(b));
+}
+
+/**
+ * A script takes its steps in turn, so each of its effects can fail by itself. The resources of a server are independent of
+ * each other. The customers of an application share its state, so one cause can explain all that went wrong in the run.
+ */
+function firstOfEachCause(violations: readonly Violation[], spec: Spec): readonly Violation[] {
+  const form = formOf(spec);
+  const unitOf = ({ account, order }: Violation) => ({ script: account, resource: order, actions: undefined })[form];
+  const dependent = violations.filter(({ isIndependent }) => !isIndependent);
+  return violations.filter((violation) => {
+    if (violation.isIndependent) return true;
+    const unit = unitOf(violation);
+    return violation === dependent.find((each) => unit === undefined || unitOf(each) === unit);
+  });
+}
+
+/** A program is not blamed for what no program could have avoided. The user gets a warning in place of each such violation. */
+function withoutExcused(violations: readonly Violation[], history: History) {
+  const isAfterUnsafeRepeat = ({ order }: Violation) =>
+    order !== undefined && operationsFor(order, history).some(({ isRepeatedUnsafely }) => isRepeatedUnsafely);
+  const isUnknowable = ({ rule }: Violation) => rule === 'EFFECT-ENDS' && hasStoredError(history.events);
+  const excuses: string[] = [];
+  const unsafe = violations.find(isAfterUnsafeRepeat);
+  if (unsafe !== undefined)
+    excuses.push(`a repeat is not safe (${unsafe.text}), and nothing says that it is: clients must not retry`);
+  if (violations.some(isUnknowable))
+    excuses.push('the outcome stays unknown after a stored error: a person or a webhook must settle it');
+  return { kept: violations.filter((each) => !isAfterUnsafeRepeat(each) && !isUnknowable(each)), excuses };
+}

@@ -1,0 +1,34 @@
+/** EFFECT-ACK: a server has acknowledged a write, and its own records do not have it. */
+import { faultNamed } from '../../../../search/faults.ts';
+import { isInverse } from '../../file/spec.ts';
+import { isCrash } from '../../history/events.ts';
+import { type History, hasSucceeded, operationsFor } from '../../history/history.ts';
+import type { Account } from '../accounts.ts';
+import { isRecordOfServer, leftText, missingText, namesOf, requiredEffectsOf, violationOf } from '../counting.ts';
+import { breaks } from '../monitors.ts';
+import type { Rule } from '../rule.ts';
+
+export const ACK: Rule = {
+  statement: 'A write that was acknowledged stays.',
+  cases: (spec) => namesOf(requiredEffectsOf(spec).filter((effect) => isRecordOfServer(effect, spec))),
+  check: ({ spec, history, accounts }) =>
+    accounts
+      .filter(({ effect }) => isRecordOfServer(effect, spec))
+      .flatMap((account) => {
+        if (breaks('SAGA-SUCCESS', account)) return [violationOf(account, missingText(account))];
+        const isUndoLost = breaks('SAGA-LEAK', account) && mayHaveLostUndo(account, history);
+        return isUndoLost ? [violationOf(account, leftText(account))] : [];
+      }),
+  mayResolveLater: true,
+  reportedBefore: 'SAGA-LEAK',
+};
+
+/** An `abort` or `undo` that a kill or a concurrent request has wiped out is a lost write too. */
+function mayHaveLostUndo({ order }: Account, history: History): boolean {
+  const { events, clientFault } = history;
+  const isUndoAcknowledged = operationsFor(order, history).some((each) => isInverse(each.verb) && hasSucceeded(each));
+  const hadConcurrentRequests = clientFault !== null && faultNamed(clientFault).isConcurrent === true;
+  /** A late duplicate makes the effect anew, and loses nothing. */
+  const mayBeRemade = clientFault === 'repeat-late';
+  return isUndoAcknowledged && (events.some(isCrash) || hadConcurrentRequests) && !mayBeRemade;
+}

@@ -1,0 +1,53 @@
+/** EFFECT-EXCLUSIVE: a client was told that one hold was both committed and aborted. */
+import type { Spec } from '../../file/spec.ts';
+import { type CallEvent, requestsFor } from '../../history/events.ts';
+import { type History, type Operation, type Order, operationsFor } from '../../history/history.ts';
+import { endOf, timeOf } from '../../history/time.ts';
+import { namesOf } from '../counting.ts';
+import { conflictOn, type DecisionPair, decisionsOn } from '../decisions.ts';
+import type { Rule } from '../rule.ts';
+
+function decidedEffectsOf(spec: Spec): readonly string[] {
+  const names = new Set(namesOf([...spec.effects, ...spec.books]));
+  return [...names].filter((name) => decisionsOn(name, spec) !== undefined);
+}
+
+export const EXCLUSIVE: Rule = {
+  statement: 'Commit and abort of one hold never both succeed.',
+  cases: decidedEffectsOf,
+  check: ({ spec, history }) =>
+    history.orders.flatMap((order) =>
+      decidedEffectsOf(spec).flatMap((name) => {
+        const conflict = conflictOn(name, order, spec, history);
+        return conflict === undefined
+          ? []
+          : [{ name, text: conflictText(name, conflict), order, operation: conflict.commit }];
+      }),
+    ),
+  situation: {
+    otherwise: 'no commit was sent with or after an abort that succeeded, and no abort with or after such a commit',
+    faults: ['race', 'opposite', 'followed', 'rival', 'together'],
+    aroseFor: ({ spec, history }) =>
+      decidedEffectsOf(spec).filter((name) => history.orders.some((order) => isContested(name, order, spec, history))),
+  },
+};
+
+function conflictText(effect: string, { commit, abort }: DecisionPair): string {
+  const both = `commit and abort of ${effect} both succeeded`;
+  return commit.name === abort.name ? both : `${both}: ${commit.name} and ${abort.name}`;
+}
+
+/** One decision has succeeded, and the other was not over when it was sent. */
+function isContested(effect: string, order: Order, spec: Spec, history: History): boolean {
+  const decisions = decisionsOn(effect, spec);
+  if (decisions === undefined) return false;
+  const operations = operationsFor(order, history);
+  const requestsOf = (isDecision: (operation: Operation) => boolean) =>
+    requestsFor(order.name, history.events).filter((request) =>
+      operations.some((each) => isDecision(each) && each.name === request.effect && each.verb === request.verb),
+    );
+  const [commits, aborts] = [requestsOf(decisions.isCommit), requestsOf(decisions.isAbort)];
+  const winsAgainst = (others: readonly CallEvent[]) => (request: CallEvent) =>
+    request.outcome === 'ok' && others.some((other) => endOf(other) > timeOf(request));
+  return commits.some(winsAgainst(aborts)) || aborts.some(winsAgainst(commits));
+}

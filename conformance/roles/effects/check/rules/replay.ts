@@ -1,0 +1,25 @@
+/** EFFECT-REPLAY: a request was repeated under its key, and got another id than the first time. */
+import { namesOf } from '../counting.ts';
+import { keyedOperationsIn, keyedRequestsOf } from '../keys.ts';
+import type { Rule } from '../rule.ts';
+
+export const REPLAY: Rule = {
+  statement: 'A request that is repeated under its key gets the id of the first answer.',
+  cases: keyedRequestsOf,
+  check: ({ history }) =>
+    keyedOperationsIn(history).flatMap(({ name, order, operation }) => {
+      const { length } = operation.ids ?? [];
+      const text = `one request for ${name} got ${length} different ids`;
+      return length < 2 ? [] : [{ name, order, operation, text, seen: { code: 'served/new-id', facts: {} } }];
+    }),
+  situation: {
+    otherwise: 'no request was repeated after a response that had an id',
+    faults: ['repeat', 'overlap', 'restart'],
+    aroseFor({ history }) {
+      const repeatedWithId = keyedOperationsIn(history).filter(
+        ({ operation: { ids = [] }, requests }) => ids.length > 0 && requests.length > 1,
+      );
+      return namesOf(repeatedWithId);
+    },
+  },
+};

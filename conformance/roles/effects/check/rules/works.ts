@@ -1,0 +1,23 @@
+/** EFFECT-WORKS: the program does not succeed although no fault was injected. */
+import type { Spec } from '../../file/spec.ts';
+import { hasSucceeded, type Operation, wasRefused } from '../../history/history.ts';
+import type { Rule } from '../rule.ts';
+
+function isAsItShouldBe(operation: Operation, { actions }: Spec): boolean {
+  const mustBeRefused = actions.some(({ name, atMost }) => name === operation.name && atMost === 0);
+  return hasSucceeded(operation) || operation.outcome === 'ended' || (mustBeRefused && wasRefused(operation));
+}
+
+export const WORKS: Rule = {
+  statement: 'Without faults the program succeeds.',
+  cases: () => [null],
+  check({ spec, history }) {
+    const failed = history.isFaultless ? history.operations.filter((each) => !isAsItShouldBe(each, spec)) : [];
+    return failed.map((operation) => ({
+      name: null,
+      order: history.orders.find(({ name }) => name === operation.order),
+      operation,
+      text: `${operation.order === null ? 'the program' : operation.name} does not succeed even without faults`,
+    }));
+  },
+};

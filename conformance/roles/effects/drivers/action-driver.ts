@@ -1,0 +1,226 @@
+/**
+ * Drives one action of an application. A customer takes the steps and the actions that must come first, and then the tested
+ * action, at whose request and calls the faults are injected. Then the program gets time to finish, and its books are read.
+ */
+import { preciseTime } from '../../../../io/clock.ts';
+import { check, type Violation } from '../check/check.ts';
+import { SOON_MS } from '../clock/time.ts';
+import type { Action, Effect } from '../file/spec.ts';
+import { type CallEvent, CLIENT, callsIn } from '../history/events.ts';
+import type { Snapshot } from '../history/history.ts';
+import { timeOf } from '../history/time.ts';
+import { countedEffectsOf, writersOf } from '../history/writers.ts';
+import type { Call } from '../provider/request.ts';
+import type { ClientOf } from './client.ts';
+import { faultsAt, injectClientFault, type ServiceFault, type Step } from './client-faults.ts';
+import { type Attempt, ClientPool } from './client-pool.ts';
+import { mayRepeat } from './concurrent-requests.ts';
+import type { ClientHistory, Driver, Recording } from './driver.ts';
+import { hasWorker, needsIdleReading, takeIdleReading } from './idle-reading.ts';
+import { Meeting } from './meeting.ts';
+import { RecordReader } from './record-reader.ts';
+import type { RunContext } from './run-context.ts';
+import { Session } from './session.ts';
+import { deliverLateCalls, letTimePass, recover } from './settling.ts';
+
+export class ActionDriver implements Driver {
+  private readonly context: RunContext;
+  private readonly session: Session;
+  private readonly records: RecordReader;
+  private readonly clients: ClientPool;
+  private readonly tested: Attempt;
+  private readonly meeting: Meeting;
+  /** Those after the one at the start. */
+  private readonly snapshots: Snapshot[] = [];
+  private clientFault: ServiceFault | null = null;
+  private spared: Recording['spared'];
+
+  constructor(context: RunContext, clientOf: ClientOf, action: Action) {
+    this.context = context;
+    this.session = new Session(context, clientOf);
+    this.records = new RecordReader(this.session);
+    this.clients = new ClientPool(this.session, this.records);
+    this.tested = this.clients.newAttempt(this.clients.first, action);
+    this.meeting = new Meeting(this.session, this.clients, this.tested);
+  }
+
+  subjectOf(call: Call): string {
+    return this.clients.subjectOf(call);
+  }
+
+  sight(record: Effect): Promise<ReadonlyMap<string, string>> {
+    return this.records.sight(record, this.clients.customers);
+  }
+
+  meet(place: string, label: string, isGone?: () => boolean): Promise<void> | undefined {
+    return this.clientFault === null ? this.meeting.holdForRivalIfDue(place, label, isGone) : undefined;
+  }
+
+  async run(): Promise<Recording> {
+    const { context, clients, tested, meeting } = this;
+    await this.session.process.ensureRunning();
+    const canBeSent = await meeting.prepare();
+    await context.faults.within(canBeSent ? { name: tested.effect.name } : null, async () => {
+      if (canBeSent) await this.sendTestedAction();
+      await clients.letBuyersReturn();
+      await this.watchBackgroundWork();
+      if (context.time !== undefined) await this.runClockOut();
+    });
+    await deliverLateCalls(context);
+    if (context.time === undefined) await this.awaitRepair();
+    await recover(context);
+    this.snapshots.push(await this.snapshot('end'));
+    await context.tracer?.look();
+    const outcomes = clients.attempts.map((attempt) => attempt.outcomes);
+    return {
+      ...this.recorded(),
+      ending: JSON.stringify([context.incarnation, meeting.points.met?.name, outcomes]),
+      warnings: [...meeting.warnings, ...this.unkeptPromises()],
+      isDone: tested.outcomes.do === 'ok',
+      spared: this.spared,
+    };
+  }
+
+  private async sendTestedAction(): Promise<void> {
+    const { context, session, clients, tested, meeting } = this;
+    const { spec, time, provider } = context;
+    const hasEarlierRequests = tested.effect.after.length + spec.given.length > 0;
+    if (hasEarlierRequests && time?.at('request', ['a pause'], tested.effect)) await meeting.letCustomerWait();
+    await meeting.sendBeforeIfDue();
+    if (!clients.begin(tested)) return;
+
+    const step: Step = {
+      session,
+      order: tested,
+      verb: 'do',
+      first: 'do',
+      undo: clients.overtaking(tested),
+      isIntact: () => this.isIntact(),
+    };
+    const faults = faultsAt(step).filter((fault) => fault !== 'repeat' || mayRepeat(tested.effect, spec));
+    this.clientFault = context.faultAt('request', faults) ?? null;
+    if (this.clientFault !== null) await injectClientFault(this.clientFault, step);
+    else if (!(await meeting.sendTogetherIfDue())) await session.sendOnce(tested, 'do');
+    await meeting.rivalEnded;
+    await clients.carryOut(tested);
+    /** A rival may also have met the handler of a webhook. */
+    await meeting.rivalEnded;
+
+    if (provider.pages.isSlow) {
+      await meeting.letCustomerWait();
+      provider.pages.payLate();
+    }
+    await meeting.finishOrFollow();
+    session.deliveries.repeatEarlier();
+  }
+
+  /** What a worker, or the server itself, does after the last response gets faults and rivals too, unless it is only upkeep. */
+  private async watchBackgroundWork(): Promise<void> {
+    const { context } = this;
+    const { points } = context.faults.injector;
+    const [firstPoint, respondedAt] = [points.length, preciseTime()];
+    if (needsIdleReading(context)) {
+      await this.awaitBackgroundWork(0);
+      const read = (moment: Snapshot['moment']) => this.snapshot(moment);
+      /** A fault of the clock may have come up in the background. */
+      if (needsIdleReading(context))
+        this.snapshots.push(await takeIdleReading(this.session, read, () => this.recorded()));
+    }
+    await this.awaitBackgroundWork(SOON_MS);
+    if (context.spec.worker === undefined && !this.hasMadeEffectSince(respondedAt))
+      this.spared = [firstPoint, context.time === undefined ? Infinity : points.length];
+  }
+
+  /** A provider has changed since then, or a book was written only since then. */
+  private hasMadeEffectSince(time: number): boolean {
+    const { spec, events, polls, faults } = this.context;
+    const isLater = (call: CallEvent) => timeOf(call) > time;
+    const writersOfBooks = countedEffectsOf(spec)
+      .filter(({ at }) => at === undefined)
+      .map((book) => writersOf(book, events, polls.isPoll).filter((call) => timeOf(call) > faults.firstTriedAt));
+    return (
+      callsIn(events).some((call) => isLater(call) && call.changes.length > 0) ||
+      writersOfBooks.some((writers) => writers.length > 0 && writers.every(isLater))
+    );
+  }
+
+  /** A rival may be sent during this wait, and is then finished too. */
+  private async awaitBackgroundWork(leastMs: number): Promise<void> {
+    const { context, session, clients, meeting } = this;
+    const needNotWait = context.isHurried && context.time === undefined;
+    do {
+      if (meeting.unfinished !== undefined) await clients.carryOut(meeting.unfinished);
+      clients.acting = clients.customers;
+      await session.deliveries.drain();
+      await (needNotWait ? session.process.ensureRunning() : session.process.awaitIdle(leastMs));
+      await meeting.rivalEnded;
+    } while (meeting.unfinished !== undefined);
+  }
+
+  /** Lets the file's `clock` pass. A hold may expire then, so a snapshot first shows whether it was there. */
+  private async runClockOut(): Promise<void> {
+    const { context, session } = this;
+    const { time, faults } = context;
+    const hasHolds = this.clients.attempts.some(({ effect }) => [...effect.claims.values()].includes('held'));
+    if (hasHolds) this.snapshots.push(await faults.within(null, () => this.snapshot('before-clock')));
+    if (context.target !== undefined && time?.at('answer', ['downtime'], this.tested.effect)) {
+      await time.crash(() => {});
+      await session.process.ensureRunning();
+    }
+    await letTimePass(context, session.deliveries.tend);
+    await faults.within(null, () => this.awaitBackgroundWork(SOON_MS));
+  }
+
+  /** A worker may be slow, or take up a job only after a pause. It gets `limits.repairMs` for whatever can still be mended. */
+  private async awaitRepair(): Promise<void> {
+    const { context } = this;
+    const { repairMs } = context.spec.limits;
+    if (!hasWorker(context) && !context.isHurried) return;
+    const deadline = preciseTime() + repairMs;
+    while ((await this.violationsNow()).some(({ rule }) => rule !== 'SAGA-DOUBLE')) {
+      if (preciseTime() > deadline)
+        return context.log.note(CLIENT, `waits ${repairMs} ms (limits.repairMs) for a repair`);
+      await this.session.process.awaitIdle();
+      await deliverLateCalls(context);
+      if (context.isHurried) return;
+    }
+  }
+
+  /** Whether the books still have all that was acknowledged. */
+  private async isIntact(): Promise<boolean> {
+    const violations = await this.context.faults.within(null, () => this.violationsNow());
+    return !violations.some(({ rule }) => rule === 'EFFECT-ACK');
+  }
+
+  /** What the checker would find if the run ended here. It only decides how the run goes on. */
+  private async violationsNow(): Promise<readonly Violation[]> {
+    const end = await this.snapshot('end');
+    const soFar = this.recorded();
+    return check(this.context.spec, this.context.history({ ...soFar, snapshots: [...soFar.snapshots, end] }))
+      .violations;
+  }
+
+  private snapshot(moment: Snapshot['moment']): Promise<Snapshot> {
+    return this.records.snapshot(moment, this.clients.customers);
+  }
+
+  private recorded(): ClientHistory {
+    const { orders, operations } = this.clients;
+    const snapshots = [this.records.start ?? [], this.snapshots].flat();
+    return { orders, operations, snapshots, clientFault: this.clientFault };
+  }
+
+  /** After a pause a program may accept a request and then decline it, so this is only a warning. */
+  private unkeptPromises(): readonly string[] {
+    const { spec, time, events } = this.context;
+    const { effect: action, isPending } = this.tested;
+    if (time?.wait !== 'a pause' || isPending !== true) return [];
+    const wasCalled = (name: string) => callsIn(events).some(({ effect }) => effect === name);
+    return spec.effects
+      .filter(({ name }) => action.claims.has(name) && !wasCalled(name))
+      .map(
+        ({ name }) =>
+          `after a pause ${action.name} stayed pending, and no call for ${name} came: if its answer is a promise, remove "pending"`,
+      );
+  }
+}

@@ -1,0 +1,39 @@
+/** What the client knows of one order: a resource, or one action of a customer. */
+import type { Effect, Route, WritingVerb } from '../file/spec.ts';
+import type { Outcome } from '../history/events.ts';
+import type { Customer } from './customer.ts';
+
+export interface ClientOrder {
+  /** The resource. In a file with actions: the action, the step of `given`, or the query. */
+  readonly effect: Effect;
+  readonly name: string;
+  /** Every id that a successful first request has returned. */
+  readonly ids: string[];
+  /** For each verb that was sent, the clearest outcome of its tries. */
+  readonly outcomes: Partial<Record<WritingVerb, Outcome>>;
+  /** Its last response has left the outcome for later. */
+  isPending?: boolean;
+  /** The client has gone on to its next request, and does not ask for a pending outcome. */
+  isLeft?: boolean;
+  /** Only in a file with actions. */
+  readonly customer?: Customer;
+  /** It ends the idempotency key, in place of the verb. */
+  readonly keyName?: string;
+}
+
+/** A request that differs from the order's usual one. Its response does not count as the order's. */
+export interface Variation {
+  readonly key?: string;
+  readonly payload?: unknown;
+}
+
+export const orderOf = (customer: Customer, effect: Effect): ClientOrder => ({
+  effect,
+  name: customer.name,
+  customer,
+  ids: [],
+  outcomes: {},
+});
+
+export const needsId = (route: Route): boolean =>
+  route.graphql === undefined && /\{id\}|:id\b/.test(JSON.stringify(route));

@@ -1,0 +1,81 @@
+/**
+ * Where a concurrent request could meet the tested action, and whether the schedule wants that there. Such a request is a fault
+ * like any other, so the search, shrinking and replay need nothing new for it. `meeting.ts` sends it.
+ */
+import type { FaultName, FlowFaultName } from '../../../search/faults.ts';
+import { jobsOf } from '../clock/jobs.ts';
+import { actionsBefore } from '../file/flows.ts';
+import { parsePoint, withCompanion } from '../history/points.ts';
+import type { Attempt } from './client-pool.ts';
+import { type ConcurrentRequest, concurrentRequestsFor } from './concurrent-requests.ts';
+import type { Session } from './session.ts';
+
+export class MeetingPoints {
+  /** The request that the schedule names, and that must be prepared. A webhook that is sent again needs no preparation. */
+  readonly planned: ConcurrentRequest | undefined;
+  /** The schedule lets time pass before the concurrent request is sent. */
+  readonly isAfterDelay: boolean;
+  /** That time passes before the tested request, and the concurrent one comes between the two. */
+  readonly isBeforeRequest: boolean;
+  /** The request whose fault has come up. A run has at most one. */
+  met: ConcurrentRequest | undefined;
+  private readonly session: Session;
+  private readonly tested: Attempt;
+  private readonly candidates: readonly ConcurrentRequest[];
+
+  constructor(session: Session, tested: Attempt) {
+    const { spec, root, schedule, beside } = session.context;
+    this.session = session;
+    this.tested = tested;
+    this.candidates = concurrentRequestsFor(tested.effect, spec, root);
+    const plannedNames = [beside, ...schedule.map(({ at }) => parsePoint(at).companion)];
+    this.planned = this.candidates.find(({ kind, name }) => kind !== 'webhook' && plannedNames.includes(name));
+    const delay = schedule.find(({ fault }) => fault === 'time-passes');
+    const delayed = delay && parsePoint(delay.at);
+    this.isAfterDelay = this.candidates.some(({ name }) => name === delayed?.companion);
+    this.isBeforeRequest =
+      this.isAfterDelay && delayed?.place === 'request' && delayed.companion === this.planned?.name;
+  }
+
+  /** Makes a point of the place for each request that could meet the action there in this way. True if the schedule has one of them. */
+  isDue(place: string, way: FlowFaultName, heldLabel = ''): boolean {
+    if (this.met !== undefined) return false;
+    const { faults, log } = this.session.context;
+    this.met = this.candidates
+      .filter((request) => this.faultsFor(request, way).length > 0 && this.canMeet(request))
+      .find((request) => faults.offer(withCompanion(place, request.name), this.faultsFor(request, way)) !== undefined);
+    if (this.met === undefined) return false;
+    const when = { followed: 'after it', together: 'at the same moment', rival: `while it holds ${heldLabel}` }[way];
+    if (!this.isAfterDelay) log.noteInjection(way, `it sends ${this.met.name} ${when}`);
+    return true;
+  }
+
+  /** Whether the customer has sent this request before, as the tested action or on the way to it. */
+  isRepeat({ kind, action }: ConcurrentRequest): boolean {
+    const sent = [this.tested.effect, ...actionsBefore(this.tested.effect, this.session.context.spec)];
+    return kind === 'copy' || (kind === 'own' && sent.includes(action));
+  }
+
+  private canMeet(request: ConcurrentRequest): boolean {
+    const { context, deliveries } = this.session;
+    if (context.time?.isTooLateToRepeat && this.isRepeat(request)) return false;
+    if (request.kind === 'webhook') return deliveries.isOpen;
+    if (request.kind === 'payment') return context.provider.pages.hasUnpaid;
+    if (request.kind === 'next') return this.tested.outcomes.do === 'ok' || this.tested.isPending === true;
+    const needsWithheldWebhook = request === this.planned && request.isLate === true;
+    return !needsWithheldWebhook || deliveries.hasWithheld;
+  }
+
+  /** The way itself, and under a clock `time-passes`, which sends the request in the same way after a delay. */
+  private faultsFor(request: ConcurrentRequest, way: FlowFaultName): readonly FaultName[] {
+    const { time, spec } = this.session.context;
+    const action = this.tested.effect;
+    const delays = time?.faults(action) ?? [];
+    /** A copy that follows at once is the fault `repeat`, so only its delayed form is new. */
+    if (!request.faults.includes(way)) return request.kind === 'copy' && way === 'followed' ? delays : [];
+    /** Jobs run anyway while time passes. Before the tested request, time matters only if something has come earlier. */
+    const isJob = jobsOf(spec).some(({ name }) => name === request.name);
+    const isDelayPointless = isJob || (way === 'together' && action.after.length === 0);
+    return isDelayPointless ? [way] : [way, ...delays];
+  }
+}

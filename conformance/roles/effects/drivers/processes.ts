@@ -1,0 +1,65 @@
+/** Starts and kills the commands of one run: the program under test, and the helpers that the file names. */
+import { CouldNotRun } from '../../../../io/could-not-run.ts';
+import type { Values } from '../../../../io/values.ts';
+import { type Handlers, Program } from '../sandbox/program.ts';
+import type { EventLog } from './event-log.ts';
+import { launchOf, type Setting, type Variables } from './launch.ts';
+import type { Watchdog } from './watchdog.ts';
+
+export class Processes {
+  /** Counts the starts of the program under test. A process that an earlier run has left counts as the first. */
+  incarnation: number;
+  private readonly setting: Setting;
+  private readonly log: EventLog;
+  private readonly watchdog: Watchdog;
+  private readonly onTargetStart: () => void;
+
+  constructor(setting: Setting, log: EventLog, watchdog: Watchdog, onTargetStart: () => void) {
+    this.setting = setting;
+    this.log = log;
+    this.watchdog = watchdog;
+    this.onTargetStart = onTargetStart;
+    this.incarnation = setting.deployment.target === undefined ? 0 : 1;
+  }
+
+  /** Starts the program that kills hit, or starts it again. */
+  startTarget(command: string, variables: Variables = {}, linger?: Handlers['linger']): Program {
+    const { deployment, spec, values } = this.setting;
+    if (this.incarnation++ > 0) this.log.noteRestart();
+    this.onTargetStart();
+    deployment.target = this.start(command, variables, values, linger);
+    if (spec.server ?? spec.worker) deployment.lasting.set(deployment.target, spec.server ? 'server' : 'worker');
+    return deployment.target;
+  }
+
+  start(command: string, variables: Variables, values: Values, linger?: Handlers['linger']): Program {
+    this.watchdog.throwIfHalted();
+    const { deployment } = this.setting;
+    const flooded = () => {
+      deployment.isMixed = true;
+      this.watchdog.halt(new CouldNotRun('target', 'the program printed more than 64 MiB, and was ended'));
+    };
+    const program = new Program(launchOf(this.setting, command, variables, values), { flooded, linger });
+    deployment.programs.push(program);
+    deployment.followers?.add(program.process.child.pid);
+    return program;
+  }
+
+  /** Runs a command of the file that is not under test, and returns what it prints. It must succeed. */
+  async runHelper(name: string, command: string, values = this.setting.values, timesTheLimit = 1): Promise<string> {
+    this.watchdog.watch(`"${name}"`, false, timesTheLimit);
+    const program = this.start(command, {}, values);
+    program.process.child.stdin?.end();
+    const { code, text } = await this.watchdog.until(program.exited);
+    if (code !== 0) throw new CouldNotRun('adapter', `"${name}" ${text}: ${program.said}`);
+    return program.process.output.stdout;
+  }
+
+  /** Kills the program under test, with its worker and the actions that are commands. */
+  async kill(): Promise<void> {
+    const { target, worker, commands } = this.setting.deployment;
+    const isRunning = target !== undefined && !target.isKilled && target.exit === undefined;
+    if (isRunning) this.log.noteCrash('is killed', 'was killed');
+    await Promise.all([target, worker, ...commands].map((program) => program?.kill()));
+  }
+}

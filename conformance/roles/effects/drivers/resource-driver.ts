@@ -1,0 +1,255 @@
+/**
+ * Drives a server whose effects are described as resources. The client takes one order through each flow that a resource has:
+ * to its commit, to its abort, and to its undo. All faults of a schedule are injected in one flow, and the orders of the others
+ * must come through unharmed.
+ */
+import { check, mayResolveLater, type Violation } from '../check/check.ts';
+import { retryWindowOf } from '../file/lifetimes.ts';
+import { type Effect, isFirst, providersOf, routeOf, WRITING_VERBS, type WritingVerb } from '../file/spec.ts';
+import type { State } from '../history/events.ts';
+import { hasFaultIn, type Operation, type Order, type RecordReading, type Snapshot } from '../history/history.ts';
+import type { Call } from '../provider/request.ts';
+import type { ClientOf } from './client.ts';
+import { faultsAt, injectClientFault, type ServiceFault, type Step } from './client-faults.ts';
+import type { ClientOrder } from './client-order.ts';
+import type { ClientHistory, Driver, Recording } from './driver.ts';
+import { needsIdleReading, takeIdleReading } from './idle-reading.ts';
+import { readRecord, sightOf } from './queries.ts';
+import type { RunContext } from './run-context.ts';
+import { Session } from './session.ts';
+import { awaitQuiet, deliverLateCalls, letTimePass, recover } from './settling.ts';
+
+const STATE_AFTER: Readonly<Record<WritingVerb, State>> = {
+  do: 'stands',
+  prepare: 'held',
+  commit: 'stands',
+  abort: 'gone',
+  undo: 'gone',
+};
+
+/** The verbs of each flow. */
+function flowsOf(resource: Effect): readonly (readonly WritingVerb[])[] {
+  const forward: WritingVerb[] = routeOf(resource, 'do') === undefined ? ['prepare', 'commit'] : ['do'];
+  const all: WritingVerb[][] = [forward, ['prepare', 'abort'], [...forward, 'undo']];
+  return all.filter((verbs) => verbs.every((verb) => routeOf(resource, verb) !== undefined));
+}
+
+interface Flow {
+  /** Its own order, and a second one if the fault `overlap-other` has begun that. */
+  readonly orders: ClientOrder[];
+  /** The indexes of its events. */
+  readonly from: number;
+  to?: number;
+  clientFault?: ServiceFault;
+  /** A call to a provider named no order while two were open. */
+  isAmbiguous?: true;
+  /** The verb that the client has repeated although nothing says that it may. */
+  repeatedUnsafely?: WritingVerb;
+  /** The client has waited at its end until the program was quiet. */
+  wasAwaited?: true;
+}
+
+export class ResourceDriver implements Driver {
+  private readonly context: RunContext;
+  private readonly session: Session;
+  private readonly flows: Flow[] = [];
+  private readonly snapshots: Snapshot[] = [];
+
+  constructor(context: RunContext, clientOf: ClientOf) {
+    this.context = context;
+    this.session = new Session(context, clientOf);
+  }
+
+  private get orders(): readonly ClientOrder[] {
+    return this.flows.flatMap(({ orders }) => orders);
+  }
+
+  subjectOf({ request: { raw, text: body } }: Call): string | undefined {
+    const text = `${raw.url} ${JSON.stringify(raw.headers)} ${body}`;
+    const named = this.orders.find(({ name }) => text.includes(name));
+    const flow = this.flows.at(-1);
+    if (named === undefined && flow !== undefined && flow.orders.length > 1) flow.isAmbiguous = true;
+    return (named ?? flow?.orders[0])?.name;
+  }
+
+  sight(record: Effect): Promise<ReadonlyMap<string, string>> {
+    return sightOf(
+      this.session,
+      this.orders.filter(({ effect }) => effect === record),
+    );
+  }
+
+  async run(): Promise<Recording> {
+    const { context, session } = this;
+    await session.process.ensureRunning();
+    for (const resource of context.spec.effects.filter(({ at }) => at === undefined))
+      for (const [index, verbs] of flowsOf(resource).entries()) await this.runFlow(resource, verbs, index === 0);
+    await context.faults.within({ name: 'end' }, async () => {
+      const read = (moment: Snapshot['moment']) => this.snapshot(moment);
+      if (needsIdleReading(context)) this.snapshots.push(await takeIdleReading(session, read, () => this.recorded()));
+      await letTimePass(context, session.deliveries.tend);
+    });
+    await deliverLateCalls(context);
+    if (context.spec.recover !== undefined) await session.process.ensureRunning();
+    await recover(context);
+    this.snapshots.push(await this.finalSnapshot());
+    await context.tracer?.look();
+    const races = this.flows.map(({ clientFault }) =>
+      clientFault === 'overlap' || clientFault === 'race' ? clientFault : '',
+    );
+    const outcomes = this.flows.map(({ orders }) => orders[0]?.outcomes);
+    return { ...this.recorded(), ending: JSON.stringify([context.incarnation, races, outcomes]) };
+  }
+
+  private newOrder(resource: Effect, flow: Flow): ClientOrder {
+    const letter = (this.orders.length + 10).toString(36);
+    const order = { effect: resource, name: `${this.context.order}${letter}`, ids: [], outcomes: {} };
+    flow.orders.push(order);
+    return order;
+  }
+
+  private async runFlow(resource: Effect, verbs: readonly WritingVerb[], isFirstFlow: boolean): Promise<void> {
+    const { context, session } = this;
+    const [first = 'do'] = verbs;
+    const flow: Flow = { orders: [], from: context.events.length };
+    this.flows.push(flow);
+    const order = this.newOrder(resource, flow);
+    const scope = { name: `${resource.name}.${verbs.at(-1)}`, isSpared: context.faults.injectedCount > 0 };
+    for (const verb of verbs) {
+      /** A later flow differs from the first only in its last step. */
+      const isNewStep = isFirstFlow || verb === verbs.at(-1);
+      const another = () => this.newOrder(resource, flow);
+      const step: Step = { session, order, verb, first, another, isIntact: () => this.isIntact(order) };
+      const goesOn = await context.faults.within(isNewStep ? scope : null, () => this.runStep(flow, step));
+      if (!goesOn) break;
+    }
+    for (const other of flow.orders.slice(1)) {
+      const outcome = await session.sendUntilClear(other, first);
+      if (outcome === 'ok' && first === 'prepare') await session.sendUntilClear(other, 'commit');
+    }
+    await context.until(context.provider.idle());
+    await session.deliveries.drain();
+    if (this.mayHaveWorkLeft(flow, order)) {
+      flow.wasAwaited = true;
+      await session.process.ensureRunning();
+      await awaitQuiet(context);
+    }
+    flow.to = context.events.length;
+  }
+
+  /** A server may go on working after its response, or after a restart, and that work belongs to this flow. */
+  private mayHaveWorkLeft(flow: Flow, order: ClientOrder): boolean {
+    const { events, isHurried, root } = this.context;
+    const mayWorkInBackground = !isHurried && root?.hasBackground !== false;
+    return mayWorkInBackground || hasFaultIn(events.slice(flow.from)) || this.violationsOf(order).length > 0;
+  }
+
+  /** Returns whether the flow goes on after this step. */
+  private async runStep(flow: Flow, step: Step): Promise<boolean> {
+    const { session, order, verb } = step;
+    await this.letTimePassIfDue(step);
+    const fault = this.context.faultAt(verb, faultsAt(step));
+    if (fault !== undefined) {
+      flow.clientFault = fault;
+      if (fault === 'repeat' && !session.mayRepeat(order, verb)) flow.repeatedUnsafely = verb;
+      await injectClientFault(fault, step);
+    }
+    const isAborted = order.outcomes.abort === 'ok' && (verb === 'commit' || fault === 'overtaken');
+    const isCommitted = order.outcomes.commit === 'ok' && verb === 'abort';
+    if (isAborted || isCommitted) return false;
+    const outcome = await session.sendUntilClear(order, verb);
+    const needsAbort = outcome === 'refused' && verb === 'commit' && routeOf(order.effect, 'abort') !== undefined;
+    if (needsAbort) await session.sendUntilClear(order, 'abort');
+    return outcome === 'ok';
+  }
+
+  /** The fault `time-passes`: the client pauses before this step, or repeats it after a long time. */
+  private async letTimePassIfDue({ session, order, verb, first }: Step): Promise<void> {
+    const { time, spec } = this.context;
+    const waits = [
+      ...(verb === first ? [] : ['a pause' as const]),
+      ...(session.mayRepeat(order, verb) ? ['a late repeat' as const] : []),
+    ];
+    const wait = time?.at(verb, waits, order.effect);
+    if (wait === undefined) return;
+    const isRepeat = wait === 'a late repeat';
+    if (isRepeat) await session.sendUntilClear(order, verb);
+    await time?.jump('lets the client wait', isRepeat ? retryWindowOf(spec) : Infinity, {
+      afterStep: session.deliveries.tend,
+    });
+    if (isRepeat) await session.sendOnce(order, verb);
+  }
+
+  /** Whether the server still lists what it has acknowledged for this order. */
+  private async isIntact(order: ClientOrder): Promise<boolean> {
+    const reading = await this.context.faults.within(null, () => readRecord(this.session, order));
+    return !this.violationsOf(order, reading).some(({ rule }) => rule === 'EFFECT-ACK');
+  }
+
+  private async snapshot(moment: Snapshot['moment']): Promise<Snapshot> {
+    const eventCount = this.context.events.length;
+    const records: RecordReading[] = [];
+    for (const order of this.orders) records.push(...[(await readRecord(this.session, order)) ?? []].flat());
+    return { moment, eventCount, records, invariants: [] };
+  }
+
+  /** If a response seems untrue in a flow that was not waited for, the server gets that time now. */
+  private async finalSnapshot(): Promise<Snapshot> {
+    const snapshot = await this.snapshot('end');
+    const readingOf = (order: ClientOrder) => snapshot.records.find((each) => each.order === order.name);
+    const unawaited = this.flows.flatMap(({ wasAwaited, orders }) => (wasAwaited ? [] : orders));
+    if (!unawaited.some((order) => this.violationsOf(order, readingOf(order)).some(mayResolveLater))) return snapshot;
+    await awaitQuiet(this.context);
+    return this.snapshot('end');
+  }
+
+  /** What the checker would find for one order if the run ended here. It only decides how the run goes on. */
+  private violationsOf({ name }: ClientOrder, reading?: RecordReading): readonly Violation[] {
+    const { context } = this;
+    const end: Snapshot = {
+      moment: 'end',
+      eventCount: context.events.length,
+      records: reading ? [reading] : [],
+      invariants: [],
+    };
+    const { violations } = check(
+      context.spec,
+      context.history({ ...this.recorded(), snapshots: [...this.snapshots, end] }),
+    );
+    return violations.filter(({ order }) => order?.name === name);
+  }
+
+  private recorded(): ClientHistory {
+    const orders = this.flows.flatMap((flow) => flow.orders.map((order) => this.orderOf(order, flow)));
+    const operations = this.flows.flatMap((flow) => flow.orders.flatMap((order) => this.operationsOf(order, flow)));
+    const clientFault = this.flows.find((flow) => flow.clientFault !== undefined)?.clientFault ?? null;
+    return { orders, operations, snapshots: this.snapshots, clientFault };
+  }
+
+  /** The resource, and the effects at providers that carry it out. */
+  private effectsOf({ effect }: ClientOrder): readonly string[] {
+    return [effect, ...providersOf(effect, this.context.spec)].map(({ name }) => name);
+  }
+
+  private orderOf(order: ClientOrder, { from, to = this.context.events.length, isAmbiguous }: Flow): Order {
+    return { name: order.name, effects: this.effectsOf(order), isAmbiguous: isAmbiguous === true, span: { from, to } };
+  }
+
+  private operationsOf(order: ClientOrder, flow: Flow): readonly Operation[] {
+    return WRITING_VERBS.flatMap((verb) => {
+      const outcome = order.outcomes[verb];
+      if (outcome === undefined) return [];
+      return {
+        name: order.effect.name,
+        verb,
+        order: order.name,
+        claims: Object.fromEntries(this.effectsOf(order).map((effect) => [effect, STATE_AFTER[verb]])),
+        outcome,
+        ids: isFirst(verb) ? [...order.ids] : [],
+        isPending: order.isPending === true && outcome !== 'ok',
+        isRepeatedUnsafely: flow.repeatedUnsafely === verb,
+        isHinted: this.session.isHinted(order, verb),
+      };
+    });
+  }
+}

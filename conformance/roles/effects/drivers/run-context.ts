@@ -1,0 +1,230 @@
+/**
+ * What every run has, whatever its driver: a new order, the providers, the stores and the clock. It connects them to the log,
+ * the fault points, the watchdog and the processes, each of which has a file of its own.
+ */
+import { randomBytes } from 'node:crypto';
+import { wallTime } from '../../../../io/clock.ts';
+import { CouldNotRun } from '../../../../io/could-not-run.ts';
+import type { Values } from '../../../../io/values.ts';
+import type { FaultName, FaultSchedule } from '../../../search/faults.ts';
+import { Time } from '../clock/time.ts';
+import type { Database } from '../database/database.ts';
+import { Lookups, nearestOf } from '../file/lookups.ts';
+import type { Action, Spec } from '../file/spec.ts';
+import type { Event, Exposure, Phase } from '../history/events.ts';
+import type { History } from '../history/history.ts';
+import { queryFor } from '../history/records.ts';
+import { Provider } from '../provider/provider.ts';
+import type { Call } from '../provider/request.ts';
+import type { Program } from '../sandbox/program.ts';
+import type { Site } from '../sandbox/site.ts';
+import type { Deployment } from './deployment.ts';
+import { type ClientHistory, type Driver, EMPTY_RECORDING, type Recording } from './driver.ts';
+import { EventLog } from './event-log.ts';
+import { FaultPoints } from './fault-points.ts';
+import { scrubbedIn, valueIn } from './placeholders.ts';
+import { Polls } from './polls.ts';
+import { Processes } from './processes.ts';
+import type { Baseline, RunOptions, Watcher } from './run-options.ts';
+import { startServices } from './services.ts';
+import { Tracer } from './tracer.ts';
+import { Halted, Watchdog } from './watchdog.ts';
+
+export class RunContext {
+  // As in `RunOptions`:
+  readonly spec: Spec;
+  readonly here: string;
+  readonly deployment: Deployment;
+  readonly schedule: FaultSchedule;
+  readonly root: Baseline | undefined;
+  readonly action: Action | undefined;
+  readonly beside: string | undefined;
+  readonly isHurried: boolean;
+
+  /** It makes the names and ids of this run differ from those of every other. */
+  readonly nonce = randomBytes(5).toString('hex');
+  readonly order = `order-${this.nonce}`;
+  readonly log = new EventLog();
+  readonly faults: FaultPoints;
+  readonly watchdog: Watchdog;
+  readonly processes: Processes;
+  readonly polls: Polls;
+  readonly lookups: Lookups;
+  readonly provider: Provider;
+  /** Undefined without a clock. */
+  readonly time: Time | undefined;
+  /** Only in the replay of a failure. */
+  readonly tracer: Tracer | undefined;
+  /** How long each action took that is a command. */
+  readonly commandMs: Record<string, number> = {};
+  private driver: Driver | undefined;
+
+  /** The values of the placeholders. */
+  readonly values: Values = (name) => valueIn(this, name);
+  /** A text without what is new in every run. */
+  readonly scrubbed = (text: string): string => scrubbedIn(this, text);
+  /** What the program's clock shows, in ms since 1970. */
+  readonly now = (): number => wallTime() + this.deployment.offset;
+
+  constructor(options: RunOptions) {
+    const { spec, deployment, schedule, root } = options;
+    this.spec = spec;
+    this.here = options.here;
+    this.deployment = deployment;
+    this.schedule = schedule;
+    this.root = root;
+    this.action = options.action;
+    this.beside = options.beside;
+    this.isHurried = options.isHurried ?? false;
+    this.faults = new FaultPoints(schedule, (place) => this.time?.spares(place) === true);
+    this.watchdog = new Watchdog(spec.limits.runMs, this.log, this.faults);
+    this.processes = new Processes(this, this.log, this.watchdog, () => this.provider.endOutages());
+    this.polls = new Polls(options.pollingTransactions ?? root?.pollingTransactions ?? [], {
+      isIdle: () => this.phase === 'background',
+      isClockJumping: () => this.time?.isPassing === true,
+    });
+    this.lookups = new Lookups(spec);
+    this.provider = new Provider(this);
+    this.time = deployment.followers && new Time(this, deployment.followers, options.grain ?? 'coarse');
+    const traced = queryFor(options.traced ?? null, spec);
+    this.tracer = traced && new Tracer(this, traced, () => this.driver?.sight?.(traced));
+    this.takeOverSite(options.watcher);
+  }
+
+  get isFaultless(): boolean {
+    return this.root === undefined;
+  }
+
+  get site(): Site {
+    return this.deployment.site;
+  }
+
+  get database(): Database | undefined {
+    return this.deployment.database;
+  }
+
+  /** The latest start of the program under test, which kills hit. */
+  get target(): Program | undefined {
+    return this.deployment.target;
+  }
+
+  /** Opens the stores, starts the services, and lets the driver run. If that cannot be done, the watchdog has the reason. */
+  async run(driver: Driver): Promise<Recording> {
+    const { spec, deployment } = this;
+    this.driver = driver;
+    try {
+      for (const store of deployment.stores) await this.until(store.open(this));
+      await startServices(this);
+      if (spec.setup !== undefined && this.incarnation === 0) await this.helper('setup', spec.setup);
+      return await driver.run();
+    } catch (error) {
+      if (error instanceof CouldNotRun) this.refuse(error);
+      else if (!(error instanceof Halted) && !this.signal.aborted) throw error;
+      return EMPTY_RECORDING;
+    }
+  }
+
+  /** The history up to now. */
+  history({ orders, operations, snapshots, clientFault }: ClientHistory, hasPreparedTransaction = false): History {
+    return {
+      events: [...this.log.events],
+      orders,
+      operations,
+      snapshots,
+      asides: this.log.asides,
+      isFaultless: this.isFaultless,
+      clientFault,
+      hasClockJumped: this.time?.jumpMs !== undefined,
+      hasRecovered: this.phase === 'recover',
+      hasPreparedTransaction,
+      limit: this.watchdog.limit,
+    };
+  }
+
+  end(): void {
+    this.watchdog.stopWatching();
+    this.watchdog.halt();
+    this.log.phase = undefined;
+    this.deployment.leave(this.nonce);
+  }
+
+  subjectOf(call: Call): string | undefined {
+    return this.driver?.subjectOf(call);
+  }
+
+  /** Awaited before a call of the program is carried out. No time passes meanwhile, unless the driver lets it. */
+  meet(place: string, label: string, isGone?: () => boolean): Promise<void> {
+    const meet = () => this.driver?.meet?.(place, label, isGone);
+    const traceAndMeet = () => this.tracer?.holding(meet) ?? meet();
+    return this.time?.keeper.holding(traceAndMeet) ?? traceAndMeet() ?? Promise.resolve();
+  }
+
+  /** Waits for work of the program. Under a clock, the program need not sleep meanwhile. */
+  hurrying<T>(work: Promise<T>): Promise<T> {
+    return this.time?.keeper.hurrying(work, this.time.length) ?? work;
+  }
+
+  /** Of the call that was just offered at this place, with the faults that the user allows there. */
+  exposureAt(place: string, faults: readonly FaultName[]): Exposure {
+    return { point: this.faults.latestId(place), isExcluded: faults.length === 0 };
+  }
+
+  /** From now on, what the program sends to the ports of the site belongs to this run. */
+  private takeOverSite(watcher: Watcher | undefined): void {
+    const { deployment, spec } = this;
+    this.site.visitor = {
+      request: (service, raw, response) => {
+        watcher?.request(service, raw, this.order);
+        deployment.notice(raw);
+        deployment.credentials.addCall(raw, spec.services.find(({ name }) => name === service)?.key);
+        this.provider.receive(service, raw, response);
+      },
+      unknownHost: (name) => {
+        watcher?.unknownHost(name);
+        const hosts = spec.services.flatMap(({ host }) => host ?? []);
+        const why = `the program tried to reach ${name}, which the file does not name${nearestOf(name, hosts)}: add a service with this "host"`;
+        this.refuse(new CouldNotRun('adapter', why));
+      },
+      refused: (why) => this.refuse(new CouldNotRun('target', why)),
+    };
+  }
+
+  // The providers, the stores and the clock each declare what they need of a run, as `Host`. The rest of this class passes that on.
+
+  readonly record: EventLog['record'] = (event) => this.log.record(event);
+  readonly inBackground: EventLog['inBackground'] = (work) => this.log.inBackground(work);
+  readonly faultAt: FaultPoints['offer'] = (place, faults) => this.faults.offer(place, faults);
+  readonly until: Watchdog['until'] = (work) => this.watchdog.until(work);
+  readonly pause: Watchdog['pause'] = (ms) => this.watchdog.pause(ms);
+  readonly disturbed: Watchdog['disturbed'] = (ms) => this.watchdog.disturbed(ms);
+  readonly refuse: Watchdog['refuse'] = (problem) => this.watchdog.refuse(problem);
+  readonly halt: Watchdog['halt'] = (problem) => this.watchdog.halt(problem);
+  readonly flooded = (): void => this.watchdog.endAt({ kind: 'calls' });
+  readonly start: Processes['start'] = (...args) => this.processes.start(...args);
+  readonly helper: Processes['runHelper'] = (...args) => this.processes.runHelper(...args);
+  readonly kill: Processes['kill'] = () => this.processes.kill();
+
+  get events(): readonly Event[] {
+    return this.log.events;
+  }
+
+  get phase(): Phase | undefined {
+    return this.log.phase;
+  }
+
+  get isRecordingStatements(): boolean {
+    return this.log.isRecordingStatements;
+  }
+
+  get isTrying(): boolean {
+    return this.faults.isTrying;
+  }
+
+  get signal(): AbortSignal {
+    return this.watchdog.signal;
+  }
+
+  get incarnation(): number {
+    return this.processes.incarnation;
+  }
+}

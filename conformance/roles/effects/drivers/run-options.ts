@@ -1,0 +1,52 @@
+/** What one run is given. */
+import type { FaultSchedule } from '../../../search/faults.ts';
+import type { Point } from '../../../search/tree.ts';
+import type { Grain } from '../file/lengths.ts';
+import type { Action, Spec } from '../file/spec.ts';
+import type { RawRequest } from '../provider/request.ts';
+import type { Deployment } from './deployment.ts';
+
+export interface RunOptions {
+  readonly spec: Spec;
+  readonly deployment: Deployment;
+  /** The folder of the file. */
+  readonly here: string;
+  readonly schedule: FaultSchedule;
+  /** Undefined if this is the run without faults. */
+  readonly root: Baseline | undefined;
+  readonly watcher: Watcher | undefined;
+  /** The action that this run is about, if the file has actions. */
+  readonly action?: Action | undefined;
+  /** The name of a concurrent request that is prepared, although the schedule does not send it. */
+  readonly beside?: string | undefined;
+  /** Nothing is expected after the last response, so the run waits for the program only if it finds a violation. */
+  readonly isHurried?: boolean;
+  /** The fingerprints of the transactions that are polls. By default, those that `root` has found. */
+  readonly pollingTransactions?: readonly string[] | undefined;
+  /** How large the steps of the clock are. */
+  readonly grain?: Grain;
+  /** The name of a book, list or invariant that is read at each step. */
+  readonly traced?: string | undefined;
+}
+
+/** What the run without faults, the root of the search, has learnt about the program. */
+export interface Baseline {
+  readonly points: readonly Point[];
+  /** The program called its services after it had responded. */
+  readonly hasBackground: boolean;
+  /** The usual responses, and the form of key that the server takes. */
+  readonly answers: readonly string[];
+  /** How long each action took that is a command. */
+  readonly commandMs?: Readonly<Record<string, number>> | undefined;
+  /** For each effect, the orders that a script asked for. */
+  readonly orders: Readonly<Record<string, readonly string[]>>;
+  /** The kinds of calls that came while no request was open. */
+  readonly jobs: readonly string[];
+  readonly pollingTransactions?: readonly string[] | undefined;
+}
+
+/** Told of all that the program tries, also of what is refused. */
+export interface Watcher {
+  request(service: string, raw: RawRequest, order: string): void;
+  unknownHost(name: string): void;
+}

@@ -1,0 +1,216 @@
+/** Drives a script: starts it, starts it again while its outcome is unknown, and then reads the lists of its own stores. */
+import { preciseTime } from '../../../../io/clock.ts';
+import { CouldNotRun } from '../../../../io/could-not-run.ts';
+import { accountsOf } from '../check/accounts.ts';
+import { check, mayResolveLater } from '../check/check.ts';
+import { MINUTE, SECOND } from '../file/lengths.ts';
+import { retryWindowOf } from '../file/lifetimes.ts';
+import { allowed, isLocal, routeOf } from '../file/spec.ts';
+import { countsOf } from '../history/counts.ts';
+import { callsIn, changesIn, type Event, hasStoredError, PROGRAM } from '../history/events.ts';
+import type { Operation, OperationOutcome, RecordReading, Snapshot } from '../history/history.ts';
+import { sameOf } from '../provider/ledger.ts';
+import { memoryHint, type Program } from '../sandbox/program.ts';
+import type { ClientHistory, Driver, Recording } from './driver.ts';
+import { listed } from './items.ts';
+import { askLocally } from './queries.ts';
+import type { RunContext } from './run-context.ts';
+import { askedOrders, ordersOfScript, whyIncomparable } from './script-orders.ts';
+import { claimOf, lookUpOutcomeTexts, type ScriptClaim } from './script-outcome.ts';
+import { awaitQuiet, deliverLateCalls, letTimePass, recover } from './settling.ts';
+import { Halted } from './watchdog.ts';
+
+const OUTCOME_OF: Readonly<Record<ScriptClaim, OperationOutcome>> = {
+  done: 'ok',
+  failed: 'refused',
+  ended: 'ended',
+  escalated: 'escalated',
+  unknown: 'unknown',
+};
+
+/** Under a clock, so much time passes after each start without an outcome, which may have met the lease of an earlier one. */
+const RESTART_DELAYS_MS = [61 * SECOND, 6 * MINUTE, 31 * MINUTE];
+/** With these the shell says that it could not find or run the command. */
+const NOT_STARTED = [126, 127];
+
+/** A start that has only met a stored error again shows what every further one would. */
+const wasInVain = (events: readonly Event[]): boolean =>
+  hasStoredError(events) && events.flatMap(changesIn).length === 0;
+
+export class ScriptDriver implements Driver {
+  readonly subjectOf = sameOf;
+  private readonly context: RunContext;
+  /** What each start has claimed. The last one counts. */
+  private readonly claims: ScriptClaim[] = [];
+  private readonly snapshots: Snapshot[] = [];
+  private lastStart: Program | undefined;
+
+  constructor(context: RunContext) {
+    this.context = context;
+  }
+
+  async run(): Promise<Recording> {
+    const { context } = this;
+    const { spec, isFaultless } = context;
+    try {
+      await context.faults.within({ name: '' }, async () => {
+        if (spec.worker !== undefined) void this.keepWorkerRunning(spec.worker);
+        await this.runUntilOutcome();
+        if (context.time !== undefined) await letTimePass(context);
+        else if (spec.worker !== undefined) await this.awaitWorker();
+      });
+      await deliverLateCalls(context);
+      await recover(context);
+      /** A slow worker may do its work only now, and then its statements must be seen to have got no faults. */
+      this.snapshots.push(await context.log.recordingStatements(() => this.readLists()));
+    } catch (error) {
+      if (!(error instanceof Halted)) throw error;
+      this.claims.push('unknown');
+    }
+    const problem = this.whyNothingSeen() ?? whyIncomparable(context);
+    if (problem !== undefined) context.refuse(new CouldNotRun('target', problem));
+    const recorded = this.recorded();
+    const counts = accountsOf(spec, context.history(recorded)).map(({ changes }) =>
+      Object.values(countsOf(changes)).join(''),
+    );
+    return {
+      ...recorded,
+      ending: `${this.claims} ${JSON.stringify(counts)}`,
+      ordersByEffect: isFaultless ? askedOrders(context) : {},
+    };
+  }
+
+  private async runUntilOutcome(): Promise<void> {
+    const { spec, faults, events, time, watchdog } = this.context;
+    let restarts = 0;
+    while (restarts <= spec.limits.restarts) {
+      const [faultsBefore, firstEvent] = [faults.injectedCount, events.length];
+      this.lastStart = await this.runOnce();
+      const claim = this.takeClaim(this.lastStart);
+      this.claims.push(claim);
+      if (claim !== 'unknown' || watchdog.problem !== undefined) return;
+      /** A start that a fault has cut short does not count against the program. */
+      if (faults.injectedCount > faultsBefore) continue;
+      if (wasInVain(events.slice(firstEvent))) return;
+      await time?.pass(Math.min(RESTART_DELAYS_MS[restarts] ?? 0, time.length, retryWindowOf(spec) / 32));
+      restarts++;
+    }
+  }
+
+  /** Beside a worker, kills hit the worker and not the script. */
+  private async runOnce(): Promise<Program> {
+    const { context } = this;
+    const { run: command = '', worker } = context.spec;
+    let lingering: Promise<void> | undefined;
+    /** Waits for what the script has left running. The script itself is over, so no fault is injected there. */
+    const linger = () => {
+      lingering = context.faults.within(null, () => awaitQuiet(context));
+      return lingering;
+    };
+    context.provider.endOutages();
+    context.watchdog.watch('the program');
+    const program =
+      worker === undefined
+        ? context.processes.startTarget(command, {}, linger)
+        : context.start(command, {}, context.values, linger);
+    program.process.child.stdin?.end();
+    const { code, text } = await context.until(context.hurrying(program.exited));
+    await context.time?.downtime;
+    await lingering;
+    if (NOT_STARTED.includes(code ?? 0)) throw new CouldNotRun('target', `the program ${text}: ${program.said}`);
+    if (worker === undefined) await context.site.drained();
+    await context.until(context.provider.idle());
+    return program;
+  }
+
+  /** The fault `kill-at-exit` leaves all that the script did, and takes away its claim. */
+  private takeClaim(program: Program): ScriptClaim {
+    const { spec, lookups, faults, log } = this.context;
+    const claim = claimOf(program, spec);
+    if (program.isKilled) return claim;
+    lookUpOutcomeTexts(program, spec, lookups);
+    if (claim !== 'unknown' && faults.offer('exit', allowed(['kill-at-exit'], spec)) !== undefined) {
+      const when = `just before it reports "${claim}"`;
+      log.noteCrash(`is killed ${when}`, `was killed ${when}`);
+      return 'unknown';
+    }
+    const exit = `${program.exit?.text}, which means "${claim}"`;
+    const text = program.error === undefined ? exit : `${exit}; stderr: ${program.error}`;
+    log.record({ type: 'note', kind: 'other', party: PROGRAM, text, retold: `the program ${exit}` });
+    return claim;
+  }
+
+  /** A worker is started again whenever a fault has ended it, or it has crashed on one. */
+  private async keepWorkerRunning(command: string): Promise<void> {
+    const { context } = this;
+    let crashes = 0;
+    while (!context.signal.aborted) {
+      const worker = context.processes.startTarget(command);
+      const { text } = await worker.exited;
+      await context.time?.downtime?.catch(() => {});
+      if (!worker.isKilled && ++crashes > context.spec.limits.restarts)
+        context.halt(new CouldNotRun('target', `the worker ${text}: ${worker.said}`));
+    }
+  }
+
+  /** A worker may need longer than one pause: to start, to poll its queue, or to try again after an outage. */
+  private async awaitWorker(): Promise<void> {
+    const { context } = this;
+    const isBehind = () => check(context.spec, context.history(this.recorded())).violations.some(mayResolveLater);
+    const deadline = preciseTime() + context.spec.limits.repairMs;
+    await awaitQuiet(context);
+    while (isBehind() && preciseTime() < deadline) {
+      context.provider.endOutages();
+      await awaitQuiet(context);
+    }
+  }
+
+  /** Reads the effects that the script has in a store of its own. */
+  private async readLists(): Promise<Snapshot> {
+    const { context } = this;
+    const eventCount = context.events.length;
+    const records: RecordReading[] = [];
+    for (const effect of context.spec.effects) {
+      const list = routeOf(effect, 'list');
+      if (list === undefined || !isLocal(list)) continue;
+      const answer = await askLocally(context, `list of ${effect.name}`, list, context.values);
+      records.push({
+        ...listed(effect, list, answer, context.values, context.lookups),
+        effect: effect.name,
+        order: null,
+      });
+    }
+    return { moment: 'end', eventCount, records, invariants: [] };
+  }
+
+  private whyNothingSeen(): string | undefined {
+    const { isFaultless, events } = this.context;
+    const isListed = this.snapshots.some(({ records }) => records.some(({ changes }) => changes.length > 0));
+    if (!isFaultless || callsIn(events).length > 0 || isListed) return undefined;
+    return `the program made no call that reached the harness; it ${this.lastExit()}${memoryHint()}`;
+  }
+
+  /** How the last start has ended, with its last words. */
+  private lastExit(): string {
+    const { exit, said = '' } = this.lastStart ?? {};
+    if (exit === undefined) return '';
+    return said === '' ? exit.text : `${exit.text}: ${said}`;
+  }
+
+  private recorded(): ClientHistory {
+    const operation: Operation = {
+      name: PROGRAM,
+      verb: 'do',
+      order: null,
+      claims: Object.fromEntries(this.context.spec.effects.map(({ name }) => [name, 'stands'])),
+      outcome: OUTCOME_OF[this.claims.at(-1) ?? 'unknown'],
+      exit: this.lastExit(),
+    };
+    return {
+      orders: ordersOfScript(this.context),
+      operations: [operation],
+      snapshots: this.snapshots,
+      clientFault: null,
+    };
+  }
+}

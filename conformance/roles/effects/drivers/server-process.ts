@@ -1,0 +1,83 @@
+/** Keeps the server under test running, with its worker: starts it, and starts it again after a kill or a crash. */
+import { CouldNotRun } from '../../../../io/could-not-run.ts';
+import type { ServerSpec } from '../file/spec.ts';
+import type { Client } from './client.ts';
+import type { RunContext } from './run-context.ts';
+import { awaitQuiet } from './settling.ts';
+
+export class ServerProcess {
+  private readonly context: RunContext;
+  private readonly server: ServerSpec;
+  private readonly client: Client;
+  /** Resolves when the latest start responds. */
+  private ready: Promise<void> | undefined;
+
+  constructor(context: RunContext, server: ServerSpec, client: Client) {
+    this.context = context;
+    this.server = server;
+    this.client = client;
+  }
+
+  /** Several requests may call this at once, and only the first starts the server. */
+  async ensureRunning(): Promise<void> {
+    const { context } = this;
+    await context.time?.downtime;
+    if (this.takeCrashedWorker()) await context.kill();
+    const { target } = context;
+    const isEnding = target?.isKilled === true || target?.process.exit?.code != null;
+    if (isEnding) await target.exited;
+    context.watchdog.throwIfHalted();
+    const hasOnlyCommands = (this.server.run ?? this.server.url) === undefined;
+    if (hasOnlyCommands) return this.startWorker();
+    const isStillDown = context.target === target && target?.exit !== undefined;
+    if (this.ready === undefined || isStillDown) this.start();
+    await this.ready;
+  }
+
+  /** Waits until the program is quiet, and starts it again as often as it ends meanwhile. */
+  async awaitIdle(leastMs = 0): Promise<void> {
+    await this.ensureRunning();
+    let incarnation: number;
+    do {
+      incarnation = this.context.incarnation;
+      await awaitQuiet(this.context, leastMs);
+      await this.ensureRunning();
+    } while (incarnation !== this.context.incarnation);
+  }
+
+  private start(): void {
+    const { context } = this;
+    const { target } = context;
+    const { run, port, env } = this.server;
+    /** A process that an earlier run has left is still running. */
+    const isRunning = target !== undefined && target.exit === undefined;
+    if (target?.isKilled === false) context.log.noteCrash(`${target.exit?.text}: ${target.said}`);
+    context.watchdog.watch('the start of the server');
+    if (run !== undefined && !isRunning) {
+      const portVariable = typeof port === 'string' ? { [port.slice('env:'.length)]: '{port}' } : {};
+      context.processes.startTarget(run, { ...env, ...portVariable });
+      this.startWorker();
+    }
+    this.ready = context.until(this.client.open().then(() => context.deployment.keep()));
+  }
+
+  private startWorker(): void {
+    const { deployment, spec, values } = this.context;
+    const isRunning = deployment.worker?.isKilled === false;
+    if (spec.worker !== undefined && !isRunning)
+      deployment.worker = this.context.start(spec.worker, this.server.env ?? {}, values);
+    if (deployment.worker !== undefined) deployment.lasting.set(deployment.worker, 'worker');
+  }
+
+  /** Whether the worker has ended by itself. It is then started again together with its server. */
+  private takeCrashedWorker(): boolean {
+    const { deployment, isFaultless, incarnation, spec, log } = this.context;
+    const { worker } = deployment;
+    if (worker?.exit === undefined || worker.isKilled) return false;
+    deployment.worker = undefined;
+    const how = `${worker.exit.text}: ${worker.said}`;
+    if (isFaultless || incarnation > spec.limits.restarts) throw new CouldNotRun('target', `the worker ${how}`);
+    log.noteCrash(`has lost its worker, which ${how}`);
+    return true;
+  }
+}

@@ -1,0 +1,71 @@
+/** How long the client waits for work that is slow to begin: a pending request, and a concurrent one. */
+import { isComputing } from '../clock/followers.ts';
+import { type Effect, providersOf } from '../file/spec.ts';
+import { callsIn, isFault, PROGRAM } from '../history/events.ts';
+import type { RunContext } from './run-context.ts';
+
+const POLL_MS = 10;
+/** Under a clock, so much time passes between two looks at the concurrent request. */
+const CLOCK_STEP_MS = 250;
+
+/** Pending work has yet to make its first call to a provider, and no fault can have lost it. */
+function hasNotBegun({ spec, events }: RunContext, effect: Effect): boolean {
+  const claims = spec.actions.find((action) => action === effect)?.claims;
+  const expected = claims
+    ? spec.effects.filter(({ name }) => (claims.get(name) ?? 'gone') !== 'gone')
+    : providersOf(effect, spec);
+  const hasCalledProvider = callsIn(events).some(({ from, verb }) => from === PROGRAM && verb !== null);
+  return expected.some(({ optional }) => optional !== true) && !events.some(isFault) && !hasCalledProvider;
+}
+
+/** Waits for at most `limits.repairMs` until the work for a pending request has begun. */
+export async function awaitBeginning(
+  context: RunContext,
+  effect: Effect,
+  awaitIdle: () => Promise<void>,
+): Promise<void> {
+  const deadline = context.now() + context.spec.limits.repairMs;
+  while (hasNotBegun(context, effect) && context.now() < deadline) await awaitIdle();
+}
+
+/**
+ * Waits for the end of a concurrent request. Returns false if that seems to wait for the first request: a store says so, or it
+ * has made no progress for `limits.rivalMs`. A call that it has made before is no progress, since it may be polling for a lock.
+ */
+export async function awaitRival(
+  context: RunContext,
+  sent: Promise<unknown>,
+  action: string | undefined,
+): Promise<boolean> {
+  const { time, deployment, events } = context;
+  const { rivalMs, runMs } = context.spec.limits;
+  const firstEvent = events.length;
+  const began = context.now();
+  const heldCalls = time?.keeper.held;
+  const callsSoFar = () => callsIn(events.slice(firstEvent));
+
+  /** A command is still starting while it computes, and until its first call for twice the time that it has taken alone. */
+  const isCommandStarting = (): boolean => {
+    const aloneMs = context.root?.commandMs?.[action ?? ''];
+    const elapsedMs = context.now() - began;
+    if (aloneMs === undefined || elapsedMs >= runMs) return false;
+    const mayBeLoading = elapsedMs < 2 * aloneMs && !callsSoFar().some(({ from }) => from === PROGRAM);
+    return mayBeLoading || deployment.commands.at(-1)?.process.tree().some(isComputing) === true;
+  };
+
+  let isOver = false;
+  const over = sent.finally(() => {
+    isOver = true;
+  });
+  let progress = { at: began, kindsOfCalls: 0 };
+  while (context.now() - progress.at < rivalMs) {
+    await Promise.race([over, context.pause(POLL_MS)]);
+    if (isOver || context.signal.aborted || (await deployment.isBlocked())) break;
+    await time?.keeper.wait(CLOCK_STEP_MS, heldCalls);
+    const isStarting = isCommandStarting();
+    const kindsOfCalls = new Set(callsSoFar().map(({ label }) => label)).size;
+    if (isStarting) context.disturbed(0);
+    if (isStarting || kindsOfCalls > progress.kindsOfCalls) progress = { at: context.now(), kindsOfCalls };
+  }
+  return isOver;
+}

@@ -1,0 +1,157 @@
+/**
+ * The history of one run: all that a driver has recorded, as plain data. It has the same shape for a script, a resource and
+ * an application with actions, and the verdict is a pure function of it.
+ */
+import type { FaultName } from '../../../search/faults.ts';
+import type { WritingVerb } from '../file/spec.ts';
+import { type Change, CLOCK, type Event, type Outcome, type State } from './events.ts';
+
+export interface History {
+  readonly events: readonly Event[];
+  readonly orders: readonly Order[];
+  readonly operations: readonly Operation[];
+  /** What the program's own records said, in the order in which they were read. */
+  readonly snapshots: readonly Snapshot[];
+  /** When the harness itself was at work. Calls that came meanwhile may not be the program's. */
+  readonly asides: readonly Aside[];
+  /** It is the run without faults, from which the search starts. */
+  readonly isFaultless: boolean;
+  /** What the client did to a request. The faults at the program's calls are in the events. */
+  readonly clientFault: FaultName | null;
+  /** The fault `time-passes` has made the clock jump. */
+  readonly hasClockJumped: boolean;
+  /** The file's `recover` command has run. */
+  readonly hasRecovered: boolean;
+  /** The database has a prepared transaction that nobody has decided. */
+  readonly hasPreparedTransaction: boolean;
+  /** Set if the harness has ended the run. */
+  readonly limit?: Limit | undefined;
+}
+
+/** The limit at which the harness ended a run. `what` names what it was waiting for. */
+export type Limit = { readonly kind: 'calls' } | { readonly kind: 'time'; readonly what: string };
+
+/** The unit whose effects are counted together: an order of a script, a resource of a server, or a customer of an application. */
+export interface Order {
+  /** The `subject` of its calls. It is null if a script has only one order: then every call is for it. */
+  readonly name: string | null;
+  /** If a script has several orders: its name as it is in every run. */
+  readonly stableName?: string;
+  /** The names of the effects and books that are counted for it. */
+  readonly effects: readonly string[];
+  /** A call to a provider named no order while this one and another were open, so its effects there cannot be counted. */
+  readonly isAmbiguous: boolean;
+  /** Of a resource: the indexes of the events from its first request until the next resource was begun. */
+  readonly span?: Span;
+}
+
+/** A script may also say that it has `ended`, which claims only that no hold is left, or that it has `escalated` to a person. */
+export type OperationOutcome = Outcome | 'ended' | 'escalated';
+
+/** One thing that the program was asked to do, with all its retries: a run of a script, a request for a resource, or an action. */
+export interface Operation {
+  /** The name of the action or the resource; for a script, `program`. */
+  readonly name: string;
+  /** Only the requests for a resource have another verb than `do`. */
+  readonly verb: WritingVerb;
+  /** Null if it is for all orders, as the run of a script is. */
+  readonly order: string | null;
+  /** The state that each effect must have if it succeeds. */
+  readonly claims: Readonly<Record<string, State>>;
+  /** The clearest outcome of its tries. */
+  readonly outcome: OperationOutcome;
+  /** Of an action: when it was first sent, and when the client was through with it. */
+  readonly began?: number | undefined;
+  readonly ended?: number | undefined;
+  /** Every id that a success has returned. */
+  readonly ids?: readonly string[];
+  /** Its last response has left the outcome for later. */
+  readonly isPending?: boolean;
+  /** The customer has sent this action before, so its success may be the memory of the first. */
+  readonly isRepeat?: boolean;
+  /** The client has repeated it although nothing says that it may. */
+  readonly isRepeatedUnsafely?: boolean;
+  /** The webhooks that it caused came only after the next request had begun. */
+  readonly hasLateWebhooks?: boolean;
+  /** It has shown a payment page, on which the customer was told not to pay yet. */
+  readonly isUnpaid?: boolean;
+  /** Its tool states `idempotentHint`. */
+  readonly isHinted?: boolean;
+  /** Of a script: how its last start ended, with its last words. */
+  readonly exit?: string;
+}
+
+/** One reading of the program's own records and of its invariants. */
+export interface Snapshot {
+  /**
+   * `start`: after the steps of `given`, before the first action.
+   * `idle`: under a clock, where a run without one would have ended.
+   * `before-clock`: under a clock, just before the time at the end of the run passes.
+   * `end`: when all is over.
+   */
+  readonly moment: 'start' | 'idle' | 'before-clock' | 'end';
+  /** How many events had been recorded when the reading began. */
+  readonly eventCount: number;
+  /** A record is absent if its query needs a value that the order does not have. */
+  readonly records: readonly RecordReading[];
+  readonly invariants: readonly InvariantReading[];
+}
+
+/** What a book or a `list` has for one order. */
+export interface RecordReading {
+  readonly effect: string;
+  readonly order: string | null;
+  /** As if each item that exists had just been made. */
+  readonly changes: readonly Change[];
+  /** The same in words: "1 credit for order-1a". */
+  readonly text: string;
+  /** How many items were not counted only because they name no order. */
+  readonly unnamedItems?: number;
+}
+
+export interface InvariantReading {
+  readonly name: string;
+  readonly value: unknown;
+}
+
+export interface Span {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** The time during which the harness took a step of `given`, ran `recover`, or ran a command that reads a record. */
+export interface Aside extends Span {
+  readonly kind: 'given' | 'recover' | 'query';
+}
+
+/** A call got a fault, the client injected one, or the clock moved. */
+export const hasFaultIn = (events: readonly Event[]): boolean =>
+  events.some((event) =>
+    event.type === 'note'
+      ? event.isInjection === true || event.party === CLOCK
+      : event.type === 'call' && event.fault !== null,
+  );
+
+export const snapshotAt = (moment: Snapshot['moment'], { snapshots }: History): Snapshot | undefined =>
+  snapshots.findLast((each) => each.moment === moment);
+
+export const recordIn = (snapshot: Snapshot | undefined, effect: string, order: Order): RecordReading | undefined =>
+  snapshot?.records.find((each) => each.effect === effect && each.order === order.name);
+
+export const operationsFor = (order: Order, { operations }: History): readonly Operation[] =>
+  operations.filter((each) => each.order === null || each.order === order.name);
+
+export const hasSucceeded = ({ outcome }: Operation): boolean => outcome === 'ok';
+
+export const wasRefused = ({ outcome }: Operation): boolean => outcome === 'refused';
+
+/** The client has not learnt whether it took effect. */
+export const isOpen = ({ outcome }: Operation): boolean => !['ok', 'refused', 'ended'].includes(outcome);
+
+const LIFE_CYCLE: Readonly<Record<WritingVerb, number>> = { do: 0, prepare: 0, commit: 1, abort: 1, undo: 2 };
+
+/** One action precedes another if it was over when that began. The requests for a resource follow its life cycle, however they arrive. */
+export function precedes(first: Operation, second: Operation): boolean {
+  if (first.verb !== second.verb) return LIFE_CYCLE[first.verb] < LIFE_CYCLE[second.verb];
+  return (first.ended ?? Infinity) <= (second.began ?? 0);
+}

@@ -1,0 +1,178 @@
+/**
+ * Which part of the program made each call: the handler of a request or a webhook, the `recover` command, or a job in the
+ * background. A report draws each of them as a lane. A call does not say where it comes from, so it is given to a handler only
+ * if nothing else can have made it. All other calls stay in the lane of the program as a whole.
+ */
+import {
+  type CallEvent,
+  CLIENT,
+  callsIn,
+  type Event,
+  HUNG_UP,
+  isCrash,
+  isUnclear,
+  isWebhook,
+  NO_REPLY,
+  PROGRAM,
+} from './events.ts';
+import type { Aside } from './history.ts';
+import { endOf, isClockStep, jobIn, sentAt, timeOf } from './time.ts';
+
+export const BACKGROUND = 'background';
+export const GIVEN = 'given';
+export const RECOVER = 'recover';
+
+export interface Lane {
+  readonly name: string;
+  /** The request or webhook that it handles. */
+  readonly request?: CallEvent;
+  readonly calls: CallEvent[];
+}
+
+type Handler = Required<Lane> & { readonly closesAt: number };
+
+export const isDuring = (kind: Aside['kind'], asides: readonly Aside[], call: CallEvent): boolean =>
+  asides.some((each) => each.kind === kind && each.from < sentAt(call) && sentAt(call) < each.to);
+
+/** A name for the call that is the same in every run. */
+export const kindOfCall = ({ effect, verb, label }: CallEvent): string =>
+  effect === null ? label : `${effect}.${verb}`;
+
+/** When the handler of a request was over. One that has not responded may go on until its process ends. */
+export function closeOf(request: CallEvent, events: readonly Event[]): number {
+  if (request.reply !== NO_REPLY) return endOf(request);
+  return events.find((event) => isCrash(event) && timeOf(event) > timeOf(request))?.at ?? Number.MAX_VALUE;
+}
+
+export const openRequests = (events: readonly Event[], at: number): readonly CallEvent[] =>
+  callsIn(events).filter((call) => call.to === PROGRAM && timeOf(call) < at && at < closeOf(call, events));
+
+/** The lane of each request and each call. `jobs` has the kinds of calls that the run without faults makes while no request is open. */
+export function lanesOf(
+  events: readonly Event[],
+  jobs: readonly string[] = [],
+  asides: readonly Aside[] = [],
+): ReadonlyMap<CallEvent, Lane> {
+  return new Attribution(events, jobs, asides).assignAll();
+}
+
+const newLane = (name: string): Lane => ({ name, calls: [] });
+
+function titleOf(request: CallEvent): string {
+  if (isWebhook(request)) return 'webhook';
+  return (request.verb === 'do' ? request.effect : request.verb) ?? 'request';
+}
+
+/** A handler is named after its request, with a number if that name would not be unique. */
+function handlersIn(events: readonly Event[]): readonly Handler[] {
+  const calls = callsIn(events);
+  const requests = calls.filter(({ to }) => to === PROGRAM);
+  const takenNames = new Set([CLIENT, BACKGROUND, GIVEN, RECOVER, ...calls.flatMap(({ from, to }) => [from, to])]);
+  return requests.map((request) => {
+    const title = titleOf(request);
+    const alike = requests.filter((other) => titleOf(other) === title);
+    const name = alike.length > 1 || takenNames.has(title) ? `${title}#${alike.indexOf(request) + 1}` : title;
+    return { ...newLane(name), request, closesAt: closeOf(request, events) };
+  });
+}
+
+/** The lane's last call, if it was still waiting for its response when the other call was sent. */
+function awaitedAt(call: CallEvent, lane: Lane): CallEvent | undefined {
+  const last = lane.calls.at(-1);
+  return last !== undefined && endOf(last) > sentAt(call) && last.reply !== HUNG_UP ? last : undefined;
+}
+
+/** The lane's last call was the same, and did not get through. */
+function mayBeRetryOf(lane: Lane, call: CallEvent): boolean {
+  const last = lane.calls.at(-1);
+  if (last === undefined || !isUnclear(last) || endOf(last) >= sentAt(call)) return false;
+  return (['to', 'label', 'subject', 'incarnation'] as const).every((field) => last[field] === call[field]);
+}
+
+class Attribution {
+  private readonly program = newLane(PROGRAM);
+  private readonly background = newLane(BACKGROUND);
+  private readonly recover = newLane(RECOVER);
+  private readonly given = newLane(GIVEN);
+  private readonly handlers: readonly Handler[];
+  /** The jobs that the harness runs while time passes, by their names. */
+  private readonly scheduledJobs: ReadonlyMap<string, Lane>;
+  private readonly asides: readonly Aside[];
+  private readonly notes: readonly Event[];
+  /** The program's calls, in the order in which it sent them. */
+  private readonly calls: readonly CallEvent[];
+  /** The kinds of calls that the program is known to make in the background. */
+  private readonly backgroundKinds: ReadonlySet<string>;
+
+  constructor(events: readonly Event[], jobs: readonly string[], asides: readonly Aside[]) {
+    this.asides = asides;
+    this.handlers = handlersIn(events);
+    this.notes = events.filter((event) => event.type === 'note' && event.party !== CLIENT);
+    const jobNames = this.notes.flatMap((note) => jobIn(note) ?? []);
+    this.scheduledJobs = new Map(jobNames.map((name) => [name, newLane(`job ${name}`)]));
+    this.calls = callsIn(events)
+      .filter(({ from }) => from === PROGRAM)
+      .toSorted((a, b) => sentAt(a) - sentAt(b));
+    const isOutsideRequests = (call: CallEvent) =>
+      call.phase !== 'recover' && this.handlers.length > 0 && this.openAt(call).length === 0;
+    this.backgroundKinds = new Set([...jobs, ...this.calls.filter(isOutsideRequests).map(kindOfCall)]);
+  }
+
+  assignAll(): ReadonlyMap<CallEvent, Lane> {
+    const lanes = new Map<CallEvent, Lane>(this.handlers.map((handler) => [handler.request, handler]));
+    /** A transaction belongs to one lane from its first statement to its last. */
+    const ownerByConnection = new Map<number | undefined, Lane | undefined>();
+    for (const call of this.calls) {
+      const { connection, isInTransaction, kind } = call.access ?? {};
+      const owner = isInTransaction ? ownerByConnection.get(connection) : undefined;
+      const lane = owner ?? this.unlessRetryOfJob(call, this.laneOf(call));
+      const keepsTransaction = isInTransaction && kind !== 'commit' && kind !== 'upkeep' && lane !== this.program;
+      ownerByConnection.set(connection, keepsTransaction ? lane : undefined);
+      lane.calls.push(call);
+      lanes.set(call, lane);
+    }
+    return lanes;
+  }
+
+  /** The lanes whose request or step was open when the call was sent. */
+  private openAt(call: CallEvent): readonly Lane[] {
+    const sent = sentAt(call);
+    const open = this.handlers.filter(({ request, closesAt }) => timeOf(request) < sent && sent < closesAt);
+    return isDuring(GIVEN, this.asides, call) ? [...open, this.given] : open;
+  }
+
+  private laneOf(call: CallEvent): Lane {
+    const isFree = (lane: Lane) => awaitedAt(call, lane) === undefined;
+    const mayBeBackground = this.backgroundKinds.has(kindOfCall(call)) && isFree(this.background);
+    const isOfScript = this.handlers.length === 0 && call.phase === undefined;
+    const open = isOfScript ? [this.program] : this.openAt(call);
+    if (open.length === 0 && call.phase === 'recover') return mayBeBackground ? this.program : this.recover;
+
+    const lastNote = this.notes.findLast((note) => timeOf(note) < sentAt(call));
+    const job = this.scheduledJobs.get(jobIn(lastNote) ?? '');
+    if (open.every((lane) => this.isHeldWhileTimePasses(lane, call))) return job ?? this.background;
+
+    const [only, ...others] = open.length === 1 ? open : open.filter(isFree);
+    if (only === undefined || others.length > 0 || mayBeBackground) return this.program;
+    const mayBeOfJob = job !== undefined && lastNote !== undefined && hasBeenSilentSince(timeOf(lastNote), only);
+    return mayBeOfJob ? this.program : only;
+  }
+
+  /** While time passes for a call that is held, only timers and jobs act. */
+  private isHeldWhileTimePasses(lane: Lane, call: CallEvent): boolean {
+    const heldSince = sentAt(awaitedAt(call, lane) ?? call);
+    return this.notes.some((note) => isClockStep(note) && heldSince < timeOf(note) && timeOf(note) < sentAt(call));
+  }
+
+  /** A job may sleep before it tries again, while others begin. */
+  private unlessRetryOfJob(call: CallEvent, lane: Lane): Lane {
+    const mayBeRetry = [...this.scheduledJobs.values()].some((job) => job !== lane && mayBeRetryOf(job, call));
+    return mayBeRetry && lane !== this.recover ? this.program : lane;
+  }
+}
+
+/** The lane's request came before that time, and none of its calls has got a response since. */
+const hasBeenSilentSince = (time: number, { request, calls }: Lane): boolean =>
+  request !== undefined &&
+  timeOf(request) < time &&
+  !calls.some((call) => endOf(call) > time && call.reply !== HUNG_UP);

@@ -1,0 +1,35 @@
+/** Time in a history: when each event happened, and the steps of the clock. */
+import { lengthText } from '../file/lengths.ts';
+import { type CallEvent, CLOCK, type Event, type NoteEvent } from './events.ts';
+
+/** An event without a time comes after all others. */
+export const timeOf = ({ at }: Event): number => at ?? Number.MAX_VALUE;
+export const sentAt = (call: CallEvent): number => call.sentAt ?? timeOf(call);
+export const doneAt = (call: CallEvent): number => call.doneAt ?? timeOf(call);
+export const endOf = (call: CallEvent): number => call.endedAt ?? timeOf(call);
+
+export const isClockStep = (event: Event): boolean => event.type === 'note' && event.passedMs !== undefined;
+
+/** How much time the event lets pass; 0 unless it is a step of the clock. */
+export const passedIn = (event: Event | undefined): number => (event?.type === 'note' ? (event.passedMs ?? 0) : 0);
+
+/** The fault `time-passes` holds something up here. The time that passes at the end of every run is no such delay. */
+export const isDelay = (event: Event): boolean => event.type === 'note' && event.delayMs !== undefined;
+
+/** The name of the job that begins with this event. */
+export const jobIn = (event: Event | undefined): string | undefined => (event?.type === 'note' ? event.job : undefined);
+
+/** "1 minute passes", "2 minutes pass". */
+export function passingText(ms: number): string {
+  const length = lengthText(ms);
+  return `${length} ${Number.parseFloat(length) === 1 ? 'passes' : 'pass'}`;
+}
+
+export const clockStep = (passedMs: number): NoteEvent => ({
+  type: 'note',
+  kind: 'other',
+  party: CLOCK,
+  text: passingText(passedMs),
+  retold: `${lengthText(passedMs)} passed`,
+  passedMs,
+});

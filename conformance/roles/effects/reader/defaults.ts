@@ -1,0 +1,103 @@
+/** Fills in what an effects file leaves to defaults and presets. */
+
+import { STORES } from '../file/flow-schema.ts';
+import { flowsOf } from '../file/flows.ts';
+import { type EffectsFile, type PresetName, SUBJECT_KINDS, type WrittenEffect } from '../file/schema.ts';
+import {
+  type Effect,
+  EVENTS_PATH,
+  isFirst,
+  LIMITS,
+  type Route,
+  routeFrom,
+  routeText,
+  type Service,
+  type Spec,
+  TOOL,
+  VERBS,
+} from '../file/spec.ts';
+import { PRESETS, presetAt } from '../provider/presets/index.ts';
+
+const firstPaths = (routes: readonly Route[]): readonly string[] =>
+  routes.filter(({ verb }) => isFirst(verb)).map(({ path }) => path);
+
+const impliedBy = (routes: readonly Route[]): PresetName | undefined =>
+  firstPaths(routes)
+    .map(presetAt)
+    .find((name) => name !== undefined);
+
+const WEBHOOK_PATH = /^[^:]*(webhook|\bhooks?\b|\bipn\b|callback)[^:]*$/i;
+
+/** A commit and an abort that are sent to a webhook are events, if a `list` can tell what became of them. */
+function routesIn(written: WrittenEffect, version: EffectsFile['version']): readonly Route[] {
+  const isHook = (path: string) => WEBHOOK_PATH.test(path) || (version > 1 && EVENTS_PATH.test(path));
+  const routes = VERBS.flatMap((verb) => (written[verb] === undefined ? [] : [routeFrom(verb, written[verb])]));
+  const atHooks = routes.filter(({ verb, path }) => (verb === 'commit' || verb === 'abort') && isHook(path));
+  const areEvents = written.at === undefined && written.list !== undefined && atHooks.length === 2;
+  return routes.map((route) => (areEvents && atHooks.includes(route) ? { event: true, ...route } : route));
+}
+
+/** A route, whatever its parameters are called. */
+const shapeOf = (route: string): string => route.replace(/\?.*/, '').replace(/:\w+|\{\w+\}/g, ':');
+
+/** The shapes of the routes that the file itself gives to a service. */
+function namedAt({ effects, services = {}, version }: EffectsFile, service: string): readonly string[] {
+  const ofEffects = Object.values(effects).flatMap((each) => (each.at === service ? routesIn(each, version) : []));
+  const { routes, replies } = services[service] ?? {};
+  return [...ofEffects.map(routeText), ...Object.keys({ ...routes, ...replies })].map(shapeOf);
+}
+
+function effectFrom(name: string, written: WrittenEffect, file: EffectsFile): Effect {
+  const own = routesIn(written, file.version);
+  const preset = written.at === undefined ? undefined : (file.services?.[written.at]?.preset ?? impliedBy(own));
+  const paths = firstPaths(own);
+  const kind = preset && PRESETS[preset].kinds.find(({ path }) => paths.length === 0 || paths.includes(path));
+  if (kind === undefined) return { ...written, name, routes: own };
+  const named = namedAt(file, written.at ?? '');
+  /** Refunds that the file counts as an effect of their own are no undo of the payment. */
+  const others = Object.values(file.effects).filter((each) => each !== written && each.at === written.at);
+  const taken = firstPaths(others.flatMap((each) => routesIn(each, file.version)));
+  const offered = [
+    ...kind.routes.filter(({ verb, path }) => verb !== 'undo' || !taken.includes(path)),
+    ...(kind.further ?? []).filter((each) => !named.includes(shapeOf(routeText(each)))),
+  ];
+  const twinOf = (route: Route, among: readonly Route[]) => among.find((each) => routeText(each) === routeText(route));
+  const routes = [
+    ...own.map((route) => ({ ...twinOf(route, kind.routes), ...route })),
+    ...offered.filter((route) => twinOf(route, own) === undefined),
+  ];
+  return { ...kind.members, ...written, name, routes };
+}
+
+export function specOf(file: EffectsFile): Spec {
+  const effects = Object.entries(file.effects).map(([name, written]) => effectFrom(name, written, file));
+  const services = Object.entries(file.services ?? {}).map(([name, written]): Service => {
+    const own = effects.filter(({ at }) => at === name);
+    const routes = own.flatMap((effect) => effect.routes);
+    const preset = written.preset ?? impliedBy(routes);
+    return {
+      ...(preset === undefined ? {} : { preset, key: PRESETS[preset].key }),
+      mcp: routes.some(({ method }) => method === TOOL),
+      ...(written.run === undefined ? {} : { upstream: 'http://localhost' }),
+      ...written,
+      ...(written.host === undefined ? {} : { host: written.host.toLowerCase() }),
+      name,
+      effects: own,
+    };
+  });
+  const kind = SUBJECT_KINDS.find((each) => file[each] !== undefined) ?? (file.actions ? 'serve' : 'run');
+  /** Actions that are commands need no server. */
+  const program = file[kind] ?? (file.actions && {});
+  const server = typeof program === 'object' ? program : undefined;
+  const urls = STORES.flatMap((name) => (file[name]?.env === undefined ? [] : [[file[name].env, `{${name}.url}`]]));
+  return {
+    ...file,
+    ...flowsOf(file),
+    ...(urls.length === 0 ? {} : { env: { ...Object.fromEntries(urls), ...file.env } }),
+    kind,
+    server,
+    services,
+    effects,
+    limits: { ...LIMITS, ...(file.limits as Partial<typeof LIMITS>) },
+  };
+}

@@ -1,0 +1,101 @@
+/** Why a run gets no verdict: the harness, the file or the setup is at fault, and perhaps not the program. */
+import { CouldNotRun } from '../../../../io/could-not-run.ts';
+import { excerpt } from '../../../../model/excerpt.ts';
+import { mayResolveLater, type Violation } from '../check/check.ts';
+import { whereOf } from '../drivers/items.ts';
+import { askForMeaning, doubtfulSuccess } from '../drivers/response-meanings.ts';
+import type { RunContext } from '../drivers/run-context.ts';
+import { type History, recordIn, snapshotAt } from '../history/history.ts';
+
+/** The problem that explains most comes first. */
+export function problemOf(
+  context: RunContext,
+  history: History,
+  violations: readonly Violation[],
+): CouldNotRun | undefined {
+  const [violation] = violations;
+  const problem = context.watchdog.problem ?? doubtedSuccess(context, history, violations);
+  const hasFailed = problem !== undefined || violation !== undefined;
+  const unknownRead = violation && unknownReadText(context);
+  return (
+    (hasFailed ? distrustedCertificate(context) : undefined) ??
+    (problem && (neverReady(context, problem) ?? withServerError(context, problem))) ??
+    (violation && unpaidPage(context, violation)) ??
+    (unknownRead === undefined ? undefined : new CouldNotRun('adapter', unknownRead))
+  );
+}
+
+/** The program has read something that the mock could not answer, so whatever it did next may follow from that. */
+export function unknownReadText({ provider }: RunContext): string | undefined {
+  const [read] = provider.unknownReads;
+  return read && `the program read ${read}: add it as "read" or "list" of an effect, or to the "routes" of the service`;
+}
+
+/** Before a success is called untrue, the user is asked what it means if it may be no success at all. */
+function doubtedSuccess(
+  { root, spec }: RunContext,
+  { events }: History,
+  violations: readonly Violation[],
+): CouldNotRun | undefined {
+  if (spec.server === undefined) return undefined;
+  for (const { order } of violations.filter(mayResolveLater)) {
+    const { call, sign } = doubtfulSuccess(events, order?.name ?? '', root?.answers) ?? {};
+    if (call === undefined) continue;
+    const response = `${call.briefReply} ${excerpt((call.text ?? '').replace(/\s+/g, ' '))}`.trimEnd();
+    const unusual = root === undefined ? '' : ', unlike without faults';
+    return new CouldNotRun(
+      'adapter',
+      askForMeaning(`${call.label} was ${response}${unusual}, and its effect does not show`, sign),
+    );
+  }
+  return undefined;
+}
+
+/** Whatever else goes wrong in a run without faults follows from a handshake that failed. */
+function distrustedCertificate({ site, isFaultless, target }: RunContext): CouldNotRun | undefined {
+  if (site.distrusted === undefined || !isFaultless) return undefined;
+  const said = target?.said ? ` It said: ${target.said}` : '';
+  return new CouldNotRun(
+    'target',
+    `the program began TLS with ${site.distrusted}, and sent no request: likely its SDK trusts only a CA bundle of its own. Give it the file that SSL_CERT_FILE names (stripe-python: stripe.ca_bundle_path), or an http:// base URL by "env".${said}`,
+  );
+}
+
+/** A server that responds, but never as `ready` asks, does not hang. */
+function neverReady({ lookups, target, spec }: RunContext, problem: CouldNotRun): CouldNotRun | undefined {
+  const miss = lookups.all.missed.find(({ id }) => id === `/${spec.kind}/ready`);
+  if (miss === undefined || target === undefined || target.exit !== undefined) return undefined;
+  return new CouldNotRun(
+    problem.fault,
+    `${miss.text}; name a request that succeeds once the server is up, or remove it`,
+  );
+}
+
+/** A client or a webhook that gets no success sees only a 500 or a closed connection. The server has printed why. */
+function withServerError({ target, isFaultless, spec }: RunContext, problem: CouldNotRun): CouldNotRun {
+  const error = isFaultless && spec.server !== undefined ? target?.error : undefined;
+  if (error === undefined || problem.message.includes(error)) return problem;
+  return new CouldNotRun(problem.fault, `${problem.message}. The server has on stderr: ${error}`);
+}
+
+function unpaidPage({ isFaultless, provider }: RunContext, { text }: Violation): CouldNotRun | undefined {
+  if (!isFaultless || !provider.pages.isUnpaidAfterStep) return undefined;
+  const why = 'the payment page that a step of "given" has made stays unpaid: write that step as an action';
+  return new CouldNotRun('adapter', `${text}, but ${why}`);
+}
+
+/**
+ * An effect is missing without any fault, while its list has items that were left out only because they name no order. Unless
+ * another run finds an item that does, the file needs a `where`, and the program is not blamed.
+ */
+export function reportUnnamedItems({ lookups }: RunContext, history: History, violations: readonly Violation[]): void {
+  for (const { account } of history.isFaultless ? violations : []) {
+    if (account === undefined || account.isAtProvider || account.changes.length > 0) continue;
+    const { effect, order } = account;
+    const count = recordIn(snapshotAt('end', history), effect.name, order)?.unnamedItems ?? 0;
+    if (count === 0) continue;
+    const items = count === 1 ? `one item of ${effect.name} was` : `${count} items of ${effect.name} were`;
+    const remedy = 'say by "where" which items belong to the order, or write "where": {} if all do';
+    lookups.miss(whereOf(effect), `${items} left out for lack of the order's name: ${remedy}`, true);
+  }
+}
