@@ -15,6 +15,11 @@ const playedOf = (name: string, played: number, planned = played): readonly Name
   ...(planned > played ? [named(`${name}${PLANNED}`, planned)] : []),
 ];
 
+const warningFacts = (warnings: readonly string[]): readonly Named[] =>
+  warnings.map((warning, index) => named(`warning ${index + 1}`, warning));
+
+export const isWarningFact = ({ name }: Named): boolean => /^warning \d+$/.test(name);
+
 export function aboutOf(report: Report): readonly Named[] {
   switch (report.kind) {
     case 'main':
@@ -63,7 +68,7 @@ export function aboutOf(report: Report): readonly Named[] {
         named('edges', edges),
         named('depth', depth),
         named('explored', bounded ?? 'every schedule within these bounds'),
-        ...(report.result.warnings ?? []).map((warning, index) => named(`warning ${index + 1}`, warning)),
+        ...warningFacts(report.result.warnings ?? []),
       ];
     }
     case 'proof': {
@@ -79,7 +84,8 @@ export function aboutOf(report: Report): readonly Named[] {
       ];
     }
     case 'conformance': {
-      const { target, role, sink, suite, requirements, profile, level, cases, random, unseen } = report.result;
+      const { target, role, sink, suite, requirements, profile, level, cases, random, oddities, unseen } =
+        report.result;
       const judged = cases.filter(({ verdict }) => verdict.verdict === 'passed' || verdict.verdict === 'failed').length;
       return [
         named('target', target),
@@ -97,6 +103,7 @@ export function aboutOf(report: Report): readonly Named[] {
         ...(report.result.search?.levels ?? [])
           .slice(1)
           .flatMap(({ faults, ran, planned }) => playedOf(`${DEPTH_FACT} ${faults}`, ran, planned)),
+        ...warningFacts(oddities),
         ...unseen.map((each) => named('not seen', each)),
       ];
     }

@@ -3,6 +3,7 @@ import { counted, grouped } from '../../characters.ts';
 import type { Check } from '../../check.ts';
 import { type Conclusion, conclusionOf } from '../../checks.ts';
 import { type Cause, countedChecks, OUTCOMES, outcomeOf, tallyOf } from '../../explanation/index.ts';
+import { isWarningFact } from '../../run/about.ts';
 import type { RunRecord } from '../../run/record.ts';
 import { html, type Markup, name, type Part, prose } from '../markup.ts';
 import { durationText, LOOKS } from './outcomes.ts';
@@ -71,12 +72,16 @@ function contents(causes: readonly Cause[]): Markup {
   })}</ol></nav>`;
 }
 
-/** A run is green for what it tried. This says what it had to judge and did not, and what it cannot see. */
+/** A run is green for what it tried. This says what it had to judge and did not, what it warns of, and what it cannot see. */
 function notExercised(checks: readonly Check[], about: RunRecord['about']): Markup {
   const unseen = about.filter((fact) => fact.name === 'not seen');
   const blind =
     unseen.length > 0 &&
     html`<details><summary>${counted(unseen.length, 'thing')} that such a run cannot see</summary><ul>${unseen.map(({ value }) => html`<li>${value}</li>`)}</ul></details>`;
+  const warnings = about.filter(isWarningFact);
+  const warned =
+    warnings.length > 0 &&
+    html`<p><b>${warnings.length === 1 ? 'Warning' : 'Warnings'}:</b></p><ul>${warnings.map(({ value }) => html`<li>${value}</li>`)}</ul>`;
   const open = countedChecks(checks).filter((check) => ['not judged', 'error'].includes(outcomeOf(check)));
   const reasons = [...new Set(open.map(({ why }) => why))];
   const items = reasons.slice(0, MAX_SHOWN).map((why) => {
@@ -89,5 +94,5 @@ function notExercised(checks: readonly Check[], about: RunRecord['about']): Mark
       reasons.length > MAX_SHOWN &&
       html`<li><a href="#checks">${counted(reasons.length - MAX_SHOWN, 'more reason')}</a></li>`
     }</ul>`
-  }${blind}</div>`;
+  }${warned}${blind}</div>`;
 }

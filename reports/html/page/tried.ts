@@ -1,5 +1,6 @@
 /** How much was tried: a verdict is worth as much as that. */
 import { counted } from '../../characters.ts';
+import { DEPTH_FACT, PLANNED } from '../../run/about.ts';
 import type { RunRecord } from '../../run/record.ts';
 import { html, type Part } from '../markup.ts';
 
@@ -28,7 +29,10 @@ export function tried(about: RunRecord['about']): Part {
       const word = words[name];
       return word === undefined || typeof value !== 'number' || value === 0 ? [] : [counted(value, ...word)];
     });
-  const all = amounts(AMOUNTS);
+  /** A search for faults plays many schedules for each of its few cases, so the schedules say how much it tried. */
+  const levels = about.filter(({ name }) => name.startsWith(DEPTH_FACT) && !name.endsWith(PLANNED));
+  const schedules = levels.reduce((sum, { value }) => sum + Number(value), 0);
+  const all = levels.length > 0 ? [`${counted(schedules, 'schedule')} with faults`] : amounts(AMOUNTS);
   const mishaps = amounts(MISHAPS);
   return (
     all.length > 0 &&
