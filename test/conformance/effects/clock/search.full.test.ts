@@ -1,7 +1,7 @@
 /** What the search finds with a clock, and what it says without one. */
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { provideLibrary } from '../../../../conformance/roles/effects/clock/compiled.ts';
-import { failedIn, flat, only, script, tester } from '../tested.ts';
+import { failedIn, flat, only, reasonIn, script, tester } from '../tested.ts';
 import { BASE, twin } from './files.ts';
 
 const { tested, folder } = tester();
@@ -153,6 +153,7 @@ describe('without a clock', () => {
       ...only('kill-at-exit'),
     });
     expect([exitCode, failedIn(result)], text).toEqual([failed.length, failed]);
+    for (const id of failed) expect(reasonIn(result, id)).toBe('left/prepared');
   });
 
   it.each([0, 1.1])('two events have the same second, also if %d s lie between them', async (seconds) => {
