@@ -1,8 +1,8 @@
 /** What a report must not take for something else: the retry of a job, and an id of a mock. */
 import { expect, test } from 'vitest';
+import { Credentials } from '../../../conformance/roles/effects/drivers/credentials.ts';
 import { type CallEvent, type Event, PROGRAM } from '../../../conformance/roles/effects/history/events.ts';
 import { lanesOf } from '../../../conformance/roles/effects/history/lanes.ts';
-import { Credentials } from '../../../conformance/roles/effects/drivers/credentials.ts';
 import { HIDDEN } from '../../../model/secret-forms.ts';
 
 const job = (at: number, name: string): Event => ({

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { ConformanceResult } from '../../../properties/results/result.ts';
+import { seatWithInvariant } from './small-programs.ts';
 import { CHARGE, failedIn, flat, HEAD, PROGRAMS, script, tester } from './tested.ts';
 
 const { tested, folder } = tester();
@@ -30,11 +31,9 @@ describe('an effect whose calls got no fault', () => {
 test('a limit for two customers is not passed if the second is never sent', async () => {
   const { exitCode, result, text } = await tested(
     {
-      ...HEAD,
-      version: 2,
-      limits: { settleMs: 0 },
-      given: [{ run: 'mkdir {dir}/the-only-cart' }],
-      actions: { buy: { run: 'true {order}', atMost: 1 } },
+      ...seatWithInvariant('checks'),
+      given: [{ call: 'POST /holds/{order}' }],
+      actions: { buy: { call: 'POST /buy/{order}', atMost: 1 } },
     },
     { only: 'followed,repeat' },
   );
