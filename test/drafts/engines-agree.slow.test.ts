@@ -100,6 +100,13 @@ test('a field called from does not make a message arrive at once', async () => {
   expect(await searched(late, 'early', 'none', 1)).toBe('violated');
 });
 
+test('a guard that depends on the clock or on chance is refused', async () => {
+  const loaded = Date.now();
+  const late = reminded({}, {}, () => Date.now() - loaded > 600_000);
+  await expect(prove({ draft: late })).rejects.toThrow('its result depends on the clock');
+  await expect(prove({ draft: reminded({}, {}, () => Math.random() < 1e-6) })).rejects.toThrow('on Math.random()');
+});
+
 test('data that an engine would drop or confuse is refused', async () => {
   const counted = edited({ leg: ({ VOTED }) => VOTED.entry.push(send({ type: 'PREPARE', retry: 2 })) });
   await expect(prove({ draft: counted })).rejects.toThrow('retry: 2, which the child would never see');

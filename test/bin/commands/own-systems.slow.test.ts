@@ -53,6 +53,16 @@ export default defineSystem({
 });`,
 );
 
+describe('verify', () => {
+  it('fails for what only its seeded runs find, and prints a command that replays that', () => {
+    const { code, out } = run('verify right.ts+omit=manager.COMMIT --no-closure');
+    expect(code).toBe(1);
+    const [, replay = ''] = /finality (replay ends-\S+ --draft \S+)/.exec(out) ?? [];
+    expect(run(replay)).toMatchObject({ code: 1, out: expect.stringContaining('STILL FAILS') });
+    expect(run('verify right.ts+omit=manager.COMMIT --no-closure --runs 0').out).not.toContain('replay ends-');
+  });
+});
+
 describe('compare', () => {
   it('shows the schedule that breaks a property, and where the other system parts', () => {
     const { code, out } = run('compare right.ts hasty.ts');

@@ -69,7 +69,10 @@ function opinionsOf(draft: Draft, bounds: CompositeBounds): Opinions {
   const plan = { act: plainAct(2), scenarios, seed: '1' };
   const system = new CompositeSystem(draft);
   const isClaimed = (id: string): boolean => isRequired(property(id), draft);
-  const failing = new Campaign(system, plan).block(0, RUNS, false).failing.filter((each) => isClaimed(each.property));
+  const failing = new Campaign(system, plan)
+    .block(0, RUNS, false)
+    .failing.filter((each) => isClaimed(each.property))
+    .filter((each, index, all) => all.findIndex((other) => other.property === each.property) === index);
 
   const searchable = [...BY_STEP.map(({ id }) => id), 'T2'].filter(isClaimed);
   const asSimulated = { ...bounds, logAccess: bounds.logAccess === 'split' ? 'split' : 'late' } as const;
