@@ -88,7 +88,11 @@ export class Losses extends Part<{
   /** In place of an answer to a compensation. The alert has the key of the effect, under which its refunds are found. */
   async doubtReversal(compensation: Child, effect: Entry): Promise<never> {
     const message = mayHaveLost(`a reversal of the child ${effect.childId} of ${effect.compositeId}`);
-    await this.tell({ ...alertAbout(effect, JOURNAL_LOSS, message), compositeId: compensation.compositeId });
+    await this.tell({
+      ...alertAbout(effect, JOURNAL_LOSS, message),
+      compositeId: compensation.compositeId,
+      parent: effect.compositeId,
+    });
     throw inDoubt();
   }
 

@@ -46,6 +46,8 @@ export interface Alert {
   readonly key?: string;
   readonly reservationId?: string;
   readonly reservationReference?: string;
+  /** Of a compensation in doubt: the `compositeId` of the effect. The other names are that effect's. */
+  readonly parent?: string;
 }
 
 export interface SinkOptions {
