@@ -9,6 +9,7 @@ import type { STORES } from '../file/flow-schema.ts';
 import type { Lookups } from '../file/lookups.ts';
 import { allowed, type Spec } from '../file/spec.ts';
 import { type CallEvent, type Event, type Exposure, type Phase, PROGRAM } from '../history/events.ts';
+import { parsePoint } from '../history/points.ts';
 import type { Site } from '../sandbox/site.ts';
 import type { Account, Statement } from './engine.ts';
 import { faultsAt, type Kind } from './statements.ts';
@@ -166,7 +167,7 @@ export abstract class Store {
     const usual = faultsAt(kind, statement.isInTransaction, this.isPruned);
     /** A stored failure may name a fault that pruning leaves out. */
     const isAsked = (name: FaultName) =>
-      host.schedule.some(({ at, fault }) => fault === name && at.includes(`${call}#`));
+      host.schedule.some(({ at, fault }) => fault === name && parsePoint(at).place === call);
     const faults = allowed(
       [...new Set([...usual, ...faultsAt(kind, statement.isInTransaction, false).filter(isAsked)])],
       spec,

@@ -19,10 +19,11 @@ import { HttpPort } from './client.ts';
 import type { RunContext } from './run-context.ts';
 import { awaitQuiet } from './settling.ts';
 
-interface Letter extends WebhookEvent {
+/** One event of a provider, until the program has acknowledged it. */
+interface Webhook extends WebhookEvent {
   readonly service: Service;
   readonly subject: string;
-  /** Until it has struck. */
+  /** Until it has been injected. */
   fault: DeliveryFaultName | undefined;
   /** It waits for the end of the flow. */
   isHeldBack: boolean;
@@ -43,18 +44,20 @@ export class Deliveries implements Outbox {
   private readonly context: RunContext;
   /** Starts the server if it is not running. */
   private readonly up: () => Promise<void>;
-  private readonly letters = new Set<Letter>();
+  /** The webhooks that are still to be delivered. */
+  private readonly waiting = new Set<Webhook>();
+  /** The deliveries that run beside a request. */
   private readonly underway = new Set<Promise<unknown>>();
   /** Set while two requests are to meet: what the first of their calls to a provider waits for. */
   private meeting: { release?: () => void } | undefined;
   private events = 0;
   /** The event whose one delivery waits for its answer. */
-  private open: Letter | undefined;
+  private open: Webhook | undefined;
   /** The events that are to meet a later request, until they are sent. */
-  private readonly withheld = new Set<Letter>();
+  private readonly withheld = new Set<Webhook>();
   private isWithholding = false;
   /** The events from before the tested action that may come twice. */
-  private readonly earlier: Letter[] = [];
+  private readonly earlier: Webhook[] = [];
 
   constructor(context: RunContext, up: () => Promise<void>) {
     this.context = context;
@@ -73,17 +76,17 @@ export class Deliveries implements Outbox {
       const wait = context.time?.at(`${service.name} ${event.type}`, ['a slow delivery', 'a late repeat'], call.effect);
       const fault = context.faultAt(`${service.name} ${event.type}`, faults);
       const isHeldBack = this.isWithholding || fault === 'webhook-late' || fault === 'webhook-with-request';
-      const letter = { ...event, service, subject, fault, isHeldBack, wait };
-      this.letters.add(letter);
-      if (!context.isTrying && faults.includes('webhook-twice')) this.earlier.push(letter);
-      if (this.isWithholding) this.withheld.add(letter);
+      const webhook = { ...event, service, subject, fault, isHeldBack, wait };
+      this.waiting.add(webhook);
+      if (!context.isTrying && faults.includes('webhook-twice')) this.earlier.push(webhook);
+      if (this.isWithholding) this.withheld.add(webhook);
       if (isHeldBack) context.log.note(service.name, `holds back ${event.type}`);
     }
   }
 
   async beforeAnswer(): Promise<void> {
     const { context, meeting } = this;
-    const early = this.struckBy('webhook-early');
+    const early = this.takeWithFault('webhook-early');
     if (early !== undefined)
       await Promise.race([this.inBackground(early, this.prepare(early)), context.pause(OVERTAKE_MS)]);
     else if (meeting?.release !== undefined) meeting.release();
@@ -96,12 +99,12 @@ export class Deliveries implements Outbox {
 
   /** Connects; the function that is returned sends what is to go together with the client's request. */
   async prepareAlong(): Promise<() => void> {
-    const letter = this.struckBy('webhook-with-request');
-    if (letter === undefined) return () => {};
-    const send = await this.prepare(letter);
+    const webhook = this.takeWithFault('webhook-with-request');
+    if (webhook === undefined) return () => {};
+    const send = await this.prepare(webhook);
     return () => {
       this.meeting = {};
-      void this.inBackground(letter, Promise.resolve(send));
+      void this.inBackground(webhook, Promise.resolve(send));
     };
   }
 
@@ -118,11 +121,11 @@ export class Deliveries implements Outbox {
   repeatEarlier(): void {
     const { context } = this;
     if ((context.time?.jumpMs ?? 0) > REDELIVERY_MS) return;
-    for (const letter of this.earlier.filter(({ last }) => last?.outcome === 'ok')) {
-      const { service, type } = letter;
+    for (const webhook of this.earlier.filter(({ last }) => last?.outcome === 'ok')) {
+      const { service, type } = webhook;
       if (context.faultAt(`${service.name} earlier ${type}`, ['webhook-twice']) === undefined) continue;
       context.log.noteInjection('webhook-twice', `it sends the earlier ${type} again`, service.name);
-      this.letters.add(letter);
+      this.waiting.add(webhook);
     }
   }
 
@@ -141,9 +144,9 @@ export class Deliveries implements Outbox {
   }
 
   async deliverWithheld(): Promise<void> {
-    for (const letter of this.withheld) {
-      this.letters.delete(letter);
-      await this.inBackground(letter, this.prepare(letter));
+    for (const webhook of this.withheld) {
+      this.waiting.delete(webhook);
+      await this.inBackground(webhook, this.prepare(webhook));
     }
   }
 
@@ -153,25 +156,25 @@ export class Deliveries implements Outbox {
     await this.arrived();
     /** The client has its answer, so a customer can pay. */
     this.context.provider.endOutages();
-    for (const letter of this.letters) if (!letter.isHeldBack) await this.deliver(letter);
+    for (const webhook of this.waiting) if (!webhook.isHeldBack) await this.deliver(webhook);
   }
 
   /** Awaited after each step of the clock, in which the program may crash, or cause an event. */
   readonly tend = async (): Promise<void> => {
     await this.up();
-    if ([...this.letters].some(({ isHeldBack }) => !isHeldBack)) await this.flush();
+    if ([...this.waiting].some(({ isHeldBack }) => !isHeldBack)) await this.flush();
   };
 
   async drain(): Promise<void> {
-    const { context, letters } = this;
+    const { context, waiting } = this;
     const before = context.events.length;
     await this.flush();
     for (const ms of RETRY_MS) {
-      if (letters.size > 0) await context.pause(ms);
-      for (const letter of letters) await this.deliver(letter);
+      if (waiting.size > 0) await context.pause(ms);
+      for (const webhook of waiting) await this.deliver(webhook);
     }
-    const [refused] = letters;
-    letters.clear();
+    const [refused] = waiting;
+    waiting.clear();
     if (refused !== undefined && context.isFaultless) {
       const how =
         'check "to" and "secret" of the webhook, and list under its "events" only those that the program takes';
@@ -183,13 +186,13 @@ export class Deliveries implements Outbox {
     if (context.events.length === before) return;
     await this.up();
     await awaitQuiet(context);
-    if (letters.size > 0) await this.drain();
+    if (waiting.size > 0) await this.drain();
   }
 
-  private struckBy(fault: DeliveryFaultName): Letter | undefined {
-    const letter = [...this.letters].find((each) => each.fault === fault);
-    if (letter !== undefined) this.letters.delete(letter);
-    return letter;
+  private takeWithFault(fault: DeliveryFaultName): Webhook | undefined {
+    const webhook = [...this.waiting].find((each) => each.fault === fault);
+    if (webhook !== undefined) this.waiting.delete(webhook);
+    return webhook;
   }
 
   private async arrived(): Promise<void> {
@@ -197,46 +200,46 @@ export class Deliveries implements Outbox {
     this.meeting = undefined;
   }
 
-  private inBackground(letter: Letter, prepared: Promise<() => Promise<boolean>>): Promise<unknown> {
+  private inBackground(webhook: Webhook, prepared: Promise<() => Promise<boolean>>): Promise<unknown> {
     const sent = prepared
       .then((send) => send())
-      .then((isAcknowledged) => isAcknowledged || this.letters.add(Object.assign(letter, { isHeldBack: true })))
+      .then((isAcknowledged) => isAcknowledged || this.waiting.add(Object.assign(webhook, { isHeldBack: true })))
       .catch(() => {})
       .finally(() => this.underway.delete(sent));
     this.underway.add(sent);
     return sent;
   }
 
-  private async deliver(letter: Letter): Promise<void> {
+  private async deliver(webhook: Webhook): Promise<void> {
     const { context } = this;
-    const { fault, wait } = letter;
-    letter.wait = wait === 'a late repeat' ? 'a slow delivery' : undefined;
-    if (wait === 'a slow delivery') await context.time?.jump(`holds the webhook ${letter.type}`, REDELIVERY_MS);
-    const sends = [await this.prepare(letter)];
+    const { fault, wait } = webhook;
+    webhook.wait = wait === 'a late repeat' ? 'a slow delivery' : undefined;
+    if (wait === 'a slow delivery') await context.time?.jump(`holds the webhook ${webhook.type}`, REDELIVERY_MS);
+    const sends = [await this.prepare(webhook)];
     if (fault === 'webhook-overlap') {
-      sends.push(await this.prepare(letter));
+      sends.push(await this.prepare(webhook));
       this.meeting = {};
-    } else this.open = letter;
+    } else this.open = webhook;
     const isAcknowledged = (await context.until(Promise.all(sends.map((send) => send())))).includes(true);
     this.open = undefined;
     if (fault === 'kill-after-ack' || fault === 'kill-before-ack') await context.kill();
     this.meeting = undefined;
     context.provider.endOutages();
-    letter.isHeldBack = true;
-    if (isAcknowledged && letter.wait === undefined && fault !== 'webhook-twice' && fault !== 'kill-before-ack')
-      this.letters.delete(letter);
+    webhook.isHeldBack = true;
+    if (isAcknowledged && webhook.wait === undefined && fault !== 'webhook-twice' && fault !== 'kill-before-ack')
+      this.waiting.delete(webhook);
   }
 
   /** Connects; the function that is returned sends the event once, and tells whether it was acknowledged. */
-  private async prepare(letter: Letter): Promise<() => Promise<boolean>> {
+  private async prepare(webhook: Webhook): Promise<() => Promise<boolean>> {
     const { context } = this;
-    const { service, type, subject, fault = null } = letter;
-    letter.fault = undefined;
-    this.withheld.delete(letter);
+    const { service, type, subject, fault = null } = webhook;
+    webhook.fault = undefined;
+    this.withheld.delete(webhook);
     await this.up();
     await context.tracer?.step();
     const [method = '', path = ''] = service.webhook?.to.split(' ') ?? [];
-    const { json, headers } = signed(context.spec, signingOf(service), letter.json, context.now());
+    const { json, headers } = signed(context.spec, signingOf(service), webhook.json, context.now());
     const send = await new HttpPort(context, { ...context.spec.server, headers: {} }).prepare(
       method,
       path,
@@ -265,7 +268,7 @@ export class Deliveries implements Outbox {
         outcome: 'unknown',
         reply: NO_REPLY,
       };
-      letter.last = event;
+      webhook.last = event;
       context.record(event);
       context.watchdog.watch(`the ${label}`);
       const { status, text } = await context.hurrying(send().answer);

@@ -95,7 +95,7 @@ function remedyFor(writers: readonly Writer[]): string {
     return `the idle program repeats that statement, so no schedule can name it; ${asAction}, or accept it by "ignore"`;
   if (writers.every(({ isOfRecover }) => isOfRecover))
     return `only "recover" sends that, and it gets no faults; ${asAction}, or accept it by "without"`;
-  return 'it came after the harness had stopped injecting faults. Make it wait for that work: name the "worker", give the request its "pending" answer, raise "limits": { "settleMs": … }, or add "clock"';
+  return `it came after the harness had stopped injecting faults; name the "worker", give the request its "pending" answer, or raise "limits": { "settleMs": … }. If a timer does it, ${asAction}`;
 }
 
 /** Undefined if the case's rule has no situation, or if that arose in some run. */

@@ -13,7 +13,7 @@ import type { Run } from './run.ts';
 import { caseIdOf } from './run.ts';
 
 /** So many tries may be in vain, beyond one for each that was not, before every schedule starts a process of its own. */
-const PATIENCE = 4;
+const SPARE_TRIES = 4;
 
 export function isReused(spec: Spec): boolean {
   const { version, serve, env, cwd, setup, worker, database, given, actions, always } = spec;
@@ -54,7 +54,7 @@ export class Reuse {
   /** For each finding of a fresh process, the first turn that has had it. */
   private readonly confirmed = new Map<string, number>();
   private turns = 0;
-  private credit = PATIENCE;
+  private credit = SPARE_TRIES;
 
   constructor(spec: Spec) {
     this.spec = spec;
