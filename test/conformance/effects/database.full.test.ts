@@ -85,10 +85,16 @@ it('a program that only pings its database gets no verdict', async () => {
 });
 
 it('says when writes after the answer got no faults, and only then', async () => {
-  for (const style of ['write-later', 'mark-in-transaction']) {
+  for (const style of ['note-later', 'mark-in-transaction']) {
     const { text } = await tested(wallet(style, {}, { limits: { settleMs: 500 }, ...only('reply-lost') }));
-    expect(flat(text).includes('writes after the last answer got no faults'), text).toBe(style === 'write-later');
+    expect(flat(text).includes('writes after the last answer got no faults'), text).toBe(style === 'note-later');
   }
+});
+
+it('writes after the answer get faults if they alone make the effect', async () => {
+  const limits = { settleMs: 500, repairMs: 1_000 };
+  const { result, text } = await tested(wallet('write-later', {}, { limits, ...only('serialization-failure') }));
+  expect(failedIn(result), text).toEqual(['EFFECT-ACK.credit']);
 });
 
 it('says when a rival could not begin, and only then', async () => {

@@ -78,6 +78,11 @@ const STYLES = {
   'write-later'(event) {
     setTimeout(() => transaction((db) => markThenCredit(db, event)), 100);
   },
+  // Right: what it writes after its answer is not in the books.
+  async 'note-later'(event) {
+    await transaction((db) => markThenCredit(db, event));
+    setTimeout(() => connected((db) => mark(db, { id: `note-${event.id}` })).catch(() => {}), 100);
+  },
   // It keeps nothing in the database.
   ping: () => connected((db) => db('select 1')),
   'mark-in-transaction': (event) => transaction((db) => markThenCredit(db, event)),
