@@ -329,8 +329,10 @@ export class Coordinator {
     return this.hasEffect(join, await this.waits.repeat(wait, () => call('sink.compensate', params)));
   }
 
+  /** No work waits for the pager, or ends with its error. */
   alert(join: Join, reasonCode: string, message: string, children = join.composite.children): void {
-    this.ports.alert({ ...registerOf(join.composite), reasonCode, message, children: named(join, children) });
+    const alert = { ...registerOf(join.composite), reasonCode, message, children: named(join, children) };
+    void this.retry(async () => this.ports.alert(alert));
   }
 
   /** It stays in the list, and is raised at each start, until it is settled. */

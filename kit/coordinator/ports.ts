@@ -83,6 +83,7 @@ export interface Ports {
   readonly log: DecisionLog;
   /** `sink.*` at the sink `params.sinkId`, and `ped.*`. It rejects on every error. */
   call(method: string, params: Members): Promise<Answer>;
+  /** If it throws, or returns a promise that rejects, it is called again later. */
   alert(params: Alert): void;
   /** After so many ms, a composite that is not finished raises an alert: a minute. */
   readonly alertAfterMs?: number;

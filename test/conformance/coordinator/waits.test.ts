@@ -1,6 +1,6 @@
 /** Whatever the exported coordinator waits for, an operator is told after a minute, and finds it in the list. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { type Alert, type Answer, Coordinator, type Join } from '../../../kit/coordinator/coordinator.ts';
+import { type Alert, type Answer, Coordinator, type Join, type Ports } from '../../../kit/coordinator/coordinator.ts';
 import { actDigest, compositeDigest } from '../../../model/composite/digest.ts';
 import { MemoryLog } from '../../vendor/parties.ts';
 
@@ -32,7 +32,7 @@ const USUAL: Parties = {
   'ped.issue': async () => ({}),
 };
 
-function life(parties: Parties, saved = new Map<string, Join>(), log = new MemoryLog()) {
+function life(parties: Parties, saved = new Map<string, Join>(), log = new MemoryLog(), ports: Partial<Ports> = {}) {
   const alerts: Alert[] = [];
   const promises = (childId: unknown) => async () => ({ decision: 'PREPARED', key: `key of ${childId}` });
   const coordinator = new Coordinator({
@@ -42,6 +42,7 @@ function life(parties: Parties, saved = new Map<string, Join>(), log = new Memor
     store: { all: () => structuredClone(saved), save: (key, join) => saved.set(key, structuredClone(join)) },
     call: (method, { childId }) =>
       (parties[`${method} ${childId}`] ?? parties[method] ?? USUAL[method] ?? promises(childId))(),
+    ...ports,
   });
   coordinator.resume();
   coordinator.effectuate(TRIP);
@@ -134,4 +135,32 @@ test('a dead sink gets 100 repeats a second, however many composites wait for it
   commit.mockClear();
   await pass(3_000);
   expect(commit).toHaveBeenCalledTimes(300);
+});
+
+test.each([
+  ['throws', (): void => JSON.parse('no pager')],
+  ['rejects', fails],
+])('a pager that %s stops no work, and is called again', async (_, fail) => {
+  for (const [reasonCode, commit, state] of [
+    ['UNPOSTED', fails, 'COMMIT_DECIDED'],
+    ['STALLED', says('CANNOT_POST'), 'STALLED'],
+  ] as const) {
+    vi.setSystemTime(0);
+    const saved = new Map<string, Join>();
+    for (const start of ['first', 'second']) {
+      const told: Alert[] = [];
+      const backAt = Date.now() + 70_000;
+      const alert = (each: Alert) => (Date.now() < backAt ? fail() : void told.push(each));
+      const { coordinator } = life(
+        { 'sink.commit bank': says('CANNOT_POST'), 'sink.commit': commit },
+        saved,
+        undefined,
+        { alert },
+      );
+      await pass(0);
+      expect(coordinator.receipt(TRIP)?.state, start).toBe(state);
+      await pass(80_000);
+      expect(told, start).toMatchObject([{ reasonCode }]);
+    }
+  }
 });
