@@ -119,6 +119,8 @@ const coordinator = new Coordinator({
 });
 coordinator.resume();
 
+const isObject = (value: unknown): boolean => typeof value === 'object' && value !== null;
+
 serve(Number(values.port), async (method, params) => {
   const composite = params as unknown as Composite;
   if (method === 'initialize') {
@@ -128,6 +130,8 @@ serve(Number(values.port), async (method, params) => {
   if (method === 'coordinator.effectuate') {
     if (!Array.isArray(composite.children) || !Number.isFinite(composite.deadlineAt))
       throw new RpcError(-32602, 'a composite has children and a deadlineAt');
+    if (!composite.children.every((child) => isObject(child?.handle)))
+      throw new RpcError(-32602, 'each child has a handle');
     const isReachable = composite.children.every(({ sinkId }) => sinks.has(sinkId));
     return isReachable ? coordinator.effectuate(composite) : { accepted: false, reasonCode: 'UNKNOWN_SINK' };
   }

@@ -35,7 +35,9 @@ function promisedIn({ registerId, key }: Answer, { childId }: Child): Promised {
 function named({ promises }: Join, children: readonly Child[]): NamedChild[] {
   return children.map(({ childId, sinkId, handle }) => {
     const key = promises?.find((each) => each.childId === childId)?.key;
-    return { childId, sinkId, handleId: handle.handleId, ...(key !== undefined && { key }) };
+    /** A child may have been accepted and stored without a handle. */
+    const { handleId = '' } = Object(handle);
+    return { childId, sinkId, handleId, ...(key !== undefined && { key }) };
   });
 }
 

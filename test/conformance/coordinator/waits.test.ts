@@ -164,3 +164,16 @@ test.each([
     }
   }
 });
+
+test('a composite whose child has no handle is raised and listed like any other', async () => {
+  const { coordinator, alerts } = life({ 'sink.prepare': fails, 'sink.abort': fails });
+  const children = CHILDREN.map(({ handle: _, ...child }) => child as (typeof CHILDREN)[number]);
+  coordinator.effectuate({ ...TRIP, compositeId: 'bare', children });
+  await pass(91_000);
+  const bare = {
+    compositeId: 'bare',
+    children: expect.arrayContaining([{ childId: 'bank', sinkId: 'bank', handleId: '' }]),
+  };
+  expect(alerts).toContainEqual(expect.objectContaining(bare));
+  expect(coordinator.list()).toContainEqual(expect.objectContaining(bare));
+});
