@@ -101,6 +101,16 @@ export class Waits {
 
   private pause(ms: number, signal?: AbortSignal): Promise<void> {
     const { clock } = this.ports;
-    return clock.pause?.(ms, signal) ?? clock.until(clock.now() + ms);
+    return clock.pause?.(ms, signal) ?? (signal ? this.pauseInSteps(ms, signal) : clock.until(clock.now() + ms));
+  }
+
+  /** `until` cannot be cancelled, and keeps its process alive. So no step is much longer than the time before it. */
+  private async pauseInSteps(ms: number, signal: AbortSignal): Promise<void> {
+    const { clock } = this.ports;
+    const began = clock.now();
+    for (let waited = 0; waited < ms && !signal.aborted; ) {
+      waited = Math.min(ms, 2 * waited + RETRY_MS);
+      await clock.until(began + waited);
+    }
   }
 }

@@ -177,3 +177,16 @@ test('a composite whose child has no handle is raised and listed like any other'
   expect(alerts).toContainEqual(expect.objectContaining(bare));
   expect(coordinator.list()).toContainEqual(expect.objectContaining(bare));
 });
+
+test('on a clock without pause, a finished composite keeps no timer beyond its deadline, and an open one is raised', async () => {
+  const clock = { now: () => Date.now(), until: (time: number) => pause(time - Date.now()) };
+  life({}, undefined, undefined, { clock });
+  await pass(TRIP.deadlineAt);
+  expect(vi.getTimerCount()).toBe(0);
+  vi.setSystemTime(0);
+  const { alerts } = life({ 'sink.commit hotel': hangs }, undefined, undefined, { clock });
+  await pass(59_999);
+  expect(alerts).toEqual([]);
+  await pass(1);
+  expect(alerts).toMatchObject([{ reasonCode: 'UNPOSTED' }]);
+});
