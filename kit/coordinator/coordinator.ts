@@ -187,7 +187,10 @@ export class Coordinator {
   vote(join: Join, child: Child, isWanted: () => boolean): Promise<Answer> {
     return this.waits.repeat({ join, what: 'vote', child }, async () => {
       const answer = isWanted() ? await this.ask('sink.prepare', join, child) : {};
-      if (answer.decision === 'PREPARED') join.promises = [...(join.promises ?? []), promisedIn(answer, child)];
+      if (answer.decision !== 'PREPARED') return answer;
+      join.promises = [...(join.promises ?? []), promisedIn(answer, child)];
+      /** The abort may be stored already, and an alert about its release needs this key. */
+      if (!isWanted() && !join.isDone) this.save(join);
       return answer;
     });
   }

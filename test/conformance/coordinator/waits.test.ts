@@ -190,3 +190,16 @@ test('on a clock without pause, a finished composite keeps no timer beyond its d
   await pass(1);
   expect(alerts).toMatchObject([{ reasonCode: 'UNPOSTED' }]);
 });
+
+test('the key of a promise that comes after the abort outlasts a restart', async () => {
+  const parties = {
+    'sink.prepare hotel': says('REJECTED'),
+    'sink.prepare bank': () => pause(100).then(() => ({ decision: 'PREPARED', key: 'late' })),
+    'sink.abort bank': fails,
+  };
+  const { saved, log } = life(parties);
+  await pass(100);
+  const { alerts } = life(parties, saved, log);
+  await pass(60_000);
+  expect(alerts).toMatchObject([{ reasonCode: 'UNRELEASED', children: [{ childId: 'bank', key: 'late' }] }]);
+});
