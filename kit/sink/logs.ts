@@ -1,7 +1,7 @@
 /** The decision logs that a sink may be given, each as the calls `log.read` and `log.cas`. */
 import type { IncomingMessage } from 'node:http';
 import { json } from 'node:stream/consumers';
-import type { DecisionLog, Register } from '../contract/decision-log.ts';
+import type { DecisionLog, FromLog, Register } from '../contract/decision-log.ts';
 import { Refusal, type RpcError } from '../contract/errors.ts';
 import type { SinkOptions } from './options.ts';
 
@@ -40,15 +40,24 @@ export async function calleeAt(url: string, timeoutMs: number): Promise<Callee> 
 }
 
 function calleeOf(log: Exclude<SinkOptions['log'], string>): Callee {
-  const registerId = log.identity ?? '';
+  /** Such a log may leave its name out of the answer to a write. A read then says which log holds what. */
+  let hasNamedReads = false;
+  const nameIn = (answer: FromLog): string => log.identity ?? answer.registerId ?? '';
+  async function read(register: Register): Promise<object> {
+    const held = await log.read(register);
+    hasNamedReads ||= held.registerId !== undefined;
+    return { ...held, registerId: nameIn(held) };
+  }
   return {
     async call(method, params) {
       const { writer: name, compositeId, compositeDigest } = params as Register & { readonly writer: string };
       const register = { compositeId, compositeDigest };
-      if (method === 'log.read') return { ...(await log.read(register)), registerId };
+      if (method === 'log.read') return read(register);
       const written = await log.write(register, 'ABORT', { name, role: 'child' });
-      const value = written.outcome === 'won' ? 'ABORT' : (written.value ?? (await log.read(register)).value);
-      return { outcome: written.outcome, value, registerId };
+      const [{ outcome }, registerId] = [written, nameIn(written)];
+      const value = written.outcome === 'won' ? 'ABORT' : written.value;
+      const needsRead = value === undefined || (registerId === '' && hasNamedReads);
+      return needsRead ? { ...(await read(register)), outcome } : { outcome, value, registerId };
     },
   };
 }
@@ -75,7 +84,7 @@ async function calleeInStore(url: string, timeoutMs: number): Promise<Callee> {
   };
 }
 
-/** A log that is given as an object stays open. Without an `identity` it is trusted to be the same one at every start. */
+/** A log that is given as an object stays open. If it names itself nowhere, it is trusted to be the same one at every start. */
 export async function reachLog(log: SinkOptions['log'], timeoutMs: number): Promise<Callee> {
   if (typeof log !== 'string') return calleeOf(log);
   return /^https?:\/\//.test(log) ? calleeAt(log, timeoutMs) : calleeInStore(log, timeoutMs);
