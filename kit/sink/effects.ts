@@ -4,6 +4,7 @@ import type { Entry } from './journal.ts';
 import { Part } from './part.ts';
 import type { Ports } from './ports.ts';
 import type { Posted } from './provider.ts';
+import type { Repeats } from './repeats.ts';
 import type { Unposted } from './unposted.ts';
 
 export interface ProviderEvent {
@@ -11,12 +12,19 @@ export interface ProviderEvent {
   readonly idempotencyKey?: string;
 }
 
-export class Effects extends Part<Ports & { readonly unposted: Unposted }> {
-  /** A repeated attempt looks for the effect first, because the provider may have forgotten the key by now. */
+export class Effects extends Part<Ports & { readonly unposted: Unposted; readonly repeats: Repeats }> {
+  /** A repeat keeps one place for its look-up and its post. If it waited between the two, `absent` might be out of date. */
   async post(before: Entry): Promise<void> {
+    const { journal, unposted, repeats, losses } = this.sink;
     const entry = this.recordIntent(before);
-    this.sink.unposted.watch(entry);
-    const mayRepeat = before.state === 'POSTING' || this.sink.losses.areSuspected;
+    unposted.watch(entry);
+    if (before.state !== 'POSTING') return this.attempt(entry, losses.areSuspected);
+    const isStillOpen = () => journal.get(entry)?.state === 'POSTING';
+    await repeats.run(() => this.attempt(entry, true), isStillOpen);
+  }
+
+  /** A repeated attempt looks for the effect first, because the provider may have forgotten the key by now. */
+  private async attempt(entry: Entry, mayRepeat: boolean): Promise<void> {
     const earlier = mayRepeat ? await this.findEarlier(entry) : undefined;
     if (earlier !== undefined) return this.record(entry, earlier);
     this.sink.losses.noteNoEffect(entry);

@@ -65,8 +65,8 @@ export class Provider extends Part<{
   private async ask<Name extends HookName>(name: Name, about: Attempted, key: string): Promise<Told<Name>> {
     const { journal, repeats } = this.sink;
     await journal.rows.durable();
-    /** A post counts its attempt before it is made, and a release afterwards. */
-    const isRepeat = (about.attempts ?? 0) > (name === 'release' ? 0 : 1);
+    /** A repeated post has its place already. */
+    const isRepeat = name === 'release' && (about.attempts ?? 0) > 0;
     if (!isRepeat) return this.call(name, about, key);
     return (await repeats.run(() => this.call(name, about, key), isOpen)) ?? UNKNOWN;
   }
