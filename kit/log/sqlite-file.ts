@@ -30,16 +30,20 @@ export function createdFile(path: string): string {
   return realpathSync(path);
 }
 
-/** SQLite does not wait for a lock while it changes the journal mode, which two processes may try at once. */
-async function setUp(db: Database.Database, statements: string): Promise<void> {
+/**
+ * SQLite does not wait for a lock while it changes the journal mode, which two processes may try at once. Each try has
+ * a connection of its own, since one that has seen a WAL keeps every other from removing it.
+ */
+async function setUp(connect: () => Database.Database, statements: string): Promise<Database.Database> {
   for (const until = preciseTime() + BUSY_MS; ; await sleep(20)) {
+    const db = connect();
     try {
-      return void db.exec(`PRAGMA busy_timeout = ${BUSY_MS}; PRAGMA fullfsync = ON; ${statements}`);
+      db.exec(`PRAGMA busy_timeout = ${BUSY_MS}; PRAGMA fullfsync = ON; ${statements}`);
+      return db;
     } catch (error) {
-      const isBusy = String(Object(error).code).startsWith('SQLITE_BUSY');
-      if (isBusy && preciseTime() < until) continue;
       db.close();
-      throw isBusy ? new Error('the database is locked: stop the other program that has it open') : error;
+      if (!String(Object(error).code).startsWith('SQLITE_BUSY')) throw error;
+      if (preciseTime() >= until) throw new Error('the database is locked: stop the other program that has it open');
     }
   }
 }
@@ -64,8 +68,7 @@ export function inTransaction<T>(db: Database.Database, access: 'read' | 'write'
 export async function openSqliteFile(path: string, mode: JournalMode, schema: string): Promise<SqliteFile> {
   const { default: Sqlite } = await import('libsql');
   const file = path === ':memory:' ? undefined : createdFile(path);
-  const db = new Sqlite(file ?? path);
-  await setUp(db, `${SETTINGS[mode]}; ${schema}`);
+  const db = await setUp(() => new Sqlite(file ?? path), `${SETTINGS[mode]}; ${schema}`);
   if (file === undefined) return { db, checkInPlace: () => {}, close: () => void db.close() };
   const folder = openSync(dirname(file), 'r');
   fsyncSync(folder);
