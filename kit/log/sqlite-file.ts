@@ -5,6 +5,7 @@ import type Database from 'libsql';
 import { preciseTime, sleep } from '../../io/clock.ts';
 
 const BUSY_MS = 5_000;
+const OWN_FILE = 'keep version 0.4 or older, journals and other programs off this file, and start again';
 
 /**
  * - `wal` syncs once for a commit, which then lies in a second file. Only one connection may write: with two, SQLite
@@ -79,7 +80,10 @@ export async function openSqliteFile(path: string, mode: JournalMode, schema: st
     db,
     checkInPlace() {
       if (!db.open) throw new Error(`${file} is closed`);
-      if (inodes() !== opened) throw new Error(`${file} or its -wal was removed or replaced while it was open`);
+      if (inodes() === opened) return;
+      if (mode === 'rollback' && existsSync(`${file}-wal`))
+        throw new Error(`${file} has been given a WAL: ${OWN_FILE}`);
+      throw new Error(`${file} or its -wal was removed or replaced while it was open`);
     },
     /** The library keeps the connection until its statements are collected, so the file is made whole here. */
     close() {
