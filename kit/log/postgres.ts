@@ -9,6 +9,7 @@ import { type Connection, closingOnError, library, SILENT_MS, type Store } from 
 import { tlsOptions } from './tls.ts';
 
 const SOCKET = '.s.PGSQL.';
+const LONGEST_TIMER_MS = 2 ** 31 - 1;
 
 export const POSTGRES: Store = {
   title: 'PostgreSQL',
@@ -36,7 +37,7 @@ export const POSTGRES: Store = {
       new pg.Pool({ ...configOf(connection), ...own })
         .on('error', () => {})
         .on('connect', (client) => client.on('error', () => {}));
-    const pool = poolOf({});
+    const pool = poolOf(connection.timeoutMs === undefined ? {} : { query_timeout: connection.timeoutMs });
     const table = `finality_log_${id}`;
     const version = await closingOnError(
       () => pool.end(),
@@ -101,7 +102,9 @@ async function createUnlessFound(pool: Pool, table: string): Promise<void> {
   if (await isFound()) return;
   const columns = 'id text, digest text, value text NOT NULL, writer text NOT NULL, PRIMARY KEY (id, digest)';
   try {
-    await pool.query(`CREATE TABLE ${table} (${columns})`);
+    /** It may wait for a standby. Each one that was given up would keep a connection at the server. */
+    const create = { text: `CREATE TABLE ${table} (${columns})`, query_timeout: LONGEST_TIMER_MS };
+    await pool.query(create);
   } catch (error) {
     /** Another party may have made it at the same moment. */
     if (!(await isFound())) throw error;
