@@ -60,20 +60,42 @@ function askingNow(real: DateConstructor): DateConstructor {
   return asking;
 }
 
-function distorted<Value>(distortion: Distortion, compute: () => Value): Value {
+/** Of the computation that is being watched or tried. */
+let current: Distortion | undefined;
+
+const standIn =
+  (source: AmbientSource, real: () => number): (() => number) =>
+  () =>
+    current === undefined ? real() : current(source, real());
+
+/**
+ * Replaces the clock and chance by stand-ins, and returns the function that puts them back. A user's file is loaded with the
+ * stand-ins, since it may keep one, as in `const clock = { now: Date.now }`.
+ */
+export function installStandIns(): () => void {
   const timing: Pick<typeof performance, 'now'> = Object.getPrototypeOf(performance);
   const real = { date: Date, now: Date.now, sinceStart: timing.now, random: Math.random };
-  Date.now = () => distortion('the clock', real.now());
-  timing.now = () => distortion('the clock', real.sinceStart.call(performance));
-  Math.random = () => distortion('Math.random()', real.random());
+  Date.now = standIn('the clock', real.now);
+  timing.now = standIn('the clock', () => real.sinceStart.call(performance));
+  Math.random = standIn('Math.random()', real.random);
   globalThis.Date = askingNow(real.date);
-  try {
-    return compute();
-  } finally {
+  return () => {
     globalThis.Date = real.date;
     Math.random = real.random;
     timing.now = real.sinceStart;
     Date.now = real.now;
+  };
+}
+
+function distorted<Value>(distortion: Distortion, compute: () => Value): Value {
+  const outer = current;
+  const restore = installStandIns();
+  current = distortion;
+  try {
+    return compute();
+  } finally {
+    current = outer;
+    restore();
   }
 }
 

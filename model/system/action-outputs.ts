@@ -60,7 +60,14 @@ export function outputsOf(action: Played, { id, chart, addressees, keepsOrder }:
       if (delay === undefined) return [];
       if (!(delay >= 0 && delay < Number.POSITIVE_INFINITY)) throw new TypeError(`${delay} is no length of a timer`);
       const timer = timerName(name ?? eventText(event), chart);
-      return [{ type: 'arm', timer, ms: Math.round(delay), event: sealed(event, keepsOrder), stacks: true }];
+      const start = {
+        type: 'arm',
+        timer,
+        ms: Math.round(delay),
+        event: sealed(event, keepsOrder),
+        stacks: true,
+      } as const;
+      return [name === undefined ? { ...start, isNameless: true } : start];
     }
     case 'xstate.cancel':
       return [{ type: 'disarm', timer: timerName(params.sendId ?? '', chart) }];

@@ -91,24 +91,45 @@ function arranged<Value>(value: Value, arrange: Arrange | undefined): Value {
 export const sealed = <Value>(value: Value, keepsOrder = false): Value =>
   arranged(value, keepsOrder ? undefined : sortedBy);
 
-/** The same fields with their Sets, Maps and keys rotated, and for an odd variant reversed. */
+/**
+ * The same fields with their Sets, Maps and keys in another order. The first variants rotate all of them alike, and an odd one
+ * also reverses them. The last variants reverse only some, so that each two are reversed against each other in one of them.
+ */
 export function reorderedFields<Fields extends object>(fields: Fields, variant: number): Fields {
+  const bit = variant - commonOrders(fields) - 1;
+  let place = 0;
   const arrange: Arrange = (items) => {
+    if (bit >= 0) return items.length > 1 && ((place++ >> bit) & 1) === 1 ? items.reverse() : items;
     const turned = items.map((item, index) => items[(index + (variant >> 1)) % items.length] ?? item);
     return variant % 2 === 0 ? turned : turned.reverse();
   };
   return Object.fromEntries(Object.entries(fields).map(([name, value]) => [name, arranged(value, arrange)])) as Fields;
 }
 
-/** How many variants are worth trying: all orders of up to three items, and each item of a larger Set or Map at each place. */
+/** How many variants are worth trying. */
 export function otherOrders(fields: object): number {
+  const common = commonOrders(fields);
+  /** As many as the places of the collections have bits. */
+  return common === 0 ? 0 : common + 32 - Math.clz32(collectionsIn(Object.values(fields)) - 1);
+}
+
+/** All orders of up to three items, and each item of a larger Set or Map at each place. */
+function commonOrders(fields: object): number {
   const of = (value: unknown): number => {
     if (typeof value !== 'object' || value === null) return 0;
     const isCollection = value instanceof Set || value instanceof Map;
     const size = isCollection ? value.size : Array.isArray(value) ? 0 : Math.min(3, Object.keys(value).length);
-    return Math.max(size > 2 ? 2 * size - 1 : size - 1, otherOrders(isCollection ? [...value] : value));
+    return Math.max(size > 2 ? 2 * size - 1 : size - 1, commonOrders(isCollection ? [...value] : value));
   };
   return Math.max(0, ...Object.values(fields).map(of));
+}
+
+/** The Sets, Maps and objects that have an order, since they have more than one item. */
+function collectionsIn(value: unknown): number {
+  if (typeof value !== 'object' || value === null) return 0;
+  const items = value instanceof Set || value instanceof Map ? [...value] : Object.values(value);
+  const own = Number(items.length > 1 && !Array.isArray(value));
+  return items.reduce((sum: number, item) => sum + collectionsIn(item), own);
 }
 
 function sortedBy<Item>(items: Item[], keyOf: (item: Item) => unknown): Item[] {

@@ -7,6 +7,7 @@ import { endedBy } from './invocations.ts';
 import type { Behaviour, PartyEvent, PartyOutput, Reaction, StateView } from './model.ts';
 import { ABANDONED, INVOKED, PlayedMachine, type PlayedStep } from './played-machine.ts';
 import { ReactionChecks, reactionText } from './reaction-checks.ts';
+import { hasObjects, SharedObjects } from './shared-objects.ts';
 import { assignedBy } from './short-cut.ts';
 import { strict, viewOf } from './state-view.ts';
 import { prefixesOf } from './torn-steps.ts';
@@ -33,6 +34,9 @@ interface State extends Running {
   /** In how many other orders its context is tried. */
   readonly orders: number;
   reordered?: readonly StateView['context'][];
+  /** Its context as the machine has made it, if that has objects. */
+  readonly original: object | undefined;
+  shared?: StateView['context'];
 }
 
 const IDLE: Running = { timers: [], invoked: [] };
@@ -43,6 +47,7 @@ export class MachineBehaviour implements Behaviour<State> {
   private readonly party: MachineParty;
   private readonly played: PlayedMachine;
   private readonly checks: ReactionChecks;
+  private readonly objects = new SharedObjects();
   private readonly known = new Map<string, State>();
   private readonly events = new WeakMap<PartyEvent, { readonly given: PartyEvent; readonly orders: number }>();
   private first: Reaction<State> | undefined;
@@ -112,7 +117,9 @@ export class MachineBehaviour implements Behaviour<State> {
     if (this.party.durable === true) return { state, outputs: [] };
     const fresh = (this.first as Reaction<State>).state;
     const kept = this.keepsState ? state : fresh;
-    const context = { ...fresh.snapshot.context, ...this.durableOf(state) };
+    /** A machine that resumes does not run its entry actions again, so it has lost what they have assigned. */
+    const reset = this.keepsState ? this.played.firstContext : fresh.snapshot.context;
+    const context = { ...reset, ...this.durableOf(state) };
     return { state: this.stateOf({ ...kept.snapshot, context }, kept), outputs: [] };
   }
 
@@ -158,6 +165,7 @@ export class MachineBehaviour implements Behaviour<State> {
     return {
       ...viewOf(state.snapshot, this.party),
       ...(state.orders > 0 && { reordered: () => this.reordered(state) }),
+      ...(state.original && { shared: () => this.shared(state) }),
       ...(state.isUnstarted && { started: () => this.view(this.started as State) }),
     };
   }
@@ -259,6 +267,7 @@ export class MachineBehaviour implements Behaviour<State> {
       timers,
       invoked,
       orders: this.ordersOf(context),
+      original: hasObjects(context) ? given.context : undefined,
       ...(isUnstarted && { isUnstarted }),
     };
     this.known.set(key, state);
@@ -276,6 +285,11 @@ export class MachineBehaviour implements Behaviour<State> {
     return state.reordered;
   }
 
+  private shared(state: State): StateView['context'] {
+    state.shared ??= this.guarded({ ...this.objects.in(state.original ?? {}) });
+    return state.shared;
+  }
+
   private ordersOf(fields: object): number {
     return this.party.keepsOrder ? 0 : otherOrders(fields);
   }
@@ -288,8 +302,9 @@ export class MachineBehaviour implements Behaviour<State> {
     ordersOfEvent = 0,
   ): Reaction<State> | undefined {
     const ordersOfContext = state?.orders ?? 0;
-    const withContextIn = (order: number): From =>
-      state && { ...state, snapshot: { ...state.snapshot, context: this.reordered(state)[order - 1] } };
+    const withContext = (contextOf: (from: State) => unknown): From =>
+      state && { ...state, snapshot: { ...state.snapshot, context: contextOf(state) } };
+    const withContextIn = (order: number): From => withContext((from) => this.reordered(from)[order - 1]);
     return this.checks.checked({
       where: () => {
         const place = state === undefined ? '' : ` in ${this.view(state).name} ${dataText(state.snapshot.context)}`;
@@ -297,6 +312,7 @@ export class MachineBehaviour implements Behaviour<State> {
       },
       first: () => compute(state),
       again: () => compute(state, 0),
+      shared: state?.original && (() => compute(withContext((from) => this.shared(from)))),
       orders: ordersOfContext + ordersOfEvent,
       reordered: (order) =>
         order <= ordersOfContext ? compute(withContextIn(order)) : compute(state, order - ordersOfContext),

@@ -35,6 +35,8 @@ export type PartyOutput =
        * step starts them.
        */
       readonly stacks?: true;
+      /** `timer` is only what reports call it, so no `disarm` reaches it. */
+      readonly isNameless?: true;
     }
   | { readonly type: 'disarm'; readonly timer: string }
   | ({ readonly type: 'observe' } & Said);
@@ -62,6 +64,8 @@ export interface StateView {
   readonly isDown?: boolean;
   /** The context in other orders of its Sets and keys, if it stands for such. */
   readonly reordered?: () => readonly StateView['context'][];
+  /** The context in which equal objects are one object, if it has objects. */
+  readonly shared?: () => StateView['context'];
   /** While its start is still to come: what conditions see instead, unless it is down. */
   readonly started?: () => StateView;
   hasTag(tag: string): boolean;

@@ -30,6 +30,8 @@ export class Sightings {
   readonly ambientSources = new Set<AmbientSource>();
   /** The first step that has both written something durable and sent. */
   writesAndSends: string | undefined;
+  /** The most receivers of one action, if they are too many for a crash to leave every subset of them. */
+  widestSend = 0;
   /** The ids of the states that each party has entered, and of those in which a step has ended. */
   readonly reached: ReadonlySet<unknown>[] = [];
   readonly rested = new Set<string>();
@@ -45,10 +47,12 @@ export class Sightings {
   }
 
   warnings(): readonly string[] {
-    const { role, plainActions, writesAndSends } = this;
+    const { role, plainActions, writesAndSends, widestSend } = this;
     const skipped = `${role} has plain actions, which were not run: ${[...plainActions].sort().join(', ')}`;
     const whole = `${role} writes and sends in one step (${writesAndSends}), and no crash fell between the two: say \`atomic: false\` to try that, or \`atomic: true\` if it has an outbox`;
+    const sampled = `${role} sends to ${widestSend} parties in one action, and a crash inside it has left only the first ones, one alone, or all but one`;
     return [
+      ...(widestSend === 0 ? [] : [sampled]),
       ...(plainActions.size === 0 ? [] : [skipped]),
       ...(writesAndSends === undefined ? [] : [whole]),
       ...[...this.ambientSources]

@@ -6,8 +6,15 @@ import type { TestForm } from '../../properties/results/test-form.ts';
 import { proofText } from '../../reports/index.ts';
 import type { FoundTrace } from '../../sims/explorer/verified.ts';
 import { narrowed, type Provable, proving } from '../../sims/proof/proving.ts';
+import type { CompositeBounds } from '../../sims/systems/composite/explored/bounds.ts';
 import { plainAct } from '../../sims/systems/composite/explored/scene.ts';
-import { defaultFaults, eachUpTo, faultNames, faultsText } from '../../sims/systems/composite/proved/faults.ts';
+import {
+  defaultFaults,
+  eachUpTo,
+  faultNames,
+  faultsText,
+  withBothAccesses,
+} from '../../sims/systems/composite/proved/faults.ts';
 import { provableComposite } from '../../sims/systems/composite/proved/provable.ts';
 import { provableGate } from '../../sims/systems/delegation/provable.ts';
 import { provableProtocol } from '../../sims/systems/protocol/provable.ts';
@@ -148,10 +155,11 @@ function ofComposite({ file, draft: name, inline }: Given, options: ProveOptions
     options.logAccess === undefined ? undefined : choiceFrom('--log-access', options.logAccess, ['atomic', 'split']);
   if (/=([2-9]|1\d)/.test(allow ?? ''))
     notice(`note: --allow ${allow}: in a proof each fault strikes any number of times`);
-  const faults =
-    allow === undefined
-      ? defaultFaults(draft, logAccess)
-      : [eachUpTo(boundsFrom({ allow, composites: 1, logAccess: logAccess ?? 'atomic' }, draft), 1)];
+  const allowed = (names: string): readonly CompositeBounds[] => {
+    const bounds = eachUpTo(boundsFrom({ allow: names, composites: 1, logAccess: logAccess ?? 'atomic' }, draft), 1);
+    return logAccess === undefined ? withBothAccesses(bounds, draft) : [bounds];
+  };
+  const faults = allow === undefined ? defaultFaults(draft, logAccess) : allowed(allow);
   return {
     test: formOfDraft(draft, options.document === undefined ? undefined : act),
     provable: provableComposite(draft, act, faults),

@@ -9,12 +9,13 @@ import {
   SystemRefused,
   type World,
 } from '../../model/system/model.ts';
+import { BY_IDENTITY } from '../../model/system/shared-objects.ts';
 import { ABSENT, IntLists, IntMap } from '../../properties/int-tables.ts';
 import type { Tables } from './tables.ts';
 
 /** When a condition has kept so many answers, it forgets them. */
 const MAX_ANSWERS = 1 << 21;
-/** The answers that are computed again with Sets and keys in other orders, and with other readings of the clock. */
+/** The answers that are computed again with Sets and keys in other orders, with equal objects as one, and at other times. */
 const TESTS = { first: 2_000, thenEvery: 16 };
 /** So many of them are tried with all other readings, and the rest with a few. */
 const THOROUGH_TESTS = 20;
@@ -94,20 +95,26 @@ export class CachedCondition {
     const { value: answer, read } = watchingAmbient(() => this.compute(standings));
     const problem = ambientProblem(read, () => this.compute(standings) === answer, this.kept >= THOROUGH_TESTS);
     if (problem !== undefined) throw new SystemRefused(`${this.name}: ${problem}`);
-    this.testOrders(standings, answer);
+    this.testContexts(standings, answer);
     return answer;
   }
 
   /** One party at a time, since all may agree in each order. */
-  private testOrders(standings: Standings, answer: boolean): void {
+  private testContexts(standings: Standings, answer: boolean): void {
     for (const party of this.read) {
       const view = this.viewOf(party, standings);
-      for (const context of view.reordered?.() ?? []) {
+      const differsWith = (context: PartyView['context']): boolean => {
         this.standIn = { ...view, context };
         const other = this.compute(standings);
         this.standIn = undefined;
-        if (other !== answer) throw new OrderMatters(this.name);
-      }
+        return other !== answer;
+      };
+      if (view.reordered?.().some(differsWith)) throw new OrderMatters(this.name);
+      if (view.shared === undefined || !differsWith(view.shared())) continue;
+      /** Shared objects also have the order in which they were filled, so that has to be ruled out first. */
+      throw view.reordered === undefined
+        ? new SystemRefused(`${this.name}: ${BY_IDENTITY}`)
+        : new OrderMatters(this.name);
     }
   }
 

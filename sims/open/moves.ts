@@ -246,8 +246,17 @@ export class Moves {
     const canArrive = (event: number): boolean => status === UP && !tables.defers(party, state, event);
     const echoes = parts.echoes.flatMap((message) => {
       const { from, event } = tables.messages.at(message);
-      if (!canArrive(event) || tables.row(party, state, event).isIgnored) return [];
-      return { step: this.step('repeat', message, party), from, compute: () => this.outcome(party, parts, event) };
+      const repeat = (compute: Move['compute']) => [{ step: this.step('repeat', message, party), from, compute }];
+      if (canArrive(event))
+        return tables.row(party, state, event).isIgnored ? [] : repeat(() => this.outcome(party, parts, event));
+      /** On a FIFO link, a copy that has to wait holds up the messages behind it. */
+      const head = inbox.find((each) => tables.messages.at(each).from === from);
+      if (order !== 'fifo' || status !== UP || head === message || nodes.isFull(node, message)) return [];
+      return repeat(() => ({
+        row: undefined,
+        node: nodes.changed(party, node, { inbox: [message, ...inbox] }),
+        ops: [],
+      }));
     });
     const arrivals = inbox.flatMap((message, index) => {
       const { from, event } = tables.messages.at(message);

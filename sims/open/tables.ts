@@ -66,6 +66,7 @@ export interface Timer {
   readonly event: number;
   readonly resumes: boolean;
   readonly stacks: boolean;
+  readonly isNameless?: boolean | undefined;
 }
 
 /** Of the states of one party, and of all events. More are taken for data that grows without end. */
@@ -140,8 +141,8 @@ export class Tables {
     return this.messages.number(`${from} ${to} ${event}`, () => ({ from, to, event }));
   }
 
-  timer({ party, name, ms, event, resumes, stacks }: Omit<Timer, 'slot'>): number {
-    const slot = this.slots.number(`${party} ${name}`, () => name);
+  timer({ party, name, ms, event, resumes, stacks, isNameless }: Omit<Timer, 'slot'>): number {
+    const slot = this.slots.number(`${party} ${isNameless === true} ${name}`, () => name);
     return this.timers.number(`${slot} ${ms} ${event} ${resumes}`, () => ({
       party,
       name,
@@ -150,6 +151,7 @@ export class Tables {
       event,
       resumes,
       stacks,
+      isNameless,
     }));
   }
 
@@ -274,8 +276,11 @@ export class Tables {
           what: this.message(party, this.party(output.to), this.event(output.event)),
         };
       case 'arm': {
-        const { timer: name, ms, event, resumes = false, stacks = false } = output;
-        return { kind: ARM, what: this.timer({ party, name, ms, event: this.event(event), resumes, stacks }) };
+        const { timer: name, ms, event, resumes = false, stacks = false, isNameless } = output;
+        return {
+          kind: ARM,
+          what: this.timer({ party, name, ms, event: this.event(event), resumes, stacks, isNameless }),
+        };
       }
       case 'disarm': {
         const what = this.timer({ party, name: output.timer, ms: 0, event: START, resumes: false, stacks: false });

@@ -6,6 +6,7 @@ import * as authoring from '../../../model/authoring.ts';
 import { actDigest } from '../../../model/composite/digest.ts';
 import { xstate } from '../../../model/composite/draft-imports.ts';
 import { type Parsed, parsed } from '../../../model/input.ts';
+import { installStandIns } from '../../../model/machine/ambient.ts';
 import { thrownBy } from './closing.ts';
 
 export interface Loaded {
@@ -27,12 +28,14 @@ export function definitionIn(file: string, text: string): Parsed<Loaded> {
   };
   const { cache } = createRequire(path);
   const known = new Set(Object.keys(cache));
+  const restore = installStandIns();
   try {
     const exported = create(path, { ...options, transform }).evalModule(text, { filename: path, async: false });
     return parsed({ definition: Object(exported).default, digest: actDigest([...sources]) });
   } catch (error) {
     return { ok: false, problems: [thrownBy(error, path, text)] };
   } finally {
+    restore();
     /** Node.js loads JSON and CommonJS itself, and would give a later run the file as it was. */
     for (const name of Object.keys(cache)) if (!known.has(name) && !name.includes('node_modules')) delete cache[name];
   }

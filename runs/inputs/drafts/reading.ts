@@ -6,6 +6,7 @@ import { readFileSync, writeSync } from 'node:fs';
 import { createJiti } from 'jiti';
 import * as finality from '../../../index.ts';
 import { xstate } from '../../../model/composite/draft-imports.ts';
+import { installStandIns } from '../../../model/machine/ambient.ts';
 import { closedDefinition, type DraftAnswer, type DraftText, thrownBy } from './closing.ts';
 
 const ANSWER = 3;
@@ -65,6 +66,7 @@ async function answer(): Promise<DraftAnswer> {
   }
 }
 
+installStandIns();
 /** The file must give the same draft every time, or results could not be reproduced. */
 const first = JSON.stringify(await answer());
 /** What it prints it has printed. */

@@ -29,12 +29,16 @@ export function defaultFaults({ rules }: Draft, logAccess?: CompositeBounds['log
   return all.map((bounds) => ({ ...bounds, rogueActs: Number(rules.coordinator === 'rogue') }));
 }
 
+/** An edited machine may go wrong only if a request outlives its caller, or if a message overtakes an answer. */
+export const withBothAccesses = (bounds: CompositeBounds, draft: Draft): readonly CompositeBounds[] =>
+  editedMachines(draft).length > 0 ? [bounds, { ...bounds, logAccess: 'split' }] : [bounds];
+
 /**
  * The faults as views have them. No message has to arrive, so none needs to be lost. An outage is a series of accesses that
  * find no log, and an answer may be lost although nothing was written.
  *
- * An edited machine may react to anything while it waits for the log. So its request and the answer are two steps, as they
- * are in a simulated run.
+ * An edited machine may react to anything while it waits for the log. So even an atomic access comes a step after its
+ * request, as it does in a simulated run.
  */
 export function forViews(bounds: CompositeBounds, draft: Draft): CompositeBounds {
   const isEdited = editedMachines(draft).length > 0;

@@ -113,6 +113,9 @@ export function provableComposite(draft: Draft, like: Act, faults: readonly Comp
     assumptions: [
       'Each party follows its machine, and crashes only between two steps.',
       'A timer may fire at any moment. A message may be late, repeated or lost, but not made up.',
+      ...(faults.some(({ logAccess }) => logAccess === 'split')
+        ? []
+        : ['An access to the log takes effect at the moment of its answer, or never.']),
       ...(draft.switches.profile === 'mitigation_nocdl'
         ? ['T1 and NoSplit say nothing once an operator has acted by hand.']
         : []),

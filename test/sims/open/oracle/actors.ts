@@ -81,8 +81,13 @@ export class Actors {
       if (loses) all.push(action('lose', to, event, remove));
       if (this.isTravelling(message)) all.push(action('deliver', to, event, deliver));
     }
-    for (const { to, event } of repeats ? this.arrived : [])
+    for (const { to, event } of repeats ? this.arrived : []) {
+      const head = this.flying.find((each) => each.to === to);
+      const holdsUp = order === 'fifo' && this.roles[to].unhandled === 'wait' && this.isActive(to);
       if (this.takes(to, event)) all.push(action('repeat', to, event, () => this.send(to, event)));
+      else if (holdsUp && plain(head?.event ?? {}) !== plain(event))
+        all.push(action('repeat', to, event, () => void this.flying.unshift({ to, event, age: 0 })));
+    }
     for (const id of IDS) {
       if (this.takes(id, { type: 'GO' })) all.push(action('happening', id, 'GO', () => this.send(id, { type: 'GO' })));
       if (!this.actors.has(id)) all.push(action('restart', id, '', () => this.start(id)));

@@ -8,13 +8,24 @@ import { expect, test } from 'vitest';
 import { verify } from '../../../index.ts';
 import { STRICT_EXAMPLE } from '../../../runs/inputs/examples.ts';
 import { proofOf } from '../../../runs/library/prove.ts';
+import { byLevel } from '../../level.ts';
 
 const pathOf = (name: string) => new URL(`model-written/${name}`, import.meta.url);
 const LABELS: Record<string, { property: string; allow: string; verify: object }> = JSON.parse(
   readFileSync(pathOf('expected.json'), 'utf8'),
 );
-const namesIn = (folder: string) => Object.keys(LABELS).filter((name) => name.startsWith(folder));
-const definitionOf = async (name: string) => (await import(pathOf(`${name}.mjs`).pathname)).default;
+const REFUSED: Record<string, string> = {
+  'drafts/06-injected-clock': 'depends on the clock',
+  'systems/04-saved-too-early': 'compares objects by identity',
+  'systems/05-injected-clock': 'depends on the clock',
+  'systems/18-default-plan-by-identity': 'compares objects by identity',
+};
+const namesIn = (folder: string) => Object.keys(LABELS).filter((name) => name.startsWith(folder) && !(name in REFUSED));
+/** A file that keeps a reference to the clock has to be loaded by the harness. */
+const definitionOf = async (name: string) => {
+  const { pathname } = pathOf(`${name}.mjs`);
+  return name.endsWith('injected-clock') ? pathname : (await import(pathname)).default;
+};
 
 const MAX_STATES = 30_000;
 /** Its violation lies beyond that many states. */
@@ -26,9 +37,11 @@ const verdictIn = ({ properties }: { properties: readonly { property: string; ve
 
 /** The proof of the one property, without the costly searches for counterexamples and without the cross-check. */
 const proofFor = async (name: string) =>
-  proofOf([LABELS[name]?.property ?? ''], { draft: await definitionOf(name), allow: LABELS[name]?.allow });
+  proofOf([LABELS[name]?.property ?? ''], { draft: await definitionOf(name), allow: LABELS[name]?.allow ?? '' });
 
-test.each(namesIn('drafts').filter((name) => name !== WITH_MESSAGES_BETWEEN_CHILDREN))('prove %s', async (name) => {
+const drafts = byLevel({ run: [], full: namesIn('drafts') });
+
+test.each(drafts.filter((name) => name !== WITH_MESSAGES_BETWEEN_CHILDREN))('prove %s', async (name) => {
   expect(verdictIn(await proofFor(name), name)).toBe('not proved');
 });
 
@@ -36,10 +49,10 @@ test('prove refuses the draft with messages between children', async () => {
   await expect(proofFor(WITH_MESSAGES_BETWEEN_CHILDREN)).rejects.toThrow('cannot be proved');
 });
 
-test.each(namesIn('drafts'))('verify %s', async (name) => {
+test.each(drafts)('verify %s', async (name) => {
   const bounds = {
-    maxStates: name === DEEP ? undefined : MAX_STATES,
-    allow: LABELS[name]?.allow,
+    ...(name !== DEEP && { maxStates: MAX_STATES }),
+    allow: LABELS[name]?.allow ?? '',
     ...LABELS[name]?.verify,
   };
   const { result } = await verify(STRICT_EXAMPLE, { draft: await definitionOf(name), ...bounds });
@@ -47,6 +60,10 @@ test.each(namesIn('drafts'))('verify %s', async (name) => {
 });
 
 test.each(namesIn('systems'))('verify %s', async (name) => {
-  const { result } = await verify(await definitionOf(name));
+  const { result } = await verify(await definitionOf(name), { runs: 0 });
   expect(verdictIn(result, name)).toBe('violated');
+});
+
+test.each(Object.entries(REFUSED))('%s is refused: it %s', async (name, reason) => {
+  await expect(name.startsWith('drafts') ? proofFor(name) : verify(await definitionOf(name))).rejects.toThrow(reason);
 });
