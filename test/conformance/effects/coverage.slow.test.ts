@@ -84,3 +84,26 @@ test('a cancel that is refused promises nothing, so the job of a step may make i
   );
   expect([exitCode, failedIn(result)], text).toEqual([0, []]);
 });
+
+test('"allOrNone" is not passed if its effects name their orders differently', async () => {
+  const post = (path: string, name: string) => `curl -sf -d name=${name} $BANK_URL/${path}`;
+  const { result, text } = await tested(
+    script('', {
+      run: `for n in 1 2; do ${post('charges', 'order$n')} && ${post('seats', 'booking$n')}; done; true`,
+      outcome: { ended: [0] },
+      without: [],
+      limits: { settleMs: 0 },
+      effects: {
+        charge: { at: 'bank', same: 'name', do: 'POST /charges' },
+        seat: { at: 'bank', same: 'name', do: 'POST /seats' },
+      },
+      allOrNone: ['charge', 'seat'],
+    }),
+    { only: 'refused' },
+  );
+  expect(verdictOf(result, 'EFFECT-ALL-OR-NONE'), text).toMatchObject({
+    verdict: 'not applicable',
+    why: expect.stringContaining('"same"'),
+  });
+  expect(result.oddities).toContainEqual(expect.stringContaining('"allOrNone" does not check seat'));
+});

@@ -6,6 +6,7 @@ import { type History, isOpen, type Operation, type Order, operationsFor, wasRef
 import type { Account } from './accounts.ts';
 import { luckIn } from './luck.ts';
 import type { RuleInput } from './rule.ts';
+import { uncomparedEffectsOf } from './rules/all-or-none.ts';
 
 const AMBIGUOUS =
   'two orders were open and a call to a provider named neither, so their effects there were not counted';
@@ -16,6 +17,9 @@ export function warningsOf({ spec, history, accounts }: RuleInput): readonly str
   const isEscalated = history.operations.some(({ outcome }) => outcome === 'escalated');
   return [
     ...accounts.filter((account) => isAskedForOnce(account, history)).flatMap((account) => luckIn(account, spec)),
+    ...uncomparedEffectsOf({ spec, history, accounts }).map(
+      (name) => `"allOrNone" does not check ${name}: its "same" has no value in common with that of another effect`,
+    ),
     ...(isEscalated ? ['the program handed the order to a person'] : []),
     ...history.orders.flatMap((order) => [
       ...unlearntOutcomes(order, { spec, history, accounts }),

@@ -2,18 +2,41 @@
 import { countsOf } from '../../history/counts.ts';
 import { type History, isOpen, wasRefused } from '../../history/history.ts';
 import type { Account } from '../accounts.ts';
-import type { Rule, RuleViolation } from '../rule.ts';
+import type { Rule, RuleInput, RuleViolation } from '../rule.ts';
 
 export const ALL_OR_NONE: Rule = {
   statement: 'Of the effects that the file lists under allOrNone, all stand or none does.',
   cases: ({ allOrNone }) => (allOrNone === undefined ? [] : [null]),
-  check({ spec, history, accounts }) {
-    if (!isFinished(history)) return [];
-    const listed = accounts.filter(({ effect }) => spec.allOrNone?.includes(effect.name));
+  check(input) {
+    if (!isFinished(input.history)) return [];
+    const listed = listedAccountsOf(input);
     const orders = new Set(listed.map(({ order }) => order.stableName));
     return [...orders].flatMap((order) => violationFor(order, listed) ?? []);
   },
+  situation: {
+    otherwise:
+      'one of its effects has no order in common with the others: let each "same" name the order by the same value',
+    aroseFor: (input) => (input.spec.allOrNone !== undefined && uncomparedEffectsOf(input).length === 0 ? [null] : []),
+  },
 };
+
+const listedAccountsOf = ({ spec, accounts }: RuleInput): readonly Account[] =>
+  accounts.filter(({ effect }) => spec.allOrNone?.includes(effect.name));
+
+/** The effects of `allOrNone` that belong together with no other, since the values of their `same` are theirs alone. */
+export function uncomparedEffectsOf(input: RuleInput): readonly string[] {
+  const listed = listedAccountsOf(input);
+  const areCompared = (one: Account, other: Account) => {
+    const [order, otherOrder] = [one.order.stableName, other.order.stableName];
+    return order === otherOrder || order === undefined || otherOrder === undefined;
+  };
+  const isNeverCompared = (name: string) => {
+    const own = listed.filter(({ effect }) => effect.name === name);
+    const others = listed.filter(({ effect }) => effect.name !== name);
+    return others.length > 0 && !own.some((one) => others.some((other) => areCompared(one, other)));
+  };
+  return [...new Set(listed.map(({ effect }) => effect.name))].filter(isNeverCompared);
+}
 
 /** A program that fails even without faults breaks EFFECT-WORKS instead. */
 const isFinished = ({ operations, isFaultless }: History): boolean =>
