@@ -55,6 +55,12 @@ test('every rule has a stored history that violates it', () => {
   expect(RULES.filter((rule) => !violated.has(rule))).toEqual([]);
 });
 
+test('a request with another payload is no repeat, so it does not exercise EFFECT-REPLAY', () => {
+  const { file, history } = STORED.find(({ name }) => name === 'effect-payload.resource.json');
+  const { exercised } = check(specOf(file), history);
+  expect(exercised.filter((id) => id.startsWith('EFFECT-REPLAY'))).toEqual([]);
+});
+
 describe('a commit and an abort that are actions', () => {
   const [plain, withRefunds] = [gatewayAsActions('races'), gatewayAsActions('refunds')];
 

@@ -1,7 +1,16 @@
 /** EFFECT-REPLAY: a request was repeated under its key, and got another id than the first time. */
+import type { CallEvent } from '../../history/events.ts';
+import { endOf, timeOf } from '../../history/time.ts';
 import { namesOf } from '../counting.ts';
 import { keyedOperationsIn, keyedRequestsOf } from '../keys.ts';
 import type { Rule } from '../rule.ts';
+
+/** A request has succeeded, and the very same request was sent with it or after it. */
+function wasRepeatedAfterSuccess(requests: readonly CallEvent[]): boolean {
+  const same = requests.filter(({ variation }) => variation === undefined);
+  const isRepeated = (success: CallEvent) => same.some((other) => other !== success && endOf(other) > timeOf(success));
+  return same.some((request) => request.outcome === 'ok' && isRepeated(request));
+}
 
 export const REPLAY: Rule = {
   statement: 'A request that is repeated under its key gets the id of the first answer.',
@@ -17,7 +26,7 @@ export const REPLAY: Rule = {
     faults: ['repeat', 'overlap', 'restart'],
     aroseFor({ history }) {
       const repeatedWithId = keyedOperationsIn(history).filter(
-        ({ operation: { ids = [] }, requests }) => ids.length > 0 && requests.length > 1,
+        ({ operation: { ids = [] }, requests }) => ids.length > 0 && wasRepeatedAfterSuccess(requests),
       );
       return namesOf(repeatedWithId);
     },
