@@ -14,3 +14,21 @@ test("a request's commit gets its faults, under its usual name, beside a poller 
     expect.stringMatching(/idle program repeats got no faults: "select table_name/),
   );
 });
+
+test('an effect that a poll makes in one query with its commit is not judged, and the poll is named', async () => {
+  const file = wallet('any');
+  const sql = (statement: string) => `psql "$DATABASE_URL" -c "${statement}"`;
+  const { exitCode, result, text } = await tested(
+    {
+      ...file,
+      serve: undefined,
+      database: { ...file.database, setup: `${file.database?.setup} && ${sql('create table queue (wallet text)')}` },
+      worker: 'node one-query-worker.mjs',
+      limits: { settleMs: 500 },
+      actions: { hook: { run: sql("insert into queue values ('{order}')"), idempotent: false } },
+    },
+    { only: 'kill-after' },
+  );
+  expect(exitCode, text).toBe(2);
+  expect(result.oddities).toContainEqual(expect.stringMatching(/idle program repeats got no faults: "begin; insert/));
+});

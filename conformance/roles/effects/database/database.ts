@@ -196,6 +196,9 @@ export class Database extends Store {
     const shape = scrubbedShapeOf(text);
     const [label, kind] = [nameOf(shape), PREPARE.test(shape) ? 'commit' : kindOf(shape, routines)] as const;
     if (kind === 'read' || kind === 'write') this.tables.set(label, tablesOf(shape, kind));
+    /** A query that writes and commits has a name of its own, so it is told from others as any statement is. */
+    const committedTables = kind === 'commit' ? tablesOf(shape, 'write').names : [];
+    const isBareCommit = kind === 'commit' && committedTables.length === 0;
     const commit = `commit of ${label}`;
     /** A stored failure may name the commit of a `with` that only reads. */
     const isHeld =
@@ -205,8 +208,8 @@ export class Database extends Store {
       call: placeOfStatement(this.member, label),
       label,
       kind,
-      tables: this.tables.get(label)?.names ?? [],
-      ...(kind === 'commit' && { transaction: transaction.fingerprint(scrubbedShapeOf) }),
+      tables: this.tables.get(label)?.names ?? committedTables,
+      ...(isBareCommit && { transaction: transaction.fingerprint(scrubbedShapeOf) }),
       ...(isHeld && { commit: { call: placeOfStatement(this.member, commit), label: commit } }),
     };
   }

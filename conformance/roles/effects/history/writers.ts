@@ -1,7 +1,7 @@
 /** The calls and statements that have made an effect. A pass says something about the effect only if one of them got a fault. */
 import { type Effect, routeOf, type Spec } from '../file/spec.ts';
 import { type CallEvent, callsIn, type Event } from './events.ts';
-import { endOfTransaction, hasWritten } from './statements.ts';
+import { endOfTransaction, hasFailed, hasWritten } from './statements.ts';
 
 /** The words of a query, in small letters. Its tables and columns are among them. */
 export const wordsOfQuery = (query: string): ReadonlySet<string> => new Set(query.toLowerCase().match(/\w+/g));
@@ -14,6 +14,10 @@ export const touchesOneOf = (tables: ReadonlySet<string>, { access }: CallEvent)
 export const countedEffectsOf = ({ effects, books }: Spec): readonly Effect[] =>
   [...effects, ...books].filter((effect) => effect.at !== undefined || routeOf(effect, 'list') !== undefined);
 
+/** A query of several statements, such as `BEGIN; UPDATE …; COMMIT`. Its response does not say whether it found a row. */
+const writesAndCommits = (call: CallEvent): boolean =>
+  call.access?.kind === 'commit' && call.access.tables.length > 0 && !hasFailed(call);
+
 /** `isPoll` tells the statements that the idle program repeats. */
 export function writersOf(
   effect: Effect,
@@ -21,7 +25,7 @@ export function writersOf(
   isPoll: (statement: CallEvent) => boolean,
 ): readonly CallEvent[] {
   if (effect.at !== undefined) return providerCallsFor(effect, events);
-  const writes = callsIn(events).filter((call) => hasWritten(call, events));
+  const writes = callsIn(events).filter((call) => hasWritten(call, events) || writesAndCommits(call));
   const sql = routeOf(effect, 'list')?.sql;
   const tables = wordsOfQuery(sql ?? '');
   /** A write that names no table, such as the call of a function, may have written any. */
