@@ -5,7 +5,9 @@ import { explain } from '../../../conformance/roles/effects/advice/explanation.t
 import { check } from '../../../conformance/roles/effects/check/check.ts';
 import { caseId, RULE, RULES } from '../../../conformance/roles/effects/check/rules/index.ts';
 import { formOf, type Spec } from '../../../conformance/roles/effects/file/spec.ts';
+import type { CallEvent, Event, State } from '../../../conformance/roles/effects/history/events.ts';
 import type { History } from '../../../conformance/roles/effects/history/history.ts';
+import { clockStep } from '../../../conformance/roles/effects/history/time.ts';
 import { readSpec } from '../../../conformance/roles/effects/reader/read.ts';
 import { gatewayAsActions, seatWithBook, seatWithInvariant } from './small-programs.ts';
 import { historyOf } from './written-history.ts';
@@ -109,6 +111,25 @@ describe('under a clock', () => {
       invariants: [],
     }));
     expect(violatedBy(file, { ...historyOf(specOf(file), 'hold ok'), snapshots })).toEqual(violated);
+  });
+
+  test.each([
+    [0, ['SAGA-DOUBLE.charge']],
+    [9, []],
+  ])('a hold of 10 minutes that expires beside one made after %i violates %j', (minutes, violated) => {
+    const file = gatewayAsActions('careful');
+    const history = historyOf(specOf(file), 'authorize ok', { charge: ['held'] });
+    const first = history.events.at(-1) as CallEvent;
+    const change = (id: string, to: State) => [{ effect: 'charge', subject: 'o', id, to }];
+    const events: Event[] = [
+      ...history.events,
+      clockStep(minutes * 60_000),
+      { ...first, changes: change('2', 'held') },
+      clockStep((10 - minutes) * 60_000),
+      { type: 'note', kind: 'other', party: 'bank', text: 'lets it expire', isExpiry: true },
+      { type: 'late', call: first, changes: change('1', 'gone') },
+    ];
+    expect(violatedBy(file, { ...history, events })).toEqual(violated);
   });
 
   test.each([

@@ -2,7 +2,7 @@
  * The first advice for a violation: the reason that one response of a provider or of the program gives. If none does, the reason
  * is `unexplained`, and `why-seen.ts` tells what the parts of the program did. So a new rule needs nothing here.
  */
-import type { Account } from '../check/accounts.ts';
+import { type Account, changesAt } from '../check/accounts.ts';
 import type { Violation } from '../check/check.ts';
 import { EVENTS_PATH, formOf, routeOf, type Spec } from '../file/spec.ts';
 import { countsOf } from '../history/counts.ts';
@@ -31,7 +31,7 @@ export function diagnose(violation: Violation, spec: Spec, history: History): Fi
 }
 
 function adviceFor(violation: Violation, spec: Spec, history: History): Advice {
-  const { rule, name, seen, order, account } = violation;
+  const { rule, name, seen, seenIn, order, account } = violation;
   if (seen !== undefined) return adviseByCode(seen.code, seen.facts);
   const evidence = new Evidence({
     events: account?.events ?? [],
@@ -42,7 +42,10 @@ function adviceFor(violation: Violation, spec: Spec, history: History): Advice {
     isRecovered: history.hasRecovered && account?.isExpectedByList === true,
     ...(formOf(spec) !== 'script' && { client: { fault: history.clientFault } }),
   });
-  if (account !== undefined) return whyCountIsWrong(rule, account, evidence);
+  if (account !== undefined) {
+    const changes = seenIn === undefined ? account.changes : changesAt(seenIn, account.order, account.effect, history);
+    return whyCountIsWrong(rule, { changes }, evidence);
+  }
   if (rule === 'EFFECT-WORKS') return whyFailsWithoutFaults(spec, history, evidence);
   if (rule === 'EFFECT-ENDS') return whyNoOutcome(spec, history);
   if (rule === 'EFFECT-EXCLUSIVE' && mayBeEvents(name, spec))

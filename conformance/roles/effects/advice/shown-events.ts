@@ -18,14 +18,19 @@ export function shownEvents(spec: Spec, history: History, violations: readonly V
   return withoutQueries(withClockStepsJoined(select(history, violations)), history);
 }
 
-/** The calls of the `list` commands are not the script's. */
-function eventsOfScript(history: History): readonly Event[] {
+/** The calls of the `list` commands are not the script's. If the violations were over by the end, the events end where they showed. */
+function eventsOfScript(history: History, violations: readonly Violation[]): readonly Event[] {
+  const earlier = violations.flatMap(({ seenIn }) => seenIn ?? []).toSorted((a, b) => a.eventCount - b.eventCount);
+  const seenIn = earlier.length === violations.length ? earlier.at(-1) : undefined;
+  if (seenIn !== undefined) return [...history.events.slice(0, seenIn.eventCount), ...listsIn(seenIn)];
   const end = snapshotAt('end', history);
   const isOfList = (event: Event, index: number) =>
     index >= (end?.eventCount ?? Infinity) && event.type === 'call' && event.changes.length === 0;
-  const lists = end?.records.map(({ text }) => programNote(`has ${text}`)) ?? [];
-  return [...history.events.filter((event, index) => !isOfList(event, index)), ...lists];
+  return [...history.events.filter((event, index) => !isOfList(event, index)), ...listsIn(end)];
 }
+
+const listsIn = (snapshot: Snapshot | undefined): readonly Event[] =>
+  snapshot?.records.map(({ text }) => programNote(`has ${text}`)) ?? [];
 
 /** The flow that a fault has hit, the flows that were harmed, and what came after all flows. */
 function eventsOfResources(history: History, violations: readonly Violation[]): readonly Event[] {

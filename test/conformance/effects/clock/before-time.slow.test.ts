@@ -1,7 +1,7 @@
 /** What is wrong when the program has come to rest stays wrong, although the time at the end of a run lets it expire. */
 import { expect, test } from 'vitest';
 import { seatWithBook, seatWithInvariant } from '../small-programs.ts';
-import { failedIn, tester } from '../tested.ts';
+import { failedIn, HEAD, reasonIn, tester } from '../tested.ts';
 
 const { tested } = tester();
 const clock = '10m';
@@ -18,4 +18,28 @@ test('"recover" may repair an invariant first, as it may without a clock', async
   const recover = 'curl -sf http://127.0.0.1:{port}/repair';
   const { exitCode, text } = await tested({ ...seatWithInvariant('overbooks'), clock, recover }, { only: 'repeat' });
   expect(exitCode, text).toBe(0);
+});
+
+test('a second hold that expires at its provider breaks SAGA-DOUBLE', async () => {
+  const hold = 'curl -sf -d order={order} $BANK_URL/holds';
+  const file = {
+    ...HEAD,
+    version: 2,
+    clock,
+    run: `id=$({ ${hold} || ${hold}; } | grep -o 'charge_[[:alnum:]_]*' | head -1); curl -sf --retry 1 --retry-all-errors -X POST $BANK_URL/holds/$id/capture`,
+    limits: { settleMs: 50 },
+    services: { bank: { env: 'BANK_URL', expires: { hold: '5m' } } },
+    effects: {
+      charge: {
+        at: 'bank',
+        prepare: 'POST /holds',
+        commit: 'POST /holds/:id/capture',
+        abort: 'POST /holds/:id/void',
+        answer: { id: '{id}' },
+      },
+    },
+  };
+  const { result, text } = await tested(file, { only: 'reply-lost' });
+  expect(failedIn(result), text).toContain('SAGA-DOUBLE.charge');
+  expect(reasonIn(result, 'SAGA-DOUBLE.charge'), text).toBe('twice/no-lookup');
 });
