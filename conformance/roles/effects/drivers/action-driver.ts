@@ -124,7 +124,7 @@ export class ActionDriver implements Driver {
       const read = (moment: Snapshot['moment']) => this.snapshot(moment);
       /** A fault of the clock may have come up in the background. */
       if (needsIdleReading(context))
-        this.snapshots.push(await takeIdleReading(this.session, read, () => this.recorded()));
+        this.snapshots.push(...(await takeIdleReading(this.session, read, () => this.recorded())));
     }
     await this.awaitBackgroundWork(SOON_MS);
     if (context.spec.worker === undefined && !this.hasMadeEffectSince(respondedAt))

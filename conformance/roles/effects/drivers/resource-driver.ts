@@ -86,7 +86,8 @@ export class ResourceDriver implements Driver {
       for (const [index, verbs] of flowsOf(resource).entries()) await this.runFlow(resource, verbs, index === 0);
     await context.faults.within({ name: 'end' }, async () => {
       const read = (moment: Snapshot['moment']) => this.snapshot(moment);
-      if (needsIdleReading(context)) this.snapshots.push(await takeIdleReading(session, read, () => this.recorded()));
+      if (needsIdleReading(context))
+        this.snapshots.push(...(await takeIdleReading(session, read, () => this.recorded())));
       await letTimePass(context, session.deliveries.tend);
     });
     await deliverLateCalls(context);

@@ -43,3 +43,16 @@ test('a second hold that expires at its provider breaks SAGA-DOUBLE', async () =
   expect(failedIn(result), text).toContain('SAGA-DOUBLE.charge');
   expect(reasonIn(result, 'SAGA-DOUBLE.charge'), text).toBe('twice/no-lookup');
 });
+
+const rows = { run: 'cat {dir}/rows', count: 'row' };
+
+test.each([['an action', { actions: { book: { run: 'true {order}', makes: 'seat' } }, books: { seat: rows } }]])(
+  'the record of %s may be unreadable until a timer has written it',
+  async (_, members) => {
+    const worker = 'sleep 120; echo row > {dir}/rows; sleep 9999';
+    const file = { ...HEAD, version: 2, clock, worker, limits: { settleMs: 50 }, ...members };
+    const { exitCode, result, text } = await tested(file, { only: 'repeat,kill-at-exit' });
+    expect(exitCode, text).toBe(0);
+    expect(result.oddities).toContainEqual(expect.stringContaining('could not be read before time passed'));
+  },
+);
