@@ -12,6 +12,7 @@ import type { Operation, OperationOutcome, RecordReading, Snapshot } from '../hi
 import { sameOf } from '../provider/ledger.ts';
 import { memoryHint, type Program } from '../sandbox/program.ts';
 import type { ClientHistory, Driver, Recording } from './driver.ts';
+import { needsIdleReading, takeIdleReading } from './idle-reading.ts';
 import { listed } from './items.ts';
 import { askLocally } from './queries.ts';
 import type { RunContext } from './run-context.ts';
@@ -56,13 +57,14 @@ export class ScriptDriver implements Driver {
       await context.faults.within({ name: '' }, async () => {
         if (spec.worker !== undefined) void this.keepWorkerRunning(spec.worker);
         await this.runUntilOutcome();
+        if (needsIdleReading(context)) await this.readListsWhenIdle();
         if (context.time !== undefined) await letTimePass(context);
         else if (spec.worker !== undefined) await this.awaitWorker();
       });
       await deliverLateCalls(context);
       await recover(context);
       /** A slow worker may do its work only now, and then its statements must be seen to have got no faults. */
-      this.snapshots.push(await context.log.recordingStatements(() => this.readLists()));
+      this.snapshots.push(await context.log.recordingStatements(() => this.readLists('end')));
     } catch (error) {
       if (!(error instanceof Halted)) throw error;
       this.claims.push('unknown');
@@ -165,8 +167,19 @@ export class ScriptDriver implements Driver {
     }
   }
 
+  /** Under a clock, a second effect in the script's own store might expire before the end. */
+  private async readListsWhenIdle(): Promise<void> {
+    const { context } = this;
+    const process = { awaitIdle: () => awaitQuiet(context) };
+    if (context.spec.worker !== undefined) await process.awaitIdle();
+    const read = (moment: Snapshot['moment']) => context.log.aside('query', this.readLists(moment));
+    /** A fault of the clock may have come up at the worker. */
+    if (needsIdleReading(context))
+      this.snapshots.push(...(await takeIdleReading({ context, process }, read, () => this.recorded())));
+  }
+
   /** Reads the effects that the script has in a store of its own. */
-  private async readLists(): Promise<Snapshot> {
+  private async readLists(moment: Snapshot['moment']): Promise<Snapshot> {
     const { context } = this;
     const eventCount = context.events.length;
     const records: RecordReading[] = [];
@@ -180,7 +193,7 @@ export class ScriptDriver implements Driver {
         order: null,
       });
     }
-    return { moment: 'end', eventCount, records, invariants: [] };
+    return { moment, eventCount, records, invariants: [] };
   }
 
   private whyNothingSeen(): string | undefined {

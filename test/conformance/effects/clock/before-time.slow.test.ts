@@ -20,6 +20,26 @@ test('"recover" may repair an invariant first, as it may without a clock', async
   expect(exitCode, text).toBe(0);
 });
 
+test("a second row that expires in a script's own store breaks SAGA-DOUBLE", async () => {
+  /** Each start adds a row. The first is kept, and the others lapse after five minutes. */
+  const run = 'date +%s >> {dir}/rows';
+  const list = {
+    run: `awk -v now="$(date +%s)" 'NR == 1 || now - $1 < 300 { print "row" }' {dir}/rows`,
+    count: 'row',
+  };
+  const file = { ...HEAD, version: 2, clock, run, limits: { settleMs: 50 }, effects: { seat: { list } } };
+  const { result, text } = await tested(file, { only: 'kill-at-exit' });
+  expect(failedIn(result), text).toEqual(['SAGA-DOUBLE.seat']);
+  expect(text).toContain('has 2 seat');
+});
+
+test('a script that keeps one row stays right', async () => {
+  const list = { run: 'cat {dir}/rows', count: 'row' };
+  const file = { ...HEAD, version: 2, clock, run: 'echo row > {dir}/rows', effects: { seat: { list } } };
+  const { exitCode, result, text } = await tested(file, { only: 'kill-at-exit' });
+  expect([exitCode, result.oddities], text).toEqual([0, []]);
+});
+
 test('a second hold that expires at its provider breaks SAGA-DOUBLE', async () => {
   const hold = 'curl -sf -d order={order} $BANK_URL/holds';
   const file = {
@@ -46,13 +66,13 @@ test('a second hold that expires at its provider breaks SAGA-DOUBLE', async () =
 
 const rows = { run: 'cat {dir}/rows', count: 'row' };
 
-test.each([['an action', { actions: { book: { run: 'true {order}', makes: 'seat' } }, books: { seat: rows } }]])(
-  'the record of %s may be unreadable until a timer has written it',
-  async (_, members) => {
-    const worker = 'sleep 120; echo row > {dir}/rows; sleep 9999';
-    const file = { ...HEAD, version: 2, clock, worker, limits: { settleMs: 50 }, ...members };
-    const { exitCode, result, text } = await tested(file, { only: 'repeat,kill-at-exit' });
-    expect(exitCode, text).toBe(0);
-    expect(result.oddities).toContainEqual(expect.stringContaining('could not be read before time passed'));
-  },
-);
+test.each([
+  ['a script', { run: 'true', effects: { seat: { list: rows } } }],
+  ['an action', { actions: { book: { run: 'true {order}', makes: 'seat' } }, books: { seat: rows } }],
+])('the record of %s may be unreadable until a timer has written it', async (_, members) => {
+  const worker = 'sleep 120; echo row > {dir}/rows; sleep 9999';
+  const file = { ...HEAD, version: 2, clock, worker, limits: { settleMs: 50 }, ...members };
+  const { exitCode, result, text } = await tested(file, { only: 'repeat,kill-at-exit' });
+  expect(exitCode, text).toBe(0);
+  expect(result.oddities).toContainEqual(expect.stringContaining('could not be read before time passed'));
+});
