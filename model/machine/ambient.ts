@@ -68,6 +68,23 @@ const standIn =
   () =>
     current === undefined ? real() : current(source, real());
 
+/** The monotonic clocks of Node.js. */
+function installInProcess(): () => void {
+  const { uptime, hrtime } = process;
+  const ms = standIn('the clock', () => Number(hrtime.bigint()) / 1e6);
+  const bigint = (): bigint => (current === undefined ? hrtime.bigint() : BigInt(Math.round(ms() * 1e6)));
+  const secondsAndRest = (since: readonly [number, number] = [0, 0]): [number, number] => {
+    const passed = bigint() - BigInt(since[0]) * 1_000_000_000n - BigInt(since[1]);
+    return [Number(passed / 1_000_000_000n), Number(passed % 1_000_000_000n)];
+  };
+  process.uptime = () => standIn('the clock', () => uptime() * 1e3)() / 1e3;
+  process.hrtime = Object.assign(secondsAndRest, { bigint });
+  return () => {
+    process.uptime = uptime;
+    process.hrtime = hrtime;
+  };
+}
+
 /**
  * Replaces the clock and chance by stand-ins, and returns the function that puts them back. A user's file is loaded with the
  * stand-ins, since it may keep one, as in `const clock = { now: Date.now }`.
@@ -79,7 +96,9 @@ export function installStandIns(): () => void {
   timing.now = standIn('the clock', () => real.sinceStart.call(performance));
   Math.random = standIn('Math.random()', real.random);
   globalThis.Date = askingNow(real.date);
+  const restoreProcess = installInProcess();
   return () => {
+    restoreProcess();
     globalThis.Date = real.date;
     Math.random = real.random;
     timing.now = real.sinceStart;
@@ -125,7 +144,10 @@ export function ambientProblem(
     }
   };
   const source = read.find((each) => DISTORTIONS[each].slice(0, isQuick ? EXTREMES : undefined).some(differsWith));
-  if (source === undefined) return undefined;
+  return source && dependsOn(source);
+}
+
+export function dependsOn(source: AmbientSource): string {
   const remedy = source === 'the clock' ? 'use a timer' : 'make each outcome an event of its own';
   return `it is not deterministic, since its result depends on ${source}: ${remedy}`;
 }

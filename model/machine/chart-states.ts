@@ -6,7 +6,7 @@
  */
 import { type AnyActorScope, type AnyMachineSnapshot, createActor, type EventObject, initialTransition } from 'xstate';
 import { OUTPUT_TYPES, type Output } from '../outputs.ts';
-import { ambientProblem, watchingAmbient } from './ambient.ts';
+import { dependsOn, watchingAmbient } from './ambient.ts';
 import { MachineRefused } from './machine-refused.ts';
 import { eventKey, type RoleMachine } from './setup.ts';
 import { snapshotViolations, subsetViolations } from './subset.ts';
@@ -36,10 +36,30 @@ export function statesOf(role: RoleMachine): ChartStates {
   return states;
 }
 
+interface Twin {
+  readonly snapshot: AnyMachineSnapshot;
+  /** The events on which it is known to react like its state. */
+  readonly compared: Set<number>;
+}
+
+/** A context with the order of its keys, and a number for each object that it has met before. Undefined if it has no objects. */
+function shapeOf(context: object): string | undefined {
+  if (!Object.values(context).some((value) => typeof value === 'object' && value !== null)) return undefined;
+  const met: unknown[] = [];
+  return JSON.stringify(context, (_, value: unknown) => {
+    if (typeof value !== 'object' || value === null) return value;
+    if (met.includes(value)) return `the object ${met.indexOf(value)}`;
+    met.push(value);
+    return value;
+  });
+}
+
 export class ChartStates {
   readonly initial: ChartState;
   private readonly source: RoleMachine;
   private readonly byKey = new Map<string, ChartState>();
+  /** By key, and then by `shapeOf`: the snapshots that have objects in their context. The first is that of the state. */
+  private readonly twins = new Map<string, Map<string, Twin>>();
   /** Of the current transition. */
   private actions: Action[] = [];
   private taken: object[] = [];
@@ -78,7 +98,10 @@ export class ChartStates {
 
   /** Null if the state ignores the event. */
   reaction(state: ChartState, event: number): Reaction | null {
-    if (state.reactions[event] === undefined) state.reactions[event] = this.react(state, event);
+    if (state.reactions[event] === undefined) {
+      state.reactions[event] = this.react(state, event);
+      this.compareTwins(state);
+    }
     return state.reactions[event];
   }
 
@@ -93,19 +116,33 @@ export class ChartStates {
         throw new MachineRefused(`${role}: ${key} on ${eventKey(event)} runs "${type}"`);
       return { type, ...(params as object) } as unknown as Output;
     });
-    return { target: this.stateOf(after), outputs, taken: this.taken };
+    const { taken } = this;
+    return { target: this.stateOf(after), outputs, taken };
   }
 
+  /** A machine of a draft has no side effects, so it has no other use for the clock than its result. */
   private checkedAfter(snapshot: AnyMachineSnapshot, key: string, event: EventObject): AnyMachineSnapshot | undefined {
-    const step = (): AnyMachineSnapshot | undefined => this.after(snapshot, key, event);
-    const { value: after, read } = watchingAmbient(step);
-    if (read.length === 0) return after;
-    const textOf = (next: AnyMachineSnapshot | undefined): string =>
-      JSON.stringify([next && stateKey(next), this.actions.map(({ type, params }) => [type, params])]);
-    const text = textOf(after);
-    const problem = ambientProblem(read, () => textOf(step()) === text);
-    if (problem === undefined) return step();
-    throw new MachineRefused(`${this.source.role}: ${key} on ${eventKey(event)}: ${problem}`);
+    const { value, read } = watchingAmbient(() => this.after(snapshot, key, event));
+    if (read[0] === undefined) return value;
+    throw new MachineRefused(`${this.source.role}: ${key} on ${eventKey(event)}: ${dependsOn(read[0])}`);
+  }
+
+  /** Snapshots with one key may differ in the order of their keys, or in which objects are one. No reaction may show that. */
+  private compareTwins(state: ChartState): void {
+    const twins = this.twins.get(state.key);
+    if (twins === undefined || twins.size < 2) return;
+    for (const twin of [...twins.values()].slice(1))
+      for (const [event, reaction] of state.reactions.entries()) {
+        if (reaction === undefined || twin.compared.has(event)) continue;
+        twin.compared.add(event);
+        const other = this.react({ ...state, snapshot: twin.snapshot }, event);
+        if (other?.target === reaction?.target && JSON.stringify(other?.outputs) === JSON.stringify(reaction?.outputs))
+          continue;
+        const on = eventKey(this.source.alphabet[event] as EventObject);
+        throw new MachineRefused(
+          `${this.source.role}: ${state.key} on ${on}: it depends on the order of keys or on the identity of objects, which a state does not keep: use a list, or compare contents`,
+        );
+      }
   }
 
   /** Undefined if the event is ignored. If a guard or action throws, the draft is at fault. */
@@ -114,7 +151,9 @@ export class ChartStates {
     this.actions = [];
     this.taken = [];
     try {
-      return snapshot.can(event) ? machine.transition(snapshot, event, this.scope) : undefined;
+      return snapshot.status === 'active' && snapshot.can(event)
+        ? machine.transition(snapshot, event, this.scope)
+        : undefined;
     } catch (error) {
       const reason = error instanceof Error ? error.message : String(error);
       throw new MachineRefused(`${role}: ${key} on ${eventKey(event)}: ${reason}`);
@@ -128,6 +167,12 @@ export class ChartStates {
     if (bad.length > 0) throw new MachineRefused(`${this.source.role}: ${key}: ${bad.join('; ')}`);
     const state = this.byKey.get(key) ?? { key, tags: new Set<string>(snapshot.tags), snapshot, reactions: [] };
     this.byKey.set(key, state);
+    const shape = shapeOf(snapshot.context);
+    if (shape !== undefined && this.twins.get(key)?.has(shape) !== true) {
+      const twins = this.twins.get(key) ?? new Map<string, Twin>();
+      this.twins.set(key, twins.set(shape, { snapshot, compared: new Set() }));
+      this.compareTwins(state);
+    }
     return state;
   }
 }

@@ -92,34 +92,39 @@ export const sealed = <Value>(value: Value, keepsOrder = false): Value =>
   arranged(value, keepsOrder ? undefined : sortedBy);
 
 /**
- * The same fields with their Sets, Maps and keys in another order. The first variants rotate all of them alike, and an odd one
- * also reverses them. The last variants reverse only some, so that each two are reversed against each other in one of them.
+ * The same fields with their Sets, Maps and keys in another order. Variant 1 reverses all of them. The next ones reverse only
+ * some, so that each two are reversed against each other in one of them. The rest rotate all alike, every other one in reverse.
  */
 export function reorderedFields<Fields extends object>(fields: Fields, variant: number): Fields {
-  const bit = variant - commonOrders(fields) - 1;
+  const partial = partialOrders(fields);
+  const isPartial = variant > 1 && variant <= 1 + partial;
+  const common = variant === 1 ? 1 : variant - partial;
   let place = 0;
   const arrange: Arrange = (items) => {
-    if (bit >= 0) return items.length > 1 && ((place++ >> bit) & 1) === 1 ? items.reverse() : items;
-    const turned = items.map((item, index) => items[(index + (variant >> 1)) % items.length] ?? item);
-    return variant % 2 === 0 ? turned : turned.reverse();
+    if (isPartial) return items.length > 1 && ((place++ >> (variant - 2)) & 1) === 1 ? items.reverse() : items;
+    const turned = items.map((item, index) => items[(index + (common >> 1)) % items.length] ?? item);
+    return common % 2 === 0 ? turned : turned.reverse();
   };
   return Object.fromEntries(Object.entries(fields).map(([name, value]) => [name, arranged(value, arrange)])) as Fields;
 }
 
-/** How many variants are worth trying. */
-export function otherOrders(fields: object): number {
-  const common = commonOrders(fields);
-  /** As many as the places of the collections have bits. */
-  return common === 0 ? 0 : common + 32 - Math.clz32(collectionsIn(Object.values(fields)) - 1);
+/** How many variants are worth trying. Unless it `isThorough`, an object counts as having at most three keys. */
+export function otherOrders(fields: object, isThorough: boolean): number {
+  const common = commonOrders(fields, isThorough ? Number.POSITIVE_INFINITY : 3);
+  return common === 0 ? 0 : common + partialOrders(fields);
 }
 
-/** All orders of up to three items, and each item of a larger Set or Map at each place. */
-function commonOrders(fields: object): number {
+/** As many as the places of the collections have bits. */
+const partialOrders = (fields: object): number =>
+  32 - Math.clz32(Math.max(0, collectionsIn(Object.values(fields)) - 1));
+
+/** All orders of up to three items, and each item of a larger collection at each place. */
+function commonOrders(fields: object, mostKeys: number): number {
   const of = (value: unknown): number => {
     if (typeof value !== 'object' || value === null) return 0;
     const isCollection = value instanceof Set || value instanceof Map;
-    const size = isCollection ? value.size : Array.isArray(value) ? 0 : Math.min(3, Object.keys(value).length);
-    return Math.max(size > 2 ? 2 * size - 1 : size - 1, commonOrders(isCollection ? [...value] : value));
+    const size = isCollection ? value.size : Array.isArray(value) ? 0 : Math.min(mostKeys, Object.keys(value).length);
+    return Math.max(size > 2 ? 2 * size - 1 : size - 1, commonOrders(isCollection ? [...value] : value, mostKeys));
   };
   return Math.max(0, ...Object.values(fields).map(of));
 }

@@ -1,5 +1,5 @@
 /** An invoked promise is never run. It ends with an output or an error that its role declares, as an event of the party. */
-import type { AnyStateMachine, AnyStateNode } from 'xstate';
+import type { AnyMachineSnapshot, AnyStateMachine, AnyStateNode } from 'xstate';
 import { nearestText } from '../nearest-name.ts';
 import { dataText } from './data.ts';
 import type { RoleDefinition } from './definition.ts';
@@ -71,6 +71,21 @@ export function endingsOf(
   throw new SystemRefused(
     `${role}: \`invokes\` names "${stray}", which no state invokes: ${nearestText(stray, known)}`,
   );
+}
+
+/** One error stands for all if the role lists none. That covers every error only if no guard looks at it. */
+export function refuseGuardOnUnlistedError(
+  machine: AnyStateMachine,
+  snapshot: AnyMachineSnapshot,
+  event: PartyEvent,
+): void {
+  if (!('error' in event) || dataText(event.error) !== dataText(ANY_ERROR)) return;
+  const get = (): never => {
+    throw new TypeError(
+      'a guard reads the error of a promise: list what it may be, in `invokes: { NAME: { errors: […] } }` of the role',
+    );
+  };
+  machine.getTransitionData(snapshot, Object.defineProperty({ ...event }, 'error', { get }));
 }
 
 /** The actor whose end this event is. */

@@ -3,11 +3,11 @@ import type { AnyMachineSnapshot } from 'xstate';
 import { AFTER, type MachineParty, outputsOf, skippedAction } from './action-outputs.ts';
 import { actionOf, namedTransitions, nodesOf, pathOf, RESTART } from './chart.ts';
 import { dataText, eventText, otherOrders, renamed, reorderedFields, sealed } from './data.ts';
-import { endedBy } from './invocations.ts';
+import { endedBy, refuseGuardOnUnlistedError } from './invocations.ts';
 import type { Behaviour, PartyEvent, PartyOutput, Reaction, StateView } from './model.ts';
+import { hasObjects, withObjectsOf } from './object-identity.ts';
 import { ABANDONED, INVOKED, PlayedMachine, type PlayedStep } from './played-machine.ts';
 import { ReactionChecks, reactionText } from './reaction-checks.ts';
-import { hasObjects, SharedObjects } from './shared-objects.ts';
 import { assignedBy } from './short-cut.ts';
 import { strict, viewOf } from './state-view.ts';
 import { prefixesOf } from './torn-steps.ts';
@@ -34,11 +34,17 @@ interface State extends Running {
   /** In how many other orders its context is tried. */
   readonly orders: number;
   reordered?: readonly StateView['context'][];
-  /** Its context as the machine has made it, if that has objects. */
-  readonly original: object | undefined;
-  shared?: StateView['context'];
+  /** Its context as the machine has made it on one way to this state, if that has objects. */
+  originals: object | undefined;
+  /** That way had the originals all along, and not the copies of the state before. */
+  hasTrueOriginals?: true;
 }
 
+/** Another way to compute a reaction. A number: with the data of the event in that other order. */
+type Variant = 'by XState' | 'with originals' | number;
+
+/** In so many states of a party, each key of an object is tried in each place. Later only three are. */
+const THOROUGH_STATES = 500;
 const IDLE: Running = { timers: [], invoked: [] };
 const UNSTARTED: Running = { ...IDLE, isUnstarted: true };
 const BEGINS: Timer = { type: 'arm', timer: 'its start', ms: 0, event: { type: 'xstate.init' } };
@@ -47,11 +53,12 @@ export class MachineBehaviour implements Behaviour<State> {
   private readonly party: MachineParty;
   private readonly played: PlayedMachine;
   private readonly checks: ReactionChecks;
-  private readonly objects = new SharedObjects();
   private readonly known = new Map<string, State>();
   private readonly events = new WeakMap<PartyEvent, { readonly given: PartyEvent; readonly orders: number }>();
   private first: Reaction<State> | undefined;
   private started: State | undefined;
+  /** The reaction that is being computed has begun with the originals. */
+  private followsOriginals = false;
 
   constructor(party: MachineParty) {
     this.party = party;
@@ -79,20 +86,26 @@ export class MachineBehaviour implements Behaviour<State> {
       known = { given: strict(event, event.type), orders: this.ordersOf(event) };
       this.events.set(event, known);
     }
-    const compute = (from: State, variant?: number): Reaction<State> | undefined => {
-      const assigned =
-        variant === undefined && from.isUnstarted !== true
-          ? assignedBy(from.snapshot, known.given, this.played.reached)
-          : undefined;
+    const eventIn = (variant: Variant | undefined, from: State): PartyEvent => {
+      if (variant === undefined || variant === 'by XState') return known.given;
+      const changed =
+        variant === 'with originals' ? withObjectsOf(from.fields, event) : reorderedFields(event, variant);
+      return strict(changed, event.type);
+    };
+    const compute = (from: State, variant?: Variant): Reaction<State> | undefined => {
+      const given = eventIn(variant, from);
+      const mayCutShort = variant !== 'by XState' && from.isUnstarted !== true;
+      const assigned = mayCutShort ? assignedBy(from.snapshot, given, this.played.reached) : undefined;
       if (assigned === null) return undefined;
       if (assigned !== undefined) {
         const context = { ...from.fields, ...assigned };
         const next = this.known.get(`${from.value} ${dataText(context, this.party.keepsOrder)}${from.more}`);
-        return { state: next ?? this.stateOf({ ...from.snapshot, context }, from), outputs: [] };
+        const isEnough = next !== undefined && !this.followsOriginals;
+        return { state: isEnough ? next : this.stateOf({ ...from.snapshot, context }, from), outputs: [] };
       }
       if (from.isUnstarted)
         return event.type === BEGINS.event.type ? this.stepped(from, event, IDLE, this.played.begin()) : undefined;
-      const step = this.taken(from, !variant ? known.given : strict(reorderedFields(event, variant), event.type));
+      const step = this.taken(from, given);
       const ended = endedBy(event);
       const running = ended === undefined ? from : { ...from, invoked: from.invoked.filter((each) => each !== ended) };
       return step && this.stepped(from, event, running, step);
@@ -165,7 +178,7 @@ export class MachineBehaviour implements Behaviour<State> {
     return {
       ...viewOf(state.snapshot, this.party),
       ...(state.orders > 0 && { reordered: () => this.reordered(state) }),
-      ...(state.original && { shared: () => this.shared(state) }),
+      ...(state.originals && { originals: () => this.originalsOf(state) }),
       ...(state.isUnstarted && { started: () => this.view(this.started as State) }),
     };
   }
@@ -184,6 +197,7 @@ export class MachineBehaviour implements Behaviour<State> {
   private taken({ snapshot, invoked }: Pick<State, 'snapshot' | 'invoked'>, event: PartyEvent): PlayedStep | undefined {
     const ended = endedBy(event);
     if (snapshot.status !== 'active' || (ended !== undefined && !invoked.includes(ended))) return undefined;
+    if (ended !== undefined) refuseGuardOnUnlistedError(this.played.machine, snapshot, event);
     const step = this.played.take(snapshot, event);
     return step.snapshot === snapshot && step.actions.length === 0 && ended === undefined ? undefined : step;
   }
@@ -250,6 +264,8 @@ export class MachineBehaviour implements Behaviour<State> {
     const value = dataText(given.value);
     const key = `${value} ${dataText(given.context, keepsOrder)}${more}`;
     const known = this.known.get(key);
+    if (known?.originals !== undefined && this.followsOriginals && known.hasTrueOriginals !== true)
+      Object.assign(known, { originals: given.context, hasTrueOriginals: true });
     if (known !== undefined) return known;
     if (this.first === undefined) seen.fields.beginsWith(given.context);
     else seen.fields.checkAssigned(given.context);
@@ -266,8 +282,8 @@ export class MachineBehaviour implements Behaviour<State> {
       more,
       timers,
       invoked,
-      orders: this.ordersOf(context),
-      original: hasObjects(context) ? given.context : undefined,
+      orders: this.ordersOf(context) + Number(this.hasOrderedFields(context)),
+      originals: hasObjects(context) ? given.context : undefined,
       ...(isUnstarted && { isUnstarted }),
     };
     this.known.set(key, state);
@@ -279,43 +295,64 @@ export class MachineBehaviour implements Behaviour<State> {
   }
 
   private reordered(state: State): readonly StateView['context'][] {
+    const { context } = state.snapshot;
+    const inOrder = (variant: number): object =>
+      variant === state.orders && this.hasOrderedFields(context)
+        ? Object.fromEntries(Object.entries(context).reverse())
+        : reorderedFields(context, variant);
     state.reordered ??= Array.from({ length: state.orders }, (_, index) =>
-      this.guarded(reorderedFields(state.snapshot.context, index + 1)),
+      this.guarded(inOrder(index + 1) as typeof context),
     );
     return state.reordered;
   }
 
-  private shared(state: State): StateView['context'] {
-    state.shared ??= this.guarded({ ...this.objects.in(state.original ?? {}) });
-    return state.shared;
+  /** Optional fields stand in the order in which they were assigned. */
+  private hasOrderedFields(context: object): boolean {
+    return !this.party.keepsOrder && Object.keys(context).length > Object.keys(this.played.firstContext).length + 1;
+  }
+
+  private originalsOf({ originals }: State): StateView['context'] {
+    return this.guarded({ ...originals });
   }
 
   private ordersOf(fields: object): number {
-    return this.party.keepsOrder ? 0 : otherOrders(fields);
+    return this.party.keepsOrder ? 0 : otherOrders(fields, this.known.size < THOROUGH_STATES);
   }
 
-  /** `compute` gets a variant of 0 to do without the short cut, and a higher one for another order of the event's data. */
   private checked<From extends State | undefined>(
     state: From,
     event: PartyEvent | string,
-    compute: (state: From, variant?: number) => Reaction<State> | undefined,
+    compute: (state: From, variant?: Variant) => Reaction<State> | undefined,
     ordersOfEvent = 0,
   ): Reaction<State> | undefined {
     const ordersOfContext = state?.orders ?? 0;
-    const withContext = (contextOf: (from: State) => unknown): From =>
-      state && { ...state, snapshot: { ...state.snapshot, context: contextOf(state) } };
-    const withContextIn = (order: number): From => withContext((from) => this.reordered(from)[order - 1]);
+    const withContextIn = (order: number): From =>
+      state && { ...state, snapshot: { ...state.snapshot, context: this.reordered(state)[order - 1] } };
+    const withOriginals = (): Reaction<State> | undefined => {
+      const from = state && {
+        ...state,
+        fields: state.originals,
+        snapshot: { ...state.snapshot, context: this.originalsOf(state) },
+      };
+      this.followsOriginals = true;
+      const reaction = compute(from as From, 'with originals');
+      this.followsOriginals = false;
+      return reaction;
+    };
     return this.checks.checked({
       where: () => {
         const place = state === undefined ? '' : ` in ${this.view(state).name} ${dataText(state.snapshot.context)}`;
         return `${this.party.id}${place}, on ${typeof event === 'string' ? event : eventText(event)}`;
       },
       first: () => compute(state),
-      again: () => compute(state, 0),
-      shared: state?.original && (() => compute(withContext((from) => this.shared(from)))),
-      orders: ordersOfContext + ordersOfEvent,
-      reordered: (order) =>
-        order <= ordersOfContext ? compute(withContextIn(order)) : compute(state, order - ordersOfContext),
+      again: () => compute(state, 'by XState'),
+      withOriginals: state?.originals && withOriginals,
+      orders: ordersOfContext + ordersOfEvent + Math.min(ordersOfContext, ordersOfEvent),
+      reordered: (order) => {
+        if (order <= ordersOfContext) return compute(withContextIn(order));
+        const ofBoth = order - ordersOfContext - ordersOfEvent;
+        return ofBoth > 0 ? compute(withContextIn(ofBoth), ofBoth) : compute(state, order - ordersOfContext);
+      },
     });
   }
 }

@@ -64,8 +64,8 @@ export interface StateView {
   readonly isDown?: boolean;
   /** The context in other orders of its Sets and keys, if it stands for such. */
   readonly reordered?: () => readonly StateView['context'][];
-  /** The context in which equal objects are one object, if it has objects. */
-  readonly shared?: () => StateView['context'];
+  /** The context with the objects that the machine itself has made, if it has objects. */
+  readonly originals?: () => StateView['context'];
   /** While its start is still to come: what conditions see instead, unless it is down. */
   readonly started?: () => StateView;
   hasTag(tag: string): boolean;

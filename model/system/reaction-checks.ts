@@ -2,7 +2,7 @@
 import { type AmbientSource, ambientProblem, watchingAmbient } from '../machine/ambient.ts';
 import { dataText, NotData } from './data.ts';
 import { OrderMatters, type PartyOutput, type Reaction, SystemRefused } from './model.ts';
-import { BY_IDENTITY } from './shared-objects.ts';
+import { BY_IDENTITY } from './object-identity.ts';
 import type { Sightings } from './sightings.ts';
 
 interface Keyed {
@@ -20,13 +20,13 @@ export interface Computation<State> {
   readonly orders: number;
   /** `order` counts from 1. */
   reordered(order: number): Reaction<State> | undefined;
-  /** With equal objects of the context as one object. Undefined if it has none. */
-  readonly shared: (() => Reaction<State> | undefined) | undefined;
+  /** With the objects that the machine itself has made. Undefined if its context has none. */
+  readonly withOriginals: (() => Reaction<State> | undefined) | undefined;
 }
 
 /** A reaction is computed again to see that it is the same: the first ones several times, and a sample of the others. */
 const REPEATS = { first: 100, times: 8, thenEvery: 64 };
-/** These reactions are computed again with equal objects as one. */
+/** These reactions are computed again with the original objects. */
 const IDENTITY_TESTS = { first: 2_000, thenEvery: 16 };
 /** Of the reactions that read the clock or chance, these are tried with all other readings, and the rest with a few. */
 const THOROUGH_TRIALS = { first: 50, thenEvery: 256 };
@@ -55,11 +55,11 @@ export class ReactionChecks {
     const isEarly = ++this.computed <= REPEATS.first;
     const repeats = isEarly ? REPEATS.times : Number(this.computed % REPEATS.thenEvery === 0);
     const testsIdentity = this.computed <= IDENTITY_TESTS.first || this.computed % IDENTITY_TESTS.thenEvery === 0;
-    const shared = testsIdentity ? computation.shared : undefined;
+    const withOriginals = testsIdentity ? computation.withOriginals : undefined;
     let problem: string | undefined;
     try {
       const { value: reaction, read } = watchingAmbient(computation.first);
-      if (repeats + computation.orders + read.length === 0 && shared === undefined) return reaction;
+      if (repeats + computation.orders + read.length === 0 && withOriginals === undefined) return reaction;
       const text = reactionText(reaction);
       const differs = (times: number, again: (time: number) => Reaction<State> | undefined): boolean =>
         Array.from({ length: times }).some((_, index) => reactionText(again(index + 1)) !== text);
@@ -67,8 +67,8 @@ export class ReactionChecks {
       if (problem === undefined && differs(repeats, computation.again))
         problem = 'it does something else each time: leave out chance, the clock and variables outside the context';
       if (problem === undefined && !differs(computation.orders, computation.reordered)) {
-        if (shared === undefined || !differs(1, shared)) return reaction;
-        /** Shared objects also have the order in which they were filled, so that has to be ruled out first. */
+        if (withOriginals === undefined || !differs(1, withOriginals)) return reaction;
+        /** The originals also have the order in which they were filled, so that has to be ruled out first. */
         if (computation.orders === 0) problem = BY_IDENTITY;
       }
     } catch (error) {

@@ -1,4 +1,5 @@
 /** The parties of roles that are XState machines, and what happens to them by itself. Every name in them is checked. */
+import { watchingAmbient } from '../machine/ambient.ts';
 import { isHandledBy } from '../machine/dead-handlers.ts';
 import { misspeltName, nearestText } from '../nearest-name.ts';
 import type { MachineParty } from './action-outputs.ts';
@@ -115,10 +116,13 @@ function behaviourOf(
   const { id, seen } = party;
   const { input, durable = [], unhandled } = role;
   const addressees = (address: string, message: string): readonly string[] => book.addressees(address, message, id);
+  const given = watchingAmbient(() => input?.(index, id));
+  if (given.read.includes('Math.random()'))
+    throw new SystemRefused(`${id}: its input depends on Math.random(): list the values as spontaneous events`);
   const behaviour = new MachineBehaviour({
     ...party,
     waits: unhandled === 'wait',
-    input: input?.(index, id),
+    input: given.value,
     durable,
     addressees,
   });

@@ -9,14 +9,15 @@ import {
   SystemRefused,
   type World,
 } from '../../model/system/model.ts';
-import { BY_IDENTITY } from '../../model/system/shared-objects.ts';
+import { BY_IDENTITY } from '../../model/system/object-identity.ts';
 import { ABSENT, IntLists, IntMap } from '../../properties/int-tables.ts';
 import type { Tables } from './tables.ts';
 
 /** When a condition has kept so many answers, it forgets them. */
 const MAX_ANSWERS = 1 << 21;
-/** The answers that are computed again with Sets and keys in other orders, with equal objects as one, and at other times. */
+/** The answers that are computed again with Sets and keys in other orders, with the original objects, and at other times. */
 const TESTS = { first: 2_000, thenEvery: 16 };
+const isSampled = (count: number): boolean => count < TESTS.first || count % TESTS.thenEvery === 0;
 /** So many of them are tried with all other readings, and the rest with a few. */
 const THOROUGH_TESTS = 20;
 
@@ -47,7 +48,8 @@ export class CachedCondition {
   private lists = new IntLists();
   private answers = new IntMap();
   private kept = 0;
-  private standIn: PartyView | undefined;
+  private orderTests = 0;
+  private standIns: readonly PartyView[] = [];
   private standings: Standings = new Int32Array(0);
 
   constructor(
@@ -82,8 +84,10 @@ export class CachedCondition {
 
   private learn(standings: Standings): boolean {
     const { read } = this;
-    const isTested = this.kept < TESTS.first || this.kept % TESTS.thenEvery === 0;
+    const isTested = isSampled(this.kept);
     const answer = isTested ? this.tested(standings) : this.compute(standings);
+    this.testOrders(standings, answer);
+    if (isTested) this.testIdentity(standings, answer);
     this.onAnswer?.(this, standings, answer);
     if (read !== this.read || ++this.kept >= MAX_ANSWERS)
       [this.answers, this.lists, this.kept] = [new IntMap(), new IntLists(), 0];
@@ -95,27 +99,34 @@ export class CachedCondition {
     const { value: answer, read } = watchingAmbient(() => this.compute(standings));
     const problem = ambientProblem(read, () => this.compute(standings) === answer, this.kept >= THOROUGH_TESTS);
     if (problem !== undefined) throw new SystemRefused(`${this.name}: ${problem}`);
-    this.testContexts(standings, answer);
     return answer;
   }
 
-  /** One party at a time, since all may agree in each order. */
-  private testContexts(standings: Standings, answer: boolean): void {
-    for (const party of this.read) {
-      const view = this.viewOf(party, standings);
-      const differsWith = (context: PartyView['context']): boolean => {
-        this.standIn = { ...view, context };
-        const other = this.compute(standings);
-        this.standIn = undefined;
-        return other !== answer;
-      };
-      if (view.reordered?.().some(differsWith)) throw new OrderMatters(this.name);
-      if (view.shared === undefined || !differsWith(view.shared())) continue;
-      /** Shared objects also have the order in which they were filled, so that has to be ruled out first. */
-      throw view.reordered === undefined
-        ? new SystemRefused(`${this.name}: ${BY_IDENTITY}`)
-        : new OrderMatters(this.name);
-    }
+  /** One party at a time, since all may agree in each order, and then all of them together. */
+  private testOrders(standings: Standings, answer: boolean): void {
+    const views = this.read.map((party) => this.viewOf(party, standings));
+    const ordered = views.filter(({ reordered }) => reordered !== undefined);
+    if (ordered.length === 0 || !isSampled(this.orderTests++)) return;
+    const variants = ordered.map((view) => view.reordered?.().map((context) => ({ ...view, context })) ?? []);
+    const together = variants.length > 1 ? [variants.flatMap((own) => own.slice(0, 1))] : [];
+    for (const standIns of [...variants.flat().map((view) => [view]), ...together])
+      if (this.computeWith(standIns, standings) !== answer) throw new OrderMatters(this.name);
+  }
+
+  private testIdentity(standings: Standings, answer: boolean): void {
+    const views = this.read.map((party) => this.viewOf(party, standings));
+    const standIns = views.flatMap((view) => (view.originals ? { ...view, context: view.originals() } : []));
+    if (standIns.length === 0 || this.computeWith(standIns, standings) === answer) return;
+    /** The originals also have the order in which they were filled, so that has to be ruled out first. */
+    if (views.some(({ reordered }) => reordered !== undefined)) throw new OrderMatters(this.name);
+    throw new SystemRefused(`${this.name}: ${BY_IDENTITY}`);
+  }
+
+  private computeWith(standIns: readonly PartyView[], standings: Standings): boolean {
+    this.standIns = standIns;
+    const answer = this.compute(standings);
+    this.standIns = [];
+    return answer;
   }
 
   compute(standings: Standings, party = this.party): boolean {
@@ -182,8 +193,8 @@ export class CachedCondition {
 
   private viewsOf(parties: readonly number[]): readonly PartyView[] {
     if (!this.read.includes(parties[0] as number)) this.read = [...this.read, ...parties].sort((a, b) => a - b);
-    return parties.map((party) =>
-      this.standIn?.id === this.tables.idOf(party) ? this.standIn : this.viewOf(party, this.standings),
+    return parties.map(
+      (party) => this.standIns.find(({ id }) => id === this.tables.idOf(party)) ?? this.viewOf(party, this.standings),
     );
   }
 }

@@ -32,6 +32,8 @@ export interface Step {
   readonly isFault: boolean;
   /** Of `torn`: the step inside which the party crashes. */
   readonly base?: Step;
+  /** It is a timer only so that a crash can fall inside the start of its party. `timely` does not hold it back. */
+  readonly isStart?: boolean;
   /** As in `Happening`. */
   readonly ends?: string | undefined;
 }
@@ -120,7 +122,18 @@ export class Moves {
           ? this.tables.model.happenings[what]?.fault !== undefined
           : kind === 'lose' || kind === 'repeat' || (kind === 'partition' && what !== 0);
       const ends = kind === 'happening' ? this.tables.model.happenings[what]?.ends : undefined;
-      const step = { number: this.steps.all.length, kind, what, party, name: this.nameOf(kind, what), isFault, ends };
+      const { events, timers } = this.tables;
+      const isStart = kind === 'timer' && events.at(timers.at(what).event).type === 'xstate.init';
+      const step = {
+        number: this.steps.all.length,
+        kind,
+        what,
+        party,
+        name: this.nameOf(kind, what),
+        isFault,
+        ends,
+        isStart,
+      };
       return this.steps.at(this.steps.number(`${kind} ${what}`, () => step));
     });
   }
@@ -238,11 +251,13 @@ export class Moves {
   /** Unless the search is exact, a message that may be repeated stays for ever, and one that is lost just never arrives. */
   private ofMessages(party: number, node: number): readonly Pick<Move, 'step' | 'from' | 'compute'>[] {
     const { tables, nodes, isExact } = this;
-    const { order, loses, repeats, redelivers = false } = tables.model.network;
+    const { order, loses, repeats, timely, redelivers = false } = tables.model.network;
     const parts = nodes.at(party, node);
     const { inbox, status, state } = parts;
     const stays = !isExact && repeats && order === 'none';
-    const leavesEcho = redelivers || (repeats && tables.model.time !== undefined);
+    const hasOnlyEchoes = redelivers || (repeats && tables.model.time !== undefined);
+    /** A message that stays in flight for its copy would keep every timely timer from firing in between. */
+    const leavesEcho = hasOnlyEchoes || (repeats && timely);
     const canArrive = (event: number): boolean => status === UP && !tables.defers(party, state, event);
     const echoes = parts.echoes.flatMap((message) => {
       const { from, event } = tables.messages.at(message);
@@ -277,7 +292,7 @@ export class Moves {
       if (stays) return isTaken ? made('deliver', kept) : [];
       return [
         ...(canArrive(event) ? made('deliver', () => this.outcome(party, arrived(), event)) : []),
-        ...(repeats && !leavesEcho && isTaken ? made('repeat', kept) : []),
+        ...(repeats && !hasOnlyEchoes && isTaken && !parts.echoes.includes(message) ? made('repeat', kept) : []),
         ...(loses && (isExact || order === 'fifo') ? made('lose', lost) : []),
       ];
     });

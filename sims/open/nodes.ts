@@ -16,7 +16,7 @@ export interface NodeParts {
   readonly timers: readonly number[];
   /** Of running timers: the second does not fire before the first. */
   readonly order: readonly Pair[];
-  /** Under `time`, or if the network redelivers: messages that have arrived, and may do so again at any moment. */
+  /** Under `time` or `timely`, or if the network redelivers: messages that have arrived, and may do so again at any moment. */
   readonly echoes: readonly number[];
 }
 

@@ -223,7 +223,7 @@ export class Space {
       for (let index = 0; index < moves.length; index++) {
         const move = moves[index] as Move;
         const { step, from, fault, when } = move;
-        if (which !== 'all' && (step.kind === 'timer') !== (which === 'timers')) continue;
+        if (which !== 'all' && (step.kind === 'timer' && step.isStart !== true) !== (which === 'timers')) continue;
         if (isSplit && from >= 0 && nodes.at(from, state[from] as number).side !== nodes.at(party, node).side) continue;
         if (this.isSpent(state, fault) || (when !== undefined && !when.holds(this.now))) continue;
         if (this.clocks?.allows(state[this.zone] as number, step) === false) continue;

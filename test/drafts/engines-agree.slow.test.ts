@@ -107,6 +107,23 @@ test('a guard that depends on the clock or on chance is refused', async () => {
   await expect(prove({ draft: reminded({}, {}, () => Math.random() < 1e-6) })).rejects.toThrow('on Math.random()');
 });
 
+test.each([
+  ['the order of keys', { first: 1, second: 1 }, ({ terms }: Data) => Object.keys(Object(terms))[0] === 'second'],
+  ['the identity of objects', { second: 1, first: 1 }, ({ terms, agreed }: Data) => terms !== agreed],
+])('a guard that depends on %s is refused', async (_, copy, hasChanged) => {
+  const agreed = { second: 1, first: 1 };
+  const draft = edited({
+    child: ({ PREPARED }, chart) => {
+      Object.assign(chart.context, { agreed, terms: agreed });
+      PREPARED.entry.push(assign(({ context }) => ({ terms: context.agreed })));
+      PREPARED.on.PREPARE = { actions: assign(() => ({ terms: { ...copy } })) };
+      const release = { guard: ({ context }: Situation) => hasChanged(context), target: RELEASE, actions: [] };
+      branchesOf(PREPARED.states.waiting, 'TIMER.reservation').unshift(release);
+    },
+  });
+  await expect(prove({ draft })).rejects.toThrow('the order of keys or on the identity of objects');
+});
+
 test('data that an engine would drop or confuse is refused', async () => {
   const counted = edited({ leg: ({ VOTED }) => VOTED.entry.push(send({ type: 'PREPARE', retry: 2 })) });
   await expect(prove({ draft: counted })).rejects.toThrow('retry: 2, which the child would never see');

@@ -144,6 +144,15 @@ describe('the clock and chance', () => {
   });
 });
 
+test('an element may be found among equal ones, and then be told from them by identity', () => {
+  type Slots = { readonly context: { readonly slots: readonly { readonly isBusy: boolean }[] } };
+  const takesOne = assign(({ context: { slots } }: Slots) => {
+    const free = slots.find(({ isBusy }) => !isBusy);
+    return { slots: slots.map((slot) => (slot === free ? { isBusy: true } : slot)) };
+  });
+  expect(passes(job({ actions: takesOne }, { context: { slots: [{ isBusy: false }, { isBusy: false }] } }))).toBe('');
+});
+
 describe('the input of a promise', () => {
   const invoking = (input: unknown) => ({ invoke: { src: fromPromise(async () => {}), input, onError: {} } });
 

@@ -1,0 +1,55 @@
+/** The second batch, which was written after the repairs that the first had led to. */
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { verify } from '../../../index.ts';
+import { proofOf } from '../../../runs/library/prove.ts';
+import { byLevel } from '../../level.ts';
+
+const pathOf = (name: string) => new URL(`model-written/second/${name}`, import.meta.url);
+const LABELS: Record<string, { property: string; allow: string }> = JSON.parse(
+  readFileSync(pathOf('expected.json'), 'utf8'),
+);
+const idOf = (name: string) => name.slice(0, name.indexOf('-'));
+
+/** These still pass. Each rests on a rule or a limit that the manual states. */
+const OUT_OF_REACH = [
+  ...['01', '03', '04', '05', '06', '07', '08', '12', '15', '16'].map((number) => `drafts/${number}`),
+  ...['08', '15', '16', '19', '20'].map((number) => `systems/${number}`),
+];
+
+/** These edit a branch that the rules of the reference never take, so they are right. */
+const MISLABELLED = ['drafts/09', 'drafts/10'];
+
+const REFUSED: Record<string, string> = {
+  'drafts/11': 'depends on the clock',
+  'drafts/13': 'depends on the clock',
+  'systems/01': 'by identity',
+  'systems/02': 'by identity',
+  'systems/07': 'its input depends on Math.random()',
+  'systems/09': 'depends on the clock',
+  'systems/11': 'a guard reads the error',
+  'systems/12': 'a guard reads the error',
+};
+
+async function verdictOn(name: string) {
+  const { property = '', allow = '' } = LABELS[name] ?? {};
+  const definition = (await import(pathOf(`${name}.mjs`).pathname)).default;
+  const { properties } = name.startsWith('drafts')
+    ? await proofOf([property], { draft: definition, allow })
+    : (await verify(definition)).result;
+  return properties.find((each) => each.property === property)?.verdict;
+}
+
+const inReach = Object.keys(LABELS).filter((name) => ![...OUT_OF_REACH, ...MISLABELLED].includes(idOf(name)));
+const names = byLevel({
+  run: inReach.filter((name) => name.startsWith('systems') || idOf(name) in REFUSED),
+  full: inReach,
+});
+
+test.each(names.filter((name) => !(idOf(name) in REFUSED)))('%s does not pass', async (name) => {
+  expect(await verdictOn(name)).toBe(name.startsWith('drafts') ? 'not proved' : 'violated');
+});
+
+test.each(names.filter((name) => idOf(name) in REFUSED))('%s is refused', async (name) => {
+  await expect(verdictOn(name)).rejects.toThrow(REFUSED[idOf(name)]);
+});
