@@ -117,8 +117,10 @@ function behaviourOf(
   const { input, durable = [], unhandled } = role;
   const addressees = (address: string, message: string): readonly string[] => book.addressees(address, message, id);
   const given = watchingAmbient(() => input?.(index, id));
-  if (given.read.includes('Math.random()'))
-    throw new SystemRefused(`${id}: its input depends on Math.random(): list the values as spontaneous events`);
+  /** A time in the input is a constant, which does harm only if a step compares it with the clock. */
+  const chance = given.read.find((source) => source !== 'the clock');
+  if (chance !== undefined)
+    throw new SystemRefused(`${id}: its input depends on ${chance}: list the values as spontaneous events`);
   const behaviour = new MachineBehaviour({
     ...party,
     waits: unhandled === 'wait',
