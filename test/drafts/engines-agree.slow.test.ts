@@ -26,6 +26,8 @@ const searched = async (draft: DraftDefinition, id: string, allow: string, child
 const simulated = async (draft: DraftDefinition, id: string, faults: string) =>
   verdictIn(await simulate(STRICT_EXAMPLE, { draft, faults, runs: 400, workers: 1 }), id);
 
+const withCount = (retry: number) => ({ retry });
+
 /** A leg reminds its child twice. At the second reminder the child releases without asking the log. */
 const reminded = (first: Data, second: Data, isSecond: (event: Data) => boolean, more = {}) =>
   edited(
@@ -42,7 +44,7 @@ const reminded = (first: Data, second: Data, isSecond: (event: Data) => boolean,
   );
 
 test.each([
-  ['a count', { retry: 1 }, { retry: 2 }, ({ retry }: Data) => retry === 2],
+  ['a count', withCount(1), withCount(2), ({ retry }: Data) => retry === 2],
   ['a flag', {}, { retry: true }, ({ retry }: Data) => retry === true],
 ])('a field called retry is data in a message of the draft: %s', async (_, first, second, isSecond) => {
   const draft = reminded(first, second, isSecond);
@@ -125,7 +127,7 @@ test.each([
 });
 
 test('data that an engine would drop or confuse is refused', async () => {
-  const counted = edited({ leg: ({ VOTED }) => VOTED.entry.push(send({ type: 'PREPARE', retry: 2 })) });
+  const counted = edited({ leg: ({ VOTED }) => VOTED.entry.push(send({ type: 'PREPARE', ...withCount(2) })) });
   await expect(prove({ draft: counted })).rejects.toThrow('retry: 2, which the child would never see');
   const alike = reminded({ round: 2 }, { round: '2' }, ({ round }) => round === '2');
   await expect(prove({ draft: alike })).rejects.toThrow('two different messages that both read REMIND{round:2}');
