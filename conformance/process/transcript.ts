@@ -95,6 +95,8 @@ export class Transcript {
       if (key === 'signature' && typeof value === 'object' && value !== null && 'value' in value)
         return { ...value, value: numbered(String(value.value)) };
       if (typeof value !== 'string') return value;
+      /** The kit's key for a provider is a digest of names that hold the nonce. */
+      if (key === 'key' && /^[0-9a-f]{32}$/.test(value)) return numbered(value);
       const own = nonce === undefined ? value : value.replaceAll(`${nonce}.`, '');
       return own.replaceAll(/(?<=sha256:)[0-9a-f]{64}/g, numbered);
     };

@@ -38,7 +38,10 @@ const waiting = {
 test('a message waits, and plain actions are named', async () => {
   const { properties, warnings } = await asDraft({ ...waiting, network: { order: 'fifo', loses: false } });
   expect(properties.at(-1)).toMatchObject({ property: 'passes', verdict: 'violated' });
-  expect(warnings).toEqual([expect.stringContaining('were not run: log')]);
+  expect(warnings).toEqual([
+    expect.stringContaining('were not run: log'),
+    expect.stringContaining('duplicates only the newest message'),
+  ]);
 });
 
 test('a call that would wait is refused, and so is a condition on a passing state', async () => {
