@@ -102,7 +102,8 @@ function crashed(sketch: Sketch, before: World, who: number, stored: Party): Wor
     ...fresh(sketch, who),
     state,
     saved,
-    pending: without(pending, 'T'),
+    /** An `after` starts anew even if it has fired before. */
+    pending: [...without(pending, 'T', 'after'), ...without(begunIn(sketch, who, state), 'done')],
     ...(isForGood ? { status: 'stopped' } : { status: 'down', inbox }),
   };
   return { ...world, hasStruck: true };
@@ -152,10 +153,19 @@ function* stepsOf(sketch: Sketch, world: World, who: number): Generator<Omit<Edg
       ...(transition.target ? ['after', 'done'] : []),
       ...(transition.actions.includes('renew') ? ['T'] : []),
     ];
-    yield { next, name, isFault: false, renews: renewed.map((each) => `${who} ${each}`) };
+    /** Only what has been running can be started anew or abandoned. */
+    const renews = party.pending.filter((each) => renewed.includes(each)).map((each) => `${who} ${each}`);
+    yield { next, name, isFault: false, renews };
     if (!mayCrash) return;
     const after = next.parties[who] as Party;
-    yield fault(crashed(sketch, roleOf(sketch, who).keepsState && transition.target ? used : next, who, after));
+    yield fault(
+      crashed(
+        sketch,
+        roleOf(sketch, who).keepsState && (transition.target || trigger === 'done') ? used : next,
+        who,
+        after,
+      ),
+    );
     for (const each of halfway) for (const stored of [party, after]) yield fault(crashed(sketch, each, who, stored));
   }
   if (party.status === 'down')
