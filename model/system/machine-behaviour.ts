@@ -253,7 +253,17 @@ export class MachineBehaviour implements Behaviour<State> {
       if (output.type === 'arm' && output.event.type.startsWith(AFTER)) timers = [...timers, output];
     }
     const abandons = actions.flatMap(({ type, params }) => (type === ABANDONED ? (params.id as string) : []));
-    return { state: this.stateOf(snapshot, { timers, invoked }), outputs, abandons };
+    const invokes = invoked.flatMap((id) => {
+      const start = actions.findLast(({ type, params }) => type === INVOKED && params.id === id);
+      return start === undefined ? [] : { id, input: start.params.input };
+    });
+    return {
+      state: this.stateOf(snapshot, { timers, invoked }),
+      outputs,
+      abandons,
+      ...(invokes.length > 0 && { invokes }),
+      ...(snapshot.status === 'done' && { isDone: true }),
+    };
   }
 
   private stateOf(given: AnyMachineSnapshot, { timers, invoked, isUnstarted }: Running): State {

@@ -46,6 +46,10 @@ export interface Reaction<State> {
   readonly outputs: readonly PartyOutput[];
   /** The invoked promises for which it has stopped waiting. */
   readonly abandons?: readonly string[];
+  /** The promises that it has started and still waits for, by the ids of their actors. Absent if there are none. */
+  readonly invokes?: readonly { readonly id: string; readonly input: unknown }[];
+  /** The machine is in a final state of its top level, and takes no more events. */
+  readonly isDone?: true;
   /** The machine stops with an error, which ends all its timers. */
   readonly fails?: true;
   /** What a crash inside the step may leave, with the messages that have gone out. */

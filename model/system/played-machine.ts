@@ -12,6 +12,7 @@ export interface Played {
     readonly delay?: number;
     readonly sendId?: string;
     readonly context?: object;
+    readonly input?: unknown;
   };
   readonly exec?: unknown;
 }
@@ -65,10 +66,10 @@ export class PlayedMachine {
     for (const node of nodesOf(this.machine.root)) {
       const invoked = node.invoke.map(({ id, input }) => ({
         type: INVOKED,
-        params: (given: StepData) => {
-          if (typeof input === 'function') this.computeInput(input as ComputedInput, given);
-          return { id };
-        },
+        params: (given: StepData) => ({
+          id,
+          input: typeof input === 'function' ? this.computeInput(input as ComputedInput, given) : input,
+        }),
       }));
       const abandoned = node.invoke.map(({ id }): Played => ({ type: ABANDONED, params: { id } }));
       Object.assign(node, {
@@ -135,12 +136,13 @@ export class PlayedMachine {
    * The promise is never run, but an `input` that throws stops its machine. It gets plain copies, since a field that it only
    * passes on may be absent.
    */
-  private computeInput(input: ComputedInput, { context, event }: StepData): void {
+  private computeInput(input: ComputedInput, { context, event }: StepData): unknown {
     try {
-      input({ context: { ...context }, event: { ...event }, self: this.scope.self });
+      return input({ context: { ...context }, event: { ...event }, self: this.scope.self });
     } catch (error) {
       const isOutputUnknown = event.type.startsWith('xstate.done.actor.') && !('output' in event);
       if (!isOutputUnknown) throw error;
+      return undefined;
     }
   }
 
