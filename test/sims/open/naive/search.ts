@@ -141,8 +141,10 @@ function* stepsOf(sketch: Sketch, world: World, who: number): Generator<Omit<Edg
     parties: world.parties.with(who, { ...party, ...fields }),
   });
   const fault = (next: World) => ({ next, name: 'a fault', isFault: true, renews: [] });
+  /** Each state invokes a promise of its own, so the end of one does not serve another. */
+  const nameOf = (trigger: Trigger) => (trigger === 'done' ? `${who} ${party.state} done` : `${who} ${trigger}`);
   function* on(trigger: Trigger, used: World, from?: number) {
-    const name = `${who} ${trigger}${from ?? ''}`;
+    const name = `${nameOf(trigger)}${from ?? ''}`;
     const transition = roleOf(sketch, who).states[party.state][trigger];
     if (transition === undefined || (transition.guard !== undefined && !party[transition.guard])) {
       if (trigger !== 'GO') yield { next: used, name, isFault: false, renews: [] };
@@ -154,7 +156,7 @@ function* stepsOf(sketch: Sketch, world: World, who: number): Generator<Omit<Edg
       ...(transition.actions.includes('renew') ? ['T'] : []),
     ];
     /** Only what has been running can be started anew or abandoned. */
-    const renews = party.pending.filter((each) => renewed.includes(each)).map((each) => `${who} ${each}`);
+    const renews = party.pending.filter((each) => renewed.includes(each)).map(nameOf);
     yield { next, name, isFault: false, renews };
     if (!mayCrash) return;
     const after = next.parties[who] as Party;
