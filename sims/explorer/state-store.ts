@@ -12,7 +12,7 @@ const FULL = 0.7;
 const RECENT = 1 << 14;
 
 export class StateStore {
-  readonly words: number;
+  words: number;
   size = 0;
   /** In the order in which they were found; state `i` is at `i * words`. */
   data: Int32Array<ArrayBuffer>;
@@ -73,6 +73,14 @@ export class StateStore {
     }
   }
 
+  /** Appends a word of zeros to every state. That changes no hash, so every state keeps its slot. */
+  addWord(): void {
+    this.data = withWordAdded(this.data, this.words);
+    this.slots = withWordAdded(this.slots, this.words);
+    this.recent = withWordAdded(this.recent, this.words);
+    this.words++;
+  }
+
   /** Memory in bytes. */
   get bytes(): number {
     return this.data.byteLength + this.slots.byteLength + this.numbers.byteLength;
@@ -131,9 +139,18 @@ export function grown(data: Int32Array, least: number): Int32Array<ArrayBuffer> 
   return longer;
 }
 
+function withWordAdded(states: Int32Array, words: number): Int32Array<ArrayBuffer> {
+  const count = Math.floor(states.length / words);
+  const wider = new Int32Array(count * (words + 1));
+  for (let state = 0; state < count; state++)
+    for (let word = 0; word < words; word++) wider[state * (words + 1) + word] = states[state * words + word] as number;
+  return wider;
+}
+
+/** It begins at the last word, so words of zeros at the end do not count. */
 function hash(states: Int32Array, from: number, words: number): number {
-  let mixed = 0x9e3779b9 | 0;
-  for (let word = from; word < from + words; word++) {
+  let mixed = 0;
+  for (let word = from + words - 1; word >= from; word--) {
     mixed = Math.imul(mixed ^ (states[word] as number), 0x85ebca6b);
     mixed ^= mixed >>> 15;
   }

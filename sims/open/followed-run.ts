@@ -2,9 +2,9 @@
 
 import type { Observation } from '../../model/observation.ts';
 import { sentence } from '../../properties/sentences.ts';
-import type { Step } from './moves.ts';
 import { unstamped } from './narration.ts';
 import type { OpenPlaces } from './places.ts';
+import type { Step } from './steps.ts';
 import { possibleAt, Walk } from './walk.ts';
 
 /** A run says at once that a message is lost or repeated. A walk does it when the message is at the head of its link. */

@@ -1,7 +1,7 @@
 /** The states and steps that a search has kept. */
 import { componentsOf } from '../explorer/components.ts';
-import type { Step } from './moves.ts';
 import type { Search } from './search.ts';
+import type { Step } from './steps.ts';
 
 interface Arrival {
   readonly from: number;
@@ -61,7 +61,7 @@ export class Graph {
     const { nodes, moves } = this.search.space;
     const vector = this.search.visited.state(state);
     return nodes.all.flatMap((_, party) =>
-      nodes.at(party, vector[party] as number).timers.map((timer) => moves.step('timer', timer, party)),
+      nodes.at(party, vector[party] as number).timers.map((timer) => moves.steps.of('timer', timer, party)),
     );
   }
 

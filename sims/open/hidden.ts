@@ -2,9 +2,9 @@
 import { SystemRefused } from '../../model/system/model.ts';
 import { Graph } from './graph.ts';
 import type { Obligation } from './liveness.ts';
-import type { Step } from './moves.ts';
 import type { Search } from './search.ts';
 import type { Space } from './space.ts';
+import type { Step } from './steps.ts';
 import { possibleAt } from './walk.ts';
 
 /** States beyond the bounds in which a goal is looked for: from one dead end, and from all. */

@@ -7,8 +7,8 @@
  * Where a lost message is one that just never arrives, only the messages that a cycle sends arrive in it, and are owed.
  */
 import { Graph } from './graph.ts';
-import type { Step } from './moves.ts';
 import type { Search } from './search.ts';
+import type { Step } from './steps.ts';
 
 /** Per state. */
 export interface Obligation {

@@ -1,56 +1,30 @@
-/** What may happen to one party in one node, computed once for the node. */
-import { eventText, sealed } from '../../model/system/data.ts';
+/** What may happen to one party: by itself, computed once for a node, and by a message, computed once for a node and that message. */
 import type { Happening } from '../../model/system/model.ts';
 import { Memo } from '../../properties/int-tables.ts';
 import type { CachedCondition, Conditions } from './conditions.ts';
-import { BY_FAULT, BY_ITSELF, BY_MESSAGE, FOR_GOOD, sidesText } from './narration.ts';
+import { type Inboxes, KEEPS, LOSES, QUEUES_COPY, RECEIVES } from './inboxes.ts';
+import { BY_FAULT, BY_ITSELF, BY_MESSAGE, FOR_GOOD } from './narration.ts';
 import { DOWN, type NodeParts, type Nodes, STOPPED, UP } from './nodes.ts';
-import { ARM, CALL, CRASH, DISARM, Numbered, type Op, RESTART, type Row, type Tables } from './tables.ts';
-
-export const KINDS = [
-  'deliver',
-  'repeat',
-  'lose',
-  'timer',
-  'happening',
-  'restart',
-  'partition',
-  'torn',
-  'late',
-] as const;
-type Kind = (typeof KINDS)[number];
-
-/** A step by its meaning, whatever the state. Saved schedules keep its name, and fairness is owed to it. */
-export interface Step {
-  readonly number: number;
-  readonly kind: Kind;
-  /** The message, timer, happening, party or claim; of a partition the parties that are apart, or 0 if it heals. */
-  readonly what: number;
-  readonly party: number;
-  readonly name: string;
-  /** It never has to happen. */
-  readonly isFault: boolean;
-  /** Of `torn`: the step inside which the party crashes. */
-  readonly base?: Step;
-  /** It is a timer only so that a crash can fall inside the start of its party. `timely` does not hold it back. */
-  readonly isStart?: boolean;
-  /** As in `Happening`. */
-  readonly ends?: string | undefined;
-}
+import { type Step, Steps } from './steps.ts';
+import { ARM, CALL, CRASH, DISARM, type Op, RESTART, type Row, type Tables } from './tables.ts';
 
 /** A party's reaction in a node: the node after its change of state, and the outputs that are still to be carried out. */
 export interface Outcome {
   readonly row: Row | undefined;
   readonly node: number;
   readonly ops: readonly Op[];
-  /** If it starts a timer beside equal ones: how many of those run. */
-  readonly crowd?: number;
+  /** If it starts a timer beside equal ones: how many of those run. Else 0. */
+  readonly crowd: number;
   /** If the party can crash inside it: the node without what the step has used up. */
-  readonly before?: NodeParts | undefined;
+  readonly before: NodeParts | undefined;
 }
 
 export interface Move {
   readonly step: Step;
+  /** The message that it delivers, repeats or loses, or -1. */
+  readonly message: number;
+  /** What it does with that message in the inbox, such as `RECEIVES`. */
+  readonly change: number;
   /** The sender, if a partition can keep the step from happening; else -1. */
   readonly from: number;
   readonly when: CachedCondition | undefined;
@@ -62,7 +36,15 @@ export interface Move {
   outcome: Outcome | null | undefined;
   readonly compute: () => Outcome | null;
   /** Of `tornOf`. */
-  torn?: readonly Move[];
+  torn: readonly Move[] | undefined;
+}
+
+/** What is known so far of the moves in one node. */
+interface NodeMoves {
+  readonly status: number;
+  own: readonly Move[] | undefined;
+  /** By the place of a message among those to this party, for the first `MAX_LISTED` of them. */
+  readonly arrivals: (readonly Move[] | undefined)[];
 }
 
 interface Own extends Pick<Happening, 'what'> {
@@ -71,30 +53,57 @@ interface Own extends Pick<Happening, 'what'> {
   event: number | undefined;
 }
 
+/** A list is faster than a hash table, but with many different messages it would be mostly empty. */
+const MAX_LISTED = 128;
+const [AS_HEAD, AS_ECHO] = [0, 1];
+const NO_MOVES: readonly Move[] = [];
+
 const downed = (parts: NodeParts, isForGood: boolean): NodeParts => ({
   ...parts,
   timers: [],
   order: [],
-  ...(isForGood ? { status: STOPPED, inbox: [], echoes: [] } : { status: DOWN }),
+  status: isForGood ? STOPPED : DOWN,
+});
+
+const withoutReaction = (node: number): Outcome => ({ row: undefined, node, ops: [], crowd: 0, before: undefined });
+
+const moveOf = (step: Step, by: number, compute: Move['compute'], more: Partial<Move> = {}): Move => ({
+  step,
+  message: more.message ?? -1,
+  change: more.change ?? KEEPS,
+  from: more.from ?? -1,
+  when: more.when,
+  fault: more.fault ?? -1,
+  by,
+  outcome: more.outcome,
+  compute,
+  torn: undefined,
 });
 
 export class Moves {
-  readonly steps = new Numbered<Step>();
+  readonly steps: Steps;
+  /** What `list` has found. */
+  readonly listed: Move[] = [];
+  /** Whether some reaction so far calls another party, which then takes part in the same step. */
+  hasCalls = false;
   private readonly tables: Tables;
   private readonly nodes: Nodes;
+  private readonly inboxes: Inboxes;
   private readonly conditions: Conditions;
   private readonly isExact: boolean;
-  private readonly known: readonly (readonly Move[] | undefined)[][];
+  private readonly known: readonly NodeMoves[][];
   /** By party, each with the number of its event. */
   private readonly happenings: readonly (readonly Own[])[];
   private readonly calls = new Memo<Outcome>();
-  private readonly stepNumbers = new Memo<Step>();
+  private readonly ofMessages = new Memo<readonly Move[]>();
 
-  constructor(tables: Tables, nodes: Nodes, conditions: Conditions, isExact: boolean) {
+  constructor(tables: Tables, nodes: Nodes, inboxes: Inboxes, conditions: Conditions, isExact: boolean) {
     this.tables = tables;
     this.nodes = nodes;
+    this.inboxes = inboxes;
     this.conditions = conditions;
     this.isExact = isExact;
+    this.steps = new Steps(tables);
     this.happenings = tables.parties.map(({ id }) =>
       tables.model.happenings.flatMap(({ party, what, fault = -1 }, index) =>
         party === id ? { index, what, fault, event: undefined } : [],
@@ -103,11 +112,25 @@ export class Moves {
     this.known = tables.parties.map(() => []);
   }
 
-  of(party: number, node: number): readonly Move[] {
-    const known = this.known[party] as (readonly Move[] | undefined)[];
-    while (known.length <= node) known.push(undefined);
-    known[node] ??= this.compute(party, node);
-    return known[node];
+  /** Puts the moves of a party at the start of `listed`, and returns their number. A restart comes first, then the messages. */
+  list(party: number, node: number, inbox: number): number {
+    const { listed } = this;
+    const { messages } = this.tables;
+    const known = (this.known[party] as NodeMoves[])[node] ?? this.begin(party, node);
+    const { heads, echoes } = this.inboxes.at(party, inbox);
+    const repeats = echoes.length === 0 ? NO_MOVES : this.ofEchoes(party, node, inbox);
+    let count = known.status === DOWN ? this.add(0, this.ownOf(party, node, known)) : 0;
+    for (let head = 0; head < heads.length; head++) {
+      const message = heads[head] as number;
+      const moves = known.arrivals[messages.at(message).place] ?? this.arrivalOf(party, node, message, known);
+      for (let index = 0; index < moves.length; index++) {
+        const move = moves[index] as Move;
+        const isRepeatedByEcho = echoes.length > 0 && move.step.kind === 'repeat' && echoes.includes(message);
+        if (!isRepeatedByEcho) listed[count++] = move;
+      }
+    }
+    count = this.add(count, repeats);
+    return known.status === UP ? this.add(count, known.own ?? this.ownOf(party, node, known)) : count;
   }
 
   /** The reaction to an event that uses up nothing of the node. */
@@ -115,130 +138,53 @@ export class Moves {
     return this.calls.of(party, node, event, () => this.outcome(party, this.nodes.at(party, node), event));
   }
 
-  step(kind: Kind, what: number, party: number): Step {
-    return this.stepNumbers.of(KINDS.indexOf(kind), what, 0, () => {
-      const isFault =
-        kind === 'happening'
-          ? this.tables.model.happenings[what]?.fault !== undefined
-          : kind === 'lose' || kind === 'repeat' || (kind === 'partition' && what !== 0);
-      const ends = kind === 'happening' ? this.tables.model.happenings[what]?.ends : undefined;
-      const { events, timers } = this.tables;
-      const isStart = kind === 'timer' && events.at(timers.at(what).event).type === 'xstate.init';
-      const step = {
-        number: this.steps.all.length,
-        kind,
-        what,
-        party,
-        name: this.nameOf(kind, what),
-        isFault,
-        ends,
-        isStart,
-      };
-      return this.steps.at(this.steps.number(`${kind} ${what}`, () => step));
-    });
-  }
-
   /** The ways in which the party may crash or stop inside a move. */
   tornOf(move: Move, { row, before }: Outcome): readonly Move[] {
-    const { step: base, by } = move;
-    const { party } = base;
-    move.torn ??= (this.happenings[party] ?? []).flatMap(({ what, fault }) =>
-      (typeof what === 'string' ? (row?.torn ?? []) : []).map((torn, index): Move => {
-        const name = `${base.name}, and a ${what} inside it (${index + 1})`;
-        const made = (): Step => ({
-          number: this.steps.all.length,
-          kind: 'torn',
-          what: index,
-          party,
-          name,
-          isFault: true,
-          base,
-        });
-        const node = this.nodes.number(party, { ...downed(before as NodeParts, what === 'stop'), state: torn.next });
-        const outcome = { row: torn, node, ops: torn.ops };
-        return {
-          step: this.steps.at(this.steps.number(`${base.number} ${name}`, made)),
-          from: -1,
-          when: undefined,
-          fault,
-          by,
-          outcome,
-          compute: () => outcome,
-        };
-      }),
-    );
+    const { step: base, by, message, change } = move;
+    move.torn ??= (this.happenings[base.party] ?? []).flatMap(({ what, fault }) => {
+      if (typeof what !== 'string') return [];
+      return (row?.torn ?? []).map((torn, index): Move => {
+        const left = { ...downed(before as NodeParts, what === 'stop'), state: torn.next };
+        const outcome = { ...withoutReaction(this.nodes.number(base.party, left)), row: torn, ops: torn.ops };
+        return moveOf(this.steps.torn(base, what, index), by, () => outcome, { message, change, fault, outcome });
+      });
+    });
     return move.torn;
   }
 
-  /** The name that a step has if the order of Sets and keys does not count. */
-  sortedName({ kind, what, name }: Step): string {
-    const { events, messages } = this.tables;
-    if (kind !== 'deliver' && kind !== 'repeat' && kind !== 'lose') return name;
-    const event = events.at(messages.at(what).event);
-    return name.replace(eventText(event), () => eventText(sealed(event)));
+  private add(count: number, moves: readonly Move[]): number {
+    for (let index = 0; index < moves.length; index++) this.listed[count + index] = moves[index] as Move;
+    return count + moves.length;
   }
 
-  private nameOf(kind: Kind, what: number): string {
-    const { tables } = this;
-    if (kind === 'partition') return what === 0 ? 'the partition heals' : `partition: ${sidesText(tables, what)}`;
-    if (kind === 'late') return `the deadline of ${tables.model.claims[what]?.id} passes`;
-    if (kind === 'restart') return `restart: ${tables.idOf(what)}`;
-    if (kind === 'timer')
-      return `timer ${tables.timers.at(what).name} fires at ${tables.idOf(tables.timers.at(what).party)}`;
-    if (kind === 'happening') return `${tables.model.happenings[what]?.name}: ${tables.model.happenings[what]?.party}`;
-    const { from, to, event } = tables.messages.at(what);
-    const verb = kind === 'repeat' ? 'deliver a copy of' : kind;
-    return `${verb} ${eventText(tables.events.at(event))} from ${tables.idOf(from)} to ${tables.idOf(to)}`;
+  private begin(party: number, node: number): NodeMoves {
+    const known = this.known[party] as NodeMoves[];
+    while (known.length <= node)
+      known.push({ status: this.nodes.at(party, known.length).status, own: undefined, arrivals: [] });
+    return known[node] as NodeMoves;
   }
 
-  private compute(party: number, node: number): readonly Move[] {
-    const { tables } = this;
+  private ownOf(party: number, node: number, known: NodeMoves): readonly Move[] {
     const parts = this.nodes.at(party, node);
-    const move = (step: Step, by: number, compute: Move['compute'], more: Partial<Move> = {}): Move => ({
-      step,
-      from: more.from ?? -1,
-      when: more.when,
-      fault: more.fault ?? -1,
-      by,
-      outcome: more.outcome,
-      compute,
-    });
-    const network = this.ofMessages(party, node).map(({ step, from, compute }) =>
-      move(step, BY_MESSAGE, compute, { from }),
-    );
-    if (parts.status === STOPPED) return [];
-    if (parts.status === DOWN) {
-      const restart = (): Outcome => this.outcome(party, { ...parts, status: UP }, RESTART);
-      return [move(this.step('restart', party, party), BY_ITSELF, restart), ...network];
-    }
-    const happenings: Move[] = [];
-    for (const own of this.happenings[party] ?? []) {
+    const restart = (): Outcome => this.outcome(party, { ...parts, status: UP }, RESTART);
+    known.own ??=
+      parts.status === DOWN
+        ? [moveOf(this.steps.of('restart', party, party), BY_ITSELF, restart)]
+        : [...this.ofHappenings(party, parts), ...this.ofTimers(party, parts)];
+    return known.own;
+  }
+
+  private ofHappenings(party: number, parts: NodeParts): readonly Move[] {
+    return (this.happenings[party] ?? []).flatMap((own) => {
       const { index, fault, what } = own;
       const when = this.conditions.when[index];
+      const compute = (): Outcome | null => this.happened(party, parts, own);
       /** Most events are ignored in most states, and need not be asked for again. */
-      const outcome = when === undefined && typeof what !== 'string' ? this.happened(party, parts, own) : undefined;
-      if (outcome === null) continue;
+      const outcome = when === undefined && typeof what !== 'string' ? compute() : undefined;
+      if (outcome === null) return [];
       const by = what === 'stop' ? FOR_GOOD : fault < 0 ? BY_ITSELF : BY_FAULT;
-      happenings.push(
-        move(this.step('happening', index, party), by, () => this.happened(party, parts, own), {
-          when,
-          fault,
-          outcome,
-        }),
-      );
-    }
-    const timers = parts.timers.flatMap((timer, index) => {
-      if (parts.timers[index - 1] === timer || parts.order.some(([, second]) => second === timer)) return [];
-      const left = {
-        ...parts,
-        timers: parts.timers.toSpliced(index, 1),
-        order: parts.order.filter(([first]) => first !== timer),
-      };
-      return move(this.step('timer', timer, party), timer, () =>
-        this.outcome(party, left, tables.timers.at(timer).event),
-      );
+      return moveOf(this.steps.of('happening', index, party), by, compute, { when, fault, outcome });
     });
-    return [...network, ...happenings, ...timers];
   }
 
   private happened(party: number, parts: NodeParts, own: Own): Outcome | null {
@@ -248,55 +194,78 @@ export class Moves {
     return this.tables.row(party, parts.state, event).isIgnored ? null : this.outcome(party, parts, event);
   }
 
+  private ofTimers(party: number, parts: NodeParts): readonly Move[] {
+    return parts.timers.flatMap((timer, index) => {
+      if (parts.timers[index - 1] === timer || parts.order.some(([, second]) => second === timer)) return [];
+      const left = {
+        ...parts,
+        timers: parts.timers.toSpliced(index, 1),
+        order: parts.order.filter(([first]) => first !== timer),
+      };
+      const fire = (): Outcome => this.outcome(party, left, this.tables.timers.at(timer).event);
+      return moveOf(this.steps.of('timer', timer, party), timer, fire);
+    });
+  }
+
+  private arrivalOf(party: number, node: number, message: number, { arrivals }: NodeMoves): readonly Move[] {
+    const { place } = this.tables.messages.at(message);
+    if (place >= MAX_LISTED) return this.ofMessages.of(node, message, AS_HEAD, () => this.ofHead(party, node, message));
+    while (arrivals.length <= place) arrivals.push(undefined);
+    arrivals[place] = this.ofHead(party, node, message);
+    return arrivals[place];
+  }
+
   /** Unless the search is exact, a message that may be repeated stays for ever, and one that is lost just never arrives. */
-  private ofMessages(party: number, node: number): readonly Pick<Move, 'step' | 'from' | 'compute'>[] {
-    const { tables, nodes, isExact } = this;
-    const { order, loses, repeats, timely, redelivers = false } = tables.model.network;
-    const parts = nodes.at(party, node);
-    const { inbox, status, state } = parts;
-    const stays = !isExact && repeats && order === 'none';
-    const hasOnlyEchoes = redelivers || (repeats && tables.model.time !== undefined);
-    /** A message that stays in flight for its copy would keep every timely timer from firing in between. */
-    const leavesEcho = hasOnlyEchoes || (repeats && timely);
-    const canArrive = (event: number): boolean => status === UP && !tables.defers(party, state, event);
-    const echoes = parts.echoes.flatMap((message) => {
-      const { from, event } = tables.messages.at(message);
-      const repeat = (compute: Move['compute']) => [{ step: this.step('repeat', message, party), from, compute }];
-      if (canArrive(event))
-        return tables.row(party, state, event).isIgnored ? [] : repeat(() => this.outcome(party, parts, event));
+  private ofHead(party: number, node: number, message: number): readonly Move[] {
+    const { isExact, tables } = this;
+    const { order, loses, repeats, redelivers = false } = tables.model.network;
+    const { canArrive, isTaken } = this.receptionOf(party, node, message);
+    const made = (kind: Step['kind'], change: number): readonly Move[] => [this.ofMessage(kind, node, message, change)];
+    if (!isExact && repeats && order === 'none') return isTaken ? made('deliver', KEEPS) : NO_MOVES;
+    const repeatsOnlyEchoes = redelivers || tables.model.time !== undefined;
+    return [
+      ...(canArrive ? made('deliver', RECEIVES) : []),
+      ...(repeats && !repeatsOnlyEchoes && isTaken ? made('repeat', KEEPS) : []),
+      ...(loses && (isExact || order === 'fifo') ? made('lose', LOSES) : []),
+    ];
+  }
+
+  private ofEchoes(party: number, node: number, inbox: number): readonly Move[] {
+    const { inboxes, tables } = this;
+    const { echoes, heads } = inboxes.at(party, inbox);
+    const ofEcho = (message: number): readonly Move[] => {
+      const { canArrive, isTaken } = this.receptionOf(party, node, message);
+      if (canArrive) return isTaken ? [this.ofMessage('repeat', node, message, KEEPS)] : NO_MOVES;
       /** On a FIFO link, a copy that has to wait holds up the messages behind it. */
-      const head = inbox.find((each) => tables.messages.at(each).from === from);
-      if (order !== 'fifo' || status !== UP || head === message || nodes.isFull(node, message)) return [];
-      return repeat(() => ({
-        row: undefined,
-        node: nodes.changed(party, node, { inbox: [message, ...inbox] }),
-        ops: [],
-      }));
+      const waits = tables.model.network.order === 'fifo' && this.nodes.at(party, node).status === UP;
+      return waits ? [this.ofMessage('repeat', node, message, QUEUES_COPY)] : NO_MOVES;
+    };
+    const isPossible = ({ change, message }: Move): boolean =>
+      change !== QUEUES_COPY || !(heads.includes(message) || inboxes.isFull(inbox, message));
+    return echoes.flatMap((echo) => this.ofMessages.of(node, echo, AS_ECHO, () => ofEcho(echo))).filter(isPossible);
+  }
+
+  private receptionOf(
+    party: number,
+    node: number,
+    message: number,
+  ): { readonly canArrive: boolean; readonly isTaken: boolean } {
+    const { tables } = this;
+    const { status, state } = this.nodes.at(party, node);
+    const { event } = tables.messages.at(message);
+    const canArrive = status === UP && !tables.defers(party, state, event);
+    return { canArrive, isTaken: canArrive && !tables.row(party, state, event).isIgnored };
+  }
+
+  private ofMessage(kind: Step['kind'], node: number, message: number, change: number): Move {
+    const { from, to, event } = this.tables.messages.at(message);
+    const arrives = change === KEEPS || change === RECEIVES;
+    const compute = (): Outcome => (arrives ? this.outcome(to, this.nodes.at(to, node), event) : withoutReaction(node));
+    return moveOf(this.steps.of(kind, message, to), BY_MESSAGE, compute, {
+      message,
+      change,
+      from: change === LOSES ? -1 : from,
     });
-    const arrivals = inbox.flatMap((message, index) => {
-      const { from, event } = tables.messages.at(message);
-      const before = inbox[index - 1];
-      if (before !== undefined && (order === 'fifo' ? tables.messages.at(before).from === from : before === message))
-        return [];
-      const without = (): NodeParts => ({ ...parts, inbox: inbox.toSpliced(index, 1) });
-      const made = (kind: Kind, compute: Move['compute']) => [
-        { step: this.step(kind, message, party), from: kind === 'lose' ? -1 : from, compute },
-      ];
-      const lost = (): Outcome => ({ row: undefined, node: nodes.number(party, without()), ops: [] });
-      const isTaken = canArrive(event) && !tables.row(party, state, event).isIgnored;
-      const kept = (): Outcome => this.outcome(party, parts, event);
-      const isKept = (echo: number): boolean =>
-        order === 'fifo' && !redelivers ? tables.messages.at(echo).from !== from : echo !== message;
-      const arrived = (): NodeParts =>
-        leavesEcho ? { ...without(), echoes: [...parts.echoes.filter(isKept), message] } : without();
-      if (stays) return isTaken ? made('deliver', kept) : [];
-      return [
-        ...(canArrive(event) ? made('deliver', () => this.outcome(party, arrived(), event)) : []),
-        ...(repeats && !hasOnlyEchoes && isTaken && !parts.echoes.includes(message) ? made('repeat', kept) : []),
-        ...(loses && (isExact || order === 'fifo') ? made('lose', lost) : []),
-      ];
-    });
-    return [...arrivals, ...echoes];
   }
 
   /** Timers are set at once, up to the first call, which may come back to this party. */
@@ -324,6 +293,7 @@ export class Moves {
       node = this.nodes.changed(party, node, { order: [...order, ...added] });
     }
     const crowd = row.ops.reduce((most, { kind, what }) => (kind === ARM ? Math.max(most, beside(what)) : most), 0);
+    this.hasCalls ||= ops.some(({ kind }) => kind === CALL);
     return { row, node, ops, crowd, before: row.torn.length > 0 ? parts : undefined };
   }
 }

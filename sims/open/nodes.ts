@@ -1,6 +1,6 @@
 /**
- * The part of a global state that belongs to one party, as one number: its state, whether it is up, its side of a
- * partition, the messages on their way to it, and its timers. A global state is mostly a vector of these.
+ * A party without its inbox, as one number: its state, whether it is up, its side of a partition, and its timers. A global
+ * state begins with a vector of these.
  */
 import { ABSENT, IntLists, IntMap } from '../../properties/int-tables.ts';
 import { ARM, type Op, type Pair, type Tables } from './tables.ts';
@@ -11,13 +11,9 @@ export interface NodeParts {
   readonly state: number;
   readonly status: number;
   readonly side: number;
-  /** Sorted; with FIFO order by sender only. */
-  readonly inbox: readonly number[];
   readonly timers: readonly number[];
   /** Of running timers: the second does not fire before the first. */
   readonly order: readonly Pair[];
-  /** Under `time` or `timely`, or if the network redelivers: messages that have arrived, and may do so again at any moment. */
-  readonly echoes: readonly number[];
 }
 
 export class Nodes {
@@ -26,22 +22,16 @@ export class Nodes {
   /** By party and number: twice the state, plus 1 unless the party is up. */
   readonly standings: readonly number[][];
   private readonly tables: Tables;
-  /** Equal messages count as one, which is exact where a message may be repeated and need not arrive. */
-  private readonly isSet: boolean;
-  private readonly capacity: number;
   private readonly lists: readonly IntLists[];
-  private readonly sent = new IntMap();
   private readonly timed = new IntMap();
 
-  constructor(tables: Tables, isSet: boolean, capacity: number) {
-    this.capacity = capacity;
+  constructor(tables: Tables) {
     this.tables = tables;
-    this.isSet = isSet;
     this.all = tables.parties.map(() => []);
     this.standings = tables.parties.map(() => []);
     this.lists = tables.parties.map(() => new IntLists());
     for (const party of tables.parties.keys())
-      this.number(party, { state: 0, status: UP, side: 0, inbox: [], timers: [], order: [], echoes: [] });
+      this.number(party, { state: 0, status: UP, side: 0, timers: [], order: [] });
   }
 
   at(party: number, node: number): NodeParts {
@@ -50,28 +40,6 @@ export class Nodes {
 
   changed(party: number, node: number, change: Partial<NodeParts>): number {
     return this.number(party, { ...this.at(party, node), ...change });
-  }
-
-  /** The node of the receiver once the message is on its way to it. */
-  withMessage(node: number, message: number): number {
-    const known = this.sent.get(node, message, 0);
-    if (known !== ABSENT) return known;
-    const { to } = this.tables.messages.at(message);
-    const { inbox, status } = this.at(to, node);
-    const isIdle = status === STOPPED || (this.isSet && inbox.includes(message));
-    return this.sent.set(node, message, 0, isIdle ? node : this.changed(to, node, { inbox: [...inbox, message] }));
-  }
-
-  /** Whether a sender must wait. A lossy network without order drops the message instead. */
-  isFull(node: number, message: number): boolean {
-    const known = this.sent.get(node, message, 1);
-    if (known !== ABSENT) return known === 1;
-    const { messages, model } = this.tables;
-    const { from, to } = messages.at(message);
-    const isAlike = (each: number): boolean =>
-      model.network.order === 'fifo' ? messages.at(each).from === from : each === message;
-    const isFull = this.at(to, node).inbox.filter(isAlike).length >= this.capacity;
-    return this.sent.set(node, message, 1, Number(isFull)) === 1;
   }
 
   /** After ARM or DISARM. */
@@ -92,24 +60,19 @@ export class Nodes {
   }
 
   number(party: number, parts: NodeParts): number {
-    const { messages, model } = this.tables;
-    const bySender = (a: number, b: number): number => messages.at(a).from - messages.at(b).from;
-    const inbox = sorted(parts.inbox, model.network.order === 'fifo' ? bySender : ascending);
-    const [timers, echoes] = [sorted(parts.timers, ascending), sorted(parts.echoes, ascending)];
+    const timers = sorted(parts.timers, ascending);
     const order = sorted(parts.order, (a, b) => a[0] - b[0] || a[1] - b[1]);
     const { state, status, side } = parts;
     const lists = this.lists[party] as IntLists;
     lists
       .add(state)
       .add(status * 2 + side)
-      .addAll(inbox)
-      .addAll(timers)
-      .addAll(echoes);
+      .addAll(timers);
     for (const [first, second] of order) lists.add(first).add(second);
     const number = lists.number();
     const all = this.all[party] as NodeParts[];
     if (number === all.length) {
-      all.push({ state, status, side, inbox, timers, order, echoes });
+      all.push({ state, status, side, timers, order });
       this.standings[party]?.push(state * 2 + Number(status !== UP));
     }
     return number;

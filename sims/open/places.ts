@@ -18,9 +18,9 @@ import {
   walkToBreach,
 } from './counterexamples.ts';
 import type { Lasso } from './liveness.ts';
-import type { Step } from './moves.ts';
 import { Search, type SearchOptions } from './search.ts';
 import { optionsOf, Space } from './space.ts';
+import type { Step } from './steps.ts';
 import type { OpenSystem } from './system.ts';
 import { type Possible, possibleAt, Walk } from './walk.ts';
 
@@ -186,8 +186,8 @@ export class OpenPlaces {
     const { nodes, compiled } = this.space;
     const { tables } = compiled;
     return tables.parties.flatMap(({ id }, party) => {
-      const { inbox, timers } = nodes.at(party, state[party] as number);
-      const messages = inbox.map((each) => tables.messages.at(each));
+      const { timers } = nodes.at(party, state[party] as number);
+      const messages = this.space.inboxOf(state, party).messages.map((each) => tables.messages.at(each));
       const what = [
         ...messages.map(({ event, from }) => `${eventText(tables.events.at(event))} from ${tables.idOf(from)}`),
         ...timers.map((timer) => `timer ${tables.timers.at(timer).name}`),

@@ -29,7 +29,7 @@ export function walkAgain(space: Space, schedule: readonly TakenStep[]): WalkedA
   for (const [index, { step: name, shows }] of schedule.entries()) {
     const steps = possibleAt(space, walk.state).map(({ step }) => step);
     const step =
-      steps.find((each) => each.name === name) ?? steps.find((each) => space.moves.sortedName(each) === name);
+      steps.find((each) => each.name === name) ?? steps.find((each) => space.moves.steps.sortedName(each) === name);
     if (step !== undefined) walk.take(step);
     if (parted === undefined && (step === undefined || walk.taken().at(-1)?.shows !== shows)) parted = index + 1;
   }

@@ -7,9 +7,9 @@ import type { Ended } from '../explorer/explored.ts';
 import type { Slices } from '../explorer/slices.ts';
 import { grown } from '../explorer/state-store.ts';
 import type { CachedClaim } from './conditions.ts';
-import type { Step } from './moves.ts';
-import { PackedSteps } from './packed-steps.ts';
+import { KnownSuccessors } from './known-successors.ts';
 import { CHANGED, CUT, type Space } from './space.ts';
+import type { Step } from './steps.ts';
 import { Visited } from './visited.ts';
 
 export interface Limits {
@@ -38,8 +38,8 @@ export interface Breach {
 const BATCH = 512;
 /** Batches between two reports of progress. */
 const SLICE = 256;
-/** What a node and its moves take, roughly. */
-const NODE_BYTES = 600;
+/** What a node with its moves takes, roughly, and what an inbox does. */
+const BYTES = { node: 1_500, inbox: 400 };
 
 export class Search {
   readonly space: Space;
@@ -73,22 +73,32 @@ export class Search {
   private violated = NO_PROPERTIES;
   /** The claims about single states that are not settled yet. */
   private watched: readonly CachedClaim[];
-  private readonly shortCut: PackedSteps | undefined;
+  private readonly known: KnownSuccessors | undefined;
+  /** The state from which the last expanded one was first reached. */
+  private readonly parent: { number: number; readonly vector: Int32Array };
 
   constructor(space: Space, options: SearchOptions) {
     this.space = space;
     this.options = options;
     this.visited = new Visited(space.width, options.keepsEdges === true);
     this.watched = space.conditions.claims.filter(({ kind }) => kind !== 'leadsTo');
-    const { isExact, symmetry, conditions, compiled } = space;
-    const isJudgedBySteps = conditions.within !== undefined || compiled.monitors.width > 0;
-    const isPlain = !isExact && !isJudgedBySteps && symmetry === undefined && options.calmFrom === undefined;
-    this.shortCut = isPlain && options.keepsEdges !== true ? new PackedSteps(space, this.visited) : undefined;
+    const needsEveryStep = options.keepsEdges === true || options.calmFrom !== undefined || space.clocks !== undefined;
+    this.known = needsEveryStep ? undefined : new KnownSuccessors(space);
+    this.parent = { number: -1, vector: new Int32Array(space.width) };
   }
 
   get bytes(): number {
     const lists = [this.parents, this.firstEdge, this.targets, this.labels];
     return lists.reduce((sum, { byteLength }) => sum + byteLength, this.visited.bytes);
+  }
+
+  /** An array that grows is held twice for a moment. */
+  private get bytesWhileGrowing(): number {
+    const { nodes, inboxes, clocks } = this.space;
+    const countOf = (byParty: readonly (readonly unknown[])[]): number =>
+      byParty.reduce((sum, { length }) => sum + length, 0);
+    const ofObjects = countOf(nodes.all) * BYTES.node + countOf(inboxes.all) * BYTES.inbox;
+    return (this.bytes + (clocks?.bytes ?? 0)) * 2 + ofObjects;
   }
 
   /** The states from the first one to this one. */
@@ -119,9 +129,8 @@ export class Search {
       if (size > options.mostStates) this.ended = 'states';
       else if (this.isWrong && (!isBounded || size > (options.ample?.states ?? size))) this.ended = 'ample';
       else if (batch % SLICE === 0) {
-        const nodes = space.nodes.all.reduce((sum, { length }) => sum + length, 0);
         const { depth, bytes } = this;
-        if (bytes * 2 + nodes * NODE_BYTES + (space.clocks?.bytes ?? 0) * 2 > options.mostBytes) this.ended = 'memory';
+        if (this.bytesWhileGrowing > options.mostBytes) this.ended = 'memory';
         else if ((yield { states: size, waiting: size - this.expanded, depth, bytes }) === true)
           this.ended = 'interrupted';
       }
@@ -138,33 +147,12 @@ export class Search {
   /** False if a system that is known to be wrong grows without end: its violation says more than a refusal would. */
   private expandSome(state: Int32Array, levelEnd: number): boolean {
     try {
-      if (!this.expandPacked(state, levelEnd)) this.expandBatch(state, levelEnd);
+      this.expandBatch(state, levelEnd);
       return true;
     } catch (error) {
       if (error instanceof GrowsWithoutEnd && this.isWrong) return false;
       throw error;
     }
-  }
-
-  /** False if the next state needs `expandBatch`. */
-  private expandPacked(state: Int32Array, levelEnd: number): boolean {
-    const { shortCut, visited, expanded } = this;
-    if (shortCut === undefined) return false;
-    this.expanded = shortCut.expand(expanded, levelEnd, BATCH);
-    const { packed, sources, count } = shortCut;
-    this.makeRoom(count);
-    const { numbers } = this;
-    let next = visited.size;
-    visited.insertPacked(packed, count, numbers);
-    if (visited.size > this.parents.length) this.parents = grown(this.parents, visited.size);
-    for (let each = 0; each < count; each++) {
-      if (numbers[each] !== next) continue;
-      this.parents[next] = sources[each] as number;
-      this.look(visited.state(next, state), 0, next++);
-    }
-    this.edges += shortCut.edges;
-    this.changingEdges += count;
-    return this.expanded > expanded;
   }
 
   private makeRoom(successors: number): void {
@@ -173,19 +161,39 @@ export class Search {
     [this.places, this.numbers] = [new Int32Array(this.sources.length), new Int32Array(this.sources.length)];
   }
 
+  private readonly parentOfNext = (): Int32Array => {
+    const { parent } = this;
+    const number = this.parents[this.expanded] as number;
+    if (number !== parent.number) this.visited.state(number, parent.vector);
+    parent.number = number;
+    return parent.vector;
+  };
+
+  /** Fills the space with the successors of the next states, and counts the steps that lead to known ones. */
+  private collectBatch(state: Int32Array, levelEnd: number): void {
+    const { space, visited, known } = this;
+    space.count = 0;
+    while (space.count + (known?.idle ?? 0) < BATCH && this.expanded < levelEnd) {
+      const before = space.count;
+      visited.state(this.expanded, state);
+      known?.beginAt(state, this.parentOfNext);
+      space.expand(state, undefined, known);
+      this.makeRoom(space.count);
+      for (let each = before; each < space.count; each++) this.sources[each] = this.expanded;
+      this.expanded++;
+    }
+    if (known === undefined) return;
+    this.edges += known.idle + known.foundEarlier;
+    this.changingEdges += known.foundEarlier;
+    known.idle = known.foundEarlier = 0;
+  }
+
   private expandBatch(state: Int32Array, levelEnd: number): void {
     const { space, visited } = this;
     const { width, symmetry, results, steps } = space;
     const isCalm = this.options.calmFrom !== undefined;
     const firstState = this.expanded;
-    space.count = 0;
-    while (space.count < BATCH && this.expanded < levelEnd) {
-      const before = space.count;
-      space.expand(visited.state(this.expanded, state));
-      this.makeRoom(space.count);
-      for (let each = before; each < space.count; each++) this.sources[each] = this.expanded;
-      this.expanded++;
-    }
+    this.collectBatch(state, levelEnd);
     const { count, states } = space;
     const { sources, places, numbers } = this;
     let changed = 0;
@@ -196,7 +204,7 @@ export class Search {
       symmetry?.sort(states, each * width);
       places[changed++] = each;
     }
-    symmetry?.testRows();
+    symmetry?.checks.testRows();
     let next = visited.size;
     visited.insertAll(states, places, changed, numbers);
     if (visited.size > this.parents.length) this.parents = grown(this.parents, visited.size);

@@ -1,5 +1,5 @@
 /**
- * The state space of a model. A state is a vector: a node for each party, how often each limited fault has
+ * The state space of a model. A state is a vector: a node for each party, an inbox for each, how often each limited fault has
  * struck, the partitions, the zone of its clocks under `time`, and the memory of the monitors.
  */
 import type { Effect } from '../../properties/joint-monitor.ts';
@@ -7,10 +7,12 @@ import { NO_PROPERTIES, type PropertySet, propertySet } from '../../properties/p
 import { grown } from '../explorer/state-store.ts';
 import type { CompiledModel } from './compiled.ts';
 import { type CachedClaim, Conditions, type Standings } from './conditions.ts';
+import { EMPTY, type Inbox, Inboxes, KEEPS } from './inboxes.ts';
 import { Monitors } from './monitors.ts';
-import { type Move, Moves, type Outcome, type Step } from './moves.ts';
+import { type Move, Moves, type Outcome } from './moves.ts';
 import { BY_ITSELF, BY_MESSAGE, lateText, SILENCE } from './narration.ts';
-import { Nodes, UP } from './nodes.ts';
+import { Nodes, STOPPED, UP } from './nodes.ts';
+import type { Step } from './steps.ts';
 import { Symmetry } from './symmetry.ts';
 import { CALL, type Op, type Row, SAY, SEND, START, type Tables } from './tables.ts';
 import { Clocks } from './time/clocks.ts';
@@ -43,6 +45,11 @@ export interface Witness {
   took?(row: Row): void;
 }
 
+/** Lets a search do without the successors that it does not need. */
+export interface StepFilter {
+  leavesOut(state: Int32Array, move: Move, outcome: Outcome): boolean;
+}
+
 export class Space {
   readonly compiled: CompiledModel;
   readonly isExact: boolean;
@@ -50,6 +57,7 @@ export class Space {
   readonly impliesLoss: boolean;
   readonly width: number;
   readonly nodes: Nodes;
+  readonly inboxes: Inboxes;
   readonly moves: Moves;
   readonly conditions: Conditions;
   readonly symmetry: Symmetry | undefined;
@@ -80,7 +88,7 @@ export class Space {
   private readonly monitors: Monitors;
   private readonly parties: number;
   /** Per fault: the place of its count in a state, or -1. */
-  readonly budgets: readonly number[];
+  private readonly budgets: readonly number[];
   /** The place of twice the partitions so far, plus 1 while one lasts; or -1. */
   private readonly splits: number;
   private readonly memory: number;
@@ -112,24 +120,30 @@ export class Space {
     this.impliesLoss = loses && order === 'none' && !isExact;
     this.isBounded = !isSet;
     this.parties = model.parties.length;
-    this.nodes = new Nodes(tables, isSet, capacity);
+    this.nodes = new Nodes(tables);
+    this.inboxes = new Inboxes(tables, isSet, capacity);
     this.monitors = new Monitors(tables, judging);
-    let width = this.parties;
+    let width = 2 * this.parties;
     this.budgets = model.faults.map(({ times }) => (times === undefined ? -1 : width++));
     this.splits = isExact && partitions > 0 ? width++ : -1;
     this.zone = time === undefined ? -1 : width++;
     this.memory = width;
     this.width = width + this.monitors.width;
     const isSymmetric = symmetry && model.symmetric.length > 0 && time === undefined;
-    const mirror = isSymmetric ? new Symmetry(tables, this.nodes, this.monitors.width > 0 ? width + 1 : -1) : undefined;
+    const children = this.monitors.width > 0 ? width + 1 : -1;
+    const mirror = isSymmetric ? new Symmetry(tables, this.nodes, this.inboxes, children) : undefined;
     this.symmetry = mirror;
     const splits = this.splits < 0 ? [] : compiled.partitions();
     /** A renaming may put the first party on the other side, so then both orders of the sides are needed. */
     const isMoved = isSymmetric && model.symmetric.flat().some((each) => each.parties.includes(tables.idOf(0)));
     this.partitions = isMoved ? [...splits, ...splits.map((apart) => apart ^ (-1 >>> (32 - this.parties)))] : splits;
-    this.conditions = new Conditions(tables, judging.properties.length, mirror?.testCondition.bind(mirror));
-    this.moves = new Moves(tables, this.nodes, this.conditions, isExact);
-    this.clocks = time && new Clocks(tables, this.nodes, this.conditions.claims, time);
+    this.conditions = new Conditions(
+      tables,
+      judging.properties.length,
+      mirror?.checks.testCondition.bind(mirror.checks),
+    );
+    this.moves = new Moves(tables, this.nodes, this.inboxes, this.conditions, isExact);
+    this.clocks = time && new Clocks(tables, this.nodes, this.inboxes, this.conditions.claims, time);
     this.states = new Int32Array(this.width * 64);
     this.source = new Int32Array(this.width);
     this.now = new Int32Array(this.parties);
@@ -160,6 +174,10 @@ export class Space {
     return into;
   }
 
+  inboxOf(state: Int32Array, party: number): Inbox {
+    return this.inboxes.at(party, state[this.parties + party] as number);
+  }
+
   /** What the monitors would make of a run that ends here. */
   ending(state: Int32Array): Effect | undefined {
     const line = this.compiled.ending(this.standingsOf(state));
@@ -180,16 +198,16 @@ export class Space {
   }
 
   /** Adds the successors of a state; with `only`, that of this step. */
-  expand(state: Int32Array, only?: Step): void {
+  expand(state: Int32Array, only?: Step, filter?: StepFilter): void {
     const { timely, partitions } = this.tables.model.network;
     this.standingsOf(state, 0, this.now);
-    const isUrgent = this.expandParties(state, only, timely ? 'others' : 'all');
-    if (timely && !isUrgent) this.expandParties(state, only, 'timers');
+    const isUrgent = this.expandParties(state, only, filter, timely ? 'others' : 'all');
+    if (timely && !isUrgent) this.expandParties(state, only, filter, 'timers');
     if (this.clocks !== undefined) this.expandDeadlines(state, only, this.clocks);
     if (this.splits < 0) return;
     const splits = state[this.splits] as number;
     for (const apart of (splits & 1) === 1 ? [0] : splits >> 1 < partitions ? this.partitions : []) {
-      const step = this.moves.step('partition', apart, -1);
+      const step = this.moves.steps.of('partition', apart, -1);
       if (only !== undefined && step !== only) continue;
       const at = this.open(state);
       for (let party = 0; party < this.parties; party++)
@@ -202,7 +220,7 @@ export class Space {
 
   private expandDeadlines(state: Int32Array, only: Step | undefined, clocks: Clocks): void {
     for (const index of clocks.deadlines) {
-      const step = this.moves.step('late', index, -1);
+      const step = this.moves.steps.of('late', index, -1);
       if ((only !== undefined && step !== only) || !clocks.allows(state[this.zone] as number, step)) continue;
       const at = this.open(state);
       const claim = this.conditions.claims[index] as CachedClaim;
@@ -213,26 +231,34 @@ export class Space {
   }
 
   /** Returns whether a message can arrive or an event is about to happen. */
-  private expandParties(state: Int32Array, only: Step | undefined, which: 'all' | 'others' | 'timers'): boolean {
-    const { nodes } = this;
+  private expandParties(
+    state: Int32Array,
+    only: Step | undefined,
+    filter: StepFilter | undefined,
+    which: 'all' | 'others' | 'timers',
+  ): boolean {
+    const { nodes, moves, parties } = this;
+    const { listed } = moves;
     const isSplit = this.splits >= 0 && ((state[this.splits] as number) & 1) === 1;
     let isUrgent = false;
-    for (let party = 0; party < this.parties; party++) {
+    for (let party = 0; party < parties; party++) {
       const node = state[party] as number;
-      const moves = this.moves.of(party, node);
-      for (let index = 0; index < moves.length; index++) {
-        const move = moves[index] as Move;
+      const count = moves.list(party, node, state[parties + party] as number);
+      for (let index = 0; index < count; index++) {
+        const move = listed[index] as Move;
         const { step, from, fault, when } = move;
         if (which !== 'all' && (step.kind === 'timer' && step.isStart !== true) !== (which === 'timers')) continue;
         if (isSplit && from >= 0 && nodes.at(from, state[from] as number).side !== nodes.at(party, node).side) continue;
         if (this.isSpent(state, fault) || (when !== undefined && !when.holds(this.now))) continue;
         if (this.clocks?.allows(state[this.zone] as number, step) === false) continue;
         if (move.outcome === undefined) move.outcome = move.compute();
-        if (move.outcome === null) continue;
+        const { outcome } = move;
+        if (outcome === null) continue;
         isUrgent ||= !step.isFault && step.kind !== 'restart' && step.ends === undefined;
-        if (only === undefined || step === only) this.take(state, move);
-        if (move.outcome.before === undefined) continue;
-        for (const torn of this.moves.tornOf(move, move.outcome))
+        if ((only === undefined || step === only) && filter?.leavesOut(state, move, outcome) !== true)
+          this.take(state, move);
+        if (outcome.before === undefined) continue;
+        for (const torn of moves.tornOf(move, outcome))
           if (!this.isSpent(state, torn.fault) && (only === undefined || torn.step === only)) this.take(state, torn);
       }
     }
@@ -244,8 +270,12 @@ export class Space {
     return budget >= 0 && state[budget] === this.tables.model.faults[fault]?.times;
   }
 
-  private take(state: Int32Array, { step, fault, outcome, by }: Move): void {
+  private take(state: Int32Array, { step, fault, outcome, by, message, change }: Move): void {
     const at = this.open(state);
+    const inbox = this.parties + step.party;
+    if (change !== KEEPS) this.states[at + inbox] = this.inboxes.after(state[inbox] as number, message, change);
+    if (fault >= 0 && this.nodes.at(step.party, (outcome as Outcome).node).status === STOPPED)
+      this.states[at + inbox] = EMPTY;
     const budget = fault < 0 ? -1 : (this.budgets[fault] as number);
     if (budget >= 0) (this.states[at + budget] as number)++;
     const { kind, what } = step.base ?? step;
@@ -290,7 +320,7 @@ export class Space {
     this.count = count + 1;
   }
 
-  private apply(at: number, party: number, { row, node, ops, crowd = 0 }: Outcome, by: number): void {
+  private apply(at: number, party: number, { row, node, ops, crowd }: Outcome, by: number): void {
     const { states, nodes } = this;
     states[at + party] = node;
     if (crowd >= this.capacity && !this.ignoresBounds) this.isWaiting = true;
@@ -303,29 +333,30 @@ export class Space {
       if (op.kind === SAY) this.say(at, op.what);
       else if (op.kind === SEND || op.kind === CALL) {
         const { to, event } = this.tables.messages.at(op.what);
-        const before = states[at + to] as number;
-        if (op.kind === SEND) states[at + to] = this.send(to, before, op.what);
-        else if (nodes.at(to, before).status === UP) this.apply(at, to, this.moves.call(to, before, event), BY_MESSAGE);
+        const receiver = states[at + to] as number;
+        const { status } = nodes.at(to, receiver);
+        if (op.kind === SEND) this.send(at, to, status, op.what);
+        else if (status === UP) this.apply(at, to, this.moves.call(to, receiver, event), BY_MESSAGE);
       } else states[at + party] = nodes.withTimer(states[at + party] as number, op);
     }
   }
 
   /** The capacity counts what was in flight before the step, so that one step may send any number of messages. */
-  private send(to: number, node: number, message: number): number {
-    const { nodes } = this;
+  private send(at: number, to: number, status: number, message: number): void {
+    const { inboxes, states } = this;
     this.witness?.sent(message);
-    if (
-      !this.isBounded ||
-      this.ignoresBounds ||
-      !nodes.isFull(this.source[to] as number, message) ||
-      !nodes.isFull(node, message)
-    )
-      return nodes.withMessage(node, message);
+    if (status === STOPPED) return;
+    const field = this.parties + to;
+    const inbox = states[at + field] as number;
+    const isLimited = this.isBounded && !this.ignoresBounds;
+    if (!isLimited || !inboxes.isFull(this.source[field] as number, message) || !inboxes.isFull(inbox, message)) {
+      states[at + field] = inboxes.withMessage(inbox, message);
+      return;
+    }
     const { order, loses } = this.tables.model.network;
     if (order === 'fifo' || !loses) this.isWaiting = true;
     else this.dropped++;
     this.isCrowded ||= this.clocks?.isTravelling(this.source[this.zone] as number, message) === true;
-    return node;
   }
 
   private say(at: number, line: number): void {

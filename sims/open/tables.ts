@@ -55,6 +55,8 @@ export interface Message {
   readonly from: number;
   readonly to: number;
   readonly event: number;
+  /** Its number among the messages to the same party. */
+  readonly place: number;
 }
 
 /** A timer as it is started. All that have one name at one party share a `slot`, and one of them runs at most, unless they stack. */
@@ -109,6 +111,8 @@ export class Tables {
   private readonly doubled = new Set<number>();
   private readonly cancelled = new Set<number>();
   private tornRows = 0;
+  /** By party: how many different messages were sent to it. */
+  private readonly messagesTo: Int32Array;
   private readonly views: readonly (PartyView | undefined)[][];
   private readonly ids: ReadonlyMap<string, number>;
 
@@ -118,6 +122,7 @@ export class Tables {
     this.ids = new Map(model.parties.map(({ id }, party) => [id, party]));
     this.states = model.parties.map(() => new Numbered());
     this.views = model.parties.map(() => []);
+    this.messagesTo = new Int32Array(model.parties.length);
     for (const type of ['its start', 'a crash', 'a restart']) this.events.number(type, () => ({ type }));
     /** So each party begins in its state 0. */
     for (const party of model.parties.keys()) this.row(party, 0, START);
@@ -138,7 +143,8 @@ export class Tables {
   }
 
   message(from: number, to: number, event: number): number {
-    return this.messages.number(`${from} ${to} ${event}`, () => ({ from, to, event }));
+    const make = (): Message => ({ from, to, event, place: (this.messagesTo[to] as number)++ });
+    return this.messages.number(`${from} ${to} ${event}`, make);
   }
 
   timer({ party, name, ms, event, resumes, stacks, isNameless }: Omit<Timer, 'slot'>): number {

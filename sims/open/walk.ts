@@ -5,10 +5,10 @@ import { eventWords } from '../../properties/event-words.ts';
 import type { PropertyId } from '../../properties/property.ts';
 import type { TakenStep } from '../explorer/saved-walk.ts';
 import type { CachedClaim } from './conditions.ts';
-import type { Step } from './moves.ts';
 import { stamped } from './narration.ts';
 import type { Search } from './search.ts';
 import { CHANGED, CUT, type Space } from './space.ts';
+import type { Step } from './steps.ts';
 import type { Row } from './tables.ts';
 import type { ClockedStep } from './time/clocks.ts';
 
@@ -132,7 +132,7 @@ export class Walk {
   loseAllBut(steps: readonly Step[]): void {
     const { impliesLoss, nodes, compiled } = this.space;
     for (const party of impliesLoss ? nodes.all.keys() : [])
-      for (const message of new Set(nodes.at(party, this.state[party] as number).inbox)) {
+      for (const message of new Set(this.space.inboxOf(this.state, party).messages)) {
         this.cause = this.sentAt.get(message) ?? -1;
         const arrives = steps.some(({ kind, what }) => kind === 'deliver' && what === message);
         const { state } = nodes.at(party, this.state[party] as number);

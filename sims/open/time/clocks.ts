@@ -5,8 +5,9 @@
 import { SystemRefused, type Time } from '../../../model/system/model.ts';
 import { ABSENT, IntLists, IntMap } from '../../../properties/int-tables.ts';
 import type { CachedClaim, Standings } from '../conditions.ts';
-import type { Step } from '../moves.ts';
+import type { Inboxes } from '../inboxes.ts';
 import { type Nodes, UP } from '../nodes.ts';
+import type { Step } from '../steps.ts';
 import { Numbered, type Row, type Tables } from '../tables.ts';
 import { constrained, delayed, includes, mostOf, type Zone } from './zone.ts';
 
@@ -37,6 +38,7 @@ export class Clocks {
   readonly arisen = new Set<number>();
   private readonly tables: Tables;
   private readonly nodes: Nodes;
+  private readonly inboxes: Inboxes;
   private readonly claims: readonly CachedClaim[];
   private readonly time: Time;
   /** Units in a millisecond, so that every bound is whole. */
@@ -45,9 +47,10 @@ export class Clocks {
   private readonly lists = new IntLists();
   private readonly successors = new IntMap();
 
-  constructor(tables: Tables, nodes: Nodes, claims: readonly CachedClaim[], time: Time) {
+  constructor(tables: Tables, nodes: Nodes, inboxes: Inboxes, claims: readonly CachedClaim[], time: Time) {
     this.tables = tables;
     this.nodes = nodes;
+    this.inboxes = inboxes;
     this.claims = claims;
     this.time = time;
     this.deadlines = claims.flatMap(({ within }, index) => (within === undefined ? [] : [index]));
@@ -192,10 +195,11 @@ export class Clocks {
     const { nodes, tables } = this;
     const clocks: number[] = [];
     for (let party = 0; party < tables.parties.length; party++) {
-      const { state, status, side, inbox, timers } = nodes.at(party, states[at + party] as number);
+      const { state, status, side, timers } = nodes.at(party, states[at + party] as number);
+      const inbox = this.inboxes.at(party, states[at + tables.parties.length + party] as number);
       for (const timer of timers) clocks.push(3 * timer + TIMER);
       let [link, canArrive] = [-1, false];
-      for (const message of status === UP ? inbox : []) {
+      for (const message of status === UP ? inbox.messages : []) {
         const { from, event } = tables.messages.at(message);
         if (from !== link || tables.model.network.order !== 'fifo')
           canArrive = nodes.at(from, states[at + from] as number).side === side && !tables.defers(party, state, event);

@@ -5,18 +5,22 @@ import { OrderMatters } from '../../../../model/system/model.ts';
 import { readSystem, systemModel } from '../../../../model/system/system-model.ts';
 import { orThrow } from '../../../../runs/input-error.ts';
 import { CompiledModel } from '../../../../sims/open/compiled.ts';
-import type { Step } from '../../../../sims/open/moves.ts';
 import { Space } from '../../../../sims/open/space.ts';
+import type { Step } from '../../../../sims/open/steps.ts';
 import { NO_MONITORS } from '../../../../sims/open/system.ts';
 import { possibleAt, Walk } from '../../../../sims/open/walk.ts';
 import { Actors, plain } from './actors.ts';
 import { type Drawn, definitionOf, drawnSystems, REFUSALS } from './drawn-systems.ts';
 
-function seenIn({ nodes, compiled: { tables } }: Space, state: Int32Array): string {
+function seenIn(space: Space, state: Int32Array): string {
+  const { nodes, compiled } = space;
+  const { tables } = compiled;
   const parts = [0, 1].map((party) => ({ party, ...nodes.at(party, state[party] as number) }));
   const views = parts.map(({ party, state: own, status }) => (status === 0 ? tables.view(party, own * 2) : undefined));
-  const flying = parts.flatMap(({ party, inbox }) =>
-    inbox.map((each) => `${tables.idOf(party)} ${plain(tables.events.at(tables.messages.at(each).event))}`),
+  const flying = parts.flatMap(({ party }) =>
+    space
+      .inboxOf(state, party)
+      .messages.map((each) => `${tables.idOf(party)} ${plain(tables.events.at(tables.messages.at(each).event))}`),
   );
   return plain([views.map((each) => (each ? [each.value, each.context] : 'down')), flying.sort()]);
 }

@@ -1,0 +1,165 @@
+/**
+ * Symmetry reduction is sound if every swap commutes with the machines and leaves the conditions unchanged. That is tested on
+ * whatever the search computes.
+ */
+import { dataText, eventText, renamed } from '../../model/system/data.ts';
+import { type Happening, PartlySymmetric, SystemRefused } from '../../model/system/model.ts';
+import { IntLists } from '../../properties/int-tables.ts';
+import type { CachedCondition, Standings } from './conditions.ts';
+import type { Swap } from './renaming.ts';
+import { ARM, CALL, DISARM, type Op, type Row, SAY, START, type Tables } from './tables.ts';
+
+type Effect = Pick<Row, 'next' | 'ops'>;
+type Deferral = Tables['deferrals'][number];
+
+/** What a condition is asked about. */
+interface Question {
+  readonly standings: Standings;
+  readonly party: number | undefined;
+}
+
+/** A condition is tried on all renamings of a state if they are at most so many, and else with each party in each place. */
+const MAX_RENAMINGS = 120;
+
+export class SymmetryChecks {
+  private readonly tables: Tables;
+  private readonly swaps: readonly Swap[];
+  private testedRows = 0;
+  private testedDeferrals = 0;
+
+  constructor(tables: Tables, swaps: readonly Swap[]) {
+    this.tables = tables;
+    this.swaps = swaps;
+    for (const swap of swaps) this.testHappenings(swap);
+  }
+
+  /** Tests the rows that are new. Their images are rows too, so each is tested under every renaming. */
+  testRows(): void {
+    const { rows, deferrals } = this.tables;
+    for (; this.testedDeferrals < deferrals.length; this.testedDeferrals++)
+      for (const swap of this.swaps) this.testDeferral(swap, ...(deferrals[this.testedDeferrals] as Deferral));
+    for (; this.testedRows < rows.length; this.testedRows++) {
+      const row = rows[this.testedRows] as Row;
+      if (row.event !== START) for (const swap of this.swaps) this.testRow(swap, row);
+    }
+  }
+
+  testCondition(condition: CachedCondition, standings: Standings, answer: boolean): void {
+    const { swaps } = this;
+    const asked: Question = { standings, party: condition.party };
+    const seen: Question[] = [];
+    const keys = new IntLists();
+    const isNew = ({ party = -1, standings }: Question): boolean => {
+      const { read } = condition;
+      keys.add(party);
+      for (let index = 0; index < read.length; index++) keys.add(standings[read[index] as number] as number);
+      return keys.number() === seen.length;
+    };
+    const testedImage = (question: Question, swap: Swap): Question => {
+      const image = imageOf(question, swap);
+      if (!isNew(image)) return image;
+      if (condition.compute(image.standings, image.party) !== answer)
+        throw new SystemRefused(refusal(swap, `${condition.name} has another answer`));
+      seen.push(image);
+      return image;
+    };
+    if (isNew(asked)) seen.push(asked);
+    for (const question of seen) {
+      if (seen.length > MAX_RENAMINGS) break;
+      for (const swap of swaps) testedImage(question, swap);
+    }
+    if (seen.length <= MAX_RENAMINGS) return;
+    let turned = asked;
+    for (let turn = 0; turn < swaps.length; turn++) for (const swap of swaps) turned = testedImage(turned, swap);
+  }
+
+  private testRow(swap: Swap, row: Row): void {
+    const { tables } = this;
+    const { party, state, event } = row;
+    const image = tables.row(swap.party(party), swap.state(party, state), swap.event(event));
+    const renamedEffect = ({ next, ops }: Row): Effect => ({
+      next: swap.state(party, next),
+      ops: ops.map((op) => swap.op(op)),
+    });
+    const expected = renamedEffect(row);
+    if (image.isIgnored !== row.isIgnored || image.next !== expected.next || !haveSameOutputs(image, expected))
+      throw new SystemRefused(refusal(swap, `${this.stepText(party, state, event)} does something else`));
+    const isTorn = row.torn.length + image.torn.length > 0;
+    if (!isTorn && (row.ops.length < 2 || !this.hasOrderThatCounts(row))) return;
+    const textsOf = (whole: Effect, torn: readonly Effect[]): string =>
+      [sequenceText(tables, whole), ...torn.map((each) => sequenceText(tables, each)).sort()].join('\n');
+    if (textsOf(image, image.torn) !== textsOf(expected, row.torn.map(renamedEffect)))
+      throw new PartlySymmetric(difference(swap, `${this.stepText(party, state, event)} acts in another order`));
+  }
+
+  private hasOrderThatCounts({ ops }: Row): boolean {
+    return this.tables.model.network.order === 'fifo' || ops.some(({ kind }) => kind === ARM || kind === DISARM);
+  }
+
+  private testDeferral(swap: Swap, party: number, state: number, event: number): void {
+    const { tables } = this;
+    const imageWaits = tables.defers(swap.party(party), swap.state(party, state), swap.event(event));
+    if (imageWaits !== tables.defers(party, state, event))
+      throw new PartlySymmetric(difference(swap, `${this.stepText(party, state, event)} waits or does not`));
+  }
+
+  /** An event that names one of the parties must be able to happen for the other too. */
+  private testHappenings(swap: Swap): void {
+    const { happenings } = this.tables.model;
+    const { names } = swap;
+    for (const { name, party, what, when, fault } of happenings) {
+      const image = dataText(renamed(what, names));
+      const isImage = (other: Happening): boolean =>
+        other.party === (names.get(party) ?? party) &&
+        other.when === when &&
+        (other.fault === undefined) === (fault === undefined) &&
+        dataText(other.what) === image;
+      if (image !== dataText(what) && !happenings.some(isImage))
+        throw new PartlySymmetric(difference(swap, `${name} has no counterpart`));
+    }
+  }
+
+  private stepText(party: number, state: number, event: number): string {
+    const { tables } = this;
+    return `${tables.idOf(party)} in ${tables.stateText(party, state)}, on ${eventText(tables.events.at(event))},`;
+  }
+}
+
+function imageOf({ standings, party }: Question, swap: Swap): Question {
+  const image = new Int32Array(standings.length);
+  for (let each = 0; each < standings.length; each++) {
+    const standing = standings[each] as number;
+    image[swap.party(each)] = swap.state(each, standing >> 1) * 2 + (standing & 1);
+  }
+  return { standings: image, party: party === undefined ? undefined : swap.party(party) };
+}
+
+const difference = ({ members: [first, second] }: Swap, what: string): string =>
+  `${first.parties[0]} and ${second.parties[0]} are declared symmetric, but ${what} when they change places`;
+
+const refusal = (swap: Swap, what: string): string =>
+  `${difference(swap, what)}; keep ids in a Set, do not sort them or name one, or leave \`symmetric\` out`;
+
+/** In whatever order. */
+function haveSameOutputs(first: Effect, second: Effect): boolean {
+  if (first.ops.length + second.ops.length === 0) return true;
+  const codesOf = ({ ops }: Effect): readonly number[] =>
+    ops
+      .filter(({ kind }) => kind !== SAY)
+      .map(({ kind, what }) => what * SAY + kind)
+      .sort((a, b) => a - b);
+  const [ours, theirs] = [codesOf(first), codesOf(second)];
+  return ours.length === theirs.length && ours.every((code, index) => code === theirs[index]);
+}
+
+/** A step with the order of its outputs where that counts: on one FIFO link, and for one timer. */
+function sequenceText({ messages, timers, model }: Tables, { next, ops }: Effect): string {
+  const queueOf = ({ kind, what }: Op): number => {
+    if (kind === ARM || kind === DISARM) return -1 - timers.at(what).slot;
+    return model.network.order === 'fifo' ? messages.at(what).to : what;
+  };
+  const queued = ops
+    .filter(({ kind }) => kind !== SAY)
+    .sort((a, b) => queueOf(a) - queueOf(b) || Number(a.kind === CALL) - Number(b.kind === CALL));
+  return `${next}: ${queued.map(({ kind, what }) => `${kind} ${what}`)}`;
+}
