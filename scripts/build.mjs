@@ -62,6 +62,7 @@ await build({
 const page = JSON.parse(readFileSync('reports/html/browser/bundle.json', 'utf8'));
 await build({ ...page, outdir: join(folder, 'bin', 'page') });
 cpSync('conformance/roles/effects/clock/library', join(folder, 'bin', 'clock'), { recursive: true });
+cpSync('io/power/supervisor', join(folder, 'bin', 'supervisor'), { recursive: true });
 if (isForTests)
   await build({
     ...options,

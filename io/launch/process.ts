@@ -1,8 +1,10 @@
 /** One start of a command, in a process group of its own. Every program under test and every command of a user runs as one. */
 import { type ChildProcess, spawn } from 'node:child_process';
+import type { Socket } from 'node:net';
 import { StringDecoder } from 'node:string_decoder';
 import { waitUntil, within } from '../clock.ts';
 import { asOneProcess, shellWord } from './shell.ts';
+import { SUPERVISIONS } from './supervision.ts';
 import { findTree, killFound, newTag, signal, type Tag, tagging } from './tree.ts';
 
 export interface Launch {
@@ -20,6 +22,8 @@ export interface Launch {
   readonly env?: NodeJS.ProcessEnv;
   /** It is told of it as FINALITY_DATA_DIR. `killStrays` finds its processes by this folder. */
   readonly dataDir?: string;
+  /** It only looks at the data folder, so it is not supervised, and outlives a cut of the power. */
+  readonly isObserver?: boolean;
   /** Words before the shell that make it run elsewhere, as in a namespace. */
   readonly prefix?: readonly string[];
   /** The user and group that it runs as, if the harness is root. */
@@ -57,7 +61,7 @@ export class Process {
   readonly output = { stdout: '', stderr: '' };
   private readonly launch: Launch;
   private readonly tag: Tag;
-  private readonly closed: Promise<true>;
+  private readonly closed: Promise<readonly unknown[]>;
   private killing: Promise<void> | undefined;
 
   constructor(launch: Launch) {
@@ -68,21 +72,29 @@ export class Process {
     /** The shell changes the folder, because entering a namespace resets it. */
     const entering = cwd === undefined ? '' : `cd ${shellWord(cwd)} || exit 126; `;
     const script = `${tagging(tag)}${entering}${kind === 'script' ? command : asOneProcess(command)}`;
-    const [program = '', ...args] = [...prefix, '/bin/sh', '-c', script];
+    const supervision = dataDir === undefined || launch.isObserver === true ? undefined : SUPERVISIONS.get(dataDir);
+    const supervisor = supervision === undefined ? [] : [supervision.program];
+    const [program = '', ...args] = [...prefix, ...supervisor, '/bin/sh', '-c', script];
+    const stream = kind === 'script' ? 'ignore' : 'pipe';
+    supervision?.beforeStart();
     const child = spawn(program, args, {
       detached: true,
       uid: launch.user,
       gid: launch.user,
-      stdio: kind === 'script' ? 'ignore' : 'pipe',
+      stdio: supervision === undefined ? stream : [stream, stream, stream, 'pipe'],
       env: dataDir === undefined ? env : { ...env, FINALITY_DATA_DIR: dataDir },
     });
     this.child = child;
+    /** A process that could not be started has no streams. */
+    if (child.stdio?.[3]) supervision?.attach(child.stdio[3] as Socket);
     if (kind === 'script') child.unref();
     /** Writing to a process that has ended fails; its end is reported by `exited`. */
     child.stdin?.on('error', () => {});
     this.keep('stderr');
     if (kind === 'program') this.keep('stdout');
-    this.closed = new Promise((resolve) => child.once('close', () => resolve(true)));
+    /** The supervisor's socket stays open as long as a daemon lives, so the child's own `close` would come too late. */
+    const outputs = [child.stdout, child.stderr].flatMap((each) => each ?? []);
+    this.closed = Promise.all(outputs.map((each) => new Promise((resolve) => each.once('close', resolve))));
     this.exited = new Promise((resolve) => {
       const end = (code: number | null, text: string) => {
         this.exit ??= { code, text };
@@ -135,7 +147,7 @@ export class Process {
       /** All that the dead have written is in the pipes, and is read in this wait, whoever still holds them open. */
       await within(this.closed, CLOSING_MS);
     }
-    for (const stream of this.child.stdio) stream?.destroy();
+    for (const stream of this.child.stdio.slice(0, 3)) stream?.destroy();
   }
 
   private keep(name: 'stdout' | 'stderr'): void {

@@ -1,0 +1,13 @@
+/** A data folder may have a supervisor, which then runs every command that is started with that folder. See `io/power/`. */
+import type { Socket } from 'node:net';
+
+export interface Supervision {
+  /** The program that is put before the command. */
+  readonly program: string;
+  beforeStart(): void;
+  /** The other end of that program's descriptor 3. */
+  attach(socket: Socket): void;
+}
+
+/** By data folder. */
+export const SUPERVISIONS = new Map<string, Supervision>();

@@ -1,0 +1,65 @@
+/** The lines of the supervisor (`supervisor/calls.c`). Each is a system call that the kernel has not carried out yet. */
+
+/** `DEVICE:INODE`. */
+export type InodeId = string;
+
+/** A name in a folder. Each character of a name is one of its bytes, so any name can be held. */
+export interface Entry {
+  readonly folder: InodeId;
+  readonly name: string;
+}
+
+export interface Range {
+  readonly from: number;
+  readonly length: number;
+}
+
+interface OnInode {
+  /** -1 if the call names a path. */
+  readonly descriptor: number;
+  readonly inode: InodeId;
+}
+
+export type Call = { readonly thread: number } & (
+  | ({ readonly kind: 'write' | 'map' | 'sync' } & OnInode)
+  | ({ readonly kind: 'resize'; readonly size: number } & OnInode)
+  | ({ readonly kind: 'sync-write'; readonly range: Range } & OnInode)
+  /** The kernel lists a mapping with another device than its file has, on some file systems. */
+  | { readonly kind: 'sync-map'; readonly inodeNumber: string; readonly range: Range; readonly path: string }
+  | { readonly kind: 'name'; readonly entries: readonly Entry[] }
+  | { readonly kind: 'sync-all' | 'refused' | 'hidden' | 'foreign' }
+);
+
+const fromHex = (hex = ''): string => Buffer.from(hex, 'hex').toString('latin1');
+
+export function callIn(line: string): Call {
+  const [kind, number, ...words] = line.split(' ');
+  const thread = Number(number);
+  const [first = '', second = '', third, fourth] = words;
+  const onInode = { thread, descriptor: Number(first), inode: second };
+  switch (kind) {
+    case 'write':
+    case 'map':
+    case 'sync':
+      return { kind, ...onInode };
+    case 'resize':
+      return { kind, ...onInode, size: Number(third) };
+    case 'sync-write':
+      return { kind, ...onInode, range: { from: Number(third), length: Number(fourth) } };
+    case 'sync-map': {
+      const range = { from: Number(second), length: Number(third) };
+      return { kind, thread, inodeNumber: first, range, path: fromHex(fourth) };
+    }
+    case 'name': {
+      const target = third === undefined ? [] : [{ folder: third, name: fromHex(fourth) }];
+      return { kind, thread, entries: [{ folder: first, name: fromHex(second) }, ...target] };
+    }
+    case 'sync-all':
+    case 'refused':
+    case 'hidden':
+    case 'foreign':
+      return { kind, thread };
+    default:
+      throw new RangeError(`the supervisor sent an unknown line: ${line}`);
+  }
+}

@@ -1,0 +1,162 @@
+/** A data folder on a machine whose power can be cut. */
+import { readdirSync, realpathSync } from 'node:fs';
+import type { Socket } from 'node:net';
+import { within } from '../clock.ts';
+import { SUPERVISIONS, type Supervision } from '../launch/supervision.ts';
+import { pidsFrom } from '../launch/tree.ts';
+import { Lines } from '../lines.ts';
+import { type Call, callIn } from './calls.ts';
+import { type Loss, type LossPlan, refuseOpenFiles, refuseOutsiders, remainsOf, Unseen } from './losses.ts';
+import { rollBack } from './rollback.ts';
+import { WatchedFolder } from './watched-folder.ts';
+
+/** A sync in the folder, whose thread waits. */
+export interface SyncPoint {
+  /** A path from the data folder, "the data folder", or "all files". */
+  readonly of: string;
+  /** A synchronous write, as with O_DSYNC. It can be held only before it. */
+  readonly isWrite: boolean;
+}
+
+/** What the disk has seen since it was opened. */
+export interface DiskUse {
+  /** Something in the folder was changed. */
+  isUsed: boolean;
+  syncs: number;
+  /** A process has asked for io_uring or Linux AIO, and was told that the kernel has none. */
+  wasRefusedQueues: boolean;
+  /** The files outside the folder that were written to, and whether they were synced too. */
+  readonly outside: Map<string, boolean>;
+  /** Why a cut has rolled back nothing, or would not have. */
+  doubt: string | undefined;
+}
+
+/** After SIGKILL the kernel needs a moment, and a long one on a busy machine. */
+const DYING_MS = 30_000;
+const GO_ON = '\n';
+
+export class Disk implements Supervision {
+  readonly folder: string;
+  readonly program: string;
+  readonly use: DiskUse = { isUsed: false, syncs: 0, wasRefusedQueues: false, outside: new Map(), doubt: undefined };
+  /**
+   * Asked at each sync. If it names a side, the thread is held there, just before or just after the sync, and `cut` or
+   * `kill` must follow.
+   */
+  atSync: ((point: SyncPoint) => 'before' | 'after' | undefined) | undefined;
+  private watched: WatchedFolder | undefined;
+  /** One for each supervisor that runs, with its end. */
+  private readonly supervisors = new Map<Socket, Promise<true>>();
+
+  /**
+   * `folder` was just made by the harness, and is empty: no other is ever rolled back. `program` is the path of
+   * `supervisorProgram()`. From now on, every `Process` with this `dataDir` is supervised.
+   */
+  constructor(folder: string, program: string) {
+    if (readdirSync(folder).length > 0) throw new RangeError(`${folder} is not empty, so it is not ours to roll back`);
+    this.folder = folder;
+    this.program = program;
+    SUPERVISIONS.set(folder, this);
+  }
+
+  /** Counts the calls since the last cut. `Loss.since` is such a count. */
+  get now(): number {
+    return this.watched?.now ?? 0;
+  }
+
+  get isRunning(): boolean {
+    return this.supervisors.size > 0;
+  }
+
+  beforeStart(): void {
+    this.orDoubt(() => {
+      this.watched ??= new WatchedFolder(realpathSync(this.folder));
+    });
+  }
+
+  attach(socket: Socket): void {
+    const line = (text: string): void => {
+      if (socket.writable && this.orDoubt(() => this.letsPass(callIn(text))) !== false) socket.write(GO_ON);
+    };
+    const lines = new Lines({ line, bad: () => {} });
+    socket.on('data', (chunk: Buffer) => lines.write(chunk));
+    /** A supervisor that has ended cannot be answered; its end is told by `close`. */
+    socket.on('error', () => {});
+    socket.unref();
+    const closed = new Promise<true>((resolve) => socket.once('close', () => resolve(true)));
+    this.supervisors.set(socket, closed);
+    void closed.then(() => this.supervisors.delete(socket));
+  }
+
+  /** All that was written so far is durable, as after a clean stop of the machine. */
+  syncAll(): void {
+    this.orDoubt(() => this.watched?.syncAll());
+  }
+
+  /** Kills every supervised process, also daemons. The machine runs on, so what was not synced stays so. */
+  async kill(): Promise<void> {
+    const running = [...this.supervisors];
+    for (const [socket] of running) socket.end();
+    if ((await within(Promise.all(running.map(([, closed]) => closed)), DYING_MS)) === undefined)
+      this.use.doubt ??= 'a process of the target does not end when it is killed';
+  }
+
+  /** Kills every supervised process, and takes back what was not synced. With a `doubt`, nothing is taken back. */
+  async cut(plan: LossPlan = {}): Promise<readonly Loss[]> {
+    await this.kill();
+    const losses = this.finish((watched) => {
+      refuseOpenFiles(watched.path, pidsFrom(1).filter((pid) => pid !== process.pid));
+      const remains = remainsOf(watched, plan);
+      rollBack(watched, remains);
+      return remains.losses;
+    });
+    return losses ?? [];
+  }
+
+  /** Kills every supervised process, and leaves the folder as it is. */
+  async close(): Promise<void> {
+    SUPERVISIONS.delete(this.folder);
+    await this.kill();
+    this.finish(() => undefined);
+  }
+
+  /** Ends the record of this boot. `work` runs only if the record can be trusted. */
+  private finish<Result>(work: (watched: WatchedFolder) => Result): Result | undefined {
+    const { watched, use } = this;
+    if (watched === undefined) return undefined;
+    this.watched = undefined;
+    const result = this.orDoubt(() => {
+      watched.settle();
+      use.isUsed ||= watched.isUsed;
+      for (const { path, isSynced } of watched.outside) use.outside.set(path, isSynced || use.outside.get(path) === true);
+      use.doubt ??= watched.doubt;
+      if (use.doubt !== undefined) return undefined;
+      refuseOutsiders(watched);
+      return work(watched);
+    });
+    watched.close();
+    return result;
+  }
+
+  private letsPass(call: Call): boolean {
+    const { watched, use } = this;
+    use.wasRefusedQueues ||= call.kind === 'refused';
+    if (watched === undefined || use.doubt !== undefined) return true;
+    const of = watched.begin(call);
+    if (of !== undefined) use.syncs++;
+    const heldAt = of === undefined ? undefined : this.atSync?.({ of, isWrite: call.kind === 'sync-write' });
+    if (heldAt !== 'before') watched.record(call);
+    return heldAt === undefined;
+  }
+
+  /** What cannot be read or written must never pass for durable. */
+  private orDoubt<Result>(work: () => Result): Result | undefined {
+    try {
+      return work();
+    } catch (error) {
+      const { message } = error as Error;
+      this.use.doubt ??= error instanceof Unseen ? message : `the data folder could not be followed: ${message}`;
+      return undefined;
+    }
+  }
+}

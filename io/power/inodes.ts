@@ -1,0 +1,98 @@
+/**
+ * Files, folders and symbolic links, held by descriptor. An open descriptor keeps an inode's number from being given to
+ * another file, and its bytes readable after its last name is gone. Nothing here follows a symbolic link in the folder.
+ */
+import {
+  type BigIntStats,
+  closeSync,
+  constants,
+  fstatSync,
+  lstatSync,
+  openSync,
+  readdirSync,
+  readlinkSync,
+  readSync,
+} from 'node:fs';
+import { attempt } from '../launch/tree.ts';
+import type { InodeId } from './calls.ts';
+
+/** Node.js does not name it. Such a descriptor needs no permission, and can stand for a symbolic link. */
+const O_PATH = 0o10_000_000;
+/** The durable bytes of each file are kept in memory. */
+const MAX_FILE_BYTES = 2 ** 30;
+
+export interface Inode {
+  readonly id: InodeId;
+  readonly kind: 'file' | 'folder' | 'link';
+  readonly descriptor: number;
+  /** Of a symbolic link. */
+  readonly target?: Buffer;
+}
+
+export const bytesOf = (name: string): Buffer => Buffer.from(name, 'latin1');
+export const readable = (name: string): string => bytesOf(name).toString();
+
+/** A path that leads to the inode itself, whatever has become of its names. */
+export const pathTo = ({ descriptor }: Inode): string => `/proc/self/fd/${descriptor}`;
+const pathIn = (folder: Inode, name: string): Buffer => bytesOf(`${pathTo(folder)}/${name}`);
+
+export const idOf = ({ dev, ino }: BigIntStats): InodeId => `${dev}:${ino}`;
+
+/** Sockets and pipes hold no data, so they count as absent. */
+function kindOf(status: BigIntStats): Inode['kind'] | undefined {
+  if (status.isFile()) return 'file';
+  if (status.isDirectory()) return 'folder';
+  return status.isSymbolicLink() ? 'link' : undefined;
+}
+
+export function idAt(path: string | Buffer): InodeId | undefined {
+  const status = lstatSync(path, { bigint: true, throwIfNoEntry: false });
+  return status !== undefined && kindOf(status) !== undefined ? idOf(status) : undefined;
+}
+
+export const idIn = (folder: Inode, name: string): InodeId | undefined => idAt(pathIn(folder, name));
+
+export const namesIn = (folder: Inode): readonly string[] => readdirSync(pathTo(folder), 'latin1').sort();
+
+function opened(path: string | Buffer, flags: number): Inode | undefined {
+  let descriptor: number;
+  try {
+    descriptor = openSync(path, O_PATH | flags);
+  } catch (error) {
+    if (/^(ENOENT|ESRCH|EACCES)$/.test(String((error as NodeJS.ErrnoException).code))) return undefined;
+    throw error;
+  }
+  const status = fstatSync(descriptor, { bigint: true });
+  const kind = kindOf(status);
+  const target = kind === 'link' ? attempt(() => readlinkSync(path, 'buffer')) : undefined;
+  if (kind !== undefined) return { id: idOf(status), kind, descriptor, ...(target && { target }) };
+  closeSync(descriptor);
+  return undefined;
+}
+
+/** Each is undefined if it is gone. */
+export const holdPath = (path: string | Buffer): Inode | undefined => opened(path, constants.O_NOFOLLOW);
+export const holdEntry = (folder: Inode, name: string): Inode | undefined => holdPath(pathIn(folder, name));
+export const holdOpenFile = (thread: number, descriptor: number): Inode | undefined =>
+  opened(`/proc/${thread}/fd/${descriptor}`, 0);
+
+export const release = ({ descriptor }: Inode): void => closeSync(descriptor);
+
+export const sizeOf = ({ descriptor }: Inode): number => fstatSync(descriptor).size;
+
+/** The bytes from `from` up to the end, or `length` of them. `reused` is filled if it has the right size. */
+export function contentOf(file: Inode, from = 0, length = Number.POSITIVE_INFINITY, reused?: Buffer): Buffer {
+  const size = sizeOf(file);
+  if (size > MAX_FILE_BYTES) throw new RangeError('a file has more than 1 GiB');
+  const wanted = Math.max(0, Math.min(length, size - from));
+  const content = reused?.length === wanted ? reused : Buffer.allocUnsafe(wanted);
+  const descriptor = openSync(pathTo(file), 'r');
+  try {
+    let filled = 0;
+    for (let count = 1; count > 0 && filled < wanted; filled += count)
+      count = readSync(descriptor, content, filled, wanted - filled, from + filled);
+    return content.subarray(0, filled);
+  } finally {
+    closeSync(descriptor);
+  }
+}

@@ -1,0 +1,135 @@
+/** What a cut leaves of a watched folder, and what it loses. It reads the folder, and changes nothing. */
+import { createHash } from 'node:crypto';
+import { fstatSync, readdirSync, readlinkSync } from 'node:fs';
+import { attempt, procFile } from '../launch/tree.ts';
+import type { InodeId } from './calls.ts';
+import { differingBytes, type Pick, tornContent } from './durable-bytes.ts';
+import { type Change, pathsIn, type Tree } from './durable-names.ts';
+import { contentOf, idAt, idIn, namesIn, readable } from './inodes.ts';
+import type { WatchedFile, WatchedFolder } from './watched-folder.ts';
+
+export interface LossPlan {
+  /** Absent: all that was not synced is lost. Otherwise a part of it, which the seed decides. */
+  readonly seed?: string;
+  /** A path in the folder that loses nothing. If a failure goes away with it, that file is the cause. */
+  readonly spared?: string;
+}
+
+export interface Loss {
+  /** From the data folder. */
+  readonly path: string;
+  /** `bytes`: the file was not synced. The others say what had happened to the name, whose folder was not synced. */
+  readonly what: 'bytes' | 'creation' | 'rename' | 'removal';
+  /** How many bytes were not synced, and how many of those are lost. 0 for a name. */
+  readonly unsyncedBytes: number;
+  readonly lostBytes: number;
+  /** Since when it was not synced, by the count of `WatchedFolder.now`. */
+  readonly since: number;
+  /** It is a database of SQLite, or its journal. */
+  readonly isSqlite: boolean;
+}
+
+export interface Remains {
+  readonly tree: Tree;
+  /** The files of that tree which differ from what they hold now. */
+  readonly contents: ReadonlyMap<InodeId, Buffer>;
+  readonly losses: readonly Loss[];
+}
+
+/** The folder cannot be rolled back; the message says why. */
+export class Unseen extends Error {}
+
+const OUTSIDER = 'by a process that the harness has not started, as under Docker';
+const SQLITE_HEADER = 'SQLite format 3\0';
+const SQLITE_SUFFIX = /-(wal|journal|shm)$/;
+
+/** The choices for one file depend on nothing but the seed and its path. */
+function picker(seed: string, path: string): Pick {
+  let draws = 0;
+  return (count) => createHash('sha256').update(`${seed}\n${path}\n${draws++}`).digest().readUIntBE(0, 6) % count;
+}
+
+/** All supervised processes have ended. It throws `Unseen` if the model cannot be trusted. */
+export function remainsOf(folder: WatchedFolder, { seed, spared }: LossPlan): Remains {
+  const { names, root, files } = folder;
+  const livePaths = pathsIn(names.live, root.id);
+  const pathOf = new Map([[root.id, ''], ...livePaths.map(([path, id]) => [id, readable(path)] as const)]);
+  const pathsOf = ({ bindings }: Change) => bindings.map((each) => joined(pathOf.get(each.folder), each.name));
+  const keptChanges = seed === undefined ? 0 : picker(seed, '')(names.unsynced.length + 1);
+  const { tree, lost } = names.after((change, index) => index < keptChanges || pathsOf(change).some((path) => path === spared));
+  const leftPaths = new Map(pathsIn(tree, root.id).map(([path, id]) => [id, readable(path)]));
+  const isSqlite = sqliteTest(folder, pathOf);
+  const contents = new Map<InodeId, Buffer>();
+  const losses: Loss[] = [];
+  for (const [id, path] of new Map([...leftPaths, ...pathOf])) {
+    const file = files.get(id);
+    if (file === undefined) continue;
+    const live = contentOf(file.inode);
+    if (live.equals(file.state.durable)) continue;
+    refuseForeignFile(file, path, livePaths.filter(([, each]) => each === id).length);
+    if (path === spared) continue;
+    const left = seed === undefined ? file.state.durable : tornContent(file.state, live, picker(seed, path));
+    const [unsyncedBytes, lostBytes] = [differingBytes(live, file.state.durable), differingBytes(live, left)];
+    if (lostBytes === 0) continue;
+    if (leftPaths.has(id)) contents.set(id, left);
+    const since = file.unsyncedSince ?? folder.now;
+    losses.push({ path, what: 'bytes', unsyncedBytes, lostBytes, since, isSqlite: isSqlite(path) });
+  }
+  const left = new Map([...leftPaths].map(([id, path]) => [path, id]));
+  const live = new Map(livePaths.map(([path, id]) => [readable(path), id]));
+  for (const change of lost)
+    for (const [index, path] of pathsOf(change).entries()) {
+      const isKnown = losses.some((each) => each.path === path && each.what !== 'bytes');
+      if (isKnown || left.get(path) === live.get(path)) continue;
+      const isRename = change.bindings.length > 1 && change.bindings[index]?.after !== undefined;
+      const what = !live.has(path) ? 'removal' : isRename ? 'rename' : 'creation';
+      losses.push({ path, what, unsyncedBytes: 0, lostBytes: 0, since: change.at, isSqlite: isSqlite(path) });
+    }
+  return { tree, contents, losses };
+}
+
+const joined = (folder: string | undefined, name: string): string =>
+  folder ? `${folder}/${readable(name)}` : readable(name);
+
+function sqliteTest({ files }: WatchedFolder, pathOf: ReadonlyMap<InodeId, string>): (path: string) => boolean {
+  return (path) => {
+    const [id = ''] = [...pathOf].find(([, each]) => each === path.replace(SQLITE_SUFFIX, '')) ?? [];
+    const file = files.get(id);
+    return file !== undefined && contentOf(file.inode, 0, SQLITE_HEADER.length).toString('latin1') === SQLITE_HEADER;
+  };
+}
+
+function refuseForeignFile({ inode, isWritten }: WatchedFile, path: string, namesInFolder: number): void {
+  if (!isWritten) throw new Unseen(`${path} was written ${OUTSIDER}`);
+  if (fstatSync(inode.descriptor).nlink > namesInFolder)
+    throw new Unseen(`${path} has another name outside the data folder, where nothing is rolled back`);
+}
+
+/** Throws `Unseen` if the folder is not as the supervised calls have left it, or if somebody may still write there. */
+export function refuseOutsiders(folder: WatchedFolder): void {
+  const { names, root, inodes, path: rootPath } = folder;
+  if (idAt(rootPath) !== root.id) throw new Unseen('the data folder itself was removed or replaced');
+  const deviceOf = (id: InodeId): string | undefined => id.split(':')[0];
+  for (const [path, id] of [['', root.id] as const, ...pathsIn(names.live, root.id)]) {
+    const [inode, known] = [inodes.get(id), names.live.get(id)];
+    if (inode === undefined || known === undefined) continue;
+    if (deviceOf(id) !== deviceOf(root.id)) throw new Unseen(`another file system is mounted at ${readable(path)}`);
+    const changed = [...namesIn(inode), ...known.keys()].find((name) => idIn(inode, name) !== known.get(name));
+    if (changed !== undefined)
+      throw new Unseen(`${joined(readable(path), changed)} was made, replaced or removed ${OUTSIDER}`);
+  }
+}
+
+const ACCESS_MODE = 0o3;
+
+/** Throws `Unseen` if a process that has outlived the cut has a file of the folder open for writing. */
+export function refuseOpenFiles(rootPath: string, pids: readonly number[]): void {
+  for (const pid of pids)
+    for (const descriptor of attempt(() => readdirSync(`/proc/${pid}/fd`)) ?? []) {
+      const path = attempt(() => readlinkSync(`/proc/${pid}/fd/${descriptor}`));
+      if (path?.startsWith(`${rootPath}/`) !== true) continue;
+      const flags = /^flags:\s*(\d+)/m.exec(procFile(`${pid}/fdinfo/${descriptor}`))?.[1] ?? '0';
+      if ((Number.parseInt(flags, 8) & ACCESS_MODE) !== 0)
+        throw new Unseen(`${path.slice(rootPath.length + 1)} is held open for writing ${OUTSIDER}, or by the probe`);
+    }
+}

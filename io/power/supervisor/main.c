@@ -1,0 +1,153 @@
+/* Three processes. The first stands in for the command: the harness waits for it, and it ends as the command does. Its child is the
+ * supervisor, which leaves the process group so that it outlives a kill, and stays as long as any daemon does. The supervisor's
+ * child is the command, because many kernels let only an ancestor read the memory of a process. */
+#include "supervisor.h"
+#include <poll.h>
+#include <sched.h>
+#include <signal.h>
+#include <stdarg.h>
+#include <sys/prctl.h>
+#include <sys/resource.h>
+#include <sys/signalfd.h>
+#include <sys/wait.h>
+
+enum { CANNOT_SUPERVISE = 125, NOT_FOUND = 127 };
+
+/* Since Linux 6.6, the caller and the supervisor can hand the processor to each other, which is several times faster. */
+#define SET_LISTENER_FLAGS _IOW('!', 4, __u64)
+#define WAKE_ON_SAME_PROCESSOR 1UL
+
+static pid_t command;
+/* The pipe on which the stand-in waits for the command's status. */
+static int to_stand_in;
+static char children_path[64];
+
+static int must(int result, const char *what) {
+  if (result >= 0) return result;
+  fprintf(stderr, "%s: %s\n", what, strerror(errno));
+  _exit(CANNOT_SUPERVISE);
+}
+
+/* Ends the supervisor once it has no descendant left. */
+static void reap(int options) {
+  int status;
+  pid_t ended;
+  for (; (ended = waitpid(-1, &status, options | __WALL)) > 0; options = WNOHANG)
+    if (ended == command && write(to_stand_in, &status, sizeof status) < 0) close(to_stand_in);
+  if (ended < 0 && errno == ECHILD) _exit(0);
+}
+
+/* No call is answered any more, so nothing is written meanwhile. The orphans of each round are the children of the next. */
+static void kill_all(void) {
+  for (;;) {
+    FILE *children = fopen(children_path, "r");
+    if (!children) _exit(CANNOT_SUPERVISE);
+    bool has_killed = false;
+    for (int child; fscanf(children, "%d", &child) == 1;) has_killed |= kill(child, SIGKILL) == 0;
+    fclose(children);
+    if (!has_killed) usleep(1000);
+    reap(has_killed ? 0 : WNOHANG);
+  }
+}
+
+void report(const char *format, ...) {
+  char line[4 * PATH_MAX], answer;
+  va_list values;
+  va_start(values, format);
+  int length = vsnprintf(line, sizeof line - 1, format, values);
+  va_end(values);
+  line[length++] = '\n';
+  if (write(HARNESS, line, length) != length || read(HARNESS, &answer, 1) != 1) kill_all();
+}
+
+static void serve_call(void) {
+  Call call = {0};
+  if (ioctl(LISTENER, SECCOMP_IOCTL_NOTIF_RECV, &call) < 0) return;
+  int error = examine(&call);
+  struct seccomp_notif_resp response = {.id = call.id, .error = -error, .flags = error ? 0 : SECCOMP_USER_NOTIF_FLAG_CONTINUE};
+  ioctl(LISTENER, SECCOMP_IOCTL_NOTIF_SEND, &response);
+}
+
+/* The harness cuts the power by closing its socket, and so does its death. */
+static void serve(void) {
+  sigset_t of_children;
+  sigemptyset(&of_children);
+  sigaddset(&of_children, SIGCHLD);
+  enum { CALLS, CUT, ENDS };
+  struct pollfd sources[] = {{LISTENER, POLLIN, 0}, {HARNESS, POLLIN, 0}, {signalfd(-1, &of_children, 0), POLLIN, 0}};
+  struct signalfd_siginfo ended;
+  ioctl(LISTENER, SET_LISTENER_FLAGS, WAKE_ON_SAME_PROCESSOR);
+  for (;;) {
+    if (poll(sources, 3, -1) < 0) continue;
+    if (sources[CUT].revents) kill_all();
+    if (sources[CALLS].revents & POLLIN) serve_call();
+    else if (sources[CALLS].revents & POLLHUP) sources[CALLS].fd = -1;
+    if (sources[ENDS].revents && read(sources[ENDS].fd, &ended, sizeof ended) > 0) reap(WNOHANG);
+  }
+}
+
+/* Until its exec it shares the supervisor's descriptors, which is how the listener gets there. It must not write after the filter
+ * is installed, since the supervisor is suspended until the exec. */
+static void become_command(char **words, const sigset_t *signals) {
+  int listener = must(install_filter(), "seccomp");
+  dup3(listener, LISTENER, O_CLOEXEC);
+  close(listener);
+  sigprocmask(SIG_SETMASK, signals, NULL);
+  execvp(words[0], words);
+  _exit(NOT_FOUND);
+}
+
+static void become_supervisor(char **words, const sigset_t *signals) {
+  pid_t group = getpgrp();
+  must(prctl(PR_SET_CHILD_SUBREAPER, 1), "subreaper");
+  snprintf(children_path, sizeof children_path, "/proc/self/task/%d/children", getpid());
+  must(access(children_path, R_OK), "the list of a process's children");
+  /* A kill of the group, however early, must hit the command and spare the supervisor. */
+  must(setpgid(0, 0), "setpgid");
+  command = must(syscall(SYS_clone, CLONE_FILES | CLONE_VFORK | SIGCHLD, 0, 0, 0, 0), "clone");
+  if (command == 0) {
+    must(setpgid(0, group), "setpgid");
+    become_command(words, signals);
+  }
+  /* The harness waits for the command's pipes to close. */
+  int nothing = open("/dev/null", O_RDWR);
+  for (int stream = 0; stream <= STDERR_FILENO; stream++) dup2(nothing, stream);
+  serve();
+}
+
+static int stand_in(int from_supervisor) {
+  int status;
+  close(HARNESS);
+  for (int stream = 0; stream <= STDERR_FILENO; stream++) close(stream);
+  if (read(from_supervisor, &status, sizeof status) != sizeof status) return CANNOT_SUPERVISE;
+  if (WIFEXITED(status)) return WEXITSTATUS(status);
+  sigset_t none;
+  sigemptyset(&none);
+  setrlimit(RLIMIT_CORE, &(struct rlimit){0, 0});
+  signal(WTERMSIG(status), SIG_DFL);
+  raise(WTERMSIG(status));
+  sigprocmask(SIG_SETMASK, &none, NULL);
+  return 128 + WTERMSIG(status);
+}
+
+int main(int count, char **words) {
+  if (count < 2) return fputs("usage: supervisor COMMAND..., with a socket as descriptor 3\n", stderr), CANNOT_SUPERVISE;
+  /* A signal to the group is for the command alone. */
+  sigset_t all, before;
+  sigfillset(&all);
+  sigprocmask(SIG_SETMASK, &all, &before);
+  must(fcntl(HARNESS, F_SETFD, FD_CLOEXEC), "the socket of the harness");
+  must(fcntl(HARNESS, F_SETFL, 0), "the socket of the harness");
+  /* Keeps the number free for the listener. */
+  must(dup3(STDIN_FILENO, LISTENER, O_CLOEXEC), "dup3");
+  int status_pipe[2];
+  must(pipe2(status_pipe, O_CLOEXEC), "pipe");
+  if (must(fork(), "fork") == 0) {
+    close(status_pipe[0]);
+    to_stand_in = status_pipe[1];
+    become_supervisor(words + 1, &before);
+  }
+  close(status_pipe[1]);
+  close(LISTENER);
+  return stand_in(status_pipe[0]);
+}

@@ -1,0 +1,62 @@
+/* supervisor COMMAND...: runs a command under a seccomp filter, and tells the harness of every system call that changes or syncs
+ * a file, before the kernel carries it out. ../calls.ts reads the lines. */
+#define _GNU_SOURCE
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <linux/audit.h>
+#include <linux/seccomp.h>
+#include <stdbool.h>
+#include <stdint.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/ioctl.h>
+#include <sys/stat.h>
+#include <sys/syscall.h>
+#include <sys/types.h>
+#include <unistd.h>
+
+#if defined(__x86_64__)
+#define OWN_ARCHITECTURE AUDIT_ARCH_X86_64
+#elif defined(__aarch64__)
+#define OWN_ARCHITECTURE AUDIT_ARCH_AARCH64
+#else
+#error "the supervisor knows the system calls of x86-64 and ARM64 only"
+#endif
+
+/* On x86-64, the numbers of the x32 calls begin here. */
+#define FIRST_FOREIGN_CALL 0x40000000
+
+/* Older headers lack these. */
+#ifndef SYS_openat2
+#define SYS_openat2 437
+#endif
+#ifndef SYS_io_uring_setup
+#define SYS_io_uring_setup 425
+#endif
+
+/* The socket to the harness, and the descriptor on which the kernel delivers the calls. */
+enum { HARNESS = 3, LISTENER = 4 };
+
+/* A system call whose thread waits. */
+typedef struct seccomp_notif Call;
+
+/* main.c: sends one line, and waits until the harness lets the call go on. It does not return if the power is cut. */
+void report(const char *format, ...) __attribute__((format(printf, 1, 2)));
+
+/* filter.c: puts this process and all its descendants under the filter. Returns the listener, or -1 with errno. */
+int install_filter(void);
+
+/* calls.c: reports the call if it matters. Returns 0 if the kernel is to carry it out, or else the error that it gets. */
+int examine(const Call *call);
+
+/* caller.c: each returns false if there is no such thing, and tells the harness if the process does not let us look. */
+bool read_memory(const Call *call, uint64_t address, void *into, size_t size);
+bool stat_descriptor(const Call *call, int descriptor, struct stat *status);
+bool read_descriptor_state(const Call *call, int descriptor, long long *position, int *flags);
+FILE *open_mappings(const Call *call);
+
+/* A path that the caller has named, as one that leads to the same place from here. */
+typedef struct { char text[PATH_MAX + 64]; } Path;
+bool read_path(const Call *call, int folder, uint64_t address, Path *path);

@@ -1,0 +1,281 @@
+/**
+ * A data folder from one start of the machine to the next cut, as the model sees it. The supervisor reports a call before
+ * the kernel carries it out, so its effect is looked up at each later call, until its thread has made another one.
+ */
+import { existsSync, readlinkSync } from 'node:fs';
+import { attempt } from '../launch/tree.ts';
+import type { Call, Entry, InodeId, Range } from './calls.ts';
+import { type FileState, synced, withSyncedRange } from './durable-bytes.ts';
+import { DurableNames } from './durable-names.ts';
+import {
+  contentOf,
+  holdEntry,
+  holdOpenFile,
+  holdPath,
+  type Inode,
+  idIn,
+  namesIn,
+  pathTo,
+  readable,
+  release,
+  sizeOf,
+} from './inodes.ts';
+
+export interface WatchedFile {
+  readonly inode: Inode;
+  state: FileState;
+  /** A supervised process has written to it, or has mapped it. */
+  isWritten: boolean;
+  isMapped: boolean;
+  /** When it was first written after its last sync, by the count of `now`. */
+  unsyncedSince: number | undefined;
+}
+
+/** A call that may still be under way. */
+type OpenCall = { readonly entries: readonly Entry[] } | { readonly file: WatchedFile; range: Range };
+
+/** Above so many open calls, those of ended threads are dropped. */
+const FEW_THREADS = 16;
+/** Files that no cut can bring back are released after so many new ones. */
+const FILES_PER_SWEEP = 256;
+const DELETED = / \(deleted\)$/;
+
+export class WatchedFolder {
+  readonly path: string;
+  readonly root: Inode;
+  readonly names = new DurableNames();
+  readonly inodes = new Map<InodeId, Inode>();
+  readonly files = new Map<InodeId, WatchedFile>();
+  /** Counts the calls. */
+  now = 0;
+  /** A supervised process has changed something in the folder. */
+  isUsed = false;
+  /** Why the model may be wrong about the folder. */
+  doubt: string | undefined;
+  /** The files elsewhere that were written to, with their paths, and whether they were synced too. */
+  private readonly elsewhere = new Map<InodeId, { readonly path: string; isSynced: boolean }>();
+  private readonly openCalls = new Map<number, OpenCall>();
+  private newFiles = 0;
+
+  /** All that the folder holds now is durable. `path` has no symbolic link. */
+  constructor(path: string) {
+    const root = holdPath(path);
+    if (root?.kind !== 'folder') throw new Error('the data folder is gone');
+    this.path = path;
+    this.root = this.adopt(root);
+  }
+
+  /** The files outside the folder that were written to and still exist. */
+  get outside(): readonly { readonly path: string; readonly isSynced: boolean }[] {
+    return [...this.elsewhere.values()].filter(({ path }) => !/^\/(proc|sys|dev)\//.test(path) && existsSync(path));
+  }
+
+  /** Takes note of the earlier calls. Returns what this one syncs, if that is in the folder. */
+  begin(call: Call): string | undefined {
+    this.now++;
+    this.settle();
+    this.openCalls.delete(call.thread);
+    if (call.kind === 'sync-all') return 'all files';
+    if (call.kind !== 'sync' && call.kind !== 'sync-write' && call.kind !== 'sync-map') return undefined;
+    const inode = call.kind === 'sync-map' ? this.mapped(call.inodeNumber)?.inode : this.inodeOf(call);
+    const path = inode && this.pathOf(inode);
+    return path === '' ? 'the data folder' : path;
+  }
+
+  /** The kernel will carry out the call. */
+  record(call: Call): void {
+    switch (call.kind) {
+      case 'write':
+      case 'map':
+      case 'resize':
+      case 'sync-write':
+        this.recordWrite(call);
+        break;
+      case 'sync':
+        this.sync(call.inode);
+        break;
+      case 'sync-map': {
+        const file = this.mapped(call.inodeNumber);
+        if (file !== undefined) this.syncRange(file, call.range);
+        else if (readable(call.path).startsWith(`${this.path}/`))
+          this.doubt ??= `the mapping of ${readable(call.path)} was not seen`;
+        break;
+      }
+      case 'sync-all':
+        this.syncAll();
+        break;
+      case 'name': {
+        const entries = call.entries.filter(({ folder, name }) => this.inodes.has(folder) && !/^\.{0,2}$|\//.test(name));
+        if (entries.length > 0) this.openCalls.set(call.thread, { entries });
+        break;
+      }
+      case 'hidden':
+        this.doubt ??= 'a process of the target does not let its parent look at its descriptors and its memory';
+        break;
+      case 'foreign':
+        this.doubt ??= 'a process of the target was built for another architecture, such as 32 bits';
+        break;
+      case 'refused':
+        break;
+    }
+  }
+
+  syncAll(): void {
+    this.settle();
+    for (const id of this.files.keys()) this.sync(id);
+    this.names.syncAll();
+  }
+
+  /** Looks up what the open calls have done so far. */
+  settle(): void {
+    const calls = [...this.openCalls.values()];
+    this.observe(calls.flatMap((call) => ('entries' in call ? call.entries : [])));
+    for (const call of calls) if ('file' in call) this.syncRange(call.file, call.range);
+    if (this.openCalls.size > FEW_THREADS)
+      for (const thread of this.openCalls.keys()) if (this.hasEnded(thread)) this.openCalls.delete(thread);
+    if (this.newFiles > FILES_PER_SWEEP) this.sweep();
+  }
+
+  /** From the folder; undefined if it is elsewhere. */
+  pathOf(inode: Inode): string | undefined {
+    const path = `${readlinkSync(pathTo(inode)).replace(DELETED, '')}/`;
+    return path.startsWith(`${this.path}/`) ? path.slice(this.path.length + 1, -1) : undefined;
+  }
+
+  close(): void {
+    for (const inode of this.inodes.values()) release(inode);
+    this.inodes.clear();
+  }
+
+  /** Its last call is settled once more, because it may have ended just now. */
+  private hasEnded(thread: number): boolean {
+    if (existsSync(`/proc/${thread}`)) return false;
+    const call = this.openCalls.get(thread);
+    if (call !== undefined && 'file' in call) this.syncRange(call.file, call.range);
+    else this.observe(call?.entries ?? []);
+    return true;
+  }
+
+  private recordWrite(call: Extract<Call, { readonly inode: InodeId }>): void {
+    this.inodeOf(call);
+    const file = this.files.get(call.inode);
+    const outside = this.elsewhere.get(call.inode);
+    if (outside !== undefined) outside.isSynced ||= call.kind === 'sync-write';
+    if (file === undefined) return;
+    const size = sizeOf(file.inode);
+    const leastSize = Math.min(file.state.leastSize, size);
+    const isExtended = file.state.isExtended || (call.kind === 'resize' && call.size > size);
+    file.state = { ...file.state, leastSize, isExtended };
+    file.isWritten = true;
+    file.isMapped ||= call.kind === 'map';
+    this.isUsed ||= outside === undefined;
+    if (call.kind !== 'sync-write') {
+      file.unsyncedSince ??= this.now;
+      return;
+    }
+    /** Writes that overlap in time share the position or the end of the file, so each may land behind the other. */
+    const own = { file, range: call.range };
+    for (const other of this.openCalls.values()) {
+      if (!('file' in other) || other.file !== file) continue;
+      const isNear = call.range.from >= other.range.from && call.range.from < other.range.from + other.range.length;
+      if (!isNear) continue;
+      own.range = { ...own.range, length: own.range.length + other.range.length };
+      other.range = { ...other.range, length: other.range.length + call.range.length };
+    }
+    this.openCalls.set(call.thread, own);
+  }
+
+  private sync(id: InodeId): void {
+    const file = this.files.get(id);
+    const outside = this.elsewhere.get(id);
+    if (outside !== undefined) outside.isSynced = true;
+    if (file !== undefined) {
+      /** Unless it was written, the old bytes are needed to notice a writer from outside. */
+      if (file.isWritten) file.state = synced(contentOf(file.inode, 0, undefined, file.state.durable));
+      file.unsyncedSince = file.isMapped ? this.now : undefined;
+    }
+    this.names.sync(id);
+  }
+
+  private syncRange(file: WatchedFile, { from, length }: Range): void {
+    const bytes = contentOf(file.inode, from, length);
+    file.state = withSyncedRange(file.state, sizeOf(file.inode), from, bytes);
+    this.names.sync(file.inode.id);
+  }
+
+  private mapped(inodeNumber: string): WatchedFile | undefined {
+    return [...this.files.values()].find(({ inode, isMapped }) => isMapped && inode.id.endsWith(`:${inodeNumber}`));
+  }
+
+  /** A new file without a name in the folder is watched too, since it may be linked or moved there. */
+  private inodeOf({ kind, thread, descriptor, inode: id }: Extract<Call, { readonly inode: InodeId }>): Inode | undefined {
+    const known = this.inodes.get(id);
+    if (known !== undefined || descriptor < 0 || (kind === 'sync' && this.elsewhere.has(id))) return known;
+    const inode = holdOpenFile(thread, descriptor);
+    if (inode === undefined) return undefined;
+    const isFile = inode.id === id && inode.kind === 'file';
+    /** Libraries map files that they only read. */
+    if (isFile && kind !== 'map' && this.pathOf(inode) === undefined && !this.elsewhere.has(id))
+      this.elsewhere.set(id, { path: readlinkSync(pathTo(inode)), isSynced: false });
+    if (isFile && sizeOf(inode) === 0) return this.adopt(inode);
+    release(inode);
+    return undefined;
+  }
+
+  /** Other threads run on, so the names are read until two readings agree: a rename must be seen whole. */
+  private observe(open: readonly Entry[]): void {
+    const entries = [...new Map(open.map((entry) => [`${entry.folder}/${entry.name}`, entry])).values()];
+    if (entries.length === 0) return;
+    const read = () => entries.map((entry) => ({ ...entry, after: this.inodeAt(entry) }));
+    let [earlier, seen] = [read(), read()];
+    while (seen.some(({ after }, index) => after !== earlier[index]?.after)) [earlier, seen] = [seen, read()];
+    const before = this.names.unsynced.length;
+    this.names.observe(seen, this.now);
+    this.isUsed ||= this.names.unsynced.length > before;
+  }
+
+  private inodeAt({ folder: folderId, name }: Entry): InodeId | undefined {
+    const folder = this.inodes.get(folderId);
+    const id = folder && idIn(folder, name);
+    if (folder === undefined || id === undefined) return undefined;
+    const wasElsewhere = this.elsewhere.get(id);
+    this.elsewhere.delete(id);
+    if (this.inodes.has(id)) return id;
+    const inode = holdEntry(folder, name);
+    if (inode?.kind === 'file' && wasElsewhere?.isSynced === false && sizeOf(inode) > 0)
+      this.doubt ??= `${readable(name)} came into the folder from ${wasElsewhere.path}, where its writes were not followed`;
+    return inode && this.adopt(inode).id;
+  }
+
+  private adopt(inode: Inode): Inode {
+    const known = this.inodes.get(inode.id);
+    if (known !== undefined) {
+      release(inode);
+      return known;
+    }
+    this.inodes.set(inode.id, inode);
+    if (inode.kind === 'file') {
+      this.newFiles++;
+      const state = synced(contentOf(inode));
+      this.files.set(inode.id, { inode, state, isWritten: false, isMapped: false, unsyncedSince: undefined });
+    }
+    if (inode.kind === 'folder') {
+      const entries = namesIn(inode).map((name) => [name, this.inodeAt({ folder: inode.id, name })] as const);
+      this.names.addFolder(inode.id, new Map(entries.flatMap(([name, id]) => (id === undefined ? [] : [[name, id]]))));
+    }
+    return inode;
+  }
+
+  private sweep(): void {
+    this.newFiles = 0;
+    const isOpen = (id: InodeId) => [...this.openCalls.values()].some((call) => 'file' in call && call.file.inode.id === id);
+    for (const id of this.names.takeUnreachable()) {
+      const inode = this.inodes.get(id);
+      const hasOtherName = inode !== undefined && !DELETED.test(attempt(() => readlinkSync(pathTo(inode))) ?? '');
+      if (inode === undefined || hasOtherName || isOpen(id)) continue;
+      release(inode);
+      this.inodes.delete(id);
+      this.files.delete(id);
+    }
+  }
+}
