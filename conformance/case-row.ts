@@ -8,4 +8,6 @@ export interface CaseRow {
   readonly clauses: readonly string[];
   /** The usual fix. */
   readonly hint: string;
+  /** It belongs to a run only with `--power-loss`. */
+  readonly needsPowerLoss?: true;
 }

@@ -4,6 +4,7 @@ import type { Reason } from '../properties/results/reasons/index.ts';
 import type { ConformanceResult, ScheduleStep } from '../properties/results/result.ts';
 import type { Timeline } from '../properties/results/timeline.ts';
 import type { KnownComposites } from './played/issuer.ts';
+import type { PowerLoss, PowerSupply } from './power/supply.ts';
 import type { Target } from './process/targets/target.ts';
 import type { Transcript } from './process/transcript.ts';
 import type { Spare } from './search/spare.ts';
@@ -27,6 +28,8 @@ export interface TrialSettings {
   readonly known?: KnownComposites;
   /** Aborted if the run must end before its time; the reason says why, as a clause. */
   readonly signal?: AbortSignal;
+  /** With `--power-loss`, if it can run. */
+  readonly powerLoss?: PowerLoss | undefined;
   /** Told of each case that failed or could not run. */
   readonly heard?: (id: string, transcript: Transcript) => void;
 }
@@ -46,6 +49,8 @@ export interface TrialOptions extends TrialSettings {
    * it. Folders of `dataDir` last until the run ends. A failure is shrunk and confirmed without it.
    */
   readonly spare?: Spare;
+  /** With `--power-loss`: it supervises the folders of `dataDir`, and must be told of each kill. There is no `spare` then. */
+  readonly power?: PowerSupply | undefined;
 }
 
 /** One thing that was looked at, and whether it was as its rule says. */
@@ -129,6 +134,14 @@ export abstract class Trial {
   /** Whether real time has had no part in the trial, so that no check can have failed for being late. */
   get isExact(): boolean {
     return false;
+  }
+
+  /**
+   * For `--power-loss`, asked at each sync of the target in a generated schedule: what kills it at once, in such a way that the
+   * play starts it again. Undefined if the play cannot take a kill now.
+   */
+  interruption(): (() => void) | undefined {
+    return undefined;
   }
 
   abstract start(): Promise<unknown>;

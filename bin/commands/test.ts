@@ -42,6 +42,7 @@ export function testCommand(): Command {
         .choices(['must', 'should', 'may'])
         .default(DEFAULTS.level),
     )
+    .option('--power-loss', 'a kill also loses what was not synced in the data folder (Linux; docs/power-loss.md)')
     .option('--timeout <s>', 'end after so many seconds; cases that are not done by then count as not judged')
     .option('--jobs <n>', 'cases that run at the same time, if the target can be started several times', DEFAULTS.jobs)
     .option(

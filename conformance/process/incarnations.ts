@@ -20,6 +20,7 @@ import { HARNESS_METHODS, isHarnessMethod } from '../../kit/contract/harness-met
 import { readMessage } from '../../kit/contract/read-as.ts';
 import { excerpt } from '../../model/excerpt.ts';
 import { NAMED_KEYS } from '../played/keys.ts';
+import type { PowerSupply } from '../power/supply.ts';
 import type { Life, Target } from './targets/target.ts';
 import { Transcript } from './transcript.ts';
 import { HarnessServer } from './wire/harness-server.ts';
@@ -37,6 +38,7 @@ export interface LivesOptions {
   readonly version: string;
   /** What is said is kept here, to be read after a failure. */
   readonly transcript?: Transcript;
+  readonly power?: PowerSupply | undefined;
 }
 
 /** What every role is told first. */
@@ -59,6 +61,10 @@ export interface Surroundings<M extends Methods> {
   /** What else it calls over HTTP. */
   readonly server?: OutlivingServer;
 }
+
+/** Calls in either direction that promise nothing, so a report of a missing sync does not name them. */
+const ONLY_READS =
+  /^(initialize|alert|clock\..*)$|\.(status|read|lookup|check|list|receipt|effects|reservations|held)$/;
 
 export class Incarnations<M extends Methods> {
   readonly contract: Contract<M>;
@@ -185,16 +191,19 @@ export class Incarnations<M extends Methods> {
   /** Kills it at once, also while calls are open; false if it was down before. */
   pullPlug(): boolean {
     if (this.isDown) return false;
-    this.stop('it was killed');
+    this.stop('it was killed', 'power cut');
     return true;
   }
 
-  private stop(why: string): void {
+  /** `how`: what becomes of its unsynced writes under `--power-loss`. */
+  private stop(why: string, how: 'power cut' | 'clean stop' = 'clean stop'): void {
+    const { power, dataDir } = this.options;
     if (this.isDown) return;
     this.isDown = true;
     for (const server of this.servers) server.isBeingKilled();
     const killed = this.life?.kill() ?? this.birth?.then((life) => life.kill()).catch(() => {});
     this.killing = Promise.resolve(killed).then(async () => {
+      await (how === 'power cut' ? power?.afterKill(dataDir) : power?.afterCleanStop(dataDir));
       for (const server of this.servers) server.isDead();
       for (const server of this.servers) await server.drained();
     });
@@ -232,6 +241,7 @@ export class Incarnations<M extends Methods> {
   /** A process that was left behind by a killed implementation gets no answer. */
   private serve(method: string, params: unknown): Served | Promise<Served> {
     if (this.isDown) return { kind: 'silence' };
+    if (!ONLY_READS.test(method)) this.options.power?.committed(this.options.dataDir, `${method} was called`);
     const served = this.surroundings.serve(method, params);
     const { saysMore } = this;
     if (saysMore === null) return served;
@@ -274,6 +284,8 @@ export class Incarnations<M extends Methods> {
       this.openCalls--;
       if (answer instanceof CouldNotRun) return;
       heardFirst?.(answer);
+      if (answer.kind === 'answered' && !ONLY_READS.test(method))
+        this.options.power?.committed(this.options.dataDir, `${Object(answer.result).decision ?? method} was answered`);
       if (answer.kind === 'answered') this.surroundings.answered(method, params, answer.result);
       arrived?.(answer);
     });

@@ -2,7 +2,7 @@
 import type * as z from 'zod';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import type { Published } from '../../kit/contract/adapter-schemas.ts';
-import { stdioTarget } from './targets/stdio.ts';
+import { startObserver } from './targets/stdio.ts';
 import type { Life } from './targets/target.ts';
 import { Peer } from './wire/peer.ts';
 
@@ -39,7 +39,7 @@ export class ProbeProcess<M extends Published> {
     dataDir: string,
     patienceMs: number,
   ): Promise<ProbeProcess<M>> {
-    return new ProbeProcess(methods, await stdioTarget(command).start(dataDir), patienceMs);
+    return new ProbeProcess(methods, startObserver(command, dataDir), patienceMs);
   }
 
   /** What a probe does not say is the adapter's fault, not that of the implementation. `added`: what an older probe may refuse. */

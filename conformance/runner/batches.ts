@@ -1,4 +1,5 @@
 /** Chooses and plays the schedules of a batch: one walk down a tree of faults, and drawn scenarios. */
+import { isPowerFault } from '../power/faults.ts';
 import { Dice } from '../search/dice.ts';
 import { DrawingInjector } from '../search/drawn-faults.ts';
 import type { AnyGenerator } from '../search/generator.ts';
@@ -23,6 +24,8 @@ export class Batches {
   /** Bases without faults, and single faults: several walks pass them. */
   private readonly visits = new Map<string, Promise<Visit>>();
   private walks: Promise<Walks> | undefined;
+  /** With `--power-loss`: the single faults at the syncs of the bases. */
+  private sweep: Promise<Walks> | undefined;
 
   constructor(generator: AnyGenerator, plan: SearchPlan, player: SchedulePlayer) {
     this.generator = generator;
@@ -36,14 +39,27 @@ export class Batches {
     const first = batch * batchSize(this.plan);
     const outcomes: Outcome[] = [];
     const add = ({ outcome }: Visit): boolean => outcomes.push({ run: first + outcomes.length, ...outcome }) < count;
-    for await (const visit of this.walk(batch, spare)) if (!add(visit) || isOver()) return outcomes;
+    for await (const visit of this.planned(batch, spare)) if (!add(visit) || isOver()) return outcomes;
     while (add(await this.drawn(first + outcomes.length, spare)) && !isOver());
     return outcomes;
   }
 
+  /** With `--power-loss`, every other batch cuts the power at syncs, as long as there are some left. */
+  private async *planned(batch: number, spare: Spare): AsyncGenerator<Visit> {
+    if (!Object.keys(this.generator.faults).some(isPowerFault)) return yield* this.walk(batch, spare);
+    if (batch % 2 === 0) return yield* this.walk(batch / 2, spare);
+    this.sweep ??= this.learntWalks(spare, isPowerFault);
+    const sweep = await this.sweep;
+    const size = batchSize(this.plan);
+    for (let index = 0; index < size; index++) {
+      const start = sweep.start(((batch - 1) / 2) * size + index);
+      if (start?.lap === 0) yield await this.visit(start.branch, spare, `sweep-${batch}-${index + 1}`);
+    }
+  }
+
   private async *walk(batch: number, spare: Spare): AsyncGenerator<Visit> {
     if (batch < this.bases.length) yield await this.visit({ base: batch, steps: [] }, spare);
-    this.walks ??= this.learntWalks(spare);
+    this.walks ??= this.learntWalks(spare, (fault) => !isPowerFault(fault));
     const walks = await this.walks;
     const start = walks.start(batch);
     let branch = start?.branch;
@@ -58,9 +74,13 @@ export class Batches {
     }
   }
 
-  private async learntWalks(spare: Spare): Promise<Walks> {
+  /** `isFirst`: the faults that a walk may begin with. */
+  private async learntWalks(spare: Spare, isFirst: (fault: string) => boolean): Promise<Walks> {
     const roots = await pooled([...this.bases.keys()], 1, (base) => this.visit({ base, steps: [] }, spare));
-    const calls = roots.map((root) => root.calls);
+    const calls = roots.map(
+      ({ calls: all }) =>
+        all && { ...all, points: all.points.map((each) => ({ ...each, faults: each.faults.filter(isFirst) })) },
+    );
     return new Walks(calls, this.generator.faults, this.plan.seed);
   }
 

@@ -5,7 +5,7 @@ import { isPropertyId, property } from '../../properties/registry.ts';
 import type { CaseResult, ConformanceLevel, FoundScheduleResult } from '../../properties/results/result.ts';
 import { ruleNamed } from '../contract/rules.ts';
 import type { Transcript } from '../process/transcript.ts';
-import type { CaseRow, Role } from '../role.ts';
+import type { Role } from '../role.ts';
 import { confirmed } from '../search/driver.ts';
 import type { AnyGenerator } from '../search/generator.ts';
 import { Injector } from '../search/injector.ts';
@@ -15,7 +15,7 @@ import type { Spare } from '../search/spare.ts';
 import type { Failure } from '../search/tally.ts';
 import type { Calls } from '../search/walks.ts';
 import type { TrialSettings } from '../trial.ts';
-import { type Notes, runCase, runOnce } from './one-case.ts';
+import { type Notes, type PlayedCase, runCase, runOnce } from './one-case.ts';
 import { Turns } from './turns.ts';
 
 export interface Play {
@@ -62,11 +62,11 @@ export class SchedulePlayer {
   async play(id: string, { scenario, steps }: Schedule, how: How = {}): Promise<Play> {
     const { role, generator, turns, learnt } = this;
     const injectors: Injector<string>[] = [];
-    const caseOf = (): CaseRow => {
+    const caseOf = (isControl = false): PlayedCase => {
       const injector = injectors.length === 0 ? how.injector : undefined;
       const used = injector ?? new Injector(how.injector?.played ?? steps);
-      injectors.push(used);
-      return { ...generator.caseOf(scenario, used, learnt), id };
+      if (!isControl) injectors.push(used);
+      return { ...generator.caseOf(scenario, used, learnt), id, powerFaults: used };
     };
     let transcript: Transcript | undefined;
     const heard = (_id: string, last: Transcript): void => {

@@ -32,6 +32,7 @@ export const planSchemaOf = ({ name, generator }: Role) =>
     corpus: z.array(generator === undefined ? z.never() : savedSchema({ name, generator })).max(10_000),
     depth: z.int().min(1).optional(),
     isDefault: z.boolean().optional(),
+    powerLoss: z.literal(true).optional(),
     effort: effortSchema.optional(),
   });
 export type TestPlan = z.infer<ReturnType<typeof planSchemaOf>>;
@@ -49,7 +50,12 @@ export function resultOfParts(
   journal: Journal,
 ): { readonly result: ConformanceResult } | { readonly missing: string } {
   const { target, level, only, probe, depth } = plan;
-  const question = { level, ...(only === null ? {} : { only }), ...(probe === null ? {} : { probe }) };
+  const question = {
+    level,
+    ...(only === null ? {} : { only }),
+    ...(probe === null ? {} : { probe }),
+    cutsPower: plan.powerLoss === true,
+  };
   const search = searchIn(plan);
   const version1 = depth === undefined ? role.generator?.version1 : undefined;
   const searched =

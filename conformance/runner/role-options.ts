@@ -14,6 +14,7 @@ const FLAGS = {
   cardKey: '--card-key',
   allowOrigin: '--allow-origin',
   leftStanding: '--left-standing',
+  powerLoss: '--power-loss',
 } as const;
 type Option = keyof typeof FLAGS;
 

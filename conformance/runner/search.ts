@@ -11,6 +11,7 @@ import type { Role } from '../role.ts';
 import { Driver } from '../search/driver.ts';
 import { scheduleText } from '../search/faults.ts';
 import type { AnyGenerator } from '../search/generator.ts';
+import { needsPowerLoss } from '../search/saved.ts';
 import { Spare } from '../search/spare.ts';
 import { type Extent, type Outcome, Tally } from '../search/tally.ts';
 import type { TrialSettings } from '../trial.ts';
@@ -151,6 +152,10 @@ export class Search {
     const found: FoundScheduleResult[] = [];
     let stuck: Replayed['stuck'] = null;
     for (const [index, saved] of this.plan.corpus.entries()) {
+      if (needsPowerLoss(saved) && this.options.powerLoss === undefined) {
+        stuck ??= { fault: 'limit', why: 'a saved schedule was found with --power-loss, and shows nothing without it' };
+        continue;
+      }
       const play = await player.play(`saved-${index + 1}`, saved);
       const { verdict } = play.result;
       const label = play.broken.find((each) => saved.breaks.includes(each)) ?? play.broken[0];

@@ -8,6 +8,9 @@ import type { CaseResult, ConformanceLevel, ConformanceResult, RandomResult } fr
 import type { CheckVerdict } from '../../properties/results/verdict.ts';
 import type { Journal } from '../../sims/run/journal.ts';
 import { ruleNamed } from '../contract/rules.ts';
+import { PowerCoverage, WITHOUT_POWER_LOSS } from '../power/coverage.ts';
+import { withPowerFaults } from '../power/faults.ts';
+import { powerLossFor } from '../power/run.ts';
 import type { CaseRow, Role } from '../role.ts';
 import { pooled } from '../search/pooled.ts';
 import { caseKey, caseRecord, recalledCase } from './case-record.ts';
@@ -27,6 +30,8 @@ export interface SuiteQuestion {
   /** Ids of the cases to run; absent: all. */
   readonly only?: readonly string[];
   readonly probe?: string;
+  /** `--power-loss`. */
+  readonly cutsPower?: boolean;
 }
 
 /** The first case is in every `part`, because the others depend on what it learns. */
@@ -49,6 +54,7 @@ interface Progress {
   readonly notes: Notes;
   readonly results: Map<CaseRow, CaseResult>;
   readonly turns: Turns;
+  readonly power: PowerCoverage | undefined;
 }
 
 const begun = (role: Role, question: SuiteQuestion): Progress => ({
@@ -57,12 +63,17 @@ const begun = (role: Role, question: SuiteQuestion): Progress => ({
   notes: emptyNotes(role),
   results: new Map(),
   turns: new Turns(),
+  power: question.cutsPower === true ? new PowerCoverage() : undefined,
 });
 
-export async function runSuite(role: Role, options: SuiteOptions): Promise<ConformanceResult> {
-  const { target, part } = options;
-  const progress = begun(role, options);
-  const { notes, results } = progress;
+/** What the power cuts have covered is kept after each case, and after the search of each shard. */
+const powerKey = (after: string): string => `power cuts in ${after}`;
+
+export async function runSuite(role: Role, asked: SuiteOptions): Promise<ConformanceResult> {
+  const { target, part, journal } = asked;
+  const progress = begun(role, asked);
+  const { notes, results, power } = progress;
+  const options = power === undefined ? asked : { ...asked, powerLoss: powerLossFor(target, power) };
   const jobs = (inRealTime = REAL_TIME_JOBS): number =>
     target.severalAtOnce ? Math.max(notes.isDriven ? 1 : inRealTime, options.jobs ?? 1) : 1;
   const [first] = wantedBy(progress);
@@ -71,17 +82,20 @@ export async function runSuite(role: Role, options: SuiteOptions): Promise<Confo
     const hopeless = whyHopeless(results.get(first), notes);
     const all = askedOf(progress).filter((each) => each !== first);
     /** Dealt out in turn: cases of a kind, and so of a length, stand beside each other. */
-    const asked = part === undefined ? all : all.filter((_, index) => index % part.of === part.index - 1);
+    const own = part === undefined ? all : all.filter((_, index) => index % part.of === part.index - 1);
     const play = async (each: CaseRow, left: number) =>
       void results.set(each, await one(each, options, progress, left));
-    if (hopeless === null) await pooled(asked, jobs(), (each) => play(each, asked.length - asked.indexOf(each)));
-    else for (const each of asked) results.set(each, notJudged(each, hopeless));
+    if (hopeless === null) await pooled(own, jobs(), (each) => play(each, own.length - own.indexOf(each)));
+    else for (const each of own) results.set(each, notJudged(each, hopeless));
     notes.hopeless ??= hopeless;
   }
-  const { generator } = role;
+  const generator = role.generator && options.powerLoss ? withPowerFaults(role.generator) : role.generator;
   if (generator === undefined || options.search === undefined) return resultOf(target.name, progress);
   const search = new Search(role, generator, { ...SEARCH_DEFAULTS, ...options.search }, options, notes);
-  return resultOf(target.name, progress, await search.result(() => jobs(generator.realTimeJobs)));
+  const searched = await search.result(() => jobs(generator.realTimeJobs));
+  const key = powerKey(`search ${part?.index ?? 1}`);
+  if (power?.recall(journal?.recalled(key)) === false) journal?.keep(key, power.takeNews());
+  return resultOf(target.name, progress, searched);
 }
 
 /** The result of all parts from what was kept of each case, or the ids of the cases of which nothing was. */
@@ -98,7 +112,9 @@ export function suiteFrom(
   const recall = (each: CaseRow) => {
     const result = recalledCase(each.id, journal.recalled(caseKey(each.id)), notes, role);
     if (result !== undefined) results.set(each, result);
+    progress.power?.recall(journal.recalled(powerKey(each.id)));
   };
+  for (let shard = 1; progress.power?.recall(journal.recalled(powerKey(`search ${shard}`))) === true; ) shard++;
   if (first !== undefined) recall(first);
   const hopeless = whyHopeless(first && results.get(first), notes);
   for (const each of askedOf(progress)) {
@@ -111,8 +127,8 @@ export function suiteFrom(
   return { result: resultOf(target, progress, searched) };
 }
 
-const wantedBy = ({ role, question: { only } }: Progress): readonly CaseRow[] =>
-  role.cases.filter(({ id }) => only === undefined || only.includes(id));
+const wantedBy = ({ role, question: { only, cutsPower } }: Progress): readonly CaseRow[] =>
+  role.cases.filter(({ id, needsPowerLoss }) => only?.includes(id) ?? (needsPowerLoss !== true || cutsPower === true));
 
 /** Cases for another profile are left out of the result, unless they were named. */
 function askedOf(progress: Progress): readonly CaseRow[] {
@@ -123,9 +139,9 @@ function askedOf(progress: Progress): readonly CaseRow[] {
 }
 
 function resultOf(target: string, progress: Progress, searched?: Searched): ConformanceResult {
-  const { role, question, notes, results } = progress;
+  const { role, question, notes, results, power } = progress;
   const judged = askedOf(progress).filter((each) => results.has(each));
-  const cases = judged.flatMap((each) => results.get(each) ?? []);
+  const cases = [...judged.flatMap((each) => results.get(each) ?? []), ...(power ? [power.result] : [])];
   const summary = role.summary?.(notes.learnt, {
     judged: cases
       .filter(({ verdict }) => verdict.verdict === 'passed' || verdict.verdict === 'failed')
@@ -151,7 +167,10 @@ function resultOf(target: string, progress: Progress, searched?: Searched): Conf
     coverage,
     random,
     oddities: [...[...notes.oddities].sort(), ...(searched?.warnings ?? []), ...warnings],
-    unseen: [...limitations, ...(searched?.limitations ?? [])],
+    unseen: [
+      ...limitations.flatMap((each) => (power && each === WITHOUT_POWER_LOSS ? power.limitations : [each])),
+      ...(searched?.limitations ?? []),
+    ],
     ...(posture === undefined ? {} : { posture }),
   };
 }
@@ -177,19 +196,24 @@ function besideCases({ isDefault }: Searched, random: RandomResult, cases: reado
 async function one(
   each: CaseRow,
   options: SuiteOptions,
-  { role, notes, turns }: Progress,
+  { role, notes, turns, power }: Progress,
   left: number | null,
 ): Promise<CaseResult> {
   const { journal, signal, started, judged } = options;
   const known = recalledCase(each.id, journal?.recalled(caseKey(each.id)), notes, role);
-  if (known !== undefined) return known;
+  if (known !== undefined) {
+    power?.recall(journal?.recalled(powerKey(each.id)));
+    return known;
+  }
   await breathe();
   if (signal?.aborted === true) return notJudged(each, String(signal.reason));
   started?.(each, left);
   const began = preciseTime();
   const result = await turns.beside(() => runCase(() => each, role, options, notes, turns));
   judged?.(result, preciseTime() - began);
-  if (isWorthKeeping(result.verdict, options)) journal?.keep(caseKey(each.id), caseRecord(result, notes));
+  if (!isWorthKeeping(result.verdict, options)) return result;
+  if (power !== undefined) journal?.keep(powerKey(each.id), power.takeNews());
+  journal?.keep(caseKey(each.id), caseRecord(result, notes));
   return result;
 }
 

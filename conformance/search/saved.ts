@@ -4,6 +4,7 @@ import { actDigest } from '../../model/composite/digest.ts';
 import { type Parsed, parsed } from '../../model/input.ts';
 import { problemsOf } from '../../model/json/schema-problems.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
+import { POWER_FAULTS } from '../power/faults.ts';
 import type { FaultSchedule } from './faults.ts';
 import type { AnyGenerator } from './generator.ts';
 
@@ -47,7 +48,9 @@ export function savedSchema({ name, generator }: Searchable): z.ZodType<SavedSch
     version: z.literal(2),
     options: z.string().max(16_384).optional(),
     scenario,
-    steps: z.array(z.strictObject({ at: z.string().max(1_024), fault: z.enum(Object.keys(faults)) })).max(1_000),
+    steps: z
+      .array(z.strictObject({ at: z.string().max(1_024), fault: z.enum(Object.keys({ ...faults, ...POWER_FAULTS })) }))
+      .max(1_000),
   });
   if (version1 === undefined) return current;
   const first = z.strictObject({ ...common, version: z.literal(1), steps: z.array(version1.step).max(200) });
@@ -62,6 +65,10 @@ export function readSchedule(role: Searchable, value: unknown): Parsed<SavedSche
   const result = savedSchema(role).safeParse(value);
   return result.success ? parsed(result.data) : { ok: false, problems: problemsOf(result.error.issues, value) };
 }
+
+/** It was found with `--power-loss`, and shows nothing without it. */
+export const needsPowerLoss = ({ options = '' }: Pick<SavedSchedule, 'options'>): boolean =>
+  /(^| )--power-loss( |$)/.test(options);
 
 export interface NamedSchedule {
   readonly id: string;

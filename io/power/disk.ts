@@ -12,8 +12,9 @@ import { WatchedFolder } from './watched-folder.ts';
 
 /** A sync in the folder, whose thread waits. */
 export interface SyncPoint {
-  /** A path from the data folder, "the data folder", or "all files". */
-  readonly of: string;
+  /** From the data folder. Empty for that folder itself, and for a sync of all files. */
+  readonly path: string;
+  readonly isFolder: boolean;
   /** A synchronous write, as with O_DSYNC. It can be held only before it. */
   readonly isWrite: boolean;
 }
@@ -59,13 +60,19 @@ export class Disk implements Supervision {
     SUPERVISIONS.set(folder, this);
   }
 
+  static at(folder: string): Disk | undefined {
+    const supervision = SUPERVISIONS.get(folder);
+    return supervision instanceof Disk ? supervision : undefined;
+  }
+
   /** Counts the calls since the last cut. `Loss.since` is such a count. */
   get now(): number {
     return this.watched?.now ?? 0;
   }
 
-  get isRunning(): boolean {
-    return this.supervisors.size > 0;
+  /** A process was started since the last cut. */
+  get isOn(): boolean {
+    return this.watched !== undefined;
   }
 
   beforeStart(): void {
@@ -105,7 +112,10 @@ export class Disk implements Supervision {
   async cut(plan: LossPlan = {}): Promise<readonly Loss[]> {
     await this.kill();
     const losses = this.finish((watched) => {
-      refuseOpenFiles(watched.path, pidsFrom(1).filter((pid) => pid !== process.pid));
+      refuseOpenFiles(
+        watched.path,
+        pidsFrom(1).filter((pid) => pid !== process.pid),
+      );
       const remains = remainsOf(watched, plan);
       rollBack(watched, remains);
       return remains.losses;
@@ -128,7 +138,8 @@ export class Disk implements Supervision {
     const result = this.orDoubt(() => {
       watched.settle();
       use.isUsed ||= watched.isUsed;
-      for (const { path, isSynced } of watched.outside) use.outside.set(path, isSynced || use.outside.get(path) === true);
+      for (const { path, isSynced } of watched.outside)
+        use.outside.set(path, isSynced || use.outside.get(path) === true);
       use.doubt ??= watched.doubt;
       if (use.doubt !== undefined) return undefined;
       refuseOutsiders(watched);
@@ -142,9 +153,9 @@ export class Disk implements Supervision {
     const { watched, use } = this;
     use.wasRefusedQueues ||= call.kind === 'refused';
     if (watched === undefined || use.doubt !== undefined) return true;
-    const of = watched.begin(call);
-    if (of !== undefined) use.syncs++;
-    const heldAt = of === undefined ? undefined : this.atSync?.({ of, isWrite: call.kind === 'sync-write' });
+    const synced = watched.begin(call);
+    if (synced !== undefined) use.syncs++;
+    const heldAt = synced && this.atSync?.({ ...synced, isWrite: call.kind === 'sync-write' });
     if (heldAt !== 'before') watched.record(call);
     return heldAt === undefined;
   }

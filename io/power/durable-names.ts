@@ -146,7 +146,11 @@ export class DurableNames {
 }
 
 /** Every path of a tree with its inode, a folder before what it holds. */
-export function pathsIn(tree: Tree, folder: InodeId, prefix = ''): readonly (readonly [path: string, inode: InodeId])[] {
+export function pathsIn(
+  tree: Tree,
+  folder: InodeId,
+  prefix = '',
+): readonly (readonly [path: string, inode: InodeId])[] {
   return [...(tree.get(folder) ?? [])].flatMap(([name, inode]) => [
     [prefix + name, inode] as const,
     ...pathsIn(tree, inode, `${prefix}${name}/`),

@@ -56,7 +56,9 @@ export function remainsOf(folder: WatchedFolder, { seed, spared }: LossPlan): Re
   const pathOf = new Map([[root.id, ''], ...livePaths.map(([path, id]) => [id, readable(path)] as const)]);
   const pathsOf = ({ bindings }: Change) => bindings.map((each) => joined(pathOf.get(each.folder), each.name));
   const keptChanges = seed === undefined ? 0 : picker(seed, '')(names.unsynced.length + 1);
-  const { tree, lost } = names.after((change, index) => index < keptChanges || pathsOf(change).some((path) => path === spared));
+  const { tree, lost } = names.after(
+    (change, index) => index < keptChanges || pathsOf(change).some((path) => path === spared),
+  );
   const leftPaths = new Map(pathsIn(tree, root.id).map(([path, id]) => [id, readable(path)]));
   const isSqlite = sqliteTest(folder, pathOf);
   const contents = new Map<InodeId, Buffer>();

@@ -71,15 +71,15 @@ export class WatchedFolder {
   }
 
   /** Takes note of the earlier calls. Returns what this one syncs, if that is in the folder. */
-  begin(call: Call): string | undefined {
+  begin(call: Call): { readonly path: string; readonly isFolder: boolean } | undefined {
     this.now++;
     this.settle();
     this.openCalls.delete(call.thread);
-    if (call.kind === 'sync-all') return 'all files';
+    if (call.kind === 'sync-all') return { path: '', isFolder: true };
     if (call.kind !== 'sync' && call.kind !== 'sync-write' && call.kind !== 'sync-map') return undefined;
     const inode = call.kind === 'sync-map' ? this.mapped(call.inodeNumber)?.inode : this.inodeOf(call);
     const path = inode && this.pathOf(inode);
-    return path === '' ? 'the data folder' : path;
+    return path === undefined ? undefined : { path, isFolder: inode?.kind === 'folder' };
   }
 
   /** The kernel will carry out the call. */
@@ -105,7 +105,9 @@ export class WatchedFolder {
         this.syncAll();
         break;
       case 'name': {
-        const entries = call.entries.filter(({ folder, name }) => this.inodes.has(folder) && !/^\.{0,2}$|\//.test(name));
+        const entries = call.entries.filter(
+          ({ folder, name }) => this.inodes.has(folder) && !/^\.{0,2}$|\//.test(name),
+        );
         if (entries.length > 0) this.openCalls.set(call.thread, { entries });
         break;
       }
@@ -208,7 +210,12 @@ export class WatchedFolder {
   }
 
   /** A new file without a name in the folder is watched too, since it may be linked or moved there. */
-  private inodeOf({ kind, thread, descriptor, inode: id }: Extract<Call, { readonly inode: InodeId }>): Inode | undefined {
+  private inodeOf({
+    kind,
+    thread,
+    descriptor,
+    inode: id,
+  }: Extract<Call, { readonly inode: InodeId }>): Inode | undefined {
     const known = this.inodes.get(id);
     if (known !== undefined || descriptor < 0 || (kind === 'sync' && this.elsewhere.has(id))) return known;
     const inode = holdOpenFile(thread, descriptor);
@@ -268,7 +275,8 @@ export class WatchedFolder {
 
   private sweep(): void {
     this.newFiles = 0;
-    const isOpen = (id: InodeId) => [...this.openCalls.values()].some((call) => 'file' in call && call.file.inode.id === id);
+    const isOpen = (id: InodeId) =>
+      [...this.openCalls.values()].some((call) => 'file' in call && call.file.inode.id === id);
     for (const id of this.names.takeUnreachable()) {
       const inode = this.inodes.get(id);
       const hasOtherName = inode !== undefined && !DELETED.test(attempt(() => readlinkSync(pathTo(inode))) ?? '');

@@ -154,6 +154,7 @@ function planOf(role: Role, target: string, digest: string | null, options: Conf
     ]),
     only: schedule !== undefined || searchOnly === true ? [] : cases === undefined ? null : [...cases],
     probe: options.probe ?? null,
+    ...(options.powerLoss === true && { powerLoss: true }),
     ...searchOf(role, options),
   };
 }

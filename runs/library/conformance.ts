@@ -80,6 +80,7 @@ export async function runConformance(
       version: VERSION,
       signal: end.signal,
       level: plan.level,
+      cutsPower: plan.powerLoss === true,
       ...(plan.probe === null ? {} : { probe: plan.probe }),
       ...(workflow === undefined ? {} : { workflow }),
       ...(plan.only === null ? {} : { only: plan.only }),

@@ -24,8 +24,9 @@ export function replaySchedule(tester: Tester, name: string, options: RunOptions
   const kind = new RegExp(`^${tester.failureKind}$`);
   const saved = fileFrom(schedule, { name: 'saved schedule', kind, read: bySchema(namesSchema) });
   const isBuiltin = tester.target === 'TARGET' && saved.target.startsWith('builtin:');
-  if (saved.options === undefined && (isFailureId(name) || isBuiltin))
-    return tester.test(saved.target, { ...options, schedule });
+  const powerLoss = saved.options === '--power-loss';
+  if ((saved.options === undefined || powerLoss) && (isFailureId(name) || isBuiltin))
+    return tester.test(saved.target, { ...options, schedule, ...(powerLoss && { powerLoss }) });
   throw usageError(
     `${name} was found in ${saved.target}, which is run only if you name it`,
     ['finality test', tester.name, tester.target, saved.options ?? [], '--schedule', schedule].flat().join(' '),

@@ -19,6 +19,8 @@ const VALUED = [
 export type TargetOptions = { readonly [name in (typeof VALUED)[number]]?: string } & {
   /** Needed for a target behind HTTP: says that it is no production system. */
   readonly yesSandbox?: boolean;
+  /** Each kill is also a loss of power in the data folder. */
+  readonly powerLoss?: boolean;
   /** `Name: value`, for every request to an agent. */
   readonly headers?: readonly string[];
 };
@@ -29,6 +31,7 @@ export const commandsIn = (options: TargetOptions): readonly string[] => VALUED.
 /** The flags that let the harness bring about more faults, or judge more. */
 export const meansIn = (options: TargetOptions): readonly string[] => [
   ...VALUED.filter((name) => /Cmd$|^standby$/.test(name) && options[name] !== undefined).map(flagOf),
+  ...(options.powerLoss === true ? [flagOf('powerLoss')] : []),
   ...(options.leftStanding === 'fail' ? ['--left-standing fail'] : []),
 ];
 
@@ -39,7 +42,8 @@ export function targetOptionsIn(options: TargetOptions, conceal = (text: string)
     return value === undefined ? [] : [`${flagOf(name)} ${quoted(conceal(value))}`];
   });
   const headers = (options.headers ?? []).map((line) => `--header ${quoted(withoutValue(line))}`);
-  const all = [...(options.yesSandbox === true ? ['--yes-sandbox'] : []), ...words, ...headers];
+  const switches = (['yesSandbox', 'powerLoss'] as const).filter((name) => options[name] === true).map(flagOf);
+  const all = [...switches, ...words, ...headers];
   return all.length === 0 ? undefined : all.join(' ');
 }
 

@@ -78,7 +78,11 @@ export async function withTarget<T>(
 ): Promise<T> {
   let { name, shown, conceal } = namingOf(role, input, options);
   const commands = commandsOf(options);
-  const ignored = ignoredOptions(role, name, { ...commands, probe: options.probe });
+  const ignored = ignoredOptions(role, name, {
+    ...commands,
+    probe: options.probe,
+    powerLoss: options.powerLoss || undefined,
+  });
   if (ignored.length > 0) throw new InputError(shown, ignored, EXIT.usage);
   const scratch = new Scratch();
   let target: Target | undefined;

@@ -4,6 +4,7 @@ import { type Address, addressText, endOfConnection, isListening } from '../../.
 import { preciseTime, sleep } from '../../../io/clock.ts';
 import { CouldNotRun, NotJudged } from '../../../io/could-not-run.ts';
 import { type Exit, Process, runScript } from '../../../io/launch/process.ts';
+import { Disk } from '../../../io/power/disk.ts';
 import { type HttpCommands, KILLING_MS } from './http.ts';
 import { CannotStart, type Network, type Server } from './target.ts';
 
@@ -23,7 +24,7 @@ export class CommandedServer implements Server {
   private readonly at: (() => readonly Address[]) | null;
   private preparing: Promise<void> | undefined;
   /** Empty for a server that ran before the test: it goes on after the test, with its own data. */
-  private dataDir = '';
+  dataDir = '';
   private starting: Process | undefined;
   private isDown = false;
   private lastTold: 'cut' | 'heal' | 'failover' | undefined;
@@ -86,7 +87,7 @@ export class CommandedServer implements Server {
     try {
       await this.restore();
     } finally {
-      if (this.isOurs) await this.killed();
+      if (this.isOurs) await this.killed().finally(() => Disk.at(this.dataDir)?.close());
     }
   }
 

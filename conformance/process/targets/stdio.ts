@@ -23,11 +23,14 @@ export function stdioTarget(command: string, name = `stdio:${command}`): Target 
   };
 }
 
+/** A command that only looks at the data folder of a target. */
+export const startObserver = (command: string, dataDir: string): Life => new ProcessLife(command, dataDir, true);
+
 class ProcessLife implements Life {
   private readonly process: Process;
 
-  constructor(command: string, dataDir: string) {
-    this.process = new Process({ command, kind: 'peer', dataDir });
+  constructor(command: string, dataDir: string, isObserver = false) {
+    this.process = new Process({ command, kind: 'peer', dataDir, isObserver });
   }
 
   connect(ears: WireEars): Wire {

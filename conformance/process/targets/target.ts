@@ -28,6 +28,8 @@ export interface Target {
   readonly cannotCrash: string | null;
   /** It runs already, so what the suite does to it is real there. */
   readonly isElsewhere?: boolean;
+  /** Its code runs in the harness's own process. */
+  readonly runsInHarness?: boolean;
   /** Whether it is told URLs of log and world, beside the wire that it is talked to by. */
   readonly reachesUrls: boolean;
   /** Whether several lives of it, in folders of their own, can run beside each other. */
@@ -74,6 +76,8 @@ export interface Service {
 export interface Server {
   /** Why it cannot be killed and started again; null if it can. */
   readonly cannotCrash: string | null;
+  /** The data folder that the harness has started it with; empty if it has not. */
+  readonly dataDir: string;
   /** As SIGKILL; resolves once nothing answers any more. */
   kill(): Promise<void>;
   /** Resolves once it takes connections. */

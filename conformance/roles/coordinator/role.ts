@@ -3,9 +3,10 @@
 import { unknownCapabilities } from '../../../kit/contract/contract.ts';
 import { refused } from '../../../model/input.ts';
 import { mutantRows, mutator, withMutants } from '../../mutant.ts';
+import { WITHOUT_POWER_LOSS } from '../../power/coverage.ts';
 import { defineRole } from '../../role.ts';
 import { noteIntroduction } from '../../runner/doctor.ts';
-import { STARTED_BY_COMMANDS } from '../../runner/role-options.ts';
+import { ANY_TARGET, STARTED_BY_COMMANDS } from '../../runner/role-options.ts';
 import { Injector } from '../../search/injector.ts';
 import { one } from './case.ts';
 import { CASES, playCase, SUITE_VERSION } from './cases.ts';
@@ -24,7 +25,7 @@ export const COORDINATOR = defineRole({
   requirements: { id: 'draft-das-composite-execution-finality-01/1' },
   rules: COORDINATOR_RULES,
   published: { methods: { ...COORDINATOR_METHODS, ...COORDINATOR_CALLS } },
-  options: STARTED_BY_COMMANDS,
+  options: { ...STARTED_BY_COMMANDS, powerLoss: ANY_TARGET },
   factory: 'createCoordinator',
   builtin(name) {
     const [base, ...typed] = name.split('+');
@@ -68,7 +69,7 @@ export const COORDINATOR = defineRole({
     limitations: [
       'replaced: the sinks, the log, the PED, and a second incarnation',
       'a kill between a write to its disk and the call that follows at once: it is killed only when it is idle',
-      'a crash is the death of the process: what a missing fsync loses at a power cut is not seen',
+      WITHOUT_POWER_LOSS,
     ],
   }),
 });

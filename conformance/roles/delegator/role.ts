@@ -3,6 +3,7 @@
 import * as z from 'zod';
 import { unknownCapabilities } from '../../../kit/contract/contract.ts';
 import { refused } from '../../../model/input.ts';
+import { WITHOUT_POWER_LOSS } from '../../power/coverage.ts';
 import { defineRole } from '../../role.ts';
 import { ANY_TARGET, STARTED_BY_COMMANDS } from '../../runner/role-options.ts';
 import { builtinDelegator } from './builtin.ts';
@@ -21,7 +22,7 @@ export const DELEGATOR = defineRole({
   requirements: { id: 'a2a-compensation-gate/1' },
   rules: DELEGATOR_RULES,
   published: { methods: DELEGATOR_METHODS, probe: BUDGET_PROBE },
-  options: { ...STARTED_BY_COMMANDS, probe: ANY_TARGET },
+  options: { ...STARTED_BY_COMMANDS, probe: ANY_TARGET, powerLoss: ANY_TARGET },
   factory: 'createDelegator',
   own: builtinDelegator,
   builtin: (name) => refused('', `there is no built-in delegator "${name}"`, 'use builtin:reference'),
@@ -41,7 +42,7 @@ export const DELEGATOR = defineRole({
         'replaced: the agent of the other organization, and the person who writes off',
         ...(probe === undefined ? ['its books: it is believed what it answers to budget.held, without --probe'] : []),
         'whether its keys are random: they only have to differ from task to task',
-        'a crash is the death of the process: what a missing fsync loses at a power cut is not seen',
+        WITHOUT_POWER_LOSS,
       ],
     };
   },

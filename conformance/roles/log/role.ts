@@ -1,6 +1,8 @@
 /** A decision log under test. */
 import { NotJudged } from '../../../io/could-not-run.ts';
+import { WITHOUT_POWER_LOSS } from '../../power/coverage.ts';
 import { defineRole } from '../../role.ts';
+import { ANY_TARGET } from '../../runner/role-options.ts';
 import { builtinLog, LOG_MUTANTS } from './builtin.ts';
 import { LOG_CASES, LOG_SUITE_VERSION } from './cases/index.ts';
 import { LogScene } from './cases/scene.ts';
@@ -11,7 +13,9 @@ import { adaptedLog } from './log-target.ts';
 import { storeTarget } from './stores/store-target.ts';
 import { LogTrial } from './trial.ts';
 
-const KILLING = LOG_CASES.filter(({ kills }) => kills === true).map(({ id }) => id);
+const KILLING = LOG_CASES.filter(({ kills, needsPowerLoss }) => kills === true && needsPowerLoss !== true).map(
+  ({ id }) => id,
+);
 /** What a run must have judged before a log is called strict. */
 const NEEDED = ['first-write-decides', 'many-writers', 'readers-beside-a-writer', 'settings-keep-promises', ...KILLING];
 
@@ -28,7 +32,15 @@ export const LOG = defineRole({
   requirements: { id: 'draft-das-composite-execution-finality-01/1' },
   rules: LOG_RULES,
   published: { methods: LOG_METHODS },
-  options: { start: IN_A_SERVER, kill: IN_A_SERVER, standby: STORE, cut: STORE, heal: STORE, failover: STORE },
+  options: {
+    powerLoss: ANY_TARGET,
+    start: IN_A_SERVER,
+    kill: IN_A_SERVER,
+    standby: STORE,
+    cut: STORE,
+    heal: STORE,
+    failover: STORE,
+  },
   factory: 'createLog',
   builtin: builtinLog,
   mutants: LOG_MUTANTS,
@@ -50,9 +62,10 @@ export const LOG = defineRole({
         ...(areJudged(KILLING)
           ? []
           : ['durability: the log was not killed and started again, so nothing calls it strict']),
-        open.includes('settings-keep-promises')
-          ? 'a power failure: the settings of the store could not be read, so nothing calls it strict'
-          : 'a power failure: what it leaves was read from the settings of the store, if it has any',
+        ...(open.includes('settings-keep-promises')
+          ? ['a power failure: the settings of the store could not be read, so nothing calls it strict']
+          : []),
+        WITHOUT_POWER_LOSS,
       ],
     };
   },

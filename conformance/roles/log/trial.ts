@@ -46,6 +46,18 @@ export class LogTrial extends AdapterTrial<LogMethods> {
     return { name: log.name, version: log.version, sinkId: logId };
   }
 
+  /** A server has made its tables long before the decisions that are tested. */
+  override async start(): Promise<ResultOf<LogMethods, 'initialize'>> {
+    const introduction = await super.start();
+    if (this.server !== undefined) this.options.power?.settle(this.server.dataDir);
+    return introduction;
+  }
+
+  /** Where its decisions are, as far as the harness knows. */
+  get storeFolder(): string {
+    return this.server?.dataDir ?? this.dataDir;
+  }
+
   /** Of the register that shows what is wrong: a case may have many. */
   override schedule(): readonly ScheduleStep[] {
     const { trace, violations } = this.recorder;
@@ -79,6 +91,7 @@ export class LogTrial extends AdapterTrial<LogMethods> {
     const answer = writeAnswer(heard);
     this.recorder.say(this.now(), writer.role, about, observedWrite(value, answer));
     if (answer === 'failed') return answer;
+    if (answer !== 'unknown') this.options.power?.committed(this.storeFolder, `the write of ${value} was answered`);
     const timed = {
       register: registerName(register),
       party: writer.name,
@@ -174,6 +187,7 @@ export class LogTrial extends AdapterTrial<LogMethods> {
     } else {
       this.isServerDown = true;
       await this.server.kill();
+      await this.options.power?.afterKill(this.server.dataDir);
       await this.server.start();
       this.isServerDown = false;
     }

@@ -1,8 +1,9 @@
 /** An orchestrator of sagas under test. */
 
 import { unknownCapabilities } from '../../../kit/contract/contract.ts';
+import { WITHOUT_POWER_LOSS } from '../../power/coverage.ts';
 import { defineRole, type Starter } from '../../role.ts';
-import { STARTED_BY_COMMANDS } from '../../runner/role-options.ts';
+import { ANY_TARGET, STARTED_BY_COMMANDS } from '../../runner/role-options.ts';
 import { builtinOrchestrator, SAGA_MUTANTS } from './builtin.ts';
 import { notApplicable, onWorkflow } from './cases/case.ts';
 import { CASES, SUITE_VERSION } from './cases/index.ts';
@@ -28,7 +29,7 @@ export const SAGA = defineRole({
   requirements: { id: 'agent-workflow-compensation/1' },
   rules: SAGA_RULES,
   published: { methods: { ...SAGA_METHODS, ...SERVICE_CALLS } },
-  options: STARTED_BY_COMMANDS,
+  options: { ...STARTED_BY_COMMANDS, powerLoss: ANY_TARGET },
   factory: 'createOrchestrator',
   builtin: builtinOrchestrator,
   mutants: SAGA_MUTANTS,
@@ -60,7 +61,7 @@ export const SAGA = defineRole({
           : ['pauses, outages and deadlines of more than seconds: it has no capability virtualClock']),
         'replaced: the services that the steps call, and the owner',
         ...(capabilities.journal === true ? [] : ['its journal: it has no capability journal']),
-        'a crash is the death of the process: what a missing fsync loses at a power cut is not seen',
+        WITHOUT_POWER_LOSS,
       ],
     };
   },

@@ -29,7 +29,7 @@ export const SINK = defineRole({
   requirements: REQUIREMENTS,
   rules: SINK_RULES,
   published: { methods: SINK_METHODS, probe: PROBE_METHODS },
-  options: { ...STARTED_BY_COMMANDS, probe: ANY_TARGET },
+  options: { ...STARTED_BY_COMMANDS, probe: ANY_TARGET, powerLoss: ANY_TARGET },
   factory: 'createSink',
   builtin: builtinSink,
   mutants: SINK_MUTANTS,

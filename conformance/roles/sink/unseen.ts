@@ -1,6 +1,7 @@
 /** What the suite cannot see of a sink, and what the harness put in the place of something real. */
 
 import type { Capabilities } from '../../../kit/contract/sink-methods.ts';
+import { WITHOUT_POWER_LOSS } from '../../power/coverage.ts';
 import type { SummaryQuestion } from '../../role.ts';
 
 export function unseenAt(
@@ -23,7 +24,7 @@ export function unseenAt(
     isDriven
       ? 'replaced: the clock'
       : 'what takes longer than seconds: it has no virtual clock, so promises were short',
-    'a crash is the death of the process: what a missing fsync loses at a power cut is not seen',
+    WITHOUT_POWER_LOSS,
     ...(reservesAt === 'sink' ? ['it keeps reservations itself: they could not be seen'] : []),
     ...(compensation ? [] : ['the handle of a compensation (CEF-CMP-04): it has no capability compensation']),
   ];

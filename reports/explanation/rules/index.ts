@@ -8,6 +8,7 @@ import { DELEGATION_ADVICE } from './delegation.ts';
 import { HARMS as OTHER_HARMS } from './harms.ts';
 import { HOOKS_ADVICE, HOOKS_HARMS } from './hooks.ts';
 import { LOG_ADVICE } from './log.ts';
+import { POWER_ADVICE } from './power.ts';
 import type { Advice, Harm } from './row.ts';
 import { SAGA_ADVICE } from './saga.ts';
 import { SINK_ADVICE } from './sink.ts';
@@ -19,6 +20,7 @@ export type { Row } from './row.ts';
 export const HARMS: readonly Harm[] = [...OTHER_HARMS, ...HOOKS_HARMS];
 
 export const ADVICE: readonly Advice[] = [
+  ...POWER_ADVICE,
   ...SINK_REASON_ADVICE,
   ...COORDINATOR_ADVICE,
   ...LOG_ADVICE,

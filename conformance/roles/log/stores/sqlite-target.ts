@@ -5,6 +5,7 @@
 import { existsSync, mkdtempSync, realpathSync, rmSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { CouldNotRun } from '../../../../io/could-not-run.ts';
+import { Disk } from '../../../../io/power/disk.ts';
 import { SQLITE_MISTAKES } from '../../../../kit/log/sqlite.ts';
 import { type Parsed, parsed, refused } from '../../../../model/input.ts';
 import { ownProgram } from '../../../process/targets/own-program.ts';
@@ -27,18 +28,22 @@ export function sqliteTarget(name: string, given: string, mistake: string | unde
     if (made !== undefined) rmSync(made.folder, { recursive: true, force: true, maxRetries: 5 });
     made = undefined;
   };
+  const targetIn = (folder: string): Target => {
+    const args = [folder, ...(mistake === undefined ? [] : [mistake])];
+    return stdioTarget(ownProgram('conformance/roles/log/stores/sqlite-process.ts', 'sqlite-process', args));
+  };
   const make = () => {
     const folder = newFolderIn(parent);
     /** A second Ctrl-C ends the process before `end` is called. */
     process.once('exit', remove);
-    const args = [folder, ...(mistake === undefined ? [] : [mistake])];
-    const command = ownProgram('conformance/roles/log/stores/sqlite-process.ts', 'sqlite-process', args);
-    return { folder, target: stdioTarget(command) };
+    return { folder, target: targetIn(folder) };
   };
   return parsed({
     ...stdioTarget('', name),
     severalAtOnce: false,
     start: async (dataDir) => {
+      /** Only the data folder is ever rolled back. */
+      if (Disk.at(dataDir) !== undefined) return targetIn(dataDir).start(dataDir);
       made ??= make();
       return made.target.start(dataDir);
     },

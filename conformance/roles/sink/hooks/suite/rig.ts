@@ -21,12 +21,14 @@ export class Rig {
   audit: Audit | undefined;
   log = '';
   private readonly source: Source;
-  private readonly dataDir: string;
+  readonly dataDir: string;
+  private readonly power: TrialOptions['power'];
 
-  constructor(source: Source, { nonce = '', dataDir }: Pick<TrialOptions, 'nonce' | 'dataDir'>) {
+  constructor(source: Source, { nonce = '', dataDir, power }: Pick<TrialOptions, 'nonce' | 'dataDir' | 'power'>) {
     const { file } = source;
     this.source = source;
     this.dataDir = dataDir();
+    this.power = power;
     this.provider = new ProviderServer(
       file?.provided ? mockedBooks(file.spec, file.provided, nonce) : new TestProvider(),
     );
@@ -41,6 +43,7 @@ export class Rig {
       };
       this.connection = connect(source, { providerUrl: provider.url, dataDir, printed });
       await setUp(source, this.connection);
+      this.power?.settle(dataDir);
       this.audit = auditing(source, this.connection);
       this.list = listing(source, this.connection);
     }

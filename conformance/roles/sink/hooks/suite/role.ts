@@ -1,8 +1,11 @@
 /** The vendor's part of a sink under test. The protocol is the kit's, which the suite for sinks tests. */
+
 import * as z from 'zod';
 import { canReserve, isFile, sourceOf, urlOf } from '../../../../../kit/hooks/open.ts';
 import { type Parsed, parsed, refused } from '../../../../../model/input.ts';
+import { WITHOUT_POWER_LOSS } from '../../../../power/coverage.ts';
 import { defineRole } from '../../../../role.ts';
+import { ANY_TARGET } from '../../../../runner/role-options.ts';
 import { REQUIREMENTS } from '../../requirements.ts';
 import { HOOKS_FILE, type Source } from '../file.ts';
 import { boundText } from './binding-text.ts';
@@ -35,6 +38,7 @@ function targetOf(name: string, source: Source): Parsed<HooksTarget> {
       effort: { without, with: [...(provided ? ['provider'] : []), ...(own ? ['list'] : []), ...invariants] },
     }),
     cannotCrash: url === undefined ? null : 'the hooks run already, so they cannot be killed: give their command',
+    runsInHarness: where.startsWith('module:'),
     isElsewhere: url !== undefined,
     reachesUrls: true,
     needsFolder: true,
@@ -60,6 +64,7 @@ export const HOOKS = defineRole({
   requirements: REQUIREMENTS,
   rules: HOOK_RULES,
   published: { methods: {} },
+  options: { powerLoss: ANY_TARGET },
   factory: 'createHooks',
   builtin: () => refused('', 'there are no built-in hooks', '`finality init hooks python` writes some'),
   generator: KIT_GENERATOR,
@@ -114,7 +119,7 @@ export const HOOKS = defineRole({
       ...(sight === null ? [] : [UNSEEN[sight]]),
       'balances that the hooks keep, if the case hooks-balance is skipped; without "always", all but the free funds',
       'compensations, if the case hooks-reverse is skipped; without the test provider, what reverse does to the books',
-      'a crash is the death of the process: what a missing fsync loses at a power cut is not seen',
+      WITHOUT_POWER_LOSS,
     ],
   }),
 });

@@ -70,6 +70,9 @@ export class HooksTrial extends Trial {
   /** When calls have failed for a fault of the provider. */
   private readonly struckAt: number[] = [];
   private silentCalls = 0;
+  private openCalls = 0;
+  /** Nothing may start the hooks again before their folder is rolled back. */
+  private killing: Promise<void> | undefined;
   private readonly rig: Rig;
   private events: TimelineEvent[] = [];
   private readonly orders: Order[] = [];
@@ -159,6 +162,7 @@ export class HooksTrial extends Trial {
 
   /** One call that is not judged. */
   async ask(hook: HookName, order: Order, plan?: Plan): Promise<Called & Heard> {
+    await this.killing;
     await this.rig.connection.start();
     const name = hookFor(hook, order.call);
     this.lastAsked = name;
@@ -170,7 +174,12 @@ export class HooksTrial extends Trial {
     const ended = hear(this.rig.connection.send, hook, call, TIMEOUT_MS);
     const called: Called = { hook, order, plan, sent: [], events, ended };
     this.provider.calls.push(called);
+    this.openCalls++;
     const heard = await ended;
+    this.openCalls--;
+    if (hook !== 'lookUp' && isClear(heard.outcome))
+      this.options.power?.committed(this.rig.dataDir, `${name} answered ${heard.outcome}`);
+    await this.killing;
     this.options.transcript?.note('<', { hook: name, ...heard });
     events.push(
       this.say(
@@ -309,14 +318,31 @@ export class HooksTrial extends Trial {
     this.provider.books.passDay();
   }
 
-  async kill(): Promise<void> {
-    this.say('kit', 'crash', 'the hooks are killed, and started again');
+  kill(): Promise<void> {
+    this.killing ??= this.killed().finally(() => {
+      this.killing = undefined;
+    });
+    return this.killing;
+  }
+
+  private async killed(): Promise<void> {
+    this.say(
+      'kit',
+      'crash',
+      `${this.options.power ? 'the power is cut: ' : ''}the hooks are killed, and started again`,
+    );
     for (const order of this.orders) if (order.phase === 'held') order.outlived = 'a kill';
     this.provider.isBeingKilled();
     await this.rig.connection.kill();
+    await this.options.power?.afterKill(this.rig.dataDir);
     this.provider.isDead();
     await this.provider.drained();
     this.provider.starts();
+  }
+
+  /** The call that is open gets no answer, and the next one starts the hooks again. */
+  override interruption(): (() => void) | undefined {
+    return this.openCalls > 0 && this.killing === undefined ? () => void this.kill() : undefined;
   }
 
   /** Without `other` the text is a whole sentence. Returns the index of the event. */

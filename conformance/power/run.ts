@@ -1,0 +1,20 @@
+/** Whether the power of a target can be cut at all. */
+import { supervisorProgram } from '../../io/power/supervisor-program.ts';
+import type { Target } from '../process/targets/target.ts';
+import type { PowerCoverage } from './coverage.ts';
+import type { PowerLoss } from './supply.ts';
+
+function whyNotFor({ cannotCrash, server, runsInHarness }: Target): string | null {
+  if (server !== undefined) return server.cannotCrash;
+  if (runsInHarness === true) return 'the target runs inside the harness: give it as a command';
+  return cannotCrash;
+}
+
+/** Undefined if it cannot. The coverage then says why, and the suite runs with plain kills. */
+export function powerLossFor(target: Target, coverage: PowerCoverage): PowerLoss | undefined {
+  const whyNot = whyNotFor(target);
+  const supervisor = whyNot === null ? supervisorProgram() : { whyNot };
+  if ('path' in supervisor) return { program: supervisor.path, coverage, culprits: new Set() };
+  coverage.noteWhyNot(`--power-loss cannot run: ${supervisor.whyNot}`);
+  return undefined;
+}

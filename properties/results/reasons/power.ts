@@ -1,0 +1,14 @@
+/**
+ * The reason codes of `--power-loss`, each with the names of its facts. Each says that the case passes with a plain kill in
+ * place of the power cut. `when` is a clause: what the target had told another party, or that the power was cut.
+ */
+export const POWER_REASONS = {
+  'power/file-not-synced': ['when', 'file', 'bytes'],
+  /** `change`: creation, rename or removal. */
+  'power/folder-not-synced': ['when', 'file', 'change'],
+  /** Of `bytes` that were not synced, the cut took `lost`. The target had told nobody of them. */
+  'power/torn-write': ['file', 'bytes', 'lost'],
+  /** The file belongs to a database of SQLite. `unsynced` is a subject with its verb. */
+  'power/sqlite-wal': ['when', 'file', 'unsynced'],
+  'power/sqlite-journal': ['when', 'file', 'unsynced'],
+} as const;
