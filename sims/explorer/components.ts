@@ -1,55 +1,109 @@
-/** Strongly connected components, by Tarjan's algorithm without recursion. */
+/** Strongly connected components, by Tarjan's algorithm in typed arrays and without recursion. */
 
-/**
- * `next` gives the successors of a node; nodes that `isIn` rejects are ignored. Returns the components in reverse
- * topological order.
- */
+/** What `Digraph.successor` gives for an edge that does not count. */
+export const NO_NODE = -1;
+
+/** A directed graph whose nodes are the numbers from 0. */
+export interface Digraph {
+  readonly size: number;
+  degree(node: number): number;
+  successor(node: number, edge: number): number;
+}
+
+/** The components of a graph, in reverse topological order. */
+export class Components {
+  /** All nodes, component by component. */
+  readonly members: Int32Array;
+  /** Per component: where its nodes end in `members`. */
+  private readonly ends: Int32Array;
+
+  constructor(members: Int32Array, ends: Int32Array) {
+    this.members = members;
+    this.ends = ends;
+  }
+
+  get count(): number {
+    return this.ends.length;
+  }
+
+  at(component: number): Int32Array {
+    return this.members.subarray(component === 0 ? 0 : this.ends[component - 1], this.ends[component]);
+  }
+
+  *[Symbol.iterator](): Iterator<Int32Array> {
+    for (let component = 0; component < this.count; component++) yield this.at(component);
+  }
+}
+
+const NOT_VISITED = 0;
+/** The index of a node whose component is complete. It lowers no other node's link. */
+const COMPLETE = 2 ** 31 - 1;
+
+export function componentsIn(graph: Digraph): Components {
+  const { size } = graph;
+  const indexes = new Int32Array(size);
+  /** The nodes whose component is still open. */
+  const open = new Int32Array(size);
+  /** The path of the depth-first search: at each depth its node, its next edge, and the lowest index that it links to. */
+  const path = { nodes: new Int32Array(size), edges: new Int32Array(size), lowLinks: new Int32Array(size) };
+  const members = new Int32Array(size);
+  const ends = new Int32Array(size);
+  const counts = { visited: 0, open: 0, members: 0, components: 0 };
+  let depth = -1;
+
+  const enter = (node: number): void => {
+    indexes[node] = ++counts.visited;
+    open[counts.open++] = node;
+    depth++;
+    path.nodes[depth] = node;
+    path.edges[depth] = 0;
+    path.lowLinks[depth] = counts.visited;
+  };
+  const linkTo = (index: number): void => {
+    path.lowLinks[depth] = Math.min(path.lowLinks[depth] as number, index);
+  };
+  const completeComponentOf = (root: number): void => {
+    while (indexes[root] !== COMPLETE) {
+      const member = open[--counts.open] as number;
+      indexes[member] = COMPLETE;
+      members[counts.members++] = member;
+    }
+    ends[counts.components++] = counts.members;
+  };
+  const leave = (node: number): void => {
+    const lowLink = path.lowLinks[depth--] as number;
+    if (lowLink === indexes[node]) completeComponentOf(node);
+    else linkTo(lowLink);
+  };
+
+  for (let root = 0; root < size; root++) {
+    if (indexes[root] === NOT_VISITED) enter(root);
+    while (depth >= 0) {
+      const node = path.nodes[depth] as number;
+      if (path.edges[depth] === graph.degree(node)) {
+        leave(node);
+        continue;
+      }
+      const successor = graph.successor(node, (path.edges[depth] as number)++);
+      if (successor === NO_NODE) continue;
+      if (indexes[successor] === NOT_VISITED) enter(successor);
+      else linkTo(indexes[successor] as number);
+    }
+  }
+  return new Components(members, ends.subarray(0, counts.components));
+}
+
+/** The same as lists, for a small graph. `next` gives the successors of a node; nodes that `isIn` rejects are ignored. */
 export function componentsOf(
-  nodes: number,
+  size: number,
   next: (node: number) => readonly number[],
   isIn: (node: number) => boolean,
 ): readonly (readonly number[])[] {
-  const index = new Int32Array(nodes).fill(-1);
-  const low = new Int32Array(nodes);
-  const onStack = new Uint8Array(nodes);
-  const stack: number[] = [];
-  const components: number[][] = [];
-  let count = 0;
-  const enter = (node: number) => {
-    index[node] = count;
-    low[node] = count;
-    count++;
-    stack.push(node);
-    onStack[node] = 1;
-    return { node, successors: next(node).filter(isIn), at: 0 };
-  };
-  for (let root = 0; root < nodes; root++) {
-    if (index[root] !== -1 || !isIn(root)) continue;
-    const calls = [enter(root)];
-    for (let call = calls.at(-1); call !== undefined; call = calls.at(-1)) {
-      const { node } = call;
-      const successor = call.successors[call.at];
-      if (successor !== undefined) {
-        call.at++;
-        if (index[successor] === -1) calls.push(enter(successor));
-        else if (onStack[successor] === 1) low[node] = Math.min(low[node] as number, index[successor] as number);
-        continue;
-      }
-      calls.pop();
-      const caller = calls.at(-1)?.node;
-      if (caller !== undefined) low[caller] = Math.min(low[caller] as number, low[node] as number);
-      if (low[node] === index[node]) components.push(popped(stack, node, onStack));
-    }
-  }
-  return components;
-}
-
-function popped(stack: number[], root: number, onStack: Uint8Array): number[] {
-  const component: number[] = [];
-  for (;;) {
-    const node = stack.pop() as number;
-    onStack[node] = 0;
-    component.push(node);
-    if (node === root) return component;
-  }
+  const successors = Array.from({ length: size }, (_, node) => (isIn(node) ? next(node).filter(isIn) : []));
+  const components = componentsIn({
+    size,
+    degree: (node) => (successors[node] as number[]).length,
+    successor: (node, edge) => (successors[node] as number[])[edge] as number,
+  });
+  return Array.from(components, (members) => [...members]).filter((members) => members.every(isIn));
 }

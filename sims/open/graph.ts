@@ -1,20 +1,36 @@
-/** The states and steps that a search has kept. */
-import { componentsOf } from '../explorer/components.ts';
+/** The states and steps that a search has kept. Whatever is as large as the graph is a typed array. */
+import { type Components, componentsIn, NO_NODE } from '../explorer/components.ts';
 import type { Search } from './search.ts';
 import type { Step } from './steps.ts';
 
-interface Arrival {
-  readonly from: number;
-  readonly edge: number;
+export type EdgeTest = (edge: number) => boolean;
+
+/** What a breadth-first search of the graph has reached. */
+export interface Reached {
+  /** The states in the order in which they were reached. */
+  readonly states: Int32Array;
+  /** The edges of a shortest way to one of them, and the state at which that way begins. */
+  wayTo(state: number): { readonly from: number; readonly edges: readonly number[] };
 }
+
+/** How a state was reached: not at all, as a first one, or by the edge whose number is counted from `BY_EDGE`. */
+const [NOT_REACHED, AS_FIRST, BY_EDGE] = [0, 1, 2];
 
 export class Graph {
   readonly search: Search;
+  /** Per state: the last region that it was put into, or 0. */
+  private readonly regions: Int32Array;
+  private regionCount = 0;
+  /** While components are sought: per state, its place among the given ones, counted from 1. */
+  private readonly places: Int32Array;
 
   constructor(search: Search) {
     this.search = search;
+    this.regions = new Int32Array(search.visited.size);
+    this.places = new Int32Array(search.visited.size);
   }
 
+  /** It is -1 if a bound has cut the step. */
   target(edge: number): number {
     return this.search.targets[edge] as number;
   }
@@ -30,31 +46,82 @@ export class Graph {
     return edges;
   }
 
-  components(states: readonly number[], mayTake: (edge: number) => boolean): readonly (readonly number[])[] {
-    const places = new Map(states.map((state, place) => [state, place]));
-    const next = (place: number): number[] =>
-      this.edges(states[place] as number).flatMap((edge) =>
-        mayTake(edge) ? (places.get(this.target(edge)) ?? []) : [],
-      );
-    return componentsOf(states.length, next, () => true).map((each) => each.map((place) => states[place] as number));
+  hasEdge(state: number, test: EdgeTest): boolean {
+    const { firstEdge } = this.search;
+    for (let edge = firstEdge[state] as number; edge < (firstEdge[state + 1] as number); edge++)
+      if (test(edge)) return true;
+    return false;
   }
 
-  /** Breadth first, each state with the edge by which it was reached. */
-  reached(from: readonly number[], mayTake: (edge: number) => boolean): ReadonlyMap<number, Arrival | undefined> {
-    const reached = new Map<number, Arrival | undefined>(from.map((state) => [state, undefined]));
-    for (const state of reached.keys())
-      for (const edge of this.edges(state))
-        if (!reached.has(this.target(edge)) && mayTake(edge)) reached.set(this.target(edge), { from: state, edge });
-    return reached;
+  readonly isCalm: EdgeTest = (edge) => !this.step(edge).isFault;
+
+  /** Puts these states into a new region, and returns its number. A state is in one region at most. */
+  enclose(states: Int32Array): number {
+    this.regionCount++;
+    for (const state of states) this.regions[state] = this.regionCount;
+    return this.regionCount;
   }
 
-  wayTo(state: number, reached: ReadonlyMap<number, Arrival | undefined>): readonly Arrival[] {
-    const way: Arrival[] = [];
-    for (let by = reached.get(state); by !== undefined; by = reached.get(by.from)) way.push(by);
-    return way.reverse();
+  /** It is 0 for a state in no region, and for the target of a step that is cut. */
+  regionOf(state: number): number {
+    return state < 0 ? 0 : (this.regions[state] as number);
   }
 
-  readonly isCalm = (edge: number): boolean => !this.step(edge).isFault;
+  components(states: Int32Array, mayTake: EdgeTest): Components {
+    const { places } = this;
+    const { firstEdge, targets } = this.search;
+    for (let place = 0; place < states.length; place++) places[states[place] as number] = place + 1;
+    const components = componentsIn({
+      size: states.length,
+      degree: (place) => {
+        const state = states[place] as number;
+        return (firstEdge[state + 1] as number) - (firstEdge[state] as number);
+      },
+      successor: (place, offset) => {
+        const edge = (firstEdge[states[place] as number] as number) + offset;
+        const target = targets[edge] as number;
+        const isAmongStates = target >= 0 && places[target] !== 0;
+        return isAmongStates && mayTake(edge) ? (places[target] as number) - 1 : NO_NODE;
+      },
+    });
+    const { members } = components;
+    for (let index = 0; index < members.length; index++) {
+      const state = states[members[index] as number] as number;
+      members[index] = state;
+      places[state] = 0;
+    }
+    return components;
+  }
+
+  /** Breadth first. `mayTake` must refuse the steps that are cut. */
+  reached(from: Int32Array, mayTake: EdgeTest): Reached {
+    const { firstEdge, targets, visited } = this.search;
+    const arrivals = new Uint32Array(visited.size);
+    const queue = new Int32Array(visited.size);
+    queue.set(from);
+    for (const state of from) arrivals[state] = AS_FIRST;
+    let count = from.length;
+    for (let index = 0; index < count; index++) {
+      const state = queue[index] as number;
+      for (let edge = firstEdge[state] as number; edge < (firstEdge[state + 1] as number); edge++) {
+        const target = targets[edge] as number;
+        if (!mayTake(edge) || arrivals[target] !== NOT_REACHED) continue;
+        arrivals[target] = BY_EDGE + edge;
+        queue[count++] = target;
+      }
+    }
+    const wayTo: Reached['wayTo'] = (goal) => {
+      const edges: number[] = [];
+      let state = goal;
+      while ((arrivals[state] as number) >= BY_EDGE) {
+        const edge = (arrivals[state] as number) - BY_EDGE;
+        edges.push(edge);
+        state = this.source(edge);
+      }
+      return { from: state, edges: edges.reverse() };
+    };
+    return { states: queue.subarray(0, count), wayTo };
+  }
 
   /** The firings of the timers that run in a state, whether or not they are possible. */
   timers(state: number): readonly Step[] {
@@ -66,12 +133,24 @@ export class Graph {
   }
 
   /** The components among these states that only a fault or a cut step leaves. */
-  deadEnds(states: readonly number[]): readonly (readonly number[])[] {
-    return this.components(states, this.isCalm).filter((component) => {
-      const inside = new Set([-1, ...component]);
-      return component.every((state) =>
-        this.edges(state).every((edge) => !this.isCalm(edge) || inside.has(this.target(edge))),
-      );
-    });
+  *deadEnds(states: Int32Array): Generator<Int32Array> {
+    for (const component of this.components(states, this.isCalm)) {
+      const region = this.enclose(component);
+      const leaves: EdgeTest = (edge) =>
+        this.target(edge) >= 0 && this.regionOf(this.target(edge)) !== region && this.isCalm(edge);
+      if (!component.some((state) => this.hasEdge(state, leaves))) yield component;
+    }
+  }
+
+  /** By bisection, since the edges are kept in the order of their sources. */
+  private source(edge: number): number {
+    const { firstEdge, expanded } = this.search;
+    let [low, high] = [0, expanded];
+    while (high - low > 1) {
+      const middle = (low + high) >>> 1;
+      if ((firstEdge[middle] as number) <= edge) low = middle;
+      else high = middle;
+    }
+    return low;
   }
 }

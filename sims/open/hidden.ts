@@ -5,6 +5,7 @@ import type { Obligation } from './liveness.ts';
 import type { Search } from './search.ts';
 import type { Space } from './space.ts';
 import type { Step } from './steps.ts';
+import type { Clocks } from './time/clocks.ts';
 import { possibleAt } from './walk.ts';
 
 /** States beyond the bounds in which a goal is looked for: from one dead end, and from all. */
@@ -13,48 +14,74 @@ const BEYOND = { each: 5_000, all: 100_000 };
 /** Why time cannot go on somewhere. It would stand still in a component that only a fault leaves. */
 export function standstillIn(search: Search): string | undefined {
   const graph = new Graph(search);
-  const { space, visited, labels, edges: count } = search;
-  const { clocks } = space;
-  const possible = new Set(labels.subarray(0, count));
-  for (const states of graph.deadEnds(Array.from({ length: search.expanded }, (_, state) => state))) {
-    const edges = states.flatMap((state) =>
-      graph
-        .edges(state)
-        .filter(graph.isCalm)
-        .map((edge) => ({ state, step: graph.step(edge), isCut: graph.target(edge) < 0 })),
-    );
-    const taken = new Set(edges.flatMap(({ step, isCut }) => (isCut ? [] : step)));
-    const cuts = edges.filter(({ isCut }) => isCut);
-    if (clocks === undefined) {
-      if (edges.some(({ step }) => step.kind === 'timer') || states.some((state) => graph.timers(state).length === 0))
-        continue;
-      const starved = graph
-        .timers(states[0] as number)
-        .find(({ number }) => cuts.length === 0 || !possible.has(number));
-      if (starved !== undefined)
-        return `\`timely\` holds back for ever that ${starved.name}, since "${edges[0]?.step.name}" can always come first: make that a fault, or use \`time\``;
-      continue;
-    }
-    const isDue = (step: Step): boolean => (step.kind === 'timer' || step.kind === 'deliver') && !taken.has(step);
-    const blocked = cuts.find(
-      ({ state, step }) => isDue(step) && space.effectsOf(visited.state(state), step).isBlocked,
-    );
-    if (blocked !== undefined) return lacksRoom(blocked.step);
-    if (cuts.length === 0 && states.every((state) => clocks.isInstant(visited.state(state)[space.zone] as number)))
-      return `time cannot go on, since "${edges[0]?.step.name}" repeats for ever in no time: give it a delay`;
+  const { space, labels, edges, expanded } = search;
+  const everPossible = new Set(labels.subarray(0, edges));
+  const allStates = new Int32Array(expanded).map((_, state) => state);
+  for (const states of graph.deadEnds(allStates)) {
+    const deadEnd = deadEndOf(graph, states);
+    const reason =
+      space.clocks === undefined
+        ? starvedTimerIn(graph, deadEnd, everPossible)
+        : stoppedClockIn(graph, deadEnd, space.clocks);
+    if (reason !== undefined) return reason;
   }
   return undefined;
+}
+
+/** States that only a fault leaves, with the other steps that are possible in them. */
+interface DeadEnd {
+  readonly states: Int32Array;
+  readonly firstStep: Step | undefined;
+  readonly taken: ReadonlySet<Step>;
+  readonly cut: ReadonlySet<Step>;
+}
+
+function deadEndOf(graph: Graph, states: Int32Array): DeadEnd {
+  const [taken, cut] = [new Set<Step>(), new Set<Step>()];
+  let firstStep: Step | undefined;
+  for (const state of states)
+    for (const edge of graph.edges(state).filter(graph.isCalm)) {
+      firstStep ??= graph.step(edge);
+      (graph.target(edge) < 0 ? cut : taken).add(graph.step(edge));
+    }
+  return { states, firstStep, taken, cut };
+}
+
+/** `everPossible`: the numbers of the steps that are possible anywhere in the graph. */
+function starvedTimerIn(graph: Graph, deadEnd: DeadEnd, everPossible: ReadonlySet<number>): string | undefined {
+  const { states, firstStep, taken, cut } = deadEnd;
+  const mayTimerFire = [...taken, ...cut].some(({ kind }) => kind === 'timer');
+  if (mayTimerFire || states.some((state) => graph.timers(state).length === 0)) return undefined;
+  const starved = graph.timers(states[0] as number).find(({ number }) => cut.size === 0 || !everPossible.has(number));
+  if (starved === undefined) return undefined;
+  return `\`timely\` holds back for ever that ${starved.name}, since "${firstStep?.name}" can always come first: make that a fault, or use \`time\``;
+}
+
+function stoppedClockIn(graph: Graph, { states, firstStep, taken, cut }: DeadEnd, clocks: Clocks): string | undefined {
+  const { space, visited } = graph.search;
+  const isDue = (step: Step): boolean => isOfTime(step) && cut.has(step) && !taken.has(step);
+  for (const state of states) {
+    const due = graph
+      .edges(state)
+      .map((edge) => graph.step(edge))
+      .filter(isDue);
+    const blocked = due.find((step) => space.effectsOf(visited.state(state), step).isBlocked);
+    if (blocked !== undefined) return lacksRoom(blocked);
+  }
+  const isInstant = (state: number): boolean => clocks.isInstant(visited.state(state)[space.zone] as number);
+  if (cut.size > 0 || !states.every(isInstant)) return undefined;
+  return `time cannot go on, since "${firstStep?.name}" repeats for ever in no time: give it a delay`;
 }
 
 export const lacksRoom = ({ name }: Step): string =>
   `time cannot go on, since "${name}" is due and waits for room: raise \`network.capacity\`, or send less`;
 
 /** Whether the bounds cut every way to the goal: from all states that owe it, or from one that does not get there beyond them either. */
-export function isCutOff(search: Search, owing: readonly number[], { isMet }: Obligation): boolean {
+export function isCutOff(search: Search, owing: Int32Array, { isMet }: Obligation): boolean {
   const graph = new Graph(search);
-  const inside = new Set(owing);
-  const leaves = (edge: number): boolean => graph.target(edge) >= 0 && !inside.has(graph.target(edge));
-  if (owing.length > 0 && !owing.some((state) => graph.edges(state).some(leaves))) return true;
+  const region = graph.enclose(owing);
+  const leaves = (edge: number): boolean => graph.target(edge) >= 0 && graph.regionOf(graph.target(edge)) !== region;
+  if (owing.length > 0 && !owing.some((state) => graph.hasEdge(state, leaves))) return true;
   let budget = BEYOND.all;
   for (const [state = 0] of graph.deadEnds(owing)) {
     const cost = statesToGoal(search.space, search.visited.state(state), isMet);

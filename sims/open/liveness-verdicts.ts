@@ -11,9 +11,6 @@ import { Space, type SpaceOptions } from './space.ts';
 import type { OpenSystem } from './system.ts';
 import { Walk } from './walk.ts';
 
-/** The graph for liveness keeps every step, and its cycles are found with objects for each state. */
-const MAX_GRAPH_STATES = 3_000_000;
-
 export interface Judged extends Pick<ExploredProperty, 'verdict' | 'excuse'> {
   readonly counterexample?: Counterexample;
 }
@@ -44,7 +41,7 @@ export function* livenessOf(
     searched !== undefined && (searched.isExact || !isExact)
       ? searched
       : new Space(system.compiled, { ...options, isExact });
-  const limits = { mostBytes: options.mostBytes, mostStates: Math.min(options.mostStates, MAX_GRAPH_STATES) };
+  const limits = { mostBytes: options.mostBytes, mostStates: options.mostStates };
   const slices = new Search(space, { ...limits, keepsEdges: true }).run();
   const graph = yield* reporting(slices, (progress) => ({ ...progress, phase: 'liveness' }));
   const placeOf = (property: Property): number => system.properties.indexOf(property);

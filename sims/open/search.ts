@@ -38,8 +38,10 @@ export interface Breach {
 const BATCH = 512;
 /** Batches between two reports of progress. */
 const SLICE = 256;
-/** What a node with its moves takes, roughly, and what an inbox does. */
-const BYTES = { node: 1_500, inbox: 400 };
+/** What a node with its moves takes, roughly, what an inbox does, and what the search for cycles needs for each state. */
+const BYTES = { node: 1_500, inbox: 400, cycles: 56 };
+/** Edges are numbered in 32 bits with a sign. This leaves room for those of one more slice. */
+const MAX_KEPT_EDGES = 2_000_000_000;
 
 export class Search {
   readonly space: Space;
@@ -92,13 +94,20 @@ export class Search {
     return lists.reduce((sum, { byteLength }) => sum + byteLength, this.visited.bytes);
   }
 
-  /** An array that grows is held twice for a moment. */
-  private get bytesWhileGrowing(): number {
+  /** An array that grows is held twice for a moment. Once nothing grows any more, cycles are sought in the kept edges. */
+  private get peakBytes(): number {
     const { nodes, inboxes, clocks } = this.space;
     const countOf = (byParty: readonly (readonly unknown[])[]): number =>
       byParty.reduce((sum, { length }) => sum + length, 0);
     const ofObjects = countOf(nodes.all) * BYTES.node + countOf(inboxes.all) * BYTES.inbox;
-    return (this.bytes + (clocks?.bytes ?? 0)) * 2 + ofObjects;
+    const ofArrays = this.bytes + (clocks?.bytes ?? 0);
+    const ofCycles = this.options.keepsEdges === true ? this.visited.size * BYTES.cycles : 0;
+    return ofObjects + ofArrays + Math.max(ofArrays, ofCycles);
+  }
+
+  private get lacksMemory(): boolean {
+    const { mostBytes, keepsEdges } = this.options;
+    return this.peakBytes > mostBytes || (keepsEdges === true && this.edges > MAX_KEPT_EDGES);
   }
 
   /** The states from the first one to this one. */
@@ -130,7 +139,7 @@ export class Search {
       else if (this.isWrong && (!isBounded || size > (options.ample?.states ?? size))) this.ended = 'ample';
       else if (batch % SLICE === 0) {
         const { depth, bytes } = this;
-        if (this.bytesWhileGrowing > options.mostBytes) this.ended = 'memory';
+        if (this.lacksMemory) this.ended = 'memory';
         else if ((yield { states: size, waiting: size - this.expanded, depth, bytes }) === true)
           this.ended = 'interrupted';
       }
