@@ -8,6 +8,7 @@ export {
   type TargetObject,
   type TargetObject as InProcessSink,
 } from './conformance/process/targets/in-process.ts';
+export type { CreateParty, PartyObject, PartyReaction } from './conformance/roles/index.ts';
 export type { DecisionLog, Held, Register, Setting, Writer, Written } from './kit/contract/decision-log.ts';
 export * from './model/authoring.ts';
 export type { ClaimName } from './model/composite/claims.ts';
@@ -61,6 +62,8 @@ export { type DoctorOptions, doctor } from './runs/library/doctor.ts';
 export { type EffectsOptions, type EffectsTested, testEffects } from './runs/library/effects.ts';
 export type { DraftInput, Input } from './runs/library/given.ts';
 export type { Outcome, RunOptions } from './runs/library/outcome.ts';
+export { type PartyOptions, type PartyTarget, type PartyTested, testParty } from './runs/library/party.ts';
+export { checkPartyLog, type PartyLogOptions } from './runs/library/party-log.ts';
 export { type Proof, type ProveOptions, prove } from './runs/library/prove.ts';
 export { type Replayed, type ReplayOptions, replay } from './runs/library/replay.ts';
 export { type Simulated, type SimulateOptions, simulate, traceOfRun } from './runs/library/simulate.ts';

@@ -123,11 +123,18 @@ export function evidenceOfCase(each: CaseResult, tested: Tested, clause: string 
 }
 
 function findingOf(finding: NonNullable<CaseResult['finding']>): NonNullable<Evidence['finding']> {
-  const { harm, cause, faults, schedules, reproduced, others, passes } = finding;
+  const { harm, cause, faults, schedules, reproduced, others, passes, reactions } = finding;
   const [failed, played] = reproduced;
   const flaky = failed < played ? `; it failed in ${failed} of ${played} plays, so it depends on timing` : '';
   const more =
     schedules < 2 ? '' : `; ${counted(schedules - 1, 'more schedule does', 'more schedules do')} the same harm`;
+  if (reactions !== undefined) {
+    const sides = [
+      { label: 'Model', text: reactions.model },
+      { label: 'Program', text: `${reactions.program}${flaky}` },
+    ];
+    return { harm, cause, notes: sides };
+  }
   const notes = [
     { label: 'Faults', text: `${faults}${flaky}${more}` },
     ...(passes === undefined ? [] : [{ label: 'Passes', text: passes }]),
@@ -156,16 +163,21 @@ export function evidenceOfFound(found: FoundScheduleResult, tested: Tested): Evi
   };
 }
 
-type Tested = Pick<ConformanceResult, 'role' | 'target' | 'options'>;
+type Tested = Pick<ConformanceResult, 'role' | 'target' | 'options' | 'party'>;
 
 /** Of a failure that a search has saved. `finality replay` takes none of the options that a target may need. */
-export const replayCommand = (id: string, tested: Tested): string =>
-  tested.options === undefined
+export function replayCommand(id: string, tested: Tested): string {
+  if (tested.party?.lines !== undefined) return testCommand(tested);
+  return tested.options === undefined
     ? `finality replay ${id}`
     : `${testCommand(tested)} --schedule .finality/failures/${id}.json`;
+}
 
-export const testCommand = ({ role, target, options }: Tested): string =>
-  commandWith(`finality test ${role} ${quoted(target)}`, options);
+export function testCommand({ role, target, options, party }: Tested): string {
+  const command = party?.lines === undefined ? `finality test ${role}` : 'finality check';
+  const model = withOptions({ system: party?.system, as: party?.role }).options;
+  return commandWith(commandWith(`${command} ${quoted(target)}`, model), options);
+}
 
 /**
  * Quoted so that a shell reads it as one word. What a report would not show as it is, such as a line break, is an escape

@@ -53,6 +53,7 @@ export const ARROWS_IN_SIMS: Readonly<Record<string, readonly string[]>> = {
     'systems/protocol',
     'systems/saga',
   ],
+  party: ['run', 'open'],
   traces: [],
   recovery: ['traces'],
   authors: [

@@ -2,6 +2,7 @@
 import { Command, Option } from 'commander';
 import { SWITCHES } from '../../model/composite/switches.ts';
 import { type CheckOptions, check } from '../../runs/library/check.ts';
+import { refuseIdle } from '../../runs/library/given.ts';
 import { type Reporting, withReporting } from '../options/shared-options.ts';
 import { asCommand, show } from '../output/conclude.ts';
 
@@ -18,7 +19,8 @@ export function checkCommand(): Command {
     .option('--require <ids>', 'properties that the trace must exercise, joined by commas', (text) =>
       text.split(',').map((each) => each.trim()),
     )
-    .option('--rogue-coordinator', 'do not require what only an honest coordinator keeps');
+    .option('--rogue-coordinator', 'do not require what only an honest coordinator keeps')
+    .option('--system <file>', 'the file is the log of a party of this system: compare each line with its machine');
   return withReporting(command)
     .addHelpText(
       'after',
@@ -31,6 +33,9 @@ A property counts if the trace exercised it, and if its assumptions hold. One tr
 property that was not exercised counts only if --require names it. With --trust relay, I1, I2 and NO-TIMEOUT-RELEASE do
 not count.
 
+With --system, the lines are the events of a party and its responses (docs/party-contract.md). The first line that differs
+from the party's machine is a violation, and a gap in the log is not judged.
+
 Exit codes: 0 everything that counts passed; 1 violated; 2 inconclusive: nothing was exercised, something could not be
 judged (the report says which line would allow it), a name is unknown, or a property named by --require was not exercised;
 64 usage; 65 bad input.
@@ -42,8 +47,12 @@ Examples:
   finality check run.trace.ndjson --require T1,RCPT --json
   finality sim examples/invoice-strict.composite.json --trace 7 | finality check -`,
     )
-    .action(async (trace: string, options: CheckOptions & Reporting) => {
+    .action(async (trace: string, options: CheckOptions & Reporting & { readonly system?: string }) => {
       const all = { ...options, ...asCommand(), name: 'standard input' };
-      show(await check(trace === '-' ? process.stdin : trace, all), options);
+      const input = trace === '-' ? process.stdin : trace;
+      if (options.system === undefined) return void show(await check(input, all), options);
+      refuseIdle(options, 'the log of a party', (name) => /^(trust|draft|require|rogueCoordinator)$/.test(name));
+      const { checkPartyLog } = await import('../../runs/library/party-log.ts');
+      show(await checkPartyLog(input, { ...all, system: options.system }), options);
     });
 }

@@ -1,5 +1,6 @@
 /** `finality doctor [ROLE] TARGET`: the handshake and one simple run, and what to change if they do not work. */
 import { Command } from 'commander';
+import { usageError } from '../../runs/input-error.ts';
 import type { Count } from '../../runs/inputs/documents.ts';
 import { DOCTOR_CALL_TIMEOUT, type DoctorOptions, doctor } from '../../runs/library/doctor.ts';
 import { ROLE_NAMES, type RoleName } from '../../runs/library/target.ts';
@@ -16,7 +17,7 @@ interface Options extends DoctorOptions {
 export function doctorCommand(): Command {
   return new Command('doctor')
     .usage('[options] [role] <target>')
-    .argument('[role]', `what the target is: ${ROLE_NAMES} (default: sink)`)
+    .argument('[role]', `what the target is: ${ROLE_NAMES}, party (default: sink)`)
     .argument('[target]', 'stdio:"COMMAND", module:FILE, or builtin:reference')
     .option(
       '--call-timeout <ms>',
@@ -26,6 +27,8 @@ export function doctorCommand(): Command {
     .option('--probe <command>', 'a program that looks at the real system behind the target, if that does not show it')
     .option('--order <text>', 'what an A2A agent is told to do: work with an effect, which takes some seconds')
     .option('--header <lines...>', "for every request to an A2A agent, such as 'Authorization: Bearer …'")
+    .option('--system <file>', 'for a party: the system that is its model')
+    .option('--as <role>', 'for a party: its role in that system')
     .option('--json', 'print the steps as JSON')
     .addHelpText(
       'after',
@@ -39,10 +42,13 @@ Examples:
   finality doctor sink stdio:"python3 sink.py"
   finality doctor sink builtin:reference
   finality doctor log sqlite:decisions.db         # names each setting that is wrong for a decision log
+  finality doctor party stdio:"python3 examples/parties/bank.py" --system examples/parties/payment.ts --as bank
   finality doctor agent builtin:reference         # its own orders; another agent needs --order TEXT`,
     )
     .action(async (first: string | undefined, second: string | undefined, options: Options) => {
-      const { role, rest } = roleIn([first, second], ['target']);
+      if (first === 'party' && second === undefined) throw usageError("missing required argument 'target'");
+      const { role, rest } =
+        first === 'party' ? { role: { name: first }, rest: [second] } : roleIn([first, second], ['target']);
       const asked = { ...options, headers: options.header ?? [], paint: paint() };
       const { result, text, exitCode } = await attended((control) =>
         doctor(role.name as RoleName, rest[0] ?? '', { ...asked, ...control }),

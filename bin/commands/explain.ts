@@ -59,15 +59,17 @@ export function explainCommand(): Command {
 const labelled = (label: string, items: readonly string[]): readonly string[] =>
   items.length === 0 ? [] : ['', label, ...items.map((item) => `  ${item}`)];
 
+function sourceOfRule(id: string): string {
+  if (id.startsWith('EFFECT-')) return 'finality test effects';
+  return id.startsWith('PARTY-') ? 'finality test party' : 'the adapter contract';
+}
+
 export function explain(text: string): Explanation | undefined {
   const id = isPropertyId(text) ? text : text.toUpperCase();
   const statement = ROLE_RULES.get(id);
   if (statement !== undefined) {
     const cases = ROLES.flatMap((role) => casesOf(role, id));
-    const lines = [
-      `${id} (MUST, a rule of ${id.startsWith('EFFECT-') ? 'finality test effects' : 'the adapter contract'}): ${statement}`,
-      ...labelled('judged by', cases),
-    ];
+    const lines = [`${id} (MUST, a rule of ${sourceOfRule(id)}): ${statement}`, ...labelled('judged by', cases)];
     return { id, lines, data: { level: 'MUST', statement, cases } };
   }
   if (isPropertyId(text)) {

@@ -5,8 +5,11 @@ import { Command } from 'commander';
 import { DEFAULT_ROLE, ROLES } from '../../conformance/roles/index.ts';
 import { badInput, usageError } from '../../runs/input-error.ts';
 import { packaged } from '../../runs/inputs/examples.ts';
+import type { SystemOptions } from '../../runs/inputs/tested-role.ts';
+import { refuseIdle } from '../../runs/library/given.ts';
 import { roleIn } from '../options/role.ts';
 import { print } from '../output/terminal.ts';
+import { initParty } from './init-party.ts';
 
 /** For a role without a starter there is an example to copy from. */
 const WITH_STARTERS = ROLES.filter(({ starters }) => Object.keys(starters).length > 0).map(({ name }) => name);
@@ -14,9 +17,14 @@ const WITH_STARTERS = ROLES.filter(({ starters }) => Object.keys(starters).lengt
 export function initCommand(): Command {
   return new Command('init')
     .usage('[options] [role] <language> [file]')
-    .argument('[role]', `what to write: ${WITH_STARTERS.join(', ')} (default: sink)`)
-    .argument('[language]', 'python or typescript; for hooks also go or java; for saga also dbos, restate or temporal')
+    .argument('[role]', `what to write: ${WITH_STARTERS.join(', ')}, party (default: sink)`)
+    .argument(
+      '[language]',
+      'python or typescript; for hooks also go or java; for a party also go; for saga also dbos, restate or temporal',
+    )
     .argument('[file]', 'where to; nothing that exists is overwritten')
+    .option('--system <file>', 'for a party: the system that is its model')
+    .option('--as <role>', 'for a party: its role in that system')
     .addHelpText(
       'after',
       `
@@ -26,50 +34,56 @@ Examples:
   finality init hooks go          # a sink in fifty lines: the sink kit does the protocol
   finality init python
   finality init python adapters/payment_sink.py
+  finality init party go --system lease.ts --as lock    # a skeleton with the events and fields of that role
   finality init log python        # a decision log, to put your own store behind
   finality init saga dbos         # sagas on that engine; restate and temporal are others
   finality init typescript        # run by tsx, or by node itself from version 22.18`,
     )
-    .action((...words: readonly (string | undefined)[]) => {
-      if (words[0] === 'effects')
-        throw usageError('there is no starter for effects', '`finality test effects --help` shows a file to copy.');
-      const { role, rest } = roleIn(words.slice(0, 3), ['language', 'file'], true);
-      const [language = '', given] = rest;
-      const { name, starters } = role;
-      const starter = Object.hasOwn(starters, language) ? starters[language] : undefined;
-      if (starter === undefined) {
-        throw usageError(
-          WITH_STARTERS.includes(name)
-            ? `there is no starter in "${language}"; there is ${Object.keys(starters).join(', ')}`
-            : `there is no starter for the role ${name}; examples/${name === 'system' ? 'demo has a system' : 'a2a has a program'} to copy from`,
-        );
-      }
-      const file = given ?? basename(starter.file);
-      const others = (starter.beside ?? []).map((each) => [each, join(dirname(file), basename(each))] as const);
-      const missing = others.filter(([from, to]) => !isCopy(from, to));
-      const copies = [[starter.file, file] as const, ...missing];
-      for (const [, to] of copies) {
-        if (!existsSync(to)) continue;
-        throw badInput(`${to} exists already, and is left as it is: name another ${to === file ? 'file' : 'folder'}`);
-      }
-      for (const [from, to] of copies) {
-        try {
-          copyFileSync(packaged(`starters/${from}`), to);
-        } catch (error) {
-          throw badInput(`${to} cannot be written: ${error instanceof Error ? error.message : String(error)}`);
+    .action(
+      (first: string | undefined, second: string | undefined, third: string | undefined, options: SystemOptions) => {
+        const words = [first, second, third];
+        if (first === 'party') return initParty(second, third, options);
+        refuseIdle(options, 'a starter that is no party', () => true);
+        if (words[0] === 'effects')
+          throw usageError('there is no starter for effects', '`finality test effects --help` shows a file to copy.');
+        const { role, rest } = roleIn(words, ['language', 'file'], true);
+        const [language = '', given] = rest;
+        const { name, starters } = role;
+        const starter = Object.hasOwn(starters, language) ? starters[language] : undefined;
+        if (starter === undefined) {
+          throw usageError(
+            WITH_STARTERS.includes(name)
+              ? `there is no starter in "${language}"; there is ${Object.keys(starters).join(', ')}`
+              : `there is no starter for the role ${name}; examples/${name === 'system' ? 'demo has a system' : 'a2a has a program'} to copy from`,
+          );
         }
-      }
-      const target = starter.run.replace('FILE', file);
-      const as = target.startsWith('hooks:') ? DEFAULT_ROLE.name : name;
-      const next = [
-        ...(starter.needs === undefined ? [] : [`npm install ${starter.needs.join(' ')}`]),
-        ...(starter.build === undefined ? [] : [starter.build.replace('FILE', file)]),
-        `${as === DEFAULT_ROLE.name ? 'finality doctor' : `finality doctor ${as}`} ${target}`,
-        `finality test ${as} ${target}`,
-      ];
-      const beside = others.length === 0 ? '' : `, beside ${others.map(([, to]) => to).join(', ')}`;
-      print(`${file} is written${beside}. Next:\n  ${next.join('\n  ')}`);
-    });
+        const file = given ?? basename(starter.file);
+        const others = (starter.beside ?? []).map((each) => [each, join(dirname(file), basename(each))] as const);
+        const missing = others.filter(([from, to]) => !isCopy(from, to));
+        const copies = [[starter.file, file] as const, ...missing];
+        for (const [, to] of copies) {
+          if (!existsSync(to)) continue;
+          throw badInput(`${to} exists already, and is left as it is: name another ${to === file ? 'file' : 'folder'}`);
+        }
+        for (const [from, to] of copies) {
+          try {
+            copyFileSync(packaged(`starters/${from}`), to);
+          } catch (error) {
+            throw badInput(`${to} cannot be written: ${error instanceof Error ? error.message : String(error)}`);
+          }
+        }
+        const target = starter.run.replace('FILE', file);
+        const as = target.startsWith('hooks:') ? DEFAULT_ROLE.name : name;
+        const next = [
+          ...(starter.needs === undefined ? [] : [`npm install ${starter.needs.join(' ')}`]),
+          ...(starter.build === undefined ? [] : [starter.build.replace('FILE', file)]),
+          `${as === DEFAULT_ROLE.name ? 'finality doctor' : `finality doctor ${as}`} ${target}`,
+          `finality test ${as} ${target}`,
+        ];
+        const beside = others.length === 0 ? '' : `, beside ${others.map(([, to]) => to).join(', ')}`;
+        print(`${file} is written${beside}. Next:\n  ${next.join('\n  ')}`);
+      },
+    );
 }
 
 /** Two starters may share a file. */

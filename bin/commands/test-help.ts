@@ -1,8 +1,9 @@
-/** What follows the options in `finality test --help`, and in `finality test effects --help`. */
+/** What follows the options in `finality test --help`, and in the help of the roles that have their own. */
 
-export const ROLES_HELP = `
+const ROLES_HELP = `
 Roles, and their pages in the package's folder docs:
   effects      an unmodified script, REST service or MCP server, described in a short file   effects.md
+  party        a program in any language, against a role of your own XState system           parties.md
   sink         a participant of two-phase commit, behind a JSON-RPC adapter                  vendors.md
   hooks        a sink that is four functions or an existing API behind the sink kit          hooks.md
   saga         a saga orchestrator or workflow engine, behind an adapter                     orchestrator-contract.md
@@ -56,3 +57,22 @@ Exit codes: 0 passed; 1 a fault did harm; 2 something was not judged; 3 the prog
 Examples:
   finality test effects my.effects.json --depth 1    # single faults only
   finality test effects my.effects.json --time-budget 5m --html report.html`;
+
+const PARTY_HELP = `
+The target implements one role of a system that is written with defineSystem. The harness is every other party, the network and
+the clock. It takes the program through each two successive steps of that role, and then through --runs seeded longer paths
+(default: 20). At each event it compares messages, timers, promises and state with the model's. See docs/parties.md, and
+docs/party-contract.md for the wire.
+
+Exit codes: 0 it follows its model; 1 a reaction differs, or is missing; 2 something was not judged; 3 the program could not be
+used; 64 usage; 65 a bad file.
+
+Examples:
+  finality init party python --system payment.ts --as bank      # writes bank.py, to start from
+  finality test party stdio:"python3 bank.py" --system payment.ts --as bank
+  finality test party module:./bank.mjs --system payment.ts --as bank --runs 200`;
+
+export function helpFor(role: string | undefined): string {
+  if (role === 'effects') return EFFECTS_HELP;
+  return role === 'party' ? PARTY_HELP : ROLES_HELP;
+}

@@ -4,6 +4,7 @@ import { SEARCH_DEFAULTS } from '../../conformance/runner/search-record.ts';
 import { oneLine } from '../../reports/index.ts';
 import { FAILURES } from '../../runs/files.ts';
 import { usageError } from '../../runs/input-error.ts';
+import { DEFAULT_MAX_STATES } from '../../runs/inputs/tested-role.ts';
 import { type CaseLog, logText } from '../../runs/library/conformance.ts';
 import { type ConformanceOptions, CONFORMANCE_DEFAULTS as DEFAULTS } from '../../runs/library/conformance-plan.ts';
 import { refuseIdle } from '../../runs/library/given.ts';
@@ -13,7 +14,7 @@ import { roleIn } from '../options/role.ts';
 import { type Reporting, withReporting } from '../options/shared-options.ts';
 import { runAndShow } from '../output/conclude.ts';
 import { note } from '../output/terminal.ts';
-import { EFFECTS_HELP, ROLES_HELP } from './test-help.ts';
+import { helpFor } from './test-help.ts';
 
 interface TestOptions extends ConformanceOptions, Reporting {
   readonly case?: readonly string[];
@@ -23,7 +24,10 @@ interface TestOptions extends ConformanceOptions, Reporting {
 export function testCommand(): Command {
   const command = new Command('test')
     .usage('[options] [role] <target>')
-    .argument('[role]', `what the target is: ${ROLE_NAMES}, or effects for a program as it is (default: sink)`)
+    .argument(
+      '[role]',
+      `what the target is: ${ROLE_NAMES}, party for a role of your own system, or effects for a program as it is (default: sink)`,
+    )
     .argument(
       '[target]',
       'stdio:"COMMAND", http://…, module:FILE, or builtin:reference; for a sink also hooks:"COMMAND"; for a log also a store, such as redis:URL; for a system or effects a file',
@@ -63,6 +67,10 @@ export function testCommand(): Command {
     .option('--max-failures <n>', `stop after so many kinds of failure (default: ${SEARCH_DEFAULTS.mostFailures})`)
     .option('--time-budget <time>', 'search until this time is over, for example 90s or 10m; --runs still limits')
     .option('--workflow <file>', 'for a saga: search the steps of this workflow document')
+    .optionsGroup('For a party:')
+    .option('--system <file>', 'the system that is its model')
+    .option('--as <role>', 'the role of that system which the target implements')
+    .option('--max-states <n>', `a larger model is tested on seeded runs (default: ${DEFAULT_MAX_STATES})`)
     .optionsGroup('For effects:')
     .option('--only <faults>', 'try only these faults, with commas between, such as repeat,kill-after')
     .option('--all', 'play every pair of faults, without pruning')
@@ -97,7 +105,7 @@ export function testCommand(): Command {
           .visibleOptions(self)
           .filter((option) => testerNamed(self.args[0])?.obeys(option.attributeName()) ?? true),
     })
-    .addHelpText('after', () => (testerNamed(command.args[0])?.target === 'FILE' ? EFFECTS_HELP : ROLES_HELP))
+    .addHelpText('after', () => helpFor(command.args[0]))
     .action(async (first: string | undefined, second: string | undefined) => {
       const [tester, target] = testerIn(first, second);
       /** Each role has its own defaults for the options that were not typed. */
@@ -116,6 +124,8 @@ function testerIn(first: string | undefined, second: string | undefined): readon
   const named = testerNamed(first);
   if (named?.target === 'FILE' && second === undefined)
     throw usageError(`finality test ${named.name} needs a file`, '`finality learn -- COMMAND` drafts one.');
+  if (named?.name === 'party' && second === undefined)
+    throw usageError('finality test party needs a target', 'Give stdio:"COMMAND" or module:FILE.');
   if (named !== undefined && second !== undefined) return [named, second];
   return [DEFAULT_TESTER, roleIn([first, second], ['target']).rest[0] ?? ''];
 }

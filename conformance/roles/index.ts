@@ -6,18 +6,22 @@ import { COORDINATOR } from './coordinator/role.ts';
 import { DELEGATOR } from './delegator/role.ts';
 import { EFFECTS } from './effects/role.ts';
 import { LOG } from './log/role.ts';
+import { PARTY } from './party/role.ts';
 import { SAGA } from './saga/role.ts';
 import { HOOKS, SINK } from './sink/role.ts';
 import { SYSTEM } from './system/role.ts';
 
 /** A program without a contract: it is searched, and has no cases. */
 export * from './effects/role.ts';
+/** A role of the user's own system: its cases come from that model. */
+export * from './party/role.ts';
 
 export const ROLES: readonly Role[] = [SINK, LOG, SAGA, DELEGATOR, AGENT, COORDINATOR, SYSTEM, HOOKS];
 
-/** The JSON Schemas of the files that are targets, by role. */
+/** The JSON Schemas of the files that are targets, and of a party's wire and log, by role. */
 export const ROLE_FILES: Readonly<Record<string, () => object>> = Object.fromEntries([
   [EFFECTS.name, EFFECTS.jsonSchema],
+  [PARTY.name, PARTY.jsonSchema],
   ...ROLES.flatMap(({ name, file }) => (file?.jsonSchema === undefined ? [] : [[name, file.jsonSchema]])),
 ]);
 

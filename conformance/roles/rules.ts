@@ -2,6 +2,7 @@
  * What the roles demand beside the clauses of the drafts. Every report may quote it, so it is listed apart from the roles,
  * whose cases would make `lint` or `sim` take half as long again to start.
  */
+import { PARTY_RULES } from '../../sims/party/difference.ts';
 import { AGENT_RULES } from '../contract/compensation-rules.ts';
 import { COORDINATOR_RULES } from './coordinator/contract.ts';
 import { DELEGATOR_RULES } from './delegator/contract/rules.ts';
@@ -16,6 +17,7 @@ import { SYSTEM_RULES } from './system/rules.ts';
 export const ROLE_RULES: ReadonlyMap<string, string> = new Map(
   [
     EFFECTS_RULES,
+    PARTY_RULES,
     HOOK_RULES,
     SYSTEM_RULES,
     COORDINATOR_RULES,

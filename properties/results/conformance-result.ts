@@ -51,6 +51,10 @@ export const caseResultSchema = z.object({
       others: z
         .array(z.object({ cause: z.string(), fix: z.string(), faults: z.string() }))
         .describe('Causes of the same harm that need another fix, each with its first schedule.'),
+      reactions: z
+        .object({ model: z.string(), program: z.string() })
+        .optional()
+        .describe('Only of a party: what its model and the program do at the last event, as far as they differ.'),
     })
     .optional()
     .describe('Of a case that a search over faults has failed.'),
@@ -138,6 +142,32 @@ export const searchResultSchema = z.object({
 });
 export type SearchResult = Plain<typeof searchResultSchema>;
 
+const shareSchema = z.tuple([z.int(), z.int()]);
+
+/** What a program or a log was compared with, and how much of that model was covered. */
+const partyResultSchema = z.object({
+  system: z.string(),
+  role: z.string().optional().describe('Absent for a log, whose lines say it.'),
+  parties: z.array(z.string()),
+  tests: z.int().describe('The tests that passed, each in a process of its own.'),
+  events: z.int().describe('The events of those tests, or the lines of a log that were judged.'),
+  lines: z.int().optional().describe('Only of a log: the lines that were read.'),
+  isReplay: z.literal(true).optional(),
+  search: z
+    .object({
+      isExhaustive: z
+        .boolean()
+        .describe('False if the model is too large, so that the totals are only what was found.'),
+      systemStates: z.int(),
+      seededRuns: z.int().describe('Runs of a model that is too large, from which tests were taken.'),
+      seed: z.string(),
+      states: shareSchema.describe("Covered and total. Like the next two, it is summed over the role's parties."),
+      transitions: shareSchema,
+      pairs: shareSchema.describe('Two successive transitions, also with a restart between them.'),
+    })
+    .optional(),
+});
+
 /** How much of the child's machine the cases covered: visited and total numbers. */
 export const pathsWalkedSchema = z.object({
   paths: z.tuple([z.int(), z.int()]),
@@ -180,6 +210,7 @@ export const conformanceResultSchema = z.object({
     .optional()
     .describe('Only of an agent: what a delegator has to do about it, after what was seen.'),
   search: searchResultSchema.optional().describe('Only of `finality test effects`.'),
+  party: partyResultSchema.optional().describe('Only of `finality test party` and `finality check --system`.'),
 });
 export type ConformanceResult = Plain<typeof conformanceResultSchema>;
 

@@ -1,4 +1,5 @@
 /** The facts of a run, taken from its result. A reader needs them to understand the checks. */
+import type { ConformanceResult } from '../../properties/results/result.ts';
 import { proofCaveat } from '../proof-checks.ts';
 import type { Report } from '../report.ts';
 import type { Named } from './record.ts';
@@ -17,6 +18,17 @@ const playedOf = (name: string, played: number, planned = played): readonly Name
 
 const warningFacts = (warnings: readonly string[]): readonly Named[] =>
   warnings.map((warning, index) => named(`warning ${index + 1}`, warning));
+
+function partyFacts({ party }: ConformanceResult): readonly Named[] {
+  if (party?.search === undefined) return party?.lines === undefined ? [] : [named('lines', party.lines)];
+  const { isExhaustive, seed, ...shares } = party.search;
+  return [
+    named('model', isExhaustive ? 'searched whole' : 'too large to search, so tested on seeded runs'),
+    named('seed', seed),
+    named('tests', party.tests),
+    ...(['states', 'transitions', 'pairs'] as const).flatMap((what) => playedOf(`${what} covered`, ...shares[what])),
+  ];
+}
 
 export const isWarningFact = ({ name }: Named): boolean => /^warning \d+$/.test(name);
 
@@ -103,6 +115,7 @@ export function aboutOf(report: Report): readonly Named[] {
         ...(report.result.search?.levels ?? [])
           .slice(1)
           .flatMap(({ faults, ran, planned }) => playedOf(`${DEPTH_FACT} ${faults}`, ran, planned)),
+        ...partyFacts(report.result),
         ...warningFacts(oddities),
         ...unseen.map((each) => named('not seen', each)),
       ];

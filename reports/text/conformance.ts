@@ -7,11 +7,12 @@ import { outcomeOf } from '../explanation/index.ts';
 import type { Paint } from '../paint.ts';
 import { type Fact, framed } from './conclusion.ts';
 import { indented, labelled, packed, wrapped } from './layout.ts';
+import { partyFacts } from './party.ts';
 
 const REPLAYED = { held: 'FIXED', violated: 'STILL FAILS', inconclusive: 'DIVERGED' } as const;
 
 export function conformanceText(result: ConformanceResult, paint: Paint, isVerbose = false): string {
-  const { cases, role, search, random, oddities, unseen, posture = [] } = result;
+  const { cases, role, search, random, oddities, unseen, party, posture = [] } = result;
   const checks = checksOf({ kind: 'conformance', result });
   const each = (label: string, texts: readonly string[]) => texts.map((text): Fact => [label, text]);
   const uncounted = checks.filter(
@@ -21,7 +22,7 @@ export function conformanceText(result: ConformanceResult, paint: Paint, isVerbo
   const broken = checks.filter((check) => check.suite === 'clauses' && outcomeOf(check) === 'failed');
   const facts = [
     ...each('Broken', search !== undefined || broken.length === 0 ? [] : [broken.map(({ name }) => name).join(', ')]),
-    ...(search === undefined ? suiteFacts(result) : searchFacts(result, search)),
+    ...factsOf(result),
     ...each(
       'Warning',
       cases.flatMap(({ id, warning }) =>
@@ -49,13 +50,19 @@ export function conformanceText(result: ConformanceResult, paint: Paint, isVerbo
   ];
   /** The last line alone must not hide what has happened although every clause is kept. */
   const warned = cases.filter(({ warning }) => warning !== undefined).length;
-  const isReplay = search?.isReplay ?? (cases.length === 0 && random?.kept === 1 && random.requested === 0);
-  const beside = isReplay
-    ? REPLAYED[conclusionOf(checks)]
-    : warned === 0
-      ? undefined
-      : `but ${counted(warned, 'case has', 'cases have')} a warning`;
+  const isReplay = (search ?? party)?.isReplay ?? (cases.length === 0 && random?.kept === 1 && random.requested === 0);
+  const caveats = [
+    ...(warned === 0 ? [] : [`${counted(warned, 'case has', 'cases have')} a warning`]),
+    ...(party?.search?.isExhaustive === false ? ['the model was too large to cover'] : []),
+  ];
+  const caveat = caveats.length === 0 ? undefined : `but ${caveats.join(', and ')}`;
+  const beside = isReplay ? REPLAYED[conclusionOf(checks)] : caveat;
   return framed({ checks, facts, details, beside }, paint, isVerbose);
+}
+
+function factsOf(result: ConformanceResult): readonly Fact[] {
+  if (result.party !== undefined) return partyFacts(result, result.party);
+  return result.search === undefined ? suiteFacts(result) : searchFacts(result, result.search);
 }
 
 const MAX_BLIND_SPOTS = 3;

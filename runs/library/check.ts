@@ -73,7 +73,7 @@ function propertiesFrom(ids: readonly string[], own: readonly string[]): readonl
   );
 }
 
-function sourceOf(trace: TraceInput): ByteSource {
+export function sourceOf(trace: TraceInput): ByteSource {
   if (isPath(trace)) return pathOf(trace);
   if (Symbol.asyncIterator in trace) return trace;
   return trace.map((line) => `${typeof line === 'string' ? line : JSON.stringify(line)}\n`);

@@ -1,28 +1,37 @@
 /** The handshake and one simple run with a target, and what to change if they do not work. */
+import { PARTY } from '../../conformance/roles/index.ts';
 import { examine } from '../../conformance/runner/doctor.ts';
 import type { CheckupResult } from '../../properties/results/result.ts';
 import { checkupText, PLAIN, standingAfter } from '../../reports/index.ts';
 import { EXIT } from '../exit.ts';
 import { type Count, integerFrom } from '../inputs/documents.ts';
+import { type SystemOptions, systemGiven, testedRoleOf } from '../inputs/tested-role.ts';
 import { VERSION } from '../version.ts';
+import { refuseIdle } from './given.ts';
 import type { Control, Outcome, ReportOptions } from './outcome.ts';
 import { type RoleName, roleFrom, type TargetInput, withTarget } from './target.ts';
 import type { TargetOptions } from './target-options.ts';
 
 export const DOCTOR_CALL_TIMEOUT = '5000';
 
-export interface DoctorOptions extends TargetOptions, Control, Pick<ReportOptions, 'paint'> {
+export interface DoctorOptions
+  extends TargetOptions,
+    Pick<SystemOptions, 'system' | 'as'>,
+    Control,
+    Pick<ReportOptions, 'paint'> {
   readonly callTimeout?: Count;
 }
 
 const CODES = { well: EXIT.held, fails: EXIT.violated, unusable: EXIT.targetUnusable } as const;
 
 export async function doctor(
-  roleName: RoleName,
+  roleName: RoleName | 'party',
   input: TargetInput,
   options: DoctorOptions = {},
 ): Promise<Pick<Outcome<CheckupResult>, 'ok' | 'exitCode' | 'result' | 'text'>> {
-  const role = roleFrom(roleName, input);
+  const isParty = roleName === PARTY.name;
+  if (!isParty) refuseIdle(options, `the role ${roleName}`, (name) => name === 'system' || name === 'as');
+  const role = isParty ? PARTY.roleOf(testedRoleOf(systemGiven(options), options.as)) : roleFrom(roleName, input);
   const { probe, signal } = options;
   const patienceMs = integerFrom('--call-timeout', options.callTimeout ?? DOCTOR_CALL_TIMEOUT, 100, 600_000);
   return withTarget(role, input, options, async (target, scratch, conceal) => {

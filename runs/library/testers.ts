@@ -1,7 +1,7 @@
 /** What the commands can do with a role, whether it has a contract or, as `effects`, a file that describes the program. */
-import type * as z from 'zod';
+import * as z from 'zod';
 import type { Role } from '../../conformance/role.ts';
-import { DEFAULT_ROLE, EFFECTS, ROLES } from '../../conformance/roles/index.ts';
+import { DEFAULT_ROLE, EFFECTS, PARTY, ROLES } from '../../conformance/roles/index.ts';
 import { versionIn } from '../../conformance/runner/case-record.ts';
 import { planSchemaOf, resultOfParts } from '../../conformance/runner/plan.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
@@ -13,6 +13,7 @@ import { type CaseLog, runConformance } from './conformance.ts';
 import type { ConformanceOptions } from './conformance-plan.ts';
 import { type EffectsOptions, testEffects } from './effects.ts';
 import type { Outcome } from './outcome.ts';
+import { type PartyOptions, testParty } from './party.ts';
 import type { RoleName } from './target.ts';
 import type { Tested } from './test-run.ts';
 
@@ -27,13 +28,16 @@ export interface Tester<Plan = unknown> {
   obeys(option: string): boolean;
   test(
     target: string,
-    options: ConformanceOptions & EffectsOptions,
+    options: ConformanceOptions & EffectsOptions & PartyOptions,
   ): Promise<Outcome<ConformanceResult> & { readonly logs?: readonly CaseLog[] }>;
   /** The result of all shards, from what they have kept. */
   merged(plan: Plan, journal: Journal, parts: readonly RunRecord[]): Promise<Tested>;
 }
 
 const ONLY_FOR_EFFECTS = /^(all|only|contain)$/;
+const ONLY_FOR_PARTIES = /^(system|as|maxStates)$/;
+const ALSO_FOR_PARTIES =
+  /^(jobs|timeout|callTimeout|runs|seed|sources|schedule|failFast|verbose|json|junit|html|events|help)$/;
 const FOR_ALL_ROLES =
   /^(jobs|depth|timeout|timeBudget|runs|seed|shard|resume|sources|schedule|corpus|failFast|maxFailures|yesSandbox|verbose|json|junit|html|events|help)$/;
 
@@ -44,7 +48,7 @@ const withContract = (role: Role): Tester<z.infer<ReturnType<typeof planSchemaOf
   get planSchema() {
     return planSchemaOf(role);
   },
-  obeys: (option) => !ONLY_FOR_EFFECTS.test(option),
+  obeys: (option) => !ONLY_FOR_EFFECTS.test(option) && !ONLY_FOR_PARTIES.test(option),
   test: (target, options) => runConformance(role.name as RoleName, target, options),
   async merged(plan, journal, parts) {
     /** If no file tells two builds apart, the version that the implementation gives may. */
@@ -69,6 +73,15 @@ export const TESTERS: readonly Tester[] = [
     obeys: (option) => ONLY_FOR_EFFECTS.test(option) || FOR_ALL_ROLES.test(option),
     test: testEffects,
     merged: EFFECTS.merged,
+  },
+  {
+    name: PARTY.name,
+    target: 'TARGET',
+    failureKind: PARTY.failureKind,
+    planSchema: z.unknown(),
+    obeys: (option) => ONLY_FOR_PARTIES.test(option) || ALSO_FOR_PARTIES.test(option),
+    test: testParty,
+    merged: () => Promise.reject(badInput('a test of a party has no shards')),
   },
 ];
 

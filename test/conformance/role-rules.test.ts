@@ -2,8 +2,12 @@
 import { expect, test } from 'vitest';
 import { ROLES } from '../../conformance/roles/index.ts';
 import { ROLE_RULES } from '../../conformance/roles/rules.ts';
+import { PARTY_RULES } from '../../sims/party/difference.ts';
 
 test('every rule of a role is listed, in the words of the first role that has it', () => {
   const ofRoles = Object.fromEntries(ROLES.toReversed().flatMap(({ rules }) => Object.entries(rules)));
-  expect(Object.fromEntries([...ROLE_RULES].filter(([id]) => !id.startsWith('EFFECT-')))).toEqual(ofRoles);
+  expect(Object.fromEntries([...ROLE_RULES].filter(([id]) => !id.startsWith('EFFECT-')))).toEqual({
+    ...PARTY_RULES,
+    ...ofRoles,
+  });
 });

@@ -9,6 +9,7 @@ import { COORDINATOR_REASONS } from './coordinator.ts';
 import { DELEGATION_REASONS } from './delegation.ts';
 import { HOOKS_REASONS } from './hooks.ts';
 import { LOG_REASONS } from './log.ts';
+import { PARTY_REASONS } from './party.ts';
 import { POWER_REASONS } from './power.ts';
 import { SAGA_REASONS } from './saga.ts';
 import { SINK_REASONS } from './sink.ts';
@@ -20,6 +21,7 @@ export const REASONS = {
   ...HOOKS_REASONS,
   ...LOG_REASONS,
   ...POWER_REASONS,
+  ...PARTY_REASONS,
   ...SAGA_REASONS,
   ...SINK_REASONS,
 } as const satisfies Readonly<Record<string, readonly string[]>>;

@@ -9,7 +9,7 @@ import { HARMS as OTHER_HARMS } from './harms.ts';
 import { HOOKS_ADVICE, HOOKS_HARMS } from './hooks.ts';
 import { LOG_ADVICE } from './log.ts';
 import { POWER_ADVICE } from './power.ts';
-import type { Advice, Harm } from './row.ts';
+import { type Advice, because, type Harm } from './row.ts';
 import { SAGA_ADVICE } from './saga.ts';
 import { SINK_ADVICE } from './sink.ts';
 import { SINK_REASON_ADVICE } from './sink-reasons.ts';
@@ -30,4 +30,5 @@ export const ADVICE: readonly Advice[] = [
   ...SAGA_ADVICE,
   ...DELEGATION_ADVICE,
   ...HOOKS_ADVICE,
+  because('party/differs-after-events', 'it does not follow its machine at the last of these events', null),
 ];

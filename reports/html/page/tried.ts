@@ -12,6 +12,9 @@ const AMOUNTS: typeof MISHAPS = {
   lines: ['line', 'lines'],
   'cases judged': ['case', 'cases'],
   'random schedules': ['random schedule', 'random schedules'],
+  tests: ['test', 'tests'],
+  'transitions covered': ['transition of the model', 'transitions of the model'],
+  'pairs covered': ['pair of steps', 'pairs of steps'],
   mutations: ['mutation', 'mutations'],
   settings: ['setting', 'settings'],
 };

@@ -1,0 +1,5 @@
+/** The reason codes of a party of the user's own system, each with the names of its facts. */
+export const PARTY_REASONS = {
+  /** Its reaction to the last of these events is not the model's. */
+  'party/differs-after-events': [],
+} as const;

@@ -1,0 +1,61 @@
+/** The system and the role that `--system` and `--as` name. */
+import { nearestText } from '../../model/nearest-name.ts';
+import type { SystemDefinition } from '../../model/system/definition.ts';
+import { SystemRefused } from '../../model/system/model.ts';
+import { TestedRole } from '../../sims/party/tested-role.ts';
+import { ProtocolSystem } from '../../sims/systems/protocol/system.ts';
+import { filesOfOptions } from '../fingerprints/asked-files.ts';
+import { badInput, InputError, orThrow, usageError } from '../input-error.ts';
+import { draftGiven, type Input } from '../library/given.ts';
+import { freshSeed } from '../store/results.ts';
+import { type Count, integerFrom } from './documents.ts';
+import { mutantOf, ownFrom } from './own-system.ts';
+
+export interface SystemOptions {
+  /** The file of a system, or what `defineSystem` returns. */
+  readonly system?: Input;
+  /** The role that the program implements. */
+  readonly as?: string;
+  /** The most states of the system that are searched. A larger model is tested on seeded runs. */
+  readonly maxStates?: Count;
+  readonly seed?: string;
+}
+
+export interface GivenSystem {
+  /** As reports call it. */
+  readonly name: string;
+  readonly definition: SystemDefinition;
+  /** Its file, and those that it imports. None if it was given as a value. */
+  readonly files: readonly string[];
+  readonly limits: { readonly maxStates: number; readonly seed: string };
+}
+
+export const DEFAULT_MAX_STATES = 200_000;
+
+export function systemGiven({ system, maxStates = DEFAULT_MAX_STATES, seed = '1' }: SystemOptions): GivenSystem {
+  if (system === undefined) throw usageError('a party needs its model: give --system FILE and --as ROLE');
+  const limits = { maxStates: integerFrom('--max-states', maxStates, 1, 5_000_000), seed: freshSeed(String(seed)) };
+  const { name, definition: value } = draftGiven(system);
+  const own = ownFrom(name, value);
+  if (own instanceof ProtocolSystem)
+    throw badInput(
+      `${name} is a protocol, and a party needs a system`,
+      'write it with defineSystem: docs/own-systems.md',
+    );
+  const { definition } = orThrow(name, mutantOf(own, own.more));
+  return { name, definition, files: value === undefined ? filesOfOptions({ draft: name }) : [], limits };
+}
+
+export function testedRoleOf({ name, definition, limits }: GivenSystem, role: string | undefined): TestedRole {
+  const roles = Object.keys(definition.roles);
+  if (role === undefined) throw usageError(`give --as ROLE; the roles of ${name} are ${roles.join(', ')}`);
+  if (!roles.includes(role)) throw usageError(`--as ${role}: ${name} has no such role: ${nearestText(role, roles)}`);
+  const tested = new TestedRole(definition, role, limits);
+  try {
+    tested.searched;
+  } catch (error) {
+    if (!(error instanceof SystemRefused)) throw error;
+    throw new InputError(name, [{ pointer: '', reason: error.message, remedy: 'see docs/own-systems.md' }]);
+  }
+  return tested;
+}

@@ -1,0 +1,43 @@
+/** Checks a recorded log against the machines of a system. */
+import { PARTY } from '../../conformance/roles/index.ts';
+import { Lines } from '../../io/lines.ts';
+import { parsed } from '../../model/input.ts';
+import type { ConformanceResult } from '../../properties/results/result.ts';
+import { LogCheck } from '../../sims/party/log-check.ts';
+import { badInput, orThrow } from '../input-error.ts';
+import { streamInto } from '../inputs/stream.ts';
+import { type SystemOptions, systemGiven, testedRoleOf } from '../inputs/tested-role.ts';
+import { headerOf } from '../store/open-run.ts';
+import { refuseOverwriting } from '../store/results.ts';
+import { type CheckOptions, sourceOf, type TraceInput } from './check.ts';
+import { isPath, pathOf } from './given.ts';
+import { type Outcome, openRun } from './outcome.ts';
+import { finishTest } from './test-run.ts';
+
+type OfTraces = 'draft' | 'trust' | 'require' | 'rogueCoordinator';
+
+export interface PartyLogOptions extends Omit<CheckOptions, OfTraces>, Required<Pick<SystemOptions, 'system'>> {}
+
+export async function checkPartyLog(log: TraceInput, options: PartyLogOptions): Promise<Outcome<ConformanceResult>> {
+  const path = isPath(log) ? pathOf(log) : undefined;
+  refuseOverwriting(path, options);
+  const system = systemGiven(options);
+  const name = path ?? options.name ?? 'the log';
+  const check = new LogCheck(system.definition);
+  const lines = new Lines({ line: (text) => check.read(text), bad: () => check.read(undefined) });
+  const write = (chunk: Uint8Array) => {
+    lines.write(Buffer.from(chunk));
+    return parsed(null);
+  };
+  orThrow(name, await streamInto(sourceOf(log), write));
+  /** The last line may lack its line break. An empty line after it does not count. */
+  write(Buffer.from('\n'));
+  if (check.records === 0 && check.gap !== undefined)
+    throw badInput(`${name} is no log of a party: ${check.gap}`, 'see "Logs" in docs/party-contract.md');
+  const readFields = (role: string) => testedRoleOf(system, role).readFields();
+  const result = PARTY.resultOfLog(check, { name, system: system.name, readFields });
+  const plan = { role: PARTY.name, target: name, suite: PARTY.suite, level: 'MUST', system: system.name };
+  const files = [...(path === undefined ? [] : [path]), ...system.files];
+  const run = openRun(headerOf('conformance', files, plan, null, path === undefined ? 'unknown' : 'files'), options);
+  return finishTest(run, { result, schedules: [] }, options);
+}

@@ -1,0 +1,151 @@
+/** Compares a recorded log with the machine, line by line. Each party is followed by itself, since their lines have no common order. */
+import type * as z from 'zod';
+import { excerpt } from '../../model/excerpt.ts';
+import type { RoleDefinition, SystemDefinition } from '../../model/system/definition.ts';
+import { SystemRefused } from '../../model/system/model.ts';
+import { type ComparedStep, Comparison } from './comparison.ts';
+import { fromJsonForm } from './json-form.ts';
+import { PartyMachine, type Seat } from './model-party.ts';
+import { EVENT_METHODS, logLineSchema, type PartyIdentity, type Request } from './wire.ts';
+
+type Line = z.infer<typeof logLineSchema>;
+
+export interface LoggedStep extends ComparedStep {
+  /** Counted from 1. */
+  readonly line: number;
+}
+
+export interface LogFailure {
+  readonly party: string;
+  /** The party's last steps, up to the one that differs. */
+  readonly steps: readonly LoggedStep[];
+}
+
+interface Followed {
+  readonly seat: Seat;
+  readonly comparison: Comparison;
+  readonly recent: LoggedStep[];
+  seq: number;
+}
+
+const RECENT_STEPS = 10;
+
+export class LogCheck {
+  lines = 0;
+  /** Lines that were compared with the model. */
+  judged = 0;
+  /** Lines that were records of an event, whether or not they could be judged. */
+  records = 0;
+  failure: LogFailure | undefined;
+  /** Why some lines were not judged: the first reason. */
+  gap: string | undefined;
+  /** By role: fields that some of its parties did not report. */
+  readonly hidden = new Map<string, Set<string>>();
+  readonly parties = new Set<string>();
+  private readonly system: SystemDefinition;
+  /** By the `party` of their lines. One whose state is not known is absent until it starts anew. */
+  private readonly followed = new Map<string, Followed>();
+  private readonly machines = new Map<string, PartyMachine>();
+
+  constructor(system: SystemDefinition) {
+    this.system = system;
+  }
+
+  /** Undefined stands for a line that is too long, or no text. It does nothing after the first difference. */
+  read(text: string | undefined): void {
+    if (this.failure !== undefined) return;
+    this.lines++;
+    if (text?.trim() === '') return;
+    const line = recordIn(text);
+    /** If it is no record, whose line it was shows in the `seq` of that party's next one. */
+    if (typeof line === 'string') this.noteGap(line);
+    else this.follow(line);
+  }
+
+  private follow(line: Line): void {
+    this.records++;
+    const key = line.party ?? '';
+    try {
+      const whyNot = this.judge(key, line);
+      if (whyNot !== undefined) this.lose(key, whyNot);
+    } catch (error) {
+      if (!(error instanceof SystemRefused)) throw error;
+      this.lose(key, `the model cannot take it: ${error.message}`);
+    }
+  }
+
+  /** Returns why the line cannot be judged, if it cannot. */
+  private judge(key: string, { seq, method, params, result }: Line): string | undefined {
+    const request = { method, params } as Request;
+    if (request.method === 'party.start') {
+      const begun = this.begin(request.params, seq);
+      if (typeof begun === 'string') return begun;
+      this.followed.set(key, begun);
+    }
+    const party = this.followed.get(key);
+    if (party === undefined) return 'no party.start comes before it, so the state of the party is not known';
+    if (seq !== party.seq + 1) return `its seq is ${seq} after ${party.seq}, so lines are missing or out of order`;
+    party.seq = seq;
+    const step = this.compared(party.comparison, request, result);
+    if (party.recent.push({ ...step, line: this.lines }) > RECENT_STEPS) party.recent.shift();
+    this.judged++;
+    for (const field of party.comparison.state.hidden) this.hidden.get(party.seat.role)?.add(field);
+    if (step.differences.length > 0) this.failure = { party: party.seat.id, steps: party.recent };
+    return undefined;
+  }
+
+  private compared(comparison: Comparison, request: Request, result: Line['result']): ComparedStep {
+    const stimulus = comparison.stimulusOf(request);
+    if (stimulus !== undefined) return comparison.take(stimulus, result);
+    return comparison.takeLate(
+      request.method === 'party.timer' ? 'timer' : 'promise',
+      String(request.params.id),
+      result,
+    );
+  }
+
+  /** The log says who the others are and what the input was, so it is not bound to the numbers of the model. */
+  private begin(identity: PartyIdentity, seq: number): Followed | string {
+    const { id, role, index, input, parties } = identity;
+    const { roles, network } = this.system;
+    const definition = Object.hasOwn(roles, role) ? (roles[role] as RoleDefinition) : undefined;
+    if (definition === undefined) return `the system has no role "${role}"`;
+    const isListed = id === role ? index === 0 : id === `${role} ${index + 1}` && parties[role]?.[index] === id;
+    if (!isListed) return `"${id}" is not the id of party ${index} of ${role} among its parties`;
+    const seat = { id, role, index, input: fromJsonForm(input), parties };
+    const key = JSON.stringify(identity);
+    const machine = this.machines.get(key) ?? new PartyMachine(definition, seat);
+    this.machines.set(key, machine);
+    this.parties.add(id);
+    if (!this.hidden.has(role)) this.hidden.set(role, new Set());
+    const comparison = new Comparison(machine, { definition, isFifo: network?.order === 'fifo', fields: [] });
+    return { seat, comparison, recent: [], seq: seq - 1 };
+  }
+
+  private lose(key: string, why: string): void {
+    this.followed.delete(key);
+    this.noteGap(why);
+  }
+
+  private noteGap(why: string): void {
+    this.gap ??= `line ${this.lines}: ${why}`;
+  }
+}
+
+/** The record, or why the line is none. */
+function recordIn(text: string | undefined): Line | string {
+  if (text === undefined) return 'it is too long, or no text';
+  let json: unknown;
+  try {
+    json = JSON.parse(text);
+  } catch {
+    return `it is no JSON: ${excerpt(text)}`;
+  }
+  const line = logLineSchema.safeParse(json);
+  if (!line.success) return problemIn(line.error, []);
+  const params = EVENT_METHODS[line.data.method].params.safeParse(line.data.params);
+  return params.success ? line.data : problemIn(params.error, ['params']);
+}
+
+const problemIn = ({ issues: [issue] }: z.ZodError, within: readonly string[]): string =>
+  `it is no record of an event at "${[...within, ...(issue?.path ?? [])].join('.')}": ${issue?.message}`;

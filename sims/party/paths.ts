@@ -1,0 +1,111 @@
+/**
+ * The graph of a system as one party sees it: sequences of its own transitions, with any steps of the others in between. Each path
+ * here is the party's share of a schedule that the whole system allows.
+ */
+import { SILENT, type StateGraph, type Transition } from './state-graph.ts';
+
+/** A sequence of transitions, as its last one and the path before it, so that paths share their beginnings. */
+export interface Path {
+  readonly before: Path | undefined;
+  readonly transition: number;
+  readonly length: number;
+}
+
+/** A path, and a state of the system after it. */
+export interface Place {
+  readonly path: Path;
+  readonly state: number;
+}
+
+/** By transition: the places after it, those with the shortest paths first. */
+export type Successors = ReadonlyMap<number, readonly Place[]>;
+
+const NO_EDGES = new Int32Array(0);
+
+export const extended = (path: Path, transition: number): Path => ({
+  before: path,
+  transition,
+  length: path.length + 1,
+});
+
+export function transitionsIn(path: Path): readonly number[] {
+  const transitions: number[] = [];
+  for (let each: Path | undefined = path; each !== undefined; each = each.before) transitions.push(each.transition);
+  return transitions.reverse();
+}
+
+export class PartyPaths {
+  /** Its place in the role, which is also the number of its start among the transitions. */
+  readonly party: number;
+  readonly start: Place;
+  private readonly graph: StateGraph;
+  /** By state: the number of the search that has seen it last. */
+  private readonly seenBy: Int32Array;
+  private searches = 0;
+
+  constructor(graph: StateGraph, party: number) {
+    this.graph = graph;
+    this.party = party;
+    this.start = { path: { before: undefined, transition: party, length: 1 }, state: 0 };
+    this.seenBy = new Int32Array(graph.size);
+  }
+
+  /** Each transition of the party, with every state that it can lead to and a shortest path there. */
+  all(): Successors {
+    const all = new Map<number, Place[]>([[this.party, [this.start]]]);
+    const search = ++this.searches;
+    for (let level: readonly Place[] = [this.start]; level.length > 0; ) {
+      const next = this.successors(level, Number.POSITIVE_INFINITY, search);
+      for (const [transition, places] of next) all.set(transition, (all.get(transition) ?? []).concat(places));
+      level = [...next.values()].flat();
+    }
+    return all;
+  }
+
+  /** The party's next transitions from these places. With `maxStates`, only those that few steps of the others lead to. */
+  after(places: readonly Place[], maxStates = Number.POSITIVE_INFINITY): Successors {
+    return this.successors(places, maxStates, ++this.searches);
+  }
+
+  /** The path on which the party takes stimuli with these keys after its start. Undefined if no schedule has it. */
+  following(keys: readonly string[]): Path | undefined {
+    let places: readonly Place[] | undefined = [this.start];
+    for (const key of keys) {
+      const next: Successors = this.after(places);
+      places = [...next].find(([transition]) => this.graph.transitions[transition]?.key === key)?.[1];
+      if (places === undefined) return undefined;
+    }
+    return places[0]?.path;
+  }
+
+  private successors(places: readonly Place[], maxStates: number, search: number): Successors {
+    const { seenBy, party } = this;
+    const { edges, transitions } = this.graph;
+    const found = new Map<number, Place[]>();
+    for (const { path, state } of places) {
+      if (seenBy[state] === search) continue;
+      seenBy[state] = search;
+      const waiting = [state];
+      for (let index = 0; index < waiting.length; index++) {
+        const own = edges[waiting[index] as number] ?? NO_EDGES;
+        for (let edge = 0; edge < own.length; edge += 2) {
+          const target = own[edge] as number;
+          const label = own[edge + 1] as number;
+          if (label !== SILENT && (transitions[label] as Transition).party === party) add(found, path, label, target);
+          else if (seenBy[target] !== search && waiting.length < maxStates) {
+            seenBy[target] = search;
+            waiting.push(target);
+          }
+        }
+      }
+    }
+    return found;
+  }
+}
+
+function add(found: Map<number, Place[]>, before: Path, transition: number, state: number): void {
+  const places = found.get(transition) ?? [];
+  const last = places.at(-1)?.path;
+  places.push({ path: last?.before === before ? last : extended(before, transition), state });
+  if (last === undefined) found.set(transition, places);
+}

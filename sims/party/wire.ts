@@ -1,0 +1,75 @@
+/** What a party is told of an event, and what it responds, as zod schemas. A line of a log holds the same. See docs/party-contract.md. */
+import * as z from 'zod';
+
+const object = z.looseObject;
+const name = z.string().min(1).max(4_096);
+const event = object({ type: name });
+const MAX_ITEMS = 10_000;
+const listOf = <Item extends z.ZodType>(item: Item) => z.array(item).max(MAX_ITEMS).nullish();
+
+export const responseSchema = object({
+  sends: listOf(object({ to: name.describe('The id of a party, or a role for all its other parties.'), event })),
+  timers: object({
+    start: listOf(object({ id: name.describe('Chosen by the program.'), ms: z.number().min(0) })),
+    cancel: listOf(name),
+  }).nullish(),
+  invokes: object({
+    start: listOf(
+      object({
+        id: name.describe('Chosen by the program.'),
+        name: name.describe("The promise's src in the model, or its id, or the state that invokes it."),
+        input: z.unknown().optional(),
+      }),
+    ),
+    cancel: listOf(name),
+  }).nullish(),
+  waits: z.boolean().nullish().describe('The message is not taken now, and stays in the network.'),
+  state: object({
+    value: z.unknown().optional().describe("The machine's state after the step, as XState writes it."),
+    context: z.record(z.string(), z.unknown()).nullish().describe('Fields of the context after the step.'),
+  }).nullish(),
+});
+export type Response = z.infer<typeof responseSchema>;
+
+export const identitySchema = object({
+  id: name.describe('Which party the program is, such as "bank" or "acceptor 2".'),
+  role: name,
+  index: z.int().min(0).describe('Its place among the parties of its role, from 0.'),
+  input: z.unknown().optional().describe("The input of this party's machine."),
+  parties: z.record(z.string(), z.array(name)).describe('The ids of all parties, by role.'),
+});
+export type PartyIdentity = z.infer<typeof identitySchema>;
+
+/** One method for each kind of event. */
+export const EVENT_METHODS = {
+  'party.start': { params: identitySchema, result: responseSchema },
+  'party.restart': { params: identitySchema, result: responseSchema },
+  'party.message': { params: object({ event: object({ type: name, from: name }) }), result: responseSchema },
+  'party.event': { params: object({ event }), result: responseSchema },
+  'party.timer': { params: object({ id: name }), result: responseSchema },
+  'party.promise': {
+    params: object({
+      id: name,
+      outcome: z.enum(['done', 'error']),
+      output: z.unknown().optional(),
+      error: z.unknown().optional(),
+    }),
+    result: responseSchema,
+  },
+} as const;
+export type EventMethod = keyof typeof EVENT_METHODS;
+
+export type Request = {
+  [Method in EventMethod]: {
+    readonly method: Method;
+    readonly params: z.infer<(typeof EVENT_METHODS)[Method]['params']>;
+  };
+}[EventMethod];
+
+export const logLineSchema = object({
+  seq: z.int().describe("One more than in this party's line before, also across a restart."),
+  party: name.nullish().describe('Whose line it is, if the log has several parties.'),
+  method: z.enum(Object.keys(EVENT_METHODS) as EventMethod[]),
+  params: z.record(z.string(), z.unknown()),
+  result: responseSchema,
+});
