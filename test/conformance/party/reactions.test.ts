@@ -49,6 +49,8 @@ const without =
   (kind: 'timers' | 'invokes', list: 'start' | 'cancel', at = /./): Change =>
   (reaction, method) =>
     at.test(method) ? { ...reaction, [kind]: { ...reaction[kind], [list]: [] } } : reaction;
+const onlyTakenAfterStart: Change = (reaction, method) =>
+  method === 'start' ? reaction : { ...reaction, state: { context: { taken: Object(reaction.state.context).taken } } };
 
 describe('a wrong program', () => {
   test.each<readonly [string, Role, Change, string, number]>([
@@ -58,7 +60,7 @@ describe('a wrong program', () => {
     ['sends more data', BANK, withSends(({ to, event }) => ({ to, event: { ...event, a: 1 } })), 'PARTY-MESSAGES', 2],
     ['drops what must wait', LOCK, (each) => ({ ...each, waits: false }), 'PARTY-MESSAGES', 3],
     ['reports another state', LOCK, (each) => ({ ...each, state: { value: 'free' } }), 'PARTY-STATE', 2],
-    ['stops reporting', BANK, (each, method) => (method === 'start' ? each : { ...each, state: {} }), 'PARTY-STATE', 2],
+    ['stops reporting a field', BANK, onlyTakenAfterStart, 'PARTY-STATE', 2],
     ['has a timer that is too short', LOCK, withStarts('timers', { ms: 1000 }), 'PARTY-TIMERS', 2],
     ['cancels no timer', LOCK, without('timers', 'cancel'), 'PARTY-TIMERS', 3],
     ['starts no timer after a crash', LOCK, without('timers', 'start', /restart/), 'PARTY-TIMERS', 3],
