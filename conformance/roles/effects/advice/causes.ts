@@ -5,6 +5,7 @@
 
 import { FILE } from './file-causes.ts';
 import { FLOWS } from './flow-causes.ts';
+import { JOBS } from './job-causes.ts';
 import { MISREAD } from './provider-causes.ts';
 
 export interface Row {
@@ -209,6 +210,7 @@ export const REASONS = {
   ...MISSING,
   ...SERVED,
   ...FLOWS,
+  ...JOBS,
   ...FILE,
   ...WHOLE,
 } as const satisfies Record<string, Row>;

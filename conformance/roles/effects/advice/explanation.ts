@@ -3,12 +3,14 @@ import type { Violation } from '../check/check.ts';
 import type { Spec } from '../file/spec.ts';
 import { type CallEvent, CLIENT, callsIn, type Event, PROGRAM } from '../history/events.ts';
 import type { History } from '../history/history.ts';
+import { deliveriesIn } from '../history/jobs.ts';
 import { lanesOf } from '../history/lanes.ts';
 import { diagnose } from './diagnosis.ts';
 import { undoes } from './evidence.ts';
 import { FailureContext } from './failure-context.ts';
 import type { Finding } from './finding.ts';
 import { type LastChange, lastChangeFor, type Replay } from './last-change.ts';
+import { jobStepsOf, whyJobIsUndone } from './lost-jobs.ts';
 import { markOf, type Row } from './rows.ts';
 import { programNote, shownEvents } from './shown-events.ts';
 import { traceOf } from './trace.ts';
@@ -42,15 +44,19 @@ export function explain(
   if (violations.length === 0) return { findings: [], trace: [] };
   const { root, stderr, replay, scrubbed } = circumstances;
   const printed = stderr === undefined ? [] : [programNote(`has on stderr: ${stderr}`)];
-  const events = [...shownEvents(spec, history, violations), ...printed];
+  const deliveries = deliveriesIn(history.events);
+  const jobSteps = jobStepsOf(deliveries);
+  /** Of the worker's routine, only the statement that takes a job tells something. */
+  const isTelling = (event: Event) => event.type !== 'call' || event.isRoutine !== true || jobSteps.has(event);
+  const events = [...shownEvents(spec, history, violations).filter(isTelling), ...printed];
   const lanes = lanesOf(events, root?.jobs, history.asides);
-  const essential = new Set<Event>();
+  const essential = new Set<Event>(jobSteps.keys());
   const marks: [CallEvent, string][] = [];
 
   const findings = violations.map((violation) => {
     const finding = diagnose(violation, spec, history);
     const failure = new FailureContext(finding, events, lanes, spec);
-    const explanation = whySeen(failure);
+    const explanation = whyJobIsUndone(failure, deliveries) ?? whySeen(failure);
     const accesses = failure.calls.filter((call) => failure.touchesHarmed(call) && !failure.isPoll(call));
     for (const event of [...failure.mentioned, ...accesses.slice(-MAX_ACCESSES)]) essential.add(event);
     /** If the violation was over by the end, the last change of its record is the one that ended it. */
@@ -64,7 +70,7 @@ export function explain(
     return { ...finding, ...explanation, ...lastChange };
   });
 
-  const rows = traceOf(events, { lanes, essential, marks, scrubbed });
+  const rows = traceOf(events, { lanes, essential, marks, jobSteps, scrubbed });
   return { findings, trace: rows.map((row) => withoutMarksOfBystanders(row, findings, events, scrubbed)) };
 }
 

@@ -2,7 +2,7 @@
 import { faultNamed } from '../../../search/faults.ts';
 import { isRead, type Route, routeOf, type Spec } from '../file/spec.ts';
 import { type CallEvent, type Change, callsIn, type Event, isWebhook, NO_REPLY, PROGRAM } from '../history/events.ts';
-import { BACKGROUND, GIVEN, type Lane, RECOVER } from '../history/lanes.ts';
+import { BACKGROUND, GIVEN, isOutsideRequests, type Lane, RECOVER } from '../history/lanes.ts';
 import { hasFailed, hasWritten, isBookkeeping, isRolledBack, isWrite, responseText } from '../history/statements.ts';
 import { timeOf } from '../history/time.ts';
 import { touchesOneOf, wordsOfQuery } from '../history/writers.ts';
@@ -36,10 +36,6 @@ export const isReading = ({ access, verb }: CallEvent): boolean => access?.kind 
 
 /** It got a fault, or no success. */
 export const isTroubled = (call: CallEvent): boolean => call.fault !== null || call.outcome !== 'ok' || hasFailed(call);
-
-/** Two statements name one table. */
-export const shareTable = (a: CallEvent, b: CallEvent): boolean =>
-  a.access?.tables.some((table) => b.access?.tables.includes(table)) === true;
 
 /** It is known which part of the program the lane's calls came from. */
 export const isAttributed = ({ name }: Lane): boolean => name !== PROGRAM;
@@ -108,8 +104,10 @@ export class FailureContext {
 
   /** A call in the background, or in a step of `given`, that leads to nothing. A read may lead to the call after it. */
   isPoll(call: CallEvent): boolean {
-    const { name, calls } = this.laneOf(call);
-    if (name !== BACKGROUND && name !== GIVEN) return false;
+    const lane = this.laneOf(call);
+    const { name, calls } = lane;
+    if (!isOutsideRequests(lane) && name !== GIVEN) return false;
+    if (lane.isWorker && call.isRoutine !== true && this.touchesHarmed(call)) return false;
     const fromHere = calls.slice(calls.indexOf(call)).filter((each) => !isBookkeeping(each));
     return !fromHere.slice(0, isReading(call) ? 2 : 1).some((each) => isTroubled(each) || this.hasChanged(each));
   }
@@ -138,7 +136,8 @@ export class FailureContext {
   }
 
   /** The lane as the subject of a sentence. */
-  name({ name, request }: Lane): string {
+  name({ name, request, isWorker }: Lane): string {
+    if (isWorker) return `the ${name}`;
     if (request === undefined) return LANE_WORDS[name] ?? name;
     this.mentioned.add(request);
     if (isWebhook(request)) return `${name} ${request.eventType}`;

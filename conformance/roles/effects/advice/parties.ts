@@ -1,8 +1,9 @@
 /** The cause that `diagnosis.ts` gives speaks only of calls. These functions add which part of the program made them. */
 import type { CallEvent } from '../history/events.ts';
-import { BACKGROUND, openRequests } from '../history/lanes.ts';
+import { isOutsideRequests, openRequests } from '../history/lanes.ts';
+import { shareTable } from '../history/statements.ts';
 import { sentAt, timeOf } from '../history/time.ts';
-import { type FailureContext, isAttributed, isReading, isTroubled, shareTable } from './failure-context.ts';
+import { type FailureContext, isAttributed, isReading, isTroubled } from './failure-context.ts';
 
 /** If a write belongs to no lane because several requests were open, the cause names those. */
 export function causeWithConcurrentRequests(failure: FailureContext): string {
@@ -41,7 +42,7 @@ export function causeWithCaller(failure: FailureContext): string {
 /** If a worker has sent what it read from a table, such as an outbox: a sentence on the requests that had added rows there. */
 export function whoFilledOutbox(failure: FailureContext): string {
   const sent = failure.writes.at(-1);
-  if (sent === undefined || failure.laneOf(sent).name !== BACKGROUND) return '';
+  if (sent === undefined || !isOutsideRequests(failure.laneOf(sent))) return '';
   const read = failure.laneOf(sent).calls.findLast((call) => isReading(call) && timeOf(call) < timeOf(sent));
   if (read === undefined) return '';
   const inserts = failure.calls

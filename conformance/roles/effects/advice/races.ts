@@ -2,8 +2,9 @@
 import { lengthText } from '../file/lengths.ts';
 import type { CallEvent } from '../history/events.ts';
 import type { Lane } from '../history/lanes.ts';
+import { shareTable } from '../history/statements.ts';
 import { doneAt, endOf, isDelay, passedIn, sentAt, timeOf } from '../history/time.ts';
-import { type FailureContext, isAttributed, isReading, shareTable } from './failure-context.ts';
+import { type FailureContext, isAttributed, isReading } from './failure-context.ts';
 import type { Explanation } from './finding.ts';
 import { isDuplicate, isUndisturbed, repeatedWrites } from './patterns.ts';
 import { type Advice, advise } from './reasons.ts';

@@ -1,9 +1,9 @@
 /** Causes that lie in what the program did one step after another. All but `inSequence` return undefined unless they see their pattern. */
 import { type CallEvent, callsIn, isCrash, isUnclear, isWebhook, PROGRAM } from '../history/events.ts';
-import { hasFoundNothing } from '../history/statements.ts';
+import { hasFoundNothing, shareTable } from '../history/statements.ts';
 import { endOf, isDelay, sentAt, timeOf } from '../history/time.ts';
 import { undoes } from './evidence.ts';
-import { type FailureContext, isAttributed, isReading, isTroubled, shareTable, WEIGHT } from './failure-context.ts';
+import { type FailureContext, isAttributed, isReading, isTroubled, WEIGHT } from './failure-context.ts';
 import type { Explanation } from './finding.ts';
 import { isDuplicate, isUndisturbed, repeatedWrites } from './patterns.ts';
 import { advise } from './reasons.ts';

@@ -105,7 +105,11 @@ export function withoutQueries(events: readonly Event[], { asides }: History): r
   const onlyReads = ({ access, verb, label }: CallEvent) =>
     access?.kind === 'read' || isRead(verb) || (verb === null && label.startsWith('GET '));
   const isOfQuery = (call: CallEvent) =>
-    call.from === PROGRAM && call.fault === null && onlyReads(call) && isDuring('query', asides, call);
+    call.from === PROGRAM &&
+    call.worker === undefined &&
+    call.fault === null &&
+    onlyReads(call) &&
+    isDuring('query', asides, call);
   return events.filter((event) => event.type !== 'call' || !isOfQuery(event));
 }
 

@@ -43,7 +43,9 @@ export function timelineOf(rows: readonly Row[], mark: string | null): Timeline 
   const { events, lastEventOf } = eventsOf(rows, parties);
   const marked = rows.filter((row) => hasMark(row, mark));
   /** The last step shows how the run ended, unless two marked calls have said it all. Time that passes is nobody's step. */
-  const lastStep = rows.findLast((row) => lanesOfProgram.includes(row.lane ?? row.from) || hasMark(row, mark));
+  const isStepOfProgram = (row: Row) =>
+    lanesOfProgram.includes(row.lane ?? row.from) && !(row.kind === 'restart' && row.lane);
+  const lastStep = rows.findLast((row) => isStepOfProgram(row) || hasMark(row, mark));
   const isLastStepNeeded = lastStep !== undefined && !(marked.length > 1 && lastStep.lane !== undefined);
   const witnesses = [...marked.slice(-2), ...(isLastStepNeeded ? [lastStep] : [])].flatMap(
     (row) => lastEventOf.get(row) ?? [],

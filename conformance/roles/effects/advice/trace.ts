@@ -15,6 +15,8 @@ import {
   NO_REPLY,
   type NoteEvent,
   PROGRAM,
+  SECOND_WORKER,
+  WORKER,
 } from '../history/events.ts';
 import type { Lane } from '../history/lanes.ts';
 import { moneyText } from '../history/money.ts';
@@ -38,6 +40,8 @@ export interface TraceOptions {
   readonly essential: ReadonlySet<Event>;
   /** The steps that did the damage, each with its mark. */
   readonly marks: readonly (readonly [CallEvent, string])[];
+  /** What the statements do that take or acknowledge a job. */
+  readonly jobSteps?: ReadonlyMap<CallEvent, string>;
   scrubbed(text: string): string;
 }
 
@@ -111,7 +115,8 @@ function momentOfNote(note: NoteEvent): Moment {
   const { kind, party, job, delayMs = 0 } = note;
   const text = delayMs < SECOND ? note.text : `${note.text} while ${passingText(delayMs)}`;
   const isTelling = party === CLIENT || party === CLOCK || kind === 'crash' || job !== undefined;
-  return { at: timeOf(note), kind, from: party, to: null, text, result: '', changed: [], isTelling };
+  const lane = party === WORKER || party === SECOND_WORKER ? { lane: party } : {};
+  return { at: timeOf(note), kind, from: party, to: null, text, result: '', changed: [], isTelling, ...lane };
 }
 
 function momentOfLateCall(event: LateEvent): Moment {
@@ -165,7 +170,8 @@ function momentsOfCall(
   } as const;
 
   const withKey = key === null ? call.label : `${call.label}, key ${keyText(key)}`;
-  const text = isRequest && lane !== 'webhook' ? `${withKey} (${lane})` : withKey;
+  const remark = isRequest && lane !== 'webhook' ? lane : options.jobSteps?.get(call);
+  const text = remark === undefined ? withKey : `${withKey} (${remark})`;
   /** A request is marked at its response, and a call of the program where it is sent. */
   const sending = {
     ...shared,

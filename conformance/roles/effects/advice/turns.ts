@@ -85,7 +85,7 @@ function whileText(step: NoteEvent, failure: FailureContext): string {
   const earlier = failure.events.filter((event) => timeOf(event) < timeOf(step));
   const lastCrash = earlier.findLast(isCrash);
   if (lastCrash !== undefined && !earlier.slice(earlier.indexOf(lastCrash)).some(isRestart))
-    return ' while the program was down';
+    return ` while the ${lastCrash.type === 'note' ? lastCrash.party : PROGRAM} was down`;
   const aliveSince = lastCrash === undefined ? -Infinity : timeOf(lastCrash);
   const isOpen = (call: CallEvent) =>
     aliveSince < sentAt(call) && sentAt(call) < timeOf(step) && timeOf(step) < endOf(call);

@@ -15,11 +15,13 @@ const PROPERTIES = Object.keys(WARNINGS) as (keyof typeof WARNINGS)[];
 const BEGIN = 'begin';
 const COMMIT = 'commit';
 
-export function luckIn({ effect, events, expected }: Account, { services }: Spec): readonly string[] {
+export function luckIn({ effect, events, expected }: Account, { services, worker }: Spec): readonly string[] {
   if (effect.atLeastOnce === true) return [];
   const takesKeys = services.some(({ name, key }) => name === effect.at && key !== undefined);
   const closing: Observed = [{ type: 'saga.closed', state: expected === 'gone' ? 'compensated' : 'success' }];
-  const observations = [...observationsOf(events, takesKeys), ...(expected === 'open' ? [] : [closing])];
+  /** A worker that has given its job up has told nobody an outcome. */
+  const hasReportedEnd = expected !== 'open' && !(expected === 'settled' && worker !== undefined);
+  const observations = [...observationsOf(events, takesKeys), ...(hasReportedEnd ? [closing] : [])];
   const violated = violatedBySaga(PROPERTIES, [BEGIN, COMMIT], observations);
   /** A fallback to another route rightly has another key. */
   const routes = new Set(callsIn(events).flatMap(({ verb, label }) => (isFirst(verb) ? label : [])));

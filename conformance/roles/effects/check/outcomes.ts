@@ -2,6 +2,7 @@
 import { routeOf, type Spec } from '../file/spec.ts';
 import { callsIn } from '../history/events.ts';
 import { type History, hasSucceeded, type Operation, type Order, operationsFor } from '../history/history.ts';
+import { excuseFor, isPromisedJob } from './queued-jobs.ts';
 
 export function bindingOperations(order: Order, spec: Spec, history: History): readonly Operation[] {
   const operations = operationsFor(order, history);
@@ -9,8 +10,8 @@ export function bindingOperations(order: Order, spec: Spec, history: History): r
     .filter((operation) => !isOutdatedEvent(operation, operations, spec))
     .map((operation): Operation => {
       if (mayBeUnpaid(operation, history)) return { ...operation, outcome: 'unknown', isPending: true };
-      if (isDeclinedAfterHandover(operation, spec, history)) return { ...operation, outcome: 'ended' };
-      return operation;
+      if (!hasSucceeded(operation) && !isPromisedJob(operation, spec, history)) return operation;
+      return { ...operation, outcome: excuseFor(operation, spec, history) === undefined ? 'ok' : 'ended' };
     });
 }
 
@@ -28,10 +29,4 @@ export function mayBeUnpaid({ isUnpaid, order, claims, began }: Operation, histo
   if (!isAction || !history.hasClockJumped) return false;
   const pages = callsIn(history.events).filter(({ isPage, subject }) => isPage && subject === order);
   return pages.some(({ effect }) => (claims[effect ?? ''] ?? 'gone') !== 'gone');
-}
-
-/** A script that has only handed its job to a worker cannot know that a provider will decline it. */
-function isDeclinedAfterHandover(operation: Operation, spec: Spec, { events }: History): boolean {
-  const hasHandedOver = operation.order === null && spec.worker !== undefined && hasSucceeded(operation);
-  return hasHandedOver && callsIn(events).some(({ fault, phase }) => fault === 'refused' && phase === 'background');
 }

@@ -5,6 +5,7 @@ import { requestsFor } from '../history/events.ts';
 import { type History, isOpen, type Operation, type Order, operationsFor, wasRefused } from '../history/history.ts';
 import type { Account } from './accounts.ts';
 import { luckIn } from './luck.ts';
+import { excuseFor } from './queued-jobs.ts';
 import type { RuleInput } from './rule.ts';
 import { uncomparedEffectsOf } from './rules/all-or-none.ts';
 
@@ -20,12 +21,21 @@ export function warningsOf({ spec, history, accounts }: RuleInput): readonly str
     ...uncomparedEffectsOf({ spec, history, accounts }).map(
       (name) => `"allOrNone" does not check ${name}: its "same" has no value in common with that of another effect`,
     ),
+    ...history.operations.flatMap((operation) => abandonedJob(operation, spec, history)),
     ...(isEscalated ? ['the program handed the order to a person'] : []),
     ...history.orders.flatMap((order) => [
       ...unlearntOutcomes(order, { spec, history, accounts }),
       ...refusedRepeat(order, spec, history),
     ]),
     ...(isAmbiguous ? [`${AMBIGUOUS}${formOf(spec) === 'actions' ? HOW_TO_NAME : ''}`] : []),
+  ];
+}
+
+function abandonedJob(operation: Operation, spec: Spec, history: History): readonly string[] {
+  if (wasRefused(operation) || excuseFor(operation, spec, history) !== 'given up') return [];
+  const job = operation.order === null ? 'the job' : `the job of ${operation.name}`;
+  return [
+    `${job} was not tried again after errors of its provider, so only holds, books and invariants were checked: make sure that somebody learns of it`,
   ];
 }
 

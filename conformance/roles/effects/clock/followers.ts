@@ -1,58 +1,71 @@
-/** The processes on one clock, as /proc shows them: whether each follows it, and when all have come to rest. */
-import { closeSync, existsSync, openSync, readdirSync, readlinkSync, readSync } from 'node:fs';
-import { basename, resolve } from 'node:path';
-import { preciseTime, sleep } from '../../../../io/clock.ts';
-import { attempt, procFile } from '../../../../io/launch/tree.ts';
-import { isLoader, whyDeaf } from './executables.ts';
-import type { SharedClock } from './shared-clock.ts';
+/** The processes on one clock: waits until all are at rest, and after a jump wakes their threads in the order of their deadlines. */
+import { breathe, preciseTime, sleep } from '../../../../io/clock.ts';
+import { procFile } from '../../../../io/launch/tree.ts';
+import { MINUTE, SECOND } from '../file/lengths.ts';
+import type { SharedClock, Sleep } from './shared-clock.ts';
+import { Strays } from './strays.ts';
+import { isAwake, Thread, threadIdsOf } from './threads.ts';
 
 /** Processes that keep waking each other for so many looks are as much at rest as they get. */
 const MAX_LOOKS = 400;
 /** A thread that sleeps on for so long after its deadline has left that wait, or needs a lock in order to leave it. */
 const OVERDUE_MS = 200;
+/** Deadlines that are so close have no order that a program could rely on. */
+const SAME_MOMENT_MS = 5;
+/** A wait that ends later than this cannot run out in real time before the next jump, so it need not hear of this one. */
+const NEAR_MS = 2 * MINUTE;
+/** A wait past the library is held against a program if so much time passes during it. */
+const UNSEEN_WAIT_MS = 5 * SECOND;
+/** Turns of the event loop in which the harness accepts, reads and passes on what a process has sent. */
+const PASSING_TURNS = 4;
+/** A woken thread is usually asleep again within so long. After that, the harness leaves it the processor. */
+const SPIN_MS = 0.5;
+/** The servers that the harness starts. Their timers end the waits of their clients, as that of a blocking pop does. */
+const STORE = /^(postgres|mariadbd|mysqld|redis-server)\n/;
 
-const buffer = Buffer.alloc(1_024);
-
-/** Faster than `procFile`, for the thousands of small reads of one run. */
-function lineOf(path: string): string {
-  const file = attempt(() => openSync(`/proc/${path}`, 'r'));
-  if (file === undefined) return '';
-  const size = attempt(() => readSync(file, buffer)) ?? 0;
-  closeSync(file);
-  return buffer.toString('latin1', 0, size);
+interface Watched {
+  readonly thread: Thread;
+  /** Changes whenever the thread has done something. */
+  activity: string;
+  /** The offset of the clock when it last did. */
+  activeAtOffset: number;
+  sleep: Sleep | undefined;
+  isWaitExamined: boolean;
 }
 
-const threadsOf = (pid: number): readonly string[] =>
-  existsSync(`/proc/${pid}`)
-    ? (attempt(() => readdirSync(`/proc/${pid}/task`)) ?? []).map((id) => `${pid}/task/${id}`)
-    : [];
-const stateOf = (thread: string): string => /.*\) (.)/s.exec(lineOf(`${thread}/stat`))?.[1] ?? 'Z';
-const isAwake = (thread: string): boolean => 'RD'.includes(stateOf(thread));
+interface Follower {
+  readonly threads: Map<number, Watched>;
+  /** Undefined until it is known that the process has loaded its program. */
+  isStore?: boolean;
+}
 
-export const isComputing = (pid: number): boolean => threadsOf(pid).some(isAwake);
+type Sleeper = Sleep & { readonly thread: Thread; readonly isOfStore: boolean };
 
 export class Followers {
   readonly clock: SharedClock;
   /** The first deadline of a sleeper at the last rest. */
   nextDeadline = Infinity;
-  private stray: string | undefined;
-  /** Each with whether it is known to have the clock. */
-  private readonly pids = new Map<number, boolean>();
-  private readonly examined = new Set<string>();
+  private readonly strays: Strays;
+  private readonly processes = new Map<number, Follower>();
   private readonly overdue = new Set<number>();
+  /** The number of the clock's changes of which the sleepers have been told. */
+  private toldChanges = 0;
+  /** Resolves when the sleepers have been woken after the latest jump. */
+  private waking: Promise<unknown> | undefined;
 
   constructor(clock: SharedClock) {
     this.clock = clock;
+    this.strays = new Strays(clock);
   }
 
   /** Why time cannot be said to pass for all of them. */
   get whyNot(): string | undefined {
-    this.readStarts();
-    return this.clock.whyNot ?? this.stray;
+    this.addNewProcesses();
+    return this.clock.whyNot ?? this.strays.first;
   }
 
   add(pid: number | undefined): void {
-    if (pid !== undefined && !this.pids.has(pid)) this.pids.set(pid, false);
+    if (pid !== undefined && !this.processes.has(pid)) this.processes.set(pid, { threads: new Map() });
   }
 
   /**
@@ -60,74 +73,152 @@ export class Followers {
    * sees the same. False if a thread was still at work when `isOver` said so.
    */
   async rest(isOver: () => boolean): Promise<boolean> {
-    let before = new Map<string, number | string>();
-    for (let looks = 0; looks < MAX_LOOKS; looks++) {
-      const marks = isOver() ? undefined : await this.look(before, isOver);
-      if (marks === undefined) return false;
-      if (looks > 0 && marks.size === before.size && [...marks].every(([id, mark]) => before.get(id) === mark)) break;
-      before = marks;
-      await sleep(1);
+    await this.waking;
+    if (this.toldChanges !== this.clock.changes) {
+      this.toldChanges = this.clock.changes;
+      this.waking = this.wakeInOrder(isOver);
+      await this.waking;
     }
-    this.nextDeadline = Math.min(...[...before.values()].filter((mark) => typeof mark === 'number'));
-    for (const [pid, isKnown] of this.pids) if (!isKnown) this.examine(pid);
+    if (!(await this.settle(() => this.clock.now, isOver))) return false;
+    this.nextDeadline = Math.min(...this.sleepers.map(({ deadline }) => deadline));
+    this.lookForStrays();
     return true;
   }
 
-  /** Waits for each thread to sleep. Its mark is then its deadline, or else how much it has run. */
-  private async look(before: ReadonlyMap<string, unknown>, isOver: () => boolean) {
-    const marks = new Map<string, number | string>();
-    this.readStarts();
-    for (const pid of this.pids.keys()) {
-      const threads = threadsOf(pid);
-      if (threads.length === 0) this.pids.delete(pid);
-      for (const thread of threads) {
-        for (let since = preciseTime(); ; await sleep(1)) {
-          if (isOver()) return undefined;
-          const deadline = this.deadlineOf(thread) ?? Infinity;
-          if (isAwake(thread)) since = preciseTime();
-          else if (deadline > this.clock.now) break;
-          else if (preciseTime() - since > OVERDUE_MS || stateOf(thread) === 'Z') this.overdue.add(deadline);
-        }
-        marks.set(thread, this.deadlineOf(thread) ?? (lineOf(`${thread}/schedstat`) || procFile(`${thread}/status`)));
-        if (marks.get(thread) !== before.get(thread))
-          for (const child of lineOf(`${thread}/children`).match(/\d+ /g) ?? []) this.add(Number(child));
+  close(): void {
+    for (const { threads } of this.processes.values()) for (const { thread } of threads.values()) thread.close();
+    this.processes.clear();
+    this.clock.close();
+  }
+
+  /** As they were at the last look. */
+  private get sleepers(): readonly Sleeper[] {
+    return [...this.processes.values()].flatMap(({ threads, isStore = false }) =>
+      [...threads.values()].flatMap(({ thread, sleep }) => (sleep ? { ...sleep, thread, isOfStore: isStore } : [])),
+    );
+  }
+
+  /**
+   * One jump may pass several deadlines, such as that of a worker's sleep and that of its watchdog. So the sleepers that are due
+   * are woken one moment after another, and each finishes its work before the next notices the jump. The stores come first.
+   */
+  private async wakeInOrder(isOver: () => boolean): Promise<void> {
+    const { clock } = this;
+    const { now } = clock;
+    const sleepers = this.sleepers.filter(({ wakesItself }) => !wakesItself);
+    const mustHear = ({ deadline, keepsTimers }: Sleeper) => keepsTimers || deadline < now + NEAR_MS;
+    const isFirst = (sleeper: Sleeper) => mustHear(sleeper) && (sleeper.isOfStore || sleeper.deadline > now);
+    const due = sleepers.filter(({ deadline, isOfStore }) => deadline <= now && !isOfStore);
+    const groups = [sleepers.filter(isFirst), ...byMoment(due)];
+    for (const [index, group] of groups.entries()) {
+      /** An earlier group may have ended its wait, and it may be in another one or in none by now. */
+      const stillAsleep = group.filter(({ thread }) => clock.sleepOf(thread.tid) !== undefined);
+      if (stillAsleep.length === 0) continue;
+      await clock.waker.wake(stillAsleep.map(({ thread }) => thread));
+      if (index < groups.length - 1) await this.settle(() => -Infinity, isOver);
+    }
+  }
+
+  /** Looks until nothing has happened between two looks. A sleeper whose deadline is not after `dueAt` must first wake. */
+  private async settle(dueAt: () => number, isOver: () => boolean): Promise<boolean> {
+    for (let looks = 0; looks < MAX_LOOKS; looks++) {
+      for (let turn = 0; turn < (looks === 0 ? 1 : PASSING_TURNS); turn++) await breathe();
+      const hasAnyRun = isOver() ? undefined : await this.look(dueAt, isOver);
+      if (hasAnyRun === undefined) return false;
+      if (looks > 0 && !hasAnyRun) break;
+    }
+    return true;
+  }
+
+  /** Waits for each thread to sleep, and returns whether one has run since the last look. Undefined if `isOver` came first. */
+  private async look(dueAt: () => number, isOver: () => boolean): Promise<boolean | undefined> {
+    let hasAnyRun = false;
+    this.addNewProcesses();
+    for (const [pid, { threads }] of this.processes) {
+      /** Only a process that has run can have new threads. */
+      let hasRun = threads.size === 0 && this.listThreads(pid, threads);
+      for (const watched of threads.values()) {
+        if (!(await this.awaitAsleep(watched, dueAt, isOver))) return undefined;
+        if (!this.noteActivity(watched)) continue;
+        hasRun = true;
+        for (const child of watched.thread.children) this.add(child);
+      }
+      if (hasRun) this.listThreads(pid, threads);
+      if (threads.size === 0) this.processes.delete(pid);
+      hasAnyRun ||= hasRun;
+    }
+    return hasAnyRun;
+  }
+
+  /** Returns whether the process has any thread. */
+  private listThreads(pid: number, threads: Map<number, Watched>): boolean {
+    const tids = threadIdsOf(pid);
+    for (const [tid, { thread }] of threads) {
+      if (tids.includes(tid)) continue;
+      thread.close();
+      threads.delete(tid);
+    }
+    for (const tid of tids.filter((each) => !threads.has(each))) {
+      const unknown = { activity: '', activeAtOffset: 0, sleep: undefined, isWaitExamined: false };
+      threads.set(tid, { thread: new Thread(pid, tid), ...unknown });
+    }
+    return threads.size > 0;
+  }
+
+  /** One that is due and still asleep has missed a jump, and is woken here. */
+  private async awaitAsleep(watched: Watched, dueAt: () => number, isOver: () => boolean): Promise<boolean> {
+    const { thread } = watched;
+    const began = preciseTime();
+    let awakeAt = began;
+    for (;;) {
+      const published = this.clock.sleepOf(thread.tid);
+      const { state } = thread;
+      const mayWake = state !== 'Z' && state !== 'T' && !this.overdue.has(published?.deadline ?? 0);
+      watched.sleep = mayWake ? published : undefined;
+      const deadline = watched.sleep?.deadline ?? Infinity;
+      if (isAwake(state)) awakeAt = preciseTime();
+      else if (deadline > dueAt()) return true;
+      else if (preciseTime() - awakeAt > OVERDUE_MS) this.overdue.add(deadline);
+      else if (!published?.wakesItself) await this.clock.waker.wake([thread]);
+      if (isOver()) return false;
+      await (preciseTime() - began < SPIN_MS ? breathe() : sleep(1));
+    }
+  }
+
+  /** A thread that wakes itself runs all the time, so only a new deadline shows that it has done something. */
+  private noteActivity(watched: Watched): boolean {
+    const activity = watched.sleep?.wakesItself ? String(watched.sleep.deadline) : `${watched.thread.usage} `;
+    if (activity === watched.activity) return false;
+    Object.assign(watched, { activity, activeAtOffset: this.clock.offset, isWaitExamined: false });
+    return true;
+  }
+
+  private lookForStrays(): void {
+    for (const [pid, follower] of this.processes) {
+      const main = follower.threads.get(pid)?.thread;
+      if (follower.isStore === undefined && main !== undefined && this.strays.examineProcess(main))
+        follower.isStore = STORE.test(procFile(`${pid}/comm`));
+      for (const watched of follower.isStore === false ? follower.threads.values() : []) {
+        const hasSleptThroughJump = this.clock.offset - watched.activeAtOffset >= UNSEEN_WAIT_MS;
+        if (watched.sleep !== undefined || watched.isWaitExamined || !hasSleptThroughJump) continue;
+        watched.isWaitExamined = true;
+        this.strays.examineWait(watched.thread);
       }
     }
-    return marks;
   }
 
-  private deadlineOf(thread: string): number | undefined {
-    const deadline = this.clock.deadlineOf(Number(basename(thread)));
-    return this.overdue.has(deadline ?? 0) ? undefined : deadline;
+  private addNewProcesses(): void {
+    for (const pid of this.strays.readReports()) this.add(pid);
   }
+}
 
-  /** One that has run meanwhile may be in the middle of loading a program. */
-  private examine(pid: number): void {
-    const ran = lineOf(`${pid}/schedstat`);
-    const [maps, path] = [procFile(`${pid}/maps`), attempt(() => readlinkSync(`/proc/${pid}/exe`))];
-    if (path === undefined || maps === '' || stateOf(`${pid}`) !== 'S' || ran !== lineOf(`${pid}/schedstat`)) return;
-    this.pids.set(pid, true);
-    this.judge(path, maps.includes(this.clock.path));
+/** The sleepers in groups that are due at one moment, the earliest first. */
+function byMoment(sleepers: readonly Sleeper[]): readonly (readonly Sleeper[])[] {
+  const groups: Sleeper[][] = [];
+  for (const sleeper of sleepers.toSorted((a, b) => a.deadline - b.deadline)) {
+    const group = groups.at(-1);
+    if (group?.[0] !== undefined && sleeper.deadline - group[0].deadline <= SAME_MOMENT_MS) group.push(sleeper);
+    else groups.push([sleeper]);
   }
-
-  private readStarts(): void {
-    for (const line of this.clock.newStarts()) {
-      const [pid, isKept, folder = '', folders = '', name] = line.split('\t');
-      this.add(Number(pid));
-      const path =
-        name &&
-        folders
-          .split(':')
-          .map((each) => resolve(folder, each, name))
-          .find(existsSync);
-      if (path) this.judge(path, isKept === '1');
-    }
-  }
-
-  private judge(path: string, hasClock: boolean): void {
-    if (isLoader(path) || (hasClock && this.examined.has(path))) return;
-    this.examined.add(path);
-    const why = whyDeaf(path) ?? (hasClock ? undefined : 'it was started without LD_PRELOAD or FINALITY_CLOCK');
-    if (why !== undefined) this.stray ??= `${basename(path)} does not follow the clock: ${why}`;
-  }
+  return groups;
 }

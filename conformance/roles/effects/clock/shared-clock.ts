@@ -4,6 +4,7 @@ import { chmodSync, closeSync, ftruncateSync, mkdtempSync, openSync, readSync, w
 import { join } from 'node:path';
 import { machineTime } from '../../../../io/clock.ts';
 import { provideLibrary } from './compiled.ts';
+import { Waker } from './waker.ts';
 
 /** Places in `struct shared`, in words of eight bytes. */
 const [TURN, OFFSETS, JUMP_COUNT, JUMPS] = [0, 1, 3, 4];
@@ -12,6 +13,19 @@ const DEADLINES = JUMPS + 2 * MAX_JUMPS;
 const WORDS = DEADLINES + 2 ** 22;
 /** The kernel stamps files by a clock that is up to one tick behind. */
 const TICK_MS = 4;
+
+/** The flags in the lowest bits of a deadline. */
+const [WAKES_ITSELF, KEEPS_TIMERS] = [1, 2];
+
+/** A timed wait of one thread. */
+export interface Sleep {
+  /** When it ends, as `now` counts. */
+  readonly deadline: number;
+  /** The thread cannot be woken, and looks at the clock every few ms. */
+  readonly wakesItself: boolean;
+  /** The thread looks after the kernel's timers, and must hear of every jump. */
+  readonly keepsTimers: boolean;
+}
 
 const nanoseconds = (ms: number): bigint => BigInt(ms) * 1_000_000n;
 
@@ -22,6 +36,9 @@ export class SharedClock {
   readonly environment: { readonly LD_PRELOAD: string; readonly FINALITY_CLOCK: string };
   /** Why no process can have it on this machine. */
   readonly whyNot: string | undefined;
+  readonly waker: Waker;
+  /** Rises with every jump, also with one back. */
+  changes = 0;
   private readonly file: number;
   private readonly starts: number;
   private readonly buffer = Buffer.alloc(2 ** 16);
@@ -38,6 +55,7 @@ export class SharedClock {
     ftruncateSync(this.file, 8 * WORDS);
     chmodSync(folder, 0o711);
     for (const path of [this.path, `${this.path}.starts`]) chmodSync(path, 0o666);
+    this.waker = new Waker(this.environment.LD_PRELOAD);
     this.whyNot = provideLibrary(this.environment.LD_PRELOAD) ?? this.whyNotLoaded();
   }
 
@@ -59,10 +77,12 @@ export class SharedClock {
     this.publish();
   }
 
-  /** When its wait ends, as `now` counts; undefined if it is in no timed wait. */
-  deadlineOf(thread: number): number | undefined {
+  /** Undefined if the thread is in no timed wait. */
+  sleepOf(thread: number): Sleep | undefined {
     readSync(this.file, this.buffer, 0, 8, 8 * (DEADLINES + thread));
-    return Number(this.buffer.readBigInt64LE()) / 1e6 || undefined;
+    const [deadline, flags] = [Number(this.buffer.readBigInt64LE()) / 1e6, this.buffer.readUInt8()];
+    if (deadline === 0) return undefined;
+    return { deadline, wakesItself: (flags & WAKES_ITSELF) !== 0, keepsTimers: (flags & KEEPS_TIMERS) !== 0 };
   }
 
   /** The lines that `library/starts.c` has written since the last call. */
@@ -75,6 +95,7 @@ export class SharedClock {
   }
 
   close(): void {
+    this.waker.close();
     for (const file of [this.file, this.starts]) closeSync(file);
   }
 
@@ -86,6 +107,7 @@ export class SharedClock {
   }
 
   private publish(): void {
+    this.changes++;
     this.turn = 1 - this.turn;
     this.write(JUMP_COUNT, BigInt(this.jumps));
     this.write(OFFSETS + this.turn, nanoseconds(this.offset));

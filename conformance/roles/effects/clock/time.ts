@@ -4,7 +4,7 @@ import type { FaultName, FaultSchedule } from '../../../search/faults.ts';
 import { FEW_STOPS, type Grain, JUMPS, msOf, SECOND, STOPS } from '../file/lengths.ts';
 import { longestDowntimeOf, longestHoldOf, retryWindowOf } from '../file/lifetimes.ts';
 import { allowed, type Effect } from '../file/spec.ts';
-import { CLOCK, changesIn, type Event, type NoteEvent, PROGRAM } from '../history/events.ts';
+import { CLOCK, changesIn, type Event, type NoteEvent, PROGRAM, type WorkerName } from '../history/events.ts';
 import { isProviderWrite, parsePoint, withCompanion } from '../history/points.ts';
 import { passedIn } from '../history/time.ts';
 import type { Program } from '../sandbox/program.ts';
@@ -20,7 +20,7 @@ interface Host extends Timed, Watched {
   faultAt<Name extends FaultName>(call: string, faults: readonly Name[]): Name | undefined;
   start(command: string, own: Readonly<Record<string, string>>, values: Values): Program;
   inBackground(work: () => Promise<void>): Promise<void>;
-  kill(): Promise<void>;
+  killCaller(worker: WorkerName | undefined): Promise<void>;
 }
 
 /** At a call or statement, time passes before it arrives, before its answer does, or after a kill in place of the answer. */
@@ -98,13 +98,13 @@ export class Time {
     );
   }
 
-  /** Kills the program, which stays down during the jump. `hangUp` ends its call, which may hold a lock. */
-  crash(hangUp: () => void): Promise<void> {
+  /** Kills the server or that worker, which stays down during the jump. `hangUp` ends its call, which may hold a lock. */
+  crash(hangUp: () => void, worker?: WorkerName): Promise<void> {
     const most = longestDowntimeOf(this.run.spec);
     this.downtime = this.keeper.holding(async () => {
-      await this.run.kill();
+      await this.run.killCaller(worker);
       hangUp();
-      await this.jump('keeps the program down', most);
+      await this.jump(`keeps the ${worker ?? PROGRAM} down`, most);
     });
     return this.downtime;
   }

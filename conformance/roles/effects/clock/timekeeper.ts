@@ -49,6 +49,8 @@ function leastStep(calm: number, grain: Grain, isHeld: boolean): number {
 export class Timekeeper {
   /** A step has gone past a timer or the turn of a job, as if the machine had stood still. */
   hasSkipped = false;
+  /** The latest step has gone past a timer. */
+  hasJustSkipped = false;
   private readonly run: Timed;
   private readonly followers: Followers;
   private readonly grain: Grain;
@@ -149,7 +151,8 @@ export class Timekeeper {
     const { clock, nextDeadline } = this.followers;
     const due = Math.max(LEAST_STEP_MS, nextDeadline - clock.now);
     const ms = Math.ceil(Math.min(most, Math.max(least, due), Math.max(1, run.provider.nextExpiry)));
-    this.hasSkipped ||= ms > due + LEAST_STEP_MS;
+    this.hasJustSkipped = ms > due + LEAST_STEP_MS;
+    this.hasSkipped ||= this.hasJustSkipped;
     if (isTold) run.record(clockStep(ms));
     clock.advance(ms);
     run.provider.expire();

@@ -36,6 +36,16 @@ export function shapeOfCommand(words: Words, scrubbed: (text: string) => string)
   return [name, ...shaped(count === '0' ? undefined : firstOfScript)].join(' ');
 }
 
+/** The keys from which a blocking command takes an item; none for any other command. */
+export function keysAwaitedBy([command = '', ...rest]: Words): Words {
+  if (/^(BRPOPLPUSH|BLMOVE)$/.test(command)) return rest.slice(0, 1);
+  if (/^B[LZ]MPOP$/.test(command)) return rest.slice(2, 2 + Number(rest[1]));
+  if (/^B([LR]POP|ZPOPM(IN|AX))$/.test(command)) return rest.slice(0, -1);
+  if (command !== 'XREADGROUP') return [];
+  const keysAndIds = rest.slice(rest.findIndex((word) => word.toUpperCase() === 'STREAMS') + 1);
+  return keysAndIds.slice(0, keysAndIds.length / 2);
+}
+
 /** The key that the command sets only if it does not exist. */
 export const claimIn = (words: Words): string | undefined =>
   words[0] === 'SETNX' || optionsOf(words).includes('NX') ? words[1] : undefined;

@@ -183,7 +183,7 @@ export class Database extends Store {
     await use(this.copy);
   }
 
-  private async named(text: string, transaction: Transaction, { schedule, scrubbed }: Host): Promise<Named> {
+  private async named(text: string, transaction: Transaction, { schedule, scrubbed, polls }: Host): Promise<Named> {
     this.routines ??= this.linked()
       .then((link) => link.rows(this.server.engine.routines))
       .then((rows) => new Set(rows.map(({ name }) => String(name).toLowerCase())));
@@ -192,6 +192,8 @@ export class Database extends Store {
       this.unreachable(error);
       throw error;
     });
+    /** A worker that is starting may still be running its migrations. */
+    if (polls.isLearningRoutine) this.routines = undefined;
     const scrubbedShapeOf = (statement: string) => shapeOf(scrubbed(statement), this.server.written.kind);
     const shape = scrubbedShapeOf(text);
     const [label, kind] = [nameOf(shape), PREPARE.test(shape) ? 'commit' : kindOf(shape, routines)] as const;

@@ -7,9 +7,10 @@ import type { Process } from '../../../../io/launch/process.ts';
 import type { CallEvent } from '../history/events.ts';
 import { placeOfStatement } from '../history/points.ts';
 import { removeFolder } from '../sandbox/janitor.ts';
-import { answerOf, claimIn, kindOfCommands, shapeOfCommand, shapeOfKey } from './commands.ts';
+import { answerOf, claimIn, keysAwaitedBy, kindOfCommands, shapeOfCommand, shapeOfKey } from './commands.ts';
 import { lastWords, premisesIn, START_MS } from './premises.ts';
 import { encoded, passRedis, type Request, type Words } from './redis-wire.ts';
+import { statementEvent } from './statement-faults.ts';
 import { nameOf } from './statements.ts';
 import { type Host, Store } from './store.ts';
 
@@ -87,7 +88,7 @@ export class Redis extends Store {
 
   private async dealWith({ commands, send, ask }: Request, near: Socket): Promise<void> {
     const kind = kindOfCommands(commands);
-    if (kind === 'upkeep') return void (await send(true));
+    if (kind === 'upkeep') return this.recordIfJobTaken(commands, answerOf(await send(true)), near);
     const text = commands.map((words) => words.slice(0, 4).join(' ')).join('; ');
     const sent = (isHeard: boolean) => {
       this.busy.delete(near);
@@ -106,6 +107,19 @@ export class Redis extends Store {
     });
     const key = claimIn(commands[0] ?? []);
     if (event !== undefined && key !== undefined && this.isLock(key)) await this.watchLock(key, event, ask);
+  }
+
+  /** A blocking command is no fault point, since it may have been sent long before. A report must still show that it took a job. */
+  private recordIfJobTaken([words = []]: readonly Words[], reply: string, near: Socket): void {
+    const { host, member } = this;
+    const isWatched = host !== undefined && (host.isTrying || host.phase !== undefined || host.isRecordingStatements);
+    const keys = keysAwaitedBy(words);
+    if (!isWatched || keys.length === 0 || reply !== 'a value' || host.workers.ownerOf(near) === undefined) return;
+    const tables = keys.map((key) => shapeOfKey(host.scrubbed(key)));
+    /** Some libraries shuffle their queues, and add keys for priorities that cannot be printed. */
+    const label = `${words[0]} ${tables.filter((key) => key !== '?').toSorted()[0] ?? '?'}`;
+    const event = statementEvent({ host, member, near }, { label, kind: 'write', tables }, false);
+    host.record({ ...event, reply, isRoutine: true, exposure: { point: undefined, isExcluded: false } });
   }
 
   /** A key is a lock if the program removes it again in the run without faults. */

@@ -94,14 +94,17 @@ export function tablesOf(shape: string, kind: 'read' | 'write'): Tables {
   return { isRead: kind === 'read' && !LOCKING.test(shape), names: [...new Set(names)] };
 }
 
-export type StatementFault = 'kill-after' | 'reply-lost' | 'serialization-failure';
+export type StatementFault = 'kill-after' | 'reply-lost' | 'serialization-failure' | 'kill-before' | 'request-lost';
+
+/** What it has written outlasts a crash. */
+export const isDurable = (kind: Kind, isInTransaction: boolean): boolean =>
+  kind === 'commit' || (kind === 'write' && !isInTransaction);
 
 /** A kill after a read, or inside a transaction, leaves the database as a kill at the point before it does. */
 export function faultsAt(kind: Kind, isInTransaction: boolean, isPruned: boolean): readonly StatementFault[] {
-  const isDurable = kind === 'commit' || (kind === 'write' && !isInTransaction);
   const mayConflict = isInTransaction && (kind !== 'read' || !isPruned);
   return [
-    ...(isDurable || !isPruned ? (['kill-after', 'reply-lost'] as const) : []),
+    ...(isDurable(kind, isInTransaction) || !isPruned ? (['kill-after', 'reply-lost'] as const) : []),
     ...(mayConflict ? (['serialization-failure'] as const) : []),
   ];
 }

@@ -1,18 +1,18 @@
-/** What a database and Redis have in common: a port of the harness, which records each statement and gives it the fault that is due. */
+/** What a database and Redis have in common: a port of the harness, through which each statement of the program passes. */
 import { type AddressInfo, connect, type Server, type Socket } from 'node:net';
-import { preciseTime } from '../../../../io/clock.ts';
 import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import type { FaultName } from '../../../search/faults.ts';
 import type { Point } from '../../../search/tree.ts';
-import { type Time, WAITS } from '../clock/time.ts';
+import type { Time } from '../clock/time.ts';
 import type { STORES } from '../file/flow-schema.ts';
 import type { Lookups } from '../file/lookups.ts';
-import { allowed, type Spec } from '../file/spec.ts';
-import { type CallEvent, type Event, type Exposure, type Phase, PROGRAM } from '../history/events.ts';
-import { parsePoint } from '../history/points.ts';
+import type { Spec } from '../file/spec.ts';
+import type { CallEvent, Event, Exposure, Phase, WorkerName } from '../history/events.ts';
+import type { Arrival } from '../sandbox/callers.ts';
 import type { Site } from '../sandbox/site.ts';
 import type { Account, Statement } from './engine.ts';
-import { faultsAt, type Kind } from './statements.ts';
+import { passStatement } from './statement-faults.ts';
+import type { Kind } from './statements.ts';
 
 /** What a store needs of the run. */
 export interface Host {
@@ -32,17 +32,24 @@ export interface Host {
   exposureAt(place: string, faults: readonly FaultName[]): Exposure;
   scrubbed(text: string): string;
   helper(name: string, command: string, values: undefined, patience: number): Promise<string>;
-  meet(call: string, label: string, isGone: () => boolean): Promise<void>;
+  /** Awaited before a statement is let through. A race may hold it there. */
+  meet(arrival: Arrival): Promise<void>;
+  readonly workers: { ownerOf(socket: Socket): WorkerName | undefined };
   readonly polls: {
     noticeCall(place: string): void;
     noticeCommit(fingerprint: string): void;
     isKnownPoll(fingerprint: string): boolean;
+    /** The worker is running, and no job can have been queued yet. */
+    readonly isLearningRoutine: boolean;
+    learnRoutine(placeOrFingerprint: string): void;
+    isRoutine(placeOrFingerprint: string): boolean;
   };
   faultAt<Name extends FaultName>(call: string, faults: readonly Name[]): Name | undefined;
   record(event: Event): void;
   refuse(error: CouldNotRun): void;
   disturbed(ms: number): void;
-  kill(): Promise<void>;
+  /** Kills that worker, or else the process that serves. */
+  killCaller(worker: WorkerName | undefined): Promise<void>;
 }
 
 /** A statement as a fault point. `call` names it in a schedule, and `label` in a report. */
@@ -142,70 +149,14 @@ export abstract class Store {
     for (const near of all) this.sockets.get(near.destroy())?.destroy();
   }
 
-  /** Returns its event, unless it is not recorded. `named` is called only for one that is. */
-  protected async deal(statement: Statement, near: Socket, named: (host: Host) => Named | Promise<Named>) {
-    const { host, member } = this;
+  /** Returns the statement's event, unless it is not recorded. `named` is called only if its name is needed. */
+  protected async deal(
+    statement: Statement,
+    near: Socket,
+    named: (host: Host) => Named | Promise<Named>,
+  ): Promise<CallEvent | undefined> {
+    const { host, member, isPruned } = this;
     if (host === undefined) return void (await statement.send(true));
-    const { incarnation, phase, spec } = host;
-    const isIgnored = spec[member]?.ignore?.some((part) => statement.text.includes(part)) === true;
-    if (host.isTrying && isIgnored) host.lookups.find([member]);
-    const isWatched = host.isTrying || phase !== undefined;
-    if (isIgnored || !(isWatched || host.isRecordingStatements)) return void (await statement.send(true));
-    const sentAt = preciseTime();
-    const { call, label, kind, tables, commit, transaction } = await (host.time?.keeper.holding(() => named(host)) ??
-      named(host));
-    if (host.isTrying && kind !== 'upkeep') host.lookups.find([member]);
-    if (transaction !== undefined) host.polls.noticeCommit(transaction);
-    else for (const each of [call, commit?.call ?? []].flat()) host.polls.noticeCall(each);
-    const endsPoll = transaction !== undefined && host.polls.isKnownPoll(transaction);
-    const isPoint = kind !== 'upkeep' && !endsPoll;
-    const isGone = () => !near.readable;
-    if (isPoint) await host.meet(call, label, isGone);
-    const isDurable = faultsAt(kind, statement.isInTransaction, true).includes('kill-after');
-    const wait = isPoint && isWatched ? host.time?.at(call, isDurable ? WAITS : ['a slow request']) : undefined;
-    if (wait === 'a slow request') await host.time?.hold(label, isGone);
-    const usual = faultsAt(kind, statement.isInTransaction, this.isPruned);
-    /** A stored failure may name a fault that pruning leaves out. */
-    const isAsked = (name: FaultName) =>
-      host.schedule.some(({ at, fault }) => fault === name && parsePoint(at).place === call);
-    const faults = allowed(
-      [...new Set([...usual, ...faultsAt(kind, statement.isInTransaction, false).filter(isAsked)])],
-      spec,
-    );
-    const fault = (isPoint && !near.destroyed ? host.faultAt(call, faults) : undefined) ?? null;
-    const about = { effect: null, verb: null, subject: '', key: null, changes: [], isReplay: false };
-    const event: CallEvent = {
-      type: 'call',
-      from: PROGRAM,
-      to: member,
-      isStatement: true,
-      sentAt,
-      access: { kind, tables, connection: near.remotePort, isInTransaction: statement.isInTransaction },
-      label,
-      incarnation,
-      phase,
-      fault,
-      exposure: isPoint ? host.exposureAt(call, faults) : { point: undefined, isExcluded: faults.length === 0 },
-      outcome: fault === null ? 'ok' : 'unknown',
-      reply: '',
-      ...about,
-    };
-    host.record(event);
-    if (fault !== null) host.disturbed(0);
-    if (fault === 'serialization-failure') return void (await statement.conflict?.(kind === 'commit'));
-    const isHeld = commit !== undefined && fault === null && !statement.isInTransaction;
-    if (wait === 'a slow reply') near.cork();
-    const said = await statement.send(
-      fault === null && wait !== 'downtime',
-      isHeld ? () => host.meet(commit.call, commit.label, isGone) : undefined,
-    );
-    event.doneAt = preciseTime();
-    event.reply = fault === null ? said : `${member === 'redis' ? 'Redis' : 'the database'} had answered ${said}`;
-    if (wait === 'a slow reply') await host.time?.hold(`the reply to ${label}`, isGone).finally(() => near.uncork());
-    event.endedAt = preciseTime();
-    if (wait === 'downtime') await host.time?.crash(() => this.hangUp([near]));
-    if (fault === 'kill-after' && host.incarnation === incarnation) await host.kill();
-    if (fault !== null) this.hangUp([near]);
-    return event;
+    return passStatement({ host, member, isPruned, statement, near, hangUp: () => this.hangUp([near]) }, named);
   }
 }

@@ -11,11 +11,13 @@ import type { Snapshot } from '../history/history.ts';
 import { timeOf } from '../history/time.ts';
 import { countedEffectsOf, writersOf } from '../history/writers.ts';
 import type { Call } from '../provider/request.ts';
+import type { Arrival } from '../sandbox/callers.ts';
 import type { ClientOf } from './client.ts';
 import { faultsAt, injectClientFault, type ServiceFault, type Step } from './client-faults.ts';
 import { type Attempt, ClientPool } from './client-pool.ts';
 import { mayRepeat } from './concurrent-requests.ts';
 import type { ClientHistory, Driver, Recording } from './driver.ts';
+import type { Scope } from './fault-points.ts';
 import { hasWorker, needsIdleReading, takeIdleReading } from './idle-reading.ts';
 import { Meeting } from './meeting.ts';
 import { RecordReader } from './record-reader.ts';
@@ -37,7 +39,7 @@ export class ActionDriver implements Driver {
 
   constructor(context: RunContext, clientOf: ClientOf, action: Action) {
     this.context = context;
-    this.session = new Session(context, clientOf);
+    this.session = new Session(context, clientOf, () => this.recordedWithReading());
     this.records = new RecordReader(this.session);
     this.clients = new ClientPool(this.session, this.records);
     this.tested = this.clients.newAttempt(this.clients.first, action);
@@ -52,16 +54,16 @@ export class ActionDriver implements Driver {
     return this.records.sight(record, this.clients.customers);
   }
 
-  meet(place: string, label: string, isGone?: () => boolean): Promise<void> | undefined {
-    return this.clientFault === null ? this.meeting.holdForRivalIfDue(place, label, isGone) : undefined;
+  meet(arrival: Arrival): Promise<void> | undefined {
+    return this.clientFault === null ? this.meeting.holdForRivalIfDue(arrival) : undefined;
   }
 
   async run(): Promise<Recording> {
     const { context, clients, tested, meeting } = this;
     await this.session.process.ensureRunning();
-    const canBeSent = await meeting.prepare();
-    await context.faults.within(canBeSent ? { name: tested.effect.name } : null, async () => {
-      if (canBeSent) await this.sendTestedAction();
+    const isEarly = context.earlyActions.includes(tested.effect.name);
+    const scope = await (isEarly ? context.races.withWorkerPaused(() => this.prepareAndSend()) : this.prepareAndSend());
+    await context.faults.within(scope, async () => {
       await clients.letBuyersReturn();
       await this.watchBackgroundWork();
       if (context.time !== undefined) await this.runClockOut();
@@ -79,6 +81,14 @@ export class ActionDriver implements Driver {
       isDone: tested.outcomes.do === 'ok',
       spared: this.spared,
     };
+  }
+
+  /** Returns the scope of the tested action's faults; null if it could not be sent. */
+  private async prepareAndSend(): Promise<Scope | null> {
+    if (!(await this.meeting.prepare())) return null;
+    const scope = { name: this.tested.effect.name };
+    await this.context.faults.within(scope, () => this.sendTestedAction());
+    return scope;
   }
 
   private async sendTestedAction(): Promise<void> {
@@ -100,7 +110,8 @@ export class ActionDriver implements Driver {
     const faults = faultsAt(step).filter((fault) => fault !== 'repeat' || mayRepeat(tested.effect, spec));
     this.clientFault = context.faultAt('request', faults) ?? null;
     if (this.clientFault !== null) await injectClientFault(this.clientFault, step);
-    else if (!(await meeting.sendTogetherIfDue())) await session.sendOnce(tested, 'do');
+    else if (!(await meeting.sendTogetherIfDue()) && !(await meeting.sendWhilePendingIfDue()))
+      await session.sendOnce(tested, 'do');
     await meeting.rivalEnded;
     await clients.carryOut(tested);
     /** A rival may also have met the handler of a webhook. */
@@ -152,7 +163,9 @@ export class ActionDriver implements Driver {
       if (meeting.unfinished !== undefined) await clients.carryOut(meeting.unfinished);
       clients.acting = clients.customers;
       await session.deliveries.drain();
-      await (needNotWait ? session.process.ensureRunning() : session.process.awaitIdle(leastMs));
+      await session.awaitWorker();
+      const isIdle = needNotWait || (context.spec.worker !== undefined && context.time === undefined);
+      await (isIdle ? session.process.ensureRunning() : session.process.awaitIdle(leastMs));
       await meeting.rivalEnded;
     } while (meeting.unfinished !== undefined);
   }
@@ -171,10 +184,11 @@ export class ActionDriver implements Driver {
     await faults.within(null, () => this.awaitBackgroundWork(SOON_MS));
   }
 
-  /** A worker may be slow, or take up a job only after a pause. It gets `limits.repairMs` for whatever can still be mended. */
+  /** A server that works in the background may be slow, or take up its work only after a pause. It gets `limits.repairMs` for whatever can still be mended. */
   private async awaitRepair(): Promise<void> {
     const { context } = this;
     const { repairMs } = context.spec.limits;
+    if (context.spec.worker !== undefined) return this.session.awaitWorker();
     if (!hasWorker(context) && !context.isHurried) return;
     const deadline = preciseTime() + repairMs;
     while ((await this.violationsNow()).some(({ rule }) => rule !== 'SAGA-DOUBLE')) {
@@ -194,10 +208,13 @@ export class ActionDriver implements Driver {
 
   /** What the checker would find if the run ended here. It only decides how the run goes on. */
   private async violationsNow(): Promise<readonly Violation[]> {
+    return check(this.context.spec, this.context.history(await this.recordedWithReading())).violations;
+  }
+
+  private async recordedWithReading(): Promise<ClientHistory> {
     const end = await this.snapshot('end');
     const soFar = this.recorded();
-    return check(this.context.spec, this.context.history({ ...soFar, snapshots: [...soFar.snapshots, end] }))
-      .violations;
+    return { ...soFar, snapshots: [...soFar.snapshots, end] };
   }
 
   private snapshot(moment: Snapshot['moment']): Promise<Snapshot> {

@@ -132,11 +132,15 @@ function tellsOrdersApart({ session: { context }, order }: Step): boolean {
   return list?.count === undefined || isInVariable || /\{order\}|\{id\}|:id\b/.test(JSON.stringify(list));
 }
 
-/** An act that follows the success of the request. */
+/** An act that follows the success of the request, or its acceptance for the worker. */
 const afterSuccess =
   (act: ClientAct['act']): ClientAct['act'] =>
-  async (step) =>
-    (await step.session.sendUntilClear(step.order, step.verb)) === 'ok' && act(step);
+  async (step) => {
+    const { session, order, verb } = step;
+    const outcome = await session.sendUntilClear(order, verb);
+    const isQueued = order.isPending === true && session.context.spec.worker !== undefined;
+    return (outcome === 'ok' || isQueued) && act(step);
+  };
 
 const CLIENT_ACTS: Readonly<Record<ServiceFault, ClientAct>> = {
   overlap: {
@@ -197,16 +201,19 @@ const CLIENT_ACTS: Readonly<Record<ServiceFault, ClientAct>> = {
   restart: {
     applies: canKill,
     act: afterSuccess(async ({ session, order, verb, isIntact }) => {
-      await session.context.kill();
+      /** In the middle of a job, only luck would say where the kill hits the worker. */
+      await session.awaitWorker();
+      await Promise.all([session.context.processes.kill(), session.context.workers.kill()]);
+      await session.awaitWorker();
       if ((await isIntact()) && session.mayRepeat(order, verb)) await session.sendOnce(order, verb);
     }),
   },
   'kill-during': {
     applies: canKill,
     async act(step) {
-      const { kill, until, provider } = step.session.context;
-      await during(step, kill);
-      await until(provider.idle());
+      const { context } = step.session;
+      await during(step, () => context.killCaller(undefined));
+      await context.until(context.provider.idle());
     },
   },
 };

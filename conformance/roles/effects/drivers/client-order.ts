@@ -13,8 +13,11 @@ export interface ClientOrder {
   readonly outcomes: Partial<Record<WritingVerb, Outcome>>;
   /** Its last response has left the outcome for later. */
   isPending?: boolean;
+  wasPending?: boolean;
   /** The client has gone on to its next request, and does not ask for a pending outcome. */
   isLeft?: boolean;
+  /** The next request must come while this one's job is pending, so the client does not even wait for that job. */
+  isSentAhead?: boolean;
   /** Only in a file with actions. */
   readonly customer?: Customer;
   /** It ends the idempotency key, in place of the verb. */

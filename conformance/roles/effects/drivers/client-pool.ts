@@ -1,6 +1,6 @@
 /** The customers of one run: the steps and actions that they take, and whose order a call of the program is for. */
 import { preciseTime } from '../../../../io/clock.ts';
-import { actionsBefore } from '../file/flows.ts';
+import { actionsBefore, undoesAction } from '../file/flows.ts';
 import { type Action, allowed, isFirst } from '../file/spec.ts';
 import { CLIENT, changesIn, type State } from '../history/events.ts';
 import type { Operation, Order } from '../history/history.ts';
@@ -24,8 +24,8 @@ export interface Attempt extends ClientOrder {
   ended?: number;
 }
 
-/** How an earlier action is taken: as usual, with its webhooks withheld, or without paying on the page that it shows. */
-type Timing = 'in time' | 'late' | 'unpaid';
+/** How an earlier action is taken: as usual, with its webhooks withheld, without paying on its page, or without a wait for its job. */
+type Timing = 'in time' | 'late' | 'unpaid' | 'pending';
 
 export class ClientPool {
   readonly first: Customer;
@@ -69,6 +69,7 @@ export class ClientPool {
         ended: attempt.ended,
         ids: [...attempt.ids],
         isPending: attempt.isPending === true,
+        ...(attempt.wasPending && { wasPending: true }),
         isRepeat: attempt.isRepeat,
         hasLateWebhooks: attempt.hasLateWebhooks === true,
         isUnpaid: attempt.isUnpaid === true,
@@ -121,7 +122,9 @@ export class ClientPool {
       await this.takeSteps(customer, earlier);
       const needsItUnpaid = (each: Action) => each.unpaid === true && actionsBefore(each, spec).includes(earlier);
       const payment = [...path, action].some(needsItUnpaid) ? 'unpaid' : 'in time';
-      if (!(await this.takeAhead(customer, earlier, earlier === late ? 'late' : payment))) return false;
+      const isCancelledEarly = this.context.earlyActions.includes(action.name) && undoesAction(action, earlier);
+      const timing = earlier === late ? 'late' : payment;
+      if (!(await this.takeAhead(customer, earlier, isCancelledEarly ? 'pending' : timing))) return false;
     }
     if (action.unpaid === true) {
       const place = [...(action.place ?? []), 'unpaid'];
@@ -136,13 +139,22 @@ export class ClientPool {
   async takeAhead(customer: Customer, action: Action, timing: Timing): Promise<boolean> {
     const { log, provider } = this.context;
     const isLate = timing === 'late';
-    const attempt = Object.assign(this.newAttempt(customer, action), { hasLateWebhooks: isLate, isLeft: isLate });
-    const work = () => log.recordingStatements(() => this.carryOut(attempt));
+    const isSentAhead = timing === 'pending';
+    const attempt = Object.assign(this.newAttempt(customer, action), {
+      hasLateWebhooks: isLate,
+      isLeft: isLate,
+      isSentAhead,
+    });
+    const work = () =>
+      log.recordingStatements(async () => {
+        await this.carryOut(attempt);
+        if (timing === 'in time') await this.session.awaitWorker();
+      });
     if (timing === 'unpaid') attempt.isUnpaid = await provider.pages.putOff(work);
     else if (isLate) await this.session.deliveries.withhold(work);
     else await work();
-    /** Without its webhooks, an action may stay pending. */
-    return attempt.outcomes.do === 'ok' || (isLate && attempt.isPending === true);
+    /** Without its webhooks or its job, an action may stay pending. */
+    return attempt.outcomes.do === 'ok' || ((isLate || isSentAhead) && attempt.isPending === true);
   }
 
   /** For the fault `overtaken`: a function that sends an undo of the attempt before it. Undefined if no action can do that. */

@@ -27,6 +27,9 @@ export interface ConcurrentRequest {
 /** After the tested action, while one of its calls is held, or at the same moment. */
 export const MEETINGS: readonly FlowFaultName[] = ['followed', 'rival', 'together'];
 
+/** The name of the very same request, sent again. */
+export const COPY = 'its copy';
+
 export const isSentByClient = ({ kind, isLate }: ConcurrentRequest): boolean => kind !== 'payment' && isLate !== true;
 
 /** Browsers repeat any request. A call of a tool is repeated only under a key. */
@@ -56,7 +59,7 @@ export function concurrentRequestsFor(tested: Action, spec: Spec, root?: Baselin
 
   const own = (action: Action): ConcurrentRequest => ({ name: action.name, action, kind: 'own', faults });
   /** The faults `repeat` and `overlap` already send a copy after the request and with it. */
-  const copy: ConcurrentRequest = { name: 'its copy', action: tested, kind: 'copy', faults: onlyRival };
+  const copy: ConcurrentRequest = { name: COPY, action: tested, kind: 'copy', faults: onlyRival };
   const underNewKey: ConcurrentRequest = { ...own(tested), name: `${tested.name} under a new key` };
   const stranger: ConcurrentRequest = {
     ...own(tested),

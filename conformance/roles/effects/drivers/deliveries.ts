@@ -222,7 +222,7 @@ export class Deliveries implements Outbox {
     } else this.open = webhook;
     const isAcknowledged = (await context.until(Promise.all(sends.map((send) => send())))).includes(true);
     this.open = undefined;
-    if (fault === 'kill-after-ack' || fault === 'kill-before-ack') await context.kill();
+    if (fault === 'kill-after-ack' || fault === 'kill-before-ack') await context.killCaller(undefined);
     this.meeting = undefined;
     context.provider.endOutages();
     webhook.isHeldBack = true;
@@ -271,7 +271,7 @@ export class Deliveries implements Outbox {
       webhook.last = event;
       context.record(event);
       context.watchdog.watch(`the ${label}`);
-      const { status, text } = await context.hurrying(send().answer);
+      const { status, text } = await context.hurrying(context.races.track(send().answer));
       event.endedAt = preciseTime();
       if (status === null) return false;
       event.outcome = outcomeOfStatus(status);

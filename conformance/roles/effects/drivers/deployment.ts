@@ -7,6 +7,7 @@ import type { Followers } from '../clock/followers.ts';
 import type { Database } from '../database/database.ts';
 import type { Store } from '../database/store.ts';
 import { DAY } from '../file/lengths.ts';
+import { SECOND_WORKER, type WorkerName } from '../history/events.ts';
 import type { RawRequest } from '../provider/request.ts';
 import { removeFolder } from '../sandbox/janitor.ts';
 import type { Program } from '../sandbox/program.ts';
@@ -31,8 +32,12 @@ export class Deployment {
   readonly lasting = new Map<Program, 'server' | 'worker'>();
   /** The latest start of the program under test. */
   target: Program | undefined;
-  /** The latest start of a server's worker. */
-  worker: Program | undefined;
+  /** The latest start of each instance of the worker. */
+  readonly workers = new Map<WorkerName, Program>();
+  /** For each connection of the program that was looked up, the worker that has it. */
+  readonly callers = new WeakMap<Socket, WorkerName | undefined>();
+  /** The statements and transactions that the worker has sent before any job was queued. */
+  readonly routine = new Set<string>();
   /** The starts of actions that are commands. */
   readonly commands: Program[] = [];
   /** Work of one run has come after that run's end, so no later run here can be trusted. */
@@ -56,7 +61,8 @@ export class Deployment {
   get isServing(): boolean {
     if (this.offset > OLDEST_REUSED) return false;
     const isUp = (program: Program | undefined) => program?.isKilled === false && program.process.exit === undefined;
-    return !this.isMixed && isUp(this.target) && (this.worker === undefined || isUp(this.worker));
+    const areWorkersAsAtStart = !this.workers.has(SECOND_WORKER) && [...this.workers.values()].every(isUp);
+    return !this.isMixed && isUp(this.target) && areWorkersAsAtStart;
   }
 
   /** A sentence for each that has ended by itself since this was last asked. */

@@ -2,13 +2,14 @@
 import type { Effect } from '../file/spec.ts';
 import type { History } from '../history/history.ts';
 import type { Call } from '../provider/request.ts';
+import type { Arrival } from '../sandbox/callers.ts';
 
 export interface Driver {
   run(): Promise<Recording>;
   /** The order that a call to a provider is for; undefined if the call does not say. */
   subjectOf(call: Call): string | undefined;
   /** Called before a call of the program is carried out. The driver may hold it while a concurrent request runs. */
-  meet?(place: string, label: string, isGone?: () => boolean): Promise<void> | undefined;
+  meet?(arrival: Arrival): Promise<void> | undefined;
   /** What a book, a list or an invariant says at the moment, in words, by order. */
   sight?(record: Effect): Promise<ReadonlyMap<string, string>>;
 }

@@ -26,12 +26,12 @@ export class EventLog {
   }
 
   /** `inPast` is the same text for a cause, where it differs. */
-  noteCrash(text: string, inPast = text): void {
-    this.record({ type: 'note', kind: 'crash', party: PROGRAM, text, retold: `the program ${inPast}` });
+  noteCrash(text: string, inPast = text, party = PROGRAM): void {
+    this.record({ type: 'note', kind: 'crash', party, text, retold: `the ${party} ${inPast}` });
   }
 
-  noteRestart(): void {
-    this.record({ type: 'note', kind: 'restart', party: PROGRAM, text: 'is started again' });
+  noteRestart(party = PROGRAM): void {
+    this.record({ type: 'note', kind: 'restart', party, text: 'is started again' });
   }
 
   /** Notes how long work of the harness lasts that has just begun. */

@@ -3,6 +3,7 @@ import { preciseTime } from '../../../../io/clock.ts';
 import type { FaultName, FaultSchedule } from '../../../search/faults.ts';
 import { Injector } from '../../../search/injector.ts';
 import { inScope, isProviderWrite, parsePoint } from '../history/points.ts';
+import type { Arrival } from '../sandbox/callers.ts';
 
 export interface Scope {
   /** It begins the ids of the points: an action, or a resource with a verb. It is empty for a script. */
@@ -16,7 +17,12 @@ export class FaultPoints {
   /** When the first scope began. What the program did before was only preparation. */
   firstTriedAt = Infinity;
   private scope: Scope | null = null;
-  private isOnlyForProviderWrites = false;
+  /** A query of the harness is under way. */
+  isQuerying = false;
+  /** The ids of the points that are at calls of the worker. */
+  readonly ofWorker = new Set<string>();
+  /** The places whose latest call came from the worker. */
+  private readonly placesOfWorker = new Set<string>();
   private readonly isSpared: (place: string) => boolean;
   private readonly latestIds = new Map<string, string | undefined>();
 
@@ -47,24 +53,34 @@ export class FaultPoints {
     }
   }
 
-  /** For a query of the harness that passes through the program: its reads get no faults, and a worker's writes to providers still do. */
-  async onlyAtProviderWrites<T>(work: () => Promise<T>): Promise<T> {
-    this.isOnlyForProviderWrites = true;
+  /** For a query of the harness that passes through the program: it gets no faults, while the worker and all writes to providers still do. */
+  async duringQuery<T>(work: () => Promise<T>): Promise<T> {
+    this.isQuerying = true;
     try {
       return await work();
     } finally {
-      this.isOnlyForProviderWrites = false;
+      this.isQuerying = false;
     }
+  }
+
+  /** Told who has made a call, before its place is offered. */
+  noticeCaller({ place, worker }: Arrival): void {
+    if (worker === undefined) this.placesOfWorker.delete(place);
+    else this.placesOfWorker.add(place);
   }
 
   /** Makes a point of the place, where one of these faults could be injected, and returns the one that is due there. */
   offer<Name extends FaultName>(place: string, faults: readonly Name[]): Name | undefined {
     const { scope, injector } = this;
-    const isLeftOut = this.isOnlyForProviderWrites && !isProviderWrite(parsePoint(place).place);
+    const call = parsePoint(place).place;
+    const isOfWorker = this.placesOfWorker.has(call);
+    const isLeftOut = this.isQuerying && !isOfWorker && !isProviderWrite(call);
     this.latestIds.delete(place);
     if (scope === null || isLeftOut || this.isSpared(place)) return undefined;
     const due = injector.at(inScope(scope.name, place), scope.isSpared ? [] : faults);
-    this.latestIds.set(place, injector.points.at(-1)?.id);
+    const id = injector.points.at(-1)?.id;
+    this.latestIds.set(place, id);
+    if (isOfWorker && id !== undefined) this.ofWorker.add(id);
     return due;
   }
 

@@ -67,7 +67,7 @@ async function readAfterRepairs(
     read('idle').catch((error: unknown) => {
       throw error instanceof CouldNotRun ? new UnreadableRecord(error.message) : error;
     });
-  const readNow = () => (recordsOf(context).every(isSql) ? readIdle() : faults.onlyAtProviderWrites(readIdle));
+  const readNow = () => (recordsOf(context).every(isSql) ? readIdle() : faults.duringQuery(readIdle));
   const needsRepair = (idle: Snapshot): boolean => {
     const soFar = recorded();
     const snapshots = [...soFar.snapshots, idle, { ...idle, moment: 'end' } as const];

@@ -29,6 +29,7 @@ export interface Listed {
   readonly text: string;
   /** How many items were not counted only because they name no order. */
   readonly unnamedItems: number;
+  readonly revertedItems?: number;
   /** Only the number and the states. */
   readonly gist: string;
 }
@@ -91,5 +92,12 @@ export function listed(counted: Effect, list: Route, answer: Answered, values: V
   const { length } = place === undefined ? items : changes;
   const count = `${length === 0 ? 'no' : length} ${effect} for ${subject}`;
   const states = words.length === 0 ? '' : ` (${words.join(', ')})`;
-  return { changes, unnamedItems, text: `${count}${states}`, gist: `${length}${states}` };
+  const revertedItems = items.filter((item) => stateIn(list, item) === 'gone').length;
+  return {
+    changes,
+    unnamedItems,
+    ...(revertedItems > 0 && { revertedItems }),
+    text: `${count}${states}`,
+    gist: `${length}${states}`,
+  };
 }

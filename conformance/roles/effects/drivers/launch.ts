@@ -1,4 +1,4 @@
-/** How a command of the file is started: with its placeholders filled, in its folder, and led to the harness. */
+/** How a command of the file is started: with its placeholders filled, in its folder, and with variables that lead it to the harness. */
 import { resolve } from 'node:path';
 import { filledCommand } from '../../../../io/launch/filled-command.ts';
 import type { Launch } from '../../../../io/launch/process.ts';
@@ -9,33 +9,53 @@ import { environmentOf } from '../sandbox/environment.ts';
 import { announceTag } from '../sandbox/janitor.ts';
 import type { Deployment } from './deployment.ts';
 
+/** Environment variables by their names. */
 export type Variables = Readonly<Record<string, string>>;
 
+/** What all commands of one run have in common. */
 export interface Setting {
   readonly spec: Spec;
+  /** The folder of the effects file. */
   readonly here: string;
   readonly deployment: Deployment;
-  /** Those of the run. */
+  /** The values of the run's placeholders, such as `{dir}`. */
   readonly values: Values;
 }
 
-export function launchOf(setting: Setting, command: string, own: Variables, values: Values): Omit<Launch, 'kind'> {
-  const { spec, here } = setting;
-  const { site, dir } = setting.deployment;
-  /** A variable has one value in all commands. Version 1 lets one that is only the order tell `list` which it is asked for. */
-  const valuesOf = (text: string) => (spec.version === 1 && /^\{(order|id)\}$/.test(text) ? values : setting.values);
-  const variables = Object.entries({ ...spec.env, ...own }).map(([name, text]) => [
-    name,
-    filledText(text, valuesOf(text)),
-  ]);
-  setting.deployment.credentials.addCommand(filledText(command, values));
-  const clock = setting.deployment.followers?.clock.environment;
+/** A variable whose whole value is the order or its id. */
+const NAMES_ORDER = /^\{(order|id)\}$/;
+
+/** `commandValues` fills the placeholders of this command. It may know more than the run does, such as the order that it is asked for. */
+export function launchOf(
+  setting: Setting,
+  command: string,
+  extraVariables: Variables,
+  commandValues: Values,
+): Omit<Launch, 'kind'> {
+  const { spec, here, deployment } = setting;
+  const { site, dir } = deployment;
+  const variables = filledVariables({ ...spec.env, ...extraVariables }, setting, commandValues);
+  const ofHarness = { secrets: secretsOf(spec), clock: deployment.followers?.clock.environment };
+  /** The command may contain a credential, which reports must hide. */
+  deployment.credentials.addCommand(filledText(command, commandValues));
   return {
-    command: filledCommand(command, PLACEHOLDER, values),
+    command: filledCommand(command, PLACEHOLDER, commandValues),
     cwd: resolve(here, filledText(spec.cwd ?? '.', setting.values)),
-    env: environmentOf(spec, site, here, dir, Object.fromEntries(variables), { secrets: secretsOf(spec), clock }),
+    env: environmentOf(spec, site, here, dir, variables, ofHarness),
     dataDir: dir,
     prefix: site.network.prefix,
     tag: announceTag(site.folder),
   };
+}
+
+/**
+ * A variable has the same value in all commands of a run. The exception is in files of version 1, where a variable that names the
+ * order tells a `list` command which order it is asked for.
+ */
+function filledVariables(variables: Variables, { spec, values: runValues }: Setting, commandValues: Values): Variables {
+  const filled = Object.entries(variables).map(([name, text]) => {
+    const isPerCommand = spec.version === 1 && NAMES_ORDER.test(text);
+    return [name, filledText(text, isPerCommand ? commandValues : runValues)];
+  });
+  return Object.fromEntries(filled);
 }

@@ -4,11 +4,14 @@
  */
 import type { FaultName, FlowFaultName } from '../../../search/faults.ts';
 import { jobsOf } from '../clock/jobs.ts';
-import { actionsBefore } from '../file/flows.ts';
+import { actionsBefore, mayQueueJob, undoesAction } from '../file/flows.ts';
 import { parsePoint, withCompanion } from '../history/points.ts';
 import type { Attempt } from './client-pool.ts';
-import { type ConcurrentRequest, concurrentRequestsFor } from './concurrent-requests.ts';
+import { type ConcurrentRequest, concurrentRequestsFor, isSentByClient } from './concurrent-requests.ts';
 import type { Session } from './session.ts';
+
+/** The place between a response and the beginning of its job. */
+const PENDING_JOB = 'pending job';
 
 export class MeetingPoints {
   /** The request that the schedule names, and that must be prepared. A webhook that is sent again needs no preparation. */
@@ -48,6 +51,25 @@ export class MeetingPoints {
     const when = { followed: 'after it', together: 'at the same moment', rival: `while it holds ${heldLabel}` }[way];
     if (!this.isAfterDelay) log.noteInjection(way, `it sends ${this.met.name} ${when}`);
     return true;
+  }
+
+  /**
+   * Makes points for the requests that may come while the tested action's job is pending, and tells whether the schedule has one.
+   * Without a worker that can be paused, only a cancel is tried.
+   */
+  isDueWhilePending(): boolean {
+    const { faults, spec } = this.session.context;
+    const action = this.tested.effect;
+    if (this.met !== undefined || !mayQueueJob(action, spec)) return false;
+    const mayComeThen = (request: ConcurrentRequest) =>
+      request.faults.includes('rival') &&
+      isSentByClient(request) &&
+      request.kind !== 'webhook' &&
+      (spec.worker !== undefined || undoesAction(request.action, action));
+    this.met = this.candidates
+      .filter(mayComeThen)
+      .find(({ name }) => faults.offer(withCompanion(PENDING_JOB, name), ['rival']) !== undefined);
+    return this.met !== undefined;
   }
 
   /** Whether the customer has sent this request before, as the tested action or on the way to it. */

@@ -1,10 +1,11 @@
 /** Prepares the concurrent request that a schedule names, and sends it before, with, during or after the tested action. */
 import { preciseTime } from '../../../../io/clock.ts';
 import { jobsOf } from '../clock/jobs.ts';
-import { actionsBefore } from '../file/flows.ts';
+import { actionsBefore, mayQueueJob, undoesAction } from '../file/flows.ts';
 import { retryWindowOf } from '../file/lifetimes.ts';
 import { CLIENT, callsIn, PROGRAM } from '../history/events.ts';
 import { statementAt } from '../history/points.ts';
+import type { Arrival } from '../sandbox/callers.ts';
 import { together } from './client-faults.ts';
 import { orderOf } from './client-order.ts';
 import type { Attempt, ClientPool } from './client-pool.ts';
@@ -112,9 +113,25 @@ export class Meeting {
     return true;
   }
 
+  /** Returns whether it has sent the tested request, and the concurrent one before the job of the first could begin. */
+  async sendWhilePendingIfDue(): Promise<boolean> {
+    const { context, session, tested, points } = this;
+    if (!points.isDueWhilePending()) return false;
+    context.log.noteInjection('rival', `it sends ${points.met?.name} while the job is pending`);
+    await context.races.withWorkerPaused(async () => {
+      const outcome = await session.sendOnce(tested, 'do');
+      if (outcome !== 'ok' && tested.isPending !== true) return;
+      this.goOnToRival();
+      this.rivalEnded = this.sendRival()?.catch(() => {});
+      await this.rivalEnded;
+    });
+    return true;
+  }
+
   /** Called before each call of the program. If a rival is due there, the call is held until the promise resolves. */
-  holdForRivalIfDue(place: string, label: string, isGone?: () => boolean): Promise<void> | undefined {
+  holdForRivalIfDue(arrival: Arrival): Promise<void> | undefined {
     const { context, points } = this;
+    const { place, label } = arrival;
     if (points.met !== undefined || this.tested.began === undefined) return undefined;
     /** A run that only learns points offers none to a request that could not be prepared. */
     if (context.beside !== undefined && this.second === undefined && !points.planned?.isLate) return undefined;
@@ -122,7 +139,8 @@ export class Meeting {
     if (context.faults.injectedCount > 0 && this.offeredPlaces.has(place)) return undefined;
     this.offeredPlaces.add(place);
     if (!points.isDue(place, 'rival', label)) return undefined;
-    return points.isAfterDelay ? this.runRivalAfterDelay(place, label, isGone) : this.runRival(label);
+    const run = () => (points.isAfterDelay ? this.runRivalAfterDelay(arrival) : this.runRival(arrival));
+    return arrival.worker === undefined ? run() : context.races.racing(run);
   }
 
   /** After the tested action: finishes a concurrent request that was sent, or sends the one that is to follow. */
@@ -144,30 +162,42 @@ export class Meeting {
   }
 
   /** A job may read past an open transaction, so at a statement time passes both before and after the rival. */
-  private async runRivalAfterDelay(place: string, label: string, isGone?: () => boolean): Promise<void> {
+  private async runRivalAfterDelay(arrival: Arrival): Promise<void> {
+    const { place, label, isGone } = arrival;
     const { time, spec } = this.context;
     const hasJobs = jobsOf(spec).length > 0 || spec.worker !== undefined;
     const isDelayedTwice = hasJobs && statementAt(place)?.isSql === true;
     const mostMs = isDelayedTwice ? retryWindowOf(spec) / 2 : this.longestDelayMs;
     await time?.hold(label, isGone, mostMs);
-    await this.runRival(label);
+    await this.runRival(arrival);
     if (isDelayedTwice) await time?.hold(label, isGone, mostMs);
   }
 
   /** Runs the rival to its end, or until it seems to wait for the call that is held. */
-  private async runRival(heldLabel: string): Promise<void> {
-    const { context, clients, tested } = this;
-    tested.isLeft = this.points.planned?.kind === 'next';
-    if (tested.outcomes.do === 'ok' || tested.isLeft) tested.ended ??= preciseTime();
+  private async runRival({ label: heldLabel, worker }: Arrival): Promise<void> {
+    const { context, clients } = this;
+    this.goOnToRival();
     const sent = this.sendRival();
     if (sent === undefined) return;
     this.rivalEnded = sent.catch(() => {});
     const firstEvent = context.events.length;
     const isOver = await awaitRival(context, this.rivalEnded, this.second?.effect.name);
+    /** The rival may have queued a job of its own. */
+    if (isOver && worker !== undefined) await context.races.letOtherConsumersGoOn();
     clients.acting = isOver ? [clients.first] : clients.customers;
     const hasCalled = callsIn(context.events.slice(firstEvent)).some(({ from }) => from === PROGRAM);
     this.wasRivalIdle = !isOver && !hasCalled && context.database !== undefined;
     if (!isOver) context.log.note(CLIENT, `lets ${heldLabel} go on, since the second request waits`);
+  }
+
+  /** A client that sends the next action, or cancels a pending one, is through with the tested action. */
+  private goOnToRival(): void {
+    const { tested } = this;
+    const { planned } = this.points;
+    const cancelsJob =
+      tested.isPending === true && planned?.kind === 'own' && undoesAction(planned.action, tested.effect);
+    tested.isLeft = planned?.kind === 'next' || (cancelsJob && mayQueueJob(tested.effect, this.context.spec));
+    if (tested.outcomes.do === 'ok' || tested.isLeft) tested.ended ??= preciseTime();
   }
 
   /** Undefined if it cannot be sent. */

@@ -27,13 +27,17 @@ interface Conditions {
 }
 
 export class Polls {
+  /** The worker is running, and no job can have been queued yet. */
+  isLearningRoutine = false;
+  private readonly routine: Set<string>;
   private readonly calls = new Repeats();
   private readonly transactions = new Repeats();
   private readonly knownTransactions: readonly string[];
   private readonly conditions: Conditions;
 
-  /** `knownTransactions` has the fingerprints of the polling transactions that an earlier run has found. */
-  constructor(knownTransactions: readonly string[], conditions: Conditions) {
+  /** `knownTransactions` has the fingerprints of the polling transactions that an earlier run has found. `routine` is the deployment's. */
+  constructor(knownTransactions: readonly string[], routine: Set<string>, conditions: Conditions) {
+    this.routine = routine;
     this.knownTransactions = knownTransactions;
     this.conditions = conditions;
   }
@@ -41,11 +45,27 @@ export class Polls {
   /** Whether the idle program has repeated the call at this place, such as `sql(select …)`. */
   readonly isPolled = (place: string): boolean => this.calls.repeated.includes(place);
 
-  readonly isPoll = ({ isStatement, to, label }: CallEvent): boolean =>
-    isStatement === true && this.isPolled(placeOfStatement(to, label));
+  readonly isPoll = ({ isStatement, isRoutine, to, label }: CallEvent): boolean =>
+    isRoutine === true || (isStatement === true && this.isPolled(placeOfStatement(to, label)));
 
   get pollingTransactions(): readonly string[] {
     return [...new Set([...this.knownTransactions, ...this.transactions.repeated])];
+  }
+
+  /** What the worker sends during this wait is its routine: how it starts, polls and shows that it is alive. */
+  async learningRoutine(wait: () => Promise<unknown>): Promise<void> {
+    this.isLearningRoutine = true;
+    await wait().finally(() => {
+      this.isLearningRoutine = false;
+    });
+  }
+
+  learnRoutine(placeOrFingerprint: string): void {
+    this.routine.add(placeOrFingerprint);
+  }
+
+  isRoutine(placeOrFingerprint: string): boolean {
+    return this.routine.has(placeOrFingerprint);
   }
 
   /** Told of each call that an idle program might repeat. */

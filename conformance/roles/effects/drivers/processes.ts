@@ -7,7 +7,7 @@ import { launchOf, type Setting, type Variables } from './launch.ts';
 import type { Watchdog } from './watchdog.ts';
 
 export class Processes {
-  /** Counts the starts of the program under test. A process that an earlier run has left counts as the first. */
+  /** Counts the starts of the program under test, and the restarts of its worker. A process that an earlier run has left counts as the first. */
   incarnation: number;
   private readonly setting: Setting;
   private readonly log: EventLog;
@@ -25,10 +25,11 @@ export class Processes {
   /** Starts the program that kills hit, or starts it again. */
   startTarget(command: string, variables: Variables = {}, linger?: Handlers['linger']): Program {
     const { deployment, spec, values } = this.setting;
-    if (this.incarnation++ > 0) this.log.noteRestart();
+    this.incarnation++;
+    if (deployment.target !== undefined) this.log.noteRestart();
     this.onTargetStart();
     deployment.target = this.start(command, variables, values, linger);
-    if (spec.server ?? spec.worker) deployment.lasting.set(deployment.target, spec.server ? 'server' : 'worker');
+    if (spec.server !== undefined) deployment.lasting.set(deployment.target, 'server');
     return deployment.target;
   }
 
@@ -55,11 +56,11 @@ export class Processes {
     return program.process.output.stdout;
   }
 
-  /** Kills the program under test, with its worker and the actions that are commands. */
+  /** Kills the program under test, with the actions that are commands. */
   async kill(): Promise<void> {
-    const { target, worker, commands } = this.setting.deployment;
+    const { target, commands } = this.setting.deployment;
     const isRunning = target !== undefined && !target.isKilled && target.exit === undefined;
     if (isRunning) this.log.noteCrash('is killed', 'was killed');
-    await Promise.all([target, worker, ...commands].map((program) => program?.kill()));
+    await Promise.all([target, ...commands].map((program) => program?.kill()));
   }
 }

@@ -57,7 +57,10 @@ export class ResourceDriver implements Driver {
 
   constructor(context: RunContext, clientOf: ClientOf) {
     this.context = context;
-    this.session = new Session(context, clientOf);
+    this.session = new Session(context, clientOf, async () => {
+      const end = await this.snapshot('end');
+      return { ...this.recorded(), snapshots: [...this.snapshots, end] };
+    });
   }
 
   private get orders(): readonly ClientOrder[] {
@@ -91,6 +94,7 @@ export class ResourceDriver implements Driver {
       await letTimePass(context, session.deliveries.tend);
     });
     await deliverLateCalls(context);
+    if (context.time === undefined) await session.awaitWorker();
     if (context.spec.recover !== undefined) await session.process.ensureRunning();
     await recover(context);
     this.snapshots.push(await this.finalSnapshot());
@@ -130,6 +134,7 @@ export class ResourceDriver implements Driver {
     }
     await context.until(context.provider.idle());
     await session.deliveries.drain();
+    await session.awaitWorker();
     if (this.mayHaveWorkLeft(flow, order)) {
       flow.wasAwaited = true;
       await session.process.ensureRunning();
@@ -158,7 +163,12 @@ export class ResourceDriver implements Driver {
     const isAborted = order.outcomes.abort === 'ok' && (verb === 'commit' || fault === 'overtaken');
     const isCommitted = order.outcomes.commit === 'ok' && verb === 'abort';
     if (isAborted || isCommitted) return false;
+    const { races } = this.context;
+    const mayBeCopied = fault === undefined && session.mayRepeat(order, verb);
+    races.sendCopy = mayBeCopied ? () => session.sendOnce(order, verb) : undefined;
     const outcome = await session.sendUntilClear(order, verb);
+    await session.awaitWorker();
+    races.sendCopy = undefined;
     const needsAbort = outcome === 'refused' && verb === 'commit' && routeOf(order.effect, 'abort') !== undefined;
     if (needsAbort) await session.sendUntilClear(order, 'abort');
     return outcome === 'ok';
@@ -248,6 +258,7 @@ export class ResourceDriver implements Driver {
         outcome,
         ids: isFirst(verb) ? [...order.ids] : [],
         isPending: order.isPending === true && outcome !== 'ok',
+        ...(order.wasPending && { wasPending: true }),
         isRepeatedUnsafely: flow.repeatedUnsafely === verb,
         isHinted: this.session.isHinted(order, verb),
       };

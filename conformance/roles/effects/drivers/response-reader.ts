@@ -93,6 +93,7 @@ export class ResponseReader {
   private updateOutcome(order: ClientOrder, verb: WritingVerb, { outcome, key }: CallEvent, isPending: boolean): void {
     const known = order.outcomes[verb];
     order.isPending = isPending && known !== 'ok';
+    order.wasPending ||= isPending;
     /** After a try without a response, an error may only mean "done already". Under a key, a first request must say so. */
     const mayMeanDoneAlready =
       known === 'unknown' && (outcome === 'busy' || this.isMcp || !isFirst(verb) || key === null);

@@ -10,12 +10,14 @@ import type { FaultName, FaultSchedule } from '../../../search/faults.ts';
 import { Time } from '../clock/time.ts';
 import type { Database } from '../database/database.ts';
 import { Lookups, nearestOf } from '../file/lookups.ts';
+import { longOutageOf, type OutageLimits, usualOutageOf } from '../file/outages.ts';
 import type { Action, Spec } from '../file/spec.ts';
-import type { Event, Exposure, Phase } from '../history/events.ts';
+import type { Event, Exposure, Phase, WorkerName } from '../history/events.ts';
 import type { History } from '../history/history.ts';
 import { queryFor } from '../history/records.ts';
 import { Provider } from '../provider/provider.ts';
 import type { Call } from '../provider/request.ts';
+import { type Arrival, CAN_TELL_CALLERS } from '../sandbox/callers.ts';
 import type { Program } from '../sandbox/program.ts';
 import type { Site } from '../sandbox/site.ts';
 import type { Deployment } from './deployment.ts';
@@ -25,10 +27,13 @@ import { FaultPoints } from './fault-points.ts';
 import { scrubbedIn, valueIn } from './placeholders.ts';
 import { Polls } from './polls.ts';
 import { Processes } from './processes.ts';
+import { QueuedWork } from './queued-work.ts';
 import type { Baseline, RunOptions, Watcher } from './run-options.ts';
 import { startServices } from './services.ts';
 import { Tracer } from './tracer.ts';
 import { Halted, Watchdog } from './watchdog.ts';
+import { WorkerRaces } from './worker-races.ts';
+import { Workers } from './workers.ts';
 
 export class RunContext {
   // As in `RunOptions`:
@@ -40,6 +45,8 @@ export class RunContext {
   readonly action: Action | undefined;
   readonly beside: string | undefined;
   readonly isHurried: boolean;
+  readonly isOutageLong: boolean;
+  readonly earlyActions: readonly string[];
 
   /** It makes the names and ids of this run differ from those of every other. */
   readonly nonce = randomBytes(5).toString('hex');
@@ -48,6 +55,9 @@ export class RunContext {
   readonly faults: FaultPoints;
   readonly watchdog: Watchdog;
   readonly processes: Processes;
+  readonly workers = new Workers(this);
+  readonly queue = new QueuedWork(this);
+  readonly races = new WorkerRaces(this);
   readonly polls: Polls;
   readonly lookups: Lookups;
   readonly provider: Provider;
@@ -76,11 +86,13 @@ export class RunContext {
     this.action = options.action;
     this.beside = options.beside;
     this.isHurried = options.isHurried ?? false;
+    this.isOutageLong = options.isOutageLong ?? false;
+    this.earlyActions = options.earlyActions ?? root?.earlyActions ?? [];
     this.faults = new FaultPoints(schedule, (place) => this.time?.spares(place) === true);
     this.watchdog = new Watchdog(spec.limits.runMs, this.log, this.faults);
     this.processes = new Processes(this, this.log, this.watchdog, () => this.provider.endOutages());
-    this.polls = new Polls(options.pollingTransactions ?? root?.pollingTransactions ?? [], {
-      isIdle: () => this.phase === 'background',
+    this.polls = new Polls(options.pollingTransactions ?? root?.pollingTransactions ?? [], deployment.routine, {
+      isIdle: () => this.phase === 'background' && !this.faults.isQuerying,
       isClockJumping: () => this.time?.isPassing === true,
     });
     this.lookups = new Lookups(spec);
@@ -135,6 +147,7 @@ export class RunContext {
       isFaultless: this.isFaultless,
       clientFault,
       hasClockJumped: this.time?.jumpMs !== undefined,
+      ...(this.isOutageLong && { hasLongOutage: true }),
       hasRecovered: this.phase === 'recover',
       hasPreparedTransaction,
       limit: this.watchdog.limit,
@@ -153,10 +166,25 @@ export class RunContext {
   }
 
   /** Awaited before a call of the program is carried out. No time passes meanwhile, unless the driver lets it. */
-  meet(place: string, label: string, isGone?: () => boolean): Promise<void> {
-    const meet = () => this.driver?.meet?.(place, label, isGone);
+  meet(arrival: Arrival): Promise<void> {
+    const race = () => {
+      this.faults.noticeCaller(arrival);
+      return this.driver?.meet?.(arrival) ?? this.races.holdIfDue(arrival);
+    };
+    const meet = arrival.worker === undefined ? race : () => this.races.awaitResponses(arrival).then(race);
     const traceAndMeet = () => this.tracer?.holding(meet) ?? meet();
     return this.time?.keeper.holding(traceAndMeet) ?? traceAndMeet() ?? Promise.resolve();
+  }
+
+  /** Kills the worker that has made a call, or else the process that serves. Beside a script, every kill hits the worker. */
+  async killCaller(worker: WorkerName | undefined): Promise<void> {
+    if (worker !== undefined) return this.workers.kill(worker);
+    const hitsWorker = !CAN_TELL_CALLERS || this.spec.server === undefined;
+    await Promise.all([this.processes.kill(), hitsWorker && this.workers.kill()]);
+  }
+
+  outageLimitsOf(fault: FaultName): OutageLimits {
+    return this.isOutageLong ? longOutageOf(this.spec, fault) : usualOutageOf(this.spec);
   }
 
   /** Waits for work of the program. Under a clock, the program need not sleep meanwhile. */
@@ -202,7 +230,6 @@ export class RunContext {
   readonly flooded = (): void => this.watchdog.endAt({ kind: 'calls' });
   readonly start: Processes['start'] = (...args) => this.processes.start(...args);
   readonly helper: Processes['runHelper'] = (...args) => this.processes.runHelper(...args);
-  readonly kill: Processes['kill'] = () => this.processes.kill();
 
   get events(): readonly Event[] {
     return this.log.events;

@@ -23,6 +23,10 @@ export interface RunOptions {
   readonly isHurried?: boolean;
   /** The fingerprints of the transactions that are polls. By default, those that `root` has found. */
   readonly pollingTransactions?: readonly string[] | undefined;
+  /** The schedule's outage lasts longer than usual, so that the program gives up. */
+  readonly isOutageLong?: boolean;
+  /** The actions that cancel a job, and are refused once it is done. By default, those that `root` has found. */
+  readonly earlyActions?: readonly string[] | undefined;
   /** How large the steps of the clock are. */
   readonly grain?: Grain;
   /** The name of a book, list or invariant that is read at each step. */
@@ -43,6 +47,9 @@ export interface Baseline {
   /** The kinds of calls that came while no request was open. */
   readonly jobs: readonly string[];
   readonly pollingTransactions?: readonly string[] | undefined;
+  readonly earlyActions?: readonly string[] | undefined;
+  /** How long the worker may take to notice a job. */
+  readonly pollMs?: number | undefined;
 }
 
 /** Told of all that the program tries, also of what is refused. */

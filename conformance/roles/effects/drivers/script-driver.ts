@@ -2,7 +2,6 @@
 import { preciseTime } from '../../../../io/clock.ts';
 import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import { accountsOf } from '../check/accounts.ts';
-import { check, mayResolveLater } from '../check/check.ts';
 import { MINUTE, SECOND } from '../file/lengths.ts';
 import { retryWindowOf } from '../file/lifetimes.ts';
 import { allowed, isLocal, routeOf } from '../file/spec.ts';
@@ -45,6 +44,8 @@ export class ScriptDriver implements Driver {
   private readonly claims: ScriptClaim[] = [];
   private readonly snapshots: Snapshot[] = [];
   private lastStart: Program | undefined;
+  /** When the last start has ended. */
+  private endedAt: number | undefined;
 
   constructor(context: RunContext) {
     this.context = context;
@@ -55,11 +56,11 @@ export class ScriptDriver implements Driver {
     const { spec, isFaultless } = context;
     try {
       await context.faults.within({ name: '' }, async () => {
-        if (spec.worker !== undefined) void this.keepWorkerRunning(spec.worker);
+        await context.queue.startWorker();
         await this.runUntilOutcome();
+        await this.awaitWorker();
         if (needsIdleReading(context)) await this.readListsWhenIdle();
-        if (context.time !== undefined) await letTimePass(context);
-        else if (spec.worker !== undefined) await this.awaitWorker();
+        await letTimePass(context);
       });
       await deliverLateCalls(context);
       await recover(context);
@@ -116,12 +117,17 @@ export class ScriptDriver implements Driver {
         ? context.processes.startTarget(command, {}, linger)
         : context.start(command, {}, context.values, linger);
     program.process.child.stdin?.end();
-    const { code, text } = await context.until(context.hurrying(program.exited));
+    const exited = program.exited.then((exit) => {
+      this.endedAt = preciseTime();
+      context.races.sendCopy = this.mayBeRunAgain(program) ? () => this.runCopy() : undefined;
+      return exit;
+    });
+    const { code, text } = await context.until(context.hurrying(context.races.track(exited)));
     await context.time?.downtime;
     await lingering;
     if (NOT_STARTED.includes(code ?? 0)) throw new CouldNotRun('target', `the program ${text}: ${program.said}`);
     if (worker === undefined) await context.site.drained();
-    await context.until(context.provider.idle());
+    if (worker === undefined) await context.until(context.provider.idle());
     return program;
   }
 
@@ -142,36 +148,30 @@ export class ScriptDriver implements Driver {
     return claim;
   }
 
-  /** A worker is started again whenever a fault has ended it, or it has crashed on one. */
-  private async keepWorkerRunning(command: string): Promise<void> {
-    const { context } = this;
-    let crashes = 0;
-    while (!context.signal.aborted) {
-      const worker = context.processes.startTarget(command);
-      const { text } = await worker.exited;
-      await context.time?.downtime?.catch(() => {});
-      if (!worker.isKilled && ++crashes > context.spec.limits.restarts)
-        context.halt(new CouldNotRun('target', `the worker ${text}: ${worker.said}`));
-    }
+  /** A script that may be killed at its exit may also be run again after it has queued its job. */
+  private mayBeRunAgain(program: Program): boolean {
+    const { spec } = this.context;
+    return claimOf(program, spec) === 'done' && allowed(['kill-at-exit'], spec).length > 0;
   }
 
-  /** A worker may need longer than one pause: to start, to poll its queue, or to try again after an outage. */
-  private async awaitWorker(): Promise<void> {
+  private async runCopy(): Promise<void> {
     const { context } = this;
-    const isBehind = () => check(context.spec, context.history(this.recorded())).violations.some(mayResolveLater);
-    const deadline = preciseTime() + context.spec.limits.repairMs;
-    await awaitQuiet(context);
-    while (isBehind() && preciseTime() < deadline) {
-      context.provider.endOutages();
-      await awaitQuiet(context);
-    }
+    const copy = context.start(context.spec.run ?? '', {}, context.values);
+    copy.process.child.stdin?.end();
+    await context.until(copy.exited);
+  }
+
+  private awaitWorker(): Promise<void> {
+    return this.context.queue.finish(async () => {
+      const end = await this.readLists('end');
+      return { ...this.recorded(), snapshots: [...this.snapshots, end] };
+    });
   }
 
   /** Under a clock, a second effect in the script's own store might expire before the end. */
   private async readListsWhenIdle(): Promise<void> {
     const { context } = this;
     const process = { awaitIdle: () => awaitQuiet(context) };
-    if (context.spec.worker !== undefined) await process.awaitIdle();
     const read = (moment: Snapshot['moment']) => context.log.aside('query', this.readLists(moment));
     /** A fault of the clock may have come up at the worker. */
     if (needsIdleReading(context))
@@ -218,6 +218,7 @@ export class ScriptDriver implements Driver {
       claims: Object.fromEntries(this.context.spec.effects.map(({ name }) => [name, 'stands'])),
       outcome: OUTCOME_OF[this.claims.at(-1) ?? 'unknown'],
       exit: this.lastExit(),
+      ...(this.context.spec.worker !== undefined && { ended: this.endedAt }),
     };
     return {
       orders: ordersOfScript(this.context),

@@ -1,5 +1,4 @@
-/** Keeps the server under test running, with its worker: starts it, and starts it again after a kill or a crash. */
-import { CouldNotRun } from '../../../../io/could-not-run.ts';
+/** Keeps the server under test running: starts it with its worker, and starts it again after a kill or a crash. */
 import type { ServerSpec } from '../file/spec.ts';
 import type { Client } from './client.ts';
 import type { RunContext } from './run-context.ts';
@@ -22,13 +21,12 @@ export class ServerProcess {
   async ensureRunning(): Promise<void> {
     const { context } = this;
     await context.time?.downtime;
-    if (this.takeCrashedWorker()) await context.kill();
     const { target } = context;
     const isEnding = target?.isKilled === true || target?.process.exit?.code != null;
     if (isEnding) await target.exited;
     context.watchdog.throwIfHalted();
     const hasOnlyCommands = (this.server.run ?? this.server.url) === undefined;
-    if (hasOnlyCommands) return this.startWorker();
+    if (hasOnlyCommands) this.ready ??= context.queue.startWorker();
     const isStillDown = context.target === target && target?.exit !== undefined;
     if (this.ready === undefined || isStillDown) this.start();
     await this.ready;
@@ -56,28 +54,15 @@ export class ServerProcess {
     if (run !== undefined && !isRunning) {
       const portVariable = typeof port === 'string' ? { [port.slice('env:'.length)]: '{port}' } : {};
       context.processes.startTarget(run, { ...env, ...portVariable });
-      this.startWorker();
     }
-    this.ready = context.until(this.client.open().then(() => context.deployment.keep()));
+    this.ready = context.until(this.open());
   }
 
-  private startWorker(): void {
-    const { deployment, spec, values } = this.context;
-    const isRunning = deployment.worker?.isKilled === false;
-    if (spec.worker !== undefined && !isRunning)
-      deployment.worker = this.context.start(spec.worker, this.server.env ?? {}, values);
-    if (deployment.worker !== undefined) deployment.lasting.set(deployment.worker, 'worker');
-  }
-
-  /** Whether the worker has ended by itself. It is then started again together with its server. */
-  private takeCrashedWorker(): boolean {
-    const { deployment, isFaultless, incarnation, spec, log } = this.context;
-    const { worker } = deployment;
-    if (worker?.exit === undefined || worker.isKilled) return false;
-    deployment.worker = undefined;
-    const how = `${worker.exit.text}: ${worker.said}`;
-    if (isFaultless || incarnation > spec.limits.restarts) throw new CouldNotRun('target', `the worker ${how}`);
-    log.noteCrash(`has lost its worker, which ${how}`);
-    return true;
+  /** The worker may need the tables that the server makes when it starts, so it comes second. */
+  private async open(): Promise<void> {
+    const { queue, deployment } = this.context;
+    await this.client.open();
+    await queue.startWorker();
+    await deployment.keep();
   }
 }

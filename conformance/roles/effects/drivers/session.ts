@@ -3,9 +3,11 @@ import { preciseTime } from '../../../../io/clock.ts';
 import { SOON_MS } from '../clock/time.ts';
 import { isFirst, routeText, type ServerSpec, type WritingVerb } from '../file/spec.ts';
 import { type CallEvent, CLIENT, callsIn, isFault, NO_REPLY, type Outcome, PROGRAM } from '../history/events.ts';
+import { hasFaultAtWorker } from '../history/jobs.ts';
 import { type Client, type ClientOf, type Message, pathOf, type Sending } from './client.ts';
 import type { ClientOrder, Variation } from './client-order.ts';
 import { Deliveries } from './deliveries.ts';
+import type { ReadHistory } from './queued-work.ts';
 import { RequestBuilder, requiredRoute } from './request-builder.ts';
 import { ResponseReader } from './response-reader.ts';
 import type { RunContext } from './run-context.ts';
@@ -25,9 +27,11 @@ export class Session {
   readonly responses: ResponseReader;
   /** The webhooks that the providers send to the server. */
   readonly deliveries: Deliveries;
+  private readonly readHistory: ReadHistory;
 
-  constructor(context: RunContext, clientOf: ClientOf) {
+  constructor(context: RunContext, clientOf: ClientOf, readHistory: ReadHistory) {
     this.context = context;
+    this.readHistory = readHistory;
     this.server = context.spec.server ?? {};
     this.client = clientOf(context, this.server);
     this.process = new ServerProcess(context, this.server, this.client);
@@ -76,7 +80,7 @@ export class Session {
         const read = this.responses.read(order, verb, request, response);
         return context.tracer?.step().then(() => read) ?? read;
       });
-      return { answer: outcome, hangUp };
+      return { answer: context.races.track(outcome), hangUp };
     };
   }
 
@@ -104,6 +108,11 @@ export class Session {
     return order.outcomes[verb] ?? 'unknown';
   }
 
+  /** Waits until the worker has done what the responses so far have promised. It returns at once if the file has no worker. */
+  awaitWorker(): Promise<void> {
+    return this.context.queue.finish(this.readHistory, this.deliveries.tend);
+  }
+
   /** Without faults, the server has just refused a request because of the form of its key. */
   private wasKeyRejected(): boolean {
     const { isFaultless, events } = this.context;
@@ -114,17 +123,33 @@ export class Session {
   /** If nothing has got in its way, a pending request must be done when the server is quiet. Otherwise the client asks again. */
   private async awaitPendingOutcome(order: ClientOrder, verb: WritingVerb): Promise<void> {
     const { context } = this;
-    await this.process.awaitIdle(SOON_MS);
-    await awaitBeginning(context, order.effect, () => this.process.awaitIdle());
+    if (order.isSentAhead === true) return;
+    if (context.spec.worker === undefined) {
+      await this.process.awaitIdle(SOON_MS);
+      await awaitBeginning(context, order.effect, () => this.process.awaitIdle());
+    } else await this.awaitWorker();
     if (order.isLeft === true) return;
     const mayHaveMetRequest = order.customer !== undefined && context.faults.injectedCount > 0;
     if (!mayHaveMetRequest && !context.events.some(isFault)) {
       order.outcomes[verb] = 'ok';
       order.isPending = false;
-    } else if (this.mayRepeat(order, verb)) {
+    } else if (this.mayRepeat(order, verb) && !this.isLeftToWorker(order)) {
       await this.sendOnce(order, verb);
       await awaitQuiet(context);
     }
+  }
+
+  /** A duplicate would queue the job anew, and hide that it was lost. So the client asks again only if something else may have decided it. */
+  private isLeftToWorker({ name, effect }: ClientOrder): boolean {
+    const { spec, events, time } = this.context;
+    if (spec.worker === undefined) return false;
+    const calls = callsIn(events);
+    const isOwn = (call: CallEvent) => call.subject === name && call.effect === effect.name;
+    const hasMetOtherRequest = calls
+      .slice(calls.findIndex((call) => call.from === CLIENT && isOwn(call)))
+      .some((call) => call.from === CLIENT && !isOwn(call));
+    const hasFaultAtProvider = calls.some(({ fault, isStatement }) => fault !== null && !isStatement);
+    return hasFaultAtWorker(events) || !(hasMetOtherRequest || hasFaultAtProvider || time?.jumpMs !== undefined);
   }
 
   private eventFor(order: ClientOrder, verb: WritingVerb, message: Message, variation?: Variation): CallEvent {

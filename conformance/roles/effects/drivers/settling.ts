@@ -45,7 +45,7 @@ export async function deliverLateCalls({ until, provider }: RunContext): Promise
 export async function recover(context: RunContext): Promise<void> {
   const { spec, log, tracer } = context;
   if (spec.recover === undefined) return;
-  context.provider.endOutages();
+  context.provider.endOutages({ alsoOfWorker: true });
   await tracer?.step();
   log.note(PROGRAM, 'runs its "recover" command');
   log.phase = 'recover';

@@ -1,5 +1,5 @@
 /** How long the client waits for work that is slow to begin: a pending request, and a concurrent one. */
-import { isComputing } from '../clock/followers.ts';
+import { isComputing } from '../clock/threads.ts';
 import { type Effect, providersOf } from '../file/spec.ts';
 import { callsIn, isFault, PROGRAM } from '../history/events.ts';
 import type { RunContext } from './run-context.ts';

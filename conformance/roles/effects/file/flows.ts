@@ -72,6 +72,16 @@ export function actionsBefore(action: Action, spec: Spec, path: readonly Action[
   return [...new Set(direct.flatMap((each) => [...actionsBefore(each, spec, [...path, action]), each]))];
 }
 
+/** Whether the first action reverts an effect that the second one holds or makes. */
+export const undoesAction = (undo: Action, action: Action): boolean =>
+  [...action.claims].some(([effect, state]) => state !== 'gone' && undo.claims.get(effect) === 'gone');
+
+/** Whether the action may leave its work for later: to the file's worker, or behind a `pending` response that no webhook settles. */
+export function mayQueueJob({ routes }: Action, { worker, answers, services }: Spec): boolean {
+  const mayBePending = (routes[0]?.pending ?? answers?.pending) !== undefined;
+  return worker !== undefined || (mayBePending && services.every(({ webhook }) => webhook === undefined));
+}
+
 function checkStores(spec: Spec, problem: Problem): void {
   const { database, server, version } = spec;
   for (const { name, place = ['effects', name], routes } of [...spec.effects, ...flowPartsOf(spec)])
@@ -114,6 +124,8 @@ function checkClient(spec: Spec, problem: Problem): void {
 
 export function checkFlows(spec: Spec, problem: Problem, isOfHooks: boolean): void {
   const { actions, effects, books, services } = spec;
+  const lacksWorker = spec.workers !== undefined && spec.worker === undefined;
+  problem(lacksWorker, ['workers'], 'The file has no "worker".', 'Add its command, or remove "workers".');
   const known = (
     written: string | undefined,
     all: readonly { readonly name: string }[],

@@ -141,7 +141,12 @@ export const effectsFileSchema = z.strictObject({
     .strictObject({ ...server, path: pointer.optional() })
     .optional()
     .describe('An MCP server: over stdio, or over HTTP if it has a port or a URL.'),
-  worker: command.optional().describe('Runs beside the program, and kills hit it.'),
+  worker: command.optional().describe("A queue's consumer. It runs beside the program, and is restarted when it ends."),
+  workers: z
+    .int()
+    .min(1)
+    .optional()
+    .describe('How many instances of the worker may run at once. Above 1, a second one races with the first.'),
   setup: command.optional().describe('Runs before each schedule.'),
   recover: command.optional().describe('Runs after each schedule, without faults, before the verdict.'),
   clock: length

@@ -8,6 +8,11 @@ export const PROGRAM = 'program';
 export const CLIENT = 'client';
 export const CLOCK = 'clock';
 
+/** The instances of the file's `worker`. The second runs only in a race between two consumers. */
+export const WORKER = 'worker';
+export const SECOND_WORKER = 'second worker';
+export type WorkerName = typeof WORKER | typeof SECOND_WORKER;
+
 /** The `reply` of a request to which no response came. */
 export const NO_REPLY = 'no reply';
 /** The `reply` of a call whose caller had closed the connection when the response was ready. */
@@ -91,6 +96,8 @@ export interface CallEvent extends Recorded {
   /** The header or field that looks like a key, if the request has none where the service takes it. */
   readonly otherKey?: string | undefined;
   readonly phase?: Phase | undefined;
+  /** Set if a process of the worker has made the call. */
+  readonly worker?: WorkerName | undefined;
   /** Which start of the program it belongs to, counted from 1. */
   readonly incarnation: number;
   readonly fault: FaultName | null;
@@ -122,6 +129,8 @@ export interface CallEvent extends Recorded {
   // Only of statements to the database or to Redis:
   readonly isStatement?: true;
   readonly access?: Access;
+  /** The worker sends it also while it has no job: to poll, to wait for one, or as a heartbeat. It gets no fault. */
+  readonly isRoutine?: boolean;
   /** It has found a lock taken, which either never expires or which the harness then lets expire. */
   lock?: 'lasts' | 'lapses';
 
@@ -165,6 +174,8 @@ export interface NoteEvent extends Recorded {
   readonly isExpiry?: true;
   /** The client injects a fault of its own here. */
   readonly isInjection?: true;
+  /** The worker's time for what is missing is over here. */
+  readonly isEndOfWait?: true;
   /** It tells what the program's books had in the end. */
   readonly isBookReading?: true;
   /** The job that begins here. */

@@ -20,6 +20,8 @@ export interface History {
   readonly clientFault: FaultName | null;
   /** The fault `time-passes` has made the clock jump. */
   readonly hasClockJumped: boolean;
+  /** The run's outage was made longer than usual, so that the program would give up. */
+  readonly hasLongOutage?: boolean;
   /** The file's `recover` command has run. */
   readonly hasRecovered: boolean;
   /** The database has a prepared transaction that nobody has decided. */
@@ -60,13 +62,15 @@ export interface Operation {
   readonly claims: Readonly<Record<string, State>>;
   /** The clearest outcome of its tries. */
   readonly outcome: OperationOutcome;
-  /** Of an action: when it was first sent, and when the client was through with it. */
+  /** When an action was first sent, and when the client was through with it. A script has only the end. */
   readonly began?: number | undefined;
   readonly ended?: number | undefined;
   /** Every id that a success has returned. */
   readonly ids?: readonly string[];
   /** Its last response has left the outcome for later. */
   readonly isPending?: boolean;
+  /** One of its responses was `pending`, whatever became of it later. */
+  readonly wasPending?: boolean;
   /** The customer has sent this action before, so its success may be the memory of the first. */
   readonly isRepeat?: boolean;
   /** The client has repeated it although nothing says that it may. */
@@ -107,6 +111,8 @@ export interface RecordReading {
   readonly text: string;
   /** How many items were not counted only because they name no order. */
   readonly unnamedItems?: number;
+  /** How many items are in a state that the file lists under `gone`. */
+  readonly revertedItems?: number;
 }
 
 export interface InvariantReading {

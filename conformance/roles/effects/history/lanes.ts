@@ -27,9 +27,13 @@ export interface Lane {
   /** The request or webhook that it handles. */
   readonly request?: CallEvent;
   readonly calls: CallEvent[];
+  /** It is a consumer in the file's worker. */
+  readonly isWorker?: true;
 }
 
-type Handler = Required<Lane> & { readonly closesAt: number };
+type Handler = Lane & { readonly request: CallEvent; readonly closesAt: number };
+
+export const isOutsideRequests = ({ name, isWorker }: Lane): boolean => isWorker === true || name === BACKGROUND;
 
 export const isDuring = (kind: Aside['kind'], asides: readonly Aside[], call: CallEvent): boolean =>
   asides.some((each) => each.kind === kind && each.from < sentAt(call) && sentAt(call) < each.to);
@@ -95,6 +99,7 @@ class Attribution {
   private readonly recover = newLane(RECOVER);
   private readonly given = newLane(GIVEN);
   private readonly handlers: readonly Handler[];
+  private readonly consumers = new Map<string, Lane>();
   /** The jobs that the harness runs while time passes, by their names. */
   private readonly scheduledJobs: ReadonlyMap<string, Lane>;
   private readonly asides: readonly Aside[];
@@ -113,9 +118,12 @@ class Attribution {
     this.calls = callsIn(events)
       .filter(({ from }) => from === PROGRAM)
       .toSorted((a, b) => sentAt(a) - sentAt(b));
-    const isOutsideRequests = (call: CallEvent) =>
-      call.phase !== 'recover' && this.handlers.length > 0 && this.openAt(call).length === 0;
-    this.backgroundKinds = new Set([...jobs, ...this.calls.filter(isOutsideRequests).map(kindOfCall)]);
+    const isInBackground = (call: CallEvent) =>
+      call.worker === undefined &&
+      call.phase !== 'recover' &&
+      this.handlers.length > 0 &&
+      this.openAt(call).length === 0;
+    this.backgroundKinds = new Set([...jobs, ...this.calls.filter(isInBackground).map(kindOfCall)]);
   }
 
   assignAll(): ReadonlyMap<CallEvent, Lane> {
@@ -125,13 +133,24 @@ class Attribution {
     for (const call of this.calls) {
       const { connection, isInTransaction, kind } = call.access ?? {};
       const owner = isInTransaction ? ownerByConnection.get(connection) : undefined;
-      const lane = owner ?? this.unlessRetryOfJob(call, this.laneOf(call));
+      const lane = owner ?? this.consumerOf(call) ?? this.unlessRetryOfJob(call, this.laneOf(call));
       const keepsTransaction = isInTransaction && kind !== 'commit' && kind !== 'upkeep' && lane !== this.program;
       ownerByConnection.set(connection, keepsTransaction ? lane : undefined);
       lane.calls.push(call);
       lanes.set(call, lane);
     }
     return lanes;
+  }
+
+  /** A worker may run several consumers. What it sends for a job while the harness holds one of its calls comes from another. */
+  private consumerOf(call: CallEvent): Lane | undefined {
+    if (call.worker === undefined) return undefined;
+    const isStillHeld = (earlier: CallEvent) => earlier.isRoutine !== true && timeOf(earlier) > endOf(call);
+    const isOfOther = this.consumers.get(call.worker)?.calls.some(isStillHeld) === true;
+    const name = isOfOther ? `${call.worker}'s other consumer` : call.worker;
+    const lane = this.consumers.get(name) ?? { ...newLane(name), isWorker: true };
+    this.consumers.set(name, lane);
+    return lane;
   }
 
   /** The lanes whose request or step was open when the call was sent. */

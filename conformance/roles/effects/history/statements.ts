@@ -26,6 +26,14 @@ const hasNoRows = ({ reply }: CallEvent): boolean => ROW_COUNT.exec(reply)?.[1] 
 /** It has found or changed no row, or no key. */
 export const hasFoundNothing = (call: CallEvent): boolean => hasNoRows(call) || NOTHING_IN_REDIS.test(call.reply);
 
+/** The database says that it has inserted, updated or deleted rows. */
+export const hasChangedRows = (call: CallEvent): boolean =>
+  call.access?.kind === 'write' && !call.reply.startsWith('SELECT') && ROW_COUNT.test(call.reply) && !hasNoRows(call);
+
+/** Two statements name one table. */
+export const shareTable = (a: CallEvent, b: CallEvent): boolean =>
+  a.access?.tables.some((table) => b.access?.tables.includes(table)) === true;
+
 /** A statement that tells a reader nothing, such as `BEGIN` or `SET`. */
 export const isBookkeeping = ({ access, label }: CallEvent): boolean =>
   access?.kind === 'upkeep' && !/^rollback/i.test(label);
@@ -33,9 +41,9 @@ export const isBookkeeping = ({ access, label }: CallEvent): boolean =>
 export const isWrite = ({ access, label }: CallEvent): boolean =>
   (access?.kind === 'write' && !CREATE_IF_MISSING.test(label)) || DECIDES_PREPARED.test(label);
 
-/** The wires report an error of the server as "error" with its code. */
+/** It never reached the server, or got an error, which the wires report as "error" with its code. */
 export const hasFailed = ({ reply, fault }: CallEvent): boolean =>
-  fault === 'serialization-failure' || reply.startsWith('error');
+  fault === 'serialization-failure' || fault === 'kill-before' || fault === 'request-lost' || reply.startsWith('error');
 
 /** The commit, rollback or prepare that follows a statement on its connection. */
 export function endOfTransaction(call: CallEvent, events: readonly Event[]): CallEvent | undefined {

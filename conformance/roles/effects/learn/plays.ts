@@ -37,7 +37,7 @@ export const playOf =
   (context: RunContext): Driver => ({
     subjectOf: () => context.order,
     async run() {
-      const session = new Session(context, httpClient);
+      const session = new Session(context, httpClient, async () => EMPTY_RECORDING);
       await session.process.ensureRunning();
       await work(session);
       return EMPTY_RECORDING;

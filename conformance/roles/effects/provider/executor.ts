@@ -1,7 +1,9 @@
 /** The faults at a program's calls in one run: how long each lasts, and whom it kills. It knows no protocol. */
 import { execute } from '../../../search/executor.ts';
 import { CALL_FAULTS, type CallFault, type CallFaultName, NO_FAULT } from '../../../search/faults.ts';
+import type { OutageLimits } from '../file/outages.ts';
 import type { Spec } from '../file/spec.ts';
+import type { CallEvent, WorkerName } from '../history/events.ts';
 
 /** What a protocol does with one call. */
 export interface Connection {
@@ -22,16 +24,23 @@ export interface Conditions {
   faultAt(call: string, faults: readonly CallFaultName[]): CallFaultName | undefined;
   /** A fault is at work for so long from now. */
   disturbed(ms: number): void;
-  kill(): Promise<void>;
+  /** Kills that worker, or else the process that serves. */
+  killCaller(worker: WorkerName | undefined): Promise<void>;
+  outageLimitsOf(fault: CallFaultName): OutageLimits;
   /** On the program's clock, in ms since 1970. */
   now(): number;
   /** Resolves after the time, or when the run is over. */
   pause(ms: number): Promise<void>;
 }
 
+type FaultedCall = Pick<CallEvent, 'incarnation' | 'worker'> & { readonly fault: CallFaultName | null };
+
 interface Outage {
   readonly fault: CallFaultName;
   readonly until: number;
+  readonly mostTries: number;
+  /** No response of the server ends it, since the worker's retries have nothing to do with a request. */
+  readonly isOfWorker: boolean;
   tries: number;
 }
 
@@ -56,37 +65,39 @@ export class Executor {
   }
 
   /** The fault of this try: that of the schedule, or one that still lasts for this call and order. */
-  faultFor(call: string, order: string, faults: readonly CallFaultName[]): CallFaultName | null {
+  faultFor(call: string, order: string, faults: readonly CallFaultName[], isOfWorker = false): CallFaultName | null {
     const { limits } = this.run.spec;
     const place = `${call} ${order}`;
     const outage = this.outages.get(place);
-    const lasts = outage !== undefined && ++outage.tries <= limits.outageTries && this.run.now() < outage.until;
+    const lasts = outage !== undefined && ++outage.tries <= outage.mostTries && this.run.now() < outage.until;
     if (outage !== undefined && !lasts) this.outlasted.add(call);
     const due = this.run.faultAt(call, lasts ? [] : faults);
-    if (due !== undefined && rowOf(due).lasts === true) this.beginOutage(call, order, due);
+    if (due !== undefined && rowOf(due).lasts === true) this.beginOutage(call, order, due, isOfWorker);
     const fault = (lasts ? outage.fault : due) ?? null;
     if (fault !== null) this.run.disturbed(isSlow(rowOf(fault)) ? limits.slowMs : 0);
     return fault;
   }
 
-  /** A kill hits only the start of the program that made the call, whose number is `incarnation`. */
-  execute(fault: CallFaultName | null, incarnation: number, connection: Connection): Promise<void> {
+  /** A kill hits only the start of the program that made the call. */
+  execute(call: FaultedCall, connection: Connection): Promise<void> {
     const { run } = this;
+    const { fault, incarnation, worker } = call;
     return execute(rowOf(fault), {
       wait: (row) =>
         isSlow(row) ? Promise.race([run.pause(run.spec.limits.slowMs), connection.closed()]) : run.pause(KILL_LATER_MS),
       carryOut: ({ effect }) => (effect === 'late' ? this.postpone(connection) : connection.carryOut(effect)),
-      kill: () => run.incarnation === incarnation && run.kill(),
+      kill: () => run.incarnation === incarnation && run.killCaller(worker),
       answer: ({ reply }) => connection.answer(reply),
     });
   }
 
-  beginOutage(call: string, order: string, fault: CallFaultName): void {
-    this.outages.set(`${call} ${order}`, { fault, until: this.run.now() + this.run.spec.limits.outageMs, tries: 1 });
+  beginOutage(call: string, order: string, fault: CallFaultName, isOfWorker = false): void {
+    const { ms, tries: mostTries } = this.run.outageLimitsOf(fault);
+    this.outages.set(`${call} ${order}`, { fault, until: this.run.now() + ms, mostTries, isOfWorker, tries: 1 });
   }
 
-  endOutages(): void {
-    this.outages.clear();
+  endOutages(alsoOfWorker: boolean): void {
+    for (const [place, { isOfWorker }] of this.outages) if (alsoOfWorker || !isOfWorker) this.outages.delete(place);
   }
 
   deliverLate(): void {

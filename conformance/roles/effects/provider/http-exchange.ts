@@ -16,6 +16,7 @@ export interface Wire {
   readonly raw: RawRequest;
   readonly response: ServerResponse;
   readonly sentAt: number;
+  readonly worker: CallEvent['worker'];
 }
 
 export function httpExchange(

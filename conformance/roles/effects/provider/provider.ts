@@ -1,5 +1,6 @@
 /** The services of one run as the program meets them: each call is recorded, and gets the fault that is due. */
 import type { ServerResponse } from 'node:http';
+import type { Socket } from 'node:net';
 import { preciseTime } from '../../../../io/clock.ts';
 import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import { isNestedTooDeeply, MAX_NESTING } from '../../../../io/values.ts';
@@ -7,7 +8,17 @@ import { CALL_FAULT_NAMES, type CallFaultName, faultNamed } from '../../../searc
 import { type Time, WAITS, type Wait } from '../clock/time.ts';
 import { type Lookups, nearestOf } from '../file/lookups.ts';
 import { allowed, type Effect, isFirst, isRead, routeText, type Service, type Spec } from '../file/spec.ts';
-import { type CallEvent, callsIn, type Event, type Exposure, type Phase, PROGRAM } from '../history/events.ts';
+import {
+  type CallEvent,
+  callsIn,
+  type Event,
+  type Exposure,
+  type Phase,
+  PROGRAM,
+  type WorkerName,
+} from '../history/events.ts';
+import { isProviderWrite } from '../history/points.ts';
+import type { Arrival } from '../sandbox/callers.ts';
 import { Aftermath } from './aftermath.ts';
 import { Backend } from './backend.ts';
 import { type Conditions, Executor } from './executor.ts';
@@ -34,7 +45,8 @@ export interface Host extends Conditions {
   exposureAt(place: string, faults: readonly CallFaultName[]): Exposure;
   subjectOf(call: Call): string | undefined;
   /** Holds a call while another request runs. */
-  meet(call: string, label: string, isGone: () => boolean): Promise<void>;
+  meet(arrival: Arrival): Promise<void>;
+  readonly workers: { ownerOf(socket: Socket | null): WorkerName | undefined };
   readonly polls: { noticeCall(place: string): void };
   /** The run cannot be judged. */
   refuse(error: CouldNotRun): void;
@@ -142,7 +154,8 @@ export class Provider {
       return;
     }
     backend.connect = this.host.deployment.upstreams.get(service);
-    this.track(this.answer({ backend, raw, response, sentAt: preciseTime() }), () => response.destroy());
+    const worker = this.host.workers.ownerOf(response.socket);
+    this.track(this.answer({ backend, raw, response, worker, sentAt: preciseTime() }), () => response.destroy());
   }
 
   /** During the work, each call that writes waits at the gate before it takes effect. */
@@ -155,8 +168,8 @@ export class Provider {
     }
   }
 
-  endOutages(): void {
-    this.executor.endOutages();
+  endOutages({ alsoOfWorker = false } = {}): void {
+    this.executor.endOutages(alsoOfWorker);
     this.aftermath.passTime();
   }
 
@@ -188,20 +201,20 @@ export class Provider {
    * Lets a rival meet a call, and time pass before it arrives. Returns what is awaited between its effect and its answer, or
    * nothing if its caller has given up, and the file says that no request comes `late`.
    */
-  private async hold({ response }: Wire, name: string, label: string, waits: readonly Wait[], effect?: Effect) {
+  private async hold({ response, worker }: Wire, name: string, label: string, waits: readonly Wait[], effect?: Effect) {
     const { time, spec } = this.host;
     const isGone = () => response.destroyed;
     const jumped = time?.jumpMs;
     /** The clock must count this call among the open ones, which it is after its first `await`. */
     if (time !== undefined) await Promise.resolve();
-    await this.host.meet(name, label, isGone);
+    await this.host.meet({ place: name, label, isWrite: isProviderWrite(name), worker, isGone });
     const wait = time?.at(name, waits, effect);
     if (wait === 'a slow request') await time?.hold(label, isGone);
     if (wait === 'a slow customer') this.pages.isSlow = true;
     if (jumped !== time?.jumpMs && isGone() && allowed(['late'], spec, effect).length === 0) return undefined;
     return async () => {
       if (wait === 'a slow reply') await time?.hold(`the reply to ${label}`, isGone);
-      if (wait === 'downtime') await time?.crash(() => response.destroy());
+      if (wait === 'downtime') await time?.crash(() => response.destroy(), worker);
     };
   }
 
@@ -241,9 +254,9 @@ export class Provider {
       (await this.hold(wire, `${service.name} ${named.route}`, routeText(request), ['a slow request', 'a slow reply']));
     if (named !== undefined && waited === undefined) return;
     const faults = named === undefined ? [] : allowed(READ_FAULTS, this.host.spec);
-    const event = this.record(backend, request, `${service.name} ${named?.route ?? 'other'}`, faults);
+    const event = this.record(wire, request, `${service.name} ${named?.route ?? 'other'}`, faults);
     const reply = () => backend.passed(raw, named?.reply() ?? unknown).finally(waited);
-    return this.executor.execute(event.fault, event.incarnation, httpExchange(wire, event, reply));
+    return this.executor.execute(event, httpExchange(wire, event, reply));
   }
 
   private async answerCall(wire: Wire, call: Call): Promise<void> {
@@ -285,7 +298,7 @@ export class Provider {
       ...(isPage && { isPage }),
     };
     const event = this.record(
-      backend,
+      wire,
       request,
       `${effect.name}.${route.verb}`,
       allowed(kinds, this.host.spec, effect),
@@ -308,11 +321,11 @@ export class Provider {
       await waited();
       return reply;
     });
-    return this.executor.execute(event.fault, event.incarnation, exchange);
+    return this.executor.execute(event, exchange);
   }
 
   private record(
-    { service }: Backend,
+    { backend: { service }, worker }: Wire,
     request: Request,
     name: string,
     faults: readonly CallFaultName[],
@@ -326,7 +339,7 @@ export class Provider {
     const { incarnation, phase } = this.host;
     if ((this.host.spec.actions.length > 0 || this.host.time) && (about.verb === null || isRead(about.verb)))
       this.host.polls.noticeCall(name);
-    const fault = this.executor.faultFor(name, about.subject, faults);
+    const fault = this.executor.faultFor(name, about.subject, faults, worker !== undefined);
     const unanswered = { changes: [], isReplay: false, outcome: 'unknown', reply: '' } as const;
     const event: Recorded = {
       type: 'call',
@@ -335,6 +348,7 @@ export class Provider {
       label: labelOf(service, request),
       incarnation,
       phase,
+      worker,
       otherKey: otherKeyIn(service, request),
       fault,
       exposure: this.host.exposureAt(name, faults),

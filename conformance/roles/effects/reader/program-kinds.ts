@@ -65,12 +65,6 @@ function checkServer(spec: Spec, problem: Problem): void {
   const { kind, server: { run, url } = {} } = spec;
   const hasActions = spec.actions.length > 0 || spec.client !== undefined;
   problem(spec.keyForm !== undefined && spec.key === undefined, ['keyForm'], 'No key is sent.', 'Add "key".');
-  problem(
-    spec.worker !== undefined && !hasActions,
-    ['worker'],
-    'A server has a worker only beside "actions".',
-    'Write its requests as actions, or start the worker in "run".',
-  );
   checkSigning(spec.server?.sign ?? {}, [kind, 'sign'], problem);
   problem(spec.mcp?.sign !== undefined, [kind, 'sign'], 'Calls of tools are not signed.', 'Remove it.');
   problem((run === undefined) === (url === undefined), [kind], 'It needs either "run" or "url".', 'Keep one of them.');

@@ -16,6 +16,7 @@ export function effortOf({
   database,
   redis,
   clock,
+  workers = 1,
 }: Spec): Effort {
   const ofEffects = [...effects, ...actions].flatMap(({ name, without: own = [] }) =>
     own.map((fault) => `${name}: ${fault}`),
@@ -38,6 +39,7 @@ export function effortOf({
       ...(database === undefined ? [] : ['faults at statements']),
       ...(redis === undefined ? [] : ['faults at commands to Redis']),
       ...(serve?.fresh === true ? ['a new process for each schedule'] : []),
+      ...(workers > 1 ? ['a second worker'] : []),
       ...books.map(({ name }) => `the books of ${name}`),
       ...always.map(({ name }) => `the invariant ${name}`),
     ],

@@ -17,7 +17,15 @@ import { summaryOf } from './summary.ts';
 /** What one run is to play. */
 export type Part = { readonly root: Run | undefined } & Pick<
   RunOptions,
-  'schedule' | 'action' | 'beside' | 'isHurried' | 'grain' | 'traced' | 'pollingTransactions'
+  | 'schedule'
+  | 'action'
+  | 'beside'
+  | 'isHurried'
+  | 'grain'
+  | 'traced'
+  | 'pollingTransactions'
+  | 'earlyActions'
+  | 'isOutageLong'
 >;
 
 export interface JobOptions extends Pick<RunOptions, 'spec' | 'here' | 'watcher'> {

@@ -14,6 +14,10 @@ export const notJudged = (why: string): CheckVerdict => ({ verdict: 'could not r
 export const isUnreached = (node: Node<Run>): boolean =>
   !isReached(node) && node.run.broken.length === 0 && node.run.unjudged === null;
 
+/** Its fault is at a statement of the worker that makes no counted effect. If that does not come again, a timer had sent it. */
+export const isOfWorkerTimer = ({ schedule }: Node<Run>, root: Run | undefined): boolean =>
+  schedule.length === 1 && root?.workerStatements?.includes(schedule[0]?.at ?? '') === true;
+
 export function verdictOnLevel(level: Level<Run>, root: Run | undefined, isReplay: boolean, stop: Stop): CheckVerdict {
   const { faults, planned, possible, nodes } = level;
   const unjudged = nodes.find(({ run }) => run.unjudged !== null);
@@ -26,7 +30,9 @@ export function verdictOnLevel(level: Level<Run>, root: Run | undefined, isRepla
     return notJudged(
       `${nodes.length} of ${planned} schedules were played: ${stop?.why ?? 'the others are in no shard'}`,
     );
-  const unreached = mustBeComplete ? nodes.find(isUnreached) : undefined;
+  const unreached = mustBeComplete
+    ? nodes.find((node) => isUnreached(node) && (isReplay || !isOfWorkerTimer(node, root)))
+    : undefined;
   if (unreached !== undefined)
     return notJudged(
       `the program never made the call of ${scheduleText(unreached.schedule)}: it has changed, or differs from run to run`,

@@ -15,6 +15,7 @@ import { removeFolder, startJanitor } from '../sandbox/janitor.ts';
 import { Site } from '../sandbox/site.ts';
 import { Job, type JobOptions, type Part } from './job.ts';
 import { Jumps } from './jumps.ts';
+import { playOutlastingRetries } from './outages.ts';
 import { isReused, Reuse } from './reuse.ts';
 import { playRoot } from './root.ts';
 import type { Run } from './run.ts';
@@ -84,7 +85,7 @@ export class EffectsPlayer {
     const unclocked = this.whyUnclocked();
     const run = await (root === undefined && schedule.length === 0
       ? playRoot(spec, jobs, play)
-      : play({ schedule, root, action }));
+      : playOutlastingRetries({ schedule, root, action }, spec, play));
     if (unclocked !== undefined) return run && { ...run, unclocked };
     return this.whyUnclocked() === undefined ? run : this.play(schedule, root, isRepeat, traced);
   };
@@ -96,7 +97,7 @@ export class EffectsPlayer {
   async close(): Promise<void> {
     await Promise.all(this.free.map((job) => job.clear()));
     await Promise.all(this.databases.map((server) => server.close()));
-    for (const { clock } of this.clocks) clock.close();
+    for (const followers of this.clocks) followers.close();
     await Promise.all(this.sites.map((site) => site.close()));
     process.removeListener('exit', this.removeAll);
     this.removeAll();

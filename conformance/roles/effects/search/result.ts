@@ -7,13 +7,14 @@ import type { Node } from '../../../search/tree.ts';
 import type { Level, TreeResult } from '../../../search/tree-search.ts';
 import { parseCaseId, RULE, RULES, type RuleId } from '../check/rules/index.ts';
 import { type Miss, missedIn } from '../file/lookups.ts';
+import { parsePoint } from '../history/points.ts';
 import { type Gap, gapsIn, unexercised } from './coverage.ts';
 import { failedCase, failureIdOf } from './failed-case.ts';
 import { withJump } from './jumps.ts';
-import { isUnreached, notJudged, type Stop, verdictOnLevel } from './levels.ts';
+import { isOfWorkerTimer, isUnreached, notJudged, type Stop, verdictOnLevel } from './levels.ts';
 import { type EffectsPlan, ROLE, type SavedFailure } from './plan.ts';
 import type { Run } from './run.ts';
-import { TIMELESS } from './scope.ts';
+import { ONE_CONSUMER, TIMELESS } from './scope.ts';
 
 export interface EffectsResult {
   readonly result: ConformanceResult;
@@ -70,7 +71,12 @@ export function resultOf(plan: EffectsPlan, tree: TreeResult<Run>, stop: Stop): 
     ],
     coverage: { paths: [0, 0], states: [0, 0], transitions: [0, 0] },
     random: null,
-    oddities: [...missed.map(({ text }) => text), ...warningsOf(nodes), ...idleWarningOf(nodes)],
+    oddities: [
+      ...missed.map(({ text }) => text),
+      ...warningsOf(nodes),
+      ...idleWarningOf(nodes),
+      ...timerWarningOf(nodes),
+    ],
     unseen: [
       ...(stop?.isBudget === true ? [`the schedules that did not run: ${stop.why}`] : []),
       ...limitationsOf(plan, nodes),
@@ -165,8 +171,18 @@ function idleWarningOf(nodes: readonly Node<Run>[]): readonly string[] {
     : [`reads and statements that the idle program repeats got no faults: ${names.join(', ')}`];
 }
 
+function timerWarningOf(nodes: readonly Node<Run>[]): readonly string[] {
+  const missed = nodes.filter((node) => isUnreached(node) && isOfWorkerTimer(node, nodes[0]?.run));
+  const places = new Set(missed.map(({ schedule }) => parsePoint(schedule[0]?.at ?? '').place));
+  return places.size === 0
+    ? []
+    : [`statements that the worker sends only in some runs got not all their faults: ${[...places].sort().join(', ')}`];
+}
+
 /** A program that was seen to work in the background has timers, so the lack of a clock then matters most. */
-function limitationsOf({ limitations }: EffectsPlan, nodes: readonly Node<Run>[]): readonly string[] {
+function limitationsOf(plan: EffectsPlan, nodes: readonly Node<Run>[]): readonly string[] {
+  const hasTwoConsumers = nodes.some(({ run }) => run.hasTwoConsumers);
+  const limitations = plan.limitations.filter((each) => each !== ONE_CONSUMER || !hasTwoConsumers);
   if (!nodes.some(({ run }) => run.hasBackground)) return limitations;
   return limitations.toSorted((a, b) => Number(b === TIMELESS) - Number(a === TIMELESS));
 }

@@ -74,8 +74,15 @@ export class Reuse {
   /** Undefined if the schedule needs a fresh process. */
   private async playReused(job: Job, part: Part, root: Run, turn: number): Promise<Run | undefined> {
     const { schedule, action } = part;
-    const { hasBackground, pollingTransactions } = root;
-    const control: Part = { schedule: [], root: undefined, action, isHurried: !hasBackground, pollingTransactions };
+    const { hasBackground, pollingTransactions, earlyActions } = root;
+    const control: Part = {
+      schedule: [],
+      root: undefined,
+      action,
+      isHurried: !hasBackground,
+      pollingTransactions,
+      earlyActions,
+    };
     /** Several first requests at once find what a program sets up only when it is first needed. */
     if (schedule.length === 1 && schedule[0]?.fault === 'overlap') return undefined;
     if (!job.isServing) {

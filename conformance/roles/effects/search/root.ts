@@ -2,6 +2,7 @@
 import { pooled } from '../../../search/pooled.ts';
 import { type Point, shapeOf } from '../../../search/tree.ts';
 import { concurrentRequestsFor, needsPreparation } from '../drivers/concurrent-requests.ts';
+import { actionsBefore, mayQueueJob, undoesAction } from '../file/flows.ts';
 import { missedIn } from '../file/lookups.ts';
 import type { Spec } from '../file/spec.ts';
 import { parsePoint } from '../history/points.ts';
@@ -15,7 +16,9 @@ export async function playRoot(spec: Spec, jobs: number, play: Play): Promise<Ru
   const { actions } = spec;
   const parts = actions.length === 0 ? [undefined] : actions;
   const playAll = (pollingTransactions: readonly string[]) =>
-    pooled(parts, jobs, (action) => play({ schedule: [], root: undefined, action, pollingTransactions }));
+    pooled(parts, jobs, (action) =>
+      playAction({ schedule: [], root: undefined, action, pollingTransactions }, spec, play),
+    );
   const firstRuns = await playAll([]);
   /** A poller is known only at the end of a run. Its commits were counted as points, so the run is played again without them. */
   const polls = pollingTransactionsOf(firstRuns);
@@ -27,6 +30,16 @@ export async function playRoot(spec: Spec, jobs: number, play: Play): Promise<Ru
   const root = joined(runs);
   /** A further job would first have to start its own process. */
   return root && withPreparedRequests(root, spec, Math.min(jobs, parts.length), play);
+}
+
+/** A cancel may work only while its job is pending. If it fails after the job, it is sent before it, here and in all later runs. */
+async function playAction(part: Part, spec: Spec, play: Play): Promise<Run | undefined> {
+  const { action } = part;
+  const run = await play(part);
+  if (action === undefined || !run?.harms.some(({ rule }) => rule === 'EFFECT-WORKS')) return run;
+  const cancelsJob = actionsBefore(action, spec).some((each) => undoesAction(action, each) && mayQueueJob(each, spec));
+  const early = cancelsJob ? await play({ ...part, earlyActions: [action.name] }) : undefined;
+  return early === undefined || early.harms.some(({ rule }) => rule === 'EFFECT-WORKS') ? run : early;
 }
 
 const pollingTransactionsOf = (runs: readonly Run[]): string[] => [
@@ -89,6 +102,9 @@ function joined(runs: readonly Run[]): Run | undefined {
       deeds: Object.assign({}, ...runs.map(({ deeds }) => deeds)),
       polled: runs.flatMap(({ polled = [] }) => polled),
       pollingTransactions: pollingTransactionsOf(runs),
+      earlyActions: runs.flatMap(({ earlyActions = [] }) => earlyActions),
+      pollMs: Math.max(...runs.map(({ pollMs = 0 }) => pollMs)),
+      workerStatements: runs.flatMap(({ workerStatements = [] }) => workerStatements),
       exercised: runs.flatMap(({ exercised = [] }) => exercised),
       writers: runs.flatMap(({ writers = [] }) => writers),
       idle: runs.flatMap(({ idle = [] }) => idle),

@@ -59,6 +59,16 @@ export const runSchema = playedSchema.extend({
   tables: z.record(z.string(), z.object({ isRead: z.boolean(), names: z.array(z.string()) })).default({}),
   /** Only of the run without faults: how long each action took that is a command. */
   commandMs: z.record(z.string(), z.number()).optional(),
+  /** Only of the run without faults: the actions that cancel a job, and are refused once it is done. */
+  earlyActions: z.array(z.string()).optional(),
+  /** Only of the run without faults: how long the worker may take to notice a job. */
+  pollMs: z.number().optional(),
+  /** The fault points at those statements of the worker that make no counted effect. A timer may have sent them. */
+  workerStatements: z.array(z.string()).optional(),
+  /** Two consumers were at work on jobs at the same time. */
+  hasTwoConsumers: z.boolean().optional(),
+  /** The program retried a call until its outage was over. */
+  hasOutlastedOutage: z.boolean().optional(),
   /** Under a clock, what `clock/time.ts` has noted. */
   time: z.object({ jumpMs: z.number().optional(), turnMs: z.number().optional(), hasSkipped: z.boolean() }).optional(),
   /** Why it was played without the clock that its file asks for. */

@@ -8,6 +8,7 @@ import { lengthText, msOf } from '../file/lengths.ts';
 import { longestHoldOf, retryWindowOf } from '../file/lifetimes.ts';
 import { routeOf, routeText, type Spec } from '../file/spec.ts';
 import { PROGRAM_KINDS } from '../reader/program-kinds.ts';
+import { CAN_TELL_CALLERS } from '../sandbox/callers.ts';
 import { effortOf } from './effort.ts';
 import type { EffectsPlan } from './plan.ts';
 import { isReused } from './reuse.ts';
@@ -48,6 +49,9 @@ function ofClient({ given, actions, clientNotes = [] }: Spec): string {
 
 export const TIMELESS = 'timeouts, leases and expiry: no time passed, since the file has no "clock"';
 
+export const ONE_CONSUMER =
+  'a race between two consumers, which was not tried: the worker took one job at a time. If several instances may run, write "workers": 2';
+
 /** Those that matter most come first, since a text shows only a few. */
 function limitationsOf(spec: Spec, isContained: boolean): string[] {
   const mocked = spec.services.filter(({ upstream }) => upstream === undefined).map(({ name }) => name);
@@ -58,6 +62,8 @@ function limitationsOf(spec: Spec, isContained: boolean): string[] {
   const hasJobs = spec.worker !== undefined || jobsOf(spec).length > 0;
   const lines: readonly (readonly [boolean, string])[] = [
     [spec.clock === undefined && hasJobs, TIMELESS],
+    [spec.worker !== undefined && (spec.workers ?? 1) < 2 && CAN_TELL_CALLERS, ONE_CONSUMER],
+    [spec.worker !== undefined && !CAN_TELL_CALLERS, 'races with the worker: only Linux tells which calls are its own'],
     [!isContained, 'what else the program reached: it was not contained'],
     [(spec.guessed ?? []).length > 0, 'whether the lines of the file under "guessed" are true'],
     [spec.client !== undefined, ofClient(spec)],
@@ -90,6 +96,10 @@ function limitationsOf(spec: Spec, isContained: boolean): string[] {
       'races between two statements: rivals need "actions"',
     ],
     [spec.clock === undefined && !hasJobs, TIMELESS],
+    [
+      spec.worker !== undefined && spec.redis !== undefined,
+      "a kill between the worker's blocking pop and its next command to Redis, at which many queues lose the job",
+    ],
     [
       spec.database !== undefined,
       `races and kills inside ${spec.database?.kind === 'mysql' ? 'one statement, ' : ''}a stored procedure or a query of several statements`,

@@ -1,5 +1,6 @@
 /** Checks the history of a run, explains what it has violated, and sums it up as the `Run` that the search keeps. */
 import { createHash } from 'node:crypto';
+import type { Point } from '../../../search/tree.ts';
 import { explain } from '../advice/explanation.ts';
 import { changeText } from '../advice/failure-context.ts';
 import { withClockStepsJoined, withoutQueries } from '../advice/shown-events.ts';
@@ -10,10 +11,12 @@ import { usualAnswersIn } from '../drivers/response-meanings.ts';
 import type { RunContext } from '../drivers/run-context.ts';
 import { type CallEvent, callsIn, changesIn } from '../history/events.ts';
 import type { History } from '../history/history.ts';
+import { deliveriesIn } from '../history/jobs.ts';
 import { BACKGROUND, kindOfCall, lanesOf } from '../history/lanes.ts';
 import { parsePoint, statementAt } from '../history/points.ts';
 import { hasWritten } from '../history/statements.ts';
 import { isClockStep } from '../history/time.ts';
+import { countedEffectsOf, writersOf } from '../history/writers.ts';
 import { writersIn } from './coverage.ts';
 import { problemOf, reportUnnamedItems, unknownReadText } from './problems.ts';
 import type { Run } from './run.ts';
@@ -61,7 +64,9 @@ export function summaryOf(context: RunContext, recording: Recording, history: Hi
     jobs: isFaultless ? backgroundKindsIn(history).map(scrubbed) : [],
     tables: context.schedule.length === 0 ? Object.fromEntries(context.database?.tables ?? []) : {},
     orders: recording.ordersByEffect ?? {},
-    ...(isFaultless && { commandMs: context.commandMs }),
+    ...(isFaultless && { commandMs: context.commandMs, earlyActions: [...context.earlyActions] }),
+    ...(spec.worker !== undefined && workerFactsOf(context, history)),
+    ...(context.provider.outlastedOutages.size > 0 && { hasOutlastedOutage: true }),
     ...(time && { time: { jumpMs: time.jumpMs, turnMs: time.turnMs, hasSkipped: time.keeper.hasSkipped } }),
   };
 }
@@ -73,22 +78,50 @@ function firstOfEachCase(violations: readonly Violation[]): readonly Violation[]
 }
 
 /** A point keeps no faults if its call is a poll, or if the driver has taken it for upkeep. */
-function pointsOf({ faults, polls }: RunContext, { spared: [from, to] = [0, 0] }: Recording): Run['points'] {
-  return faults.injector.points.map((point, index) => {
-    const isSpared = (index >= from && index < to) || polls.isPolled(parsePoint(point.id).place);
+function pointsOf(context: RunContext, { spared: [from, to] = [0, 0] }: Recording): Run['points'] {
+  return context.faults.injector.points.map((point, index) => {
+    const isSpared = (index >= from && index < to) || isAtPoll(point, context);
     return { ...point, faults: isSpared ? [] : [...point.faults] };
   });
 }
 
+/** A statement that the worker repeats, and that is not its routine, may be a loop inside a job. So its first round is no poll. */
+function isAtPoll({ id, call }: Point, { faults, polls }: RunContext): boolean {
+  const { place } = parsePoint(id);
+  if (!faults.ofWorker.has(id) || statementAt(place) === undefined) return polls.isPolled(place);
+  const firstRound = faults.injector.points.find((each) => each.call === call && faults.ofWorker.has(each.id));
+  return polls.isRoutine(place) || (polls.isPolled(place) && firstRound?.id !== id);
+}
+
+function workerFactsOf({ spec, faults, polls, queue, races }: RunContext, { events }: History): Partial<Run> {
+  const writers = countedEffectsOf(spec).flatMap((effect) => writersOf(effect, events, polls.isPoll));
+  const makesNoEffect = (label: string | undefined) =>
+    label !== undefined && !writers.some((call) => call.label === label);
+  return {
+    pollMs: queue.pollMs,
+    hasTwoConsumers: races.hasSeenTwoConsumers,
+    workerStatements: [...faults.ofWorker].filter((id) => makesNoEffect(statementAt(parsePoint(id).place)?.label)),
+  };
+}
+
 /** The statements and reads that got no faults because the idle program repeats them. */
-function idleCallsOf({ faults, polls }: RunContext): string[] {
-  const places = new Set(faults.injector.points.map(({ id }) => parsePoint(id).place));
-  return [...places].filter(polls.isPolled).map((place) => statementAt(place)?.label ?? place);
+function idleCallsOf(context: RunContext): string[] {
+  const { faults } = context;
+  const polled = faults.injector.points.filter((point) => !faults.ofWorker.has(point.id) && isAtPoll(point, context));
+  const places = polled.map(({ id }) => parsePoint(id).place);
+  /** How often the worker's other routine comes depends on the machine, and would make the report differ from run to run. */
+  const takes = deliveriesIn(context.events).flatMap(({ taken }) => (taken?.isRoutine ? taken.label : []));
+  const writers = countedEffectsOf(context.spec).flatMap((effect) =>
+    writersOf(effect, context.events, context.polls.isPoll),
+  );
+  const routineWriters = writers.flatMap(({ isRoutine, label }) => (isRoutine ? label : []));
+  return [...new Set([...places.map((place) => statementAt(place)?.label ?? place), ...takes, ...routineWriters])];
 }
 
 function warningsOf(context: RunContext, recording: Recording, ofChecker: readonly string[]): readonly string[] {
-  const { provider, deployment, spec } = context;
-  const limits = `limits.outageTries (${spec.limits.outageTries}) or limits.outageMs (${spec.limits.outageMs})`;
+  const { provider, deployment } = context;
+  const outage = context.outageLimitsOf(context.schedule[0]?.fault ?? 'down');
+  const limits = `limits.outageTries (${outage.tries}) or limits.outageMs (${outage.ms})`;
   return [
     ...deployment.takeDeaths(),
     ...provider.pages.warnings,

@@ -67,6 +67,26 @@ it.each([
   60_000,
 );
 
+it.each([
+  ['fgets', 'read'],
+  ['raw', 'ppoll'],
+])('knows that ./waits %s does not follow the clock', async (way, call) => {
+  started(`./waits ${way}`);
+  await pass(16);
+  expect(followers.whyNot).toMatch(
+    `waits does not follow the clock: it waits with a timeout in the system call ${call},`,
+  );
+});
+
+it.each([
+  ['an alarm', 'while True: signal.alarm(60); time.sleep(3)'],
+  ['a thread', 'while True: dog = threading.Timer(60, os._exit, [1]); dog.start(); time.sleep(3); dog.cancel()'],
+])('wakes a sleeper before its watchdog, which is %s, although one jump passes both', async (_, loop) => {
+  const child = started(`python3 -c 'import os, signal, threading, time\n${loop}'`);
+  for (let jumps = 0; jumps < 20; jumps++) await pass(30);
+  expect([child.exitCode, child.signalCode]).toEqual([null, null]);
+});
+
 it('lets a signal interrupt a wait', async () => {
   const child = started(`python3 -c 'import signal, time; signal.signal(10, lambda *_: exit(7)); time.sleep(900)'`);
   await pass(1);

@@ -5,7 +5,9 @@ import type { Rule } from '../rule.ts';
 
 function isAsItShouldBe(operation: Operation, { actions }: Spec): boolean {
   const mustBeRefused = actions.some(({ name, atMost }) => name === operation.name && atMost === 0);
-  return hasSucceeded(operation) || operation.outcome === 'ended' || (mustBeRefused && wasRefused(operation));
+  /** Without faults an action stays pending only if the client has gone on to cancel it. */
+  const isAccepted = hasSucceeded(operation) || operation.isPending === true;
+  return isAccepted || operation.outcome === 'ended' || (mustBeRefused && wasRefused(operation));
 }
 
 export const WORKS: Rule = {

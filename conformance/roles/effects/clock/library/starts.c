@@ -13,15 +13,23 @@ static int has(char *const *env, const char *name, const char *part) {
   return 0;
 }
 
-/* It runs after vfork too, so it allocates nothing. */
+void report(const char *line) {
+  int error = errno, file = open(log_path, O_WRONLY | O_APPEND | O_CLOEXEC);
+  if (file >= 0) {
+    kernel(SYS_write, file, (long)line, strlen(line), 0, 0, 0);
+    close(file);
+  }
+  errno = error;
+}
+
+/* It runs after vfork too, so it allocates nothing. Without a name, it only tells of the process. */
 static void tell(const char *name, char *const *env) {
   char line[3 * PATH_MAX], folder[PATH_MAX];
-  int error = errno, file = open(log_path, O_WRONLY | O_APPEND | O_CLOEXEC);
-  int is_kept = has(env, "FINALITY_CLOCK=", "/") && has(env, "LD_PRELOAD=", "/clock.so");
+  int error = errno, is_kept = has(env, "FINALITY_CLOCK=", "/") && has(env, "LD_PRELOAD=", "/clock.so");
   if (!name) sprintf(line, "%d\n", getpid());
   else sprintf(line, "%d\t%d\t%.4000s\t%.4000s\t%.4000s\n", getpid(), is_kept, getcwd(folder, sizeof folder) ?: "/",
                strchr(name, '/') ? "" : getenv("PATH") ?: "/bin:/usr/bin", name);
-  if (file >= 0) kernel(SYS_write, file, (long)line, strlen(line), 0, 0, 0), close(file);
+  report(line);
   errno = error;
 }
 

@@ -1,8 +1,12 @@
-/* What time it is, and when a file was written. */
+/* What time it is. */
 #include "clock.h"
 #include <sys/mman.h>
+#include <sys/sysinfo.h>
+#include <sys/timeb.h>
+#include <sys/times.h>
+#include <sys/timex.h>
 
-static volatile struct shared *shared;
+volatile struct shared *shared;
 static int (*fast_clock)(clockid_t, spec *);
 
 /* An allocator may read the clock before any constructor has run, when dlsym would call that allocator. */
@@ -11,7 +15,9 @@ long kernel(long number, long a, long b, long c, long d, long e, long f) {
   register long r10 __asm__("r10") = d, r8 __asm__("r8") = e, r9 __asm__("r9") = f;
   long result;
   __asm__ volatile("syscall" : "=a"(result) : "a"(number), "D"(a), "S"(b), "d"(c), "r"(r10), "r"(r8), "r"(r9) : "rcx", "r11", "memory");
-  return result < 0 && result > -4096 ? (errno = -result, -1) : result;
+  if (result >= 0 || result <= -4096) return result;
+  errno = -result;
+  return -1;
 #else
   REAL(syscall);
   return real(number, a, b, c, d, e, f);
@@ -31,16 +37,23 @@ __attribute__((constructor(101))) static void attach(void) {
   publish(0);
 }
 
-static int read_clock(clockid_t c, spec *t) { return fast_clock ? fast_clock(c, t) : kernel(SYS_clock_gettime, c, (long)t, 0, 0, 0, 0); }
-int64_t offset(void) { return shared ? shared->offsets[__atomic_load_n(&shared->turn, __ATOMIC_ACQUIRE) & 1] : 0; }
-int64_t machine_now(clockid_t c) { spec t = {0}; read_clock(c, &t); return ns(&t); }
-int64_t now(clockid_t c) { return machine_now(c) + offset(); }
-void publish(int64_t deadline) { if (shared) shared->deadlines[kernel(SYS_gettid, 0, 0, 0, 0, 0, 0)] = deadline; }
+static int read_clock(clockid_t c, spec *t) {
+  return fast_clock ? fast_clock(c, t) : kernel(SYS_clock_gettime, c, (long)t, 0, 0, 0, 0);
+}
 
-/* One jump is mostly followed by another. */
-int64_t slice(void) {
-  uint16_t count = shared ? shared->jump_count : 0;
-  return count && machine_now(CLOCK_REALTIME) - shared->jumps[count - 1].at < 50 * MS ? 3 * MS : 20 * MS;
+int64_t offset(void) { return shared ? shared->offsets[__atomic_load_n(&shared->turn, __ATOMIC_ACQUIRE) & 1] : 0; }
+
+int64_t machine_now(clockid_t c) {
+  spec t = {0};
+  read_clock(c, &t);
+  return ns(&t);
+}
+
+int64_t now(clockid_t c) { return machine_now(c) + offset(); }
+
+/* The harness jumps and then reads the deadlines. A thread publishes and then reads the offset, so one sees the other. */
+void publish(int64_t deadline) {
+  if (shared) __atomic_store_n(&shared->deadlines[kernel(SYS_gettid, 0, 0, 0, 0, 0, 0)], deadline, __ATOMIC_SEQ_CST);
 }
 
 int clock_gettime(clockid_t c, spec *t) {
@@ -48,45 +61,51 @@ int clock_gettime(clockid_t c, spec *t) {
   if (!failed && is_moved(c)) *t = as_spec(ns(t) + offset());
   return failed;
 }
+
 int gettimeofday(struct timeval *t, void *zone) {
+  /* The header says that `t` is never null, and Linux allows it. */
   struct timeval *volatile wanted = t;
   if (zone) kernel(SYS_gettimeofday, 0, (long)zone, 0, 0, 0, 0);
   if (wanted) *wanted = as_timeval(now(CLOCK_REALTIME));
   return 0;
 }
-time_t time(time_t *t) { time_t seconds = now(CLOCK_REALTIME) / SECOND; return t ? *t = seconds : seconds; }
+
+time_t time(time_t *t) {
+  time_t seconds = now(CLOCK_REALTIME) / SECOND;
+  if (t) *t = seconds;
+  return seconds;
+}
+
 int timespec_get(spec *t, int base) { return base == TIME_UTC && !clock_gettime(CLOCK_REALTIME, t) ? base : 0; }
 
-/* The kernel stamps files with the machine's time, so a lock file would be old as soon as it is made. */
-static spec stamp(spec t) {
-  uint16_t count = shared ? shared->jump_count : 0;
-  if (!count || ns(&t) < shared->jumps[0].at) return t;
-  while (count > 1 && shared->jumps[count - 1].at > ns(&t)) count--;
-  return as_spec(ns(&t) + shared->jumps[count - 1].offset);
+int ftime(struct timeb *t) {
+  int64_t time = now(CLOCK_REALTIME);
+  *t = (struct timeb){.time = time / SECOND, .millitm = time % SECOND / MS};
+  return 0;
 }
-/* A time after the last change was set by a program, which has read it from this clock. */
-static void shift(spec *written, spec *changed) {
-  if (ns(written) <= ns(changed)) *written = stamp(*written);
-  *changed = stamp(*changed);
-}
-void shift_statx(struct statx *s) {
-  struct statx_timestamp *all[] = {&s->stx_mtime, &s->stx_ctime, &s->stx_btime};
-  spec times[3];
-  for (int i = 0; i < 3; i++) times[i] = (spec){all[i]->tv_sec, all[i]->tv_nsec};
-  shift(&times[0], &times[1]);
-  times[2] = stamp(times[2]);
-  for (int i = 0; i < 3; i++) all[i]->tv_sec = times[i].tv_sec, all[i]->tv_nsec = times[i].tv_nsec;
-}
-int statx(int at, const char *path, int flags, unsigned mask, struct statx *s) { return syscall(SYS_statx, at, path, flags, mask, s); }
 
-#if __GLIBC_PREREQ(2, 33)
-#define STAT(name, parameters, ...) \
-  int name parameters { REAL(name); int failed = real(__VA_ARGS__); if (!failed) shift(&s->st_mtim, &s->st_ctim); return failed; }
-#define STATS(size) \
-  STAT(stat##size, (const char *path, struct stat##size *s), path, s) \
-  STAT(lstat##size, (const char *path, struct stat##size *s), path, s) \
-  STAT(fstat##size, (int file, struct stat##size *s), file, s) \
-  STAT(fstatat##size, (int at, const char *path, struct stat##size *s, int flags), at, path, s, flags)
-STATS()
-STATS(64)
-#endif
+clock_t times(struct tms *used) {
+  REAL(times);
+  return real(used) + offset() / (SECOND / sysconf(_SC_CLK_TCK));
+}
+
+int sysinfo(struct sysinfo *info) {
+  int failed = kernel(SYS_sysinfo, (long)info, 0, 0, 0, 0, 0);
+  if (!failed) info->uptime += offset() / SECOND;
+  return failed;
+}
+
+int clock_adjtime(clockid_t c, struct timex *state) {
+  int result = kernel(SYS_clock_adjtime, c, (long)state, 0, 0, 0, 0);
+  if (result >= 0) state->time.tv_sec += offset() / SECOND;
+  return result;
+}
+int adjtimex(struct timex *state) { return clock_adjtime(CLOCK_REALTIME, state); }
+int ntp_adjtime(struct timex *state) { return adjtimex(state); }
+
+int ntp_gettimex(struct ntptimeval *state) {
+  REAL(ntp_gettimex);
+  int result = real(state);
+  if (result >= 0) state->time.tv_sec += offset() / SECOND;
+  return result;
+}

@@ -1,0 +1,213 @@
+/** Waits for the file's worker: until it is ready, until it has had its turn, and until it has done what was promised. */
+import { CouldNotRun } from '../../../../io/could-not-run.ts';
+import { faultNamed } from '../../../search/faults.ts';
+import { check, mayResolveLater, type Violation } from '../check/check.ts';
+import { jobsOf } from '../clock/jobs.ts';
+import {
+  type CallEvent,
+  CLIENT,
+  callsIn,
+  changesIn,
+  type Event,
+  isFault,
+  isUnclear,
+  PROGRAM,
+} from '../history/events.ts';
+import { isJobCall } from '../history/jobs.ts';
+import type { ClientHistory } from './driver.ts';
+import type { RunContext } from './run-context.ts';
+import { awaitQuiet } from './settling.ts';
+
+/** Between two looks at the worker's processes. */
+const LOOK_MS = 25;
+/** A worker that begins its job so soon after the response is woken by its queue, and does not poll. */
+const PROMPT_MS = 100;
+/** Times `limits.settleMs`: how long a worker has for the retry of a call whose outcome it does not know. */
+const RETRY_SETTLES = 4;
+const BACKOFF_GROWTH = 3;
+
+/** Gives all that the driver has recorded, with a fresh reading of the program's records as its last snapshot. */
+export type ReadHistory = () => Promise<ClientHistory>;
+
+/** After such an event the worker has its whole time again. */
+const isProgress = (event: Event): boolean =>
+  isFault(event) || changesIn(event).length > 0 || (event.type === 'call' && event.to === PROGRAM);
+
+/** Work that is still under way may look like these violations. */
+const MAY_BE_UNFINISHED = ['EFFECT-BOOKS', 'EFFECT-INVARIANT', 'EFFECT-ALL-OR-NONE', 'EFFECT-AMOUNT'];
+const mayBeUnfinished = (violation: Violation): boolean =>
+  mayResolveLater(violation) || MAY_BE_UNFINISHED.includes(violation.rule);
+
+export class QueuedWork {
+  /** How long the worker may take to notice a job, as far as this run has shown that. It is 0 if it begins at once. */
+  pollMs = 0;
+  private readonly context: RunContext;
+  /** On the program's clock, as all times here. */
+  private readyAt: number | undefined;
+  private progress = { count: -1, at: 0, gapMs: 0 };
+
+  constructor(context: RunContext) {
+    this.context = context;
+  }
+
+  /** Starts the worker, and waits until it is idle. What it sends until then is its routine, since no job exists yet. */
+  async startWorker(): Promise<void> {
+    const { context } = this;
+    const { workers, polls, deployment, spec, watchdog } = context;
+    if (!workers.ensureRunning()) return;
+    watchdog.watch('the start of the worker', false, 2);
+    const quietMs = deployment.stores.length > 0 ? spec.limits.settleMs : 2 * LOOK_MS;
+    await polls.learningRoutine(() => this.awaitAsleep(quietMs, () => deployment.routine.size));
+    this.readyAt = context.now() - quietMs;
+  }
+
+  /** While a call is held for a race, the worker gets the time to notice a job and to work on it as far as it can. */
+  async letWorkerGoOn(): Promise<void> {
+    const { context } = this;
+    const { time, events, spec } = context;
+    const [firstEvent, held] = [events.length, time?.keeper.held];
+    const jobCalls = () => callsIn(events.slice(firstEvent)).filter(isJobCall);
+    const kindsOfCalls = () => new Set(jobCalls().map(({ label }) => label)).size;
+    context.disturbed(this.turnMs + spec.limits.runMs);
+    if (time === undefined) await this.awaitAsleep(Math.max(this.turnMs, 1), kindsOfCalls, () => kindsOfCalls() > 0);
+    else await time.keeper.wait(this.turnMs, held);
+    for (let known = -1; known < kindsOfCalls() && !context.signal.aborted; ) {
+      known = kindsOfCalls();
+      await (time?.keeper.wait(spec.limits.settleMs, held) ?? this.awaitAsleep(spec.limits.settleMs, kindsOfCalls));
+    }
+  }
+
+  /**
+   * Waits until the effects that were promised are there and the program is idle, or until the worker's time is over. Its calls
+   * get faults meanwhile. `afterWait` restarts a server that has ended, and delivers webhooks.
+   */
+  async finish(read: ReadHistory, afterWait: () => Promise<unknown> = async () => {}): Promise<void> {
+    const { context } = this;
+    if (context.spec.worker === undefined) return;
+    const began = context.now();
+    const hadBegunJob = this.hasBegunJob;
+    await context.inBackground(async () => {
+      if (!hadBegunJob) void this.measurePoll(began);
+      for (let isFirst = true; ; isFirst = false) {
+        if (!isFirst || this.hasProgressed()) await this.awaitIdle(afterWait);
+        this.hasProgressed();
+        const waitedMs = context.now() - this.progress.at;
+        const isBehind = await this.isBehind(read);
+        if (this.hasProgressed(false)) continue;
+        if (waitedMs >= (isBehind ? this.patienceMs : this.graceMs)) return isBehind ? this.noteWait() : undefined;
+      }
+    });
+  }
+
+  /** The time in which a worker that polls looks at its queue at least once. */
+  private get turnMs(): number {
+    return 1.25 * (this.context.root?.pollMs ?? 0);
+  }
+
+  /** The run without faults must find out how slow the worker is, so it waits longer, unless the file says how long. */
+  private get patienceMs(): number {
+    const { spec, isFaultless, time, isHurried } = this.context;
+    const { repairMs, runMs } = spec.limits;
+    if (!isFaultless || isHurried || this.hasBegunJob) return repairMs + this.turnMs + this.nextBackoffMs;
+    if (time !== undefined) return jobsOf(spec).length > 0 ? repairMs : Math.max(repairMs, time.length);
+    return spec.written?.limits?.repairMs ?? Math.max(repairMs, runMs);
+  }
+
+  /** Although nothing is missing, a job may come again after a fault, and do its work twice. */
+  private get graceMs(): number {
+    const { faults, spec, schedule } = this.context;
+    if (faults.injectedCount < Math.min(1, schedule.length)) return this.turnMs;
+    const last = this.lastProviderCall;
+    if (last !== undefined && isInOutage(last)) return this.patienceMs;
+    const mayRetry = last !== undefined && isUnclear(last);
+    return Math.min(this.patienceMs, this.turnMs + (mayRetry ? RETRY_SETTLES * spec.limits.settleMs : 0));
+  }
+
+  /** During an outage, each pause of a worker may be several times as long as the one before. */
+  private get nextBackoffMs(): number {
+    const last = this.lastProviderCall;
+    const mayBackOff = last !== undefined && isInOutage(last) && this.context.time === undefined;
+    return mayBackOff ? BACKOFF_GROWTH * this.progress.gapMs : 0;
+  }
+
+  private get lastProviderCall(): CallEvent | undefined {
+    return callsIn(this.context.events).findLast((call) => call.worker !== undefined && !call.isStatement);
+  }
+
+  private get hasBegunJob(): boolean {
+    return callsIn(this.context.events).some(isJobCall);
+  }
+
+  /** Whether something has happened since the last time that was noted. */
+  private hasProgressed(isNoted = true): boolean {
+    const count = this.context.events.filter(isProgress).length;
+    const hasProgressed = count !== this.progress.count;
+    const now = this.context.now();
+    if (hasProgressed && isNoted)
+      this.progress = { count, at: now, gapMs: this.progress.count < 0 ? 0 : now - this.progress.at };
+    return hasProgressed;
+  }
+
+  /** The worker went to sleep when it was ready. If it is slow to begin its first job, it has slept for one interval of its polls. */
+  private async measurePoll(began: number): Promise<void> {
+    const { context, readyAt } = this;
+    if (readyAt === undefined) return;
+    this.readyAt = undefined;
+    const begunAt = await context.races.firstJobCallAt;
+    if (begunAt - began > PROMPT_MS) this.pollMs = begunAt - readyAt;
+  }
+
+  /** Under a clock the waits grow, so that a worker that polls once an hour is soon reached. */
+  private async awaitIdle(afterWait: () => Promise<unknown>): Promise<void> {
+    const { context } = this;
+    const waitedMs = context.now() - this.progress.at;
+    await awaitQuiet(context, context.time === undefined ? 0 : waitedMs / 2);
+    if (context.time === undefined && (await this.awaitAsleep(LOOK_MS, () => 0))) await awaitQuiet(context);
+    await afterWait();
+  }
+
+  /** Waits until the worker has not computed, and `count` has not changed, for so long. Returns whether it has computed for a while. */
+  private async awaitAsleep(quietMs: number, count: () => number, isOver = () => false): Promise<boolean> {
+    const { workers, pause, watchdog, spec } = this.context;
+    let [known, asleepMs, busyLooks, hasComputed] = [count(), 0, 0, false];
+    for (
+      let waitedMs = 0;
+      asleepMs < quietMs && waitedMs < spec.limits.runMs + quietMs && !isOver();
+      waitedMs += LOOK_MS
+    ) {
+      await pause(LOOK_MS);
+      watchdog.throwIfHalted();
+      /** A worker that polls often is caught at it now and then, so only two such looks in a row count. */
+      busyLooks = workers.isBusy ? busyLooks + 1 : 0;
+      if (busyLooks > 1 || count() !== known) asleepMs = 0;
+      else if (busyLooks === 0) asleepMs += LOOK_MS;
+      hasComputed ||= busyLooks > 1;
+      known = count();
+    }
+    return hasComputed;
+  }
+
+  /** Whether the checker would miss something if the run ended here. A query may fail until the job has made what it reads. */
+  private async isBehind(read: ReadHistory): Promise<boolean> {
+    const { spec, faults, log } = this.context;
+    try {
+      const recorded = await log.aside('query', faults.duringQuery(read));
+      const { violations, consequences } = check(spec, this.context.history(recorded));
+      const all = [...violations, ...consequences];
+      return all.some(mayBeUnfinished) && !all.some(({ rule }) => rule === 'EFFECT-WORKS');
+    } catch (error) {
+      if (error instanceof CouldNotRun) return this.context.now() - this.progress.at < spec.limits.repairMs;
+      throw error;
+    }
+  }
+
+  private noteWait(): void {
+    const { log, time, spec, events } = this.context;
+    const isNoted = events.some((event) => event.type === 'note' && event.isEndOfWait);
+    if (time !== undefined || isNoted) return;
+    const text = `waits ${spec.limits.repairMs} ms (limits.repairMs) for a repair`;
+    log.record({ type: 'note', kind: 'other', party: CLIENT, text, isEndOfWait: true });
+  }
+}
+
+const isInOutage = ({ fault }: CallEvent): boolean => fault !== null && faultNamed(fault).lasts === true;

@@ -1,0 +1,172 @@
+/**
+ * The order of the worker and the rest of the program. Usually the harness holds the first call of a job until the request that
+ * queued it has its response, so that every run goes alike. Each other order is the fault `rival`, and is forced.
+ */
+import { preciseTime } from '../../../../io/clock.ts';
+import type { FaultName } from '../../../search/faults.ts';
+import { isComputing } from '../clock/threads.ts';
+import { allowed, formOf } from '../file/spec.ts';
+import { type CallEvent, CLIENT, callsIn } from '../history/events.ts';
+import { isJobCall } from '../history/jobs.ts';
+import { withCompanion } from '../history/points.ts';
+import { type Arrival, CAN_TELL_CALLERS } from '../sandbox/callers.ts';
+import { COPY } from './concurrent-requests.ts';
+import type { RunContext } from './run-context.ts';
+
+/** Who goes on while a call is held, as the ids of fault points have it. */
+const THE_WORKER = 'the worker';
+const ANOTHER_CONSUMER = 'another consumer';
+
+const LOOK_MS = 20;
+
+export class WorkerRaces {
+  /** Two consumers were at work on jobs at the same time. */
+  hasSeenTwoConsumers = false;
+  /** Resolves with the time on the program's clock at which the first call of a job arrives. */
+  readonly firstJobCallAt: Promise<number>;
+  /** Set by a driver without concurrent requests of its own, while the client's last request may be sent again. */
+  sendCopy: (() => Promise<unknown>) | undefined;
+  private readonly context: RunContext;
+  private readonly openRequests = new Set<Promise<unknown>>();
+  private noteJobCall: (at: number) => void = () => {};
+  private firstJobLabel: string | undefined;
+  private readonly offeredPlaces = new Set<string>();
+  /** A run has at most one forced race. */
+  private state: 'before race' | 'in race' | 'after race' = 'before race';
+
+  constructor(context: RunContext) {
+    this.context = context;
+    this.firstJobCallAt = new Promise((resolve) => {
+      this.noteJobCall = resolve;
+    });
+  }
+
+  /** Told of each request, webhook and start of a script. Jobs wait for its end. */
+  track<T>(request: Promise<T>): Promise<T> {
+    if (this.context.spec.worker === undefined) return request;
+    const ended = request.catch(() => {}).finally(() => this.openRequests.delete(ended));
+    this.openRequests.add(ended);
+    return request;
+  }
+
+  /** Awaited before each call of a job. A request that waits for its job is not waited for in turn. */
+  async awaitResponses({ label }: Arrival): Promise<void> {
+    const { context, openRequests } = this;
+    if (context.polls.isLearningRoutine) return;
+    this.noteJobCall(context.now());
+    this.firstJobLabel ??= label;
+    /** Without a store, a script shows no step at which its job could overtake it. */
+    const isPointless = formOf(context.spec) === 'script' && context.deployment.stores.length === 0;
+    const hasDelay = context.time?.jumpMs !== undefined;
+    if (openRequests.size === 0 || this.state === 'in race' || isPointless || hasDelay) return;
+    const awaited = [...openRequests];
+    await this.unlessStuck(Promise.all(awaited));
+    for (const request of awaited) openRequests.delete(request);
+  }
+
+  /** Makes points of a call that has arrived. If the schedule has one of them, the call is held until the promise resolves. */
+  holdIfDue(arrival: Arrival): Promise<void> | undefined {
+    const { spec, faults, time, action } = this.context;
+    if (spec.worker === undefined || !CAN_TELL_CALLERS || this.state !== 'before race') return undefined;
+    /** A retry meets the same rivals as its first try. */
+    if (faults.injectedCount > 0 && this.offeredPlaces.has(arrival.place)) return undefined;
+    this.offeredPlaces.add(arrival.place);
+    const rival = allowed(['rival'], spec, action);
+    const offer = (companion: string, names: readonly FaultName[]) =>
+      names.length === 0 ? undefined : faults.offer(withCompanion(arrival.place, companion), names);
+
+    if (arrival.worker === undefined) {
+      const mayHaveQueuedJob = arrival.isWrite && this.openRequests.size > 0;
+      return mayHaveQueuedJob && offer(THE_WORKER, rival) ? this.letWorkerOvertake(arrival) : undefined;
+    }
+    /** Time that passes at a held call already lets a lease expire for the consumers of one instance. */
+    const delay = (spec.workers ?? 1) > 1 && rival.length > 0 ? (time?.faults(action) ?? []) : [];
+    const due = offer(ANOTHER_CONSUMER, [...rival, ...delay]);
+    if (due !== undefined) return this.raceWithConsumer(arrival, due === 'time-passes');
+    const { sendCopy } = this;
+    return sendCopy !== undefined && offer(COPY, rival) ? this.raceWithCopy(arrival, sendCopy) : undefined;
+  }
+
+  /** While a call of a job is held, every other consumer works on what the queue gives it. */
+  letOtherConsumersGoOn(): Promise<void> {
+    const { workers, queue, events } = this.context;
+    return this.racing(async () => {
+      const firstEvent = events.length;
+      workers.startSecond();
+      await queue.letWorkerGoOn();
+      /** A heartbeat is no second consumer, so only a call to a provider counts, or one with which a job begins. */
+      const beginning = this.firstJobLabel;
+      const isOfOtherJob = (call: CallEvent) => isJobCall(call) && (!call.isStatement || call.label === beginning);
+      this.hasSeenTwoConsumers ||= callsIn(events.slice(firstEvent)).some(isOfOtherJob);
+    });
+  }
+
+  /** No job is begun during the work, unless that cannot go on without the worker. */
+  async withWorkerPaused<T>(work: () => Promise<T>): Promise<T> {
+    const resume = this.context.workers.pause();
+    const result = work();
+    await this.unlessStuck(result.catch(() => {})).finally(resume);
+    return result;
+  }
+
+  /** During a race no job waits for a response. */
+  async racing(work: () => Promise<void>): Promise<void> {
+    const outer = this.state;
+    this.state = 'in race';
+    await work().finally(() => {
+      this.state = outer === 'in race' ? outer : 'after race';
+    });
+  }
+
+  private letWorkerOvertake({ label }: Arrival): Promise<void> {
+    this.context.log.noteInjection('rival', `it lets the worker go on while it holds ${label}`);
+    return this.racing(() => this.context.queue.letWorkerGoOn());
+  }
+
+  private raceWithConsumer({ label, isGone }: Arrival, isAfterDelay: boolean): Promise<void> {
+    const { log, time, workers } = this.context;
+    return this.racing(async () => {
+      if (isAfterDelay) {
+        workers.startSecond();
+        await time?.hold(label, isGone);
+      } else log.noteInjection('rival', `it lets other consumers go on while it holds ${label}`);
+      await this.letOtherConsumersGoOn();
+    });
+  }
+
+  private raceWithCopy({ label }: Arrival, sendCopy: () => Promise<unknown>): Promise<void> {
+    const { log } = this.context;
+    log.noteInjection('rival', `it sends ${COPY} while it holds ${label}`);
+    return this.racing(async () => {
+      const isOver = await this.unlessStuck(sendCopy().catch(() => {}));
+      if (isOver) await this.letOtherConsumersGoOn();
+      else log.note(CLIENT, `lets ${label} go on, since the second request waits`);
+    });
+  }
+
+  /** Waits for the work. False if it seems to wait for the worker: all else has been idle for `limits.rivalMs`. */
+  private async unlessStuck(work: Promise<unknown>): Promise<boolean> {
+    const { spec, deployment, events, signal, pause } = this.context;
+    const kindsOfCalls = () => new Set(callsIn(events).flatMap(({ worker, label }) => (worker ? [] : label))).size;
+    const isOtherComputing = () =>
+      deployment.programs.some(
+        (program) =>
+          program.process.exit === undefined &&
+          deployment.lasting.get(program) !== 'worker' &&
+          program.process.tree().some(isComputing),
+      );
+    let isOver = false;
+    const over = work.then(() => {
+      isOver = true;
+    });
+    const giveUpAt = preciseTime() + spec.limits.runMs / 2;
+    let [known, idleMs] = [kindsOfCalls(), 0];
+    while (!isOver && !signal.aborted && idleMs < spec.limits.rivalMs && preciseTime() < giveUpAt) {
+      await Promise.race([over, pause(LOOK_MS)]);
+      if (isOver) break;
+      if (kindsOfCalls() !== known) [known, idleMs] = [kindsOfCalls(), 0];
+      else if (!isOtherComputing()) idleMs += LOOK_MS;
+    }
+    return isOver;
+  }
+}

@@ -1,0 +1,89 @@
+/** What a history shows of the worker's jobs: where each was taken and acknowledged. It knows no queue library, only statements. */
+import { type CallEvent, callsIn, type Event, isCrash, PROGRAM, SECOND_WORKER, WORKER } from './events.ts';
+import { hasFoundNothing, hasWritten, isBookkeeping, shareTable } from './statements.ts';
+import { sentAt } from './time.ts';
+
+/** The commands of Redis that take an item out of a list, a sorted set or a stream, and put it nowhere else. */
+const REDIS_REMOVAL = /(^|; )(B?[LR]POP|B?[LZ]MPOP|B?ZPOPM(IN|AX)|SPOP|LREM|ZREM|XACK|XDEL) /;
+const SQL_REMOVAL = /\bdelete from\b/i;
+
+export const removesItem = ({ label }: Pick<CallEvent, 'label'>): boolean =>
+  REDIS_REMOVAL.test(label) || SQL_REMOVAL.test(label);
+
+/** A call that the worker makes only when it has a job. */
+export const isJobCall = (call: CallEvent): boolean =>
+  call.worker !== undefined && call.isRoutine !== true && !isBookkeeping(call);
+
+export const isWorkerCrash = (event: Event): boolean =>
+  event.type === 'note' && isCrash(event) && (event.party === WORKER || event.party === SECOND_WORKER);
+
+export const hasFaultAtWorker = (events: readonly Event[]): boolean =>
+  events.some(
+    (event) => isWorkerCrash(event) || (event.type === 'call' && event.worker !== undefined && event.fault !== null),
+  );
+
+/** One delivery of a job to a worker. A queue in files or behind an unseen port shows neither of its two statements. */
+export interface Delivery {
+  readonly taken: CallEvent | undefined;
+  /** The statement that has removed the job or marked it as done. For a plain pop, it is the one that took the job. */
+  readonly acknowledged: CallEvent | undefined;
+  /** What the worker did with the job. */
+  readonly calls: readonly CallEvent[];
+}
+
+export function deliveriesIn(events: readonly Event[]): readonly Delivery[] {
+  const calls = callsIn(events);
+  const producerWrites = calls.filter(
+    (call) => call.from === PROGRAM && call.worker === undefined && hasWritten(call, events),
+  );
+  const touchesQueue = (call: CallEvent) => producerWrites.some((write) => shareTable(write, call));
+  const starts = new Map<string, CallEvent[]>();
+  for (const call of calls.filter(({ worker }) => worker !== undefined).toSorted((a, b) => sentAt(a) - sentAt(b))) {
+    const start = `${call.worker} ${call.incarnation}`;
+    starts.set(start, [...(starts.get(start) ?? []), call]);
+  }
+  return [...starts.values()].flatMap((ofStart) => deliveriesOfStart(ofStart, touchesQueue, events));
+}
+
+/** The first job of a start shows which statement takes one. Each later success of that statement before more work begins another. */
+function deliveriesOfStart(
+  calls: readonly CallEvent[],
+  touchesQueue: (call: CallEvent) => boolean,
+  events: readonly Event[],
+): readonly Delivery[] {
+  const firstJobCall = calls.find(isJobCall);
+  if (firstJobCall === undefined) return [];
+  const hasFoundItem = (call: CallEvent) => call.isStatement === true && !isBookkeeping(call) && !hasFoundNothing(call);
+  const polls = calls.slice(0, calls.indexOf(firstJobCall)).filter(hasFoundItem);
+  const isTakeItself = hasFoundItem(firstJobCall) && touchesQueue(firstJobCall);
+  const firstTake = polls.findLast(touchesQueue) ?? polls.at(-1) ?? (isTakeItself ? firstJobCall : undefined);
+  if (firstTake === undefined) return [{ taken: undefined, acknowledged: undefined, calls: calls.filter(isJobCall) }];
+
+  const isTakeAgain = (call: CallEvent) =>
+    call.isRoutine === true && call.label === firstTake.label && hasFoundItem(call);
+  const takes = [firstTake, ...calls.slice(calls.indexOf(firstTake) + 1).filter(isTakeAgain)];
+  return takes.flatMap((taken, index) => {
+    const next = takes[index + 1];
+    const work = calls.slice(calls.indexOf(taken) + 1, next && calls.indexOf(next)).filter(isJobCall);
+    if (work.length === 0 && taken.isRoutine) return [];
+    return { taken, acknowledged: acknowledgementOf(taken, work, events), calls: work };
+  });
+}
+
+function acknowledgementOf(
+  taken: CallEvent,
+  work: readonly CallEvent[],
+  events: readonly Event[],
+): CallEvent | undefined {
+  /** In Redis a queue has several keys, such as one for the jobs that are under way. */
+  const isInQueue = (call: CallEvent) => call.to === taken.to && (call.to === 'redis' || shareTable(call, taken));
+  const queueWrites = work.filter((call) => isInQueue(call) && hasWritten(call, events));
+  const removal = queueWrites.findLast(removesItem);
+  if (removal !== undefined) return removal;
+
+  const firstEffect = work.findIndex((call) => !call.isStatement || (hasWritten(call, events) && !isInQueue(call)));
+  const followsEffect = (call: CallEvent) => firstEffect >= 0 && work.indexOf(call) > firstEffect;
+  const isKeptElsewhere = queueWrites.some((write) => !followsEffect(write));
+  if (removesItem(taken) && !isKeptElsewhere) return taken;
+  return queueWrites.findLast(followsEffect);
+}
