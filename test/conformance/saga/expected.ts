@@ -72,6 +72,7 @@ export const EXPECTED: readonly (Expected<SagaMutant> & { readonly own: readonly
   row('sharesTriesBetweenSteps', 'SAGA-53', ['CONTRACT-END']),
   row('checksOneHold', 'SAGA-14', ['SAGA-14']),
   row('guessesAfterPolling', 'SAGA-66', ['SAGA-67', 'SAGA-68'], ['SAGA-41']),
+  row('guessesAfterFiveSeconds', 'SAGA-66', ['SAGA-67', 'SAGA-68'], ['SAGA-41']),
   row('givesNoNewTries', 'SAGA-59', ['SAGA-59', 'CONTRACT-END']),
   row('takesTheLastAnswerForAll', 'SAGA-50', ['SAGA-50'], ['SAGA-41', 'SAGA-67', 'SAGA-68']),
 ];

@@ -18,6 +18,8 @@ export interface Recording {
   readonly notes: readonly string[];
   /** The `{order}` that the client was given. */
   readonly order?: string;
+  /** A person has made it in a browser, so its names and addresses may be real. */
+  readonly mayBePersonal?: boolean;
   /** Paths at which the server may take webhooks. */
   readonly hooks?: readonly string[];
 }

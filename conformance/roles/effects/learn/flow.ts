@@ -4,7 +4,9 @@ import type { WrittenAction, WrittenStep } from '../file/flow-schema.ts';
 import type { Change, State } from '../history/events.ts';
 import { someOf } from './exchange.ts';
 import type { Template } from './templates.ts';
-import { ABORTS, COMMITS, freeName, LOGS_IN, MAKES, REGISTERS, UNDOES } from './words.ts';
+import { file } from './text-index.ts';
+import { Names, type Value } from './values.ts';
+import { ABORTS, COMMITS, LOGS_IN, MAKES, REGISTERS, UNDOES } from './words.ts';
 
 /** A request of the draft. It stands for all that the client sent to the same end, for whichever order. */
 export interface Part {
@@ -30,15 +32,57 @@ export interface Flow {
 }
 
 const thingsOf = ({ uses }: Template) => [...uses].filter(({ isThing }) => isThing);
+const namedBy = (template: Template) => [...template.gives, ...thingsOf(template)];
 export const isAboutThing = ({ template }: Part): boolean => thingsOf(template).length > 0;
 
-/** Requests belong to one order if they name the same thing. One that names none belongs to all of its session. */
-function follows(later: Template, earlier: Template, bySession: boolean): boolean {
-  const [own, others] = [thingsOf(later), thingsOf(earlier)];
-  if ([...later.uses].some((each) => earlier.gives.includes(each)) || own.some((each) => others.includes(each)))
-    return true;
-  const isNameless = own.length === 0 || (others.length === 0 && earlier.gives.length === 0);
-  return bySession && isNameless && later.session === earlier.session;
+/** For each value, the index of the last write that sends it. */
+function lastWritesOf(templates: readonly Template[]): ReadonlyMap<Value, number> {
+  const usesOf = ({ isWrite, isLookup, uses }: Template) => (isWrite && !isLookup ? [...uses] : []);
+  return new Map(templates.flatMap((template, index) => usesOf(template).map((value) => [value, index] as const)));
+}
+
+/** Requests belong to one order if they name the same thing. One that names none belongs to all actions of its session. */
+class Predecessors {
+  private readonly byValue = new Map<Value, Set<Part>>();
+  private session: number | undefined;
+  private readonly actionsOfSession = new Set<Part>();
+  private readonly namelessActionsOfSession = new Set<Part>();
+
+  of(template: Template, bySession: boolean): ReadonlySet<Part> {
+    const naming = [...template.uses].flatMap((value) => [...(this.byValue.get(value) ?? [])]);
+    if (!bySession || template.session !== this.session) return new Set(naming);
+    const ofSession = thingsOf(template).length === 0 ? this.actionsOfSession : this.namelessActionsOfSession;
+    return new Set([...naming, ...ofSession]);
+  }
+
+  /** What names the same thing as a read comes after the actions that this read came after. */
+  addRead(template: Template, earlierAction: Part): void {
+    for (const value of namedBy(template)) this.link(value, earlierAction);
+  }
+
+  add(template: Template, part: Part): void {
+    if (template.session !== this.session) {
+      this.session = template.session;
+      this.actionsOfSession.clear();
+      this.namelessActionsOfSession.clear();
+    }
+    const named = namedBy(template);
+    for (const value of named) this.link(value, part);
+    if (part.kind !== 'action') return;
+    this.actionsOfSession.add(part);
+    if (named.length === 0) this.namelessActionsOfSession.add(part);
+  }
+
+  private link(value: Value, part: Part): void {
+    this.byValue.set(value, (this.byValue.get(value) ?? new Set()).add(part));
+  }
+}
+
+/** The last ones of these actions, which must be in their order: no other one of them comes after those. */
+function lastOf(actions: readonly Part[]): readonly Part[] {
+  const covered = new Set<Part>();
+  for (const part of actions.toReversed()) if (!covered.has(part)) for (const each of part.after) covered.add(each);
+  return actions.filter((part) => !covered.has(part));
 }
 
 /** A write is a step only if it logs in, or makes what later requests name and nothing at a provider. So no fault is lost. */
@@ -46,6 +90,7 @@ function kindOf(template: Template, changes: Changes, isNeeded: boolean): Part['
   const { word, isWrite, gives, answer } = template;
   if (template.isNamed || (changes.get(template)?.length ?? Number(template.hasEffect)) > 0) return 'action';
   if (LOGS_IN.test(word) || (isWrite && REGISTERS.test(word))) return isWrite || gives.length > 0 ? 'step' : 'read';
+  if (template.isLookup) return gives.length > 0 || isNeeded ? 'step' : 'read';
   if (!isWrite) return gives.length > 0 || (isNeeded && answer.headers?.['set-cookie'] !== undefined) ? 'step' : 'read';
   return gives.length > 0 && ![MAKES, COMMITS, UNDOES, ABORTS].some((words) => words.test(word)) && isNeeded
     ? 'step'
@@ -56,52 +101,58 @@ const routeOf = ({ written, word }: Template): string => `${written.call} ${word
 
 export function flowOf(templates: readonly Template[], changes: Changes): Flow {
   const parts: Part[] = [];
-  const partOf = new Map<Template, Part>();
+  const places = new Map<Part, number>();
+  const inOrder = (some: Iterable<Part>) =>
+    [...new Set(some)].sort((a, b) => (places.get(a) ?? 0) - (places.get(b) ?? 0));
+  const partsByRoute = new Map<string, Part[]>();
+  const predecessors = new Predecessors();
+  const lastWrites = lastWritesOf(templates);
+  const actionNames = new Names();
   const folded: string[] = [];
   for (const [index, template] of templates.entries()) {
     if (template.isWrite && /log.?out|sign.?out/i.test(template.word)) continue;
     const isNeeded = template.isWrite
-      ? templates.slice(index + 1).some((each) => each.isWrite && follows(each, template, false))
+      ? namedBy(template).some((value) => (lastWrites.get(value) ?? 0) > index)
       : template.session !== templates[index - 1]?.session;
     const kind = kindOf(template, changes, isNeeded);
     const bySession = kind !== 'step' || !template.isWrite;
-    const earlier = new Set(
-      [...partOf].flatMap(([each, part]) => (follows(template, each, bySession && part.kind === 'action') ? part : [])),
-    );
-    const after = parts.filter(
-      (part) => part.kind === 'action' && [...earlier].some((each) => each === part || each.after.includes(part)),
+    const earlier = inOrder(predecessors.of(template, bySession));
+    const after = inOrder(
+      lastOf(earlier).flatMap((part) => (part.kind === 'action' ? [...part.after, part] : part.after)),
     );
     const keep = Object.assign({}, ...template.gives.map((each) => each.keep));
     const isSame = (part: Part) => isDeepStrictEqual(part.template.written, template.written);
     const keepsSame = (part: Part) => Object.keys(keep).some((name) => name in part.keep);
     const keepsOther = (part: Part) =>
       Object.values(keep).some((source) => Object.values(part.keep).includes(String(source)));
-    const twin = parts.find((part) => {
-      if (routeOf(part.template) !== routeOf(template) || (part.kind === 'read') !== (kind === 'read')) return false;
-      if (part.kind !== 'action') return kind !== 'read' && (keepsSame(part) || (isSame(part) && !keepsOther(part)));
+    const sameRoute = kind === 'read' ? [] : (partsByRoute.get(routeOf(template)) ?? []);
+    const twin = sameRoute.find((part) => {
+      if (part.kind !== 'action') return keepsSame(part) || (isSame(part) && !keepsOther(part));
       /** The same request again, or the same place in another order. */
       if (after.includes(part)) return isSame(part) || keepsSame(part) || MAKES.test(template.word);
-      return after.length === part.after.length && after.every((each) => part.after.includes(each));
+      return after.length === part.after.length && after.every((each, place) => part.after[place] === each);
     });
     if (twin !== undefined && !isSame(twin)) folded.push(twin.name);
-    const name =
-      kind === 'action'
-        ? freeName(
-            template.word,
-            parts.flatMap((each) => (each.kind === kind ? each.name : [])),
-          )
-        : template.word;
-    const steps = [...earlier].filter((each) => each.kind === 'step' && each.after.length > 0);
+    const name = kind === 'action' && twin === undefined ? actionNames.take(template.word) : template.word;
+    const steps = earlier.filter((each) => each.kind === 'step' && each.after.length > 0);
     const part = twin ?? { name, template, kind, after, steps, keep };
-    if (twin === undefined) parts.push(part);
+    if (twin === undefined) {
+      places.set(part, parts.push(part));
+      if (kind !== 'read') file(partsByRoute, routeOf(template), part);
+    }
     Object.assign(part.keep, keep);
-    partOf.set(template, part);
+    if (part.kind !== 'read') predecessors.add(template, part);
+    else for (const action of lastOf(after)) predecessors.addRead(template, action);
   }
+  const lookUps = parts.filter(({ kind, template }) => template.isLookup && kind !== 'action').map(({ name }) => name);
   return {
     parts,
     actions: parts.filter(({ kind }) => kind === 'action'),
     given: parts.filter(({ kind, after }) => kind === 'step' && after.length === 0),
-    notes: folded.length === 0 ? [] : [`left out: further requests with other values for ${someOf(folded)}`],
+    notes: [
+      ...(folded.length === 0 ? [] : [`left out: further requests with other values for ${someOf(folded)}`]),
+      ...(lookUps.length === 0 ? [] : [`taken for look-ups, which get no faults: ${someOf(lookUps)}`]),
+    ],
   };
 }
 
@@ -162,7 +213,7 @@ const oneOrMore = (member: string, names: readonly string[]) =>
 function actionOf(part: Part, claims: ReadonlyMap<string, State>, hasKeys: boolean): WrittenAction {
   const { after, template } = part;
   const named = (state: State) => [...claims].flatMap(([effect, to]) => (to === state ? effect : []));
-  const direct = after.filter((each) => !after.some((other) => other.after.includes(each)));
+  const direct = lastOf(after);
   /** The harness sends its key with every action, but the server need not heed it where the client sent none. */
   const unkeyed: WrittenAction = claims.size === 0 ? { idempotent: false } : { without: ['other-payload'] };
   return {

@@ -96,6 +96,7 @@ export function harRecording(all: readonly unknown[], wanted: string | undefined
   ];
   return parsed({
     exchanges: exchanges.map(exchangeOf),
+    mayBePersonal: true,
     notes: notes.flatMap(([count, what]) => (count === 0 ? [] : `left out (${count}): ${what}`)),
   });
 }

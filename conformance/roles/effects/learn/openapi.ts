@@ -87,6 +87,7 @@ class Api {
   private readonly document: Node;
   /** The ids of the present order, by the operation that has made each. */
   private readonly ids = new Map<Operation, string>();
+  private readonly pathValues = new Map<string, string>();
   /** The last amount of the present order. */
   private amount: unknown = Infinity;
   /** The schemas of the objects in the present sample. */
@@ -188,7 +189,7 @@ class Api {
         ]);
     const filledPath = path.replace(/\{([^}]*)\}/g, (_, name: string, at: number) => {
       const parameter = parameters.find((each) => each.name === name) ?? { name };
-      return this.idIn(path.slice(0, at)) ?? encodeURIComponent(exampleOf(parameter));
+      return this.idIn(path.slice(0, at)) ?? this.pathValueOf(name, path.slice(0, at), exampleOf(parameter));
     });
     const [type, media] = this.bodyOf(operation);
     const fields = given('formData');
@@ -213,6 +214,17 @@ class Api {
       isFirst: this.exchanges.length === this.orderBegins,
     });
     return id;
+  }
+
+  /**
+   * A parameter keeps its first example, since what is made under one merchant is not found under another. It is known by the path
+   * before it, and by its name unless that is as plain as `id`.
+   */
+  private pathValueOf(name: string, pathBefore: string, example: string): string {
+    const keys = [shapeOf(pathBefore), ...(/^(id|uuid|code|name|key|slug|number)$/i.test(name) ? [] : [name])];
+    const value = keys.flatMap((key) => this.pathValues.get(key) ?? [])[0] ?? encodeURIComponent(example);
+    for (const key of keys) this.pathValues.set(key, value);
+    return value;
   }
 
   /** The examples of two operations know nothing of each other, but a capture or a refund is for no more than was paid. */

@@ -2,11 +2,12 @@
 import { leavesOf } from '../../../../io/values.ts';
 import type { Answer } from '../drivers/client.ts';
 import { valueAt } from '../drivers/customer.ts';
+import { Substrings } from './text-index.ts';
 
 /** A text is found by the segment of a path before it, or else by what stands before it back to the last digit. */
-function patternsIn(whole: string, text: string, secrets: readonly string[]): readonly string[] {
+function patternsIn(whole: string, text: string, secrets: Substrings): readonly string[] {
   return whole.split(text, 8).flatMap((before, index, parts) => {
-    const open = secrets.reduce((now, secret) => now.split(secret).at(-1) ?? '', before);
+    const open = secrets.within(before).reduce((now, secret) => now.split(secret).at(-1) ?? '', before);
     const [tail, after] = [open.slice(-40), parts[index + 1]?.slice(0, 1).trim()];
     const lead = (/\/[A-Za-z_-]+\/$/.exec(tail) ?? /[^\d\n<*{}]*$/.exec(tail))?.[0];
     return after === undefined ? [] : `${lead}*${after}`;
@@ -16,12 +17,12 @@ function patternsIn(whole: string, text: string, secrets: readonly string[]): re
 /** Every value of every later request is looked up here, so the answer is read only once. */
 export class Places {
   private readonly answer: Answer;
-  private readonly secrets: readonly string[];
+  private readonly secrets: Substrings;
   private readonly leaves = new Map<string, string[]>();
   private readonly headers: readonly (readonly [name: string, lines: string])[];
 
   /** No pattern has a part of the `secrets` in it. */
-  constructor(answer: Answer, secrets: readonly string[] = []) {
+  constructor(answer: Answer, secrets = new Substrings()) {
     this.secrets = secrets;
     this.answer = answer;
     for (const [name, value] of leavesOf(answer.json))
@@ -32,6 +33,11 @@ export class Places {
     this.headers = Object.entries(answer.headers ?? {})
       .filter(([name]) => !/^(content-|date$|keep-alive)/.test(name))
       .map(([name, value]) => [name, [value].flat().join('\n')]);
+  }
+
+  /** All that `of` looks at. */
+  get searchedText(): string {
+    return [this.answer.text, ...this.leaves.keys(), ...this.headers.map(([, lines]) => lines)].join('\n');
   }
 
   /** A value that may be anywhere by chance is not looked for inside the texts of JSON, and a plain word in no text. */

@@ -7,17 +7,22 @@ import { isObject, jsonIn, pointedAt } from '../../../../io/values.ts';
 import type { Answer } from '../drivers/client.ts';
 import type { WrittenAction } from '../file/flow-schema.ts';
 import type { EffectsFile } from '../file/schema.ts';
-import { BUILT_IN } from '../file/spec.ts';
 import type { RawRequest } from '../provider/request.ts';
 import { type Exchange, type Recording, someOf } from './exchange.ts';
+import { AUTOMATIC, DIGEST, HIDDEN, ID, ORDER, PERSON, SECRET, SIGNATURE, USUAL_TYPE, UUID } from './fields.ts';
 import { credentialsIn, isHarmless, isLogin, PASSWORD } from './logins.ts';
+import { madeUpFor } from './personal-data.ts';
 import { Places } from './places.ts';
-import { freeName, LOGS_IN, lastWord, nounOf, REGISTERS, RETURNS, ROW_ID, WARES } from './words.ts';
+import { Substrings } from './text-index.ts';
+import { isTelling, Names, Responses, type Value, Values } from './values.ts';
+import { isLookUp, LOGS_IN, lastWord, nounOf, REGISTERS, RETURNS, ROW_ID, WARES, wordOf } from './words.ts';
 
 export interface Template {
   readonly written: Pick<WrittenAction, 'call' | 'body' | 'form' | 'graphql' | 'headers' | 'unknown'>;
   readonly word: string;
   readonly isWrite: boolean;
+  /** It has the method of a write, and by its route only asks for something. */
+  readonly isLookup: boolean;
   /** The file has an action of its name. */
   readonly isNamed: boolean;
   readonly hasEffect: boolean;
@@ -32,16 +37,6 @@ export interface Template {
   readonly gives: Value[];
 }
 
-export interface Value {
-  readonly text: string;
-  readonly placeholder: string;
-  /** Values of one origin have one placeholder, so that the orders of several tests become one. */
-  readonly origin: string;
-  /** It names an order or a part of one, unlike a token or a product. */
-  readonly isThing: boolean;
-  readonly keep?: Readonly<Record<string, string>>;
-}
-
 export interface Templates extends Pick<EffectsFile, 'key' | 'keyForm'> {
   readonly all: readonly Template[];
   /** By the name of their variable. */
@@ -53,26 +48,8 @@ export interface Templates extends Pick<EffectsFile, 'key' | 'keyForm'> {
 export const OWN_NAMES = ['orders and users', 'orders', 'none'] as const;
 export type OwnNames = (typeof OWN_NAMES)[number];
 
-const ORDER = /^(order|cart|basket|ref|invoice|booking|payment|wallet|account|request|event|id)$|reference$/;
-const PERSON = /^(user|username|customer|login|identifier)$|e.?mail/;
-const SECRET =
-  /token|secret|auth(?!or\b)|jwt|[cx]srf|nonce|session|credential|access|key$|otp|cv[cv]|security|iban|card.?n|^pin.?(code|n)|^pin$/i;
-const SIGNATURE = /signature|hmac|digest|checksum|dpop|(^|[_-])(sig|mac)$/i;
-const DIGEST = /(^|[ =:])([\da-f]{40}|[\da-f]{64}|[\da-f]{128}|[\w+/]{43}=)$|signature=/i;
-const ID = /(^|[_.-])(id|code|number|slug|ref|reference)s?$|(Id|ID|Code|Number|Ref|Reference)s?$/;
-const UUID = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i;
-/** A long run of letters and digits, the number of a card, or a secret inside a URL or a text. */
-const HIDDEN =
-  /(?=[a-z]{0,19}\d)(?=\d{0,19}[a-z])[a-z\d]{20}|^(\d[ -]?){15,19}$|eyJ[\w-]{8}|_(live|test)_|(token|secret|password|key)"?[=:]|:\/\/[^/]*@/i;
-/** The headers that a browser, a tracer or the harness's own client sets. */
-const AUTOMATIC =
-  /^(:|sec-|accept-|content-(length|encoding)|if-(none|modified)|proxy-|x-(b3|forwarded|amzn-trace|datadog|request-id|correlation)|(host|connection|cookie|referer|user-agent|cache-control|pragma|priority|dnt|te|expect|keep-alive|transfer-encoding|upgrade-insecure-requests|traceparent|tracestate|sentry-trace|baggage|postman-token)$)/;
-const USUAL_TYPE = /^$|^(application\/(json|x-www-form-urlencoded)|text\/plain|multipart\/)/;
+const CREATED = 201;
 const MADE_UP_PASSWORD = 'Made-up-passw0rd!';
-
-/** Such a value is not in two places by chance. */
-const isTelling = (text: string): boolean =>
-  /^(?=.*\d)(?=.*[A-Za-z])[^\s]{6,}$|^\d{9,}$|^(?![a-z_-]+$)\S{20,}$/.test(text) && !/^\d{4}-\d\d-\d\d/.test(text);
 
 function decoded(text: string): string {
   return new URLSearchParams(`x=${text.replace(/[+&]/g, encodeURIComponent)}`).get('x') ?? text;
@@ -103,16 +80,20 @@ class Generalizer {
   readonly notes: string[] = [];
   key: string | undefined;
   keyForm: EffectsFile['keyForm'];
-  private readonly values: Value[] = [];
+  private readonly values: Values;
+  private readonly responses = new Responses<Template>();
+  private readonly variables = new Map<string, string>();
+  private readonly variableNames = new Names();
+  /** The fields whose values were made up. Undefined if the recording has no personal data. */
+  private readonly personalFields: string[] | undefined;
   /** What the client has sent as it is. An answer that has it only echoes it. */
   private readonly literals = new Set<string>();
-  private readonly credentials: readonly string[];
+  private readonly credentialIndex: Substrings;
   private readonly order: string | undefined;
   private readonly ownNames: OwnNames;
   private readonly server: NonNullable<EffectsFile['serve']>;
   private readonly named: readonly string[];
-  /** The origins whose values each have a placeholder of their own. */
-  private readonly apart: readonly string[];
+  private hasWritten = false;
   /** Of the request that is being turned. */
   private now = {
     word: '',
@@ -124,17 +105,21 @@ class Generalizer {
   };
 
   constructor(
-    { exchanges, order }: Recording,
+    { exchanges, order, mayBePersonal }: Recording,
     own: OwnNames,
     { serve = {}, actions = {} }: Given,
     apart: readonly string[],
   ) {
-    [this.order, this.ownNames, this.server, this.apart] = [order, own, serve, apart];
+    [this.order, this.ownNames, this.server] = [order, own, serve];
+    this.values = new Values(apart);
+    this.personalFields = mayBePersonal ? [] : undefined;
     this.named = Object.keys(actions);
-    this.credentials = credentialsIn(exchanges);
+    this.credentialIndex = new Substrings(credentialsIn(exchanges));
     const failed = exchanges.map((exchange) => this.add(exchange)).filter((word) => word !== undefined);
     if (failed.length > 0)
       this.notes.push(`left out (${failed.length}): writes that got no success: ${someOf(failed)}`);
+    if (this.personalFields?.length)
+      this.notes.push(`personal data was replaced by made-up values: ${someOf(this.personalFields)}`);
   }
 
   /** Returns the word of a write that has failed. */
@@ -146,15 +131,17 @@ class Generalizer {
     const query = pointedAt(json, '/query');
     const field = typeof query === 'string' ? /^[^{]*\{\s*(?:\w+\s*:\s*)?(\w+)/.exec(query)?.[1] : undefined;
     const writes = field === undefined ? !/^(GET|HEAD|OPTIONS)$/.test(method) : /^\s*mutation\b/m.test(String(query));
-    const taken = [...this.values.map(({ text }) => text), ...this.credentials];
-    const plain = path.split(/;[^/]*|\//).filter((each) => !isTelling(each) && !taken.includes(each));
+    const isTaken = (text: string) =>
+      this.values.withText(text).length > 0 || this.credentialIndex.within(text).includes(text);
+    const plain = path.split(/;[^/]*|\//).filter((each) => !isTelling(each) && !isTaken(each));
     const word = field ?? wordOf(method, lastWord(plain.join('/').replace(/\.\w+$/, '')), json);
     const isNamed = writes && this.named.includes(word);
     const isWrite = writes || RETURNS.test(word);
     const hasErrors = field !== undefined && pointedAt(answer.json, '/errors/0') !== undefined;
     if ((answer.status ?? 500) >= 400 || answer.status === 307 || answer.status === 308 || hasErrors)
       return isWrite ? word : undefined;
-    const logsIn = isLogin(exchange, word, writes, this.credentials, !this.all.some((each) => each.isWrite));
+    const logsIn = isLogin(exchange, word, writes, this.credentialIndex.within(answer.text), !this.hasWritten);
+    this.hasWritten ||= isWrite;
     const hasPassword = /passw|pwd|\bpw\b/i.test(request.body.toString());
     this.now = { word, isLogin: logsIn, hasPassword, uses: new Set(), flaws: [], hasKey: false };
     const encoded = (value: unknown) =>
@@ -177,17 +164,22 @@ class Generalizer {
     const isNew =
       isFirst === true || isAgain || (headers.cookie === undefined && answer.headers?.['set-cookie'] !== undefined);
     const session = (this.all.at(-1)?.session ?? 0) + Number(isNew);
-    this.all.push({
+    const places = new Places(answer, this.credentialIndex);
+    const isLookup = method === 'POST' && writes && answer.status !== CREATED && isLookUp(word);
+    const template = {
       ...this.now,
       written,
       isWrite,
+      isLookup,
       isNamed,
       hasEffect,
       answer,
-      places: new Places(answer, this.credentials),
+      places,
       session,
       gives: [],
-    });
+    };
+    this.all.push(template);
+    this.responses.add(template);
     return undefined;
   }
 
@@ -264,7 +256,12 @@ class Generalizer {
     if (typeof value === 'string' || typeof value === 'number') {
       const names = path.split(/[.[\]]+/).filter(Boolean);
       const field = names.findLast((name) => PASSWORD.test(name)) ?? names.at(-1) ?? '';
-      return this.scalar(value, field === 'number' && path.includes('card') ? 'card_number' : field);
+      return this.scalar(
+        value,
+        field === 'number' && path.includes('card') ? 'card_number' : field,
+        this.now.isLogin,
+        path,
+      );
     }
     if (!isObject(value)) return value;
     const members = Object.entries(value).map(
@@ -278,27 +275,22 @@ class Generalizer {
   }
 
   /** The `field` of a segment of the path is a slash and the segment before it. */
-  private scalar(value: string | number, field: string, isOfLogin = this.now.isLogin): string | number {
+  private scalar(value: string | number, field: string, isOfLogin = this.now.isLogin, path = field): string | number {
     const text = String(value);
     if (text === '') return text;
     const isName = field.startsWith('/') || ID.test(field) || ORDER.test(nounOf(field));
     const isClear = isTelling(text) || isName || /\D../.test(text);
-    const known = this.values.find(
-      (each) => each.text === text && (each.keep === undefined ? isClear : isTelling(text)),
-    );
-    const found = known ?? this.kept(text, field, isName) ?? this.own(value, field);
-    if (found !== undefined) return this.use(found);
-    const parts = this.values.filter(
-      (each) =>
-        (isTelling(each.text) || each.origin.startsWith('secret')) && each.text.length >= 6 && text.includes(each.text),
-    );
+    const known = this.values.withText(text).find((each) => (each.keep === undefined ? isClear : isTelling(text)));
+    const found = known ?? this.kept(text, field, isName) ?? this.own(value, field) ?? this.personal(text, field, path);
+    const keepsType = typeof value === 'number' && found?.origin.startsWith('personal') === true;
+    if (found !== undefined) return keepsType ? Number(found.placeholder) || 0 : this.use(found);
+    const parts = this.values.within(text);
     const rest = parts.reduce((now, each) => now.replaceAll(each.text, () => this.use(each)), text);
     if (SIGNATURE.test(field)) this.now.flaws.push(`its ${field} looks like a signature`);
     const isNamed = !field.startsWith('/') && [SECRET, PASSWORD, SIGNATURE].some((words) => words.test(field));
     const isRowId = ROW_ID.test(text) && ((ID.test(field) && /ids?$/i.test(field)) || WARES.test(field));
     const isCredential =
-      (isOfLogin && !field.startsWith('/') && !isHarmless(field, text)) ||
-      this.credentials.some((each) => rest.includes(each));
+      (isOfLogin && !field.startsWith('/') && !isHarmless(field, text)) || this.credentialIndex.within(rest).length > 0;
     if (isNamed || isCredential || (!isRowId && HIDDEN.test(rest.replace(/[\w"]*[=:]\{/g, ''))))
       return this.use(this.secret(text, field));
     this.literals.add(text);
@@ -310,21 +302,12 @@ class Generalizer {
     return value.placeholder;
   }
 
-  private value(text: string, origin: string, rest: Omit<Value, 'text' | 'origin'>): Value {
-    const same = this.values.find((each) => each.text === text && each.origin === origin);
-    const twin = this.apart.includes(origin) ? undefined : this.values.find((each) => each.origin === origin);
-    if (same !== undefined) return same;
-    const value = { ...(twin ?? rest), text, origin };
-    this.values.push(value);
-    return value;
-  }
-
   /** A short value, such as a row number, counts only where the words around it speak of the same kind of thing. */
   private kept(text: string, field: string, isName: boolean): Value | undefined {
     const isSure = isTelling(text) ? !this.literals.has(text) : SECRET.test(field) && text.length > 3;
     if (!isSure && (!isName || isTelling(text))) return undefined;
     const noun = nounOf(field.replace(/^\/|^x-/, '')).replace(/^id$/, '');
-    for (const template of this.all) {
+    for (const template of this.responses.mayHave(text)) {
       const { word, written, places, isWrite, gives } = template;
       const isAbout = (source: string) =>
         (source.startsWith('/')
@@ -334,12 +317,11 @@ class Generalizer {
       if (source === undefined) continue;
       const isThing = isWrite && !SECRET.test(field) && !LOGS_IN.test(word);
       const wanted = /^authorization$/.test(field) ? 'token' : noun || nounOf(word);
-      const name = freeName(
-        wanted,
-        [...BUILT_IN, 'id', ...this.values.flatMap(({ keep = {} }) => Object.keys(keep))].concat(),
-      ).replace(/^(order|id)-2$/, '$1Id');
       const origin = JSON.stringify([written.call, word, source, isThing ? null : written]);
-      const value = this.value(text, origin, { placeholder: `{${name}}`, isThing, keep: { [name]: source } });
+      const value = this.values.add(text, origin, () => {
+        const name = this.values.takeName(wanted).replace(/^(order|id)-2$/, '$1Id');
+        return { placeholder: `{${name}}`, isThing, keep: { [name]: source } };
+      });
       if (!gives.includes(value)) gives.push(value);
       return value;
     }
@@ -350,7 +332,7 @@ class Generalizer {
     const [text, noun, { word }] = [String(value), nounOf(field.replace('/', '')), this.now];
     const isRegistering = REGISTERS.test(word);
     if (PASSWORD.test(field) && isRegistering)
-      return this.value(text, 'password', { placeholder: MADE_UP_PASSWORD, isThing: false });
+      return this.values.add(text, 'password', () => ({ placeholder: MADE_UP_PASSWORD, isThing: false }));
     const isGiven = this.order !== undefined && text.includes(this.order);
     const isOrder = ORDER.test(noun) && (UUID.test(text) || (this.ownNames !== 'none' && /\d/.test(text)));
     const isPerson =
@@ -359,7 +341,7 @@ class Generalizer {
       (isRegistering || (this.ownNames === 'orders and users' && !this.now.hasPassword));
     if (typeof value === 'number' || this.literals.has(text) || !(isGiven || isOrder || isPerson)) return undefined;
     const origin = `own ${isPerson ? word : ''} ${noun}`;
-    const count = this.values.filter((each) => each.origin === origin).length;
+    const count = this.values.countOf(origin);
     const name = `{order}${count === 0 ? '' : `-${count + 1}`}`;
     const placeholder = isGiven
       ? text.replaceAll(this.order ?? '', '{order}')
@@ -368,26 +350,25 @@ class Generalizer {
         : text.includes('@')
           ? `${name}@example.test`
           : name;
-    return this.value(text, origin, { placeholder, isThing: !isPerson });
+    return this.values.add(text, origin, () => ({ placeholder, isThing: !isPerson }));
+  }
+
+  /** A login needs the real value, which so becomes a variable. */
+  private personal(text: string, field: string, path: string): Value | undefined {
+    const placeholder = this.personalFields && madeUpFor(field.startsWith('/') ? '' : path, text);
+    if (placeholder === undefined || SECRET.test(field) || PASSWORD.test(field)) return undefined;
+    if (this.now.isLogin && !REGISTERS.test(this.now.word)) return this.secret(text, field);
+    if (placeholder.length > 20 && HIDDEN.test(text)) return this.secret(text, field);
+    this.personalFields?.push(field.replace(/^\//, ''));
+    return this.values.add(text, `personal ${placeholder}`, () => ({ placeholder, isThing: false }));
   }
 
   private secret(text: string, field: string): Value {
     const base =
       `CLIENT_${field.replace(/^\/|^x-/, '').replace(/(?<=[a-z])(?=[A-Z])/g, '_') || 'secret'}`.toUpperCase();
-    const taken = Object.keys(this.secrets).map((name) => name.replace(/_(\d+)$/, '-$1'));
-    const name =
-      Object.keys(this.secrets).find((each) => this.secrets[each] === text) ??
-      freeName(base.replace(/\W/g, '_'), taken).replace('-', '_');
+    const name = this.variables.get(text) ?? this.variableNames.take(base.replace(/\W/g, '_')).replace('-', '_');
+    this.variables.set(text, name);
     this.secrets[name] = text;
-    return this.value(text, `secret ${name}`, { placeholder: `{env.${name}}`, isThing: false });
+    return this.values.add(text, `secret ${name}`, () => ({ placeholder: `{env.${name}}`, isThing: false }));
   }
-}
-
-/** What a request does: the last word of its path, unless its method or its body says more. */
-function wordOf(method: string, last: string, json: unknown): string {
-  const said = ['/action', '/status', '/state']
-    .map((at) => pointedAt(json, at))
-    .find((each) => typeof each === 'string' && /^[a-z_]{3,16}$/i.test(each));
-  if (method === 'DELETE') return `delete-${last}`;
-  return method === 'PUT' || method === 'PATCH' ? String(said ?? last) : last;
 }

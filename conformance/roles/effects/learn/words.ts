@@ -1,4 +1,5 @@
 /** What the words in a route or a field likely mean. */
+import { pointedAt } from '../../../../io/values.ts';
 
 export const COMMITS = /capture|commit|confirm|settle/i;
 export const ABORTS = /cancel|void|abort|release/i;
@@ -49,4 +50,34 @@ export function freeName(wanted: string, taken: readonly string[]): string {
   let name = base;
   for (let count = 2; taken.includes(name); count++) name = `${base}-${count}`;
   return name;
+}
+
+/** `billing.firstName` and `billing[first_name]` are both `billing first name`. */
+export const wordsOfName = (name: string): string =>
+  name
+    .replace(/(?<=[a-z])(?=[A-Z])/g, ' ')
+    .replace(/[^A-Za-z\d]+/g, ' ')
+    .trim()
+    .toLowerCase();
+
+const ASKS =
+  /^(get|list|find|fetch|query|search|look ?up|calc(ulate)?|estimate|preview|suggest|autocomplete|check)\b(?! (in|out)\b)/;
+const NAMES_ANSWER =
+  /\b(prices?|pricing|quotes?|rates|totals|availability|search|look ?ups?|estimates?|calculat(e|ion|or)|preview|suggestions)$/;
+const CHANGES = /\b(create|add|set|update|change|save|apply|accept|select|lock|and)\b/;
+
+/** A request with a body may still only ask, as for a price. */
+export function isLookUp(word: string): boolean {
+  const words = wordsOfName(word);
+  if (CHANGES.test(words)) return false;
+  return ASKS.test(words) || (NAMES_ANSWER.test(words) && ![COMMITS, ABORTS, UNDOES].some((each) => each.test(word)));
+}
+
+/** What a request does: the last word of its path, unless its method or its body says more. */
+export function wordOf(method: string, last: string, json: unknown): string {
+  const said = ['/action', '/status', '/state']
+    .map((at) => pointedAt(json, at))
+    .find((each) => typeof each === 'string' && /^[a-z_]{3,16}$/i.test(each));
+  if (method === 'DELETE') return `delete-${last}`;
+  return method === 'PUT' || method === 'PATCH' ? String(said ?? last) : last;
 }

@@ -7,6 +7,8 @@ import { at, ifAt, inARow, type NamedCase, REFUSED } from './case.ts';
 const NOT_NOW: readonly Fault[] = ['error-before', 'error-before', 'error-before'];
 const UNCLEAR: readonly Fault[] = ['error-after', 'gateway-timeout-late', 'key-busy', 'reply-cut'];
 const QUESTIONS = 110;
+/** Without a virtual clock this is real time. It outlasts the usual loops, such as 50 polls in 5 seconds or 10 in 10. */
+const LONG_POLLING_MS = 15_000;
 
 const patient = (document: typeof ORDER) =>
   changed(undoneWithin(undoneWithin(document, 'order', DAY_MS), 'payment', DAY_MS), {}, { deadline_ms: DAY_MS });
@@ -65,6 +67,16 @@ export const LIMIT_CASES: readonly NamedCase[] = [
     ),
     ends: ['success', 'escalated'],
     otherwise: 'SAGA-50',
+  },
+  {
+    id: 'inverse-outlasts-the-polling',
+    title: `The refund is accepted and never takes effect, and the saga has ${LONG_POLLING_MS / 1_000} seconds in which to give up on it.`,
+    clauses: ['SAGA-57', 'SAGA-68'],
+    hint: 'an inverse that you stop asking about is not done: answer escalated, and name its step',
+    workflow: changed(ORDER, {}, { deadline_ms: LONG_POLLING_MS }),
+    faults: [REFUSED, at('undo payment#1', 'never-done')],
+    ends: ['escalated'],
+    otherwise: 'SAGA-68',
   },
   {
     id: 'a-hundred-questions',

@@ -35,6 +35,8 @@ const failingOnSilence = (isUndone: boolean) => (run: SagaRun) =>
 const LONGEST_TIMER_MS = 2 ** 31 - 1;
 const [PAGE, WORKERS, POLLS] = [100, 20, 20];
 
+const POLLING_MS = 5_000;
+
 const withTries = (step: Step, attempts: number): Step => ({ ...step, retries: { ...step.retries, attempts } });
 
 export const MUTANTS = {
@@ -204,6 +206,16 @@ export const MUTANTS = {
       return run.of(step).is === 'done' && asked(step) > POLLS ? { kind: 'reversed' } : found;
     });
   }),
+  guessesAfterFiveSeconds: ofRuns('Takes an inverse for done when it has asked about it for five seconds.', (run) =>
+    wrap(run, 'confirm', (confirm, step) => {
+      const givesUpAt = run.clock.now + POLLING_MS;
+      wrap(run.services, 'find', async (find, name) => {
+        const found = await find(name);
+        return name === step.step && run.clock.now > givesUpAt ? { kind: 'reversed' } : found;
+      });
+      return confirm(step);
+    }),
+  ),
   givesNoNewTries: ofRuns('Has no tries left for an inverse that the owner wants tried again.', (run) =>
     wrap(run, 'undo', (undo, step) => {
       const key = run.inverseKeyOf(step.step);
