@@ -71,6 +71,9 @@ install_programs() {
   command -v sqlite3 >/dev/null || apt_install sqlite3
   [ "${CHECKS:-}" != full ] || python3 -c 'import proteus, psycopg2, trytond.modules.stock' 2>/dev/null ||
     apt_install python3-psycopg2 tryton-server tryton-modules-stock tryton-proteus
+  # Only .ci/full runs examples/workers.
+  [ "${CHECKS:-}" != full ] || { command -v sidekiq >/dev/null && python3 -c 'import celery, redis, rq' 2>/dev/null; } ||
+    apt_install python3-celery python3-redis python3-rq ruby-sidekiq
   from_conda_forge temporal temporalio-cli=1.7.0
   # Only .ci/full compiles the starter and the tutorial in Go.
   [ "${CHECKS:-}" != full ] || from_conda_forge go go-nocgo=1.26.3

@@ -10,7 +10,7 @@ async function pay({ data: { order } }) {
     await charge(order);
   } catch (error) {
     if (!IS_WRONG) throw error;
-    console.error(error.message);
+    process.stderr.write(`${error.message}\n`);
   }
 }
 

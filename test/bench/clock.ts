@@ -11,7 +11,7 @@ import { rounded } from './applications.ts';
 
 const PLAYS = 7;
 
-const BACKING_OFF: EffectsFile = {
+export const BACKING_OFF: EffectsFile = {
   ...BASE,
   run: 'for try in 1 2 3; do curl -sf -H "Idempotency-Key: k" -d order={order} $BANK_URL/charges && exit; sleep 10; done; exit 1',
   services: { bank: { env: 'BANK_URL', key: 'header:Idempotency-Key' } },

@@ -2,7 +2,8 @@
  * `npm run bench:effects`: the search over the checkout on `stripe` in examples/effects, which makes three calls with an
  * effect. The harness's share is the processor time of its own process over that of the processes that it started, in
  * the same run. `-- --depth 1` leaves out the pairs; `-- --all` plays them all. Then the rows of `applications.ts`, which
- * need PostgreSQL. `-- --only ROW` picks rows. Linux only. Prints JSON. Never run as a test.
+ * need PostgreSQL. The row `release` builds release 0.4.0, unless `-- --built FOLDER` names a built checkout of it.
+ * `-- --only ROW` picks rows. Linux only. Prints JSON. Never run as a test.
  */
 import { readFileSync } from 'node:fs';
 import { availableParallelism, loadavg } from 'node:os';
@@ -13,11 +14,13 @@ import { NOTICES } from '../../runs/notices.ts';
 import { EXAMPLES, installExamples } from '../conformance/effects/examples.ts';
 import { manyStatements, passedStatement, rounded, slowStart } from './applications.ts';
 import { backoff, twoDays } from './clock.ts';
+import { againstRelease } from './effects-of-release.ts';
 
 const { values } = parseArgs({
   options: {
     depth: { type: 'string', default: '2' },
     all: { type: 'boolean', default: false },
+    built: { type: 'string' },
     only: { type: 'string', multiple: true },
   },
 });
@@ -68,7 +71,15 @@ async function checkout() {
   return { firstFindingSeconds: plain.seconds.firstFinding, careful: await measured('careful', Number(values.depth)) };
 }
 
-const ROWS = { checkout, slowStart, passedStatement, manyStatements, twoDays, backoff };
+const ROWS = {
+  checkout,
+  slowStart,
+  passedStatement,
+  manyStatements,
+  twoDays,
+  backoff,
+  release: () => againstRelease(values.built),
+};
 const rows: Record<string, unknown> = {};
 for (const name of values.only ?? Object.keys(ROWS)) {
   const row = Object.entries(ROWS).find(([each]) => each === name)?.[1];

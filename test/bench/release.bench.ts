@@ -4,16 +4,12 @@
  * `--built` names a checkout of the commit that is installed and built already. Needs GNU time. Never run as a test.
  */
 import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { loadavg, tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
+import { buildOfCommit, buildOfWorkingTree, type Side } from './builds.ts';
 import { keptBytes } from './kept-bytes.ts';
-
-interface Side {
-  readonly root: string;
-  readonly command: string;
-}
 
 interface Measured {
   readonly processor: number;
@@ -48,18 +44,6 @@ const ROWS: Readonly<Record<string, { readonly args: (side: Side) => readonly st
   check: { args: built('check', JOURNAL), exit: 0 },
   saga: { args: built('saga', JOURNAL), exit: 0 },
 };
-
-function release(): Side {
-  const root = resolve(values.built ?? join(work, 'release'));
-  if (values.built === undefined) {
-    mkdirSync(root);
-    execFileSync('git', ['archive', '--output', join(work, 'release.tar'), commit]);
-    execFileSync('tar', ['-xf', join(work, 'release.tar'), '-C', root]);
-    execFileSync('npm', ['ci', '--ignore-scripts', '--no-audit', '--no-fund'], { cwd: root });
-    execFileSync('npm', ['run', 'build'], { cwd: root });
-  }
-  return { root, command: join(root, 'dist/bin/finality.js') };
-}
 
 /** Copies of one saga that the release has simulated, so that both sides can read them. `from`: the number in the first name. */
 function journalOf({ command }: Side, hasEnds: boolean, from = 0): readonly string[] {
@@ -99,9 +83,7 @@ try {
     if (row === undefined) throw new Error(`there is no row "${name}"; there is: ${Object.keys(ROWS).join(', ')}`);
     return { name, ...row };
   });
-  const theirs = release();
-  execFileSync(process.execPath, ['scripts/build.mjs', '.built-bench', '--command']);
-  const ours: Side = { root: resolve('.'), command: resolve('.built-bench/bin/finality.js') };
+  const [theirs, ours] = [buildOfCommit(commit, work, values.built), buildOfWorkingTree()];
   writeFileSync(JOURNAL, `${journalOf(theirs, true).join('\n')}\n`);
   for (const { name, args, exit } of rows) {
     const pairs = Array.from({ length: runs }, () => ({

@@ -19,6 +19,9 @@ const WITH_TWINS = [
   'redis.full',
   'rules.slow',
   'webhooks.slow',
+  'workers/jobs.slow',
+  'workers/polling.full',
+  'workers/queues.full',
 ];
 
 test('every fix of a program belongs to a reason that a test with twins expects', () => {

@@ -6,10 +6,11 @@ import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import { asText, filledText, type Values } from '../../../../io/values.ts';
 import { parsePoint, placeOfStatement } from '../history/points.ts';
 import type { Guard, Link } from './engine.ts';
+import type { Host, Named } from './host.ts';
 import type { DatabaseServer } from './server.ts';
 import { Snapshot } from './snapshot.ts';
 import { isCompound, kindOf, nameOf, type Routines, shapeOf, type Tables, tablesOf } from './statements.ts';
-import { type Host, type Named, Store } from './store.ts';
+import { Store } from './store.ts';
 import { Transaction } from './transactions.ts';
 
 export interface DatabaseOptions {

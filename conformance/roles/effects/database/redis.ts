@@ -8,11 +8,12 @@ import type { CallEvent } from '../history/events.ts';
 import { placeOfStatement } from '../history/points.ts';
 import { removeFolder } from '../sandbox/janitor.ts';
 import { answerOf, claimIn, keysAwaitedBy, kindOfCommands, shapeOfCommand, shapeOfKey } from './commands.ts';
+import type { Host } from './host.ts';
 import { lastWords, premisesIn, START_MS } from './premises.ts';
 import { encoded, passRedis, type Request, type Words } from './redis-wire.ts';
 import { statementEvent } from './statement-faults.ts';
 import { nameOf } from './statements.ts';
-import { type Host, Store } from './store.ts';
+import { Store } from './store.ts';
 
 /** DEBUG RELOAD puts the keys back. */
 const SETTINGS = ['--port', '0', '--save', '', '--enable-debug-command', 'local'];

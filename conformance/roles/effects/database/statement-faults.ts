@@ -10,8 +10,8 @@ import { parsePoint } from '../history/points.ts';
 import { hasChangedRows } from '../history/statements.ts';
 import { countedEffectsOf, wordsOfQuery } from '../history/writers.ts';
 import type { Statement } from './engine.ts';
+import type { Host, Named } from './host.ts';
 import { faultsAt, isDurable, type StatementFault } from './statements.ts';
-import type { Host, Named } from './store.ts';
 
 export interface Passing {
   readonly host: Host;

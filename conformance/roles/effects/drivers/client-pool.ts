@@ -8,10 +8,10 @@ import type { Call, Request } from '../provider/request.ts';
 import { type ClientOrder, orderOf } from './client-order.ts';
 import { Customer } from './customer.ts';
 import { isPossible, take } from './queries.ts';
+import { awaitQuiet } from './quiet.ts';
 import type { RecordReader } from './record-reader.ts';
 import type { RunContext } from './run-context.ts';
 import type { Session } from './session.ts';
-import { awaitQuiet } from './settling.ts';
 
 /** One action of one customer, with all its tries. It becomes an `Operation` of the history once it is sent. */
 export interface Attempt extends ClientOrder {

@@ -16,8 +16,8 @@ import type { WebhookEvent } from '../provider/presets/preset.ts';
 import type { Outbox } from '../provider/provider.ts';
 import { eventsOf, signed, signingOf } from '../provider/webhooks.ts';
 import { HttpPort } from './client.ts';
+import { awaitQuiet } from './quiet.ts';
 import type { RunContext } from './run-context.ts';
-import { awaitQuiet } from './settling.ts';
 
 /** One event of a provider, until the program has acknowledged it. */
 interface Webhook extends WebhookEvent {

@@ -15,8 +15,14 @@ import {
 } from '../history/events.ts';
 import { isJobCall } from '../history/jobs.ts';
 import type { ClientHistory } from './driver.ts';
-import type { RunContext } from './run-context.ts';
-import { awaitQuiet } from './settling.ts';
+import { awaitQuiet } from './quiet.ts';
+import type { RunParts } from './run-parts.ts';
+import type { Workers } from './workers.ts';
+
+interface Host extends RunParts {
+  readonly workers: Workers;
+  readonly races: { readonly firstJobCallAt: Promise<number> };
+}
 
 /** Between two looks at the worker's processes. */
 const LOOK_MS = 25;
@@ -41,12 +47,12 @@ const mayBeUnfinished = (violation: Violation): boolean =>
 export class QueuedWork {
   /** How long the worker may take to notice a job, as far as this run has shown that. It is 0 if it begins at once. */
   pollMs = 0;
-  private readonly context: RunContext;
+  private readonly context: Host;
   /** On the program's clock, as all times here. */
   private readyAt: number | undefined;
   private progress = { count: -1, at: 0, gapMs: 0 };
 
-  constructor(context: RunContext) {
+  constructor(context: Host) {
     this.context = context;
   }
 

@@ -15,9 +15,10 @@ import type { ClientOrder } from './client-order.ts';
 import type { ClientHistory, Driver, Recording } from './driver.ts';
 import { needsIdleReading, takeIdleReading } from './idle-reading.ts';
 import { readRecord, sightOf } from './queries.ts';
+import { awaitQuiet } from './quiet.ts';
 import type { RunContext } from './run-context.ts';
 import { Session } from './session.ts';
-import { awaitQuiet, deliverLateCalls, letTimePass, recover } from './settling.ts';
+import { deliverLateCalls, letTimePass, recover } from './settling.ts';
 
 const STATE_AFTER: Readonly<Record<WritingVerb, State>> = {
   do: 'stands',

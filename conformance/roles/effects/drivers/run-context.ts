@@ -55,9 +55,9 @@ export class RunContext {
   readonly faults: FaultPoints;
   readonly watchdog: Watchdog;
   readonly processes: Processes;
-  readonly workers = new Workers(this);
-  readonly queue = new QueuedWork(this);
-  readonly races = new WorkerRaces(this);
+  readonly workers: Workers = new Workers(this);
+  readonly queue: QueuedWork = new QueuedWork(this);
+  readonly races: WorkerRaces = new WorkerRaces(this);
   readonly polls: Polls;
   readonly lookups: Lookups;
   readonly provider: Provider;

@@ -14,10 +14,11 @@ import type { ClientHistory, Driver, Recording } from './driver.ts';
 import { needsIdleReading, takeIdleReading } from './idle-reading.ts';
 import { listed } from './items.ts';
 import { askLocally } from './queries.ts';
+import { awaitQuiet } from './quiet.ts';
 import type { RunContext } from './run-context.ts';
 import { askedOrders, ordersOfScript, whyIncomparable } from './script-orders.ts';
 import { claimOf, lookUpOutcomeTexts, type ScriptClaim } from './script-outcome.ts';
-import { awaitQuiet, deliverLateCalls, letTimePass, recover } from './settling.ts';
+import { deliverLateCalls, letTimePass, recover } from './settling.ts';
 import { Halted } from './watchdog.ts';
 
 const OUTCOME_OF: Readonly<Record<ScriptClaim, OperationOutcome>> = {

@@ -1,8 +1,8 @@
 /** Keeps the server under test running: starts it with its worker, and starts it again after a kill or a crash. */
 import type { ServerSpec } from '../file/spec.ts';
 import type { Client } from './client.ts';
+import { awaitQuiet } from './quiet.ts';
 import type { RunContext } from './run-context.ts';
-import { awaitQuiet } from './settling.ts';
 
 export class ServerProcess {
   private readonly context: RunContext;

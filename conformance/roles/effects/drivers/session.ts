@@ -8,11 +8,11 @@ import { type Client, type ClientOf, type Message, pathOf, type Sending } from '
 import type { ClientOrder, Variation } from './client-order.ts';
 import { Deliveries } from './deliveries.ts';
 import type { ReadHistory } from './queued-work.ts';
+import { awaitQuiet } from './quiet.ts';
 import { RequestBuilder, requiredRoute } from './request-builder.ts';
 import { ResponseReader } from './response-reader.ts';
 import type { RunContext } from './run-context.ts';
 import { ServerProcess } from './server-process.ts';
-import { awaitQuiet } from './settling.ts';
 import { awaitBeginning } from './waiting.ts';
 
 /** The pause before each try. */

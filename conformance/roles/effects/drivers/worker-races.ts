@@ -11,7 +11,14 @@ import { isJobCall } from '../history/jobs.ts';
 import { withCompanion } from '../history/points.ts';
 import { type Arrival, CAN_TELL_CALLERS } from '../sandbox/callers.ts';
 import { COPY } from './concurrent-requests.ts';
-import type { RunContext } from './run-context.ts';
+import type { QueuedWork } from './queued-work.ts';
+import type { RunParts } from './run-parts.ts';
+import type { Workers } from './workers.ts';
+
+interface Host extends RunParts {
+  readonly workers: Workers;
+  readonly queue: QueuedWork;
+}
 
 /** Who goes on while a call is held, as the ids of fault points have it. */
 const THE_WORKER = 'the worker';
@@ -26,7 +33,7 @@ export class WorkerRaces {
   readonly firstJobCallAt: Promise<number>;
   /** Set by a driver without concurrent requests of its own, while the client's last request may be sent again. */
   sendCopy: (() => Promise<unknown>) | undefined;
-  private readonly context: RunContext;
+  private readonly context: Host;
   private readonly openRequests = new Set<Promise<unknown>>();
   private noteJobCall: (at: number) => void = () => {};
   private firstJobLabel: string | undefined;
@@ -34,7 +41,7 @@ export class WorkerRaces {
   /** A run has at most one forced race. */
   private state: 'before race' | 'in race' | 'after race' = 'before race';
 
-  constructor(context: RunContext) {
+  constructor(context: Host) {
     this.context = context;
     this.firstJobCallAt = new Promise((resolve) => {
       this.noteJobCall = resolve;

@@ -6,14 +6,14 @@ import { isComputing } from '../clock/threads.ts';
 import { SECOND_WORKER, WORKER, type WorkerName } from '../history/events.ts';
 import { CAN_TELL_CALLERS, hasConnection } from '../sandbox/callers.ts';
 import type { Program } from '../sandbox/program.ts';
-import type { RunContext } from './run-context.ts';
+import type { RunParts } from './run-parts.ts';
 
 export class Workers {
-  private readonly context: RunContext;
+  private readonly context: RunParts;
   private readonly supervised = new Set<Program>();
   private crashes = 0;
 
-  constructor(context: RunContext) {
+  constructor(context: RunParts) {
     this.context = context;
   }
 

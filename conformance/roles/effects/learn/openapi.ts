@@ -217,7 +217,7 @@ class Api {
   }
 
   /**
-   * A parameter keeps its first example, since what is made under one merchant is not found under another. It is known by the path
+   * A parameter keeps the example that it was first sent with, since what is made under one merchant is not found under another. It is known by the path
    * before it, and by its name unless that is as plain as `id`.
    */
   private pathValueOf(name: string, pathBefore: string, example: string): string {

@@ -9,9 +9,10 @@ import { orderOf } from '../drivers/client-order.ts';
 import { Customer } from '../drivers/customer.ts';
 import { type Driver, EMPTY_RECORDING } from '../drivers/driver.ts';
 import { read, take, Unprepared } from '../drivers/queries.ts';
+import { awaitQuiet } from '../drivers/quiet.ts';
 import type { RunContext } from '../drivers/run-context.ts';
 import { Session } from '../drivers/session.ts';
-import { awaitQuiet, deliverLateCalls } from '../drivers/settling.ts';
+import { deliverLateCalls } from '../drivers/settling.ts';
 import { type Effect, routeFrom } from '../file/spec.ts';
 import {
   type CallEvent,

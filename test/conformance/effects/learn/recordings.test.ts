@@ -22,7 +22,7 @@ const post = (path: string, body: object, response: object = {}) => ({
 const har = (entries: readonly object[]) => ({ log: { version: '1.2', entries } });
 
 test.each(['merchant', 'merchant_code'])(
-  'a path parameter keeps its first example, also under the name %s',
+  'a path parameter has one value along a chain, also under the name %s',
   async (name) => {
     const operation = (parameter: string, example: string) => ({
       post: {
@@ -35,8 +35,8 @@ test.each(['merchant', 'merchant_code'])(
       [`/merchants/{${name}}/readers/{reader}/checkout`]: operation(name, 'BBB'),
     };
     const draft = JSON.stringify(await draftOf({ openapi: '3.0.3', paths }));
-    expect(draft).toContain('POST /merchants/AAA/readers/{reader}/checkout');
-    expect(draft).not.toContain('BBB');
+    const merchants = [...draft.matchAll(/POST \/merchants\/(AAA|BBB)\/readers/g)].map(([, merchant]) => merchant);
+    expect(merchants).toEqual([merchants[0], merchants[0]]);
   },
 );
 

@@ -22,6 +22,11 @@ test('a job that was removed before its work is lost at a kill, and no repeat of
   expect(text.match(/client POST \/pay/g)).toHaveLength(1);
 });
 
+fullTest('a worker that reads another queue is told from one that loses its job', async () => {
+  const { result, text } = await firstFailure(shopOnRedis('right', { worker: 'sleep 600' }), 'kill-before');
+  expect(reasonIn(result, 'SAGA-SUCCESS.charge'), text).toBe('job/never-begun');
+});
+
 describe('a job is delivered again', () => {
   fullTest('after a kill, and the trace shows where it was taken and acknowledged', async () => {
     const { result, text } = await firstFailure(shopOnRedis('new-key-per-delivery'), 'kill-after');

@@ -37,7 +37,6 @@ if (process.argv[2] === 'trigger') {
 } else {
   await db.query("update runs set status='enqueued' where status='running'");
   while (await redis.rpoplpush('active', 'jobs'));
-  console.log('worker ready');
   await Promise.all(
     [0, 1].map(async () => {
       const r = redis.duplicate();
