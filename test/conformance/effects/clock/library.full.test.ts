@@ -150,6 +150,17 @@ it.each([
   expect(followers.whyNot).toBe(why);
 });
 
+it('replaces no wait and no reading of the time that its page does not name', () => {
+  const page = readFileSync(join(HERE, '../../../../docs/clock.md'), 'utf8');
+  const symbols = shell(`nm --dynamic --defined-only --format=just-symbols ${clock.environment.LD_PRELOAD}`);
+  const isOtherForm = (name: string) => /^_|64$/.test(name);
+  const isOnlyWatched = (name: string) =>
+    /exec|spawn|^socket$|setsockopt|signal|broadcast|timer_(create|delete)/.test(name);
+  const functions = symbols.split('\n').filter((name) => !isOtherForm(name) && !isOnlyWatched(name));
+  expect(functions).toContain('thrd_sleep');
+  expect(functions.filter((name) => !page.includes(`\`${name}\``))).toEqual([]);
+});
+
 it('is compiled anew if its copy in the cache is empty', () => {
   vi.stubEnv('XDG_CACHE_HOME', folder);
   onTestFinished(() => void vi.unstubAllEnvs());
