@@ -4,6 +4,7 @@ import type { Evidence } from '../check.ts';
 import { withProvider } from '../html/page/provider.ts';
 import { wrapped } from '../text/layout.ts';
 import { ADVICE, HARMS, type Row } from './rules/index.ts';
+import { POWER_ADVICE } from './rules/power.ts';
 import { keySteps, type Step, stepNumbers, stepsOf } from './steps.ts';
 
 export interface Explanation {
@@ -71,7 +72,8 @@ function explanationOf(evidence: Evidence): Explanation {
   const filled = (text: string | null | undefined, row: Row | undefined): string | null =>
     text?.replace(FACT, (_, name: string) => String(reasonFor(row, evidence)?.facts[name] ?? '?')) ?? null;
   const harm = rowFor(HARMS, broken);
-  const advice = finding === undefined ? rowFor(ADVICE, earlier) : undefined;
+  /** A finding brings its own cause and fix, which only a missing sync replaces. */
+  const advice = rowFor(finding === undefined ? ADVICE : POWER_ADVICE, earlier);
   const brokenOf = (row: Row | undefined): readonly string[] =>
     earlier.filter(
       (each) =>
@@ -90,7 +92,8 @@ function explanationOf(evidence: Evidence): Explanation {
     ...new Set(finding !== undefined ? [label] : [...brokenOf(harm), ...brokenOf(advice), ...broken, ...clauses]),
   ];
   const why = filled(advice?.cause, advice);
-  const cause = finding?.cause ?? (why === null || advice?.isCertain === true ? why : `likely: ${why}`);
+  const advised = why === null || advice?.isCertain === true ? why : `likely: ${why}`;
+  const cause = advised ?? finding?.cause ?? null;
 
   const fix =
     advice === undefined ? ownFix : (filled(advice.fix, advice) ?? (advice.codes === undefined ? null : hint));

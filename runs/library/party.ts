@@ -1,5 +1,5 @@
 /** Tests a real program against a role of the user's own system. */
-import { join } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { type CreateParty, PARTY, type PartyObject, type PartyResult } from '../../conformance/roles/index.ts';
 import { bySchema } from '../../model/files/document.ts';
 import type { Effort } from '../../properties/results/effort.ts';
@@ -23,9 +23,10 @@ import type { ConformanceOptions } from './conformance-plan.ts';
 import { refuseIdle } from './given.ts';
 import type { Outcome, RunOptions } from './outcome.ts';
 import { type Naming, namingOf, type TargetInput, withTarget } from './target.ts';
+import { meansIn } from './target-options.ts';
 import { finishTest, limitsOf, openTest, untilEnded } from './test-run.ts';
 
-type Shared = 'jobs' | 'timeout' | 'callTimeout' | 'sources' | 'schedule';
+type Shared = 'jobs' | 'timeout' | 'callTimeout' | 'sources' | 'schedule' | 'powerLoss';
 
 export interface PartyOptions extends Omit<RunOptions, 'resume'>, SystemOptions, Pick<ConformanceOptions, Shared> {
   /** How many seeded longer paths follow the tests that cover the model. */
@@ -41,13 +42,17 @@ export interface PartyTested extends Outcome<ConformanceResult> {
 /** A name as on the command line, a function that makes the party, or one object, which is then never crashed. */
 export type PartyTarget = string | CreateParty | PartyObject;
 
-const DEFAULT_RUNS = 20;
+export const DEFAULT_RUNS = 20;
 
 export async function testParty(input: PartyTarget, given: PartyOptions): Promise<PartyTested> {
   refuseOverwriting(undefined, given);
   const saved = given.schedule === undefined ? undefined : savedFailureIn(given.schedule);
   if (saved !== undefined) refuseIdle(given, 'a saved failure', (name) => name === 'runs');
-  const options = { ...(saved && { system: saved.system, as: saved.as }), ...given };
+  /** A file may come from anywhere and a model is code, so only a failure of this folder's own store names its model. */
+  const isOwn = resolve(dirname(given.schedule ?? '')) === resolve(FAILURES);
+  const options = { ...(saved && { as: saved.as, ...(isOwn && { system: saved.system }) }), ...given };
+  /** A failure that was found under power cuts may not show without them. */
+  const powerLoss = options.powerLoss === true || saved?.options === '--power-loss';
   const { seconds, patienceMs, jobs } = limitsOf(options);
   const runs = integerFrom('--runs', options.runs ?? DEFAULT_RUNS, 0, 1_000_000);
   const system = systemGiven(options);
@@ -57,7 +62,7 @@ export async function testParty(input: PartyTarget, given: PartyOptions): Promis
   const naming = namingOf(role, input as TargetInput, {});
   let opened: OpenRun | undefined;
   const open = (): OpenRun => {
-    opened ??= openTest(headerFor(naming, system, tested, runs, options), options, '');
+    opened ??= openTest(headerFor(naming, system, tested, runs, { ...options, powerLoss }), options, '');
     return opened;
   };
   return withTarget(role, input as TargetInput, { beforeLoading: open }, async (target, scratch, conceal) => {
@@ -65,7 +70,7 @@ export async function testParty(input: PartyTarget, given: PartyOptions): Promis
     const origin = { target: naming.shown, system: system.name, as: tested.name };
     const found = await untilEnded(options, seconds, ({ signal }) => {
       const party = new PARTY.Run(tested, {
-        target,
+        target: { ...target, runsInHarness: !naming.name.startsWith('stdio:') },
         version: VERSION,
         patienceMs,
         dataDir: () => scratch.folder(),
@@ -74,6 +79,7 @@ export async function testParty(input: PartyTarget, given: PartyOptions): Promis
         seed: system.limits.seed,
         runs,
         jobs,
+        cutsPower: powerLoss,
         progress: (text) => options.onProgress?.(text),
       });
       return test === undefined ? party.suite() : party.replay(test);
@@ -81,7 +87,7 @@ export async function testParty(input: PartyTarget, given: PartyOptions): Promis
     const { schedules } = found;
     const logs = conceal(found.logs);
     if (run.isStored) for (const each of logs) written(join(FAILURES, `${each.id}.log`), logText(each));
-    const again = withOptions({ 'call-timeout': options.callTimeout?.toString() });
+    const again = withOptions({ 'power-loss': powerLoss, 'call-timeout': options.callTimeout?.toString() });
     const result = { ...conceal(found.result), target: naming.shown, ...again };
     return { ...finishTest(run, { result, schedules }, options), logs, schedules };
   }).finally(() => opened?.close());
@@ -101,14 +107,14 @@ function headerFor(
   system: GivenSystem,
   tested: TestedRole,
   runs: number,
-  { sources = [], schedule }: PartyOptions,
+  { sources = [], schedule, powerLoss = false }: PartyOptions,
 ): RunHeader {
   const program = filesOfTarget(name);
   const files = [...program.files, ...sources, ...system.files];
   const isKnown = (program.isKnown && program.files.length > 0) || sources.length > 0;
   const effort: Effort = {
     atLeast: { 'seeded paths': runs },
-    with: tested.searched.isExhaustive ? ['a search of the whole model'] : [],
+    with: [...(tested.searched.isExhaustive ? ['a search of the whole model'] : []), ...meansIn({ powerLoss })],
   };
   const plan = {
     role: PARTY.name,
@@ -120,6 +126,7 @@ function headerFor(
     as: tested.name,
     ...system.limits,
     only: schedule === undefined ? null : [schedule],
+    ...(powerLoss && { powerLoss }),
     effort,
   };
   const played = filesOfOptions(schedule === undefined ? {} : { schedule });

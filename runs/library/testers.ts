@@ -37,7 +37,7 @@ export interface Tester<Plan = unknown> {
 const ONLY_FOR_EFFECTS = /^(all|only|contain)$/;
 const ONLY_FOR_PARTIES = /^(system|as|maxStates)$/;
 const ALSO_FOR_PARTIES =
-  /^(jobs|timeout|callTimeout|runs|seed|sources|schedule|failFast|verbose|json|junit|html|events|help)$/;
+  /^(jobs|timeout|callTimeout|runs|seed|sources|schedule|powerLoss|failFast|verbose|json|junit|html|events|help)$/;
 const FOR_ALL_ROLES =
   /^(jobs|depth|timeout|timeBudget|runs|seed|shard|resume|sources|schedule|corpus|failFast|maxFailures|yesSandbox|verbose|json|junit|html|events|help)$/;
 

@@ -25,6 +25,8 @@ export interface PartyTest {
   readonly stimuli: readonly Stimulus[];
 }
 
+export const hasCrash = ({ stimuli }: PartyTest): boolean => stimuli.some(({ kind }) => kind === 'restart');
+
 export const timerKey = ({ name, ms, event, isNameless }: ModelTimer): string =>
   comparedText([isNameless ? '' : name, ms, event]);
 

@@ -6,8 +6,11 @@ import { PARTY_RULES } from '../../../sims/party/difference.ts';
 import type { PartyTest } from '../../../sims/party/stimulus.ts';
 import type { TestedRole } from '../../../sims/party/tested-role.ts';
 import { COMMON_RULES } from '../../contract/rules.ts';
+import { blamed } from '../../power/blame.ts';
+import type { PowerSupply } from '../../power/supply.ts';
 import { type CaseRow, defineRole, type Role } from '../../role.ts';
 import { emptyNotes, type Notes, runOnce } from '../../runner/one-case.ts';
+import { ANY_TARGET } from '../../runner/role-options.ts';
 import type { TrialSettings } from '../../trial.ts';
 import { PARTY_CONTRACT } from './contract.ts';
 import { checkUp } from './doctor.ts';
@@ -43,6 +46,7 @@ export function roleOf(tested: TestedRole): Role {
         : refused('', `"${name}" is no target for a party`, 'give stdio:"COMMAND" or module:FILE'),
     builtin: (name) => refused('', `there is no built-in party "${name}"`, 'give stdio:"COMMAND" or module:FILE'),
     starters: {},
+    options: { powerLoss: ANY_TARGET },
     open(options, _learnt, each) {
       const party = each?.test.party ?? tested.seats[0]?.id ?? '';
       const trial = new PartyTrial(options, party, tested.comparisonFor(party));
@@ -62,6 +66,8 @@ export interface Played {
   readonly steps: readonly ComparedStep[];
   /** The program's own log and all messages, unless the test has passed. */
   readonly transcript: { readonly log: string; readonly messages: string } | undefined;
+  /** With `--power-loss`: what its cuts have lost. */
+  readonly power: PowerSupply | undefined;
 }
 
 export const hasFailed = ({ result }: Played): boolean => result.verdict.verdict === 'failed';
@@ -82,7 +88,22 @@ export class Player {
     this.notes = emptyNotes(this.role);
   }
 
-  async play(test: PartyTest): Promise<Played> {
+  play(test: PartyTest): Promise<Played> {
+    return this.playWith(test, this.settings);
+  }
+
+  /** If the test passes with plain kills in place of power cuts, its result gets the missing sync as a reason. */
+  async withMissingSync(failed: Played): Promise<Played> {
+    const { powerLoss, ...unsupervised } = this.settings;
+    if (powerLoss === undefined || failed.power === undefined) return failed;
+    const result = await blamed(failed.result, failed.power, powerLoss, async (control) => {
+      const settings = control === 'unsupervised' ? unsupervised : { ...this.settings, control };
+      return (await this.playWith(failed.test, settings)).result;
+    });
+    return { ...failed, result };
+  }
+
+  private async playWith(test: PartyTest, settings: TrialSettings): Promise<Played> {
     const seen: { trial?: PartyTrial; transcript?: Played['transcript'] } = {};
     const row: PartyCase = {
       id: `test-${++this.count}`,
@@ -94,9 +115,9 @@ export class Player {
     };
     const heard: TrialSettings['heard'] = (_, { log, messages }) =>
       Object.assign(seen, { transcript: { log, messages } });
-    const { result } = await runOnce(row, this.role, { ...this.settings, heard }, this.notes, 1);
+    const { result, power } = await runOnce(row, this.role, { ...settings, heard }, this.notes, 1);
     for (const field of seen.trial?.comparison.state.hidden ?? []) this.hiddenFields.add(field);
     for (const field of seen.trial?.comparison.state.unknown ?? []) this.unknownFields.add(field);
-    return { test, result, steps: seen.trial?.steps ?? [], transcript: seen.transcript };
+    return { test, result, steps: seen.trial?.steps ?? [], transcript: seen.transcript, power };
   }
 }

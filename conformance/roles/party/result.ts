@@ -5,6 +5,7 @@ import type { CaseResult, ConformanceResult } from '../../../properties/results/
 import type { CheckVerdict } from '../../../properties/results/verdict.ts';
 import type { ComparedStep } from '../../../sims/party/comparison.ts';
 import { ruleNamed } from '../../contract/rules.ts';
+import { POWER_CASE } from '../../power/coverage.ts';
 import { clausesOf } from '../../runner/clause-results.ts';
 import { adviceFor } from './advice.ts';
 import { RULES, SUITE_VERSION } from './play.ts';
@@ -15,12 +16,17 @@ const TITLES = {
   'seeded-paths': 'it reacts as its model does on seeded longer paths',
   'state-reported': 'it reports every field that a property reads',
   'saved-failure': 'it reacts as its model does to the events of a saved failure',
+  [POWER_CASE]: 'power cuts in the data folder',
   log: 'each line of the log is what its model does',
 } as const;
 export type CaseId = keyof typeof TITLES;
 
+/** Two cases compare no reactions, and only say how much the others have shown. */
+const rulesOf = (id: string): readonly string[] =>
+  id === 'state-reported' || id === POWER_CASE ? [] : Object.keys(RULES);
+
 export function caseWith(id: CaseId, verdict: CheckVerdict): CaseResult {
-  const kept = verdict.verdict === 'passed' && id !== 'state-reported' ? Object.keys(RULES) : [];
+  const kept = verdict.verdict === 'passed' ? rulesOf(id) : [];
   return { id, title: TITLES[id], verdict, failed: [], kept, violated: [], schedule: [], hint: '' };
 }
 
@@ -33,12 +39,14 @@ export interface Failure {
   readonly steps: readonly ComparedStep[];
   readonly failed: CaseResult['failed'];
   readonly messages?: string | undefined;
+  /** What is known of its cause beside the events. */
+  readonly reasons?: CaseResult['reasons'];
   /** How many plays of these steps failed, and how many there were. */
   readonly reproduced: readonly [number, number];
 }
 
 export function failedCase(id: CaseId, failure: Failure): CaseResult {
-  const { party, steps, failed, messages, reproduced } = failure;
+  const { party, steps, failed, messages, reasons = [], reproduced } = failure;
   const differences = steps.at(-1)?.differences ?? [];
   const crashes = steps.filter(({ kind }) => kind === 'restart').length;
   /** A log is not shrunk, so only a restart just before the difference is suspect. */
@@ -54,7 +62,7 @@ export function failedCase(id: CaseId, failure: Failure): CaseResult {
   return {
     ...caseWith(id, { verdict: 'failed' }),
     failed,
-    reasons: [{ rule: failed[0]?.clause ?? '', ...reason('party/differs-after-events', {}, shownEvents) }],
+    reasons: [...reasons, { rule: failed[0]?.clause ?? '', ...reason('party/differs-after-events', {}, shownEvents) }],
     schedule: scheduleOf(party, steps),
     hint: fix,
     timeline,
@@ -80,12 +88,7 @@ type Particular = Pick<ConformanceResult, 'target' | 'sink' | 'cases' | 'odditie
 };
 
 export function resultWith({ party, cases, ...particular }: Particular): ConformanceResult {
-  const rows = cases.map(({ id, title, hint }) => ({
-    id,
-    title,
-    hint,
-    clauses: id === 'state-reported' ? [] : Object.keys(RULES),
-  }));
+  const rows = cases.map(({ id, title, hint }) => ({ id, title, hint, clauses: rulesOf(id) }));
   return {
     ...particular,
     role: 'party',

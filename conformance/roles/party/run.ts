@@ -3,8 +3,10 @@ import { breathe } from '../../../io/clock.ts';
 import type { CaseResult, ConformanceResult } from '../../../properties/results/result.ts';
 import type { CheckVerdict } from '../../../properties/results/verdict.ts';
 import type { Path } from '../../../sims/party/paths.ts';
-import type { PartyTest } from '../../../sims/party/stimulus.ts';
+import { hasCrash, type PartyTest } from '../../../sims/party/stimulus.ts';
 import type { TestedRole } from '../../../sims/party/tested-role.ts';
+import { POWER_CASE, PowerCoverage, WITHOUT_POWER_LOSS } from '../../power/coverage.ts';
+import { powerLossFor } from '../../power/run.ts';
 import { pooled } from '../../search/pooled.ts';
 import type { TrialSettings } from '../../trial.ts';
 import { hiddenFieldsNote, unknownFieldWarnings, verdictOnFields } from './fields.ts';
@@ -19,6 +21,8 @@ export interface PartySettings extends TrialSettings {
   /** How many seeded paths follow the tests that cover the model. */
   readonly runs: number;
   readonly jobs: number;
+  /** `--power-loss`. */
+  readonly cutsPower?: boolean;
   readonly progress?: (text: string) => void;
 }
 
@@ -33,6 +37,7 @@ export class PartyRun {
   private readonly tested: TestedRole;
   private readonly settings: PartySettings;
   private readonly player: Player;
+  private readonly power: PowerCoverage | undefined;
   private readonly passed: Path[] = [];
   private readonly schedules: ReturnType<typeof savedFailure>[] = [];
   private readonly logs: PartyResult['logs'][number][] = [];
@@ -42,7 +47,9 @@ export class PartyRun {
   constructor(tested: TestedRole, settings: PartySettings) {
     this.tested = tested;
     this.settings = settings;
-    this.player = new Player(tested, settings);
+    this.power = settings.cutsPower === true ? new PowerCoverage() : undefined;
+    const powerLoss = this.power && powerLossFor(settings.target, this.power);
+    this.player = new Player(tested, { ...settings, powerLoss });
   }
 
   async suite(): Promise<PartyResult> {
@@ -66,9 +73,10 @@ export class PartyRun {
       });
     const { isExhaustive, seededRuns, graph } = searched;
     const search = { isExhaustive, systemStates: graph.size, seededRuns, seed: settings.seed, ...coverage };
-    return this.resultOf(cases, { search }, [
+    return this.resultOf([...cases, ...this.powerCaseAfter(cases)], { search }, [
       ...hiddenFieldsNote(player.hiddenFields),
       ...crashNotes(tested),
+      ...this.powerNotes(cases),
       ...boundNotes(tested),
     ]);
   }
@@ -77,9 +85,22 @@ export class PartyRun {
     const played = await this.player.play(test);
     if (hasPassed(played)) this.count(played.steps.length);
     const each = hasFailed(played)
-      ? this.reported('saved-failure', played, [1, 1])
+      ? await this.reported('saved-failure', played, [1, 1])
       : this.unfailed('saved-failure', played, played.result.verdict);
-    return this.resultOf([each], { isReplay: true }, []);
+    return this.resultOf([each, ...(hasCrash(test) ? this.powerCaseAfter([each]) : [])], { isReplay: true }, []);
+  }
+
+  /** How many cuts were made before a failure ended the run depends on timing, so they are counted only without one. */
+  private powerCaseAfter(cases: readonly CaseResult[]): readonly CaseResult[] {
+    return this.power === undefined ? [] : [followerOf(cases, POWER_CASE) ?? this.power.result];
+  }
+
+  private powerNotes(cases: readonly CaseResult[]): readonly string[] {
+    const { tested, power, settings } = this;
+    const { durable = [] } = tested.definition;
+    if (power !== undefined) return followerOf(cases, POWER_CASE) === undefined ? power.limitations : [];
+    const keepsData = durable === true || durable.length > 0;
+    return keepsData && canCrash(tested) && settings.target.runsInHarness !== true ? [WITHOUT_POWER_LOSS] : [];
   }
 
   private count(events: number): void {
@@ -134,13 +155,16 @@ export class PartyRun {
     return this.unfailed(id, played, { verdict: 'could not run', fault: 'target', why });
   }
 
-  private reported(id: CaseId, played: Played, reproduced: readonly [number, number]): CaseResult {
+  private async reported(id: CaseId, failure: Played, reproduced: readonly [number, number]): Promise<CaseResult> {
+    const played = await this.player.withMissingSync(failure);
+    if (!hasFailed(played)) return this.unfailed(id, played, played.result.verdict);
     const { test, steps, result, transcript } = played;
-    const saved = savedFailure(this.settings.origin, test);
+    const needsPowerLoss = played.power !== undefined && hasCrash(test);
+    const saved = savedFailure({ ...this.settings.origin, ...(needsPowerLoss && { options: '--power-loss' }) }, test);
     this.schedules.push(saved);
     if (transcript !== undefined) this.logs.push({ id: saved.id, ...transcript });
-    const { failed, messages } = result;
-    return failedCase(id, { id: saved.id, party: test.party, steps, failed, messages, reproduced });
+    const { failed, messages, reasons } = result;
+    return failedCase(id, { id: saved.id, party: test.party, steps, failed, messages, reasons, reproduced });
   }
 
   private unfailed(id: CaseId, { transcript }: Played, verdict: CheckVerdict): CaseResult {
@@ -178,9 +202,12 @@ function followerOf(earlier: readonly CaseResult[], id: CaseId): CaseResult | un
 const boundNotes = ({ system, searched }: TestedRole): readonly string[] =>
   system.within !== undefined && searched.graph.isCut ? ["steps that leave the model's bound `within`"] : [];
 
-function crashNotes({ name, definition, searched }: TestedRole): readonly string[] {
-  const hasCrashes = searched.graph.transitions.some(({ stimulus }) => stimulus.kind === 'restart');
-  if (!hasCrashes) return [`a crash: the model has none for ${name}; faults.crash adds them`];
+const canCrash = ({ searched }: TestedRole): boolean =>
+  searched.graph.transitions.some(({ stimulus }) => stimulus.kind === 'restart');
+
+function crashNotes(tested: TestedRole): readonly string[] {
+  const { name, definition } = tested;
+  if (!canCrash(tested)) return [`a crash: the model has none for ${name}; faults.crash adds them`];
   return definition.atomic === false
     ? [
         'a crash inside a step, which the model allows: the program is killed only between two events (see test effects)',
