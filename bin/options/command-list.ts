@@ -31,7 +31,6 @@ export const WHICH_COMMAND: readonly (readonly [has: string, ...commands: string
   ['an A2A agent', 'test agent URL'],
   ['a changed rule', 'draft init my.ts --extends reference', 'compare reference my.ts'],
   ['a protocol of your own', 'verify system.ts'],
-  ['code for a role of it', 'test party TARGET --system system.ts --as ROLE'],
   ['a pull request to guard', 'gate .finality/runs --policy FILE'],
   ['a trace of an incident', 'check trace.ndjson'],
   ['the journal of a stuck saga', 'saga journal.ndjson'],
