@@ -4,7 +4,7 @@
     finality test coordinator stdio:"python3 coordinator.py"
 
 It passes as it is: it collects votes, lets the log decide, drives the decision to the end, compensates a split, and
-survives a SIGKILL at any moment. Each composite is one generator, which yields whenever it waits for an answer or for
+survives a power cut at any moment. Each composite is one generator, which yields whenever it waits for an answer or for
 time. stdin and stdout carry one JSON-RPC message per line; write other output to stderr.
 """
 import hashlib
@@ -49,7 +49,13 @@ class Join:
     def save(self):
         with open(self.path + ".new", "w", encoding="utf-8") as file:
             file.write(json.dumps(self.kept))
+            file.flush()
+            os.fsync(file.fileno())
         os.replace(self.path + ".new", self.path)
+        if os.name == "posix":  # A rename outlives a power cut only once its folder is synced.
+            folder = os.open(os.path.dirname(self.path), os.O_RDONLY)
+            os.fsync(folder)
+            os.close(folder)
 
     def report(self, state, **more):
         """An outcome stays, also while a restarted coordinator goes through the steps again."""

@@ -5,11 +5,21 @@
  *     finality test coordinator stdio:"npx tsx coordinator.ts"
  *
  * It passes as it is: it collects votes, lets the log decide, drives the decision to the end, compensates a split, and
- * survives a SIGKILL at any moment. stdin and stdout carry one JSON-RPC message per line; write other output to stderr.
+ * survives a power cut at any moment. stdin and stdout carry one JSON-RPC message per line; write other output to stderr.
  */
 import { createHash } from 'node:crypto';
-import { existsSync, readdirSync, readFileSync, realpathSync, renameSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import {
+  closeSync,
+  existsSync,
+  fsyncSync,
+  openSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  renameSync,
+  writeFileSync,
+} from 'node:fs';
+import { dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { pathToFileURL } from 'node:url';
 
@@ -111,8 +121,13 @@ class Join {
   }
 
   save(): void {
-    writeFileSync(`${this.path}.new`, JSON.stringify(this.kept));
+    writeFileSync(`${this.path}.new`, JSON.stringify(this.kept), { flush: true });
     renameSync(`${this.path}.new`, this.path);
+    /** A rename outlives a power cut only once its folder is synced, which Windows cannot do. */
+    if (process.platform === 'win32') return;
+    const folder = openSync(dirname(this.path), 'r');
+    fsyncSync(folder);
+    closeSync(folder);
   }
 
   /** An outcome stays, also while a restarted coordinator goes through the steps again. */

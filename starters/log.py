@@ -25,7 +25,8 @@ class Log:
     def __init__(self):
         self.lock = threading.Lock()
         self.db = sqlite3.connect(os.path.join(FOLDER, "decisions.db"), check_same_thread=False, isolation_level=None)
-        self.db.execute("PRAGMA synchronous = FULL")
+        # With FULL, a power cut can bring back the rollback journal, which then undoes a commit.
+        self.db.execute("PRAGMA synchronous = EXTRA")
         # Text is compared byte by byte here. In MySQL use a binary collation.
         self.db.execute(
             "CREATE TABLE IF NOT EXISTS decisions (id TEXT, digest TEXT, value TEXT, writer TEXT, PRIMARY KEY (id, digest))"

@@ -9,7 +9,16 @@
  * replace `Saga` at the places marked YOURS. stdin and stdout carry one JSON-RPC message per line; write other output to
  * stderr.
  */
-import { closeSync, existsSync, fsyncSync, openSync, readFileSync, realpathSync, writeSync } from 'node:fs';
+import {
+  closeSync,
+  existsSync,
+  fsyncSync,
+  openSync,
+  readFileSync,
+  realpathSync,
+  truncateSync,
+  writeSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -64,7 +73,7 @@ class Journal {
       .split('\n')
       .flatMap((line) => (line.startsWith('{') && line.endsWith('}') ? [JSON.parse(line)] : []));
     this.file = openSync(path, 'a');
-    if (whole.length < text.length) writeSync(this.file, '\n');
+    if (whole.length < text.length) truncateSync(path, Buffer.byteLength(whole));
   }
 
   close(): void {

@@ -72,7 +72,7 @@ async function main(): Promise<void> {
   const { port } = server.address() as AddressInfo;
   if (!isKnown) {
     await ask(`${admin}/deployments`, { uri: `http://127.0.0.1:${port}` });
-    writeFileSync(portFile, String(port));
+    writeFileSync(portFile, String(port), { flush: true });
   }
   serve({
     name: 'Restate',

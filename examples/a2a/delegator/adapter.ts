@@ -34,8 +34,7 @@ export class Adapter {
   }
 
   start(dataDir: string, trust: Trust): Delegator {
-    // The harness kills the process and not the machine, so a flush would only cost time.
-    return new Delegator(new Records(join(dataDir, 'delegator.db'), { isFlushed: false }), trust);
+    return new Delegator(new Records(join(dataDir, 'delegator.db')), trust);
   }
 
   withBudgetHeld(id?: string): readonly Delegation[] {
