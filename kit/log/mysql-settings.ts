@@ -8,6 +8,20 @@ const FLUSH = 'innodb_flush_log_at_trx_commit';
 /** After its timeout, semi-synchronous replication goes on asynchronously. */
 const LONG_ENOUGH_MS = 86_400_000;
 
+type Switch = readonly [name: string, wrong: RegExp, risk: string, remedy: string];
+
+/** A server that does not show one of these has no such switch. */
+const OF_SOME_SERVERS: readonly Switch[] = [
+  [
+    'innodb_flush_method',
+    /^(nosync|littlesync|O_DIRECT_NO_FSYNC)$/i,
+    'some files are never synced, so a power failure can lose decisions',
+    'set innodb_flush_method = O_DIRECT or fsync',
+  ],
+  ['Innodb_redo_log_enabled', /^OFF$/, 'a crash can lose every decision', 'run ALTER INSTANCE ENABLE INNODB REDO_LOG'],
+  ['sync_frm', /^OFF$/, 'a power failure can lose a new table of decisions', 'set sync_frm = ON'],
+];
+
 export async function mysqlSettings(query: Query): Promise<readonly Setting[]> {
   const rows = [...(await query('SHOW GLOBAL VARIABLES')), ...(await query('SHOW GLOBAL STATUS'))];
   const all = new Map(
@@ -20,12 +34,12 @@ export async function mysqlSettings(query: Query): Promise<readonly Setting[]> {
   };
   const always = [
     one(FLUSH, /^[13]$/, 'a crash or a power failure forgets the decisions of the last second', '1'),
-    one(
-      'innodb_doublewrite',
-      /^(ON|DETECT_AND_RECOVER|fast)$/,
-      'a power failure can damage the table of decisions',
-      'ON',
-    ),
+    one('innodb_doublewrite', /^(ON|DETECT_AND_RECOVER)$/, 'a power failure can damage the table of decisions', 'ON'),
+    ...OF_SOME_SERVERS.flatMap(([name, wrong, risk, remedy]) => {
+      const value = all.get(name);
+      return value === undefined ? [] : [setting(name, value, wrong.test(value), risk, remedy)];
+    }),
+    ...debugNoSync(all),
   ];
   /** Without a binary log there is no replica. */
   if (all.get('log_bin') === 'OFF') return always;
@@ -34,6 +48,15 @@ export async function mysqlSettings(query: Query): Promise<readonly Setting[]> {
     one('sync_binlog', /^1$/, 'after a power failure, recovery rolls back decisions that the binary log has lost', '1'),
     await replicasOf(all, query),
   ];
+}
+
+/** MariaDB shows `--debug-no-sync` nowhere, but its count of syncs stays at 0, even after a table was created. */
+function debugNoSync(all: ReadonlyMap<string, string>): readonly Setting[] {
+  const syncs = all.get('Syncs');
+  if (syncs === undefined) return [];
+  const isOn = syncs === '0';
+  const risk = 'syncs are left out, so a power failure can lose the table of decisions';
+  return [setting('debug_no_sync', isOn ? 'ON' : 'OFF', isOn, risk, 'start the server without --debug-no-sync')];
 }
 
 async function replicasOf(all: ReadonlyMap<string, string>, query: Query): Promise<Setting> {

@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { afterAll, expect, test, vi } from 'vitest';
 import { freePort } from '../../free-port.ts';
-import { IS_FULL } from '../../level.ts';
+import { fullRows, fullTest, IS_FULL } from '../../level.ts';
 import { broken, examined, judged, wrongAt } from './judged.ts';
 import { PASSWORD, portOf, Servers } from './servers.ts';
 
@@ -119,3 +119,25 @@ if (IS_FULL)
     await eventually(source.url, ...known, flavor === 'mysql' ? /replicas: not known.*PROCESS/ : /replicas: 1/);
     await Promise.all([source.stop(), follower.stop()]);
   });
+
+test.each(
+  fullRows([
+    ['mariadb', '--innodb-flush-method=nosync', /^innodb_flush_method: nosync/],
+    ['mariadb', '--innodb-flush-method=littlesync', /^innodb_flush_method: littlesync/],
+    ['mariadb', '--debug-no-sync', /^debug_no_sync: ON/],
+    ['mariadb', '--skip-sync-frm', /^sync_frm: OFF/],
+    ['mysql', '--innodb-flush-method=O_DIRECT_NO_FSYNC', /^innodb_flush_method: O_DIRECT_NO_FSYNC/],
+  ] as const),
+)('%s: %s is seen', async (flavor, option, said) => {
+  const { url, stop } = await servers.running(await servers.mysql(flavor, [option]));
+  await eventually(url, said);
+  await stop();
+});
+
+fullTest('mysql: a disabled redo log is seen', async () => {
+  const { url, stop } = await servers.running(
+    await servers.mysql('mysql', [], 'ALTER INSTANCE DISABLE INNODB REDO_LOG;'),
+  );
+  await eventually(url, /^Innodb_redo_log_enabled: OFF/);
+  await stop();
+});
