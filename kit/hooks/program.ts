@@ -28,6 +28,11 @@ export class Program {
   private process: Process | undefined;
   private readonly waiting = new Map<number, (heard: Heard) => void>();
   private calls = 0;
+  /**
+   * It has answered, or has run until it was killed. If it ends at a later start, the call is `unknown`, however soon that
+   * happens: what a failure is called must not depend on the speed of the machine.
+   */
+  private hasRun = false;
   port = 0;
   /** Of this start, for hooks over HTTP. */
   secret = '';
@@ -54,13 +59,20 @@ export class Program {
 
   async kill(): Promise<void> {
     const { process } = this;
+    this.hasRun ||= process !== undefined && process.exit === undefined;
     this.running = undefined;
     await process?.killTree();
   }
 
   private up(): Promise<Process> {
-    this.running ??= this.start();
-    return this.running;
+    if (this.running !== undefined) return this.running;
+    const starting = this.start();
+    this.running = starting;
+    /** A start can fail before there is a process whose end would allow the next one, as when no port is free. */
+    starting.catch(() => {
+      if (this.running === starting) this.running = undefined;
+    });
+    return starting;
   }
 
   private async start(): Promise<Process> {
@@ -81,7 +93,7 @@ export class Program {
     });
     const isReady =
       launch.kind === 'peer'
-        ? (await within(this.listen(process), FALSE_START_MS)) === undefined
+        ? await this.hasBegun(process)
         : await process.ready(() => isListening({ host: '127.0.0.1', port: this.port }), START_MS);
     if (isReady) return process;
     const isSilent = process.exit === undefined;
@@ -96,11 +108,18 @@ export class Program {
     throw new CannotStart(`the command ${how}${last === '' ? hint : `: ${excerpt(last)}`}${quoting}`);
   }
 
+  private async hasBegun(process: Process): Promise<boolean> {
+    const ended = this.listen(process);
+    return this.hasRun || (await within(ended, FALSE_START_MS)) === undefined;
+  }
+
   /** Hands the answers on its stdout to the calls that wait, until it has ended. */
   private listen({ child, exited }: Process): Promise<object> {
     const line = (text: string): void => {
       const answer = answerIn(text);
-      if (answer !== undefined) this.waiting.get(answer.id)?.(answer);
+      if (answer === undefined) return;
+      this.hasRun = true;
+      this.waiting.get(answer.id)?.(answer);
     };
     const lines = new Lines({ line, bad: () => {} });
     child.stdout?.on('data', (chunk: Buffer) => lines.write(chunk));

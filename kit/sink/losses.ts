@@ -11,6 +11,8 @@ import { keyOfChild } from './provider-key.ts';
 import type { Unsettled } from './unsettled.ts';
 
 const JOURNAL_LOSS = 'JOURNAL_LOSS';
+/** A sink may run with a sign of loss for months. So many keys take some tens of megabytes. */
+export const MOST_REMEMBERED = 250_000;
 const mayHaveLost = (what: string): string => `the journal may have lost ${what}: look it up at the provider`;
 const isCompensation = (child: Presented | Entry): boolean =>
   'handle' in child && Object(child.handle).parent !== undefined;
@@ -26,7 +28,10 @@ export class Losses extends Part<{
   commitProvesPromise = false;
   private readonly told = new Set<string>();
 
-  /** The children that had no effect yet in this life. No reversal of theirs can be among the lost records. */
+  /**
+   * The latest children that had no effect yet in this life. No reversal of theirs can be among the lost records. One that
+   * has dropped out is doubted, as it would be after a restart.
+   */
   private readonly seenWithoutEffect = new Set<string>();
 
   get areSuspected(): boolean {
@@ -39,7 +44,11 @@ export class Losses extends Part<{
   }
 
   noteNoEffect(child: Child): void {
-    if (this.areSuspected) this.seenWithoutEffect.add(childKey(child));
+    if (!this.areSuspected) return;
+    const seen = this.seenWithoutEffect.add(childKey(child));
+    if (seen.size <= MOST_REMEMBERED) return;
+    const [oldest = ''] = seen;
+    seen.delete(oldest);
   }
 
   mayHaveLostReversalOf(effect: Child): boolean {
