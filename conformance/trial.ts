@@ -140,9 +140,7 @@ export abstract class Trial {
    * For `--power-loss`, asked at each sync of the target in a generated schedule: what kills it at once, in such a way that the
    * play starts it again. Undefined if the play cannot take a kill now.
    */
-  interruption(): (() => void) | undefined {
-    return undefined;
-  }
+  interruption: () => (() => void) | undefined = () => undefined;
 
   abstract start(): Promise<unknown>;
   /** Known once it has started. */

@@ -31,7 +31,7 @@ const STALE = 3_600_000;
 function digestOfSources(): string {
   const sources = SOURCES.flatMap((folder) =>
     readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
-      .filter((name) => name.endsWith('.ts'))
+      .filter((name) => /\.(ts|c|h)$/.test(name))
       .map((name) => join(folder, name)),
   );
   const hash = createHash('sha256');

@@ -188,6 +188,11 @@ export class Incarnations<M extends Methods> {
     await this.birth;
   }
 
+  /** Whether it runs, and has yet to answer the last call, which was one of these. */
+  isAnswering(methods: readonly string[]): boolean {
+    return !this.isDown && this.openCalls > 0 && methods.includes(this.lastAsked ?? '');
+  }
+
   /** Kills it at once, also while calls are open; false if it was down before. */
   pullPlug(): boolean {
     if (this.isDown) return false;

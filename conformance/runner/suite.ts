@@ -168,7 +168,8 @@ function resultOf(target: string, progress: Progress, searched?: Searched): Conf
     random,
     oddities: [...[...notes.oddities].sort(), ...(searched?.warnings ?? []), ...warnings],
     unseen: [
-      ...limitations.flatMap((each) => (power && each === WITHOUT_POWER_LOSS ? power.limitations : [each])),
+      ...(power?.limitations ?? []),
+      ...limitations.filter((each) => power === undefined || each !== WITHOUT_POWER_LOSS),
       ...(searched?.limitations ?? []),
     ],
     ...(posture === undefined ? {} : { posture }),

@@ -11,7 +11,7 @@ import type { WatchedFile, WatchedFolder } from './watched-folder.ts';
 export interface LossPlan {
   /** Absent: all that was not synced is lost. Otherwise a part of it, which the seed decides. */
   readonly seed?: string;
-  /** A path in the folder that loses nothing. If a failure goes away with it, that file is the cause. */
+  /** A path in the folder that loses nothing, like those of its shape. If a failure goes away with it, that file is the cause. */
   readonly spared?: string;
 }
 
@@ -43,11 +43,15 @@ const OUTSIDER = 'by a process that the harness has not started, as under Docker
 const SQLITE_HEADER = 'SQLite format 3\0';
 const SQLITE_SUFFIX = /-(wal|journal|shm)$/;
 
-/** The choices for one file depend on nothing but the seed and its path. */
-function picker(seed: string, path: string): Pick {
+/** A choice is a share of its range, so a record that is a few bytes longer in a replay is torn at about the same place. */
+function picker(seed: string, subject: string): Pick {
   let draws = 0;
-  return (count) => createHash('sha256').update(`${seed}\n${path}\n${draws++}`).digest().readUIntBE(0, 6) % count;
+  const share = () => createHash('sha256').update(`${seed}\n${subject}\n${draws++}`).digest().readUInt32BE() / 2 ** 32;
+  return (count) => Math.floor(share() * count);
 }
+
+/** A path without the keys and numbers that differ from one play to the next. */
+const shapeOf = (path: string): string => path.replace(/[0-9a-f][0-9a-f-]{7,}|\d+/g, '#');
 
 /** All supervised processes have ended. It throws `Unseen` if the model cannot be trusted. */
 export function remainsOf(folder: WatchedFolder, { seed, spared }: LossPlan): Remains {
@@ -55,27 +59,32 @@ export function remainsOf(folder: WatchedFolder, { seed, spared }: LossPlan): Re
   const livePaths = pathsIn(names.live, root.id);
   const pathOf = new Map([[root.id, ''], ...livePaths.map(([path, id]) => [id, readable(path)] as const)]);
   const pathsOf = ({ bindings }: Change) => bindings.map((each) => joined(pathOf.get(each.folder), each.name));
+  const isSpared = (path: string): boolean => spared !== undefined && shapeOf(path) === shapeOf(spared);
   const keptChanges = seed === undefined ? 0 : picker(seed, '')(names.unsynced.length + 1);
-  const { tree, lost } = names.after(
-    (change, index) => index < keptChanges || pathsOf(change).some((path) => path === spared),
-  );
+  const { tree, lost } = names.after((change, index) => index < keptChanges || pathsOf(change).some(isSpared));
   const leftPaths = new Map(pathsIn(tree, root.id).map(([path, id]) => [id, readable(path)]));
   const isSqlite = sqliteTest(folder, pathOf);
   const contents = new Map<InodeId, Buffer>();
   const losses: Loss[] = [];
-  for (const [id, path] of new Map([...leftPaths, ...pathOf])) {
+  const sinceOf = (id: InodeId): number => files.get(id)?.unsyncedSince ?? folder.now;
+  const inOrderOfWriting = [...new Map([...leftPaths, ...pathOf])].sort(([a], [b]) => sinceOf(a) - sinceOf(b));
+  /** Files of one shape are told apart by that order. */
+  const countOfShape = new Map<string, number>();
+  for (const [id, path] of inOrderOfWriting) {
     const file = files.get(id);
     if (file === undefined) continue;
     const live = contentOf(file.inode);
     if (live.equals(file.state.durable)) continue;
     refuseForeignFile(file, path, livePaths.filter(([, each]) => each === id).length);
-    if (path === spared) continue;
-    const left = seed === undefined ? file.state.durable : tornContent(file.state, live, picker(seed, path));
+    const shape = shapeOf(path);
+    countOfShape.set(shape, (countOfShape.get(shape) ?? 0) + 1);
+    if (isSpared(path)) continue;
+    const subject = `${shape} ${countOfShape.get(shape)}`;
+    const left = seed === undefined ? file.state.durable : tornContent(file.state, live, picker(seed, subject));
     const [unsyncedBytes, lostBytes] = [differingBytes(live, file.state.durable), differingBytes(live, left)];
     if (lostBytes === 0) continue;
     if (leftPaths.has(id)) contents.set(id, left);
-    const since = file.unsyncedSince ?? folder.now;
-    losses.push({ path, what: 'bytes', unsyncedBytes, lostBytes, since, isSqlite: isSqlite(path) });
+    losses.push({ path, what: 'bytes', unsyncedBytes, lostBytes, since: sinceOf(id), isSqlite: isSqlite(path) });
   }
   const left = new Map([...leftPaths].map(([id, path]) => [path, id]));
   const live = new Map(livePaths.map(([path, id]) => [readable(path), id]));

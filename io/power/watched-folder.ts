@@ -67,7 +67,13 @@ export class WatchedFolder {
 
   /** The files outside the folder that were written to and still exist. */
   get outside(): readonly { readonly path: string; readonly isSynced: boolean }[] {
-    return [...this.elsewhere.values()].filter(({ path }) => !/^\/(proc|sys|dev)\//.test(path) && existsSync(path));
+    return [...this.elsewhere]
+      .map(([id, file]) => {
+        /** A new file is held, so it is found after a rename. */
+        const held = this.inodes.get(id);
+        return held === undefined ? file : { ...file, path: readlinkSync(pathTo(held)) };
+      })
+      .filter(({ path }) => !/^\/(proc|sys|dev)\//.test(path) && existsSync(path));
   }
 
   /** Takes note of the earlier calls. Returns what this one syncs, if that is in the folder. */

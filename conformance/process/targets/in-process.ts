@@ -24,6 +24,7 @@ export function inProcessTarget(name: string, create: CreateTarget, isForeign = 
   return {
     name,
     cannotCrash: null,
+    runsInHarness: true,
     reachesUrls: isForeign,
     needsFolder: isForeign,
     severalAtOnce: true,

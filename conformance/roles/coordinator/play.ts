@@ -1,7 +1,7 @@
 /** Plays one schedule: gives the composites, answers calls and lets time pass until all is done or overdue. */
 
 import { preciseTime, sleep } from '../../../io/clock.ts';
-import { CouldNotRun } from '../../../io/could-not-run.ts';
+import { CouldNotRun, NotReached } from '../../../io/could-not-run.ts';
 import { reason } from '../../../properties/results/reasons/index.ts';
 import type { Injector } from '../../search/injector.ts';
 import { explained } from './clauses.ts';
@@ -23,6 +23,8 @@ const BATCH = 6;
 /** Real ms after which a request that is not answered is suspected of waiting for the harness. */
 const SUSPECT_MS = 3_000;
 const MAX_OPEN = 900;
+/** The power may be cut at a sync in one of these. */
+const INTERRUPTIBLE = ['coordinator.effectuate', 'clock.advance'];
 
 export class Play {
   private readonly trial: CoordinatorTrial;
@@ -72,6 +74,8 @@ export class Play {
       const composite = all[labels.indexOf(last.composite)];
       return composite && explained(property, last, composite);
     };
+    const { incarnations } = trial;
+    trial.interruption = () => (incarnations.isAnswering(INTERRUPTIBLE) ? () => incarnations.pullPlug() : undefined);
     session.listener = {
       fail: (...args) => trial.fail(...args),
       warn: (what) => trial.warn(what),
@@ -171,9 +175,12 @@ export class Play {
 
   private async give(composite: PlayedComposite): Promise<void> {
     if (composite.states.size > 0) composite.history.upset = 'repeat';
-    const { accepted, reasonCode = 'no code' } = await this.unblocked(
-      this.trial.incarnations.mustAnswer('coordinator.effectuate', composite.given),
-    );
+    const answer = await this.unlessCut(this.trial.incarnations.mustAnswer('coordinator.effectuate', composite.given));
+    if (answer === undefined) {
+      await this.restart({}, composite);
+      return this.give(composite);
+    }
+    const { accepted, reasonCode = 'no code' } = answer;
     if (composite.spec.defect !== undefined) {
       if (accepted) this.failRefusal(composite, 'it accepts');
     } else if (!accepted)
@@ -183,6 +190,14 @@ export class Play {
         whyRefused(composite, reasonCode),
       );
     await this.advance(0, [composite]);
+  }
+
+  /** Undefined if the power was cut at a sync before the answer. */
+  private unlessCut<T>(request: Promise<T>): Promise<T | undefined> {
+    return this.unblocked(request).catch((error: unknown) => {
+      if (error instanceof NotReached && this.trial.isDown) return undefined;
+      throw error;
+    });
   }
 
   /** If the answer comes only once the open calls are answered, the coordinator has waited for them. */
@@ -207,7 +222,9 @@ export class Play {
     for (let step = ms; ; step = 0) {
       if (trial.slower > 1 && !trial.isExact) await sleep(trial.slower);
       const before = network.open.length;
-      const { now, open } = await this.unblocked(incarnations.mustAnswer('clock.advance', { ms: step }));
+      const answer = await this.unlessCut(incarnations.mustAnswer('clock.advance', { ms: step }));
+      if (answer === undefined) return this.restart({});
+      const { now, open } = answer;
       if (now !== this.now)
         trial.fail(
           'CONTRACT-CLOCK',
@@ -256,7 +273,8 @@ export class Play {
     return fault !== undefined;
   }
 
-  private async restart({ staysDown }: CoordinatorFault): Promise<void> {
+  /** `unanswered`: a composite that it was being given, and need not know. */
+  private async restart({ staysDown }: Partial<CoordinatorFault>, unanswered?: PlayedComposite): Promise<void> {
     const { session, incarnations } = this.trial;
     incarnations.pullPlug();
     for (const { exchange } of this.network.open) exchange.isLost ??= true;
@@ -272,7 +290,10 @@ export class Play {
     this.closure.upSince = this.now;
     for (const { say } of this.accepted) say('coordinator', { type: 'restarted' });
     await session.start();
-    await this.advance(0, this.accepted);
+    await this.advance(
+      0,
+      this.accepted.filter((each) => each !== unanswered),
+    );
   }
 
   private noteDeadlines(): void {

@@ -68,7 +68,7 @@ export const COORDINATOR = defineRole({
     warnings: unknownCapabilities(capabilities, KNOWN_CAPABILITIES),
     limitations: [
       'replaced: the sinks, the log, the PED, and a second incarnation',
-      'a kill between a write to its disk and the call that follows at once: it is killed only when it is idle',
+      'a kill between a write to its disk and the call that follows at once, unless --power-loss cuts at its sync',
       WITHOUT_POWER_LOSS,
     ],
   }),

@@ -1,14 +1,19 @@
 /** Plays the steps of a generated schedule, lets the agents answer rightly, and waits until nothing is due any more. */
 import { dueOf } from '../../../properties/delegation/wire/delegator-account.ts';
+import type { Delegation } from './delegation.ts';
 import type { DrawnStep } from './drawn-step.ts';
-import type { Delegation, DelegatorTrial } from './trial.ts';
+import type { DelegatorTrial } from './trial.ts';
 
 const DAY_MS = 86_400_000;
 /** A delegator that makes more calls than this for each task in one day catches up on every timer, so months would take minutes. */
 const CALLS_A_DAY = 12;
+/** The power may be cut at a sync in one of these. An unanswered `delegation.begin` is not repeated. */
+const INTERRUPTIBLE = ['delegation.cancel', 'delegation.writeOff', 'clock.advance'];
 
 export async function playDrawn(trial: DelegatorTrial, steps: readonly DrawnStep[]): Promise<void> {
   const tasks = new Map<number, Delegation>();
+  trial.interruption = () =>
+    trial.canKill && trial.incarnations.isAnswering(INTERRUPTIBLE) ? () => trial.pullPlug() : undefined;
   for (const step of steps) {
     if (trial.isBroken) return;
     await take(trial, step, tasks);

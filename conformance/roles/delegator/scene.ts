@@ -3,8 +3,9 @@
 import { NotReached } from '../../../io/could-not-run.ts';
 import type { PropertyId } from '../../../properties/property.ts';
 import { type DelegatorCase, INSTEAD, type Sight, type Step } from './cases/case.ts';
+import type { Delegation } from './delegation.ts';
 import { playDrawn } from './drawn-scene.ts';
-import type { Delegation, DelegatorTrial } from './trial.ts';
+import type { DelegatorTrial } from './trial.ts';
 
 /** So often it may work while something must not happen. */
 const STAYS = 3;

@@ -14,6 +14,7 @@ import type { Check, Identity, TrialOptions } from '../../trial.ts';
 import { ORGANIZATION } from './cards.ts';
 import type { Conduct } from './conduct.ts';
 import { BUDGET_PROBE, type DelegatorMethods } from './contract/methods.ts';
+import type { Delegation } from './delegation.ts';
 import { idOf, type Order } from './drawn-step.ts';
 import { accidentOf, FAULTS, faultsAt } from './faults.ts';
 import { type Host, PlayedAgent } from './played-agent.ts';
@@ -34,13 +35,6 @@ const [UNTIL, LINGERS] = [40, 10];
 const MAX_KILLS = 3;
 /** These rest on the delegator having had enough time. */
 const TIMED: readonly PropertyId[] = ['GATE-DUE', 'GATE-WORK', 'GATE-LIST'];
-
-export interface Delegation {
-  readonly name: string;
-  readonly agent: PlayedAgent;
-  readonly task: PlayedTask;
-  readonly witness: DelegationWitness;
-}
 
 export class DelegatorTrial extends AdapterTrial<DelegatorMethods> implements Host {
   private readonly session: Session;
@@ -139,8 +133,7 @@ export class DelegatorTrial extends AdapterTrial<DelegatorMethods> implements Ho
     this.calls++;
     this.hasWaited ||= this.incarnations.openCalls === 0;
     if (call === null || this.isBroken || this.isOver) return undefined;
-    const canKill = this.cannotCrash === null && this.kills < MAX_KILLS && !this.mayLoseCancel;
-    const name = this.injector?.at(call, faultsAt(onlyReads, canKill));
+    const name = this.injector?.at(call, faultsAt(onlyReads, this.canKill));
     if (name === undefined) return undefined;
     const fault = FAULTS[name];
     const strike = () => this.pullPlug();
@@ -255,7 +248,11 @@ export class DelegatorTrial extends AdapterTrial<DelegatorMethods> implements Ho
     await this.recover();
   }
 
-  private pullPlug(): void {
+  get canKill(): boolean {
+    return this.cannotCrash === null && this.kills < MAX_KILLS && !this.mayLoseCancel;
+  }
+
+  pullPlug(): void {
     if (!this.incarnations.pullPlug()) return;
     this.kills++;
     for (const { witness } of this.begun) witness.say('delegator', { type: 'crashed' });

@@ -192,9 +192,7 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements Stage {
     }
   }
 
-  override interruption(): (() => void) | undefined {
-    return this.isSpared || this.isDown ? undefined : () => this.kill();
-  }
+  override interruption = () => (this.isSpared || this.isDown || !this.mayKill ? undefined : () => this.kill());
 
   killInPause(ms: number): void {
     this.killFrom ??= preciseTime() + (this.isDriven ? 0 : Math.min(ms / 3, INTO_A_PAUSE_MS));

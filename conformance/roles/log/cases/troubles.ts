@@ -2,20 +2,17 @@
 
 import { preciseTime, sleep } from '../../../../io/clock.ts';
 import { NotApplicable, NotJudged } from '../../../../io/could-not-run.ts';
-import type { Register } from '../../../../kit/contract/decision-log.ts';
 import { ERROR_CODES } from '../../../../kit/contract/errors.ts';
-import { SYNC_FAULTS } from '../../../power/faults.ts';
 import type { Network } from '../../../process/targets/target.ts';
 import type { Breach } from '../judge-history.ts';
 import type { LogTrial } from '../trial.ts';
+import { cutAtSyncs, cutsOfAWrite } from './power-cuts.ts';
 import { COORDINATOR, type LogCase, type LogScene, OF_HISTORIES, parties } from './scene.ts';
 
 const SYNC = 'answer a write only once the decision is on disk: see the settings that `finality doctor log` names';
 const UNKNOWN =
   'if the reply to a write is lost, read the register or write again: never take the write for refused, or for done';
 const CUTS = 8;
-/** SQLite with a rollback journal makes the most. */
-const SYNCS_OF_A_WRITE = 5;
 const STILL_MS = 600;
 const HEARD_MS = 250;
 /** For a standby to find its primary again after a crash, and to catch up. */
@@ -42,35 +39,6 @@ function survives(scene: LogScene, breaches: readonly Breach[]): void {
   const lost = new Set(breaches.map(({ register }) => register)).size;
   const saw = lost === 0 ? 'every decision is still there' : `${lost} decisions did not outlive the crash`;
   scene.check('CONTRACT-DURABLE', lost === 0, saw);
-}
-
-/** A log that syncs less often than expected is cut when it has answered. */
-async function cutAtEachSync(scene: LogScene): Promise<void> {
-  const { trial } = scene;
-  const { power } = trial.options;
-  if (power === undefined) throw new NotJudged('it needs --power-loss');
-  const registers: Register[] = [];
-  const write = async (): Promise<void> => {
-    const register = trial.register();
-    registers.push(register);
-    await trial.write(COORDINATOR, register, 'COMMIT');
-  };
-  /** A server takes seconds to recover. */
-  const syncs = trial.server === undefined ? SYNCS_OF_A_WRITE : 1;
-  for (let nth = 1; nth <= syncs; nth++)
-    for (const [name, fault] of Object.entries(SYNC_FAULTS)) {
-      await write();
-      await trial.duringTrouble(async () => {
-        const held = power.holdAtSync(trial.storeFolder, nth, fault, `${name} ${nth}`);
-        const written = write();
-        await Promise.race([held, written]);
-        await trial.crash();
-        await written;
-      });
-      for (const register of registers.slice(-2)) await trial.read({ name: 'child-1', role: 'child' }, register);
-    }
-  await scene.settle(parties(3), registers);
-  survives(scene, scene.judge());
 }
 
 const needsNetwork = ({ server }: LogTrial): string | null =>
@@ -165,7 +133,10 @@ export const TROUBLE_CASES: readonly LogCase[] = [
     needsPowerLoss: true,
     clauses: ['CONTRACT-DURABLE'],
     hint: SYNC,
-    run: cutAtEachSync,
+    async run(scene) {
+      await cutAtSyncs(scene, cutsOfAWrite(scene.trial));
+      survives(scene, scene.judge());
+    },
   },
   {
     id: 'reply-is-lost',

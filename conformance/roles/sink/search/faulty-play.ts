@@ -14,6 +14,8 @@ import type { Scenario } from './scenario.ts';
 
 /** A sink may make up every retry or poll of the months in which it was down. That is right, and too slow to wait for. */
 const MAX_CALLS = 4_000;
+/** In these a sink calls log and world, where it may be killed anyway, so the play can take a power cut at its syncs too. */
+const INTERRUPTIBLE = ['sink.prepare', 'sink.commit', 'sink.abort', 'clock.advance'];
 
 export class FaultyPlay extends Play {
   private readonly injector: Injector<string>;
@@ -22,11 +24,15 @@ export class FaultyPlay extends Play {
   protected isSettling = false;
   protected wasKilled = false;
   private calls = 0;
+  /** How much work is under way that expects a kill. */
+  private guarded = 0;
 
   constructor(trial: Trial, scenario: Scenario, injector: Injector<string>) {
     super(trial, issued(trial, scenario));
     this.injector = injector;
     trial.service.arrived = (method, params, rule) => this.arrived(method, params, rule);
+    const mayBeKilled = () => this.guarded > 0 && !this.isSettling && trial.incarnations.isAnswering(INTERRUPTIBLE);
+    trial.interruption = () => (mayBeKilled() ? () => trial.witness.pullPlug() : undefined);
   }
 
   private arrived(method: HarnessMethod, params: object, scripted: Rule | undefined): Rule | undefined {
@@ -89,9 +95,14 @@ export class FaultyPlay extends Play {
   }
 
   protected async unlessKilled(work: () => Promise<void>): Promise<void> {
-    await work().catch((error: unknown) => {
+    this.guarded++;
+    try {
+      await work();
+    } catch (error) {
       if (!(error instanceof NotReached && this.trial.isDown)) throw error;
-    });
+    } finally {
+      this.guarded--;
+    }
   }
 
   protected override async lives(): Promise<void> {

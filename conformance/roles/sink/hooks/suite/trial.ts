@@ -341,9 +341,7 @@ export class HooksTrial extends Trial {
   }
 
   /** The call that is open gets no answer, and the next one starts the hooks again. */
-  override interruption(): (() => void) | undefined {
-    return this.openCalls > 0 && this.killing === undefined ? () => void this.kill() : undefined;
-  }
+  override interruption = () => (this.openCalls > 0 && this.killing === undefined ? () => void this.kill() : undefined);
 
   /** Without `other` the text is a whole sentence. Returns the index of the event. */
   say(
