@@ -1,0 +1,122 @@
+/** Real processes under the supervisor, and what a cut leaves of their folder. */
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import type { Disk } from '../../../io/power/disk.ts';
+import { diskAt, filesIn, runPython, startPython } from './machine.ts';
+
+/** Its folder lies beside `../outside`, a file that holds `old`. */
+function newDisk(): Disk {
+  const parent = mkdtempSync(join(tmpdir(), 'finality-disk-'));
+  mkdirSync(join(parent, 'data'));
+  writeFileSync(join(parent, 'outside'), 'old');
+  const disk = diskAt(join(parent, 'data'));
+  onTestFinished(() => disk.close().finally(() => rmSync(parent, { recursive: true })));
+  return disk;
+}
+
+const STORED = 'write("a", "old"); sync("a"); ';
+const REPLACED = `${STORED}write("t", "new"); sync("t"); os.rename("t", "a"); `;
+const MAPPED = `${STORED}memory = mmap.mmap(os.open("a", os.O_RDWR), 0); memory[:] = b"new"; `;
+
+test.each([
+  ['a new file', 'write("a", "new")', {}, ['bytes of a', 'creation of a']],
+  ['an append', `${STORED}write("a", "new")`, { a: 'old' }, ['bytes of a']],
+  ['a truncation', `${STORED}open("a", "w")`, { a: 'old' }, ['bytes of a']],
+  ['a removal', `${STORED}os.unlink("a")`, { a: 'old' }, ['removal of a']],
+  ['a rename', REPLACED, { a: 'old', t: 'new' }, ['removal of t', 'rename of a']],
+  ['a rename with the sync of its folder', `${REPLACED}sync(".")`, { a: 'new' }, []],
+  ['a name whose file was not synced', 'write("a", "new"); sync(".")', { a: '' }, ['bytes of a']],
+  ['a file in a new folder', 'os.mkdir("d"); write("d/a", "new"); sync("d/a")', { 'd/a': 'new' }, []],
+  ['a write with O_DSYNC', `${STORED}write("a", "new", flags=os.O_DSYNC)`, { a: 'oldnew' }, []],
+  ['a mapping', MAPPED, { a: 'old' }, ['bytes of a']],
+  ['a mapping with msync', `${MAPPED}memory.flush()`, { a: 'new' }, []],
+  [
+    'a sync through another name',
+    `${STORED}os.link("a", "b"); write("a", "new"); sync("b")`,
+    { a: 'oldnew' },
+    ['creation of b'],
+  ],
+  ['a sync by another process', 'write("a", "new"); os.system("sync a")', { a: 'new' }, []],
+])('a cut after %s', async (_, lines, left, lost) => {
+  const disk = newDisk();
+  await runPython(disk, lines);
+  const losses = (await disk.cut()).map(({ what, path }) => `${what} of ${path}`);
+  expect([filesIn(disk.folder), losses.sort(), disk.use.doubt]).toEqual([left, lost, undefined]);
+});
+
+test('a plain kill loses nothing, and a later cut still loses what was not synced before it', async () => {
+  const disk = newDisk();
+  await runPython(disk, `${STORED}write("a", "new")`);
+  await disk.kill();
+  expect(filesIn(disk.folder)).toEqual({ a: 'oldnew' });
+  await runPython(disk, 'pass');
+  await disk.cut();
+  expect(filesIn(disk.folder)).toEqual({ a: 'old' });
+});
+
+test.each([
+  ['before', 'old'],
+  ['after', 'oldnew'],
+] as const)('a cut just %s a sync leaves %s', async (side, left) => {
+  const disk = newDisk();
+  await runPython(disk, STORED);
+  await new Promise<void>((resolve) => {
+    disk.atSync = () => {
+      resolve();
+      return side;
+    };
+    const program = startPython(disk, 'write("a", "new"); sync("a"); write("a", "late"); sync("a")');
+    onTestFinished(() => program.kill());
+  });
+  await disk.cut();
+  expect(filesIn(disk.folder)).toEqual({ a: left });
+});
+
+test('the seed alone decides a partial loss, also of files whose names are drawn anew', async () => {
+  const leftBy = async (seed: string) => {
+    const disk = newDisk();
+    await runPython(disk, `${STORED}write("a", "x" * 9000); write(os.urandom(16).hex(), "y" * 9000); sync(".")`);
+    await disk.cut({ seed });
+    return Object.values(filesIn(disk.folder)).sort().join();
+  };
+  const [first, again, ...others] = await Promise.all(['1', '1', '2', '3'].map(leftBy));
+  expect(again).toBe(first);
+  expect(new Set([first, ...others]).size).toBeGreaterThan(1);
+});
+
+test('what a symbolic link leads to is not rolled back, and is listed as outside', async () => {
+  const disk = newDisk();
+  await runPython(disk, 'os.symlink("../outside", "a"); sync("."); write("a", "new")');
+  await disk.cut();
+  expect(readFileSync(join(disk.folder, '../outside'), 'utf8')).toBe('oldnew');
+  expect([...disk.use.outside.keys()]).toEqual([expect.stringMatching(/outside$/)]);
+});
+
+test('a file that has another name outside is not rolled back', async () => {
+  const disk = newDisk();
+  await runPython(disk, 'os.link("../outside", "a"); sync("."); write("a", "new")');
+  await disk.cut();
+  expect([filesIn(disk.folder), disk.use.doubt]).toEqual([
+    { a: 'oldnew' },
+    expect.stringContaining('another name outside'),
+  ]);
+});
+
+test.each(['a', 'other'])(
+  'nothing is rolled back once a process outside the supervisor has written %s',
+  async (name) => {
+    const disk = newDisk();
+    await runPython(disk, STORED);
+    await disk.cut();
+    await runPython(disk, 'write("b", "new")');
+    writeFileSync(join(disk.folder, name), 'foreign');
+    expect([await disk.cut(), disk.use.doubt]).toEqual([[], expect.stringContaining('the harness has not started')]);
+    expect(filesIn(disk.folder)).toMatchObject({ b: 'new', [name]: 'foreign' });
+  },
+);
+
+test('a folder that is not empty is refused', () => {
+  expect(() => diskAt(join(newDisk().folder, '..'))).toThrow('not ours to roll back');
+});
