@@ -8,7 +8,7 @@ import type { Behaviour, PartyEvent, PartyOutput, Reaction, StateView } from './
 import { hasObjects, withObjectsOf } from './object-identity.ts';
 import { ABANDONED, INVOKED, PlayedMachine, type PlayedStep } from './played-machine.ts';
 import { ReactionChecks, reactionText } from './reaction-checks.ts';
-import { assignedBy } from './short-cut.ts';
+import { assignedBy, hasNoTransition } from './short-cut.ts';
 import { strict, viewOf } from './state-view.ts';
 import { prefixesOf } from './torn-steps.ts';
 
@@ -45,6 +45,8 @@ type Variant = 'by XState' | 'with originals' | number;
 
 /** In so many states of a party, each key of an object is tried in each place. Later only three are. */
 const THOROUGH_STATES = 500;
+/** In how many other orders the data of a reaction is tried. */
+const NO_ORDERS = { context: 0, event: 0 };
 const IDLE: Running = { timers: [], invoked: [] };
 const UNSTARTED: Running = { ...IDLE, isUnstarted: true };
 const BEGINS: Timer = { type: 'arm', timer: 'its start', ms: 0, event: { type: 'xstate.init' } };
@@ -110,7 +112,13 @@ export class MachineBehaviour implements Behaviour<State> {
       const running = ended === undefined ? from : { ...from, invoked: from.invoked.filter((each) => each !== ended) };
       return step && this.stepped(from, event, running, step);
     };
-    return this.checked(state, event, compute, known.orders);
+    const readsNoData = state.isUnstarted !== true && hasNoTransition(state.snapshot, event.type);
+    return this.checked(
+      state,
+      event,
+      compute,
+      readsNoData ? NO_ORDERS : { context: state.orders, event: known.orders },
+    );
   }
 
   /** A transition takes a message, unless it leaves that to `enqueueActions`, which then changes and sends nothing. */
@@ -333,9 +341,8 @@ export class MachineBehaviour implements Behaviour<State> {
     state: From,
     event: PartyEvent | string,
     compute: (state: From, variant?: Variant) => Reaction<State> | undefined,
-    ordersOfEvent = 0,
+    { context: ordersOfContext, event: ordersOfEvent } = { ...NO_ORDERS, context: state?.orders ?? 0 },
   ): Reaction<State> | undefined {
-    const ordersOfContext = state?.orders ?? 0;
     const withContextIn = (order: number): From =>
       state && { ...state, snapshot: { ...state.snapshot, context: this.reordered(state)[order - 1] } };
     const withOriginals = (): Reaction<State> | undefined => {

@@ -41,6 +41,19 @@ export function reactionText(reaction: Reaction<Keyed> | undefined): string {
   return `${reaction.state.key}${dataText(outputs)}${torn.join('\n')}`;
 }
 
+const onlyChangesState = (reaction: Reaction<Keyed> | undefined): boolean =>
+  reaction?.outputs.length === 0 && reaction.torn === undefined;
+
+/** A text is built only for reactions that have outputs. */
+function equalTo(reaction: Reaction<Keyed> | undefined): (other: Reaction<Keyed> | undefined) => boolean {
+  let text: string | undefined;
+  return (other) => {
+    if (onlyChangesState(reaction) && onlyChangesState(other)) return reaction?.state.key === other?.state.key;
+    text ??= reactionText(reaction);
+    return reactionText(other) === text;
+  };
+}
+
 export class ReactionChecks {
   private readonly seen: Sightings;
   private computed = 0;
@@ -60,9 +73,11 @@ export class ReactionChecks {
     try {
       const { value: reaction, read } = watchingAmbient(computation.first);
       if (repeats + computation.orders + read.length === 0 && withOriginals === undefined) return reaction;
-      const text = reactionText(reaction);
-      const differs = (times: number, again: (time: number) => Reaction<State> | undefined): boolean =>
-        Array.from({ length: times }).some((_, index) => reactionText(again(index + 1)) !== text);
+      const isSame = equalTo(reaction);
+      const differs = (times: number, again: (time: number) => Reaction<State> | undefined): boolean => {
+        for (let time = 1; time <= times; time++) if (!isSame(again(time))) return true;
+        return false;
+      };
       problem = this.ambientProblem(read, () => !differs(1, computation.again));
       if (problem === undefined && differs(repeats, computation.again))
         problem = 'it does something else each time: leave out chance, the clock and variables outside the context';

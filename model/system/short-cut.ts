@@ -2,7 +2,7 @@
  * Most steps of a machine that is rich in data only test guards and assign. This does those without XState's macrostep, which
  * takes several times as long. Whatever else a step might do is left to XState, and so is a sample of these, which must agree.
  */
-import type { AnyMachineSnapshot, AnyStateNode } from 'xstate';
+import type { AnyMachineSnapshot, AnyStateNode, AnyTransitionDefinition } from 'xstate';
 import { actionOf } from './chart.ts';
 import type { PartyEvent } from './model.ts';
 
@@ -34,18 +34,24 @@ interface Branch {
   readonly assignment: ((given: Given) => object) | undefined;
 }
 
-/** By innermost state and type of event: the branches in the order in which XState tries them, or null. */
-const known = new WeakMap<AnyStateNode, Map<string, readonly Branch[] | null>>();
+interface Choices {
+  /** In the order in which XState tries them. */
+  readonly branches: readonly Branch[];
+  /** The transitions without an event, which XState tries after every step. */
+  readonly eventless: readonly Branch[];
+}
+
+/** By innermost state and type of event. Null if only XState can choose. */
+const known = new WeakMap<AnyStateNode, Map<string, Choices | null>>();
 
 /** XState's own guards, such as `and()`, have a member `check`. */
 const isPlain = (code: unknown): boolean => typeof code === 'function' && !('check' in code);
 
-function branchesOf({ machine, _nodes: nodes }: AnyMachineSnapshot, type: string): readonly Branch[] | null {
-  const isSimple = ({ type: kind, always, transitions }: AnyStateNode): boolean =>
-    kind !== 'parallel' && always === undefined && ![...transitions.keys()].some((each) => each.includes('*'));
+function choicesOf({ machine, _nodes: nodes }: AnyMachineSnapshot, type: string): Choices | null {
+  const isSimple = ({ type: kind, transitions }: AnyStateNode): boolean =>
+    kind !== 'parallel' && ![...transitions.keys()].some((each) => each.includes('*'));
   if (type.startsWith('xstate.') || !nodes.every(isSimple)) return null;
-  const transitions = nodes.toSorted((a, b) => b.order - a.order).flatMap((node) => node.transitions.get(type) ?? []);
-  const branches = transitions.map((transition): Branch => {
+  const branchOf = (transition: AnyTransitionDefinition): Branch => {
     const {
       guard,
       target,
@@ -58,8 +64,29 @@ function branchesOf({ machine, _nodes: nodes }: AnyMachineSnapshot, type: string
       guard: (typeof guard === 'string' ? machine.implementations.guards[guard] : guard) as Branch['guard'],
       assignment: onlyAssigns ? assignment : undefined,
     };
-  });
-  return branches.every(({ guard }) => guard === undefined || isPlain(guard)) ? branches : null;
+  };
+  const innermostFirst = nodes.toSorted((a, b) => b.order - a.order);
+  const branches = innermostFirst.flatMap((node) => node.transitions.get(type) ?? []).map(branchOf);
+  const eventless = innermostFirst.flatMap((node) => node.always ?? []).map(branchOf);
+  const hasPlainGuards = [...branches, ...eventless].every(({ guard }) => guard === undefined || isPlain(guard));
+  return hasPlainGuards ? { branches, eventless } : null;
+}
+
+const chosen = (branches: readonly Branch[], given: Given): Branch | undefined =>
+  branches.find(({ guard }) => guard === undefined || guard(given));
+
+function choicesIn(snapshot: AnyMachineSnapshot, type: string): Choices | null {
+  const leaf = snapshot._nodes.find((node) => node.type === 'atomic');
+  if (leaf === undefined || snapshot.status !== 'active') return null;
+  const byType = known.get(leaf) ?? known.set(leaf, new Map()).get(leaf);
+  if (!byType?.has(type)) byType?.set(type, choicesOf(snapshot, type));
+  return byType?.get(type) ?? null;
+}
+
+/** Whether the event is ignored before any of the machine's own code runs, so that no data can matter. */
+export function hasNoTransition(snapshot: AnyMachineSnapshot, type: string): boolean {
+  const choices = choicesIn(snapshot, type);
+  return choices !== null && choices.branches.length + choices.eventless.length === 0;
 }
 
 /** The fields that the step assigns; null if the event is ignored; undefined if XState has to tell. Adds the transition to `taken`. */
@@ -68,20 +95,19 @@ export function assignedBy(
   event: PartyEvent,
   taken: Set<unknown>,
 ): object | null | undefined {
-  const leaf = snapshot._nodes.find(({ type }) => type === 'atomic');
-  if (leaf === undefined || snapshot.status !== 'active') return undefined;
-  const { type } = event;
-  const byType = known.get(leaf) ?? known.set(leaf, new Map()).get(leaf);
-  if (!byType?.has(type)) byType?.set(type, branchesOf(snapshot, type));
-  const branches = byType?.get(type);
-  if (!branches) return undefined;
+  const choices = choicesIn(snapshot, event.type);
+  if (choices === null) return undefined;
+  const { branches, eventless } = choices;
   const given = new Given(snapshot.context, event);
   try {
-    const branch = branches.find(({ guard }) => guard === undefined || guard(given));
-    if (branch === undefined) return null;
+    const branch = chosen(branches, given);
+    if (branch === undefined) return chosen(eventless, given) === undefined ? null : undefined;
     taken.add(branch.transition);
     const assigned = branch.assignment?.(given);
-    return given.isLacking ? undefined : assigned;
+    if (given.isLacking || assigned === undefined) return undefined;
+    if (eventless.length === 0) return assigned;
+    const goesOn = chosen(eventless, new Given({ ...snapshot.context, ...assigned }, event)) !== undefined;
+    return goesOn ? undefined : assigned;
   } catch {
     /** XState throws it again, unless it came of a member that is lacking here. */
     return undefined;

@@ -3,7 +3,7 @@
  * their order and the counts of steps are those of the plain search.
  */
 import { KEEPS } from './inboxes.ts';
-import type { Move, Outcome } from './moves.ts';
+import type { Listing, Move, Outcome } from './moves.ts';
 import type { Space, StepFilter } from './space.ts';
 import { type Op, SEND } from './tables.ts';
 
@@ -37,6 +37,14 @@ export class KnownSuccessors implements StepFilter {
     while (mover < this.parties && state[mover] === parent[mover]) mover++;
     this.parent = parent;
     this.mover = mover === this.parties || this.space.moves.hasCalls ? 0 : mover;
+  }
+
+  /** The same as `leavesOut` for each of the moves, where that is plain at a glance. */
+  leavesOutAll({ party, inbox, count, alwaysMovesOn }: Listing): boolean {
+    if (party >= this.mover || !alwaysMovesOn || this.space.moves.hasCalls) return false;
+    if (this.parent[this.parties + party] !== inbox) return false;
+    this.foundEarlier += count;
+    return true;
   }
 
   leavesOut(state: Int32Array, move: Move, outcome: Outcome): boolean {

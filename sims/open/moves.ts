@@ -39,6 +39,17 @@ export interface Move {
   torn: readonly Move[] | undefined;
 }
 
+/** The moves of a party that has this node and inbox: the first `count` of `moves`. */
+export interface Listing {
+  readonly party: number;
+  node: number;
+  inbox: number;
+  count: number;
+  readonly moves: Move[];
+  /** Whether each of them is possible whatever the others do, has one outcome, and leads to another node. */
+  alwaysMovesOn: boolean;
+}
+
 /** What is known so far of the moves in one node. */
 interface NodeMoves {
   readonly status: number;
@@ -80,10 +91,14 @@ const moveOf = (step: Step, by: number, compute: Move['compute'], more: Partial<
   torn: undefined,
 });
 
+/** Writes the moves behind the first `count` of a list, and returns the new count. */
+function added(listed: Move[], count: number, moves: readonly Move[]): number {
+  for (let index = 0; index < moves.length; index++) listed[count + index] = moves[index] as Move;
+  return count + moves.length;
+}
+
 export class Moves {
   readonly steps: Steps;
-  /** What `list` has found. */
-  readonly listed: Move[] = [];
   /** Whether some reaction so far calls another party, which then takes part in the same step. */
   hasCalls = false;
   private readonly tables: Tables;
@@ -92,6 +107,8 @@ export class Moves {
   private readonly conditions: Conditions;
   private readonly isExact: boolean;
   private readonly known: readonly NodeMoves[][];
+  /** By party: the last one. States that are expanded one after the other differ in few parties. */
+  private readonly listings: readonly Listing[];
   /** By party, each with the number of its event. */
   private readonly happenings: readonly (readonly Own[])[];
   private readonly calls = new Memo<Outcome>();
@@ -110,16 +127,46 @@ export class Moves {
       ),
     );
     this.known = tables.parties.map(() => []);
+    this.listings = tables.parties.map((_, party) => ({
+      party,
+      node: -1,
+      inbox: -1,
+      count: 0,
+      moves: [],
+      alwaysMovesOn: false,
+    }));
+  }
+
+  /** Valid until the next call for the same party. */
+  list(party: number, node: number, inbox: number): Listing {
+    const listing = this.listings[party] as Listing;
+    if (listing.node === node && listing.inbox === inbox) return listing;
+    /** A reaction may be refused half way. */
+    listing.node = -1;
+    listing.count = this.fill(listing.moves, party, node, inbox);
+    listing.node = node;
+    listing.inbox = inbox;
+    listing.alwaysMovesOn = this.alwaysMovesOn(listing);
+    return listing;
+  }
+
+  private alwaysMovesOn({ moves, count, node }: Listing): boolean {
+    for (let index = 0; index < count; index++) {
+      const { outcome, when, fault } = moves[index] as Move;
+      if (outcome === undefined || outcome === null || outcome.node === node) return false;
+      if (when !== undefined || outcome.crowd > 0 || outcome.before !== undefined) return false;
+      if (fault >= 0 && this.tables.model.faults[fault]?.times !== undefined) return false;
+    }
+    return true;
   }
 
   /** Puts the moves of a party at the start of `listed`, and returns their number. A restart comes first, then the messages. */
-  list(party: number, node: number, inbox: number): number {
-    const { listed } = this;
+  private fill(listed: Move[], party: number, node: number, inbox: number): number {
     const { messages } = this.tables;
     const known = (this.known[party] as NodeMoves[])[node] ?? this.begin(party, node);
     const { heads, echoes } = this.inboxes.at(party, inbox);
     const repeats = echoes.length === 0 ? NO_MOVES : this.ofEchoes(party, node, inbox);
-    let count = known.status === DOWN ? this.add(0, this.ownOf(party, node, known)) : 0;
+    let count = known.status === DOWN ? added(listed, 0, this.ownOf(party, node, known)) : 0;
     for (let head = 0; head < heads.length; head++) {
       const message = heads[head] as number;
       const moves = known.arrivals[messages.at(message).place] ?? this.arrivalOf(party, node, message, known);
@@ -129,8 +176,8 @@ export class Moves {
         if (!isRepeatedByEcho) listed[count++] = move;
       }
     }
-    count = this.add(count, repeats);
-    return known.status === UP ? this.add(count, known.own ?? this.ownOf(party, node, known)) : count;
+    count = added(listed, count, repeats);
+    return known.status === UP ? added(listed, count, known.own ?? this.ownOf(party, node, known)) : count;
   }
 
   /** The reaction to an event that uses up nothing of the node. */
@@ -150,11 +197,6 @@ export class Moves {
       });
     });
     return move.torn;
-  }
-
-  private add(count: number, moves: readonly Move[]): number {
-    for (let index = 0; index < moves.length; index++) this.listed[count + index] = moves[index] as Move;
-    return count + moves.length;
   }
 
   private begin(party: number, node: number): NodeMoves {

@@ -9,7 +9,7 @@ import type { CompiledModel } from './compiled.ts';
 import { type CachedClaim, Conditions, type Standings } from './conditions.ts';
 import { EMPTY, type Inbox, Inboxes, KEEPS } from './inboxes.ts';
 import { Monitors } from './monitors.ts';
-import { type Move, Moves, type Outcome } from './moves.ts';
+import { type Listing, type Move, Moves, type Outcome } from './moves.ts';
 import { BY_ITSELF, BY_MESSAGE, lateText, SILENCE } from './narration.ts';
 import { Nodes, STOPPED, UP } from './nodes.ts';
 import type { Step } from './steps.ts';
@@ -48,6 +48,7 @@ export interface Witness {
 /** Lets a search do without the successors that it does not need. */
 export interface StepFilter {
   leavesOut(state: Int32Array, move: Move, outcome: Outcome): boolean;
+  leavesOutAll(listing: Listing): boolean;
 }
 
 export class Space {
@@ -238,12 +239,13 @@ export class Space {
     which: 'all' | 'others' | 'timers',
   ): boolean {
     const { nodes, moves, parties } = this;
-    const { listed } = moves;
     const isSplit = this.splits >= 0 && ((state[this.splits] as number) & 1) === 1;
     let isUrgent = false;
     for (let party = 0; party < parties; party++) {
       const node = state[party] as number;
-      const count = moves.list(party, node, state[parties + party] as number);
+      const listing = moves.list(party, node, state[parties + party] as number);
+      const { moves: listed, count } = listing;
+      if (count === 0 || filter?.leavesOutAll(listing) === true) continue;
       for (let index = 0; index < count; index++) {
         const move = listed[index] as Move;
         const { step, from, fault, when } = move;

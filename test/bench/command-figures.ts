@@ -6,16 +6,37 @@ import { COMMAND } from '../command.ts';
 
 const TELLS_USAGE = `data:text/javascript,process.on('exit', () => console.error(JSON.stringify(process.resourceUsage())))`;
 
-function measured(line: string, command: string = COMMAND[0]) {
+export interface Usage {
+  /** Of processor time. */
+  readonly seconds: number;
+  readonly wallSeconds: number;
+  readonly mebibytes: number;
+  readonly out: string;
+}
+
+/** `codes`: the exit codes with which the command has done its work. */
+export function measured(line: string, command: string = COMMAND[0], codes: readonly number[] = [0]): Usage {
   const { path, remove } = folder();
-  const { status, stderr } = spawnSync(process.execPath, ['--import', TELLS_USAGE, command, ...line.split(' ')], {
-    cwd: path,
-    encoding: 'utf8',
-  });
+  const started = performance.now();
+  const { status, stdout, stderr } = spawnSync(
+    process.execPath,
+    ['--import', TELLS_USAGE, command, ...line.split(' ')],
+    {
+      cwd: path,
+      encoding: 'utf8',
+      maxBuffer: 2 ** 28,
+    },
+  );
+  const wallSeconds = (performance.now() - started) / 1e3;
   remove();
-  if (status !== 0) throw new Error(stderr);
+  if (!codes.includes(status ?? -1)) throw new Error(`${stdout}${stderr}`);
   const usage: NodeJS.ResourceUsage = JSON.parse(stderr.trimEnd().split('\n').at(-1) ?? '');
-  return { seconds: (usage.userCPUTime + usage.systemCPUTime) / 1e6, mebibytes: usage.maxRSS / 1024 };
+  return {
+    seconds: (usage.userCPUTime + usage.systemCPUTime) / 1e6,
+    wallSeconds,
+    mebibytes: usage.maxRSS / 1024,
+    out: stdout,
+  };
 }
 
 export function proofFigures(runs: number, median: (all: readonly number[]) => number): object {

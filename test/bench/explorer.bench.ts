@@ -3,7 +3,8 @@
  * reductions (`plain`) and with each tool's default ones (`reduced`), and M1 with 8 children (`eight`). The open engine
  * beside Spin, without reductions: TwoPhase with 8 managers (`two-phase`) and Paxos Commit (`paxos`). `prove` has the commands
  * `prove --allow usual` and `prove` beside `verify`; `ewd840` has `verify` beside that of `--release FOLDER`; `fischer` has five
- * processes under `time`. Prints a line of JSON a row.
+ * processes under `time`. `defaults` has `verify` beside Spin, each with its default reductions, and `liveness` a graph of ten
+ * million states. With `--release FOLDER`, `symmetry`, `memory` and `examples` compare the two builds. Prints a line of JSON a row.
  * Each of our runs is a process of its own, so that nothing is warm; filling the tables is included, and of Spin only the
  * verifier's own run counts. Never run as a test.
  */
@@ -52,7 +53,8 @@ const ROWS: Readonly<Record<string, Row>> = {
 
 function rowOf(name: string): Row {
   const row = ROWS[name];
-  if (row === undefined) throw new Error(`there is no row "${name}"; there is: ${Object.keys(ROWS).join(', ')}`);
+  if (row === undefined)
+    throw new Error(`there is no row "${name}"; there is: ${Object.keys({ ...ROWS, ...OF_COMMANDS }).join(', ')}`);
   return row;
 }
 
@@ -108,17 +110,26 @@ function figuresOf(name: string): object {
   };
 }
 
-/** These run the built command. */
-const OF_COMMANDS: Readonly<Record<string, 'proofFigures' | 'ewdFigures'>> = {
-  prove: 'proofFigures',
-  ewd840: 'ewdFigures',
+type Figures = (runs: number, middle: typeof median, release?: string) => object;
+
+/** These run the built command, which is built when they are imported. */
+const OF_COMMANDS: Readonly<Record<string, () => Promise<Figures>>> = {
+  prove: async () => (await import('./command-figures.ts')).proofFigures,
+  ewd840: async () => (await import('./command-figures.ts')).ewdFigures,
+  defaults: async () => (await import('./system-figures.ts')).defaultsFigures,
+  liveness: async () => (await import('./system-figures.ts')).livenessFigures,
+  symmetry: async () => (await import('./system-figures.ts')).symmetryFigures,
+  memory: async () => (await import('./system-figures.ts')).memoryFigures,
+  examples: async () => (await import('./system-figures.ts')).examplesFigures,
 };
+
+const NEED_RELEASE = ['symmetry', 'memory', 'examples'];
+const canRun = (name: string): boolean => values.release !== undefined || !NEED_RELEASE.includes(name);
 
 if (values.one !== undefined) process.stdout.write(JSON.stringify(measure(rowOf(values.one))));
 else
-  for (const name of values.rows?.split(',') ?? Object.keys({ ...ROWS, ...OF_COMMANDS })) {
+  for (const name of values.rows?.split(',') ?? Object.keys({ ...ROWS, ...OF_COMMANDS }).filter(canRun)) {
     const own = OF_COMMANDS[name];
-    const figures =
-      own === undefined ? figuresOf(name) : (await import('./command-figures.ts'))[own](runs, median, values.release);
+    const figures = own === undefined ? figuresOf(name) : { row: name, ...(await own())(runs, median, values.release) };
     process.stdout.write(`${JSON.stringify(figures)}\n`);
   }

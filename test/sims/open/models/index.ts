@@ -5,16 +5,16 @@ import { type SpinCount, spinOnFile } from '../../explorer/models/spin.ts';
 
 export interface Twin {
   readonly definition: object;
-  readonly spin: () => SpinCount;
+  readonly spin: (isReduced?: boolean) => SpinCount;
 }
 
 export const twoPhaseTwin = (managers: number): Twin => ({
   definition: twoPhase(managers),
-  spin: () => spinOnFile(new URL('two-phase.pml', import.meta.url), managers),
+  spin: (isReduced) => spinOnFile(new URL('two-phase.pml', import.meta.url), managers, isReduced),
 });
 
 /** A quorum of two among three acceptors, or of four among four: three among four has too many states for a benchmark. */
 export const paxosTwin = (acceptors: number): Twin => ({
   definition: { ...paxosCommit(2 * acceptors - 4, acceptors), faults: {} },
-  spin: () => spinOnFile(new URL('paxos-commit.pml', import.meta.url), acceptors),
+  spin: (isReduced) => spinOnFile(new URL('paxos-commit.pml', import.meta.url), acceptors, isReduced),
 });
