@@ -8,8 +8,8 @@ import type { Behaviour, PartyEvent, PartyOutput, Reaction, StateView } from './
 import { hasObjects, withObjectsOf } from './object-identity.ts';
 import { ABANDONED, INVOKED, PlayedMachine, type PlayedStep } from './played-machine.ts';
 import { ReactionChecks, reactionText } from './reaction-checks.ts';
-import { assignedBy, hasNoTransition } from './short-cut.ts';
-import { strict, viewOf } from './state-view.ts';
+import { assignedBy } from './short-cut.ts';
+import { countOfObjectReads, strict, viewOf } from './state-view.ts';
 import { prefixesOf } from './torn-steps.ts';
 
 type Timer = Extract<PartyOutput, { type: 'arm' }>;
@@ -45,8 +45,6 @@ type Variant = 'by XState' | 'with originals' | number;
 
 /** In so many states of a party, each key of an object is tried in each place. Later only three are. */
 const THOROUGH_STATES = 500;
-/** In how many other orders the data of a reaction is tried. */
-const NO_ORDERS = { context: 0, event: 0 };
 const IDLE: Running = { timers: [], invoked: [] };
 const UNSTARTED: Running = { ...IDLE, isUnstarted: true };
 const BEGINS: Timer = { type: 'arm', timer: 'its start', ms: 0, event: { type: 'xstate.init' } };
@@ -94,10 +92,14 @@ export class MachineBehaviour implements Behaviour<State> {
         variant === 'with originals' ? withObjectsOf(from.fields, event) : reorderedFields(event, variant);
       return strict(changed, event.type);
     };
+    /** No order can matter to a step whose own code has read only numbers and texts. */
+    let maySeeOrder = state.isUnstarted === true || this.hasOrderedFields(state.fields);
     const compute = (from: State, variant?: Variant): Reaction<State> | undefined => {
       const given = eventIn(variant, from);
+      const readsBefore = countOfObjectReads();
       const mayCutShort = variant !== 'by XState' && from.isUnstarted !== true;
       const assigned = mayCutShort ? assignedBy(from.snapshot, given, this.played.reached) : undefined;
+      maySeeOrder ||= countOfObjectReads() > readsBefore;
       if (assigned === null) return undefined;
       if (assigned !== undefined) {
         const context = { ...from.fields, ...assigned };
@@ -108,17 +110,12 @@ export class MachineBehaviour implements Behaviour<State> {
       if (from.isUnstarted)
         return event.type === BEGINS.event.type ? this.stepped(from, event, IDLE, this.played.begin()) : undefined;
       const step = this.taken(from, given);
+      maySeeOrder ||= countOfObjectReads() > readsBefore;
       const ended = endedBy(event);
       const running = ended === undefined ? from : { ...from, invoked: from.invoked.filter((each) => each !== ended) };
       return step && this.stepped(from, event, running, step);
     };
-    const readsNoData = state.isUnstarted !== true && hasNoTransition(state.snapshot, event.type);
-    return this.checked(
-      state,
-      event,
-      compute,
-      readsNoData ? NO_ORDERS : { context: state.orders, event: known.orders },
-    );
+    return this.checked(state, event, compute, known.orders, () => maySeeOrder);
   }
 
   /** A transition takes a message, unless it leaves that to `enqueueActions`, which then changes and sends nothing. */
@@ -341,8 +338,11 @@ export class MachineBehaviour implements Behaviour<State> {
     state: From,
     event: PartyEvent | string,
     compute: (state: From, variant?: Variant) => Reaction<State> | undefined,
-    { context: ordersOfContext, event: ordersOfEvent } = { ...NO_ORDERS, context: state?.orders ?? 0 },
+    ordersOfEvent = 0,
+    maySeeOrder = (): boolean => true,
   ): Reaction<State> | undefined {
+    const ordersOfContext = state?.orders ?? 0;
+    const orders = ordersOfContext + ordersOfEvent + Math.min(ordersOfContext, ordersOfEvent);
     const withContextIn = (order: number): From =>
       state && { ...state, snapshot: { ...state.snapshot, context: this.reordered(state)[order - 1] } };
     const withOriginals = (): Reaction<State> | undefined => {
@@ -364,7 +364,7 @@ export class MachineBehaviour implements Behaviour<State> {
       first: () => compute(state),
       again: () => compute(state, 'by XState'),
       withOriginals: state?.originals && withOriginals,
-      orders: ordersOfContext + ordersOfEvent + Math.min(ordersOfContext, ordersOfEvent),
+      orders: () => (maySeeOrder() ? orders : 0),
       reordered: (order) => {
         if (order <= ordersOfContext) return compute(withContextIn(order));
         const ofBoth = order - ordersOfContext - ordersOfEvent;

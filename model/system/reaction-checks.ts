@@ -16,8 +16,8 @@ export interface Computation<State> {
   first(): Reaction<State> | undefined;
   /** By XState alone, without any short cut. */
   again(): Reaction<State> | undefined;
-  /** In how many other orders the Sets and keys of the context and the event are tried. */
-  readonly orders: number;
+  /** In how many other orders the Sets and keys of the context and the event are tried. It is asked after `first`. */
+  orders(): number;
   /** `order` counts from 1. */
   reordered(order: number): Reaction<State> | undefined;
   /** With the objects that the machine itself has made. Undefined if its context has none. */
@@ -72,7 +72,8 @@ export class ReactionChecks {
     let problem: string | undefined;
     try {
       const { value: reaction, read } = watchingAmbient(computation.first);
-      if (repeats + computation.orders + read.length === 0 && withOriginals === undefined) return reaction;
+      const orders = computation.orders();
+      if (repeats + orders + read.length === 0 && withOriginals === undefined) return reaction;
       const isSame = equalTo(reaction);
       const differs = (times: number, again: (time: number) => Reaction<State> | undefined): boolean => {
         for (let time = 1; time <= times; time++) if (!isSame(again(time))) return true;
@@ -81,10 +82,10 @@ export class ReactionChecks {
       problem = this.ambientProblem(read, () => !differs(1, computation.again));
       if (problem === undefined && differs(repeats, computation.again))
         problem = 'it does something else each time: leave out chance, the clock and variables outside the context';
-      if (problem === undefined && !differs(computation.orders, computation.reordered)) {
+      if (problem === undefined && !differs(orders, computation.reordered)) {
         if (withOriginals === undefined || !differs(1, withOriginals)) return reaction;
         /** The originals also have the order in which they were filled, so that has to be ruled out first. */
-        if (computation.orders === 0) problem = BY_IDENTITY;
+        if (orders === 0) problem = BY_IDENTITY;
       }
     } catch (error) {
       const message = error instanceof Error ? error.message : String(error);

@@ -47,6 +47,18 @@ const known = new WeakMap<AnyStateNode, Map<string, Choices | null>>();
 /** XState's own guards, such as `and()`, have a member `check`. */
 const isPlain = (code: unknown): boolean => typeof code === 'function' && !('check' in code);
 
+/** The argument of `assign` is a function, or an object with a value or a function for each field. */
+function assignerOf(assignment: unknown): Branch['assignment'] {
+  if (isPlain(assignment)) return assignment as Branch['assignment'];
+  if (typeof assignment !== 'object' || assignment === null) return undefined;
+  const fields = Object.entries(assignment);
+  return (given) => {
+    const assigned: Record<string, unknown> = {};
+    for (const [field, value] of fields) assigned[field] = typeof value === 'function' ? value(given) : value;
+    return assigned;
+  };
+}
+
 function choicesOf({ machine, _nodes: nodes }: AnyMachineSnapshot, type: string): Choices | null {
   const isSimple = ({ type: kind, transitions }: AnyStateNode): boolean =>
     kind !== 'parallel' && ![...transitions.keys()].some((each) => each.includes('*'));
@@ -58,11 +70,11 @@ function choicesOf({ machine, _nodes: nodes }: AnyMachineSnapshot, type: string)
       actions: [action, ...more],
     } = transition;
     const { assignment } = Object(typeof action === 'object' ? undefined : actionOf(machine, action));
-    const onlyAssigns = target === undefined && more.length === 0 && isPlain(assignment);
+    const onlyAssigns = target === undefined && more.length === 0;
     return {
       transition,
       guard: (typeof guard === 'string' ? machine.implementations.guards[guard] : guard) as Branch['guard'],
-      assignment: onlyAssigns ? assignment : undefined,
+      assignment: onlyAssigns ? assignerOf(assignment) : undefined,
     };
   };
   const innermostFirst = nodes.toSorted((a, b) => b.order - a.order);
@@ -81,12 +93,6 @@ function choicesIn(snapshot: AnyMachineSnapshot, type: string): Choices | null {
   const byType = known.get(leaf) ?? known.set(leaf, new Map()).get(leaf);
   if (!byType?.has(type)) byType?.set(type, choicesOf(snapshot, type));
   return byType?.get(type) ?? null;
-}
-
-/** Whether the event is ignored before any of the machine's own code runs, so that no data can matter. */
-export function hasNoTransition(snapshot: AnyMachineSnapshot, type: string): boolean {
-  const choices = choicesIn(snapshot, type);
-  return choices !== null && choices.branches.length + choices.eventless.length === 0;
 }
 
 /** The fields that the step assigns; null if the event is ignored; undefined if XState has to tell. Adds the transition to `taken`. */

@@ -38,12 +38,20 @@ export function viewOf(snapshot: AnyMachineSnapshot, { chart, seen, id }: Machin
   };
 }
 
+let objectReads = 0;
+
+/** How often an array, object, Set or Map has been read from strict data. Code that leaves this unchanged has seen none of them. */
+export const countOfObjectReads = (): number => objectReads;
+
 /** A field that is misspelt would be undefined, and make a guard or a property false or true for ever. */
 export const strict = <Data extends object>(data: Data, name: string, fields?: ContextFields): Data =>
   new Proxy(data, {
     get(target, field): unknown {
-      if (field in target || typeof field === 'symbol' || MAY_BE_ABSENT.includes(field))
-        return Reflect.get(target, field);
+      if (field in target || typeof field === 'symbol' || MAY_BE_ABSENT.includes(field)) {
+        const value: unknown = Reflect.get(target, field);
+        if (typeof value === 'object' && value !== null) objectReads++;
+        return value;
+      }
       if (fields?.mayLack(field) === true) return undefined;
       if (fields !== undefined) throw new TypeError(`${name} has no field "${field}": ${fields.advice(field)}`);
       if (field === 'output' && 'actorId' in target)

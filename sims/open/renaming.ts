@@ -2,6 +2,7 @@
 import { renamed } from '../../model/system/data.ts';
 import type { Member } from '../../model/system/model.ts';
 import { ABSENT, IntMap } from '../../properties/int-tables.ts';
+import { grown } from '../explorer/state-store.ts';
 import type { Inboxes } from './inboxes.ts';
 import type { Nodes } from './nodes.ts';
 import { ARM, DISARM, type Op, RESTART, SAY, type Tables } from './tables.ts';
@@ -14,7 +15,31 @@ export function renamedState(tables: Tables, party: number, state: number, names
   return tables.parties[party]?.behaviour.renamed?.(value, names) ?? value;
 }
 
-const [STATE, EVENT, MESSAGE, TIMER, NODE, INBOX] = [0, 1, 2, 3, 4, 5];
+const [EVENT, MESSAGE, TIMER] = [0, 1, 2];
+
+/** Images by party and number. Sorting a state asks for those of all parties, so they lie in lists and not in a hash table. */
+class Images {
+  private readonly lists: Int32Array[];
+
+  constructor(parties: number) {
+    this.lists = Array.from({ length: parties }, () => new Int32Array(0));
+  }
+
+  get(party: number, number: number): number {
+    const list = this.lists[party] as Int32Array;
+    return number < list.length ? (list[number] as number) : ABSENT;
+  }
+
+  set(party: number, number: number, image: number): number {
+    let list = this.lists[party] as Int32Array;
+    if (number >= list.length) {
+      list = grown(list, number + 1).fill(ABSENT, list.length);
+      this.lists[party] = list;
+    }
+    list[number] = image;
+    return image;
+  }
+}
 
 /** Its methods give the image of a number. Each image is computed once. */
 export class Swap {
@@ -26,6 +51,9 @@ export class Swap {
   private readonly nodes: Nodes;
   private readonly inboxes: Inboxes;
   private readonly images = new IntMap();
+  private readonly ofStates: Images;
+  private readonly ofNodes: Images;
+  private readonly ofInboxes: Images;
 
   constructor(tables: Tables, nodes: Nodes, inboxes: Inboxes, members: readonly [Member, Member]) {
     const [first, second] = members;
@@ -37,6 +65,9 @@ export class Swap {
     this.members = members;
     this.names = names;
     this.parties = tables.parties.map(({ id }) => tables.party(names.get(id) ?? id));
+    this.ofStates = new Images(tables.parties.length);
+    this.ofNodes = new Images(tables.parties.length);
+    this.ofInboxes = new Images(tables.parties.length);
   }
 
   party(party: number): number {
@@ -44,10 +75,13 @@ export class Swap {
   }
 
   state(party: number, state: number): number {
-    const known = this.images.get(STATE, party, state);
-    if (known !== ABSENT) return known;
+    const known = this.ofStates.get(party, state);
+    return known === ABSENT ? this.renameState(party, state) : known;
+  }
+
+  private renameState(party: number, state: number): number {
     const image = this.tables.state(this.party(party), renamedState(this.tables, party, state, this.names));
-    return this.images.set(STATE, party, state, image);
+    return this.ofStates.set(party, state, image);
   }
 
   event(event: number): number {
@@ -62,8 +96,16 @@ export class Swap {
   }
 
   node(party: number, node: number): number {
-    const known = this.images.get(NODE, party, node);
-    if (known !== ABSENT) return known;
+    const known = this.ofNodes.get(party, node);
+    return known === ABSENT ? this.renameNode(party, node) : known;
+  }
+
+  inbox(party: number, inbox: number): number {
+    const known = this.ofInboxes.get(party, inbox);
+    return known === ABSENT ? this.renameInbox(party, inbox) : known;
+  }
+
+  private renameNode(party: number, node: number): number {
     const parts = this.nodes.at(party, node);
     const image = this.nodes.number(this.party(party), {
       ...parts,
@@ -71,18 +113,16 @@ export class Swap {
       timers: parts.timers.map((timer) => this.timer(timer)),
       order: parts.order.map(([first, second]) => [this.timer(first), this.timer(second)]),
     });
-    return this.images.set(NODE, party, node, image);
+    return this.ofNodes.set(party, node, image);
   }
 
-  inbox(party: number, inbox: number): number {
-    const known = this.images.get(INBOX, party, inbox);
-    if (known !== ABSENT) return known;
+  private renameInbox(party: number, inbox: number): number {
     const { messages, echoes } = this.inboxes.at(party, inbox);
     const image = this.inboxes.number(this.party(party), {
       messages: messages.map((message) => this.message(message)),
       echoes: echoes.map((message) => this.message(message)),
     });
-    return this.images.set(INBOX, party, inbox, image);
+    return this.ofInboxes.set(party, inbox, image);
   }
 
   private message(message: number): number {

@@ -49,21 +49,23 @@ export class SymmetryChecks {
     const asked: Question = { standings, party: condition.party };
     const seen: Question[] = [];
     const keys = new IntLists();
-    const isNew = ({ party = -1, standings }: Question): boolean => {
+    const scratch = new Int32Array(standings.length);
+    const numberOf = ({ party = -1, standings }: Question): number => {
       const { read } = condition;
       keys.add(party);
       for (let index = 0; index < read.length; index++) keys.add(standings[read[index] as number] as number);
-      return keys.number() === seen.length;
+      return keys.number();
     };
     const testedImage = (question: Question, swap: Swap): Question => {
-      const image = imageOf(question, swap);
-      if (!isNew(image)) return image;
+      const image = imageOf(question, swap, scratch);
+      const number = numberOf(image);
+      if (number < seen.length) return seen[number] as Question;
       if (condition.compute(image.standings, image.party) !== answer)
         throw new SystemRefused(refusal(swap, `${condition.name} has another answer`));
-      seen.push(image);
-      return image;
+      seen.push({ ...image, standings: scratch.slice() });
+      return seen[number] as Question;
     };
-    if (isNew(asked)) seen.push(asked);
+    seen[numberOf(asked)] = asked;
     for (const question of seen) {
       if (seen.length > MAX_RENAMINGS) break;
       for (const swap of swaps) testedImage(question, swap);
@@ -125,8 +127,7 @@ export class SymmetryChecks {
   }
 }
 
-function imageOf({ standings, party }: Question, swap: Swap): Question {
-  const image = new Int32Array(standings.length);
+function imageOf({ standings, party }: Question, swap: Swap, image: Standings): Question {
   for (let each = 0; each < standings.length; each++) {
     const standing = standings[each] as number;
     image[swap.party(each)] = swap.state(each, standing >> 1) * 2 + (standing & 1);
