@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-import { Command, CommanderError, Option } from 'commander';
+import { Command, CommanderError, Help, Option } from 'commander';
 import { EXIT, notWritten } from '../runs/exit.ts';
 import { systemReason } from '../runs/files.ts';
 import { InputError } from '../runs/input-error.ts';
@@ -9,7 +9,7 @@ import { concealingArguments } from '../runs/secrets.ts';
 import { judges } from '../runs/store/judging-commands.ts';
 import { VERSION } from '../runs/version.ts';
 import { commandLine } from './options/command-line.ts';
-import { COMMANDS, WHICH_COMMAND } from './options/command-list.ts';
+import { COMMANDS, PURPOSE, WHICH_COMMAND } from './options/command-list.ts';
 import { CI_NAMES } from './output/ci-names.ts';
 import { guardRunnerLog } from './output/runner-log.ts';
 import { note } from './output/terminal.ts';
@@ -22,7 +22,8 @@ import { watchSignals } from './output/watchdog.ts';
 /** An error may quote an argument, and so a password or the value of a header. */
 const complain = (text: string): void => note(concealingArguments(process.argv.slice(2), process.env).quoted(text));
 
-const DESCRIPTION = `Finds double charges and half-done transactions by injecting faults.
+const HELP_WIDTH = 80;
+const DESCRIPTION = `${new Help().boxWrap(PURPOSE, HELP_WIDTH)}
 
 Which command do I run? If you have:
 ${WHICH_COMMAND.map(([has, ...commands]) => `  ${has.padEnd(31)}${commands.join(`\n${'then '.padStart(33)}`)}`).join('\n')}`;

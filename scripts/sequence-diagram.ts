@@ -40,7 +40,8 @@ export function sequenceDiagram(title: string, parties: readonly string[], rows:
   const width = 2 * MARGIN + (parties.length - 1) * COLUMN;
   const height = TOP + rows.length * ROW;
   const lifelines = parties.map(
-    (party) => `<path d="M${xOf(party)} 22V${height - 6}" stroke="#ced4da"/>${box(xOf(party), 22, party, '#e7f5ff', 'bold')}`,
+    (party) =>
+      `<path d="M${xOf(party)} 22V${height - 6}" stroke="#ced4da"/>${box(xOf(party), 22, party, '#e7f5ff', 'bold')}`,
   );
   const drawn = rows.map(({ from, to, text, tone = 'plain' }, index) => {
     const y = TOP + index * ROW;

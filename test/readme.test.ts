@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { WHICH_COMMAND } from '../bin/options/command-list.ts';
+import { PURPOSE, WHICH_COMMAND } from '../bin/options/command-list.ts';
 import { TraceCheck } from '../sims/traces/trace-check.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
@@ -35,8 +35,16 @@ describe('the README', () => {
     expect(readme).toContain('npm ci && npm test');
   });
 
-  it('has the same commands in its table as the help, which leaves out how a starter is written', () => {
-    const section = readme.split('\n## ').find((each) => each.startsWith('Which command')) ?? '';
+  it('opens with the same sentence as the help and the package', () => {
+    expect(readme.split('\n')[2]).toBe(PURPOSE);
+    expect(JSON.parse(read('package.json')).description).toBe(PURPOSE);
+  });
+
+  it('leads to a table with the same commands as the help, which leaves out how a starter is written', () => {
+    const section =
+      read('docs/README.md')
+        .split('\n## ')
+        .find((each) => each.startsWith('Which command')) ?? '';
     const rows = section.split('\n').filter((line) => line.startsWith('|'));
     const ways = rows.map((row) => [...row.matchAll(/`finality (?!init )([^`]+)`/g)].map(([, command]) => command));
     const distinct = new Set(ways.slice(2).map((commands) => commands.join(', then ')));

@@ -18,7 +18,11 @@ export const TASKS = [
 ] as const;
 const [TEST, DRAFT, GATE, FAILURE] = TASKS;
 
-/** The table at the top of the help. test/readme.test.ts checks that the README's table has these commands and no others. */
+/** The first sentence of the help, of the README and of the package's description. */
+export const PURPOSE =
+  'Finds the faults under which a transaction across services takes effect twice or only in part, for those who build such services or design their protocols.';
+
+/** The table at the top of the help. test/readme.test.ts checks that the table in docs/README.md has these commands and no others. */
 export const WHICH_COMMAND: readonly (readonly [has: string, ...commands: string[]])[] = [
   ['a service, workflow, MCP tool', 'test effects my.effects.json'],
   ['a checkout script', 'learn -- COMMAND > my.effects.json', 'test effects my.effects.json'],
@@ -31,6 +35,7 @@ export const WHICH_COMMAND: readonly (readonly [has: string, ...commands: string
   ['an A2A agent', 'test agent URL'],
   ['a changed rule', 'draft init my.ts --extends reference', 'compare reference my.ts'],
   ['a protocol of your own', 'verify system.ts'],
+  ['code for a role of it', 'test party TARGET --system system.ts --as ROLE'],
   ['a pull request to guard', 'gate .finality/runs --policy FILE'],
   ['a trace of an incident', 'check trace.ndjson'],
   ['the journal of a stuck saga', 'saga journal.ndjson'],

@@ -25,7 +25,7 @@ describe('finality', () => {
     const lines = out.trimEnd().split('\n');
     expect(code).toBe(0);
     expect(out.match(/^[A-Z].*:$/gm)).toEqual(['Which command do I run? If you have:', 'Options:', ...TASKS]);
-    expect(lines.indexOf('Options:')).toBeLessThanOrEqual(22);
+    expect(lines.indexOf('Options:')).toBeLessThanOrEqual(24);
     expect(lines.length - lines.indexOf('Options:')).toBeLessThanOrEqual(39);
     expect(lines.filter((line) => line.length > 80)).toEqual([]);
   });
