@@ -202,7 +202,9 @@ export class Incarnations<M extends Methods> {
 
   /** `how`: what becomes of its unsynced writes under `--power-loss`. */
   private stop(why: string, how: 'power cut' | 'clean stop' = 'clean stop'): void {
-    const { power, dataDir } = this.options;
+    const { target, dataDir } = this.options;
+    /** A server keeps the folder of the trial that has started it, and runs on when its client ends. */
+    const power = target.server?.dataDir === dataDir ? undefined : this.options.power;
     if (this.isDown) return;
     this.isDown = true;
     for (const server of this.servers) server.isBeingKilled();
