@@ -11,6 +11,9 @@ import { tlsOptions } from './tls.ts';
 const SOCKET = '.s.PGSQL.';
 const LONGEST_TIMER_MS = 2 ** 31 - 1;
 
+/** Makes its own transaction durable, so that a server which loses commits is seen to lose decisions, and not their table. */
+const FLUSHED = `SELECT set_config('synchronous_commit', 'local', true) WHERE current_setting('synchronous_commit') = 'off'`;
+
 export const POSTGRES: Store = {
   title: 'PostgreSQL',
   schemes: ['postgres', 'postgresql'],
@@ -103,7 +106,7 @@ async function createUnlessFound(pool: Pool, table: string): Promise<void> {
   const columns = 'id text, digest text, value text NOT NULL, writer text NOT NULL, PRIMARY KEY (id, digest)';
   try {
     /** It may wait for a standby. Each one that was given up would keep a connection at the server. */
-    const create = { text: `CREATE TABLE ${table} (${columns})`, query_timeout: LONGEST_TIMER_MS };
+    const create = { text: `CREATE TABLE ${table} (${columns}); ${FLUSHED}`, query_timeout: LONGEST_TIMER_MS };
     await pool.query(create);
   } catch (error) {
     /** Another party may have made it at the same moment. */

@@ -36,6 +36,8 @@ export class LogTrial extends AdapterTrial<LogMethods> {
   private ticks = 0;
   private isTroubled = false;
   private isServerDown = false;
+  /** It was waited for in vain, which takes a minute, and is not done twice. */
+  private isGivenUp = false;
 
   constructor(options: TrialOptions) {
     super(options, { properties: [], telling: LOG_TELLING });
@@ -204,8 +206,9 @@ export class LogTrial extends AdapterTrial<LogMethods> {
   private async answersAgain(): Promise<void> {
     const until = preciseTime() + RECOVERY_MS;
     const register = this.register();
-    for (; preciseTime() < until; await sleep(LOOK_MS))
+    for (; !this.isGivenUp && preciseTime() < until; await sleep(LOOK_MS))
       if ((await this.ask('log.read', register)).heard?.kind === 'answered') return;
+    this.isGivenUp = true;
     throw new CouldNotRun('target', `it does not answer ${RECOVERY_MS / 1000} s after it was started again`);
   }
 
