@@ -45,20 +45,21 @@ export interface FoldDefinition {
 }
 
 export interface DraftDefinition<Roles extends RoleMachines = Record<never, never>> extends OpenDefinition<Roles> {
-  /** Of the format of draft files; absent means 1. */
+  /** The version of the format of draft files. The default is 1. */
   readonly version?: 1;
-  /** `reference`, `published`, or any other draft name. */
+  /** The draft that this one changes: `reference`, `published`, or a longer name such as `reference+profile=mitigation_nocdl`. */
   readonly extends: string;
-  /** Readings of ambiguities; `finality list switches` shows all of them. */
+  /** Readings of ambiguous passages of the source. `finality list switches` shows all of them. */
   readonly switches?: Partial<Switches>;
-  /** What the draft is judged by, instead of the claims of its profile. */
+  /** What the draft promises, in place of the claims of its profile. */
   readonly claims?: readonly ClaimName[];
+  /** Ready-made alternatives for single decisions of the machines. `finality list rules` shows all of them. */
   readonly rules?: Partial<Rules>;
-  /** `firstChild` and `lastChild` are given the machine that the other children have. */
+  /** Changes to the machines `head`, `leg`, `child`, `log` and `operator`. `firstChild` and `lastChild` change one child only. */
   readonly machines?: { readonly [Name in ChartName]?: MachineChange<StatesOf<Name>> };
-  /** How long the timers are that the machines add; half a TTL if absent. Only runs with a clock depend on it. */
+  /** The lengths of the timers that your changes add. The default is half a TTL. Only runs with a clock depend on them. */
   readonly timers?: Readonly<Record<string, Duration>>;
-  /** While one of these holds, the head gets the event `FOLD.` and its name. */
+  /** Conditions on all legs, by their names. While the fold `x` holds, the head gets the event `FOLD.x`. */
   readonly folds?: Readonly<Record<string, FoldDefinition>>;
 }
 

@@ -28,28 +28,35 @@ type Happens<Machine extends AnyStateMachine, State> =
   | { readonly event: EventFromLogic<Machine>; when(state: State, self: Self<Machine>): boolean };
 
 export interface RoleDefinition<Machine extends AnyStateMachine = AnyStateMachine, State = never> {
+  /** The XState machine that each party of this role runs. */
   readonly machine: Machine;
-  /** Its parties are `role 1`, `role 2`, and so on. Absent: one party, with the name of the role. */
+  /** The number of parties. Their ids are `acceptor 1`, `acceptor 2`, and so on. By default there is one party, whose id is the name of the role. */
   readonly count?: number;
-  /** The input of a party's machine. `index` counts from 0. */
+  /** `(index, id) => input` gives the input of each party's machine, which is how a party learns its own id. `index` counts from 0. */
   readonly input?: (index: number, id: string) => InputFrom<Machine>;
-  /** Its parties are interchangeable, so a search need not try each order of them. The engine tests that they are. */
+  /** `true` says that the parties are interchangeable, so `verify` need not try each order of them. The engine tests that they are. */
   readonly symmetric?: boolean;
-  /** What survives a crash: these fields of the context, `$state` for the state, or `true` for all. Absent: nothing. */
+  /** What survives a crash: a list of fields of the context, with `'$state'` for the current state, or `true` for everything. By default nothing survives. */
   readonly durable?: true | readonly ((keyof ContextFrom<Machine> & string) | '$state')[];
-  /** Fields that the context may lack. Absent: those that an action assigns, unless they look misspelt. */
+  /** The fields that the context may lack. By default these are the fields that an action assigns, unless they look misspelt. */
   readonly optional?: readonly (keyof ContextFrom<Machine> & string)[];
-  /** False: it may crash between any two actions of a step. True: a step is one transaction, with an outbox for its messages. */
+  /**
+   * `false`: a party may crash between any two actions of a step. `true`: a step is one transaction, with an outbox for its
+   * messages. The default is like `true`, but a step that both writes a durable field and sends gets a warning.
+   */
   readonly atomic?: boolean;
-  /** A message for which the state has no transition is dropped, or waits for a state that has one. */
+  /** `'drop'`, the default, drops a message for which the state has no transition. With `'wait'` it waits for a state that has one. */
   readonly unhandled?: 'drop' | 'wait';
-  /** How invoked promises may end, by `src`, `id` or state. Absent: without an output, or with some error. */
+  /**
+   * How each invoked promise may end, as in `{ charge: { outputs: ['ok', 'declined'], errors: [{ code: 503 }] } }`. By default
+   * it resolves without an output, or rejects with some error.
+   */
   readonly invokes?: Readonly<
     Record<string, { readonly outputs?: readonly unknown[]; readonly errors?: readonly unknown[] }>
   >;
-  /** Events that happen by themselves. One that stays possible does happen. */
+  /** Events that happen by themselves, such as `[{ type: 'VOTE' }]`. One that stays possible does happen in the end. */
   readonly spontaneous?: readonly Happens<Machine, State>[];
-  /** Events that may happen, and never have to. */
+  /** Events that may happen, and never have to, such as `[{ type: 'REFUSE' }]`. */
   readonly faults?: readonly Happens<Machine, State>[];
 }
 
@@ -63,35 +70,47 @@ export type SystemProperty<State = never> = {
 };
 
 export interface SystemDefinition<Roles extends Machines = Machines> {
-  /** Absent: that of the file. */
+  /** The name of the system in reports. By default it is that of the file. */
   readonly name?: string;
+  /** The roles, by their names. */
   readonly roles: { readonly [Role in keyof Roles]: RoleDefinition<Roles[Role], NoInfer<SystemState<Roles>>> };
-  /** Absent: every message arrives once, in any order. */
+  /** What the network may do. By default every message arrives exactly once, in any order and after any delay. */
   readonly network?: {
-    /** `fifo`: messages from one party to another keep their order. */
+    /** With `'fifo'`, the messages from one party to another keep their order. The default is `'none'`. */
     readonly order?: 'none' | 'fifo';
+    /** With `true`, any message may be lost. */
     readonly loses?: boolean;
-    /** A message may arrive again, any number of times. On a FIFO link, only until the next one has arrived. */
+    /** With `true`, a message may arrive again, any number of times. On a FIFO link only the newest one does, as in 1, 2, 2. */
     readonly repeats?: boolean;
-    /** Like `repeats`, but on a FIFO link older messages may arrive again too. */
+    /** This is like `repeats`, but on a FIFO link an older message may arrive again too, as in 1, 2, 1. */
     readonly redelivers?: boolean;
-    /** Timers are never early: one fires only when no message can arrive and nothing is about to happen by itself. */
+    /** With `true`, a timer fires only when no message can arrive and no spontaneous event is possible. By default it may fire at any moment. */
     readonly timely?: boolean;
-    /** In `verify` a sender waits at so many equal messages in flight (default 2), or so many on a FIFO link (4). */
+    /**
+     * This keeps `verify` finite. A sender blocks while so many equal messages are in flight (default 2), or so many messages on
+     * one FIFO link (default 4). It also limits the number of equal delayed events.
+     */
     readonly capacity?: number;
   };
-  /** A message takes from 0 to `latency` ms, and a timer is short or long by up to the share `drift`. Absent: any delays. */
+  /**
+   * With `{ latency, drift }`, a message takes from 0 to `latency` ms, and a timer is early or late by at most the share `drift`.
+   * By default durations are not modelled.
+   */
   readonly time?: { readonly latency: number; readonly drift?: number };
-  /** Sets, Maps and keys keep the order in which they were filled. Absent: they do if the first steps show that it matters. */
+  /** With `true`, Sets, Maps and objects keep the order in which they were filled. By default they do only if the first steps show that it matters. */
   readonly ordered?: true;
-  /** How often each may strike in one run. A party restarts after a `crash`, and stays down after a `stop`. */
+  /** The crashes and partitions that one run may have. By default it has none. */
   readonly faults?: {
+    /** `{ bank: 2 }` allows up to two crashes among the parties of that role. Each crash is followed by a restart. */
     readonly crash?: { readonly [Role in keyof NoInfer<Roles>]?: number };
+    /** This is like `crash`, but the party stays down. */
     readonly stop?: { readonly [Role in keyof NoInfer<Roles>]?: number };
+    /** How often the parties may be split into two sides. Each partition heals in the end. */
     readonly partition?: number;
   };
-  /** Bounds the system: states outside it are left out. */
+  /** A condition on all parties that bounds the system. States in which it is false are left out. */
   readonly within?: (state: NoInfer<SystemState<Roles>>) => boolean;
+  /** The properties to check, by their names. */
   readonly properties: Readonly<Record<string, SystemProperty<NoInfer<SystemState<Roles>>>>>;
 }
 

@@ -1,0 +1,78 @@
+/**
+ * The tables of fields and flags inside written pages. A line such as `<!-- fields of docs/system.schema.json#/ -->` names
+ * the source of the table below it, so each description stands once, where an editor or `--help` shows it too.
+ */
+import { readdirSync, readFileSync } from 'node:fs';
+import { COMMANDS } from '../bin/options/command-list.ts';
+
+type Row = readonly [name: string, meaning: string];
+
+interface JsonSchema {
+  readonly description?: string;
+  readonly default?: unknown;
+  readonly properties?: Readonly<Record<string, JsonSchema>>;
+}
+
+const MARKED_TABLE = /^<!-- (fields|flags) of (.+) -->\n(?:\|.*\n)*/gm;
+/** A member of an interface, with the comment before it if it has one. */
+const MEMBER = /^(?: +\/\*\*(?<comment>(?:[^*]|\*(?!\/))*)\*\/\n)?(?<indent> +)readonly (?<name>\w+)\??:/gm;
+
+/** The members of an interface that have a comment. Those of an object inside it are named like `network.order`. */
+function rowsOfInterface(file: string, name: string): readonly Row[] {
+  const body = new RegExp(`^(?:export )?interface ${name}\\b[^]*?^}`, 'm').exec(readFileSync(file, 'utf8'))?.[0] ?? '';
+  const path: string[] = [];
+  return [...body.matchAll(MEMBER)].flatMap(({ groups = {} }): Row[] => {
+    const { comment, indent = '', name: member = '' } = groups;
+    const depth = indent.length / 2 - 1;
+    path.splice(depth, path.length, member);
+    if (comment === undefined && depth === 0) throw new Error(`${file}: ${name}.${member} needs a comment`);
+    return comment === undefined ? [] : [[path.join('.'), comment.replace(/\s*\n *\*? */g, ' ').trim()]];
+  });
+}
+
+/** `pointer` leads to the schema of an object, as in `/properties/effects/items`. */
+function rowsOfSchema(file: string, pointer: string): readonly Row[] {
+  const keys = pointer.split('/').filter((key) => key !== '');
+  const root: unknown = JSON.parse(readFileSync(file, 'utf8'));
+  const schema = keys.reduce((part, key) => Reflect.get(Object(part), key), root) as JsonSchema | undefined;
+  return Object.entries(schema?.properties ?? {}).map(([name, { description, default: value }]): Row => {
+    if (description === undefined) throw new Error(`${file}#${pointer}: ${name} needs a description`);
+    return [name, value === undefined ? description : `${description} Default: \`${JSON.stringify(value)}\`.`];
+  });
+}
+
+/** `line` is a command with its subcommand, if it has one. */
+async function rowsOfCommand(line: string): Promise<readonly Row[]> {
+  const [name = '', subcommand] = line.split(' ');
+  const top = await COMMANDS[name]?.load();
+  const command = subcommand === undefined ? top : top?.commands.find((each) => each.name() === subcommand);
+  const help = command?.createHelp();
+  const options = command?.options.filter(({ hidden }) => !hidden) ?? [];
+  return options.map((option) => [option.flags, help?.optionDescription(option) ?? '']);
+}
+
+async function tableOf(kind: string, source: string): Promise<string> {
+  const [file = '', place = ''] = source.split('#');
+  const rowsOfFile = file.endsWith('.json') ? rowsOfSchema : rowsOfInterface;
+  const rows = kind === 'flags' ? await rowsOfCommand(source) : rowsOfFile(file, place);
+  if (rows.length === 0) throw new Error(`there are no ${kind} of ${source}`);
+  const lines = rows.map((row) => row.map((cell) => cell.replaceAll('|', '\\|'))).map(([name, meaning]) => `| \`${name}\` | ${meaning} |`);
+  const head = [`<!-- ${kind} of ${source} -->`, `| ${kind === 'flags' ? 'Flag' : 'Field'} | Meaning |`, '| --- | --- |'];
+  return `${[...head, ...lines].join('\n')}\n`;
+}
+
+/** The pages that have such tables, by their paths from the root, each as it should be. */
+export async function pagesWithTables(): Promise<readonly (readonly [path: string, text: string])[]> {
+  const names = readdirSync('docs', { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.md'));
+  const pages: [string, string][] = [];
+  for (const path of names.sort().map((name) => `docs/${name}`)) {
+    let text = readFileSync(path, 'utf8');
+    const marked = [...text.matchAll(MARKED_TABLE)];
+    for (const [written, kind = '', source = ''] of marked) {
+      const table = await tableOf(kind, source);
+      text = text.replace(written, () => table);
+    }
+    if (marked.length > 0) pages.push([path, text]);
+  }
+  return pages;
+}
