@@ -56,8 +56,14 @@ async function tableOf(kind: string, source: string): Promise<string> {
   const rowsOfFile = file.endsWith('.json') ? rowsOfSchema : rowsOfInterface;
   const rows = kind === 'flags' ? await rowsOfCommand(source) : rowsOfFile(file, place);
   if (rows.length === 0) throw new Error(`there are no ${kind} of ${source}`);
-  const lines = rows.map((row) => row.map((cell) => cell.replaceAll('|', '\\|'))).map(([name, meaning]) => `| \`${name}\` | ${meaning} |`);
-  const head = [`<!-- ${kind} of ${source} -->`, `| ${kind === 'flags' ? 'Flag' : 'Field'} | Meaning |`, '| --- | --- |'];
+  const lines = rows
+    .map((row) => row.map((cell) => cell.replaceAll('|', '\\|')))
+    .map(([name, meaning]) => `| \`${name}\` | ${meaning} |`);
+  const head = [
+    `<!-- ${kind} of ${source} -->`,
+    `| ${kind === 'flags' ? 'Flag' : 'Field'} | Meaning |`,
+    '| --- | --- |',
+  ];
   return `${[...head, ...lines].join('\n')}\n`;
 }
 

@@ -15,33 +15,76 @@ const ms = (fallback: number, about: string) => z.int().min(50).max(600_000).def
 
 const sinkSchema = z.strictObject({
   run,
-  probe: command.describe('Reads effects and reservations from the real store (docs/adapter.md, "A probe").'),
-  act: actSchema.describe('What the sink is to do. {id} in a text is the id of the composite.'),
-  altered: actSchema.optional().describe('Members that replace those of the act after it was approved.'),
-  tool: z.string().min(1).max(128).optional().describe('The act is staged by a call of this MCP tool at /mcp.'),
+  probe: command.describe(
+    'A command that reads the effects and reservations from the real store of the sink. It may respond with errors while a store is down.',
+  ),
+  act: actSchema.describe('What the sink is to do. `{id}` in a string stands for the id of the composite.'),
+  altered: actSchema
+    .optional()
+    .describe(
+      'Fields that one case swaps into the approved `act`, as a prompt injection would. The sink must refuse that. A field that `act` lacks gets a warning.',
+    ),
+  tool: z
+    .string()
+    .min(1)
+    .max(128)
+    .optional()
+    .describe(
+      'The name of an MCP tool. The harness then gives the sink its act by `tools/call` at `/mcp` (stateless Streamable HTTP), and not by `sink.stage`. `_meta["composite-finality/child"]` has `compositeId` and `childId`.',
+    ),
 });
 
 const storeSchema = z.strictObject({
   run,
-  ready: z.string().min(1).max(256).optional().describe('It serves once its output has this text.'),
-  calls: z.array(z.string().min(1).max(40)).min(1).max(16).describe('Texts in requests at which it may be killed.'),
+  ready: z
+    .string()
+    .min(1)
+    .max(256)
+    .optional()
+    .describe(
+      'A string that the store prints when it is ready. Without it, the store counts as ready once it listens.',
+    ),
+  calls: z
+    .array(z.string().min(1).max(40))
+    .min(1)
+    .max(16)
+    .describe(
+      'Strings to look for in requests to the store, which must not use TLS. The store may be killed at a request that contains one. A string that never came is listed under "Not seen".',
+    ),
 });
 
 const systemSchema = z.strictObject({
-  format: z.literal('composite-finality/system'),
-  version: z.literal(1),
-  coordinator: z.strictObject({ run }),
-  log: z.strictObject({ run }),
-  sinks: z.record(z.string(), sinkSchema),
-  stores: z.record(z.string(), storeSchema).default({}),
-  parallel: z.boolean().default(false).describe('Several copies of the system can run at once: they share nothing.'),
+  format: z.literal('composite-finality/system').describe('It is always `composite-finality/system`.'),
+  version: z.literal(1).describe('The version of this format, which is 1.'),
+  coordinator: z.strictObject({ run }).describe('The coordinator, whose `run` is its command.'),
+  log: z.strictObject({ run }).describe('The decision log, whose `run` is its command.'),
+  sinks: z
+    .record(z.string(), sinkSchema)
+    .describe(
+      'From 2 to 8 sinks, by their names. Every composite is strict, and has one child at each sink, named after it.',
+    ),
+  stores: z
+    .record(z.string(), storeSchema)
+    .default({})
+    .describe('The databases that the harness starts and kills, by their names.'),
+  parallel: z
+    .boolean()
+    .default(false)
+    .describe('`true` says that copies of the system share nothing, so `--jobs` of them run at once.'),
   limits: z
     .strictObject({
-      ttlMs: ms(1_000, 'Of a promise, and the time until the deadline.'),
-      closeMs: ms(10_000, 'How long a composite may stay open once faults and timers are over.'),
+      ttlMs: ms(
+        1_000,
+        'How long a prepared sink waits before it asks the log, and how long the coordinator waits for votes.',
+      ),
+      closeMs: ms(
+        10_000,
+        'How long a composite may stay open after the last fault and timer. Make it longer than your longest pause between retries.',
+      ),
       startMs: ms(30_000, 'How long a process may take to start.'),
     })
-    .prefault({}),
+    .prefault({})
+    .describe('Timeouts, in milliseconds.'),
 });
 
 export type SystemFile = z.output<typeof systemSchema>;
