@@ -7,7 +7,6 @@ import { coveragePage } from './coverage-page.ts';
 import { explorationPage } from './exploration-page.ts';
 import { machinePictures } from './machine-pictures.ts';
 import { pagesWithTables } from './page-tables.ts';
-import { protocolPictures } from './protocol-pictures.ts';
 import { publishedSchemas } from './published-schemas.ts';
 import { traceLinesPage } from './trace-lines-page.ts';
 
@@ -18,5 +17,5 @@ writeFileSync(docs('generated/commands.md'), commandsPage());
 writeFileSync(docs('generated/coverage.md'), coveragePage());
 writeFileSync(docs('generated/trace-lines.md'), traceLinesPage());
 writeFileSync(docs('generated/exploration.md'), explorationPage());
-for (const [name, picture] of [...(await machinePictures()), ...protocolPictures()]) writeFileSync(docs(name), picture);
+for (const [name, picture] of await machinePictures()) writeFileSync(docs(name), picture);
 for (const [path, text] of await pagesWithTables()) writeFileSync(path, text);

@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { protocolPictures } from '../../scripts/protocol-pictures.ts';
+import { protocolPictures } from './protocol-pictures.ts';
 
-test('docs/how-it-works.md shows runs of the model as it is (`npm run pages` draws them)', () => {
+test('docs/how-it-works.md shows runs of the model as it is (`npm run pages:protocol` draws them)', async () => {
   const pictures = protocolPictures();
   expect(pictures).toHaveLength(3);
   for (const [path, picture] of pictures) {
-    expect(readFileSync(`docs/${path}`, 'utf8'), path).toBe(picture);
+    await expect(picture).toMatchFileSnapshot(`../../docs/${path}`);
     expect(readFileSync('docs/how-it-works.md', 'utf8')).toContain(`](${path})`);
   }
 });

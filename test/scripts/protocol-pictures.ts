@@ -1,7 +1,7 @@
 /** The sequence diagrams of docs/how-it-works.md. Each shows the shortest of some seeded runs in which its situation arises. */
 import fc from 'fast-check';
-import type { Observation } from '../model/observation.ts';
-import { compositeSchedules } from '../runs/fast-check/index.ts';
+import type { Observation } from '../../model/observation.ts';
+import { compositeSchedules } from '../../runs/fast-check/index.ts';
 import { type DiagramRow, sequenceDiagram } from './sequence-diagram.ts';
 
 interface Picture {
