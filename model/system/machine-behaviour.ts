@@ -160,6 +160,16 @@ export class MachineBehaviour implements Behaviour<State> {
     }) as Reaction<State>;
   }
 
+  /** Before any entry action. */
+  get firstContext(): object {
+    return this.played.firstContext;
+  }
+
+  /** For a caller that follows one long run, between two steps. States that it holds stay valid, but an equal one is then another object. */
+  forgetStates(): void {
+    this.known.clear();
+  }
+
   key({ key }: State): string {
     return key;
   }

@@ -70,7 +70,7 @@ export async function testParty(input: PartyTarget, given: PartyOptions): Promis
     const origin = { target: naming.shown, system: system.name, as: tested.name };
     const found = await untilEnded(options, seconds, ({ signal }) => {
       const party = new PARTY.Run(tested, {
-        target: { ...target, runsInHarness: !naming.name.startsWith('stdio:') },
+        target,
         version: VERSION,
         patienceMs,
         dataDir: () => scratch.folder(),

@@ -1,7 +1,7 @@
 /** Takes the model's party through the events that a program gets, and compares their reactions. Tests and logs both use it. */
 import type { RoleDefinition } from '../../model/system/definition.ts';
 import type { PartyEvent } from '../../model/system/model.ts';
-import type { Difference } from './difference.ts';
+import { type Difference, focused } from './difference.ts';
 import { comparedText, fromJsonForm, toJsonForm } from './json-form.ts';
 import { messageDifferences, messagesText } from './messages.ts';
 import { type Expected, ModelParty, type ModelPromise, type PartyMachine } from './model-party.ts';
@@ -150,7 +150,7 @@ export class Comparison {
       ...timers.compare(expected.timers, response.timers),
       ...promises.compare(expected.promises, response.invokes),
     ];
-    return { reaction: this.reactionText(expected), differences };
+    return { reaction: this.reactionText(expected), differences: differences.map(focused) };
   }
 
   private reactionText({ sends, timers, promises, waits }: Expected): string {

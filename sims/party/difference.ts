@@ -1,4 +1,5 @@
 /** How a program's reaction to one event can differ from the model's. */
+import { MAX_EXCERPT } from '../../model/excerpt.ts';
 
 export const PARTY_RULES = {
   'PARTY-STATE': 'After each event, the state and the fields that a party reports are those of its machine.',
@@ -14,4 +15,21 @@ export interface Difference {
   readonly rule: PartyRule;
   readonly model: string;
   readonly program: string;
+}
+
+/** So many characters stay at the beginning of a long text, and before the place where it differs. */
+const CONTEXT = 60;
+
+/** Reports cut long texts, which must not remove the place where the two differ. So a part of what they have in common goes. */
+export function focused(difference: Difference): Difference {
+  const { rule, model, program } = difference;
+  if (Math.max(model.length, program.length) <= MAX_EXCERPT) return difference;
+  let common = 0;
+  while (common < model.length && model[common] === program[common]) common++;
+  /** Both cuts are at a space, because half of a secret would not be recognized and hidden. */
+  const from = model.lastIndexOf(' ', CONTEXT) + 1;
+  const to = model.lastIndexOf(' ', common - CONTEXT);
+  if (to <= from) return difference;
+  const shortened = (text: string): string => `${text.slice(0, from)}…${text.slice(to)}`;
+  return { rule, model: shortened(model), program: shortened(program) };
 }

@@ -4,7 +4,7 @@ import { excerpt } from '../../model/excerpt.ts';
 import type { RoleDefinition, SystemDefinition } from '../../model/system/definition.ts';
 import { SystemRefused } from '../../model/system/model.ts';
 import { type ComparedStep, Comparison } from './comparison.ts';
-import { fromJsonForm } from './json-form.ts';
+import { comparedText, fromJsonForm } from './json-form.ts';
 import { PartyMachine, type Seat } from './model-party.ts';
 import { EVENT_METHODS, logLineSchema, type PartyIdentity, type Request } from './wire.ts';
 
@@ -22,13 +22,15 @@ export interface LogFailure {
 }
 
 interface Followed {
-  readonly seat: Seat;
+  readonly machine: PartyMachine;
   readonly comparison: Comparison;
   readonly recent: LoggedStep[];
   seq: number;
 }
 
 const RECENT_STEPS = 10;
+/** Real data hardly ever repeats a state, so the machines forget what they have computed after so many lines. */
+const REMEMBERED_LINES = 100;
 
 export class LogCheck {
   lines = 0;
@@ -41,11 +43,18 @@ export class LogCheck {
   gap: string | undefined;
   /** By role: fields that some of its parties did not report. */
   readonly hidden = new Map<string, Set<string>>();
+  /** Reported fields that the model does not have. */
+  readonly unknown = new Set<string>();
   readonly parties = new Set<string>();
+  /** How often a party that was running has logged `party.start` again, which forgets its durable data. */
+  freshStarts = 0;
   private readonly system: SystemDefinition;
   /** By the `party` of their lines. One whose state is not known is absent until it starts anew. */
   private readonly followed = new Map<string, Followed>();
   private readonly machines = new Map<string, PartyMachine>();
+  private readonly machinesInUse = new Set<PartyMachine>();
+  /** The ids of the parties that have started in lines without `party`. */
+  private readonly unnamed = new Set<string>();
 
   constructor(system: SystemDefinition) {
     this.system = system;
@@ -72,26 +81,48 @@ export class LogCheck {
       if (!(error instanceof SystemRefused)) throw error;
       this.lose(key, `the model cannot take it: ${error.message}`);
     }
+    if (this.records % REMEMBERED_LINES === 0) this.forget();
+  }
+
+  private forget(): void {
+    for (const machine of this.machinesInUse) machine.forget();
+    this.machinesInUse.clear();
+    if (this.machines.size > REMEMBERED_LINES) this.machines.clear();
   }
 
   /** Returns why the line cannot be judged, if it cannot. */
   private judge(key: string, { seq, method, params, result }: Line): string | undefined {
     const request = { method, params } as Request;
     if (request.method === 'party.start') {
+      if (key === '' && this.unnamed.add(request.params.id).size > 1)
+        return `the lines of ${[...this.unnamed].slice(0, 2).join(' and ')} cannot be told apart: give each line a "party"`;
       const begun = this.begin(request.params, seq);
       if (typeof begun === 'string') return begun;
+      this.noteEndOf(this.followed.get(key), seq);
       this.followed.set(key, begun);
     }
     const party = this.followed.get(key);
     if (party === undefined) return 'no party.start comes before it, so the state of the party is not known';
-    if (seq !== party.seq + 1) return `its seq is ${seq} after ${party.seq}, so lines are missing or out of order`;
+    if (seq !== party.seq + 1) return outOfSequence(seq, party.seq);
+    const { seat } = party.machine;
+    if (request.method === 'party.restart' && comparedText(seatOf(request.params)) !== comparedText(seat))
+      return 'the party restarts with another id, input or list of parties than it has started with';
     party.seq = seq;
+    this.machinesInUse.add(party.machine);
     const step = this.compared(party.comparison, request, result);
     if (party.recent.push({ ...step, line: this.lines }) > RECENT_STEPS) party.recent.shift();
     this.judged++;
-    for (const field of party.comparison.state.hidden) this.hidden.get(party.seat.role)?.add(field);
-    if (step.differences.length > 0) this.failure = { party: party.seat.id, steps: party.recent };
+    for (const field of party.comparison.state.hidden) this.hidden.get(seat.role)?.add(field);
+    for (const field of party.comparison.state.unknown) this.unknown.add(field);
+    if (step.differences.length > 0) this.failure = { party: seat.id, steps: party.recent };
     return undefined;
+  }
+
+  /** A party that starts anew may count from the beginning again. If it counts on, it must not skip a number. */
+  private noteEndOf(earlier: Followed | undefined, seq: number): void {
+    if (earlier === undefined) return;
+    this.freshStarts++;
+    if (seq > earlier.seq + 1) this.noteGap(outOfSequence(seq, earlier.seq));
   }
 
   private compared(comparison: Comparison, request: Request, result: Line['result']): ComparedStep {
@@ -106,20 +137,19 @@ export class LogCheck {
 
   /** The log says who the others are and what the input was, so it is not bound to the numbers of the model. */
   private begin(identity: PartyIdentity, seq: number): Followed | string {
-    const { id, role, index, input, parties } = identity;
+    const { id, role, index, parties } = identity;
     const { roles, network } = this.system;
     const definition = Object.hasOwn(roles, role) ? (roles[role] as RoleDefinition) : undefined;
     if (definition === undefined) return `the system has no role "${role}"`;
     const isListed = id === role ? index === 0 : id === `${role} ${index + 1}` && parties[role]?.[index] === id;
     if (!isListed) return `"${id}" is not the id of party ${index} of ${role} among its parties`;
-    const seat = { id, role, index, input: fromJsonForm(input), parties };
     const key = JSON.stringify(identity);
-    const machine = this.machines.get(key) ?? new PartyMachine(definition, seat);
+    const machine = this.machines.get(key) ?? new PartyMachine(definition, seatOf(identity));
     this.machines.set(key, machine);
     this.parties.add(id);
     if (!this.hidden.has(role)) this.hidden.set(role, new Set());
     const comparison = new Comparison(machine, { definition, isFifo: network?.order === 'fifo', fields: [] });
-    return { seat, comparison, recent: [], seq: seq - 1 };
+    return { machine, comparison, recent: [], seq: seq - 1 };
   }
 
   private lose(key: string, why: string): void {
@@ -131,6 +161,17 @@ export class LogCheck {
     this.gap ??= `line ${this.lines}: ${why}`;
   }
 }
+
+const seatOf = ({ id, role, index, input, parties }: PartyIdentity): Seat => ({
+  id,
+  role,
+  index,
+  input: fromJsonForm(input),
+  parties,
+});
+
+const outOfSequence = (seq: number, before: number): string =>
+  `its seq is ${seq} after ${before}, so lines are missing or out of order`;
 
 /** The record, or why the line is none. */
 function recordIn(text: string | undefined): Line | string {

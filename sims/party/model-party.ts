@@ -2,6 +2,7 @@
 import { nodesOf } from '../../model/system/chart.ts';
 import { dataText, NotData } from '../../model/system/data.ts';
 import type { RoleDefinition } from '../../model/system/definition.ts';
+import type { MachineBehaviour } from '../../model/system/machine-behaviour.ts';
 import type { Behaviour, PartyEvent, Reaction, StateView } from '../../model/system/model.ts';
 import { castOf, idsOf } from '../../model/system/roles.ts';
 import { type ModelTimer, type Stimulus, stimulusKey, timerKey } from './stimulus.ts';
@@ -56,7 +57,7 @@ export class PartyMachine {
   readonly behaviour: Behaviour;
   /** By actor: the names that a program may call the promise by. Reports use the first. */
   private readonly promiseNames = new Map<string, readonly string[]>();
-  private readonly reactions = new WeakMap<object, Map<string, Reaction<unknown> | undefined>>();
+  private reactions = new WeakMap<object, Map<string, Reaction<unknown> | undefined>>();
 
   /** Crashes fall between two events, and Sets keep their order as they do in XState. Throws `SystemRefused`. */
   constructor(definition: RoleDefinition, seat: Seat) {
@@ -81,6 +82,17 @@ export class PartyMachine {
   }
 
   readonly nameOf = (actor: string): string => this.namesOf(actor)[0] ?? actor;
+
+  /** Before any entry action. */
+  get firstContext(): Readonly<Record<string, unknown>> {
+    return { ...(this.behaviour as MachineBehaviour).firstContext };
+  }
+
+  /** Frees the states and reactions that have been computed so far. */
+  forget(): void {
+    this.reactions = new WeakMap();
+    (this.behaviour as MachineBehaviour).forgetStates();
+  }
 
   /** XState is slow, and tests repeat the same steps, so each is computed once. */
   reaction(state: unknown, stimulus: Stimulus): Reaction<unknown> | undefined {

@@ -34,6 +34,12 @@ export function transitionsIn(path: Path): readonly number[] {
   return transitions.reverse();
 }
 
+export function beginsWith(path: Path | undefined, beginning: Path): boolean {
+  if (path === undefined) return false;
+  const transitions = transitionsIn(path);
+  return transitionsIn(beginning).every((transition, place) => transitions[place] === transition);
+}
+
 export class PartyPaths {
   /** Its place in the role, which is also the number of its start among the transitions. */
   readonly party: number;

@@ -1,6 +1,6 @@
 /** Fills the graph of a system's states: all of it if that is small enough, and else its beginning and seeded runs. */
 import type { SystemDefinition } from '../../model/system/definition.ts';
-import { GrowsWithoutEnd, OrderMatters, SystemRefused } from '../../model/system/model.ts';
+import { GrowsWithoutEnd, OrderMatters, SystemRefused, usualCapacity } from '../../model/system/model.ts';
 import { systemModel } from '../../model/system/system-model.ts';
 import { type Choices, SeededChoices } from '../run/choices.ts';
 import { StateGraph } from './state-graph.ts';
@@ -22,6 +22,8 @@ export interface SearchedSystem {
 const MAX_TRANSITIONS = 20_000;
 /** Of a model that is too large: the transitions that are taken from around its start, and those that are taken in all. */
 const SAMPLE = { nearStart: 500, transitions: 1_500, runs: 200, steps: 200 };
+/** The greatest `network.capacity` that a system may have. */
+const MAX_CAPACITY = 64;
 
 /** Throws `SystemRefused`. */
 export function searchSystem(definition: SystemDefinition, role: string, limits: SearchLimits): SearchedSystem {
@@ -33,12 +35,22 @@ export function searchSystem(definition: SystemDefinition, role: string, limits:
   }
 }
 
+/** A capacity that the user has not chosen must not hide a step, so it is doubled while it does. */
 function searchInItsOrder(definition: SystemDefinition, role: string, limits: SearchLimits): SearchedSystem {
-  const whole = newGraph(definition, role);
+  const { capacity: chosen, order = 'none' } = definition.network ?? {};
+  for (let capacity = chosen ?? usualCapacity(order); ; capacity *= 2) {
+    const searched = searchGraphs(() => newGraph(definition, role, capacity), limits);
+    const mayGrow = chosen === undefined && capacity < MAX_CAPACITY && searched.isExhaustive;
+    if (!mayGrow || !searched.graph.lacksRoom) return searched;
+  }
+}
+
+function searchGraphs(emptyGraph: () => StateGraph, limits: SearchLimits): SearchedSystem {
+  const whole = emptyGraph();
   const ending = searchBreadthFirst(whole, limits.maxStates, MAX_TRANSITIONS);
   if (ending === 'complete') return { graph: whole, isExhaustive: true, seededRuns: 0 };
   const isUsable = ending === 'limit' && whole.transitions.length <= SAMPLE.nearStart;
-  const graph = isUsable ? whole : newGraph(definition, role);
+  const graph = isUsable ? whole : emptyGraph();
   if (!isUsable) searchBreadthFirst(graph, limits.maxStates, SAMPLE.nearStart);
   let seededRuns = 0;
   for (; seededRuns < SAMPLE.runs && graph.transitions.length < SAMPLE.transitions; seededRuns++)
@@ -47,11 +59,11 @@ function searchInItsOrder(definition: SystemDefinition, role: string, limits: Se
 }
 
 /** The harness can kill a program only between two events, so the tested role has no crash inside a step. */
-function newGraph(definition: SystemDefinition, role: string): StateGraph {
+function newGraph(definition: SystemDefinition, role: string, capacity: number): StateGraph {
   const roles = { ...definition.roles, [role]: { ...definition.roles[role], atomic: true } };
   const model = systemModel({ ...definition, roles } as SystemDefinition, 'system', true);
   if (!model.ok) throw new SystemRefused(model.problems[0]?.reason ?? '');
-  return new StateGraph(model.value, role);
+  return new StateGraph(model.value, role, capacity);
 }
 
 function searchBreadthFirst(

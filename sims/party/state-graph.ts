@@ -32,8 +32,8 @@ export class StateGraph {
   readonly transitions: Transition[] = [];
   /** By state, once it is expanded: for each step, the state that it leads to and its transition or SILENT. State 0 is the first. */
   readonly edges: (Int32Array | undefined)[] = [];
-  /** Some step was left out, because it leaves the model's bounds. */
-  isCut = false;
+  /** Some step was left out, because it leaves the model's bound `within`. */
+  leavesWithin = false;
   private readonly space: Space;
   private readonly tables: Tables;
   /** The engine's numbers of the role's parties. */
@@ -46,12 +46,14 @@ export class StateGraph {
   /** By party: what happens to it by itself, other than crashes and the ends of promises. */
   private readonly happenings: readonly (readonly (Happening & { readonly event: number })[])[];
   private readonly idleLabels = new Map<string, number>();
+  /** By step, and by the standing of its party: whether the network has had room for it in some state. */
+  private readonly hadRoom = new Map<Step, Map<number, boolean>>();
 
-  constructor(model: Model, role: string) {
+  constructor(model: Model, role: string, capacity: number) {
     const compiled = new CompiledModel(model, NO_MONITORS);
     const { tables } = compiled;
     this.tables = tables;
-    this.space = new Space(compiled, { isExact: false, symmetry: false });
+    this.space = new Space(compiled, { isExact: false, symmetry: false, capacity });
     this.own = model.parties.flatMap((each, party) => (each.role === role ? party : []));
     this.happenings = model.parties.map(({ id }) =>
       model.happenings.flatMap((each) =>
@@ -66,6 +68,15 @@ export class StateGraph {
 
   get size(): number {
     return this.states.length;
+  }
+
+  get capacity(): number {
+    return this.space.capacity;
+  }
+
+  /** Some party never takes one of its steps, because the network has no room for it. All that would follow is missing. */
+  get lacksRoom(): boolean {
+    return [...this.hadRoom.values()].some((byStanding) => [...byStanding.values()].includes(false));
   }
 
   /** The parties of a state, as conditions see them. */
@@ -95,14 +106,19 @@ export class StateGraph {
     const state = this.states[number] as Int32Array;
     space.count = 0;
     space.expand(state);
+    const standings = space.standingsOf(state).slice();
     const taken: { readonly step: Step; readonly target: number }[] = [];
     for (let index = 0; index < space.count; index++) {
-      this.isCut ||= space.results[index] === CUT;
-      if (space.results[index] === CUT) continue;
+      const step = space.steps[index] as Step;
       const successor = space.states.subarray(index * space.width, (index + 1) * space.width);
-      taken.push({ step: space.steps[index] as Step, target: this.numberOf(successor) });
+      const isCut = space.results[index] === CUT;
+      if (isCut && space.conditions.within?.holds(space.standingsOf(successor)) === false) {
+        this.leavesWithin = true;
+        continue;
+      }
+      this.noteRoom(step, standings[step.party] as number, !isCut);
+      if (!isCut) taken.push({ step, target: this.numberOf(successor) });
     }
-    const standings = space.standingsOf(state).slice();
     const edges: number[] = [];
     for (const { step, target } of taken) {
       const label = this.own.includes(step.party) ? this.labelOf(state, step, standings[step.party] as number) : SILENT;
@@ -112,6 +128,15 @@ export class StateGraph {
       for (const label of this.idleTransitions(number, party, standings[party] as number)) edges.push(number, label);
     this.edges[number] = Int32Array.from(edges);
     return this.edges[number];
+  }
+
+  private noteRoom(step: Step, standing: number, hasRoom: boolean): void {
+    let byStanding = this.hadRoom.get(step);
+    if (byStanding === undefined) {
+      byStanding = new Map();
+      this.hadRoom.set(step, byStanding);
+    }
+    if (byStanding.get(standing) !== true) byStanding.set(standing, hasRoom);
   }
 
   private numberOf(state: Int32Array): number {

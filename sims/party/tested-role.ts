@@ -68,6 +68,12 @@ export class TestedRole {
     return machine;
   }
 
+  /** The transitions of the role's machine, as it is written, that none of its parties has taken in a test so far. */
+  untakenTransitions(): readonly string[] {
+    const byParty = this.seats.flatMap(({ id }) => this.machineOf(id).behaviour.coverage?.().transitions ?? []);
+    return [...(byParty[0]?.keys() ?? [])].filter((name) => !byParty.some((taken) => taken.get(name)));
+  }
+
   comparisonFor(party: string): Comparison {
     return new Comparison(this.machineOf(party), this.inSystem());
   }

@@ -38,15 +38,31 @@ const AFTER_CRASH = {
   fix: 'save what is `durable` before each response, and at party.restart load just that, and start again what the machine starts',
 };
 
+const INCONSISTENT = {
+  cause:
+    'it has passed the same events in another test, so it shares data between tests, writes after it responds, or depends on chance',
+  fix: 'keep data only in the data folder of the test, write it before each response, and let nothing but the events decide a reaction',
+};
+
 const UNANSWERED: Advice = {
   harm: 'gives no response to an event that its model takes',
   cause: 'it hangs, exits or throws at this event',
   fix: 'respond to every event, also to one that the machine ignores, and flush the output',
 };
 
-/** `needsCrash`: the steps are the shortest that fail, so a restart among them is part of the cause. */
-export function adviceFor(party: string, steps: readonly ComparedStep[], needsCrash: boolean): Advice {
+interface Circumstances {
+  /** The steps are the shortest that fail, so a restart among them is part of the cause. */
+  readonly needsCrash: boolean;
+  readonly isInconsistent: boolean;
+}
+
+export function adviceFor(
+  party: string,
+  steps: readonly ComparedStep[],
+  { needsCrash, isInconsistent }: Circumstances,
+): Advice {
   const rule = steps.at(-1)?.differences[0]?.rule;
   const advice = rule === undefined ? UNANSWERED : { ...BY_RULE[rule], ...(needsCrash && AFTER_CRASH) };
-  return { ...advice, harm: `${party} ${advice.harm}`, cause: `likely: ${advice.cause}` };
+  const { cause, fix } = isInconsistent ? INCONSISTENT : advice;
+  return { harm: `${party} ${advice.harm}`, cause: `likely: ${cause}`, fix };
 }

@@ -3,7 +3,7 @@ import type { CaseResult, ConformanceResult } from '../../../properties/results/
 import type { CheckVerdict } from '../../../properties/results/verdict.ts';
 import type { LogCheck, LogFailure } from '../../../sims/party/log-check.ts';
 import { scheduleId } from '../../search/saved.ts';
-import { hiddenFieldsNote, verdictOnFields } from './fields.ts';
+import { hiddenFieldsNote, unknownFieldWarnings, verdictOnFields } from './fields.ts';
 import { caseWith, failedCase, resultWith, skippedAfter } from './result.ts';
 import { differenceText } from './trial.ts';
 
@@ -28,11 +28,18 @@ export function resultOfLog(check: LogCheck, { name, system, readFields }: Check
     target: name,
     sink: { name, version: '' },
     cases,
-    oddities: [],
-    unseen: [...hidden.values()].flatMap(hiddenFieldsNote),
+    oddities: unknownFieldWarnings(check.unknown),
+    unseen: [...hidden.values()].flatMap(hiddenFieldsNote).concat(freshStartsNote(check)),
     party: { system, parties: [...parties], tests: 0, events: judged, lines },
   });
 }
+
+const freshStartsNote = ({ freshStarts }: LogCheck): readonly string[] =>
+  freshStarts === 0
+    ? []
+    : [
+        'whether data has outlived a crash where a running party logs party.start again: log party.restart after a crash',
+      ];
 
 function linesVerdict({ gap, judged, records }: LogCheck): CheckVerdict {
   if (gap === undefined && judged > 0) return { verdict: 'passed' };

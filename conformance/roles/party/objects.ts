@@ -62,6 +62,8 @@ async function handled(party: PartyObject, method: string, params: unknown): Pro
   const reaction: PartyReaction | undefined = await react.call(party, fromJsonForm(params));
   /** A field that is undefined is still reported. */
   const fields = Object.entries(reaction?.state?.context ?? {}).map(([field, value]) => [field, value ?? null]);
-  const state = { ...reaction?.state, context: Object.fromEntries(fields) };
-  return toJsonForm({ ...reaction, state }) as object;
+  /** Other members may be no data, as those of an XState snapshot. */
+  const state = { value: reaction?.state?.value, context: Object.fromEntries(fields) };
+  const { sends, timers, invokes, waits } = reaction ?? {};
+  return toJsonForm({ sends, timers, invokes, waits, state }) as object;
 }

@@ -43,15 +43,17 @@ export interface Failure {
   readonly reasons?: CaseResult['reasons'];
   /** How many plays of these steps failed, and how many there were. */
   readonly reproduced: readonly [number, number];
+  /** The program has passed the same steps in another test. */
+  readonly isInconsistent?: boolean;
 }
 
 export function failedCase(id: CaseId, failure: Failure): CaseResult {
-  const { party, steps, failed, messages, reasons = [], reproduced } = failure;
+  const { party, steps, failed, messages, reasons = [], reproduced, isInconsistent = false } = failure;
   const differences = steps.at(-1)?.differences ?? [];
   const crashes = steps.filter(({ kind }) => kind === 'restart').length;
   /** A log is not shrunk, so only a restart just before the difference is suspect. */
   const needsCrash = (id === 'log' ? steps.slice(-2) : steps).some(({ kind }) => kind === 'restart');
-  const { harm, cause, fix } = adviceFor(party, steps, needsCrash);
+  const { harm, cause, fix } = adviceFor(party, steps, { needsCrash, isInconsistent });
   const timeline = timelineOf(party, steps);
   const sideOf = (side: 'model' | 'program'): string => differences.map((each) => excerpt(each[side])).join('; ');
   const reactions =

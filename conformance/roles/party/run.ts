@@ -2,7 +2,7 @@
 import { breathe } from '../../../io/clock.ts';
 import type { CaseResult, ConformanceResult } from '../../../properties/results/result.ts';
 import type { CheckVerdict } from '../../../properties/results/verdict.ts';
-import type { Path } from '../../../sims/party/paths.ts';
+import { beginsWith, type Path } from '../../../sims/party/paths.ts';
 import { hasCrash, type PartyTest } from '../../../sims/party/stimulus.ts';
 import type { TestedRole } from '../../../sims/party/tested-role.ts';
 import { POWER_CASE, PowerCoverage, WITHOUT_POWER_LOSS } from '../../power/coverage.ts';
@@ -32,6 +32,9 @@ export interface PartyResult {
   /** Of the test that has failed, or could not run. */
   readonly logs: readonly { readonly id: string; readonly log: string; readonly messages: string }[];
 }
+
+const NOT_RESET =
+  'it is one object for all tests, and reacts differently to events that it has passed before: let start() reset it, or give a function that makes it';
 
 export class PartyRun {
   private readonly tested: TestedRole;
@@ -78,15 +81,20 @@ export class PartyRun {
       ...crashNotes(tested),
       ...this.powerNotes(cases),
       ...boundNotes(tested),
+      ...(isPassed ? untakenNotes(tested) : []),
     ]);
   }
 
   async replay(test: PartyTest): Promise<PartyResult> {
     const played = await this.player.play(test);
     if (hasPassed(played)) this.count(played.steps.length);
+    /** A program that no longer reports the field which has differed is not repaired by that. */
+    const verdict = hasPassed(played)
+      ? verdictOnFields(this.player.hiddenFields, this.tested.readFields())
+      : played.result.verdict;
     const each = hasFailed(played)
       ? await this.reported('saved-failure', played, [1, 1])
-      : this.unfailed('saved-failure', played, played.result.verdict);
+      : this.unfailed('saved-failure', played, verdict);
     return this.resultOf([each, ...(hasCrash(test) ? this.powerCaseAfter([each]) : [])], { isReplay: true }, []);
   }
 
@@ -144,18 +152,26 @@ export class PartyRun {
   /** A wrong reaction counts even if it is seen only once. A missing response may be the fault of a busy machine. */
   private async confirmed(id: CaseId, first: Failed): Promise<CaseResult> {
     this.settings.progress?.('a test has failed; looking for a shorter one');
-    const { played } = await shortest(this.tested, this.player, first);
+    const { path, played } = await shortest(this.tested, this.player, first);
+    const hasPassedBefore = [...this.passed, first.path.before].some((each) => beginsWith(each, path));
+    if (hasPassedBefore && this.settings.target.cannotCrash !== null)
+      return this.unfailed(id, played, { verdict: 'could not run', fault: 'target', why: NOT_RESET });
     const isUnanswered = played.steps.at(-1)?.differences.length === 0;
     const isSeenTwice = played !== first.played && isUnanswered;
     const again = isSeenTwice ? played : await this.player.play(played.test);
-    if (hasFailed(again)) return this.reported(id, played, [2, 2]);
-    if (again.result.verdict.verdict !== 'passed') return this.reported(id, played, [1, 1]);
-    if (!isUnanswered) return this.reported(id, played, [1, 2]);
+    if (hasFailed(again)) return this.reported(id, played, [2, 2], hasPassedBefore);
+    if (again.result.verdict.verdict !== 'passed') return this.reported(id, played, [1, 1], hasPassedBefore);
+    if (!isUnanswered) return this.reported(id, played, [1, 2], true);
     const why = `${played.result.failed[0]?.saw}; that did not happen again with the same events`;
     return this.unfailed(id, played, { verdict: 'could not run', fault: 'target', why });
   }
 
-  private async reported(id: CaseId, failure: Played, reproduced: readonly [number, number]): Promise<CaseResult> {
+  private async reported(
+    id: CaseId,
+    failure: Played,
+    reproduced: readonly [number, number],
+    isInconsistent = false,
+  ): Promise<CaseResult> {
     const played = await this.player.withMissingSync(failure);
     if (!hasFailed(played)) return this.unfailed(id, played, played.result.verdict);
     const { test, steps, result, transcript } = played;
@@ -164,7 +180,16 @@ export class PartyRun {
     this.schedules.push(saved);
     if (transcript !== undefined) this.logs.push({ id: saved.id, ...transcript });
     const { failed, messages, reasons } = result;
-    return failedCase(id, { id: saved.id, party: test.party, steps, failed, messages, reasons, reproduced });
+    return failedCase(id, {
+      id: saved.id,
+      party: test.party,
+      steps,
+      failed,
+      messages,
+      reasons,
+      reproduced,
+      isInconsistent,
+    });
   }
 
   private unfailed(id: CaseId, { transcript }: Played, verdict: CheckVerdict): CaseResult {
@@ -199,8 +224,19 @@ function followerOf(earlier: readonly CaseResult[], id: CaseId): CaseResult | un
   return open.verdict.verdict === 'failed' ? skippedAfter(id, open.id) : caseWith(id, open.verdict);
 }
 
-const boundNotes = ({ system, searched }: TestedRole): readonly string[] =>
-  system.within !== undefined && searched.graph.isCut ? ["steps that leave the model's bound `within`"] : [];
+const boundNotes = ({ searched: { graph } }: TestedRole): readonly string[] => [
+  ...(graph.leavesWithin ? ["steps that leave the model's bound `within`"] : []),
+  ...(graph.lacksRoom
+    ? [`steps that need a \`network.capacity\` above ${graph.capacity}, and all that follows them`]
+    : []),
+];
+
+/** A program may have any fault in code for which the system gives no occasion, however complete the coverage is. */
+function untakenNotes(tested: TestedRole): readonly string[] {
+  const untaken = tested.untakenTransitions();
+  const why = tested.searched.isExhaustive ? 'the system never reaches' : 'the search has not reached';
+  return untaken.length === 0 ? [] : [`transitions of the machine that ${why}: ${untaken.join(', ')}`];
+}
 
 const canCrash = ({ searched }: TestedRole): boolean =>
   searched.graph.transitions.some(({ stimulus }) => stimulus.kind === 'restart');

@@ -59,7 +59,8 @@ function partsOf(tested: TestedRole, { comment, branch }: Language): Readonly<Re
       examples.set(stimulus.event.type, `For example ${eventText(stimulus.event)}, ${source}.`);
     }
   }
-  const { value, context } = graph.viewOf(0, 0);
+  const { value } = graph.viewOf(0, 0);
+  const context = machine.firstContext;
   const fields = Object.fromEntries(tested.fields.map((field) => [field, toJsonForm(context[field])]));
   const { durable = [] } = definition;
   const note = (text: string): string => `${comment} ${inComment(text)}`;

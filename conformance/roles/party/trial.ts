@@ -72,10 +72,8 @@ export class PartyTrial extends AdapterTrial<PartyMethods> {
   /** The response, or why there is none. A malformed one is the adapter's fault, and ends the test without a verdict. */
   private async responseTo({ method, params }: Request, stimulus: Stimulus): Promise<Response | string> {
     try {
-      if (stimulus.kind === 'restart') {
-        this.incarnations.pullPlug();
-        await this.start();
-      }
+      const whyDown = stimulus.kind === 'restart' ? await this.restarted() : undefined;
+      if (whyDown !== undefined) return whyDown;
       const answer = await this.incarnations.ask(method, params);
       if (answer.kind === 'crashed') throw new NotJudged('the test was ended');
       return answer.kind === 'answered'
@@ -86,6 +84,18 @@ export class PartyTrial extends AdapterTrial<PartyMethods> {
       if (!(error instanceof CouldNotRun) || error.fault !== 'adapter') throw error;
       const { subject, happened } = this.comparison.unanswered(stimulus);
       throw new CouldNotRun('adapter', `when ${subject} ${happened}, ${error.message}`);
+    }
+  }
+
+  /** Returns why the program does not come back, if it does not. It has started once, so it is its data that it fails on. */
+  private async restarted(): Promise<string | undefined> {
+    this.incarnations.pullPlug();
+    try {
+      await this.start();
+      return undefined;
+    } catch (error) {
+      if (error instanceof CouldNotRun && error.fault === 'adapter') return error.message;
+      throw error;
     }
   }
 

@@ -144,6 +144,20 @@ describe('a skeleton', () => {
     },
   );
 
+  test('in Python sends a message whose data has a field "to"', () => {
+    expect(finality(['init', 'party', 'python', 'transfers.py', ...BANK]).code).toBe(0);
+    const script = [
+      'import json, transfers',
+      'party = transfers.Party({}, {})',
+      'party.response = {"sends": []}',
+      'party.send("bank", "PAY", to="alice")',
+      'print(json.dumps(party.response["sends"]))',
+    ].join('\n');
+    const env = { ...process.env, FINALITY_DATA_DIR: path };
+    const sends = execFileSync('python3', ['-B', '-c', script], { cwd: path, env, encoding: 'utf8' });
+    expect(JSON.parse(sends)).toEqual([{ to: 'bank', event: { type: 'PAY', to: 'alice' } }]);
+  });
+
   test('overwrites no file', () => {
     const before = read('bank.py');
     expect([finality(['init', 'party', 'python', ...BANK]).code, read('bank.py')]).toEqual([65, before]);

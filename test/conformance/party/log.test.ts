@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import lease from '../../../examples/parties/lease.ts';
 import payment from '../../../examples/parties/payment.ts';
+import quorumLog from '../../../examples/systems/quorum-log.ts';
 import { checkPartyLog } from '../../../index.ts';
 
 const IDENTITY = { id: 'bank', role: 'bank', index: 0, parties: { bank: ['bank'], shop: ['a', 'b', 'c'] } };
@@ -83,6 +84,72 @@ test('after a gap, a party that starts anew is judged again', async () => {
   const wrong = logOf([['a', 1]]).map((line) => ({ ...line, result: { ...line.result, sends: [] } }));
   const { exitCode, text } = await checked([...logOf(['crash', 'crash']).toSpliced(1, 1), ...wrong]);
   expect([exitCode, text]).toEqual([1, expect.stringContaining('(line 4)')]);
+});
+
+test('lines that are missing before a party starts anew are a gap, and a fresh start is named', async () => {
+  const first = logOf([['a', 1]]);
+  const startingAt = (seq: number) => checked([...first, { ...first[0], seq }]);
+  const [anew, next, skipped] = [await startingAt(1), await startingAt(9), await startingAt(10)];
+  expect([anew.exitCode, next.exitCode, skipped.exitCode]).toEqual([0, 0, 2]);
+  expect(next.result.unseen).toContainEqual(expect.stringContaining('log party.restart after a crash'));
+});
+
+test('a party that restarts among other parties is not blamed for knowing them', async () => {
+  const among = (acceptor: readonly string[]) => ({
+    params: { id: 'writer 1', role: 'writer', index: 0, input: 'COMMIT', parties: { writer: ['writer 1'], acceptor } },
+    result: {
+      sends: acceptor.map((to) => ({ to, event: { type: 'CAS', value: 'COMMIT' } })),
+      timers: { start: [{ id: 'retry', ms: 500 }] },
+      state: { value: 'writing' },
+    },
+  });
+  const start = { seq: 1, method: 'party.start', ...among(['a', 'b']) };
+  const after = (acceptors: readonly string[]) =>
+    checked([start, { seq: 2, method: 'party.restart', ...among(acceptors) }], quorumLog);
+  expect((await after(['a', 'b'])).exitCode).toBe(0);
+  const { exitCode, text } = await after(['a', 'b', 'c']);
+  expect([exitCode, text]).toEqual([2, expect.stringContaining('restarts with another')]);
+});
+
+test('parties whose lines cannot be told apart are not blamed for each other', async () => {
+  const parties = { writer: ['w'], acceptor: ['acceptor 1', 'acceptor 2'] };
+  const start = (index: number) => ({
+    seq: 1,
+    method: 'party.start',
+    params: { id: parties.acceptor[index], role: 'acceptor', index, parties },
+    result: {},
+  });
+  const offer = (seq: number, value: string) => ({
+    seq,
+    method: 'party.message',
+    params: { event: { type: 'CAS', value, from: 'w' } },
+    result: { sends: [{ to: 'w', event: { type: 'HOLDS', value } }] },
+  });
+  const lines = [start(0), offer(2, 'COMMIT'), start(1), offer(2, 'ABORT'), offer(3, 'COMMIT')];
+  const { exitCode, text } = await checked(lines, quorumLog);
+  expect([exitCode, text]).toEqual([2, expect.stringMatching(/give\s+each\s+line\s+a\s+"party"/)]);
+});
+
+test('a field that the model does not have gets a warning', async () => {
+  const [start] = logOf([]);
+  const { result } = await checked([{ ...start, result: { state: { context: { taken: 0, payer: [] } } } }]);
+  expect(result.oddities).toEqual(['it reports state.context.payer, which the model does not have']);
+});
+
+test('a long value is shown where it differs', async () => {
+  const payers = Array.from({ length: 150 }, (_, index) => `payer-${1000 + index}`);
+  const [start, ...payments] = logOf(payers.map((payer) => [payer, 1]));
+  const lines: readonly object[] = [
+    { ...start, params: { ...IDENTITY, parties: { bank: ['bank'], shop: payers } } },
+    ...payments,
+  ];
+  const reported = { taken: 150, payers: { '#set': payers.with(140, 'payer-1140x') } };
+  const result = { sends: [{ to: payers.at(-1), event: { type: 'RECEIPT' } }], state: { context: reported } };
+  const { cases } = (await checked(lines.with(-1, { ...lines.at(-1), result }))).result;
+  expect(cases[0]?.finding?.reactions).toEqual({
+    model: expect.stringMatching(/^payers = .*"payer-1140",/),
+    program: expect.stringMatching(/^payers = .*"payer-1140x",/),
+  });
 });
 
 test('a log is inconclusive if it is empty, or lacks a field that a property reads', async () => {
