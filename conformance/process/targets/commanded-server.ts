@@ -143,6 +143,8 @@ export class CommandedServer implements Server {
     if (at === null && code !== 0 && code !== null) throw new NotJudged(failure('kill', code));
     /** A start command that stays in the foreground is the server, or its shell. */
     await this.starting?.kill();
+    /** While a sync is held, its other processes wait for the supervisor too, and cannot notice that it has gone. */
+    await Disk.at(this.dataDir)?.kill();
     if (at !== null && !(await gone))
       throw new CannotStart(`${addressText(at)} still answers after it was killed: give --kill-cmd`);
     this.isDown = true;
