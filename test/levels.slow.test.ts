@@ -16,7 +16,7 @@ const tests = sources().filter(({ path }) => path.endsWith('.test.ts'));
 const paths = tests.map(({ path }) => path).sort();
 
 describe('every test file', () => {
-  test('is in exactly one set, and .ci/run runs all sets but "full"', () => {
+  test('is in exactly one set, and .ci/run runs all sets but "full" and "realtime"', () => {
     const listed: { file: string; projectName: string }[] = JSON.parse(
       node('node_modules/vitest/vitest.mjs', 'list', '--filesOnly', '--json'),
     );
@@ -24,7 +24,7 @@ describe('every test file', () => {
     const { scripts } = JSON.parse(read('package.json'));
     expect(read('.ci/run')).toMatch(/with_report npm test --\n[\s\S]*with_report npm run test:slow --\n/);
     const inRun = [...`${scripts.test} ${scripts['test:slow']}`.matchAll(/--project (\w+)/g)].map(([, name]) => name);
-    expect(new Set(listed.map(({ projectName }) => projectName))).toEqual(new Set([...inRun, 'full']));
+    expect(new Set(listed.map(({ projectName }) => projectName))).toEqual(new Set([...inRun, 'full', 'realtime']));
   });
 
   test('is in exactly one part of .ci/full', () => {

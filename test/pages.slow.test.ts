@@ -31,8 +31,8 @@ const NOT_RUN: readonly (readonly [page: string, start: string, reason: string])
 const isLeftOut = (page: string) => (commands: string) =>
   NOT_RUN.some(([of, start]) => of === page && commands.startsWith(start));
 
-/** Their commands take seconds, and run on every change. */
-const SHORT = ['docs/traces.md', 'docs/recovery.md'];
+/** These run on every change: one tutorial, and the pages whose commands take seconds. */
+const SHORT = ['docs/tutorials/application.md', 'docs/traces.md', 'docs/recovery.md'];
 
 const docs = readdirSync(new URL('../docs', import.meta.url), { recursive: true, encoding: 'utf8' });
 const pages = [
