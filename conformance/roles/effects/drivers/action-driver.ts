@@ -6,7 +6,7 @@ import { preciseTime } from '../../../../io/clock.ts';
 import { check, type Violation } from '../check/check.ts';
 import { SOON_MS } from '../clock/time.ts';
 import type { Action, Effect } from '../file/spec.ts';
-import { type CallEvent, CLIENT, callsIn } from '../history/events.ts';
+import { type CallEvent, CLIENT, callsIn, type WorkerName } from '../history/events.ts';
 import type { Snapshot } from '../history/history.ts';
 import { timeOf } from '../history/time.ts';
 import { countedEffectsOf, writersOf } from '../history/writers.ts';
@@ -46,8 +46,8 @@ export class ActionDriver implements Driver {
     this.meeting = new Meeting(this.session, this.clients, this.tested);
   }
 
-  subjectOf(call: Call): string {
-    return this.clients.subjectOf(call);
+  subjectOf(call: Call, worker?: WorkerName): string {
+    return this.clients.subjectOf(call, worker !== undefined);
   }
 
   sight(record: Effect): Promise<ReadonlyMap<string, string>> {

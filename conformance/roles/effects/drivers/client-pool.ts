@@ -77,12 +77,13 @@ export class ClientPool {
       }));
   }
 
-  /** The customer whom the call names, or else the one who is acting. */
-  subjectOf({ request, route }: Call): string {
+  /** The customer whom the call names, or else the one who is acting. A worker may be at the job of anybody who has sent a request. */
+  subjectOf({ request, route }: Call, isOfWorker: boolean): string {
     const known = this.subjects.get(request);
     if (known !== undefined) return known;
     const named = this.customersNamedIn(request);
-    const candidates = named.length === 1 ? named : this.acting;
+    const senders = this.attempts.flatMap(({ began, customer }) => (isOfWorker && began !== undefined ? customer : []));
+    const candidates = named.length === 1 ? named : [...this.acting, ...senders];
     if (isFirst(route.verb) && new Set(candidates).size > 1) this.isAmbiguous = true;
     const { name } = candidates[0] ?? this.first;
     this.subjects.set(request, name);

@@ -1,5 +1,6 @@
 /** A driver takes the program through one run, and records what happens. It gives no verdict. */
 import type { Effect } from '../file/spec.ts';
+import type { WorkerName } from '../history/events.ts';
 import type { History } from '../history/history.ts';
 import type { Call } from '../provider/request.ts';
 import type { Arrival } from '../sandbox/callers.ts';
@@ -7,7 +8,7 @@ import type { Arrival } from '../sandbox/callers.ts';
 export interface Driver {
   run(): Promise<Recording>;
   /** The order that a call to a provider is for; undefined if the call does not say. */
-  subjectOf(call: Call): string | undefined;
+  subjectOf(call: Call, worker?: WorkerName): string | undefined;
   /** Called before a call of the program is carried out. The driver may hold it while a concurrent request runs. */
   meet?(arrival: Arrival): Promise<void> | undefined;
   /** What a book, a list or an invariant says at the moment, in words, by order. */

@@ -1,5 +1,7 @@
 /** The usual wait of a run: until the program does nothing new. */
+import { preciseTime } from '../../../../io/clock.ts';
 import type { Event } from '../history/events.ts';
+import { endOf, timeOf } from '../history/time.ts';
 import type { RunParts } from './run-parts.ts';
 
 /** A program that does something new in so many waits in a row is checked as it is then. */
@@ -21,14 +23,20 @@ export function awaitQuiet(context: RunParts, leastMs = 0): Promise<void> {
     return !isKnown;
   };
   return context.inBackground(async () => {
+    let pauseMs = settleMs;
     for (let waits = 0; waits < MAX_WAITS; waits++) {
       const from = events.length;
       watchdog.stopWatching();
-      await (time?.keeper.wait(Math.max(settleMs, waits === 0 ? leastMs : 0)) ?? context.pause(settleMs));
+      await (time?.keeper.wait(Math.max(settleMs, waits === 0 ? leastMs : 0)) ?? context.pause(pauseMs));
       watchdog.watch('a call to a service', false);
       await context.until(context.provider.idle());
       watchdog.throwIfHalted();
-      if (events.slice(from).filter(isNew).length === 0) return;
+      const lastNews = events.slice(from).filter(isNew).at(-1);
+      if (lastNews === undefined) return;
+      /** A worker's job mostly ends early in the first wait, so only the rest of `settleMs` since its end is waited. */
+      const lastNewsAt = lastNews.type === 'call' ? endOf(lastNews) : timeOf(lastNews);
+      if (context.spec.worker !== undefined)
+        pauseMs = Math.min(settleMs, Math.max(0, lastNewsAt + settleMs - preciseTime()));
     }
   });
 }

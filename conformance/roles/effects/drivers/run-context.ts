@@ -161,8 +161,8 @@ export class RunContext {
     this.deployment.leave(this.nonce);
   }
 
-  subjectOf(call: Call): string | undefined {
-    return this.driver?.subjectOf(call);
+  subjectOf(call: Call, worker?: WorkerName): string | undefined {
+    return this.driver?.subjectOf(call, worker);
   }
 
   /** Awaited before a call of the program is carried out. No time passes meanwhile, unless the driver lets it. */

@@ -1,10 +1,12 @@
 /** What a history shows of the worker's jobs: where each was taken and acknowledged. It knows no queue library, only statements. */
 import { type CallEvent, callsIn, type Event, isCrash, PROGRAM, SECOND_WORKER, WORKER } from './events.ts';
 import { hasFoundNothing, hasWritten, isBookkeeping, shareTable } from './statements.ts';
-import { sentAt } from './time.ts';
+import { sentAt, timeOf } from './time.ts';
 
 /** The commands of Redis that take an item out of a list, a sorted set or a stream, and put it nowhere else. */
 const REDIS_REMOVAL = /(^|; )(B?[LR]POP|B?[LZ]MPOP|B?ZPOPM(IN|AX)|SPOP|LREM|ZREM|XACK|XDEL) /;
+/** A job that was popped is safe only if it is put into another collection, such as a set of the jobs under way. A script may do that. */
+const REDIS_ADDITION = /(^|; )([LR]PUSH|[SXZ]ADD|EVAL|EVALSHA|FCALL) /;
 const SQL_REMOVAL = /\bdelete from\b/i;
 
 export const removesItem = ({ label }: Pick<CallEvent, 'label'>): boolean =>
@@ -37,9 +39,13 @@ export function deliveriesIn(events: readonly Event[]): readonly Delivery[] {
     (call) => call.from === PROGRAM && call.worker === undefined && hasWritten(call, events),
   );
   const touchesQueue = (call: CallEvent) => producerWrites.some((write) => shareTable(write, call));
+  const crashes = events.filter(isWorkerCrash);
   const starts = new Map<string, CallEvent[]>();
   for (const call of calls.filter(({ worker }) => worker !== undefined).toSorted((a, b) => sentAt(a) - sentAt(b))) {
-    const start = `${call.worker} ${call.incarnation}`;
+    const earlierCrashes = crashes.filter(
+      (crash) => crash.type === 'note' && crash.party === call.worker && timeOf(crash) < sentAt(call),
+    );
+    const start = `${call.worker} ${earlierCrashes.length}`;
     starts.set(start, [...(starts.get(start) ?? []), call]);
   }
   return [...starts.values()].flatMap((ofStart) => deliveriesOfStart(ofStart, touchesQueue, events));
@@ -83,7 +89,9 @@ function acknowledgementOf(
 
   const firstEffect = work.findIndex((call) => !call.isStatement || (hasWritten(call, events) && !isInQueue(call)));
   const followsEffect = (call: CallEvent) => firstEffect >= 0 && work.indexOf(call) > firstEffect;
-  const isKeptElsewhere = queueWrites.some((write) => !followsEffect(write));
+  const isKeptElsewhere = queueWrites.some(
+    (write) => !followsEffect(write) && (write.to !== 'redis' || REDIS_ADDITION.test(write.label)),
+  );
   if (removesItem(taken) && !isKeptElsewhere) return taken;
   return queueWrites.findLast(followsEffect);
 }

@@ -43,7 +43,7 @@ export interface Host extends Conditions {
   readonly lookups: Lookups;
   record(event: Event): void;
   exposureAt(place: string, faults: readonly CallFaultName[]): Exposure;
-  subjectOf(call: Call): string | undefined;
+  subjectOf(call: Call, worker?: WorkerName): string | undefined;
   /** Holds a call while another request runs. */
   meet(arrival: Arrival): Promise<void>;
   readonly workers: { ownerOf(socket: Socket | null): WorkerName | undefined };
@@ -288,7 +288,7 @@ export class Provider {
         ];
     const subject =
       (isFirst(route.verb) && call.id === undefined ? undefined : backend.target(call)?.subject) ??
-      this.host.subjectOf(call) ??
+      this.host.subjectOf(call, wire.worker) ??
       '';
     const about = {
       effect: effect.name,

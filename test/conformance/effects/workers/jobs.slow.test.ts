@@ -8,7 +8,7 @@ import { PAY, shopOnRedis } from './files.ts';
 const { tested } = tester();
 
 async function expectPass(file: EffectsFile, only?: string): Promise<string> {
-  const { exitCode, text } = await tested(file, { jobs: 2, ...(only && { only }) });
+  const { exitCode, text } = await tested(file, only === undefined ? {} : { only });
   expect(exitCode, text).toBe(0);
   return flat(text);
 }
