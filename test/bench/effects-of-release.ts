@@ -14,6 +14,8 @@ const RELEASE = '9ba26207';
 
 const SHOP = twin(fileAt(join(EXPIRY, 'shop.effects.yaml')), true);
 const WALLET = wallet('mark-in-transaction');
+const CHARGE = `curl -s -o /dev/null -w '%{http_code}' -H "Idempotency-Key: {order}" -d order={order} $BANK_URL/charges`;
+const CAREFUL = `for try in 1 2 3; do case $(${CHARGE}) in 200) exit 0;; 402) exit 1;; esac; sleep 10; done; exit 2`;
 
 /** Without a clock the script would only measure its own pauses. */
 const FILES: Readonly<Record<string, EffectsFile>> = {
@@ -21,7 +23,7 @@ const FILES: Readonly<Record<string, EffectsFile>> = {
   shop: { ...SHOP, clock: undefined },
   databaseWithClock: { ...WALLET, clock: '2d' },
   database: WALLET,
-  scriptWithClock: { ...BACKING_OFF, clock: '2d' },
+  scriptWithClock: { ...BACKING_OFF, run: CAREFUL, outcome: { done: [0], failed: [1], unknown: [2] }, clock: '2d' },
 };
 
 /** It throws unless the search passes. */

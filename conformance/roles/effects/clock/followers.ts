@@ -1,7 +1,7 @@
 /** The processes on one clock: waits until all are at rest, and after a jump wakes their threads in the order of their deadlines. */
 import { breathe, preciseTime, sleep } from '../../../../io/clock.ts';
 import { procFile } from '../../../../io/launch/tree.ts';
-import { MINUTE, SECOND } from '../file/lengths.ts';
+import { DAY, SECOND } from '../file/lengths.ts';
 import type { SharedClock, Sleep } from './shared-clock.ts';
 import { Strays } from './strays.ts';
 import { isAwake, Thread, threadIdsOf } from './threads.ts';
@@ -12,8 +12,6 @@ const MAX_LOOKS = 400;
 const OVERDUE_MS = 200;
 /** Deadlines that are so close have no order that a program could rely on. */
 const SAME_MOMENT_MS = 5;
-/** A wait that ends later than this cannot run out in real time before the next jump, so it need not hear of this one. */
-const NEAR_MS = 2 * MINUTE;
 /** A wait past the library is held against a program if so much time passes during it. */
 const UNSEEN_WAIT_MS = 5 * SECOND;
 /** Turns of the event loop in which the harness accepts, reads and passes on what a process has sent. */
@@ -22,6 +20,8 @@ const PASSING_TURNS = 4;
 const SPIN_MS = 0.5;
 /** The servers that the harness starts. Their timers end the waits of their clients, as that of a blocking pop does. */
 const STORE = /^(postgres|mariadbd|mysqld|redis-server)\n/;
+/** No client waits for the timers of these processes, and waking them at every step would take much of a search. */
+const HOUSEKEEPING = /^postgres: (checkpointer|background writer|walwriter|(autovacuum|logical replication) launcher)/;
 
 interface Watched {
   readonly thread: Thread;
@@ -37,6 +37,8 @@ interface Follower {
   readonly threads: Map<number, Watched>;
   /** Undefined until it is known that the process has loaded its program. */
   isStore?: boolean;
+  /** It is not watched any more. */
+  isHousekeeping?: boolean;
 }
 
 type Sleeper = Sleep & { readonly thread: Thread; readonly isOfStore: boolean };
@@ -52,6 +54,7 @@ export class Followers {
   private toldChanges = 0;
   /** Resolves when the sleepers have been woken after the latest jump. */
   private waking: Promise<unknown> | undefined;
+  private reminder: NodeJS.Timeout | undefined;
 
   constructor(clock: SharedClock) {
     this.clock = clock;
@@ -86,6 +89,7 @@ export class Followers {
   }
 
   close(): void {
+    clearTimeout(this.reminder);
     for (const { threads } of this.processes.values()) for (const { thread } of threads.values()) thread.close();
     this.processes.clear();
     this.clock.close();
@@ -106,8 +110,8 @@ export class Followers {
     const { clock } = this;
     const { now } = clock;
     const sleepers = this.sleepers.filter(({ wakesItself }) => !wakesItself);
-    const mustHear = ({ deadline, keepsTimers }: Sleeper) => keepsTimers || deadline < now + NEAR_MS;
-    const isFirst = (sleeper: Sleeper) => mustHear(sleeper) && (sleeper.isOfStore || sleeper.deadline > now);
+    const isFirst = ({ deadline, keepsTimers, isOfStore }: Sleeper) => (deadline <= now ? isOfStore : keepsTimers);
+    this.remindLater(sleepers.filter(({ deadline }) => deadline > now));
     const due = sleepers.filter(({ deadline, isOfStore }) => deadline <= now && !isOfStore);
     const groups = [sleepers.filter(isFirst), ...byMoment(due)];
     for (const [index, group] of groups.entries()) {
@@ -119,13 +123,23 @@ export class Followers {
     }
   }
 
+  /** One jump is mostly followed by another, so those that are not due hear of it only when the first of their deadlines comes. */
+  private remindLater(sleepers: readonly Sleeper[]): void {
+    const { clock } = this;
+    clearTimeout(this.reminder);
+    if (sleepers.length === 0) return;
+    const leftMs = Math.min(DAY, ...sleepers.map(({ deadline }) => deadline - clock.now));
+    const stillAsleep = () => sleepers.flatMap(({ thread }) => (clock.sleepOf(thread.tid) === undefined ? [] : thread));
+    this.reminder = setTimeout(() => void clock.waker.wake(stillAsleep()), leftMs).unref();
+  }
+
   /** Looks until nothing has happened between two looks. A sleeper whose deadline is not after `dueAt` must first wake. */
   private async settle(dueAt: () => number, isOver: () => boolean): Promise<boolean> {
     for (let looks = 0; looks < MAX_LOOKS; looks++) {
-      for (let turn = 0; turn < (looks === 0 ? 1 : PASSING_TURNS); turn++) await breathe();
+      for (let turn = 0; turn < PASSING_TURNS; turn++) await breathe();
       const hasAnyRun = isOver() ? undefined : await this.look(dueAt, isOver);
       if (hasAnyRun === undefined) return false;
-      if (looks > 0 && !hasAnyRun) break;
+      if (!hasAnyRun) break;
     }
     return true;
   }
@@ -134,7 +148,8 @@ export class Followers {
   private async look(dueAt: () => number, isOver: () => boolean): Promise<boolean | undefined> {
     let hasAnyRun = false;
     this.addNewProcesses();
-    for (const [pid, { threads }] of this.processes) {
+    for (const [pid, { threads, isHousekeeping }] of this.processes) {
+      if (isHousekeeping) continue;
       /** Only a process that has run can have new threads. */
       let hasRun = threads.size === 0 && this.listThreads(pid, threads);
       for (const watched of threads.values()) {
@@ -196,8 +211,14 @@ export class Followers {
   private lookForStrays(): void {
     for (const [pid, follower] of this.processes) {
       const main = follower.threads.get(pid)?.thread;
-      if (follower.isStore === undefined && main !== undefined && this.strays.examineProcess(main))
+      if (follower.isStore === undefined && main !== undefined && this.strays.examineProcess(main)) {
         follower.isStore = STORE.test(procFile(`${pid}/comm`));
+        follower.isHousekeeping = follower.isStore && HOUSEKEEPING.test(procFile(`${pid}/cmdline`));
+        if (follower.isHousekeeping) {
+          main.close();
+          follower.threads.clear();
+        }
+      }
       for (const watched of follower.isStore === false ? follower.threads.values() : []) {
         const hasSleptThroughJump = this.clock.offset - watched.activeAtOffset >= UNSEEN_WAIT_MS;
         if (watched.sleep !== undefined || watched.isWaitExamined || !hasSleptThroughJump) continue;

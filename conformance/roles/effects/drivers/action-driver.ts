@@ -158,7 +158,7 @@ export class ActionDriver implements Driver {
   /** A rival may be sent during this wait, and is then finished too. */
   private async awaitBackgroundWork(leastMs: number): Promise<void> {
     const { context, session, clients, meeting } = this;
-    const needNotWait = context.isHurried && context.time === undefined;
+    const needNotWait = context.isHurried;
     do {
       if (meeting.unfinished !== undefined) await clients.carryOut(meeting.unfinished);
       clients.acting = clients.customers;
@@ -180,6 +180,7 @@ export class ActionDriver implements Driver {
       await time.crash(() => {});
       await session.process.ensureRunning();
     }
+    if (context.isHurried && (await faults.within(null, () => this.violationsNow())).length === 0) return;
     await letTimePass(context, session.deliveries.tend);
     await faults.within(null, () => this.awaitBackgroundWork(SOON_MS));
   }

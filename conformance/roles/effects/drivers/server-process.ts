@@ -49,7 +49,7 @@ export class ServerProcess {
     const { run, port, env } = this.server;
     /** A process that an earlier run has left is still running. */
     const isRunning = target !== undefined && target.exit === undefined;
-    if (target?.isKilled === false) context.log.noteCrash(`${target.exit?.text}: ${target.said}`);
+    if (!isRunning && target?.isKilled === false) context.log.noteCrash(`${target.exit?.text}: ${target.said}`);
     context.watchdog.watch('the start of the server');
     if (run !== undefined && !isRunning) {
       const portVariable = typeof port === 'string' ? { [port.slice('env:'.length)]: '{port}' } : {};
