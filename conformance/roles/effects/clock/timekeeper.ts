@@ -119,6 +119,21 @@ export class Timekeeper {
     await this.pass({ passed: 0, held, stirs: [] }, ms, false);
   }
 
+  /** In place of a pause in which the harness keeps a call waiting. It ends early when `closed` resolves. */
+  delay(ms: number, closed: Promise<unknown>): Promise<void> {
+    let isClosed = false;
+    void closed.then(() => {
+      isClosed = true;
+    });
+    return this.holding(async () => {
+      /** The call is counted among the open ones only after its first `await`. */
+      await Promise.resolve();
+      const { held } = this;
+      await this.rest(held);
+      await this.pass({ passed: 0, held, stirs: [], isOver: () => isClosed }, ms, false);
+    });
+  }
+
   /** While the harness waits for a program that only sleeps, as between two tries, up to `most` ms pass. */
   async hurrying<T>(work: Promise<T>, most: number): Promise<T> {
     this.awaited++;

@@ -192,6 +192,10 @@ export class RunContext {
     return this.time?.keeper.hurrying(work, this.time.length) ?? work;
   }
 
+  delay(ms: number, closed: Promise<unknown>): Promise<unknown> {
+    return this.time?.keeper.delay(ms, closed) ?? Promise.race([this.pause(ms), closed]);
+  }
+
   /** Of the call that was just offered at this place, with the faults that the user allows there. */
   exposureAt(place: string, faults: readonly FaultName[]): Exposure {
     return { point: this.faults.latestId(place), isExcluded: faults.length === 0 };

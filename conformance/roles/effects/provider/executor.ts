@@ -31,6 +31,8 @@ export interface Conditions {
   now(): number;
   /** Resolves after the time, or when the run is over. */
   pause(ms: number): Promise<void>;
+  /** Keeps a call waiting for so long, or until `closed` resolves. Under a clock, that takes no real time. */
+  delay(ms: number, closed: Promise<unknown>): Promise<unknown>;
 }
 
 type FaultedCall = Pick<CallEvent, 'incarnation' | 'worker'> & { readonly fault: CallFaultName | null };
@@ -83,8 +85,7 @@ export class Executor {
     const { run } = this;
     const { fault, incarnation, worker } = call;
     return execute(rowOf(fault), {
-      wait: (row) =>
-        isSlow(row) ? Promise.race([run.pause(run.spec.limits.slowMs), connection.closed()]) : run.pause(KILL_LATER_MS),
+      wait: (row) => (isSlow(row) ? run.delay(run.spec.limits.slowMs, connection.closed()) : run.pause(KILL_LATER_MS)),
       carryOut: ({ effect }) => (effect === 'late' ? this.postpone(connection) : connection.carryOut(effect)),
       kill: () => run.incarnation === incarnation && run.killCaller(worker),
       answer: ({ reply }) => connection.answer(reply),

@@ -51,6 +51,8 @@ export class EffectsPlayer {
   private readonly dismissJanitor = startJanitor(this.folder);
   private readonly sites: Site[] = [];
   private readonly free: Job[] = [];
+  /** The jobs that were set up during the run without faults, and have not played yet. */
+  private spare: Promise<Job>[] | undefined;
   /** Under a clock each job has a server of its own. */
   private readonly databases: DatabaseServer[] = [];
   private readonly clocks: Followers[] = [];
@@ -95,6 +97,7 @@ export class EffectsPlayer {
   }
 
   async close(): Promise<void> {
+    await Promise.allSettled(this.spare ?? []);
     await Promise.all(this.free.map((job) => job.clear()));
     await Promise.all(this.databases.map((server) => server.close()));
     for (const followers of this.clocks) followers.close();
@@ -109,7 +112,8 @@ export class EffectsPlayer {
 
   private async playPart(part: Part, isRepeat: boolean): Promise<Run | undefined> {
     if (this.options.signal?.aborted === true) return undefined;
-    const job = this.free.pop() ?? (await this.job());
+    const job = this.free.pop() ?? (await (this.spare?.shift() ?? this.job()));
+    this.spare ??= this.startSpareJobs();
     try {
       const lackedRights = this.databases[0]?.lacksRights;
       const run = await ((part.root && this.reuse?.play(job, part, part.root, isRepeat)) ?? job.playFresh(part));
@@ -119,7 +123,16 @@ export class EffectsPlayer {
     }
   }
 
-  private async job(): Promise<Job> {
+  /** The run without faults mostly waits, so the sites and database servers of a search's other jobs are started meanwhile. */
+  private startSpareJobs(): Promise<Job>[] {
+    const { jobs = 1, mayReuse: isSearch = false } = this.options;
+    const spare = Array.from({ length: isSearch ? jobs - this.sites.length : 0 }, () => this.job(true));
+    /** An error is reported by the schedule that gets the job. */
+    void Promise.allSettled(spare);
+    return spare;
+  }
+
+  private async job(startsDatabase = false): Promise<Job> {
     const { spec, here, watcher, signal, open, isContained, isPruned = true } = this.options;
     const site = new Site(spec, this.folder);
     this.sites.push(site);
@@ -136,6 +149,7 @@ export class EffectsPlayer {
     if (spec.database !== undefined && (own !== undefined || this.databases.length === 0))
       this.databases.push(new DatabaseServer(spec.database, this.folder, followers()?.clock.environment));
     const server = this.databases.at(-1);
+    if (startsDatabase) await server?.account().catch(() => {});
     const newDatabase = () => server && new Database(server, { isPruned, isKeeping });
     return new Job({ spec, here, watcher, signal, open, site, isKeeping, newDatabase, followers });
   }
