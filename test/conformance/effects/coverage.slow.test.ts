@@ -28,6 +28,12 @@ describe('an effect whose calls got no fault', () => {
   });
 });
 
+test('a file with only an invariant is told that no write of its record got a fault', async () => {
+  const { exitCode, result, text } = await tested(seatWithInvariant('checks'), { only: 'repeat' });
+  expect(exitCode, text).toBe(0);
+  expect(result.unseen).toContainEqual(expect.stringContaining('the writes that make the record of one-holder'));
+});
+
 test('a limit for two customers is not passed if the second is never sent', async () => {
   const { exitCode, result, text } = await tested(
     {

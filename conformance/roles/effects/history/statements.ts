@@ -7,6 +7,8 @@ const ROW_COUNT = /\b(?:SELECT|UPDATE|DELETE|MERGE|INSERT 0|OK) (\d+)$/;
 const CREATE_IF_MISSING = /^create [a-z ]+ if not exists [^;]*$/i;
 /** A rollback of the whole transaction: not to a savepoint, and not of a prepared one. */
 const ROLLBACK = /^rollback(?!.*\b(to|prepared)\b)/i;
+/** MySQL answers it with the rows of the procedure's last statement alone. */
+const PROCEDURE_CALL = /^call\b/i;
 const PREPARE = /^prepare transaction/i;
 const DECIDES_PREPARED = /^(commit|rollback) prepared/i;
 /** The commands of Redis that may find nothing to do, and what they then respond. */
@@ -63,6 +65,8 @@ export function isRolledBack(call: CallEvent, events: readonly Event[]): boolean
 
 /** A write that has found its row, or its key free, and was kept. */
 export function hasWritten(call: CallEvent, events: readonly Event[]): boolean {
-  const wasInVain = CONDITIONAL_COMMAND.test(call.label) ? hasFoundNothing(call) : hasNoRows(call);
+  const wasInVain = CONDITIONAL_COMMAND.test(call.label)
+    ? hasFoundNothing(call)
+    : hasNoRows(call) && !PROCEDURE_CALL.test(call.label);
   return isWrite(call) && !wasInVain && !hasFailed(call) && !isRolledBack(call, events);
 }

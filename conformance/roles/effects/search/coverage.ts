@@ -27,7 +27,9 @@ export function writersIn(
     isPoll: isPoll(call),
     isOfRecover: call.phase === 'recover',
   });
-  return countedEffectsOf(spec).map((effect) => {
+  const counted = countedEffectsOf(spec);
+  /** If a file counts no effect, its pass rests on the invariants alone. */
+  return (counted.length > 0 ? counted : spec.always).map((effect) => {
     const calls = writersOf(effect, events, isPoll).filter((call) => timeOf(call) > firstTriedAt);
     const distinct = new Map(calls.map(writerOf).map((writer) => [JSON.stringify(writer), writer]));
     return { effect: effect.name, isAtProvider: effect.at !== undefined, calls: [...distinct.values()] };

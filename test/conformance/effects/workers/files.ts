@@ -2,6 +2,7 @@
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { EffectsFile } from '../../../../conformance/roles/index.ts';
+import { fileAt } from '../clock/files.ts';
 
 export const PROGRAMS = fileURLToPath(new URL('programs', import.meta.url));
 export const QUEUES = join(PROGRAMS, '../../../../../examples/workers');
@@ -59,5 +60,20 @@ export const scriptOnTable = (
     setup: "psql {database.url} -c 'create table jobs(id text primary key); create table results(id text primary key)'",
   },
   effects: { result: { list: { sql: "select id from results where id = '{order}'" } } },
+  ...more,
+});
+
+export const pathOfQueue = (queue: string): string => join(QUEUES, `${queue}.effects.yaml`);
+
+export const CLOCKS = [
+  ['without a clock', {}],
+  ['with a clock', { clock: '1h' }],
+] as const;
+
+/** A file of examples/workers. */
+export const shopOnQueue = (queue: string, STYLE: 'right' | 'wrong', more: Partial<EffectsFile>): EffectsFile => ({
+  ...fileAt(pathOfQueue(queue)),
+  passEnv: [],
+  env: { STYLE },
   ...more,
 });
