@@ -33,12 +33,30 @@ export interface Delivery {
   readonly calls: readonly CallEvent[];
 }
 
-export function deliveriesIn(events: readonly Event[]): readonly Delivery[] {
-  const calls = callsIn(events);
-  const producerWrites = calls.filter(
+const hasFoundItem = (call: CallEvent): boolean =>
+  call.isStatement === true && !isBookkeeping(call) && !hasFoundNothing(call);
+
+/** The queue is known only by the tables and keys that the rest of the program has written. */
+interface Queue {
+  touchesQueue(call: CallEvent): boolean;
+  isSignOfJob(call: CallEvent): boolean;
+}
+
+function queueIn(events: readonly Event[]): Queue {
+  const producerWrites = callsIn(events).filter(
     (call) => call.from === PROGRAM && call.worker === undefined && hasWritten(call, events),
   );
+  const isQueueSeen = producerWrites.some(({ access }) => access !== undefined && access.tables.length > 0);
   const touchesQueue = (call: CallEvent) => producerWrites.some((write) => shareTable(write, call));
+  /** A slow timer of the library also sends statements that are no routine. Only a job comes from the queue, or calls a provider. */
+  const isSignOfJob = (call: CallEvent) =>
+    call.isStatement && isQueueSeen ? touchesQueue(call) && (isJobCall(call) || hasFoundItem(call)) : isJobCall(call);
+  return { touchesQueue, isSignOfJob };
+}
+
+export function deliveriesIn(events: readonly Event[]): readonly Delivery[] {
+  const calls = callsIn(events);
+  const queue = queueIn(events);
   const crashes = events.filter(isWorkerCrash);
   const starts = new Map<string, CallEvent[]>();
   for (const call of calls.filter(({ worker }) => worker !== undefined).toSorted((a, b) => sentAt(a) - sentAt(b))) {
@@ -48,19 +66,19 @@ export function deliveriesIn(events: readonly Event[]): readonly Delivery[] {
     const start = `${call.worker} ${earlierCrashes.length}`;
     starts.set(start, [...(starts.get(start) ?? []), call]);
   }
-  return [...starts.values()].flatMap((ofStart) => deliveriesOfStart(ofStart, touchesQueue, events));
+  return [...starts.values()].flatMap((ofStart) => deliveriesOfStart(ofStart, queue, events));
 }
 
 /** The first job of a start shows which statement takes one. Each later success of that statement before more work begins another. */
 function deliveriesOfStart(
   calls: readonly CallEvent[],
-  touchesQueue: (call: CallEvent) => boolean,
+  { touchesQueue, isSignOfJob }: Queue,
   events: readonly Event[],
 ): readonly Delivery[] {
-  const firstJobCall = calls.find(isJobCall);
+  const firstSignOfJob = calls.findIndex(isSignOfJob);
+  const firstJobCall = firstSignOfJob < 0 ? undefined : calls.slice(firstSignOfJob).find(isJobCall);
   if (firstJobCall === undefined) return [];
-  const hasFoundItem = (call: CallEvent) => call.isStatement === true && !isBookkeeping(call) && !hasFoundNothing(call);
-  const polls = calls.slice(0, calls.indexOf(firstJobCall)).filter(hasFoundItem);
+  const polls = calls.slice(0, calls.indexOf(firstJobCall)).filter((call) => call.isRoutine && hasFoundItem(call));
   const isTakeItself = hasFoundItem(firstJobCall) && touchesQueue(firstJobCall);
   const firstTake = polls.findLast(touchesQueue) ?? polls.at(-1) ?? (isTakeItself ? firstJobCall : undefined);
   if (firstTake === undefined) return [{ taken: undefined, acknowledged: undefined, calls: calls.filter(isJobCall) }];

@@ -49,6 +49,13 @@ test.each([
   expect(steps).toEqual([['BRPOP jobs', acknowledgement]]);
 });
 
+test('the timers of a restarted worker take no job', () => {
+  const workerKilled: Event = { ...SERVER_KILLED, party: WORKER };
+  const timers = [command('SADD processes', { isRoutine: true }), command('SREM processes')];
+  const events = [QUEUED, POPPED, CHARGE, workerKilled, ...timers].map((event, at) => ({ ...event, at }));
+  expect(deliveriesIn(events).map(({ taken }) => taken?.label)).toEqual(['BRPOP jobs']);
+});
+
 test.each([
   ['call pay(?)', true],
   ['update orders set paid = ?', false],
