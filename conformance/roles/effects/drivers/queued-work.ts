@@ -30,7 +30,7 @@ const LOOK_MS = 25;
 const PROMPT_MS = 100;
 /** Times `limits.settleMs`: how long a worker has for the retry of a call whose outcome it does not know. */
 const RETRY_SETTLES = 4;
-const BACKOFF_GROWTH = 3;
+const BACKOFF_GROWTH = 4;
 
 /** Gives all that the driver has recorded, with a fresh reading of the program's records as its last snapshot. */
 export type ReadHistory = () => Promise<ClientHistory>;
@@ -132,8 +132,7 @@ export class QueuedWork {
   /** During an outage, each pause of a worker may be several times as long as the one before. */
   private get nextBackoffMs(): number {
     const last = this.lastProviderCall;
-    const mayBackOff = last !== undefined && isInOutage(last) && this.context.time === undefined;
-    return mayBackOff ? BACKOFF_GROWTH * this.progress.gapMs : 0;
+    return last !== undefined && isInOutage(last) ? BACKOFF_GROWTH * this.progress.gapMs : 0;
   }
 
   private get lastProviderCall(): CallEvent | undefined {
