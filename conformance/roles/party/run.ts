@@ -79,6 +79,7 @@ export class PartyRun {
     return this.resultOf([...cases, ...this.powerCaseAfter(cases)], { search }, [
       ...hiddenFieldsNote(player.hiddenFields),
       ...crashNotes(tested),
+      ...peerNotes(tested),
       ...this.powerNotes(cases),
       ...boundNotes(tested),
       ...(isPassed ? untakenNotes(tested) : []),
@@ -240,6 +241,14 @@ function untakenNotes(tested: TestedRole): readonly string[] {
 
 const canCrash = ({ searched }: TestedRole): boolean =>
   searched.graph.transitions.some(({ stimulus }) => stimulus.kind === 'restart');
+
+/** The search makes the steps of the whole role atomic, and so also those of the program's peers. */
+function peerNotes({ name, definition, seats, system }: TestedRole): readonly string[] {
+  const mayGoDown = [system.faults?.crash, system.faults?.stop].some((times) => Object(times)[name] > 0);
+  return definition.atomic === false && seats.length > 1 && mayGoDown
+    ? [`what follows if another ${name} crashes or stops inside a step, which the model allows`]
+    : [];
+}
 
 function crashNotes(tested: TestedRole): readonly string[] {
   const { name, definition } = tested;

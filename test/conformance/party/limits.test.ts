@@ -50,6 +50,19 @@ test('a pass names the transitions of the machine that the system never reaches'
   expect(result.unseen).toContain('transitions of the machine that the system never reaches: broken on FLIP');
 });
 
+test('a pass says that a peer of the same role was never stopped inside a step', async () => {
+  const unseenWith = async (atomic: boolean) => {
+    const system = defineSystem({
+      roles: { lamp: { machine: lamp, count: 2, atomic, spontaneous: [{ type: 'FLIP' }] } },
+      faults: { stop: { lamp: 1 } },
+      properties,
+    });
+    return (await testParty(newLamp, { ...LAMP, system })).result.unseen?.join();
+  };
+  expect(await unseenWith(false)).toContain('another lamp crashes or stops inside a step');
+  expect(await unseenWith(true)).not.toContain('inside a step');
+});
+
 describe('what one test leaves to the next', () => {
   test('is not blamed on one object, which was never told to forget', async () => {
     const { exitCode, text } = await testParty(newLamp(), LAMP);
