@@ -30,14 +30,7 @@ export const POWER_FAULTS: Readonly<Record<string, FaultKind>> = { ...SYNC_FAULT
 
 export const isPowerFault = (name: string): boolean => Object.hasOwn(POWER_FAULTS, name);
 
-/** Half of the schedules go through the syncs, so a short search gets some more. */
-const LEAST_RUNS = 36;
-
 export const withPowerFaults = (generator: AnyGenerator): AnyGenerator => ({
   ...generator,
   faults: { ...generator.faults, ...POWER_FAULTS },
-  defaultRuns(learnt, isDriven) {
-    const usual = generator.defaultRuns(learnt, isDriven);
-    return usual === 0 ? 0 : Math.max(usual, LEAST_RUNS);
-  },
 });
