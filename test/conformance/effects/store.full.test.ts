@@ -44,7 +44,7 @@ describe('a worker that sends the receipt after the answer', () => {
 
   it('may take its time to try again', async () => {
     const { exitCode, text, result } = await files.tested(withWorker('', 60_000));
-    expect([exitCode, result.search?.levels[1]?.ran], text).toEqual([0, 4]);
+    expect([exitCode, result.search?.levels[1]?.ran], text).toEqual([0, 5]);
   });
 
   it('is killed too', async () => {
