@@ -40,7 +40,10 @@ const tookText = ({ taken }: Delivery, failure: FailureContext): string =>
 
 /** The worker has read for its job while a write of the request was held, and has done nothing since. */
 function takenBeforeCommit(failure: FailureContext, delivery: Delivery): Explanation | undefined {
-  const lastJobCall = delivery.calls.at(-1);
+  /** What follows the acknowledgement is upkeep of the queue. */
+  const end = delivery.calls.findIndex((call) => call === delivery.acknowledged);
+  const work = end < 0 ? delivery.calls : delivery.calls.slice(0, end + 1);
+  const lastJobCall = work.at(-1);
   if (lastJobCall === undefined || failure.calls.some(({ fault }) => fault !== null)) return undefined;
   const isHeldWrite = (call: CallEvent) =>
     call.worker === undefined &&
@@ -49,7 +52,7 @@ function takenBeforeCommit(failure: FailureContext, delivery: Delivery): Explana
     sentAt(call) < doneAt(lastJobCall) &&
     doneAt(lastJobCall) < timeOf(call);
   const held = failure.calls.find(isHeldWrite);
-  const read = delivery.calls.findLast(({ access }) => access?.kind === 'read');
+  const read = work.findLast(({ access }) => access?.kind === 'read');
   if (held === undefined || read === undefined) return undefined;
   const producer = failure.name(failure.laneOf(held));
   const seen = `${tookText(delivery, failure)} and ${failure.describe(read)} before ${producer} ran ${failure.quote(held)}; the job did not come again`;
