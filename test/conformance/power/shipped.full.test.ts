@@ -9,7 +9,7 @@ import { inRepository, user } from './user.ts';
 const starter = (name: string): string => inRepository(`starters/${name}`);
 const WAS_CUT = /of a power cut \([1-9]\d* were made/;
 const WAS_CUT_AT_SYNCS = /of a power cut \(\d+ were made, [1-9]\d* at a sync/;
-const SEARCH = ['--power-loss', '--runs', '48', '--jobs', '2'];
+const SEARCH = ['--power-loss', '--verbose', '--runs', '48', '--jobs', '2'];
 
 /** Each case starts it anew, and tsx would take a second for that. */
 function bundled(name: string, folder: string): string {
