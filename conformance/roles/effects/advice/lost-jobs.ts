@@ -41,7 +41,7 @@ const tookText = ({ taken }: Delivery, failure: FailureContext): string =>
 /** The worker has read for its job while a write of the request was held, and has done nothing since. */
 function takenBeforeCommit(failure: FailureContext, delivery: Delivery): Explanation | undefined {
   /** What follows the acknowledgement is upkeep of the queue. */
-  const end = delivery.calls.findIndex((call) => call === delivery.acknowledged);
+  const end = delivery.acknowledged === undefined ? -1 : delivery.calls.indexOf(delivery.acknowledged);
   const work = end < 0 ? delivery.calls : delivery.calls.slice(0, end + 1);
   const lastJobCall = work.at(-1);
   if (lastJobCall === undefined || failure.calls.some(({ fault }) => fault !== null)) return undefined;
