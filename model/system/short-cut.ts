@@ -109,7 +109,8 @@ export function assignedBy(
     const branch = chosen(branches, given);
     if (branch === undefined) return chosen(eventless, given) === undefined ? null : undefined;
     taken.add(branch.transition);
-    const assigned = branch.assignment?.(given);
+    /** To XState, an assignment that returns null assigns nothing. Here null would say that the event is ignored. */
+    const assigned = branch.assignment?.(given) ?? undefined;
     if (given.isLacking || assigned === undefined) return undefined;
     if (eventless.length === 0) return assigned;
     const goesOn = chosen(eventless, new Given({ ...snapshot.context, ...assigned }, event)) !== undefined;

@@ -79,3 +79,8 @@ test.each([
   };
   expect(verdictsOf(definition)).toEqual({ never: 'violated' });
 });
+
+test('an assignment that returns null is left to XState, which takes the event', () => {
+  const machine = createMachine({ context: { n: 1 }, on: { GO: { actions: assign(() => null as never) } } });
+  expect(assignedBy(initialTransition(machine)[0], { type: 'GO' }, new Set())).toBeUndefined();
+});
