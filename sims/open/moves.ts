@@ -101,6 +101,8 @@ export class Moves {
   readonly steps: Steps;
   /** Whether some reaction so far calls another party, which then takes part in the same step. */
   hasCalls = false;
+  /** How many moves are kept, for the estimate of memory. */
+  size = 0;
   private readonly tables: Tables;
   private readonly nodes: Nodes;
   private readonly inboxes: Inboxes;
@@ -209,10 +211,12 @@ export class Moves {
   private ownOf(party: number, node: number, known: NodeMoves): readonly Move[] {
     const parts = this.nodes.at(party, node);
     const restart = (): Outcome => this.outcome(party, { ...parts, status: UP }, RESTART);
-    known.own ??=
+    if (known.own !== undefined) return known.own;
+    known.own =
       parts.status === DOWN
         ? [moveOf(this.steps.of('restart', party, party), BY_ITSELF, restart)]
         : [...this.ofHappenings(party, parts), ...this.ofTimers(party, parts)];
+    this.size += known.own.length;
     return known.own;
   }
 
@@ -301,6 +305,7 @@ export class Moves {
 
   private ofMessage(kind: Step['kind'], node: number, message: number, change: number): Move {
     const { from, to, event } = this.tables.messages.at(message);
+    this.size++;
     const arrives = change === KEEPS || change === RECEIVES;
     const compute = (): Outcome => (arrives ? this.outcome(to, this.nodes.at(to, node), event) : withoutReaction(node));
     return moveOf(this.steps.of(kind, message, to), BY_MESSAGE, compute, {

@@ -38,8 +38,10 @@ export interface Breach {
 const BATCH = 512;
 /** Batches between two reports of progress. */
 const SLICE = 256;
-/** What a node with its moves takes, roughly, what an inbox does, and what the search for cycles needs for each state. */
-const BYTES = { node: 1_500, inbox: 400, cycles: 56 };
+/** A slice ends sooner if the machines have computed so many reactions in it, since those take most time and memory. */
+const ROWS_IN_SLICE = 4_096;
+/** What each of these objects takes, roughly, and what the search for cycles needs for each state. */
+const BYTES = { node: 1_500, inbox: 400, row: 350, move: 700, cycles: 56 };
 /** Edges are numbered in 32 bits with a sign. This leaves room for those of one more slice. */
 const MAX_KEPT_EDGES = 2_000_000_000;
 
@@ -96,13 +98,14 @@ export class Search {
 
   /** An array that grows is held twice for a moment. Once nothing grows any more, cycles are sought in the kept edges. */
   private get peakBytes(): number {
-    const { nodes, inboxes, clocks } = this.space;
+    const { nodes, inboxes, moves, clocks, compiled } = this.space;
     const countOf = (byParty: readonly (readonly unknown[])[]): number =>
       byParty.reduce((sum, { length }) => sum + length, 0);
-    const ofObjects = countOf(nodes.all) * BYTES.node + countOf(inboxes.all) * BYTES.inbox;
+    const ofParties = countOf(nodes.all) * BYTES.node + countOf(inboxes.all) * BYTES.inbox;
+    const ofReactions = compiled.tables.rows.length * BYTES.row + moves.size * BYTES.move;
     const ofArrays = this.bytes + (clocks?.bytes ?? 0);
     const ofCycles = this.options.keepsEdges === true ? this.visited.size * BYTES.cycles : 0;
-    return ofObjects + ofArrays + Math.max(ofArrays, ofCycles);
+    return ofParties + ofReactions + ofArrays + Math.max(ofArrays, ofCycles);
   }
 
   private get lacksMemory(): boolean {
@@ -131,13 +134,16 @@ export class Search {
     visited.insertAll(first, Int32Array.of(0), 1, this.numbers);
     this.look(first, 0, 0);
     const state = new Int32Array(space.width);
+    const { rows } = space.compiled.tables;
+    let rowsBeforeSlice = rows.length;
     for (let [batch, levelEnd] = [1, 1]; this.expanded < visited.size; batch++) {
       if (this.expanded === levelEnd) [levelEnd, this.depth] = [visited.size, this.depth + 1];
       const isBounded = this.expandSome(state, levelEnd);
       const { size } = visited;
       if (size > options.mostStates) this.ended = 'states';
       else if (this.isWrong && (!isBounded || size > (options.ample?.states ?? size))) this.ended = 'ample';
-      else if (batch % SLICE === 0) {
+      else if (batch % SLICE === 0 || rows.length - rowsBeforeSlice >= ROWS_IN_SLICE) {
+        rowsBeforeSlice = rows.length;
         const { depth, bytes } = this;
         if (this.lacksMemory) this.ended = 'memory';
         else if ((yield { states: size, waiting: size - this.expanded, depth, bytes }) === true)
