@@ -1,4 +1,6 @@
 /** Strongly connected components, by Tarjan's algorithm in typed arrays and without recursion. */
+import { Pace, type Pausing } from './pace.ts';
+import { finished } from './slices.ts';
 
 /** What `Digraph.successor` gives for an edge that does not count. */
 export const NO_NODE = -1;
@@ -39,7 +41,7 @@ const NOT_VISITED = 0;
 /** The index of a node whose component is complete. It lowers no other node's link. */
 const COMPLETE = 2 ** 31 - 1;
 
-export function componentsIn(graph: Digraph): Components {
+export function* componentsIn(graph: Digraph, pace: Pace): Pausing<Components> {
   const { size } = graph;
   const indexes = new Int32Array(size);
   /** The nodes whose component is still open. */
@@ -82,12 +84,17 @@ export function componentsIn(graph: Digraph): Components {
       const node = path.nodes[depth] as number;
       if (path.edges[depth] === graph.degree(node)) {
         leave(node);
+        if (pace.isPauseDue()) yield;
         continue;
       }
       const successor = graph.successor(node, (path.edges[depth] as number)++);
       if (successor === NO_NODE) continue;
-      if (indexes[successor] === NOT_VISITED) enter(successor);
-      else linkTo(indexes[successor] as number);
+      if (indexes[successor] !== NOT_VISITED) {
+        linkTo(indexes[successor] as number);
+        continue;
+      }
+      enter(successor);
+      if (pace.isPauseDue()) yield;
     }
   }
   return new Components(members, ends.subarray(0, counts.components));
@@ -100,10 +107,11 @@ export function componentsOf(
   isIn: (node: number) => boolean,
 ): readonly (readonly number[])[] {
   const successors = Array.from({ length: size }, (_, node) => (isIn(node) ? next(node).filter(isIn) : []));
-  const components = componentsIn({
+  const graph: Digraph = {
     size,
     degree: (node) => (successors[node] as number[]).length,
     successor: (node, edge) => (successors[node] as number[])[edge] as number,
-  });
+  };
+  const components = finished(componentsIn(graph, new Pace()));
   return Array.from(components, (members) => [...members]).filter((members) => members.every(isIn));
 }

@@ -7,6 +7,7 @@ import type { FailureSummary } from '../../properties/results/result.ts';
 import type { Timeline } from '../../properties/results/timeline.ts';
 import { violationTimeline } from '../../properties/timeline.ts';
 import { type SavedWalk, WALK_FORMAT } from '../explorer/saved-walk.ts';
+import { finished } from '../explorer/slices.ts';
 import { type FoundTrace, failureOf } from '../explorer/verified.ts';
 import { type Lasso, type Obligation, owedIn } from './liveness.ts';
 import type { Breach, Search } from './search.ts';
@@ -98,7 +99,7 @@ export function counterexampleOf(system: OpenSystem, walk: Walk, property: Prope
 export function lassoAfter({ space, owed, state }: Walk, search: Search, place: number): Lasso | undefined {
   const { arises, isMet } = obligationOf(space, place);
   const here = [...owed].some((claim) => claim.place === place) ? state.join() : undefined;
-  return owedIn(search, { arises: (each) => arises(each) || each.join() === here, isMet }).lasso;
+  return finished(owedIn(search, { arises: (each) => arises(each) || each.join() === here, isMet })).lasso;
 }
 
 /** The properties that count, in the order in which the walk has violated them. */

@@ -5,6 +5,7 @@
  *
  * Where a lost message is one that just never arrives, only the messages that a cycle sends arrive in it, and are owed.
  */
+import type { Pausing } from '../explorer/pace.ts';
 import { type EdgeTest, Graph } from './graph.ts';
 import type { Step } from './steps.ts';
 
@@ -30,33 +31,31 @@ export class FairGraph extends Graph {
    * A step that is possible in every state of a component, and taken in none, rules out all its cycles. If it is the
    * delivery of a message that may be lost, it rules out only those that send the message.
    */
-  fairParts(component: Int32Array): readonly FairPart[] {
+  *fairParts(component: Int32Array): Pausing<readonly FairPart[]> {
+    const { pace } = this;
     const { space } = this.search;
     const region = this.enclose(component);
     const stays: EdgeTest = (edge) => this.regionOf(this.target(edge)) === region && this.mayTake(edge);
-    const neglected = this.neglectedIn(component, stays);
+    const neglected = yield* this.neglectedIn(component, stays);
     if (!neglected.every(this.isLossy)) return [];
-    if (component.every((state) => this.isInstant(state))) return [];
-    for (const duty of this.dutiesIn(component)) {
-      if (component.some((state) => this.discharging(state, duty, stays) !== undefined)) continue;
+    if (yield* pace.every(component, (state) => this.isInstant(state))) return [];
+    for (const duty of yield* this.dutiesIn(component)) {
+      if (yield* pace.some(component, (state) => this.discharging(state, duty, stays) !== undefined)) continue;
       if (duty.kind === 'timer' && space.clocks !== undefined) return [];
-      const rest = component.filter((state) => !this.isPossible(state, duty));
-      if (rest.length < component.length) return this.fairPartsAmong(rest);
+      const rest = yield* pace.filter(component, (state) => !this.isPossible(state, duty));
+      if (rest.length < component.length) return yield* this.fairPartsAmong(rest);
     }
     if (!space.impliesLoss) return [{ region, stays, isOwed: (step) => !step.isFault }];
-    const { isOwed, hasRuledOut } = this.ruleOutByMessages(component, stays, neglected);
-    return hasRuledOut ? this.fairPartsAmong(component) : [{ region, stays, isOwed }];
+    const { isOwed, hasRuledOut } = yield* this.ruleOutByMessages(component, stays, neglected);
+    return hasRuledOut ? yield* this.fairPartsAmong(component) : [{ region, stays, isOwed }];
   }
 
   /** Each owed step that is possible at the entry is taken, or becomes impossible, before the cycle comes back. */
-  fairCycle(entry: number, { stays, isOwed }: FairPart): readonly Step[] {
+  *fairCycle(entry: number, { stays, isOwed }: FairPart): Pausing<readonly Step[]> {
     const cycle: number[] = [];
     const stateAfter = (steps: number): number => (steps === 0 ? entry : this.target(cycle[steps - 1] as number));
     const here = (): number => stateAfter(cycle.length);
-    const goTo = (isGoal: (state: number) => boolean): void => {
-      const reached = this.reached(Int32Array.of(here()), stays);
-      for (const edge of reached.wayTo(reached.states.find(isGoal) ?? here()).edges) cycle.push(edge);
-    };
+    const goTo = (isGoal: (state: number) => boolean): Pausing<void> => this.extend(cycle, here(), stays, isGoal);
     const pending = new Set([...this.edges(entry).map((edge) => this.step(edge)), ...this.timers(entry)]);
     for (const step of pending) {
       if (!isOwed(step) || step.kind === 'late') continue;
@@ -65,12 +64,12 @@ export class FairGraph extends Graph {
       const settles = (edge: number, index: number): boolean =>
         isOff(this.target(edge)) || this.discharging(stateAfter(index), step, (each) => each === edge) !== undefined;
       if (cycle.some(settles)) continue;
-      goTo((state) => isOff(state) || this.discharging(state, step, stays) !== undefined);
+      yield* goTo((state) => isOff(state) || this.discharging(state, step, stays) !== undefined);
       const edge = isOff(here()) ? undefined : this.discharging(here(), step, stays);
       if (edge !== undefined) cycle.push(edge);
     }
-    goTo((state) => !this.isInstant(state));
-    goTo((state) => state === entry);
+    yield* goTo((state) => !this.isInstant(state));
+    yield* goTo((state) => state === entry);
     return cycle.map((edge) => this.step(edge));
   }
 
@@ -79,8 +78,20 @@ export class FairGraph extends Graph {
 
   private readonly isLossy = (step: Step): boolean => this.search.space.impliesLoss && step.kind === 'deliver';
 
-  private fairPartsAmong(states: Int32Array): readonly FairPart[] {
-    return [...this.components(states, this.mayTake)].flatMap((component) => this.fairParts(component));
+  /** Adds the edges of a shortest way to a goal, if there is one. */
+  private *extend(way: number[], from: number, mayTake: EdgeTest, isGoal: (state: number) => boolean): Pausing<void> {
+    const reached = yield* this.reached(Int32Array.of(from), mayTake);
+    const goal = yield* this.pace.find(reached.states, isGoal);
+    for (const edge of reached.wayTo(goal ?? from).edges) way.push(edge);
+  }
+
+  private *fairPartsAmong(states: Int32Array): Pausing<readonly FairPart[]> {
+    const parts: FairPart[] = [];
+    for (const component of yield* this.components(states, this.mayTake)) {
+      for (const part of yield* this.fairParts(component)) parts.push(part);
+      if (this.pace.isPauseDue()) yield;
+    }
+    return parts;
   }
 
   private isPossible(state: number, step: Step): boolean {
@@ -88,7 +99,7 @@ export class FairGraph extends Graph {
   }
 
   /** The plain steps that are possible in all these states, and always lead out of them. */
-  private neglectedIn(states: Int32Array, stays: EdgeTest): readonly Step[] {
+  private *neglectedIn(states: Int32Array, stays: EdgeTest): Pausing<readonly Step[]> {
     const leavingFrom = (state: number): Step[] =>
       this.edges(state)
         .filter((edge) => !stays(edge))
@@ -97,16 +108,17 @@ export class FairGraph extends Graph {
     for (let index = 1; index < states.length && neglected.length > 0; index++) {
       const leaving = leavingFrom(states[index] as number);
       neglected = neglected.filter((step) => leaving.includes(step));
+      if (this.pace.isPauseDue()) yield;
     }
     return neglected;
   }
 
   /** Rules out the edges that send a neglected message, and those that deliver a message which no edge here sends. */
-  private ruleOutByMessages(
+  private *ruleOutByMessages(
     states: Int32Array,
     stays: EdgeTest,
     neglected: readonly Step[],
-  ): Pick<FairPart, 'isOwed'> & { readonly hasRuledOut: boolean } {
+  ): Pausing<Pick<FairPart, 'isOwed'> & { readonly hasRuledOut: boolean }> {
     const { space, visited } = this.search;
     const sentHere = new Set<number>();
     let hasRuledOut = false;
@@ -114,15 +126,17 @@ export class FairGraph extends Graph {
       (this.ruledOut[edge >>> 3] as number) |= 1 << (edge & 7);
       hasRuledOut = true;
     };
-    for (const state of states)
+    yield* this.pace.each(states, (state) => {
       for (const edge of this.edges(state).filter(stays)) {
         const { sent } = space.effectsOf(visited.state(state), this.step(edge));
         for (const message of sent) sentHere.add(message);
         if (neglected.some(({ what }) => sent.includes(what))) ruleOut(edge);
       }
+    });
     const isOwed = (step: Step): boolean => !step.isFault && (!this.isLossy(step) || sentHere.has(step.what));
-    for (const state of states)
+    yield* this.pace.each(states, (state) => {
       for (const edge of this.edges(state).filter(stays)) if (!isOwed(this.step(edge))) ruleOut(edge);
+    });
     return { isOwed, hasRuledOut };
   }
 
@@ -132,18 +146,20 @@ export class FairGraph extends Graph {
   }
 
   /** The timers that run in all these states, and the promises that can end in some. */
-  private dutiesIn(states: Int32Array): ReadonlySet<Step> {
+  private *dutiesIn(states: Int32Array): Pausing<ReadonlySet<Step>> {
     let timers = this.timers(states[0] as number);
     for (let index = 1; index < states.length && timers.length > 0; index++) {
       const running = this.timers(states[index] as number);
       timers = timers.filter((timer) => running.includes(timer));
+      if (this.pace.isPauseDue()) yield;
     }
     const duties = new Set(timers);
-    for (const state of states)
+    yield* this.pace.each(states, (state) => {
       for (const edge of this.edges(state)) {
         const step = this.step(edge);
         if (step.ends !== undefined && !step.isFault) duties.add(step);
       }
+    });
     return duties;
   }
 

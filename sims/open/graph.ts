@@ -1,5 +1,6 @@
 /** The states and steps that a search has kept. Whatever is as large as the graph is a typed array. */
-import { type Components, componentsIn, NO_NODE } from '../explorer/components.ts';
+import { type Components, componentsIn, type Digraph, NO_NODE } from '../explorer/components.ts';
+import { Pace, type Pausing } from '../explorer/pace.ts';
 import type { Search } from './search.ts';
 import type { Step } from './steps.ts';
 
@@ -18,6 +19,7 @@ const [NOT_REACHED, AS_FIRST, BY_EDGE] = [0, 1, 2];
 
 export class Graph {
   readonly search: Search;
+  readonly pace = new Pace();
   /** Per state: the last region that it was put into, or 0. */
   private readonly regions: Int32Array;
   private regionCount = 0;
@@ -67,11 +69,11 @@ export class Graph {
     return state < 0 ? 0 : (this.regions[state] as number);
   }
 
-  components(states: Int32Array, mayTake: EdgeTest): Components {
+  *components(states: Int32Array, mayTake: EdgeTest): Pausing<Components> {
     const { places } = this;
     const { firstEdge, targets } = this.search;
     for (let place = 0; place < states.length; place++) places[states[place] as number] = place + 1;
-    const components = componentsIn({
+    const among: Digraph = {
       size: states.length,
       degree: (place) => {
         const state = states[place] as number;
@@ -83,7 +85,8 @@ export class Graph {
         const isAmongStates = target >= 0 && places[target] !== 0;
         return isAmongStates && mayTake(edge) ? (places[target] as number) - 1 : NO_NODE;
       },
-    });
+    };
+    const components = yield* componentsIn(among, this.pace);
     const { members } = components;
     for (let index = 0; index < members.length; index++) {
       const state = states[members[index] as number] as number;
@@ -94,7 +97,7 @@ export class Graph {
   }
 
   /** Breadth first. `mayTake` must refuse the steps that are cut. */
-  reached(from: Int32Array, mayTake: EdgeTest): Reached {
+  *reached(from: Int32Array, mayTake: EdgeTest): Pausing<Reached> {
     const { firstEdge, targets, visited } = this.search;
     const arrivals = new Uint32Array(visited.size);
     const queue = new Int32Array(visited.size);
@@ -109,6 +112,7 @@ export class Graph {
         arrivals[target] = BY_EDGE + edge;
         queue[count++] = target;
       }
+      if (this.pace.isPauseDue()) yield;
     }
     const wayTo: Reached['wayTo'] = (goal) => {
       const edges: number[] = [];
@@ -132,14 +136,13 @@ export class Graph {
     );
   }
 
-  /** The components among these states that only a fault or a cut step leaves. */
-  *deadEnds(states: Int32Array): Generator<Int32Array> {
-    for (const component of this.components(states, this.isCalm)) {
-      const region = this.enclose(component);
-      const leaves: EdgeTest = (edge) =>
-        this.target(edge) >= 0 && this.regionOf(this.target(edge)) !== region && this.isCalm(edge);
-      if (!component.some((state) => this.hasEdge(state, leaves))) yield component;
-    }
+  /** Whether only a fault or a cut step leaves this component. */
+  *isDeadEnd(component: Int32Array): Pausing<boolean> {
+    const region = this.enclose(component);
+    const leaves: EdgeTest = (edge) =>
+      this.target(edge) >= 0 && this.regionOf(this.target(edge)) !== region && this.isCalm(edge);
+    if (this.pace.isPauseDue()) yield;
+    return yield* this.pace.every(component, (state) => !this.hasEdge(state, leaves));
   }
 
   /** By bisection, since the edges are kept in the order of their sources. */

@@ -1,5 +1,6 @@
 /** What the bounds of a search hide, going by its graph: timers that can never fire, and goals that lie only beyond the bounds. */
 import { SystemRefused } from '../../model/system/model.ts';
+import type { Pausing } from '../explorer/pace.ts';
 import { Graph } from './graph.ts';
 import type { Obligation } from './liveness.ts';
 import type { Search } from './search.ts';
@@ -12,17 +13,19 @@ import { possibleAt } from './walk.ts';
 const BEYOND = { each: 5_000, all: 100_000 };
 
 /** Why time cannot go on somewhere. It would stand still in a component that only a fault leaves. */
-export function standstillIn(search: Search): string | undefined {
+export function* standstillIn(search: Search): Pausing<string | undefined> {
   const graph = new Graph(search);
   const { space, labels, edges, expanded } = search;
-  const everPossible = new Set(labels.subarray(0, edges));
+  const everPossible = new Set<number>();
+  yield* graph.pace.each(labels.subarray(0, edges), (label) => everPossible.add(label));
   const allStates = new Int32Array(expanded).map((_, state) => state);
-  for (const states of graph.deadEnds(allStates)) {
-    const deadEnd = deadEndOf(graph, states);
+  for (const states of yield* graph.components(allStates, graph.isCalm)) {
+    if (!(yield* graph.isDeadEnd(states))) continue;
+    const deadEnd = yield* deadEndOf(graph, states);
     const reason =
       space.clocks === undefined
-        ? starvedTimerIn(graph, deadEnd, everPossible)
-        : stoppedClockIn(graph, deadEnd, space.clocks);
+        ? yield* starvedTimerIn(graph, deadEnd, everPossible)
+        : yield* stoppedClockIn(graph, deadEnd, space.clocks);
     if (reason !== undefined) return reason;
   }
   return undefined;
@@ -36,28 +39,37 @@ interface DeadEnd {
   readonly cut: ReadonlySet<Step>;
 }
 
-function deadEndOf(graph: Graph, states: Int32Array): DeadEnd {
+function* deadEndOf(graph: Graph, states: Int32Array): Pausing<DeadEnd> {
   const [taken, cut] = [new Set<Step>(), new Set<Step>()];
   let firstStep: Step | undefined;
-  for (const state of states)
+  yield* graph.pace.each(states, (state) => {
     for (const edge of graph.edges(state).filter(graph.isCalm)) {
       firstStep ??= graph.step(edge);
       (graph.target(edge) < 0 ? cut : taken).add(graph.step(edge));
     }
+  });
   return { states, firstStep, taken, cut };
 }
 
 /** `everPossible`: the numbers of the steps that are possible anywhere in the graph. */
-function starvedTimerIn(graph: Graph, deadEnd: DeadEnd, everPossible: ReadonlySet<number>): string | undefined {
+function* starvedTimerIn(
+  graph: Graph,
+  deadEnd: DeadEnd,
+  everPossible: ReadonlySet<number>,
+): Pausing<string | undefined> {
   const { states, firstStep, taken, cut } = deadEnd;
   const mayTimerFire = [...taken, ...cut].some(({ kind }) => kind === 'timer');
-  if (mayTimerFire || states.some((state) => graph.timers(state).length === 0)) return undefined;
+  if (mayTimerFire || (yield* graph.pace.some(states, (state) => graph.timers(state).length === 0))) return undefined;
   const starved = graph.timers(states[0] as number).find(({ number }) => cut.size === 0 || !everPossible.has(number));
   if (starved === undefined) return undefined;
   return `\`timely\` holds back for ever that ${starved.name}, since "${firstStep?.name}" can always come first: make that a fault, or use \`time\``;
 }
 
-function stoppedClockIn(graph: Graph, { states, firstStep, taken, cut }: DeadEnd, clocks: Clocks): string | undefined {
+function* stoppedClockIn(
+  graph: Graph,
+  { states, firstStep, taken, cut }: DeadEnd,
+  clocks: Clocks,
+): Pausing<string | undefined> {
   const { space, visited } = graph.search;
   const isDue = (step: Step): boolean => isOfTime(step) && cut.has(step) && !taken.has(step);
   for (const state of states) {
@@ -67,9 +79,10 @@ function stoppedClockIn(graph: Graph, { states, firstStep, taken, cut }: DeadEnd
       .filter(isDue);
     const blocked = due.find((step) => space.effectsOf(visited.state(state), step).isBlocked);
     if (blocked !== undefined) return lacksRoom(blocked);
+    if (graph.pace.isPauseDue()) yield;
   }
   const isInstant = (state: number): boolean => clocks.isInstant(visited.state(state)[space.zone] as number);
-  if (cut.size > 0 || !states.every(isInstant)) return undefined;
+  if (cut.size > 0 || !(yield* graph.pace.every(states, isInstant))) return undefined;
   return `time cannot go on, since "${firstStep?.name}" repeats for ever in no time: give it a delay`;
 }
 
@@ -77,14 +90,15 @@ export const lacksRoom = ({ name }: Step): string =>
   `time cannot go on, since "${name}" is due and waits for room: raise \`network.capacity\`, or send less`;
 
 /** Whether the bounds cut every way to the goal: from all states that owe it, or from one that does not get there beyond them either. */
-export function isCutOff(search: Search, owing: Int32Array, { isMet }: Obligation): boolean {
+export function* isCutOff(search: Search, owing: Int32Array, { isMet }: Obligation): Pausing<boolean> {
   const graph = new Graph(search);
   const region = graph.enclose(owing);
   const leaves = (edge: number): boolean => graph.target(edge) >= 0 && graph.regionOf(graph.target(edge)) !== region;
-  if (owing.length > 0 && !owing.some((state) => graph.hasEdge(state, leaves))) return true;
+  if (owing.length > 0 && (yield* graph.pace.every(owing, (state) => !graph.hasEdge(state, leaves)))) return true;
   let budget = BEYOND.all;
-  for (const [state = 0] of graph.deadEnds(owing)) {
-    const cost = statesToGoal(search.space, search.visited.state(state), isMet);
+  for (const states of yield* graph.components(owing, graph.isCalm)) {
+    if (!(yield* graph.isDeadEnd(states))) continue;
+    const cost = statesToGoal(search.space, search.visited.state(states[0] as number), isMet);
     if (cost === undefined) return true;
     budget -= cost;
     if (budget < 0) break;
@@ -120,7 +134,7 @@ const isOfTime = ({ kind }: Step): boolean => kind === 'timer' || kind === 'deli
  * Whether a bound stops time while the deadline of this claim is open, and the deadline may be missed if time goes on. That
  * is assumed if the search beyond the bounds does not end.
  */
-export function hidesDeadline(search: Search, claim: number): boolean {
+export function* hidesDeadline(search: Search, claim: number): Pausing<boolean> {
   const graph = new Graph(search);
   const { space, visited, expanded } = search;
   const isOpen = (state: Int32Array): boolean => space.clocks?.isOpen(state[space.zone] as number, claim) === true;
@@ -136,9 +150,13 @@ export function hidesDeadline(search: Search, claim: number): boolean {
       const cut = graph.edges(state).flatMap((edge) => (graph.target(edge) < 0 ? graph.step(edge) : []));
       if (cut.some(isOfTime) && isOpen(visited.state(state)))
         follow(visited.state(state), (step) => isOfTime(step) && cut.includes(step));
+      if (graph.pace.isPauseDue()) yield;
     }
     const budget = beyond.size + BEYOND.all;
-    for (const state of beyond.values()) if (beyond.size > budget || follow(state, isOfTime)) return true;
+    for (const state of beyond.values()) {
+      if (beyond.size > budget || follow(state, isOfTime)) return true;
+      if (graph.pace.isPauseDue()) yield;
+    }
     return false;
   } catch (error) {
     if (error instanceof SystemRefused) return true;

@@ -3,6 +3,7 @@
  * ends in a cycle without any, and that cycle must be fair.
  */
 import type { Components } from '../explorer/components.ts';
+import type { Pausing } from '../explorer/pace.ts';
 import { FairGraph, type FairPart } from './fairness.ts';
 import type { Reached } from './graph.ts';
 import type { Search } from './search.ts';
@@ -30,23 +31,24 @@ export interface Owed {
   readonly hasCycles: boolean;
 }
 
-export function owedIn(search: Search, obligation: Obligation): Owed {
+export function* owedIn(search: Search, obligation: Obligation): Pausing<Owed> {
   const graph = new FairGraph(search);
-  const { hasArisen, owing } = whereOwed(graph, obligation);
+  const { hasArisen, owing } = yield* whereOwed(graph, obligation);
   const owers = owing.states;
-  const components = graph.components(owers, graph.isCalm);
+  const components = yield* graph.components(owers, graph.isCalm);
   const hasLoop = (state: number): boolean =>
     graph.hasEdge(state, (edge) => graph.target(edge) === state && graph.isCalm(edge));
-  const hasCycles = components.count < owers.length || owers.some(hasLoop);
-  const nearest = nearestFairPart(graph, owers, components);
+  const hasCycles = components.count < owers.length || (yield* graph.pace.some(owers, hasLoop));
+  const nearest = yield* nearestFairPart(graph, owers, components);
   if (nearest === undefined) return { hasArisen, hasCycles, owers, lasso: undefined };
   const { from: arisen, edges } = owing.wayTo(nearest.entry);
   const stem = [...search.chain(arisen), ...edges.map((edge) => graph.target(edge))];
-  return { hasArisen, hasCycles, owers, lasso: { stem, cycle: graph.fairCycle(nearest.entry, nearest.part) } };
+  const cycle = yield* graph.fairCycle(nearest.entry, nearest.part);
+  return { hasArisen, hasCycles, owers, lasso: { stem, cycle } };
 }
 
 /** It is owed in a state that is reached from one in which it arose, without being met in between. */
-function whereOwed(graph: FairGraph, { arises, isMet }: Obligation): { hasArisen: boolean; owing: Reached } {
+function* whereOwed(graph: FairGraph, { arises, isMet }: Obligation): Pausing<{ hasArisen: boolean; owing: Reached }> {
   const { expanded, visited, space } = graph.search;
   const isOpen = new Uint8Array(visited.size);
   const due = new Int32Array(expanded);
@@ -54,6 +56,7 @@ function whereOwed(graph: FairGraph, { arises, isMet }: Obligation): { hasArisen
   let dueCount = 0;
   let hasArisen = false;
   for (let state = 0; state < expanded; state++) {
+    if (graph.pace.isPauseDue()) yield;
     visited.state(state, vector);
     isOpen[state] = Number(!isMet(vector));
     if (!arises(vector)) continue;
@@ -61,27 +64,30 @@ function whereOwed(graph: FairGraph, { arises, isMet }: Obligation): { hasArisen
     if (isOpen[state] === 1) due[dueCount++] = state;
   }
   const staysOpen = (edge: number): boolean => graph.target(edge) >= 0 && isOpen[graph.target(edge)] === 1;
-  return { hasArisen, owing: graph.reached(due.subarray(0, dueCount), staysOpen) };
+  return { hasArisen, owing: yield* graph.reached(due.subarray(0, dueCount), staysOpen) };
 }
 
 /** The first of the states that lies on a fair cycle. Only the components of the states before it are examined. */
-function nearestFairPart(
+function* nearestFairPart(
   graph: FairGraph,
   states: Int32Array,
   components: Components,
-): { entry: number; part: FairPart } | undefined {
+): Pausing<{ entry: number; part: FairPart } | undefined> {
   const componentOf = new Int32Array(graph.search.visited.size);
-  for (let component = 0; component < components.count; component++)
+  for (let component = 0; component < components.count; component++) {
     for (const state of components.at(component)) componentOf[state] = component;
+    if (graph.pace.isPauseDue()) yield;
+  }
   const isExamined = new Uint8Array(components.count);
   const partsByRegion = new Map<number, FairPart>();
   for (const entry of states) {
     const component = componentOf[entry] as number;
     if (isExamined[component] === 0)
-      for (const part of graph.fairParts(components.at(component))) partsByRegion.set(part.region, part);
+      for (const part of yield* graph.fairParts(components.at(component))) partsByRegion.set(part.region, part);
     isExamined[component] = 1;
     const part = partsByRegion.get(graph.regionOf(entry));
     if (part !== undefined) return { entry, part };
+    if (graph.pace.isPauseDue()) yield;
   }
   return undefined;
 }
