@@ -1,0 +1,15 @@
+// Model-written.
+import java.io.IOException;
+import java.nio.ByteBuffer;
+
+class LogDroppedEarly extends Hooks {
+  void checkpoint(ByteBuffer records) throws IOException {
+    table.write(records);
+    log.truncate(0);
+    log.force(true);
+  }
+
+  public static void main(String[] arguments) throws IOException {
+    new LogDroppedEarly().serve();
+  }
+}
