@@ -6,7 +6,7 @@ import { toJsonForm } from '../../../sims/party/json-form.ts';
 import { hasStates, STATE } from '../../../sims/party/state.ts';
 import type { TestedRole } from '../../../sims/party/tested-role.ts';
 
-interface Language {
+export interface Language {
   readonly extension: string;
   readonly comment: string;
   /** The command that compiles it, and the target that runs it. FILE is the skeleton, and NAME is FILE without its extension. */
