@@ -9,7 +9,7 @@ const MAX_SUSPECTS = 4;
 /** Files that most programs write without needing them again. */
 const SCRATCH = /(-shm|\.(log|out|pid|lock|tmp|new))$/;
 
-interface Suspect {
+export interface Suspect {
   readonly loss: Loss;
   readonly cut: Cut;
 }

@@ -11,7 +11,7 @@ export const POWER_CASE = 'power-loss';
 const MAX_PATHS = 3;
 
 const paths = z.array(z.string()).max(MAX_PATHS);
-const totalsSchema = z.strictObject({
+export const totalsSchema = z.strictObject({
   cuts: z.number(),
   cutsAtSyncs: z.number(),
   tornCuts: z.number(),

@@ -1,9 +1,10 @@
 /** The power of one trial: its data folders are supervised, and each kill of the target is a cut. */
 import { Disk, type SyncPoint } from '../../io/power/disk.ts';
 import type { Loss } from '../../io/power/losses.ts';
+import { SYNC_FAULTS, type SyncFault } from '../search/faults.ts';
 import type { Injector } from '../search/injector.ts';
 import type { PowerCoverage } from './coverage.ts';
-import { KILL_FAULTS, SYNC_FAULTS, type SyncFault } from './faults.ts';
+import { KILL_FAULTS, offerAt } from './faults.ts';
 
 /** What all trials of a run share. */
 export interface PowerLoss {
@@ -145,15 +146,10 @@ export class PowerSupply {
     return this.injector?.played.at(-1)?.at ?? '';
   }
 
-  /** The point does not name the file, because temporary files have other names in each run. */
-  private faultAt({ isWrite, isFolder }: SyncPoint): SyncFault['side'] | undefined {
+  private faultAt(point: SyncPoint): SyncFault['side'] | undefined {
     const interrupt = this.injector && this.due === undefined ? this.interruption() : undefined;
     if (interrupt === undefined) return undefined;
-    const call = isWrite ? 'a synchronous write' : isFolder ? 'the sync of a folder' : 'the sync of a file';
-    const name = this.injector?.at(
-      call,
-      namesOf(SYNC_FAULTS).filter((each) => !isWrite || SYNC_FAULTS[each].side === 'before'),
-    );
+    const name = this.injector?.at(...offerAt(point));
     if (name === undefined) return undefined;
     this.due = { fault: SYNC_FAULTS[name], seed: this.seed };
     interrupt();

@@ -165,6 +165,28 @@ const BUYER_FAULTS = {
 /** The name of its point says what waits meanwhile. */
 const TIME_FAULTS = { 'time-passes': { text: 'time passed' } } as const satisfies Readonly<Record<string, FaultKind>>;
 
+export interface SyncFault extends FaultKind {
+  readonly side: 'before' | 'after';
+  /** A seeded part of what was not synced has reached the disk. */
+  readonly isTorn?: true;
+}
+
+/** At a sync in the data folder, only with `--power-loss`. So they are not among `FAULT_NAMES`. */
+export const SYNC_FAULTS = {
+  'power-cut-before-sync': { text: 'the power was cut just before the sync', kills: true, side: 'before' },
+  'power-cut-amid-sync': {
+    text: 'the power was cut during the sync, and a part of the writes had reached the disk',
+    kills: true,
+    side: 'before',
+    isTorn: true,
+    weight: 2,
+  },
+  'power-cut-after-sync': { text: 'the power was cut just after the sync', kills: true, side: 'after' },
+} as const satisfies Readonly<Record<string, SyncFault>>;
+
+export type SyncFaultName = keyof typeof SYNC_FAULTS;
+export const SYNC_FAULT_NAMES = Object.keys(SYNC_FAULTS) as readonly SyncFaultName[];
+
 export type FlowFaultName = keyof typeof FLOW_FAULTS;
 export type CallFaultName = keyof typeof CALL_FAULTS;
 export type ClientFaultName = keyof typeof CLIENT_FAULTS;
@@ -173,6 +195,7 @@ export type FaultName =
   | ClientFaultName
   | DeliveryFaultName
   | FlowFaultName
+  | SyncFaultName
   | keyof typeof BUYER_FAULTS
   | keyof typeof TIME_FAULTS
   | keyof typeof STATEMENT_FAULTS;
@@ -197,10 +220,11 @@ const ROWS: Readonly<Record<FaultName, Partial<CallFault> & ClientFault>> = {
   ...BUYER_FAULTS,
   ...STATEMENT_FAULTS,
   ...TIME_FAULTS,
+  ...SYNC_FAULTS,
 };
 export const faultNamed = (name: FaultName): (typeof ROWS)[FaultName] => ROWS[name];
 
-export const faultNameSchema = z.enum(FAULT_NAMES);
+export const faultNameSchema = z.enum([...FAULT_NAMES, ...SYNC_FAULT_NAMES]);
 
 export const injectionSchema = z.strictObject({
   at: z.string().max(1_024).describe('The call, and after # which time it is made, counted from 1.'),

@@ -38,6 +38,7 @@ type Shared =
   | 'sources'
   | 'schedule'
   | 'corpus'
+  | 'powerLoss'
   | 'failFast'
   | 'maxFailures';
 
@@ -77,7 +78,7 @@ export async function testEffects(file: string | URL, options: EffectsOptions = 
       : options.maxFailures
         ? integerFrom('--max-failures', options.maxFailures, 1, 100)
         : undefined;
-  const leftOut = faultsBeside(options.only);
+  const leftOut = faultsBeside(options);
   const whole = await specFrom(path, options, seconds);
   const spec = {
     ...whole,
@@ -117,8 +118,11 @@ export async function testEffects(file: string | URL, options: EffectsOptions = 
     );
     const { schedules } = found;
     /** A replay must be told again that the upstream is a sandbox. */
-    const again = remoteIn(spec) === undefined ? {} : { options: '--yes-sandbox' };
-    return { ...finishTest(run, { result: conceal({ ...again, ...found.result }), schedules }, options), schedules };
+    const again =
+      remoteIn(spec) === undefined || !plan.isContained
+        ? {}
+        : { options: `--yes-sandbox ${found.result.options ?? ''}`.trim() };
+    return { ...finishTest(run, { result: conceal({ ...found.result, ...again }), schedules }, options), schedules };
   } catch (error) {
     throw concealed(error, conceal);
   } finally {
@@ -127,18 +131,19 @@ export async function testEffects(file: string | URL, options: EffectsOptions = 
 }
 
 /** They are left out as if the file said so, which is how the gate learns of it. */
-function faultsBeside(only: EffectsOptions['only']): typeof EFFECTS.faults {
+function faultsBeside({ only, powerLoss }: EffectsOptions): typeof EFFECTS.faults {
   if (only === undefined) return [];
+  const faults = [...EFFECTS.faults, ...(powerLoss === true ? EFFECTS.syncFaults : [])];
   const names = String(only)
     .split(',')
     .map((name) => name.trim());
-  const unknown = names.find((name) => !EFFECTS.faults.some((fault) => fault === name));
+  const unknown = names.find((name) => !faults.some((fault) => fault === name));
   if (unknown !== undefined)
     throw usageError(
-      `--only: "${unknown}" is no fault (${nearestText(unknown, EFFECTS.faults)})`,
-      `The faults are ${EFFECTS.faults.join(', ')}.`,
+      `--only: "${unknown}" is no fault (${nearestText(unknown, faults)})`,
+      `The faults are ${faults.join(', ')}.`,
     );
-  return EFFECTS.faults.filter((fault) => !names.includes(fault));
+  return faults.filter((fault) => !names.includes(fault));
 }
 
 /** A file that has a `client` is complete only once that has been watched. */
@@ -265,12 +270,14 @@ function planOf(target: string, digest: string | null, spec: EffectsSpec, option
   const only = kept?.map(failureFrom) ?? null;
   const samples = depth < 3 ? 0 : integerFrom('--runs', runs ?? SAMPLES, 1, 1_000_000);
   const isContained = containment(options, spec);
+  const powerLoss = options.powerLoss === true || only?.some((saved) => saved.options !== undefined) === true;
   return {
     role: EFFECTS.name,
     target,
     digest,
     suite: EFFECTS.suite,
-    ...EFFECTS.scopeOf(spec, isContained),
+    ...EFFECTS.scopeOf(spec, isContained, powerLoss),
+    ...(powerLoss && { powerLoss }),
     isContained,
     depth,
     isPruned: options.all !== true,

@@ -39,7 +39,7 @@ const ONLY_FOR_PARTIES = /^(system|as|maxStates)$/;
 const ALSO_FOR_PARTIES =
   /^(jobs|timeout|callTimeout|runs|seed|sources|schedule|powerLoss|failFast|verbose|json|junit|html|events|help)$/;
 const FOR_ALL_ROLES =
-  /^(jobs|depth|timeout|timeBudget|runs|seed|shard|resume|sources|schedule|corpus|failFast|maxFailures|yesSandbox|verbose|json|junit|html|events|help)$/;
+  /^(jobs|depth|timeout|timeBudget|runs|seed|shard|resume|sources|schedule|corpus|failFast|maxFailures|powerLoss|yesSandbox|verbose|json|junit|html|events|help)$/;
 
 const withContract = (role: Role): Tester<z.infer<ReturnType<typeof planSchemaOf>>> => ({
   name: role.name,

@@ -2,7 +2,7 @@
  * A program as it is, under test. This role has no contract and no list of cases: a file describes the program, and the
  * search finds the schedules. So it is no `Role`, and this is all that the rest of the code sees of it.
  */
-import { FAULT_NAMES } from '../../search/faults.ts';
+import { FAULT_NAMES, SYNC_FAULT_NAMES } from '../../search/faults.ts';
 import { effectsJsonSchema } from './file/schema.ts';
 import { withClientPlayed } from './learn/client.ts';
 import { learnScript } from './learn/script.ts';
@@ -27,6 +27,7 @@ export const EFFECTS = {
   failureSchema: savedFailureSchema,
   file: EFFECTS_FILE,
   faults: FAULT_NAMES,
+  syncFaults: SYNC_FAULT_NAMES,
   scopeOf,
   whyNotContained,
   search: searchEffects,

@@ -1,9 +1,9 @@
 /** Stores that are known to be right must survive whatever the model leaves. A failure here is most likely one of the model. */
 import { tmpdir } from 'node:os';
 import { afterAll, expect, test } from 'vitest';
-import { SYNC_FAULTS } from '../../../conformance/power/faults.ts';
 import { cutAtSyncs } from '../../../conformance/roles/log/cases/power-cuts.ts';
 import type { LogCase } from '../../../conformance/roles/log/cases/scene.ts';
+import { SYNC_FAULTS } from '../../../conformance/search/faults.ts';
 import { broken } from '../log/judged.ts';
 import { Servers } from '../log/servers.ts';
 import { postgres, type Store, withPowerLoss } from './stores.ts';

@@ -3,6 +3,7 @@ import { mkdtempSync } from 'node:fs';
 import type { Socket } from 'node:net';
 import { join } from 'node:path';
 import { killFound, pidsFrom } from '../../../../io/launch/tree.ts';
+import type { Machine } from '../../../power/machine.ts';
 import type { Followers } from '../clock/followers.ts';
 import type { Database } from '../database/database.ts';
 import type { Store } from '../database/store.ts';
@@ -42,6 +43,10 @@ export class Deployment {
   readonly commands: Program[] = [];
   /** Work of one run has come after that run's end, so no later run here can be trusted. */
   isMixed = false;
+  /** With `--power-loss`: the power of its folder and its programs. */
+  machine: Machine | undefined;
+  /** The server was started, and has yet to respond. It could not be started again from there, so its syncs get no faults. */
+  isStarting = false;
   /** What the names and ids of earlier runs contain. */
   private readonly nonces: string[] = [];
 
@@ -109,6 +114,7 @@ export class Deployment {
   }
 
   async end(): Promise<void> {
+    await this.machine?.end();
     await Promise.all(this.programs.map((program) => program.kill().then(() => program.process.killTree())));
     const first = this.programs[0]?.process.child.pid;
     if (first !== undefined) killFound(() => pidsFrom(first).filter(this.site.network.has));

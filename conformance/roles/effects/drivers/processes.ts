@@ -34,13 +34,28 @@ export class Processes {
   }
 
   start(command: string, variables: Variables, values: Values, linger?: Handlers['linger']): Program {
+    const { machine } = this.setting.deployment;
+    const program = this.launch(launchOf(this.setting, command, variables, values), {
+      linger,
+      killed: machine && (() => machine.afterKill()),
+    });
+    machine?.add(program);
+    return program;
+  }
+
+  /** A service stands for another machine, so no power cut hits it. */
+  startService(command: string, values: Values): Program {
+    return this.launch({ ...launchOf(this.setting, command, {}, values), isObserver: true }, {});
+  }
+
+  private launch(launch: ReturnType<typeof launchOf>, handlers: Omit<Handlers, 'flooded'>): Program {
     this.watchdog.throwIfHalted();
     const { deployment } = this.setting;
     const flooded = () => {
       deployment.isMixed = true;
       this.watchdog.halt(new CouldNotRun('target', 'the program printed more than 64 MiB, and was ended'));
     };
-    const program = new Program(launchOf(this.setting, command, variables, values), { flooded, linger });
+    const program = new Program(launch, { ...handlers, flooded });
     deployment.programs.push(program);
     deployment.followers?.add(program.process.child.pid);
     return program;

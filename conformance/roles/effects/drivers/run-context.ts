@@ -30,6 +30,7 @@ import { Processes } from './processes.ts';
 import { QueuedWork } from './queued-work.ts';
 import type { Baseline, RunOptions, Watcher } from './run-options.ts';
 import { startServices } from './services.ts';
+import { offerSyncs } from './sync-points.ts';
 import { Tracer } from './tracer.ts';
 import { Halted, Watchdog } from './watchdog.ts';
 import { WorkerRaces } from './worker-races.ts';
@@ -128,6 +129,8 @@ export class RunContext {
       for (const store of deployment.stores) await this.until(store.open(this));
       await startServices(this);
       if (spec.setup !== undefined && this.incarnation === 0) await this.helper('setup', spec.setup);
+      deployment.machine?.settle();
+      offerSyncs(this);
       return await driver.run();
     } catch (error) {
       if (error instanceof CouldNotRun) this.refuse(error);
@@ -208,6 +211,7 @@ export class RunContext {
       request: (service, raw, response) => {
         watcher?.request(service, raw, this.order);
         deployment.notice(raw);
+        if (raw.method !== 'GET') deployment.machine?.committed(`${service} was called`);
         deployment.credentials.addCall(raw, spec.services.find(({ name }) => name === service)?.key);
         this.provider.receive(service, raw, response);
       },

@@ -90,7 +90,7 @@ export class ScriptDriver implements Driver {
     while (restarts <= spec.limits.restarts) {
       const [faultsBefore, firstEvent] = [faults.injectedCount, events.length];
       this.lastStart = await this.runOnce();
-      const claim = this.takeClaim(this.lastStart);
+      const claim = await this.takeClaim(this.lastStart);
       this.claims.push(claim);
       if (claim !== 'unknown' || watchdog.problem !== undefined) return;
       /** A start that a fault has cut short does not count against the program. */
@@ -133,7 +133,7 @@ export class ScriptDriver implements Driver {
   }
 
   /** The fault `kill-at-exit` leaves all that the script did, and takes away its claim. */
-  private takeClaim(program: Program): ScriptClaim {
+  private async takeClaim(program: Program): Promise<ScriptClaim> {
     const { spec, lookups, faults, log } = this.context;
     const claim = claimOf(program, spec);
     if (program.isKilled) return claim;
@@ -141,6 +141,7 @@ export class ScriptDriver implements Driver {
     if (claim !== 'unknown' && faults.offer('exit', allowed(['kill-at-exit'], spec)) !== undefined) {
       const when = `just before it reports "${claim}"`;
       log.noteCrash(`is killed ${when}`, `was killed ${when}`);
+      await this.context.deployment.machine?.afterKill();
       return 'unknown';
     }
     const exit = `${program.exit?.text}, which means "${claim}"`;

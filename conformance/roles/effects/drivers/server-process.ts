@@ -61,8 +61,10 @@ export class ServerProcess {
   /** The worker may need the tables that the server makes when it starts, so it comes second. */
   private async open(): Promise<void> {
     const { queue, deployment } = this.context;
+    deployment.isStarting = true;
     await this.client.open();
     await queue.startWorker();
+    deployment.isStarting = false;
     await deployment.keep();
   }
 }

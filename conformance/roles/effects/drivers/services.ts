@@ -3,15 +3,14 @@ import type { AddressInfo } from 'node:net';
 import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import type { Values } from '../../../../io/values.ts';
 import type { Spec } from '../file/spec.ts';
-import type { Program } from '../sandbox/program.ts';
 import type { Deployment } from './deployment.ts';
-import type { Variables } from './launch.ts';
+import type { Processes } from './processes.ts';
 
 interface Host {
   readonly spec: Spec;
   readonly deployment: Deployment;
   readonly values: Values;
-  start(command: string, own: Variables, values: Values): Program;
+  readonly processes: Pick<Processes, 'startService'>;
   until<T>(work: Promise<T>): Promise<T>;
 }
 
@@ -22,7 +21,7 @@ export async function startServices(host: Host): Promise<void> {
     const probe = await site.network.listen(0);
     const { port } = probe.address() as AddressInfo;
     await new Promise((resolve) => probe.close(resolve));
-    const program = host.start(run, {}, (each) => (each === 'port' ? port : host.values(each)));
+    const program = host.processes.startService(run, (each) => (each === 'port' ? port : host.values(each)));
     const connect = () => site.network.connect(port);
     const isServing = async () => (await connect().catch(() => undefined))?.destroy() !== undefined;
     if (!(await host.until(program.process.ready(isServing, host.spec.limits.runMs))))

@@ -9,6 +9,8 @@ export interface Handlers {
   flooded(): void;
   /** Awaited if it exits by itself and leaves processes running, before those are ended. */
   readonly linger?: (() => Promise<void>) | undefined;
+  /** Awaited once it is dead, if the harness has killed it. */
+  readonly killed?: (() => Promise<void>) | undefined;
 }
 
 export class Program {
@@ -21,7 +23,7 @@ export class Program {
 
   private endLinger: (() => void) | undefined;
 
-  constructor(launch: Omit<Launch, 'kind' | 'printed'>, { flooded, linger }: Handlers) {
+  constructor(launch: Omit<Launch, 'kind' | 'printed'>, { flooded, linger, killed }: Handlers) {
     let size = 0;
     const printed = ({ length }: string) => {
       if (size <= MAX_OUTPUT && size + length > MAX_OUTPUT) flooded();
@@ -37,10 +39,15 @@ export class Program {
       const closed = this.process.kill();
       killFound(() => this.descendants());
       await closed;
+      if (this.isKilled) await killed?.();
       /** Stored failures of this role have the shorter wording. */
       this.exit = { code, text: text.replace('with code', 'with') };
       return this.exit;
     });
+  }
+
+  get isRunning(): boolean {
+    return !this.isKilled && this.process.exit === undefined;
   }
 
   async kill(): Promise<void> {

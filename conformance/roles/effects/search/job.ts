@@ -1,5 +1,7 @@
 /** One of the jobs of a search: a site, and the deployment that its last run has left there. */
 import { misspeltName } from '../../../../model/nearest-name.ts';
+import { Machine } from '../../../power/machine.ts';
+import type { Control, Cut } from '../../../power/supply.ts';
 import { reportBlindSpots } from '../check/blind-spots.ts';
 import type { Followers } from '../clock/followers.ts';
 import type { Database } from '../database/database.ts';
@@ -15,7 +17,11 @@ import type { Run } from './run.ts';
 import { summaryOf } from './summary.ts';
 
 /** What one run is to play. */
-export type Part = { readonly root: Run | undefined } & Pick<
+export type Part = {
+  readonly root: Run | undefined;
+  /** With `--power-loss`: a failure is played again with less loss. */
+  readonly control?: Control;
+} & Pick<
   RunOptions,
   | 'schedule'
   | 'action'
@@ -35,6 +41,8 @@ export interface JobOptions extends Pick<RunOptions, 'spec' | 'here' | 'watcher'
   readonly signal: AbortSignal | undefined;
   /** In place of the driver that the file's form asks for. */
   readonly open?: ((context: RunContext) => Driver) | undefined;
+  /** With `--power-loss`, if it can run: the path of the supervisor. */
+  readonly supervisor: string | undefined;
   newDatabase(): Database | undefined;
   /** Those of the job's clock, unless it runs without one. */
   followers(): Followers | undefined;
@@ -43,6 +51,8 @@ export interface JobOptions extends Pick<RunOptions, 'spec' | 'here' | 'watcher'
 export class Job {
   /** Its last run has carried an action out, in a process that has run without a break. */
   hasSucceeded = false;
+  /** The power cuts of its last run. */
+  cuts: readonly Cut[] = [];
   private readonly options: JobOptions;
   private deployment: Deployment | undefined;
 
@@ -56,7 +66,7 @@ export class Job {
 
   /** In a new process, with a new folder and database. Undefined if the search was ended first. */
   async playFresh(part: Part): Promise<Run | undefined> {
-    const { site, spec, newDatabase } = this.options;
+    const { site, spec, newDatabase, supervisor } = this.options;
     await this.clear();
     const followers = this.options.followers();
     followers?.clock.reset();
@@ -66,6 +76,7 @@ export class Job {
       spec.redis && new Redis(followers?.clock.environment),
       followers,
     );
+    if (supervisor !== undefined) this.deployment.machine = new Machine(this.deployment.dir, supervisor, part.control);
     return this.play(this.deployment, part);
   }
 
@@ -103,7 +114,12 @@ export class Job {
       const history = context.history(recording, hasVerdict && (await context.database?.hasPrepared()) === true);
       this.hasSucceeded = recording.isDone === true && context.incarnation === 1;
       isKept = isKeeping && !context.signal.aborted && hasVerdict;
-      return isEnded() ? undefined : summaryOf(context, recording, history);
+      const run = isEnded() ? undefined : summaryOf(context, recording, history);
+      if (run === undefined || deployment.machine === undefined) return run;
+      /** Or else the worker would be started again. */
+      context.watchdog.halt();
+      this.cuts = deployment.machine.cuts;
+      return { ...run, power: await deployment.machine.end() };
     } finally {
       signal?.removeEventListener('abort', halt);
       context.end();

@@ -14,6 +14,7 @@ export const savedFailureSchema = z.strictObject({
   version: z.literal(1),
   /** The effects file, as it was named. */
   target: text,
+  options: z.literal('--power-loss').optional(),
   breaks: z.array(text).max(64),
   steps: z.array(injectionSchema).max(16),
 });
@@ -35,6 +36,7 @@ export const effectsPlanSchema = z.strictObject({
   isContained: z.boolean(),
   depth: z.int().min(1).max(3),
   isPruned: z.boolean(),
+  powerLoss: z.literal(true).optional(),
   samples: z.int().min(0),
   seed: text,
   /** Played in place of the search; null for a search. */

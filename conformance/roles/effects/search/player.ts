@@ -15,6 +15,7 @@ import { removeFolder, startJanitor } from '../sandbox/janitor.ts';
 import { Site } from '../sandbox/site.ts';
 import { Job, type JobOptions, type Part } from './job.ts';
 import { Jumps } from './jumps.ts';
+import { withMissingSync } from './missing-sync.ts';
 import { playOutlastingRetries } from './outages.ts';
 import { isReused, Reuse } from './reuse.ts';
 import { playRoot } from './root.ts';
@@ -33,6 +34,7 @@ export interface PlayerOptions extends Pick<JobOptions, 'open'> {
   readonly jobs?: number;
   readonly signal?: AbortSignal | undefined;
   readonly watcher?: Watcher;
+  readonly supervisor?: JobOptions['supervisor'];
 }
 
 function outsiderOf({ database, server, services, allow = [] }: Spec): string | undefined {
@@ -56,6 +58,7 @@ export class EffectsPlayer {
   /** Under a clock each job has a server of its own. */
   private readonly databases: DatabaseServer[] = [];
   private readonly clocks: Followers[] = [];
+  private readonly culprits = new Set<string>();
   private readonly jumps = new Jumps();
   /** Why the clock of the file cannot be had, as far as that is known without playing. */
   private unclocked: string | undefined;
@@ -117,7 +120,8 @@ export class EffectsPlayer {
     try {
       const lackedRights = this.databases[0]?.lacksRights;
       const run = await ((part.root && this.reuse?.play(job, part, part.root, isRepeat)) ?? job.playFresh(part));
-      return lackedRights === this.databases[0]?.lacksRights ? run : await job.playFresh(part);
+      const last = lackedRights === this.databases[0]?.lacksRights ? run : await job.playFresh(part);
+      return last && (await withMissingSync(last, job, part, this.culprits));
     } finally {
       this.free.push(job);
     }
@@ -133,7 +137,7 @@ export class EffectsPlayer {
   }
 
   private async job(startsDatabase = false): Promise<Job> {
-    const { spec, here, watcher, signal, open, isContained, isPruned = true } = this.options;
+    const { spec, here, watcher, signal, open, supervisor, isContained, isPruned = true } = this.options;
     const site = new Site(spec, this.folder);
     this.sites.push(site);
     await site.open(isContained);
@@ -151,7 +155,7 @@ export class EffectsPlayer {
     const server = this.databases.at(-1);
     if (startsDatabase) await server?.account().catch(() => {});
     const newDatabase = () => server && new Database(server, { isPruned, isKeeping });
-    return new Job({ spec, here, watcher, signal, open, site, isKeeping, newDatabase, followers });
+    return new Job({ spec, here, watcher, signal, open, supervisor, site, isKeeping, newDatabase, followers });
   }
 
   private readonly removeAll = (): void => {

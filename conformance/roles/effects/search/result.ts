@@ -1,6 +1,7 @@
 /** A search as an ordinary conformance result: a case for each rule and effect, and one for each depth that was asked for. */
 import type { CaseResult, ConformanceResult, SearchResult } from '../../../../properties/results/result.ts';
 import type { CheckVerdict } from '../../../../properties/results/verdict.ts';
+import { PowerCoverage } from '../../../power/coverage.ts';
 import { clausesOf } from '../../../runner/clause-results.ts';
 import { scheduleText } from '../../../search/faults.ts';
 import type { Node } from '../../../search/tree.ts';
@@ -36,7 +37,8 @@ interface Searched {
   readonly blocker: CheckVerdict | undefined;
 }
 
-export function resultOf(plan: EffectsPlan, tree: TreeResult<Run>, stop: Stop): EffectsResult {
+/** `whyNoPower`: why `--power-loss` cannot run here. */
+export function resultOf(plan: EffectsPlan, tree: TreeResult<Run>, stop: Stop, whyNoPower?: string): EffectsResult {
   const { levels, failures } = tree;
   const nodes = levels.flatMap((level) => level.nodes);
   /** A replay plays too little to say that a name never occurs, or that a call never gets a fault. */
@@ -54,9 +56,11 @@ export function resultOf(plan: EffectsPlan, tree: TreeResult<Run>, stop: Stop): 
   const ruleCases = ruleCasesOf(tree, { plan, nodes, missed, gaps, blocker });
   const rows = ruleCases.map(({ id, title, hint }) => ({ id, title, hint, clauses: [parseCaseId(id).rule] }));
   const isSound = failures.length === 0 && blocker === undefined && !gaps.some(({ isDecisive }) => isDecisive);
+  const power = plan.powerLoss === true ? powerCoverageOf(nodes, whyNoPower) : undefined;
+  const options = [...(plan.isContained ? [] : ['--no-contain --yes-sandbox']), ...(power ? ['--power-loss'] : [])];
   const result: ConformanceResult = {
     target: plan.target,
-    ...(plan.isContained ? {} : { options: '--no-contain --yes-sandbox' }),
+    ...(options.length > 0 && { options: options.join(' ') }),
     role: ROLE,
     sink: nodes.length === 0 ? null : { name: plan.target, version: '' },
     suite: plan.suite,
@@ -68,6 +72,7 @@ export function resultOf(plan: EffectsPlan, tree: TreeResult<Run>, stop: Stop): 
       ...ruleCases,
       ...levels.map((level, index) => levelCase(level, levelVerdicts[index], nodes, isReplay)),
       ...(unclocked === undefined ? [] : [plainCase('clock', 'Time passes for every process.', unclocked)]),
+      ...(power === undefined ? [] : [power.result]),
     ],
     coverage: { paths: [0, 0], states: [0, 0], transitions: [0, 0] },
     random: null,
@@ -79,12 +84,20 @@ export function resultOf(plan: EffectsPlan, tree: TreeResult<Run>, stop: Stop): 
     ],
     unseen: [
       ...(stop?.isBudget === true ? [`the schedules that did not run: ${stop.why}`] : []),
+      ...(power?.limitations ?? []),
       ...limitationsOf(plan, nodes),
       ...(blocker === undefined ? gaps : []).flatMap(({ text, isDecisive }) => (isDecisive ? [] : text)),
     ],
     search: searchResultOf(plan, levels),
   };
   return { result, schedules: savedFailuresOf(tree, plan) };
+}
+
+function powerCoverageOf(nodes: readonly Node<Run>[], whyNot: string | undefined): PowerCoverage {
+  const coverage = new PowerCoverage();
+  if (whyNot !== undefined) coverage.noteWhyNot(`--power-loss cannot run: ${whyNot}`);
+  for (const { run } of nodes) coverage.recall(run.power);
+  return coverage;
 }
 
 function plainCase(id: string, title: string, verdict: CheckVerdict, kept: readonly string[] = []): CaseResult {
@@ -208,7 +221,10 @@ function searchResultOf(plan: EffectsPlan, levels: readonly Level<Run>[]): Searc
   };
 }
 
-function savedFailuresOf({ failures }: TreeResult<Run>, { target }: EffectsPlan): EffectsResult['schedules'] {
+function savedFailuresOf(
+  { failures }: TreeResult<Run>,
+  { target, powerLoss }: EffectsPlan,
+): EffectsResult['schedules'] {
   const byId = new Map(failures.map((failure) => [failureIdOf(failure, target), failure]));
   return [...byId].map(([id, { schedule, run }]) => ({
     id,
@@ -216,6 +232,7 @@ function savedFailuresOf({ failures }: TreeResult<Run>, { target }: EffectsPlan)
       format: 'composite-finality/effects-failure',
       version: 1,
       target,
+      ...(powerLoss && { options: '--power-loss' as const }),
       breaks: run.broken,
       steps: [...withJump(schedule, run.time?.jumpMs)],
     },

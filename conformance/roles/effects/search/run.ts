@@ -1,6 +1,7 @@
 /** What is kept of one schedule that was played. */
 import * as z from 'zod';
 import { FAULTS } from '../../../../properties/results/verdict.ts';
+import { totalsSchema } from '../../../power/coverage.ts';
 import { playedSchema } from '../../../search/tree.ts';
 import { rowSchema } from '../advice/rows.ts';
 import { caseId, RULES } from '../check/rules/index.ts';
@@ -73,6 +74,8 @@ export const runSchema = playedSchema.extend({
   time: z.object({ jumpMs: z.number().optional(), turnMs: z.number().optional(), hasSkipped: z.boolean() }).optional(),
   /** Why it was played without the clock that its file asks for. */
   unclocked: z.string().optional(),
+  /** With `--power-loss`: what its power cuts have tested. */
+  power: totalsSchema.optional(),
   names: lookedUpSchema.default({ found: [], missed: [] }),
   /** Whose fault it is if the run has no verdict. */
   blame: z.enum(FAULTS).nullable(),

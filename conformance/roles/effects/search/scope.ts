@@ -16,17 +16,19 @@ import { isReused } from './reuse.ts';
 export function scopeOf(
   spec: Spec,
   isContained: boolean,
+  cutsPower = false,
 ): Pick<EffectsPlan, 'subject' | 'cases' | 'canPrepare' | 'limitations' | 'effort'> {
   const isCaller = spec.server === undefined;
   const served = spec.effects.filter(({ at }) => at === undefined);
   const cases = RULES.flatMap((rule) => RULE[rule].cases(spec).map((name) => caseId(rule, name)));
+  const effort = effortOf(spec);
   return {
     subject: PROGRAM_KINDS[spec.kind].title,
     cases: [...new Set(cases)],
     canPrepare:
       isCaller || served.length === 0 ? null : served.every((effect) => routeOf(effect, 'abort') !== undefined),
-    limitations: limitationsOf(spec, isContained),
-    effort: effortOf(spec),
+    limitations: limitationsOf(spec, isContained, cutsPower),
+    effort: cutsPower ? { ...effort, with: [...(effort.with ?? []), '--power-loss'] } : effort,
   };
 }
 
@@ -53,7 +55,7 @@ export const ONE_CONSUMER =
   'a race between two consumers, which was not tried: the worker took one job at a time. If several instances may run, write "workers": 2';
 
 /** Those that matter most come first, since a text shows only a few. */
-function limitationsOf(spec: Spec, isContained: boolean): string[] {
+function limitationsOf(spec: Spec, isContained: boolean, cutsPower: boolean): string[] {
   const mocked = spec.services.filter(({ upstream }) => upstream === undefined).map(({ name }) => name);
   const left = [...new Set([...(spec.without ?? []), ...spec.effects.flatMap(({ without = [] }) => without)])];
   const tried = FAULT_NAMES.filter((fault) => !left.includes(fault));
@@ -89,7 +91,7 @@ function limitationsOf(spec: Spec, isContained: boolean): string[] {
     [(spec.database?.ignore ?? spec.redis?.ignore) !== undefined, 'faults at the statements that the file ignores'],
     [
       spec.actions.length > 0 && spec.database === undefined,
-      `races and kills between two writes of the program: rivals and kills strike only at its calls to providers${spec.redis ? ' and Redis' : ''}`,
+      `${cutsPower ? 'races' : 'races and kills'} between two writes of the program: ${cutsPower ? 'rivals' : 'rivals and kills'} strike only at its calls to providers${spec.redis ? ' and Redis' : ''}`,
     ],
     [
       (spec.database ?? spec.redis) !== undefined && spec.actions.length === 0,
@@ -113,7 +115,9 @@ function limitationsOf(spec: Spec, isContained: boolean): string[] {
     ],
     [
       true,
-      `writes that the file does not count, ${(spec.database ?? spec.redis) ? '' : 'crashes between two calls, '}and fsync`,
+      cutsPower
+        ? 'writes that the file does not count'
+        : `writes that the file does not count, ${(spec.database ?? spec.redis) ? '' : 'crashes between two calls, '}and fsync without --power-loss`,
     ],
     [
       spec.clock === undefined && (spec.server ?? spec.worker) !== undefined,

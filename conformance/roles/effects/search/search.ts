@@ -1,6 +1,7 @@
 /** The search over one effects file: the generic tree search, with this role's player and result. */
 
 import { preciseTime } from '../../../../io/clock.ts';
+import { type Supervisor, supervisorProgram } from '../../../../io/power/supervisor-program.ts';
 import type { Journal } from '../../../../sims/run/journal.ts';
 import type { DriverOptions } from '../../../search/driver.ts';
 import { scheduleText } from '../../../search/faults.ts';
@@ -63,17 +64,24 @@ export function secondsLeft(times: readonly number[], planned: number, jobs: num
   return Math.ceil((each * (planned - times.length)) / 1000);
 }
 
+function supervisorFor({ clock }: Spec): Supervisor {
+  return clock === undefined ? supervisorProgram() : { whyNot: 'it does not work in a file with "clock"' };
+}
+
 export async function searchEffects(plan: EffectsPlan, options: SearchOptions): Promise<EffectsResult> {
   const { spec, here, journal, part, signal, budgetMs = Infinity, maxFailures = Infinity } = options;
   const { server } = spec;
   /** Without a network of their own, two runs cannot both have one port. */
   const jobs = !plan.isContained && (typeof server?.port === 'number' || server?.url !== undefined) ? 1 : options.jobs;
+  const supervisor = plan.powerLoss === true ? supervisorFor(spec) : undefined;
   const player = new EffectsPlayer({
     spec,
     here,
     isContained: plan.isContained,
     isPruned: plan.isPruned,
-    mayReuse: plan.only === null,
+    /** A process that has served another schedule would bring its unsynced writes along. */
+    mayReuse: plan.only === null && supervisor === undefined,
+    supervisor: supervisor !== undefined && 'path' in supervisor ? supervisor.path : undefined,
     jobs,
     signal,
   });
@@ -112,7 +120,12 @@ export async function searchEffects(plan: EffectsPlan, options: SearchOptions): 
     const told = await traced(tree, { journal, jobs }, (schedule, root, record) =>
       player.play(schedule, root, true, record),
     );
-    const { result, schedules } = resultOf(plan, told, ended);
+    const { result, schedules } = resultOf(
+      plan,
+      told,
+      ended,
+      supervisor !== undefined && 'whyNot' in supervisor ? supervisor.whyNot : undefined,
+    );
     return { result: { ...result, oddities: [...(await player.takeServerChanges()), ...result.oddities] }, schedules };
   } finally {
     await player.close();

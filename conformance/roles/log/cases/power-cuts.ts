@@ -1,7 +1,7 @@
 /** Power cuts at the syncs of a log's writes. */
 import { NotJudged } from '../../../../io/could-not-run.ts';
 import type { Register } from '../../../../kit/contract/decision-log.ts';
-import { SYNC_FAULTS, type SyncFault } from '../../../power/faults.ts';
+import { SYNC_FAULTS, type SyncFault } from '../../../search/faults.ts';
 import type { LogTrial } from '../trial.ts';
 import { COORDINATOR, type LogScene, parties } from './scene.ts';
 

@@ -1,0 +1,95 @@
+/** The power of several programs that share one data folder. A kill is a cut if it leaves none of them running. */
+import { Disk, type SyncPoint } from '../../io/power/disk.ts';
+import { SYNC_FAULTS, type SyncFaultName } from '../search/faults.ts';
+import { PowerCoverage } from './coverage.ts';
+import type { Commitment, Control, Cut } from './supply.ts';
+
+export interface Powered {
+  /** It has not ended, and was not killed. */
+  readonly isRunning: boolean;
+  kill(): Promise<void>;
+}
+
+/** A fault that is due at a sync. */
+export interface DueCut {
+  readonly fault: SyncFaultName;
+  readonly seed: string;
+}
+
+export class Machine {
+  readonly cuts: Cut[] = [];
+  /** Asked at each sync. If it gives a fault, every program is killed. */
+  atSync: (point: SyncPoint) => DueCut | undefined = () => undefined;
+  private readonly disk: Disk;
+  private readonly control: Control | undefined;
+  private readonly programs: Powered[] = [];
+  private due: DueCut | undefined;
+  private cutting: Promise<void> | undefined;
+  private lastCommitment: Commitment | undefined;
+
+  /** `folder` was just made by the harness. `supervisor` is the path of `supervisorProgram()`. */
+  constructor(folder: string, supervisor: string, control?: Control) {
+    this.control = control;
+    this.disk = new Disk(folder, supervisor);
+    this.disk.atSync = (point) => {
+      /** Another thread may come to its sync while the first is being killed. */
+      if (this.due !== undefined) return 'before';
+      this.due = this.atSync(point);
+      if (this.due === undefined) return undefined;
+      for (const program of this.programs) void program.kill();
+      return SYNC_FAULTS[this.due.fault].side;
+    };
+  }
+
+  private get isIdle(): boolean {
+    return !this.programs.some(({ isRunning }) => isRunning);
+  }
+
+  add(program: Powered): void {
+    this.programs.push(program);
+  }
+
+  /** What the folder holds now was set up long ago, and is durable. */
+  settle(): void {
+    this.disk.syncAll();
+  }
+
+  /** `text`: what a program has just told another party, as a clause. */
+  committed(text: string): void {
+    this.lastCommitment = { text, at: this.disk.now };
+  }
+
+  /** A program was killed. Nothing may be started again before this has resolved. */
+  afterKill(): Promise<void> {
+    if (!this.isIdle && this.cutting === undefined) {
+      this.due = undefined;
+      return Promise.resolve();
+    }
+    this.cutting ??= this.cut().finally(() => {
+      this.cutting = undefined;
+      this.due = undefined;
+    });
+    return this.cutting;
+  }
+
+  /** Ends what still runs, loses nothing, and says what was tested, as `PowerCoverage.recall` takes it. */
+  async end(): Promise<ReturnType<PowerCoverage['takeNews']>> {
+    await this.cutting;
+    await this.disk.close();
+    const coverage = new PowerCoverage();
+    coverage.noteDisk(this.disk.use);
+    coverage.noteCuts(this.cuts);
+    return coverage.takeNews();
+  }
+
+  private async cut(): Promise<void> {
+    const { disk, due, control, lastCommitment } = this;
+    await disk.kill();
+    const isPlainKill = control !== undefined && control.spared === undefined;
+    if (isPlainKill || !disk.isOn || !this.isIdle) return;
+    const isTorn = due?.fault === 'power-cut-amid-sync';
+    const losses = await disk.cut({ ...(isTorn && { seed: due.seed }), ...control });
+    this.cuts.push({ losses, isTorn, isAtSync: due !== undefined, lastCommitment });
+    this.lastCommitment = undefined;
+  }
+}

@@ -1,0 +1,75 @@
+/** `test effects --power-loss` on programs that keep their state in SQLite under `{dir}`. */
+import { expect, test } from 'vitest';
+import { program, user } from './user.ts';
+
+const SOME = ['--only', 'kill-after,restart,power-cut-before-sync,power-cut-amid-sync,power-cut-after-sync'];
+const WAS_CUT_AT_SYNCS = /of a power cut \(\d+ were made, [1-9]\d* at a sync/;
+const said = (code: number, text: RegExp) => ({ code, text: expect.stringMatching(text) });
+
+const payer = (synchronous: string, folder = '{dir}') => ({
+  run: `python3 ${program('payer.py')} ${folder} {order} ${synchronous}`,
+  services: { bank: { env: 'BANK_URL', key: 'header:Idempotency-Key' } },
+  effects: { charge: { at: 'bank', same: 'order', do: 'POST /charges' } },
+});
+const wallet = (synchronous: string, commits: string) => ({
+  serve: { run: `python3 ${program('wallet.py')} {dir} ${synchronous} ${commits}`, port: 'env:PORT' },
+  effects: { credit: { do: 'PUT /credits/{order}', list: { call: 'GET /credits/{order}' } } },
+});
+
+function tester(members: object) {
+  const { run, written } = user();
+  written('app.effects.json', JSON.stringify({ format: 'composite-finality/effects', version: 2, ...members }));
+  return { run, tested: (...options: readonly string[]) => run('test', 'effects', 'app.effects.json', ...options) };
+}
+
+test('a script that loses its key charges twice, and the failure replays', () => {
+  const { run, tested } = tester(payer('NORMAL'));
+  expect(tested('--only', 'kill-after', '--verbose')).toEqual(said(0, /fsync without --power-loss/));
+  const found = tested('--power-loss', '--only', 'kill-after');
+  expect(found).toEqual(said(1, /bank was called while \d+ bytes of keys.db-wal were not synced.*synchronous = FULL/));
+  const [, id = ''] = /failures\/(\S+)\.json/.exec(found.text) ?? [];
+  expect(run('replay', id)).toEqual(said(1, /keys.db-wal were not synced/));
+});
+
+test.each([
+  ['a script', payer('FULL'), ['--depth', '1']],
+  ['a server', wallet('FULL', 'one-commit'), ['--all']],
+])('%s that syncs passes with cuts at its syncs', (_, members, options) => {
+  expect(tester(members).tested('--power-loss', ...SOME, ...options)).toEqual(said(0, WAS_CUT_AT_SYNCS));
+});
+
+test('a server that answers before its commit is synced loses the credit', () => {
+  expect(tester(wallet('NORMAL', 'one-commit')).tested('--power-loss', '--only', 'restart')).toEqual(
+    said(1, /wallet.db-wal were not synced; a plain kill at the same place passes/),
+  );
+});
+
+test('a cut between two commits doubles a credit, and no sync is blamed', () => {
+  const { tested } = tester(wallet('FULL', 'two-commits'));
+  expect(tested('--only', 'restart').code).toBe(0);
+  const found = tested('--power-loss', ...SOME, '--depth', '1');
+  expect(found).toEqual(said(1, /took effect twice.*loses power .* the sync of wallet.db-wal/));
+  expect(found.text).not.toContain('not synced');
+});
+
+test('a program that keeps its state elsewhere is told that nothing was tested', () => {
+  expect(tester(payer('FULL', '.')).tested('--power-loss', '--only', 'kill-after')).toEqual(
+    said(2, /nothing was tested: .*keys.db/),
+  );
+});
+
+test('a file with a clock is played with plain kills, and is inconclusive', () => {
+  expect(
+    tester({ ...payer('FULL'), clock: '1h' }).tested('--power-loss', '--only', 'kill-after', '--depth', '1'),
+  ).toEqual(said(2, /--power-loss cannot run: it does not work in a file with "clock"/));
+});
+
+test('a policy can require the flag', () => {
+  const { run, tested } = tester(payer('FULL'));
+  const options = ['--only', 'kill-after', '--depth', '1'];
+  expect(tested(...options, '--power-loss').code).toBe(0);
+  expect(run('gate', 'latest', '--write-policy', 'policy.json').code).toBe(0);
+  expect(tested(...options).code).toBe(0);
+  const refused = run('gate', 'latest', '--policy', 'policy.json');
+  expect([refused.code === 0, refused.text]).toEqual([false, expect.stringContaining('--power-loss')]);
+});
