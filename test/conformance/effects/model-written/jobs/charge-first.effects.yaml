@@ -1,0 +1,14 @@
+format: composite-finality/effects
+version: 2
+serve: { run: python3 -B charge-first.py web, port: "env:PORT", ready: GET /health }
+worker: python3 -B charge-first.py worker
+passEnv: [REPAIRED]
+database: { kind: postgres, env: DATABASE_URL }
+services:
+  provider: { env: PROVIDER_URL, key: "header:Idempotency-Key" }
+effects:
+  stock: { at: provider, same: ref, do: POST /reservations, undo: POST /releases }
+  charge: { at: provider, same: ref, do: POST /charges }
+actions:
+  pay: { call: POST /payments, body: { id: "{order}" }, makes: [stock, charge], pending: { status: 200 } }
+allOrNone: [stock, charge]

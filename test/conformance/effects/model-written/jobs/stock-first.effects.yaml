@@ -1,0 +1,15 @@
+format: composite-finality/effects
+version: 2
+serve: { run: node stock-first.mjs web, port: "env:PORT", ready: GET /health }
+worker: node stock-first.mjs worker
+passEnv: [REPAIRED]
+database: { kind: postgres, env: DATABASE_URL }
+clock: 10m
+services:
+  provider: { env: PROVIDER_URL, key: "header:Idempotency-Key" }
+effects:
+  stock: { at: provider, same: ref, do: POST /reductions }
+  charge: { at: provider, same: ref, do: POST /charges }
+actions:
+  order: { call: POST /orders, body: { id: "{order}" }, makes: [stock, charge], pending: { status: 200 } }
+allOrNone: [stock, charge]

@@ -1,0 +1,13 @@
+format: composite-finality/effects
+version: 2
+serve: { run: python3 -B usage-charge.py web, port: "env:PORT", ready: GET /health }
+worker: python3 -B usage-charge.py worker
+passEnv: [REPAIRED]
+env: { DATABASE_FILE: "{dir}/jobs.db" }
+services:
+  provider: { env: PROVIDER_URL, key: "header:Idempotency-Key" }
+effects:
+  charge: { at: provider, same: ref, do: POST /charges }
+actions:
+  rent: { call: POST /rentals, body: { id: "{order}" }, leaves: charge }
+  cancel: { call: POST /cancellations, body: { id: "{order}" }, makes: charge, pending: { status: 200 }, after: rent }
