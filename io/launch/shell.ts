@@ -1,7 +1,6 @@
 /** Commands as a shell reads them. */
 
-export const shellWord = (text: string): string =>
-  /^[\w:./@=-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`;
+export { shellWord } from '../../model/shell-word.ts';
 
 /** Begins the names of the variables that hold the values of a command. They are assigned before it. */
 export const VALUE = 'finality_value_';

@@ -1,5 +1,6 @@
 /** What a search has found, as schedules: for a reader, and as files that can be replayed. */
 
+import { draftWord } from '../../model/shell-word.ts';
 import type { Property } from '../../properties/property.ts';
 import { hasProperty } from '../../properties/property-set.ts';
 import { registrySteps } from '../../properties/registry-steps.ts';
@@ -80,7 +81,7 @@ export function counterexampleOf(system: OpenSystem, walk: Walk, property: Prope
     trace: found.trace,
     summary: {
       ...found.summary,
-      replay: `finality replay ${id} --draft ${system.name}`,
+      replay: `finality replay ${id} --draft ${draftWord(system.name)}`,
       timeline: timelineOfWalk(system, walk, property),
     },
     saved: {

@@ -2,6 +2,7 @@
  * Schedules that once violated something, under today's draft. Unlike a replay it does not matter whether the harness still goes
  * the recorded way: the tape is a schedule like any other, and it is judged.
  */
+import { draftWord } from '../../model/shell-word.ts';
 import type { CorpusResult } from '../../properties/results/result.ts';
 import type { AnyScenario, System } from '../system.ts';
 import { type Failure, failureOf, summaryOf } from './failure.ts';
@@ -25,7 +26,7 @@ export function playedAgain<Act, Scenario extends AnyScenario>(
   const [children] = system.size(act, scenario);
   const counterexample = { run, violation, length: lengthOf(cutAt(run, violation), children) };
   const failure = { ...failureOf(system, counterexample), id };
-  const replay = `finality replay ${id} --draft ${system.name}`;
+  const replay = `finality replay ${id} --draft ${draftWord(system.name)}`;
   const timeline = failureTimeline(system, run, violation);
   const summary = summaryOf(system as System, counterexample, null, failure);
   return { id, property, failure: { ...summary, replay, timeline } };

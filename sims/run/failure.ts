@@ -6,6 +6,7 @@
 import * as z from 'zod';
 import { actDigest } from '../../model/composite/digest.ts';
 import type { Observation } from '../../model/observation.ts';
+import { draftWord } from '../../model/shell-word.ts';
 import type { Property, PropertyId } from '../../properties/property.ts';
 import { registrySteps } from '../../properties/registry-steps.ts';
 import type { FailureSummary, ReplayResult, ScheduleStep } from '../../properties/results/result.ts';
@@ -125,7 +126,7 @@ export function summaryOf(
     scenario: run.scenario.name,
     ...wordsFor(system, run, violation),
     steps: failure.steps,
-    replay: `finality replay ${failure.id}${system.replayedUnder === null ? '' : ` --draft ${system.replayedUnder}`}`,
+    replay: `finality replay ${failure.id}${system.replayedUnder === null ? '' : ` --draft ${draftWord(system.replayedUnder)}`}`,
     run: index,
   };
 }

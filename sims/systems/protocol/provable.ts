@@ -1,6 +1,8 @@
 /** The `never` properties of a protocol of one's own, for any number of participants. */
+
 import type { ClosedProtocol } from '../../../model/protocol/closed-protocol.ts';
 import type { Condition as Asked, OfParticipants } from '../../../model/protocol/definition.ts';
+import { draftWord } from '../../../model/shell-word.ts';
 import { OPEN_SCENARIOS } from '../../open/scenario.ts';
 import type { Summary } from '../../proof/attempt.ts';
 import { crossCheckOf } from '../../proof/cross-check.ts';
@@ -71,7 +73,7 @@ function searchWith(system: ProtocolSystem, participants: number): BoundedSearch
       assembly: (properties) => protocolAssembly(system.sent.protocol, participants, properties),
       nameOf: participantName,
     },
-    replay: `finality verify ${system.name} ${name}`,
+    replay: `finality verify ${draftWord(system.name)} ${name}`,
   };
 }
 

@@ -1,5 +1,6 @@
 /** Every schedule of a protocol of one's own, judged by its properties; in the words of any exploration. */
 
+import { draftWord } from '../../../model/shell-word.ts';
 import type { Searchable } from '../../explorer/assembly.ts';
 import type { SearchOptions } from '../../explorer/explored.ts';
 import type { Slices } from '../../explorer/slices.ts';
@@ -42,7 +43,7 @@ export function* verifyingProtocol(
   };
   const { result, ...verified } = yield* verifyingAssembly(verifiable, options);
   /** A trace alone does not say what the properties of its protocol are, so the exploration itself is what repeats it. */
-  const replay = `finality verify ${system.name}${participants === protocol.participants ? '' : ` --children ${participants}`}`;
+  const replay = `finality verify ${draftWord(system.name)}${participants === protocol.participants ? '' : ` --children ${participants}`}`;
   const failures = result.failures.map((summary) => ({ ...summary, replay }));
   return { ...verified, result: { ...result, failures } };
 }

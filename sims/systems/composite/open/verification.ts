@@ -5,6 +5,7 @@
  */
 
 import type { Draft } from '../../../../model/composite/draft.ts';
+import { draftWord } from '../../../../model/shell-word.ts';
 import type { Property } from '../../../../properties/property.ts';
 import { PROPERTIES } from '../../../../properties/registry.ts';
 import type { ExploredProperty } from '../../../../properties/results/result.ts';
@@ -125,7 +126,11 @@ export function* verifyingOpenDraft(
   const judgedDraft = { ...draft, properties: system.properties, judgement: system.judgement };
   const byRuns = [...inRuns.violated.values()].map((run) => {
     const { summary, trace } = sampledFailure(judgedDraft, system, act, run);
-    return { summary: { ...summary, replay: `${summary.replay} --draft ${draft.name}` }, trace, walk: undefined };
+    return {
+      summary: { ...summary, replay: `${summary.replay} --draft ${draftWord(draft.name)}` },
+      trace,
+      walk: undefined,
+    };
   });
   const found = [...bySearch, ...byRuns].filter(
     ({ summary: { property } }, index, each) =>
