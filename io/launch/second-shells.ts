@@ -5,7 +5,7 @@
  * In a command, `\0N\0` marks the place of value N.
  */
 import { statSync } from 'node:fs';
-import { basename, delimiter, join } from 'node:path';
+import { basename, delimiter, join, normalize } from 'node:path';
 import { type SimpleCommand, simpleCommandsOf, type Word } from './simple-commands.ts';
 
 export const MARK = /\0(\d+)\0/g;
@@ -15,7 +15,7 @@ export interface SecondShells {
   readonly scripts: readonly string[];
   /** The numbers of the values that a shell may read in a place that is not known. */
   readonly atRisk: readonly number[];
-  /** A shell runs a text that is computed: a variable, the output of a command, or its input. */
+  /** A shell runs a text that is computed: a variable, the output of a command, its input, or a file that was just written. */
   readonly runsComputedText: boolean;
 }
 
@@ -26,6 +26,8 @@ const SHELL = /^(?:r?ba|da|a|z|m?k|ya|po)?sh$|^\$\{?(?:SHELL|BASH)\b/;
 const TAKES_COMMAND = setOf('su runuser flock script');
 /** These build commands from their arguments or their input, in ways of their own. */
 const BUILDS_COMMANDS = setOf('watch parallel at batch');
+/** It pastes its variables into the commands of its recipes. */
+const MAKE = /(^|\/)g?make$/;
 const KEYWORDS = setOf('! { } if then elif else fi while until do done esac time');
 /** What these are given can turn up in a variable, a file or a pipe. */
 const PASSES_TEXT_ON = setOf('echo printf cat tee for case set export local readonly read');
@@ -33,6 +35,8 @@ const PASSES_TEXT_ON = setOf('echo printf cat tee for case set export local read
 const ORDINARY =
   setOf(`[ test true false exit cd sleep touch mkdir rm cp mv ls wc grep sed tr cut sort head tail jq curl wget psql
   mysql mariadb sqlite3 redis-cli valkey-cli etcdctl`);
+/** Behind an ordinary program these start no shell, as in `redis-cli eval` and `etcdctl watch`. */
+const SUBCOMMANDS = setOf('eval script watch');
 /** Commands that are no file on the PATH. */
 const BUILTINS = setOf('. cd eval exec exit export set source trap umask command if for while until case');
 const ASSIGNMENT = /^[a-z_]\w*=/i;
@@ -48,19 +52,29 @@ const textsOf = (words: readonly Word[]): readonly string[] => words.map(({ text
 
 export function secondShellsIn(script: string): SecondShells {
   const commands = simpleCommandsOf(script).map(readCommand);
-  const runsComputedText = commands.some((command) => command.runsComputedText);
+  const runsComputedText = commands.some((command) => command.runsComputedText) || runsWrittenFile(commands);
   const isAllOrdinary = commands.every(({ program }) => ORDINARY.has(program) || passesTextOn(program));
   const atRisk = commands.flatMap((command) => {
     const { program, others, inputs, isPiped, isSubstituted } = command;
     const isPassedOn = passesTextOn(program) || isPiped || isSubstituted || command.runsComputedText;
     const exposed = isPassedOn ? others : others.filter((text) => ASSIGNMENT.test(text));
     const isOrdinary = isAllOrdinary || (ORDINARY.has(program) && !isPiped);
+    const isMake = !isOrdinary && others.some((text) => MAKE.test(text));
     return [
+      ...(isMake ? others.filter((text) => ASSIGNMENT.test(text)).flatMap(valuesIn) : []),
       ...(runsComputedText ? [...exposed, ...inputs].flatMap(valuesIn) : []),
       ...(isOrdinary ? [] : [...others, ...inputs].flatMap((text, place) => valuesInCommand(text, others[place - 1]))),
     ];
   });
   return { scripts: commands.flatMap(({ script }) => script ?? []), atRisk, runsComputedText };
+}
+
+/** As `echo NAME={name} > vars; . ./vars` does. */
+function runsWrittenFile(commands: readonly ReadCommand[]): boolean {
+  const written = commands
+    .flatMap(({ program, others, outputs }) => (program === 'tee' ? [...others, ...outputs] : outputs))
+    .map((file) => normalize(file));
+  return commands.some(({ scriptFile }) => scriptFile !== undefined && written.includes(normalize(scriptFile)));
 }
 
 /** A command of assignments alone has no program. */
@@ -70,6 +84,8 @@ interface ReadCommand extends Omit<SimpleCommand, 'words'> {
   /** The first word that is a known program, since `timeout` or `docker exec` may stand before it; else the first word. */
   readonly program: string;
   readonly script: string | undefined;
+  /** The file that a shell may read its commands from. */
+  readonly scriptFile: string | undefined;
   /** The words that are no part of the script. */
   readonly others: readonly string[];
   readonly runsComputedText: boolean;
@@ -78,11 +94,7 @@ interface ReadCommand extends Omit<SimpleCommand, 'words'> {
 function readCommand({ words, ...command }: SimpleCommand): ReadCommand {
   const names = words.map(({ text }) => (SHELL.test(text) ? text : basename(text)));
   const first = words.findIndex(({ text }) => !KEYWORDS.has(text) && !ASSIGNMENT.test(text));
-  const isKnown = (name: string, place: number) =>
-    place === first
-      ? passesTextOn(name) || ORDINARY.has(name) || BUILDS_COMMANDS.has(name) || startsShell(name) || name === 'trap'
-      : place > first && (ORDINARY.has(name) || startsShell(name) || name === 'watch');
-  const known = names.findIndex(isKnown);
+  const known = placeOfKnownProgram(names, textsOf(words), first);
   /** `flock FILE sh -c SCRIPT` has no `-c` of its own. */
   const inner = names.findIndex((name, place) => place > known && SHELL.test(name));
   const isWrapper = TAKES_COMMAND.has(names[known] ?? '') && inner >= 0 && !names.slice(0, inner).includes('-c');
@@ -97,7 +109,30 @@ function readCommand({ words, ...command }: SimpleCommand): ReadCommand {
     scriptWords.some(({ expands }) => expands) ||
     (script !== undefined && (names.includes('xargs') || runsItsArguments(script)));
   const others = textsOf(words.filter((word) => !scriptWords.includes(word)));
-  return { ...command, program, script, others, runsComputedText };
+  const readsFile = script === undefined && (SHELL.test(program) || program === '.' || program === 'source');
+  const path = words[place]?.text.includes('/') === true ? words[place] : undefined;
+  const scriptFile = (readsFile ? shellOperandsOf(following)[0] : path)?.text;
+  return { ...command, program, script, scriptFile, others, runsComputedText };
+}
+
+/**
+ * It is -1 if there is none. Behind a wrapper, a container or a user may have the name of an ordinary program, as in
+ * `docker exec mysql sh -c …`, so a shell that follows comes first. After an option, that may be a mere name too, as in
+ * `psql -d dash -c …`, and then neither is known.
+ */
+function placeOfKnownProgram(names: readonly string[], texts: readonly string[], first: number): number {
+  const name = names[first] ?? '';
+  if (passesTextOn(name) || ORDINARY.has(name) || BUILDS_COMMANDS.has(name) || startsShell(name) || name === 'trap')
+    return first;
+  const ordinary = names.findIndex((each, place) => place > first && ORDINARY.has(each));
+  const isOwnedByOrdinary = (each: string, place: number): boolean =>
+    ordinary >= 0 && ordinary < place && (SUBCOMMANDS.has(each) || texts[place]?.includes('://') === true);
+  const isShellAt = (each: string, place: number): boolean =>
+    place > first && (startsShell(each) || each === 'watch') && !isOwnedByOrdinary(each, place);
+  const shell = names.findIndex(isShellAt);
+  if (shell < 0) return ordinary;
+  const mayBeName = ordinary >= 0 && ordinary < shell && /^--?\w/.test(texts[shell - 1] ?? '');
+  return mayBeName ? -1 : shell;
 }
 
 const startsShell = (name: string): boolean =>

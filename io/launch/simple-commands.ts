@@ -5,6 +5,8 @@ export interface SimpleCommand {
   readonly words: readonly Word[];
   /** Its here-documents and here-strings. */
   readonly inputs: readonly string[];
+  /** The files that its output is redirected to. */
+  readonly outputs: readonly string[];
   /** It stands in `$(…)` or in backticks, so what it prints becomes a part of another command. */
   readonly isSubstituted: boolean;
   /** What it prints goes into a pipe. */
@@ -44,12 +46,13 @@ class Reader {
   readCommands(isSubstituted: boolean): void {
     let words: Word[] = [];
     let inputs: string[] = [];
+    let outputs: string[] = [];
     let [openParentheses, openCases] = [0, 0];
     for (;;) {
       if (this.take(BLANK) !== undefined) continue;
       const redirection = this.take(REDIRECTION);
       if (redirection !== undefined) {
-        this.readRedirection(redirection, inputs);
+        this.readRedirection(redirection, inputs, outputs);
         continue;
       }
       const separator = this.rest === '' ? '' : this.take(SEPARATOR);
@@ -60,8 +63,8 @@ class Reader {
         words.push(word);
         continue;
       }
-      this.commands.push({ words, inputs, isSubstituted, isPiped: separator === '|' });
-      [words, inputs] = [[], []];
+      this.commands.push({ words, inputs, outputs, isSubstituted, isPiped: separator === '|' });
+      [words, inputs, outputs] = [[], [], []];
       if (separator === '\n') this.readDocuments();
       if (separator.endsWith('(')) openParentheses++;
       const isLast = separator === ')' && openParentheses === 0 && openCases === 0 && isSubstituted;
@@ -76,11 +79,12 @@ class Reader {
     return found;
   }
 
-  private readRedirection(operator: string, inputs: string[]): void {
+  private readRedirection(operator: string, inputs: string[], outputs: string[]): void {
     this.take(/^[ \t]+/);
     const text = this.rest === '' || WORD_END.test(this.rest) ? '' : this.readWord().text;
     if (operator.endsWith('<<<')) inputs.push(text);
     else if (operator.includes('<<')) this.documents.push({ end: text, inputs });
+    else if (operator.includes('>')) outputs.push(text);
   }
 
   private readDocuments(): void {

@@ -96,6 +96,8 @@ describe.each(['/bin/sh', 'bash'])('in %s', (shell) => {
       `SHELL=sh; "$SHELL" -c ${shellWord(inner)}`,
       `SHELL=/bin/sh flock a -c ${shellWord(inner)}`,
       `timeout 60 flock a sh -c ${shellWord(inner)}`,
+      `inside() { shift; "$@"; }; inside mysql sh -c ${shellWord(inner)}`,
+      `inside() { shift 2; "$@"; }; inside test -- bash -c ${shellWord(inner)}`,
       `(trap ${shellWord(inner)} EXIT)`,
       'eval printf %s. {v} "a{v}"',
     ].join('\n');
@@ -135,6 +137,13 @@ it.each([
   `sh -c 'eval "echo $1"' sh {v}`,
   'sh -c {v}',
   'watch echo {v}',
+  `sudo -u mysql -H sh -c 'report {v}'`,
+  'echo {v} | docker exec -i mysql sh',
+  'make pay NAME={v}',
+  'NAME={v} timeout 5 make pay',
+  'echo "NAME={v}" > vars; . ./vars',
+  'printf "NAME=%s" {v} | tee vars; sh vars',
+  'printf "report %s" {v} >> job; ./job',
   `awk 'BEGIN { system("echo {v}") }'`,
   `python3 -c 'import os; os.system("report {v}")'`,
 ])('stops where a second shell may run a value: %s', (command) => {
@@ -154,6 +163,11 @@ it.each([
   'eval "$(rbenv init -)"; ruby pay.rb {v}',
   'flock lock node pay.mjs "{v}"',
   'NAME={v} node pay.mjs',
+  `docker exec cache redis-cli eval 'return ARGV[1]' 0 {v}`,
+  'make build && NAME={v} node pay.mjs',
+  '. venv/bin/activate; echo {v} > name; ./pay name',
+  `timeout 5 psql -d dash -c "insert into names values ('{v}')"`,
+  `timeout 5 curl -d 'note=test {v}' http://localhost/script`,
 ])('gives an ordinary program the value as it is: %s', (command) => {
   expect(filled(command, RUNS)).toContain(`_0=${shellWord(RUNS)}; `);
 });
