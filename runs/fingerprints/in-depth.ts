@@ -24,6 +24,7 @@ const OF_EVERY_FUNCTION = new Set<PropertyKey>(['length', 'name', 'arguments', '
 /** Node.js has these among the globals that a program has set. */
 const OF_NODE = /^(structuredClone|[ab]to[ab]|performance|crypto|navigator|fetch)$/;
 const NATIVE = /\{\s*\[native code\]\s*\}$/;
+const ARROW = /^(async\s*)?(\(|[\p{ID_Continue}$]+\s*=>)/u;
 const MAX_FUNCTIONS = 300;
 
 export function inDepth(value: unknown): InDepth {
@@ -43,6 +44,10 @@ function leadsOutside(use: string): boolean {
   const isSetByProgram = Object.prototype.propertyIsEnumerable.call(globalThis, name) && !OF_NODE.test(name);
   return isSetByProgram || ['globalThis', 'eval', 'Function'].includes(name);
 }
+
+/** An arrow function has the `this` of the place where it was made, which no scope shows. */
+const hasHiddenThis = (text: string, uses: readonly string[]): boolean =>
+  ARROW.test(text) && uses.some((use) => /^(this|super)(\.|$)/.test(use));
 
 function opaque(): never {
   throw new Error('this cannot be read');
@@ -81,7 +86,8 @@ class Reading {
     if (internals.has('[[TargetFunction]]'))
       return this.beyond(['[[TargetFunction]]', '[[BoundThis]]', '[[BoundArgs]]'].map((slot) => internals.get(slot)));
     if (NATIVE.test(text)) return [text];
-    if (namesUsedBy(code).some(leadsOutside)) opaque();
+    const uses = namesUsedBy(code);
+    if (uses.some(leadsOutside) || hasHiddenThis(text, uses)) opaque();
     return [tokensOf(text).join(' '), ...usedBy(code), ...this.beyond(privateFieldsIn(internals))];
   }
 

@@ -62,6 +62,8 @@ export default defineSystem({
   const OPAQUE = {
     'a proxy': 'const rules = new Proxy({}, { get: () => (n) => n <= MOST });',
     'a WeakMap': 'const most = new WeakMap([[Math, MOST]]); const rules = { isFine: (n) => n <= most.get(Math) };',
+    'the this of an arrow function':
+      'class R { most = MOST; make() { return { isFine: (n) => n <= this.most }; } } const rules = new R().make();',
     'a global': 'globalThis.mostTaken = MOST; const rules = { isFine: (n) => n <= mostTaken };',
   };
   const run = (rule: string, most: number, edit = (text: string) => text) =>
