@@ -48,13 +48,13 @@ const WIDE_FORMS: Readonly<Record<DatabaseKind, RegExp>> = {
       String.raw`\bdblink\w*(?= \()`,
       String.raw`^copy(?=.* (to §|(to|from) program\b))`,
       String.raw`\b(update|delete from|into|truncate( table)?)( only)? (pg_catalog\.)?pg_(database|auth\w+|db_role_setting|tablespace|sh(depend|description|seclabel)|parameter_acl|subscription)\b`,
-      String.raw`\b(lo_export|pg_(reload_conf|promote|rotate_logfile|wal_replay_\w+|backup_st\w+|stat_reset_shared|file_(write|rename|unlink)|\w*replication_(slot|origin_create|origin_drop)))(?= \()`,
+      String.raw`\b(lo_export|pg_(reload_conf|promote|rotate_logfile|wal_replay_\w+|backup_st\w+|stat_reset_shared|stat_statements_reset|file_(write|rename|unlink)|\w*replication_(slot|origin_create|origin_drop)))(?= \()`,
       String.raw`\bpg_terminate_backend(?=.*datname(?!.*current_database))`,
     ].join('|'),
   ),
   mysql: new RegExp(
     [
-      String.raw`^set (?:.*, )?(?<named>(global|persist|persist_only) \w+|@@(global|persist|persist_only)\.\S+(?= :?=))`,
+      String.raw`^set (?:.*, )?(?<named>(global|persist|persist_only) [\w§]+|@@(global|persist|persist_only)\.\S+(?= :?=))`,
       String.raw`^(shutdown|(un)?install (plugin|soname|component)|purge (binary|master)|change (master|replication))\b`,
       String.raw`^(start|stop|reset) (master|slave|replica|all|persist|binary|group_replication)\b`,
       String.raw`^flush(?! (local |no_write_to_binlog )?(privileges|tables?)\b)|^flush(?=.* with read lock)`,
@@ -142,12 +142,19 @@ function stringsIn(code: string, quoted: readonly string[]): readonly string[] {
 
 const wholeServer = (words: string): string => `the whole server (${words.replace(/[^\w @.]/g, '?')})`;
 
+/** `pg_stat_activity` lists the sessions of the whole server, unless the statement asks for those of its own database. */
+const endsSessionsEverywhere = (code: string): boolean =>
+  /\bpg_(terminate|cancel)_backend\b/.test(code) &&
+  /\bpg_stat_activity\b/.test(code) &&
+  !/\bcurrent_(database|catalog)\b/.test(code);
+
 /** `isStrict`: a statement of an unknown kind is refused. */
 function reachOf(statement: Statement, isStrict: boolean): string | undefined {
   const { kind } = statement;
   const code = statement.code.replace(/^(\( |\w+ ?: ?|set statement .*? for )+/, '');
   const wide = WIDE_FORMS[kind].exec(code);
   if (wide !== null) return wholeServer(wide.groups?.named ?? wide[0]);
+  if (kind === 'postgres' && endsSessionsEverywhere(code)) return wholeServer('the sessions of all databases');
   const [verb = ''] = /^\w*/.exec(code) ?? [];
   if (verb === 'grant' || verb === 'revoke') return reachOfRights({ ...statement, code }, isStrict);
   if (/^(create|alter|drop|rename|comment|security|reassign)$/.test(verb))
