@@ -23,6 +23,7 @@ it.each<[string, Sent]>([
   ['madeUpInQuery2', { query: 'appid=madeUpInQuery2' }],
   ['madeUpInQuery2', { query: 'k=madeUpInQuery2' }],
   ['made-up', { body: 'client_secret=made-up' }],
+  ['made-up', { body: '{"secret_id":"made-up"}' }],
   ['made-up', { body: '{"login":{"password":"made-up"}}' }],
   ['made-up', { body: '<login><transactionToken>made-up</transactionToken></login>' }],
   [UUID, { body: `licence=${UUID}` }],

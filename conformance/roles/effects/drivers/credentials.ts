@@ -7,8 +7,8 @@ import { httpRequest, keyOf, type RawRequest } from '../provider/request.ts';
 
 const CREDENTIAL =
   /auth(?!or(?!i[sz]))|token|secret|pass(w|phrase|code|\d*$)|pwd|credential|jwt|[cx]srf|signature|(api|access).?key|(^|[._-])(pw|pin|otp|sid|session)$/i;
-/** Such a name says something about a credential, and does not hold one. */
-const ABOUT_A_CREDENTIAL = /idempoten|(type|amount|(?<!s)id)$/i;
+/** Such a name says something about a credential, and does not hold one. The `secret_id` of a vault is the secret itself. */
+const ABOUT_A_CREDENTIAL = /idempoten|(type|amount|(?<!s|secret.?)id)$/i;
 /** These also name settings and business keys, so they count only with a longer value. */
 const MAYBE_CREDENTIAL = /key$|(^|[._-])(sig|hmac|assertion|verifier)$/i;
 /** Any other header or field counts as a credential if its value could be one. */
