@@ -11,4 +11,6 @@ effects:
   charge: { at: provider, same: ref, do: POST /charges }
 actions:
   pay: { call: POST /payments, body: { id: "{order}" }, makes: [stock, charge], pending: { status: 200 } }
-allOrNone: [stock, charge]
+books:
+  stock: { sql: "select id from payments where order_id = '{order}' and state = 'complete'" }
+  charge: { sql: "select id from payments where order_id = '{order}' and state = 'complete'" }

@@ -12,4 +12,6 @@ effects:
   charge: { at: provider, same: ref, do: POST /charges }
 actions:
   order: { call: POST /orders, body: { id: "{order}" }, makes: [stock, charge], pending: { status: 200 } }
-allOrNone: [stock, charge]
+books:
+  stock: { sql: "select id from orders where id = '{order}' and state = 'paid'" }
+  charge: { sql: "select id from orders where id = '{order}' and state = 'paid'" }
