@@ -51,10 +51,18 @@ async function rowsOfCommand(line: string): Promise<readonly Row[]> {
   return options.map((option) => [option.flags, help?.optionDescription(option) ?? '']);
 }
 
+/** A source may end in `only` or `without` and some names, so that fields which several objects share stand in one table. */
+function selected(rows: readonly Row[], [selection, ...names]: readonly string[]): readonly Row[] {
+  const unknown = names.find((name) => !rows.some(([each]) => each === name));
+  if (unknown !== undefined) throw new Error(`there is no field ${unknown}`);
+  return rows.filter(([name]) => names.includes(name) === (selection === 'only'));
+}
+
 async function tableOf(kind: string, source: string): Promise<string> {
-  const [file = '', place = ''] = source.split('#');
+  const [path = '', ...selection] = source.split(' ');
+  const [file = '', place = ''] = path.split('#');
   const rowsOfFile = file.endsWith('.json') ? rowsOfSchema : rowsOfInterface;
-  const rows = kind === 'flags' ? await rowsOfCommand(source) : rowsOfFile(file, place);
+  const rows = kind === 'flags' ? await rowsOfCommand(source) : selected(rowsOfFile(file, place), selection);
   if (rows.length === 0) throw new Error(`there are no ${kind} of ${source}`);
   const lines = rows
     .map((row) => row.map((cell) => cell.replaceAll('|', '\\|')))

@@ -7,8 +7,8 @@ export type KeyForm = (typeof KEY_FORMS)[number];
 
 const NAMED = {
   status: oneOrMore(z.int().min(200).max(599)).optional(),
-  text: z.string().min(1).optional().describe('A text that the body contains.'),
-  location: z.string().min(1).optional().describe('A text that the header Location contains.'),
+  text: z.string().min(1).optional().describe('A string that the body contains.'),
+  location: z.string().min(1).optional().describe('A string that the header Location contains.'),
 };
 
 /** Every other member is a JSON pointer, with the values that it may have. */
@@ -29,10 +29,10 @@ const signs = oneOrMore(sign).optional();
 
 /** The more cautious meaning comes first, and wins. */
 export const MEANINGS = {
-  unknown: signs.describe('Answers after which the effect may or may not exist.'),
-  pending: signs.describe('Answers that accept the request, and leave its outcome for later.'),
-  failed: signs.describe('Answers that say that nothing has happened.'),
-  done: signs.describe('Answers that say that the request is carried out.'),
+  unknown: signs.describe('Matchers for responses after which the effect may or may not exist.'),
+  pending: signs.describe('Matchers for responses that accept the request, and leave its outcome for later.'),
+  failed: signs.describe('Matchers for responses that say that nothing has happened.'),
+  done: signs.describe('Matchers for responses that say that the request was carried out.'),
 };
 export type Meaning = keyof typeof MEANINGS;
 export type Meanings = { readonly [Each in Meaning]?: Sign | readonly Sign[] | undefined };

@@ -10,53 +10,100 @@ const source = matching(
   'This does not say where the value is',
   'Write a JSON pointer, "header:NAME", or "text:" and the text around it with * in its place.',
 );
-const keep = z.record(name, source).optional().describe('Values of the answer that later requests use as {NAME}.');
+const keep = z
+  .record(name, source)
+  .optional()
+  .describe(
+    'Values of the response that later requests use as `{NAME}`. Each is found by a JSON pointer, by `header:NAME`, or by the text around it, as in `text:name="csrf" value="*"` or `header:Location /carts/*`.',
+  );
 
 const step = z.strictObject({
   ...request,
   ...MEANINGS,
   keep,
-  run: command.optional().describe('A command, in place of `call`. What it prints is its answer.'),
+  run: command.optional().describe('A command, in place of `call`. What it prints is its response.'),
   sql,
-  at: name.optional().describe('The service that gets the request, in place of the program.'),
-  once: z.boolean().optional().describe('It is taken once, before the steps of the customers.'),
-  before: name.optional().describe('It is taken just before this action, and not at the start.'),
+  at: name.optional().describe('The provider that gets this request, in place of your program.'),
+  once: z
+    .boolean()
+    .optional()
+    .describe('With `true`, the step is taken once for all customers, before their own steps.'),
+  before: name
+    .optional()
+    .describe('The name of an action. The step is taken just before that action, and not at the start.'),
 });
 
 const action = z.strictObject({
   ...request,
   ...MEANINGS,
   keep,
-  run: command.optional().describe('A command, such as a nightly job, in place of `call`.'),
-  after: names.describe('The actions that must be done first.'),
-  holds: names.describe('The effects that are held once it is done.'),
-  makes: names.describe('The effects that stand once it is done.'),
-  undoes: names.describe('The effects that are gone once it is done.'),
-  leaves: names.describe('The effects that it leaves as they are.'),
-  atMost: z.literal([0, 1]).optional().describe('1: only one of two customers may succeed. 0: it must be refused.'),
-  amount: z.number().positive().optional().describe('What it holds, takes or gives back at the provider.'),
-  idempotent: z.boolean().optional().describe('Whether a client may repeat it.'),
-  unpaid: z.boolean().optional().describe('The customer has not paid on the page of an earlier action.'),
-  retry: z.literal('unless-booked').optional().describe('A client repeats it only if the books do not show it.'),
+  run: command
+    .optional()
+    .describe(
+      'A command, such as a nightly job, in place of `call`. Its exit code 0 counts as the status 200, and any other as 500.',
+    ),
+  after: names.describe('The actions that must be done before this one.'),
+  holds: names.describe('The `effects` or `books` that are held once the action is done.'),
+  makes: names.describe('The `effects` or `books` that are applied once the action is done.'),
+  undoes: names.describe('The `effects` or `books` that are reverted once the action is done.'),
+  leaves: names.describe('The `effects` or `books` that the action must not change.'),
+  atMost: z
+    .literal([0, 1])
+    .optional()
+    .describe(
+      'With 1, only one of two customers may succeed, until that success is undone. With 0, the program must refuse the action.',
+    ),
+  amount: z
+    .number()
+    .positive()
+    .optional()
+    .describe(
+      "The amount that the action holds, takes or gives back, in the provider's unit. It may be a part of the whole.",
+    ),
+  idempotent: z.boolean().optional().describe('`false` says that clients never retry the action.'),
+  unpaid: z
+    .boolean()
+    .optional()
+    .describe(
+      'With `true`, the action finds the payment page of an earlier action still open, as an expiry does. `the late payment` then comes concurrently, or afterwards.',
+    ),
+  retry: z
+    .literal('unless-booked')
+    .optional()
+    .describe(
+      'With `unless-booked`, a client that got an unclear response waits until the program is idle, and retries only if the books lack the effect.',
+    ),
   without,
 });
 
 const invariant = z.strictObject({
   ...request,
-  run: command.optional(),
+  run: command.optional().describe('A command, in place of `call`. What it prints is its response.'),
   sql,
-  each: pointer.optional().describe('The part of the answer that is looked at.'),
-  unchangedAfter: name.optional().describe('After this action it gives what it gave before the first action.'),
+  each: pointer
+    .optional()
+    .describe('A JSON pointer to the part of the response that is looked at. By default it is the whole response.'),
+  unchangedAfter: name
+    .optional()
+    .describe(
+      "The name of an action. The query then reads a value, such as the stock, which must be the same as at the start if that action was every customer's last one.",
+    ),
 });
 
 const database = z.strictObject({
-  kind: z.enum(['postgres', 'mysql']),
-  env: variable.optional().describe('The variable that gets its URL.'),
-  setup: command.optional().describe('Makes the tables, once. Each schedule gets a copy of what it leaves.'),
+  kind: z.enum(['postgres', 'mysql']).describe('`postgres` or `mysql`. For `mysql`, the harness starts MariaDB.'),
+  env: variable.optional().describe('The environment variable in which the program gets the URL.'),
+  setup: command
+    .optional()
+    .describe(
+      'A command that makes the tables and the first rows. It runs once, for up to ten times `runMs`, and each process gets a copy of its result.',
+    ),
   server: matching(/^env:[A-Za-z_]\w*$/, 'This names no variable', 'Put the URL into a variable, and write "env:NAME".')
     .optional()
-    .describe('The variable with the URL of a running server. Without it the harness starts one.'),
-  ignore: z.array(z.string().min(1)).optional().describe('Statements with one of these texts are no fault points.'),
+    .describe(
+      '`env:NAME` names the variable with the URL of a running server. Without this field, the harness starts a server.',
+    ),
+  ignore: z.array(z.string().min(1)).optional().describe('Statements that contain one of these strings get no faults.'),
 });
 export type WrittenDatabase = z.infer<typeof database>;
 export type DatabaseKind = WrittenDatabase['kind'];
@@ -68,14 +115,23 @@ export const FLOW_MEMBERS = {
   redis: database
     .pick({ env: true, ignore: true })
     .optional()
-    .describe('The harness starts an empty Redis, and each command is a fault point.'),
-  database: database.optional().describe('The harness passes its wire through, and each statement is a fault point.'),
+    .describe(
+      'The harness starts an empty Redis, and injects faults at its commands. It has the fields `env` and `ignore`, like `database`.',
+    ),
+  database: database
+    .optional()
+    .describe('The harness stands between the program and its database, and injects faults at the statements.'),
   client: command
     .optional()
     .describe('A script or a test that sends its requests to BASE_URL, in place of `given` and `actions`.'),
-  given: z.array(step).optional().describe('Steps that each customer takes first, without faults.'),
-  actions: z.record(name, action).optional().describe('The requests under test.'),
-  always: z.record(name, invariant).optional().describe('Queries that find nothing in the end.'),
+  given: z.array(step).optional().describe('The steps that each customer takes first, without faults.'),
+  actions: z.record(name, action).optional().describe('The requests under test, by their names.'),
+  always: z
+    .record(name, invariant)
+    .optional()
+    .describe(
+      'Invariants, by their names. Each is a query for what must not exist, so it must respond with nothing, `0`, `false` or `null`.',
+    ),
 };
 
 export type WrittenStep = z.infer<typeof step>;

@@ -52,21 +52,29 @@ export const length = matching(
 export const environment = z.record(variable, text);
 export const members = z.record(z.string(), z.unknown());
 export const words = z.array(z.union([z.string(), z.number(), z.boolean(), z.null()]));
-export const without = z.array(faultNameSchema).optional().describe('Faults that are not tried.');
+export const without = z.array(faultNameSchema).optional().describe('The names of faults that are not tried here.');
 
 export const oneOrMore = <Item extends z.ZodType>(item: Item) => z.union([item, z.array(item).min(1)]);
 
 export const sql = text
   .min(1)
   .optional()
-  .describe('A query to the "database", in place of `call`. Its rows are its answer.');
+  .describe('A query to the `database`, in place of `call`. Its rows are its response.');
 
 export const request = {
-  call: call.optional(),
+  call: call.optional().describe('The method and the path, as in `POST /payments`.'),
   tool: z.string().min(1).max(256).optional().describe('The name of an MCP tool, in place of `call`.'),
-  body: z.unknown().optional().describe('What the harness sends, as JSON.'),
+  body: z.unknown().optional().describe('The body that the harness sends, as JSON.'),
   with: members.optional().describe('The arguments that the harness gives to the tool.'),
-  form: members.optional().describe('What the harness sends as a form, in place of `body`.'),
-  graphql: z.string().min(1).optional().describe('A query or mutation. `body` then has its variables.'),
-  headers: headers.optional(),
+  form: members.optional().describe('The body that the harness sends as a form, in place of `body`.'),
+  graphql: z
+    .string()
+    .min(1)
+    .optional()
+    .describe(
+      'A GraphQL query or mutation, whose variables are in `body`. A response with `errors` is `unknown`, unless the file has a matcher for `/errors` and some matcher fits.',
+    ),
+  headers: headers
+    .optional()
+    .describe('Further headers. One that uses a kept value is left out until that value is known.'),
 };

@@ -41,17 +41,30 @@ export type PresetName = (typeof PRESET_NAMES)[number];
 const bind = z
   .record(z.string(), matching(/^(constant|act(\.[^.]+)+)$/, 'This is no source', 'Write "act.FIELD" or "constant".'))
   .optional()
-  .describe('As hooks: where literals come from, by their JSON pointer in the request, such as "/body/amount".');
+  .describe(
+    'When the routes are hooks, this says where each literal comes from, by its JSON pointer in the request, such as `/body/amount`.',
+  );
 
 const routeObject = z.strictObject({
   ...request,
   bind,
   ...MEANINGS,
-  id: pointer.optional().describe('Where the answer has the id; "/id" by default.'),
-  when: members.optional().describe('Fields that a request must have, if several effects share the route.'),
-  status: z.int().min(200).max(299).optional().describe("Of the mock's answer; 200 by default."),
-  unchecked: z.boolean().optional().describe('Of an undo: it takes effect each time, also with nothing to undo.'),
-  event: z.boolean().optional().describe('It is a webhook, so a 2xx says only that it has arrived.'),
+  id: pointer.optional().describe('A JSON pointer to the id in the response. The default is `/id`.'),
+  when: members.optional().describe('Fields that a request must have. They tell apart two effects that share a route.'),
+  status: z
+    .int()
+    .min(200)
+    .max(299)
+    .optional()
+    .describe("The status of the mock's response to a success. The default is 200."),
+  unchecked: z
+    .boolean()
+    .optional()
+    .describe('`true` says that this undo takes effect every time, even with nothing to undo, like a plain credit.'),
+  event: z
+    .boolean()
+    .optional()
+    .describe('`true` says that the request is a webhook, so a 2xx means only that it has arrived.'),
   ...PROVIDER_ROUTE,
 });
 const route = z.union([call, routeObject]).optional();
@@ -59,102 +72,200 @@ const route = z.union([call, routeObject]).optional();
 const listObject = z.strictObject({
   ...request,
   bind,
-  absent: z.literal(404).optional().describe('As hooks: the API itself answers so for an order that it does not know.'),
-  run: command.optional().describe('A command that prints JSON or text, in place of `call`.'),
+  absent: z
+    .literal(404)
+    .optional()
+    .describe(
+      'When the routes are hooks, `404` says that the API itself gives that status for an order that it does not know.',
+    ),
+  run: command
+    .optional()
+    .describe(
+      'A command that prints JSON or text, in place of `call`. No output means that there are no effects, and so does a 404.',
+    ),
   sql,
-  each: pointer.optional().describe('Where the answer has the items.'),
-  where: z.record(pointer, z.unknown()).optional().describe('What the items of one order have.'),
-  count: z.string().min(1).optional().describe('A text that the answer has once for each effect, in place of items.'),
-  state: pointer.optional().describe('Where an item has its state. Without it every item stands.'),
-  held: words.optional(),
-  stands: words.optional(),
-  gone: words.optional(),
+  each: pointer.optional().describe('A JSON pointer to the items in the response. The default is the whole response.'),
+  where: z
+    .record(pointer, z.unknown())
+    .optional()
+    .describe('Which items belong to the order, as in `{ "/name": "{order}" }`. `{}` counts all of them.'),
+  count: z
+    .string()
+    .min(1)
+    .optional()
+    .describe('For a response in plain text, a string that appears in it once for each effect.'),
+  state: pointer.optional().describe("A JSON pointer to an item's state. Without it, every item counts as applied."),
+  held: words.optional().describe('Your words for the state of a hold.'),
+  stands: words.optional().describe('Your words for the state of an applied effect.'),
+  gone: words
+    .optional()
+    .describe('Your words for the state of a reverted effect. Any word that is not listed counts as reverted too.'),
   ...PROVIDER_LIST,
 });
 
 const bookObject = listObject.omit({ bind: true, absent: true }).extend({
-  amount: pointer.optional().describe('Where an item has its amount, in the unit of the provider.'),
+  amount: pointer
+    .optional()
+    .describe(
+      "In `books`, a JSON pointer to an item's amount, in the provider's unit. It must be what was taken, or what is left after refunds.",
+    ),
 });
 
 const effect = z.strictObject({
-  at: name.optional().describe('The service that carries it out. Absent: the program under test does.'),
-  same: z.string().min(1).optional().describe('The field that makes two requests one effect, such as metadata.order.'),
-  do: route,
-  undo: route,
-  prepare: route,
-  commit: route,
-  abort: route,
-  read: route,
-  list: z.union([call, listObject]).optional(),
-  answer: members.optional().describe("Further members of the mock's answers."),
+  at: name
+    .optional()
+    .describe('The provider at which the effect happens. Without it, the effect happens in the program under test.'),
+  same: z
+    .string()
+    .min(1)
+    .optional()
+    .describe(
+      'The field of a request that names the order, such as `metadata.order`, if a run has several orders. Its values must be the same in every run, or contain `{order}`.',
+    ),
+  do: route.describe('The route that makes the effect.'),
+  undo: route.describe('The route that reverses the effect.'),
+  prepare: route.describe('In place of `do`, the route that makes a hold.'),
+  commit: route.describe('The route that captures the hold.'),
+  abort: route.describe('The route that releases the hold.'),
+  read: route.describe('The route that reads one effect by its id.'),
+  list: z
+    .union([call, listObject])
+    .optional()
+    .describe(
+      'How to find the effects of an order. For an effect in your own database, this is the only field, with a `run` or `sql`.',
+    ),
+  answer: members.optional().describe("Fields that are added to each of the mock's JSON responses."),
   ...PROVIDER_EFFECT,
-  unique: z.boolean().optional().describe('The service answers 409 to a second effect with the same `same`.'),
-  optional: z.boolean().optional().describe('It may be missing after done, and may stand after failed.'),
-  atLeastOnce: z.boolean().optional().describe('It may happen more than once, but must not be missing.'),
-  idempotent: z.boolean().optional().describe('Whether a client may repeat its requests.'),
-  through: z.array(name).optional().describe("The effects at the program's providers that carry it out."),
+  unique: z
+    .boolean()
+    .optional()
+    .describe('With `true`, a second request with the same value of `same` gets 409, and the first effect.'),
+  optional: z
+    .boolean()
+    .optional()
+    .describe(
+      'With `true`, the effect may be missing after `done`, or remain after `failed`. It still must not happen twice.',
+    ),
+  atLeastOnce: z
+    .boolean()
+    .optional()
+    .describe('With `true`, the effect may happen more than once, but it must not be missing.'),
+  idempotent: z
+    .boolean()
+    .optional()
+    .describe('`false` says that clients never retry these requests. A second effect is then only a warning.'),
+  through: z
+    .array(name)
+    .optional()
+    .describe("The effects at the program's providers by which this effect is carried out."),
   without,
 });
 
 const service = z.strictObject({
-  env: variable.optional().describe('The variable that gets its base URL.'),
+  env: variable.optional().describe("The environment variable in which the program gets the provider's base URL."),
   host: matching(/^[A-Za-z\d]([A-Za-z\d.-]*[A-Za-z\d])?$/, 'This is no host name', 'Write the name alone: "pay.test".')
     .optional()
-    .describe('The name under which the program calls it.'),
-  key: key.optional().describe('Where a request has the key by which the service deduplicates.'),
-  preset: z.literal(PRESET_NAMES).optional(),
-  mcp: z.boolean().optional().describe('It is an MCP server. Implied if one of its routes is a tool.'),
-  command: variable.optional().describe('The variable that gets a command which serves its tools over stdio.'),
-  upstream: url.optional().describe('A sandbox that answers in place of the mock.'),
-  routes: members.optional().describe('Routes without an effect ("GET /prices", "tool search"), with their answers.'),
+    .describe('The host name under which the program calls the provider.'),
+  key: key
+    .optional()
+    .describe(
+      'Where requests carry the idempotency key by which the provider deduplicates: `header:NAME`, `body:FIELD` or `argument:NAME`. Without it, every request takes effect.',
+    ),
+  preset: z
+    .literal(PRESET_NAMES)
+    .optional()
+    .describe('The name of a provider whose API the mock knows: `stripe`, `paypal`, `adyen` or `a2a`.'),
+  mcp: z
+    .boolean()
+    .optional()
+    .describe('`true` says that the provider is an MCP server. That is implied if one of its routes is a tool.'),
+  command: variable
+    .optional()
+    .describe('The environment variable in which the program gets an executable that serves these tools over stdio.'),
+  upstream: url.optional().describe('The URL of a sandbox that responds in place of the mock.'),
+  routes: members
+    .optional()
+    .describe(
+      'Fixed responses for routes without an effect, as in `{ "GET /prices": { "seat": 900 }, "tool search": [] }`.',
+    ),
   ...PROVIDER_SERVICE,
 });
 
 const server = {
-  run: command.optional(),
+  run: command.optional().describe('The command that starts the server.'),
   port: z
     .union([
       matching(/^env:[A-Za-z_]\w*$/, 'This is no port', 'Write "env:PORT", or a number without quotes.'),
       z.int().min(1).max(65_535),
     ])
-    .optional(),
-  url: url.optional().describe('A server that is running already, in place of `run`.'),
-  ready: call.optional(),
-  sign: signing.optional().describe('How the JSON bodies of requests are signed, for a handler of webhooks.'),
-  headers: headers.optional(),
-  env: environment.optional(),
+    .optional()
+    .describe(
+      '`env:NAME` for the variable in which the server gets its port, or a number. It is not needed if the command has `{port}`.',
+    ),
+  url: url
+    .optional()
+    .describe(
+      'The URL of a server that is already running, in place of `run`. It needs `--yes-sandbox`, and is never killed.',
+    ),
+  ready: call.optional().describe('A request whose success tells that the server is up.'),
+  sign: signing
+    .optional()
+    .describe(
+      'How the harness signs the JSON bodies of its requests, for a handler of webhooks. It has the same fields for signatures as a webhook.',
+    ),
+  headers: headers.optional().describe('Headers for every request.'),
+  env: environment.optional().describe('Environment variables for the server.'),
 };
 
 const signs = z.array(z.union([z.int().min(0).max(255), z.string().min(1)])).optional();
 
 export const effectsFileSchema = z.strictObject({
-  $schema: z.string().optional(),
-  format: z.literal(FORMAT),
-  version: z.literal([1, 2]),
+  $schema: z.string().optional().describe('The address of this schema, for an editor. The harness ignores it.'),
+  format: z.literal(FORMAT).describe('It is always `composite-finality/effects`.'),
+  version: z.literal([1, 2]).describe('The version of this format. Write 2.'),
   guessed: z.array(z.string()).optional().describe('What `finality learn` guessed. Check each line, then delete it.'),
-  run: command.optional().describe('A program that calls services, does one job and exits.'),
+  run: command.optional().describe('The command of a program that calls providers, does one job and exits.'),
   serve: z
-    .strictObject({ ...server, fresh: z.boolean().optional().describe('Every schedule starts it anew.') })
+    .strictObject({
+      ...server,
+      fresh: z
+        .boolean()
+        .optional()
+        .describe('With `true`, every schedule starts the server anew, which finds the faults of a first request.'),
+    })
     .optional()
-    .describe('An HTTP service.'),
+    .describe('An HTTP server to test.'),
   mcp: z
-    .strictObject({ ...server, path: pointer.optional() })
+    .strictObject({
+      ...server,
+      path: pointer.optional().describe('The path of an MCP server over HTTP. The default is `/mcp`.'),
+    })
     .optional()
-    .describe('An MCP server: over stdio, or over HTTP if it has a port or a URL.'),
-  worker: command.optional().describe("A queue's consumer. It runs beside the program, and is restarted when it ends."),
+    .describe('An MCP server to test. It is reached over stdio, or over HTTP if it has a port or a URL.'),
+  worker: command
+    .optional()
+    .describe("The command of a queue's consumer. It runs beside the program, and is restarted when it exits."),
   workers: z
     .int()
     .min(1)
     .optional()
     .describe('How many instances of the worker may run at once. Above 1, a second one races with the first.'),
-  setup: command.optional().describe('Runs before each schedule.'),
-  recover: command.optional().describe('Runs after each schedule, without faults, before the verdict.'),
+  setup: command
+    .optional()
+    .describe('A command that runs before each schedule, or before each process if the server is reused.'),
+  recover: command
+    .optional()
+    .describe('Your repair job. It runs beside the server and without faults, before each verdict.'),
   clock: length
     .optional()
     .describe('How much time passes for the program, such as "2d": more than its longest timeout.'),
-  cwd: text.optional(),
-  env: environment.optional(),
-  passEnv: z.array(variable).optional().describe('Variables that the program inherits.'),
+  cwd: text
+    .optional()
+    .describe(
+      "The folder in which commands run. The default is the file's folder. Use `{dir}` if the program writes there.",
+    ),
+  env: environment.optional().describe('Environment variables for the program.'),
+  passEnv: z.array(variable).optional().describe('The names of environment variables that the program inherits.'),
   allow: z
     .array(
       z.union([
@@ -167,34 +278,97 @@ export const effectsFileSchema = z.strictObject({
   outcome: z
     .strictObject({ done: signs, failed: signs, ended: signs, escalated: signs, unknown: signs })
     .optional()
-    .describe('What exit codes, or texts on stdout, claim.'),
+    .describe('Which exit codes, or strings on stdout, claim `done`, `failed`, `ended`, `escalated` and `unknown`.'),
   key: key.optional().describe('Where the harness puts the idempotency key of its own requests.'),
-  keyForm: z.enum(KEY_FORMS).optional().describe('The form of that key; "plain" by default.'),
-  answers: z.strictObject(MEANINGS).optional().describe('What answers mean, for every request of the harness.'),
-  services: z.record(name, service).optional(),
-  effects: z.record(name, effect).default({}),
+  keyForm: z
+    .enum(KEY_FORMS)
+    .optional()
+    .describe(
+      'The form of that key: `plain` (the default, as in `order-1a-do`), `uuid`, or `quoted` for a UUID in quotes.',
+    ),
+  answers: z
+    .strictObject(MEANINGS)
+    .optional()
+    .describe('Matchers for `done`, `failed`, `pending` and `unknown` that apply to every request of the harness.'),
+  services: z.record(name, service).optional().describe('The providers that the harness mocks, by their names.'),
+  effects: z.record(name, effect).default({}).describe('The effects that the harness counts, by their names.'),
   ...FLOW_MEMBERS,
   books: z
     .record(name, z.union([call, bookObject]))
     .optional()
-    .describe("The program's own record of each effect."),
-  allOrNone: z.array(name).min(2).optional(),
+    .describe("Queries for the program's own record of each effect, by the effect's name."),
+  allOrNone: z.array(name).min(2).optional().describe('Effects that must all be applied, or none of them.'),
   without,
   limits: z
     .strictObject({
-      runMs: z.int().min(100).max(3_600_000).optional(),
-      restarts: z.int().min(1).max(20).optional(),
-      calls: z.int().min(1).max(100_000).optional(),
-      outageTries: z.int().min(1).max(1_000).optional(),
-      outageMs: z.int().min(1).max(3_600_000).optional(),
-      slowMs: z.int().min(1).max(3_600_000).optional(),
-      lateMs: z.int().min(0).max(3_600_000).optional(),
-      holdMs: z.int().min(1_000).optional(),
-      rivalMs: z.int().min(1).max(3_600_000).optional(),
-      repairMs: z.int().min(0).max(3_600_000).optional(),
-      settleMs: z.int().min(0).max(3_600_000).optional(),
+      runMs: z
+        .int()
+        .min(100)
+        .max(3_600_000)
+        .optional()
+        .describe('How long one start or request may take, counted from the last fault. The default is 30000.'),
+      restarts: z
+        .int()
+        .min(1)
+        .max(20)
+        .optional()
+        .describe('How often a command without an outcome is run again. The default is 3.'),
+      calls: z
+        .int()
+        .min(1)
+        .max(100_000)
+        .optional()
+        .describe('How many calls the program may make. The default is 500.'),
+      outageTries: z
+        .int()
+        .min(1)
+        .max(1_000)
+        .optional()
+        .describe('After how many attempts the faults `down` and `deaf` end. The default is 25.'),
+      outageMs: z
+        .int()
+        .min(1)
+        .max(3_600_000)
+        .optional()
+        .describe('After how long those two faults end. The default is 10000.'),
+      slowMs: z
+        .int()
+        .min(1)
+        .max(3_600_000)
+        .optional()
+        .describe('The delay of the fault `reply-slow`. The default is 2000.'),
+      lateMs: z
+        .int()
+        .min(0)
+        .max(3_600_000)
+        .optional()
+        .describe("The delay of the fault `late`. By default the request arrives after the program's last exit."),
+      holdMs: z
+        .int()
+        .min(1_000)
+        .optional()
+        .describe('Under `clock`, the longest time for which a call is held. The default is 23 hours.'),
+      rivalMs: z
+        .int()
+        .min(1)
+        .max(3_600_000)
+        .optional()
+        .describe('How long a concurrent request may be idle before the paused one goes on. The default is 1000.'),
+      repairMs: z
+        .int()
+        .min(0)
+        .max(3_600_000)
+        .optional()
+        .describe('How long the harness waits for background work that is missing. The default is 10000.'),
+      settleMs: z
+        .int()
+        .min(0)
+        .max(3_600_000)
+        .optional()
+        .describe('How long the program must do nothing to count as idle. The default is 500.'),
     })
-    .optional(),
+    .optional()
+    .describe('Timeouts, in milliseconds, and other limits.'),
 });
 
 export type EffectsFile = z.infer<typeof effectsFileSchema>;
