@@ -24,22 +24,37 @@ export function sidecarCommand(): Command {
   const underTest = new Option('--under-test <role>', 'obey the harness: its keys, log and clock; never in production');
   return new Command('sidecar')
     .argument('<hooks>', 'a command, stdio:COMMAND, http(s)://…, module:FILE or an effects file')
-    .requiredOption('--sink-id <id>', 'the name that handles are issued for')
+    .requiredOption('--sink-id <id>', 'the name of this sink, which its handles must bear')
     .addOption(journal.env('FINALITY_SIDECAR_JOURNAL'))
     .option('--restored', 'the journal comes from a backup, and may lack its latest records')
     .addOption(log.env('FINALITY_SIDECAR_LOG'))
-    .option('--keys <file>', 'the keys that handles are verified with, as a JWK set')
+    .option('--keys <file>', 'the public keys of the issuer of handles, as a JWK set')
     .option('--callers <file>', 'the tokens of the coordinator and of your service')
-    .option('--host <address>', 'where to listen', '127.0.0.1')
-    .option('--port <number>', '0 takes a free one', between(0, 65_535), 8470)
+    .option('--host <address>', 'the address to listen on', '127.0.0.1')
+    .option('--port <number>', 'the port to listen on; 0 takes a free one', between(0, 65_535), 8470)
     .option('--tls-cert <file>', 'serve HTTPS with this certificate (PEM)')
-    .option('--tls-key <file>', 'and its key')
-    .option('--retry <ms>', 'between two attempts at a hook or the log', between(1, 3_600_000), 1_000)
-    .option('--call-timeout <ms>', 'after so long a hook or the log has not answered', between(1, 600_000), 10_000)
-    .option('--grace <ms>', 'how much longer than its promise a reservation must last', between(1, 2 ** 40), 3_600_000)
+    .option('--tls-key <file>', 'the private key of that certificate (PEM)')
+    .option(
+      '--retry <ms>',
+      'the pause between two attempts for one child, at a hook or the log',
+      between(1, 3_600_000),
+      1_000,
+    )
+    .option(
+      '--call-timeout <ms>',
+      'after this silence, a hook counts as unknown, and the log as unreachable',
+      between(1, 600_000),
+      10_000,
+    )
+    .option(
+      '--grace <ms>',
+      'reserve is asked to hold until the promise is due, and this much longer',
+      between(1, 2 ** 40),
+      3_600_000,
+    )
     .option(
       '--alert-after <ms>',
-      'alert of a post or release that is open for so long',
+      'raise an alert if a post or release is unconfirmed for this long',
       between(1, 2 ** 31 - 1),
       60_000,
     )
