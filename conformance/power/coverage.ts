@@ -19,6 +19,8 @@ export const totalsSchema = z.strictObject({
   hasSynced: z.boolean(),
   writtenOutside: paths,
   syncedOutside: paths,
+  /** New names that were taken to be durable without a sync of their folder. */
+  impliedNames: paths,
   /** Why power cuts could not be made, or could not be trusted. */
   whyNot: z.string().nullable(),
 });
@@ -32,6 +34,7 @@ const NOTHING: Totals = {
   hasSynced: false,
   writtenOutside: [],
   syncedOutside: [],
+  impliedNames: [],
   whyNot: null,
 };
 
@@ -46,6 +49,7 @@ function sum(a: Totals, b: Totals): Totals {
     hasSynced: a.hasSynced || b.hasSynced,
     writtenOutside: fewOf(a.writtenOutside, b.writtenOutside),
     syncedOutside: fewOf(a.syncedOutside, b.syncedOutside),
+    impliedNames: fewOf(a.impliedNames, b.impliedNames),
     whyNot: a.whyNot ?? b.whyNot,
   };
 }
@@ -59,12 +63,13 @@ export class PowerCoverage {
     this.note({ whyNot });
   }
 
-  noteDisk({ isUsed, syncs, outside, doubt }: DiskUse): void {
+  noteDisk({ isUsed, syncs, outside, impliedName, doubt }: DiskUse): void {
     this.note({
       isUsed,
       hasSynced: syncs > 0,
       writtenOutside: fewOf([...outside.keys()]),
       syncedOutside: fewOf([...outside].flatMap(([path, isSynced]) => (isSynced ? [path] : []))),
+      impliedNames: impliedName === undefined ? [] : [impliedName],
       whyNot: doubt === undefined ? null : `nothing was rolled back: ${doubt}`,
     });
   }
@@ -119,12 +124,14 @@ export class PowerCoverage {
 
   /** In place of `WITHOUT_POWER_LOSS`. */
   get limitations(): readonly string[] {
-    const { cuts, cutsAtSyncs, writtenOutside } = this.totals;
+    const { cuts, cutsAtSyncs, writtenOutside, impliedNames } = this.totals;
     if (this.whyUntested !== null)
       return ['what a missing fsync loses at a power cut: --power-loss has tested nothing'];
     const outside = writtenOutside.length === 0 ? '' : `, such as ${writtenOutside.join(', ')}`;
+    const implied = `a file system that loses a new name unless its folder is synced: ${impliedNames.join(', ')} had no such sync`;
     return [
       `of a power cut (${cuts} were made, ${cutsAtSyncs} at a sync): a disk that ignores syncs, and state outside the data folder${outside}`,
+      ...(impliedNames.length === 0 ? [] : [implied]),
     ];
   }
 

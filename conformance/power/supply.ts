@@ -85,7 +85,7 @@ export class PowerSupply {
   }
 
   committed(folder: string, text: string): void {
-    this.lastCommitment = { text, at: Disk.at(folder)?.now ?? 0 };
+    this.lastCommitment = { text, at: Disk.at(folder)?.noteAnswer() ?? 0 };
   }
 
   /** Holds the thread at the `nth` sync from now on, and then resolves. The caller kills the target. */

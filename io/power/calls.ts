@@ -3,6 +3,8 @@
 /** `DEVICE:INODE`. */
 export type InodeId = string;
 
+export const deviceOf = (id: InodeId): string | undefined => id.split(':')[0];
+
 /** A name in a folder. Each character of a name is one of its bytes, so any name can be held. */
 export interface Entry {
   readonly folder: InodeId;
@@ -27,7 +29,9 @@ export type Call = { readonly thread: number } & (
   /** The kernel lists a mapping with another device than its file has, on some file systems. */
   | { readonly kind: 'sync-map'; readonly inodeNumber: string; readonly range: Range; readonly path: string }
   | { readonly kind: 'name'; readonly entries: readonly Entry[] }
-  | { readonly kind: 'sync-all' | 'refused' | 'hidden' | 'foreign' }
+  /** `syncfs` syncs only the file system of one inode. */
+  | { readonly kind: 'sync-all'; readonly inode: InodeId | undefined }
+  | { readonly kind: 'refused' | 'hidden' | 'foreign' }
 );
 
 const fromHex = (hex = ''): string => Buffer.from(hex, 'hex').toString('latin1');
@@ -55,6 +59,7 @@ export function callIn(line: string): Call {
       return { kind, thread, entries: [{ folder: first, name: fromHex(second) }, ...target] };
     }
     case 'sync-all':
+      return { kind, thread, inode: words[0] };
     case 'refused':
     case 'hidden':
     case 'foreign':

@@ -6,7 +6,9 @@ import { SUPERVISIONS, type Supervision } from '../launch/supervision.ts';
 import { pidsFrom } from '../launch/tree.ts';
 import { Lines } from '../lines.ts';
 import { type Call, callIn } from './calls.ts';
-import { type Loss, type LossPlan, refuseOpenFiles, refuseOutsiders, remainsOf, Unseen } from './losses.ts';
+import { pathsIn } from './durable-names.ts';
+import { readable } from './inodes.ts';
+import { type Loss, type LossPlan, refuseOpenFiles, refuseOutsiders, remainsOf, shapeOf, Unseen } from './losses.ts';
 import { rollBack } from './rollback.ts';
 import { WatchedFolder } from './watched-folder.ts';
 
@@ -28,6 +30,8 @@ export interface DiskUse {
   wasRefusedQueues: boolean;
   /** The files outside the folder that were written to, and whether they were synced too. */
   readonly outside: Map<string, boolean>;
+  /** A new name whose folder was never synced, though the target has answered since. It is taken to be durable. */
+  impliedName: string | undefined;
   /** Why a cut has rolled back nothing, or would not have. */
   doubt: string | undefined;
 }
@@ -36,16 +40,31 @@ export interface DiskUse {
 const DYING_MS = 30_000;
 const GO_ON = '\n';
 
+function impliedNameIn({ names, root }: WatchedFolder, answeredAt: number): string | undefined {
+  const implied = new Set(names.impliedUntil(answeredAt));
+  const [path] = pathsIn(names.live, root.id).find(([, id]) => implied.has(id)) ?? [];
+  return path === undefined ? undefined : shapeOf(readable(path));
+}
+
 export class Disk implements Supervision {
   readonly folder: string;
   readonly program: string;
-  readonly use: DiskUse = { isUsed: false, syncs: 0, wasRefusedQueues: false, outside: new Map(), doubt: undefined };
+  readonly use: DiskUse = {
+    isUsed: false,
+    syncs: 0,
+    wasRefusedQueues: false,
+    outside: new Map(),
+    impliedName: undefined,
+    doubt: undefined,
+  };
   /**
    * Asked at each sync. If it names a side, the thread is held there, just before or just after the sync, and `cut` or
    * `kill` must follow.
    */
   atSync: ((point: SyncPoint) => 'before' | 'after' | undefined) | undefined;
   private watched: WatchedFolder | undefined;
+  /** When the target last answered in this boot, by the count of `now`. */
+  private answeredAt = 0;
   /** One for each supervisor that runs, with its end. */
   private readonly supervisors = new Map<Socket, Promise<true>>();
 
@@ -73,6 +92,12 @@ export class Disk implements Supervision {
   /** A process was started since the last cut. */
   get isOn(): boolean {
     return this.watched !== undefined;
+  }
+
+  /** The target has told another party something that it cannot take back. Returns `now`. */
+  noteAnswer(): number {
+    this.answeredAt = this.now;
+    return this.now;
   }
 
   beforeStart(): void {
@@ -140,12 +165,14 @@ export class Disk implements Supervision {
       use.isUsed ||= watched.isUsed;
       for (const { path, isSynced } of watched.outside)
         use.outside.set(path, isSynced || use.outside.get(path) === true);
+      use.impliedName ??= impliedNameIn(watched, this.answeredAt);
       use.doubt ??= watched.doubt;
       if (use.doubt !== undefined) return undefined;
       refuseOutsiders(watched);
       return work(watched);
     });
     watched.close();
+    this.answeredAt = 0;
     return result;
   }
 

@@ -52,6 +52,8 @@ export class DurableNames {
   private readonly current: GrowingTree = new Map();
   private readonly named = new Set<InodeId>();
   private changes: Change[] = [];
+  /** The new names that are durable only by the sync of a file, since their folder was not synced. */
+  private readonly implied = new Map<string, Binding & Pick<Change, 'at'>>();
 
   get live(): Tree {
     return this.current;
@@ -60,6 +62,11 @@ export class DurableNames {
   /** The changes that are not durable, the oldest first. */
   get unsynced(): readonly Change[] {
     return this.changes;
+  }
+
+  /** Those names that a file system may lose all the same, by POSIX. Each was made at that count, or earlier. */
+  impliedUntil(count: number): readonly InodeId[] {
+    return [...this.implied.values()].flatMap(({ at, after }) => (at <= count && after !== undefined ? [after] : []));
   }
 
   /** A folder that is seen for the first time. What it holds is durable in it. */
@@ -77,7 +84,10 @@ export class DurableNames {
     for (const bindings of grouped(differing)) {
       const created = bindings.flatMap(({ after }) => (after === undefined || this.named.has(after) ? [] : [after]));
       for (const inode of created) this.named.add(inode);
-      for (const binding of bindings) bind(this.current, binding);
+      for (const binding of bindings) {
+        bind(this.current, binding);
+        this.implied.delete(keyOf(binding));
+      }
       this.changes.push({ bindings, at, created });
     }
   }
@@ -86,10 +96,18 @@ export class DurableNames {
   sync(inode: InodeId): void {
     const isCovered = ({ bindings, created }: Change): boolean =>
       created.includes(inode) || bindings.some(({ folder }) => folder === inode);
-    this.commit(this.withPrerequisites(isCovered));
+    const covered = this.withPrerequisites(isCovered);
+    for (const { bindings, created, at } of covered)
+      for (const binding of created.length > 0 ? bindings : []) {
+        const isCurrent = this.current.get(binding.folder)?.get(binding.name) === binding.after;
+        if (isCurrent) this.implied.set(keyOf(binding), { ...binding, at });
+      }
+    for (const [key, { folder }] of this.implied) if (folder === inode) this.implied.delete(key);
+    this.commit(covered);
   }
 
   syncAll(): void {
+    this.implied.clear();
     this.commit(new Set(this.changes));
   }
 

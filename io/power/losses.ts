@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { fstatSync, readdirSync, readlinkSync } from 'node:fs';
 import { attempt, procFile } from '../launch/tree.ts';
-import type { InodeId } from './calls.ts';
+import { deviceOf, type InodeId } from './calls.ts';
 import { differingBytes, type Pick, tornContent } from './durable-bytes.ts';
 import { type Change, pathsIn, type Tree } from './durable-names.ts';
 import { contentOf, idAt, idIn, namesIn, readable } from './inodes.ts';
@@ -51,7 +51,7 @@ function picker(seed: string, subject: string): Pick {
 }
 
 /** A path without the keys and numbers that differ from one play to the next. */
-const shapeOf = (path: string): string => path.replace(/[0-9a-f][0-9a-f-]{7,}|\d+/g, '#');
+export const shapeOf = (path: string): string => path.replace(/[0-9a-f][0-9a-f-]{7,}|\d+/g, '#');
 
 /** All supervised processes have ended. It throws `Unseen` if the model cannot be trusted. */
 export function remainsOf(folder: WatchedFolder, { seed, spared }: LossPlan): Remains {
@@ -61,8 +61,19 @@ export function remainsOf(folder: WatchedFolder, { seed, spared }: LossPlan): Re
   const pathsOf = ({ bindings }: Change) => bindings.map((each) => joined(pathOf.get(each.folder), each.name));
   const isSpared = (path: string): boolean => spared !== undefined && shapeOf(path) === shapeOf(spared);
   const keptChanges = seed === undefined ? 0 : picker(seed, '')(names.unsynced.length + 1);
-  const { tree, lost } = names.after((change, index) => index < keptChanges || pathsOf(change).some(isSpared));
+  /** Its other half cannot be taken back, and a rename is never half done. */
+  const isMoveOutside = ({ bindings }: Change): boolean =>
+    bindings.every(({ before, after }) => {
+      const inode = before === undefined || pathOf.has(before) ? undefined : folder.inodes.get(before);
+      return after === undefined && inode !== undefined && folder.pathOf(inode) === undefined;
+    });
+  const { tree, lost } = names.after(
+    (change, index) => index < keptChanges || isMoveOutside(change) || pathsOf(change).some(isSpared),
+  );
   const leftPaths = new Map(pathsIn(tree, root.id).map(([path, id]) => [id, readable(path)]));
+  const stranded = [...folder.movedIn].find((id) => pathOf.has(id) && !leftPaths.has(id));
+  if (stranded !== undefined)
+    throw new Unseen(`${pathOf.get(stranded)} was moved in from outside the data folder, and cannot be put back there`);
   const isSqlite = sqliteTest(folder, pathOf);
   const contents = new Map<InodeId, Buffer>();
   const losses: Loss[] = [];
@@ -120,7 +131,6 @@ function refuseForeignFile({ inode, isWritten }: WatchedFile, path: string, name
 export function refuseOutsiders(folder: WatchedFolder): void {
   const { names, root, inodes, path: rootPath } = folder;
   if (idAt(rootPath) !== root.id) throw new Unseen('the data folder itself was removed or replaced');
-  const deviceOf = (id: InodeId): string | undefined => id.split(':')[0];
   for (const [path, id] of [['', root.id] as const, ...pathsIn(names.live, root.id)]) {
     const [inode, known] = [inodes.get(id), names.live.get(id)];
     if (inode === undefined || known === undefined) continue;

@@ -4,7 +4,7 @@
  */
 import { existsSync, readlinkSync } from 'node:fs';
 import { attempt } from '../launch/tree.ts';
-import type { Call, Entry, InodeId, Range } from './calls.ts';
+import { type Call, deviceOf, type Entry, type InodeId, type Range } from './calls.ts';
 import { type FileState, synced, withSyncedRange } from './durable-bytes.ts';
 import { DurableNames } from './durable-names.ts';
 import {
@@ -32,7 +32,9 @@ export interface WatchedFile {
 }
 
 /** A call that may still be under way. */
-type OpenCall = { readonly entries: readonly Entry[] } | { readonly file: WatchedFile; range: Range };
+type OpenCall =
+  | { readonly entries: readonly Entry[]; readonly isFromOutside: boolean }
+  | { readonly file: WatchedFile; range: Range };
 
 /** Above so many open calls, those of ended threads are dropped. */
 const FEW_THREADS = 16;
@@ -46,6 +48,8 @@ export class WatchedFolder {
   readonly names = new DurableNames();
   readonly inodes = new Map<InodeId, Inode>();
   readonly files = new Map<InodeId, WatchedFile>();
+  /** What was moved into the folder, unless it is a file that the target has just written. */
+  readonly movedIn = new Set<InodeId>();
   /** Counts the calls. */
   now = 0;
   /** A supervised process has changed something in the folder. */
@@ -81,7 +85,7 @@ export class WatchedFolder {
     this.now++;
     this.settle();
     this.openCalls.delete(call.thread);
-    if (call.kind === 'sync-all') return { path: '', isFolder: true };
+    if (call.kind === 'sync-all') return this.isSyncedWith(call.inode) ? { path: '', isFolder: true } : undefined;
     if (call.kind !== 'sync' && call.kind !== 'sync-write' && call.kind !== 'sync-map') return undefined;
     const inode = call.kind === 'sync-map' ? this.mapped(call.inodeNumber)?.inode : this.inodeOf(call);
     const path = inode && this.pathOf(inode);
@@ -108,13 +112,15 @@ export class WatchedFolder {
         break;
       }
       case 'sync-all':
-        this.syncAll();
+        if (this.isSyncedWith(call.inode)) this.syncAll();
         break;
       case 'name': {
         const entries = call.entries.filter(
           ({ folder, name }) => this.inodes.has(folder) && !/^\.{0,2}$|\//.test(name),
         );
-        if (entries.length > 0) this.openCalls.set(call.thread, { entries });
+        const [source, target] = call.entries;
+        const isFromOutside = source !== undefined && target !== undefined && !this.inodes.has(source.folder);
+        if (entries.length > 0) this.openCalls.set(call.thread, { entries, isFromOutside });
         break;
       }
       case 'hidden':
@@ -257,7 +263,22 @@ export class WatchedFolder {
     const inode = holdEntry(folder, name);
     if (inode?.kind === 'file' && wasElsewhere?.isSynced === false && sizeOf(inode) > 0)
       this.doubt ??= `${readable(name)} came into the folder from ${wasElsewhere.path}, where its writes were not followed`;
+    if (inode !== undefined && this.isArriving({ folder: folderId, name })) this.movedIn.add(inode.id);
     return inode && this.adopt(inode).id;
+  }
+
+  private isArriving({ folder, name }: Entry): boolean {
+    const arriving = [...this.openCalls.values()].flatMap((call) =>
+      'entries' in call && call.isFromOutside ? call.entries : [],
+    );
+    return arriving.some((each) => each.folder === folder && each.name === name);
+  }
+
+  /** Whether the folder is on the file system of that inode. Under an overlay, its files have other devices than itself. */
+  private isSyncedWith(id: InodeId | undefined): boolean {
+    const isInFolderOnDevice = (inode: Inode): boolean =>
+      id === undefined || (deviceOf(inode.id) === deviceOf(id) && this.pathOf(inode) !== undefined);
+    return [...this.inodes.values()].some(isInFolderOnDevice);
   }
 
   private adopt(inode: Inode): Inode {

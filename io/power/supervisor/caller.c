@@ -1,7 +1,7 @@
 /* Looks into the thread whose call waits: its memory, its descriptors, and the paths that it names. */
 #include "supervisor.h"
 
-enum { SMALLEST_PAGE = 4096 };
+enum { SMALLEST_PAGE = 4096, MAX_LINKS = 40 };
 
 /* Always false. A process that was killed meanwhile refuses too, and has nothing to hide. */
 static bool failed(const Call *call) {
@@ -69,4 +69,16 @@ bool read_path(const Call *call, int folder, uint64_t address, Path *path) {
   else if (folder == AT_FDCWD) snprintf(path->text, room, "/proc/%u/cwd/%s", call->pid, named);
   else snprintf(path->text, room, "/proc/%u/fd/%d/%s", call->pid, folder, named);
   return true;
+}
+
+void follow_dangling_links(const Call *call, Path *path) {
+  struct stat status;
+  if (stat(path->text, &status) == 0 || errno != ENOENT) return;
+  for (int links = 0; links < MAX_LINKS; links++) {
+    char target[PATH_MAX] = "";
+    if (readlink(path->text, target, sizeof target - 1) < 0) return;
+    char *name = strrchr(path->text, '/') + 1;
+    if (target[0] == '/') snprintf(path->text, sizeof path->text, "/proc/%u/root%s", call->pid, target);
+    else snprintf(name, path->text + sizeof path->text - name, "%s", target);
+  }
 }

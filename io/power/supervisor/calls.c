@@ -96,6 +96,11 @@ static void on_sync(const Call *call, int descriptor) {
   REPORT_NEWS("sync %u %d " ID, call->pid, descriptor, ID_OF(status));
 }
 
+static void on_sync_of_file_system(const Call *call, int descriptor) {
+  struct stat status;
+  if (stat_descriptor(call, descriptor, &status)) REPORT_NEWS("sync-all %u " ID, call->pid, ID_OF(status));
+}
+
 /* One line for each shared mapping that the addresses overlap. The kernel refuses a start in the middle of a page. */
 static void on_sync_of_memory(const Call *call, unsigned long long start, unsigned long long length) {
   unsigned long long page = sysconf(_SC_PAGESIZE), end = (start + length + page - 1) / page * page;
@@ -117,12 +122,10 @@ static void on_sync_of_memory(const Call *call, unsigned long long start, unsign
 /* " FOLDER NAME", or nothing if there is no such folder. */
 typedef struct { char text[2 * NAME_MAX + 64]; } Entry;
 
-static Entry entry_at(const Call *call, int folder, uint64_t address) {
+static Entry entry_of(Path path) {
   Entry entry = {""};
-  Path path;
   struct stat parent;
   char hex[2 * NAME_MAX + 1];
-  if (!read_path(call, folder, address, &path)) return entry;
   Path copy = path;
   const char *name = basename(copy.text);
   if (strlen(name) <= NAME_MAX && stat(dirname(path.text), &parent) == 0)
@@ -130,10 +133,16 @@ static Entry entry_at(const Call *call, int folder, uint64_t address) {
   return entry;
 }
 
-static void on_name(const Call *call, int folder, uint64_t address) {
-  Entry entry = entry_at(call, folder, address);
+static Entry entry_at(const Call *call, int folder, uint64_t address) {
+  Path path;
+  return read_path(call, folder, address, &path) ? entry_of(path) : (Entry){""};
+}
+
+static void report_name(const Call *call, Entry entry) {
   if (entry.text[0]) REPORT_NEWS("name %u%s", call->pid, entry.text);
 }
+
+static void on_name(const Call *call, int folder, uint64_t address) { report_name(call, entry_at(call, folder, address)); }
 
 static void on_rename(const Call *call, int old_folder, uint64_t old_address, int new_folder, uint64_t new_address) {
   Entry from = entry_at(call, old_folder, old_address), to = entry_at(call, new_folder, new_address);
@@ -142,7 +151,10 @@ static void on_rename(const Call *call, int old_folder, uint64_t old_address, in
 
 static void on_open(const Call *call, int folder, uint64_t address, uint64_t flags) {
   if (flags & O_TRUNC) on_resize_by_path(call, folder, address, 0);
-  if (flags & O_CREAT) on_name(call, folder, address);
+  Path path;
+  if (!(flags & O_CREAT) || !read_path(call, folder, address, &path)) return;
+  follow_dangling_links(call, &path);
+  report_name(call, entry_of(path));
 }
 
 int examine(const Call *call) {
@@ -156,7 +168,8 @@ int examine(const Call *call) {
   }
   switch (call->data.nr) {
     case SYS_fsync: case SYS_fdatasync: on_sync(call, argument[0]); break;
-    case SYS_sync: case SYS_syncfs: REPORT_NEWS("sync-all %u", call->pid); break;
+    case SYS_sync: REPORT_NEWS("sync-all %u", call->pid); break;
+    case SYS_syncfs: on_sync_of_file_system(call, argument[0]); break;
     case SYS_msync: on_sync_of_memory(call, argument[0], argument[1]); break;
 
     case SYS_write: on_write(call, argument[0], AT_OWN_POSITION, argument[2], 0); break;

@@ -2,7 +2,6 @@
  * supervisor, which leaves the process group so that it outlives a kill, and stays as long as any daemon does. The supervisor's
  * child is the command, because many kernels let only an ancestor read the memory of a process. */
 #include "supervisor.h"
-#include <poll.h>
 #include <sched.h>
 #include <signal.h>
 #include <stdarg.h>
@@ -11,7 +10,7 @@
 #include <sys/signalfd.h>
 #include <sys/wait.h>
 
-enum { CANNOT_SUPERVISE = 125, NOT_FOUND = 127 };
+enum { CANNOT_SUPERVISE = 125, NOT_FOUND = 127, RECHECK_MS = 1 };
 
 /* Since Linux 6.6, the caller and the supervisor can hand the processor to each other, which is several times faster. */
 #define SET_LISTENER_FLAGS _IOW('!', 4, __u64)
@@ -60,12 +59,21 @@ void report(const char *format, ...) {
   if (write(HARNESS, line, length) != length || read(HARNESS, &answer, 1) != 1) kill_all();
 }
 
+static void answer_call(const Call *call) {
+  int error = examine(call);
+  struct seccomp_notif_resp response = {.id = call->id, .error = -error, .flags = error ? 0 : SECCOMP_USER_NOTIF_FLAG_CONTINUE};
+  ioctl(LISTENER, SECCOMP_IOCTL_NOTIF_SEND, &response);
+}
+
 static void serve_call(void) {
   Call call = {0};
-  if (ioctl(LISTENER, SECCOMP_IOCTL_NOTIF_RECV, &call) < 0) return;
-  int error = examine(&call);
-  struct seccomp_notif_resp response = {.id = call.id, .error = -error, .flags = error ? 0 : SECCOMP_USER_NOTIF_FLAG_CONTINUE};
-  ioctl(LISTENER, SECCOMP_IOCTL_NOTIF_SEND, &response);
+  if (ioctl(LISTENER, SECCOMP_IOCTL_NOTIF_RECV, &call) == 0 && !delay_if_sync(&call)) answer_call(&call);
+}
+
+/* The sync of a thread that was killed meanwhile has never happened. */
+static void serve_due_syncs(void) {
+  for (Call call; take_due_sync(&call);)
+    if (ioctl(LISTENER, SECCOMP_IOCTL_NOTIF_ID_VALID, &call.id) == 0) answer_call(&call);
 }
 
 /* The harness cuts the power by closing its socket, and so does its death. */
@@ -78,10 +86,11 @@ static void serve(void) {
   struct signalfd_siginfo ended;
   ioctl(LISTENER, SET_LISTENER_FLAGS, WAKE_ON_SAME_PROCESSOR);
   for (;;) {
-    if (poll(sources, 3, -1) < 0) continue;
+    if (poll(sources, 3, has_delayed_sync() ? RECHECK_MS : -1) < 0) continue;
     if (sources[CUT].revents) kill_all();
     if (sources[CALLS].revents & POLLIN) serve_call();
     else if (sources[CALLS].revents & POLLHUP) sources[CALLS].fd = -1;
+    serve_due_syncs();
     if (sources[ENDS].revents && read(sources[ENDS].fd, &ended, sizeof ended) > 0) reap(WNOHANG);
   }
 }

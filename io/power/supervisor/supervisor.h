@@ -6,6 +6,7 @@
 #include <limits.h>
 #include <linux/audit.h>
 #include <linux/seccomp.h>
+#include <poll.h>
 #include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
@@ -51,6 +52,11 @@ int install_filter(void);
 /* calls.c: reports the call if it matters. Returns 0 if the kernel is to carry it out, or else the error that it gets. */
 int examine(const Call *call);
 
+/* slow-syncs.c: keeps a sync waiting, and gives it back when its time has come. */
+bool delay_if_sync(const Call *call);
+bool has_delayed_sync(void);
+bool take_due_sync(Call *call);
+
 /* caller.c: each returns false if there is no such thing, and tells the harness if the process does not let us look. */
 bool read_memory(const Call *call, uint64_t address, void *into, size_t size);
 bool stat_descriptor(const Call *call, int descriptor, struct stat *status);
@@ -60,3 +66,5 @@ FILE *open_mappings(const Call *call);
 /* A path that the caller has named, as one that leads to the same place from here. */
 typedef struct { char text[PATH_MAX + 64]; } Path;
 bool read_path(const Call *call, int folder, uint64_t address, Path *path);
+/* An open that creates a file through a symbolic link makes the name that the link leads to. */
+void follow_dangling_links(const Call *call, Path *path);

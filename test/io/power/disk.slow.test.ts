@@ -39,6 +39,22 @@ test.each([
     ['creation of b'],
   ],
   ['a sync by another process', 'write("a", "new"); os.system("sync a")', { a: 'new' }, []],
+  ['a sync of its file system', 'write("a", "new"); os.system("sync -f a")', { a: 'new' }, []],
+  [
+    'a sync of another file system',
+    `${STORED}write("a", "new"); os.system("sync -f /proc")`,
+    { a: 'old' },
+    ['bytes of a'],
+  ],
+  [
+    'a creation through a symbolic link outside',
+    'os.symlink(os.path.abspath("a"), "../one"); os.symlink("one", "../two"); write("../two", "new"); sync(".")',
+    { a: '' },
+    ['bytes of a'],
+  ],
+  ['a move to the outside', `${STORED}os.rename("a", "../sent"); sync("..")`, {}, []],
+  ['a move from the outside with a sync', 'os.rename("../outside", "a"); sync(".")', { a: 'old' }, []],
+  ['a move of a temporary file', 'write("../t", "new"); sync("../t"); os.rename("../t", "a")', {}, ['creation of a']],
 ])('a cut after %s', async (_, lines, left, lost) => {
   const disk = newDisk();
   await runPython(disk, lines);
@@ -102,6 +118,32 @@ test('a file that has another name outside is not rolled back', async () => {
     { a: 'oldnew' },
     expect.stringContaining('another name outside'),
   ]);
+});
+
+test.each([
+  ['file', 'os.rename("../outside", "a")', { a: 'old' }],
+  ['folder', 'os.mkdir("../d"); os.rename("../outside", "../d/b"); os.rename("../d", "a")', { 'a/b': 'old' }],
+])('a %s that was moved in from outside is not destroyed', async (_, lines, left) => {
+  const disk = newDisk();
+  await runPython(disk, lines);
+  await disk.cut();
+  expect([filesIn(disk.folder), disk.use.doubt]).toEqual([
+    left,
+    expect.stringContaining('a was moved in from outside'),
+  ]);
+});
+
+test.each([
+  ['write("log-1", "new"); sync("log-1")', 'log-#'],
+  ['os.mkdir("d"); write("d/a", "new"); sync("d/a"); sync("d")', 'd'],
+  ['write("log-1", "new"); sync("log-1"); sync(".")', undefined],
+  ['write("t", "new"); sync("t"); os.unlink("t")', undefined],
+])('after %s, the name that lacks a sync of its folder is %s', async (lines, name) => {
+  const disk = newDisk();
+  await runPython(disk, lines);
+  disk.noteAnswer();
+  await disk.cut();
+  expect(disk.use.impliedName).toBe(name);
 });
 
 test.each(['a', 'other'])(

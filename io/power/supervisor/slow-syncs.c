@@ -1,0 +1,67 @@
+/* On a real disk a sync takes time, in which the other threads of its process go on. So a sync waits here, before the harness hears of
+ * it, until they have nothing more to do. A program that starts a sync and does not wait for it then answers before that sync. */
+#include "supervisor.h"
+#include <dirent.h>
+#include <time.h>
+
+/* A thread that is always busy delays each sync by LONGEST_WAIT_MS. */
+enum { MAX_WAITING = 64, LONGEST_WAIT_MS = 30 };
+
+static struct { Call call; long long until_ms; } waiting[MAX_WAITING];
+static int waiting_count;
+
+static long long now_ms(void) {
+  struct timespec now;
+  clock_gettime(CLOCK_MONOTONIC, &now);
+  return now.tv_sec * 1000LL + now.tv_nsec / 1000000;
+}
+
+static bool is_runnable(DIR *threads, const char *thread) {
+  char path[NAME_MAX + 8], text[128] = "";
+  snprintf(path, sizeof path, "%s/stat", thread);
+  int status = openat(dirfd(threads), path, O_RDONLY);
+  if (status < 0) return false;
+  /* The state follows the thread's name, which is in parentheses. */
+  const char *end_of_name = read(status, text, sizeof text - 1) > 0 ? strrchr(text, ')') : NULL;
+  close(status);
+  return end_of_name && strncmp(end_of_name, ") R", 3) == 0;
+}
+
+static bool has_busy_sibling(const Call *call) {
+  char path[64];
+  snprintf(path, sizeof path, "/proc/%u/task", call->pid);
+  DIR *threads = opendir(path);
+  if (!threads) return false;
+  bool is_busy = false;
+  for (struct dirent *each; !is_busy && (each = readdir(threads));) {
+    unsigned thread = atoi(each->d_name);
+    is_busy = thread != 0 && thread != call->pid && is_runnable(threads, each->d_name);
+  }
+  closedir(threads);
+  return is_busy;
+}
+
+static bool has_unread_call(void) {
+  struct pollfd listener = {LISTENER, POLLIN, 0};
+  return poll(&listener, 1, 0) > 0 && (listener.revents & POLLIN);
+}
+
+bool delay_if_sync(const Call *call) {
+  int number = call->data.nr;
+  bool is_sync = call->data.arch == OWN_ARCHITECTURE && (number == SYS_fsync || number == SYS_fdatasync || number == SYS_msync);
+  if (!is_sync || waiting_count == MAX_WAITING) return false;
+  waiting[waiting_count].call = *call;
+  waiting[waiting_count++].until_ms = now_ms() + LONGEST_WAIT_MS;
+  return true;
+}
+
+bool has_delayed_sync(void) { return waiting_count > 0; }
+
+bool take_due_sync(Call *call) {
+  if (waiting_count == 0) return false;
+  /* In this order, since a busy thread may make a call at any moment. */
+  if (now_ms() < waiting[0].until_ms && (has_busy_sibling(&waiting[0].call) || has_unread_call())) return false;
+  *call = waiting[0].call;
+  memmove(waiting, waiting + 1, --waiting_count * sizeof *waiting);
+  return true;
+}
