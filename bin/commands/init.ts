@@ -31,7 +31,7 @@ export function initCommand(): Command {
 Exit codes: 0 written; 64 usage; 65 the file exists, or cannot be written.
 
 Examples:
-  finality init hooks go          # a sink in fifty lines: the sink kit does the protocol
+  finality init hooks go          # a sink in one short file: the sink kit does the protocol
   finality init python
   finality init python adapters/payment_sink.py
   finality init party go --system lease.ts --as lock    # a skeleton with the events and fields of that role

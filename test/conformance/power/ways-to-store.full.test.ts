@@ -47,6 +47,12 @@ test.each(ROWS)('hooks in %s, %s: %s', (language, way, blame) => {
   expect(run(...words, '--case', 'hooks-restarts').code).toBe(0);
 });
 
+test('hooks that start a sync and do not wait for it are blamed', () => {
+  const { code, text } = user().run('test', 'sink', `hooks:node ${program('unawaited.mjs')}`, '--power-loss');
+  expect(code, text).toBe(1);
+  expect(text).toMatch(NO_FSYNC);
+});
+
 describe('servers under --start-cmd', () => {
   const servers = new Servers();
   afterAll(() => servers.end());
