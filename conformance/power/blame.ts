@@ -77,6 +77,16 @@ export const unlessInDoubt = (result: CaseResult, { doubt, cuts }: PowerSupply):
     ? unjudged(result, `nothing was rolled back: ${doubt}`)
     : result;
 
+/** Puts the reason first, for every rule that was broken. */
+function withReason(failure: CaseResult, first: Reason): CaseResult {
+  const rules = new Set([
+    ...failure.failed.map(({ clause }) => clause),
+    ...failure.violated.map((each) => each.property),
+  ]);
+  const reasons = [...rules].map((rule) => ({ rule, ...first }));
+  return { ...failure, reasons: [...reasons, ...(failure.reasons ?? [])] };
+}
+
 /**
  * A failure is laid to a power cut only if the same case passes with plain kills. `replay` plays it with a control, or
  * without the supervisor.
@@ -93,13 +103,12 @@ export async function blamed(
     supply.wasRefusedQueues && hasKillsOnly && (await passesWith('unsupervised'))
       ? unjudged(failure, 'the target fails without io_uring or Linux AIO, which --power-loss must refuse')
       : failure;
-  if (!supply.hasLost || !(await passesWith({}))) return unlessRefusalDidIt();
-  const culprit = await culpritIn(supply.cuts, run, passesWith);
-  if (culprit === undefined) return failure;
-  const rules = new Set([
-    ...failure.failed.map(({ clause }) => clause),
-    ...failure.violated.map((each) => each.property),
-  ]);
-  const reasons = [...rules].map((rule) => ({ rule, ...reasonOf(culprit) }));
-  return { ...failure, reasons: [...reasons, ...(failure.reasons ?? [])] };
+  const [likeliest] = suspectsIn(supply.cuts, run.culprits);
+  if (likeliest === undefined) return unlessRefusalDidIt();
+  const { verdict: withPlainKills } = (await replay({})).verdict;
+  if (withPlainKills === 'failed') return unlessRefusalDidIt();
+  /** The case's own reasons assume that nothing was lost, so they would mislead. */
+  if (withPlainKills !== 'passed')
+    return withReason(failure, reason('power/unconfirmed', { file: likeliest.loss.path }));
+  return withReason(failure, reasonOf((await culpritIn(supply.cuts, run, passesWith)) ?? likeliest));
 }

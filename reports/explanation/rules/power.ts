@@ -4,7 +4,7 @@ import { type Advice, because, certain } from './row.ts';
 const CONTROL = 'a plain kill at the same place passes';
 
 // biome-ignore format: a row is its code and cause, then its fix
-export const POWER_ADVICE: readonly Advice[] = [
+const CONFIRMED: readonly Advice[] = [
   because('power/file-not-synced', `{when} while {bytes} bytes of {file} were not synced; ${CONTROL}`,
     'flush and fsync {file} before you answer or act on it; if it is written under another name, before the rename, and then its folder'),
   because('power/folder-not-synced', `{when} while the {change} of {file} was not synced; ${CONTROL}`,
@@ -15,4 +15,13 @@ export const POWER_ADVICE: readonly Advice[] = [
     'set PRAGMA synchronous = FULL on every connection: in WAL mode, NORMAL and OFF do not sync a commit'),
   because('power/sqlite-journal', `{when} while {unsynced} not synced; ${CONTROL}`,
     'set PRAGMA synchronous = EXTRA on every connection, and keep the journal on disk: with a rollback journal, FULL does not sync its removal'),
-].map(certain);
+];
+
+export const POWER_ADVICE: readonly Advice[] = [
+  ...CONFIRMED.map(certain),
+  because(
+    'power/unconfirmed',
+    'the power cut took back a change of {file} that was not synced; the play with a plain kill, which would confirm that, did not finish',
+    'replay this case by itself, which tells whether a sync of {file} or of its folder is missing',
+  ),
+];
