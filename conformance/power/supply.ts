@@ -85,7 +85,7 @@ export class PowerSupply {
   }
 
   committed(folder: string, text: string): void {
-    this.lastCommitment = { text, at: Disk.at(folder)?.noteAnswer() ?? 0 };
+    this.lastCommitment = { text, at: Disk.at(folder)?.now ?? 0 };
   }
 
   /** Holds the thread at the `nth` sync from now on, and then resolves. The caller kills the target. */
@@ -130,7 +130,9 @@ export class PowerSupply {
     for (const disk of this.disks) {
       disk.atSync = undefined;
       if (disk.folder !== kept) await disk.close();
-      if (this.control === undefined) this.run.coverage.noteDisk(disk.use);
+      /** A target that has not answered yet may have been ended in the middle of its start, between two syncs. */
+      const impliedName = this.lastCommitment === undefined ? undefined : disk.use.impliedName;
+      if (this.control === undefined) this.run.coverage.noteDisk({ ...disk.use, impliedName });
     }
     if (this.control === undefined) this.run.coverage.noteCuts(this.cuts);
   }

@@ -30,7 +30,7 @@ export interface DiskUse {
   wasRefusedQueues: boolean;
   /** The files outside the folder that were written to, and whether they were synced too. */
   readonly outside: Map<string, boolean>;
-  /** A new name whose folder was never synced, though the target has answered since. It is taken to be durable. */
+  /** A new name whose folder was not synced by the end of a case. At a cut, that sync may have been about to come. */
   impliedName: string | undefined;
   /** Why a cut has rolled back nothing, or would not have. */
   doubt: string | undefined;
@@ -40,8 +40,8 @@ export interface DiskUse {
 const DYING_MS = 30_000;
 const GO_ON = '\n';
 
-function impliedNameIn({ names, root }: WatchedFolder, answeredAt: number): string | undefined {
-  const implied = new Set(names.impliedUntil(answeredAt));
+function impliedNameIn({ names, root }: WatchedFolder): string | undefined {
+  const implied = new Set(names.impliedInodes);
   const [path] = pathsIn(names.live, root.id).find(([, id]) => implied.has(id)) ?? [];
   return path === undefined ? undefined : shapeOf(readable(path));
 }
@@ -63,8 +63,6 @@ export class Disk implements Supervision {
    */
   atSync: ((point: SyncPoint) => 'before' | 'after' | undefined) | undefined;
   private watched: WatchedFolder | undefined;
-  /** When the target last answered in this boot, by the count of `now`. */
-  private answeredAt = 0;
   /** One for each supervisor that runs, with its end. */
   private readonly supervisors = new Map<Socket, Promise<true>>();
 
@@ -94,12 +92,6 @@ export class Disk implements Supervision {
     return this.watched !== undefined;
   }
 
-  /** The target has told another party something that it cannot take back. Returns `now`. */
-  noteAnswer(): number {
-    this.answeredAt = this.now;
-    return this.now;
-  }
-
   beforeStart(): void {
     this.orDoubt(() => {
       this.watched ??= new WatchedFolder(realpathSync(this.folder));
@@ -122,6 +114,7 @@ export class Disk implements Supervision {
 
   /** All that was written so far is durable, as after a clean stop of the machine. */
   syncAll(): void {
+    this.noteImpliedName();
     this.orDoubt(() => this.watched?.syncAll());
   }
 
@@ -152,7 +145,15 @@ export class Disk implements Supervision {
   async close(): Promise<void> {
     SUPERVISIONS.delete(this.folder);
     await this.kill();
+    this.noteImpliedName();
     this.finish(() => undefined);
+  }
+
+  private noteImpliedName(): void {
+    this.orDoubt(() => {
+      this.watched?.settle();
+      this.use.impliedName ??= this.watched && impliedNameIn(this.watched);
+    });
   }
 
   /** Ends the record of this boot. `work` runs only if the record can be trusted. */
@@ -165,14 +166,12 @@ export class Disk implements Supervision {
       use.isUsed ||= watched.isUsed;
       for (const { path, isSynced } of watched.outside)
         use.outside.set(path, isSynced || use.outside.get(path) === true);
-      use.impliedName ??= impliedNameIn(watched, this.answeredAt);
       use.doubt ??= watched.doubt;
       if (use.doubt !== undefined) return undefined;
       refuseOutsiders(watched);
       return work(watched);
     });
     watched.close();
-    this.answeredAt = 0;
     return result;
   }
 

@@ -53,7 +53,7 @@ export class DurableNames {
   private readonly named = new Set<InodeId>();
   private changes: Change[] = [];
   /** The new names that are durable only by the sync of a file, since their folder was not synced. */
-  private readonly implied = new Map<string, Binding & Pick<Change, 'at'>>();
+  private readonly implied = new Map<string, Binding>();
 
   get live(): Tree {
     return this.current;
@@ -64,9 +64,9 @@ export class DurableNames {
     return this.changes;
   }
 
-  /** Those names that a file system may lose all the same, by POSIX. Each was made at that count, or earlier. */
-  impliedUntil(count: number): readonly InodeId[] {
-    return [...this.implied.values()].flatMap(({ at, after }) => (at <= count && after !== undefined ? [after] : []));
+  /** What has only such a name. By POSIX, a file system may lose it. */
+  get impliedInodes(): readonly InodeId[] {
+    return [...this.implied.values()].flatMap(({ after }) => after ?? []);
   }
 
   /** A folder that is seen for the first time. What it holds is durable in it. */
@@ -97,10 +97,10 @@ export class DurableNames {
     const isCovered = ({ bindings, created }: Change): boolean =>
       created.includes(inode) || bindings.some(({ folder }) => folder === inode);
     const covered = this.withPrerequisites(isCovered);
-    for (const { bindings, created, at } of covered)
+    for (const { bindings, created } of covered)
       for (const binding of created.length > 0 ? bindings : []) {
         const isCurrent = this.current.get(binding.folder)?.get(binding.name) === binding.after;
-        if (isCurrent) this.implied.set(keyOf(binding), { ...binding, at });
+        if (isCurrent) this.implied.set(keyOf(binding), binding);
       }
     for (const [key, { folder }] of this.implied) if (folder === inode) this.implied.delete(key);
     this.commit(covered);

@@ -44,6 +44,7 @@ test.each(PROGRAMS)('$program is $is', (expectation) => {
   const { code, text } = run(...words, '--power-loss', '--fail-fast');
   if (expectation.is === 'right') {
     expect(code, text).toBe(0);
+    expect(text).not.toContain(NEW_NAME);
     return;
   }
   const isCaught = !RELY_ON_NEW_NAMES.includes(expectation.program);

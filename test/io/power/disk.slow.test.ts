@@ -141,8 +141,7 @@ test.each([
 ])('after %s, the name that lacks a sync of its folder is %s', async (lines, name) => {
   const disk = newDisk();
   await runPython(disk, lines);
-  disk.noteAnswer();
-  await disk.cut();
+  await disk.close();
   expect(disk.use.impliedName).toBe(name);
 });
 
