@@ -1,6 +1,6 @@
 /** The two levels of checks: `.ci/run` replays what is known, and `.ci/full` searches anew. */
 
-import { test } from 'vitest';
+import { describe, test } from 'vitest';
 
 /** Set by `.ci/full`. */
 export const IS_FULL: boolean = process.env.CHECKS === 'full';
@@ -15,6 +15,11 @@ export const sample = <T>(rows: readonly T[], step: number, first = 0): readonly
 /** A test that only `.ci/full` runs, in a file whose other tests run on every change. */
 export function fullTest(name: string, body: () => unknown): void {
   if (IS_FULL) test(name, body);
+}
+
+/** A group of such tests. An empty `describe` would fail. */
+export function fullSuite(name: string, body: () => void): void {
+  if (IS_FULL) describe(name, body);
 }
 
 /** The runs of a law: all in `.ci/full`, a fifth on every change. */

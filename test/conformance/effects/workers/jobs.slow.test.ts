@@ -1,7 +1,7 @@
 /** What queues do to a job, each on a worker with the one mistake that it shows. `.ci/full` also runs the right worker. */
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import type { EffectsFile } from '../../../../conformance/roles/index.ts';
-import { fullTest } from '../../../level.ts';
+import { fullSuite, fullTest } from '../../../level.ts';
 import { failedIn, flat, reasonIn, tester } from '../tested.ts';
 import { PAY, shopOnRedis } from './files.ts';
 
@@ -27,7 +27,7 @@ fullTest('a worker that reads another queue is told from one that loses its job'
   expect(reasonIn(result, 'SAGA-SUCCESS.charge'), text).toBe('job/never-begun');
 });
 
-describe('a job is delivered again', () => {
+fullSuite('a job is delivered again', () => {
   fullTest('after a kill, and the trace shows where it was taken and acknowledged', async () => {
     const { result, text } = await firstFailure(shopOnRedis('new-key-per-delivery'), 'kill-after');
     expect(failedIn(result), text).toEqual(['SAGA-DOUBLE.charge']);
@@ -40,7 +40,7 @@ describe('a job is delivered again', () => {
   });
 });
 
-describe('two consumers', () => {
+fullSuite('two consumers', () => {
   fullTest('race if the file allows several', async () => {
     const { result, text } = await firstFailure(shopOnRedis('checks-then-charges', { workers: 2 }), 'rival');
     expect(failedIn(result), text).toEqual(['SAGA-DOUBLE.charge']);
@@ -58,7 +58,7 @@ describe('two consumers', () => {
   });
 });
 
-describe('a cancel that works only while the job is pending', () => {
+fullSuite('a cancel that works only while the job is pending', () => {
   const actions = {
     pay: { ...PAY, makes: 'charge' },
     cancel: { call: 'POST /cancel/{order}', after: 'pay', undoes: 'charge', failed: { status: 409 } },
@@ -74,7 +74,7 @@ describe('a cancel that works only while the job is pending', () => {
   );
 });
 
-describe('an outage that outlasts the retries', () => {
+fullSuite('an outage that outlasts the retries', () => {
   const books = { charge: { call: 'GET /orders/{order}' } };
 
   fullTest('runs the path of giving up, although that takes more tries than usual', async () => {
