@@ -25,7 +25,7 @@ interface Instance {
 const OURS: Build = { root: resolve('.'), command: COMMAND[0] };
 const EXAMPLES = 'examples/systems';
 /** Held, violated, and not judged. */
-const VERDICT_CODES = [0, 1, 4];
+const VERDICT_CODES = [0, 1, 2];
 
 const twoPhase = (managers: number): Instance => ({
   example: 'two-phase.ts',

@@ -4,7 +4,8 @@ import { describe, expect, it } from 'vitest';
 import { readSpec } from '../../../conformance/roles/effects/reader/read.ts';
 import type { EffectsFile } from '../../../conformance/roles/index.ts';
 import { byLevel } from '../../level.ts';
-import { CHARGE, fileOf, flat, only, reasonIn, script, tester } from './tested.ts';
+import { parcels } from './small-programs.ts';
+import { CHARGE, failedIn, fileOf, flat, only, reasonIn, script, tester } from './tested.ts';
 
 const { tested } = tester();
 
@@ -90,6 +91,26 @@ it('a key that no request has is named, also in the cause of the double', async 
   );
   expect(reasonIn(result, 'SAGA-DOUBLE.charge')).toBe('twice/key-elsewhere');
   expect(result.oddities[0]).toMatch(/^line \d+ .* body:requestId.* nearest is "request_id"/);
+});
+
+describe('a server that makes an effect twice without a fault', () => {
+  it('is not blamed and does not pass, if "same" tells parts of the order apart', async () => {
+    const { exitCode, text } = await tested(parcels('parcels'));
+    expect([exitCode, flat(text)]).toEqual([2, expect.stringMatching(/line \d+ .*"\{order\}:1", "\{order\}:2"/)]);
+  });
+
+  it('passes with the remedy that the report names', async () => {
+    const { exitCode, text } = await tested({ ...parcels('parcels', { atLeastOnce: true }), ...only('repeat') });
+    expect(exitCode, text).toBe(0);
+  });
+
+  it.each([
+    ['equal values of "same"', parcels('twice')],
+    ['no "same"', parcels('parcels', { same: undefined })],
+  ])('fails with %s', async (_, file) => {
+    const { result } = await tested(file);
+    expect(failedIn(result)).toEqual(['SAGA-DOUBLE.parcel']);
+  });
 });
 
 describe('a slip in any one word of a red file does not make it green', () => {

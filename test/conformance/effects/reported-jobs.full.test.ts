@@ -8,7 +8,7 @@ import { firstRunOf } from './twins.ts';
 
 const JOBS = fileURLToPath(new URL('model-written/jobs', import.meta.url));
 
-/** The first file of this program counts three batches as one effect, so it fails for the twin too. */
+/** The first file of this program counts three batches as one effect, so it cannot judge the twin. */
 const WRONG_FILE = 'campaign-done';
 
 /** This twin has a defect of its own: it books an order as paid although the stock was refused. */
@@ -43,6 +43,11 @@ it.each(withRightTwins)(
   },
   600_000,
 );
+
+it(`the first file of ${WRONG_FILE} is told what to change, and blames nobody`, async () => {
+  const twin = await searched(WRONG_FILE, true, {});
+  expect([twin.exitCode, flat(twin.text)]).toEqual([2, expect.stringContaining('push was made 3 times for one order')]);
+}, 600_000);
 
 it(`${FAULTY_TWIN} fails when the provider refuses, and so does its twin`, async () => {
   await expectFirstFailure(FAULTY_TWIN, { only: ['refused'] });

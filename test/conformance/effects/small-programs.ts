@@ -35,6 +35,14 @@ export const gatewayAsActions = (style: string): EffectsFile => ({
   },
 });
 
+export const parcels = (style: string, effect: object = {}): EffectsFile => ({
+  ...served('parcels.mjs', style),
+  services: { post: { env: 'POST_URL', key: 'header:Idempotency-Key' } },
+  limits: { settleMs: 50 },
+  effects: { parcel: { at: 'post', same: 'ref', do: 'POST /parcels', ...effect } },
+  actions: { ship: { call: 'POST /ship/{order}' } },
+});
+
 export const seatWithInvariant = (style: string): EffectsFile => ({
   ...served('seat.mjs', style),
   limits: { settleMs: 50 },

@@ -265,7 +265,10 @@ export const effectsFileSchema = z.strictObject({
       "The folder in which commands run. The default is the file's folder. Use `{dir}` if the program writes there.",
     ),
   env: environment.optional().describe('Environment variables for the program.'),
-  passEnv: z.array(variable).optional().describe('The names of environment variables that the program inherits.'),
+  passEnv: z
+    .array(variable)
+    .optional()
+    .describe('A list of the environment variables that the program inherits, such as `[HOME]`.'),
   allow: z
     .array(
       z.union([

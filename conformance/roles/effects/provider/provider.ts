@@ -109,6 +109,10 @@ export class Provider {
     return this.open.size;
   }
 
+  get things(): readonly Thing[] {
+    return this.ledger.things;
+  }
+
   /** The calls that the program retried until their outage was over. */
   get outlastedOutages(): ReadonlySet<string> {
     return this.executor.outlasted;

@@ -29,7 +29,11 @@ const SCRIPT: ProgramKind = {
   },
 };
 
-const idle = { outcome: 'Remove it.', allOrNone: 'Remove it.' };
+const idle = {
+  outcome: 'Remove it.',
+  allOrNone:
+    'Remove it. A success must make all effects of its action, and a book under "books" ties an effect to a record.',
+};
 
 const SERVICE: ProgramKind = {
   title: 'service',

@@ -11,6 +11,7 @@ import type { Driver } from '../drivers/driver.ts';
 import { driverFor } from '../drivers/index.ts';
 import { RunContext } from '../drivers/run-context.ts';
 import type { RunOptions } from '../drivers/run-options.ts';
+import { reportBatches } from '../provider/batches.ts';
 import { reportIdleNames } from '../reader/idle-names.ts';
 import type { Site } from '../sandbox/site.ts';
 import type { Run } from './run.ts';
@@ -110,6 +111,7 @@ export class Job {
     try {
       if (context.isFaultless) lookUpFile(context);
       const recording = await context.run(open(context));
+      if (context.isFaultless) reportBatches(spec, context.provider.things, context.lookups);
       const hasVerdict = context.watchdog.problem === undefined;
       const history = context.history(recording, hasVerdict && (await context.database?.hasPrepared()) === true);
       this.hasSucceeded = recording.isDone === true && context.incarnation === 1;
