@@ -1,11 +1,22 @@
 /**
- * The tables of fields and flags inside written pages. A line such as `<!-- fields of docs/system.schema.json#/ -->` names
+ * The tables of fields, flags, faults and methods inside written pages. A line such as `<!-- fields of docs/system.schema.json#/ -->` names
  * the source of the table below it, so each description stands once, where an editor or `--help` shows it too.
  */
 import { readdirSync, readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import * as z from 'zod';
 import { COMMANDS } from '../bin/options/command-list.ts';
 
-type Row = readonly [name: string, meaning: string];
+type Row = readonly [name: string, ...cells: string[]];
+
+const HEADS = {
+  fields: ['Field', 'Meaning'],
+  flags: ['Flag', 'Meaning'],
+  faults: ['Fault', 'What happens'],
+  methods: ['Method', 'Required params', 'Meaning'],
+} as const;
+type Kind = keyof typeof HEADS;
 
 interface JsonSchema {
   readonly description?: string;
@@ -13,9 +24,36 @@ interface JsonSchema {
   readonly properties?: Readonly<Record<string, JsonSchema>>;
 }
 
-const MARKED_TABLE = /^<!-- (fields|flags) of (.+) -->\n(?:\|.*\n)*/gm;
+const MARKED_TABLE = /^<!-- (fields|flags|faults|methods) of (.+) -->\n(?:\|.*\n)*/gm;
 /** A member of an interface, with the comment before it if it has one. */
 const MEMBER = /^(?: +\/\*\*(?<comment>(?:[^*]|\*(?!\/))*)\*\/\n)?(?<indent> +)readonly (?<name>\w+)\??:/gm;
+
+/** A key of an object at the top of a file, with the comment before it if it has one. */
+const ENTRY = /^(?: {2}\/\*\*(?<comment>(?:[^*]|\*(?!\/))*)\*\/\n)? {2}'?(?<name>[\w.-]+)'?:/gm;
+
+const inOneLine = (comment: string): string => comment.replace(/\s*\n *\*? */g, ' ').trim();
+
+/** The entries of a registry, which is a constant object. Each must have a comment. */
+function rowsOfRegistry(file: string, constant: string): readonly Row[] {
+  const body =
+    new RegExp(`^(?:export )?const ${constant} = {$[^]*?^}`, 'm').exec(readFileSync(file, 'utf8'))?.[0] ?? '';
+  return [...body.matchAll(ENTRY)].map(({ groups: { comment, name = '' } = {} }): Row => {
+    if (comment === undefined) throw new Error(`${file}: ${name} of ${constant} needs a comment`);
+    return [name, inOneLine(comment)];
+  });
+}
+
+/** The required params come from the method's schema. Its comment tells of the optional ones. */
+async function rowsOfMethods(file: string, constant: string): Promise<readonly Row[]> {
+  const exported: Record<string, Record<string, { readonly params: z.ZodObject }>> = await import(
+    pathToFileURL(resolve(file)).href
+  );
+  return rowsOfRegistry(file, constant).map(([name, ...meaning]): Row => {
+    const params = Object.entries(exported[constant]?.[name]?.params.shape ?? {});
+    const required = params.filter(([, schema]) => !(schema instanceof z.ZodOptional)).map(([param]) => `\`${param}\``);
+    return [name, required.join(', ') || 'none', ...meaning];
+  });
+}
 
 /** The members of an interface that have a comment. Those of an object inside it are named like `network.order`. */
 function rowsOfInterface(file: string, name: string): readonly Row[] {
@@ -26,7 +64,7 @@ function rowsOfInterface(file: string, name: string): readonly Row[] {
     const depth = indent.length / 2 - 1;
     path.splice(depth, path.length, member);
     if (comment === undefined && depth === 0) throw new Error(`${file}: ${name}.${member} needs a comment`);
-    return comment === undefined ? [] : [[path.join('.'), comment.replace(/\s*\n *\*? */g, ' ').trim()]];
+    return comment === undefined ? [] : [[path.join('.'), inOneLine(comment)]];
   });
 }
 
@@ -58,21 +96,27 @@ function selected(rows: readonly Row[], [selection, ...names]: readonly string[]
   return rows.filter(([name]) => names.includes(name) === (selection === 'only'));
 }
 
-async function tableOf(kind: string, source: string): Promise<string> {
+async function rowsOf(kind: Kind, source: string): Promise<readonly Row[]> {
+  if (kind === 'flags') return rowsOfCommand(source);
   const [path = '', ...selection] = source.split(' ');
   const [file = '', place = ''] = path.split('#');
-  const rowsOfFile = file.endsWith('.json') ? rowsOfSchema : rowsOfInterface;
-  const rows = kind === 'flags' ? await rowsOfCommand(source) : selected(rowsOfFile(file, place), selection);
-  if (rows.length === 0) throw new Error(`there are no ${kind} of ${source}`);
-  const lines = rows
-    .map((row) => row.map((cell) => cell.replaceAll('|', '\\|')))
-    .map(([name, meaning]) => `| \`${name}\` | ${meaning} |`);
-  const head = [
-    `<!-- ${kind} of ${source} -->`,
-    `| ${kind === 'flags' ? 'Flag' : 'Field'} | Meaning |`,
-    '| --- | --- |',
-  ];
-  return `${[...head, ...lines].join('\n')}\n`;
+  const rowsOfFields = file.endsWith('.json') ? rowsOfSchema : rowsOfInterface;
+  const read = { fields: rowsOfFields, faults: rowsOfRegistry, methods: rowsOfMethods }[kind];
+  return selected(await read(file, place), selection);
+}
+
+/** One table may have several sources, with ` + ` between them. */
+async function tableOf(kind: Kind, sources: string): Promise<string> {
+  const rows: Row[] = [];
+  for (const source of sources.split(' + ')) {
+    const own = await rowsOf(kind, source);
+    if (own.length === 0) throw new Error(`there are no ${kind} of ${source}`);
+    rows.push(...own);
+  }
+  const head = HEADS[kind];
+  const cells = [head, head.map(() => '---'), ...rows.map(([name, ...rest]) => [`\`${name}\``, ...rest])];
+  const lines = cells.map((row) => `| ${row.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`);
+  return `${[`<!-- ${kind} of ${sources} -->`, ...lines].join('\n')}\n`;
 }
 
 /** The pages that have such tables, by their paths from the root, each as it should be. */
@@ -83,7 +127,7 @@ export async function pagesWithTables(): Promise<readonly (readonly [path: strin
     let text = readFileSync(path, 'utf8');
     const marked = [...text.matchAll(MARKED_TABLE)];
     for (const [written, kind = '', source = ''] of marked) {
-      const table = await tableOf(kind, source);
+      const table = await tableOf(kind as Kind, source);
       text = text.replace(written, () => table);
     }
     if (marked.length > 0) pages.push([path, text]);

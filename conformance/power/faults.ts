@@ -5,7 +5,9 @@ import type { AnyGenerator } from '../search/generator.ts';
 
 /** Without one of these, a kill loses all that was not synced. */
 export const KILL_FAULTS = {
+  /** At a kill by another fault, a part of the writes has reached the disk. */
   'power-cut-tears': { text: 'a part of what was not synced had reached the disk', weight: 2 },
+  /** At a kill by another fault, only the processes die. A later cut still loses what they had not synced. */
   'power-stays-on': { text: 'only the processes were killed, and nothing was lost' },
 } as const satisfies Readonly<Record<string, FaultKind>>;
 

@@ -41,27 +41,62 @@ const [kills, lasts, atReads, inPairs] = [true, true, true, 'always'] as const;
 
 /** What only some providers do. The call goes as the row says, and the provider's state makes the difference. */
 const QUIRK_FAULTS = {
+  /**
+   * The request takes effect and gets 500, and so does every repeat under its key. A correct program keeps the key, and
+   * leaves the order open.
+   */
   'error-stored': { effect: 'now', reply: 'true', text: 'an error was stored under its key' },
+  /**
+   * The request takes effect, and the reply is lost. Repeats under its key get 409 for a while. A correct program asks
+   * again later.
+   */
   'key-busy': { effect: 'now', reply: 'none', text: 'the reply was lost, and the key stays in use for a while' },
+  /**
+   * The request takes effect, and the program is killed. For a while, a `list` with `"lags": true` does not show the
+   * effect. A correct program does not take an empty search for proof.
+   */
   'search-lags': {
     effect: 'now',
     reply: 'none',
     kills,
     text: 'the caller was killed before the reply, and the search is behind',
   },
+  /**
+   * The request takes effect, and the program is killed. The provider forgets all keys, as many do after a day. A
+   * correct program looks an old request up before it repeats it.
+   */
   'key-forgotten': {
     effect: 'now',
     reply: 'none',
     kills,
     text: 'the caller was killed before the reply, and its key was forgotten',
   },
+  /**
+   * The request gets a 200 with the status `pending`, and succeeds later. A correct program waits for a final status.
+   */
   pending: { effect: 'now', reply: 'true', text: 'it is pending, and will succeed' },
+  /** The request gets a 200 with the status `pending`, and fails later. */
   'pending-fails': { effect: 'now', reply: 'true', text: 'it is pending, and will fail' },
+  /**
+   * The request gets a 200 with the status `requires_action`, as for 3-D Secure, and the customer never acts. A correct
+   * program does not count it as paid.
+   */
   'needs-action': { effect: 'now', reply: 'true', text: 'it waits for the customer, who never acts' },
+  /**
+   * An undo gets a 200 with the status `pending`, and fails later. A correct program waits, and then tries again or
+   * tells a person.
+   */
   'refund-fails': { effect: 'now', reply: 'true', text: 'it was accepted, and will fail' },
+  /**
+   * The hold has expired when its commit arrives, which gets `wrong_state`. A correct program undoes the rest of the
+   * order.
+   */
   'hold-expired': { effect: 'now', reply: 'true', text: 'the hold had expired' },
+  /** The task keeps working for a while. A cancel gets "canceled", and the effect remains. */
   'task-stalls': { effect: 'now', reply: 'true', text: 'its task stalls, and a cancel will leave the effect' },
+  /** After its first response, the agent drops all calls for a while. */
   'falls-silent': { effect: 'now', reply: 'true', text: 'the agent then falls silent' },
+  /** At any cancel, the agent responds with "canceled", and the effect remains. */
   'cancel-leaves': { effect: 'now', reply: 'true', text: 'the task was canceled, and its effect stays' },
 } as const satisfies Readonly<Record<string, CallFault>>;
 export type Quirk = keyof typeof QUIRK_FAULTS;
@@ -69,15 +104,31 @@ export const QUIRKS = Object.keys(QUIRK_FAULTS) as readonly Quirk[];
 
 /** The tree tries these at every call, in this order: the faults that break most programs come first. */
 export const CALL_FAULTS = {
+  /** The call takes effect, and the caller's process group gets SIGKILL at once. */
   'kill-after': { effect: 'now', reply: 'none', kills, inPairs, text: 'the caller was killed before the reply' },
+  /** The call takes effect. The caller gets the status, the headers, half the body, and a closed connection. */
   'reply-cut': { effect: 'now', reply: 'cut', atReads, text: 'the reply was cut after its headers' },
+  /** The call takes effect, and the connection is closed without a reply, also at every retry. */
   deaf: { effect: 'now', reply: 'none', lasts, inPairs, text: 'the reply was lost, as on every retry' },
+  /** The call takes effect, and the connection is closed without a reply. */
   'reply-lost': { effect: 'now', reply: 'none', text: 'the reply was lost' },
+  /** The call takes effect, and gets 500. */
   'error-after': { effect: 'now', reply: 500, text: 'the reply was 500' },
+  /** The call takes effect, and gets 504. */
   'gateway-timeout': { effect: 'now', reply: 504, text: 'the reply was 504' },
+  /**
+   * The call has no effect, and gets a refusal, such as a declined card. This is injected only at a `do`, `prepare` or
+   * `commit` whose key the provider has not seen.
+   */
   refused: { effect: 'refusal', reply: 'true', inPairs, text: 'it was declined' },
+  /**
+   * The connection is closed, and the call takes effect only after the program's last exit, or after `lateMs`. Until
+   * then, a lookup does not find its effect.
+   */
   late: { effect: 'late', reply: 'none', text: 'the connection broke, and the request is still on its way' },
+  /** The call has no effect, and gets 503, as does every retry. */
   down: { effect: 'never', reply: 503, lasts, atReads, inPairs, text: 'the reply was 503, as on every retry' },
+  /** The call has no effect, and the caller's process group gets SIGKILL at once. */
   'kill-before': {
     effect: 'never',
     reply: 'none',
@@ -85,6 +136,7 @@ export const CALL_FAULTS = {
     atReads,
     text: 'the caller was killed before the request arrived',
   },
+  /** The call takes effect, and the caller's process group gets SIGKILL after 400 ms without a reply. */
   'kill-later': {
     effect: 'now',
     delay: 'reply',
@@ -92,10 +144,16 @@ export const CALL_FAULTS = {
     kills,
     text: 'the caller was killed while it waited for the reply',
   },
+  /** The call has no effect, and the connection is closed. */
   'request-lost': { effect: 'never', reply: 'none', atReads, text: 'the request was lost' },
+  /** The call has no effect, and gets 503. */
   'error-before': { effect: 'never', reply: 503, atReads, text: 'the reply was 503' },
-  /** A definite "not now" for a retry says nothing about the try before it, which programs get wrong. */
+  /**
+   * The call has no effect, and gets 429 with `Retry-After: 1`. For a retry that says nothing about the try before it,
+   * which programs get wrong.
+   */
   throttled: { effect: 'never', reply: 429, atReads, inPairs: 'at a retry', text: 'the reply was 429' },
+  /** The call takes effect, and the reply comes after 2 s. */
   'reply-slow': { effect: 'now', delay: 'reply', reply: 'true', text: 'the reply was slow' },
   ...QUIRK_FAULTS,
 } as const satisfies Readonly<Record<string, CallFault>>;
@@ -117,29 +175,55 @@ export function alias(name: CommonFault, text: string = ALL_CALL_FAULTS[name].te
 
 /** What a client, or its supervisor, does to the program under test. */
 export const CLIENT_FAULTS = {
+  /** The client sends the request twice at once, and again while the provider is being called. */
   overlap: { inPairs, isConcurrent: true, text: 'the same request is sent several times at once' },
+  /** The client repeats the request after its response. */
   repeat: { text: 'the request is repeated after its answer' },
+  /** The client sends the request together with the first request of another order. */
   'overlap-other': { isConcurrent: true, text: 'a request for another order is sent at the same time' },
+  /** The client sends commit and abort at once. */
   race: { isConcurrent: true, text: 'commit and abort are sent at the same time' },
+  /** The client sends an abort after the commit, or a commit after the abort. */
   opposite: { text: 'commit is followed by abort, or abort by commit' },
+  /** The client uses the key of the first request again, with the first number of the body raised by one. */
   'other-payload': { text: 'the key is used again with another payload' },
+  /** The client repeats a commit, abort or undo under a new key. */
   'new-key': { text: 'the request is repeated under a new key' },
+  /** The client repeats the first request after the commit, abort or undo. */
   'repeat-late': { text: 'the first request arrives again after the last one' },
+  /**
+   * The client holds back the prepare, or an action, until its abort or undo has been answered. This needs version 2 of
+   * the file, and an abort or undo that names `{order}`, needs no id, and has no `after`.
+   */
   overtaken: { text: 'the request is held on its way, and arrives after its undo was answered' },
+  /** The client closes the connection during the request (over MCP it cancels), and repeats the request. */
   'hang-up': { text: 'the client gives up on the request, and repeats it' },
+  /** The server is killed after its response and is started again, and the client repeats the request. */
   restart: { kills, inPairs, text: 'the program is killed after its answer, and the request is repeated' },
+  /** The server is killed during the request and is started again, and the client repeats the request. */
   'kill-during': { kills, text: 'the program is killed during the request, and the request is repeated' },
+  /** A script gets SIGKILL after all its work, just before its outcome is known, and is run again. */
   'kill-at-exit': { kills, text: 'the program is killed just before it exits' },
 } as const satisfies Readonly<Record<string, ClientFault>>;
 
 /** What happens to a webhook that a provider sends to the program under test. */
 const DELIVERY_FAULTS = {
+  /** The event arrives in time, and again at the end, or after a later action. */
   'webhook-twice': { inPairs, text: 'it will be sent again' },
+  /** The event arrives after all later events and requests of the order, as if it was lost and sent again. */
   'webhook-late': { inPairs, text: 'it was late' },
+  /**
+   * The event arrives before the response to the request that caused it. That response waits up to 500 ms for the
+   * handler.
+   */
   'webhook-early': { text: 'it came before the answer to its request' },
+  /** The event arrives twice at once. */
   'webhook-overlap': { isConcurrent: true, text: 'it came twice at once' },
+  /** The event arrives at the same moment as the client's next request. */
   'webhook-with-request': { isConcurrent: true, text: 'it came together with a request' },
+  /** The event is handled, but the program is killed and its response is lost. The event comes again. */
   'kill-before-ack': { kills, text: 'the program was killed, and its answer did not arrive' },
+  /** The event is acknowledged, and the program is killed at once. */
   'kill-after-ack': { kills, text: 'the program was killed right after its answer' },
 } as const satisfies Readonly<Record<string, ClientFault>>;
 export type DeliveryFaultName = keyof typeof DELIVERY_FAULTS;
@@ -147,8 +231,14 @@ export const DELIVERY_FAULT_NAMES = Object.keys(DELIVERY_FAULTS) as readonly Del
 
 /** How a second request meets the one under test. The name of the point says which request that is. */
 const FLOW_FAULTS = {
+  /** The second request is sent after the response to the first. */
   followed: { inPairs, text: 'a second request follows this one' },
+  /**
+   * The second request is sent while one call or SQL statement of the first is paused. The paused one goes on when the
+   * second has been answered, or has been idle for `limits.rivalMs`.
+   */
   rival: { isConcurrent: true, text: 'this call is held while a second request runs' },
+  /** The second request is sent at the same moment as the first. */
   together: { isConcurrent: true, text: 'a second request is sent at the same moment' },
 } as const satisfies Readonly<Record<string, ClientFault>>;
 
@@ -173,7 +263,9 @@ export interface SyncFault extends FaultKind {
 
 /** At a sync in the data folder, only with `--power-loss`. So they are not among `FAULT_NAMES`. */
 export const SYNC_FAULTS = {
+  /** The power is cut just before one sync of the target. */
   'power-cut-before-sync': { text: 'the power was cut just before the sync', kills: true, side: 'before' },
+  /** The power is cut during a sync, and a part of the writes has reached the disk. */
   'power-cut-amid-sync': {
     text: 'the power was cut during the sync, and a part of the writes had reached the disk',
     kills: true,
@@ -181,6 +273,7 @@ export const SYNC_FAULTS = {
     isTorn: true,
     weight: 2,
   },
+  /** The power is cut just after one sync of the target. */
   'power-cut-after-sync': { text: 'the power was cut just after the sync', kills: true, side: 'after' },
 } as const satisfies Readonly<Record<string, SyncFault>>;
 

@@ -11,6 +11,10 @@ const object = z.looseObject;
 const nothing = object({});
 
 export const HARNESS_METHODS = {
+  /**
+   * You get `value` (EMPTY, COMMIT, ABORT or RETIRED), `registerId` and `writer`. With RETIRED, the decision is in
+   * `retiredValue`.
+   */
   'log.read': {
     params: object({ compositeId: nameSchema, compositeDigest: z.string() }),
     result: object({
@@ -21,6 +25,10 @@ export const HARNESS_METHODS = {
       evidence: z.unknown().optional(),
     }),
   },
+  /**
+   * A sink may only give ABORT as `value`. You get `outcome` (won or refused), and the present `value` and
+   * `retiredValue`. A repeat of your winning write is refused.
+   */
   'log.cas': {
     params: object({ compositeId: nameSchema, compositeDigest: z.string(), value: z.string(), writer: z.string() }),
     result: object({
@@ -30,6 +38,10 @@ export const HARNESS_METHODS = {
       registerId: z.string(),
     }),
   },
+  /**
+   * Give `compositeId` and `childId` too. You get `accepted`. If it is false, `final: true` means for good, and
+   * otherwise it is for now.
+   */
   'world.reserve': {
     params: object({
       reservationId: ownName,
@@ -42,6 +54,7 @@ export const HARNESS_METHODS = {
     }),
     result: object({ accepted: z.boolean(), final: z.boolean().optional().describe('refused for good; else for now') }),
   },
+  /** Give `handleId` too. You get `accepted`. */
   'world.release': {
     params: object({
       reservationId: ownName,
@@ -52,6 +65,10 @@ export const HARNESS_METHODS = {
     }),
     result: object({ accepted: z.boolean(), final: z.boolean().optional().describe('refused for good; else for now') }),
   },
+  /**
+   * You get `accepted` and `providerReference`, or `accepted: false` and `final`. `act` is the complete effect, and the
+   * provider computes its digest. The same key with another act or child is an error.
+   */
   'world.post': {
     params: object({
       effectId: ownName.optional(),
@@ -63,10 +80,15 @@ export const HARNESS_METHODS = {
     }),
     result: object({ accepted: z.boolean(), providerReference: z.string().optional(), final: z.boolean().optional() }),
   },
+  /** Give the `idempotencyKey` of a post. You get `found` and `providerReference`. */
   'world.lookup': {
     params: object({ idempotencyKey: z.string().optional(), providerReference: z.string().optional() }),
     result: object({ found: z.boolean(), providerReference: z.string().optional() }),
   },
+  /**
+   * Give `compositeId`, `reasonCode` and `message`. The usual codes are EF-048 and CANNOT_POST. You get nothing, so it
+   * may be a notification.
+   */
   alert: {
     params: object({ compositeId: nameSchema.optional(), reasonCode: code.optional(), message: z.string().optional() }),
     result: nothing,

@@ -6,6 +6,10 @@ import { seenEffectSchema } from './seen-effect.ts';
 const where = { compositeId: nameSchema, childId: nameSchema };
 
 export const PROBE_METHODS = {
+  /**
+   * Respond with `name`, `settleMs` and `claims`. `settleMs` is how long it may take until an effect in the real system
+   * can be seen, and `claims` says whether `probe.claim` exists.
+   */
   'probe.describe': {
     params: z.looseObject({}),
     result: z.looseObject({
@@ -16,11 +20,14 @@ export const PROBE_METHODS = {
       claims: z.boolean().optional(),
     }),
   },
+  /** Respond as a sink does to `sink.effects`, but with all effects. */
   'probe.effects': { params: z.looseObject({}), result: z.looseObject({ effects: z.array(seenEffectSchema) }) },
+  /** Respond as a sink does to `sink.reservations`, but with all reservations. */
   'probe.reservations': {
     params: z.looseObject({}),
     result: z.looseObject({ reservations: z.array(z.looseObject(where)) }),
   },
+  /** Respond with `claimed`: whether another customer would now get what is reserved for this child. Keep nothing. */
   'probe.claim': {
     params: z.looseObject({ ...where, act: z.record(z.string(), z.unknown()) }),
     /** Whether another party would get it now. The probe must not keep it. */

@@ -71,6 +71,11 @@ const decided = object({
 
 /** What the harness asks a sink. */
 export const SINK_METHODS = {
+  /**
+   * Choose one of the request's `protocolVersions`. Respond with `protocolVersion`,
+   * `sink: {name, version}`, `capabilities`, and a `sinkId` that is always the same
+   * (CEF-DIG-12). `log` and `world` may each have a `url`.
+   */
   initialize: {
     params: object({
       ...VERSION_OFFER,
@@ -92,7 +97,16 @@ export const SINK_METHODS = {
       capabilities: capabilitiesSchema,
     }),
   },
+  /**
+   * Respond with `{}` once the act is durable (CONTRACT-STAGING). The last act counts, but after PREPARED it changes
+   * nothing (CEF-PRE-01).
+   */
   'sink.stage': { params: object({ compositeId: nameSchema, childId: nameSchema, act }), result: nothing },
+  /**
+   * Respond with `decision` (PREPARED or REJECTED), `reasonCode` and `receipt`. With PREPARED you may add `registerId`
+   * and `key`. The request may have a `hint`, which is the coordinator's description of the act. Never use it: check
+   * the handle against what is staged (CEF-PRE-02).
+   */
   'sink.prepare': {
     params: object({
       ...presented,
@@ -108,32 +122,45 @@ export const SINK_METHODS = {
       key: z.unknown().optional().describe('with PREPARED, as a text: the name of the reservation at the provider'),
     }),
   },
+  /** Respond as to `sink.prepare`, with any state as `decision`. The request may have `decisionEvidence`. */
   'sink.commit': { params: object({ ...presented, decisionEvidence: z.unknown().optional() }), result: decided },
+  /** Respond as to `sink.commit`. */
   'sink.abort': { params: object({ ...presented, decisionEvidence: z.unknown().optional() }), result: decided },
-  /** Only with the capability `compensation`. The names are those of C', whose handle has the member `parent`. */
+  /**
+   * This needs the capability `compensation`. The params are those of the compensation, whose handle has the field
+   * `parent`. Respond as to `sink.prepare`, with EFFECTUATED or REJECTED.
+   */
   'sink.compensate': {
     params: object(presented),
     result: decided.extend({ decision: z.enum(['EFFECTUATED', 'REJECTED']) }),
   },
+  /** Respond with `state` and `reasonCode`, for the handle that promised last, or for a later one that was refused. */
   'sink.status': {
     params: object({ compositeId: nameSchema, childId: nameSchema, handleId: idSchema.optional() }),
     result: object({ state: z.enum(CHILD_STATES), reasonCode: code.optional(), handleId: idSchema.optional() }),
   },
+  /** This method is optional. Respond with `effects: [{compositeId, childId, act or actDigest}]`. */
   'sink.effects': {
     params: object({ compositeId: nameSchema.optional() }),
     result: object({ effects: z.array(seenEffectSchema) }),
   },
+  /** This method is optional. Respond with `reservations: [{compositeId, childId}]`. */
   'sink.reservations': {
     params: object({ compositeId: nameSchema.optional() }),
     result: object({ reservations: z.array(object({ compositeId: nameSchema, childId: nameSchema })) }),
   },
+  /**
+   * The request has a `handleId`. Outside the test suite it may instead have a `generation`, which from then on is the
+   * only valid one. Respond with `{}` once that is durable (CEF-PRE-11). It ends no promise (CEF-PRE-10).
+   */
   'sink.revoke': {
     params: object({ handleId: idSchema.optional(), generation: z.int().min(0).optional() }),
     result: nothing,
   },
   /**
-   * What the provider tells by itself: early, late, twice, or of an attempt that is over. Only with the capability
-   * `webhooks`.
+   * This needs the capability `webhooks`. `type` is `effect.accepted`, `effect.refused` or `reservation.expired`. The
+   * event has the call's `idempotencyKey`, and maybe a `reservationId`. Respond with `{}`. It may come early, late or
+   * twice, so it proves nothing: ask the provider (CEF-COO-12, CEF-THM-I2, CEF-PRE-10).
    */
   'world.event': {
     params: object({
@@ -145,8 +172,17 @@ export const SINK_METHODS = {
     }),
     result: nothing,
   },
+  /**
+   * `consumeStore` is `up` or `down`. Respond with `{}`. While it is `down`, act as if you could not reach the store of
+   * used handles. After a restart the store is up.
+   */
   'fault.set': { params: object({ consumeStore: z.enum(['up', 'down']) }), result: nothing },
+  /**
+   * Respond with `now`. Either jump to the new time, or step from timer to timer, including timers that are set on the
+   * way. You may wait for an open call, but the timers of other children must fire.
+   */
   'clock.advance': { params: object({ ms: z.int().min(0) }), result: object({ now: instant }) },
+  /** Respond with `{}`, and exit within two seconds (CONTRACT-SHUTDOWN). Forget no more than in a crash. */
   shutdown: { params: nothing, result: nothing },
 } as const;
 export type SinkMethods = typeof SINK_METHODS;

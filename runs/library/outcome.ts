@@ -36,19 +36,21 @@ export interface ReportOptions {
 export interface RunOptions extends Control, ReportOptions, RunPlace {}
 
 export interface Outcome<Result> {
-  /** True only if something required was judged, and all of it held. */
+  /** There was at least one required check, and every required check passed. */
   readonly ok: boolean;
-  /** What the command exits with. */
+  /** What the command exits with: 0 passed, 1 violated, 2 inconclusive, 3 target unusable, 130 interrupted. */
   readonly exitCode: ExitCode;
+  /** The run was stopped before its end. */
   readonly interrupted: boolean;
+  /** The kind of run, which tells the shape of `result`. */
   readonly kind: Report['kind'];
-  /** What the command prints with `--json`. */
+  /** What the command prints with `--json`. `docs/result.schema.json` describes it. */
   readonly result: Result;
-  /** What the command prints without it. */
+  /** What the command prints without `--json`. */
   readonly text: string;
-  /** What `finality gate` and `finality report` read; null for a shard. */
+  /** The checks, as `finality gate` and `finality report` read them. It is null for a shard, which is one part of a split run. */
   readonly record: RunRecord | null;
-  /** What a shard did; null for a whole run. */
+  /** What a shard did. It is null for a whole run. */
   readonly part: Part | null;
 }
 

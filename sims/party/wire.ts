@@ -42,11 +42,20 @@ export type PartyIdentity = z.infer<typeof identitySchema>;
 
 /** One method for each kind of event. */
 export const EVENT_METHODS = {
+  /** The party begins. Enter the initial state, with its entry actions. The params may also have `input`. */
   'party.start': { params: identitySchema, result: responseSchema },
+  /** The party begins again after a crash, with the params of its start. */
   'party.restart': { params: identitySchema, result: responseSchema },
+  /** A message arrives. `event` has its `type`, its data, and in `from` the id of the sender. */
   'party.message': { params: object({ event: object({ type: name, from: name }) }), result: responseSchema },
+  /** One of the role's `spontaneous` events or `faults` happens. */
   'party.event': { params: object({ event }), result: responseSchema },
+  /** A timer of yours fires. */
   'party.timer': { params: object({ id: name }), result: responseSchema },
+  /**
+   * A promise of yours ends. `outcome` is `"done"` with `output`, or `"error"` with `error`. `output` is absent if the
+   * model lists none.
+   */
   'party.promise': {
     params: object({
       id: name,

@@ -31,6 +31,10 @@ const receiptSchema = object({
 export type CompositeReceipt = z.infer<typeof receiptSchema>;
 
 export const COORDINATOR_METHODS = {
+  /**
+   * This comes first after every start, with `now` in ms and the `protocolVersions` to choose from. Respond like
+   * `{"protocolVersion":"0.3","coordinator":{"name":"mine","version":"1"},"capabilities":{}}`.
+   */
   initialize: {
     params: object({ ...VERSION_OFFER, role: z.literal('coordinator'), now: z.int(), dataDir: z.string() }),
     result: object({
@@ -39,6 +43,10 @@ export const COORDINATOR_METHODS = {
       capabilities: capabilitiesSchema,
     }),
   },
+  /**
+   * The params are a composite. Respond with `{"accepted":true}` once it is durable, or with
+   * `{"accepted":false,"reasonCode":"…"}`.
+   */
   'coordinator.effectuate': {
     params: object({
       ...about,
@@ -61,30 +69,60 @@ export const COORDINATOR_METHODS = {
     }),
     result: object({ accepted: z.boolean(), reasonCode: text.optional() }),
   },
+  /** Respond with the composite's receipt, from what you know. Make no call for it. */
   'coordinator.receipt': { params: object(about), result: receiptSchema },
+  /** Respond with `{"now":…}`, which is the time before plus `ms`. */
   'clock.advance': {
     params: object({ ms: z.int().min(0) }),
     result: object({ now: z.number(), open: z.int().optional().describe('calls over HTTP that have no answer yet') }),
   },
+  /** Respond with `{}`, and exit within two seconds (CONTRACT-SHUTDOWN). */
   shutdown: { params: nothing, result: nothing },
 } as const;
 export type CoordinatorMethods = typeof COORDINATOR_METHODS;
 export type Given = z.infer<CoordinatorMethods['coordinator.effectuate']['params']>;
 
 export const COORDINATOR_CALLS = {
+  /**
+   * Call this only for a child with `prepare: true`, and give its `ttlMs`. You may add its `act` as `hint`. You get
+   * `decision`: PREPARED with `receipt`, and maybe the `registerId` of the sink's log; or REJECTED with `reasonCode`.
+   */
   'sink.prepare': {
     params: object({ ...child, ttlMs: z.number() }),
     result: decided.extend({ registerId: text.optional() }),
   },
+  /**
+   * You get `decision`: EFFECTUATED with `receipt`; CANNOT_POST or REJECTED if it will never post; or PREPARED, HOLD,
+   * POSTING or NEVER_PREPARED if it has not posted yet. For a child that cannot prepare, you may add `prepare: false`,
+   * so that a sidecar does not suspect a lost promise.
+   */
   'sink.commit': { params: object(child), result: decided },
+  /**
+   * You get `decision`: RELEASED, REJECTED or NEVER_PREPARED if nothing is reserved; or PREPARED or HOLD if it has not
+   * released yet.
+   */
   'sink.abort': { params: object(child), result: decided },
+  /**
+   * Give the child's `sinkId` and `childId`, and the `compositeId`, `compositeDigest` and `handle` of its compensation
+   * C'. You get `decision`: EFFECTUATED with `receipt`, or REJECTED.
+   */
   'sink.compensate': { params: object(child), result: decided },
+  /** You get `value` (EMPTY, COMMIT or ABORT) and `registerId`. */
   'log.read': HARNESS_METHODS['log.read'],
+  /**
+   * `value` is COMMIT or ABORT, and `writer` is your name. You get `outcome` (won or refused) and the present `value`.
+   * A repeat of your winning write is refused.
+   */
   'log.cas': {
     params: object({ ...about, value: z.enum(['COMMIT', 'ABORT']), writer: text }),
     result: HARNESS_METHODS['log.cas'].result,
   },
+  /** `handle` is the composite's, EH_C. You get `current`, which is true or false. Once it is false, it stays false. */
   'ped.check': { params: object({ ...about, handle }), result: object({ current: z.boolean() }) },
+  /**
+   * `attempt` counts from 1. You get the compensation C' of that child, with its own `compositeId`, `compositeDigest`
+   * and `handle`. The same attempt always gets the same C'.
+   */
   'ped.issue': {
     params: object({ ...about, childId: text, attempt: z.int().min(1).max(5) }),
     result: object({ ...about, handle }),

@@ -25,6 +25,7 @@ export const logCapabilitiesSchema = object({
 
 /** What the harness asks a decision log. */
 export const LOG_METHODS = {
+  /** Respond with `protocolVersion`, `log: {name, version}`, `logId` and `capabilities`. */
   initialize: {
     params: object({
       ...VERSION_OFFER,
@@ -39,6 +40,10 @@ export const LOG_METHODS = {
       capabilities: logCapabilitiesSchema,
     }),
   },
+  /**
+   * `role` is `coordinator` or `child`. Respond with `outcome`: `won`, or `refused` with the `value` that the register
+   * holds.
+   */
   'log.cas': {
     params: object({ ...register, value: decision, writer: nameSchema, role: z.enum(['coordinator', 'child']) }),
     result: object({
@@ -47,6 +52,7 @@ export const LOG_METHODS = {
       retiredValue: decision.optional(),
     }),
   },
+  /** Respond with `value` (EMPTY, COMMIT or ABORT) and `writer`. */
   'log.read': {
     params: object(register),
     result: object({
@@ -55,8 +61,14 @@ export const LOG_METHODS = {
       writer: nameSchema.optional(),
     }),
   },
+  /** Respond with `{}`. From then on `value` is RETIRED, with `retiredValue`, and every write is refused. */
   'log.retire': { params: object(register), result: nothing },
+  /** This method is optional. The run is over, and these registers are not needed any more. Respond with `{}`. */
   'log.remove': { params: object({ registers: z.array(object(register)) }), result: nothing },
+  /**
+   * This method is optional. Respond with `settings`, a list of `{name, value}`. Add `risk` if the value is wrong, or
+   * `unread` with the reason if it is not known, and a `remedy`. Any error but -32601 leaves durability not judged.
+   */
   'log.settings': {
     params: nothing,
     result: object({
@@ -70,6 +82,7 @@ export const LOG_METHODS = {
         ),
     }),
   },
+  /** Respond with `{}`. */
   shutdown: { params: nothing, result: nothing },
 } as const;
 export type LogMethods = typeof LOG_METHODS;
