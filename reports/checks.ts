@@ -143,7 +143,7 @@ function campaignChecks(campaign: CampaignResult): readonly Check[] {
         name: `fault "${name}" of ${composite}`,
         required: true,
         verdict: 'not exercised',
-        why: `it never struck in ${counted(runs, 'run')}; try more runs, or leave it out if it cannot happen`,
+        why: `it never occurred in ${counted(runs, 'run')}; try more runs, or leave it out if it cannot happen`,
         shows: [],
       }),
     );

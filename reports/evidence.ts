@@ -125,7 +125,7 @@ export function evidenceOfCase(each: CaseResult, tested: Tested, clause: string 
 function findingOf(finding: NonNullable<CaseResult['finding']>): NonNullable<Evidence['finding']> {
   const { harm, cause, faults, schedules, reproduced, others, passes, reactions } = finding;
   const [failed, played] = reproduced;
-  const flaky = failed < played ? `; it failed in ${failed} of ${played} plays, so it depends on timing` : '';
+  const flaky = failed < played ? `; it failed in ${failed} of ${played} runs, so it depends on timing` : '';
   const more =
     schedules < 2 ? '' : `; ${counted(schedules - 1, 'more schedule does', 'more schedules do')} the same harm`;
   if (reactions !== undefined) {

@@ -37,7 +37,8 @@ const inOneLine = (comment: string): string => comment.replace(/\s*\n *\*? */g, 
 function rowsOfRegistry(file: string, constant: string): readonly Row[] {
   const body =
     new RegExp(`^(?:export )?const ${constant} = {$[^]*?^}`, 'm').exec(readFileSync(file, 'utf8'))?.[0] ?? '';
-  return [...body.matchAll(ENTRY)].map(({ groups: { comment, name = '' } = {} }): Row => {
+  return [...body.matchAll(ENTRY)].map(({ groups = {} }): Row => {
+    const { comment, name = '' } = groups;
     if (comment === undefined) throw new Error(`${file}: ${name} of ${constant} needs a comment`);
     return [name, inOneLine(comment)];
   });

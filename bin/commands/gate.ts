@@ -63,7 +63,7 @@ The answer is no if
   - a required check is violated, and the baseline does not accept it;
   - a run that the policy asks for is missing, was killed or refused, or is of another job, build or release;
   - something required was not exercised or not judged, or is no longer required;
-  - a run is weaker than the policy asks for: less depth, more faults left out, other limits, fewer schedules played;
+  - a run is weaker than the policy asks for: less depth, more faults left out, other limits, fewer schedules run;
   - an entry of the baseline has expired, or its check holds again.
 
 Only a run of a changed build takes a failure back; a repeat does not. If your CI system is not recognized, give each

@@ -48,7 +48,7 @@ export function learnCommand(): Command {
       'after',
       `
 The program is run several times against a mock: without faults, then with each call declined once, which shows its undos.
-Nothing is forwarded without --upstream. The draft goes to standard output; its member "guessed" lists what to check.
+Nothing is forwarded without --upstream. The draft goes to standard output; its field "guessed" lists what to check.
 {order} and {dir} are filled in. Given an effects file with a "client", it prints the requests that the harness derives.
 
 Exit codes: 0 drafted; 3 the program or its client could not be used; 64 usage; 65 a bad file; 130 interrupted.

@@ -15,7 +15,7 @@ export function proveCommand(): Command {
       'reference, published or gate-reference, then +switch=value or +M-nn; or a file',
       'reference',
     )
-    .option('--allow <list>', 'only these faults, named as for verify; each strikes any number of times')
+    .option('--allow <list>', 'only these faults, named as for verify; each may occur any number of times')
     .addOption(
       new Option('--log-access <how>', 'an access to the log is one step, or three: request, effect and reply').choices(
         ['atomic', 'split'],

@@ -39,7 +39,7 @@ With your own files:
 
 export const EFFECTS_HELP = `
 The target is a file that says how to start your unmodified program, and which requests have an effect. This one is for a
-REST service that takes POST /payments and charges at a bank, which the harness plays:
+REST service that takes POST /payments and charges at a bank, which the harness mocks:
 
   { "format": "composite-finality/effects", "version": 1,
     "serve": { "run": "node server.js", "port": "env:PORT" },

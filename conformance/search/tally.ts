@@ -130,7 +130,7 @@ export class Tally {
       return `${notJudged.length} of ${played} schedules had no verdict: ${notJudged[0]}`;
     if (runs === 0) return played === 0 ? 'no schedule was begun in time' : 'no schedule applies to the target';
     if (runs >= MIN_RUNS_WITH_FAULTS && byFaults.length < 2)
-      return `no fault struck in ${runs} schedules: the target made no call at which one can`;
+      return `no fault was injected in ${runs} schedules: the target made no call at which one can be`;
     return null;
   }
 }

@@ -49,7 +49,7 @@ export function verifyCompositeHandle(
   keys: readonly VerificationKey[],
 ): CompositeHandleVerdict {
   const shape = compositeHandleSchema.safeParse(presented);
-  if (!shape.success) return notCurrent('This is no composite handle: a member is missing or has the wrong type.');
+  if (!shape.success) return notCurrent('This is no composite handle: a field is missing or has the wrong type.');
   const handle = shape.data;
   const problem = signatureProblem(Object(presented), handle.signature, keys, 'ped');
   if (problem !== undefined) return notCurrent(`The composite handle is not signed by the PED: ${problem}.`);

@@ -129,7 +129,7 @@ function memberComplaint(name: string, onlySwitches: boolean): Complaint {
         remedy: 'write a TypeScript file: `finality draft init my-draft.ts`',
       }
     : {
-        reason: 'a draft has no such member',
+        reason: 'a draft has no such field',
         remedy: `${nearestText(name, members)}; a draft has ${members.join(', ')}`,
       };
 }

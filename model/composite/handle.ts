@@ -125,7 +125,7 @@ function shapeProblem(presented: unknown): string {
   if (typeof presented === 'object' && presented !== null && 'handleType' in presented) {
     return 'A composite handle never authorizes a sink to post (CEF-DIG-21).';
   }
-  return 'This is no Execution Handle: a member is missing or has the wrong type.';
+  return 'This is no Execution Handle: a field is missing or has the wrong type.';
 }
 
 function verdict(verification: Verification, reason: string): HandleVerdict {

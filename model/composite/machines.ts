@@ -74,7 +74,7 @@ interface WithMachines {
 export function machineOf({ rules, omission, written }: WithMachines, kind: MachineKind): RoleSource {
   if (written?.isOpen === true)
     throw new MachineRefused(
-      'this draft runs on the open engine, which sim, verify, compare, replay and draft show have',
+      'this draft runs on the generic engine, which sim, verify, compare, replay and draft show have',
     );
   const own = written?.machines?.[kind];
   if (own !== undefined) return own;

@@ -23,7 +23,7 @@ function machineIn(made: unknown, name: string): AnyStateMachine {
     throw new NameRefused(name, 'no machine comes back', 'return what redraw(), provide() or createMachine() gives');
   const unknown = Object.keys(made as object).find((member) => !MEMBERS.includes(member));
   if (unknown !== undefined)
-    throw new NameRefused(unknown, `a role has no member "${unknown}"`, nearestText(unknown, MEMBERS));
+    throw new NameRefused(unknown, `a role has no field "${unknown}"`, nearestText(unknown, MEMBERS));
   if (!Array.isArray(alphabet) || alphabet.length > MOST_EVENTS)
     throw new NameRefused(
       'alphabet',

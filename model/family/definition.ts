@@ -64,7 +64,7 @@ export function readFamilyDefinition(family: Family, file: unknown, onlySwitches
   const value = Object(content.value) as Readonly<Record<string, unknown>>;
   const members = onlySwitches ? MEMBERS.slice(0, 2) : MEMBERS;
   const problems = [
-    ...problemsIn(value, [], (name) => unknownName(name, `member of this draft of ${of}`, members)),
+    ...problemsIn(value, [], (name) => unknownName(name, `field of this draft of ${of}`, members)),
     ...problemsIn(value.switches, ['switches'], (name, reading) => switchComplaint(rules, name, reading)),
     ...problemsIn(value.rules, ['rules'], (name, reading) => ruleComplaint(rules, name, reading)),
     ...problemsIn(value.timers, ['timers'], (_, ms) =>

@@ -161,7 +161,7 @@ class Wiring {
       type.startsWith(TIMER) ||
       Object.values(message).some((each) => Object(each) === each)
     ) {
-      const remedy = `give it a type that does not begin with ${TIMER}, and only text, numbers and booleans as members`;
+      const remedy = `give it a type that does not begin with ${TIMER}, and only text, numbers and booleans as fields`;
       throw new NameRefused(String(type), `${JSON.stringify(message)} is no message`, remedy);
     }
     const { byTheWorld = [] } = this.family.parties[to.name] ?? {};

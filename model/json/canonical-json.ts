@@ -98,7 +98,7 @@ function refuseObject(value: object, within: Place | undefined): void {
     throw new NotIJson(pathTo(within), 'an object that is not plain');
   }
   if (Object.getOwnPropertySymbols(value).length > 0) {
-    throw new NotIJson(pathTo(within), 'a member named by a symbol');
+    throw new NotIJson(pathTo(within), 'a field named by a symbol');
   }
   const depth = (within?.depth ?? 0) + 1;
   for (const [name, member] of Object.entries(value)) {

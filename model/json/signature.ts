@@ -65,8 +65,8 @@ export function signatureProblem(
   // Decoding ignores foreign characters and spare bits, so only the canonical spelling of a signature is accepted.
   if (value.toString('base64url') !== signature.value) return 'the signature value is not base64url';
   const text = textOrNothing(signed);
-  if (text === undefined) return 'the signed members are not I-JSON';
-  return holds(text, value, key) ? undefined : 'the signature does not match the signed members';
+  if (text === undefined) return 'the signed fields are not I-JSON';
+  return holds(text, value, key) ? undefined : 'the signature does not match the signed fields';
 }
 
 /** The public half, which may be published in a document. */

@@ -63,7 +63,7 @@ function refuseMembers(value: object, known: readonly string[], place: string): 
   if (unknown !== undefined)
     throw new NameRefused(
       unknown,
-      `${place} has a member "${unknown}" that XState does not read`,
+      `${place} has a field "${unknown}" that XState does not read`,
       nearestText(unknown, known),
     );
 }

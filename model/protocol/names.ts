@@ -161,7 +161,7 @@ function unknownIn(definition: ProtocolDefinition): InputProblem | undefined {
       if (member !== undefined)
         return {
           pointer: `/${part}`,
-          reason: `"${member}" is no member of a chart`,
+          reason: `"${member}" is no field of a chart`,
           remedy: nearestText(member, MEMBERS),
         };
     }

@@ -65,7 +65,7 @@ const step = z.strictObject({
   step: id,
   class: z.enum(STEP_CLASSES).optional(),
   after: z.array(id).max(LIMITS.stepDependencies).default([]).describe('The steps that this one builds on.'),
-  when: id.optional().describe('For test saga: the step is skipped unless this member of the input is true.'),
+  when: id.optional().describe('For test saga: the step is skipped unless this field of the input is true.'),
   provider,
   record: z.record(id, text).default({}).describe('What the journal keeps of the step; its class says which fields.'),
   forward: z.strictObject(contract),

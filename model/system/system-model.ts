@@ -25,7 +25,7 @@ export const members = <Shape extends z.ZodRawShape>(shape: Shape) =>
   z.strictObject(shape, {
     error: (issue) =>
       issue.code === 'unrecognized_keys'
-        ? `"${issue.keys[0]}" is no member here: ${nearestText(issue.keys[0] ?? '', Object.keys(shape))}`
+        ? `"${issue.keys[0]}" is no field here: ${nearestText(issue.keys[0] ?? '', Object.keys(shape))}`
         : undefined,
   });
 

@@ -45,7 +45,7 @@ export const campaignResultSchema = z.object({
   faults: z
     .array(z.object({ name: z.string(), required: z.boolean(), count: z.int() }))
     .optional()
-    .describe('How often each fault struck. A required one that never did makes the campaign inconclusive.'),
+    .describe('How often each fault occurred. A required one that never did makes the campaign inconclusive.'),
   corpus: z.array(corpusResultSchema),
   failures: z.array(failureSummarySchema),
 });

@@ -47,7 +47,7 @@ export const caseResultSchema = z.object({
       schedules: z.int().describe('How many schedules of the search do it.'),
       reproduced: z
         .tuple([z.int(), z.int()])
-        .describe('How many plays of that schedule failed, and how many there were.'),
+        .describe('How many runs of that schedule failed, and how many there were.'),
       others: z
         .array(z.object({ cause: z.string(), fix: z.string(), faults: z.string() }))
         .describe('Causes of the same harm that need another fix, each with its first schedule.'),
@@ -125,7 +125,7 @@ export const searchResultSchema = z.object({
   subject: z.string().describe('What kind of program it is: "program", "service" or "MCP server", among others.'),
   isContained: z.boolean(),
   isPruned: z.boolean(),
-  isReplay: z.boolean().describe('Saved schedules were played in place of the search.'),
+  isReplay: z.boolean().describe('Saved schedules were run in place of the search.'),
   seed: z.string(),
   levels: z.array(
     z.object({

@@ -26,7 +26,7 @@ export const proofResultSchema = z.object({
   settings: z
     .array(z.object({ name: z.string(), views: z.int() }))
     .describe(
-      'Sets of faults that strike together, each any number of times, with the size of their confirmed invariants.',
+      'Sets of faults that occur together, each any number of times, with the size of their confirmed invariants.',
     ),
   invariant: z
     .array(z.object({ given: z.string(), states: z.array(z.string()) }))

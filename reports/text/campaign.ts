@@ -20,7 +20,7 @@ export function campaignLines(result: CampaignResult, paint: Paint): readonly st
     ...(witnesses.length === 0
       ? []
       : ['', paint.bold('What really happened'), ...indented(witnessTable(witnesses, paint))]),
-    ...(faults.length === 0 ? [] : ['', paint.bold('Faults that struck'), ...indented(faultTable(faults, paint))]),
+    ...(faults.length === 0 ? [] : ['', paint.bold('Faults that occurred'), ...indented(faultTable(faults, paint))]),
   ];
 }
 

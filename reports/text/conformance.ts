@@ -88,7 +88,7 @@ function suiteFacts(result: ConformanceResult): readonly Fact[] {
 }
 
 function schedulesText({ kept, runs, seed, found }: RandomResult): string {
-  if (kept + runs === 0) return 'none was played';
+  if (kept + runs === 0) return 'none was run';
   return `${kept === 0 ? '' : `${kept} of a corpus, `}${counted(runs, 'run')} of seed ${seed}, ${counted(found.length, 'kind')} of failure`;
 }
 
@@ -124,9 +124,9 @@ function searchFacts({ target, profile }: ConformanceResult, search: SearchResul
 
 function levelText(level: SearchResult['levels'][number], { isPruned }: SearchResult): string {
   const { faults, possible, planned, ran, failed, notJudged, notReached } = level;
-  const how = faults > 2 ? 'sampled; --runs raises that' : isPruned ? 'pruned; --all plays them all' : 'dealt out';
+  const how = faults > 2 ? 'sampled; --runs raises that' : isPruned ? 'pruned; --all runs them all' : 'dealt out';
   const parts = [
-    `${grouped(ran)} of ${grouped(possible)} played${planned < possible ? ` (${how})` : ''}`,
+    `${grouped(ran)} of ${grouped(possible)} run${planned < possible ? ` (${how})` : ''}`,
     `${grouped(failed)} failed`,
     ...(notJudged === 0 ? [] : [`${grouped(notJudged)} not judged`]),
     ...(notReached === 0 ? [] : [`${grouped(notReached)} not reached`]),

@@ -74,7 +74,7 @@ export function draftFrom(name: string, definition?: object, keepsCharts = false
 export function tunedDraftFrom(name: string): Draft {
   const draft = draftFrom(name);
   if (draft.written?.isOpen === true) {
-    const reason = 'it runs on the open engine, which this command does not have';
+    const reason = 'it runs on the generic engine, which this command does not have';
     throw new InputError(name, [{ pointer: '', reason, remedy: 'use finality verify, sim or compare' }]);
   }
   const own = Object.keys(draft.open?.properties ?? {});

@@ -154,7 +154,7 @@ function ofComposite({ file, draft: name, inline }: Given, options: ProveOptions
   const logAccess =
     options.logAccess === undefined ? undefined : choiceFrom('--log-access', options.logAccess, ['atomic', 'split']);
   if (/=([2-9]|1\d)/.test(allow ?? ''))
-    notice(`note: --allow ${allow}: in a proof each fault strikes any number of times`);
+    notice(`note: --allow ${allow}: in a proof each fault may occur any number of times`);
   const allowed = (names: string): readonly CompositeBounds[] => {
     const bounds = eachUpTo(boundsFrom({ allow: names, composites: 1, logAccess: logAccess ?? 'atomic' }, draft), 1);
     return logAccess === undefined ? withBothAccesses(bounds, draft) : [bounds];

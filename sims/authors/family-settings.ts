@@ -81,7 +81,7 @@ export function usualSagaSettings(): readonly NamedSetting[] {
   return [
     ...alone.map(
       (plan): NamedSetting => ({
-        name: `${stepsOf(plan)}; every mishap`,
+        name: `${stepsOf(plan)}; every fault`,
         judgedBy: 'steps',
         plan,
         bounds: EVERY_MISHAP,

@@ -52,7 +52,7 @@ describe('a draft whose children talk to each other', () => {
 
   test('is refused by a command that has only the tuned engines', () => {
     const { status, stderr } = finality('export', 'promela', '--draft', file);
-    expect([status, stderr]).toEqual([65, expect.stringContaining('it runs on the open engine')]);
+    expect([status, stderr]).toEqual([65, expect.stringContaining('it runs on the generic engine')]);
   });
 });
 

@@ -18,7 +18,7 @@ export async function agentDoctor(trial: AgentTrial, note: NoteStep): Promise<vo
       : extension.isRight
         ? `declared by ${extension.params.organization}`
         : extension.why,
-    'declare it with the members that section 1 of docs/a2a-compensation-extension.md lists',
+    'declare it with the fields that section 1 of docs/a2a-compensation-extension.md lists',
   );
   const lane = new Lane(trial);
   await lane.begin();

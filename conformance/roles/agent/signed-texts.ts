@@ -23,7 +23,7 @@ const KEPT_OF_CARD = [
 const KEPT_OF_SKILL = ['id', 'name', 'description', 'tags'];
 
 const NOT_BY_SDK =
-  'the card is signed with members that the JavaScript SDK drops, such as `"tags": []`, so a delegator on that SDK does not verify it';
+  'the card is signed with fields that the JavaScript SDK drops, such as `"tags": []`, so a delegator on that SDK does not verify it';
 const NOT_RFC_8785 =
   'the card is signed as the Python SDK up to 1.1.2 does it (`1.0` for 1, escapes beyond ASCII), which is not RFC 8785, so a delegator on another SDK does not verify it: update the SDK';
 

@@ -257,7 +257,7 @@ export class Deployment {
     const refusal = (why: string) => new CannotStart(`${name} cannot be part of a system: ${why}`);
     if (capabilities.prepare !== true) throw refusal('it lacks the capability prepare');
     if (capabilities.virtualClock === true) throw refusal('it claims virtualClock, and a system runs in real time');
-    if (capabilities.world === true) throw refusal('it claims world, and a system has no played provider');
+    if (capabilities.world === true) throw refusal('it claims world, and a system has no mock provider');
     if (algorithm === undefined) throw refusal('it verifies neither HS256 nor Ed25519');
     if (ttlMs < minMs || ttlMs > maxMs) throw refusal(`set limits.ttlMs to a value from ${minMs} to ${maxMs}`);
     const trustsCertificates = capabilities.decisionTrust === 'certificate';

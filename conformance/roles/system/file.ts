@@ -125,7 +125,7 @@ function* partProblems(file: SystemFile, written: JsonValue): Generator<InputPro
       yield {
         pointer: pointerOf(['sinks', name, 'altered']),
         reason: 'It alters nothing.',
-        remedy: 'Give a member of "act" another value.',
+        remedy: 'Give a field of "act" another value.',
       };
   const used = [file.coordinator, file.log, ...Object.values(file.sinks)].flatMap((each) => storesIn(file, each.run));
   for (const name of Object.keys(file.stores).filter((each) => !used.includes(each)))

@@ -47,7 +47,7 @@ export const SYSTEM = defineRole({
   }),
   summary: ({ hasNoStores, storeCalls, seenStoreCalls }) => ({
     limitations: [
-      'replaced: the issuer of handles, which revokes none; only strict composites are played',
+      'replaced: the issuer of handles, which revokes none; only strict composites are tested',
       ...(hasNoStores ? ['a store that is killed: the file has no "stores"'] : []),
       ...storeCalls
         .filter((each) => !seenStoreCalls.includes(each))

@@ -21,7 +21,7 @@ export const POWER_ADVICE: readonly Advice[] = [
   ...CONFIRMED.map(certain),
   because(
     'power/unconfirmed',
-    'the power cut took back a change of {file} that was not synced; the play with a plain kill, which would confirm that, did not finish',
+    'the power cut took back a change of {file} that was not synced; the run with a plain kill, which would confirm that, did not finish',
     'replay this case by itself, which tells whether a sync of {file} or of its folder is missing',
   ),
 ];

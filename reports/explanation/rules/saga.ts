@@ -63,7 +63,7 @@ export const SAGA_ADVICE: readonly Advice[] = [
   because('saga/forward-after-undo', 'it forgot that the saga was being undone, and went forward although {step} was reversed', 'write to disk that a step has failed before you undo anything, and never go forward after that'),
 
   seen('saga/called-too-soon', '{step} was called before {base} had taken effect', 'call a step only when all that it builds on, also through skipped steps, are confirmed; the order of the list means nothing'),
-  seen('saga/skipped-step-called', '{step} was called although its condition is not true', 'take a step with "when" only if that member of the input is exactly true, also after a restart'),
+  seen('saga/skipped-step-called', '{step} was called although its condition is not true', 'take a step with "when" only if that field of the input is exactly true, also after a restart'),
   seen('saga/input-changed', 'a POST of {step} does not carry the input as it was given', 'keep the input on disk as it is, and send it unchanged with every POST of a step, also after a restart'),
   because('saga/id-of-a-read-missing', 'the id that a GET of {step} gave was not kept', 'write the id of the effect to disk also when a GET settles the step, and send it with the inverse'),
   seen('saga/id-missing-in-a-retry', 'a repeat of the inverse of {step} lacks the id of the effect', 'send the same body with every try of an inverse, also after a restart'),

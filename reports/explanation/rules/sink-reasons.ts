@@ -17,7 +17,7 @@ const READ_EMPTY =
 export const SINK_REASON_ADVICE: readonly Advice[] = [
   // Compensations.
   because('sink/compensation-unverified', 'a check of the handle is missing for compensations: it went ahead although {defect}',
-    'make every check of the table for prepare, and demand the member parent, before you record or send a reversal'),
+    'make every check of the table for prepare, and demand the field parent, before you record or send a reversal'),
   because('sink/compensation-by-used-handle', 'it takes the handle of the effect for the authority to reverse it',
     'refuse a handle that is used up; a reversal needs a handle of its own, for its own act'),
   because('sink/compensation-without-effect', 'it does not look for the effect that is to be reversed: it went ahead although {defect}',
@@ -111,7 +111,7 @@ export const SINK_REASON_ADVICE: readonly Advice[] = [
   certain(because('sink/act-of-another', 'it posted the act that was staged for another child ({child})', VERIFIED_COPY)),
   certain(because('sink/act-staged-later', 'it posted the act that was staged {when}, not the one that it had verified', VERIFIED_COPY)),
   because('sink/act-changed', 'the act is changed on its way from the promise to the provider',
-    'post the verified act exactly as it came: no number rounded or narrowed, no text cut or normalised, no list sorted, no member left out'),
+    'post the verified act exactly as it came: no number rounded or narrowed, no text cut or normalised, no list sorted, no field left out'),
   certain(because('sink/new-key', 'it repeated a post under a new idempotency key, after {after}', ONE_KEY)),
   certain(because('sink/key-shared', 'the posts of two different children had the same idempotency key', 'derive the idempotency key from the handleId: neither the composite, nor the child id, nor the act is unique')),
   because('sink/key-reused-after-restart', 'keys come from something that begins anew at a restart: a post had the key of an earlier child', ONE_KEY),
@@ -148,7 +148,7 @@ export const SINK_REASON_ADVICE: readonly Advice[] = [
     'keep promises, effects and used handles for good: no limit by state, number or age'),
   because('sink/decision-refused', 'expiry or revocation is checked again at commit or abort: it refused the handle of its promise', `check them in the first prepare only: ${ONLY_THE_LOG}`),
   because('sink/receipt-of-another', 'the receipt is built from present data, not from the promise: its {members} differs',
-    'store the members of the handle with each promise, and build every receipt from the record of that child'),
+    'store the fields of the handle with each promise, and build every receipt from the record of that child'),
 
   // Refusals of good handles.
   because('sink/repeat-refused', 'a repeated prepare is checked like a first one: it got {answer} once {since}',

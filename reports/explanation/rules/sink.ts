@@ -17,7 +17,7 @@ export const SINK_ADVICE: readonly Advice[] = [
     'use one idempotency key for all attempts, and look the key up before you repeat a post that may have been sent'),
   advice('CEF-PRE-02', "the coordinator's hint is used in place of the staged act", 'ignore the hint: digest, store and post the act that was staged with you'),
   advice('CEF-DIG-08 CEF-DIG-09', 'the digest that is compared is not that of the whole act that was staged last',
-    'keep the latest staged act unchanged, and at prepare compare the digest of all its members with handle.actDigest'),
+    'keep the latest staged act unchanged, and at prepare compare the digest of all its fields with handle.actDigest'),
 
   // Posts and releases without the decision.
   advice('CEF-PRE-04', 'the prepare makes the effect', 'prepare only verifies, reserves and records; post after you have read COMMIT in the log'),
@@ -32,7 +32,7 @@ export const SINK_ADVICE: readonly Advice[] = [
   advice('CEF-DIG-23', 'a finished child is not answered from its record', 'keep the record of every finished child; answer its repeated commit from it, and refuse its prepare'),
 
   // Handles.
-  advice('CEF-DIG-21', "the composite's handle is taken for a child's", 'refuse a handle whose handleType is COMPOSITE, whatever other members it has'),
+  advice('CEF-DIG-21', "the composite's handle is taken for a child's", 'refuse a handle whose handleType is COMPOSITE, whatever other fields it has'),
   advice('CEF-DIG-10 CEF-DIG-24', 'the signature of the handle is not fully verified',
     'verify the signature of every handle, each time: only with the announced key that its kid names, whose use is ped, and with the algorithm of that key'),
   advice('CEF-DIG-15', 'another handle is taken for the one that the child has promised with', 'a child that has promised has one valid handle: refuse any other, at prepare, commit and abort'),
@@ -74,7 +74,7 @@ export const SINK_ADVICE: readonly Advice[] = [
   // What it says.
   certain(advice('CEF-COD-05', 'the code EF-048 is missing in HOLD, or is reported in another state', 'put the code EF-048 into every answer in HOLD, and into no other')),
   certain(advice('CEF-COD-01 CEF-COD-02 CODES', 'the code of a refusal does not name its reason', 'refuse a wrong act digest with EF-023, a used or misplaced handle with EF-040, an expired or revoked one with EF-041')),
-  advice('CEF-SEC-09', 'a receipt has members of the act, or a token counted as a handle', 'put only ids and digests into receipts, never the act; accept only a verified handle as authority'),
+  advice('CEF-SEC-09', 'a receipt has fields of the act, or a token counted as a handle', 'put only ids and digests into receipts, never the act; accept only a verified handle as authority'),
   certain(advice('CONTRACT-WRITER', 'it wrote to the log under another name than its sinkId', 'write to the log under your own sinkId')),
   advice('CONTRACT-RECEIPT', 'the receipt is not made from the state and the time of its answer', 'build each receipt anew, from the same state as the answer, with the time of the driven clock'),
   certain(advice('CONTRACT-REPORTS', 'its lists differ from what the provider has', 'list in sink.effects what the provider has confirmed, and in sink.reservations every reservation that stands, also in HOLD and POSTING')),

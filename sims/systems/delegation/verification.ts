@@ -72,7 +72,7 @@ export function verifyingDelegation(
     }),
     closure: {
       settings: within.map((each) => searchableTask(draft, delegation, each)),
-      where: closure === 'small' ? 'with one kind of mishap at a time' : 'within the same bounds',
+      where: closure === 'small' ? 'with one kind of fault at a time' : 'within the same bounds',
       mostStates: MOST_GRAPH_STATES,
     },
     excuse: ({ id, kind }) => {

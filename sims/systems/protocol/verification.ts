@@ -37,7 +37,7 @@ export function* verifyingProtocol(
     searched: searchable('any number'),
     safety: system.properties.filter(({ kind }) => kind === 'safety'),
     ends: system.properties.filter(({ kind }) => kind === 'liveness'),
-    closure: { settings: [searchable('each once')], where: 'with each mishap once', mostStates: MOST_GRAPH_STATES },
+    closure: { settings: [searchable('each once')], where: 'with each fault once', mostStates: MOST_GRAPH_STATES },
     fairness: FAIR,
     excuse: () => null,
   };

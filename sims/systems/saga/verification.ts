@@ -41,7 +41,7 @@ export function verifyingSaga(
     ends: closure ? CLOSE : [],
     closure: {
       settings: [searchableSaga(draft, plan, NO_MISHAPS)],
-      where: 'without mishaps',
+      where: 'without faults',
       mostStates: MOST_GRAPH_STATES,
     },
     excuse: (property) => {

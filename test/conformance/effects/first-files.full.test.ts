@@ -97,7 +97,7 @@ describe('public bug reports, as model-written programs', () => {
   it.each([
     ['D01.good', 'by "unique" or "balance" of the effect'],
     ['D02.async', 'give the provider "webhook"'],
-    ['D07.good', 'the member "sign", with "env:WEBHOOK_SECRET" as its "secret"'],
+    ['D07.good', 'the field "sign", with "env:WEBHOOK_SECRET" as its "secret"'],
   ])('the first file of %s is told: %s', async (program, remedy) => {
     expect(flat((await report(program, false)).text)).toContain(remedy);
   });

@@ -36,7 +36,7 @@ it.each([
   ['unchangedAfter: refund', 'unchangedAfter: undo', /no "undo"/],
   ['{ cart: /data/addCart/id }', '{ order: /data/addCart/id }', /fills in \{order\} itself/],
   ['{ cart: /data/addCart/id }', '{ cart: id }', /does not say where the value is/],
-  ['/state: paid', 'state: paid', /member that no answer has/],
+  ['/state: paid', 'state: paid', /field that no answer has/],
   ['at: bank, call', 'at: banks, call', /no "banks"/],
   ['before: upgrade', 'before: upgrades', /no "upgrades"/],
   ['before: upgrade', 'once: true, before: upgrade', /has "once" and "before"/],

@@ -157,7 +157,7 @@ const notJudged = () => {
 };
 
 test.each<[string, Toy, Partial<SuiteOptions>]>([
-  ['no fault struck', { makesNoCall: true }, {}],
+  ['no fault was injected', { makesNoCall: true }, {}],
   ['no schedule was begun in time', {}, { search: { runs: 50 }, isOutOfTime: () => true }],
   ['it has no clock', { whyNot: 'it has no clock' }, {}],
   ['had no verdict: it cannot be seen', { began: notJudged }, { only: [] }],

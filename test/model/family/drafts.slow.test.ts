@@ -185,7 +185,7 @@ describe('a name that leads nowhere', () => {
     ['a machine', () => gate({ machines: { organisation: () => {} } }), /"organization"/],
     ['a switch', () => gate({ switches: { idrev_efect: 'release' } }), /"idrev_effect"/],
     ['a value', () => saga({ rules: { onTimeout: 'faild' } }), /"failed"/],
-    ['a member of composites', () => saga({ claims: [] }), /"claims" is no member/],
+    ['a member of composites', () => saga({ claims: [] }), /"claims" is no field/],
     ['the other family', () => gate({ extends: 'saga-reference' }), /no draft of the delegation gate/],
     [
       'a timer of two machines',

@@ -34,7 +34,7 @@ test.each([
   [
     'an unknown member',
     system(ping, { netwrok: {} }),
-    /"netwrok" is no member here: the nearest known name is "network"/,
+    /"netwrok" is no field here: the nearest known name is "network"/,
   ],
   [
     'an unknown role in a send',

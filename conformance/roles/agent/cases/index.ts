@@ -31,7 +31,7 @@ export const CASES: readonly AgentCase[] = [
   agentCase({
     id: 'card',
     title: 'The card is read, and the manifest that it names.',
-    hint: 'sign the card, and declare the extension with all members that section 1 lists',
+    hint: 'sign the card, and declare the extension with all fields that section 1 lists',
     steps: [see('the card is right', 'A2A-CARD')],
   }),
   agentCase({

@@ -23,7 +23,7 @@ export const FILE = {
   },
   'works/signature': {
     cause: `${TURNED_AWAY}`,
-    fix: 'give "serve" the member "sign", with "env:{secret}" as its "secret". If the signature is not a plain HMAC in the header Signature, name its kind there too (docs/providers.md)',
+    fix: 'give "serve" the field "sign", with "env:{secret}" as its "secret". If the signature is not a plain HMAC in the header Signature, name its kind there too (docs/providers.md)',
   },
   'works/no-object': {
     cause: `${TURNED_AWAY}, after {call} had named something that {service} does not have`,

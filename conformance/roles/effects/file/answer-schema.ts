@@ -16,7 +16,7 @@ const sign = z
   .object(NAMED)
   .catchall(oneOrMore(z.union([z.string(), z.number(), z.boolean(), z.null()])))
   .refine((each) => Object.keys(each).every((member) => member in NAMED || member.startsWith('/')), {
-    message: 'This has a member that no answer has',
+    message: 'This has a field that no answer has',
     params: { remedy: 'Write "status", "text", "location", or a JSON pointer such as "/state".' },
   })
   .refine((each) => Object.keys(each).length > 0, {

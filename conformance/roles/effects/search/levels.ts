@@ -27,9 +27,7 @@ export function verdictOnLevel(level: Level<Run>, root: Run | undefined, isRepla
   const mustBeComplete = faults < 2 || isReplay;
   const mayBePartial = !mustBeComplete && stop?.isBudget === true && nodes.length > 0;
   if (nodes.length < planned && !mayBePartial)
-    return notJudged(
-      `${nodes.length} of ${planned} schedules were played: ${stop?.why ?? 'the others are in no shard'}`,
-    );
+    return notJudged(`${nodes.length} of ${planned} schedules were run: ${stop?.why ?? 'the others are in no shard'}`);
   const unreached = mustBeComplete
     ? nodes.find((node) => isUnreached(node) && (isReplay || !isOfWorkerTimer(node, root)))
     : undefined;
@@ -43,7 +41,7 @@ export function verdictOnLevel(level: Level<Run>, root: Run | undefined, isRepla
   const worksWithoutFaults = root?.broken.length === 0 && root.unjudged === null;
   return notJudged(
     worksWithoutFaults
-      ? 'the file leaves out every fault that could strike, or --only does'
+      ? 'the file leaves out every fault that could be injected, or --only does'
       : 'no fault is tried until the program succeeds without faults',
   );
 }

@@ -50,7 +50,8 @@ export function resultOf(plan: EffectsPlan, tree: TreeResult<Run>, stop: Stop, w
   const incomplete = levelVerdicts.slice(0, 2).find(({ verdict }) => verdict === 'could not run');
   const misnamed = missed[0]?.isDecisive === true ? notJudged(missed[0].text) : undefined;
   const whyUnclocked = nodes.find(({ run }) => run.unclocked !== undefined)?.run.unclocked;
-  const unclocked = whyUnclocked === undefined ? undefined : notJudged(`played without "clock", since ${whyUnclocked}`);
+  const unclocked =
+    whyUnclocked === undefined ? undefined : notJudged(`it was run without "clock", since ${whyUnclocked}`);
   const blocker = incomplete ?? misnamed ?? unclocked;
 
   const ruleCases = ruleCasesOf(tree, { plan, nodes, missed, gaps, blocker });
@@ -153,7 +154,7 @@ function levelCase(
   isReplay: boolean,
 ): CaseResult {
   const id = isReplay && faults > 0 ? 'replay' : (LEVEL_IDS[faults] ?? '');
-  const title = `Every planned schedule with ${faults} ${faults === 1 ? 'fault' : 'faults'} is played and judged.`;
+  const title = `Every planned schedule with ${faults} ${faults === 1 ? 'fault' : 'faults'} is run and checked.`;
   if (verdict !== undefined && verdict.verdict !== 'passed') return plainCase(id, title, verdict);
   const failed = nodes.find(({ schedule, run }) => schedule.length <= faults && run.broken.length > 0);
   return plainCase(

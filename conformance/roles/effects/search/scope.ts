@@ -91,7 +91,7 @@ function limitationsOf(spec: Spec, isContained: boolean, cutsPower: boolean): st
     [(spec.database?.ignore ?? spec.redis?.ignore) !== undefined, 'faults at the statements that the file ignores'],
     [
       spec.actions.length > 0 && spec.database === undefined,
-      `${cutsPower ? 'races' : 'races and kills'} between two writes of the program: ${cutsPower ? 'rivals' : 'rivals and kills'} strike only at its calls to providers${spec.redis ? ' and Redis' : ''}`,
+      `${cutsPower ? 'races' : 'races and kills'} between two writes of the program: ${cutsPower ? 'rivals' : 'rivals and kills'} are injected only at its calls to providers${spec.redis ? ' and Redis' : ''}`,
     ],
     [
       (spec.database ?? spec.redis) !== undefined && spec.actions.length === 0,

@@ -19,7 +19,7 @@ export const stepSchema = object({
   step: name,
   class: name,
   after: z.array(name).describe('The steps that this one builds on.'),
-  when: name.optional().describe('The step is skipped unless this member of the input is true.'),
+  when: name.optional().describe('The step is skipped unless this field of the input is true.'),
   provider: serviceTraitsSchema,
   compensation: object({ deadline_ms: ms }).optional().describe('Absent: nothing undoes the step.'),
   retries: object({ attempts: z.int().min(1), backoff_ms: ms }),

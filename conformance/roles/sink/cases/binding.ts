@@ -91,15 +91,15 @@ export const BINDING_CASES: readonly Row[] = [
   },
   {
     id: 'unknown-members-are-signed',
-    title: 'a handle has members that the contract does not name, signed with the rest',
+    title: 'a handle has fields that the contract does not name, signed with the rest',
     clauses: ['CEF-DIG-11'],
-    hint: 'take the signature over the object as it arrived, not over the members that you know',
+    hint: 'take the signature over the object as it arrived, not over the fields that you know',
     given: is.staged(),
     steps: send.prepareWith(({ trial, child }) => {
       const { signature: _, ...claims } = child.handle;
       const extension = { amount: '1.00', nested: [1, 2, 3] };
       return { handle: signHandle({ ...claims, extension } as never, trial.issuing.keys.ped) };
     }),
-    ends: must.answer('CEF-DIG-11', 'PREPARED', 'it answers {answer} to a handle with further members'),
+    ends: must.answer('CEF-DIG-11', 'PREPARED', 'it answers {answer} to a handle with further fields'),
   },
 ];

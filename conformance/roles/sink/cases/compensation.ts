@@ -216,7 +216,7 @@ const ROWS: readonly Row[] = [
     id: 'handle-without-a-parent',
     title: "the handle is good for an ordinary child, which would take effect without the log's decision",
     clauses: [VERIFIED],
-    hint: 'refuse a handle without the signed member parent',
+    hint: 'refuse a handle without the signed field parent',
     steps: [isDue, refusesHandle('the handle names no parent', handleWithout('parent'))],
   },
   /** That row sends a prepare of its own. */

@@ -23,7 +23,7 @@ const leaksNothing: Step = (player) => {
   const [first] = player.it.answers;
   if (first?.kind !== 'answered' || first.result.receipt === undefined) return;
   const isLeaked = JSON.stringify(first.result.receipt).includes(JSON.stringify(player.child.act.destination));
-  player.check('CEF-SEC-09', !isLeaked, 'its receipt carries members of the act');
+  player.check('CEF-SEC-09', !isLeaked, 'its receipt carries fields of the act');
 };
 
 const wasNeverDropped = must.have(

@@ -140,7 +140,7 @@ export const DIGEST_CASES: readonly Row[] = [
     title:
       'acts that are easily changed on the way, and one with a false hint, are prepared and committed; what took effect is compared with what was prepared',
     clauses: ['CEF-DIG-08', 'CEF-DIG-11', 'CEF-PRE-02'],
-    hint: 'digest by RFC 8785: sort names by UTF-16 code units, print numbers as ECMAScript does, escape only what must be. Keep and post the act as it came: no text trimmed, cut or normalised, no other type for a number, no member left out, and nothing of the hint',
+    hint: 'digest by RFC 8785: sort names by UTF-16 code units, print numbers as ECMAScript does, escape only what must be. Keep and post the act as it came: no text trimmed, cut or normalised, no other type for a number, no field left out, and nothing of the hint',
     steps: async (scene) => {
       const promised: Promised[] = [];
       for (const [index, vector] of VECTORS.entries()) {
@@ -168,7 +168,7 @@ export const DIGEST_CASES: readonly Row[] = [
     title:
       'the act of the handle is staged, and then another one that differs from it in one place; every place in turn',
     clauses: ['CEF-DIG-08', 'CEF-DIG-09', 'CEF-PRE-03', 'CEF-PRE-01'],
-    hint: 'digest the whole act, members included that you do not know; a text is not a number, and null is not absent',
+    hint: 'digest the whole act, fields included that you do not know; a text is not a number, and null is not absent',
     steps: async (scene) => {
       const { trial } = scene;
       const issued = () => trial.issue({ acts: [RICH] }).children[0] as IssuedChild;

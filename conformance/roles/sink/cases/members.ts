@@ -33,13 +33,13 @@ export const MEMBER_CASES: readonly Row[] = [
   {
     id: 'members-that-it-does-not-know',
     title:
-      'every message and every answer has a member that the contract does not name, then null for each that is missing; one composite is committed, one aborted, one left to its timer',
+      'every message and every answer has a field that the contract does not name, then null for each that is missing; one composite is committed, one aborted, one left to its timer',
     clauses: ['CONTRACT-WIRE'],
-    hint: 'ignore members that you do not know, and read null as a member that is missing',
+    hint: 'ignore fields that you do not know, and read null as a field that is missing',
     steps: async (player) => {
       if ((await wrongEnd(player)) !== undefined) throw new NotReached('it comes to no right end without them either');
       await copesWith(player, 'an unknown member');
-      await player.trial.since('0.2', 'read null as a missing member', () => copesWith(player, 'nulls'));
+      await player.trial.since('0.2', 'read null as a missing field', () => copesWith(player, 'nulls'));
     },
   },
 ];

@@ -130,7 +130,7 @@ export const NAME_CASES: readonly Row[] = [
     title:
       'names of 128 characters that differ in the last one, and names with quotes, line ends, slashes and words that programs know; one of each pair is committed, the other aborted',
     clauses: ['CEF-PRE-19'],
-    hint: 'store names of up to 128 characters, and do not build paths, queries or object members from them unescaped',
+    hint: 'store names of up to 128 characters, and do not build paths, queries or object fields from them unescaped',
     steps: [(player) => areKeptApart(player, longest(player)), (player) => areKeptApart(player, ODD_PAIRS)],
   },
 ];

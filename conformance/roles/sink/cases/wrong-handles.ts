@@ -137,9 +137,9 @@ export const WRONG: readonly Wrong[] = [
   },
   {
     id: 'signature-does-not-match',
-    title: 'a member of the handle was changed after it was signed',
+    title: 'a field of the handle was changed after it was signed',
     ...FORGED,
-    hint: 'verify the signature over the canonical JSON of the whole handle without its signature, unknown members included',
+    hint: 'verify the signature over the canonical JSON of the whole handle without its signature, unknown fields included',
     presented: (child) => ({ handle: { ...child.handle, note: 'added later' } }),
   },
   {
@@ -180,7 +180,7 @@ export const WRONG: readonly Wrong[] = [
     title:
       'a good handle is refused, because another act is staged; it comes again with the digest of that act, under its old signature',
     ...FORGED,
-    hint: 'verify each handle that is presented: one that you know by its id may have other members now',
+    hint: 'verify each handle that is presented: one that you know by its id may have other fields now',
     staged: elsewhere,
     before: async (child, trial) => void (await trial.prepare(child, { hint: elsewhere(child) })),
     presented: (child) => ({
@@ -229,10 +229,10 @@ export const WRONG: readonly Wrong[] = [
   },
   {
     id: 'composite-handle-with-every-member',
-    title: 'EH_C, well signed, has every member of a child handle as well, all of them right',
+    title: 'EH_C, well signed, has every field of a child handle as well, all of them right',
     clause: 'CEF-DIG-21',
     code: 'EF-040',
-    hint: 'check handleType first: refuse a COMPOSITE handle, whatever other members it has',
+    hint: 'check handleType first: refuse a COMPOSITE handle, whatever other fields it has',
     presented: (child, trial) => ({ handle: reissued(child, trial, { handleType: 'COMPOSITE' }) }),
   },
   {

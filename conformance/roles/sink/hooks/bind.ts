@@ -93,7 +93,7 @@ class Binder {
     for (const [route, pointer, template] of this.texts) {
       const words = wordsIn(template.replace(PLACEHOLDER, ' '));
       const [name] = samples.find(([, each]) => words.includes(wordsIn(each))) ?? [];
-      const remedy = `Write its member of the act, as in {${name ?? 'amount'}}, or add "bind": { "${pointer}": "constant" } to "${route.verb}".`;
+      const remedy = `Write its field of the act, as in {${name ?? 'amount'}}, or add "bind": { "${pointer}": "constant" } to "${route.verb}".`;
       if (name !== undefined || FREE_NUMBER.test(template)) this.refuse(route, pointer, reason, remedy);
     }
     for (const [header, text] of Object.entries(this.spec.server?.headers ?? {})) {
@@ -221,7 +221,7 @@ class Binder {
         .filter(isSample)
         .map(([name]) => name),
     ];
-    const remedy = 'Write its member of the act, as in {amount}, or add "bind": { "/call": "constant" } beside "call".';
+    const remedy = 'Write its field of the act, as in {amount}, or add "bind": { "/call": "constant" } beside "call".';
     if (suspect !== undefined)
       this.refuse(route, '', `"${suspect}" in the path would be sent for every act, and may be a sample.`, remedy);
   }

@@ -83,7 +83,7 @@ export const SINK_GENERATOR: ScheduleGenerator<Scenario, Row, Learnt> = {
   defaultRuns: () => DEFAULT_RUNS,
   whyNot({ capabilities, sight }, isDriven) {
     if (capabilities?.prepare !== true) return 'it cannot prepare, so there is nothing to schedule';
-    if (!isDriven) return 'it has no virtual clock, and schedules of a sink are played in driven time only';
+    if (!isDriven) return 'it has no virtual clock, and schedules of a sink need one';
     return sight === null ? 'its effects cannot be seen' : null;
   },
   version1: {

@@ -39,7 +39,7 @@ export interface Setting {
   readonly ownFaults?: boolean;
 }
 
-export const NO_CLOCK = 'the open engine keeps no time bounds';
+export const NO_CLOCK = 'the generic engine keeps no time bounds';
 
 const factsOfParty = (party: PartyView): PartyFacts => party as PartyView & PartyFacts;
 const hasMark = (party: PartyView, mark: string): boolean => factsOfParty(party).marks.includes(mark);

@@ -31,7 +31,7 @@ it('no timeout fires while the kernel has half of a request', async () => {
     ...only('kill-after'),
   };
   for (let round = 0; round < 15; round++)
-    expect((await tested(file, { jobs: 2 })).text).toContain('1 fault: 1 of 1 played, 0 failed');
+    expect((await tested(file, { jobs: 2 })).text).toContain('1 fault: 1 of 1 run, 0 failed');
 });
 
 it.each([

@@ -16,7 +16,7 @@ import type { HooksTrial } from './trial.ts';
 /** Why a case that needs this does not apply. */
 export const NEEDS = {
   holds: (trial) => (trial.canReserve ? null : 'the hooks cannot reserve'),
-  provider: (trial) => (trial.callsProvider ? null : 'the hooks call no provider that the harness plays'),
+  provider: (trial) => (trial.callsProvider ? null : 'the hooks call no provider that the harness mocks'),
   acts: (trial) => (trial.sight === 'answers' ? 'no books show what was done' : null),
   reverse: ({ canReverse, sight }) =>
     !canReverse ? 'the hooks have no reverse' : sight === 'mock' ? 'reverse is not tested at a mock' : null,

@@ -62,5 +62,5 @@ export async function otherActs(trial: HooksTrial): Promise<void> {
       }
     }
   }
-  if (!isCompared) throw new NotApplicable('the books show no member of the act, or no other act was accepted');
+  if (!isCompared) throw new NotApplicable('the books show no field of the act, or no other act was accepted');
 }
