@@ -23,29 +23,27 @@ export function* crossChecking(system: OpenSystem, searched: Verified, runs: num
   const { result } = searched;
   const known = result.properties.flatMap(({ property, verdict }) => (verdict === 'violated' ? [property] : []));
   const plan = { act: {}, scenarios: scenariosOf(system, searched), seed: '1' };
-  try {
-    const sample = yield* counting('seeded runs', sampling(system, [{ plan, runs }], known));
-    const found = [...sample.violated.values()].map((run) => replayableFailure(system, run));
-    const judged = (each: ExploredProperty): ExploredProperty =>
-      sample.violated.has(each.property)
-        ? { ...each, verdict: 'violated', excuse: `in ${sample.runs} seeded runs, though not in the search` }
-        : each;
-    return {
-      ...searched,
-      result: {
-        ...result,
-        seededRuns: sample.runs,
-        properties: result.properties.map(judged),
-        failures: [...result.failures, ...found.map(({ summary }) => summary)],
-      },
-      failingRuns: found.map(({ failure }) => failure),
-      interrupted: sample.interrupted,
-    };
-  } catch (error) {
-    /** A violation says more than a refusal would, and runs may go further than a search that has found its bounds. */
-    const isMoot = error instanceof GrowsWithoutEnd || (error instanceof SystemRefused && known.length > 0);
-    if (!isMoot) throw error;
-    const warning = `the seeded runs were given up: ${error.message}`;
-    return { ...searched, result: { ...result, warnings: [...(result.warnings ?? []), warning] } };
-  }
+  /** A violation says more than a refusal would, and runs may go further than a search that has found its bounds. */
+  const endsRuns = (error: unknown): error is Error =>
+    error instanceof GrowsWithoutEnd || (error instanceof SystemRefused && known.length > 0);
+  const sample = yield* counting('seeded runs', sampling(system, [{ plan, runs }], known, endsRuns));
+  const found = [...sample.violated.values()].map((run) => replayableFailure(system, run));
+  const judged = (each: ExploredProperty): ExploredProperty =>
+    sample.violated.has(each.property)
+      ? { ...each, verdict: 'violated', excuse: `in ${sample.runs} seeded runs, though not in the search` }
+      : each;
+  const warning =
+    sample.endedBy && `the seeded runs were given up after ${sample.runs} of ${runs}: ${sample.endedBy.message}`;
+  return {
+    ...searched,
+    result: {
+      ...result,
+      seededRuns: sample.runs,
+      properties: result.properties.map(judged),
+      failures: [...result.failures, ...found.map(({ summary }) => summary)],
+      ...(warning && { warnings: [...(result.warnings ?? []), warning] }),
+    },
+    failingRuns: found.map(({ failure }) => failure),
+    interrupted: sample.interrupted,
+  };
 }
