@@ -1,6 +1,6 @@
 /** Packages that are too heavy for a dependency: they are installed when a test asks for them, and they are kept with node_modules. */
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readlinkSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
@@ -18,14 +18,47 @@ export function npm(words: readonly string[], cwd: string): void {
   execFileSync('npm', [...words, '--no-audit', '--no-fund'], { cwd, env, stdio: ['ignore', 'ignore', 'inherit'] });
 }
 
+/** Whether the process whose id is the target of this link has ended. */
+function isAbandoned(lock: string): boolean {
+  try {
+    process.kill(Number(readlinkSync(lock)), 0);
+    return false;
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code === 'ESRCH';
+  }
+}
+
+/** Test files run in several processes, and two installations into one folder would spoil each other. */
+export function exclusively(name: string, install: () => void): void {
+  const lock = join(cache, `${name}.lock`);
+  mkdirSync(cache, { recursive: true });
+  for (;;) {
+    try {
+      symlinkSync(String(process.pid), lock);
+      break;
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
+      if (isAbandoned(lock)) rmSync(lock, { force: true });
+      else Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 200);
+    }
+  }
+  try {
+    install();
+  } finally {
+    rmSync(lock, { force: true });
+  }
+}
+
 /** The folder that has them. Its name must change with `packages` and `more`, which goes into its package.json. */
 export function installed(name: string, packages: readonly string[], more: object = {}): string {
   const folder = join(cache, name);
-  /** Written last by npm. */
-  if (existsSync(join(folder, 'package-lock.json'))) return folder;
-  mkdirSync(folder, { recursive: true });
-  writeFileSync(join(folder, 'package.json'), JSON.stringify({ private: true, type: 'module', ...more }));
-  npm(['install', '--ignore-scripts', '--prefer-offline', ...packages], folder);
+  exclusively(name, () => {
+    /** Written last by npm. */
+    if (existsSync(join(folder, 'package-lock.json'))) return;
+    mkdirSync(folder, { recursive: true });
+    writeFileSync(join(folder, 'package.json'), JSON.stringify({ private: true, type: 'module', ...more }));
+    npm(['install', '--ignore-scripts', '--prefer-offline', ...packages], folder);
+  });
   return folder;
 }
 
@@ -33,10 +66,11 @@ export function installed(name: string, packages: readonly string[], more: objec
 export function fromCondaForge(pinned: string): string {
   const folder = join(cache, pinned.replace('=', '-'));
   const done = join(folder, 'installed');
-  if (!existsSync(done)) {
+  exclusively(pinned, () => {
+    if (existsSync(done)) return;
     const options = ['--quiet', '--yes', '--prefix', folder, '--override-channels', '--channel', 'conda-forge'];
     execFileSync('micromamba', ['create', ...options, pinned], { stdio: ['ignore', 'ignore', 'inherit'] });
     writeFileSync(done, '');
-  }
+  });
   return join(folder, 'bin');
 }

@@ -85,7 +85,9 @@ export async function opened(store: Store, parent: string): Promise<string> {
     });
   const nothing = () => {};
   const site = { folder: join(parent, 'site'), network: { listen } };
-  const host = { spec: {}, site, lookups: { miss: nothing }, deployment: { credentials: new Set() }, refuse: nothing };
+  const deployment = { credentials: new Set() };
+  const polls = { isLearningRoutine: false };
+  const host = { spec: {}, site, lookups: { miss: nothing }, deployment, polls, refuse: nothing };
   onTestFinished(() => store.close());
   await store.open(host as unknown as Host);
   return String(store.value(`${store.member}.url`));
