@@ -75,7 +75,7 @@ test.each([
   ['09', /Cause while book#1 waited .* book#1 then sent POST \/events/],
   [
     '10',
-    /^[^>]*> \d+ redelivery UPDATE orders [^>]*> \d+ program .* Cause .* then redelivery read .* ran "UPDATE products.* to 1 \(processing\) when redelivery ran "UPDATE orders/,
+    /^[^>]*> \d+ redelivery UPDATE orders [^>]*> \d+ program .* Cause redelivery ran "UPDATE orders .* Before that, .* cancel sent POST \/refunds .* to 1 \(processing\) when redelivery ran "UPDATE orders/,
   ],
   [
     '11',
