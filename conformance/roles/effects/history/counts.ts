@@ -1,10 +1,14 @@
-/** What a list of changes has left of one effect. */
+/**
+ * Counts what is left of one effect after a list of changes. An effect such as `charge` can have several resources, one for each
+ * id: two charges for one order are two resources. Each resource counts with the state that its last change gave it.
+ */
 import type { Effect } from '../file/spec.ts';
 import type { Change, State } from './events.ts';
 
 export interface Counts {
-  /** How many resources are held, and how many are applied. */
+  /** How many resources are held. */
   readonly held: number;
+  /** How many resources are applied. */
   readonly stands: number;
   /** Undos of something that was undone already. */
   readonly undoneAgain: number;
@@ -25,18 +29,18 @@ export function countsOf(changes: readonly Change[]): Counts {
   return { held: count('held'), stands: count('stands'), undoneAgain, phantoms };
 }
 
-/** The furthest state that one of the resources has. */
+/** The state of the effect as a whole: applied if any resource is applied, else held if any is held, and else reverted. */
 export function stateOf(changes: readonly Change[]): State {
   const { held, stands } = countsOf(changes);
   if (stands > 0) return 'stands';
   return held > 0 ? 'held' : 'gone';
 }
 
-/** Of an effect that may happen more than once, only the resource that has got furthest counts. */
+/** An effect with `atLeastOnce` may have duplicates. This keeps the changes of one resource, whose state is that of the whole effect. */
 export function withoutAllowedCopies({ atLeastOnce }: Effect, changes: readonly Change[]): readonly Change[] {
   if (atLeastOnce !== true) return changes;
-  const finalStates = [...new Map(changes.map(({ id, to }) => [id, to]))];
-  const furthest = stateOf(changes);
-  const [keptId] = finalStates.find(([, state]) => state === furthest) ?? [];
+  const finalStateById = new Map(changes.map(({ id, to }) => [id, to]));
+  const stateOfEffect = stateOf(changes);
+  const keptId = [...finalStateById.keys()].find((id) => finalStateById.get(id) === stateOfEffect);
   return changes.filter(({ id }) => id === keptId);
 }

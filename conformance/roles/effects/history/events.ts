@@ -1,4 +1,9 @@
-/** The events of a run: every call with its outcome, what arrived late, and notes on kills, starts and time. */
+/**
+ * The events that a history records. There are three types:
+ * - a `CallEvent` is a request to the program, or a call of the program to a provider or a database, with its response;
+ * - a `LateEvent` is the moment at which an earlier call takes effect after all;
+ * - a `NoteEvent` is anything else, such as a kill, a restart or a step of the clock.
+ */
 import type { FaultName } from '../../../search/faults.ts';
 import type { Verb } from '../file/spec.ts';
 import type { Money } from './money.ts';
@@ -18,7 +23,7 @@ export const NO_REPLY = 'no reply';
 /** The `reply` of a call whose caller had closed the connection when the response was ready. */
 export const HUNG_UP = 'the caller had hung up';
 
-/** Why the mock turns a request away. */
+/** Why the mock of a provider has refused a call. */
 export type Failure =
   | 'declined'
   | 'not_found'
@@ -50,12 +55,13 @@ export interface Change extends Money {
 /** What a caller can conclude from a response. `busy` means "not now", and after `unknown` it may or may not have happened. */
 export type Outcome = 'ok' | 'refused' | 'busy' | 'unknown';
 
-/** Drivers and pools send `upkeep` statements when they like, and those change no data. */
+/** `upkeep` is a statement that changes no data, such as `BEGIN`, or what a database driver or a connection pool sends on its own. */
 export type StatementKind = 'upkeep' | 'read' | 'write' | 'commit';
 
+/** What a statement does to its database. */
 export interface Access {
   readonly kind: StatementKind;
-  /** For Redis, the keys. */
+  /** The tables that it names; for Redis, the keys. */
   readonly tables: readonly string[];
   readonly connection: number | undefined;
   readonly isInTransaction: boolean;
@@ -63,22 +69,22 @@ export interface Access {
 
 /** Whether a call of the program could have got a fault. */
 export interface Exposure {
-  /** The id of its fault point. It has none if it came while no faults were tried. */
+  /** The id of its fault point. It has none if it came while the harness was injecting no faults. */
   readonly point: string | undefined;
   /** The user has excluded every fault that applies to it. */
   readonly isExcluded: boolean;
 }
 
 interface Recorded {
-  /** When it was recorded. Only the order of such times counts. A note that a report adds at the end has none. */
+  /** When it was recorded. Such times serve only to order the events. A note that a report adds at the end has none. */
   at?: number;
-  /** It came while time passed, and is a poll or a job that found nothing to do. Reports leave it out. */
+  /** It is a poll, or a job that found nothing to do, while the clock was being advanced. Reports leave it out. */
   isIdle?: true;
 }
 
 /**
- * A request of the client, a webhook, or a call or statement of the program. It is recorded when it is let through, and
- * completed when it gets its response.
+ * A request of the client, a webhook, or a call or statement of the program. It is recorded when the harness lets it through.
+ * The fields that are not `readonly` are filled in as it is carried out and gets its response.
  */
 export interface CallEvent extends Recorded {
   readonly type: 'call';
@@ -103,7 +109,7 @@ export interface CallEvent extends Recorded {
   readonly fault: FaultName | null;
   readonly exposure?: Exposure;
 
-  /** When the program sent it. It may have been held since. */
+  /** When the program sent it. This is before `at` if the harness has paused the call. */
   sentAt?: number;
   /** When it was carried out. */
   doneAt?: number;
@@ -131,7 +137,7 @@ export interface CallEvent extends Recorded {
   readonly access?: Access;
   /** The worker sends it also while it has no job: to poll, to wait for one, or as a heartbeat. It gets no fault. */
   readonly isRoutine?: boolean;
-  /** It has found a lock taken, which either never expires or which the harness then lets expire. */
+  /** It has found a lock taken. The lock `lasts` if it never expires, and `lapses` if the harness then lets it expire. */
   lock?: 'lasts' | 'lapses';
 
   // Only of requests and webhooks to the program:
@@ -144,7 +150,10 @@ export interface CallEvent extends Recorded {
   briefReply?: string;
   /** The id that a successful first request has returned. */
   id?: string | undefined;
-  /** If only the status says that it is a success: for the digest of each thing in the response, a matcher for that thing. */
+  /**
+   * Set if only the status says that the response is a success. It has an entry for each part of the response: the key is a
+   * digest of that part, and the value is a response matcher that fits it.
+   */
   shape?: Readonly<Record<string, object>>;
   /** The body and the Location of a response that is done or pending. No report has it. */
   shown?: string;
@@ -168,13 +177,13 @@ export interface NoteEvent extends Recorded {
   readonly party: string;
   /** It follows the name of the party: "is killed". */
   readonly text: string;
-  /** The same as a clause in the past, "the program was killed", if a cause may need it. */
+  /** The same as a whole clause in the past tense, such as "the program was killed", for the text of a cause. */
   readonly retold?: string;
   /** A provider lets a hold or a page expire. */
   readonly isExpiry?: true;
   /** The client injects a fault of its own here. */
   readonly isInjection?: true;
-  /** The worker's time for what is missing is over here. */
+  /** It says that the harness has waited `limits.repairMs` for the worker to make what is missing. */
   readonly isEndOfWait?: true;
   /** It tells what the program's books had in the end. */
   readonly isBookReading?: true;
@@ -208,11 +217,11 @@ export const isUnclear = ({ outcome }: CallEvent): boolean => outcome === 'unkno
 export const requestsFor = (order: string | null, events: readonly Event[]): readonly CallEvent[] =>
   callsIn(events).filter(({ from, subject }) => from === CLIENT && subject === order);
 
-/** Every retry of a request whose error was stored gets that error, so no program can be asked to know its outcome. */
+/** A provider has stored a 500 under an idempotency key. Every retry gets that error again, so no program can learn the outcome. */
 export const hasStoredError = (events: readonly Event[]): boolean =>
   callsIn(events).some(({ failure }) => failure === 'internal');
 
-/** The program's last statement in a request, if a lock that never expires has turned it away. */
+/** The last call that the program made for a request, if that call found a lock taken which never expires. */
 export function lockedOutAt(events: readonly Event[]): CallEvent | undefined {
   const last = callsIn(events).findLast(({ from, phase }) => from === PROGRAM && phase === undefined);
   return last?.lock === 'lasts' ? last : undefined;

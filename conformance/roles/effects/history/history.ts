@@ -12,7 +12,7 @@ export interface History {
   readonly operations: readonly Operation[];
   /** What the program's own records said, in the order in which they were read. */
   readonly snapshots: readonly Snapshot[];
-  /** When the harness itself was at work. Calls that came meanwhile may not be the program's. */
+  /** When the harness ran steps or commands of its own. Calls that came meanwhile may be theirs, and not the program's. */
   readonly asides: readonly Aside[];
   /** It is the run without faults, from which the search starts. */
   readonly isFaultless: boolean;
@@ -37,13 +37,13 @@ export type Limit = { readonly kind: 'calls' } | { readonly kind: 'time'; readon
 export interface Order {
   /** The `subject` of its calls. It is null if a script has only one order: then every call is for it. */
   readonly name: string | null;
-  /** If a script has several orders: its name as it is in every run. */
+  /** If a script has several orders: a name for this one that is the same in every run. */
   readonly stableName?: string;
   /** The names of the effects and books that are counted for it. */
   readonly effects: readonly string[];
-  /** A call to a provider named no order while this one and another were open, so its effects there cannot be counted. */
+  /** While this order and another were open, a call to a provider named neither. So its effects at providers cannot be counted. */
   readonly isAmbiguous: boolean;
-  /** Of a resource: the indexes of the events from its first request until the next resource was begun. */
+  /** Only for a resource: the indexes of its events, from its first request to the first request of the next resource. */
   readonly span?: Span;
 }
 
@@ -60,9 +60,9 @@ export interface Operation {
   readonly order: string | null;
   /** The state that each effect must have if it succeeds. */
   readonly claims: Readonly<Record<string, State>>;
-  /** The clearest outcome of its tries. */
+  /** The outcome over all its tries: a success is final, and a refusal gives way only to a success. */
   readonly outcome: OperationOutcome;
-  /** When an action was first sent, and when the client was through with it. A script has only the end. */
+  /** When the client first sent an action, and when it had finished with it. A script has only the end. */
   readonly began?: number | undefined;
   readonly ended?: number | undefined;
   /** Every id that a success has returned. */
@@ -71,9 +71,9 @@ export interface Operation {
   readonly isPending?: boolean;
   /** One of its responses was `pending`, whatever became of it later. */
   readonly wasPending?: boolean;
-  /** The customer has sent this action before, so its success may be the memory of the first. */
+  /** The customer has sent this action before, so its success may only be the stored response to the first time. */
   readonly isRepeat?: boolean;
-  /** The client has repeated it although nothing says that it may. */
+  /** The client has retried it, although neither the file nor the server says that a retry is safe. */
   readonly isRepeatedUnsafely?: boolean;
   /** The webhooks that it caused came only after the next request had begun. */
   readonly hasLateWebhooks?: boolean;
@@ -81,11 +81,11 @@ export interface Operation {
   readonly isUnpaid?: boolean;
   /** Its tool states `idempotentHint`. */
   readonly isHinted?: boolean;
-  /** Of a script: how its last start ended, with its last words. */
+  /** Only for a script: how its last start ended, with the last that it printed. */
   readonly exit?: string;
 }
 
-/** One reading of the program's own records and of its invariants. */
+/** One reading of the program's own records (its books and lists) and of its invariants. */
 export interface Snapshot {
   /**
    * `start`: after the steps of `given`, before the first action.
@@ -105,7 +105,7 @@ export interface Snapshot {
 export interface RecordReading {
   readonly effect: string;
   readonly order: string | null;
-  /** As if each item that exists had just been made. */
+  /** One change for each item that is held or applied, so that a record can be counted like the changes at a provider. */
   readonly changes: readonly Change[];
   /** The same in words: "1 credit for order-1a". */
   readonly text: string;
@@ -154,10 +154,13 @@ export const wasRefused = ({ outcome }: Operation): boolean => outcome === 'refu
 /** The client has not learnt whether it took effect. */
 export const isOpen = ({ outcome }: Operation): boolean => !['ok', 'refused', 'ended'].includes(outcome);
 
-const LIFE_CYCLE: Readonly<Record<WritingVerb, number>> = { do: 0, prepare: 0, commit: 1, abort: 1, undo: 2 };
+const STAGE_OF_VERB: Readonly<Record<WritingVerb, number>> = { do: 0, prepare: 0, commit: 1, abort: 1, undo: 2 };
 
-/** One action precedes another if it was over when that began. The requests for a resource follow its life cycle, however they arrive. */
+/**
+ * Whether the first operation surely comes before the second. Two actions are ordered by time: the first was over when the second
+ * began. The requests for a resource are ordered by its life cycle, so a prepare precedes its abort even if it arrives later.
+ */
 export function precedes(first: Operation, second: Operation): boolean {
-  if (first.verb !== second.verb) return LIFE_CYCLE[first.verb] < LIFE_CYCLE[second.verb];
+  if (first.verb !== second.verb) return STAGE_OF_VERB[first.verb] < STAGE_OF_VERB[second.verb];
   return (first.ended ?? Infinity) <= (second.began ?? 0);
 }

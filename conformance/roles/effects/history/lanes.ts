@@ -1,7 +1,9 @@
 /**
- * Which part of the program made each call: the handler of a request or a webhook, the `recover` command, or a job in the
- * background. A report draws each of them as a lane. A call does not say where it comes from, so it is given to a handler only
- * if nothing else can have made it. All other calls stay in the lane of the program as a whole.
+ * Works out which part of the program made each call: the handler of a request or a webhook, the `recover` command, or a job in
+ * the background. Each such part is a *lane*, as in a sequence diagram.
+ *
+ * A call does not say where it comes from, so the times must tell. If `pay` is the only open request when a call is sent, the call
+ * goes into the lane `pay`. If something else may have made it too, it stays in the lane `program`, which means "not known".
  */
 import {
   type CallEvent,
@@ -31,10 +33,12 @@ export interface Lane {
   readonly isWorker?: true;
 }
 
+/** The lane of one request or webhook, which can make calls until `closesAt`. */
 type Handler = Lane & { readonly request: CallEvent; readonly closesAt: number };
 
 export const isOutsideRequests = ({ name, isWorker }: Lane): boolean => isWorker === true || name === BACKGROUND;
 
+/** Whether the call was sent while the harness ran a step or a command of this kind. */
 export const isDuring = (kind: Aside['kind'], asides: readonly Aside[], call: CallEvent): boolean =>
   asides.some((each) => each.kind === kind && each.from < sentAt(call) && sentAt(call) < each.to);
 
@@ -51,13 +55,16 @@ export function closeOf(request: CallEvent, events: readonly Event[]): number {
 export const openRequests = (events: readonly Event[], at: number): readonly CallEvent[] =>
   callsIn(events).filter((call) => call.to === PROGRAM && timeOf(call) < at && at < closeOf(call, events));
 
-/** The lane of each request and each call. `jobs` has the kinds of calls that the run without faults makes while no request is open. */
+/**
+ * The lane of each request and each call. `backgroundKinds` has the calls, by `kindOfCall`, that the run without faults has
+ * made while no request was open.
+ */
 export function lanesOf(
   events: readonly Event[],
-  jobs: readonly string[] = [],
+  backgroundKinds: readonly string[] = [],
   asides: readonly Aside[] = [],
 ): ReadonlyMap<CallEvent, Lane> {
-  return new Attribution(events, jobs, asides).assignAll();
+  return new Attribution(events, backgroundKinds, asides).assignAll();
 }
 
 const newLane = (name: string): Lane => ({ name, calls: [] });
@@ -74,31 +81,34 @@ function handlersIn(events: readonly Event[]): readonly Handler[] {
   const takenNames = new Set([CLIENT, BACKGROUND, GIVEN, RECOVER, ...calls.flatMap(({ from, to }) => [from, to])]);
   return requests.map((request) => {
     const title = titleOf(request);
-    const alike = requests.filter((other) => titleOf(other) === title);
-    const name = alike.length > 1 || takenNames.has(title) ? `${title}#${alike.indexOf(request) + 1}` : title;
+    const withSameTitle = requests.filter((other) => titleOf(other) === title);
+    const needsNumber = withSameTitle.length > 1 || takenNames.has(title);
+    const name = needsNumber ? `${title}#${withSameTitle.indexOf(request) + 1}` : title;
     return { ...newLane(name), request, closesAt: closeOf(request, events) };
   });
 }
 
 /** The lane's last call, if it was still waiting for its response when the other call was sent. */
-function awaitedAt(call: CallEvent, lane: Lane): CallEvent | undefined {
+function callAwaitedBy(lane: Lane, call: CallEvent): CallEvent | undefined {
   const last = lane.calls.at(-1);
   return last !== undefined && endOf(last) > sentAt(call) && last.reply !== HUNG_UP ? last : undefined;
 }
 
-/** The lane's last call was the same, and did not get through. */
+/** The lane's last call was the same as this one, and had ended without a clear outcome before this one was sent. */
 function mayBeRetryOf(lane: Lane, call: CallEvent): boolean {
   const last = lane.calls.at(-1);
   if (last === undefined || !isUnclear(last) || endOf(last) >= sentAt(call)) return false;
   return (['to', 'label', 'subject', 'incarnation'] as const).every((field) => last[field] === call[field]);
 }
 
+/** Assigns the calls in the order in which they were sent, since what a lane can have sent depends on its earlier calls. */
 class Attribution {
   private readonly program = newLane(PROGRAM);
   private readonly background = newLane(BACKGROUND);
   private readonly recover = newLane(RECOVER);
   private readonly given = newLane(GIVEN);
   private readonly handlers: readonly Handler[];
+  /** The lanes of the worker, by their names. */
   private readonly consumers = new Map<string, Lane>();
   /** The jobs that the harness runs while time passes, by their names. */
   private readonly scheduledJobs: ReadonlyMap<string, Lane>;
@@ -109,7 +119,7 @@ class Attribution {
   /** The kinds of calls that the program is known to make in the background. */
   private readonly backgroundKinds: ReadonlySet<string>;
 
-  constructor(events: readonly Event[], jobs: readonly string[], asides: readonly Aside[]) {
+  constructor(events: readonly Event[], knownBackgroundKinds: readonly string[], asides: readonly Aside[]) {
     this.asides = asides;
     this.handlers = handlersIn(events);
     this.notes = events.filter((event) => event.type === 'note' && event.party !== CLIENT);
@@ -123,7 +133,7 @@ class Attribution {
       call.phase !== 'recover' &&
       this.handlers.length > 0 &&
       this.openAt(call).length === 0;
-    this.backgroundKinds = new Set([...jobs, ...this.calls.filter(isInBackground).map(kindOfCall)]);
+    this.backgroundKinds = new Set([...knownBackgroundKinds, ...this.calls.filter(isInBackground).map(kindOfCall)]);
   }
 
   assignAll(): ReadonlyMap<CallEvent, Lane> {
@@ -133,7 +143,7 @@ class Attribution {
     for (const call of this.calls) {
       const { connection, isInTransaction, kind } = call.access ?? {};
       const owner = isInTransaction ? ownerByConnection.get(connection) : undefined;
-      const lane = owner ?? this.consumerOf(call) ?? this.unlessRetryOfJob(call, this.laneOf(call));
+      const lane = owner ?? this.consumerOf(call) ?? this.unlessRetryOfJob(call, this.laneByTime(call));
       const keepsTransaction = isInTransaction && kind !== 'commit' && kind !== 'upkeep' && lane !== this.program;
       ownerByConnection.set(connection, keepsTransaction ? lane : undefined);
       lane.calls.push(call);
@@ -142,12 +152,15 @@ class Attribution {
     return lanes;
   }
 
-  /** A worker may run several consumers. What it sends for a job while the harness holds one of its calls comes from another. */
+  /**
+   * The lane of a call of the worker. A worker may run several consumers. If the harness has paused a call of the first one, and
+   * this call is over before that one goes on, it must come from another consumer.
+   */
   private consumerOf(call: CallEvent): Lane | undefined {
     if (call.worker === undefined) return undefined;
-    const isStillHeld = (earlier: CallEvent) => earlier.isRoutine !== true && timeOf(earlier) > endOf(call);
-    const isOfOther = this.consumers.get(call.worker)?.calls.some(isStillHeld) === true;
-    const name = isOfOther ? `${call.worker}'s other consumer` : call.worker;
+    const isStillPaused = (earlier: CallEvent) => earlier.isRoutine !== true && timeOf(earlier) > endOf(call);
+    const isFirstConsumerPaused = this.consumers.get(call.worker)?.calls.some(isStillPaused) === true;
+    const name = isFirstConsumerPaused ? `${call.worker}'s other consumer` : call.worker;
     const lane = this.consumers.get(name) ?? { ...newLane(name), isWorker: true };
     this.consumers.set(name, lane);
     return lane;
@@ -160,30 +173,36 @@ class Attribution {
     return isDuring(GIVEN, this.asides, call) ? [...open, this.given] : open;
   }
 
-  private laneOf(call: CallEvent): Lane {
-    const isFree = (lane: Lane) => awaitedAt(call, lane) === undefined;
-    const mayBeBackground = this.backgroundKinds.has(kindOfCall(call)) && isFree(this.background);
+  /** The one lane that can have sent the call at its time, or the lane `program` if there are several. */
+  private laneByTime(call: CallEvent): Lane {
+    const isNotWaiting = (lane: Lane) => callAwaitedBy(lane, call) === undefined;
+    const mayBeBackground = this.backgroundKinds.has(kindOfCall(call)) && isNotWaiting(this.background);
     const isOfScript = this.handlers.length === 0 && call.phase === undefined;
     const open = isOfScript ? [this.program] : this.openAt(call);
     if (open.length === 0 && call.phase === 'recover') return mayBeBackground ? this.program : this.recover;
 
     const lastNote = this.notes.findLast((note) => timeOf(note) < sentAt(call));
-    const job = this.scheduledJobs.get(jobIn(lastNote) ?? '');
-    if (open.every((lane) => this.isHeldWhileTimePasses(lane, call))) return job ?? this.background;
+    const jobJustBegun = this.scheduledJobs.get(jobIn(lastNote) ?? '');
+    const canRequestAct = open.some((lane) => !this.isPausedWhileTimePasses(lane, call));
+    if (!canRequestAct) return jobJustBegun ?? this.background;
 
-    const [only, ...others] = open.length === 1 ? open : open.filter(isFree);
-    if (only === undefined || others.length > 0 || mayBeBackground) return this.program;
-    const mayBeOfJob = job !== undefined && lastNote !== undefined && hasBeenSilentSince(timeOf(lastNote), only);
-    return mayBeOfJob ? this.program : only;
+    const [candidate, ...otherCandidates] = open.length === 1 ? open : open.filter(isNotWaiting);
+    if (candidate === undefined || otherCandidates.length > 0 || mayBeBackground) return this.program;
+    const mayBeOfJob =
+      jobJustBegun !== undefined && lastNote !== undefined && hasBeenInactiveSince(timeOf(lastNote), candidate);
+    return mayBeOfJob ? this.program : candidate;
   }
 
-  /** While time passes for a call that is held, only timers and jobs act. */
-  private isHeldWhileTimePasses(lane: Lane, call: CallEvent): boolean {
-    const heldSince = sentAt(awaitedAt(call, lane) ?? call);
-    return this.notes.some((note) => isClockStep(note) && heldSince < timeOf(note) && timeOf(note) < sentAt(call));
+  /** The lane is waiting for one of its calls, and the clock has moved since. What is sent then comes from a timer or a job. */
+  private isPausedWhileTimePasses(lane: Lane, call: CallEvent): boolean {
+    const awaited = callAwaitedBy(lane, call);
+    if (awaited === undefined) return false;
+    return this.notes.some(
+      (note) => isClockStep(note) && sentAt(awaited) < timeOf(note) && timeOf(note) < sentAt(call),
+    );
   }
 
-  /** A job may sleep before it tries again, while others begin. */
+  /** A job may sleep before it retries a call, while other work begins. If the call may be such a retry, its lane is not known. */
   private unlessRetryOfJob(call: CallEvent, lane: Lane): Lane {
     const mayBeRetry = [...this.scheduledJobs.values()].some((job) => job !== lane && mayBeRetryOf(job, call));
     return mayBeRetry && lane !== this.recover ? this.program : lane;
@@ -191,7 +210,7 @@ class Attribution {
 }
 
 /** The lane's request came before that time, and none of its calls has got a response since. */
-const hasBeenSilentSince = (time: number, { request, calls }: Lane): boolean =>
+const hasBeenInactiveSince = (time: number, { request, calls }: Lane): boolean =>
   request !== undefined &&
   timeOf(request) < time &&
   !calls.some((call) => endOf(call) > time && call.reply !== HUNG_UP);

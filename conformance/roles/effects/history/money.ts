@@ -6,7 +6,7 @@ export interface Money {
   readonly currency?: string | undefined;
 }
 
-/** Amounts may be decimals, whose sums binary numbers miss by a little. */
+/** The sum is rounded, because floating-point sums of decimals are inexact: 0.1 + 0.2 must equal 0.3. */
 export const sumOf = (amounts: readonly (number | undefined)[]): number =>
   Number(amounts.reduce<number>((sum, amount = 0) => sum + amount, 0).toFixed(8));
 

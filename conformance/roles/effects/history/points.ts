@@ -1,10 +1,11 @@
 /**
- * Fault points as typed values. Schedules store a point by its id, such as `pay/sql(COMMIT) and refund#2`, and only this
- * file takes such an id apart.
+ * A fault point is a moment of a run at which a fault can be injected. Schedules store it by its id, and only this file takes
+ * such an id apart. The id `pay/sql(COMMIT) and refund#2` has the scope `pay`, the place `sql(COMMIT)` and the companion
+ * `refund`. It means the second time that the action `pay` sends COMMIT, with `refund` as the concurrent request.
  */
 
 export interface FaultPoint {
-  /** The action, or the resource with the last verb of its flow. It is empty for a script. */
+  /** The action, or a resource with the last verb that the client sends for it, as in `pay.abort`. It is empty for a script. */
   readonly scope: string;
   /** The call, statement or request at which the fault is injected: `charge.do`, `sql(COMMIT)`, `request`. */
   readonly place: string;
@@ -12,13 +13,13 @@ export interface FaultPoint {
   readonly companion: string | undefined;
 }
 
-/** A scope has no space and no bracket, which a route or a statement has before its first slash. */
+/** The scope ends at the first slash. It has no space or bracket, so the slash in `GET /a` or `sql(a/b)` does not end one. */
 const SCOPE = /^([^/ (]*)\//;
 /** A companion follows the last bracket of a statement, whose text may have an "and" of its own. */
 const COMPANION = / and ([^()]*)$/;
 const STATEMENT = /^(sql|redis)\((.*)\)$/s;
 
-/** Without the number that says which time the call is made. */
+/** The id without its number, which is the same for all tries of one call: `charge.do#2` becomes `charge.do`. */
 export const callOfPoint = (id: string): string => id.replace(/#\d+$/, '');
 
 /** Takes an id, with or without its number. */

@@ -1,18 +1,23 @@
-/** A server's own records: its books, its lists and its invariants, and what a replay has seen of one of them. */
+/**
+ * A *record* is something that the harness reads from the program's own state: a book, the `list` of an effect, or an invariant.
+ * A *sighting* is one reading of a record while a failure is replayed, which serves to find the step that made it wrong.
+ */
 import { isObject } from '../../../../io/values.ts';
 import { type Effect, routeOf, type Spec } from '../file/spec.ts';
 import type { Span } from './history.ts';
 
 /** The book, list or invariant of this name. */
-export const queryFor = (name: string | null, { books, always, effects }: Spec): Effect | undefined =>
-  [...books, ...always, ...effects].find((each) => each.name === name && !each.at && routeOf(each, 'list'));
+export function queryFor(name: string | null, { books, always, effects }: Spec): Effect | undefined {
+  const isReadFromProgram = (each: Effect) => !each.at && routeOf(each, 'list') !== undefined;
+  return [...books, ...always, ...effects].find((each) => each.name === name && isReadFromProgram(each));
+}
 
 /** Its query does not pass through the program, so it can be asked at any moment. */
 export const isSql = (record: Effect): boolean => routeOf(record, 'list')?.sql !== undefined;
 
-/** One reading of a record during the replay of a failure. */
+/** `from` and `to` are the times at which the reading began and ended. */
 export interface Sighting extends Span {
-  /** In words, by order. An invariant has one value, under the empty name. */
+  /** What the record says for each order, as text. An invariant has one value, under the empty name. */
   readonly values: ReadonlyMap<string, string>;
 }
 

@@ -1,26 +1,35 @@
-/** What a statement to a database or to Redis has done, by the server's response and by the end of its transaction. */
+/**
+ * What a statement to a database or to Redis has done: whether it found a row, failed, or was rolled back. The `label` of a call is
+ * the text of the statement, and its `reply` is the server's response in short, such as `UPDATE 1`, `OK 0` or `nil`.
+ */
 import { type CallEvent, callsIn, type Event, isCrash } from './events.ts';
 
 /** How PostgreSQL and MySQL report the number of rows. */
 const ROW_COUNT = /\b(?:SELECT|UPDATE|DELETE|MERGE|INSERT 0|OK) (\d+)$/;
-/** Many programs send this at every start. */
+/** Many programs send this at every start, so it does not count as a write. */
 const CREATE_IF_MISSING = /^create [a-z ]+ if not exists [^;]*$/i;
 /** A rollback of the whole transaction: not to a savepoint, and not of a prepared one. */
 const ROLLBACK = /^rollback(?!.*\b(to|prepared)\b)/i;
-/** MySQL answers it with the rows of the procedure's last statement alone. */
+/** MySQL reports only the rows of the procedure's last statement, so a count of 0 does not show that it wrote nothing. */
 const PROCEDURE_CALL = /^call\b/i;
 const PREPARE = /^prepare transaction/i;
 const DECIDES_PREPARED = /^(commit|rollback) prepared/i;
-/** The commands of Redis that may find nothing to do, and what they then respond. */
+/** The commands of Redis that may find nothing to do, such as `SET … NX` on a key that exists. */
 const CONDITIONAL_COMMAND = /NX\b|^SADD|^[LR]POP/;
+/** What they then respond. */
 const NOTHING_IN_REDIS = /^(nil|0)\b/;
+
+function rowsText(count: string): string {
+  if (count === '0') return 'no row';
+  return count === '1' ? '1 row' : `${count} rows`;
+}
 
 /** The server's response, with a number of rows in words. It is empty if it only echoes the statement. */
 export function responseText({ reply, access }: CallEvent): string {
   if (access === undefined) return reply;
   const echoes = access.kind === 'commit' ? ['COMMIT', 'OK 0'] : ['ROLLBACK'];
   if (echoes.includes(reply)) return '';
-  return reply.replace(ROW_COUNT, (_, count: string) => ({ 0: 'no row', 1: '1 row' })[count] ?? `${count} rows`);
+  return reply.replace(ROW_COUNT, (_, count: string) => rowsText(count));
 }
 
 const hasNoRows = ({ reply }: CallEvent): boolean => ROW_COUNT.exec(reply)?.[1] === '0';
@@ -43,7 +52,7 @@ export const isBookkeeping = ({ access, label }: CallEvent): boolean =>
 export const isWrite = ({ access, label }: CallEvent): boolean =>
   (access?.kind === 'write' && !CREATE_IF_MISSING.test(label)) || DECIDES_PREPARED.test(label);
 
-/** It never reached the server, or got an error, which the wires report as "error" with its code. */
+/** It never reached the server, or it got an error. The database proxies record an error as "error" with its code. */
 export const hasFailed = ({ reply, fault }: CallEvent): boolean =>
   fault === 'serialization-failure' || fault === 'kill-before' || fault === 'request-lost' || reply.startsWith('error');
 
@@ -56,17 +65,20 @@ export function endOfTransaction(call: CallEvent, events: readonly Event[]): Cal
   );
 }
 
+/** A write whose transaction ended with a rollback or a failed commit, or was still open when the program was killed. */
 export function isRolledBack(call: CallEvent, events: readonly Event[]): boolean {
   if (call.access?.isInTransaction !== true || call.access.kind !== 'write') return false;
   const end = endOfTransaction(call, events);
   if (end === undefined) return events.slice(events.indexOf(call)).some(isCrash);
-  return ROLLBACK.test(end.label) || hasFailed(end) || end.reply === 'ROLLBACK';
+  /** PostgreSQL responds ROLLBACK to the COMMIT of a transaction in which a statement has failed. */
+  const isCommitRefused = hasFailed(end) || end.reply === 'ROLLBACK';
+  return ROLLBACK.test(end.label) || isCommitRefused;
 }
 
-/** A write that has found its row, or its key free, and was kept. */
+/** A write that has changed something, and was not rolled back. */
 export function hasWritten(call: CallEvent, events: readonly Event[]): boolean {
-  const wasInVain = CONDITIONAL_COMMAND.test(call.label)
+  const hasChangedNothing = CONDITIONAL_COMMAND.test(call.label)
     ? hasFoundNothing(call)
     : hasNoRows(call) && !PROCEDURE_CALL.test(call.label);
-  return isWrite(call) && !wasInVain && !hasFailed(call) && !isRolledBack(call, events);
+  return isWrite(call) && !hasChangedNothing && !hasFailed(call) && !isRolledBack(call, events);
 }

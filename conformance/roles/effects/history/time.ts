@@ -1,4 +1,8 @@
-/** Time in a history: when each event happened, and the steps of the clock. */
+/**
+ * The times of events, and the steps of the clock. A call has four times: the program sends it (`sentAt`), the harness lets it
+ * through (`timeOf`), it is carried out (`doneAt`), and its response comes (`endOf`). These serve only to order events.
+ * The time that the program sees under `clock` is another matter: it advances in steps, each of which is a note in the history.
+ */
 import { lengthText } from '../file/lengths.ts';
 import { type CallEvent, CLOCK, type Event, type NoteEvent } from './events.ts';
 
@@ -13,7 +17,7 @@ export const isClockStep = (event: Event): boolean => event.type === 'note' && e
 /** How much time the event lets pass; 0 unless it is a step of the clock. */
 export const passedIn = (event: Event | undefined): number => (event?.type === 'note' ? (event.passedMs ?? 0) : 0);
 
-/** The fault `time-passes` holds something up here. The time that passes at the end of every run is no such delay. */
+/** The fault `time-passes` delays something here. The time that passes at the end of every run is no such delay. */
 export const isDelay = (event: Event): boolean => event.type === 'note' && event.delayMs !== undefined;
 
 /** The name of the job that begins with this event. */

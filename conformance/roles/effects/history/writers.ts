@@ -1,12 +1,15 @@
-/** The calls and statements that have made an effect. A pass says something about the effect only if one of them got a fault. */
+/**
+ * Finds the *writers* of an effect: the calls and statements that have made it. The search needs them for its coverage, because
+ * a pass says something about an effect only if one of its writers got a fault.
+ */
 import { type Effect, routeOf, type Spec } from '../file/spec.ts';
 import { type CallEvent, callsIn, type Event } from './events.ts';
 import { endOfTransaction, hasFailed, hasWritten } from './statements.ts';
 
-/** The words of a query, in small letters. Its tables and columns are among them. */
+/** The words of a query, in lower case. The query is not parsed, but its tables and columns are among these words. */
 export const wordsOfQuery = (query: string): ReadonlySet<string> => new Set(query.toLowerCase().match(/\w+/g));
 
-/** Of a key of Redis, the part before the first colon counts as its table. */
+/** Whether the statement names one of these tables. The table of the Redis key `orders:17` is `orders`. */
 export const touchesOneOf = (tables: ReadonlySet<string>, { access }: CallEvent): boolean =>
   access?.tables.some((table) => tables.has(table.replace(/:.*/, ''))) === true;
 
@@ -18,7 +21,7 @@ export const countedEffectsOf = ({ effects, books }: Spec): readonly Effect[] =>
 const writesAndCommits = (call: CallEvent): boolean =>
   call.access?.kind === 'commit' && call.access.tables.length > 0 && !hasFailed(call);
 
-/** `isPoll` tells the statements that the idle program repeats. */
+/** `isPoll` says whether a statement is one that the program repeats even while it is idle. */
 export function writersOf(
   effect: Effect,
   events: readonly Event[],
@@ -30,10 +33,12 @@ export function writersOf(
   const tables = wordsOfQuery(sql ?? '');
   /** A write that names no table, such as the call of a function, may have written any. */
   const mayTouchRecord = (write: CallEvent) => touchesOneOf(tables, write) || write.access?.tables.length === 0;
-  /** Without SQL nothing says where the record is kept, so every write counts that is no poll. */
-  const own = sql === undefined ? writes.filter((write) => !isPoll(write)) : writes.filter(mayTouchRecord);
-  const commitOf = (write: CallEvent) => (write.access?.isInTransaction ? endOfTransaction(write, events) : undefined);
-  return own.flatMap((write) => [write, commitOf(write) ?? []].flat());
+  /** Without an SQL query, nothing says in which table the effect is kept. Then every write counts, except for polls. */
+  const writesOfEffect = sql === undefined ? writes.filter((write) => !isPoll(write)) : writes.filter(mayTouchRecord);
+  return writesOfEffect.flatMap((write) => {
+    const commit = write.access?.isInTransaction ? endOfTransaction(write, events) : undefined;
+    return commit === undefined ? [write] : [write, commit];
+  });
 }
 
 function providerCallsFor({ name }: Effect, events: readonly Event[]): readonly CallEvent[] {
