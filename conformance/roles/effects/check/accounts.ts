@@ -1,6 +1,7 @@
 /**
- * An account sets what happened to one effect of one order beside what its client was led to expect. Most rules only compare
- * the two.
+ * An *account* sets what happened to one effect of one order beside what the client was led to expect. For example: the provider
+ * has applied `charge` for order 1, and the client expects it to be reverted, because the program reported failure. Most rules
+ * only compare these two sides.
  */
 import { type Effect, formOf, routeOf, type Spec } from '../file/spec.ts';
 import { countsOf, stateOf, withoutAllowedCopies } from '../history/counts.ts';
@@ -30,11 +31,13 @@ import { promiseText } from './promise-text.ts';
 export interface Account {
   readonly order: Order;
   readonly effect: Effect;
-  /** A provider has counted it. Otherwise it is what the program's own records say: a book, or a `list`. */
+  /** The changes were counted at a provider. Otherwise they are what the program's own records say: a book, or a `list`. */
   readonly isAtProvider: boolean;
   /** The program's calls to the provider for this effect and order. */
   readonly events: readonly Event[];
+  /** What has happened to the effect. */
   readonly changes: readonly Change[];
+  /** The state in which it must end. */
   readonly expected: Expected;
   /** Why that is expected, as a clause: "the program reported failure". */
   readonly promise: string;
@@ -47,8 +50,9 @@ export function accountsOf(spec: Spec, history: History): readonly Account[] {
   return history.orders.flatMap((order) => {
     const counted = [...spec.effects, ...spec.books].filter(({ name }) => order.effects.includes(name));
     const atProviders = order.isAmbiguous ? [] : counted.filter(({ at }) => at !== undefined);
-    const isRead = ({ name, at }: Effect) => at === undefined && recordIn(snapshotAt('end', history), name, order);
-    return [...atProviders, ...counted.filter(isRead)].map((effect) => accountOf(order, effect, spec, history));
+    const wasRead = ({ name }: Effect) => recordIn(snapshotAt('end', history), name, order) !== undefined;
+    const inOwnRecords = counted.filter((effect) => effect.at === undefined && wasRead(effect));
+    return [...atProviders, ...inOwnRecords].map((effect) => accountOf(order, effect, spec, history));
   });
 }
 
@@ -62,7 +66,7 @@ function accountOf(order: Order, effect: Effect, spec: Spec, history: History): 
   const byList =
     isAtProvider && expectation.state === 'open' ? expectedByList(order, events, spec, history) : undefined;
   if (byList !== undefined) return { ...account, ...byList, isExpectedByList: true };
-  const expected = relaxed(expectation, order, effect, spec, history);
+  const expected = enforceableState(expectation, order, effect, spec, history);
   return { ...account, expected, promise: promiseText(expectation, effect, spec) };
 }
 
@@ -75,7 +79,7 @@ function isCallFor(effect: Effect, order: Order, event: Event): boolean {
   return call.from === PROGRAM && isAbout(effect, order, call);
 }
 
-/** What had happened to the effect when the snapshot was taken. At a provider, the end comes after all events. */
+/** What had happened to the effect when the snapshot was taken. At a provider, the snapshot `end` stands for all events. */
 export function changesAt(
   snapshot: Snapshot | undefined,
   order: Order,
@@ -91,16 +95,22 @@ export function changesAt(
 
 function expectationFor(order: Order, effect: Effect, spec: Spec, history: History): Expectation {
   const operations = bindingOperations(order, spec, history);
-  /** Two decisions that contradict each other promise nothing. EFFECT-EXCLUSIVE reports them. */
-  const decided = formOf(spec) === 'resource' ? operations[0]?.name : effect.name;
-  if (decided !== undefined && conflictOn(decided, order, spec, history) !== undefined) return { state: 'open' };
+  /** A commit and an abort that both succeeded promise nothing, and EFFECT-EXCLUSIVE reports them. */
+  const nameOfHold = formOf(spec) === 'resource' ? operations[0]?.name : effect.name;
+  if (nameOfHold !== undefined && conflictOn(nameOfHold, order, spec, history) !== undefined) return { state: 'open' };
   const start = snapshotAt('start', history);
   const initial = start === undefined ? 'gone' : stateOf(changesAt(start, order, effect, history));
   return expectationOf(effect.name, initial, operations, spec);
 }
 
-/** What the harness may demand, where it cannot see a hold, or where time or a customer may have got in the way. */
-function relaxed({ state }: Expectation, order: Order, effect: Effect, spec: Spec, history: History): Expected {
+/** Adjusts an expectation to what can fairly be demanded: a hold may be invisible or may expire, and a customer may not pay. */
+function enforceableState(
+  { state }: Expectation,
+  order: Order,
+  effect: Effect,
+  spec: Spec,
+  history: History,
+): Expected {
   /** Without faults, a script that claims only to have ended must have done everything. */
   if (state === 'settled' && formOf(spec) === 'script' && history.isFaultless) return 'stands';
   if (state !== 'held' && state !== 'stands') return state;
@@ -110,7 +120,10 @@ function relaxed({ state }: Expectation, order: Order, effect: Effect, spec: Spe
   return mayHaveExpired(order, effect, history) ? 'uncommitted' : 'held';
 }
 
-/** No response can promise that a customer pays. The harness's own customers do so only on a page that is known to be theirs. */
+/**
+ * No response can promise that a customer pays on a payment page. The simulated customer does not pay under the fault
+ * `needs-action`, nor on a page of which the harness cannot tell the order.
+ */
 function mayNeverHavePaid(order: Order, { events }: History): boolean {
   const pages = callsIn(events).filter(({ isPage }) => isPage);
   return pages.some(({ fault, subject }) => order.isAmbiguous || (fault === 'needs-action' && subject === order.name));
@@ -123,15 +136,15 @@ function mayHaveExpired(order: Order, effect: Effect, history: History): boolean
   return beforeClock.some((snapshot) => stateOf(changesAt(snapshot, order, effect, history)) === 'held');
 }
 
-/** The hold of a resource is the program's own, and says nothing about its providers. */
+/** Whether the harness can see that this effect is held. A resource's hold is in the program, and need not exist at its providers. */
 function showsHolds(effect: Effect, spec: Spec): boolean {
   if (formOf(spec) === 'resource') return effect.at === undefined;
   return (effect.at === undefined ? routeOf(effect, 'list')?.held : routeOf(effect, 'prepare')) !== undefined;
 }
 
 /**
- * After `recover`, or after a pending response, the list of a resource must agree with its provider, also if the client never
- * learnt the outcome. `calls` are those to that provider.
+ * What is expected at a provider if the client never learnt the outcome for a resource. Once `recover` has run, or the work behind
+ * a pending response is over, the provider must agree with what the program lists. `calls` are those to that provider.
  */
 function expectedByList(
   order: Order,
@@ -144,13 +157,17 @@ function expectedByList(
   const listed = recordIn(snapshotAt('end', history), resource ?? '', order);
   const isWorkOver = history.hasRecovered || operations.some(({ isPending }) => isPending);
   if (listed === undefined || !isWorkOver || !operations.some(isOpen) || hasStoredError(calls)) return undefined;
-  const lists = `${history.hasRecovered ? 'after "recover"' : 'in the end'} the program lists`;
+  const programLists = `${history.hasRecovered ? 'after "recover"' : 'in the end'} the program lists`;
   const { held, stands } = countsOf(listed.changes);
-  if (stands > 0) return { expected: 'stands', promise: `${lists} ${resource} as done` };
-  if (held === 0) return { expected: 'gone', promise: `${lists} no ${resource} that stands` };
-  /** A listed hold rules out only what the provider did for the commit. An earlier effect may belong to the prepare. */
-  const commit = requestsFor(order.name, history.events).find(({ verb }) => verb === 'commit');
-  const applied = calls.find((event) => changesIn(event).some(({ to }) => to === 'stands'));
-  const isAppliedForCommit = commit && applied && history.events.indexOf(commit) < history.events.indexOf(applied);
-  return isAppliedForCommit ? { expected: 'uncommitted', promise: `${lists} ${resource} as only held` } : undefined;
+  if (stands > 0) return { expected: 'stands', promise: `${programLists} ${resource} as done` };
+  if (held === 0) return { expected: 'gone', promise: `${programLists} no ${resource} that stands` };
+  /** The resource is listed as held. That rules out only what was applied for its commit, since the prepare may apply an effect too. */
+  if (!wasAppliedAfterCommitRequest(order, calls, history)) return undefined;
+  return { expected: 'uncommitted', promise: `${programLists} ${resource} as only held` };
+}
+
+function wasAppliedAfterCommitRequest(order: Order, calls: readonly Event[], { events }: History): boolean {
+  const commit = requestsFor(order.name, events).find(({ verb }) => verb === 'commit');
+  const applying = calls.find((event) => changesIn(event).some(({ to }) => to === 'stands'));
+  return commit !== undefined && applying !== undefined && events.indexOf(commit) < events.indexOf(applying);
 }

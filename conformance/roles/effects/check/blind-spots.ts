@@ -1,4 +1,7 @@
-/** What no run can show, because of what the file leaves unsaid. */
+/**
+ * Warns where a file says too little for a bug to be seen, whatever the program does. Each warning goes to `lookups.miss` with
+ * its place in the file, and with `false`, since it does not prevent a pass.
+ */
 import type { Lookups } from '../file/lookups.ts';
 import { type Effect, isLocal, routeOf, type Spec } from '../file/spec.ts';
 import { mayDoAnythingTo } from './expectations.ts';
@@ -8,10 +11,12 @@ export function reportBlindSpots(spec: Spec, lookups: Lookups): void {
   reportUnreadDatabase(spec, lookups);
 }
 
+/** After an action that does not say what it makes or undoes, any state of an effect counts as right. */
 function reportActionsWithoutClaims(spec: Spec, lookups: Lookups): void {
   const required = [...spec.effects, ...spec.books].filter(({ optional }) => optional !== true);
   const names = [...new Set(required.map(({ name }) => name))];
-  for (const action of spec.actions.filter(({ atMost }) => atMost !== 0)) {
+  const actionsThatMaySucceed = spec.actions.filter(({ atMost }) => atMost !== 0);
+  for (const action of actionsThatMaySucceed) {
     const unseen = names.filter((name) => mayDoAnythingTo(name, action.name, spec));
     if (unseen.length === 0) continue;
     const text = `${action.name} claims nothing, so it is not seen if ${unseen.join(' or ')} is lost or left over once it has run: say what it "makes", "undoes" or "leaves"`;
@@ -19,6 +24,7 @@ function reportActionsWithoutClaims(spec: Spec, lookups: Lookups): void {
   }
 }
 
+/** The file has a database, and no book, invariant or list that would show what is in it. */
 function reportUnreadDatabase({ actions, effects, books, always, database }: Spec, lookups: Lookups): void {
   const isListed = (effect: Effect) =>
     effect.routes.some(isLocal) || (effect.at === undefined && routeOf(effect, 'list') !== undefined);

@@ -1,4 +1,4 @@
-/** What the rules share that compare the count of an account with its expectation. */
+/** Helpers and texts for the rules that count effects: those that find an effect doubled, missing or left over. */
 import { type Effect, formOf, type Spec } from '../file/spec.ts';
 import { countsOf } from '../history/counts.ts';
 import { countedEffectsOf } from '../history/writers.ts';
@@ -8,14 +8,14 @@ import type { RuleViolation } from './rule.ts';
 export const namesOf = (items: readonly { readonly name: string }[]): readonly string[] =>
   items.map(({ name }) => name);
 
-/** The counted effects that a success must have made, and a failure must not have left. */
+/** The counted effects that are not `optional`: a success must make them, and a failure must not leave them. */
 export const requiredEffectsOf = (spec: Spec): readonly Effect[] =>
   countedEffectsOf(spec).filter(({ optional }) => optional !== true);
 
-/** It is in a server's own records, where a missing effect is a write that was acknowledged and lost. */
+/** The effect is counted in a server's own book or list. If it is missing there, the server has lost a write that it acknowledged. */
 export const isRecordOfServer = ({ at }: Effect, spec: Spec): boolean => at === undefined && formOf(spec) !== 'script';
 
-/** The text gets the place of the account, where that is not plain from the effect's name. */
+/** Adds to the text where the violation is, if the effect's name does not tell: "in the books, …", or the order of a batch. */
 export function violationOf(account: Account, text: string): RuleViolation {
   const { effect, order } = account;
   const isBook = effect.place?.[0] === 'books';
@@ -24,6 +24,7 @@ export function violationOf(account: Account, text: string): RuleViolation {
   return { name: effect.name, text: `${inBooks}${text}${ofOrder}`, order, account };
 }
 
+/** For an account that breaks SAGA-DOUBLE. If fewer than two resources are left, it is the undo that was doubled. */
 export function doubledText({ effect, changes }: Pick<Account, 'effect' | 'changes'>): string {
   const { held, stands } = countsOf(changes);
   if (held + stands < 2) return `${effect.name} was undone twice`;

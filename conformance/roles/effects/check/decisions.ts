@@ -1,4 +1,10 @@
-/** The two decisions on a hold, its commit and its abort, and whether a client was told that both have succeeded. */
+/**
+ * A hold, such as the authorization of a card, is decided once: by a commit or by an abort. This file finds out which operations
+ * are those two decisions, and whether a client was told that both have succeeded.
+ *
+ * A resource names them `commit` and `abort`. For actions they are inferred: if `authorize` holds a charge, and `capture` makes it
+ * and `void` undoes it, both after `authorize`, then `capture` is the commit and `void` the abort.
+ */
 import { actionsBefore } from '../file/flows.ts';
 import { type Action, routeOf, type Spec } from '../file/spec.ts';
 import { stateOf } from '../history/counts.ts';
@@ -18,9 +24,9 @@ import {
 interface Decisions {
   isCommit(operation: Operation): boolean;
   isAbort(operation: Operation): boolean;
-  /** The file calls them `commit` and `abort`. An action only says which state it leads to, so it may do more than decide. */
+  /** The file calls them `commit` and `abort`. If they are only inferred, an action may do more than decide, such as refund. */
   readonly areDeclared: boolean;
-  /** The provider has an undo that no other action asks for, so an abort that comes after the commit is a request for that. */
+  /** The provider can undo the effect, and no other action asks for that. So an abort after the commit is a request for a refund. */
   readonly abortMayUndo: boolean;
 }
 
@@ -33,7 +39,7 @@ export interface DecisionPair {
 export const decisionsOn = (effect: string, spec: Spec): Decisions | undefined =>
   decisionsOfResource(effect, spec) ?? decisionsOfActions(effect, spec);
 
-/** An abort that is an event only tells of a failed attempt, which a success may follow. */
+/** An abort with `"event": true` is no decision. It only reports a failed attempt, which a successful one may follow. */
 function decisionsOfResource(effect: string, { effects, server }: Spec): Decisions | undefined {
   const resource = server && effects.find(({ name, at }) => name === effect && at === undefined);
   const abort = resource && routeOf(resource, 'abort');
@@ -46,24 +52,35 @@ function decisionsOfResource(effect: string, { effects, server }: Spec): Decisio
   };
 }
 
-/** A commit makes the effect after it was held. An abort undoes all of it, and need not wait for a commit. */
+/**
+ * A commit is an action that makes the effect after it was held. An abort is an action that undoes the effect, has no amount of
+ * its own (which might be a part), and does not come `after` an action that makes the effect.
+ */
 function decisionsOfActions(effect: string, spec: Spec): Decisions | undefined {
-  const leadingTo = (state: State) => spec.actions.filter(({ claims }) => claims.get(effect) === state);
+  const actionsLeadingTo = (state: State) => spec.actions.filter(({ claims }) => claims.get(effect) === state);
+  const holding = actionsLeadingTo('held');
+  const making = actionsLeadingTo('stands');
+  const undoing = actionsLeadingTo('gone');
   const comesAfterOneOf = (earlier: readonly Action[], action: Action) =>
     actionsBefore(action, spec).some((each) => earlier.includes(each));
-  const [holders, makers, undoers] = [leadingTo('held'), leadingTo('stands'), leadingTo('gone')];
-  const counters = [...spec.effects, ...spec.books].filter(({ name }) => name === effect);
-  const canBeHeld = counters.some((each) => (routeOf(each, 'prepare') ?? routeOf(each, 'list')?.held) !== undefined);
-  const mayBeHeldByGiven = holders.length === 0 && spec.given.length > 0 && canBeHeld;
-  const commits = makers.filter((action) => mayBeHeldByGiven || comesAfterOneOf(holders, action));
-  const aborts = undoers.filter((action) => action.sum === undefined && !comesAfterOneOf(makers, action));
+
+  /** An effect at a provider and a book may have the same name. */
+  const descriptions = [...spec.effects, ...spec.books].filter(({ name }) => name === effect);
+  const canBeHeld = descriptions.some(
+    (each) => (routeOf(each, 'prepare') ?? routeOf(each, 'list')?.held) !== undefined,
+  );
+  const mayBeHeldByGivenStep = holding.length === 0 && spec.given.length > 0 && canBeHeld;
+
+  const commits = making.filter((action) => mayBeHeldByGivenStep || comesAfterOneOf(holding, action));
+  const aborts = undoing.filter((action) => action.sum === undefined && !comesAfterOneOf(making, action));
   if (commits.length === 0 || aborts.length === 0) return undefined;
-  const hasUndoRoute = counters.some((each) => routeOf(each, 'undo') !== undefined);
+  const hasUndoRoute = descriptions.some((each) => routeOf(each, 'undo') !== undefined);
+  const hasSeparateUndoAction = undoing.length > aborts.length;
   return {
     isCommit: (operation) => commits.some(({ name }) => name === operation.name),
     isAbort: (operation) => aborts.some(({ name }) => name === operation.name),
     areDeclared: false,
-    abortMayUndo: hasUndoRoute && aborts.length === undoers.length,
+    abortMayUndo: hasUndoRoute && !hasSeparateUndoAction,
   };
 }
 
@@ -83,7 +100,7 @@ export function conflictOn(effect: string, order: Order, spec: Spec, history: Hi
   return mayBothBeTrue ? undefined : { commit, abort };
 }
 
-/** So the abort was a refund, or the commit has made the effect anew. */
+/** If the provider has done both, both responses can be true: the abort was a refund, or the commit has made the effect anew. */
 function hasBeenAppliedAndReverted(effect: string, order: Order, { events }: History): boolean {
   const changes = events.flatMap(changesIn).filter((each) => each.effect === effect && each.subject === order.name);
   return changes.some(({ to }) => to === 'stands') && changes.some(({ to }) => to === 'gone');

@@ -1,10 +1,19 @@
-/** What the outcomes of the operations of one order let a client expect of one effect. */
+/**
+ * Derives the state in which one effect must end from what the client was told about one order. Each operation *claims* a state
+ * for the effect, which holds if the operation succeeds. If `pay` claims "applied" and `refund` claims "reverted":
+ *
+ *   pay succeeded                               the effect must be applied
+ *   pay was refused                             it must be in its initial state
+ *   pay succeeded, and then refund succeeded    it must be reverted
+ *   both succeeded, and ran concurrently        it may be applied or reverted (`settled`)
+ *   pay got no clear response                   nothing is promised (`open`)
+ */
 import type { Spec } from '../file/spec.ts';
 import type { State } from '../history/events.ts';
 import { hasSucceeded, isOpen, type Operation, precedes, wasRefused } from '../history/history.ts';
 
 /**
- * Either one state, or:
+ * Either one state (`held`, `stands` for applied, `gone` for reverted), or:
  * - `settled`: it is applied or reverted, so no hold is left;
  * - `uncommitted`: it is held or reverted;
  * - `open`: nothing was promised.
@@ -31,8 +40,8 @@ export const amountOf = (operation: Operation, spec: Spec): number | undefined =
   spec.actions.find(({ name }) => name === operation.name)?.sum;
 
 /**
- * The effect must end in the state that one of the last successes claims. Of two operations that were open together, either
- * may have been the last. An operation without a clear outcome adds its state to those that are possible.
+ * The effect must end in the state that the last success claims. Of two concurrent operations, either may have been the last.
+ * An operation without a clear outcome may have taken effect too, so its claim is also a possible state.
  */
 export function expectationOf(
   effect: string,
@@ -47,44 +56,51 @@ export function expectationOf(
   const ended = relevant.find(({ outcome }) => outcome === 'ended');
   if (ended !== undefined) return { state: 'settled', success: ended };
 
-  /** An undo that is refused promises nothing, so work that was under way may still make the effect. */
+  /** The refusal of an undo does not say that the effect is absent: work that was under way may still make it. */
   const isRefusedUndo = (operation: Operation) => wasRefused(operation) && claimOf(operation) === 'gone';
   if (initial !== 'stands' && relevant.every(isRefusedUndo)) return NO_PROMISE;
 
   const successes = relevant.filter(hasSucceeded);
-  /** The success of a repeat, or of a hold that follows another success, need not replace what was decided before. */
+  /** The success of a repeat, or of a hold that follows another success, may be a no-op. So it overrides nothing earlier. */
   const isLateHold = (operation: Operation) =>
     claimOf(operation) === 'held' && successes.some((each) => precedes(each, operation));
-  const decisive = successes.filter((operation) => !operation.isRepeat && !isLateHold(operation));
-  const mayBeLast = (operation: Operation) => !decisive.some((each) => precedes(operation, each));
-  const isCalledOff = (operation: Operation) => decisive.some((each) => callsOff(each, operation, claimOf(each)));
-  const open = relevant.filter((operation) => isOpen(operation) && !isCalledOff(operation));
+  const overriding = successes.filter((operation) => !operation.isRepeat && !isLateHold(operation));
+  const mayBeLast = (operation: Operation) => !overriding.some((each) => precedes(operation, each));
+  const isRuledOut = (operation: Operation) => overriding.some((each) => rulesOut(each, operation, claimOf(each)));
+  const unclear = relevant.filter((operation) => isOpen(operation) && !isRuledOut(operation));
 
-  const possible = new Set([...successes.filter(mayBeLast), ...open].map(claimOf));
-  if (decisive.length === 0) possible.add(initial);
+  const possibleStates = new Set([...successes.filter(mayBeLast), ...unclear].map(claimOf));
+  if (overriding.length === 0) possibleStates.add(initial);
   const refusals = relevant.filter((operation) => wasRefused(operation) && mayBeLast(operation));
   const refusal = refusals.find(({ verb }) => verb === 'commit') ?? refusals.at(-1);
-  const state = expectedAmong(possible, open.length > 0, refusal);
+  const state = expectedAmong(possibleStates, unclear.length > 0, refusal);
   return state === 'open' ? NO_PROMISE : { state, success: successes.findLast(mayBeLast), refusal };
 }
 
-function expectedAmong(possible: ReadonlySet<State>, hasOpen: boolean, refusal: Operation | undefined): Expected {
+/** Sums up the possible states as one expectation. */
+function expectedAmong(
+  possible: ReadonlySet<State>,
+  hasUnclearOperation: boolean,
+  refusal: Operation | undefined,
+): Expected {
   const [only] = possible;
   if (possible.size === 1 && only !== undefined) {
     /** A program that refuses to go on with a hold may release it by itself. */
     const mayBeReleased = only === 'held' && refusal !== undefined && refusal.verb !== 'abort';
     return mayBeReleased ? 'uncommitted' : only;
   }
-  if (hasOpen && refusal?.verb !== 'commit') return 'open';
+  /** A refused commit promises something even if the outcome of another request, such as the abort after it, is unclear. */
+  if (hasUnclearOperation && refusal?.verb !== 'commit') return 'open';
   if (!possible.has('stands')) return 'uncommitted';
   return possible.has('held') ? 'open' : 'settled';
 }
 
 /** Whether a success rules out that an operation without a clear outcome takes effect after all. */
-function callsOff(success: Operation, unclear: Operation, claimed: State): boolean {
-  /** A resource never goes back in its life cycle, and has only one decision. */
+function rulesOut(success: Operation, unclear: Operation, claimOfSuccess: State): boolean {
+  /** A resource never goes back in its life cycle, and has only one decision: a successful abort rules out prepare and commit. */
   if (success.verb !== unclear.verb) return !precedes(success, unclear);
-  return unclear.isPending === true && claimed === 'gone' && precedes(unclear, success);
+  /** Of two actions, only a successful undo rules out an earlier one that was left pending. */
+  return unclear.isPending === true && claimOfSuccess === 'gone' && precedes(unclear, success);
 }
 
 /** Something has happened after which the outcomes no longer tell the state of the effect. */
@@ -93,11 +109,11 @@ function isUnpredictable(effect: string, operations: readonly Operation[], spec:
   const successes = operations.filter((operation) => isRelevant(operation) && hasSucceeded(operation));
   const isOverridden = (operation: Operation) => successes.some((each) => !each.isRepeat && precedes(operation, each));
   return operations.some((operation) => {
-    /** A late webhook may bring about what a request was refused for, since that came too early. */
+    /** A request for the effect may have been refused only because a webhook was late. That webhook may then still make it. */
     const mayActByWebhook = operation.hasLateWebhooks === true && !isRelevant(operation) && successes.length === 0;
     if (mayActByWebhook) return true;
     if (wasRefused(operation)) return false;
-    /** An undo of an amount may be for a part or for the rest. The rule about amounts checks it. */
+    /** An undo with an amount may be a partial refund or the last one. EFFECT-AMOUNT checks it. */
     const isUndoOfAmount = operation.claims[effect] === 'gone' && amountOf(operation, spec) !== undefined;
     return isUndoOfAmount || (mayDoAnythingTo(effect, operation.name, spec) && !isOverridden(operation));
   });

@@ -1,4 +1,10 @@
-/** Warnings for a run that ended well only by luck. The monitors of sagas see every call here, and not only what is left. */
+/**
+ * Warnings for a run that ended well only by luck. For example, the program retried a charge under a new idempotency key, and
+ * nothing was doubled only because the first try had been lost.
+ *
+ * The rules look only at what is left in the end. Here every call for an effect is translated into the observations of a saga,
+ * so that the monitors of `properties/saga` can check the way there.
+ */
 import { isFirst, isInverse, isRead, type Spec } from '../file/spec.ts';
 import { type CallEvent, callsIn, changesIn, type Event } from '../history/events.ts';
 import type { Account } from './accounts.ts';
@@ -11,28 +17,35 @@ const WARNINGS = {
 } as const;
 const PROPERTIES = Object.keys(WARNINGS) as (keyof typeof WARNINGS)[];
 
-/** The call that begins the effect and the one that commits a hold are two steps of the saga. */
+/** The saga has two steps: the call that begins the effect (`do` or `prepare`), and the one that commits its hold. */
 const BEGIN = 'begin';
 const COMMIT = 'commit';
 
-export function luckIn({ effect, events, expected }: Account, { services, worker }: Spec): readonly string[] {
+export function luckIn(account: Account, spec: Spec): readonly string[] {
+  const { effect, events } = account;
   if (effect.atLeastOnce === true) return [];
-  const takesKeys = services.some(({ name, key }) => name === effect.at && key !== undefined);
-  const closing: Observed = [{ type: 'saga.closed', state: expected === 'gone' ? 'compensated' : 'success' }];
-  /** A worker that has given its job up has told nobody an outcome. */
-  const hasReportedEnd = expected !== 'open' && !(expected === 'settled' && worker !== undefined);
-  const observations = [...observationsOf(events, takesKeys), ...(hasReportedEnd ? [closing] : [])];
+  const takesKeys = spec.services.some(({ name, key }) => name === effect.at && key !== undefined);
+  const observations = [...observationsOf(events, takesKeys), ...reportedEndOf(account, spec)];
   const violated = violatedBySaga(PROPERTIES, [BEGIN, COMMIT], observations);
+
   /** A fallback to another route rightly has another key. */
-  const routes = new Set(callsIn(events).flatMap(({ verb, label }) => (isFirst(verb) ? label : [])));
-  return PROPERTIES.filter((id) => violated.includes(id) && (id !== 'SAGA-KEY' || routes.size < 2)).map(
-    (id) => `${effect.name} ${WARNINGS[id]} (${id})`,
-  );
+  const beginningCalls = callsIn(events).filter(({ verb }) => isFirst(verb));
+  const hasFallback = new Set(beginningCalls.map(({ label }) => label)).size > 1;
+  const warned = PROPERTIES.filter((id) => violated.includes(id) && !(id === 'SAGA-KEY' && hasFallback));
+  return warned.map((id) => `${effect.name} ${WARNINGS[id]} (${id})`);
+}
+
+/** The end of the saga, if the program has reported an outcome. A worker that has given its job up has reported none. */
+function reportedEndOf({ expected }: Account, { worker }: Spec): readonly Observed[] {
+  const mayHaveGivenUp = expected === 'settled' && worker !== undefined;
+  if (expected === 'open' || mayHaveGivenUp) return [];
+  return [[{ type: 'saga.closed', state: expected === 'gone' ? 'compensated' : 'success' }]];
 }
 
 function observationsOf(events: readonly Event[], takesKeys: boolean): readonly Observed[] {
   const knownIds = new Set<string>();
   return events.flatMap((event, index): readonly Observed[] => {
+    /** Each new resource at the provider means that the first step has taken effect once more. */
     const created: Observed[] = [];
     for (const { id, to } of changesIn(event)) {
       if (to === 'gone' || knownIds.has(id)) continue;
@@ -40,23 +53,30 @@ function observationsOf(events: readonly Event[], takesKeys: boolean): readonly 
       created.push([{ type: 'step.committed' }, BEGIN]);
     }
     if (event.type !== 'call') return created;
+
     const { verb } = event;
-    /** A read that succeeds settles both steps, and an undo that succeeds settles a commit whose outcome was unknown. */
-    const settled = (step: string): Observed[] =>
-      event.outcome === 'ok' ? [[{ type: 'step.resolved', status: 'committed' }, step]] : [];
-    if (isRead(verb)) return [...settled(BEGIN), ...settled(COMMIT)];
-    if (isInverse(verb)) return [[{ type: 'inverse.called', key: `undo-${verb}` }, BEGIN], ...settled(COMMIT)];
+    if (isRead(verb)) return [...resolvedBy(event, BEGIN), ...resolvedBy(event, COMMIT)];
+    if (isInverse(verb))
+      return [[{ type: 'inverse.called', key: `undo-${verb}` }, BEGIN], ...resolvedBy(event, COMMIT)];
+
     const step = verb === 'commit' ? COMMIT : BEGIN;
-    /** Where the provider takes keys, each try without one counts as having a key of its own. */
-    const key = event.key ?? (takesKeys && isFirst(verb) ? `none-${index}` : `${verb}`);
+    /** If a call should have a key, each try without one counts as having a new key. Otherwise all tries count as having the same. */
+    const shouldHaveKey = takesKeys && isFirst(verb);
+    const key = event.key ?? (shouldHaveKey ? `none-${index}` : `${verb}`);
     return [[{ type: 'step.called', key }, step], ...created, ...responseTo(event, step)];
   });
 }
 
-/** "Not now" says nothing about earlier tries. A response that is cut has told its status. */
+/** After a lookup or an undo that has succeeded, the outcome of the step is no longer unknown. */
+const resolvedBy = ({ outcome }: CallEvent, step: string): readonly Observed[] =>
+  outcome === 'ok' ? [[{ type: 'step.resolved', status: 'committed' }, step]] : [];
+
 function responseTo({ outcome, fault, failure }: CallEvent, step: string): readonly Observed[] {
+  /** Even if its body was cut off, the program has seen the status of the response. */
   const isSuccess = outcome === 'ok' || (fault === 'reply-cut' && failure === undefined);
   if (isSuccess) return [[{ type: 'step.answered', outcome: 'ok' }, step]];
+  /** "Try again later" says nothing about earlier tries. */
   if (outcome === 'busy') return [];
-  return [[outcome === 'unknown' ? { type: 'step.timed.out' } : { type: 'step.answered', outcome: 'failed' }, step]];
+  if (outcome === 'unknown') return [[{ type: 'step.timed.out' }, step]];
+  return [[{ type: 'step.answered', outcome: 'failed' }, step]];
 }

@@ -1,6 +1,9 @@
 /**
- * Four rules are those of sagas, so the monitors of `properties/saga` decide them. Each account is replayed to them as a saga
- * with one step. Only what is left in the end counts, because a program may repair on its way what it did wrong.
+ * Four rules are those of sagas, so the monitors of `properties/saga` decide them. A monitor reads observations such as "a step
+ * took effect" or "the saga reported success". So an account is turned into a small saga with one step. Two charges after a
+ * reported success become: step.committed, step.committed, saga.closed. The monitor of SAGA-DOUBLE rejects that.
+ *
+ * The saga is made from the final counts, and not from each call, because a program may repair on its way what it did wrong.
  */
 import { REFERENCE_SWITCHES } from '../../../../model/composite/switches.ts';
 import type { ObservationBody } from '../../../../model/observation.ts';
@@ -16,6 +19,7 @@ export type SagaRule = 'SAGA-DOUBLE' | 'SAGA-PHANTOM' | 'SAGA-SUCCESS' | 'SAGA-L
 export type Observed = readonly [body: ObservationBody, step?: string];
 
 const JUDGEMENT = { ...judgementFor(REFERENCE_SWITCHES, 'harness'), isComplete: true };
+/** In a saga, these observations come from the service that carries out a step, and all others from the coordinator. */
 const BY_CHILD = /\.(committed|answered|resolved)$/;
 
 /** Which of the properties a saga with these steps violates. */
@@ -37,6 +41,7 @@ export function violatedBySaga(
 const STEP = 'effect';
 const times = (count: number, body: ObservationBody): readonly Observed[] => Array(count).fill([body, STEP]);
 
+/** Whether the account violates the rule. What is left, a doubled undo, and undos of nothing are checked as separate sagas. */
 export function breaks(rule: SagaRule, { changes, expected }: Pick<Account, 'changes' | 'expected'>): boolean {
   const { held, stands, undoneAgain, phantoms } = countsOf(changes);
   const committed = { type: 'step.committed' } as const;
@@ -45,7 +50,7 @@ export function breaks(rule: SagaRule, { changes, expected }: Pick<Account, 'cha
   const whatIsLeft = [
     ...times(held, { ...committed, isPart: expected !== 'held' }),
     ...times(stands, committed),
-    ...closingOf(expected, stands > 0),
+    ...reportedEndOf(expected, stands > 0),
   ];
   const secondUndo = undoneAgain === 0 ? [] : [...times(1, committed), ...times(2, reverted)];
   const undosOfNothing = times(phantoms, reverted);
@@ -54,8 +59,8 @@ export function breaks(rule: SagaRule, { changes, expected }: Pick<Account, 'cha
   );
 }
 
-/** How the saga reports its end. It reports none if any of the states that are left would do. */
-function closingOf(expected: Account['expected'], isApplied: boolean): readonly Observed[] {
+/** The outcome that the saga reports. It reports none if nothing was promised, or if a hold may rightly be left. */
+function reportedEndOf(expected: Account['expected'], isApplied: boolean): readonly Observed[] {
   if (expected === 'open' || (expected === 'uncommitted' && !isApplied)) return [];
   const isSuccess = expected === 'stands' || expected === 'held' || (expected === 'settled' && isApplied);
   return [[{ type: 'saga.closed', state: isSuccess ? 'success' : 'compensated' }]];

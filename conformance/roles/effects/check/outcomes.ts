@@ -1,4 +1,7 @@
-/** The operations of an order, with the outcomes that the program can fairly be held to. */
+/**
+ * Corrects the outcomes of an order's operations to what they really promise. A success that only shows a payment page promises
+ * less than it seems to, and a `pending` response whose job a worker must do promises more.
+ */
 import { routeOf, type Spec } from '../file/spec.ts';
 import { callsIn } from '../history/events.ts';
 import { type History, hasSucceeded, type Operation, type Order, operationsFor } from '../history/history.ts';
@@ -8,14 +11,19 @@ export function bindingOperations(order: Order, spec: Spec, history: History): r
   const operations = operationsFor(order, history);
   return operations
     .filter((operation) => !isOutdatedEvent(operation, operations, spec))
-    .map((operation): Operation => {
-      if (mayBeUnpaid(operation, history)) return { ...operation, outcome: 'unknown', isPending: true };
-      if (!hasSucceeded(operation) && !isPromisedJob(operation, spec, history)) return operation;
-      return { ...operation, outcome: excuseFor(operation, spec, history) === undefined ? 'ok' : 'ended' };
-    });
+    .map((operation) => withBindingOutcome(operation, spec, history));
 }
 
-/** An event that tells of a failed attempt does not take back one that tells of a success, whichever arrives first. */
+function withBindingOutcome(operation: Operation, spec: Spec, history: History): Operation {
+  if (mayBeUnpaid(operation, history)) return { ...operation, outcome: 'unknown', isPending: true };
+  const promisesEffect = hasSucceeded(operation) || isPromisedJob(operation, spec, history);
+  if (!promisesEffect) return operation;
+  /** A job that was declined or given up need not make its effect. `ended` demands only that it leaves no hold. */
+  const isExcused = excuseFor(operation, spec, history) !== undefined;
+  return { ...operation, outcome: isExcused ? 'ended' : 'ok' };
+}
+
+/** An abort with `"event": true` only reports a failed attempt. It does not take back a successful commit, whichever arrives first. */
 function isOutdatedEvent({ name, verb }: Operation, operations: readonly Operation[], spec: Spec): boolean {
   const resource = spec.effects.find((effect) => effect.name === name);
   const isEvent = verb === 'abort' && resource !== undefined && routeOf(resource, 'abort')?.event === true;
@@ -28,5 +36,6 @@ export function mayBeUnpaid({ isUnpaid, order, claims, began }: Operation, histo
   const isAction = began !== undefined;
   if (!isAction || !history.hasClockJumped) return false;
   const pages = callsIn(history.events).filter(({ isPage, subject }) => isPage && subject === order);
-  return pages.some(({ effect }) => (claims[effect ?? ''] ?? 'gone') !== 'gone');
+  const holdsOrMakes = (effect: string) => claims[effect] !== undefined && claims[effect] !== 'gone';
+  return pages.some(({ effect }) => holdsOrMakes(effect ?? ''));
 }

@@ -1,4 +1,4 @@
-/** Why a state is expected, in the words of each form of file. The text follows "although". */
+/** Puts into words why a state is expected. The text completes a sentence such as "charge is missing although …". */
 import { type Effect, formOf, type Spec } from '../file/spec.ts';
 import type { Expectation } from './expectations.ts';
 

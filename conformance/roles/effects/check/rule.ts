@@ -24,7 +24,7 @@ export interface Rule {
   readonly situation?: Situation;
   /** It says that a response is untrue, which a write after that response can still mend. */
   readonly mayResolveLater?: true;
-  /** The id of a rule that this one is reported before, where one account breaks both. */
+  /** The id of another rule. If one account breaks both, this one is reported, although it comes later in the list. */
   readonly reportedBefore?: string;
 }
 
@@ -42,14 +42,14 @@ export interface RuleViolation {
   readonly name: CaseName;
   /** What is wrong in the world: "charge took effect twice". */
   readonly text: string;
-  /** The order that is harmed, if it is one. */
+  /** The order that is affected, if the violation is about one order. */
   readonly order?: Order | undefined;
   /** The account whose count is wrong, or the operation whose responses are. */
   readonly account?: Account;
   readonly operation?: Operation;
-  /** What was seen beyond the text, by a reason code of `advice/causes.ts`. Without it, the advice looks for a cause itself. */
+  /** The cause, if the rule knows it, as a reason code of `advice/causes.ts` with its facts. Otherwise the advice looks for one. */
   readonly seen?: { readonly code: string; readonly facts: Readonly<Record<string, string | number>> };
-  /** The reading that shows it, if the one at the end no longer does. */
+  /** The earlier snapshot that shows the violation, if it is no longer there at the end. */
   readonly seenIn?: Snapshot | undefined;
   /** It cannot be a consequence of another violation, so it is always reported. */
   readonly isIndependent?: true;

@@ -14,21 +14,26 @@ const AMBIGUOUS =
 const HOW_TO_NAME = ' (a call names an order by {order} or a kept value)';
 
 export function warningsOf({ spec, history, accounts }: RuleInput): readonly string[] {
-  const isAmbiguous = history.orders.some((order) => order.isAmbiguous);
+  const askedForOnce = accounts.filter((account) => isAskedForOnce(account, history));
   const isEscalated = history.operations.some(({ outcome }) => outcome === 'escalated');
   return [
-    ...accounts.filter((account) => isAskedForOnce(account, history)).flatMap((account) => luckIn(account, spec)),
+    ...askedForOnce.flatMap((account) => luckIn(account, spec)),
     ...uncomparedEffectsOf({ spec, history, accounts }).map(
       (name) => `"allOrNone" does not check ${name}: its "same" has no value in common with that of another effect`,
     ),
     ...history.operations.flatMap((operation) => abandonedJob(operation, spec, history)),
     ...(isEscalated ? ['the program handed the order to a person'] : []),
     ...history.orders.flatMap((order) => [
-      ...unlearntOutcomes(order, { spec, history, accounts }),
+      ...unknownOutcomes(order, { spec, history, accounts }),
       ...refusedRepeat(order, spec, history),
     ]),
-    ...(isAmbiguous ? [`${AMBIGUOUS}${formOf(spec) === 'actions' ? HOW_TO_NAME : ''}`] : []),
+    ...ambiguousOrders(spec, history),
   ];
+}
+
+function ambiguousOrders(spec: Spec, { orders }: History): readonly string[] {
+  if (!orders.some(({ isAmbiguous }) => isAmbiguous)) return [];
+  return [formOf(spec) === 'actions' ? `${AMBIGUOUS}${HOW_TO_NAME}` : AMBIGUOUS];
 }
 
 function abandonedJob(operation: Operation, spec: Spec, history: History): readonly string[] {
@@ -39,12 +44,15 @@ function abandonedJob(operation: Operation, spec: Spec, history: History): reado
   ];
 }
 
-/** If the client has asked for an effect several times, a second call under another key may be just what it wanted. */
+/**
+ * Warnings about luck are only for an effect at a provider that the client has asked for once. Otherwise a second call under
+ * another key may be just what the client wanted.
+ */
 function isAskedForOnce({ isAtProvider, effect, order }: Account, history: History): boolean {
   const operations = operationsFor(order, history);
-  const asks = (operation: Operation) => !wasRefused(operation) && operation.claims[effect.name] !== 'gone';
   const isAskedAgain = operations.some((each) => each.isRepeat || each.isRepeatedUnsafely);
-  const mayHaveOtherCause = operations.some((each) => asks(each) && !Object.hasOwn(each.claims, effect.name));
+  /** An operation that says nothing about the effect may have caused calls for it all the same. */
+  const mayHaveOtherCause = operations.some((each) => !wasRefused(each) && !Object.hasOwn(each.claims, effect.name));
   return isAtProvider && !isAskedAgain && !mayHaveOtherCause;
 }
 
@@ -54,16 +62,18 @@ const requestText = ({ name, verb }: Pick<Operation, 'name' | 'verb'>): string =
 /** So many requests without a clear outcome show that retries do not help. */
 const MANY_TRIES = 3;
 
-function unlearntOutcomes(order: Order, { spec, history, accounts }: RuleInput): readonly string[] {
+/** Warns of operations whose outcome the client could not learn. */
+function unknownOutcomes(order: Order, { spec, history, accounts }: RuleInput): readonly string[] {
   const open = operationsFor(order, history).filter(isOpen);
   const consequence = `so its client cannot learn the outcome${whatIsLeft(order, accounts)}`;
   if (formOf(spec) === 'actions') {
     const mustBeRefused = ({ name }: Operation) => spec.actions.some((each) => each.name === name && each.atMost === 0);
-    const unlearnt = open.filter((operation) => operation.isPending !== true && !mustBeRefused(operation));
-    return unlearnt.map(({ name }) => `${name} got no clear answer, ${consequence}`);
+    const unanswered = open.filter((operation) => operation.isPending !== true && !mustBeRefused(operation));
+    return unanswered.map(({ name }) => `${name} got no clear answer, ${consequence}`);
   }
   const requests = requestsFor(order.name, history.events);
-  const retried = open.find(({ verb }) => requests.filter((each) => each.verb === verb).length >= MANY_TRIES);
+  const triesOf = ({ verb }: Operation) => requests.filter((each) => each.verb === verb).length;
+  const retried = open.find((operation) => triesOf(operation) >= MANY_TRIES);
   return retried === undefined ? [] : [`${requestText(retried)} got no clear answer in any retry, ${consequence}`];
 }
 
@@ -77,7 +87,10 @@ function whatIsLeft(order: Order, accounts: readonly Account[]): string {
   return left.length === 0 ? '' : `, while ${left.join(' and ')}`;
 }
 
-/** An action may rightly refuse its repeat. A client of a resource repeats because it has missed the first result. */
+/**
+ * Warns if a request for a resource has succeeded and its duplicate gets an error. A client sends a duplicate because it has missed
+ * the first result, so it needs that result again. An action is not warned of, since it may rightly refuse a second time.
+ */
 function refusedRepeat(order: Order, spec: Spec, history: History): readonly string[] {
   if (formOf(spec) !== 'resource' || history.clientFault !== 'repeat') return [];
   const [first, repeat] = requestsFor(order.name, history.events).slice(-2);

@@ -1,4 +1,7 @@
-/** EFFECT-ACK: a server has acknowledged a write, and its own records do not have it. */
+/**
+ * EFFECT-ACK: a server has acknowledged a write, and its own records do not have it. This is the count of SAGA-SUCCESS, made in
+ * a book or a list instead of at a provider. The lost write may also be an undo, in which case the effect is left over.
+ */
 import { faultNamed } from '../../../../search/faults.ts';
 import { isInverse } from '../../file/spec.ts';
 import { isCrash } from '../../history/events.ts';
@@ -23,7 +26,7 @@ export const ACK: Rule = {
   reportedBefore: 'SAGA-LEAK',
 };
 
-/** An `abort` or `undo` that a kill or a concurrent request has wiped out is a lost write too. */
+/** An acknowledged `abort` or `undo` counts as a lost write only if a kill or a concurrent request can have wiped it out. */
 function mayHaveLostUndo({ order }: Account, history: History): boolean {
   const { events, clientFault } = history;
   const isUndoAcknowledged = operationsFor(order, history).some((each) => isInverse(each.verb) && hasSucceeded(each));

@@ -1,4 +1,9 @@
-/** EFFECT-ALL-OR-NONE: of the effects that belong together, one is applied and another is not. */
+/**
+ * EFFECT-ALL-OR-NONE: of the effects that the file lists under `allOrNone`, one is applied and another is not.
+ *
+ * If a script handles a batch, the effects are compared order by order, by the `stableName` of the order. An effect that the script
+ * makes only once for the whole run has no such name, and is compared with every order.
+ */
 import { countsOf } from '../../history/counts.ts';
 import { type History, isOpen, wasRefused } from '../../history/history.ts';
 import type { Account } from '../accounts.ts';
@@ -23,7 +28,7 @@ export const ALL_OR_NONE: Rule = {
 const listedAccountsOf = ({ spec, accounts }: RuleInput): readonly Account[] =>
   accounts.filter(({ effect }) => spec.allOrNone?.includes(effect.name));
 
-/** The effects of `allOrNone` that belong together with no other, since the values of their `same` are theirs alone. */
+/** The effects of `allOrNone` that share no order with any other, as when one `same` is an order's id and another its number. */
 export function uncomparedEffectsOf(input: RuleInput): readonly string[] {
   const listed = listedAccountsOf(input);
   const areCompared = (one: Account, other: Account) => {
@@ -38,13 +43,15 @@ export function uncomparedEffectsOf(input: RuleInput): readonly string[] {
   return [...new Set(listed.map(({ effect }) => effect.name))].filter(isNeverCompared);
 }
 
-/** A program that fails even without faults breaks EFFECT-WORKS instead. */
-const isFinished = ({ operations, isFaultless }: History): boolean =>
-  !operations.some((operation) => isOpen(operation) || (isFaultless && wasRefused(operation)));
+/** The rule applies once every outcome is known. A program that fails even without faults breaks EFFECT-WORKS instead. */
+function isFinished({ operations, isFaultless }: History): boolean {
+  const failsWithoutFaults = isFaultless && operations.some(wasRefused);
+  return !operations.some(isOpen) && !failsWithoutFaults;
+}
 
-/** Effects belong together if they are for the same order. One that has only a single order belongs to all. */
 function violationFor(order: string | undefined, listed: readonly Account[]): RuleViolation | undefined {
-  const together = listed.filter((account) => [order, undefined].includes(account.order.stableName));
+  const belongsToOrder = ({ order: { stableName } }: Account) => stableName === order || stableName === undefined;
+  const together = listed.filter(belongsToOrder);
   const isApplied = ({ changes }: Account) => countsOf(changes).stands > 0;
   const applied = together.filter(isApplied);
   const missing = together.filter((account) => !isApplied(account));

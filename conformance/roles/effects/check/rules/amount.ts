@@ -1,4 +1,8 @@
-/** EFFECT-AMOUNT: more was given back than was taken, or a provider has moved another amount than the action is for. */
+/**
+ * EFFECT-AMOUNT has two parts:
+ * - The program has given back more than it took, or another currency: it charged 900, and refunded 500 twice.
+ * - The provider has moved another amount than the file gives the action: `pay` is for 900, and 9 was charged.
+ */
 import type { Effect, Spec } from '../../file/spec.ts';
 import type { Change, State } from '../../history/events.ts';
 import { hasSucceeded, type Operation, operationsFor, snapshotAt, wasRefused } from '../../history/history.ts';
@@ -34,33 +38,40 @@ export const AMOUNT: Rule = {
   },
 };
 
-/** Each hold or capture is compared with what was given back before the next one. */
+/** Compares each hold or charge with what was given back of it. */
 function excessRefund({ effect, changes, order }: Account): RuleViolation | undefined {
   if (!isUnchecked(effect)) return undefined;
   for (const [index, taken] of changes.entries()) {
     if (isRefund(taken) || taken.amount === undefined) continue;
-    const later = changes.slice(index + 1).filter(({ id }) => id === taken.id);
-    const nextTaking = later.findIndex((change) => !isRefund(change));
-    const refunds = nextTaking < 0 ? later : later.slice(0, nextTaking);
-    const foreign = refunds.find((refund) => isOtherCurrency(refund, taken));
-    const refunded = { amount: sumOf(refunds.map(({ amount }) => amount)), currency: (foreign ?? taken).currency };
-    if (foreign === undefined && refunded.amount <= taken.amount) continue;
+    const refunds = refundsOf(taken, changes.slice(index + 1));
+    const inOtherCurrency = refunds.find((refund) => isOtherCurrency(refund, taken));
+    const refunded = { amount: totalOf(refunds), currency: (inOtherCurrency ?? taken).currency };
+    if (inOtherCurrency === undefined && refunded.amount <= taken.amount) continue;
     const text = `${moneyText(refunded)} of ${effect.name} was given back, and ${moneyText(taken)} had been ${verbOf(taken)}`;
-    const excess = refunds.length > 1 ? 'amount/parts' : 'amount/too-much';
-    const code = foreign === undefined ? excess : 'amount/other-currency';
+    const codeOfExcess = refunds.length > 1 ? 'amount/parts' : 'amount/too-much';
+    const code = inOtherCurrency === undefined ? codeOfExcess : 'amount/other-currency';
     return { name: effect.name, order, text, seen: { code, facts: { count: refunds.length } } };
   }
   return undefined;
 }
 
-/** Compares what the provider has done with the amounts of the actions, if all actions that matter have one. */
+const totalOf = (changes: readonly Change[]): number => sumOf(changes.map(({ amount }) => amount));
+
+/** The refunds of the same resource, until it is held or charged again. */
+function refundsOf(taken: Change, laterChanges: readonly Change[]): readonly Change[] {
+  const ofResource = laterChanges.filter(({ id }) => id === taken.id);
+  const takenAgain = ofResource.findIndex((change) => !isRefund(change));
+  return takenAgain < 0 ? ofResource : ofResource.slice(0, takenAgain);
+}
+
+/** Compares what the provider has moved with the amounts of the actions, if every action that may have caused it has one. */
 function otherAmountThanAsked(account: Account, { spec, history }: RuleInput): RuleViolation | undefined {
   const { effect, order } = account;
   if (!hasActionWithAmount(effect, spec)) return undefined;
-  const byGivenSteps = changesAt(snapshotAt('start', history), order, effect, history).length;
-  const changes = account.changes.slice(byGivenSteps);
+  const changesByGivenSteps = changesAt(snapshotAt('start', history), order, effect, history);
+  const changes = account.changes.slice(changesByGivenSteps.length);
   const operations = operationsFor(order, history).filter((operation) => !wasRefused(operation));
-  const leadingTo = (state: State) => operations.filter(({ claims }) => claims[effect.name] === state);
+  const operationsLeadingTo = (state: State) => operations.filter(({ claims }) => claims[effect.name] === state);
   const allHaveAmounts = (some: readonly Operation[]) =>
     some.length > 0 && some.every((each) => amountOf(each, spec) !== undefined);
   const violation = (moved: string, asked: readonly Operation[]): RuleViolation => ({
@@ -70,19 +81,25 @@ function otherAmountThanAsked(account: Account, { spec, history }: RuleInput): R
     seen: { code: 'amount/other-sum', facts: { service: effect.at ?? '' } },
   });
 
+  /** Each hold or charge must have the amount of one of the actions that ask for it. */
   for (const taken of changes.filter((change) => !isRefund(change))) {
-    const asked = leadingTo(taken.to);
+    const asked = operationsLeadingTo(taken.to);
     if (allHaveAmounts(asked) && asked.every((each) => amountOf(each, spec) !== taken.amount))
       return violation(`${moneyText(taken)} of ${effect.name} was ${verbOf(taken)}`, asked);
   }
-  const undos = leadingTo('gone');
-  const refunded = sumOf(changes.filter(isRefund).map(({ amount }) => amount));
+
+  /** All refunds together must add up to the amounts of the actions that undo the effect. */
+  const undos = operationsLeadingTo('gone');
+  const refunded = totalOf(changes.filter(isRefund));
   const mayHaveOtherRefunds = operations.some(({ name }) => mayDoAnythingTo(effect.name, name, spec));
   if (!allHaveAmounts(undos) || mayHaveOtherRefunds || possibleTotals(undos, spec).includes(refunded)) return undefined;
   return violation(`${refunded} of ${effect.name} was given back`, undos);
 }
 
-/** Every total that the operations can have come to. One without a clear outcome may count or not, and so may a repeat. */
+/**
+ * Every total that the operations can have come to. One without a clear outcome may count or not, and so may a repeat.
+ * A successful refund of 300 and an unclear one of 200 give 300 and 500.
+ */
 function possibleTotals(operations: readonly Operation[], spec: Spec): readonly number[] {
   let totals: readonly number[] = [0];
   for (const operation of operations) {

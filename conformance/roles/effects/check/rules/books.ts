@@ -1,4 +1,4 @@
-/** EFFECT-BOOKS: a book and the provider of the same name disagree, in their count or in the amount. */
+/** EFFECT-BOOKS: the program's own book of an effect and the provider of that effect disagree, in their count or in the amount. */
 import { countsOf } from '../../history/counts.ts';
 import { type Change, hasStoredError } from '../../history/events.ts';
 import { type History, isOpen, type Order, operationsFor } from '../../history/history.ts';
@@ -33,7 +33,7 @@ function comparablePairs({ accounts, history }: RuleInput): readonly Pair[] {
   });
 }
 
-/** A program that has told its client no outcome may still be behind, until its repair has run. */
+/** If the client got no clear outcome, the book may lag behind the provider until `recover` has run. `pending` is no such excuse. */
 const mayLag = (order: Order, history: History): boolean =>
   !history.hasRecovered && operationsFor(order, history).some((each) => isOpen(each) && each.isPending !== true);
 

@@ -1,4 +1,9 @@
-/** SAGA-DOUBLE: an effect is there twice, or was undone twice. */
+/**
+ * SAGA-DOUBLE: an effect is there twice, or was undone twice.
+ *
+ * Under a clock, a second hold may have expired by the end of the run. It still blocked the customer's money meanwhile, so the
+ * count is also checked at the moments before time made it disappear.
+ */
 import { property } from '../../../../../properties/registry.ts';
 import { changesIn, type Event } from '../../history/events.ts';
 import { type History, type Snapshot, snapshotAt } from '../../history/history.ts';
@@ -19,37 +24,47 @@ export const DOUBLE: Rule = {
     }),
 };
 
-/** A second hold may have expired by the end, so what was there before counts too. */
 function doubledEarlier(account: Account, history: History): RuleViolation | undefined {
-  const moments = account.isAtProvider
-    ? momentsBeforeExpiry(account, history)
-    : [snapshotAt('idle', history) ?? []].flat();
-  for (const seenIn of moments) {
-    const then = { ...account, changes: changesAt(seenIn, account.order, account.effect, history) };
-    if (breaks('SAGA-DOUBLE', then)) return { ...violationOf(account, doubledText(then)), seenIn };
+  for (const seenIn of earlierMomentsOf(account, history)) {
+    const earlier = { ...account, changes: changesAt(seenIn, account.order, account.effect, history) };
+    if (breaks('SAGA-DOUBLE', earlier)) return { ...violationOf(account, doubledText(earlier)), seenIn };
   }
   return undefined;
 }
 
-/** The moments just before the provider let a hold of this account expire, which the program had neither released nor renewed. */
+/** A provider can be counted at any moment. The program's own records are known only from the snapshot before time passed. */
+function earlierMomentsOf(account: Account, history: History): readonly Snapshot[] {
+  if (account.isAtProvider) return momentsBeforeExpiry(account, history);
+  const idle = snapshotAt('idle', history);
+  return idle === undefined ? [] : [idle];
+}
+
+/**
+ * The moments just before the provider let a hold of this account expire, unless the program had renewed that hold. An expiry is
+ * recorded as a note, followed by a late event with the change.
+ */
 function momentsBeforeExpiry(account: Account, { events }: History): readonly Snapshot[] {
-  return events.flatMap((event, eventCount) => {
-    const lapse = event.type === 'note' && event.isExpiry ? events[eventCount + 1] : undefined;
-    if (lapse?.type !== 'late' || !account.events.includes(lapse)) return [];
-    const [hold] = lapse.changes;
-    if (hold === undefined || wasRenewed(hold.id, account, events.slice(0, eventCount))) return [];
-    return { moment: 'before-clock', eventCount, records: [], invariants: [] } as const;
+  return events.flatMap((event, index) => {
+    const expiry = event.type === 'note' && event.isExpiry ? events[index + 1] : undefined;
+    if (expiry?.type !== 'late' || !account.events.includes(expiry)) return [];
+    const [hold] = expiry.changes;
+    if (hold === undefined || wasRenewed(hold.id, account, events.slice(0, index))) return [];
+    return { moment: 'before-clock', eventCount: index, records: [], invariants: [] } as const;
   });
 }
 
-/** A program may replace a hold that is about to expire. So it counts as renewed if all others were made in the second half of its life. */
+/**
+ * A program may replace a hold that is about to expire. So a hold counts as renewed if all others were made in the second half
+ * of its lifetime. If it expires after 7 days, a second hold on day 6 is a renewal, and one on day 1 is a double.
+ */
 function wasRenewed(id: string, account: Account, untilExpiry: readonly Event[]): boolean {
-  const ageOf = (resource: string): number => {
-    const made = untilExpiry.findIndex((event) => changesIn(event).some((change) => change.id === resource));
-    return made < 0 ? 0 : untilExpiry.slice(made).reduce((ms, event) => ms + passedIn(event), 0);
+  const ageAtExpiry = (resourceId: string): number => {
+    const madeAt = untilExpiry.findIndex((event) => changesIn(event).some((change) => change.id === resourceId));
+    return madeAt < 0 ? 0 : untilExpiry.slice(madeAt).reduce((ms, event) => ms + passedIn(event), 0);
   };
-  const life = ageOf(id);
-  const states = new Map(untilExpiry.flatMap(changesIn).map((change) => [change.id, change.to]));
-  const others = account.changes.filter((change) => change.id !== id && (states.get(change.id) ?? 'gone') !== 'gone');
-  return others.every((other) => ageOf(other.id) < life / 2);
+  const lifetime = ageAtExpiry(id);
+  const stateById = new Map(untilExpiry.flatMap(changesIn).map((change) => [change.id, change.to]));
+  const existsAtExpiry = (resourceId: string) => stateById.has(resourceId) && stateById.get(resourceId) !== 'gone';
+  const others = account.changes.filter((change) => change.id !== id && existsAtExpiry(change.id));
+  return others.every((other) => ageAtExpiry(other.id) < lifetime / 2);
 }

@@ -37,7 +37,7 @@ function conflictText(effect: string, { commit, abort }: DecisionPair): string {
   return commit.name === abort.name ? both : `${both}: ${commit.name} and ${abort.name}`;
 }
 
-/** One decision has succeeded, and the other was not over when it was sent. */
+/** Whether the server had the chance to confirm both decisions: one succeeded, and the other was sent concurrently or later. */
 function isContested(effect: string, order: Order, spec: Spec, history: History): boolean {
   const decisions = decisionsOn(effect, spec);
   if (decisions === undefined) return false;
@@ -47,7 +47,10 @@ function isContested(effect: string, order: Order, spec: Spec, history: History)
       operations.some((each) => isDecision(each) && each.name === request.effect && each.verb === request.verb),
     );
   const [commits, aborts] = [requestsOf(decisions.isCommit), requestsOf(decisions.isAbort)];
-  const winsAgainst = (others: readonly CallEvent[]) => (request: CallEvent) =>
-    request.outcome === 'ok' && others.some((other) => endOf(other) > timeOf(request));
-  return commits.some(winsAgainst(aborts)) || aborts.some(winsAgainst(commits));
+  const isContestedSuccess = (request: CallEvent, opposites: readonly CallEvent[]) =>
+    request.outcome === 'ok' && opposites.some((opposite) => endOf(opposite) > timeOf(request));
+  return (
+    commits.some((commit) => isContestedSuccess(commit, aborts)) ||
+    aborts.some((abort) => isContestedSuccess(abort, commits))
+  );
 }

@@ -21,17 +21,19 @@ export const HINT: Rule = {
     const served = formOf(spec) === 'actions' ? spec.actions : spec.effects.filter(({ at }) => at === undefined);
     return namesOf(served.filter(({ routes }) => routes.some(({ tool }) => tool !== undefined)));
   },
-  check: ({ spec, history, accounts }) =>
-    (reliesOnHints(spec) ? accounts : [])
-      .filter((account) => breaks('SAGA-DOUBLE', account))
-      .flatMap((account) => {
-        const { order, effect } = account;
-        const repeated = operationsFor(order, history).find(
-          (operation) => Object.hasOwn(operation.claims, effect.name) && isRepeatedOnHint(operation, history),
-        );
-        const text = `${doubledText(account)} although its tool states idempotentHint`;
-        return repeated === undefined ? [] : [{ name: repeated.name, text, order, account }];
-      }),
+  check({ spec, history, accounts }) {
+    if (!reliesOnHints(spec)) return [];
+    const doubled = accounts.filter((account) => breaks('SAGA-DOUBLE', account));
+    return doubled.flatMap((account) => {
+      const { order, effect } = account;
+      const repeated = operationsFor(order, history).find(
+        (operation) => Object.hasOwn(operation.claims, effect.name) && isRepeatedOnHint(operation, history),
+      );
+      if (repeated === undefined) return [];
+      const text = `${doubledText(account)} although its tool states idempotentHint`;
+      return [{ name: repeated.name, text, order, account }];
+    });
+  },
   situation: {
     otherwise: 'no tool that states idempotentHint was called again',
     faults: ['overlap', 'repeat'],

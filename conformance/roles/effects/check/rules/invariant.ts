@@ -1,4 +1,9 @@
-/** EFFECT-INVARIANT: a query under `always` finds something, or gives another value than before the first action. */
+/**
+ * EFFECT-INVARIANT: a query under `always` gives a wrong result. There are two kinds of invariant:
+ * - A plain one looks for what must not exist, such as a negative balance, and must find nothing.
+ * - One with `"unchangedAfter": "cancel"` reads a value, such as the stock. Once every customer has cancelled, that must be
+ *   what it was before the first action.
+ */
 import { isDeepStrictEqual } from 'node:util';
 import { excerpt } from '../../../../../model/excerpt.ts';
 import type { Invariant } from '../../file/spec.ts';
@@ -20,7 +25,7 @@ export const INVARIANT: Rule = {
   statement: 'What the file lists under always is true in the end.',
   cases: ({ always }) => namesOf(always),
   check: ({ spec, history }) =>
-    spec.always.flatMap((invariant) => (isDue(invariant, history) ? violationOf(invariant, history) : undefined) ?? []),
+    spec.always.filter((each) => isDue(each, history)).flatMap((each) => violationOf(each, history) ?? []),
   situation: {
     otherwise: 'it was never due: no run ended with the action of its "unchangedAfter" for every customer',
     aroseFor: ({ spec, history }) => namesOf(spec.always.filter((each) => isDue(each, history))),
@@ -30,13 +35,13 @@ export const INVARIANT: Rule = {
 const valuesIn = (snapshot: Snapshot | undefined, { name }: Invariant): readonly unknown[] =>
   snapshot?.invariants.filter((each) => each.name === name).map(({ value }) => value) ?? [];
 
+/** Whether the invariant must hold in this run, and was read as often as that takes. */
 function isDue(invariant: Invariant, history: History): boolean {
-  const wasRead = (moment: Snapshot['moment']) => valuesIn(snapshotAt(moment, history), invariant).length > 0;
+  const wasReadAt = (moment: Snapshot['moment']) => valuesIn(snapshotAt(moment, history), invariant).length > 0;
   const { unchangedAfter } = invariant;
-  return (
-    wasRead('end') &&
-    (unchangedAfter === undefined || (wasRead('start') && isLastForEveryCustomer(unchangedAfter, history)))
-  );
+  if (!wasReadAt('end')) return false;
+  if (unchangedAfter === undefined) return true;
+  return wasReadAt('start') && isLastForEveryCustomer(unchangedAfter, history);
 }
 
 const shown = (value: unknown): string => excerpt(oneLine(value));
@@ -55,7 +60,7 @@ function violationOf(invariant: Invariant, history: History): RuleViolation | un
   return { ...violation, seen: { code: 'invariant/changed', facts: { action, before: shown(initial), now } } };
 }
 
-/** Every customer who may have got anything has since succeeded with this action. */
+/** Every other operation that was not refused has a clear outcome, and its customer has succeeded with this action after it. */
 function isLastForEveryCustomer(action: string, { operations }: History): boolean {
   const closings = operations.filter((operation) => operation.name === action && hasSucceeded(operation));
   const others = operations.filter((operation) => operation.name !== action && !wasRefused(operation));

@@ -1,4 +1,7 @@
-/** SAGA-LEAK: an effect or a hold is left although the program said that nothing is. */
+/**
+ * SAGA-LEAK: an effect or a hold is left although the program said that nothing is. A prepared transaction that is left in the
+ * database counts as such a hold.
+ */
 import { property } from '../../../../../properties/registry.ts';
 import { callsIn, isUnclear } from '../../history/events.ts';
 import { type History, hasSucceeded, type Operation, wasRefused } from '../../history/history.ts';
@@ -33,23 +36,26 @@ export const LEAK: Rule = {
   mayResolveLater: true,
 };
 
-/** The program had to leave nothing, or a wrong one might have taken an unclear outcome for a failure. */
+/**
+ * Whether a wrong program could have leaked the effect in this run. Either the program had to release or undo it, or a write got
+ * no clear response, which a wrong program takes for a failure.
+ */
 function mayBeLeft({ expected, events, isAtProvider }: Account, history: History): boolean {
-  if (expected !== 'stands' && expected !== 'held' && expected !== 'open') return true;
+  const restrictsWhatIsLeft = expected === 'gone' || expected === 'settled' || expected === 'uncommitted';
+  if (restrictsWhatIsLeft) return true;
   const writes = isAtProvider
     ? callsIn(events).filter(({ changes, fault }) => changes.length > 0 || fault === 'late')
     : callsIn(history.events).filter(({ isStatement }) => isStatement);
   return writes.some(isUnclear);
 }
 
-/** A prepared transaction may be the hold that a client has asked for, and has not decided yet. */
+/** A client has asked for a hold, and has neither committed nor aborted it. A prepared transaction may rightly be that hold. */
 function hasUndecidedHold({ operations }: History): boolean {
   const isHold = ({ claims }: Operation) => Object.values(claims).includes('held');
   const isDecision = (operation: Operation) =>
     hasSucceeded(operation) && !isHold(operation) && Object.keys(operation.claims).length > 0;
+  const endsAfterBeginOf = (hold: Operation, { ended = Infinity }: Operation) => ended >= (hold.began ?? 0);
   const isDecided = (hold: Operation) =>
-    operations.some(
-      (each) => each.order === hold.order && isDecision(each) && (each.ended ?? Infinity) >= (hold.began ?? 0),
-    );
+    operations.some((each) => each.order === hold.order && isDecision(each) && endsAfterBeginOf(hold, each));
   return operations.some((operation) => isHold(operation) && !wasRefused(operation) && !isDecided(operation));
 }

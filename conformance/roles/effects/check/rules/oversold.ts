@@ -1,4 +1,7 @@
-/** EFFECT-OVERSOLD: an action has succeeded for more customers than its `atMost` allows, which is 0 or 1. */
+/**
+ * EFFECT-OVERSOLD: an action has succeeded for more customers than its `atMost` allows, which is 0 or 1. With 1, as for the last
+ * seat, a second customer may succeed only if the first can have given the seat back in between.
+ */
 import type { Action, Spec } from '../../file/spec.ts';
 import { type History, hasSucceeded, type Operation, precedes, wasRefused } from '../../history/history.ts';
 import { namesOf } from '../counting.ts';
@@ -18,8 +21,8 @@ export const OVERSOLD: Rule = {
       const { name, atMost } = action;
       const successes = operationsOf(action, history).filter(hasSucceeded);
       if (atMost === 0) return successes.length === 0 ? [] : [{ name, text: `${name} succeeded, and must be refused` }];
-      const firsts = successes.filter(({ isRepeat }) => !isRepeat);
-      const isOversold = firsts.some((one) => firsts.some((other) => areHeldTogether(one, other, history)));
+      const originals = successes.filter(({ isRepeat }) => !isRepeat);
+      const isOversold = originals.some((one) => originals.some((other) => areHeldTogether(one, other, history)));
       return isOversold ? [{ name, text: `${name} succeeded for 2 customers` }] : [];
     }),
   situation: {
@@ -36,6 +39,7 @@ export const OVERSOLD: Rule = {
 const areHeldTogether = (one: Operation, other: Operation, history: History): boolean =>
   one.order !== other.order && !mayBeGivenBack(one, other, history) && !mayBeGivenBack(other, one, history);
 
+/** Whether what `success` got may have expired, or may have been undone by its customer before `other` took effect. */
 function mayBeGivenBack(success: Operation, other: Operation, history: History): boolean {
   const isTemporary = Object.values(success.claims).includes('held') || mayBeUnpaid(success, history);
   if (isTemporary && history.hasClockJumped) return true;

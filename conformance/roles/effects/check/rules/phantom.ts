@@ -7,7 +7,7 @@ import { namesOf, violationOf } from '../counting.ts';
 import { breaks } from '../monitors.ts';
 import type { Rule } from '../rule.ts';
 
-/** The effect was never asked for, or a try to make it had no effect. */
+/** Whether a wrong program might undo nothing in this run: the effect never came about, or a try to make it had no effect. */
 function mayTemptToUndo({ events, changes }: Account): boolean {
   return (
     changes.length === 0 ||

@@ -5,11 +5,12 @@ import { namesOf } from '../counting.ts';
 import { keyedOperationsIn, keyedRequestsOf } from '../keys.ts';
 import type { Rule } from '../rule.ts';
 
-/** A request has succeeded, and the very same request was sent with it or after it. */
+/** A request has succeeded, and an exact duplicate of it was sent concurrently or later. */
 function wasRepeatedAfterSuccess(requests: readonly CallEvent[]): boolean {
-  const same = requests.filter(({ variation }) => variation === undefined);
-  const isRepeated = (success: CallEvent) => same.some((other) => other !== success && endOf(other) > timeOf(success));
-  return same.some((request) => request.outcome === 'ok' && isRepeated(request));
+  const identical = requests.filter(({ variation }) => variation === undefined);
+  const isRepeated = (success: CallEvent) =>
+    identical.some((other) => other !== success && endOf(other) > timeOf(success));
+  return identical.some((request) => request.outcome === 'ok' && isRepeated(request));
 }
 
 export const REPLAY: Rule = {
@@ -17,9 +18,10 @@ export const REPLAY: Rule = {
   cases: keyedRequestsOf,
   check: ({ history }) =>
     keyedOperationsIn(history).flatMap(({ name, order, operation }) => {
-      const { length } = operation.ids ?? [];
-      const text = `one request for ${name} got ${length} different ids`;
-      return length < 2 ? [] : [{ name, order, operation, text, seen: { code: 'served/new-id', facts: {} } }];
+      const idCount = operation.ids?.length ?? 0;
+      if (idCount < 2) return [];
+      const text = `one request for ${name} got ${idCount} different ids`;
+      return [{ name, order, operation, text, seen: { code: 'served/new-id', facts: {} } }];
     }),
   situation: {
     otherwise: 'no request was repeated after a response that had an id',
