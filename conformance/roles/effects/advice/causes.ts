@@ -1,6 +1,14 @@
 /**
- * Every reason that a failure can have. A code names what was seen, and its cause says no more than that. `{name}` is a fact.
- * A row has a fix only if a test shows a program that it repairs. Records keep their sentences, so a row may be removed.
+ * The table of all reasons that a failure can have. Each has a code such as `twice/new-key`, a cause and a fix. The files
+ * `why-*.ts` choose a code, and `reasons.ts` fills in the *facts*, which are the names in braces:
+ *
+ *   {call}, {lookup}   a call of the program, such as "POST /charges"
+ *   {reply}            what became of it, such as "answered 500"
+ *   {said}             what the program claimed, such as "the program reported failure"
+ *   {when}, {seen}     a whole clause or sentence that the advice has made from the trace
+ *
+ * A code names what was seen, and its cause says no more than that. A row has a fix only if a test shows a program that it
+ * repairs. Stored results contain their own sentences, so a row may be removed.
  */
 
 import { FILE } from './file-causes.ts';
@@ -12,7 +20,7 @@ export interface Row {
   readonly cause: string;
   /** Empty if nothing that was seen says what to change. */
   readonly fix: string;
-  /** If another schedule has this reason, that one explains both. */
+  /** The code of a more basic reason. If another schedule fails for that one, it explains this failure too. */
   readonly follows?: string;
 }
 
@@ -22,6 +30,7 @@ const KEEP_UNKNOWN =
 const RESUME = 'record it as done only after its answer; until then a restart or a repeat must {resume}';
 const REPEATED = 'twice/repeated';
 
+/** An effect is there twice. */
 const TWICE = {
   'twice/no-fault': {
     cause: 'no fault was injected, and the program sent {call} again although the first was {reply}',
@@ -70,6 +79,7 @@ const TWICE = {
   },
 } as const;
 
+/** A provider did not carry out a call, because its idempotency key had been used for something else. */
 const KEYS = {
   'key/shared-by-steps': { cause: '{call} had the key of {other}, so it was not carried out', fix: '' },
   'key/shared-by-orders': { cause: '{call} had a key that another order had used, so it was not carried out', fix: '' },
@@ -79,6 +89,7 @@ const KEYS = {
   },
 } as const;
 
+/** An effect or a hold is left that should be gone. */
 const LEFT = {
   'left/conflict': {
     cause: 'an earlier try had taken effect, so the repeat of {call} was {reply}; no undo followed',
@@ -128,6 +139,7 @@ const LEFT = {
   },
 } as const;
 
+/** An effect is missing, or one was undone that never happened. */
 const MISSING = {
   'missing/stored-success': {
     cause: 'it was undone, and the repeat under its old key got the stored success',
@@ -163,6 +175,7 @@ const MISSING = {
   },
 } as const;
 
+/** A server has mishandled the idempotency key of its client. */
 const SERVED = {
   'served/payload': {
     cause: 'the second request had the key of the first and another payload, and was not refused',
@@ -174,7 +187,8 @@ const SERVED = {
   },
 } as const;
 
-const WHOLE = {
+/** The program as a whole came to no outcome, or nothing explains its failure. */
+const WHOLE_PROGRAM = {
   'ends/refusal-retried': {
     cause: '{call} was {reply}, which no retry changes; the program kept trying, and {end}',
     fix: '',
@@ -212,5 +226,5 @@ export const REASONS = {
   ...FLOWS,
   ...JOBS,
   ...FILE,
-  ...WHOLE,
+  ...WHOLE_PROGRAM,
 } as const satisfies Record<string, Row>;

@@ -1,13 +1,14 @@
 /**
- * The first advice for a violation: the reason that one response of a provider or of the program gives. If none does, the reason
- * is `unexplained`, and `why-seen.ts` tells what the parts of the program did. So a new rule needs nothing here.
+ * The first step of the advice. It looks for one response that explains a violation, such as a 500 after which the program sent
+ * its call again under a new key. It hands each rule to the `why-*.ts` file for it. If no response explains the violation, the
+ * reason is `unexplained`, and `why-seen.ts` then retells the run. So a new rule needs nothing here.
  */
 import { type Account, changesAt } from '../check/accounts.ts';
 import type { Violation } from '../check/check.ts';
 import { EVENTS_PATH, formOf, routeOf, type Spec } from '../file/spec.ts';
 import { countsOf } from '../history/counts.ts';
 import type { History } from '../history/history.ts';
-import { Evidence, keyClashIn, replyOf, requestText, undoes } from './evidence.ts';
+import { begins, Evidence, keyClashIn, replyOf, requestText, undoes } from './evidence.ts';
 import type { Finding } from './finding.ts';
 import { type Advice, advise, adviseByCode, UNEXPLAINED } from './reasons.ts';
 import { whyLeft } from './why-left.ts';
@@ -19,12 +20,13 @@ import { whyTwice } from './why-twice.ts';
 
 export function diagnose(violation: Violation, spec: Spec, history: History): Finding {
   const { rule, name, text, order, account } = violation;
+  const isServer = formOf(spec) !== 'script';
   return {
     rule,
     effect: name,
     harm: text,
-    subject: formOf(spec) === 'script' ? undefined : (order?.name ?? undefined),
-    order: account && order?.stableName,
+    subject: isServer ? (order?.name ?? undefined) : undefined,
+    order: account === undefined ? undefined : order?.stableName,
     isAtProvider: account?.isAtProvider,
     ...adviceFor(violation, spec, history),
   };
@@ -53,6 +55,7 @@ function adviceFor(violation: Violation, spec: Spec, history: History): Advice {
   return UNEXPLAINED;
 }
 
+/** For an effect that is doubled, missing, left over, or undone without having happened. */
 export function whyCountIsWrong(rule: string, { changes }: Pick<Account, 'changes'>, evidence: Evidence): Advice {
   if (evidence.context.service === undefined) return whyRecordIsWrong(rule, evidence);
   const sagaRule = rule === 'EFFECT-HINT' ? 'SAGA-DOUBLE' : rule;
@@ -60,8 +63,10 @@ export function whyCountIsWrong(rule: string, { changes }: Pick<Account, 'change
   if (misread !== undefined) return misread;
   const { held, stands } = countsOf(changes);
   switch (sagaRule) {
-    case 'SAGA-DOUBLE':
-      return held + stands < 2 ? whyTwice(evidence, undoes) : whyTwice(evidence);
+    case 'SAGA-DOUBLE': {
+      const isUndoDoubled = held + stands < 2;
+      return whyTwice(evidence, isUndoDoubled ? undoes : begins);
+    }
     case 'SAGA-PHANTOM':
       return whyPhantom(evidence);
     case 'SAGA-LEAK':
@@ -73,7 +78,10 @@ export function whyCountIsWrong(rule: string, { changes }: Pick<Account, 'change
   }
 }
 
-/** A 202 without faults, and nothing in the records: the work was left for later, and the file does not say how it gets done. */
+/**
+ * The program's own records have no calls to go by, so only one reason is known. If the response was 202 and the effect is missing
+ * even without faults, the work was left for later, and the file does not say how it gets done.
+ */
 function whyRecordIsWrong(rule: string, evidence: Evidence): Advice {
   const last = evidence.requests.at(-1);
   const wasOnlyAccepted = rule === 'EFFECT-ACK' && evidence.isFaultless && last?.status === 202;
@@ -89,20 +97,17 @@ function whyFailsWithoutFaults(spec: Spec, history: History, evidence: Evidence)
   const clash = keyClashIn(history.events);
   if (clash !== undefined) return clash;
   if (formOf(spec) === 'script') return advise('works/exit', { said: exitOfScript(history) });
-  return whyRefused(
-    spec,
-    evidence,
-    evidence.requests.findLast(({ outcome }) => outcome !== 'ok'),
-  );
+  const failedRequest = evidence.requests.findLast(({ outcome }) => outcome !== 'ok');
+  return whyRefused(spec, evidence, failedRequest);
 }
 
-/** Without faults only the limit of calls ends a run so. Its time limit leaves it without a verdict. */
+/** A run without faults breaks EFFECT-ENDS only at the limit of calls. If it reaches its time limit, it is not judged at all. */
 function whyNoOutcome(spec: Spec, history: History): Advice {
   if (history.isFaultless) return advise('works/many-calls', spec.limits);
   return whyStuck(history.events, spec, history.limit, exitOfScript(history));
 }
 
-/** The commit and the abort of a resource have one path, or a path that looks like that of a webhook. */
+/** The commit and the abort of a resource may really be webhook events: they have the same path, or one like `/events`. */
 function mayBeEvents(name: string | null, { effects }: Spec): boolean {
   const resource = effects.find((effect) => effect.name === name && effect.at === undefined);
   if (resource === undefined) return false;

@@ -16,7 +16,7 @@ import { programNote, shownEvents } from './shown-events.ts';
 import { traceOf } from './trace.ts';
 import { whySeen } from './why-seen.ts';
 
-/** Of the reads and writes of what is harmed, the first screen of a report has the last so many. */
+/** Of the reads and writes of the affected record, the first screen of a report has the last so many. */
 const MAX_ACCESSES = 8;
 
 /** What is known about a run beside its history. */
@@ -25,8 +25,9 @@ export interface Circumstances {
   readonly root: { readonly jobs: readonly string[]; readonly hasBackground: boolean } | undefined;
   /** What a server has printed, if that is worth showing. */
   readonly stderr: string | undefined;
+  /** What a replay of this failure has read of the affected record at each step. */
   readonly replay: Replay | undefined;
-  /** Removes secrets, and what is new in every run. */
+  /** Removes from a text the secrets, and the ids and paths that are new in every run. */
   scrubbed(text: string): string;
 }
 
@@ -46,9 +47,9 @@ export function explain(
   const printed = stderr === undefined ? [] : [programNote(`has on stderr: ${stderr}`)];
   const deliveries = deliveriesIn(history.events);
   const jobSteps = jobStepsOf(deliveries);
-  /** Of the worker's routine, only the statement that takes a job tells something. */
-  const isTelling = (event: Event) => event.type !== 'call' || event.isRoutine !== true || jobSteps.has(event);
-  const events = [...shownEvents(spec, history, violations).filter(isTelling), ...printed];
+  /** A worker's polls and heartbeats are left out, except for the statement by which it takes a job. */
+  const isWorthShowing = (event: Event) => event.type !== 'call' || event.isRoutine !== true || jobSteps.has(event);
+  const events = [...shownEvents(spec, history, violations).filter(isWorthShowing), ...printed];
   const lanes = lanesOf(events, root?.jobs, history.asides);
   const essential = new Set<Event>(jobSteps.keys());
   const marks: [CallEvent, string][] = [];
@@ -57,31 +58,37 @@ export function explain(
     const finding = diagnose(violation, spec, history);
     const failure = new FailureContext(finding, events, lanes, spec);
     const explanation = whyJobIsUndone(failure, deliveries) ?? whySeen(failure);
-    const accesses = failure.calls.filter((call) => failure.touchesHarmed(call) && !failure.isPoll(call));
-    for (const event of [...failure.mentioned, ...accesses.slice(-MAX_ACCESSES)]) essential.add(event);
-    /** If the violation was over by the end, the last change of its record is the one that ended it. */
-    const lastChange =
-      violation.seenIn === undefined
-        ? lastChangeFor(failure, explanation, history, replay, root?.hasBackground === true)
-        : {};
-    /** A call that has changed something at a provider is marked by that change. */
-    for (const culprit of lastChange.call ? [lastChange.call] : (explanation.culprits ?? []))
-      if (culprit.changes.length === 0) marks.push([culprit, markOf(finding.effect ?? '', finding.order)]);
+    for (const event of essentialEventsOf(failure)) essential.add(event);
+
+    /** If the violation was over by the end, the last change of its record is the one that ended it, and explains nothing. */
+    const lastsUntilEnd = violation.seenIn === undefined;
+    const lastChange = lastsUntilEnd
+      ? lastChangeFor(failure, explanation, history, replay, root?.hasBackground === true)
+      : {};
+
+    /** A call that has changed something at a provider needs no mark here, since that change marks it. */
+    const culprits = lastChange.call ? [lastChange.call] : (explanation.culprits ?? []);
+    for (const culprit of culprits.filter(({ changes }) => changes.length === 0))
+      marks.push([culprit, markOf(finding.effect ?? '', finding.order)]);
     return { ...finding, ...explanation, ...lastChange };
   });
 
   const rows = traceOf(events, { lanes, essential, marks, jobSteps, scrubbed });
-  return { findings, trace: rows.map((row) => withoutMarksOfBystanders(row, findings, events, scrubbed)) };
+  const bystanders = bystandersIn(callsIn(events), findings);
+  return { findings, trace: rows.map((row) => withoutMarksOf(bystanders, row, scrubbed)) };
 }
 
-/** What another customer has rightly got is no part of the violation. Nor is an effect at a provider, if only its book is wrong. */
-function withoutMarksOfBystanders(
-  row: Row,
-  findings: readonly Finding[],
-  events: readonly Event[],
-  scrubbed: (text: string) => string,
-): Row {
-  const calls = callsIn(events);
+/** The events that the cause mentions, and the last reads and writes of the affected record. */
+function essentialEventsOf(failure: FailureContext): readonly Event[] {
+  const accesses = failure.calls.filter((call) => failure.touchesAffectedRecord(call) && !failure.isPoll(call));
+  return [...failure.mentioned, ...accesses.slice(-MAX_ACCESSES)];
+}
+
+/**
+ * The orders whose effects at providers are no part of any violation: those of another customer, and those of which only the book
+ * is wrong.
+ */
+function bystandersIn(calls: readonly CallEvent[], findings: readonly Finding[]): readonly string[] {
   /** If the books disagree after an undo that did nothing, the effect itself may have been rightly made. */
   const isAboutFailedUndo = ({ rule, effect }: Finding, order: string) => {
     const undos = calls.filter(
@@ -89,12 +96,16 @@ function withoutMarksOfBystanders(
     );
     return rule === 'EFFECT-BOOKS' && undos.length > 0 && undos.every(({ changes }) => changes.length === 0);
   };
-  const isHarmedAtProvider = (order: string) =>
-    findings.some(
-      (each) => (each.subject ?? order) === order && each.isAtProvider !== false && !isAboutFailedUndo(each, order),
-    );
+  const mayBeAboutProvider = (finding: Finding, order: string) => {
+    const mayBeAboutOrder = finding.subject === undefined || finding.subject === order;
+    return mayBeAboutOrder && finding.isAtProvider !== false && !isAboutFailedUndo(finding, order);
+  };
   const orders = calls.flatMap(({ from, subject }) => (from === CLIENT && subject ? [subject] : []));
-  const bystanders = orders.filter((order) => !isHarmedAtProvider(order));
+  return orders.filter((order) => !findings.some((finding) => mayBeAboutProvider(finding, order)));
+}
+
+/** A row that changes `charge` for order 2 has the marks "charge" and "charge for order 2". For a bystander, the first is removed. */
+function withoutMarksOf(bystanders: readonly string[], row: Row, scrubbed: (text: string) => string): Row {
   const isOfBystander = (effect: string) =>
     bystanders.some((order) => row.changed.includes(scrubbed(markOf(effect, order))));
   return { ...row, changed: row.changed.filter((effect) => !isOfBystander(effect)) };

@@ -1,4 +1,7 @@
-/** The reasons that most likely lie in the file, since the program fails without any fault. Each fix names the member. */
+/**
+ * A part of the table in `causes.ts`: the reasons for which a program fails even without faults. The mistake is then most likely in
+ * the effects file, so each fix names the field to change.
+ */
 
 const TURNED_AWAY = '{request} was {reply}';
 
@@ -18,11 +21,11 @@ export const FILE = {
   },
   'works/no-key': { cause: TURNED_AWAY, fix: 'say where the client sends its key: "key": "header:Idempotency-Key"' },
   'works/login': {
-    cause: `${TURNED_AWAY}`,
+    cause: TURNED_AWAY,
     fix: 'put a fixed token into "headers" of "serve", or log in by a step of "given" (docs/applications.md)',
   },
   'works/signature': {
-    cause: `${TURNED_AWAY}`,
+    cause: TURNED_AWAY,
     fix: 'give "serve" the field "sign", with "env:{secret}" as its "secret". If the signature is not a plain HMAC in the header Signature, name its kind there too (docs/providers.md)',
   },
   'works/no-object': {

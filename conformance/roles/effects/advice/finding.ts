@@ -7,11 +7,11 @@ export interface Finding extends Advice {
   readonly rule: RuleId;
   /** The name of its case; null if the rule is about the whole program. */
   readonly effect: string | null;
-  /** What is wrong in the world. */
+  /** The text of the violation: "charge took effect twice". */
   readonly harm: string;
-  /** At a server: the order that is harmed. */
+  /** For a server: the name of the affected order. */
   readonly subject?: string | undefined;
-  /** If a script has several orders: the one that is harmed, by the name that it has in every run. */
+  /** For a script with several orders: the affected one, by the name that it has in every run. */
   readonly order?: string | undefined;
   /** Whether the wrong count is a provider's, or in the program's own records. Undefined if no count is wrong. */
   readonly isAtProvider?: boolean | undefined;

@@ -1,4 +1,7 @@
-/** The reasons that only applications have: what several parties did, the books, and invariants. */
+/**
+ * A part of the table in `causes.ts`: the reasons that only applications have, such as races, wrong books and broken invariants.
+ * Where the cause is just `{seen}`, `races.ts` or `sequences.ts` has written the whole sentence from the trace.
+ */
 
 const GUARD =
   'check the state and change it in one atomic step on every path that leads here, and before any provider is called: by a unique key, a write with a condition, or a lock that is taken before the read';
@@ -14,6 +17,7 @@ export const FLOWS = {
     cause: '{seen}',
     fix: 'answer an event with an error if its work has failed, so that it comes again',
   },
+  /** Two concurrent requests have both acted: two different ones, or (`copy`) a request and its duplicate. */
   'met/rival': { cause: '{seen}', fix: GUARD, follows: 'twice/repeated' },
   'met/copy': { cause: '{seen}', fix: GUARD, follows: 'twice/repeated' },
   'redis/lock-left': {

@@ -14,9 +14,9 @@ export function isDuplicate(first: CallEvent | undefined, second: CallEvent | un
 export const isUndisturbed = ({ events, calls }: FailureContext): boolean =>
   !events.some(isDelay) && !calls.some(isTroubled);
 
-/** Of an effect that is there twice: the writes that were made more than once. */
+/** If the finding is a doubled effect: its writes that were made more than once. */
 export function repeatedWrites({ isDouble, writes }: FailureContext): readonly CallEvent[] {
-  const hasTwin = (write: CallEvent) =>
+  const isRepeated = (write: CallEvent) =>
     writes.some((other) => other !== write && kindOfCall(other) === kindOfCall(write));
-  return isDouble ? writes.filter(hasTwin) : [];
+  return isDouble ? writes.filter(isRepeated) : [];
 }

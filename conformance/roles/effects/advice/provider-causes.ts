@@ -1,4 +1,7 @@
-/** The reasons that lie in how a program reads its provider. They are rows like those of `causes.ts`. */
+/**
+ * A part of the table in `causes.ts`: the reasons for which a program has misread its provider, as by taking "not decided yet" for
+ * a success, or by giving back a wrong amount. `why-misread.ts` chooses most of them.
+ */
 
 const WAIT = 'read the status in the answer, and report "unknown" until a lookup or a webhook shows a final one';
 

@@ -1,8 +1,12 @@
-/** A reason code and its facts, as the advice that a report shows. */
+/** Turns a reason code into advice: takes its cause and fix from the table in `causes.ts`, and fills in the facts in braces. */
 import { REASONS, type Row } from './causes.ts';
 
 type ReasonCode = keyof typeof REASONS;
 
+/**
+ * The names in braces in a text, so that the compiler asks for each fact: '{call} was {reply}' gives 'call' | 'reply'. A brace that
+ * a space follows begins JSON in a fix, and is no fact.
+ */
 type FactsIn<Text> = Text extends `${string}{${infer Name}}${infer Rest}`
   ? (Name extends ` ${string}` ? never : Name) | FactsIn<Rest>
   : never;
@@ -14,7 +18,7 @@ export interface Advice {
   readonly fix: string;
 }
 
-/** Of the facts, the reason keeps those that its sentences name. */
+/** The result's `reason` keeps only those of the given facts that the cause or the fix names. */
 export function advise<Code extends ReasonCode>(
   code: Code,
   given: Readonly<Record<FactsOf<Code>, string | number>>,
@@ -28,7 +32,7 @@ export function advise<Code extends ReasonCode>(
   return { cause: fill(REASONS[code].cause), fix: fill(REASONS[code].fix), reason: { code, facts } };
 }
 
-/** For a code that a rule has given. One without a row explains nothing. */
+/** For the code in a violation's `seen`, which the compiler cannot check. An unknown code gives `UNEXPLAINED`. */
 export const adviseByCode = (code: string, facts: Advice['reason']['facts']): Advice =>
   Object.hasOwn(REASONS, code) ? advise(code as ReasonCode, facts as never) : UNEXPLAINED;
 

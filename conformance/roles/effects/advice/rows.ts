@@ -4,22 +4,27 @@ import * as z from 'zod';
 export const rowSchema = z.object({
   kind: z.enum(['message', 'fault', 'crash', 'restart', 'other']),
   from: z.string(),
+  /** Null if the row is no message from one party to another. */
   to: z.string().nullable(),
   text: z.string(),
   /** What became of a call. */
   result: z.string(),
+  /** Whether the response reached the caller. It is absent if none was sent. */
   reply: z.enum(['arrives', 'lost']).optional(),
-  /** Its marks: the effects that it changed, each by its name and also as `markOf` gives it with its order. */
+  /** Its marks, which name the effects that it changed. Each is there alone and with its order: "charge", "charge for order-1a". */
   changed: z.array(z.string()),
   /** The advice rests on it, so even a short report shows it. */
   isTelling: z.boolean().optional(),
-  /** Something else happens before the call has ended, so it has several rows. All have its number, and only the first a `to`. */
+  /**
+   * A call has several rows if something else happens between its sending and its response. Those rows have the same number here,
+   * and only the first has a `to`.
+   */
   call: z.int().optional(),
   /** The part of the program that makes or handles the call. */
   lane: z.string().optional(),
 });
 export type Row = z.infer<typeof rowSchema>;
 
-/** A report points at the rows that have the mark of its violation. */
+/** A report points with `>` at the rows that have the mark of its violation. */
 export const markOf = (effect: string, order?: string): string =>
   order === undefined ? effect : `${effect} for ${order}`;

@@ -1,4 +1,7 @@
-/** Chooses the events of a failing run that a report shows, and adds what the program's records said in the end. */
+/**
+ * Chooses the events of a failing run that a report shows, and adds notes on what the program's records said in the end. Each form
+ * of file has a function for that. The harness's own queries and idle time are then left out for all of them.
+ */
 import { mayResolveLater, type Violation } from '../check/check.ts';
 import { SECOND } from '../file/lengths.ts';
 import { formOf, isFirst, isRead, type Spec } from '../file/spec.ts';
@@ -7,7 +10,7 @@ import { type History, hasFaultIn, type Snapshot, snapshotAt } from '../history/
 import { isDuring } from '../history/lanes.ts';
 import { clockStep, endOf, isClockStep, passedIn } from '../history/time.ts';
 
-/** The flows of a resource that no fault has hit are shown only while there are fewer events than this. */
+/** A flow that has a violation but got no fault is shown only while fewer events than this have been chosen. */
 const FEW_EVENTS = 12;
 const MAX_QUOTED_BODY = 140;
 
@@ -18,32 +21,41 @@ export function shownEvents(spec: Spec, history: History, violations: readonly V
   return withoutQueries(withClockStepsJoined(select(history, violations)), history);
 }
 
-/** The calls of the `list` commands are not the script's. If the violations were over by the end, the events end where they showed. */
 function eventsOfScript(history: History, violations: readonly Violation[]): readonly Event[] {
+  /** If all violations were over by the end, the events stop at the last snapshot that shows one. */
   const earlier = violations.flatMap(({ seenIn }) => seenIn ?? []).toSorted((a, b) => a.eventCount - b.eventCount);
   const seenIn = earlier.length === violations.length ? earlier.at(-1) : undefined;
-  if (seenIn !== undefined) return [...history.events.slice(0, seenIn.eventCount), ...listsIn(seenIn)];
+  if (seenIn !== undefined) return [...history.events.slice(0, seenIn.eventCount), ...notesOnLists(seenIn)];
+
+  /** Calls that came during the final reading, and changed nothing, were made by the `list` commands and not by the script. */
   const end = snapshotAt('end', history);
-  const isOfList = (event: Event, index: number) =>
+  const isOfListCommand = (event: Event, index: number) =>
     index >= (end?.eventCount ?? Infinity) && event.type === 'call' && event.changes.length === 0;
-  return [...history.events.filter((event, index) => !isOfList(event, index)), ...listsIn(end)];
+  return [...history.events.filter((event, index) => !isOfListCommand(event, index)), ...notesOnLists(end)];
 }
 
-const listsIn = (snapshot: Snapshot | undefined): readonly Event[] =>
+const notesOnLists = (snapshot: Snapshot | undefined): readonly Event[] =>
   snapshot?.records.map(({ text }) => programNote(`has ${text}`)) ?? [];
 
-/** The flow that a fault has hit, the flows that were harmed, and what came after all flows. */
+/**
+ * The client takes several resources through their life cycles, one after another. The events of each are a *flow*. Shown are the
+ * flows that got a fault or have a violation, and what came after all flows.
+ */
 function eventsOfResources(history: History, violations: readonly Violation[]): readonly Event[] {
   const { events, orders } = history;
   if (orders.length === 0) return sinceFlowWithFault(events);
   const shown: Event[] = [];
   const lists: Event[] = [];
-  for (const from of new Set(orders.map(({ span }) => span?.from))) {
-    const own = violations.filter(({ order }) => order?.span?.from === from);
-    const flow = events.slice(from, orders.find(({ span }) => span?.from === from)?.span?.to);
-    if (!hasFaultIn(flow) && (own.length === 0 || shown.length >= FEW_EVENTS)) continue;
-    shown.push(...(own.some(mayResolveLater) ? withLastBodyQuoted(flow) : flow));
-    for (const violation of own) {
+  /** Two orders that were sent together have one flow. */
+  const flowStarts = new Set(orders.map(({ span }) => span?.from));
+  for (const start of flowStarts) {
+    const end = orders.find(({ span }) => span?.from === start)?.span?.to;
+    const flow = events.slice(start, end);
+    const violationsInFlow = violations.filter(({ order }) => order?.span?.from === start);
+    const isShown = hasFaultIn(flow) || (violationsInFlow.length > 0 && shown.length < FEW_EVENTS);
+    if (!isShown) continue;
+    shown.push(...(violationsInFlow.some(mayResolveLater) ? withLastBodyQuoted(flow) : flow));
+    for (const violation of violationsInFlow) {
       const listed = readingFor(violation, history)?.records.find(({ order }) => order === violation.order?.name);
       if (listed !== undefined) lists.push(programNote(`lists ${listed.text}`));
     }
@@ -52,19 +64,23 @@ function eventsOfResources(history: History, violations: readonly Violation[]): 
   return [...shown, ...afterFlows, ...lists];
 }
 
-/** A run that was ended early has no orders. Its events begin with the first request of the flow that was at work at the fault. */
+/** A run that was ended early has no orders. Its events are shown from the first request of the flow that got the fault. */
 function sinceFlowWithFault(events: readonly Event[]): readonly Event[] {
-  const fault = events.findIndex((event) => hasFaultIn([event]));
+  const faultIndex = events.findIndex((event) => hasFaultIn([event]));
+  const fault = events[faultIndex];
   const requests = callsIn(events).filter(({ from }) => from === CLIENT);
-  const isInjectedByClient = events[fault]?.type === 'note' && events[fault].party === CLIENT;
-  const current = isInjectedByClient
-    ? requests.find((request) => events.indexOf(request) > fault)
-    : requests.findLast((request) => fault < 0 || events.indexOf(request) < fault);
-  const first = requests.find(({ subject, verb }) => subject === current?.subject && isFirst(verb));
-  return first === undefined ? events : events.slice(Math.min(events.indexOf(first), fault < 0 ? Infinity : fault));
+  /** The note on a fault of the client comes before its request. Any other fault comes during a request. */
+  const isInjectedByClient = fault?.type === 'note' && fault.party === CLIENT;
+  const requestAtFault = isInjectedByClient
+    ? requests.find((request) => events.indexOf(request) > faultIndex)
+    : requests.findLast((request) => fault === undefined || events.indexOf(request) < faultIndex);
+  const firstOfFlow = requests.find(({ subject, verb }) => subject === requestAtFault?.subject && isFirst(verb));
+  if (firstOfFlow === undefined) return events;
+  const flowStart = events.indexOf(firstOfFlow);
+  return events.slice(fault === undefined ? flowStart : Math.min(flowStart, faultIndex));
 }
 
-/** The responses show what each customer was told, so a report leaves none out. */
+/** Every response is marked as one to show, since together they tell what each customer was promised. */
 function eventsOfActions(history: History, violations: readonly Violation[]): readonly Event[] {
   const [violation] = violations;
   if (violation === undefined || history.orders.length === 0) return history.events;
@@ -78,18 +94,21 @@ function eventsOfActions(history: History, violations: readonly Violation[]): re
 const readingFor = ({ seenIn }: Violation, history: History): Snapshot | undefined =>
   seenIn ?? snapshotAt('end', history);
 
-/** A report marks its last step, so that must show the violation. Of the books, that of the harmed customer comes last. */
+/** The notes that end the trace. A report marks the last step, so the book of the affected customer comes after the others. */
 function closingNotes(violation: Violation, history: History): readonly NoteEvent[] {
   const { rule, name, text, order } = violation;
   if (rule === 'EFFECT-INVARIANT') return [programNote(`has broken the invariant ${name}`)];
   if (rule === 'EFFECT-OVERSOLD') return [programNote(`has answered so that ${text}`)];
   const books = readingFor(violation, history)?.records.filter(({ effect }) => effect === name) ?? [];
-  return books
-    .toSorted((a, b) => Number(a.order === order?.name) - Number(b.order === order?.name))
-    .map((book) => ({ ...programNote(`has in its books ${book.text}`), isBookReading: true }));
+  const ofOthers = books.filter((book) => book.order !== order?.name);
+  const ofAffected = books.filter((book) => book.order === order?.name);
+  return [...ofOthers, ...ofAffected].map((book) => ({
+    ...programNote(`has in its books ${book.text}`),
+    isBookReading: true,
+  }));
 }
 
-/** The client's last success shows its body, since a server may say there what its status does not. */
+/** Adds the body to the client's last response, since a server may say there what its status does not. */
 function withLastBodyQuoted(events: readonly Event[]): readonly Event[] {
   const last = callsIn(events).findLast(({ from }) => from === CLIENT);
   const body = last?.text?.replace(/\s+/g, ' ').trim() ?? '';
@@ -100,7 +119,7 @@ function withLastBodyQuoted(events: readonly Event[]): readonly Event[] {
   return events.map((event) => (event === last ? { ...last, isQuoted: true, reply } : event));
 }
 
-/** Without what the commands for books, lists and invariants have read. */
+/** Leaves out the reads that the harness's own commands have made to fetch books, lists and invariants. */
 export function withoutQueries(events: readonly Event[], { asides }: History): readonly Event[] {
   const onlyReads = ({ access, verb, label }: CallEvent) =>
     access?.kind === 'read' || isRead(verb) || (verb === null && label.startsWith('GET '));
@@ -113,15 +132,16 @@ export function withoutQueries(events: readonly Event[], { asides }: History): r
   return events.filter((event) => event.type !== 'call' || !isOfQuery(event));
 }
 
-/** Leaves out what was idle, and makes one step of the many steps of the clock between two other events. */
+/** Leaves out idle events, and joins successive steps of the clock into one. Steps of less than a second are dropped. */
 export function withClockStepsJoined(events: readonly Event[]): readonly Event[] {
   const joined: Event[] = [];
   for (const event of events.filter(({ isIdle }) => !isIdle)) {
     const previous = joined.at(-1);
-    /** The note of an expiry says more than the change that follows it. */
-    if (event.type === 'late' && previous?.type === 'note' && previous.isExpiry) continue;
-    const followsStep = previous !== undefined && isClockStep(previous) && isClockStep(event);
-    if (followsStep && !hasResponseBetween(previous, event, joined))
+    /** An expiry is recorded as a note and then as a change. The note says more. */
+    const isChangeOfExpiry = event.type === 'late' && previous?.type === 'note' && previous.isExpiry;
+    if (isChangeOfExpiry) continue;
+    const continuesStep = previous !== undefined && isClockStep(previous) && isClockStep(event);
+    if (continuesStep && !hasResponseBetween(previous, event, joined))
       joined[joined.length - 1] = { ...event, ...clockStep(passedIn(previous) + passedIn(event)) };
     else joined.push(event);
   }
@@ -130,5 +150,6 @@ export function withClockStepsJoined(events: readonly Event[]): readonly Event[]
   return joined.filter((event) => !isClockStep(event) || passedIn(event) >= SECOND);
 }
 
+/** A response is no event of its own, so it can fall between two steps of the clock that are neighbours in the list. */
 const hasResponseBetween = ({ at: from = 0 }: Event, { at: to = 0 }: Event, events: readonly Event[]): boolean =>
   callsIn(events).some((call) => call.endedAt !== undefined && from < endOf(call) && endOf(call) < to);

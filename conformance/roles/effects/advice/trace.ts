@@ -1,4 +1,8 @@
-/** Turns the events of a failing run into the few rows that a reader needs, in the order in which things really happened. */
+/**
+ * Turns the events of a failing run into the rows of its trace. A call has up to three *moments*: it is sent, it takes effect, and
+ * it gets its response. All moments are sorted by time. Those of one call become one row again if nothing came between them, so a
+ * call takes several rows only where it overlaps with something else. Last, identical retries are folded, and a long trace is cut.
+ */
 import { faultNamed } from '../../../search/faults.ts';
 import { SECOND } from '../file/lengths.ts';
 import { isRead } from '../file/spec.ts';
@@ -36,7 +40,7 @@ const MAX_KEY = 48;
 
 export interface TraceOptions {
   readonly lanes: ReadonlyMap<CallEvent, Lane>;
-  /** What the cause rests on, and the reads and writes of what is harmed. */
+  /** What the cause rests on, and the reads and writes of the affected record. */
   readonly essential: ReadonlySet<Event>;
   /** The steps that did the damage, each with its mark. */
   readonly marks: readonly (readonly [CallEvent, string])[];
@@ -45,30 +49,32 @@ export interface TraceOptions {
   scrubbed(text: string): string;
 }
 
-/** A row while the trace is made. A call has up to three: it is sent, takes effect, and gets its response. */
+/** A row with its time, while the trace is being made. */
 interface Moment extends Row {
   readonly at: number;
-  /** A request that got an error. Its retries differ only in their lanes. */
+  /** It is a request that got an error. Its retries are folded into one row, although each has a lane of its own. */
   readonly isError?: boolean;
 }
 
 export function traceOf(all: readonly Event[], options: TraceOptions): readonly Row[] {
   const { scrubbed } = options;
-  /** What differs from run to run gets a number, so that one schedule always gives the same report. */
+  /** Random keys and UUIDs are replaced by numbers, so that one schedule always gives the same report. */
   const [numberOfKey, numberOfUuid] = [numbering(), numbering()];
   const keyText = (key: string) => {
     const text = scrubbed(key);
     return text.length <= MAX_KEY && !LOOKS_RANDOM.test(text) ? text : `#${numberOfKey(text)}`;
   };
-  const stable = (text: string) => scrubbed(text).replace(UUID, (id) => `uuid-${numberOfUuid(id)}`);
-  const moments = withOneStepPerDelay(withFewStatements(all, options.essential)).flatMap((event) => {
+  const stableText = (text: string) => scrubbed(text).replace(UUID, (id) => `uuid-${numberOfUuid(id)}`);
+
+  const events = withOneStepPerDelay(withFewStatements(all, options.essential));
+  const moments = events.flatMap((event) => {
     if (event.type === 'call') return momentsOfCall(event, all, options, keyText);
     return event.type === 'note' ? momentOfNote(event) : momentOfLateCall(event);
   });
-  const rows = merged(moments).map((row) => ({
+  const rows = withSplitCallsNumbered(merged(moments)).map((row) => ({
     ...row,
-    text: stable(row.text),
-    result: stable(row.result),
+    text: stableText(row.text),
+    result: stableText(row.result),
     changed: row.changed.map(scrubbed),
   }));
   return shortened(folded(rows)).map(({ at: _at, isError: _isError, ...row }) => row);
@@ -77,7 +83,10 @@ export function traceOf(all: readonly Event[], options: TraceOptions): readonly 
 /** Returns a function that numbers texts from 1, in the order in which it first sees them. */
 function numbering(): (text: string) => number {
   const known: string[] = [];
-  return (text) => known.indexOf(text) + 1 || known.push(text);
+  return (text) => {
+    if (!known.includes(text)) known.push(text);
+    return known.indexOf(text) + 1;
+  };
 }
 
 function withFewStatements(all: readonly Event[], essential: ReadonlySet<Event>): readonly Event[] {
@@ -90,7 +99,10 @@ function withFewStatements(all: readonly Event[], essential: ReadonlySet<Event>)
   return events.filter((event, index) => !isStatement(event) || essential.has(event) || isNearFault(index));
 }
 
-/** A delay says how long it lasts. If nothing happens meanwhile, a step of the clock after it would read as a second wait. */
+/**
+ * The note of a delay already says how long it lasts. The step of the clock right after it would read as a second wait, so it
+ * keeps only the time beyond the delay.
+ */
 function withOneStepPerDelay(events: readonly Event[]): readonly Event[] {
   return events.flatMap((event, index) => {
     const previous = events[index - 1];
@@ -133,21 +145,24 @@ function beginsFault(call: CallEvent, events: readonly Event[]): boolean {
   return callsIn(events).find(({ fault, label }) => fault === call.fault && label === call.label) === call;
 }
 
-/** Undefined if no response was sent. */
+/** Whether the response reached the caller. Undefined if none was sent. */
 function fateOfResponse({ fault, reply }: CallEvent): Row['reply'] {
   if (reply === HUNG_UP) return 'lost';
   if (fault === null) return reply === '' || reply === NO_REPLY ? undefined : 'arrives';
   const { reply: whatCallerGets, effect } = faultNamed(fault);
-  if (whatCallerGets !== 'none' && whatCallerGets !== 'cut') return 'arrives';
+  const isResponseBroken = whatCallerGets === 'none' || whatCallerGets === 'cut';
+  if (!isResponseBroken) return 'arrives';
+  /** Only a call that was carried out at once had a response to lose. */
   return effect === 'now' ? 'lost' : undefined;
 }
 
-/** Lookups, webhooks, errors and quoted responses are what advice usually rests on. */
-function isUsuallyTelling(call: CallEvent): boolean {
-  const isTellingResponse = call.outcome === 'ok' ? call.isQuoted === true : call.reply !== NO_REPLY;
-  return isRead(call.verb) || isWebhook(call) || call.lock === 'lapses' || (call.from === CLIENT && isTellingResponse);
+/** Advice usually rests on lookups, webhooks, expired locks, and the client's errors and quoted responses. */
+function isUsuallyEssential(call: CallEvent): boolean {
+  const hasNotableResponse = call.outcome === 'ok' ? call.isQuoted === true : call.reply !== NO_REPLY;
+  return isRead(call.verb) || isWebhook(call) || call.lock === 'lapses' || (call.from === CLIENT && hasNotableResponse);
 }
 
+/** A request to the program goes from its sender to its lane. A call of the program goes from its lane to the service. */
 function momentsOfCall(
   call: CallEvent,
   events: readonly Event[],
@@ -165,14 +180,14 @@ function momentsOfCall(
     kind: isFault ? 'fault' : 'message',
     call: events.indexOf(call),
     lane,
-    isTelling: isFault || options.essential.has(call) || isUsuallyTelling(call),
+    isTelling: isFault || options.essential.has(call) || isUsuallyEssential(call),
     isError: isRequest && (call.status ?? 0) >= 400,
   } as const;
 
   const withKey = key === null ? call.label : `${call.label}, key ${keyText(key)}`;
   const remark = isRequest && lane !== 'webhook' ? lane : options.jobSteps?.get(call);
   const text = remark === undefined ? withKey : `${withKey} (${remark})`;
-  /** A request is marked at its response, and a call of the program where it is sent. */
+  /** A request has its fault where it is sent, and its marks at its response. For a call of the program it is the other way round. */
   const sending = {
     ...shared,
     at: timeOf(call),
@@ -204,25 +219,32 @@ function merged(moments: readonly Moment[]): readonly Moment[] {
   const rows: Moment[] = [];
   for (const moment of moments.toSorted((a, b) => a.at - b.at)) {
     const last = rows.at(-1);
-    if (moment.call === undefined || last?.call !== moment.call) rows.push(moment);
-    else {
+    const continuesLast = last !== undefined && moment.call !== undefined && last.call === moment.call;
+    if (continuesLast) {
       const result = joined([last.result, moment.result]);
       rows[rows.length - 1] = { ...last, result, reply: moment.reply, changed: [...last.changed, ...moment.changed] };
-    }
+    } else rows.push(moment);
   }
+  return rows;
+}
+
+/** Only a call with several rows keeps its number. Its later rows are no messages, so their result moves into their text. */
+function withSplitCallsNumbered(rows: readonly Moment[]): readonly Moment[] {
   return rows.map(({ call, ...row }) => {
     const isWholeCall = call === undefined || rows.filter((each) => each.call === call).length === 1;
     if (isWholeCall) return row;
-    if (row.to !== null) return { ...row, call };
+    const isFirstRow = row.to !== null;
+    if (isFirstRow) return { ...row, call };
     return { ...row, call, text: row.text === '' ? row.result : `${row.text}: ${row.result || 'done'}`, result: '' };
   });
 }
 
-/** Retries that went alike become one row. */
+/** Successive rows that say the same become one, which ends with "(3 times)". */
 function folded(rows: readonly Moment[]): readonly Moment[] {
   const wordsOf = ({ from, to, text, result, isError }: Moment) => {
     const words = JSON.stringify([from, to, text, result]);
-    return isError ? words.replaceAll(to ?? from, '') : words;
+    const laneOfRequest = to ?? from;
+    return isError ? words.replaceAll(laneOfRequest, '') : words;
   };
   const groups: { readonly row: Moment; times: number }[] = [];
   for (const row of rows) {
@@ -234,7 +256,7 @@ function folded(rows: readonly Moment[]): readonly Moment[] {
   return groups.map(({ row, times }) => (times === 1 ? row : { ...row, text: `${row.text} (${times} times)` }));
 }
 
-/** A long trace keeps its beginning, its end, and the rows between them that tell something. */
+/** A long trace keeps its beginning, its end, and the essential rows between them. The others are folded into placeholders. */
 function shortened(rows: readonly Moment[]): readonly Moment[] {
   if (rows.length <= MAX_ROWS) return rows;
   const half = MAX_ROWS / 2;

@@ -1,4 +1,7 @@
-/** Puts a stretch of a run into words, turn by turn: "pay ran …; then the program was killed; then pay#2 read …". */
+/**
+ * Retells a stretch of a run: "pay#1 ran …; then the program was killed; then pay#2 read …". Each clause is a *turn*: what one lane
+ * (one part of the program) does before another does anything, or one event that concerns all, such as a kill.
+ */
 import {
   type CallEvent,
   type Event,
@@ -14,22 +17,22 @@ import { changeText, type FailureContext, WEIGHT } from './failure-context.ts';
 
 const MAX_TURNS = 6;
 
-/** What one lane does before another does anything, or something that happens to all. */
 interface Turn {
   readonly lane?: Lane;
   readonly calls: CallEvent[];
   /** The lane's request, if its response comes in this turn. */
   request?: CallEvent;
-  /** Of a turn without a lane. */
+  /** The whole clause, if the turn has no lane. */
   readonly text?: string;
+  /** The turn is a step of the clock. */
   readonly isTime?: boolean;
 }
 
-/** The turns between two times that tell most, in their order. The last turn is always among them. */
+/** Of the turns between two times, the last and the most relevant others, in their order. */
 export function describeTurns(failure: FailureContext, from: number, to = Infinity): string {
   const turns = withoutFailedRetries(turnsBetween(failure, from, to));
   const [last, ...earlier] = turns.toReversed();
-  const heaviestFirst = earlier.sort((a, b) => weightOf(b, turns, failure) - weightOf(a, turns, failure));
+  const heaviestFirst = earlier.toSorted((a, b) => weightOf(b, turns, failure) - weightOf(a, turns, failure));
   const chosen = [last, ...heaviestFirst].slice(0, MAX_TURNS);
   return turns
     .filter((turn) => chosen.includes(turn))
@@ -39,7 +42,7 @@ export function describeTurns(failure: FailureContext, from: number, to = Infini
     .join('; then ');
 }
 
-/** A request has its place where its response comes. */
+/** When an event is told. A request is told when its response comes, after the calls that its handler has made. */
 function momentOf(event: Event): number {
   const isAnsweredRequest = event.type === 'call' && event.to === PROGRAM && event.reply !== NO_REPLY;
   return isAnsweredRequest ? endOf(event) : timeOf(event);
@@ -60,6 +63,7 @@ function turnsBetween(failure: FailureContext, from: number, to: number): readon
   return turns;
 }
 
+/** Adds a call or a request to the last turn if that is of its lane, and otherwise begins a new turn. */
 function addCall(call: CallEvent, turns: Turn[], failure: FailureContext): void {
   const isRequest = call.to === PROGRAM;
   if (!isRequest && (failure.weightOf(call) === WEIGHT.nothing || failure.isPoll(call))) return;
@@ -80,31 +84,34 @@ function noteText(note: NoteEvent, failure: FailureContext): string | undefined 
   return next?.type === 'call' && next.from === PROGRAM ? undefined : `job ${note.job} ran`;
 }
 
-/** What the program did while the clock took this step. A call of a start that was killed waits for nothing. */
+/** What the program was doing during this step of the clock: " while the program was down", or " while pay waited at …". */
 function whileText(step: NoteEvent, failure: FailureContext): string {
   const earlier = failure.events.filter((event) => timeOf(event) < timeOf(step));
   const lastCrash = earlier.findLast(isCrash);
-  if (lastCrash !== undefined && !earlier.slice(earlier.indexOf(lastCrash)).some(isRestart))
-    return ` while the ${lastCrash.type === 'note' ? lastCrash.party : PROGRAM} was down`;
+  const isDown = lastCrash !== undefined && !earlier.slice(earlier.indexOf(lastCrash)).some(isRestart);
+  if (isDown) return ` while the ${lastCrash.type === 'note' ? lastCrash.party : PROGRAM} was down`;
+  /** A call from before the last kill may still be open, but nobody is waiting for it. */
   const aliveSince = lastCrash === undefined ? -Infinity : timeOf(lastCrash);
-  const isOpen = (call: CallEvent) =>
+  const isAwaited = (call: CallEvent) =>
     aliveSince < sentAt(call) && sentAt(call) < timeOf(step) && timeOf(step) < endOf(call);
-  const held = failure.calls.find((call) => isOpen(call) && (call.isStatement || call.reply !== ''));
-  return held === undefined ? '' : ` while ${failure.name(failure.laneOf(held))} waited at ${failure.quote(held)}`;
+  const awaited = failure.calls.find((call) => isAwaited(call) && (call.isStatement || call.reply !== ''));
+  if (awaited === undefined) return '';
+  return ` while ${failure.name(failure.laneOf(awaited))} waited at ${failure.quote(awaited)}`;
 }
 
 /** Of requests that failed in the same way, only the first is told. */
 function withoutFailedRetries(turns: readonly Turn[]): readonly Turn[] {
-  const shapeOf = ({ request, calls, text }: Turn) =>
+  const contentOf = ({ request, calls, text }: Turn) =>
     JSON.stringify([text, [request, ...calls].map((call) => [call?.label, call?.reply])]);
-  const isFirstOfItsShape = (turn: Turn) => turns.find((each) => shapeOf(each) === shapeOf(turn)) === turn;
-  return turns.filter((turn) => turn.request === undefined || turn.request.outcome === 'ok' || isFirstOfItsShape(turn));
+  const isFailedRequest = ({ request }: Turn) => request !== undefined && request.outcome !== 'ok';
+  const repeatsEarlierTurn = (turn: Turn) => turns.find((each) => contentOf(each) === contentOf(turn)) !== turn;
+  return turns.filter((turn) => !(isFailedRequest(turn) && repeatsEarlierTurn(turn)));
 }
 
-/** Kills, expiries, faults and the first passing of time weigh most, and further time least. */
+/** Kills, expiries, faults and the first step of the clock weigh most. Further steps of the clock weigh less than any other turn. */
 function weightOf(turn: Turn, turns: readonly Turn[], failure: FailureContext): number {
   const isFurtherTime = turn.isTime === true && turns.find(({ isTime }) => isTime) !== turn;
-  if (isFurtherTime) return WEIGHT.readOfHarmed;
+  if (isFurtherTime) return WEIGHT.readOfAffectedRecord;
   if (turn.text !== undefined || turn.request?.fault) return WEIGHT.decisive;
   return Math.max(WEIGHT.relatedWrite, ...turn.calls.map((call) => failure.weightOf(call)));
 }

@@ -1,6 +1,8 @@
-/** Why an effect or a hold is left although the program said that nothing is, if an answer of its provider explains that. */
-import type { CallEvent } from '../history/events.ts';
-import { isUnclear } from '../history/events.ts';
+/**
+ * Why an effect or a hold is left although the program said that nothing is (SAGA-LEAK). The last call for the effect tells most:
+ * either it was an undo that did not go through, or the program has stopped without any undo.
+ */
+import { type CallEvent, isUnclear } from '../history/events.ts';
 import { begins, type Evidence, replyOf, undoes } from './evidence.ts';
 import { type Advice, advise, UNEXPLAINED } from './reasons.ts';
 import { whyTwice } from './why-twice.ts';
@@ -11,43 +13,60 @@ export function whyLeft(evidence: Evidence): Advice {
   const made = effective.findLast((call) => !undoes(call));
   if (last === undefined || made === undefined) return UNEXPLAINED;
   if (context.isRecovered === true) return advise('left/after-recover', { call: made.label, service });
+
+  /** If the effect was made twice before any undo, what is left is the duplicate. */
   const [, second] = effective.filter(begins);
-  if (second !== undefined)
-    return effective.slice(0, effective.indexOf(second)).some(undoes) ? UNEXPLAINED : whyTwice(evidence);
-  return evidence.keyClash(last) ?? (undoes(last) ? afterUndo : withoutUndo)(evidence, last, made);
+  if (second !== undefined) {
+    const wasFirstUndone = effective.slice(0, effective.indexOf(second)).some(undoes);
+    return wasFirstUndone ? UNEXPLAINED : whyTwice(evidence);
+  }
+
+  const clash = evidence.keyClash(last);
+  if (clash !== undefined) return clash;
+  if (undoes(last)) return afterUndo(evidence, last, made);
+  return last.outcome === 'ok' ? afterSuccess(evidence, last) : afterError(evidence, last, made);
 }
 
-/** The last call was an abort or an undo. `made` is the last call that moved the effect forward. */
-function afterUndo(evidence: Evidence, last: CallEvent, made: CallEvent): Advice {
-  const facts = { call: last.label, reply: replyOf(last), service: evidence.service, resume: evidence.resume };
+/** The last call was an abort or an undo. `made` is the last call that held or applied the effect. */
+function afterUndo(evidence: Evidence, undo: CallEvent, made: CallEvent): Advice {
+  const facts = { call: undo.label, reply: replyOf(undo), service: evidence.service, resume: evidence.resume };
   const { service, said } = evidence.context;
-  /** To repeat a cancel until it is confirmed would not help. */
-  if (service?.preset === 'a2a' && last.changes.length === 0 && last.failure !== 'not_found')
+  const hadNoEffect = undo.changes.length === 0;
+  /** Cancelling an A2A task need not revert what the task has done, so the usual fix, to repeat the undo, would not help. */
+  if (service?.preset === 'a2a' && hadNoEffect && undo.failure !== 'not_found')
     return advise('left/task-canceled', { ...facts, said });
-  if (isUnclear(last) && last.changes.length === 0) {
-    const later = evidence.chanceAfter(last);
+  if (isUnclear(undo) && hadNoEffect) {
+    const later = evidence.secondChanceAfter(undo);
     return later === undefined
       ? advise('left/undo-unconfirmed', facts)
       : advise('left/undo-not-resumed', { ...facts, later });
   }
-  if (last.failure !== 'not_found' || made.changes.length === 0) return UNEXPLAINED;
-  const isKnown = evidence.writes.some(({ verb, outcome }) => verb === made.verb && outcome === 'ok');
-  return isKnown ? advise('left/undo-not-found', facts) : UNEXPLAINED;
+  /** "Not found" shows a wrong id only if the effect was not made late, and a successful response had told the program its id. */
+  const wasMadeAtOnce = made.changes.length > 0;
+  const wasIdReturned = evidence.writes.some(({ verb, outcome }) => verb === made.verb && outcome === 'ok');
+  const hasUsedWrongId = undo.failure === 'not_found' && wasMadeAtOnce && wasIdReturned;
+  return hasUsedWrongId ? advise('left/undo-not-found', facts) : UNEXPLAINED;
 }
 
-function withoutUndo(evidence: Evidence, last: CallEvent, made: CallEvent): Advice {
+/** The last call for this effect has succeeded. The program may have given up because its next step, for another effect, was refused. */
+function afterSuccess(evidence: Evidence, last: CallEvent): Advice {
+  const laterStep = evidence.callsBetween(last).findLast(({ isStatement }) => isStatement !== true);
+  const clash = evidence.keyClash(laterStep);
+  if (clash !== undefined) return clash;
+  const isRefused = laterStep?.outcome === 'refused' && begins(laterStep) && !evidence.isRestartedAfter(last);
+  return isRefused ? advise('left/not-undone', { call: last.label, other: laterStep.label }) : UNEXPLAINED;
+}
+
+/** The last call for this effect got an error or no response, and no undo followed. */
+function afterError(evidence: Evidence, last: CallEvent, made: CallEvent): Advice {
   const facts = { call: last.label, reply: replyOf(last), service: evidence.service, said: evidence.context.said };
-  if (last.outcome === 'ok') {
-    const other = evidence.callsBetween(last).findLast(({ isStatement }) => isStatement !== true);
-    const isRefused = other?.outcome === 'refused' && begins(other) && !evidence.isRestartedAfter(last);
-    return (
-      evidence.keyClash(other) ??
-      (isRefused ? advise('left/not-undone', { ...facts, other: other.label }) : UNEXPLAINED)
-    );
+  if (last.verb !== made.verb) {
+    const isRefusedCommit = last.verb === 'commit' && !isUnclear(last);
+    return isRefusedCommit ? advise('left/commit-refused', facts) : UNEXPLAINED;
   }
-  if (last.verb !== made.verb)
-    return last.verb === 'commit' && !isUnclear(last) ? advise('left/commit-refused', facts) : UNEXPLAINED;
   if (made.outcome === 'ok') return UNEXPLAINED;
+
+  /** From here on, a try has taken effect without the program being told, and `last` is that try or a retry of it. */
   const lookup = evidence.lookupBetween(last);
   if (lookup !== undefined)
     return isUnclear(lookup) ? advise('left/lookup-failed', { ...facts, lookup: lookup.label }) : UNEXPLAINED;

@@ -1,4 +1,4 @@
-/** Why a program came to no outcome: it hung, made calls without end, or said nothing in any restart. */
+/** Why a program came to no outcome (EFFECT-ENDS): it hung, made calls without end, or reported no outcome in any restart. */
 import { faultNamed } from '../../../search/faults.ts';
 import type { Spec } from '../file/spec.ts';
 import {
@@ -15,32 +15,39 @@ import type { Limit } from '../history/history.ts';
 import { keyClashIn, replyOf, requestText } from './evidence.ts';
 import { type Advice, advise } from './reasons.ts';
 
-/** `said`: how the last start of a program that calls has ended. */
+/** `limit`: the limit at which the harness ended the run, if it did. `said`: how the last start of a script has ended. */
 export function whyStuck(events: readonly Event[], { limits }: Spec, limit: Limit | undefined, said = ''): Advice {
-  const calls = callsIn(events).filter(({ from }) => from === PROGRAM);
-  const last = calls.at(-1);
   const lockedOut = lockedOutAt(events);
   if (lockedOut !== undefined) return advise('redis/lock-left', { statement: lockedOut.label });
-  const isRepeated = last !== undefined && calls.filter(({ label }) => label === last.label).length > 2;
-  const restart = events.findLastIndex(isRestart);
-  const isSilent = restart >= 0 && (last === undefined || events.indexOf(last) < restart);
-  if (last?.outcome === 'refused' && isRepeated && !isSilent) {
+
+  const calls = callsIn(events).filter(({ from }) => from === PROGRAM);
+  const last = calls.at(-1);
+  const lastRestart = events.findLastIndex(isRestart);
+  const isSilentSinceRestart = lastRestart >= 0 && (last === undefined || events.indexOf(last) < lastRestart);
+  const triesOfLast = calls.filter(({ label }) => label === last?.label).length;
+  const keepsRetryingRefusal = last?.outcome === 'refused' && triesOfLast > 2 && !isSilentSinceRestart;
+  if (keepsRetryingRefusal) {
     const end = limit?.kind === 'calls' ? `made more than ${limits.calls} calls` : 'never reported an outcome';
     return keyClashIn(events) ?? advise('ends/refusal-retried', { call: last.label, reply: replyOf(last), end });
   }
-  if (limit === undefined) return advise(isSilent ? 'ends/silent-restarts' : 'ends/restarts', { ...limits, said });
+
+  /** Without a limit, the script has exited each time, and its restarts are used up. */
+  if (limit === undefined)
+    return advise(isSilentSinceRestart ? 'ends/silent-restarts' : 'ends/restarts', { ...limits, said });
   if (limit.kind === 'calls') return advise('ends/many-calls', { ...limits, call: last?.label ?? 'unnamed' });
-  if (isSilent) return advise('ends/hang-after-restart', {});
+  if (isSilentSinceRestart) return advise('ends/hang-after-restart', {});
   return whyHanging(events, last) ?? advise('ends/hang', { what: limit.what, ms: limits.runMs });
 }
 
-function whyHanging(events: readonly Event[], last: CallEvent | undefined): Advice | undefined {
+/** The program hangs at a call that got a fault, or it makes no call at all for a request that follows a failed one. */
+function whyHanging(events: readonly Event[], lastCall: CallEvent | undefined): Advice | undefined {
   const requests = callsIn(events).filter(({ from }) => from === CLIENT);
-  const [earlier, request] = [requests.at(-2), requests.at(-1)];
-  const isInRequest = last !== undefined && (request === undefined || events.indexOf(request) < events.indexOf(last));
-  if (isInRequest && last.fault !== null)
-    return advise('ends/hang-at-call', { call: last.label, fault: faultNamed(last.fault).text });
-  if (!isInRequest && earlier !== undefined && isUnclear(earlier))
+  const [previousRequest, request] = [requests.at(-2), requests.at(-1)];
+  const isCallAfterRequest =
+    lastCall !== undefined && (request === undefined || events.indexOf(request) < events.indexOf(lastCall));
+  if (isCallAfterRequest && lastCall.fault !== null)
+    return advise('ends/hang-at-call', { call: lastCall.label, fault: faultNamed(lastCall.fault).text });
+  if (!isCallAfterRequest && previousRequest !== undefined && isUnclear(previousRequest))
     return advise('ends/hang-after-error', { request: requestText(request) });
   return undefined;
 }
