@@ -1,6 +1,7 @@
 /**
- * What a search has covered. A case that no run has violated is passed only if the calls that make its effect got faults, and if
- * the situation arose in which a wrong program would have broken its rule.
+ * Decides whether a case that no run has violated may count as passed. Two things must be true for that:
+ * - The *writers* of its effect, the calls or statements that make it, got faults. If not, that is a `Gap`.
+ * - The situation arose in which a wrong program would have broken its rule. If not, the case is `unexercised`.
  */
 import type { CheckVerdict } from '../../../../properties/results/verdict.ts';
 import type { Node } from '../../../search/tree.ts';
@@ -13,7 +14,7 @@ import { timeOf } from '../history/time.ts';
 import { countedEffectsOf, writersOf } from '../history/writers.ts';
 import type { Run, Writer } from './run.ts';
 
-/** For each counted effect of one run, the calls that made it since faults were first tried. */
+/** For each counted effect of one run, the calls that made it after `firstTriedAt`, when the harness began to inject faults. */
 export function writersIn(
   spec: Spec,
   { events }: History,
@@ -40,7 +41,7 @@ export function writersIn(
 export interface Gap {
   readonly effect: string;
   readonly text: string;
-  /** The effect's cases are not judged. Otherwise the gap is the user's choice or beyond the harness, and a note is enough. */
+  /** The gap keeps the effect's cases from passing. Otherwise it is the user's choice or beyond the harness, and a note is enough. */
   readonly isDecisive: boolean;
 }
 
@@ -48,45 +49,46 @@ export interface Gap {
 export function gapsIn(nodes: readonly Node<Run>[]): readonly Gap[] {
   const root = nodes[0]?.run;
   if (root === undefined) return [];
+  /** The root lists an effect once for each action. A book and a provider's effect of one name are two entries. */
   const counted = new Map(root.writers?.map((each) => [`${each.isAtProvider} ${each.effect}`, each]));
-  return [...counted.values()].flatMap(({ effect, isAtProvider }) => {
-    const writersInRun = ({ writers = [] }: Run) =>
-      writers.flatMap((each) => (each.effect === effect && each.isAtProvider === isAtProvider ? each.calls : []));
-    const usual = writersInRun(root);
-    const all = nodes.flatMap(({ run }) => writersInRun(run));
-    const note = (text: string): Gap[] => [{ effect, text, isDecisive: false }];
-    const what = isAtProvider ? effect : `the record of ${effect}`;
-
-    /** A provider that was never called has a warning of its own. */
-    if (all.length === 0)
-      return isAtProvider ? [] : note(`faults at the writes that make ${what}: the harness saw none of them`);
-    if (usual.some((writer) => hasFaultsIn(root, writer)) || all.some((writer) => wasHit(writer, nodes))) return [];
-    if (usual.length === 0)
-      return note(`faults at ${callsText(all)}: only a fault leads there, so that takes a greater --depth`);
-    if (usual.every(({ isExcluded }) => isExcluded))
-      return note(`faults at ${callsText(usual)}, which made ${what}: all that apply there are left out`);
-    return [
-      {
-        effect,
-        text: `${what} was made by ${callsText(usual)}, which got no fault: ${remedyFor(usual)}`,
-        isDecisive: true,
-      },
-    ];
-  });
+  return [...counted.values()].flatMap(({ effect, isAtProvider }) => gapFor(effect, isAtProvider, root, nodes) ?? []);
 }
 
-/** The search plans every fault of such a point. A shard or a time budget may play only some, and says so itself. */
-const hasFaultsIn = ({ points }: Run, { point }: Writer): boolean =>
+function gapFor(effect: string, isAtProvider: boolean, root: Run, nodes: readonly Node<Run>[]): Gap | undefined {
+  const writersInRun = ({ writers = [] }: Run) =>
+    writers.flatMap((each) => (each.effect === effect && each.isAtProvider === isAtProvider ? each.calls : []));
+  const inRoot = writersInRun(root);
+  const inAnyRun = nodes.flatMap(({ run }) => writersInRun(run));
+  const note = (text: string): Gap => ({ effect, text, isDecisive: false });
+  const what = isAtProvider ? effect : `the record of ${effect}`;
+
+  /** A provider that was never called has a warning of its own. */
+  if (inAnyRun.length === 0)
+    return isAtProvider ? undefined : note(`faults at the writes that make ${what}: the harness saw none of them`);
+  const isCovered =
+    inRoot.some((writer) => hasPlannedFaults(writer, root)) || inAnyRun.some((writer) => gotFault(writer, nodes));
+  if (isCovered) return undefined;
+  if (inRoot.length === 0)
+    return note(`faults at ${callsText(inAnyRun)}: only a fault leads there, so that takes a greater --depth`);
+  if (inRoot.every(({ isExcluded }) => isExcluded))
+    return note(`faults at ${callsText(inRoot)}, which made ${what}: all that apply there are left out`);
+  const text = `${what} was made by ${callsText(inRoot)}, which got no fault: ${remedyFor(inRoot)}`;
+  return { effect, text, isDecisive: true };
+}
+
+/** The search plans every fault at a point of the root. A shard or a time budget may run only some, and reports that itself. */
+const hasPlannedFaults = ({ point }: Writer, { points }: Run): boolean =>
   points.some(({ id, faults }) => id === point && faults.length > 0);
 
-/** Some schedule has had a fault at its place, also a rival or a delay. */
-function wasHit({ point, isExcluded }: Writer, nodes: readonly Node<Run>[]): boolean {
+/** Some run has injected a fault at this writer. If the writer's own faults are excluded, a concurrent request or a delay there counts. */
+function gotFault({ point, isExcluded }: Writer, nodes: readonly Node<Run>[]): boolean {
   if (point === undefined) return false;
   const { scope, place } = parsePoint(point);
-  /** Many transactions have a commit of one name, so only the id tells them apart where faults of its own apply. */
-  const isThere = (id: string) =>
-    id === point || (isExcluded && parsePoint(id).scope === scope && parsePoint(id).place === place);
-  return nodes.some(({ schedule, run }) => schedule.slice(0, run.struck.length).some(({ at }) => isThere(at)));
+  /** The place is less exact than the id, since the commits of all transactions have the same place. So it is only a fallback. */
+  const isAtSamePlace = (id: string) => parsePoint(id).scope === scope && parsePoint(id).place === place;
+  const isAtWriter = (id: string) => id === point || (isExcluded && isAtSamePlace(id));
+  const injectedIn = ({ schedule, run }: Node<Run>) => schedule.slice(0, run.struck.length);
+  return nodes.some((node) => injectedIn(node).some(({ at }) => isAtWriter(at)));
 }
 
 const callsText = (writers: readonly Writer[]): string => [...new Set(writers.map(({ call }) => call))].join(', ');
@@ -100,16 +102,16 @@ function remedyFor(writers: readonly Writer[]): string {
   return `it came after the harness had stopped injecting faults; name the "worker", give the request its "pending" answer, or raise "limits": { "settleMs": … }. If a timer does it, ${asAction}`;
 }
 
-/** Undefined if the case's rule has no situation, or if that arose in some run. */
+/** The verdict on a case whose situation never arose. Undefined if it arose in some run, or if the rule needs none. */
 export function unexercised(id: string, nodes: readonly Node<Run>[]): CheckVerdict | undefined {
   const { rule, name } = parseCaseId(id);
   const { situation } = RULE[rule];
   if (situation === undefined) return undefined;
   const { otherwise, faults } = situation;
-  /** A run that release 0.4 has stored does not say what it exercised. There the faults of its schedule must tell. */
+  /** A run that release 0.4 has stored does not say what it exercised. There a fitting fault at the case's resource must do. */
+  const resourceAt = (point: string) => parsePoint(point).scope.split('.')[0];
   const mayHaveExercised = ({ schedule }: Node<Run>) =>
-    faults === undefined ||
-    schedule.some(({ at, fault }) => faults.includes(fault) && parsePoint(at).scope.split('.')[0] === name);
+    faults === undefined || schedule.some(({ at, fault }) => faults.includes(fault) && resourceAt(at) === name);
   if (nodes.some((node) => node.run.exercised?.includes(id) ?? mayHaveExercised(node))) return undefined;
   const needs = faults === undefined ? '' : ` (that takes the fault ${faults.join(' or ')})`;
   return { verdict: 'not applicable', why: `not exercised: ${otherwise}${needs}` };

@@ -1,4 +1,4 @@
-/** The case of a rule that a search has broken: the shortest schedule, its cause and fix, and its trace. */
+/** Makes the result of a case that has failed, such as `SAGA-DOUBLE.charge`: its shortest schedule, cause, fix and trace. */
 import { createHash } from 'node:crypto';
 import type { CaseResult } from '../../../../properties/results/result.ts';
 import { scheduleText } from '../../../search/faults.ts';
@@ -22,7 +22,10 @@ export function failureIdOf({ schedule, run }: Node<Run>, target: string): strin
 
 const findingFor = (id: string, { run }: Node<Run>) => run.harms.find((finding) => caseIdOf(finding) === id);
 
-/** The schedules that break a case, without those whose reason follows from that of another one which is no longer. */
+/**
+ * The nodes that break a case, without those that a simpler failure explains. If a server doubles every repeated request, it says
+ * nothing new that it also does so after a restart. The simpler failure must not need more faults.
+ */
 export function withoutConsequences(id: string, nodes: readonly Node<Run>[]): readonly Node<Run>[] {
   const failing = nodes.flatMap((node) => {
     const reason = findingFor(id, node)?.reason;
@@ -38,7 +41,7 @@ export function failedCase(failure: TreeFailure<Run>, target: string, nodes: rea
   const { harm = '', cause = '', fix = '', effect = null, order, reason } = findingFor(id, failure) ?? {};
   const { rule } = parseCaseId(id);
   const mark = effect === null ? null : markOf(effect, order);
-  /** Either the cause goes through the steps, or all turns on what came before one kill and after it. */
+  /** A short trace is shown whole if the cause goes through its steps, or if its only fault is a kill. */
   const isRetoldByCause =
     reason?.facts.seen !== undefined || (schedule.length === 1 && run.story.some(({ kind }) => kind === 'crash'));
   const passes = besideNearest(failure, nodes);
@@ -71,7 +74,7 @@ export function failedCase(failure: TreeFailure<Run>, target: string, nodes: rea
 /** Other schedules may break the same case for a reason that needs another fix. One of them is listed for each such fix. */
 function otherFixesFor(failure: TreeFailure<Run>, nodes: readonly Node<Run>[]) {
   const shown = findingFor(failure.label, failure);
-  /** What a plain repeat doubles, a free race doubles too, in a way that luck decides. */
+  /** If a plain repeat doubles the effect, a race does so too, and only chance decides which cause that race shows. */
   const isImplied = ({ schedule }: Node<Run>) => shown?.reason.code === 'twice/repeated' && schedule.some(isRace);
   const knownFixes = new Set([shown?.fix, '']);
   return withoutConsequences(failure.label, nodes).flatMap((node) => {

@@ -1,4 +1,8 @@
-/** One of the jobs of a search: a site, and the deployment that its last run has left there. */
+/**
+ * A job is one of the slots in which a search runs schedules side by side (`--jobs`). It runs one schedule at a time. It owns a
+ * *site*, the ports at which the harness listens, and a *deployment*: the program's folder, database and processes. The deployment
+ * is either made anew for a run (`playFresh`), or kept from the last one (`playAgain`).
+ */
 import { misspeltName } from '../../../../model/nearest-name.ts';
 import { Machine } from '../../../power/machine.ts';
 import type { Control, Cut } from '../../../power/supply.ts';
@@ -17,10 +21,11 @@ import type { Site } from '../sandbox/site.ts';
 import type { Run } from './run.ts';
 import { summaryOf } from './summary.ts';
 
-/** What one run is to play. */
+/** What a job needs to know for one run: its schedule, and the options that differ from run to run. */
 export type Part = {
+  /** The run without faults, once that is known. */
   readonly root: Run | undefined;
-  /** With `--power-loss`: a failure is played again with less loss. */
+  /** With `--power-loss`: a failure is run again with less loss. */
   readonly control?: Control;
 } & Pick<
   RunOptions,
@@ -37,7 +42,7 @@ export type Part = {
 
 export interface JobOptions extends Pick<RunOptions, 'spec' | 'here' | 'watcher'> {
   readonly site: Site;
-  /** A deployment outlives its run. */
+  /** The deployment is kept after a run, so that the next one may reuse it. */
   readonly isKeeping: boolean;
   readonly signal: AbortSignal | undefined;
   /** In place of the driver that the file's form asks for. */
@@ -45,12 +50,12 @@ export interface JobOptions extends Pick<RunOptions, 'spec' | 'here' | 'watcher'
   /** With `--power-loss`, if it can run: the path of the supervisor. */
   readonly supervisor: string | undefined;
   newDatabase(): Database | undefined;
-  /** Those of the job's clock, unless it runs without one. */
+  /** The processes that follow this job's clock. Undefined if it runs without one. */
   followers(): Followers | undefined;
 }
 
 export class Job {
-  /** Its last run has carried an action out, in a process that has run without a break. */
+  /** In its last run the action has succeeded, and the process was not restarted. */
   hasSucceeded = false;
   /** The power cuts of its last run. */
   cuts: readonly Cut[] = [];
@@ -65,7 +70,7 @@ export class Job {
     return this.deployment?.isServing === true;
   }
 
-  /** In a new process, with a new folder and database. Undefined if the search was ended first. */
+  /** Runs the schedule in a new process, with a new folder and database. Undefined if the search was ended first. */
   async playFresh(part: Part): Promise<Run | undefined> {
     const { site, spec, newDatabase, supervisor } = this.options;
     await this.clear();
@@ -81,19 +86,21 @@ export class Job {
     return this.play(this.deployment, part);
   }
 
-  /** In the process of the last run. Undefined if that cannot be had, or if work of an earlier run has got into this one. */
+  /**
+   * Runs the schedule in the process of the last run. Undefined if that process cannot be used, or if work of an earlier run has
+   * got into this one.
+   */
   async playAgain(part: Part): Promise<Run | undefined> {
     const { deployment } = this;
-    if (
-      deployment?.isServing !== true ||
-      deployment.followers !== this.options.followers() ||
-      !(await deployment.restore())
-    )
-      return undefined;
+    const isUsable = deployment?.isServing === true && deployment.followers === this.options.followers();
+    if (!isUsable) return undefined;
+    const isRestored = await deployment.restore();
+    if (!isRestored) return undefined;
     const run = await this.play(deployment, part);
     return deployment.isMixed ? undefined : run;
   }
 
+  /** Ends the deployment, if there is one. */
   async clear(): Promise<void> {
     const { deployment } = this;
     this.deployment = undefined;
@@ -102,38 +109,43 @@ export class Job {
 
   private async play(deployment: Deployment, part: Part): Promise<Run | undefined> {
     const { spec, here, watcher, signal, isKeeping, open = driverFor } = this.options;
-    const isEnded = () => signal?.aborted === true;
-    if (isEnded()) return undefined;
+    const isSearchEnded = () => signal?.aborted === true;
+    if (isSearchEnded()) return undefined;
     const context = new RunContext({ ...part, spec, here, watcher, deployment });
     const halt = () => context.halt();
-    let isKept = false;
+    let keepsDeployment = false;
     signal?.addEventListener('abort', halt);
     try {
-      if (context.isFaultless) lookUpFile(context);
+      if (context.isFaultless) reportGapsOfFile(context);
       const recording = await context.run(open(context));
       if (context.isFaultless) reportBatches(spec, context.provider.things, context.lookups);
+
       const hasVerdict = context.watchdog.problem === undefined;
-      const history = context.history(recording, hasVerdict && (await context.database?.hasPrepared()) === true);
+      const hasPreparedTransaction = hasVerdict && (await context.database?.hasPrepared()) === true;
+      const history = context.history(recording, hasPreparedTransaction);
       this.hasSucceeded = recording.isDone === true && context.incarnation === 1;
-      isKept = isKeeping && !context.signal.aborted && hasVerdict;
-      const run = isEnded() ? undefined : summaryOf(context, recording, history);
-      if (run === undefined || deployment.machine === undefined) return run;
-      /** Or else the worker would be started again. */
+      keepsDeployment = isKeeping && !context.signal.aborted && hasVerdict;
+      if (isSearchEnded()) return undefined;
+
+      const run = summaryOf(context, recording, history);
+      if (deployment.machine === undefined) return run;
+      /** With `--power-loss` the machine is shut down now. The run is halted first, or it would restart its worker. */
       context.watchdog.halt();
       this.cuts = deployment.machine.cuts;
       return { ...run, power: await deployment.machine.end() };
     } finally {
       signal?.removeEventListener('abort', halt);
       context.end();
-      if (!isKept) await this.clear();
+      if (!keepsDeployment) await this.clear();
     }
   }
 }
 
-/** The names that need no call to be missed. Each effect at a service is missed until a call is for it. */
-function lookUpFile({ spec, lookups }: RunContext): void {
+/** Notes the warnings that follow from the file alone. `lookups` withdraws a warning if a run finds the name that it is about. */
+function reportGapsOfFile({ spec, lookups }: RunContext): void {
   reportIdleNames(spec, lookups);
   reportBlindSpots(spec, lookups);
+  /** Every effect at a provider counts as never called, until a call is for it. */
   for (const { name } of spec.effects.filter(({ at }) => at !== undefined))
     lookups.miss(['effects', name], `no call was for ${name}`, false);
   for (const [index, name] of (spec.passEnv ?? []).entries()) {

@@ -1,20 +1,26 @@
-/** The case for each level of a search, such as `single-faults`: whether all its schedules were played and judged. */
+/**
+ * A *level* of the search has all schedules with the same number of faults. Each level is a case of the result, such as
+ * `single-faults` or `pairs`. It passes if its schedules were run, got their faults, and could be judged. Whether they broke
+ * a rule is the matter of other cases.
+ */
 import type { CheckVerdict } from '../../../../properties/results/verdict.ts';
 import { scheduleText } from '../../../search/faults.ts';
 import { isReached, type Node } from '../../../search/tree.ts';
 import type { Level } from '../../../search/tree-search.ts';
-import type { Run } from './run.ts';
+import { hasPassed, type Run } from './run.ts';
 
-/** Why the search ended before its plan. After a time budget, what was played counts as all that was asked for. */
+/** Why the search ended early; null if it did not. A time budget is the user's choice, so it may leave pairs and triples out. */
 export type Stop = { readonly why: string; readonly isBudget: boolean } | null;
 
 export const notJudged = (why: string): CheckVerdict => ({ verdict: 'could not run', fault: 'limit', why });
 
-/** A fault of its schedule never came up, and nothing else has given the run a result. */
-export const isUnreached = (node: Node<Run>): boolean =>
-  !isReached(node) && node.run.broken.length === 0 && node.run.unjudged === null;
+/** The run never came to the point of one of its faults, and has neither failed nor met a problem. So it shows nothing. */
+export const isUnreached = (node: Node<Run>): boolean => !isReached(node) && hasPassed(node.run);
 
-/** Its fault is at a statement of the worker that makes no counted effect. If that does not come again, a timer had sent it. */
+/**
+ * The schedule's only fault is at a statement of the worker that makes no counted effect. If such a statement does not come again,
+ * a timer had sent it, and the program is not taken to differ from run to run.
+ */
 export const isOfWorkerTimer = ({ schedule }: Node<Run>, root: Run | undefined): boolean =>
   schedule.length === 1 && root?.workerStatements?.includes(schedule[0]?.at ?? '') === true;
 
@@ -23,24 +29,27 @@ export function verdictOnLevel(level: Level<Run>, root: Run | undefined, isRepla
   const unjudged = nodes.find(({ run }) => run.unjudged !== null);
   if (unjudged !== undefined) return verdictOnUnjudged(unjudged);
 
-  /** Every single fault must be played and reached. Of longer schedules, a time budget or a race may leave some out. */
+  /** Every single fault must be run and reached. Of longer schedules, a time budget or a race may leave some out. */
   const mustBeComplete = faults < 2 || isReplay;
   const mayBePartial = !mustBeComplete && stop?.isBudget === true && nodes.length > 0;
   if (nodes.length < planned && !mayBePartial)
     return notJudged(`${nodes.length} of ${planned} schedules were run: ${stop?.why ?? 'the others are in no shard'}`);
-  const unreached = mustBeComplete
-    ? nodes.find((node) => isUnreached(node) && (isReplay || !isOfWorkerTimer(node, root)))
-    : undefined;
+
+  const mustBeReached = (node: Node<Run>) => mustBeComplete && (isReplay || !isOfWorkerTimer(node, root));
+  const unreached = nodes.find((node) => isUnreached(node) && mustBeReached(node));
   if (unreached !== undefined)
     return notJudged(
       `the program never made the call of ${scheduleText(unreached.schedule)}: it has changed, or differs from run to run`,
     );
 
-  if (possible > 0) return { verdict: 'passed' };
+  return possible > 0 ? { verdict: 'passed' } : verdictOnEmptyLevel(faults, root);
+}
+
+/** A search may have no pairs. Without single faults it has tested nothing. */
+function verdictOnEmptyLevel(faults: number, root: Run | undefined): CheckVerdict {
   if (faults > 1) return { verdict: 'not applicable', why: 'no schedule with fewer faults could be extended' };
-  const worksWithoutFaults = root?.broken.length === 0 && root.unjudged === null;
   return notJudged(
-    worksWithoutFaults
+    hasPassed(root)
       ? 'the file leaves out every fault that could be injected, or --only does'
       : 'no fault is tried until the program succeeds without faults',
   );

@@ -1,10 +1,10 @@
-/** What is asked of a program, as JSON that is stored with the run; and the file that keeps one failure. */
+/** Two stored formats: the *plan*, which says what a search is to do and is kept with its run, and the file of one saved failure. */
 import * as z from 'zod';
 import { effortSchema } from '../../../../properties/results/effort.ts';
 import { injectionSchema } from '../../../search/faults.ts';
 
 export const ROLE = 'effects';
-/** It rises with every change of what is tried or judged. */
+/** The version of the suite. It rises with every change of what is tried or checked. */
 export const SUITE = '0.5';
 
 const text = z.string().max(4_096);
@@ -15,7 +15,9 @@ export const savedFailureSchema = z.strictObject({
   /** The effects file, as it was named. */
   target: text,
   options: z.literal('--power-loss').optional(),
+  /** The ids of the cases that it violates. */
   breaks: z.array(text).max(64),
+  /** Its schedule. */
   steps: z.array(injectionSchema).max(16),
 });
 export type SavedFailure = z.infer<typeof savedFailureSchema>;
@@ -23,23 +25,29 @@ export type SavedFailure = z.infer<typeof savedFailureSchema>;
 export const effectsPlanSchema = z.strictObject({
   role: z.literal(ROLE),
   target: text,
-  /** Of the file and the program: all shards must test the same build. */
+  /** A digest of the file and the program, since all shards must test the same build. */
   digest: text.nullable(),
   suite: text,
+  /** The kind of program, in words. */
   subject: text,
   /** The ids of the cases that the file gives rise to. */
   cases: z.array(text).max(10_000),
-  /** Whether a program that serves can hold each of its effects; null for one that calls, or has actions. */
+  /** Whether a server can hold and abort each of its resources. It is null for a script, and for an application with actions. */
   canPrepare: z.boolean().nullable(),
+  /** What a pass says nothing about. A report lists it under "Not seen". */
   limitations: z.array(text).max(100),
   effort: effortSchema.optional(),
+  /** The program runs in a network namespace of its own. */
   isContained: z.boolean(),
+  /** The greatest number of faults in a schedule. */
   depth: z.int().min(1).max(3),
+  /** Heuristics may leave schedules out, which `--all` forbids. */
   isPruned: z.boolean(),
   powerLoss: z.literal(true).optional(),
+  /** How many schedules with three faults are drawn. */
   samples: z.int().min(0),
   seed: text,
-  /** Played in place of the search; null for a search. */
+  /** The saved failures that are replayed in place of a search; null for a search. */
   only: z.array(savedFailureSchema).max(10_000).nullable(),
 });
 export type EffectsPlan = z.infer<typeof effectsPlanSchema>;

@@ -1,4 +1,7 @@
-/** Why a run gets no verdict: the harness, the file or the setup is at fault, and perhaps not the program. */
+/**
+ * Finds the *problem* that keeps a run from being judged. A violation is not held against the program if the harness, the effects
+ * file or the setup may be to blame for it. The user is then told what to change.
+ */
 import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import { excerpt } from '../../../../model/excerpt.ts';
 import { mayResolveLater, type Violation } from '../check/check.ts';
@@ -7,7 +10,7 @@ import { askForMeaning, doubtfulSuccess } from '../drivers/response-meanings.ts'
 import type { RunContext } from '../drivers/run-context.ts';
 import { type History, recordIn, snapshotAt } from '../history/history.ts';
 
-/** The problem that explains most comes first. */
+/** Of several problems, it returns the one that most likely explains the others. */
 export function problemOf(
   context: RunContext,
   history: History,
@@ -15,14 +18,16 @@ export function problemOf(
 ): CouldNotRun | undefined {
   const [violation] = violations;
   const problem = context.watchdog.problem ?? doubtedSuccess(context, history, violations);
-  const hasFailed = problem !== undefined || violation !== undefined;
-  const unknownRead = violation && unknownReadText(context);
-  return (
-    (hasFailed ? distrustedCertificate(context) : undefined) ??
-    (problem && (neverReady(context, problem) ?? withServerError(context, problem))) ??
-    (violation && unpaidPage(context, violation)) ??
-    (unknownRead === undefined ? undefined : new CouldNotRun('adapter', unknownRead))
-  );
+  if (problem !== undefined)
+    return distrustedCertificate(context) ?? neverReady(context, problem) ?? withServerError(context, problem);
+  if (violation !== undefined)
+    return distrustedCertificate(context) ?? unpaidPage(context, violation) ?? unknownRead(context);
+  return undefined;
+}
+
+function unknownRead(context: RunContext): CouldNotRun | undefined {
+  const text = unknownReadText(context);
+  return text === undefined ? undefined : new CouldNotRun('adapter', text);
 }
 
 /** The program has read something that the mock could not answer, so whatever it did next may follow from that. */
@@ -31,7 +36,10 @@ export function unknownReadText({ provider }: RunContext): string | undefined {
   return read && `the program read ${read}: add it as "read" or "list" of an effect, or to the "routes" of the service`;
 }
 
-/** Before a success is called untrue, the user is asked what it means if it may be no success at all. */
+/**
+ * A 200 whose effect is missing may be an error that only its body reports. If the response differs from that in the run without
+ * faults, the user is asked what it means, and the program is not blamed.
+ */
 function doubtedSuccess(
   { root, spec }: RunContext,
   { events }: History,
@@ -39,19 +47,19 @@ function doubtedSuccess(
 ): CouldNotRun | undefined {
   if (spec.server === undefined) return undefined;
   for (const { order } of violations.filter(mayResolveLater)) {
-    const { call, sign } = doubtfulSuccess(events, order?.name ?? '', root?.answers) ?? {};
+    const { call, sign: matcher } = doubtfulSuccess(events, order?.name ?? '', root?.answers) ?? {};
     if (call === undefined) continue;
     const response = `${call.briefReply} ${excerpt((call.text ?? '').replace(/\s+/g, ' '))}`.trimEnd();
     const unusual = root === undefined ? '' : ', unlike without faults';
     return new CouldNotRun(
       'adapter',
-      askForMeaning(`${call.label} was ${response}${unusual}, and its effect does not show`, sign),
+      askForMeaning(`${call.label} was ${response}${unusual}, and its effect does not show`, matcher),
     );
   }
   return undefined;
 }
 
-/** Whatever else goes wrong in a run without faults follows from a handshake that failed. */
+/** The program has refused the harness's TLS certificate. Whatever else goes wrong in the run without faults follows from that. */
 function distrustedCertificate({ site, isFaultless, target }: RunContext): CouldNotRun | undefined {
   if (site.distrusted === undefined || !isFaultless) return undefined;
   const said = target?.said ? ` It said: ${target.said}` : '';
@@ -61,7 +69,7 @@ function distrustedCertificate({ site, isFaultless, target }: RunContext): Could
   );
 }
 
-/** A server that responds, but never as `ready` asks, does not hang. */
+/** The server is running and responds, but the file's `ready` request never succeeds. That is a mistake in the file, and no hang. */
 function neverReady({ lookups, target, spec }: RunContext, problem: CouldNotRun): CouldNotRun | undefined {
   const miss = lookups.all.missed.find(({ id }) => id === `/${spec.kind}/ready`);
   if (miss === undefined || target === undefined || target.exit !== undefined) return undefined;
@@ -71,13 +79,14 @@ function neverReady({ lookups, target, spec }: RunContext, problem: CouldNotRun)
   );
 }
 
-/** A client or a webhook that gets no success sees only a 500 or a closed connection. The server has printed why. */
+/** Adds the error that the server has printed, since its client has seen only a 500 or a closed connection. */
 function withServerError({ target, isFaultless, spec }: RunContext, problem: CouldNotRun): CouldNotRun {
   const error = isFaultless && spec.server !== undefined ? target?.error : undefined;
   if (error === undefined || problem.message.includes(error)) return problem;
   return new CouldNotRun(problem.fault, `${problem.message}. The server has on stderr: ${error}`);
 }
 
+/** The simulated customer pays only on a page that an action has made, and not on one from a step of `given`. */
 function unpaidPage({ isFaultless, provider }: RunContext, { text }: Violation): CouldNotRun | undefined {
   if (!isFaultless || !provider.pages.isUnpaidAfterStep) return undefined;
   const why = 'the payment page that a step of "given" has made stays unpaid: write that step as an action';
@@ -89,7 +98,8 @@ function unpaidPage({ isFaultless, provider }: RunContext, { text }: Violation):
  * another run finds an item that does, the file needs a `where`, and the program is not blamed.
  */
 export function reportUnnamedItems({ lookups }: RunContext, history: History, violations: readonly Violation[]): void {
-  for (const { account } of history.isFaultless ? violations : []) {
+  if (!history.isFaultless) return;
+  for (const { account } of violations) {
     if (account === undefined || account.isAtProvider || account.changes.length > 0) continue;
     const { effect, order } = account;
     const count = recordIn(snapshotAt('end', history), effect.name, order)?.unnamedItems ?? 0;

@@ -1,4 +1,7 @@
-/** Which single faults are left out of an action that sends many statements. Nothing here plays anything. */
+/**
+ * Leaves out single faults at the SQL statements of an action that sends many, where they can show nothing new. `--all` turns this
+ * off. The pruning of pairs is in `conformance/search/tree.ts`.
+ */
 import type { FaultSchedule } from '../../../search/faults.ts';
 import type { Point } from '../../../search/tree.ts';
 import { parsePoint, statementAt } from '../history/points.ts';
@@ -7,47 +10,68 @@ import type { Run } from './run.ts';
 /** An action with no more statements than this keeps all its faults. */
 const FEW_STATEMENTS = 20;
 
+/** The text of the statement, if the point is at an SQL statement of an action. */
 function sqlAt({ call }: Point): string | undefined {
   const { scope, place } = parsePoint(call);
   const statement = statementAt(place);
   return scope !== '' && statement?.isSql ? statement.label : undefined;
 }
 
-/** The points of one action make a series for each concurrent request, and one more for all other faults. */
+/** A *series* is the points of one action that send the same concurrent request. Those that send none are one more series. */
 function seriesOf({ call }: Point): string {
   const { scope, companion } = parsePoint(call);
   return JSON.stringify([scope, companion]);
 }
 
 /**
- * Two kinds of points are left out:
- * 1. A read of tables that no action writes. A rival before it can do nothing that it could not do after it.
- * 2. A statement between the same two neighbours as before. It is inside a loop, whose first and last round stand for the others.
- *
- * Faults at reads come last, because most races show just before a write, when all that was read is stale.
+ * `root` is the run without faults. Faults at reads are moved to the end, because most races show just before a write, when all that
+ * was read is stale.
  */
-export function prunedSingles(schedules: readonly FaultSchedule[], { points, tables }: Run): readonly FaultSchedule[] {
-  const writtenTables = new Set(Object.values(tables).flatMap(({ isRead, names }) => (isRead ? [] : names)));
-  const leftOut = new Set<string>();
-  const reads = new Set<string>();
-  for (const name of new Set(points.map(seriesOf))) {
-    const series = points.filter((point) => seriesOf(point) === name && point.faults.length > 0);
-    if (statementCountOf(parsePoint(series[0]?.call ?? '').scope, points) <= FEW_STATEMENTS) continue;
-    const knownRounds = new Set<string>();
-    for (const [index, point] of series.entries()) {
-      const sql = sqlAt(point);
-      if (sql === undefined) continue;
-      const { isRead = false, names = [] } = tables[sql] ?? {};
-      const readsConstants = isRead && !names.some((table) => writtenTables.has(table));
-      const round = JSON.stringify([series[index - 1]?.call, point.call, series[index + 1]?.call]);
-      if (readsConstants || knownRounds.has(round)) leftOut.add(point.id);
-      if (isRead) reads.add(point.id);
-      knownRounds.add(round);
-    }
-  }
-  const pointOf = ([first]: FaultSchedule) => first?.at ?? '';
+export function prunedSingles(schedules: readonly FaultSchedule[], root: Run): readonly FaultSchedule[] {
+  const allSeries = longSeriesIn(root.points);
+  const leftOut = new Set(allSeries.flatMap((series) => redundantPointsIn(series, root)).map(({ id }) => id));
+  const readPoints = allSeries.flat().filter((point) => accessAt(point, root)?.isRead);
+  const reads = new Set(readPoints.map(({ id }) => id));
+
+  const pointOf = ([fault]: FaultSchedule) => fault?.at ?? '';
   const kept = schedules.filter((schedule) => !leftOut.has(pointOf(schedule)));
-  return kept.sort((a, b) => Number(reads.has(pointOf(a))) - Number(reads.has(pointOf(b))));
+  const isAtRead = (schedule: FaultSchedule) => reads.has(pointOf(schedule));
+  return [...kept.filter((schedule) => !isAtRead(schedule)), ...kept.filter(isAtRead)];
+}
+
+/** The series of the actions that send many statements, each with those of its points that have faults. */
+function longSeriesIn(points: readonly Point[]): readonly (readonly Point[])[] {
+  const names = [...new Set(points.map(seriesOf))];
+  const actionOf = ([first]: readonly Point[]) => parsePoint(first?.call ?? '').scope;
+  return names
+    .map((name) => points.filter((point) => seriesOf(point) === name && point.faults.length > 0))
+    .filter((series) => statementCountOf(actionOf(series), points) > FEW_STATEMENTS);
+}
+
+/** Whether the point's statement only reads, and the names of its tables. */
+function accessAt(point: Point, { tables }: Run): Run['tables'][string] | undefined {
+  const sql = sqlAt(point);
+  return sql === undefined ? undefined : tables[sql];
+}
+
+/**
+ * Two kinds of statements need no faults:
+ * 1. A read of tables that no action writes. A concurrent request can do nothing before it that it could not do after it.
+ * 2. A statement that has the same two neighbours as an earlier time. It is in a loop, whose first and last round stand for the others.
+ */
+function redundantPointsIn(series: readonly Point[], root: Run): readonly Point[] {
+  const writtenTables = new Set(Object.values(root.tables).flatMap(({ isRead, names }) => (isRead ? [] : names)));
+  const knownNeighbourhoods = new Set<string>();
+  const redundant: Point[] = [];
+  for (const [index, point] of series.entries()) {
+    if (sqlAt(point) === undefined) continue;
+    const access = accessAt(point, root);
+    const readsConstants = access?.isRead === true && !access.names.some((table) => writtenTables.has(table));
+    const neighbourhood = JSON.stringify([series[index - 1]?.call, point.call, series[index + 1]?.call]);
+    if (readsConstants || knownNeighbourhoods.has(neighbourhood)) redundant.push(point);
+    knownNeighbourhoods.add(neighbourhood);
+  }
+  return redundant;
 }
 
 function statementCountOf(action: string, points: readonly Point[]): number {

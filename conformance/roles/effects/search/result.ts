@@ -1,4 +1,10 @@
-/** A search as an ordinary conformance result: a case for each rule and effect, and one for each depth that was asked for. */
+/**
+ * Makes an ordinary conformance result of all the runs of a search. It has two kinds of cases:
+ * - one for each rule and effect, such as `SAGA-DOUBLE.charge`, which fails if some run has violated it;
+ * - one for each level, such as `single-faults`, which says whether its schedules were all run.
+ *
+ * A case that no run has violated is not passed by that alone. `verdictWithoutFailure` has the other conditions.
+ */
 import type { CaseResult, ConformanceResult, SearchResult } from '../../../../properties/results/result.ts';
 import type { CheckVerdict } from '../../../../properties/results/verdict.ts';
 import { PowerCoverage } from '../../../power/coverage.ts';
@@ -30,8 +36,9 @@ const MAX_LISTED = 200;
 interface Searched {
   readonly plan: EffectsPlan;
   readonly nodes: readonly Node<Run>[];
-  /** The names of the file that no run has found. */
+  /** The names in the file, such as a misspelt field, that no run has found. */
   readonly missed: readonly Miss[];
+  /** The effects whose calls got no faults. */
   readonly gaps: readonly Gap[];
   /** Why no case at all can be passed. */
   readonly blocker: CheckVerdict | undefined;
@@ -41,13 +48,15 @@ interface Searched {
 export function resultOf(plan: EffectsPlan, tree: TreeResult<Run>, stop: Stop, whyNoPower?: string): EffectsResult {
   const { levels, failures } = tree;
   const nodes = levels.flatMap((level) => level.nodes);
-  /** A replay plays too little to say that a name never occurs, or that a call never gets a fault. */
+  /** A replay of saved failures runs too little to say that a name never occurs, or that a call never gets a fault. */
   const isReplay = plan.only !== null;
   const missed = missedIn(nodes.map(({ run }) => run.names)).filter(({ isDecisive }) => isDecisive || !isReplay);
   const gaps = isReplay ? [] : gapsIn(nodes);
 
   const levelVerdicts = levels.map((level) => verdictOnLevel(level, nodes[0]?.run, isReplay, stop));
-  const incomplete = levelVerdicts.slice(0, 2).find(({ verdict }) => verdict === 'could not run');
+  /** Any pass needs the run without faults and all single faults. It does not need all pairs. */
+  const requiredLevels = levelVerdicts.slice(0, 2);
+  const incomplete = requiredLevels.find(({ verdict }) => verdict === 'could not run');
   const misnamed = missed[0]?.isDecisive === true ? notJudged(missed[0].text) : undefined;
   const whyUnclocked = nodes.find(({ run }) => run.unclocked !== undefined)?.run.unclocked;
   const unclocked =
@@ -56,9 +65,10 @@ export function resultOf(plan: EffectsPlan, tree: TreeResult<Run>, stop: Stop, w
 
   const ruleCases = ruleCasesOf(tree, { plan, nodes, missed, gaps, blocker });
   const rows = ruleCases.map(({ id, title, hint }) => ({ id, title, hint, clauses: [parseCaseId(id).rule] }));
-  const isSound = failures.length === 0 && blocker === undefined && !gaps.some(({ isDecisive }) => isDecisive);
+  const isFullPass = failures.length === 0 && blocker === undefined && !gaps.some(({ isDecisive }) => isDecisive);
   const power = plan.powerLoss === true ? powerCoverageOf(nodes, whyNoPower) : undefined;
   const options = [...(plan.isContained ? [] : ['--no-contain --yes-sandbox']), ...(power ? ['--power-loss'] : [])];
+  const notedGaps = blocker === undefined ? gaps.filter(({ isDecisive }) => !isDecisive) : [];
   const result: ConformanceResult = {
     target: plan.target,
     ...(options.length > 0 && { options: options.join(' ') }),
@@ -66,7 +76,7 @@ export function resultOf(plan: EffectsPlan, tree: TreeResult<Run>, stop: Stop, w
     sink: nodes.length === 0 ? null : { name: plan.target, version: '' },
     suite: plan.suite,
     requirements: 'effects/1',
-    profile: profileOf(plan, isSound),
+    profile: profileOf(plan, isFullPass),
     level: 'MUST',
     clauses: clausesOf(rows, ruleCases, (id) => ({ level: 'MUST', statement: RULE[id as RuleId].statement })),
     cases: [
@@ -87,7 +97,7 @@ export function resultOf(plan: EffectsPlan, tree: TreeResult<Run>, stop: Stop, w
       ...(stop?.isBudget === true ? [`the schedules that did not run: ${stop.why}`] : []),
       ...(power?.limitations ?? []),
       ...limitationsOf(plan, nodes),
-      ...(blocker === undefined ? gaps : []).flatMap(({ text, isDecisive }) => (isDecisive ? [] : text)),
+      ...notedGaps.map(({ text }) => text),
     ],
     search: searchResultOf(plan, levels),
   };
@@ -105,14 +115,14 @@ function plainCase(id: string, title: string, verdict: CheckVerdict, kept: reado
   return { id, title, verdict, failed: [], kept, violated: [], schedule: [], hint: '' };
 }
 
-/** What follows from a failure is not reported as another one, and is no pass either. */
-const leftOutBy = ({ schedule, run }: Node<Run>, does: string): CheckVerdict => ({
+/** The verdict on a case that another case's failure has spoilt. It is no second failure, and no pass either. */
+const leftOutBy = ({ schedule, run }: Node<Run>, consequence: string): CheckVerdict => ({
   verdict: 'not applicable',
-  why: `left out: the failure of ${run.broken[0]} with ${scheduleText(schedule)} ${does}`,
+  why: `left out: the failure of ${run.broken[0]} with ${scheduleText(schedule)} ${consequence}`,
   followsFrom: run.broken[0] ?? '',
 });
 
-/** A replay asks only about the cases that its saved failures name. */
+/** The cases of the rules, the worst rule first. A replay has only those that its saved failures name, and those that fail. */
 function ruleCasesOf({ failures }: TreeResult<Run>, searched: Searched): readonly CaseResult[] {
   const { plan, nodes } = searched;
   const asked = plan.only?.flatMap(({ breaks }) => breaks.filter((id) => plan.cases.includes(id))) ?? plan.cases;
@@ -126,12 +136,9 @@ function ruleCasesOf({ failures }: TreeResult<Run>, searched: Searched): readonl
       if (failure !== undefined) return failedCase(failure, plan.target, nodes);
       const { rule } = parseCaseId(id);
       const verdict = verdictWithoutFailure(id, searched);
-      return plainCase(
-        id,
-        RULE[rule].statement,
-        verdict,
-        verdict.verdict === 'passed' && !rulesAlsoBroken.has(rule) ? [rule] : [],
-      );
+      /** A pass counts for its rule as a whole only if no run has broken that rule as a consequence of another. */
+      const upholdsRule = verdict.verdict === 'passed' && !rulesAlsoBroken.has(rule);
+      return plainCase(id, RULE[rule].statement, verdict, upholdsRule ? [rule] : []);
     });
 }
 
@@ -144,9 +151,12 @@ function verdictWithoutFailure(id: string, { plan, nodes, missed, gaps, blocker 
   if (neverCalled !== undefined) return { verdict: 'not applicable', why: neverCalled.text };
   const gap = gaps.find(({ effect, isDecisive }) => isDecisive && effect === name);
   if (gap !== undefined) return notJudged(gap.text);
-  return (plan.only === null ? unexercised(id, nodes) : undefined) ?? { verdict: 'passed' };
+  const isReplay = plan.only !== null;
+  if (isReplay) return { verdict: 'passed' };
+  return unexercised(id, nodes) ?? { verdict: 'passed' };
 }
 
+/** A schedule that fails gets no further fault. So its level and the deeper ones are incomplete, and do not count as passed. */
 function levelCase(
   { faults }: Level<Run>,
   verdict: CheckVerdict | undefined,
@@ -164,16 +174,18 @@ function levelCase(
   );
 }
 
-function profileOf({ canPrepare }: EffectsPlan, isSound: boolean): ConformanceResult['profile'] {
+/** A server without an abort can at best reverse an effect. One with an abort has shown that it can prepare only by a full pass. */
+function profileOf({ canPrepare }: EffectsPlan, isFullPass: boolean): ConformanceResult['profile'] {
   if (canPrepare === false) return 'mitigation';
-  return canPrepare === true && isSound ? 'strict' : null;
+  return canPrepare === true && isFullPass ? 'strict' : null;
 }
 
 /** Each warning once, with the first schedule that gave it. */
 function warningsOf(nodes: readonly Node<Run>[]): readonly string[] {
   return [...new Set(nodes.flatMap(({ run }) => run.warnings))].slice(0, MAX_LISTED).map((warning) => {
     const [first, ...others] = nodes.filter(({ run }) => run.warnings.includes(warning));
-    return `${warning}: with ${scheduleText(first?.schedule ?? [])}${others.length === 0 ? '' : `, and in ${others.length} more`}`;
+    const more = others.length === 0 ? '' : `, and in ${others.length} more`;
+    return `${warning}: with ${scheduleText(first?.schedule ?? [])}${more}`;
   });
 }
 
@@ -193,12 +205,13 @@ function timerWarningOf(nodes: readonly Node<Run>[]): readonly string[] {
     : [`statements that the worker sends only in some runs got not all their faults: ${[...places].sort().join(', ')}`];
 }
 
-/** A program that was seen to work in the background has timers, so the lack of a clock then matters most. */
+/** The limitations of the plan, corrected by what the runs have shown. */
 function limitationsOf(plan: EffectsPlan, nodes: readonly Node<Run>[]): readonly string[] {
   const hasTwoConsumers = nodes.some(({ run }) => run.hasTwoConsumers);
   const limitations = plan.limitations.filter((each) => each !== ONE_CONSUMER || !hasTwoConsumers);
   if (!nodes.some(({ run }) => run.hasBackground)) return limitations;
-  return limitations.toSorted((a, b) => Number(b === TIMELESS) - Number(a === TIMELESS));
+  /** A program that works in the background has timers, so the lack of a clock matters most, and moves to the front. */
+  return [...limitations.filter((each) => each === TIMELESS), ...limitations.filter((each) => each !== TIMELESS)];
 }
 
 function searchResultOf(plan: EffectsPlan, levels: readonly Level<Run>[]): SearchResult {

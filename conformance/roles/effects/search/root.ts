@@ -1,94 +1,121 @@
-/** The run without faults. Each action has a run of its own, so a schedule needs to play only one. */
+/**
+ * Makes the *root* of the search: the run without faults, whose calls are the points at which faults can be injected. If the file
+ * has actions, each is run by itself, so that a schedule needs to run only one. Those runs are then joined into one root.
+ */
 import { pooled } from '../../../search/pooled.ts';
 import { type Point, shapeOf } from '../../../search/tree.ts';
 import { concurrentRequestsFor, needsPreparation } from '../drivers/concurrent-requests.ts';
 import { actionsBefore, mayQueueJob, undoesAction } from '../file/flows.ts';
 import { missedIn } from '../file/lookups.ts';
-import type { Spec } from '../file/spec.ts';
+import type { Action, Spec } from '../file/spec.ts';
 import { parsePoint } from '../history/points.ts';
 import type { Part } from './job.ts';
-import { excused, type Run } from './run.ts';
+import { excused, hasPassed, type Run } from './run.ts';
 
 type Play = (part: Part) => Promise<Run | undefined>;
 
 /** Undefined if the search was ended first. */
 export async function playRoot(spec: Spec, jobs: number, play: Play): Promise<Run | undefined> {
-  const { actions } = spec;
-  const parts = actions.length === 0 ? [undefined] : actions;
+  /** A file without actions has one run. */
+  const actions = spec.actions.length === 0 ? [undefined] : spec.actions;
   const playAll = (pollingTransactions: readonly string[]) =>
-    pooled(parts, jobs, (action) =>
+    pooled(actions, jobs, (action) =>
       playAction({ schedule: [], root: undefined, action, pollingTransactions }, spec, play),
     );
   const firstRuns = await playAll([]);
-  /** A poller is known only at the end of a run. Its commits were counted as points, so the run is played again without them. */
+  /** A poller is recognized only at the end of a run, when its commits have been numbered as points. So the runs are made again. */
   const polls = pollingTransactionsOf(firstRuns);
   const hasPoints = firstRuns.some(({ points }) => points.length > 0);
   const runs = polls.length > 0 && hasPoints ? await playAll(polls) : firstRuns;
-  if (runs.length < parts.length) return undefined;
-  const bad = runs.find(({ broken, unjudged }) => broken.length > 0 || unjudged !== null);
-  if (bad !== undefined) return unlessMisnamed(bad, runs);
+  if (runs.length < actions.length) return undefined;
+
+  const failed = runs.find((run) => !hasPassed(run));
+  if (failed !== undefined) return excusedIfMisspelt(failed, runs);
   const root = joined(runs);
-  /** A further job would first have to start its own process. */
-  return root && withPreparedRequests(root, spec, Math.min(jobs, parts.length), play);
+  /** Only the jobs that have run an action are used, since any other would first have to start its own process. */
+  const startedJobs = Math.min(jobs, actions.length);
+  return root && withPreparedRequests(root, spec, startedJobs, play);
 }
 
-/** A cancel may work only while its job is pending. If it fails after the job, it is sent before it, here and in all later runs. */
+const doesNotWork = ({ harms }: Run): boolean => harms.some(({ rule }) => rule === 'EFFECT-WORKS');
+
+/**
+ * An action that cancels a queued job may work only while that job is pending. If it fails once the job is done, it is tried again
+ * as an *early action*, which is sent before the job runs. If that works, all later runs send it so.
+ */
 async function playAction(part: Part, spec: Spec, play: Play): Promise<Run | undefined> {
   const { action } = part;
   const run = await play(part);
-  if (action === undefined || !run?.harms.some(({ rule }) => rule === 'EFFECT-WORKS')) return run;
+  if (action === undefined || run === undefined || !doesNotWork(run)) return run;
   const cancelsJob = actionsBefore(action, spec).some((each) => undoesAction(action, each) && mayQueueJob(each, spec));
-  const early = cancelsJob ? await play({ ...part, earlyActions: [action.name] }) : undefined;
-  return early === undefined || early.harms.some(({ rule }) => rule === 'EFFECT-WORKS') ? run : early;
+  if (!cancelsJob) return run;
+  const early = await play({ ...part, earlyActions: [action.name] });
+  return early === undefined || doesNotWork(early) ? run : early;
 }
 
 const pollingTransactionsOf = (runs: readonly Run[]): string[] => [
   ...new Set(runs.flatMap(({ pollingTransactions = [] }) => pollingTransactions)),
 ];
 
-/** A program that fails without faults is not blamed if the file has a name that none of the runs has found. */
-function unlessMisnamed(bad: Run, runs: readonly Run[]): Run {
-  const names = { found: runs.flatMap((run) => run.names.found), missed: bad.names.missed };
+/** A program that fails without faults is not blamed if the file has a name, likely misspelt, that none of the runs has found. */
+function excusedIfMisspelt(failed: Run, runs: readonly Run[]): Run {
+  const names = { found: runs.flatMap((run) => run.names.found), missed: failed.names.missed };
   const [miss] = missedIn([names]);
-  const failure = bad.harms.find(({ rule }) => rule === 'EFFECT-WORKS');
-  const seen = failure === undefined ? '' : `. It may only follow from this: ${failure.harm}; ${failure.cause}`;
-  return miss?.isDecisive === true && bad.broken.length > 0
-    ? excused({ ...bad, names }, 'adapter', `${miss.text}${seen}`)
-    : { ...bad, names };
+  if (miss?.isDecisive !== true || failed.broken.length === 0) return { ...failed, names };
+  const finding = failed.harms.find(({ rule }) => rule === 'EFFECT-WORKS');
+  const consequence = finding === undefined ? '' : `. It may only follow from this: ${finding.harm}; ${finding.cause}`;
+  return excused({ ...failed, names }, 'adapter', `${miss.text}${consequence}`);
+}
+
+/** An action under test, and a request that is to be sent concurrently with it. */
+interface Pair {
+  readonly action: Action;
+  readonly request: ReturnType<typeof concurrentRequestsFor>[number];
+}
+
+/** What the run for a pair has shown. */
+type Prepared = { readonly pair: Pair } & Pick<Run, 'points' | 'tables' | 'warnings'>;
+
+function isPointOf({ action, request }: Pair, { id }: Point): boolean {
+  const { scope, companion } = parsePoint(id);
+  return scope === action.name && companion === request.name;
 }
 
 /**
- * The steps and earlier actions that a concurrent request needs may send the tested action down another path. So each such pair
- * has a run without faults of its own, which shows where that request can meet the action.
+ * A concurrent request may need preparation: steps of `given`, or earlier actions. These may make the tested action send other
+ * statements than it does alone. So each such pair gets a run without faults of its own, whose points replace those in the root.
  */
 async function withPreparedRequests(root: Run, spec: Spec, jobs: number, play: Play): Promise<Run> {
   const pairs = spec.actions.flatMap((action) =>
     concurrentRequestsFor(action, spec)
       .filter((request) => request.faults.length > 0 && needsPreparation(request, action, spec))
-      .map((request) => ({ action, request })),
+      .map((request): Pair => ({ action, request })),
   );
-  const prepared = await pooled(pairs, jobs, async ({ action, request }) => {
-    const isOfPair = ({ id }: Point) =>
-      parsePoint(id).scope === action.name && parsePoint(id).companion === request.name;
-    /** The root may have shown that the request's action causes no webhook. */
-    const canMeet = concurrentRequestsFor(action, spec, root).some(({ name }) => name === request.name);
-    if (!canMeet) return { isOfPair, points: [], tables: {}, warnings: [] };
-    const run = await play({ schedule: [], root, action, beside: request.name });
-    if (run?.unjudged !== null) return undefined;
-    const points = run.points.filter(isOfPair);
-    const neverMet = `${request.name} never met ${action.name}: beside it,`;
-    const warnings: string[] = [];
-    if (run.points.length === 0) warnings.push(`${neverMet} a step or an action before ${action.name} is refused`);
-    else if (request.isLate && points.length === 0) warnings.push(`${neverMet} no such webhook came about`);
-    return { isOfPair, points, tables: run.tables, warnings };
-  });
-  const isReplaced = (point: Point) => prepared.some(({ isOfPair }) => isOfPair(point));
+  const prepared = await pooled(pairs, jobs, (pair) => playPrepared(pair, root, spec, play));
+  const isReplaced = (point: Point) => prepared.some(({ pair }) => isPointOf(pair, point));
   return {
     ...root,
     points: [...root.points.filter((point) => !isReplaced(point)), ...prepared.flatMap(({ points }) => points)],
     warnings: [...root.warnings, ...prepared.flatMap(({ warnings }) => warnings)],
     tables: Object.assign({}, root.tables, ...prepared.map(({ tables }) => tables)),
   };
+}
+
+/** Undefined if the run could not be judged. The pair then keeps the points that the root has for it. */
+async function playPrepared(pair: Pair, root: Run, spec: Spec, play: Play): Promise<Prepared | undefined> {
+  const { action, request } = pair;
+  /** The request may be a webhook that, as the root has shown, never comes. */
+  const canBeSent = concurrentRequestsFor(action, spec, root).some(({ name }) => name === request.name);
+  if (!canBeSent) return { pair, points: [], tables: {}, warnings: [] };
+
+  const run = await play({ schedule: [], root, action, beside: request.name });
+  if (run === undefined || run.unjudged !== null) return undefined;
+  const points = run.points.filter((point) => isPointOf(pair, point));
+  const neverMet = `${request.name} never met ${action.name}: beside it,`;
+  const warnings: string[] = [];
+  if (run.points.length === 0) warnings.push(`${neverMet} a step or an action before ${action.name} is refused`);
+  else if (request.isLate && points.length === 0) warnings.push(`${neverMet} no such webhook came about`);
+  return { pair, points, tables: run.tables, warnings };
 }
 
 /** The runs of all actions, none of which has a violation, as one run. */

@@ -1,4 +1,11 @@
-/** What is kept of one schedule that was played. */
+/**
+ * A `Run` is what the search keeps of one run, once its history has been checked. Beside the fields below, it has those that every
+ * search needs (`Played` in `conformance/search/tree.ts`):
+ * - `points`: the moments at which a fault could be injected;
+ * - `struck`: for each fault that was injected, the index of its point;
+ * - `broken`: the ids of the cases that it has violated;
+ * - `unjudged`: why it has no verdict, or null.
+ */
 import * as z from 'zod';
 import { FAULTS } from '../../../../properties/results/verdict.ts';
 import { totalsSchema } from '../../../power/coverage.ts';
@@ -15,14 +22,16 @@ const writerSchema = z.object({
   point: z.string().optional(),
   /** The user has excluded every fault that applies to it. */
   isExcluded: z.boolean(),
+  /** The program repeats it even while it is idle. */
   isPoll: z.boolean(),
+  /** The file's `recover` command has made it. */
   isOfRecover: z.boolean(),
 });
 export type Writer = z.infer<typeof writerSchema>;
 
 /** Journals store runs, so a field keeps its name, and a new one is optional. */
 export const runSchema = playedSchema.extend({
-  /** Its violations, with their advice. */
+  /** Its findings: each is a violation, whose text is `harm`, with its advice. */
   harms: z.array(
     z.object({
       rule: z.enum(RULES),
@@ -31,7 +40,7 @@ export const runSchema = playedSchema.extend({
       harm: z.string(),
       cause: z.string(),
       fix: z.string(),
-      /** A replay that reads the harmed record at each step may add to the cause. */
+      /** A replay that reads the affected record at each step may add to the cause. */
       isTraceable: z.boolean().optional(),
       /** What such a replay has seen. */
       lastChange: z.string().optional(),
@@ -40,7 +49,7 @@ export const runSchema = playedSchema.extend({
         .default({ code: 'unexplained', facts: {} }),
     }),
   ),
-  /** Labels of further rules that it broke, which are not reported as failures of their own. */
+  /** The ids of further cases that it has violated. They likely follow from those in `broken`, and are not reported as failures. */
   alsoBroken: z.array(z.string()).default([]),
   /** The ids of the cases whose situation arose. */
   exercised: z.array(z.string()).optional(),
@@ -50,7 +59,7 @@ export const runSchema = playedSchema.extend({
     .optional(),
   /** The statements and reads that got no faults, because the idle program repeats them. */
   idle: z.array(z.string()).optional(),
-  /** Its only harm is that it reached the time limit, as a run on a busy machine may. */
+  /** Its only violation is that it reached the time limit, as a run on a busy machine may. */
   hasHung: z.boolean().default(false),
   /** The program called its services after it had answered. */
   hasBackground: z.boolean().default(false),
@@ -70,19 +79,23 @@ export const runSchema = playedSchema.extend({
   hasTwoConsumers: z.boolean().optional(),
   /** The program retried a call until its outage was over. */
   hasOutlastedOutage: z.boolean().optional(),
-  /** Under a clock, what `clock/time.ts` has noted. */
+  /**
+   * Only under a clock. `jumpMs` is the length of its jump, and `turnMs` how far into that the caller gave up or a provider last
+   * changed. `hasSkipped` says that a step of the clock went past a timer.
+   */
   time: z.object({ jumpMs: z.number().optional(), turnMs: z.number().optional(), hasSkipped: z.boolean() }).optional(),
-  /** Why it was played without the clock that its file asks for. */
+  /** Why it was run without the clock that its file asks for. */
   unclocked: z.string().optional(),
   /** With `--power-loss`: what its power cuts have tested. */
   power: totalsSchema.optional(),
+  /** Which names of the file it has found, and which it has looked for in vain. */
   names: lookedUpSchema.default({ found: [], missed: [] }),
   /** Whose fault it is if the run has no verdict. */
   blame: z.enum(FAULTS).nullable(),
   warnings: z.array(z.string()),
   /** The trace, only of a run that failed. */
   story: z.array(rowSchema),
-  /** By action: its effects, and the writes that were kept. */
+  /** For each action, its changes at providers and its writes, in words. `nearest.ts` compares these between two runs. */
   deeds: z.record(z.string(), z.array(z.string())).default({}),
   /** The writes that the idle program repeats, so that their number says nothing. */
   polled: z.array(z.string()).optional(),
@@ -97,7 +110,10 @@ export type Run = z.infer<typeof runSchema>;
 
 export const caseIdOf = ({ rule, effect }: Run['harms'][number]): string => caseId(rule, effect);
 
-/** The run without its harms, which are not held against the program for this reason. */
+/** The run was judged, and has violated nothing. */
+export const hasPassed = (run: Run | undefined): boolean => run?.broken.length === 0 && run.unjudged === null;
+
+/** Makes the run one that is not judged, for the reason `unjudged`. Its violations are dropped. */
 export const excused = (run: Run, blame: Run['blame'], unjudged: string): Run => ({
   ...run,
   broken: [],

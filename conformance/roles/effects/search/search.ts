@@ -1,10 +1,14 @@
-/** The search over one effects file: the generic tree search, with this role's player and result. */
+/**
+ * The entry of the search over one effects file. The tree search of `conformance/search` chooses the schedules, and the player runs
+ * them. Failures are then replayed to sharpen their causes (`tracing.ts`), and all runs become one result (`result.ts`).
+ */
 
 import { preciseTime } from '../../../../io/clock.ts';
 import { type Supervisor, supervisorProgram } from '../../../../io/power/supervisor-program.ts';
 import type { Journal } from '../../../../sims/run/journal.ts';
 import type { DriverOptions } from '../../../search/driver.ts';
 import { scheduleText } from '../../../search/faults.ts';
+import type { Node } from '../../../search/tree.ts';
 import { searchTree, type TreeOptions } from '../../../search/tree-search.ts';
 import type { Spec } from '../file/spec.ts';
 import { withoutConsequences } from './failed-case.ts';
@@ -20,7 +24,7 @@ export interface SearchOptions extends Required<DriverOptions> {
   readonly spec: Spec;
   /** The folder of the file. */
   readonly here: string;
-  /** Its reason says why, as a clause. */
+  /** Ends the search. Its `reason` is a clause that says why. */
   readonly signal?: AbortSignal;
   readonly budgetMs: number | undefined;
   /** No schedule begins once so many different failures are known. */
@@ -41,7 +45,8 @@ const HANGS: TreeOptions<Run>['doubt'] = {
     ),
 };
 
-const treeOf = (plan: EffectsPlan): Omit<TreeOptions<Run>, 'play'> => {
+/** What the tree search needs to know, both to run a plan and to merge its shards. */
+function treeOptionsOf(plan: EffectsPlan): Omit<TreeOptions<Run>, 'play'> {
   const { only, ...rest } = plan;
   return {
     ...rest,
@@ -51,28 +56,69 @@ const treeOf = (plan: EffectsPlan): Omit<TreeOptions<Run>, 'play'> => {
     telling: withoutConsequences,
     ...(only === null ? {} : { only: only.map(({ steps }) => steps) }),
   };
-};
+}
 
-/** For each job, so many schedules are played before a time is estimated. */
+/** For each job, so many schedules are run before the remaining time is estimated. */
 const WARM_UP = 6;
 
 /** `times`: when each schedule ended. Only the later half counts, since the first ones start processes and databases. */
 export function secondsLeft(times: readonly number[], planned: number, jobs: number): number | undefined {
   if (times.length < Math.max(WARM_UP * jobs, Math.sqrt(planned))) return undefined;
   const later = times.slice(Math.floor(times.length / 2) - 1);
-  const each = ((later.at(-1) ?? 0) - (later[0] ?? 0)) / (later.length - 1);
-  return Math.ceil((each * (planned - times.length)) / 1000);
+  const msPerSchedule = ((later.at(-1) ?? 0) - (later[0] ?? 0)) / (later.length - 1);
+  return Math.ceil((msPerSchedule * (planned - times.length)) / 1000);
 }
 
+/** The program under which `--power-loss` runs the tested one, or why it cannot be used. */
 function supervisorFor({ clock }: Spec): Supervisor {
   return clock === undefined ? supervisorProgram() : { whyNot: 'it does not work in a file with "clock"' };
 }
 
+/** Follows a search: tells the user how far it is, and decides when it has done enough. */
+class Progress {
+  stop: Stop = null;
+  private readonly options: SearchOptions;
+  private readonly jobs: number;
+  private readonly began = preciseTime();
+  private readonly failedCases = new Set<string>();
+  private failedSchedules = 0;
+  /** When each schedule of the current level has ended. */
+  private endTimes: number[] = [];
+
+  constructor(options: SearchOptions, jobs: number) {
+    this.options = options;
+    this.jobs = jobs;
+  }
+
+  readonly isEnough = (): boolean => {
+    const { budgetMs = Infinity, maxFailures = Infinity } = this.options;
+    if (this.failedCases.size >= maxFailures) this.stop ??= { why: 'enough failures were found', isBudget: false };
+    if (preciseTime() - this.began > budgetMs) this.stop ??= { why: 'the time budget was used up', isBudget: true };
+    return this.stop !== null;
+  };
+
+  /** `done` and `planned` count the schedules of the current level. */
+  readonly played = ({ schedule, run }: Node<Run>, done: number, planned: number): void => {
+    if (run.broken.length > 0) this.failedSchedules++;
+    for (const finding of run.harms.filter((each) => !this.failedCases.has(caseIdOf(each)))) {
+      this.failedCases.add(caseIdOf(finding));
+      this.options.found?.(`${finding.harm} (${scheduleText(schedule)})`);
+    }
+    this.endTimes.push(preciseTime());
+    const seconds = secondsLeft(this.endTimes, planned, this.jobs);
+    const estimate = seconds === undefined ? '' : `, about ${seconds} s left`;
+    this.options.progress?.(
+      `depth ${schedule.length}: ${done} of ${planned} schedules, ${this.failedSchedules} failed so far${estimate}`,
+    );
+    if (done === planned) this.endTimes = [];
+  };
+}
+
 export async function searchEffects(plan: EffectsPlan, options: SearchOptions): Promise<EffectsResult> {
-  const { spec, here, journal, part, signal, budgetMs = Infinity, maxFailures = Infinity } = options;
-  const { server } = spec;
-  /** Without a network of their own, two runs cannot both have one port. */
-  const jobs = !plan.isContained && (typeof server?.port === 'number' || server?.url !== undefined) ? 1 : options.jobs;
+  const { spec, here, journal, part, signal } = options;
+  /** Without a network namespace for each, two runs cannot both use a fixed port. */
+  const hasFixedPort = typeof spec.server?.port === 'number' || spec.server?.url !== undefined;
+  const jobs = hasFixedPort && !plan.isContained ? 1 : options.jobs;
   const supervisor = plan.powerLoss === true ? supervisorFor(spec) : undefined;
   const player = new EffectsPlayer({
     spec,
@@ -85,56 +131,26 @@ export async function searchEffects(plan: EffectsPlan, options: SearchOptions): 
     jobs,
     signal,
   });
-  const began = preciseTime();
-  const labels = new Set<string>();
-  let times: number[] = [];
-  let failed = 0;
-  let stop: Stop = null;
+  const progress = new Progress(options, jobs);
   try {
-    const tree = await searchTree<Run>({
-      ...treeOf(plan),
-      journal,
-      part,
-      jobs,
-      play: player.play,
-      isEnough() {
-        if (labels.size >= maxFailures) stop ??= { why: 'enough failures were found', isBudget: false };
-        if (preciseTime() - began > budgetMs) stop ??= { why: 'the time budget was used up', isBudget: true };
-        return stop !== null;
-      },
-      played({ schedule, run }, done, planned) {
-        if (run.broken.length > 0) failed++;
-        for (const harm of run.harms.filter((each) => !labels.has(caseIdOf(each)))) {
-          labels.add(caseIdOf(harm));
-          options.found?.(`${harm.harm} (${scheduleText(schedule)})`);
-        }
-        times.push(preciseTime());
-        const left = secondsLeft(times, planned, jobs);
-        options.progress?.(
-          `depth ${schedule.length}: ${done} of ${planned} schedules, ${failed} failed so far${left === undefined ? '' : `, about ${left} s left`}`,
-        );
-        if (done === planned) times = [];
-      },
-    });
-    const ended = signal?.aborted === true ? { why: String(signal.reason), isBudget: false } : stop;
-    const told = await traced(tree, { journal, jobs }, (schedule, root, record) =>
-      player.play(schedule, root, true, record),
+    const { isEnough, played } = progress;
+    const { play } = player;
+    const tree = await searchTree<Run>({ ...treeOptionsOf(plan), journal, part, jobs, play, isEnough, played });
+    const stop = signal?.aborted === true ? { why: String(signal.reason), isBudget: false } : progress.stop;
+    const tracedTree = await traced(tree, { journal, jobs }, (schedule, root, record) =>
+      play(schedule, root, true, record),
     );
-    const { result, schedules } = resultOf(
-      plan,
-      told,
-      ended,
-      supervisor !== undefined && 'whyNot' in supervisor ? supervisor.whyNot : undefined,
-    );
+    const whyNoPowerLoss = supervisor !== undefined && 'whyNot' in supervisor ? supervisor.whyNot : undefined;
+    const { result, schedules } = resultOf(plan, tracedTree, stop, whyNoPowerLoss);
     return { result: { ...result, oddities: [...(await player.takeServerChanges()), ...result.oddities] }, schedules };
   } finally {
     await player.close();
   }
 }
 
-/** The result of all shards, from what they have kept. A schedule that is in none of them is not judged. */
+/** The result of all shards, from the runs in their journal. Nothing is run, so a schedule that no shard has is not judged. */
 export async function mergedEffects(plan: EffectsPlan, journal: Journal): Promise<EffectsResult> {
   const play = async () => undefined;
-  const tree = await searchTree<Run>({ ...treeOf(plan), journal, play });
+  const tree = await searchTree<Run>({ ...treeOptionsOf(plan), journal, play });
   return resultOf(plan, await traced(tree, { journal }, play), null);
 }

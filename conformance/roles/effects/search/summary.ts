@@ -1,4 +1,8 @@
-/** Checks the history of a run, explains what it has violated, and sums it up as the `Run` that the search keeps. */
+/**
+ * Turns a run that has just ended into the `Run` that the search keeps (`run.ts` describes its fields). The history is checked, the
+ * violations are explained, and what later runs need to know about the program is noted, such as its fault points and its polls.
+ * A *poll* is a read or a statement that the program repeats even while it is idle. It gets no faults.
+ */
 import { createHash } from 'node:crypto';
 import type { Point } from '../../../search/tree.ts';
 import { explain } from '../advice/explanation.ts';
@@ -21,6 +25,7 @@ import { writersIn } from './coverage.ts';
 import { problemOf, reportUnnamedItems, unknownReadText } from './problems.ts';
 import type { Run } from './run.ts';
 
+/** Removes from a text the secrets, and the ids and paths that are new in every run. */
 type Scrub = (text: string) => string;
 
 const idOf = ({ rule, name }: Violation): string => caseId(rule, name);
@@ -39,6 +44,8 @@ export function summaryOf(context: RunContext, recording: Recording, history: Hi
   reportUnnamedItems(context, history, violations);
   const warnings = violations.length > 0 ? [] : warningsOf(context, recording, verdict.warnings);
   const { found, missed } = context.lookups.all;
+  const hasOnlyHung =
+    history.limit?.kind === 'time' && violations.length > 0 && violations.every(({ rule }) => rule === 'EFFECT-ENDS');
 
   return {
     points: pointsOf(context, recording),
@@ -50,8 +57,7 @@ export function summaryOf(context: RunContext, recording: Recording, history: Hi
     exercised: [...verdict.exercised],
     writers: writersIn(spec, history, context.faults.firstTriedAt, context.polls.isPoll),
     ...explanationOf(context, history, violations, scrubbed),
-    hasHung:
-      history.limit?.kind === 'time' && broken.length > 0 && violations.every(({ rule }) => rule === 'EFFECT-ENDS'),
+    hasHung: hasOnlyHung,
     unjudged: problem === undefined ? null : scrubbed(problem.message),
     blame: problem?.fault ?? null,
     warnings: [...new Set([...(context.database?.warnings ?? []), ...warnings])].map(scrubbed),
@@ -77,51 +83,61 @@ function firstOfEachCase(violations: readonly Violation[]): readonly Violation[]
     .toSorted((a, b) => RULES.indexOf(a.rule) - RULES.indexOf(b.rule));
 }
 
-/** A point keeps no faults if its call is a poll, or if the driver has taken it for upkeep. */
-function pointsOf(context: RunContext, { spared: [from, to] = [0, 0] }: Recording): Run['points'] {
+/** The fault points of the run. One has no faults if its call is a poll, or if the driver has `spared` it as the program's upkeep. */
+function pointsOf(context: RunContext, { spared = [0, 0] }: Recording): Run['points'] {
+  const [sparedFrom, sparedTo] = spared;
   return context.faults.injector.points.map((point, index) => {
-    const isSpared = (index >= from && index < to) || isAtPoll(point, context);
-    return { ...point, faults: isSpared ? [] : [...point.faults] };
+    const isSpared = sparedFrom <= index && index < sparedTo;
+    return { ...point, faults: isSpared || isAtPoll(point, context) ? [] : [...point.faults] };
   });
 }
 
-/** A statement that the worker repeats, and that is not its routine, may be a loop inside a job. So its first round is no poll. */
 function isAtPoll({ id, call }: Point, { faults, polls }: RunContext): boolean {
   const { place } = parsePoint(id);
-  if (!faults.ofWorker.has(id) || statementAt(place) === undefined) return polls.isPolled(place);
+  const isStatementOfWorker = faults.ofWorker.has(id) && statementAt(place) !== undefined;
+  if (!isStatementOfWorker) return polls.isPolled(place);
+  /** A worker's routine is what it sends without a job. Any other statement that it repeats may be a loop inside a job. */
+  if (polls.isRoutine(place)) return true;
+  /** The first round of such a loop keeps its faults. */
   const firstRound = faults.injector.points.find((each) => each.call === call && faults.ofWorker.has(each.id));
-  return polls.isRoutine(place) || (polls.isPolled(place) && firstRound?.id !== id);
+  return polls.isPolled(place) && firstRound?.id !== id;
 }
 
 function workerFactsOf({ spec, faults, polls, queue, races }: RunContext, { events }: History): Partial<Run> {
   const writers = countedEffectsOf(spec).flatMap((effect) => writersOf(effect, events, polls.isPoll));
-  const makesNoEffect = (label: string | undefined) =>
-    label !== undefined && !writers.some((call) => call.label === label);
+  const isAtStatementWithoutEffect = (pointId: string) => {
+    const statement = statementAt(parsePoint(pointId).place);
+    return statement !== undefined && !writers.some(({ label }) => label === statement.label);
+  };
   return {
     pollMs: queue.pollMs,
     hasTwoConsumers: races.hasSeenTwoConsumers,
-    workerStatements: [...faults.ofWorker].filter((id) => makesNoEffect(statementAt(parsePoint(id).place)?.label)),
+    workerStatements: [...faults.ofWorker].filter(isAtStatementWithoutEffect),
   };
 }
 
 /** The statements and reads that got no faults because the idle program repeats them. */
 function idleCallsOf(context: RunContext): string[] {
-  const { faults } = context;
-  const polled = faults.injector.points.filter((point) => !faults.ofWorker.has(point.id) && isAtPoll(point, context));
-  const places = polled.map(({ id }) => parsePoint(id).place);
-  /** How often the worker's other routine comes depends on the machine, and would make the report differ from run to run. */
-  const takes = deliveriesIn(context.events).flatMap(({ taken }) => (taken?.isRoutine ? taken.label : []));
-  const writers = countedEffectsOf(context.spec).flatMap((effect) =>
-    writersOf(effect, context.events, context.polls.isPoll),
-  );
-  const routineWriters = writers.flatMap(({ isRoutine, label }) => (isRoutine ? label : []));
-  return [...new Set([...places.map((place) => statementAt(place)?.label ?? place), ...takes, ...routineWriters])];
+  const { spec, faults, events, polls } = context;
+  const pollsOfServer = faults.injector.points
+    .filter((point) => !faults.ofWorker.has(point.id) && isAtPoll(point, context))
+    .map(({ id }) => parsePoint(id).place)
+    .map((place) => statementAt(place)?.label ?? place);
+  /**
+   * Of the worker's routine, only the statements that take a job or make an effect are named. Whether the others come depends on the
+   * speed of the machine, and would make the report differ from run to run.
+   */
+  const takingJobs = deliveriesIn(events).flatMap(({ taken }) => (taken?.isRoutine ? taken.label : []));
+  const writers = countedEffectsOf(spec).flatMap((effect) => writersOf(effect, events, polls.isPoll));
+  const makingEffects = writers.flatMap(({ isRoutine, label }) => (isRoutine ? label : []));
+  return [...new Set([...pollsOfServer, ...takingJobs, ...makingEffects])];
 }
 
 function warningsOf(context: RunContext, recording: Recording, ofChecker: readonly string[]): readonly string[] {
   const { provider, deployment } = context;
   const outage = context.outageLimitsOf(context.schedule[0]?.fault ?? 'down');
   const limits = `limits.outageTries (${outage.tries}) or limits.outageMs (${outage.ms})`;
+  const unknownRead = unknownReadText(context);
   return [
     ...deployment.takeDeaths(),
     ...provider.pages.warnings,
@@ -135,19 +151,22 @@ function warningsOf(context: RunContext, recording: Recording, ofChecker: readon
       (call) =>
         `the program retried ${call} until the outage ended at ${limits}, so it never gave up, and that path is untested`,
     ),
-    ...[unknownReadText(context) ?? []].flat(),
+    ...(unknownRead === undefined ? [] : [unknownRead]),
   ];
 }
 
+/** Whether the run without faults has taken a write for upkeep, so that it gets no faults. */
 function hasSparedWrites({ isFaultless, faults, polls }: RunContext, { spared = [0, 0] }: Recording): boolean {
-  const spare = isFaultless ? faults.injector.points.slice(...spared) : [];
-  return spare.some((point) => {
+  if (!isFaultless) return false;
+  return faults.injector.points.slice(...spared).some((point) => {
     const { place } = parsePoint(point.id);
-    return statementAt(place) !== undefined && point.faults.includes('reply-lost') && !polls.isPolled(place);
+    /** Unless `--all` is given, only a statement that makes a write durable has this fault. */
+    const isWrite = statementAt(place) !== undefined && point.faults.includes('reply-lost');
+    return isWrite && !polls.isPolled(place);
   });
 }
 
-/** Equal for two runs with the same tries and effects, whatever their faults. Pruning extends only one of them. */
+/** The digest is equal for two runs with the same tries and effects, whatever their faults. Only one of them gets a second fault. */
 function digestOfTries({ events }: History, ending: string): string {
   const tries = withClockStepsJoined(events)
     .filter((event) => !isClockStep(event))
@@ -189,7 +208,7 @@ function explanationOf(
   return { harms, story: [...trace] };
 }
 
-/** Servers log much, so their last words are shown only if they name an error, or if nothing else says what went wrong. */
+/** Servers log much, so the end of stderr is shown only if it names an error, or if nothing else says what went wrong. */
 function stderrOf({ spec, target, watchdog }: RunContext, violations: readonly Violation[]): string | undefined {
   if (spec.server === undefined || target === undefined) return undefined;
   const isUnexplained = watchdog.limit !== undefined || violations.some(({ rule }) => rule === 'EFFECT-WORKS');
@@ -207,6 +226,7 @@ function writesOf({ action, polls }: RunContext, { events }: History, scrubbed: 
   return { deeds: { [action?.name ?? '']: changes }, polled: [...new Set(writes.filter(polls.isPoll).map(wrote))] };
 }
 
+/** The kinds of calls that the program has made while no request was open. Later runs need them to tell who made a call. */
 function backgroundKindsIn(history: History): readonly string[] {
   const lanes = lanesOf(withoutQueries(history.events, history), [], history.asides);
   return [...new Set([...lanes].flatMap(([call, { name }]) => (name === BACKGROUND ? kindOfCall(call) : [])))];

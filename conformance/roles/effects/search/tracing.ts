@@ -1,4 +1,8 @@
-/** After the search, a failure whose harmful write is not known is played once more. That can only add to its cause and marks. */
+/**
+ * After the search, each failure whose guilty write is not known is *traced*: it is run once more, and the wrong book, list or
+ * invariant is read at every step. `advice/last-change.ts` then says when it last changed. That adds a sentence to the cause and may
+ * mark a step of the trace. It never changes a verdict.
+ */
 import { isDeepStrictEqual } from 'node:util';
 import { Driver, type DriverOptions } from '../../../search/driver.ts';
 import { type FaultSchedule, scheduleText } from '../../../search/faults.ts';
@@ -8,36 +12,50 @@ import { caseIdOf, type Run, runSchema } from './run.ts';
 
 type Play = (schedule: FaultSchedule, root: Run | undefined, record: string) => Promise<Run | undefined>;
 
-/** Without the marks, and the texts, which may have ids and times of the program's own. */
-const courseOf = ({ broken, ending, harms, story }: Run): unknown => [
-  broken,
-  ending,
-  harms.map(({ reason }) => reason.code),
-  story.map(({ kind, from, to, changed }) => [
+/**
+ * What must be equal for two runs to have failed in the same way. That leaves out the texts, which may have ids and times of the
+ * program's own, and the marks of the violations, which the replay may move.
+ */
+function courseOf({ broken, ending, harms, story }: Run): unknown {
+  const isMarkOfViolation = (mark: string) => harms.some(({ effect }) => effect === mark);
+  const steps = story.map(({ kind, from, to, changed }) => ({
     kind,
     from,
     to,
-    changed.filter((mark) => !harms.some(({ effect }) => effect === mark)),
-  ]),
-];
+    otherMarks: changed.filter((mark) => !isMarkOfViolation(mark)),
+  }));
+  return { broken, ending, reasonCodes: harms.map(({ reason }) => reason.code), steps };
+}
+
+const findingFor = (caseId: string, { harms }: Run) => harms.find((each) => caseIdOf(each) === caseId);
 
 export async function traced(tree: TreeResult<Run>, options: DriverOptions, play: Play): Promise<TreeResult<Run>> {
+  /** This driver runs the replays side by side, and keeps each in the journal, so that a merge of shards finds it there. */
   const driver = new Driver(options);
   const failures = await driver.each(tree.failures, async (failure) => {
     const { label, schedule, run } = failure;
-    const harm = run.harms.find((each) => caseIdOf(each) === label);
-    if (harm?.isTraceable !== true) return failure;
+    const finding = findingFor(label, run);
+    if (finding?.isTraceable !== true) return failure;
     const root = schedule.length === 0 ? undefined : tree.levels[0]?.nodes[0]?.run;
-    const again = await driver.once({ key: `trace of ${label} in ${scheduleText(schedule)}`, schema: runSchema }, () =>
-      play(withJump(schedule, run.time?.jumpMs), root, harm.effect ?? ''),
+    const key = `trace of ${label} in ${scheduleText(schedule)}`;
+    const replay = await driver.once({ key, schema: runSchema }, () =>
+      play(withJump(schedule, run.time?.jumpMs), root, finding.effect ?? ''),
     );
-    const seen = again?.harms.find((each) => caseIdOf(each) === label)?.lastChange;
-    if (!again || !seen || !isDeepStrictEqual(courseOf(again), courseOf(run))) return failure;
-    const harms = run.harms.map((each) => (each === harm ? { ...harm, cause: `${harm.cause}. ${seen}` } : each));
-    const story = run.story.map((row, index) =>
-      again.story[index]?.text === row.text ? { ...row, changed: again.story[index].changed } : row,
+    const lastChange = replay && findingFor(label, replay)?.lastChange;
+    if (!replay || !lastChange || !isDeepStrictEqual(courseOf(replay), courseOf(run))) return failure;
+
+    const harms = run.harms.map((each) =>
+      each === finding ? { ...each, cause: `${each.cause}. ${lastChange}` } : each,
     );
-    return { ...failure, run: { ...run, harms, story } };
+    return { ...failure, run: { ...run, harms, story: withMarksOf(replay, run.story) } };
   });
   return { ...tree, failures };
+}
+
+/** Each row takes the marks of the same row in the replay. */
+function withMarksOf(replay: Run, rows: Run['story']): Run['story'] {
+  return rows.map((row, index) => {
+    const replayed = replay.story[index];
+    return replayed?.text === row.text ? { ...row, changed: replayed.changed } : row;
+  });
 }
