@@ -53,22 +53,35 @@ export function excuseFor(operation: Operation, spec: Spec, history: History): '
 const requestsOf = ({ order, name, verb }: Operation, { events }: History): readonly CallEvent[] =>
   requestsFor(order, events).filter((request) => request.effect === name && request.verb === verb);
 
+const saysOnlyAccepted = (operation: Operation, history: History): boolean =>
+  operation.wasPending === true || requestsOf(operation, history).some(({ status }) => status === ACCEPTED);
+
 /** A script or a command can only say that it has queued the job. A server says so by `pending`, or by the status 202. */
 function promisesOnlyJob(operation: Operation, { actions }: Spec, history: History): boolean {
   const isCommand = actions.some(({ name, routes }) => name === operation.name && routes[0]?.run !== undefined);
-  const wasAccepted = requestsOf(operation, history).some(({ status }) => status === ACCEPTED);
-  return operation.order === null || isCommand || operation.wasPending === true || wasAccepted;
+  return operation.order === null || isCommand || saysOnlyAccepted(operation, history);
 }
 
-/** The writes to providers for its order that came when the client already had a response, so that this could not tell of them. */
+/**
+ * The writes to providers for its order of which the response could not tell: those that came after it. A response that only
+ * accepts the job tells of no call of the worker, also if it is so slow that the worker is first.
+ */
 function providerWritesAfter(operation: Operation, history: History): readonly CallEvent[] {
-  const response = requestsOf(operation, history).find(({ status = Infinity }) => status < 400);
+  const requests = requestsOf(operation, history);
+  const response = requests.find(({ status = Infinity }) => status < 400);
   const respondedAt = response === undefined ? (operation.ended ?? Infinity) : endOf(response);
+  const [first] = requests;
+  const acceptedFrom = first !== undefined && saysOnlyAccepted(operation, history) ? timeOf(first) : respondedAt;
   return callsIn(history.events).filter((call) => {
     const isWrite = call.from === PROGRAM && call.verb !== null && !isRead(call.verb);
     const isOfOrder = operation.order === null || call.subject === operation.order;
     const isOutsideRequest = call.worker !== undefined || call.phase === 'background';
-    return isWrite && isOfOrder && isOutsideRequest && timeOf(call) > respondedAt;
+    return (
+      isWrite &&
+      isOfOrder &&
+      isOutsideRequest &&
+      timeOf(call) > (call.worker === undefined ? respondedAt : acceptedFrom)
+    );
   });
 }
 

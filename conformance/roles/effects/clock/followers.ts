@@ -115,10 +115,9 @@ export class Followers {
     const due = sleepers.filter(({ deadline, isOfStore }) => deadline <= now && !isOfStore);
     const groups = [sleepers.filter(isFirst), ...byMoment(due)];
     for (const [index, group] of groups.entries()) {
-      /** An earlier group may have ended its wait, and it may be in another one or in none by now. */
-      const stillAsleep = group.filter(({ thread }) => clock.sleepOf(thread.tid) !== undefined);
+      const stillAsleep = this.stillAsleepOf(group);
       if (stillAsleep.length === 0) continue;
-      await clock.waker.wake(stillAsleep.map(({ thread }) => thread));
+      await clock.waker.wake(stillAsleep);
       if (index < groups.length - 1) await this.settle(() => -Infinity, isOver);
     }
   }
@@ -129,8 +128,16 @@ export class Followers {
     clearTimeout(this.reminder);
     if (sleepers.length === 0) return;
     const leftMs = Math.min(DAY, ...sleepers.map(({ deadline }) => deadline - clock.now));
-    const stillAsleep = () => sleepers.flatMap(({ thread }) => (clock.sleepOf(thread.tid) === undefined ? [] : thread));
-    this.reminder = setTimeout(() => void clock.waker.wake(stillAsleep()), leftMs).unref();
+    this.reminder = setTimeout(() => void clock.waker.wake(this.stillAsleepOf(sleepers)), leftMs).unref();
+  }
+
+  /**
+   * Since the last look a thread may have left its wait. One that was killed has left its deadline behind, and the signal would end
+   * a process that has got its id since.
+   */
+  private stillAsleepOf(sleepers: readonly Sleeper[]): readonly Thread[] {
+    const isAsleep = (thread: Thread) => this.clock.sleepOf(thread.tid) !== undefined && thread.state !== 'Z';
+    return sleepers.map(({ thread }) => thread).filter(isAsleep);
   }
 
   /** Looks until nothing has happened between two looks. A sleeper whose deadline is not after `dueAt` must first wake. */

@@ -20,6 +20,8 @@ export class Thread {
   readonly pid: number;
   readonly tid: number;
   private readonly files = new Map<string, number | undefined>();
+  /** From then on it counts as gone, since its id may be that of another. */
+  private isClosed = false;
 
   constructor(pid: number, tid: number) {
     this.pid = pid;
@@ -43,10 +45,11 @@ export class Thread {
   close(): void {
     for (const file of this.files.values()) if (file !== undefined) closeSync(file);
     this.files.clear();
+    this.isClosed = true;
   }
 
   private read(name: string): string {
-    if (!this.files.has(name))
+    if (!this.files.has(name) && !this.isClosed)
       this.files.set(
         name,
         attempt(() => openSync(`/proc/${this.pid}/task/${this.tid}/${name}`, 'r')),

@@ -13,7 +13,8 @@ import {
   isUnclear,
   PROGRAM,
 } from '../history/events.ts';
-import { isJobCall } from '../history/jobs.ts';
+import { firstJobCallIn, hasFaultAtWorker, isJobCall, isTellingProviderCall } from '../history/jobs.ts';
+import type { Arrival } from '../sandbox/callers.ts';
 import type { ClientHistory } from './driver.ts';
 import { awaitQuiet } from './quiet.ts';
 import type { RunParts } from './run-parts.ts';
@@ -21,7 +22,6 @@ import type { Workers } from './workers.ts';
 
 interface Host extends RunParts {
   readonly workers: Workers;
-  readonly races: { readonly firstJobCallAt: Promise<number> };
 }
 
 /** Between two looks at the worker's processes. */
@@ -31,6 +31,8 @@ const PROMPT_MS = 100;
 /** Times `limits.settleMs`: how long a worker has for the retry of a call whose outcome it does not know. */
 const RETRY_SETTLES = 4;
 const BACKOFF_GROWTH = 4;
+/** Times the interval of its polls: a worker has surely looked at its queue by then. */
+const TURN = 1.25;
 
 /** Gives all that the driver has recorded, with a fresh reading of the program's records as its last snapshot. */
 export type ReadHistory = () => Promise<ClientHistory>;
@@ -45,15 +47,40 @@ const mayBeUnfinished = (violation: Violation): boolean =>
   mayResolveLater(violation) || MAY_BE_UNFINISHED.includes(violation.rule);
 
 export class QueuedWork {
-  /** How long the worker may take to notice a job, as far as this run has shown that. It is 0 if it begins at once. */
-  pollMs = 0;
   private readonly context: Host;
   /** On the program's clock, as all times here. */
   private readyAt: number | undefined;
+  private firstWaitAt: number | undefined;
+  /** The calls of the worker that are not its routine, each with the number of events before it came. */
+  private readonly arrivals: { readonly label: string; readonly at: number; readonly eventCount: number }[] = [];
+  private readonly visitedPlaces = new Set<string>();
+  private latestNewPlaceAt = -Infinity;
   private progress = { count: -1, at: 0, gapMs: 0 };
 
   constructor(context: Host) {
     this.context = context;
+  }
+
+  /**
+   * How long the worker may take to notice a job, as far as this run has shown that. It is 0 if it begins at once. The worker went
+   * to sleep when it was ready, so if it is slow to begin its first job, it has slept for one interval of its polls.
+   */
+  get pollMs(): number {
+    const { readyAt, firstWaitAt, arrivals, context } = this;
+    const firstCall = firstJobCallIn(context.events);
+    const index = firstCall === undefined ? -1 : context.events.indexOf(firstCall);
+    const ofFirstCall = arrivals.findLast(({ label, eventCount }) => label === firstCall?.label && eventCount <= index);
+    const begunAt = (ofFirstCall ?? arrivals[0])?.at;
+    if (readyAt === undefined || firstWaitAt === undefined || begunAt === undefined) return 0;
+    return begunAt - firstWaitAt > PROMPT_MS ? begunAt - readyAt : 0;
+  }
+
+  /** Told of each call of the worker that is not its routine. */
+  noteArrival({ place, label }: Arrival): void {
+    const at = this.context.now();
+    this.arrivals.push({ label, at, eventCount: this.context.events.length });
+    if (!this.visitedPlaces.has(place)) this.latestNewPlaceAt = at;
+    this.visitedPlaces.add(place);
   }
 
   /** Starts the worker, and waits until it is idle. What it sends until then is its routine, since no job exists yet. */
@@ -74,8 +101,9 @@ export class QueuedWork {
     const [firstEvent, held] = [events.length, time?.keeper.held];
     const jobCalls = () => callsIn(events.slice(firstEvent)).filter(isJobCall);
     const kindsOfCalls = () => new Set(jobCalls().map(({ label }) => label)).size;
+    const hasBegunJob = () => firstJobCallIn(events, firstEvent) !== undefined;
     context.disturbed(this.turnMs + spec.limits.runMs);
-    if (time === undefined) await this.awaitAsleep(Math.max(this.turnMs, 1), kindsOfCalls, () => kindsOfCalls() > 0);
+    if (time === undefined) await this.awaitAsleep(Math.max(this.turnMs, 1), kindsOfCalls, hasBegunJob);
     else await time.keeper.wait(this.turnMs, held);
     for (let known = -1; known < kindsOfCalls() && !context.signal.aborted; ) {
       known = kindsOfCalls();
@@ -90,16 +118,14 @@ export class QueuedWork {
   async finish(read: ReadHistory, afterWait: () => Promise<unknown> = async () => {}): Promise<void> {
     const { context } = this;
     if (context.spec.worker === undefined) return;
-    const began = context.now();
-    const hadBegunJob = this.hasBegunJob;
+    this.firstWaitAt ??= context.now();
     await context.inBackground(async () => {
-      if (!hadBegunJob) void this.measurePoll(began);
       for (let isFirst = true; ; isFirst = false) {
         if (!isFirst || this.hasProgressed()) await this.awaitIdle(afterWait);
         this.hasProgressed();
         const waitedMs = context.now() - this.progress.at;
         const isBehind = await this.isBehind(read);
-        if (this.hasProgressed(false)) continue;
+        if (this.hasProgressed(false) || (isBehind && this.mayPollForNextStep)) continue;
         if (waitedMs >= (isBehind ? this.patienceMs : this.graceMs)) return isBehind ? this.noteWait() : undefined;
       }
     });
@@ -107,7 +133,14 @@ export class QueuedWork {
 
   /** The time in which a worker that polls looks at its queue at least once. */
   private get turnMs(): number {
-    return 1.25 * (this.context.root?.pollMs ?? 0);
+    return TURN * (this.context.root?.pollMs ?? 0);
+  }
+
+  /** A job may queue another one. So after each new kind of call, a worker that polls gets one more turn. */
+  private get mayPollForNextStep(): boolean {
+    const { context } = this;
+    const turnMs = context.isFaultless ? TURN * this.pollMs : this.turnMs;
+    return context.now() - this.latestNewPlaceAt < turnMs;
   }
 
   /** The run without faults must find out how slow the worker is, so it waits longer, unless the file says how long. */
@@ -125,8 +158,18 @@ export class QueuedWork {
     if (faults.injectedCount < Math.min(1, schedule.length)) return this.turnMs;
     const last = this.lastProviderCall;
     if (last !== undefined && isInOutage(last)) return this.patienceMs;
+    if (this.mayComeBackLate) return this.patienceMs;
     const mayRetry = last !== undefined && isUnclear(last);
     return Math.min(this.patienceMs, this.turnMs + (mayRetry ? RETRY_SETTLES * spec.limits.settleMs : 0));
+  }
+
+  /** The file says how long a lease or a backoff may be, and no provider has responded to the worker since the last fault. */
+  private get mayComeBackLate(): boolean {
+    const { spec, time, events } = this.context;
+    if (time !== undefined || spec.written?.limits?.repairMs === undefined || !hasFaultAtWorker(events)) return false;
+    const last = this.lastProviderCall;
+    if (last === undefined) return true;
+    return isUnclear(last) || events.indexOf(last) < events.findLastIndex(isFault);
   }
 
   /** During an outage, each pause of a worker may be several times as long as the one before. */
@@ -136,11 +179,11 @@ export class QueuedWork {
   }
 
   private get lastProviderCall(): CallEvent | undefined {
-    return callsIn(this.context.events).findLast((call) => call.worker !== undefined && !call.isStatement);
+    return callsIn(this.context.events).findLast((call) => call.worker !== undefined && isTellingProviderCall(call));
   }
 
   private get hasBegunJob(): boolean {
-    return callsIn(this.context.events).some(isJobCall);
+    return firstJobCallIn(this.context.events) !== undefined;
   }
 
   /** Whether something has happened since the last time that was noted. */
@@ -151,15 +194,6 @@ export class QueuedWork {
     if (hasProgressed && isNoted)
       this.progress = { count, at: now, gapMs: this.progress.count < 0 ? 0 : now - this.progress.at };
     return hasProgressed;
-  }
-
-  /** The worker went to sleep when it was ready. If it is slow to begin its first job, it has slept for one interval of its polls. */
-  private async measurePoll(began: number): Promise<void> {
-    const { context, readyAt } = this;
-    if (readyAt === undefined) return;
-    this.readyAt = undefined;
-    const begunAt = await context.races.firstJobCallAt;
-    if (begunAt - began > PROMPT_MS) this.pollMs = begunAt - readyAt;
   }
 
   /** Under a clock the waits grow, so that a worker that polls once an hour is soon reached. */

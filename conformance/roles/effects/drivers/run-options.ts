@@ -50,6 +50,8 @@ export interface Baseline {
   readonly earlyActions?: readonly string[] | undefined;
   /** How long the worker may take to notice a job. */
   readonly pollMs?: number | undefined;
+  /** The program did not respond, or end, while its job was held. */
+  readonly waitsForJob?: boolean | undefined;
 }
 
 /** Told of all that the program tries, also of what is refused. */

@@ -7,7 +7,7 @@ import type { FaultName } from '../../../search/faults.ts';
 import { isComputing } from '../clock/threads.ts';
 import { allowed, formOf } from '../file/spec.ts';
 import { type CallEvent, CLIENT, callsIn } from '../history/events.ts';
-import { isJobCall } from '../history/jobs.ts';
+import { firstJobCallIn, isJobCall } from '../history/jobs.ts';
 import { withCompanion } from '../history/points.ts';
 import { type Arrival, CAN_TELL_CALLERS } from '../sandbox/callers.ts';
 import { COPY } from './concurrent-requests.ts';
@@ -29,23 +29,18 @@ const LOOK_MS = 20;
 export class WorkerRaces {
   /** Two consumers were at work on jobs at the same time. */
   hasSeenTwoConsumers = false;
-  /** Resolves with the time on the program's clock at which the first call of a job arrives. */
-  readonly firstJobCallAt: Promise<number>;
+  /** A job was held for a request or a script that did not end without it. */
+  hasHeldJobInVain = false;
   /** Set by a driver without concurrent requests of its own, while the client's last request may be sent again. */
   sendCopy: (() => Promise<unknown>) | undefined;
   private readonly context: Host;
   private readonly openRequests = new Set<Promise<unknown>>();
-  private noteJobCall: (at: number) => void = () => {};
-  private firstJobLabel: string | undefined;
   private readonly offeredPlaces = new Set<string>();
   /** A run has at most one forced race. */
   private state: 'before race' | 'in race' | 'after race' = 'before race';
 
   constructor(context: Host) {
     this.context = context;
-    this.firstJobCallAt = new Promise((resolve) => {
-      this.noteJobCall = resolve;
-    });
   }
 
   /** Told of each request, webhook and start of a script. Jobs wait for its end. */
@@ -57,17 +52,17 @@ export class WorkerRaces {
   }
 
   /** Awaited before each call of a job. A request that waits for its job is not waited for in turn. */
-  async awaitResponses({ label }: Arrival): Promise<void> {
+  async awaitResponses(arrival: Arrival): Promise<void> {
     const { context, openRequests } = this;
     if (context.polls.isLearningRoutine) return;
-    this.noteJobCall(context.now());
-    this.firstJobLabel ??= label;
-    /** Without a store, a script shows no step at which its job could overtake it. */
-    const isPointless = formOf(context.spec) === 'script' && context.deployment.stores.length === 0;
+    context.queue.noteArrival(arrival);
+    /** Without a store, a script shows no step at which its job could overtake it. So if it waits for its job, that is not held again. */
+    const isScriptWithoutSteps = formOf(context.spec) === 'script' && context.deployment.stores.length === 0;
+    const isPointless = isScriptWithoutSteps && context.root?.waitsForJob === true;
     const hasDelay = context.time?.jumpMs !== undefined;
     if (openRequests.size === 0 || this.state === 'in race' || isPointless || hasDelay) return;
     const awaited = [...openRequests];
-    await this.unlessStuck(Promise.all(awaited));
+    if (!(await this.unlessStuck(Promise.all(awaited)))) this.hasHeldJobInVain = true;
     for (const request of awaited) openRequests.delete(request);
   }
 
@@ -102,9 +97,10 @@ export class WorkerRaces {
       workers.startSecond();
       await queue.letWorkerGoOn();
       /** A heartbeat is no second consumer, so only a call to a provider counts, or one with which a job begins. */
-      const beginning = this.firstJobLabel;
+      const beginning = firstJobCallIn(events)?.label;
       const isOfOtherJob = (call: CallEvent) => isJobCall(call) && (!call.isStatement || call.label === beginning);
-      this.hasSeenTwoConsumers ||= callsIn(events.slice(firstEvent)).some(isOfOtherJob);
+      const hasBegunOtherJob = firstJobCallIn(events, firstEvent) !== undefined;
+      this.hasSeenTwoConsumers ||= hasBegunOtherJob && callsIn(events.slice(firstEvent)).some(isOfOtherJob);
     });
   }
 

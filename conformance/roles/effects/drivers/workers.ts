@@ -3,7 +3,9 @@ import type { Socket } from 'node:net';
 import { CouldNotRun } from '../../../../io/could-not-run.ts';
 import { signal } from '../../../../io/launch/tree.ts';
 import { isComputing } from '../clock/threads.ts';
+import { MINUTE } from '../file/lengths.ts';
 import { SECOND_WORKER, WORKER, type WorkerName } from '../history/events.ts';
+import { firstJobCallIn } from '../history/jobs.ts';
 import { CAN_TELL_CALLERS, hasConnection } from '../sandbox/callers.ts';
 import type { Program } from '../sandbox/program.ts';
 import type { RunParts } from './run-parts.ts';
@@ -86,12 +88,18 @@ export class Workers {
   private supervise(name: WorkerName, program: Program): void {
     if (this.supervised.has(program)) return;
     this.supervised.add(program);
-    const { until, time } = this.context;
+    const { until, time, events, now } = this.context;
+    const [firstEvent, startedAt] = [events.length, now()];
+    /** Many workers end after so many jobs or minutes, and leave their next start to a supervisor. */
+    const hasRetired = () =>
+      !program.isKilled &&
+      program.exit?.code === 0 &&
+      (now() - startedAt >= MINUTE || firstJobCallIn(events, firstEvent) !== undefined);
     /** No time passes until the worker is running again, unless a fault keeps it down. */
     const restartWhenGone = async () => {
       await (time?.keeper.holding(() => program.exited) ?? program.exited);
       await time?.downtime;
-      this.restart(name, program);
+      this.restart(name, program, hasRetired());
     };
     /** It rejects when the run is over, and nothing is restarted then. */
     until(program.process.exited)
@@ -100,10 +108,13 @@ export class Workers {
   }
 
   /** A worker may crash on a fault. One that keeps crashing, or that crashes beside a server without any fault, cannot be tested. */
-  private restart(name: WorkerName, ended: Program): void {
+  private restart(name: WorkerName, ended: Program, hasRetired: boolean): void {
     const { spec, isFaultless, log, processes, provider, watchdog, time, deployment } = this.context;
     watchdog.throwIfHalted();
-    if (!ended.isKilled) {
+    if (hasRetired) {
+      deployment.lasting.delete(ended);
+      log.note(name, 'ends with 0');
+    } else if (!ended.isKilled) {
       const how = `${ended.exit?.text}: ${ended.said}`;
       /** To a watchdog of the worker, a long step of the clock looks like a machine that has stood still. */
       const isDueToClock = time?.isPassing === true && time.keeper.hasJustSkipped;

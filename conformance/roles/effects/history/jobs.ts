@@ -16,6 +16,10 @@ export const removesItem = ({ label }: Pick<CallEvent, 'label'>): boolean =>
 export const isJobCall = (call: CallEvent): boolean =>
   call.worker !== undefined && call.isRoutine !== true && !isBookkeeping(call);
 
+/** A call that makes or reads no effect, and that has gone well, may be a ping or a poll. */
+export const isTellingProviderCall = ({ isStatement, verb, fault }: CallEvent): boolean =>
+  isStatement !== true && (verb !== null || fault !== null);
+
 export const isWorkerCrash = (event: Event): boolean =>
   event.type === 'note' && isCrash(event) && (event.party === WORKER || event.party === SECOND_WORKER);
 
@@ -49,9 +53,22 @@ function queueIn(events: readonly Event[]): Queue {
   const isQueueSeen = producerWrites.some(({ access }) => access !== undefined && access.tables.length > 0);
   const touchesQueue = (call: CallEvent) => producerWrites.some((write) => shareTable(write, call));
   /** A slow timer of the library also sends statements that are no routine. Only a job comes from the queue, or calls a provider. */
-  const isSignOfJob = (call: CallEvent) =>
-    call.isStatement && isQueueSeen ? touchesQueue(call) && (isJobCall(call) || hasFoundItem(call)) : isJobCall(call);
+  const isSignOfJob = (call: CallEvent) => {
+    if (call.isStatement !== true) return isJobCall(call) && isTellingProviderCall(call);
+    return isQueueSeen ? touchesQueue(call) && (isJobCall(call) || hasFoundItem(call)) : isJobCall(call);
+  };
   return { touchesQueue, isSignOfJob };
+}
+
+function firstJobCallOf(calls: readonly CallEvent[], { isSignOfJob }: Queue): CallEvent | undefined {
+  const firstSignOfJob = calls.findIndex(isSignOfJob);
+  return firstSignOfJob < 0 ? undefined : calls.slice(firstSignOfJob).find(isJobCall);
+}
+
+/** With which call the worker has begun a job, from the event with this index on. A heartbeat before that does not count. */
+export function firstJobCallIn(events: readonly Event[], firstEvent = 0): CallEvent | undefined {
+  const callsOfWorker = callsIn(events.slice(firstEvent)).filter(({ worker }) => worker !== undefined);
+  return firstJobCallOf(callsOfWorker, queueIn(events));
 }
 
 export function deliveriesIn(events: readonly Event[]): readonly Delivery[] {
@@ -70,13 +87,9 @@ export function deliveriesIn(events: readonly Event[]): readonly Delivery[] {
 }
 
 /** The first job of a start shows which statement takes one. Each later success of that statement before more work begins another. */
-function deliveriesOfStart(
-  calls: readonly CallEvent[],
-  { touchesQueue, isSignOfJob }: Queue,
-  events: readonly Event[],
-): readonly Delivery[] {
-  const firstSignOfJob = calls.findIndex(isSignOfJob);
-  const firstJobCall = firstSignOfJob < 0 ? undefined : calls.slice(firstSignOfJob).find(isJobCall);
+function deliveriesOfStart(calls: readonly CallEvent[], queue: Queue, events: readonly Event[]): readonly Delivery[] {
+  const { touchesQueue } = queue;
+  const firstJobCall = firstJobCallOf(calls, queue);
   if (firstJobCall === undefined) return [];
   const polls = calls.slice(0, calls.indexOf(firstJobCall)).filter((call) => call.isRoutine && hasFoundItem(call));
   const isTakeItself = hasFoundItem(firstJobCall) && touchesQueue(firstJobCall);

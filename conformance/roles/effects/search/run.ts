@@ -73,6 +73,8 @@ export const runSchema = playedSchema.extend({
   earlyActions: z.array(z.string()).optional(),
   /** Only of the run without faults: how long the worker may take to notice a job. */
   pollMs: z.number().optional(),
+  /** The program did not respond, or end, while its job was held. */
+  waitsForJob: z.boolean().optional(),
   /** The fault points at those statements of the worker that make no counted effect. A timer may have sent them. */
   workerStatements: z.array(z.string()).optional(),
   /** Two consumers were at work on jobs at the same time. */

@@ -111,6 +111,7 @@ function workerFactsOf({ spec, faults, polls, queue, races }: RunContext, { even
   };
   return {
     pollMs: queue.pollMs,
+    waitsForJob: races.hasHeldJobInVain,
     hasTwoConsumers: races.hasSeenTwoConsumers,
     workerStatements: [...faults.ofWorker].filter(isAtStatementWithoutEffect),
   };

@@ -87,6 +87,18 @@ it.each([
   expect([child.exitCode, child.signalCode]).toEqual([null, null]);
 });
 
+it('sends no signal to the id of a process that was killed in its sleep, since another may have that by now', async () => {
+  const child = started('sleep 900');
+  await pass(10);
+  child.kill('SIGKILL');
+  await once(child, 'exit');
+  const wake = vi.spyOn(clock.waker, 'wake');
+  onTestFinished(() => wake.mockRestore());
+  clock.advance(6 * MINUTE);
+  await followers.rest(() => false);
+  expect(wake.mock.calls.flat(2).map(({ pid }) => pid)).not.toContain(child.pid);
+});
+
 it('lets a signal interrupt a wait', async () => {
   const child = started(`python3 -c 'import signal, time; signal.signal(10, lambda *_: exit(7)); time.sleep(900)'`);
   await pass(1);

@@ -1,0 +1,114 @@
+/** Ordinary habits of programs with a worker, each under the one schedule at which it matters. The programs are model-written. */
+import { describe, expect, test } from 'vitest';
+import { readSpec } from '../../../../conformance/roles/effects/reader/read.ts';
+import { EffectsPlayer } from '../../../../conformance/roles/effects/search/player.ts';
+import type { Run } from '../../../../conformance/roles/effects/search/run.ts';
+import type { EffectsFile } from '../../../../conformance/roles/index.ts';
+import type { FaultName } from '../../../../conformance/search/faults.ts';
+import { CAN_CONTAIN, flat, tester } from '../tested.ts';
+import { BANK, PAY, PROGRAMS } from './files.ts';
+
+const { tested } = tester();
+
+const shop = (HABITS: string, seconds: number, more: Partial<EffectsFile> = {}): EffectsFile => ({
+  ...BANK,
+  env: { HABITS, POLL: String(seconds) },
+  serve: { run: 'python3 -B habits.py', port: 'env:PORT' },
+  worker: 'python3 -B habits.py work',
+  database: { kind: 'postgres', env: 'DATABASE_URL', setup: 'psql {database.url} -f habits.sql' },
+  services: { bank: { ...BANK.services.bank, ...(HABITS.includes('pings') && { routes: { 'GET /health': {} } }) } },
+  actions: { pay: PAY },
+  ...more,
+});
+
+/** Plays the run without faults, which must pass, and then the fault if there is one. Returns the last of the two runs. */
+async function played(file: EffectsFile, fault?: FaultName, at = 'pay/charge.do#1'): Promise<Run> {
+  const read = readSpec(file);
+  if (!read.ok) throw new Error(JSON.stringify(read));
+  const player = new EffectsPlayer({ spec: read.value, here: PROGRAMS, isContained: CAN_CONTAIN });
+  try {
+    const root = await player.play([], undefined);
+    expect(root).toMatchObject({ broken: [], unjudged: null });
+    const run = fault === undefined ? root : await player.play([{ at, fault }], root);
+    if (run === undefined) throw new Error('the run was ended');
+    expect(run.unjudged).toBeNull();
+    expect(run.struck).toHaveLength(fault === undefined ? 0 : 1);
+    return run;
+  } finally {
+    await player.close();
+  }
+}
+
+describe('a declined job is no failure', () => {
+  test('if the server is slow to send its 202', async () => {
+    expect((await played(shop('slow-response', 0.1), 'refused')).broken).toEqual([]);
+  });
+
+  test('if the script that has queued it in a file takes a moment to end', async () => {
+    const charge = 'curl -s -X POST -H "Idempotency-Key: k" $BANK_URL/charges';
+    const file = {
+      ...BANK,
+      run: 'touch $HOME/job; sleep 0.3',
+      worker: `while sleep 0.02; do if [ -e $HOME/job ]; then ${charge} && rm $HOME/job; fi; done`,
+      limits: { rivalMs: 10_000 },
+    };
+    expect((await played(file, 'refused', 'charge.do#1')).broken).toEqual([]);
+  });
+});
+
+test('a script that waits for its job, and says done although that was declined, fails', async () => {
+  const file = {
+    ...BANK,
+    run: 'touch $HOME/job; while [ -e $HOME/job ]; do sleep 0.2; done',
+    worker: 'while sleep 0.02; do if [ -e $HOME/job ]; then curl -s -X POST $BANK_URL/charges; rm $HOME/job; fi; done',
+  };
+  expect((await played(file, 'refused', 'charge.do#1')).broken).toEqual(['SAGA-SUCCESS.charge']);
+});
+
+describe('a heartbeat is no job', () => {
+  test.each(['heartbeat', 'pings'])('so a slow worker with %s still overtakes the commit', async (habit) => {
+    const file = shop(`queues-early ${habit}`, 4);
+    const run = await played(file, 'rival', 'pay/sql(COMMIT) and the worker#1');
+    expect(run.broken).toEqual(['SAGA-SUCCESS.charge']);
+  });
+
+  test.each(['heartbeat', 'pings'])('so a worker with %s is not taken for two consumers', async (habit) => {
+    const run = await played(shop(habit, 1), 'rival', 'pay/charge.do and another consumer#1');
+    expect(run.hasTwoConsumers).toBe(false);
+  });
+
+  test('so a worker that has one may poll more slowly than limits.repairMs', () => played(shop('heartbeat', 14)));
+});
+
+test('a slow worker gets a poll for each step of its job', () => played(shop('two-steps', 12)));
+
+describe('a late retry under a new key is seen', () => {
+  test('if the file gives the worker so long', async () => {
+    const run = await played(shop('late-retry', 0.1, { limits: { repairMs: 8_000 } }), 'reply-lost');
+    expect(run.broken).toEqual(['SAGA-DOUBLE.charge']);
+  });
+
+  test('although the worker pings its provider meanwhile', async () => {
+    const run = await played(shop('late-retry pings', 0.1, { limits: { settleMs: 1_500 } }), 'reply-lost');
+    expect(run.broken).toEqual(['SAGA-DOUBLE.charge']);
+  });
+});
+
+describe('a worker that ends with 0', () => {
+  test('after each job is started again', async () => {
+    const run = await played(shop('one-job', 0.1), 'repeat', 'pay/request#1');
+    expect(run.broken).toEqual([]);
+    expect(run.warnings.join()).not.toContain('died');
+  });
+
+  test('after an hour is started again', async () => {
+    const worker = 'timeout 3600 python3 -B habits.py work; exit 0';
+    await played(shop('', 3_000, { worker, clock: '3h' }));
+  });
+
+  test('at once cannot be tested', async () => {
+    const { exitCode, text } = await tested(shop('', 1, { worker: 'true' }));
+    expect(exitCode, text).toBe(3);
+    expect(flat(text)).toContain('the worker exited with 0');
+  });
+});

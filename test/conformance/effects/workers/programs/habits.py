@@ -1,0 +1,96 @@
+"""
+A model-written shop whose queue is a table. Without an argument it is the server, and with `work` the worker, which looks for a job
+every POLL seconds. HABITS names what it does beside that:
+
+  heartbeat     a thread of the worker updates a row three times a second
+  pings         a thread of the worker reads /health of the bank three times a second
+  two-steps     the first job only queues a second one, which charges
+  slow-response the server sends a mail for two seconds, after it has queued the job
+  one-job       the worker ends after each job, and leaves its next start to a supervisor
+  queues-early  a mistake: the job is queued before the order is committed, and a job without an order is dropped
+  late-retry    a mistake: after an error the worker waits for four seconds, and charges under a new key
+"""
+import os
+import sys
+import threading
+import time
+import urllib.error
+import urllib.request
+import uuid
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+
+import psycopg2
+
+HABITS = os.environ["HABITS"].split()
+BANK = os.environ["BANK_URL"]
+DECLINED = 402
+
+
+def connect(autocommit=True):
+    connection = psycopg2.connect(os.environ["DATABASE_URL"])
+    connection.autocommit = autocommit
+    return connection.cursor()
+
+
+class Handler(BaseHTTPRequestHandler):
+    def do_POST(self):
+        order = self.path.split("/")[-1]
+        db = connect(autocommit=False)
+        db.execute("insert into orders values (%s) on conflict do nothing", (order,))
+        queue = connect() if "queues-early" in HABITS else db
+        queue.execute("insert into jobs (id) values (%s) on conflict do nothing", (order,))
+        db.connection.commit()
+        if "slow-response" in HABITS:
+            time.sleep(2)
+        self.send_response(202)
+        self.end_headers()
+
+
+def charge(order):
+    """Returns whether the bank has given a clear response."""
+    key = str(uuid.uuid4()) if "late-retry" in HABITS else order
+    try:
+        urllib.request.urlopen(urllib.request.Request(BANK + "/charges", b"{}", {"Idempotency-Key": key})).read()
+        return True
+    except OSError as error:
+        return getattr(error, "code", None) == DECLINED
+
+
+def repeat_in_thread(act):
+    def repeat():
+        while True:
+            try:
+                act()
+            except (OSError, psycopg2.Error):
+                pass
+            time.sleep(0.3)
+
+    threading.Thread(target=repeat, daemon=True).start()
+
+
+def work():
+    db = connect()
+    if "heartbeat" in HABITS:
+        beats = connect()
+        repeat_in_thread(lambda: beats.execute("update workers set seen = now()"))
+    if "pings" in HABITS:
+        repeat_in_thread(lambda: urllib.request.urlopen(BANK + "/health").read())
+    while True:
+        db.execute("select id, step from jobs")
+        for order, step in db.fetchall():
+            if "two-steps" in HABITS and step == 1:
+                db.execute("update jobs set step = 2 where id = %s", (order,))
+                continue
+            db.execute("select id from orders where id = %s", (order,))
+            while db.rowcount > 0 and not charge(order):
+                time.sleep(4 if "late-retry" in HABITS else 0.05)
+            db.execute("delete from jobs where id = %s", (order,))
+            if "one-job" in HABITS:
+                return
+        time.sleep(float(os.environ["POLL"]))
+
+
+if "work" in sys.argv:
+    work()
+else:
+    ThreadingHTTPServer(("127.0.0.1", int(os.environ["PORT"])), Handler).serve_forever()
