@@ -55,6 +55,8 @@ export class QueuedWork {
   private readonly arrivals: { readonly label: string; readonly at: number; readonly eventCount: number }[] = [];
   private readonly visitedPlaces = new Set<string>();
   private latestNewPlaceAt = -Infinity;
+  /** How many times the harness has begun, and has ceased, to let the worker go on beside a held call. */
+  private readonly holds = { begun: 0, ended: 0 };
   private progress = { count: -1, at: 0, gapMs: 0 };
 
   constructor(context: Host) {
@@ -95,7 +97,12 @@ export class QueuedWork {
   }
 
   /** While a call is held for a race, the worker gets the time to notice a job and to work on it as far as it can. */
-  async letWorkerGoOn(): Promise<void> {
+  letWorkerGoOn(): Promise<void> {
+    this.holds.begun++;
+    return this.awaitTurn().finally(() => this.holds.ended++);
+  }
+
+  private async awaitTurn(): Promise<void> {
     const { context } = this;
     const { time, events, spec } = context;
     const [firstEvent, held] = [events.length, time?.keeper.held];
@@ -125,7 +132,8 @@ export class QueuedWork {
         this.hasProgressed();
         const waitedMs = context.now() - this.progress.at;
         const isBehind = await this.isBehind(read);
-        if (this.hasProgressed(false) || (isBehind && this.mayPollForNextStep)) continue;
+        const isCallHeld = this.holds.begun > this.holds.ended;
+        if (isCallHeld || this.hasProgressed(false) || (isBehind && this.mayPollForNextStep)) continue;
         if (waitedMs >= (isBehind ? this.patienceMs : this.graceMs)) return isBehind ? this.noteWait() : undefined;
       }
     });
@@ -186,9 +194,9 @@ export class QueuedWork {
     return firstJobCallIn(this.context.events) !== undefined;
   }
 
-  /** Whether something has happened since the last time that was noted. */
+  /** Whether something has happened since the last time that was noted. The end of a hold counts too. */
   private hasProgressed(isNoted = true): boolean {
-    const count = this.context.events.filter(isProgress).length;
+    const count = this.context.events.filter(isProgress).length + this.holds.ended;
     const hasProgressed = count !== this.progress.count;
     const now = this.context.now();
     if (hasProgressed && isNoted)

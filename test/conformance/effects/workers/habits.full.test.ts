@@ -82,6 +82,14 @@ describe('a heartbeat is no job', () => {
 
 test('a slow worker gets a poll for each step of its job', () => played(shop('two-steps', 12)));
 
+test('a job that the harness holds for a race is not missing, however slowly the second worker starts', async () => {
+  const slowSecondStart = `flock -n $HOME/leader true || timeout 8 sh -c 'while :; do :; done'`;
+  const worker = `${slowSecondStart}; flock $HOME/leader python3 -B habits.py work`;
+  const file = shop('', 2, { worker, workers: 2, limits: { repairMs: 3_000 } });
+  const run = await played(file, 'rival', 'pay/sql(select id from orders where id = ?) and another consumer#1');
+  expect(run.broken).toEqual([]);
+});
+
 describe('a late retry under a new key is seen', () => {
   test('if the file gives the worker so long', async () => {
     const run = await played(shop('late-retry', 0.1, { limits: { repairMs: 8_000 } }), 'reply-lost');
