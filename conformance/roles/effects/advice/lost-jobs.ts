@@ -1,7 +1,7 @@
 /** Why the work of a queued job is not done, or is done only in part. Each function returns undefined unless it sees its pattern. */
 import { faultNamed } from '../../../search/faults.ts';
 import { type CallEvent, isUnclear } from '../history/events.ts';
-import { type Delivery, isJobCall, isWorkerCrash } from '../history/jobs.ts';
+import { type Delivery, isJobCall, isWorkerCrash, isWorkerRestart } from '../history/jobs.ts';
 import { doneAt, sentAt, timeOf } from '../history/time.ts';
 import type { FailureContext } from './failure-context.ts';
 import type { Explanation } from './finding.ts';
@@ -62,9 +62,13 @@ function takenBeforeCommit(failure: FailureContext, delivery: Delivery): Explana
 /** The worker has died with the job, and no start has worked on it since. */
 function lostAtKill(failure: FailureContext, delivery: Delivery): Explanation | undefined {
   const { taken, acknowledged, calls } = delivery;
-  const lastCall = calls.at(-1) ?? taken;
   const crash = failure.events.findLast(isWorkerCrash);
-  if (lastCall === undefined || crash === undefined || timeOf(crash) < timeOf(lastCall)) return undefined;
+  if (crash === undefined) return undefined;
+  const restart = failure.events.find((event) => isWorkerRestart(event) && timeOf(event) > timeOf(crash));
+  const isAfterRestart = (call: CallEvent) => restart !== undefined && timeOf(call) > timeOf(restart);
+  /** What the worker sent just before its end may have been read after it. */
+  const lastCall = [taken ?? [], calls].flat().findLast((call) => timeOf(call) <= timeOf(crash));
+  if (lastCall === undefined || calls.some(isAfterRestart)) return undefined;
   const died = `it ${lastCall.fault !== null && faultNamed(lastCall.fault).kills ? 'was killed' : 'ended'} at ${failure.quote(lastCall)}`;
   const notAgain = 'and the job was not delivered again';
   if (acknowledged === undefined) {

@@ -9,6 +9,9 @@ import { timedCallOf } from './unseen-waits.ts';
 
 const programOf = (pid: number): string | undefined => attempt(() => readlinkSync(`/proc/${pid}/exe`));
 
+/** When the process began, in ticks since the machine did: field 22 of its `stat`, counted from field 3, which follows its name. */
+const startTickOf = (pid: number): number => Number(procFile(`${pid}/stat`).split(') ').at(-1)?.split(' ')[22 - 3]);
+
 export class Strays {
   /** What is wrong with the first that was found. */
   first: string | undefined;
@@ -34,8 +37,18 @@ export class Strays {
       const candidates = name ? searchPath.split(':').map((each) => resolve(folder, each, name)) : [];
       const program = candidates.find(existsSync);
       if (program !== undefined) this.examineProgram(program, keepsClock === '1');
-      return Number(subject);
+      return this.isForeign(Number(subject)) ? [] : Number(subject);
     });
+  }
+
+  /**
+   * A program in a PID namespace of its own reports ids that belong to other processes here, and the signal that wakes a thread
+   * would end those. One of ours that is loading a program has no clock for a moment, and reports again when it has one.
+   */
+  private isForeign(pid: number): boolean {
+    const maps = procFile(`${pid}/maps`);
+    /** The maps of another user's process cannot be read. */
+    return maps === '' ? startTickOf(pid) < startTickOf(process.pid) : !maps.includes(this.clock.path);
   }
 
   /** Takes its main thread. False if that has run meanwhile, since it may then be in the middle of loading a program. */

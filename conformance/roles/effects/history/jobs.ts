@@ -1,5 +1,5 @@
 /** What a history shows of the worker's jobs: where each was taken and acknowledged. It knows no queue library, only statements. */
-import { type CallEvent, callsIn, type Event, isCrash, PROGRAM, SECOND_WORKER, WORKER } from './events.ts';
+import { type CallEvent, callsIn, type Event, isCrash, isRestart, PROGRAM, SECOND_WORKER, WORKER } from './events.ts';
 import { hasFoundNothing, hasWritten, isBookkeeping, shareTable } from './statements.ts';
 import { sentAt, timeOf } from './time.ts';
 
@@ -22,6 +22,9 @@ export const isTellingProviderCall = ({ isStatement, verb, fault }: CallEvent): 
 
 export const isWorkerCrash = (event: Event): boolean =>
   event.type === 'note' && isCrash(event) && (event.party === WORKER || event.party === SECOND_WORKER);
+
+export const isWorkerRestart = (event: Event): boolean =>
+  event.type === 'note' && isRestart(event) && (event.party === WORKER || event.party === SECOND_WORKER);
 
 export const hasFaultAtWorker = (events: readonly Event[]): boolean =>
   events.some(
@@ -71,16 +74,17 @@ export function firstJobCallIn(events: readonly Event[], firstEvent = 0): CallEv
   return firstJobCallOf(callsOfWorker, queueIn(events));
 }
 
+/** A statement that a worker sent just before its end may be read after it. So a start lasts until the next one begins. */
 export function deliveriesIn(events: readonly Event[]): readonly Delivery[] {
   const calls = callsIn(events);
   const queue = queueIn(events);
-  const crashes = events.filter(isWorkerCrash);
+  const restarts = events.filter(isWorkerRestart);
   const starts = new Map<string, CallEvent[]>();
   for (const call of calls.filter(({ worker }) => worker !== undefined).toSorted((a, b) => sentAt(a) - sentAt(b))) {
-    const earlierCrashes = crashes.filter(
-      (crash) => crash.type === 'note' && crash.party === call.worker && timeOf(crash) < sentAt(call),
+    const earlierRestarts = restarts.filter(
+      (restart) => restart.type === 'note' && restart.party === call.worker && timeOf(restart) < sentAt(call),
     );
-    const start = `${call.worker} ${earlierCrashes.length}`;
+    const start = `${call.worker} ${earlierRestarts.length}`;
     starts.set(start, [...(starts.get(start) ?? []), call]);
   }
   return [...starts.values()].flatMap((ofStart) => deliveriesOfStart(ofStart, queue, events));

@@ -99,6 +99,19 @@ it('sends no signal to the id of a process that was killed in its sleep, since a
   expect(wake.mock.calls.flat(2).map(({ pid }) => pid)).not.toContain(child.pid);
 });
 
+it('sends no signal to another process whose id a program has in its own PID namespace', async () => {
+  const bystander = spawn('sleep', ['900'], { stdio: 'ignore' });
+  onTestFinished(() => void bystander.kill('SIGKILL'));
+  const pid = Number(bystander.pid);
+  const withThatId = `echo ${pid - 1} > /proc/sys/kernel/ns_last_pid; sleep 900 & wait`;
+  started(`unshare --user --map-root-user --pid --fork --kill-child --mount-proc sh -c '${withThatId}'`);
+  await vi.waitFor(() => expect(clock.sleepOf(pid)).toBeDefined(), { timeout: 60_000 });
+  await pass(16);
+  await pass(16);
+  expect([bystander.exitCode, bystander.signalCode]).toEqual([null, null]);
+  expect(followers.whyNot).toContain('sleep does not follow the clock');
+});
+
 it('lets a signal interrupt a wait', async () => {
   const child = started(`python3 -c 'import signal, time; signal.signal(10, lambda *_: exit(7)); time.sleep(900)'`);
   await pass(1);

@@ -32,6 +32,8 @@ const QUEUED = command('LPUSH jobs', { worker: undefined });
 const POPPED = command('BRPOP jobs', { isRoutine: true, reply: 'a value' });
 const CHARGE = call('POST /charges');
 const SERVER_KILLED: Event = { type: 'note', kind: 'crash', party: PROGRAM, text: 'is killed' };
+const WORKER_KILLED: Event = { ...SERVER_KILLED, party: WORKER };
+const WORKER_RESTARTED: Event = { type: 'note', kind: 'restart', party: WORKER, text: 'is started again' };
 
 test.each([
   ['a pop alone', [CHARGE], 'BRPOP jobs'],
@@ -49,10 +51,18 @@ test.each([
   expect(steps).toEqual([['BRPOP jobs', acknowledgement]]);
 });
 
+test('an acknowledgement that is read just after the kill belongs to the killed worker', () => {
+  const work = [command('ZADD unacked'), CHARGE, WORKER_KILLED, command('ZREM unacked'), WORKER_RESTARTED];
+  const events = [QUEUED, POPPED, ...work].map((event, at) => ({ ...event, at }));
+  expect(deliveriesIn(events).map(({ acknowledged }) => acknowledged?.label)).toEqual(['ZREM unacked']);
+});
+
 test('the timers of a restarted worker take no job', () => {
-  const workerKilled: Event = { ...SERVER_KILLED, party: WORKER };
   const timers = [command('SADD processes', { isRoutine: true }), command('SREM processes')];
-  const events = [QUEUED, POPPED, CHARGE, workerKilled, ...timers].map((event, at) => ({ ...event, at }));
+  const events = [QUEUED, POPPED, CHARGE, WORKER_KILLED, WORKER_RESTARTED, ...timers].map((event, at) => ({
+    ...event,
+    at,
+  }));
   expect(deliveriesIn(events).map(({ taken }) => taken?.label)).toEqual(['BRPOP jobs']);
 });
 
